@@ -7,26 +7,25 @@ import { judge, judgeAlone, type Judgement } from './checks/judgement';
 import { CannotAdopt } from './engines/adopter';
 import type { Program, Statement } from './program/code';
 import { evaluate, type Library } from './program/evaluate';
-import { typescript } from './program/typescript';
-import { type Choice, releaseIn } from './release/find-release';
+import { printProgram } from './program/typescript';
+import { type Choice, findRelease } from './release/find-release';
 import { type Entry, titleOf } from './release/ledger';
-import { foreignLeftovers, type Leftover, leftoverOf, missingIn, partsOf } from './release/leftovers';
+import { foreignLeftovers, type Leftover, leftoverOf, reportMissingObjects, divideRelease } from './release/leftovers';
 import { type Owner, ownerTitle } from './release/owner';
 import { referenceTo } from './release/references';
 import type { Release } from './release/release';
-import { backObjects, keptObjects, podFiles, setsOf, triedBy, yaml } from './steps/files';
-import { handoverOf, OWNER_SCRIPT } from './steps/handover';
+import { rollbackObjects, keptObjects, podFiles, newSets, describeTrials, yaml } from './steps/files';
+import { planHandover, OWNER_SCRIPT } from './steps/handover';
 import { FILES, type Migration, rollbackSteps, migrationSteps } from './steps/migration';
 import { ownerScript } from './steps/owner-script';
-import { translate } from './translate';
+import { translate, Translation } from './translate';
 import { noteAutoscalers, noteBackupVolumes, noteLostMetadata, noteOtherServices } from './translate/notes';
-import { nameOf } from './translate/workload';
 import { type Step, wordsOf } from '../advice/step';
 import { TOOL_VERSION } from '../base/version';
 import type { ClusterOptions } from '../environment/options';
 import { EXIT, type ReportExitCode } from '../manifest/exit-code';
+import { objectName, withMetadata } from '../manifest/metadata';
 import type { JsonObject, WrittenObject } from '../manifest/objects';
-import { object } from '../manifest/values';
 
 export { CannotAdopt, type Library };
 
@@ -82,73 +81,76 @@ export const KEPT = 'kept.yaml';
 
 /** @throws CannotAdopt */
 export function adopt(objects: readonly WrittenObject[], library: Library, options: AdoptOptions = {}): Adopted {
-  const release = releaseIn(objects, options);
+  const release = findRelease(objects, options);
   const { namespace } = release;
   const programOf = (statements: readonly Statement[], name = 'chart'): Program => ({ name, namespace, statements });
-  const translation = translate(release, (statements) => synthesized(programOf(statements), library), options);
-  if ('ownMeans' in translation) {
-    return beside(release, programOf(translation.statements, translation.name), translation.ownMeans, library, options);
+  const translation = translate(release, (statements) => synthesize(programOf(statements), library), options);
+  if ('manualCopyAdvice' in translation) {
+    return emptyDatabaseResult(
+      release,
+      programOf(translation.statements, translation.name),
+      translation.manualCopyAdvice,
+      library,
+      options,
+    );
   }
   const [name] = translation.names;
   const program = programOf(translation.statements, name);
-  const written = synthesized(program, library);
-  const isWritten = (each: WrittenObject): boolean =>
-    written.some((other) => other.kind === each.kind && nameOf(other) === each.name);
+  const newObjects = synthesize(program, library);
+  const isReplaced = (object: WrittenObject): boolean =>
+    newObjects.some((other) => other.kind === object.kind && objectName(other) === object.name);
   // A new object may have the name of an old one that does something else, such as a ConfigMap.
   const old = [
     ...new Set([
-      ...release.objects.filter((each) => each.kind !== 'StatefulSet' && isWritten(each)),
+      ...release.objects.filter((object) => object.kind !== 'StatefulSet' && isReplaced(object)),
       ...translation.taken,
       ...translation.old,
     ]),
   ];
-  const isOld = (each: JsonObject): boolean =>
-    old.some((other) => other.kind === each.kind && other.name === nameOf(each));
-  const sets = setsOf(translation, written);
-  const parts = partsOf(release, old, written);
-  const leftovers = parts.others.map((each) => leftoverOf(each, release, parts, sets));
+  const isOld = (object: JsonObject): boolean =>
+    old.some((other) => other.kind === object.kind && other.name === objectName(object));
+  const sets = newSets(translation, newObjects);
+  const parts = divideRelease(release, old, newObjects);
+  const leftovers = parts.others.map((other) => leftoverOf(other, release, parts, sets));
   const needed = parts.others.filter((_, index) => leftovers[index].isNeeded);
   const kept = keptObjects(needed);
-  const manifest = manifestOf(name, options);
+  const manifest = manifestPath(name, options);
   // The set that follows a Deployment has no old namesake, and Argo CD may track it by its labels.
-  const replacing = written.filter((each) => isOld(each) || sets.includes(each));
-  const references = replacing.map((each) => referenceTo(each, namespace));
+  const replacing = newObjects.filter((object) => isOld(object) || sets.includes(object));
+  const references = replacing.map((object) => referenceTo(object, namespace));
   const committed = [manifest, ...(kept.length > 0 ? [KEPT] : [])];
-  const handover = handoverOf(release, parts, references, translation.unused, committed);
+  const handover = planHandover(release, parts, references, translation.unused, committed);
   const migration: Migration = {
     ...translation,
     namespace,
     old: translation.old.map(({ raw }) => raw),
     new: sets,
     manifest,
-    added: written.filter((each) => !isOld(each)),
+    added: newObjects.filter((object) => !isOld(object)),
     hasTrial: translation.moved.length > 0,
-    tried: triedBy(translation, written),
+    tried: describeTrials(translation, newObjects),
     handover,
   };
   // A StatefulWorkload has the ports of the old pods.
   if (translation.construct === 'StatefulDatabase') noteOtherServices(release, parts.others);
   if (release.bitnami) noteBackupVolumes(release, sets);
-  noteLostMetadata(release, translation.taken, written);
+  noteLostMetadata(release, translation.taken, newObjects);
   noteAutoscalers(release, sets);
-  const back = backObjects(release, old);
-  const inNamespace = ({ raw, namespace: own }: WrittenObject): JsonObject => ({
-    ...raw,
-    metadata: { ...object(raw, 'metadata'), namespace: own },
-  });
+  const back = rollbackObjects(release, old);
+  const inNamespace = ({ raw, namespace: own }: WrittenObject): JsonObject => withMetadata(raw, { namespace: own });
   const staying = needed.map(inNamespace);
-  const sides = { old: release.bitnami ? old.map(inNamespace) : back, new: written, back, staying };
+  const sides = { old: release.bitnami ? old.map(inNamespace) : back, new: newObjects, back, staying };
   const judged = judge(migration, sides, judgeEnd(handover, replacing, options), options);
-  const judgement = { ...judged, failures: [...missingIn(release, migration.added), ...judged.failures] };
+  const judgement = { ...judged, failures: [...reportMissingObjects(release, migration.added), ...judged.failures] };
   return {
     adoption: {
       ...HEADER,
       name,
       namespace,
       construct: translation.construct,
-      sets: release.sets.map((each) => each.name),
+      sets: release.sets.map((set) => set.name),
       manifest: migration.manifest,
-      account: release.account.entries(),
+      account: release.ledger.entries(),
       isOfHelm: release.owner?.release !== undefined,
       owner: release.owner,
       way: migrationSteps(migration).map(adoptionStep),
@@ -165,15 +167,15 @@ export function adopt(objects: readonly WrittenObject[], library: Library, optio
       ],
       judgement,
       notTried: translation.notTried,
-      exitCode: judgement.failures.length > 0 ? EXIT.failed : translation.notTried ? EXIT.inconclusive : EXIT.passed,
+      exitCode: exitCode(judgement, translation),
     },
     files: {
-      ...(options.yaml ? {} : { [PROGRAM]: typescript(program) }),
-      [migration.manifest]: yaml(written),
+      ...(options.yaml ? {} : { [PROGRAM]: printProgram(program) }),
+      [migration.manifest]: yaml(newObjects),
       [FILES.back]: yaml(back),
       ...(kept.length > 0 ? { [KEPT]: yaml(kept) } : {}),
       [OWNER_SCRIPT]: ownerScript(handover),
-      ...podFiles(translation, written, back),
+      ...podFiles(translation, newObjects, back),
       ...migration.steps.files,
     },
   };
@@ -181,21 +183,26 @@ export function adopt(objects: readonly WrittenObject[], library: Library, optio
 
 const HEADER = { formatVersion: '1.0', tool: { name: 'cdk8s-stateful', version: TOOL_VERSION } } as const;
 
+function exitCode({ failures }: Judgement, { notTried }: Translation): ReportExitCode {
+  if (failures.length > 0) return EXIT.failed;
+  return notTried ? EXIT.inconclusive : EXIT.passed;
+}
+
 const adoptionStep = (step: Step): AdoptionStep => ({ ...step, words: wordsOf(step), commands: step.commands ?? [] });
 
-const manifestOf = (name: string, options: AdoptOptions): string => `${options.yaml ? '' : 'dist/'}${name}.k8s.yaml`;
+const manifestPath = (name: string, options: AdoptOptions): string => `${options.yaml ? '' : 'dist/'}${name}.k8s.yaml`;
 
 /** The result for an engine without a migration: a database, and no steps. */
-function beside(
+function emptyDatabaseResult(
   release: Release,
   program: Program,
-  ownMeans: string,
+  manualCopyAdvice: string,
   library: Library,
   options: AdoptOptions,
 ): Adopted {
-  const written = synthesized(program, library);
-  const manifest = manifestOf(program.name, options);
-  const { others, rest } = partsOf(release, [], []);
+  const newObjects = synthesize(program, library);
+  const manifest = manifestPath(program.name, options);
+  const { others, rest } = divideRelease(release, [], []);
   const { owner } = release;
   const removal = owner?.tool === 'Helm' ? '`helm uninstall`' : 'The removal of the release';
   const advice =
@@ -209,22 +216,22 @@ function beside(
       name: program.name,
       namespace: release.namespace,
       construct: 'StatefulDatabase',
-      sets: release.sets.map((each) => each.name),
+      sets: release.sets.map((set) => set.name),
       manifest,
-      account: release.account.entries(),
+      account: release.ledger.entries(),
       isOfHelm: false,
       way: [],
       back: [],
-      ownMeans,
+      ownMeans: manualCopyAdvice,
       leftovers: [...release.sets, ...others].map((each) => ({ object: titleOf(each), isNeeded: false, words })),
-      judgement: judgeAlone(written, manifest, options),
+      judgement: judgeAlone(newObjects, manifest, options),
       exitCode: EXIT.inconclusive,
     },
-    files: { ...(options.yaml ? {} : { [PROGRAM]: typescript(program) }), [manifest]: yaml(written) },
+    files: { ...(options.yaml ? {} : { [PROGRAM]: printProgram(program) }), [manifest]: yaml(newObjects) },
   };
 }
 
-function synthesized(program: Program, library: Library): JsonObject[] {
+function synthesize(program: Program, library: Library): JsonObject[] {
   try {
     return evaluate(program, library);
   } catch (error) {

@@ -49,3 +49,6 @@ export function fieldAt(root: Json | undefined, path: readonly string[]): Json |
   for (const name of path) value = isObject(value) && Object.hasOwn(value, name) ? value[name] : undefined;
   return value;
 }
+
+/** A map as it is written, for a copy in which nothing else may change. Empty for any other value. */
+export const objectOrEmpty = (value: Json | undefined): JsonObject => (isObject(value) ? value : {});

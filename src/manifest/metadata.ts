@@ -2,6 +2,7 @@
 import { typed } from './api/typed';
 import type { ObjectMeta, OwnerReference, StringMap } from './api/types';
 import type { JsonObject } from './json';
+import { objectOrEmpty } from './json';
 
 const NONE: StringMap = Object.freeze(Object.create(null));
 
@@ -37,4 +38,9 @@ export interface ObjectIdentity {
 export function identify(manifest: JsonObject): ObjectIdentity {
   const { kind = '', metadata } = typed(manifest, 'KubernetesObject');
   return { kind, name: metadata?.name ?? '', namespace: metadata?.namespace ?? '' };
+}
+
+/** A copy of an object in which some fields of the metadata are replaced. */
+export function withMetadata(object: JsonObject, fields: JsonObject): JsonObject {
+  return { ...object, metadata: { ...objectOrEmpty(object.metadata), ...fields } };
 }

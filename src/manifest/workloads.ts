@@ -1,6 +1,13 @@
 /** The pods of workloads of every kind. A bare Pod is its own template. */
 import { typed } from './api/typed';
-import type { Container, PersistentVolumeClaim, PodSpec, PodTemplateSpec, StringMap } from './api/types';
+import type {
+  Container,
+  PersistentVolumeClaim,
+  PodSpec,
+  PodTemplateSpec,
+  StatefulSetSpec,
+  StringMap,
+} from './api/types';
 import { fieldAt, isObject, type Json, type JsonObject } from './json';
 import { labelsOf } from './metadata';
 import { isOwn, type Type } from './registered';
@@ -59,3 +66,12 @@ export const claimTemplates = (set: JsonObject | undefined): readonly Persistent
 
 /** Whether the manifest has the field at all, even as null. Otherwise it leaves the count to an autoscaler. */
 export const hasReplicasField = ({ spec }: JsonObject): boolean => isObject(spec) && spec.replicas !== undefined;
+
+/** Also fits a Deployment, for the fields that both kinds have. */
+export const setSpec = (set: JsonObject | undefined): StatefulSetSpec => typed(set?.spec, 'StatefulSetSpec');
+
+/** The init containers, and then the containers. */
+export const containersInStartOrder = ({ initContainers = [], containers }: PodSpec): Container[] => [
+  ...initContainers,
+  ...containers,
+];

@@ -69,10 +69,10 @@ describe.each(TOOLS)('a subchart under $tool, from an input without Secrets', ({
   });
 
   test('without the marks, plan warns against the steps', () => {
-    const { handoverOf } = handover;
+    const { planHandover } = handover;
     const spy = jest
-      .spyOn(handover, 'handoverOf')
-      .mockImplementation((...args) => ({ ...handoverOf(...args), marks: {} }));
+      .spyOn(handover, 'planHandover')
+      .mockImplementation((...args) => ({ ...planHandover(...args), marks: {} }));
     const {
       exitCode,
       judgement: { failures },

@@ -1,19 +1,18 @@
 /** Asks `plan` about the cluster after the old owner has let go. */
-import { type Answer, failuresOf, readObjects } from './judgement';
+import { type PlanJudgement, failuresOf, readObjects } from './judgement';
 import { plural } from '../../base/format';
 import type { ClusterOptions } from '../../environment/options';
 import type { Applier } from '../../manifest/applier';
+import { annotationsOf, withMetadata } from '../../manifest/metadata';
 import type { JsonObject } from '../../manifest/objects';
-import { object } from '../../manifest/values';
 import { plan } from '../../plan';
 import { fateOf } from '../../plan/tools/fate';
 import { removalOf } from '../../plan/tools/removal';
-import { maySelect } from '../release/labels';
+import { maySelect, selectsPodsOf } from '../release/labels';
 import { titleOf } from '../release/ledger';
 import { ownerTitle } from '../release/owner';
 import { distinct, isAmong, isSameObject, namedBy, type Reference, referenceTo } from '../release/references';
 import { applierOf, type Handover } from '../steps/handover';
-import { selectsPodsOf } from '../translate/workload';
 
 /** The owner during the last steps, with the settings under which it deletes the most. */
 function lastApplier({ release: { owner, sets }, isAlone }: Handover): Applier {
@@ -23,7 +22,7 @@ function lastApplier({ release: { owner, sets }, isAlone }: Handover): Applier {
 }
 
 /** @param replacing the new objects that have the name of an old one, and so may count as the owner's */
-export function judgeEnd(handover: Handover, replacing: readonly JsonObject[], where: ClusterOptions): Answer {
+export function judgeEnd(handover: Handover, replacing: readonly JsonObject[], cluster: ClusterOptions): PlanJudgement {
   const {
     release,
     release: { owner, namespace },
@@ -36,25 +35,24 @@ export function judgeEnd(handover: Handover, replacing: readonly JsonObject[], w
   const applier = lastApplier(handover);
   const removal = isAlone ? removalOf(applier, undefined, (each) => each) : undefined;
   const live = (reference: Reference, raw: JsonObject = {}): JsonObject => {
-    const metadata = object(raw, 'metadata');
-    const annotations = { ...object(metadata, 'annotations'), ...(isAmong(reference, marked) && marks) };
-    return { ...raw, metadata: { ...metadata, namespace: reference.namespace, annotations } };
+    const annotations = { ...annotationsOf(raw), ...(isAmong(reference, marked) && marks) };
+    return withMetadata(raw, { namespace: reference.namespace, annotations });
   };
   const leaving = [...replacing.map((raw) => ({ ...referenceTo(raw, namespace), raw })), ...others];
   // An object that the input lacks may be the owner's, too. The application's own stay in its manifests.
   const unseen = leaving
     .flatMap((each) => namedBy(each.raw, each.namespace))
-    .filter((each) => !isAmong(each, release.all) && isAmong(each, handover.parts.named));
+    .filter((reference) => !isAmong(reference, release.all) && isAmong(reference, handover.parts.named));
   const needed = distinct([...leaving, ...unseen]);
-  const deleted = needed.filter((each) => fateOf(live(each), applier, removal).isDeleted);
+  const deleted = needed.filter((reference) => fateOf(live(reference), applier, removal).isDeleted);
 
-  const staying = rest.map((each) => live(each, each.raw));
+  const staying = rest.map((object) => live(object, object.raw));
   const before = { ...readObjects([...staying, ...leaving.map((each) => live(each, each.raw))], 'cluster'), applier };
   const after = { ...readObjects(staying, 'release'), applier: isAlone ? undefined : applier };
   const failures = [
-    ...deleted.map((each) => `${titleOf(each)} would be deleted when ${ownerTitle(owner)} lets go.`),
+    ...deleted.map((reference) => `${titleOf(reference)} would be deleted when ${ownerTitle(owner)} lets go.`),
     ...lostServices(handover, replacing),
-    ...failuresOf(plan(before, after, where)),
+    ...failuresOf(plan(before, after, cluster)),
   ];
   const goesOn = rest.length === 0 ? '' : `, it keeps ${plural(rest.length, 'other object')}`;
   const holds =
@@ -70,7 +68,7 @@ function lostServices({ release: { objects, sets: old } }: Handover, replacing: 
     .filter((service) => old.some(({ raw }) => selectsPodsOf(service, raw)))
     .filter((service) => {
       const now = replacing.find((raw) => isSameObject(referenceTo(raw, service.namespace), service)) ?? service.raw;
-      return !sets.some((raw) => maySelect(object(object(now, 'spec'), 'selector'), { raw }));
+      return !sets.some((raw) => maySelect(now, raw));
     })
     .map((service) => `${titleOf(service)} would lead to no pod, so its clients would not find the database.`);
 }

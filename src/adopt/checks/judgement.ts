@@ -3,18 +3,19 @@
  */
 import { inProse, plural } from '../../base/format';
 import type { ClusterOptions } from '../../environment/options';
+import { typed } from '../../manifest/api/typed';
+import { objectName } from '../../manifest/metadata';
 import type { JsonObject } from '../../manifest/objects';
 import { readManifests, type ReadResult } from '../../manifest/read';
-import { object } from '../../manifest/values';
+import { claimNames, podSpec, setSpec } from '../../manifest/workloads';
 import { plan, type Plan } from '../../plan';
 import { affectedBy, errorText, failsRun } from '../../plan/report';
 import { prove } from '../../prove';
 import { without } from '../release/plain';
 import type { Migration } from '../steps/migration';
-import { nameOf } from '../translate/workload';
 
 export interface Judgement {
-  /** What was looked at and holds, each in a sentence. */
+  /** The checks that pass, each in a sentence. */
   readonly holds: readonly string[];
   /** Reasons not to take the steps. */
   readonly failures: readonly string[];
@@ -34,57 +35,54 @@ export interface Sides {
 const isSet = ({ kind }: JsonObject): boolean => kind === 'StatefulSet';
 
 /** @param end the answer about the time after the last step */
-export function judge(migration: Migration, sides: Sides, end: Answer, where: ClusterOptions): Judgement {
+export function judge(migration: Migration, sides: Sides, end: PlanJudgement, cluster: ClusterOptions): Judgement {
   // A step adds these passwords. The value is `random` in base64.
-  const staying = sides.staying.map((each) => {
+  const staying = sides.staying.map((object) => {
     const keys = migration.generated
-      .filter(({ secret }) => each.kind === 'Secret' && secret === nameOf(each))
+      .filter(({ secret }) => object.kind === 'Secret' && secret === objectName(object))
       .map(({ key }) => [key, 'cmFuZG9t']);
-    return keys.length === 0 ? each : { ...each, data: { ...object(each, 'data'), ...Object.fromEntries(keys) } };
+    return keys.length === 0
+      ? object
+      : { ...object, data: { ...typed(object, 'Secret').data, ...Object.fromEntries(keys) } };
   });
   const read = (objects: readonly JsonObject[]): ReadResult =>
     readObjects([...staying, ...objects], migration.manifest);
-  const between = (old: readonly JsonObject[], written: readonly JsonObject[]): Plan =>
-    plan(read(old), read(written), where);
+  const planChange = (before: readonly JsonObject[], after: readonly JsonObject[]): Plan =>
+    plan(read(before), read(after), cluster);
   const { holds, failures } = migration.isRolling
-    ? rolling(migration, sides, between)
-    : replacing(migration, sides, between);
-  const proof = proved(read(sides.new), migration.manifest, where);
+    ? judgeRolling(migration, sides, planChange)
+    : judgeReplacing(migration, sides, planChange);
+  const proof = judgeProof(read(sides.new), migration.manifest, cluster);
   return { ...proof, holds: [...holds, ...end.holds, ...proof.holds], failures: [...failures, ...end.failures] };
 }
 
 /** Judges new objects that replace none. */
-export const judgeAlone = (objects: readonly JsonObject[], manifest: string, where: ClusterOptions): Judgement =>
-  proved(readObjects(objects, manifest), manifest, where);
+export const judgeAlone = (objects: readonly JsonObject[], manifest: string, cluster: ClusterOptions): Judgement =>
+  judgeProof(readObjects(objects, manifest), manifest, cluster);
 
 export const readObjects = (objects: readonly JsonObject[], path: string): ReadResult =>
   readManifests([
-    { path, bytes: new TextEncoder().encode(objects.map((each) => JSON.stringify(each)).join('\n---\n')) },
+    { path, bytes: new TextEncoder().encode(objects.map((object) => JSON.stringify(object)).join('\n---\n')) },
   ]);
 
-function proved(read: ReadResult, manifest: string, where: ClusterOptions): Judgement {
-  const report = prove({ ...read, files: 1 }, where);
+function judgeProof(read: ReadResult, manifest: string, cluster: ClusterOptions): Judgement {
+  const report = prove({ ...read, files: 1 }, cluster);
   const cells = report.sets.flatMap((set) => set.cells);
-  const count = cells.filter(({ verdict }) => verdict === 'PROVED').length;
-  const errors = [
+  if (report.exitCode === 0) {
+    const count = cells.filter(({ verdict }) => verdict === 'PROVED').length;
+    return { holds: [`prove: the new manifest passes, with ${plural(count, 'proof')}.`], failures: [], findings: [] };
+  }
+  const diagnostics = [
     ...report.sets.flatMap((set) => set.diagnostics),
     ...cells.flatMap((cell) => cell.diagnostic ?? []),
-  ].filter(({ severity }) => severity === 'error');
-  return {
-    holds: report.exitCode === 0 ? [`prove: the new manifest passes, with ${plural(count, 'proof')}.`] : [],
-    failures: [],
-    findings:
-      report.exitCode === 0
-        ? []
-        : [
-            ...new Set(errors.map(({ rule, message }) => `${rule}: ${message}`)),
-            `For the details: npx cdk8s-stateful prove ${manifest}`,
-          ],
-  };
+  ];
+  const errors = diagnostics.filter(({ severity }) => severity === 'error');
+  const findings = new Set(errors.map(({ rule, message }) => `${rule}: ${message}`));
+  return { holds: [], failures: [], findings: [...findings, `For the details: npx cdk8s-stateful prove ${manifest}`] };
 }
 
-type Between = (old: readonly JsonObject[], written: readonly JsonObject[]) => Plan;
-export type Answer = Pick<Judgement, 'holds' | 'failures'>;
+type PlanChange = (before: readonly JsonObject[], after: readonly JsonObject[]) => Plan;
+export type PlanJudgement = Pick<Judgement, 'holds' | 'failures'>;
 
 const refusals = ({ sets, objects }: Plan): string[] =>
   [...sets.map((set) => ({ ...set, kind: 'StatefulSet' })), ...objects].flatMap(({ kind, name, errors }) =>
@@ -100,38 +98,39 @@ const unsettled = ({ sets }: Plan): string[] =>
 export const failuresOf = (planned: Plan): string[] =>
   affectedBy(planned).flatMap(({ name, consequences }) =>
     consequences
-      .filter((each) => failsRun(each) && each.rule !== 'rejected')
+      .filter((consequence) => failsRun(consequence) && consequence.rule !== 'rejected')
       .map(
         ({ headline, details }) => `${headline} ${name}: ${details.map(({ lines }) => lines.join(', ')).join('; ')}`,
       ),
   );
 
-function rolling({ hasTrial }: Migration, sides: Sides, between: Between): Answer {
-  const [forth, back] = [between(sides.old, sides.new), between(sides.new, sides.back)];
+function judgeRolling({ hasTrial }: Migration, sides: Sides, planChange: PlanChange): PlanJudgement {
+  const forth = planChange(sides.old, sides.new);
+  const back = planChange(sides.new, sides.back);
   const restarted = forth.sets.flatMap(({ deleted }) => deleted);
-  const failures = [
-    ...[forth, back].flatMap(refusals),
-    ...failuresOf(forth),
-    ...(hasTrial || restarted.length === 0 ? [] : [`${inProse(restarted)} would restart, although the images stay.`]),
-  ];
+  const failures = [...[forth, back].flatMap(refusals), ...failuresOf(forth)];
+  if (!hasTrial && restarted.length > 0) {
+    failures.push(`${inProse(restarted)} would restart, although the images stay.`);
+  }
   const pods = restarted.length === 0 ? 'no pod restarts' : `${plural(restarted.length, 'pod')} will restart`;
   const holds =
     `plan: Kubernetes ${forth.kubernetes} accepts the change and its reversal, no claim is deleted, ` + `and ${pods}.`;
   return { holds: failures.length > 0 ? [] : [holds], failures };
 }
 
-function replacing(migration: Migration, sides: Sides, between: Between): Answer {
-  const others = (objects: readonly JsonObject[]): JsonObject[] => objects.filter((each) => !isSet(each));
+function judgeReplacing(migration: Migration, sides: Sides, planChange: PlanChange): PlanJudgement {
+  const others = (objects: readonly JsonObject[]): JsonObject[] => objects.filter((object) => !isSet(object));
   // A step of the migration removes this policy first.
-  const retaining = sides.old.map((each) =>
-    isSet(each) ? { ...each, spec: without(object(each, 'spec'), ['persistentVolumeClaimRetentionPolicy']) } : each,
+  const retaining = sides.old.map((object) =>
+    isSet(object) ? { ...object, spec: without(setSpec(object), ['persistentVolumeClaimRetentionPolicy']) } : object,
   );
-  const stops = [between(retaining, others(sides.old)), between(sides.new, others(sides.new))];
-  const [forth, back] = [between(others(sides.old), sides.new), between(others(sides.new), sides.back)];
+  const stops = [planChange(retaining, others(sides.old)), planChange(sides.new, others(sides.new))];
+  const forth = planChange(others(sides.old), sides.new);
+  const back = planChange(others(sides.new), sides.back);
   const deleted = stops.flatMap(({ sets }) => sets.flatMap(({ claims }) => claims.deleted));
   const mounted = [
     ...forth.sets.flatMap(({ claims }) => claims.created),
-    ...(JSON.stringify(migration.new).match(/(?<="claimName":")[^"]+/g) ?? []),
+    ...migration.new.flatMap((set) => claimNames(podSpec(set))),
   ];
   const failures = [
     ...[forth, back].flatMap(refusals),

@@ -20,7 +20,7 @@ export interface Adopter {
 /** Ends the command without a file. The message names the obstacle, and what to do instead. */
 export class CannotAdopt extends Error {}
 
-/** Each set becomes a StatefulWorkload with other pods. Fields that stay as they are need no mark in the account. */
+/** Each set becomes a StatefulWorkload with other pods. Fields that stay as they are need no mark in the ledger. */
 export interface AsWorkload extends Pick<AsDatabase, 'dataPath' | 'steps' | 'notTried'> {
   /** The whole new StatefulSets, in the order in which they replace the old ones. */
   readonly sets: readonly { readonly server: ChartWorkload; readonly set: JsonObject }[];
@@ -33,7 +33,7 @@ export interface AsWorkload extends Pick<AsDatabase, 'dataPath' | 'steps' | 'not
 /** The fallback without a tested migration: an empty database with the old settings. The user copies the data. */
 export interface AsEmptyDatabase extends Pick<AsDatabase, 'primary' | 'dataPath' | 'engine' | 'replicas' | 'props'> {
   /** The means of the engine to copy the data, in whole sentences. */
-  readonly ownMeans: string;
+  readonly manualCopyAdvice: string;
 }
 
 /** The sets become one StatefulDatabase. */

@@ -1,9 +1,12 @@
 /** The JSON patches that make a synthesized object equal to the wanted one. They cover all that has no property. */
-import { call, type Code, method, type Statement, type Value } from './code';
-import { isObject, type Json, type JsonObject } from '../../manifest/objects';
+import { call, type Code, method, type Statement } from './code';
+import { Container } from '../../manifest/api/types';
+import { compare, Pair, same } from '../../manifest/compare';
+import { isObject, Json, JsonObject, objectOrEmpty } from '../../manifest/json';
+import { metadataOf } from '../../manifest/metadata';
 import { parseQuantity } from '../../manifest/quantity';
-import { list, object, same } from '../../manifest/values';
-import { plain, without } from '../release/plain';
+import { podSpec, setSpec } from '../../manifest/workloads';
+import { withoutDefaults, without } from '../release/plain';
 
 export interface Patch {
   readonly path: readonly (string | number)[];
@@ -14,47 +17,60 @@ export interface Patch {
 export const pointer = (path: Patch['path']): string =>
   path.map((key) => `/${String(key).replaceAll('~', '~0').replaceAll('/', '~1')}`).join('');
 
-export const add = (path: Patch['path'], value: Value): Code => call('JsonPatch.add', pointer(path), value);
-
 /** @param target an ApiObject */
 export function patchStatement(target: Code, patches: readonly Patch[], comment?: string): Statement[] {
-  const codes = patches.map(({ path, value }) =>
-    value === undefined
-      ? call('JsonPatch.remove', pointer(path))
-      : // In a list, `add` would insert.
-        call(typeof path.at(-1) === 'number' ? 'JsonPatch.replace' : 'JsonPatch.add', pointer(path), value as Value),
-  );
-  return codes.length === 0 ? [] : [{ code: method(target, 'addJsonPatch', ...codes), comment }];
+  if (patches.length === 0) return [];
+  return [{ code: method(target, 'addJsonPatch', ...patches.map(patchCode)), comment }];
 }
 
-/** The differences of the specs that change what the object does. */
-export const patchesBetween = (got: JsonObject, wanted: JsonObject): Patch[] =>
-  differences(comparable(got), comparable(wanted), ['spec'], plain(wanted).spec).filter(
-    ({ path, value }) =>
-      // cdk8s-plus names the namespace of the set in a term of an affinity, which is what a term without one means.
-      !(value === undefined && path.at(-1) === 'namespaces' && path.includes('podAntiAffinity')),
-  );
+function patchCode({ path, value }: Patch): Code {
+  if (value === undefined) return call('JsonPatch.remove', pointer(path));
+  // In a list, `add` would insert.
+  return call(typeof path.at(-1) === 'number' ? 'JsonPatch.replace' : 'JsonPatch.add', pointer(path), value);
+}
+
+/** `before` is the synthesized value, and `after` the wanted one, both as `comparable` spells them. */
+interface SpecPair extends Pair<string | number> {
+  /** The wanted value in its own spelling, for the patch. */
+  readonly original?: Json;
+}
+
+/** The differences of two sets' specs that change what they do. */
+export function patchesBetween(actual: JsonObject, wanted: JsonObject): Patch[] {
+  const specs: SpecPair = {
+    path: ['spec'],
+    before: comparable(actual),
+    after: comparable(wanted),
+    original: withoutDefaults(wanted).spec,
+  };
+  const patches = compare(specs, { isSame, children }).map(({ path, after, original }) => ({
+    path,
+    value: after === undefined ? undefined : original,
+  }));
+  return patches.filter((patch) => !removesOwnNamespace(patch));
+}
+
+/** cdk8s-plus names the namespace of the set in a term of an affinity, which is what a term without one means. */
+const removesOwnNamespace = ({ path, value }: Patch): boolean =>
+  value === undefined && path.at(-1) === 'namespaces' && path.includes('podAntiAffinity');
 
 /** The spec, with one spelling for values that the constructs spell in another way than people do. */
 function comparable(raw: JsonObject): JsonObject {
-  const spec = object(plain(raw), 'spec');
-  if (raw.kind !== 'StatefulSet') return spec;
-  const template = object(spec, 'template');
-  const pod = object(template, 'spec');
-  const containers = (field: string): JsonObject =>
-    pod[field] === undefined ? {} : { [field]: list(pod, field).map(withPortNumbers) };
-  const { runAsNonRoot, ...context } = object(pod, 'securityContext');
+  const set = withoutDefaults(raw);
+  const spec = setSpec(set);
+  const pod = podSpec(set);
+  const { runAsNonRoot, ...context } = pod.securityContext ?? {};
   const hasToken = pod.serviceAccountName === undefined && pod.automountServiceAccountToken === true;
   return {
     ...spec,
     serviceName: spec.serviceName || undefined,
     template: {
       // The controller ignores the name and the namespace of the template.
-      metadata: without(object(template, 'metadata'), ['name', 'namespace']),
+      metadata: without(metadataOf(spec.template), ['name', 'namespace']),
       spec: {
         ...without(pod, hasToken ? ['automountServiceAccountToken'] : []),
-        ...containers('containers'),
-        ...containers('initContainers'),
+        containers: pod.containers.map(withPortNumbers),
+        initContainers: pod.initContainers?.map(withPortNumbers),
         securityContext: { ...context, runAsNonRoot: runAsNonRoot || undefined },
       },
     },
@@ -62,70 +78,64 @@ function comparable(raw: JsonObject): JsonObject {
 }
 
 /** The number of a port that a probe or a hook names. */
-export const portNumber = (container: JsonObject, port: Json | undefined): Json | undefined =>
-  list(container, 'ports').find(({ name }) => name !== undefined && name === port)?.containerPort ?? port;
+export const portNumber = ({ ports = [] }: Pick<Container, 'ports'>, port: Json | undefined): Json | undefined =>
+  ports.find(({ name }) => name !== undefined && name === port)?.containerPort ?? port;
 
-function withPortNumbers(container: JsonObject): JsonObject {
-  const numbered = (value: Json | undefined): Json | undefined =>
-    !isObject(value)
-      ? value
-      : Object.fromEntries(
-          Object.entries(value).map(([key, item]) => [
-            key,
-            key === 'port' ? portNumber(container, item) : numbered(item),
-          ]),
-        );
-  return numbered(container) as JsonObject;
+function withPortNumbers(container: Container): JsonObject {
+  const replacePorts = (object: JsonObject): JsonObject => {
+    const fields = Object.entries(object).map(([key, value]) => {
+      if (key === 'port') return [key, portNumber(container, value)];
+      return [key, isObject(value) ? replacePorts(value) : value];
+    });
+    return Object.fromEntries(fields);
+  };
+  return replacePorts(container);
 }
 
-/** @param written `wanted` as it is to be written */
-function differences(
-  got: Json | undefined,
-  wanted: Json | undefined,
-  path: Patch['path'],
-  written: Json | undefined,
-): Patch[] {
-  if (isObject(got) && isObject(wanted)) {
-    return [...new Set([...Object.keys(wanted), ...Object.keys(got)])].flatMap((key) =>
-      differences(got[key], wanted[key], [...path, key], isObject(written) ? written[key] : undefined),
-    );
+function children({ path, before, after, original }: SpecPair): SpecPair[] | undefined {
+  if (isObject(before) && isObject(after)) {
+    const keys = new Set([...Object.keys(after), ...Object.keys(before)]);
+    return [...keys].map((key) => ({
+      path: [...path, key],
+      before: before[key],
+      after: after[key],
+      original: objectOrEmpty(original)[key],
+    }));
   }
-  if (Array.isArray(got) && Array.isArray(wanted) && Array.isArray(written)) {
-    // cdk8s-plus sorts the files of a volume.
-    if (
-      path.at(-1) === 'items' &&
-      got.length === wanted.length &&
-      wanted.every((item) => got.some((each) => same(each, item)))
-    )
-      return [];
-    const places = placesOf(got, wanted, path.at(-1) === 'volumes');
-    if (places !== undefined) {
-      return wanted.flatMap((item, index) =>
-        places[index] < 0
-          ? [{ path: [...path, '-'], value: written[index] }]
-          : differences(got[places[index]], item, [...path, places[index]], written[index]),
-      );
-    }
-  }
-  return isSame(got, wanted, path) ? [] : [{ path, value: wanted === undefined ? undefined : written }];
+  if (!Array.isArray(before) || !Array.isArray(after) || !Array.isArray(original)) return undefined;
+  return pairItems(before, after, path.at(-1) === 'volumes')?.map((position, index) => ({
+    path: [...path, position < 0 ? '-' : position],
+    before: before[position],
+    after: after[index],
+    original: original[index],
+  }));
 }
 
-const nameOf = (item: Json): Json | undefined =>
-  isObject(item) ? (item.name ?? object(item, 'metadata').name) : undefined;
+const listItemName = (item: Json): Json | undefined =>
+  isObject(item) ? (item.name ?? metadataOf(item).name) : undefined;
 
-/** For each wanted item, its index in `got`, or -1 if it can be appended. Undefined if the list has to be replaced. */
-function placesOf(got: readonly Json[], wanted: readonly Json[], inAnyOrder: boolean): number[] | undefined {
-  const places = wanted.map((item, index) =>
-    inAnyOrder ? got.findIndex((each) => nameOf(each) === nameOf(item)) : index < got.length ? index : -1,
+/** For each wanted item, its index in `actual`, or -1 if it can be appended. Undefined if the list has to be replaced. */
+function pairItems(actual: readonly Json[], wanted: readonly Json[], inAnyOrder: boolean): number[] | undefined {
+  const indexes = wanted.map((item, index) => {
+    if (inAnyOrder) return actual.findIndex((other) => listItemName(other) === listItemName(item));
+    return index < actual.length ? index : -1;
+  });
+  const found = indexes.filter((position) => position >= 0);
+  const areNamesakes = indexes.every(
+    (position, index) => position < 0 || listItemName(actual[position]) === listItemName(wanted[index]),
   );
-  const found = places.filter((place) => place >= 0);
-  const areNamesakes = places.every((place, index) => place < 0 || nameOf(got[place]) === nameOf(wanted[index]));
-  return new Set(found).size === got.length && areNamesakes ? places : undefined;
+  return new Set(found).size === actual.length && areNamesakes ? indexes : undefined;
 }
 
-function isSame(got: Json | undefined, wanted: Json | undefined, path: Patch['path']): boolean {
-  if (got === wanted) return true;
-  if (path.at(-1) !== 'sizeLimit' && path.at(-2) !== 'requests' && path.at(-2) !== 'limits') return false;
-  const [a, b] = [got, wanted].map((each) => parseQuantity(String(each)));
-  return typeof a !== 'string' && typeof b !== 'string' && a.nanos === b.nanos;
+function isSame({ path, before, after }: SpecPair): boolean {
+  if (before === after) return true;
+  if (path.at(-1) === 'items' && Array.isArray(before) && Array.isArray(after)) {
+    // cdk8s-plus sorts the files of a volume.
+    return before.length === after.length && after.every((item) => before.some((other) => same(other, item)));
+  }
+  const isQuantity = path.at(-1) === 'sizeLimit' || path.at(-2) === 'requests' || path.at(-2) === 'limits';
+  if (!isQuantity || typeof before === 'object' || typeof after === 'object') return false;
+  const first = parseQuantity(String(before));
+  const second = parseQuantity(String(after));
+  return typeof first !== 'string' && typeof second !== 'string' && first.nanos === second.nanos;
 }

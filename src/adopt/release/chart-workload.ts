@@ -1,9 +1,12 @@
-/** A StatefulSet of a release with the container of its server. Reading a setting through it enters the account. */
-import type { Account, Fate } from './ledger';
+/** A StatefulSet of a release with the container of its server. Its methods mark the settings in the ledger. */
+import { commandWords, CONTAINER_LISTS } from './fields';
+import type { Ledger, Fate } from './ledger';
 import { tagOf } from '../../images/reference';
+import { typed } from '../../manifest/api/typed';
+import { Container, EnvVar, PodSpec, StatefulSetSpec, Volume, VolumeMount } from '../../manifest/api/types';
 import type { Path } from '../../manifest/fields';
-import type { JsonObject, WrittenObject } from '../../manifest/objects';
-import { list, numberIf, object, text, textIf, texts } from '../../manifest/values';
+import type { WrittenObject } from '../../manifest/objects';
+import { podSpec, setSpec } from '../../manifest/workloads';
 
 export const POD: Path = ['spec', 'template', 'spec'];
 
@@ -18,17 +21,30 @@ export interface MountedFile {
   readonly path: string;
   /** Undefined if the ConfigMap is not in the input. */
   readonly text: string | undefined;
-  /** Enters one line or setting of the file into the account. */
+  /** Enters one line or setting of the file into the ledger. */
   note(setting: string, fate: Fate, words?: string): void;
+}
+
+/** The mount that holds a path of the container. */
+interface Mount {
+  /** Its index in `volumeMounts`. */
+  readonly index: number;
+  readonly name: string;
+  /** Absent for a claim template. */
+  readonly volume?: Volume;
+  /** The path within the volume. */
+  readonly within: string;
 }
 
 export class ChartWorkload {
   public readonly name: string;
   public readonly namespace: string;
   public readonly replicas: number;
-  public readonly spec: JsonObject;
-  public readonly pod: JsonObject;
-  public readonly container: JsonObject;
+  public readonly spec: StatefulSetSpec;
+  public readonly pod: PodSpec;
+  public readonly container: Container;
+  public readonly env: readonly EnvVar[];
+  public readonly volumeMounts: readonly VolumeMount[];
   public readonly containerName: string;
   public readonly image: string;
   /** Such as `17.6.0-debian-12-r4`. */
@@ -41,16 +57,18 @@ export class ChartWorkload {
     public readonly set: WrittenObject,
     index: number,
     public readonly objects: readonly WrittenObject[],
-    public readonly account: Account,
+    public readonly ledger: Ledger,
   ) {
     this.name = set.name;
     this.namespace = set.namespace;
-    this.spec = object(set.raw, 'spec');
-    this.replicas = numberIf(this.spec, 'replicas') ?? 1;
-    this.pod = object(object(this.spec, 'template'), 'spec');
-    this.container = list(this.pod, 'containers')[index];
-    this.containerName = text(this.container, 'name');
-    this.image = text(this.container, 'image');
+    this.spec = setSpec(set.raw);
+    this.replicas = this.spec.replicas ?? 1;
+    this.pod = podSpec(set.raw);
+    this.container = this.pod.containers[index];
+    this.env = this.container.env ?? [];
+    this.volumeMounts = this.container.volumeMounts ?? [];
+    this.containerName = this.container.name;
+    this.image = this.container.image ?? '';
     this.tag = tagOf(this.image);
     this.path = [...POD, 'containers', index];
   }
@@ -66,64 +84,66 @@ export class ChartWorkload {
 
   /** The command and the arguments of the server. */
   public get commandLine(): string[] {
-    return [...texts(this.container, 'command'), ...texts(this.container, 'args')];
+    return commandWords(this.container);
   }
 
   /** Marks a field of the container, such as `['args']`. */
   public mark(path: Path, fate: Fate, words = ''): void {
-    this.account.mark(this.set, [...this.path, ...path], fate, words);
+    this.ledger.mark(this.set, [...this.path, ...path], fate, words);
   }
 
   /** The literal value of the first of these variables that has one. Marks nothing. */
   public peek(...names: string[]): string | undefined {
-    const variables = [...list(this.container, 'env')].reverse();
-    return names
-      .map((name) => textIf(variables.find((each) => each.name === name) ?? {}, 'value'))
-      .find((value) => value !== undefined);
+    for (const name of names) {
+      // The last variable with a name counts.
+      const value = this.env.filter((variable) => variable.name === name).at(-1)?.value;
+      if (value !== undefined) return value;
+    }
+    return undefined;
   }
 
   /** The same, and marks the variables as taken over. */
   public take(...names: string[]): string | undefined {
-    this.each('env', (each) => names.includes(text(each, 'name')) && each.valueFrom === undefined, 'taken', '');
+    this.env.forEach(({ name, valueFrom }, index) => {
+      if (names.includes(name) && valueFrom === undefined) this.mark(['env', index], 'taken');
+    });
     return this.peek(...names);
   }
 
   /** Marks the variables whose whole name matches. */
-  public variables(names: RegExp, fate: Fate, words = ''): void {
+  public markVariables(names: RegExp, fate: Fate, words = ''): void {
     const whole = new RegExp(`^(?:${names.source})$`);
-    this.each('env', (each) => whole.test(text(each, 'name')), fate, words);
+    this.env.forEach(({ name }, index) => {
+      if (whole.test(name)) this.mark(['env', index], fate, words);
+    });
   }
 
   /** Marks the mounts whose path matches. A volume shares the fate of its mounts. */
-  public mounts(paths: RegExp, fate: Fate, words = ''): void {
-    this.each('volumeMounts', (each) => paths.test(posix(text(each, 'mountPath'))), fate, words);
+  public markMounts(paths: RegExp, fate: Fate, words = ''): void {
+    this.volumeMounts.forEach(({ mountPath }, index) => {
+      if (paths.test(normalizePath(mountPath))) this.mark(['volumeMounts', index], fate, words);
+    });
   }
 
   /** Marks the init containers and other containers whose name matches, and returns them. */
-  public containers(names: RegExp, fate: Fate, words = ''): JsonObject[] {
-    return ['initContainers', 'containers'].flatMap((field) =>
-      list(this.pod, field).filter((each, index) => {
-        const matches = each !== this.container && names.test(text(each, 'name'));
-        if (matches) this.account.mark(this.set, [...POD, field, index], fate, words);
-        return matches;
-      }),
-    );
+  public markContainers(names: RegExp, fate: Fate, words = ''): Container[] {
+    const marked: Container[] = [];
+    for (const field of CONTAINER_LISTS) {
+      this.pod[field]?.forEach((container, index) => {
+        if (container === this.container || !names.test(container.name)) return;
+        this.ledger.mark(this.set, [...POD, field, index], fate, words);
+        marked.push(container);
+      });
+    }
+    return marked;
   }
 
   /** The Secret behind the first of these variables, or behind the file in NAME_FILE. Marks them as taken over. */
   public secret(...names: string[]): SecretKey | undefined {
     for (const name of names) {
-      const variable = list(this.container, 'env').find((each) => each.name === name) ?? {};
-      const reference = object(object(variable, 'valueFrom'), 'secretKeyRef');
-      const file = this.peek(`${name}_FILE`);
-      const found =
-        reference.key === undefined
-          ? file === undefined
-            ? undefined
-            : this.secretAt(file)
-          : { secret: text(reference, 'name'), key: text(reference, 'key') };
+      const found = this.secretOfVariable(name);
       if (found === undefined) continue;
-      this.variables(new RegExp(`${name}(?:_FILE)?`), 'taken');
+      this.markVariables(new RegExp(`${name}(?:_FILE)?`), 'taken');
       return found;
     }
     return undefined;
@@ -144,46 +164,51 @@ export class ChartWorkload {
 
   /** The same for a volume that only another container of the pod mounts. */
   public fileOfVolume(volume: string, key: string): MountedFile | undefined {
-    const name = text(
-      object(list(this.pod, 'volumes').find((each) => each.name === volume) ?? {}, 'configMap'),
-      'name',
-    );
-    return name === '' ? undefined : this.fileOf({ name, key }, key);
+    const name = this.volume(volume)?.configMap?.name;
+    return name ? this.fileOf({ name, key }, key) : undefined;
   }
 
   /** The files of the ConfigMaps that are mounted in this folder. Empty for one that is not in the input. */
   public filesIn(folder: string): MountedFile[] {
-    const { volume } = this.mountAt(`${folder}/any`) ?? { volume: {} };
-    const keys = Object.keys(
-      object(this.find('ConfigMap', text(object(volume, 'configMap'), 'name'))?.raw ?? {}, 'data'),
-    );
-    return keys.sort().flatMap((key) => this.file(`${folder}/${key}`) ?? []);
+    const name = this.mountAt(`${folder}/any`)?.volume?.configMap?.name ?? '';
+    const { data = {} } = typed(this.find('ConfigMap', name)?.raw, 'ConfigMap');
+    const keys = Object.keys(data).sort();
+    return keys.flatMap((key) => this.file(`${folder}/${key}`) ?? []);
+  }
+
+  public volume(name: string): Volume | undefined {
+    return this.pod.volumes?.find((volume) => volume.name === name);
   }
 
   public find(kind: string, name: string): WrittenObject | undefined {
-    return this.objects.find((each) => each.kind === kind && each.name === name);
+    return this.objects.find((object) => object.kind === kind && object.name === name);
   }
 
-  /** The innermost mount that holds a path, and the path within its volume. `volume` is empty for a claim template. */
-  public mountAt(path: string): { index: number; name: string; volume: JsonObject; within: string } | undefined {
-    const wanted = posix(path);
-    const [mount] = list(this.container, 'volumeMounts')
-      .map((each, index) => ({ each, index, at: posix(text(each, 'mountPath')) }))
-      .filter(({ at }) => `${wanted}/`.startsWith(`${at}/`))
-      .sort((a, b) => b.at.length - a.at.length);
+  /** The innermost mount that holds a path. */
+  public mountAt(path: string): Mount | undefined {
+    const wanted = normalizePath(path);
+    const [mount] = this.volumeMounts
+      .map(({ name, subPath = '', mountPath }, index) => ({ name, subPath, index, folder: normalizePath(mountPath) }))
+      .filter(({ folder }) => `${wanted}/`.startsWith(`${folder}/`))
+      .sort((a, b) => b.folder.length - a.folder.length);
     if (mount === undefined) return undefined;
-    const name = text(mount.each, 'name');
-    const volume = list(this.pod, 'volumes').find((each) => each.name === name) ?? {};
-    const within = posix(`/${text(mount.each, 'subPath')}/${wanted.slice(mount.at.length)}`).slice(1);
-    return { index: mount.index, name, volume, within };
+    const within = normalizePath(`/${mount.subPath}/${wanted.slice(mount.folder.length)}`).slice(1);
+    return { index: mount.index, name: mount.name, volume: this.volume(mount.name), within };
+  }
+
+  private secretOfVariable(name: string): SecretKey | undefined {
+    const reference = this.env.find((variable) => variable.name === name)?.valueFrom?.secretKeyRef;
+    if (reference?.key) return { secret: reference.name ?? '', key: reference.key };
+    const file = this.peek(`${name}_FILE`);
+    return file === undefined ? undefined : this.secretAt(file);
   }
 
   private fileOf(found: { readonly name: string; readonly key: string }, path: string): MountedFile | undefined {
     const configMap = this.find('ConfigMap', found.name);
-    const content = configMap && textIf(object(configMap.raw, 'data'), found.key);
+    const content = typed(configMap?.raw, 'ConfigMap').data?.[found.key];
     if (configMap !== undefined && content === undefined) return undefined;
     const note = (setting: string, fate: Fate, words = ''): void =>
-      this.account.note(configMap ?? this.set, `${found.key}: ${setting}`, fate, words, ['data', found.key]);
+      this.ledger.note(configMap ?? this.set, `${found.key}: ${setting}`, fate, words, ['data', found.key]);
     return { path, text: content, note };
   }
 
@@ -192,25 +217,19 @@ export class ChartWorkload {
     kind: 'secret' | 'configMap',
   ): { name: string; key: string; mount: number } | undefined {
     const mount = this.mountAt(path);
-    if (mount === undefined) return undefined;
-    const sources = [mount.volume, ...list(object(mount.volume, 'projected'), 'sources')]
-      .filter((each) => each[kind] !== undefined)
-      .map((each) => object(each, kind));
-    for (const source of sources) {
-      const items = list(source, 'items');
-      const key =
-        items.length === 0 ? mount.within : text(items.find((each) => each.path === mount.within) ?? {}, 'key');
-      if (key !== '') return { name: text(source, 'secretName') || text(source, 'name'), key, mount: mount.index };
+    if (mount?.volume === undefined) return undefined;
+    const { secret, configMap, projected } = mount.volume;
+    const direct = { configMap, secret: secret && { name: secret.secretName, items: secret.items } };
+    for (const source of [direct, ...(projected?.sources ?? [])]) {
+      const files = source[kind];
+      if (files === undefined) continue;
+      const { name = '', items = [] } = files;
+      const key = items.length === 0 ? mount.within : items.find((item) => item.path === mount.within)?.key;
+      if (key) return { name, key, mount: mount.index };
     }
     return undefined;
-  }
-
-  private each(field: string, matches: (item: JsonObject) => boolean, fate: Fate, words: string): void {
-    list(this.container, field).forEach((item, index) => {
-      if (matches(item)) this.mark([field, index], fate, words);
-    });
   }
 }
 
 /** A path without repeated slashes, and without one at its end. */
-const posix = (path: string): string => path.replace(/\/+/g, '/').replace(/\/$/, '');
+const normalizePath = (path: string): string => path.replace(/\/+/g, '/').replace(/\/$/, '');

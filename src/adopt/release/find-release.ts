@@ -1,14 +1,16 @@
 /** Finds the sets to adopt among the objects of the input, and the objects that belong to them. */
 import { ChartWorkload } from './chart-workload';
-import { bitnamiName, instanceOf, labelsOf, nameLabelOf } from './labels';
-import { Account } from './ledger';
-import { isOfOwner, type Owner, ownerOf } from './owner';
-import { plain } from './plain';
+import { bitnamiName, instanceOf, nameLabelOf } from './labels';
+import { Ledger } from './ledger';
+import { isOwnerKey, type Owner, ownerOf } from './owner';
+import { withoutDefaults } from './plain';
 import type { Release } from './release';
 import { inProse } from '../../base/format';
+import { typed } from '../../manifest/api/typed';
 import { groupedBy } from '../../manifest/grouped';
+import { annotationsOf, labelsOf, metadataOf } from '../../manifest/metadata';
 import type { JsonObject, WrittenObject } from '../../manifest/objects';
-import { list, object, podOf, text } from '../../manifest/values';
+import { podSpec, rawPodTemplate } from '../../manifest/workloads';
 import { ADOPTERS } from '../engines';
 import { type Adopter, CannotAdopt } from '../engines/adopter';
 
@@ -26,42 +28,42 @@ const PLACEHOLDER = 'dW5yZWFk';
 const DERIVED = ['Pod', 'ControllerRevision', 'Endpoints', 'EndpointSlice', 'Event', 'ReplicaSet'];
 
 /** Also the Jobs of a CronJob, and the records of Helm. */
-const isDerived = (each: WrittenObject): boolean =>
-  DERIVED.includes(each.kind) ||
-  labelsOf(each).owner === 'helm' ||
-  (each.kind === 'Job' && list(object(each.raw, 'metadata'), 'ownerReferences').length > 0);
+const isDerived = (object: WrittenObject): boolean =>
+  DERIVED.includes(object.kind) ||
+  labelsOf(object.raw).owner === 'helm' ||
+  (object.kind === 'Job' && (metadataOf(object.raw).ownerReferences ?? []).length > 0);
 
 /** @throws CannotAdopt unless the choice leads to one release */
-export function releaseIn(input: readonly WrittenObject[], choice: Choice): Release {
-  const written = new Map(
-    input.filter((each) => !isDerived(each)).map((each) => [cleaned(each, choice.namespace), each]),
+export function findRelease(input: readonly WrittenObject[], choice: Choice): Release {
+  const originals = new Map(
+    input.filter((object) => !isDerived(object)).map((object) => [cleanObject(object, choice.namespace), object]),
   );
-  const all = [...written.keys()];
+  const all = [...originals.keys()];
   // Only a live object has a uid.
   const ownerOfSet = (set: WrittenObject): Owner | undefined =>
-    ownerOf(set, object(written.get(set)!.raw, 'metadata').uid !== undefined);
+    ownerOf(set, metadataOf(originals.get(set)!.raw).uid !== undefined);
   const groups = new Map(
     all
       .filter(isSet)
       .sort((a, b) => (a.name < b.name ? -1 : 1))
-      .map((set) => [set, groupOf(set, ownerOfSet(set))]),
+      .map((set) => [set, groupKey(set, ownerOfSet(set))]),
   );
-  const chosen = chosenOf(groups, choice.set, all);
+  const chosen = chooseSets(groups, choice.set, all);
   const [first] = chosen;
-  for (const set of chosen) requireNoOwner(written.get(set)!);
-  const objects = all.filter((each) => each.namespace === first.namespace);
-  const account = new Account();
-  const templateOf = (set: WrittenObject): JsonObject => object(object(written.get(set)!.raw, 'spec'), 'template');
-  const release = { namespace: first.namespace, all, objects, templateOf, owner: ownerOfSet(first), account };
-  const adopter = serverIn(first)?.adopter;
+  for (const set of chosen) requireNoOwner(originals.get(set)!);
+  const objects = all.filter((object) => object.namespace === first.namespace);
+  const ledger = new Ledger();
+  const templateOf = (set: WrittenObject): JsonObject => rawPodTemplate(originals.get(set)!.raw) ?? {};
+  const release = { namespace: first.namespace, all, objects, templateOf, owner: ownerOfSet(first), ledger };
+  const adopter = findServer(first)?.adopter;
   if (adopter === undefined) return { ...release, sets: chosen };
-  const sets = [...groups.keys()].filter((each) => groups.get(each) === groups.get(first));
-  const servers = sets.map((set) => new ChartWorkload(set, serverIn(set)!.index, objects, account));
+  const sets = [...groups.keys()].filter((object) => groups.get(object) === groups.get(first));
+  const servers = sets.map((set) => new ChartWorkload(set, findServer(set)!.index, objects, ledger));
   return { ...release, sets, bitnami: { adopter, servers } };
 }
 
 /** @throws CannotAdopt unless the sets with this name, or all sets, are of one group */
-function chosenOf(
+function chooseSets(
   groups: ReadonlyMap<WrittenObject, string>,
   wanted: string | undefined,
   all: readonly WrittenObject[],
@@ -73,7 +75,9 @@ function chosenOf(
   const names = (some: readonly WrittenObject[]): string =>
     inProse(some.slice(0, 10).map(({ namespace, name }) => `${namespace}/${name}`));
   if (chosen.length === 0) {
-    const server = all.find((each) => each.kind === 'Deployment' && isWanted(each) && serverIn(each) !== undefined);
+    const server = all.find(
+      (object) => object.kind === 'Deployment' && isWanted(object) && findServer(object) !== undefined,
+    );
     if (server !== undefined) {
       throw new CannotAdopt(
         `the input has no StatefulSet for the server of Deployment ${server.name}, and this ` +
@@ -88,7 +92,7 @@ function chosenOf(
   }
   const firsts = [...groupedBy(chosen, (set) => groups.get(set)!).values()].map(([set]) => set);
   if (firsts.length === 1) return chosen;
-  const isOne = firsts.every((each) => instanceOf(each) !== undefined && instanceOf(each) === instanceOf(firsts[0]));
+  const isOne = firsts.every((first) => instanceOf(first) !== undefined && instanceOf(first) === instanceOf(firsts[0]));
   const count = isOne
     ? `the release ${instanceOf(firsts[0])} has ${firsts.length} groups of servers`
     : `the input has ${firsts.length} releases`;
@@ -96,47 +100,51 @@ function chosenOf(
 }
 
 function requireNoOwner({ raw, name }: WrittenObject): void {
-  const [owner] = list(object(raw, 'metadata'), 'ownerReferences');
+  const [owner] = metadataOf(raw).ownerReferences ?? [];
   if (owner === undefined) return;
   throw new CannotAdopt(
-    `StatefulSet ${name} belongs to ${text(owner, 'kind')} ${text(owner, 'name')}, whose operator ` +
+    `StatefulSet ${name} belongs to ${owner?.kind ?? ''} ${owner?.name ?? ''}, whose operator ` +
       'would undo each change. Remove that object first, as its operator describes, or choose another set with --set',
   );
 }
 
-function cleaned(each: WrittenObject, otherwise = each.namespace): WrittenObject {
-  const { apiVersion, kind, name } = each;
-  const namespace = text(object(each.raw, 'metadata'), 'namespace') || otherwise;
-  const raw = plain(each.raw);
-  // Only the keys of a Secret get beyond this point.
-  const keys = (field: string): JsonObject =>
-    Object.fromEntries(Object.keys(object(raw, field)).map((key) => [key, PLACEHOLDER]));
-  const metadata = { ...object(raw, 'metadata'), annotations: ownerMarks(raw) };
-  const kept =
-    kind === 'Secret' ? { apiVersion, kind, metadata, data: { ...keys('data'), ...keys('stringData') } } : raw;
-  return { apiVersion, kind, name, namespace, raw: kept, at: (...path) => each.at(...path) };
+function cleanObject(object: WrittenObject, otherwise = object.namespace): WrittenObject {
+  const { apiVersion, kind, name } = object;
+  const namespace = metadataOf(object.raw).namespace || otherwise;
+  const raw = withoutDefaults(object.raw);
+  const kept = kind === 'Secret' ? { apiVersion, kind, ...redactSecret(raw) } : raw;
+  return { apiVersion, kind, name, namespace, raw: kept, at: (...path) => object.at(...path) };
 }
 
-/** Other annotations of a Secret may have its values. */
-const ownerMarks = (raw: JsonObject): JsonObject =>
-  Object.fromEntries(Object.entries(object(object(raw, 'metadata'), 'annotations')).filter(([key]) => isOfOwner(key)));
+/** Keeps only the keys of a Secret, and the annotations of its owner. Other annotations may have its values. */
+function redactSecret(raw: JsonObject): JsonObject {
+  const { metadata, data, stringData } = typed(raw, 'Secret');
+  const marks = Object.entries(annotationsOf(raw)).filter(([key]) => isOwnerKey(key));
+  const keys = Object.keys({ ...data, ...stringData });
+  return {
+    metadata: { ...metadata, annotations: Object.fromEntries(marks) },
+    data: Object.fromEntries(keys.map((key) => [key, PLACEHOLDER])),
+  };
+}
 
-const isSet = (each: WrittenObject): boolean =>
-  each.apiVersion === 'apps/v1' &&
-  (each.kind === 'StatefulSet' || (each.kind === 'Deployment' && serverIn(each)?.adopter.hasDeployments === true));
+const isSet = (object: WrittenObject): boolean =>
+  object.apiVersion === 'apps/v1' &&
+  (object.kind === 'StatefulSet' ||
+    (object.kind === 'Deployment' && findServer(object)?.adopter.hasDeployments === true));
 
-function serverIn(set: WrittenObject): { adopter: Adopter; index: number } | undefined {
-  return list(podOf(set.raw), 'containers').flatMap((container, index) =>
-    ADOPTERS.filter(({ images }) => images.includes(bitnamiName(container) ?? '')).map((adopter) => ({
-      adopter,
-      index,
-    })),
-  )[0];
+/** The index of the first container that runs a known image of Bitnami. */
+function findServer(set: WrittenObject): { adopter: Adopter; index: number } | undefined {
+  for (const [index, container] of podSpec(set.raw).containers.entries()) {
+    const image = bitnamiName(container) ?? '';
+    const adopter = ADOPTERS.find(({ images }) => images.includes(image));
+    if (adopter) return { adopter, index };
+  }
+  return undefined;
 }
 
 /** The sets of one chart of Bitnami are adopted together, and so are the other sets of one owner in a namespace. */
-function groupOf(set: WrittenObject, owner: Owner | undefined): string {
-  const adopter = serverIn(set)?.adopter;
+function groupKey(set: WrittenObject, owner: Owner | undefined): string {
+  const adopter = findServer(set)?.adopter;
   const chart = adopter && [adopter.images, instanceOf(set) ?? set.name, nameLabelOf(set)];
   return JSON.stringify([set.namespace, owner, chart]);
 }

@@ -1,16 +1,14 @@
 /** The images that pods can still pull when they come to a node without a copy. */
 import { POD } from './chart-workload';
-import { podSpecOf } from './references';
+import { CONTAINER_LISTS } from './fields';
 import type { Release } from './release';
 import { tagOf } from '../../images/reference';
 import { isMissingInLegacy, withdrawalOf } from '../../images/registries';
+import { typed } from '../../manifest/api/typed';
 import type { Path } from '../../manifest/fields';
+import { isObject, Json } from '../../manifest/json';
 import type { JsonObject, WrittenObject } from '../../manifest/objects';
-import { list, text } from '../../manifest/values';
-
-const FIELDS = ['initContainers', 'containers'];
-
-export const containersOf = (raw: JsonObject): JsonObject[] => FIELDS.flatMap((field) => list(podSpecOf(raw), field));
+import { podSpec, rawPodTemplate } from '../../manifest/workloads';
 
 /** The same image where a registry has it. A lost one keeps its name, under which nodes may have a copy. */
 function pullable(image: string): string {
@@ -19,32 +17,34 @@ function pullable(image: string): string {
   return image.includes('bitnami/') ? image.replace('bitnami/', 'bitnamilegacy/') : withdrawal.instead;
 }
 
-export function withPullableImages(raw: JsonObject): JsonObject {
-  const containers = containersOf(raw);
-  return JSON.parse(
-    JSON.stringify(raw, (_key, value) =>
-      containers.includes(value) ? { ...value, image: pullable(text(value, 'image')) } : value,
-    ),
-  );
+/** A copy of a workload with images that can be pulled. All other fields stay exactly as they are. */
+export function withPullableImages(workload: JsonObject): JsonObject {
+  const pod = rawPodTemplate(workload)?.spec;
+  const containers = isObject(pod) ? CONTAINER_LISTS.flatMap((field) => pod[field]) : [];
+  const replace = (_key: string, value: Json): Json => {
+    if (!isObject(value) || !containers.includes(value)) return value;
+    return { ...value, image: pullable(typed(value, 'Container').image ?? '') };
+  };
+  return JSON.parse(JSON.stringify(workload, replace));
 }
 
 const LOST = 'it is gone from docker.io/bitnami, and bitnamilegacy lacks the tags of Debian 10 and older';
 const PUSH = 'Push the copy of a node to a registry of yours';
 
 function eachImage(set: WrittenObject, visit: (image: string, path: Path, field: string) => void): void {
-  for (const field of FIELDS) {
-    list(podSpecOf(set.raw), field).forEach((each, index) =>
-      visit(text(each, 'image'), [...POD, field, index, 'image'], `${field}[${text(each, 'name')}].image`),
+  for (const field of CONTAINER_LISTS) {
+    (podSpec(set.raw)[field] ?? []).forEach((container, index) =>
+      visit(container.image ?? '', [...POD, field, index, 'image'], `${field}[${container.name}].image`),
     );
   }
 }
 
 /** For sets that get other images, and need the old ones only for a rollback. */
-export function noteImagesOfWayBack({ sets, account }: Release): void {
+export function noteRollbackImages({ sets, ledger }: Release): void {
   for (const set of sets) {
     eachImage(set, (image, path, field) => {
       if (isMissingInLegacy(image)) {
-        account.note(
+        ledger.note(
           set,
           field,
           'open',
@@ -53,7 +53,7 @@ export function noteImagesOfWayBack({ sets, account }: Release): void {
           path,
         );
       } else if (/^(?:latest)?$/.test(tagOf(image)) && !image.includes('@')) {
-        account.note(
+        ledger.note(
           set,
           field,
           'open',
@@ -67,14 +67,14 @@ export function noteImagesOfWayBack({ sets, account }: Release): void {
 }
 
 /** For sets that keep their images. */
-export function noteWithdrawnImages({ sets, account }: Release): void {
+export function noteWithdrawnImages({ sets, ledger }: Release): void {
   for (const set of sets) {
     eachImage(set, (image, path) => {
       if (withdrawalOf(image) === undefined) return;
       const remedy = isMissingInLegacy(image)
         ? `${LOST}. ${PUSH}`
         : `${withdrawalOf(image)!.why}. After the steps, write ${pullable(image)}`;
-      account.mark(
+      ledger.mark(
         set,
         path,
         'open',

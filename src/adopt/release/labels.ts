@@ -1,37 +1,46 @@
-/** Readers for the origin of objects: their labels, pod templates and images. */
+/** The release, chart and image that an object comes from, by its labels. */
+import { serviceSpec } from './fields';
 import { repositoryOf } from '../../images/reference';
-import type { JsonObject, WrittenObject } from '../../manifest/objects';
-import { list, object, text, textIf } from '../../manifest/values';
-
-export const labelsOf = ({ raw }: WrittenObject): JsonObject => object(object(raw, 'metadata'), 'labels');
-export const annotationsOf = ({ raw }: WrittenObject): JsonObject => object(object(raw, 'metadata'), 'annotations');
-export const podLabelsOf = (set: JsonObject): { [key: string]: string } =>
-  object(object(object(object(set, 'spec'), 'template'), 'metadata'), 'labels') as { [key: string]: string };
+import { Container } from '../../manifest/api/types';
+import { JsonObject } from '../../manifest/json';
+import { annotationOf, labelOf } from '../../manifest/metadata';
+import { WrittenObject } from '../../manifest/objects';
+import { serviceSelects } from '../../manifest/selector';
+import { podLabels } from '../../manifest/workloads';
 
 /** Whether the selector of a Service matches the pods of a set, apart from labels that they get while they run. */
-export function maySelect(selector: JsonObject, { raw }: Pick<WrittenObject, 'raw'>): boolean {
-  const [wanted, labels] = [Object.entries(selector), podLabelsOf(raw)];
+export function maySelect(service: JsonObject, set: JsonObject): boolean {
+  const wanted = Object.entries(serviceSpec(service).selector ?? {});
+  const labels = podLabels(set);
   return (
     wanted.some(([key, value]) => labels[key] === value) &&
     wanted.every(([key, value]) => (labels[key] ?? value) === value)
   );
 }
 
-/** Charts before Helm 3 have the labels `release` and `chart`. */
-export const instanceOf = (each: WrittenObject): string | undefined =>
-  textIf(annotationsOf(each), 'meta.helm.sh/release-name') ??
-  textIf(labelsOf(each), 'app.kubernetes.io/instance') ??
-  textIf(labelsOf(each), 'release');
-export const nameLabelOf = (each: WrittenObject): string | undefined =>
-  textIf(labelsOf(each), 'app.kubernetes.io/name') ?? textIf(labelsOf(each), 'app');
-export const chartOf = (each: WrittenObject): string | undefined =>
-  textIf(labelsOf(each), 'helm.sh/chart') ?? textIf(labelsOf(each), 'chart');
+/** Whether an object is a Service that selects all pods of a set. */
+export const selectsPodsOf = (service: WrittenObject, set: JsonObject): boolean =>
+  service.kind === 'Service' &&
+  service.apiVersion === 'v1' &&
+  serviceSelects(serviceSpec(service.raw).selector, podLabels(set));
+
+/** The name of the release. Charts before Helm 3 have the labels `release` and `chart`. */
+export const instanceOf = ({ raw }: WrittenObject): string | undefined =>
+  annotationOf(raw, 'meta.helm.sh/release-name') ??
+  labelOf(raw, 'app.kubernetes.io/instance') ??
+  labelOf(raw, 'release');
+
+export const nameLabelOf = ({ raw }: WrittenObject): string | undefined =>
+  labelOf(raw, 'app.kubernetes.io/name') ?? labelOf(raw, 'app');
+
+export const chartOf = ({ raw }: WrittenObject): string | undefined =>
+  labelOf(raw, 'helm.sh/chart') ?? labelOf(raw, 'chart');
 
 /** The name below `bitnami/`, also in a mirror. A copy under another path is known by a variable of the charts. */
-export function bitnamiName(container: JsonObject): string | undefined {
-  const parts = repositoryOf(text(container, 'image')).split('/');
+export function bitnamiName({ image = '', env = [] }: Container): string | undefined {
+  const parts = repositoryOf(image).split('/');
   const isBitnami =
     /^bitnami(?:legacy|secure)?$/.test(parts.at(-2) ?? '') ||
-    (parts[0] !== 'library' && list(container, 'env').some(({ name }) => name === 'BITNAMI_DEBUG'));
+    (parts[0] !== 'library' && env.some(({ name }) => name === 'BITNAMI_DEBUG'));
   return isBitnami ? parts.at(-1)!.replace(/^bitnami-/, '') : undefined;
 }

@@ -4,7 +4,8 @@
  */
 import type { Location } from '../../manifest/diagnostic';
 import type { Path } from '../../manifest/fields';
-import { isObject, type Json, type WrittenObject } from '../../manifest/objects';
+import { isObject, Json } from '../../manifest/json';
+import { WrittenObject } from '../../manifest/objects';
 
 export type Fate =
   /** The new objects have it, too. */
@@ -35,7 +36,7 @@ interface Marks {
 
 const UNKNOWN = 'the construct has no such setting. If you need it, add it with a JSON patch';
 
-export class Account {
+export class Ledger {
   private readonly marks = new Map<WrittenObject, Marks>();
   private readonly notes = new Map<string, Entry>();
 
@@ -85,14 +86,15 @@ function walk(
     return [{ object: titleOf(object), field: short, fate, words, where: object.at(...path) }];
   }
   const children = Array.isArray(value)
-    ? value.map((item, index) => [index, item, `[${keyOf(item) ?? index}]`] as const)
+    ? value.map((item, index) => [index, item, `[${itemName(item) ?? index}]`] as const)
     : Object.entries(value).map(([key, item]) => [key, item, `.${key}`] as const);
   return children.flatMap(([key, item, suffix]) =>
     item === undefined ? [] : walk(object, item, [...path, key], field + suffix, marks.below.get(key), mark),
   );
 }
 
-function keyOf(item: Json): string | undefined {
+/** Identifies an item of a list: a mount by its path, and others by their name. */
+export function itemName(item: Json): string | undefined {
   const key = isObject(item) ? (item.mountPath ?? item.name) : undefined;
   return typeof key === 'string' ? key : undefined;
 }

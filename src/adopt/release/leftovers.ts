@@ -1,14 +1,16 @@
 /** Divides the objects that the program does not have: those of the database, and the rest of the release. */
-import { annotationsOf, chartOf, instanceOf, labelsOf, maySelect, nameLabelOf, podLabelsOf } from './labels';
+import { serviceSpec } from './fields';
+import { chartOf, instanceOf, maySelect, nameLabelOf } from './labels';
 import { titleOf } from './ledger';
 import { isSameOwner, markedOwnerOf } from './owner';
 import { distinct, isAmong, namedBy, type Reference } from './references';
 import type { Release } from './release';
+import { typed } from '../../manifest/api/typed';
+import { annotationsOf, labelsOf, objectName } from '../../manifest/metadata';
 import type { JsonObject, LabelSelector, WrittenObject } from '../../manifest/objects';
 import { selects } from '../../manifest/selector';
-import { list, object, objectIf, podOf } from '../../manifest/values';
+import { claimTemplates, podLabels, podSpec } from '../../manifest/workloads';
 import { secretOf } from '../../plan/rules/pods/needs';
-import { nameOf } from '../translate/workload';
 
 export interface Leftover {
   readonly object: string;
@@ -33,118 +35,128 @@ export const LIVE_INPUT =
 /** Whether an object is a Service, NetworkPolicy, budget or autoscaler of a set, or a binding of its account. */
 function appliesTo({ kind, raw, namespace }: WrittenObject, set: WrittenObject): boolean {
   if (namespace !== set.namespace) return false;
-  const [spec, labels] = [object(raw, 'spec'), podLabelsOf(set.raw)];
-  const [selector, target] = [object(spec, 'selector'), object(spec, 'scaleTargetRef')];
-  if (kind === 'Service') return maySelect(selector, set);
-  if (kind === 'NetworkPolicy') return selects(object(spec, 'podSelector') as LabelSelector, labels);
-  if (kind === 'PodDisruptionBudget') return spec.selector !== undefined && selects(selector as LabelSelector, labels);
-  return (
-    (target.kind === set.kind && target.name === set.name) ||
-    list(raw, 'subjects').some(
-      (each) => each.kind === 'ServiceAccount' && each.name === podOf(set.raw).serviceAccountName,
-    )
-  );
+  if (kind === 'Service') return maySelect(raw, set.raw);
+  if (kind === 'NetworkPolicy') return selects(podSelector(raw) ?? {}, podLabels(set.raw));
+  if (kind === 'PodDisruptionBudget') return selects(podSelector(raw), podLabels(set.raw));
+  const target = typed(raw, 'HorizontalPodAutoscaler').spec?.scaleTargetRef;
+  if (target?.kind === set.kind && target.name === set.name) return true;
+  const { serviceAccountName } = podSpec(set.raw);
+  const { subjects = [] } = typed(raw, 'RoleBinding');
+  return subjects.some((subject) => subject.kind === 'ServiceAccount' && subject.name === serviceAccountName);
+}
+
+/** The selector of a NetworkPolicy or a PodDisruptionBudget. */
+function podSelector(raw: JsonObject): LabelSelector | undefined {
+  if (raw.kind === 'NetworkPolicy') return typed(raw, 'NetworkPolicy').spec?.podSelector;
+  return typed(raw, 'PodDisruptionBudget').spec?.selector;
 }
 
 /** Whether an object is of the same release, Application or Kustomization as the sets. */
-function isMate(each: WrittenObject, { owner, sets: [set] }: Release): boolean {
-  const marked = markedOwnerOf(each);
+function hasSameOwner(object: WrittenObject, { owner, sets: [set] }: Release): boolean {
+  const marked = markedOwnerOf(object);
   if (marked !== undefined) return isSameOwner(marked, owner);
-  if (markedOwnerOf(set) !== undefined) return chartOf(each) !== undefined && instanceOf(each) === instanceOf(set);
+  if (markedOwnerOf(set) !== undefined) return chartOf(object) !== undefined && instanceOf(object) === instanceOf(set);
   // A rendering has only the objects of its release, and not all of them have labels.
-  if (owner !== undefined) return (instanceOf(each) ?? owner.name) === owner.name;
-  return instanceOf(set) !== undefined && instanceOf(each) === instanceOf(set);
+  if (owner !== undefined) return (instanceOf(object) ?? owner.name) === owner.name;
+  return instanceOf(set) !== undefined && instanceOf(object) === instanceOf(set);
 }
 
 /** Another workload, or the Service of one that the input lacks. */
-const isOfOtherPods = (each: WrittenObject, { sets }: Release): boolean =>
-  ['Deployment', 'DaemonSet', 'StatefulSet'].includes(each.kind) ||
-  (each.kind === 'Service' &&
-    objectIf(object(each.raw, 'spec'), 'selector') !== undefined &&
-    !sets.some((set) => appliesTo(each, set)));
+const isOfOtherPods = (object: WrittenObject, { sets }: Release): boolean =>
+  ['Deployment', 'DaemonSet', 'StatefulSet'].includes(object.kind) ||
+  (object.kind === 'Service' &&
+    serviceSpec(object.raw).selector !== undefined &&
+    !sets.some((set) => appliesTo(object, set)));
 
 /** Hooks exist only while Helm works. The controller makes the claims of a template. */
-function isTransient(each: WrittenObject, { all }: Release): boolean {
-  if (annotationsOf(each)['helm.sh/hook'] !== undefined) return true;
+function isTransient(object: WrittenObject, { all }: Release): boolean {
+  if (annotationsOf(object.raw)['helm.sh/hook'] !== undefined) return true;
   return (
-    each.kind === 'PersistentVolumeClaim' &&
+    object.kind === 'PersistentVolumeClaim' &&
     all.some(({ raw, name }) =>
-      list(object(raw, 'spec'), 'volumeClaimTemplates').some(
-        (template) => each.name.replace(/-\d+$/, '') === `${nameOf(template)}-${name}`,
-      ),
+      claimTemplates(raw).some((template) => object.name.replace(/-\d+$/, '') === `${objectName(template)}-${name}`),
     )
   );
 }
 
 /** @returns whether an object of the release is a part of the database, by its labels and its selector */
-function databaseTest(release: Release, mates: readonly WrittenObject[]): (each: WrittenObject) => boolean {
+function databaseTest(release: Release, siblings: readonly WrittenObject[]): (object: WrittenObject) => boolean {
   const {
     sets,
     sets: [set],
     owner,
     bitnami,
   } = release;
-  const isOfChart = (each: WrittenObject): boolean => chartOf(each) === chartOf(set);
+  const isOfChart = (object: WrittenObject): boolean => chartOf(object) === chartOf(set);
   // Bitnami's charts have Deployments of their own, such as exporters.
-  const application = mates.filter(
-    (each) =>
-      (chartOf(each) ?? chartOf(set)) !== chartOf(set) ||
-      (isOfOtherPods(each, release) && !(bitnami && isOfChart(each) && nameLabelOf(each) === nameLabelOf(set))),
+  const application = siblings.filter(
+    (sibling) =>
+      (chartOf(sibling) ?? chartOf(set)) !== chartOf(set) ||
+      (isOfOtherPods(sibling, release) &&
+        !(bitnami && isOfChart(sibling) && nameLabelOf(sibling) === nameLabelOf(set))),
   );
   // A Kustomization may apply anything.
   const isOneUnit = owner?.tool !== 'Flux Kustomization' || chartOf(set) !== undefined;
   if (application.length === 0 && isOneUnit) return () => true;
   const hasOwnChart = chartOf(set) !== undefined && !application.some(isOfChart);
-  const component = (each: WrittenObject): unknown =>
-    labelsOf(each)['app.kubernetes.io/component'] ?? labelsOf(each).component;
-  return (each) =>
-    !application.includes(each) &&
-    ((hasOwnChart && isOfChart(each)) ||
-      sets.some(
-        (own) =>
-          (each.kind !== 'NetworkPolicy' && appliesTo(each, own)) ||
-          (nameLabelOf(own) !== undefined &&
-            nameLabelOf(each) === nameLabelOf(own) &&
-            component(each) === component(own)),
-      ));
+  const component = (object: WrittenObject): unknown =>
+    labelsOf(object.raw)['app.kubernetes.io/component'] ?? labelsOf(object.raw).component;
+  const belongsTo = (object: WrittenObject, own: WrittenObject): boolean => {
+    if (object.kind !== 'NetworkPolicy' && appliesTo(object, own)) return true;
+    const name = nameLabelOf(own);
+    return name !== undefined && nameLabelOf(object) === name && component(object) === component(own);
+  };
+  return (object) => {
+    if (application.includes(object)) return false;
+    return (hasOwnChart && isOfChart(object)) || sets.some((own) => belongsTo(object, own));
+  };
 }
 
 /** A custom resource, such as an ExternalSecret, that takes this Secret along when it is deleted. */
-const writes = (each: WrittenObject, { kind, name, namespace }: Reference): boolean =>
+const makesSecret = (object: WrittenObject, { kind, name, namespace }: Reference): boolean =>
   kind === 'Secret' &&
-  /Secret|^Certificate$/.test(each.kind) &&
-  each.kind !== 'Secret' &&
-  each.namespace === namespace &&
-  secretOf(each) === name;
+  /Secret|^Certificate$/.test(object.kind) &&
+  object.kind !== 'Secret' &&
+  object.namespace === namespace &&
+  secretOf(object) === name;
 
 /**
- * @param taken the old objects that the program replaces
- * @param written the new objects
+ * @param replaced the old objects that the program replaces
+ * @param newObjects the new objects
  */
-export function partsOf(release: Release, taken: readonly WrittenObject[], written: readonly JsonObject[]): Parts {
+export function divideRelease(
+  release: Release,
+  replaced: readonly WrittenObject[],
+  newObjects: readonly JsonObject[],
+): Parts {
   const { all, sets, namespace } = release;
-  const candidates = all.filter((each) => !taken.includes(each) && !sets.includes(each));
-  const mates = candidates.filter((each) => isMate(each, release) && !isTransient(each, release));
-  const isOfDatabase = databaseTest(release, mates);
-  const unowned = candidates.filter((each) => !mates.includes(each) && markedOwnerOf(each) === undefined);
-  const own = [
-    ...mates.filter(isOfDatabase),
-    ...(instanceOf(sets[0]) === undefined
-      ? unowned.filter((each) => instanceOf(each) === undefined && sets.some((set) => appliesTo(each, set)))
-      : []),
-  ];
+  const candidates = all.filter((object) => !replaced.includes(object) && !sets.includes(object));
+  const siblings = candidates.filter(
+    (candidate) => hasSameOwner(candidate, release) && !isTransient(candidate, release),
+  );
+  const isOfDatabase = databaseTest(release, siblings);
+  const unowned = candidates.filter(
+    (candidate) => !siblings.includes(candidate) && markedOwnerOf(candidate) === undefined,
+  );
+  const own = siblings.filter(isOfDatabase);
+  if (instanceOf(sets[0]) === undefined) {
+    const unlabelled = unowned.filter((object) => instanceOf(object) === undefined);
+    own.push(...unlabelled.filter((object) => sets.some((set) => appliesTo(object, set))));
+  }
   const direct = distinct([
     ...sets.flatMap(({ raw }) => namedBy(raw, namespace)),
-    ...written.flatMap((raw) => namedBy(raw, namespace)).filter(({ isOptional }) => !isOptional),
-    ...own.flatMap((each) => namedBy(each.raw, each.namespace)),
-  ]).filter((each) => !written.some((raw) => raw.kind === each.kind && nameOf(raw) === each.name));
-  const named = [...direct, ...mates.filter((each) => direct.some((secret) => writes(each, secret)))];
+    ...newObjects.flatMap((raw) => namedBy(raw, namespace)).filter(({ isOptional }) => !isOptional),
+    ...own.flatMap((object) => namedBy(object.raw, object.namespace)),
+  ]).filter(
+    (reference) => !newObjects.some((raw) => raw.kind === reference.kind && objectName(raw) === reference.name),
+  );
+  const named = [...direct, ...siblings.filter((sibling) => direct.some((secret) => makesSecret(sibling, secret)))];
   // An object of the application's own chart stays there, also if the database names it.
-  const moves = (each: WrittenObject): boolean =>
-    isAmong(each, named) &&
-    (mates.includes(each) ? (chartOf(each) ?? chartOf(sets[0])) === chartOf(sets[0]) : unowned.includes(each));
-  const others = candidates.filter((each) => own.includes(each) || moves(each));
-  return { others, rest: mates.filter((each) => !others.includes(each)), named };
+  const moves = (object: WrittenObject): boolean =>
+    isAmong(object, named) &&
+    (siblings.includes(object) ? (chartOf(object) ?? chartOf(sets[0])) === chartOf(sets[0]) : unowned.includes(object));
+  const others = candidates.filter((candidate) => own.includes(candidate) || moves(candidate));
+  return { others, rest: siblings.filter((sibling) => !others.includes(sibling)), named };
 }
 
 /** @param sets the new sets */
@@ -159,10 +171,10 @@ export function leftoverOf(each: WrittenObject, release: Release, parts: Parts, 
   }
   if (each.kind === 'PersistentVolumeClaim') return leftover(true, 'no new pod mounts it, but it may have data');
   if (release.sets.some(({ raw }) => isNamedBy(raw))) return leftover(false, 'only the old pods use it');
-  const spec = object(each.raw, 'spec');
+
   if (each.kind === 'NetworkPolicy' || each.kind === 'PodDisruptionBudget') {
-    const selector = (spec.podSelector ?? spec.selector ?? {}) as LabelSelector;
-    const covers = (set: JsonObject): boolean => selects(selector, podLabelsOf(set));
+    const selector = podSelector(each.raw) ?? {};
+    const covers = (set: JsonObject): boolean => selects(selector, podLabels(set));
     if (sets.some(covers)) return leftover(true, 'it selects the new pods, too');
     if (release.sets.some(({ raw }) => covers(raw))) return leftover(false, 'it selects only old pods');
   }
@@ -172,11 +184,11 @@ export function leftoverOf(each: WrittenObject, release: Release, parts: Parts, 
 /** The objects that the pods name and that do not move: the input lacks them, or they stay with their owner. */
 export const foreignLeftovers = ({ all }: Release, { named, others }: Parts): Leftover[] =>
   named
-    .filter((each) => !each.isOptional && !isAmong(each, others))
-    .map((each) => ({
-      object: titleOf(each),
+    .filter((reference) => !reference.isOptional && !isAmong(reference, others))
+    .map((reference) => ({
+      object: titleOf(reference),
       isNeeded: true,
-      words: isAmong(each, all)
+      words: isAmong(reference, all)
         ? 'pods use it, and it stays with its owner'
         : 'pods use it, and the input lacks it. If the old owner made it, keep a copy',
     }));
@@ -186,13 +198,13 @@ export const foreignLeftovers = ({ all }: Release, { named, others }: Parts): Le
  *
  * @param added the new objects that replace none
  */
-export function missingIn(release: Release, added: readonly JsonObject[]): string[] {
+export function reportMissingObjects(release: Release, added: readonly JsonObject[]): string[] {
   if (release.bitnami === undefined) return [];
   const named = release.sets.flatMap(({ raw }) => namedBy(raw, release.namespace)).map(titleOf);
-  const missing = [
-    ...(release.objects.some(({ kind }) => kind === 'Service') ? [] : ['Service']),
-    ...added.map((each) => `${each.kind} ${nameOf(each)}`).filter((title) => named.includes(title)),
-  ];
+  const missing = added
+    .map((object) => `${object.kind} ${objectName(object)}`)
+    .filter((title) => named.includes(title));
+  if (!release.objects.some(({ kind }) => kind === 'Service')) missing.unshift('Service');
   return missing.map(
     (what) =>
       `The input has no ${what}, so the steps could neither keep nor restore it. ` +

@@ -1,8 +1,9 @@
 /** The tool that deploys an object, as the labels and annotations of the object show it. */
-import { annotationsOf, chartOf, instanceOf, labelsOf } from './labels';
+import { chartOf, instanceOf } from './labels';
+import { StringMap } from '../../manifest/api/types';
 import type { Tool } from '../../manifest/applier';
-import type { JsonObject, WrittenObject } from '../../manifest/objects';
-import { textIf } from '../../manifest/values';
+import { annotationsOf, labelsOf } from '../../manifest/metadata';
+import type { WrittenObject } from '../../manifest/objects';
 
 export interface Owner {
   readonly tool: Exclude<Tool, 'kubectl'>;
@@ -24,24 +25,24 @@ export const OWNER_MARKS = [
 ] as const;
 
 /** The owner that has put its mark on the object. */
-export function markedOwnerOf(each: WrittenObject): Owner | undefined {
-  const fields = { labels: labelsOf(each), annotations: annotationsOf(each) };
-  const mark = OWNER_MARKS.find(({ field, key }) => textIf(fields[field], key));
+export function markedOwnerOf(object: WrittenObject): Owner | undefined {
+  const fields = { labels: labelsOf(object.raw), annotations: annotationsOf(object.raw) };
+  const mark = OWNER_MARKS.find(({ field, key }) => fields[field][key]);
   if (mark === undefined) return undefined;
   const { tool, field, key } = mark;
-  const value = textIf(fields[field], key)!;
+  const value = fields[field][key];
   if (tool === 'Argo CD') {
     // APPLICATION:GROUP/KIND:NAMESPACE/NAME, with NAMESPACE_APPLICATION outside of the namespace of Argo CD.
     const [name, namespace = ''] = value.split(':')[0].split('_').reverse();
     return { tool, name, namespace };
   }
-  const namespace = textIf(fields[field], key.replace(/name$/, 'namespace')) ?? each.namespace;
-  const release = tool === 'Flux Kustomization' ? undefined : (instanceOf(each) ?? value);
+  const namespace = fields[field][key.replace(/name$/, 'namespace')] ?? object.namespace;
+  const release = tool === 'Flux Kustomization' ? undefined : (instanceOf(object) ?? value);
   return { tool, name: value, namespace, release };
 }
 
-export const isOfChart = (each: WrittenObject): boolean =>
-  chartOf(each) !== undefined || labelsOf(each)['app.kubernetes.io/managed-by'] === 'Helm';
+export const isOfChart = (object: WrittenObject): boolean =>
+  chartOf(object) !== undefined || labelsOf(object.raw)['app.kubernetes.io/managed-by'] === 'Helm';
 
 /**
  * A rendered chart has no mark, and counts as a release of Helm: a step checks that. A live object without a mark was
@@ -68,17 +69,17 @@ const KINDS = {
 /** Such as `the HelmRelease shop`. */
 export const ownerTitle = ({ tool, name }: Owner): string => `the ${KINDS[tool]} ${name}`;
 
-const OF_OWNERS = [
+const OWNER_KEYS = [
   /^(?:meta\.)?helm\.sh\/|^checksum\/|^(?:chart|heritage|app\.kubernetes\.io\/(?:managed-by|version))$/,
   /^argocd\.argoproj\.io\/(?:tracking-id|instance|installation-id)$/,
   /^(?:helm|kustomize)\.toolkit\.fluxcd\.io\/name(?:space)?$/,
 ];
 
 /** Labels and annotations that say which tool or chart made an object, or that make Helm restart pods. */
-export const isOfOwner = (key: string): boolean => OF_OWNERS.some((each) => each.test(key));
+export const isOwnerKey = (key: string): boolean => OWNER_KEYS.some((pattern) => pattern.test(key));
 
-export const withoutOwner = (map: JsonObject): JsonObject =>
-  Object.fromEntries(Object.entries(map).filter(([key]) => !isOfOwner(key)));
+export const withoutOwner = (map: StringMap): StringMap =>
+  Object.fromEntries(Object.entries(map).filter(([key]) => !isOwnerKey(key)));
 
-/** The reason in the account for such a label or annotation. */
+/** The reason in the ledger for such a label or annotation. */
 export const OWNER_IS_GONE = 'the old owner no longer manages the object';

@@ -2,9 +2,12 @@
  * Objects without what the API server adds, and without values that mean the same as none. So `kubectl get`,
  * `helm get manifest` and a synthesized manifest of the same object look alike.
  */
-import { isObject, type Json, type JsonObject } from '../../manifest/objects';
+import { serviceSpec } from './fields';
+import { typed } from '../../manifest/api/typed';
+import { ServiceSpec } from '../../manifest/api/types';
+import { isObject, Json, JsonObject, objectOrEmpty } from '../../manifest/json';
+import { metadataOf } from '../../manifest/metadata';
 import { parseQuantity, quantityText } from '../../manifest/quantity';
-import { object, text } from '../../manifest/values';
 
 const ADDED_METADATA = [
   'uid',
@@ -101,35 +104,38 @@ const MAY_BE_EMPTY = ['emptyDir', 'labelSelector', 'namespaceSelector', 'selecto
 /** Maps whose keys are the user's. */
 const MAPS = ['labels', 'annotations', 'matchLabels', 'nodeSelector'];
 
-export function plain(raw: JsonObject): JsonObject {
-  const { status: _status, ...rest } = raw;
-  const { [LAST_APPLIED]: _applied, ...annotations } = object(object(raw, 'metadata'), 'annotations');
-  const metadata = pruned({ ...without(object(raw, 'metadata'), ADDED_METADATA), annotations }, 'metadata');
-  if (!['StatefulSet', 'Deployment', 'Service'].includes(text(raw, 'kind'))) return { ...rest, metadata };
-  const spec = object(raw, 'spec');
+export function withoutDefaults(raw: JsonObject): JsonObject {
+  // Admission has not seen the object yet, so fields of a wrong type have to stay.
+  const original = objectOrEmpty(raw.metadata);
+  const annotations = without(objectOrEmpty(original.annotations), [LAST_APPLIED]);
+  const metadata = prune({ ...without(original, ADDED_METADATA), annotations }, 'metadata');
+  const object = { ...without(raw, ['status']), metadata };
+  if (raw.kind !== 'StatefulSet' && raw.kind !== 'Deployment' && raw.kind !== 'Service') return object;
+  const spec = without(objectOrEmpty(raw.spec), assignedFields(raw));
+  return { ...object, spec: prune(spec, 'spec') ?? {} };
+}
+
+/** The fields of a Service's spec that the cluster has chosen. */
+function assignedFields(service: JsonObject): (keyof ServiceSpec & string)[] {
   // Only a live object has a uid. In a manifest, an address is the choice of its author.
-  const assigned =
-    object(raw, 'metadata').uid === undefined
-      ? []
-      : [
-          'clusterIPs',
-          'healthCheckNodePort',
-          ...(spec.clusterIP === 'None' ? [] : ['clusterIP']),
-          ...(spec.ipFamilyPolicy === 'SingleStack' ? ['ipFamilies'] : []),
-        ];
-  return { ...rest, metadata, spec: pruned(without(spec, assigned), 'spec') ?? {} };
+  if (metadataOf(service).uid === undefined) return [];
+  const { clusterIP, ipFamilyPolicy } = serviceSpec(service);
+  const fields: (keyof ServiceSpec & string)[] = ['clusterIPs', 'healthCheckNodePort'];
+  if (clusterIP !== 'None') fields.push('clusterIP');
+  if (ipFamilyPolicy === 'SingleStack') fields.push('ipFamilies');
+  return fields;
 }
 
 export const without = (of: JsonObject, keys: readonly string[]): JsonObject =>
   Object.fromEntries(Object.entries(of).filter(([key]) => !keys.includes(key)));
 
-function pruned(value: Json | undefined, name: string): Json | undefined {
+function prune(value: Json | undefined, name: string): Json | undefined {
   if (Array.isArray(value)) {
-    return value.length === 0 ? undefined : value.map((item) => (isObject(item) ? (pruned(item, name) ?? {}) : item));
+    return value.length === 0 ? undefined : value.map((item) => (isObject(item) ? (prune(item, name) ?? {}) : item));
   }
   if (!isObject(value)) return value ?? undefined;
   const fields = Object.entries(MAPS.includes(name) ? value : withoutImplied(value, name)).flatMap(([key, item]) => {
-    const kept = name === 'requests' || name === 'limits' ? quantity(item) : pruned(item, key);
+    const kept = name === 'requests' || name === 'limits' ? quantity(item) : prune(item, key);
     return kept === undefined || (Object.hasOwn(DEFAULTS, name) && DEFAULTS[name][key] === kept) ? [] : [[key, kept]];
   });
   return fields.length > 0 || MAY_BE_EMPTY.includes(name) ? (Object.fromEntries(fields) as JsonObject) : undefined;
@@ -146,7 +152,7 @@ function withoutImplied(value: JsonObject, name: string): JsonObject {
     };
   }
   if (value.imagePullPolicy === undefined) return value;
-  const image = text(value, 'image');
+  const { image = '' } = typed(value, 'Container');
   const isLatest = /:latest(?:@|$)/.test(image) || !/:[^/]*$/.test(image);
   return value.imagePullPolicy === (isLatest ? 'Always' : 'IfNotPresent') ? without(value, ['imagePullPolicy']) : value;
 }

@@ -1,10 +1,10 @@
 /** The objects that an object cannot work without, and their names in commands. */
 import { shellWord } from '../../advice/kubectl';
 import { typed } from '../../manifest/api/typed';
-import type { Json, JsonObject, WrittenObject } from '../../manifest/objects';
-import { list, object, text, textIf } from '../../manifest/values';
+import { objectName } from '../../manifest/metadata';
+import type { JsonObject, WrittenObject } from '../../manifest/objects';
+import { podSpec } from '../../manifest/workloads';
 import { configReferences } from '../../plan/changes/configs';
-import { nameOf } from '../translate/workload';
 
 export interface Reference extends Pick<WrittenObject, 'apiVersion' | 'kind' | 'name' | 'namespace'> {
   /** Whether pods also start without the object. */
@@ -20,19 +20,17 @@ export const isAmong = (reference: Reference, all: readonly Reference[]): boolea
 /** Each object once. It is optional only if all references to it are. */
 export function distinct(references: readonly Reference[]): Reference[] {
   const found = new Map<string, Reference>();
-  for (const each of references) {
-    const key = `${each.kind} ${each.namespace}/${each.name}`;
-    if (found.get(key)?.isOptional ?? !found.has(key)) found.set(key, each);
+  for (const reference of references) {
+    const key = `${reference.kind} ${reference.namespace}/${reference.name}`;
+    if (found.get(key)?.isOptional ?? !found.has(key)) found.set(key, reference);
   }
   return [...found.values()];
 }
 
-export const referenceTo = (raw: JsonObject, namespace: string): Reference => ({
-  apiVersion: text(raw, 'apiVersion'),
-  kind: text(raw, 'kind'),
-  name: nameOf(raw),
-  namespace,
-});
+export function referenceTo(raw: JsonObject, namespace: string): Reference {
+  const { apiVersion = '', kind = '' } = typed(raw, 'KubernetesObject');
+  return { apiVersion, kind, name: objectName(raw), namespace };
+}
 
 /** Such as `networkpolicy/db` or `servicemonitor.monitoring.coreos.com/db`. */
 export function resourceName({ apiVersion, kind, name }: Reference): string {
@@ -45,30 +43,22 @@ export function resourceName({ apiVersion, kind, name }: Reference): string {
 /** The same as a word of a shell command. */
 export const resourceOf = (reference: Reference): string => shellWord(resourceName(reference));
 
-/** The spec of the pods of any workload. Empty for other objects. */
-export function podSpecOf(raw: JsonObject): JsonObject {
-  const spec = object(raw, 'spec');
-  return raw.kind === 'CronJob' ? podSpecOf(object(spec, 'jobTemplate')) : object(object(spec, 'template'), 'spec');
-}
-
 /** The Secrets, ConfigMaps, claims and service account that the pods of a workload name, and the Role of a binding. */
 export function namedBy(raw: JsonObject, namespace: string): Reference[] {
-  const pod = podSpecOf(raw);
-  const core = (kind: string, name: Json | undefined, isOptional = false): Reference[] =>
-    typeof name === 'string' && name !== '' ? [{ apiVersion: 'v1', kind, name, namespace, isOptional }] : [];
-  const account = textIf(pod, 'serviceAccountName');
-  const role = object(raw, 'roleRef');
-  return [
-    ...configReferences(typed(pod, 'PodSpec')).flatMap(({ kind, name, isOptional }) => core(kind, name, isOptional)),
-    ...list(pod, 'imagePullSecrets').flatMap(({ name }) => core('Secret', name, true)),
-    ...list(pod, 'volumes').flatMap((each) => [
-      ...core('PersistentVolumeClaim', object(each, 'persistentVolumeClaim').claimName),
-      ...core('Secret', object(object(each, 'csi'), 'nodePublishSecretRef').name),
-      ...core('Secret', object(each, 'azureFile').secretName),
-    ]),
-    ...(account === 'default' ? [] : core('ServiceAccount', account)),
-    ...(role.kind === 'Role'
-      ? [{ apiVersion: text(raw, 'apiVersion'), kind: 'Role', name: text(role, 'name'), namespace }]
-      : []),
-  ];
+  const pod = podSpec(raw);
+  const references: Reference[] = [];
+  const add = (kind: string, name: string | undefined, isOptional = false): void => {
+    if (name) references.push({ apiVersion: 'v1', kind, name, namespace, isOptional });
+  };
+  for (const { kind, name, isOptional } of configReferences(pod)) add(kind, name, isOptional);
+  for (const { name } of pod.imagePullSecrets ?? []) add('Secret', name, true);
+  for (const volume of pod.volumes ?? []) {
+    add('PersistentVolumeClaim', volume.persistentVolumeClaim?.claimName);
+    add('Secret', volume.csi?.nodePublishSecretRef?.name);
+    add('Secret', volume.azureFile?.secretName);
+  }
+  if (pod.serviceAccountName !== 'default') add('ServiceAccount', pod.serviceAccountName);
+  const { apiVersion = '', roleRef } = typed(raw, 'RoleBinding');
+  if (roleRef.kind === 'Role') references.push({ apiVersion, kind: 'Role', name: roleRef.name, namespace });
+  return references;
 }

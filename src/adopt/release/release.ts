@@ -1,5 +1,5 @@
 import type { ChartWorkload } from './chart-workload';
-import type { Account } from './ledger';
+import type { Ledger } from './ledger';
 import type { Owner } from './owner';
 import type { JsonObject, WrittenObject } from '../../manifest/objects';
 import type { Adopter } from '../engines/adopter';
@@ -18,5 +18,5 @@ export interface Release {
   readonly owner?: Owner;
   /** Present if the sets run an image of Bitnami that an engine takes over. */
   readonly bitnami?: { readonly adopter: Adopter; readonly servers: readonly ChartWorkload[] };
-  readonly account: Account;
+  readonly ledger: Ledger;
 }

@@ -2,7 +2,7 @@
 import { kubectlIn, shellWord } from '../../advice/kubectl';
 import type { ChartWorkload } from '../release/chart-workload';
 
-interface Place {
+interface ExecTarget {
   /** @default - the first pod of the set */
   readonly pod?: string;
   /** @default - the container of the old server */
@@ -10,15 +10,18 @@ interface Place {
 }
 
 /** Runs a command in a pod. */
-export const exec = (server: ChartWorkload, command: string, place: Place = {}): string =>
-  kubectlIn(server, `exec ${target(server, place)} -- ${command}`);
+export const exec = (server: ChartWorkload, command: string, target: ExecTarget = {}): string =>
+  kubectlIn(server, `exec ${targetArguments(server, target)} -- ${command}`);
 
 /** Runs one of the `files` of the migration in a pod. */
-export const execFile = (server: ChartWorkload, file: string, place: Place = {}, shell = 'sh'): string =>
-  kubectlIn(server, `exec -i ${target(server, place)} -- ${shell} < ${file}`);
+export const execFile = (server: ChartWorkload, file: string, target: ExecTarget = {}, shell = 'sh'): string =>
+  kubectlIn(server, `exec -i ${targetArguments(server, target)} -- ${shell} < ${file}`);
 
 /** `test` says nothing when it fails. */
-export const orSay = (command: string, message: string): string => `{ ${command} || ! echo ${shellWord(message)}; }`;
+export const withFailureMessage = (command: string, message: string): string =>
+  `{ ${command} || ! echo ${shellWord(message)}; }`;
 
-const target = (server: ChartWorkload, { pod = `${server.name}-0`, container = server.containerName }: Place): string =>
-  `${shellWord(pod)} -c ${shellWord(container)}`;
+const targetArguments = (
+  server: ChartWorkload,
+  { pod = `${server.name}-0`, container = server.containerName }: ExecTarget,
+): string => `${shellWord(pod)} -c ${shellWord(container)}`;

@@ -1,39 +1,39 @@
 /** The manifests that the steps apply, beside that of the program. */
 import { dump } from 'js-yaml';
-import { FILES, selectorOf } from './migration';
+import { FILES } from './migration';
 import { movePods } from './move';
 import { scriptFile } from './script';
 import { imagesPod, networkTrial, trialPod } from './trial';
+import { objectOrEmpty } from '../../manifest/json';
 import { KEEP_MARKS } from '../../manifest/keep-marks';
+import { annotationsOf, labelsOf, objectName, withMetadata } from '../../manifest/metadata';
 import type { JsonObject, WrittenObject } from '../../manifest/objects';
-import { list, object, podOf, text } from '../../manifest/values';
+import { podSpec } from '../../manifest/workloads';
 import type { Move } from '../engines/adopter';
 import { unlessEmpty } from '../program/code';
+import { selectorLabels } from '../release/fields';
 import { withPullableImages } from '../release/images';
-import { annotationsOf, labelsOf } from '../release/labels';
 import { withoutOwner } from '../release/owner';
 import { without } from '../release/plain';
 import type { Release } from '../release/release';
 import type { Translation } from '../translate';
-import { nameOf } from '../translate/workload';
 
 /** The compatible schema quotes `on` and `no`, which Kubernetes reads as booleans. */
 export const yaml = (objects: readonly JsonObject[]): string =>
-  objects.map((each) => dump(JSON.parse(JSON.stringify(each)), { lineWidth: -1, noRefs: true })).join('---\n');
+  objects.map((object) => dump(JSON.parse(JSON.stringify(object)), { lineWidth: -1, noRefs: true })).join('---\n');
 
 /** The old objects. A set whose pods have not restarted must not restart in a rollback either. */
-export const backObjects = (release: Release, old: readonly WrittenObject[]): JsonObject[] =>
-  old.map((each) => {
-    const raw = { ...each.raw, metadata: { ...object(each.raw, 'metadata'), namespace: release.namespace } };
-    if (!release.sets.includes(each)) return raw;
-    const labels = { ...labelsOf(each), ...selectorOf(raw) };
-    return release.bitnami
-      ? withPullableImages({ ...raw, metadata: { ...raw.metadata, labels } })
-      : { ...raw, spec: { ...object(raw, 'spec'), template: release.templateOf(each) } };
+export function rollbackObjects(release: Release, old: readonly WrittenObject[]): JsonObject[] {
+  return old.map((object) => {
+    const raw = withMetadata(object.raw, { namespace: release.namespace });
+    if (!release.sets.includes(object)) return raw;
+    if (!release.bitnami) return { ...raw, spec: { ...objectOrEmpty(raw.spec), template: release.templateOf(object) } };
+    return withPullableImages(withMetadata(raw, { labels: { ...labelsOf(raw), ...selectorLabels(raw) } }));
   });
+}
 
 /** The annotations that controllers put on a claim. */
-const OF_BINDING = /^(?:pv|volume(?:\.beta)?)\.kubernetes\.io\/(?!storage-class$)/;
+const BINDING_ANNOTATIONS = /^(?:pv|volume(?:\.beta)?)\.kubernetes\.io\/(?!storage-class$)/;
 const BOUND_BY_CONTROLLER = 'pv.kubernetes.io/bound-by-controller';
 
 /**
@@ -41,73 +41,65 @@ const BOUND_BY_CONTROLLER = 'pv.kubernetes.io/bound-by-controller';
  * A Job has run already.
  */
 export const keptObjects = (needed: readonly WrittenObject[]): JsonObject[] =>
-  needed
-    .filter(({ kind }) => kind !== 'Secret' && kind !== 'Job')
-    .map((each) => {
-      const own = Object.entries(withoutOwner(annotationsOf(each))).filter(([key]) => !OF_BINDING.test(key));
-      const marks = each.kind === 'PersistentVolumeClaim' && {
-        ...KEEP_MARKS.helm,
-        ...KEEP_MARKS.flux,
-        ...KEEP_MARKS.argo,
-      };
-      const metadata = {
-        ...object(each.raw, 'metadata'),
-        namespace: each.namespace,
-        labels: unlessEmpty(withoutOwner(labelsOf(each))),
-        annotations: unlessEmpty({ ...Object.fromEntries(own), ...marks }),
-      };
-      // The name of a provisioned volume would keep the claim Pending in any other cluster.
-      const binding = BOUND_BY_CONTROLLER in annotationsOf(each) && {
-        spec: without(object(each.raw, 'spec'), ['volumeName']),
-      };
-      const raw = { ...each.raw, metadata, ...binding };
-      // Another image would restart the pods of other workloads.
-      return each.kind === 'CronJob' ? withPullableImages(raw) : raw;
-    });
+  needed.filter(({ kind }) => kind !== 'Secret' && kind !== 'Job').map(forNewOwner);
 
-export const setsOf = ({ names }: Translation, written: readonly JsonObject[]): JsonObject[] =>
-  names.map((name) => written.find((each) => each.kind === 'StatefulSet' && nameOf(each) === name)!);
+function forNewOwner({ kind, namespace, raw }: WrittenObject): JsonObject {
+  const own = Object.entries(withoutOwner(annotationsOf(raw))).filter(([key]) => !BINDING_ANNOTATIONS.test(key));
+  const annotations = Object.fromEntries(own);
+  if (kind === 'PersistentVolumeClaim') Object.assign(annotations, KEEP_MARKS.helm, KEEP_MARKS.flux, KEEP_MARKS.argo);
+  const object = withMetadata(raw, {
+    namespace,
+    labels: unlessEmpty(withoutOwner(labelsOf(raw))),
+    annotations: unlessEmpty(annotations),
+  });
+  // The name of a provisioned volume would keep the claim Pending in any other cluster.
+  if (BOUND_BY_CONTROLLER in annotationsOf(raw)) {
+    return { ...object, spec: without(objectOrEmpty(raw.spec), ['volumeName']) };
+  }
+  // Another image would restart the pods of other workloads.
+  return kind === 'CronJob' ? withPullableImages(object) : object;
+}
+
+export const newSets = ({ names }: Translation, newObjects: readonly JsonObject[]): JsonObject[] =>
+  names.map((name) => newObjects.find((object) => object.kind === 'StatefulSet' && objectName(object) === name)!);
 
 /** A StatefulWorkload has the labels and ports of the old pods, so it needs no such trial. */
-const networkObjects = (translation: Translation, written: readonly JsonObject[]): JsonObject[] =>
+const networkObjects = (translation: Translation, newObjects: readonly JsonObject[]): JsonObject[] =>
   translation.construct === 'StatefulDatabase'
-    ? networkTrial(translation.moved[0].server, setsOf(translation, written)[0], written)
+    ? networkTrial(translation.moved[0].server, newSets(translation, newObjects)[0], newObjects)
     : [];
 
-/** See `Migration.tried`. */
-export function triedBy(translation: Translation, written: readonly JsonObject[]): string[] {
-  const {
-    moved: [first],
-    steps: {
-      forth: { move },
-    },
-  } = translation;
-  const folder = first?.storage.subPath === undefined ? '' : ` in the subPath ${first.storage.subPath}`;
-  return [
-    ...(move === undefined || first.storage.isForOnePod
-      ? []
-      : [`that root can move files${folder} and change their owner`, ...(move.trial ? [move.trial.words] : [])]),
-    ...(networkObjects(translation, written).length === 0
-      ? []
-      : ["that the egress and ingress of the cluster's policies allow connections between the new servers"]),
-  ];
+/** The facts that the pods of trial.yaml show, beside that the new image runs. Each completes "Try". */
+export function describeTrials(translation: Translation, newObjects: readonly JsonObject[]): string[] {
+  const [first] = translation.moved;
+  const { move } = translation.steps.forth;
+  const trials: string[] = [];
+  if (move && !first.storage.isForOnePod) {
+    const folder = first.storage.subPath === undefined ? '' : ` in the subPath ${first.storage.subPath}`;
+    trials.push(`that root can move files${folder} and change their owner`);
+    if (move.trial) trials.push(move.trial.words);
+  }
+  if (networkObjects(translation, newObjects).length > 0) {
+    trials.push("that the egress and ingress of the cluster's policies allow connections between the new servers");
+  }
+  return trials;
 }
 
 export function podFiles(
   translation: Translation,
-  written: readonly JsonObject[],
+  newObjects: readonly JsonObject[],
   back: readonly JsonObject[],
 ): { [path: string]: string } {
   const { moved, steps } = translation;
   if (moved.length === 0) return {};
   const [{ server, storage }] = moved;
-  const sets = setsOf(translation, written);
-  const image = text(list(podOf(sets[0]), 'containers')[0], 'image');
+  const sets = newSets(translation, newObjects);
+  const image = podSpec(sets[0]).containers[0]?.image ?? '';
   const pods = (move: Move): string => yaml(moved.flatMap((each) => movePods(each.server, each.storage, move, image)));
   return {
     [FILES.run]: scriptFile('steps/run.sh', { namespace: server.namespace }),
-    [FILES.images]: yaml([imagesPod(server, [...back, ...written])]),
-    [FILES.trial]: yaml([trialPod(server, storage, image, steps), ...networkObjects(translation, written)]),
+    [FILES.images]: yaml([imagesPod(server, [...back, ...newObjects])]),
+    [FILES.trial]: yaml([trialPod(server, storage, image, steps), ...networkObjects(translation, newObjects)]),
     ...(steps.forth.move && { [FILES.move]: pods(steps.forth.move) }),
     ...(steps.back.move && { [FILES.moveBack]: pods(steps.back.move) }),
   };

@@ -8,10 +8,11 @@ import { inProse } from '../../base/format';
 import type { Applier } from '../../manifest/applier';
 import { groupedBy } from '../../manifest/grouped';
 import { ARGO_IGNORES, KEEP_MARKS } from '../../manifest/keep-marks';
+import { annotationsOf, labelsOf } from '../../manifest/metadata';
 import type { JsonObject, WrittenObject } from '../../manifest/objects';
-import { list, object } from '../../manifest/values';
 import { pauseSteps, resumeSteps } from '../../plan/tools/pause';
-import { annotationsOf, instanceOf, labelsOf } from '../release/labels';
+import { serviceSpec } from '../release/fields';
+import { instanceOf } from '../release/labels';
 import { titleOf } from '../release/ledger';
 import type { Parts } from '../release/leftovers';
 import { isOfChart, isSameOwner, markedOwnerOf, type Owner, OWNER_MARKS, ownerTitle } from '../release/owner';
@@ -19,8 +20,10 @@ import { LAST_APPLIED } from '../release/plain';
 import { distinct, isAmong, isSameObject, type Reference, resourceOf } from '../release/references';
 import type { Release } from '../release/release';
 
-/** See owner-script.ts. It writes the second file. */
-export const [OWNER_SCRIPT, OLD_VALUES] = ['owner.sh', 'old-values.yaml'];
+/** The script that asks the old owner. */
+export const OWNER_SCRIPT = 'owner.sh';
+/** The file in which that script saves the values of a Helm release. */
+export const OLD_VALUES = 'old-values.yaml';
 
 type Marks = { readonly [annotation: string]: string };
 
@@ -42,7 +45,7 @@ export interface Handover {
  * @param replaced the new objects that have the name of an old one
  * @param unused the claims of old replicas
  */
-export function handoverOf(
+export function planHandover(
   release: Release,
   parts: Parts,
   replaced: readonly Reference[],
@@ -57,8 +60,10 @@ export function handoverOf(
   } = release;
   const isOfAnother = (reference: Reference): boolean =>
     all.some(
-      (each) =>
-        isSameObject(each, reference) && markedOwnerOf(each) !== undefined && !isSameOwner(markedOwnerOf(each), owner),
+      (object) =>
+        isSameObject(object, reference) &&
+        markedOwnerOf(object) !== undefined &&
+        !isSameOwner(markedOwnerOf(object), owner),
     );
   const moved = [...replaced, ...parts.others];
   // A deleted Namespace takes everything in it along, whatever its marks.
@@ -81,7 +86,9 @@ export function handoverOf(
       ...(owner?.tool === 'Flux Kustomization' && KEEP_MARKS.flux),
       ...(isArgo && { ...KEEP_MARKS.argo, ...ARGO_IGNORES }),
     },
-    marked: distinct([...moved, ...parts.named, ...namespaces, ...orphans]).filter((each) => !isOfAnother(each)),
+    marked: distinct([...moved, ...parts.named, ...namespaces, ...orphans]).filter(
+      (reference) => !isOfAnother(reference),
+    ),
     moved,
     files,
   };
@@ -105,27 +112,21 @@ const commandsOf = (steps: readonly Step[]): string[] => steps.flatMap(({ comman
 const isAutomatic = (owner: Owner | undefined): owner is Owner => owner !== undefined && owner.tool !== 'Helm';
 
 /** A command for each namespace. An optional object gets the change only if it exists. */
-function changing(verb: string, objects: readonly Reference[], changes: readonly string[]): string[] {
+function changeCommands(verb: string, objects: readonly Reference[], changes: readonly string[]): string[] {
+  if (changes.length === 0) return [];
   const words = changes.map(shellWord).join(' ');
-  return changes.length === 0
-    ? []
-    : [...groupedBy(objects, ({ namespace }) => namespace).values()].flatMap((group) => {
-        const [required, optional] = [false, true].map((wanted) =>
-          group
-            .filter(({ isOptional = false }) => isOptional === wanted)
-            .map(resourceOf)
-            .join(' '),
-        );
-        return [
-          ...(required === '' ? [] : [kubectlIn(group[0], `${verb} ${required} ${words}`)]),
-          ...(optional === ''
-            ? []
-            : [
-                `found=$(${kubectlIn(group[0], `get ${optional} --ignore-not-found -o name`)})`,
-                `echo "$found" | xargs -I{} ${kubectlIn(group[0], `${verb} {} ${words}`)}`,
-              ]),
-        ];
-      });
+  const commands: string[] = [];
+  for (const group of groupedBy(objects, ({ namespace }) => namespace).values()) {
+    const required = group.filter(({ isOptional }) => !isOptional).map(resourceOf);
+    const optional = group.filter(({ isOptional }) => isOptional).map(resourceOf);
+    if (required.length > 0) commands.push(kubectlIn(group[0], `${verb} ${required.join(' ')} ${words}`));
+    if (optional.length === 0) continue;
+    commands.push(
+      `found=$(${kubectlIn(group[0], `get ${optional.join(' ')} --ignore-not-found -o name`)})`,
+      `echo "$found" | xargs -I{} ${kubectlIn(group[0], `${verb} {} ${words}`)}`,
+    );
+  }
+  return commands;
 }
 
 export function ownerCheck({ release: { owner }, isAlone }: Handover): Step {
@@ -137,7 +138,7 @@ export function ownerCheck({ release: { owner }, isAlone }: Handover): Step {
   return { words: `Check that ${holds}, and that all objects exist that have to stay.`, commands: [run('check')] };
 }
 
-export function pause({ release: { owner, sets } }: Handover): Step[] {
+export function pauseOwner({ release: { owner, sets } }: Handover): Step[] {
   if (owner === undefined) return [{ words: 'If Argo CD or a pipeline applies these objects, pause it.' }];
   if (!isAutomatic(owner)) return [];
   return [
@@ -157,17 +158,17 @@ export const stillPaused = ({ release: { owner } }: Handover): string[] => (isAu
 const resume = (owner: Owner, { sets }: Release): string[] =>
   owner.tool === 'Argo CD' ? [run('resume')] : commandsOf(resumeSteps(applierOf(owner, sets[0])));
 
-function marking({ release: { owner, sets }, marks, marked, moved }: Handover): Step[] {
+function markSteps({ release: { owner, sets }, marks, marked, moved }: Handover): Step[] {
   if (Object.keys(marks).length === 0) return [];
   const annotations = Object.entries(marks).map((each) => each.join('='));
-  const has = { labels: labelsOf(sets[0]), annotations: annotationsOf(sets[0]) };
+  const has = { labels: labelsOf(sets[0].raw), annotations: annotationsOf(sets[0].raw) };
   const untracking = OWNER_MARKS.filter(({ tool, field, key }) => tool === 'Argo CD' && key in has[field]).flatMap(
-    ({ field, key }) => changing(field === 'labels' ? 'label' : 'annotate', moved, [`${key}-`]),
+    ({ field, key }) => changeCommands(field === 'labels' ? 'label' : 'annotate', moved, [`${key}-`]),
   );
   return [
     {
       words: `Mark the objects that have to stay, so that ${owner ? ownerTitle(owner) : 'Argo CD'} does not delete them.`,
-      commands: [...changing('annotate --overwrite', marked, annotations), ...untracking],
+      commands: [...changeCommands('annotate --overwrite', marked, annotations), ...untracking],
     },
   ];
 }
@@ -176,25 +177,24 @@ function marking({ release: { owner, sets }, marks, marked, moved }: Handover): 
 function addresses({ release, marked }: Handover): string {
   const hostsOf = (services: readonly WrittenObject[]): string[] =>
     services.flatMap(({ name, raw }) =>
-      list(object(raw, 'spec'), 'ports')
+      (serviceSpec(raw).ports ?? [])
         .slice(0, 1)
         .filter((port) => !String(port.name).includes('metrics'))
         .map(({ port }) => `${name}:${port}`),
     );
-  const services = release.objects.filter((each) => each.kind === 'Service' && isAmong(each, marked));
-  const balanced = hostsOf(services.filter(({ raw }) => object(raw, 'spec').clusterIP !== 'None'));
+  const services = release.objects.filter((object) => object.kind === 'Service' && isAmong(object, marked));
+  const balanced = hostsOf(services.filter(({ raw }) => serviceSpec(raw).clusterIP !== 'None'));
   // A replica set of MongoDB has only headless Services.
   const hosts = balanced.length > 0 ? balanced : hostsOf(services);
   const secrets = marked.filter(({ kind, isOptional }) => kind === 'Secret' && !isOptional).map(titleOf);
   const all = [...hosts, ...secrets];
-  return all.length === 0
-    ? ''
-    : ` If the application then needs values for an external database, it finds that as before: ${inProse(all)}.`;
+  if (all.length === 0) return '';
+  return ` If the application then needs values for an external database, it finds that as before: ${inProse(all)}.`;
 }
 
 const ALL_KEPT = 'all marked objects are still there';
 
-function removal(handover: Handover, owner: Owner): Step[] {
+function removeOwnerSteps(handover: Handover, owner: Owner): Step[] {
   const forget = {
     words:
       `Make Helm forget the release ${owner.release}, which has nothing else. This deletes its history and no ` +
@@ -214,7 +214,7 @@ function removal(handover: Handover, owner: Owner): Step[] {
   ];
 }
 
-function reduction(handover: Handover, owner: Owner): Step[] {
+function shrinkOwnerSteps(handover: Handover, owner: Owner): Step[] {
   const {
     release,
     parts: { rest },
@@ -250,24 +250,24 @@ function reduction(handover: Handover, owner: Owner): Step[] {
 }
 
 /** The steps after the new servers run. */
-export function lettingGo(handover: Handover): Step[] {
+export function handoverSteps(handover: Handover): Step[] {
   const {
     release: { owner },
     isAlone,
     files,
   } = handover;
-  const written = inProse(files);
+  const fileNames = inProse(files);
   if (owner === undefined) {
     const change =
       isAlone || !isOfChart(handover.release.sets[0])
-        ? `Replace the old manifests in your repository by ${written}, in one commit.`
-        : `Switch off the database's subchart or templates, and add ${written}, in one commit.${addresses(handover)}`;
-    return [...marking(handover), { words: `${change} Then resume what you paused.` }];
+        ? `Replace the old manifests in your repository by ${fileNames}, in one commit.`
+        : `Switch off the database's subchart or templates, and add ${fileNames}, in one commit.${addresses(handover)}`;
+    return [...markSteps(handover), { words: `${change} Then resume what you paused.` }];
   }
   return [
-    ...marking(handover),
-    ...(isAlone ? removal(handover, owner) : reduction(handover, owner)),
-    { words: `Commit ${written} to the repository that deploys the database from now on.` },
+    ...markSteps(handover),
+    ...(isAlone ? removeOwnerSteps(handover, owner) : shrinkOwnerSteps(handover, owner)),
+    { words: `Commit ${fileNames} to the repository that deploys the database from now on.` },
   ];
 }
 
@@ -279,21 +279,20 @@ export const pauseAgain: Step = {
 };
 
 /** kept.yaml has fields that the cluster gave a live claim. A client-side apply without them would remove them. */
-function forgettingClaims({ parts }: Handover): Step[] {
+function forgetLastApplySteps({ parts }: Handover): Step[] {
   const claims = parts.others.filter(({ kind }) => kind === 'PersistentVolumeClaim');
-  return claims.length === 0
-    ? []
-    : [
-        {
-          words:
-            'Remove the record of the last apply from the claims, or the old manifests may fail at an immutable field.',
-          commands: changing('annotate', claims, [`${LAST_APPLIED}-`]),
-        },
-      ];
+  if (claims.length === 0) return [];
+  return [
+    {
+      words:
+        'Remove the record of the last apply from the claims, or the old manifests may fail at an immutable field.',
+      commands: changeCommands('annotate', claims, [`${LAST_APPLIED}-`]),
+    },
+  ];
 }
 
 /** The steps after the old servers run again. @param hasOtherImages whether the rollback names other images */
-export function givingBack(handover: Handover, hasOtherImages: boolean): Step[] {
+export function returnSteps(handover: Handover, hasOtherImages: boolean): Step[] {
   const {
     release,
     release: { owner, objects },
@@ -303,18 +302,18 @@ export function givingBack(handover: Handover, hasOtherImages: boolean): Step[] 
   } = handover;
   // Secrets and claims keep the marks: they may have had them before.
   const unmarked = objects.filter(
-    (each) =>
-      isAmong(each, moved) &&
-      !['Secret', 'PersistentVolumeClaim', 'Namespace'].includes(each.kind) &&
-      Object.keys(marks).every((key) => !(key in annotationsOf(each))),
+    (object) =>
+      isAmong(object, moved) &&
+      !['Secret', 'PersistentVolumeClaim', 'Namespace'].includes(object.kind) &&
+      Object.keys(marks).every((key) => !(key in annotationsOf(object.raw))),
   );
-  const commands = changing(
+  const commands = changeCommands(
     'annotate',
     unmarked,
     Object.keys(marks).map((key) => `${key}-`),
   );
   const unmarking = commands.length === 0 ? [] : [{ words: 'Remove the marks, if they were set.', commands }];
-  if (owner === undefined) return [...forgettingClaims(handover), ...unmarking];
+  if (owner === undefined) return [...forgetLastApplySteps(handover), ...unmarking];
   const images = hasOtherImages ? ', and name the images of back.yaml there' : '';
   if (owner.tool === 'Helm') {
     const values = isAlone ? ` If Helm has forgotten the release, add --install and -f ${OLD_VALUES}.` : '';
@@ -329,7 +328,7 @@ export function givingBack(handover: Handover, hasOtherImages: boolean): Step[] 
       : ' Leave out install.remediation: after a failed install it would uninstall the objects that Helm has taken back.';
   const reverting = `Revert your commits to ${ownerTitle(owner)}${images}, all in one commit.${remediation}`;
   return [
-    ...(owner.tool === 'Argo CD' ? forgettingClaims(handover) : []),
+    ...(owner.tool === 'Argo CD' ? forgetLastApplySteps(handover) : []),
     { words: `${reverting} Wait until the cluster has it.` },
     { words: `Resume ${ownerTitle(owner)}.`, commands: resume(owner, release) },
     ...unmarking,

@@ -3,17 +3,18 @@
  *
  * No step deletes a claim or a Secret with a password, and each can be repeated.
  */
-import { orSay } from './exec';
-import { givingBack, type Handover, lettingGo, ownerCheck, pause, pauseAgain, stillPaused } from './handover';
+import { withFailureMessage } from './exec';
+import { returnSteps, type Handover, handoverSteps, ownerCheck, pauseOwner, pauseAgain, stillPaused } from './handover';
 import { kubectlIn, shellWord } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
 import { inProse } from '../../base/format';
+import { objectName } from '../../manifest/metadata';
 import type { JsonObject } from '../../manifest/objects';
-import { list, number, numberIf, object, podOf, text } from '../../manifest/values';
+import { podSpec, setSpec } from '../../manifest/workloads';
 import { CannotAdopt, type Hooks, type EngineSteps } from '../engines/adopter';
 import type { SecretKey } from '../release/chart-workload';
+import { selectorLabels } from '../release/fields';
 import { referenceTo, resourceOf } from '../release/references';
-import { nameOf } from '../translate/workload';
 
 /** The files of the migration. */
 export const FILES = {
@@ -45,7 +46,7 @@ export interface Migration {
   readonly isRolling: boolean;
   /** Whether the images change. */
   readonly hasTrial: boolean;
-  /** What the pods of trial.yaml show, beside that the new image runs. Each completes "Try". */
+  /** The facts that the pods of trial.yaml show, beside that the new image runs. Each completes "Try". */
   readonly tried: readonly string[];
   readonly handover: Handover;
 }
@@ -58,54 +59,42 @@ export function migrationSteps(migration: Migration): Step[] {
     hasTrial,
   } = migration;
   const words = `While the old servers run, try ${inProse(['that the new image runs', ...tried])}.`;
-  return [
-    identity(migration),
-    ownerCheck(handover),
-    ...(forth.checks ?? []),
-    ...(hasTrial ? [{ words, commands: [`sh ${FILES.run} ${FILES.trial}`] }] : []),
-    ...pause(handover),
-    preparation(migration),
-    ...(migration.isRolling
-      ? rolling(migration, migration.manifest, migration.new)
-      : replacing(migration, forth, migration.old, migration.new, migration.manifest, FILES.move)),
-    ...(forth.proof ? [forth.proof] : []),
-    ...lettingGo(handover),
-  ];
+  const steps = [checkInputStep(migration), ownerCheck(handover), ...(forth.checks ?? [])];
+  if (hasTrial) steps.push({ words, commands: [`sh ${FILES.run} ${FILES.trial}`] });
+  steps.push(...pauseOwner(handover), prepareStep(migration));
+  if (migration.isRolling) steps.push(...rollingSteps(migration, migration.manifest, migration.new));
+  else steps.push(...replaceSteps(migration, forth, migration.old, migration.new, migration.manifest, FILES.move));
+  if (forth.proof) steps.push(forth.proof);
+  return [...steps, ...handoverSteps(handover)];
 }
 
 export function rollbackSteps(migration: Migration): Step[] {
   const { back } = migration.steps;
-  const added = migration.added.map((each) => resourceOf(referenceTo(each, migration.namespace)));
-  return [
-    pauseAgain,
-    ...(back.checks ?? []),
-    ...(migration.isRolling
-      ? rolling(migration, FILES.back, [...migration.old].reverse())
-      : replacing(migration, back, migration.new, migration.old, FILES.back, FILES.moveBack)),
-    ...(back.proof ? [back.proof] : []),
-    ...(added.length === 0
-      ? []
-      : [
-          {
-            words: 'Delete the objects that only the new servers needed.',
-            commands: [kubectlIn(migration, `delete ${added.join(' ')} --ignore-not-found`)],
-          },
-        ]),
-    ...givingBack(migration.handover, migration.hasTrial),
-  ];
+  const added = migration.added.map((object) => resourceOf(referenceTo(object, migration.namespace)));
+  const steps = [pauseAgain, ...(back.checks ?? [])];
+  if (migration.isRolling) steps.push(...rollingSteps(migration, FILES.back, [...migration.old].reverse()));
+  else steps.push(...replaceSteps(migration, back, migration.new, migration.old, FILES.back, FILES.moveBack));
+  if (back.proof) steps.push(back.proof);
+  if (added.length > 0) {
+    steps.push({
+      words: 'Delete the objects that only the new servers needed.',
+      commands: [kubectlIn(migration, `delete ${added.join(' ')} --ignore-not-found`)],
+    });
+  }
+  return [...steps, ...returnSteps(migration.handover, migration.hasTrial)];
 }
 
-const names = (sets: readonly JsonObject[]): string => sets.map((set) => shellWord(nameOf(set))).join(' ');
+const names = (sets: readonly JsonObject[]): string => sets.map((set) => shellWord(objectName(set))).join(' ');
 
 /** A chart may run a single server as a Deployment. */
 const isDeployment = (set: JsonObject): boolean => set.kind === 'Deployment';
 const titleOf = (set: JsonObject): string =>
-  `${isDeployment(set) ? 'deployment' : 'statefulset'} ${shellWord(nameOf(set))}`;
+  `${isDeployment(set) ? 'deployment' : 'statefulset'} ${shellWord(objectName(set))}`;
 
-function podsOf(set: JsonObject): string[] {
-  const spec = object(set, 'spec');
-  const first = number(object(spec, 'ordinals'), 'start');
-  return Array.from({ length: numberIf(spec, 'replicas') ?? 1 }, (_, index) => `${nameOf(set)}-${first + index}`);
+function podNames(set: JsonObject): string[] {
+  const spec = setSpec(set);
+  const first = spec.ordinals?.start ?? 0;
+  return Array.from({ length: spec.replicas ?? 1 }, (_, index) => `${objectName(set)}-${first + index}`);
 }
 
 const PULLS =
@@ -113,10 +102,10 @@ const PULLS =
   'this patch release, the next one will do: write it into all files of the folder';
 
 /** The input may be older than the cluster, or rendered with other values. */
-function identity(migration: Migration): Step {
-  const same = migration.old.map((set) => {
-    const spec = object(set, 'spec');
-    const images = list(podOf(set), 'containers').map((each) => text(each, 'image'));
+function checkInputStep(migration: Migration): Step {
+  const commands = migration.old.map((set) => {
+    const spec = setSpec(set);
+    const images = podSpec(set).containers.map((container) => container.image ?? '');
     // Without replicas in the manifest, an autoscaler may have set them.
     const [path, value] = spec.replicas === undefined ? ['', ''] : ['{.spec.replicas} ', `${spec.replicas} `];
     const get = kubectlIn(
@@ -124,25 +113,21 @@ function identity(migration: Migration): Step {
       `get ${titleOf(set)} -o` + ` 'jsonpath=${path}{.spec.template.spec.containers[*].image}'`,
     );
     // The rollback names the images where they can still be pulled.
-    const moved = images.some((each) => each.includes('bitnami/')) ? ' | sed s/bitnamilegacy/bitnami/g' : '';
+    const moved = images.some((image) => image.includes('bitnami/')) ? ' | sed s/bitnamilegacy/bitnami/g' : '';
     const expected = shellWord(value + images.join(' ').replaceAll(moved ? 'bitnamilegacy' : '\0', 'bitnami'));
-    return orSay(`test "$(${get}${moved})" = ${expected}`, `${nameOf(set)} is not as in the input.`);
+    return withFailureMessage(`test "$(${get}${moved})" = ${expected}`, `${objectName(set)} is not as in the input.`);
   });
+  if (migration.claims.length > 0) commands.push(kubectlIn(migration, ['get', 'pvc', ...migration.claims]));
+  if (migration.hasTrial) commands.push(`sh ${FILES.run} ${FILES.images} --pull`);
   return {
     words:
       `Check that the cluster has the replicas and images of the input${migration.hasTrial ? PULLS : ''}. ` +
       'Then make a backup.',
-    commands: [
-      ...same,
-      ...(migration.claims.length === 0
-        ? []
-        : [kubectlIn(migration, `get pvc ${migration.claims.map(shellWord).join(' ')}`)]),
-      ...(migration.hasTrial ? [`sh ${FILES.run} ${FILES.images} --pull`] : []),
-    ],
+    commands,
   };
 }
 
-function preparation(migration: Migration): Step {
+function prepareStep(migration: Migration): Step {
   const passwords = migration.generated.map(({ secret, key }) => {
     const get = kubectlIn(
       migration,
@@ -169,19 +154,19 @@ function preparation(migration: Migration): Step {
   };
 }
 
-function ready(migration: Migration, set: JsonObject): string {
-  const spec = object(set, 'spec');
+function waitCommand(migration: Migration, set: JsonObject): string {
+  const spec = setSpec(set);
   // `rollout status` refuses this strategy.
-  return object(spec, 'updateStrategy').type === 'OnDelete'
+  return spec.updateStrategy?.type === 'OnDelete'
     ? kubectlIn(
         migration,
-        `wait statefulset ${shellWord(nameOf(set))}` +
-          ` '--for=jsonpath={.status.availableReplicas}=${podsOf(set).length}' --timeout=1h`,
+        `wait statefulset ${shellWord(objectName(set))}` +
+          ` '--for=jsonpath={.status.availableReplicas}=${podNames(set).length}' --timeout=1h`,
       )
     : kubectlIn(migration, `rollout status ${titleOf(set)}`);
 }
 
-function rolling(migration: Migration, file: string, sets: readonly JsonObject[]): Step[] {
+function rollingSteps(migration: Migration, file: string, sets: readonly JsonObject[]): Step[] {
   const isBack = file === FILES.back;
   const paused = isBack ? [] : stillPaused(migration.handover);
   const apply = kubectlIn(migration, `apply -f ${file}`);
@@ -195,7 +180,7 @@ function rolling(migration: Migration, file: string, sets: readonly JsonObject[]
         commands: [
           ...paused,
           `live=${live}`,
-          orSay(`test "${templates(`${apply} --dry-run=server`)}" = "$live"`, restarts),
+          withFailureMessage(`test "${templates(`${apply} --dry-run=server`)}" = "$live"`, restarts),
           apply,
         ],
       },
@@ -210,28 +195,25 @@ function rolling(migration: Migration, file: string, sets: readonly JsonObject[]
       commands: [
         ...paused,
         ...sets.flatMap((set, index) => [
-          index === sets.length - 1 ? apply : `${apply} -l ${shellWord(allBut(sets.slice(index + 1), sets))}`,
-          ...(isBack ? unblock(migration, set) : []),
-          ready(migration, set),
+          index === sets.length - 1 ? apply : `${apply} -l ${shellWord(selectorWithout(sets.slice(index + 1), sets))}`,
+          ...(isBack ? unblockCommands(migration, set) : []),
+          waitCommand(migration, set),
         ]),
       ],
     },
   ];
 }
 
-export const selectorOf = (set: JsonObject): JsonObject =>
-  object(object(object(set, 'spec'), 'selector'), 'matchLabels');
-
 /** A selector for all objects but those of some sets. Both manifests give a set the labels of its selector. */
-function allBut(later: readonly JsonObject[], sets: readonly JsonObject[]): string {
+function selectorWithout(later: readonly JsonObject[], sets: readonly JsonObject[]): string {
   const valuesOf = (some: readonly JsonObject[], key: string): string[] =>
-    some.map((set) => text(selectorOf(set), key));
-  const key = Object.keys(selectorOf(later[0])).find(
+    some.map((set) => selectorLabels(set)[key] ?? '');
+  const key = Object.keys(selectorLabels(later[0])).find(
     (each) => new Set(valuesOf(sets, each)).size === sets.length && !valuesOf(later, each).includes(''),
   );
   if (key !== undefined) return `${key} notin (${valuesOf(later, key).join()})`;
   throw new CannotAdopt(
-    `no label of their selectors tells ${inProse(sets.map(nameOf))} apart, so the steps cannot ` +
+    `no label of their selectors tells ${inProse(sets.map(objectName))} apart, so the steps cannot ` +
       'replace one after the other. Deploy a StatefulDatabase under another name, and copy the data',
   );
 }
@@ -240,10 +222,10 @@ function allBut(later: readonly JsonObject[], sets: readonly JsonObject[]): stri
  * After a revert, the controller waits for ever for a pod of the new template that is not ready:
  * kubernetes/kubernetes#67250.
  */
-function unblock(migration: Migration, set: JsonObject): string[] {
+function unblockCommands(migration: Migration, set: JsonObject): string[] {
   const field = (path: string): string => `$(${kubectlIn(migration, `get ${titleOf(set)} -o 'jsonpath={${path}}'`)})`;
   const selector =
-    '"statefulset.kubernetes.io/pod-name in' + ` (${podsOf(set).join()}),controller-revision-hash!=$revision"`;
+    '"statefulset.kubernetes.io/pod-name in' + ` (${podNames(set).join()}),controller-revision-hash!=$revision"`;
   const states =
     '\'jsonpath={range .items[*]}{.status.conditions[?(@.type=="Ready")].status}' + ' {.metadata.name}{"\\n"}{end}\'';
   return [
@@ -258,7 +240,7 @@ function unblock(migration: Migration, set: JsonObject): string[] {
   ];
 }
 
-function replacing(
+function replaceSteps(
   migration: Migration,
   direction: Hooks,
   from: readonly JsonObject[],
@@ -266,63 +248,59 @@ function replacing(
   file: string,
   moveFile: string,
 ): Step[] {
-  const pods = [...new Set([...migration.old, ...migration.new].flatMap(podsOf))];
+  const pods = [...new Set([...migration.old, ...migration.new].flatMap(podNames))];
   const gone = (seconds: number): string =>
     kubectlIn(migration, `wait pod ${pods.map(shellWord).join(' ')} --for=delete --timeout=${seconds}s`);
   const deployments = migration.old.filter(isDeployment);
   const sets = [
-    ...new Map([...from, ...to].filter((set) => !isDeployment(set)).map((set) => [nameOf(set), set])).values(),
+    ...new Map([...from, ...to].filter((set) => !isDeployment(set)).map((set) => [objectName(set), set])).values(),
   ];
   // A replica that has never started has no claim.
   const claims =
     [...migration.claims, ...migration.unused].map(shellWord).join(' ') +
     (migration.unused.length > 0 ? ' --ignore-not-found' : '');
   const owners = kubectlIn(migration, `get pvc ${claims} -o 'jsonpath={..ownerReferences[*].kind}'`);
-  const deleting = from.filter((set) => object(set, 'spec').persistentVolumeClaimRetentionPolicy !== undefined);
+  const deleting = from.filter((set) => setSpec(set).persistentVolumeClaimRetentionPolicy !== undefined);
   const retain = '\'{"spec":{"persistentVolumeClaimRetentionPolicy":{"whenDeleted":"Retain","whenScaled":"Retain"}}}\'';
+  const steps: Step[] = [];
+  if (deleting.length > 0) {
+    steps.push({
+      words: 'Keep the claims when their set is deleted. The controller then removes itself as their owner.',
+      commands: [
+        kubectlIn(migration, `patch statefulset ${names(deleting)} -p ${retain}`),
+        `until test -z "$(${owners})"; do sleep 1; done`,
+      ],
+    });
+  }
+  steps.push({
+    words: 'Stop the servers, and delete their sets. The claims stay: the step ends at once if one has an owner.',
+    writes: 'stop',
+    commands: [
+      ...(file === FILES.back ? [] : stillPaused(migration.handover)),
+      `owners=$(${owners})`,
+      withFailureMessage('test -z "$owners"', 'A claim has an owner.'),
+      ...(direction.beforeStop ?? []),
+      kubectlIn(migration, `delete statefulset ${names(sets)} --ignore-not-found`),
+      // The names of its pods are not known, so the Deployment itself has to wait for them.
+      ...deployments.map((deployment) =>
+        kubectlIn(migration, `delete ${titleOf(deployment)} --ignore-not-found` + ' --cascade=foreground'),
+      ),
+      ...(direction.whileStopping ?? []),
+      gone(600),
+    ],
+  });
+  if (direction.move) steps.push({ words: direction.move.words, commands: [gone(0), `sh ${FILES.run} ${moveFile}`] });
+  return [...steps, ...startSteps(migration, direction, to, file)];
+}
+
+function startSteps(migration: Migration, { afterStart }: Hooks, sets: readonly JsonObject[], file: string): Step[] {
+  const words = 'Start the servers on the same claims. Clients can write as soon as the first is ready.';
+  const apply = kubectlIn(migration, `apply -f ${file}`);
+  const waits = sets.map((set) => waitCommand(migration, set));
+  if (afterStart === undefined) return [{ words, writes: 'resume', commands: [apply, ...waits] }];
   return [
-    ...(deleting.length === 0
-      ? []
-      : [
-          {
-            words: 'Keep the claims when their set is deleted. The controller then removes itself as their owner.',
-            commands: [
-              kubectlIn(migration, `patch statefulset ${names(deleting)} -p ${retain}`),
-              `until test -z "$(${owners})"; do sleep 1; done`,
-            ],
-          },
-        ]),
-    {
-      words: 'Stop the servers, and delete their sets. The claims stay: the step ends at once if one has an owner.',
-      writes: 'stop',
-      commands: [
-        ...(file === FILES.back ? [] : stillPaused(migration.handover)),
-        `owners=$(${owners})`,
-        orSay('test -z "$owners"', 'A claim has an owner.'),
-        ...(direction.beforeStop ?? []),
-        kubectlIn(migration, `delete statefulset ${names(sets)} --ignore-not-found`),
-        // The names of its pods are not known, so the Deployment itself has to wait for them.
-        ...deployments.map((each) =>
-          kubectlIn(migration, `delete ${titleOf(each)} --ignore-not-found` + ' --cascade=foreground'),
-        ),
-        ...(direction.whileStopping ?? []),
-        gone(600),
-      ],
-    },
-    ...(direction.move ? [{ words: direction.move.words, commands: [gone(0), `sh ${FILES.run} ${moveFile}`] }] : []),
-    {
-      words: 'Start the servers on the same claims. Clients can write as soon as the first is ready.',
-      writes: 'resume',
-      commands: [
-        kubectlIn(migration, `apply -f ${file}`),
-        ...(direction.afterStart ? [] : to.map((set) => ready(migration, set))),
-      ],
-    },
-    ...(direction.afterStart
-      ? [
-          ...direction.afterStart,
-          { words: 'Wait until all servers are ready.', commands: to.map((set) => ready(migration, set)) },
-        ]
-      : []),
+    { words, writes: 'resume', commands: [apply] },
+    ...afterStart,
+    { words: 'Wait until all servers are ready.', commands: waits },
   ];
 }

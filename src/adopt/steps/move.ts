@@ -1,6 +1,5 @@
 /** The pods that work on a claim while no server runs. */
 import type { JsonObject } from '../../manifest/objects';
-import { object } from '../../manifest/values';
 import type { Move } from '../engines/adopter';
 import type { ChartWorkload } from '../release/chart-workload';
 import { without } from '../release/plain';
@@ -15,12 +14,17 @@ export const ROOT = {
 };
 
 /** A pod that runs once, on the nodes that the server may use. */
-export function helperPod(server: ChartWorkload, name: string, spec: JsonObject, labels: JsonObject = {}): JsonObject {
+export function helperPod(
+  server: ChartWorkload,
+  name: string,
+  fields: JsonObject,
+  labels: JsonObject = {},
+): JsonObject {
   const { nodeSelector, tolerations, imagePullSecrets, serviceAccountName, priorityClassName } = server.pod;
-  const { nodeAffinity } = object(server.pod, 'affinity');
+  const { nodeAffinity } = server.pod.affinity ?? {};
   const { seLinuxOptions } = {
-    ...object(server.pod, 'securityContext'),
-    ...object(server.container, 'securityContext'),
+    ...server.pod.securityContext,
+    ...server.container.securityContext,
   };
   return {
     apiVersion: 'v1',
@@ -43,7 +47,7 @@ export function helperPod(server: ChartWorkload, name: string, spec: JsonObject,
       tolerations,
       affinity: nodeAffinity && { nodeAffinity },
       securityContext: seLinuxOptions && { seLinuxOptions },
-      ...spec,
+      ...fields,
     },
   };
 }
@@ -79,6 +83,6 @@ export const movePods = (server: ChartWorkload, storage: Storage, move: Move, im
       containers: [container],
       volumes,
     } = onVolume(storage, ordinal, move.script, image);
-    const resources = without(object(server.container, 'resources'), ['claims']);
+    const resources = without(server.container.resources ?? {}, ['claims']);
     return helperPod(server, `${server.name}-move-${ordinal}`, { containers: [{ ...container, resources }], volumes });
   });

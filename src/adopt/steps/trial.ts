@@ -2,15 +2,14 @@
 import { helperPod, onVolume, ROOT } from './move';
 import { inlineScript } from './script';
 import { isMissingInLegacy } from '../../images/registries';
+import { objectName } from '../../manifest/metadata';
 import type { JsonObject } from '../../manifest/objects';
-import { list, number, object, podOf, text } from '../../manifest/values';
+import { containersInStartOrder, podLabels, podSpec, setSpec } from '../../manifest/workloads';
 import type { EngineSteps } from '../engines/adopter';
 import type { ChartWorkload } from '../release/chart-workload';
-import { containersOf } from '../release/images';
-import { podLabelsOf } from '../release/labels';
+import { serviceSpec } from '../release/fields';
 import type { Storage } from '../release/volumes';
 import { memberPorts, MEMBERS_SUFFIX } from '../translate/policies';
-import { nameOf } from '../translate/workload';
 
 /** Within the restricted Pod Security Standard. */
 const NOBODY = {
@@ -27,7 +26,8 @@ const SMALL = { requests: REQUESTS, limits: { cpu: '100m', memory: '64Mi' } };
 
 /** A container for each image of these sets. It has done its part once its image is pulled. */
 export function imagesPod(server: ChartWorkload, sets: readonly JsonObject[]): JsonObject {
-  const policies = new Map(sets.flatMap(containersOf).map((each) => [text(each, 'image'), each.imagePullPolicy]));
+  const containers = sets.flatMap((set) => containersInStartOrder(podSpec(set)));
+  const policies = new Map(containers.map((container) => [container.image ?? '', container.imagePullPolicy]));
   return helperPod(server, `${server.name}-images`, {
     containers: [...policies].map(([image, policy], index) => ({
       name: `image-${index + 1}`,
@@ -49,7 +49,7 @@ export function trialPod(server: ChartWorkload, storage: Storage, image: string,
     trial = ['sh', '-c', 'echo The image runs.'],
   } = steps;
   const name = `${server.name}-trial`;
-  const { limits } = object(server.container, 'resources');
+  const { limits } = server.container.resources ?? {};
   const resources = { requests: REQUESTS, limits };
   if (move === undefined || storage.isForOnePod) {
     const securityContext = move ? ROOT : NOBODY;
@@ -79,17 +79,17 @@ export function trialPod(server: ChartWorkload, storage: Storage, image: string,
  * A pod with the labels of the new servers connects to the old primary, which has them too. So the cluster's own
  * policies decide, also those that the input lacks. Empty if there is nothing to try.
  *
- * @param written the new objects
+ * @param set the new set
  */
-export function networkTrial(server: ChartWorkload, set: JsonObject, written: readonly JsonObject[]): JsonObject[] {
-  const old = list(server.container, 'ports').map(({ containerPort }) => containerPort);
+export function networkTrial(server: ChartWorkload, set: JsonObject, newObjects: readonly JsonObject[]): JsonObject[] {
+  const old = (server.container.ports ?? []).map(({ containerPort }) => containerPort);
   const port = memberPorts(set).find((each) => old.includes(each.containerPort))?.containerPort;
-  const service = server.find('Service', text(server.spec, 'serviceName'));
+  const service = server.find('Service', server.spec.serviceName ?? '');
   // With a required anti-affinity, there may be no node for one more pod with these labels.
-  const terms = object(object(server.pod, 'affinity'), 'podAntiAffinity');
+  const terms = server.pod.affinity?.podAntiAffinity ?? {};
   const isApart = 'requiredDuringSchedulingIgnoredDuringExecution' in terms;
-  if (number(object(set, 'spec'), 'replicas') < 2 || port === undefined || service === undefined || isApart) return [];
-  const host = object(service.raw, 'spec').clusterIP === 'None' ? `${server.pods[0]}.${service.name}` : service.name;
+  if ((setSpec(set).replicas ?? 0) < 2 || port === undefined || service === undefined || isApart) return [];
+  const host = serviceSpec(service.raw).clusterIP === 'None' ? `${server.pods[0]}.${service.name}` : service.name;
 
   const name = `${server.name}-network`;
   const pod = helperPod(
@@ -99,7 +99,7 @@ export function networkTrial(server: ChartWorkload, set: JsonObject, written: re
       containers: [
         {
           name: 'adopt',
-          image: text(list(podOf(set), 'containers')[0], 'image'),
+          image: podSpec(set).containers[0]?.image ?? '',
           command: ['bash', '-c', inlineScript('steps/try-network.sh')],
           env: [
             { name: 'HOST', value: host },
@@ -112,10 +112,10 @@ export function networkTrial(server: ChartWorkload, set: JsonObject, written: re
       // It never becomes ready, so the Services for clients do not lead to it.
       readinessGates: [{ conditionType: 'cdk8s-stateful/never' }],
     },
-    podLabelsOf(set),
+    podLabels(set),
   );
-  const policies = written.filter(
-    (each) => each.kind === 'NetworkPolicy' && nameOf(each) === nameOf(set) + MEMBERS_SUFFIX,
+  const policies = newObjects.filter(
+    (object) => object.kind === 'NetworkPolicy' && objectName(object) === objectName(set) + MEMBERS_SUFFIX,
   );
-  return [...policies.map((each) => ({ ...each, metadata: { name, namespace: server.namespace } })), pod];
+  return [...policies.map((policy) => ({ ...policy, metadata: { name, namespace: server.namespace } })), pod];
 }

@@ -1,70 +1,75 @@
 /** A container and its volumes as properties of cdk8s-plus. What has no property is left to patches.ts. */
-import { member, nonEmpty, resources, seccompProfile, seconds, size } from './properties';
-import type { Json, JsonObject } from '../../manifest/objects';
-import { list, numberIf, object, objectIf, text, textIf, texts } from '../../manifest/values';
+import { enumMember, nonEmpty, resources, seccompProfile, seconds, size } from './properties';
+import {
+  ConfigMapVolumeSource,
+  Container,
+  ContainerPort,
+  EnvFromSource,
+  EnvVar,
+  LifecycleHandler,
+  PodSpec,
+  Probe,
+  SecretVolumeSource,
+  SecurityContext,
+  Volume,
+  VolumeMount,
+} from '../../manifest/api/types';
+import type { Json } from '../../manifest/objects';
+import { allContainers } from '../../manifest/workloads';
 import { anyOf } from '../engines/shared/patterns';
 import { call, CHART, type Code, octal, type Props, unlessEmpty, type Value } from '../program/code';
 import { portNumber } from '../program/patches';
 
 /** Gives the constant for an existing Secret or ConfigMap, and declares it at its first use. */
-export type Existing = (kind: 'Secret' | 'ConfigMap', name: string) => Code;
+export type ExistingObject = (kind: 'Secret' | 'ConfigMap', name: string) => Code;
 
-export function containerProps(container: JsonObject, pod: JsonObject, existing: Existing): Props {
-  const hooks = object(container, 'lifecycle');
+export function containerProps(container: Container, pod: PodSpec, existing: ExistingObject): Props {
+  const distinct = distinctPorts(pod);
   return {
-    name: text(container, 'name'),
-    image: text(container, 'image'),
-    imagePullPolicy: member('kplus.ImagePullPolicy', container.imagePullPolicy),
-    command: nonEmpty(texts(container, 'command')),
-    args: nonEmpty(texts(container, 'args')),
-    workingDir: textIf(container, 'workingDir'),
+    name: container.name,
+    image: container.image ?? '',
+    imagePullPolicy: enumMember('kplus.ImagePullPolicy', container.imagePullPolicy),
+    command: nonEmpty(container.command),
+    args: nonEmpty(container.args),
+    workingDir: container.workingDir,
     ports: nonEmpty(
-      list(container, 'ports')
-        .filter((port) => distinctPorts(pod).includes(port))
+      (container.ports ?? [])
+        .filter((port) => distinct.includes(port))
         .map((port) => ({
-          name: textIf(port, 'name'),
-          number: numberIf(port, 'containerPort'),
-          protocol: member('kplus.Protocol', port.protocol),
-          hostPort: numberIf(port, 'hostPort'),
+          name: port.name,
+          number: port.containerPort,
+          protocol: enumMember('kplus.Protocol', port.protocol),
+          hostPort: port.hostPort,
         })),
     ),
     envVariables: unlessEmpty(
-      Object.fromEntries(list(container, 'env').map((each) => [text(each, 'name'), variable(each, existing)])),
+      Object.fromEntries((container.env ?? []).map((variable) => [variable.name, variableCode(variable, existing)])),
     ),
-    envFrom: nonEmpty(
-      list(container, 'envFrom').map((each) =>
-        each.secretRef === undefined
-          ? call(
-              'kplus.Env.fromConfigMap',
-              existing('ConfigMap', text(object(each, 'configMapRef'), 'name')),
-              textIf(each, 'prefix'),
-            )
-          : call('kplus.Env.fromSecret', existing('Secret', text(object(each, 'secretRef'), 'name'))),
-      ),
-    ),
+    envFrom: nonEmpty(container.envFrom?.map((source) => envFromCode(source, existing))),
     resources: resources(container),
-    securityContext: securityContext(object(container, 'securityContext')),
-    startup: probe(container, 'startupProbe'),
-    readiness: probe(container, 'readinessProbe'),
-    liveness: probe(container, 'livenessProbe'),
+    securityContext: securityContext(container.securityContext ?? {}),
+    startup: probeCode(container, container.startupProbe),
+    readiness: probeCode(container, container.readinessProbe),
+    liveness: probeCode(container, container.livenessProbe),
     lifecycle: unlessEmpty({
-      postStart: action('kplus.Handler', container, object(hooks, 'postStart'), {}),
-      preStop: action('kplus.Handler', container, object(hooks, 'preStop'), {}),
+      postStart: actionCode('kplus.Handler', container, container.lifecycle?.postStart),
+      preStop: actionCode('kplus.Handler', container, container.lifecycle?.preStop),
     }),
   };
 }
 
+function envFromCode({ secretRef, configMapRef, prefix }: EnvFromSource, existing: ExistingObject): Code {
+  if (secretRef) return call('kplus.Env.fromSecret', existing('Secret', secretRef.name ?? ''));
+  return call('kplus.Env.fromConfigMap', existing('ConfigMap', configMapRef?.name ?? ''), prefix);
+}
+
 /** The constructs refuse a second port with the same number or name, which Kubernetes accepts. */
-export const distinctPorts = (pod: JsonObject): JsonObject[] =>
-  ['containers', 'initContainers']
-    .flatMap((field) => list(pod, field))
-    .flatMap((container) => list(container, 'ports'))
-    .filter(
-      (port, index, all) =>
-        all.findIndex(
-          (each) => each.containerPort === port.containerPort || (port.name !== undefined && each.name === port.name),
-        ) === index,
-    );
+export function distinctPorts(pod: PodSpec): ContainerPort[] {
+  const ports = allContainers(pod).flatMap((container) => container.ports ?? []);
+  const collide = (a: ContainerPort, b: ContainerPort): boolean =>
+    a.containerPort === b.containerPort || (a.name !== undefined && a.name === b.name);
+  return ports.filter((port, index) => ports.findIndex((other) => collide(port, other)) === index);
+}
 
 const FIELDS = new Map([
   ['metadata.name', 'POD_NAME'],
@@ -78,27 +83,23 @@ const FIELDS = new Map([
 ]);
 
 /** A source without a property gets an empty value, so that the variable keeps its place for a patch. */
-function variable(written: JsonObject, existing: Existing): Code {
-  const from = object(written, 'valueFrom');
-  const [secret, configMap] = [objectIf(from, 'secretKeyRef'), objectIf(from, 'configMapKeyRef')];
-  const options = unlessEmpty({ optional: (secret ?? configMap)?.optional as Value });
+function variableCode(variable: EnvVar, existing: ExistingObject): Code {
+  const from = variable.valueFrom ?? {};
+  const secret = from.secretKeyRef;
+  const configMap = from.configMapKeyRef;
+  const options = unlessEmpty({ optional: (secret ?? configMap)?.optional });
   if (secret) {
     return call(
       'kplus.EnvValue.fromSecretValue',
-      { secret: existing('Secret', text(secret, 'name')), key: text(secret, 'key') },
+      { secret: existing('Secret', secret.name ?? ''), key: secret.key },
       options,
     );
   }
   if (configMap) {
-    return call(
-      'kplus.EnvValue.fromConfigMap',
-      existing('ConfigMap', text(configMap, 'name')),
-      text(configMap, 'key'),
-      options,
-    );
+    return call('kplus.EnvValue.fromConfigMap', existing('ConfigMap', configMap.name ?? ''), configMap.key, options);
   }
-  const field = member('kplus.EnvFieldPaths', FIELDS.get(text(object(from, 'fieldRef'), 'fieldPath')));
-  return field ? call('kplus.EnvValue.fromFieldRef', field) : call('kplus.EnvValue.fromValue', text(written, 'value'));
+  const field = enumMember('kplus.EnvFieldPaths', FIELDS.get(from.fieldRef?.fieldPath ?? ''));
+  return field ? call('kplus.EnvValue.fromFieldRef', field) : call('kplus.EnvValue.fromValue', variable.value ?? '');
 }
 
 /** Those of capabilities(7) that charts ask for. cdk8s-plus takes no other spelling, such as `all` or `CAP_CHOWN`. */
@@ -107,104 +108,98 @@ const CAPABILITIES = anyOf(
   /^(?:NET_(?:ADMIN|BIND_SERVICE|RAW)|SET(?:GID|UID|FCAP|PCAP)|SYS_(?:ADMIN|CHROOT|NICE|PTRACE|RESOURCE|TIME))$/,
 );
 
-function securityContext(context: JsonObject): Props | undefined {
-  const capabilities = (field: string): Value => {
-    const names = texts(object(context, 'capabilities'), field);
-    return names.every((each) => CAPABILITIES.test(each))
-      ? nonEmpty(names.map((each) => member('kplus.Capability', each)))
+function securityContext(context: SecurityContext): Props | undefined {
+  const capabilities = (field: 'add' | 'drop'): Value => {
+    const names = context.capabilities?.[field] ?? [];
+    return names.every((name) => CAPABILITIES.test(name))
+      ? nonEmpty(names.map((name) => enumMember('kplus.Capability', name)))
       : undefined;
   };
   return unlessEmpty({
-    user: numberIf(context, 'runAsUser'),
-    group: numberIf(context, 'runAsGroup'),
-    ensureNonRoot: context.runAsNonRoot as Value,
-    privileged: context.privileged as Value,
-    readOnlyRootFilesystem: context.readOnlyRootFilesystem as Value,
-    allowPrivilegeEscalation: context.allowPrivilegeEscalation as Value,
+    user: context.runAsUser,
+    group: context.runAsGroup,
+    ensureNonRoot: context.runAsNonRoot,
+    privileged: context.privileged,
+    readOnlyRootFilesystem: context.readOnlyRootFilesystem,
+    allowPrivilegeEscalation: context.allowPrivilegeEscalation,
     capabilities: unlessEmpty({ add: capabilities('add'), drop: capabilities('drop') }),
     seccompProfile: seccompProfile(context),
   });
 }
 
-function probe(container: JsonObject, field: string): Code | undefined {
-  const written = object(container, field);
-  return action('kplus.Probe', container, written, {
-    scheme: member('kplus.ConnectionScheme', object(written, 'httpGet').scheme),
-    initialDelaySeconds: seconds(written.initialDelaySeconds),
-    periodSeconds: seconds(written.periodSeconds),
-    timeoutSeconds: seconds(written.timeoutSeconds),
-    successThreshold: numberIf(written, 'successThreshold') || undefined,
-    failureThreshold: numberIf(written, 'failureThreshold') || undefined,
+function probeCode(container: Container, probe: Probe = {}): Code | undefined {
+  return actionCode('kplus.Probe', container, probe, {
+    scheme: enumMember('kplus.ConnectionScheme', probe.httpGet?.scheme),
+    initialDelaySeconds: seconds(probe.initialDelaySeconds),
+    periodSeconds: seconds(probe.periodSeconds),
+    timeoutSeconds: seconds(probe.timeoutSeconds),
+    successThreshold: probe.successThreshold || undefined,
+    failureThreshold: probe.failureThreshold || undefined,
   });
 }
 
-function action(type: string, container: JsonObject, written: JsonObject, options: Props): Code | undefined {
-  if (written.exec) return call(`${type}.fromCommand`, texts(object(written, 'exec'), 'command'), unlessEmpty(options));
-  const port = portNumber(container, (objectIf(written, 'httpGet') ?? object(written, 'tcpSocket')).port);
+function actionCode(
+  type: string,
+  container: Container,
+  handler: Probe | LifecycleHandler = {},
+  options: Props = {},
+): Code | undefined {
+  const { exec, httpGet, tcpSocket } = handler;
+  if (exec) return call(`${type}.fromCommand`, exec.command ?? [], unlessEmpty(options));
+  const port = portNumber(container, (httpGet ?? tcpSocket)?.port);
   if (typeof port !== 'number') return undefined;
-  return written.httpGet
-    ? call(`${type}.fromHttpGet`, textIf(object(written, 'httpGet'), 'path') ?? '/', { port, ...options })
-    : call(`${type}.fromTcpSocket`, { port, ...options });
+  if (httpGet) return call(`${type}.fromHttpGet`, httpGet.path ?? '/', { port, ...options });
+  return call(`${type}.fromTcpSocket`, { port, ...options });
 }
 
-export const mountOptions = (mount: JsonObject): Props | undefined =>
+export const mountOptions = (mount: VolumeMount): Props | undefined =>
   unlessEmpty({
-    subPath: textIf(mount, 'subPath'),
-    subPathExpr: textIf(mount, 'subPathExpr'),
-    readOnly: mount.readOnly as Value,
-    propagation: member('kplus.MountPropagation', mount.mountPropagation),
+    subPath: mount.subPath,
+    subPathExpr: mount.subPathExpr,
+    readOnly: mount.readOnly,
+    propagation: enumMember('kplus.MountPropagation', mount.mountPropagation),
   });
 
 /** A kind of volume without a property is an empty folder here, until its patch replaces the source. */
-export function volumeCode(volume: JsonObject, id: string, existing: Existing): Code {
-  const name = text(volume, 'name');
+export function volumeCode(volume: Volume, id: string, existing: ExistingObject): Code {
+  const name = volume.name;
   const mode = (value: Json | undefined): Value => (typeof value === 'number' ? octal(value) : undefined);
-  const files = (source: JsonObject): Props => ({
+  const files = (source: ConfigMapVolumeSource | SecretVolumeSource): Props => ({
     name,
     defaultMode: mode(source.defaultMode),
-    optional: source.optional as Value,
+    optional: source.optional,
     items: unlessEmpty(
-      Object.fromEntries(
-        list(source, 'items').map((item) => [text(item, 'key'), { path: text(item, 'path'), mode: mode(item.mode) }]),
-      ),
+      Object.fromEntries((source.items ?? []).map((item) => [item.key, { path: item.path, mode: mode(item.mode) }])),
     ),
   });
-  const [configMap, secret, claim, hostPath] = ['configMap', 'secret', 'persistentVolumeClaim', 'hostPath'].map(
-    (kind) => objectIf(volume, kind),
-  );
+  const { configMap, secret, persistentVolumeClaim: claim, hostPath } = volume;
   if (configMap) {
-    return call(
-      'kplus.Volume.fromConfigMap',
-      CHART,
-      id,
-      existing('ConfigMap', text(configMap, 'name')),
-      files(configMap),
-    );
+    return call('kplus.Volume.fromConfigMap', CHART, id, existing('ConfigMap', configMap.name ?? ''), files(configMap));
   }
   if (secret) {
-    return call('kplus.Volume.fromSecret', CHART, id, existing('Secret', text(secret, 'secretName')), files(secret));
+    return call('kplus.Volume.fromSecret', CHART, id, existing('Secret', secret.secretName ?? ''), files(secret));
   }
   if (claim) {
-    const known = call('kplus.PersistentVolumeClaim.fromClaimName', CHART, `${id}-claim`, text(claim, 'claimName'));
+    const known = call('kplus.PersistentVolumeClaim.fromClaimName', CHART, `${id}-claim`, claim.claimName);
     return call('kplus.Volume.fromPersistentVolumeClaim', CHART, id, known, {
       name,
-      readOnly: claim.readOnly as Value,
+      readOnly: claim.readOnly,
     });
   }
   if (hostPath) {
     return call('kplus.Volume.fromHostPath', CHART, id, name, {
-      path: text(hostPath, 'path'),
-      type: member('kplus.HostPathVolumeType', hostPath.type),
+      path: hostPath.path,
+      type: enumMember('kplus.HostPathVolumeType', hostPath.type),
     });
   }
-  const { medium, sizeLimit } = object(volume, 'emptyDir');
+  const { medium, sizeLimit } = volume.emptyDir ?? {};
   return call(
     'kplus.Volume.fromEmptyDir',
     CHART,
     id,
     name,
     unlessEmpty({
-      medium: medium === 'Memory' ? member('kplus.EmptyDirMedium', medium) : undefined,
+      medium: medium === 'Memory' ? enumMember('kplus.EmptyDirMedium', medium) : undefined,
       sizeLimit: /^\d+[MG]i$/.test(String(sizeLimit)) ? size(sizeLimit) : undefined,
     }),
   );

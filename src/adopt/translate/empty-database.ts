@@ -2,25 +2,27 @@
  * Writes a new, empty StatefulDatabase with the settings of a release. It runs beside the release, and shares no object
  * with it.
  */
-import { accountFor, annotations, placedPod, podPatches } from './database';
+import { annotationStatements, placedPod, podPatches } from './database';
+import { markDatabaseFields } from './database-fields';
 import { antiAffinity, placement, resources, size, tolerations, topologySpread, updateStrategy } from './properties';
-import { selectsPodsOf } from './workload';
-import { object, textIf } from '../../manifest/values';
+import { annotationsOf } from '../../manifest/metadata';
+import { podLabels } from '../../manifest/workloads';
 import type { AsEmptyDatabase } from '../engines/adopter';
-import { call, CHART, create, name, type Props, type Statement, unlessEmpty, type Value } from '../program/code';
+import { call, CHART, create, name, type Props, type Statement, unlessEmpty } from '../program/code';
 import { patchStatement } from '../program/patches';
 import { POD, type ChartWorkload } from '../release/chart-workload';
-import { podLabelsOf } from '../release/labels';
+import { serviceSpec } from '../release/fields';
+import { selectsPodsOf } from '../release/labels';
 import { withoutOwner } from '../release/owner';
 import { without } from '../release/plain';
 import type { Release } from '../release/release';
-import { storageIf } from '../release/volumes';
+import { findStorage } from '../release/volumes';
 
 /** The longest name that leaves room for the suffixes of the construct. */
-const MAX_NAME = 37;
+const MAX_NAME_LENGTH = 37;
 
 export const emptyDatabaseName = ({ name: old }: ChartWorkload): string =>
-  `${old.slice(0, MAX_NAME - 5).replace(/-+$/, '')}-next`;
+  `${old.slice(0, MAX_NAME_LENGTH - 5).replace(/-+$/, '')}-next`;
 
 export function emptyDatabase(
   release: Release,
@@ -31,17 +33,15 @@ export function emptyDatabase(
   const { spec, set } = primary;
   const pod = placedPod(primary);
   const id = emptyDatabaseName(primary);
-  const claim = storageIf(primary, dataPath)?.spec ?? {};
-  const selector = Object.keys(object(object(spec, 'selector'), 'matchLabels'));
+  const claim = findStorage(primary, dataPath)?.spec ?? {};
+  const selector = Object.keys(spec.selector?.matchLabels ?? {});
   const props: Props = {
     engine: result.engine,
     replicas: result.replicas,
-    storage: size(object(object(claim, 'resources'), 'requests').storage ?? '8Gi'),
-    storageClassName: textIf(claim, 'storageClassName'),
+    storage: size(claim.resources?.requests?.storage ?? '8Gi'),
+    storageClassName: claim.storageClassName,
     // With the labels of the old selector, the old Services would lead to the empty servers.
-    labels: unlessEmpty(
-      without(withoutOwner(podLabelsOf(set.raw)), [...selector, 'app', 'app.kubernetes.io/part-of']),
-    ) as Value,
+    labels: unlessEmpty(without(withoutOwner(podLabels(set.raw)), [...selector, 'app', 'app.kubernetes.io/part-of'])),
     resources: resources(primary.container),
     updateStrategy: updateStrategy(spec),
     antiAffinity: antiAffinity(spec, pod) ?? name('AntiAffinity.PREFERRED'),
@@ -53,21 +53,19 @@ export function emptyDatabase(
   const patches = podPatches(primary).filter(
     ({ path }) => !path.some((key) => /^(?:affinity|topologySpreadConstraints)$/.test(String(key))),
   );
-  const { nodeAffinity } = object(pod, 'affinity');
+  const { nodeAffinity } = pod.affinity ?? {};
+  if (nodeAffinity) patches.push({ path: [...POD, 'affinity', 'nodeAffinity'], value: nodeAffinity });
   const rest = [
-    ...annotations(primary, (key) => !key.startsWith('prometheus.io/')),
+    ...annotationStatements(primary, (key) => !key.startsWith('prometheus.io/')),
     ...tolerations('database.workload', pod),
-    ...patchStatement(call('ApiObject.of', name('database')), [
-      ...patches,
-      ...(nodeAffinity ? [{ path: [...POD, 'affinity', 'nodeAffinity'], value: nodeAffinity }] : []),
-    ]),
+    ...patchStatement(call('ApiObject.of', name('database')), patches),
   ];
-  for (const server of servers) accountForNames(server, id, server === primary, dataPath);
-  for (const server of servers) accountFor(server, result);
-  const services = release.objects.filter((each) => servers.some((server) => selectsPodsOf(each, server.set.raw)));
+  for (const server of servers) markNames(server, id, server === primary, dataPath);
+  for (const server of servers) markDatabaseFields(server, result);
+  const services = release.objects.filter((object) => servers.some((server) => selectsPodsOf(object, server.set.raw)));
   for (const service of services) {
-    const isOpen = object(service.raw, 'spec').type !== undefined;
-    release.account.mark(
+    const isOpen = serviceSpec(service.raw).type !== undefined;
+    release.ledger.mark(
       service,
       [],
       isOpen ? 'open' : 'replaced',
@@ -82,9 +80,9 @@ export function emptyDatabase(
 }
 
 /** The fields that a database on the same claims would keep. */
-function accountForNames(server: ChartWorkload, id: string, isPrimary: boolean, dataPath: string): void {
-  const { set, account, spec, pod } = server;
-  const selector = Object.keys(object(object(spec, 'selector'), 'matchLabels'));
+function markNames(server: ChartWorkload, id: string, isPrimary: boolean, dataPath: string): void {
+  const { set, ledger, spec, pod } = server;
+  const selector = Object.keys(spec.selector?.matchLabels ?? {});
   const own = [
     ['metadata', 'name'],
     ['spec', 'selector'],
@@ -97,14 +95,12 @@ function accountForNames(server: ChartWorkload, id: string, isPrimary: boolean, 
     ]),
   ];
   for (const path of own) {
-    account.mark(set, path, 'replaced', `${id} has its own, so that it can run beside the release`);
+    ledger.mark(set, path, 'replaced', `${id} has its own, so that it can run beside the release`);
   }
   const mount = server.mountAt(dataPath);
   if (mount) server.mark(['volumeMounts', mount.index], 'replaced', `${id} has claims of its own`);
-  for (const key of Object.keys(object(object(object(spec, 'template'), 'metadata'), 'annotations')).filter((each) =>
-    each.startsWith('prometheus.io/'),
-  )) {
-    account.mark(
+  for (const key of Object.keys(annotationsOf(spec.template)).filter((each) => each.startsWith('prometheus.io/'))) {
+    ledger.mark(
       set,
       ['spec', 'template', 'metadata', 'annotations', key],
       'open',
@@ -114,8 +110,8 @@ function accountForNames(server: ChartWorkload, id: string, isPrimary: boolean, 
   if (!isPrimary) return;
   const others = 'it refers to the old pods. Write it for the new ones';
   if (antiAffinity(spec, placedPod(server)) === undefined) {
-    account.mark(set, [...POD, 'affinity', 'podAntiAffinity'], 'replaced', 'the new servers prefer different nodes');
+    ledger.mark(set, [...POD, 'affinity', 'podAntiAffinity'], 'replaced', 'the new servers prefer different nodes');
   }
-  account.mark(set, [...POD, 'affinity', 'podAffinity'], 'open', others);
-  if (topologySpread(spec, pod) === undefined) account.mark(set, [...POD, 'topologySpreadConstraints'], 'open', others);
+  ledger.mark(set, [...POD, 'affinity', 'podAffinity'], 'open', others);
+  if (topologySpread(spec, pod) === undefined) ledger.mark(set, [...POD, 'topologySpreadConstraints'], 'open', others);
 }

@@ -1,27 +1,32 @@
 /** Chooses the construct for a release, and brings the three kinds of result into one form. */
-import { database } from './database';
+import { translateDatabase } from './database';
 import { emptyDatabase, emptyDatabaseName } from './empty-database';
 import { noteEmptyDirs, noteHooks } from './notes';
 import { keptPolicies, memberPolicy } from './policies';
 import { spellingPatches } from './same-template';
-import { nameOf, type Synthesize, workloads, type Written } from './workload';
+import { type Synthesize, translateWorkloads, type ProgramPart } from './workload';
 import { admitted } from '../../admission/admitted';
 import { type ClusterOptions, whereOf } from '../../environment/options';
+import { same } from '../../manifest/compare';
 import type { Path } from '../../manifest/fields';
-import { emptyLists, isObject, type Json, type WrittenObject } from '../../manifest/objects';
-import { list, object, podOf, same, text } from '../../manifest/values';
+import { isObject, Json } from '../../manifest/json';
+import { metadataOf, objectName } from '../../manifest/metadata';
+import { emptyLists, WrittenObject } from '../../manifest/objects';
+import { podSpec } from '../../manifest/workloads';
 import { isLiteralSecret } from '../../prove/rules/literal-secret';
 import { CannotAdopt, type EngineSteps, type AsWorkload, type AsDatabase } from '../engines/adopter';
 import { call, method, name as named } from '../program/code';
 import { POD, type SecretKey, type ChartWorkload } from '../release/chart-workload';
-import { noteImagesOfWayBack, noteWithdrawnImages, withPullableImages } from '../release/images';
+import { CONTAINER_LISTS, METADATA_MAPS } from '../release/fields';
+import { noteRollbackImages, noteWithdrawnImages, withPullableImages } from '../release/images';
 import { bitnamiName } from '../release/labels';
-import type { Account } from '../release/ledger';
-import { isOfOwner, OWNER_IS_GONE } from '../release/owner';
+import type { Ledger } from '../release/ledger';
+import { itemName } from '../release/ledger';
+import { isOwnerKey, OWNER_IS_GONE } from '../release/owner';
 import type { Release } from '../release/release';
-import { type Storage, storageIf, storageOf } from '../release/volumes';
+import { type Storage, findStorage, requireStorage } from '../release/volumes';
 
-export interface Translation extends Written {
+export interface Translation extends ProgramPart {
   readonly construct: 'StatefulDatabase' | 'StatefulWorkload';
   /** The old sets, and the names of the new ones, in the order in which they are replaced. */
   readonly old: readonly WrittenObject[];
@@ -38,13 +43,17 @@ export interface Translation extends Written {
 }
 
 /** A database that runs beside the release. See AsEmptyDatabase. */
-export interface Beside extends Pick<Written, 'statements'> {
+export interface EmptyDatabaseTranslation extends Pick<ProgramPart, 'statements'> {
   readonly name: string;
-  readonly ownMeans: string;
+  readonly manualCopyAdvice: string;
 }
 
 /** @throws CannotAdopt */
-export function translate(release: Release, synthesize: Synthesize, where: ClusterOptions): Translation | Beside {
+export function translate(
+  release: Release,
+  synthesize: Synthesize,
+  cluster: ClusterOptions,
+): Translation | EmptyDatabaseTranslation {
   const {
     refusals: [refusal],
   } = admitted(
@@ -52,44 +61,48 @@ export function translate(release: Release, synthesize: Synthesize, where: Clust
       ...emptyLists(),
       statefulSets: release.sets.filter(({ kind }) => kind === 'StatefulSet'),
     },
-    whereOf(where).kubernetes,
+    whereOf(cluster).kubernetes,
   );
   if (refusal) {
     throw new CannotAdopt(
       `no cluster runs StatefulSet ${refusal.object.name} as it is written: ` + `${refusal.diagnostics[0].message}`,
     );
   }
-  if (release.bitnami === undefined) return unchanged(release, synthesize, whereOf(where).kubernetes.version);
+  if (release.bitnami === undefined)
+    return translateUnchanged(release, synthesize, whereOf(cluster).kubernetes.version);
   const { adopter, servers } = release.bitnami;
   noteHooks(release);
   const result = adopter.takeOver(servers);
-  if ('ownMeans' in result) {
+  if ('manualCopyAdvice' in result) {
     return {
       name: emptyDatabaseName(result.primary),
       statements: emptyDatabase(release, servers, result),
-      ownMeans: result.ownMeans,
+      manualCopyAdvice: result.manualCopyAdvice,
     };
   }
   const translation =
-    'sets' in result ? rewritten(release, result, synthesize) : merged(release, servers, result, synthesize);
-  noteImagesOfWayBack(release);
+    'sets' in result
+      ? translateRewritten(release, result, synthesize)
+      : translateMerged(release, servers, result, synthesize);
+  noteRollbackImages(release);
   const policies = keptPolicies(release);
-  for (const each of policies.taken) markWhole(release.account, each);
+  for (const object of policies.taken) markWhole(release.ledger, object);
   const statements = [...translation.statements, ...policies.statements];
   const taken = [...translation.taken, ...policies.taken];
   // A StatefulWorkload has the labels and ports of the old pods.
   if ('sets' in result) return { ...translation, statements, taken };
-  const staying = release.objects.filter((each) => !taken.includes(each)).map(({ raw }) => raw);
+  const staying = release.objects.filter((object) => !taken.includes(object)).map(({ raw }) => raw);
   const objects = [...synthesize(statements), ...staying];
-  const [[set], all] = ['StatefulSet', 'NetworkPolicy'].map((wanted) => objects.filter(({ kind }) => kind === wanted));
-  const opening = memberPolicy(set, all, release.namespace, result.memberPorts);
+  const set = objects.find(({ kind }) => kind === 'StatefulSet')!;
+  const allPolicies = objects.filter(({ kind }) => kind === 'NetworkPolicy');
+  const opening = memberPolicy(set, allPolicies, release.namespace, result.memberPorts);
   return { ...translation, statements: [...statements, ...opening], taken };
 }
 
 /** The pods keep their template to the byte, so that none restarts. */
-function unchanged(release: Release, synthesize: Synthesize, version: string): Translation {
-  const { sets, account } = release;
-  const { constants, taken, statements } = workloads(
+function translateUnchanged(release: Release, synthesize: Synthesize, version: string): Translation {
+  const { sets, ledger } = release;
+  const { constants, taken, statements } = translateWorkloads(
     sets.map(({ raw }) => raw),
     release,
     [],
@@ -97,33 +110,32 @@ function unchanged(release: Release, synthesize: Synthesize, version: string): T
   );
   const synthesized = synthesize(statements);
   const spellings = sets.flatMap((set, index) => {
-    const got = synthesized.find((each) => each.kind === 'StatefulSet' && nameOf(each) === set.name)!;
-    const patches = spellingPatches(got, release.templateOf(set), version);
-    return patches.length === 0
-      ? []
-      : [
-          {
-            comment: 'These patches only keep the pods from restarting. Delete them with your next change of the pods.',
-            code: method(call('ApiObject.of', named(constants[index])), 'addJsonPatch', ...patches),
-          },
-        ];
+    const actual = synthesized.find((object) => object.kind === 'StatefulSet' && objectName(object) === set.name)!;
+    const patches = spellingPatches(actual, release.templateOf(set), version);
+    if (patches.length === 0) return [];
+    return [
+      {
+        comment: 'These patches only keep the pods from restarting. Delete them with your next change of the pods.',
+        code: method(call('ApiObject.of', named(constants[index])), 'addJsonPatch', ...patches),
+      },
+    ];
   });
   noteWithdrawnImages(release);
   noteEmptyDirs(release);
   for (const set of sets) {
-    for (const field of ['initContainers', 'containers']) {
-      list(podOf(set.raw), field).forEach((container, index) => {
-        if (bitnamiName(container) !== undefined && text(container, 'image').includes('bitnami')) {
-          account.mark(
+    for (const field of CONTAINER_LISTS) {
+      (podSpec(set.raw)[field] ?? []).forEach((container, index) => {
+        if (bitnamiName(container) !== undefined && (container.image ?? '').includes('bitnami')) {
+          ledger.mark(
             set,
             [...POD, field, index, 'image'],
             'open',
             'the image of Bitnami stays: there is no migration from it to an official image',
           );
         }
-        list(container, 'env').forEach((each, at) => {
-          if (!isLiteralSecret(text(each, 'name'), text(each, 'value'))) return;
-          account.mark(
+        container.env?.forEach((variable, at) => {
+          if (!isLiteralSecret(variable.name, variable.value ?? '')) return;
+          ledger.mark(
             set,
             [...POD, field, index, 'env', at],
             'open',
@@ -134,7 +146,7 @@ function unchanged(release: Release, synthesize: Synthesize, version: string): T
       });
     }
   }
-  for (const each of [...sets, ...taken]) markWhole(account, each);
+  for (const object of [...sets, ...taken]) markWhole(ledger, object);
   return {
     statements: [...statements, ...spellings],
     taken,
@@ -150,38 +162,35 @@ function unchanged(release: Release, synthesize: Synthesize, version: string): T
   };
 }
 
-function markOwner(account: Account, each: WrittenObject): void {
-  for (const field of ['labels', 'annotations']) {
-    for (const key of Object.keys(object(object(each.raw, 'metadata'), field)).filter(isOfOwner)) {
-      account.mark(each, ['metadata', field, key], 'replaced', OWNER_IS_GONE);
+function markOwner(ledger: Ledger, object: WrittenObject): void {
+  for (const field of METADATA_MAPS) {
+    for (const key of Object.keys(metadataOf(object.raw)[field] ?? {}).filter(isOwnerKey)) {
+      ledger.mark(object, ['metadata', field, key], 'replaced', OWNER_IS_GONE);
     }
   }
 }
 
-function markWhole(account: Account, each: WrittenObject): void {
-  markOwner(account, each);
-  account.mark(each, [], 'taken');
+function markWhole(ledger: Ledger, object: WrittenObject): void {
+  markOwner(ledger, object);
+  ledger.mark(object, [], 'taken');
 }
 
-function rewritten(release: Release, asWorkload: AsWorkload, synthesize: Synthesize): Translation {
+function translateRewritten(release: Release, asWorkload: AsWorkload, synthesize: Synthesize): Translation {
   const sets = asWorkload.sets.map(({ set }) => withPullableImages(set));
-  const written = workloads(sets, release, asWorkload.added ?? [], synthesize);
+  const part = translateWorkloads(sets, release, asWorkload.added ?? [], synthesize);
   for (const { server, set } of asWorkload.sets) {
-    markOwner(release.account, server.set);
+    markOwner(release.ledger, server.set);
     markEqual(server, server.set.raw, set, []);
   }
-  for (const each of written.taken) markWhole(release.account, each);
+  for (const object of part.taken) markWhole(release.ledger, object);
   // A set without a claim, such as that of an arbiter, has no data.
-  const moved = asWorkload.sets.flatMap(({ server }, index) => {
-    const storage =
-      index === asWorkload.sets.length - 1 &&
-      !asWorkload.sets.some((each) => storageIf(each.server, asWorkload.dataPath))
-        ? storageOf(server, asWorkload.dataPath)
-        : storageIf(server, asWorkload.dataPath);
+  const moved = asWorkload.sets.flatMap(({ server }) => {
+    const storage = findStorage(server, asWorkload.dataPath);
     return storage ? [{ server, storage }] : [];
   });
+  if (moved.length === 0) requireStorage(asWorkload.sets.at(-1)!.server, asWorkload.dataPath);
   return {
-    ...written,
+    ...part,
     construct: 'StatefulWorkload',
     old: asWorkload.sets.map(({ server }) => server.set),
     names: asWorkload.sets.map(({ server }) => server.name),
@@ -196,27 +205,22 @@ function rewritten(release: Release, asWorkload: AsWorkload, synthesize: Synthes
 }
 
 /** Marks the fields of the old set that the new one has, too. Items of lists are paired by their path or name. */
-function markEqual(server: ChartWorkload, old: Json | undefined, written: Json | undefined, path: Path): void {
-  const keyOf = (item: Json): Json | undefined => (isObject(item) ? (item.mountPath ?? item.name) : undefined);
-  if (same(old, written)) {
-    server.account.mark(server.set, path, 'taken');
-  } else if (isObject(old) && isObject(written)) {
-    for (const key of Object.keys(old)) markEqual(server, old[key], written[key], [...path, key]);
-  } else if (Array.isArray(old) && Array.isArray(written)) {
-    old.forEach((item, index) => {
-      if (keyOf(item) !== undefined) {
-        markEqual(
-          server,
-          item,
-          written.find((each) => keyOf(each) === keyOf(item)),
-          [...path, index],
-        );
-      }
-    });
+function markEqual(server: ChartWorkload, before: Json | undefined, after: Json | undefined, path: Path): void {
+  if (same(before, after)) {
+    server.ledger.mark(server.set, path, 'taken');
+  } else if (isObject(before) && isObject(after)) {
+    for (const key of Object.keys(before)) markEqual(server, before[key], after[key], [...path, key]);
+  } else if (Array.isArray(before) && Array.isArray(after)) {
+    for (const [index, item] of before.entries()) {
+      const name = itemName(item);
+      if (name === undefined) continue;
+      const successor = after.find((other) => itemName(other) === name);
+      markEqual(server, item, successor, [...path, index]);
+    }
   }
 }
 
-function merged(
+function translateMerged(
   release: Release,
   servers: readonly ChartWorkload[],
   asDatabase: AsDatabase,
@@ -228,12 +232,12 @@ function merged(
       `StatefulSet ${primary.name} has no pod ${primary.name}-0, and the steps ask that server. ` + 'Start it first',
     );
   }
-  const written = database(release, servers, asDatabase, synthesize);
-  for (const each of written.taken) markWhole(release.account, each);
-  const storage = storageOf(primary, dataPath);
-  const rest = servers.filter((each) => each !== primary);
+  const part = translateDatabase(release, servers, asDatabase, synthesize);
+  for (const object of part.taken) markWhole(release.ledger, object);
+  const storage = requireStorage(primary, dataPath);
+  const rest = servers.filter((server) => server !== primary);
   return {
-    ...written,
+    ...part,
     construct: 'StatefulDatabase',
     old: [primary, ...rest].map(({ set }) => set),
     names: [primary.name],
@@ -241,7 +245,7 @@ function merged(
     steps: asDatabase.steps,
     moved: [{ server: primary, storage }],
     claims: storage.claims,
-    unused: rest.flatMap((each) => storageIf(each, dataPath)?.claims ?? []),
+    unused: rest.flatMap((server) => findStorage(server, dataPath)?.claims ?? []),
     generated: (asDatabase.generated ?? []).map((key) => credentials[key]),
     notTried: asDatabase.notTried,
   };

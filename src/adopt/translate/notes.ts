@@ -1,53 +1,56 @@
-/** Entries of the account that show only when the new objects are compared with the rest of the release. */
-import { nameOf } from './workload';
+/** Entries of the ledger that show only when the new objects are compared with the rest of the release. */
+import { typed } from '../../manifest/api/typed';
+import { annotationsOf, metadataOf, objectName } from '../../manifest/metadata';
 import type { Json, JsonObject, WrittenObject } from '../../manifest/objects';
-import { list, object, podOf, text } from '../../manifest/values';
+import { claimTemplates, declaredReplicas, podSpec, setSpec } from '../../manifest/workloads';
 import { POD } from '../release/chart-workload';
+import { METADATA_MAPS, setAndPodMetadata } from '../release/fields';
 import { maySelect } from '../release/labels';
 import { withoutOwner } from '../release/owner';
 import type { Release } from '../release/release';
 
 /** The constructs write their own metadata on a governing Service and a budget. */
 export function noteLostMetadata(
-  { account }: Release,
+  { ledger }: Release,
   taken: readonly WrittenObject[],
-  written: readonly JsonObject[],
+  newObjects: readonly JsonObject[],
 ): void {
   for (const old of taken) {
-    const successor = written.find((each) => each.kind === old.kind && nameOf(each) === old.name) ?? {};
-    for (const field of ['labels', 'annotations']) {
-      const [before, after] = [old.raw, successor].map((each) => object(object(each, 'metadata'), field));
+    const successor = newObjects.find((object) => object.kind === old.kind && objectName(object) === old.name) ?? {};
+    for (const field of METADATA_MAPS) {
+      const before = metadataOf(old.raw)[field] ?? {};
+      const after = metadataOf(successor)[field] ?? {};
       for (const key of Object.keys(withoutOwner(before)).filter((each) => after[each] !== before[each])) {
         const path = ['metadata', field, key];
         // Clusters ignore it since Kubernetes 1.24.
-        if (key.endsWith('/tolerate-unready-endpoints')) account.mark(old, path, 'replaced', 'it has no effect');
-        else account.mark(old, path, 'open', 'if a tool reads it, add it to the metadata of that object');
+        if (key.endsWith('/tolerate-unready-endpoints')) ledger.mark(old, path, 'replaced', 'it has no effect');
+        else ledger.mark(old, path, 'open', 'if a tool reads it, add it to the metadata of that object');
       }
     }
   }
 }
 
-export function noteAutoscalers({ objects, sets: old, account }: Release, sets: readonly JsonObject[]): void {
+export function noteAutoscalers({ objects, sets: old, ledger }: Release, sets: readonly JsonObject[]): void {
   for (const autoscaler of objects.filter(({ kind }) => kind === 'HorizontalPodAutoscaler')) {
-    const { kind, name } = object(object(autoscaler.raw, 'spec'), 'scaleTargetRef');
-    if (!old.some((each) => each.kind === kind && each.name === name)) continue;
-    const target = sets.find((each) => nameOf(each) === name);
-    if (target !== undefined && object(target, 'spec').replicas === undefined) continue;
+    const { kind, name } = typed(autoscaler.raw, 'HorizontalPodAutoscaler').spec?.scaleTargetRef ?? {};
+    if (!old.some((object) => object.kind === kind && object.name === name)) continue;
+    const target = sets.find((set) => objectName(set) === name);
+    if (target !== undefined && declaredReplicas(target) === undefined) continue;
     const words = target
       ? 'each apply resets the replicas that it has set. Leave replicas out, or delete the autoscaler'
       : 'its set will be gone. Delete it, and set replicas';
-    account.note(autoscaler, 'spec.scaleTargetRef', 'open', words, ['spec', 'scaleTargetRef']);
+    ledger.note(autoscaler, 'spec.scaleTargetRef', 'open', words, ['spec', 'scaleTargetRef']);
   }
 }
 
 /** A Service may select by a label that pods get while they run, such as their name. The program does not have it. */
-export function noteOtherServices({ sets, account }: Release, others: readonly WrittenObject[]): void {
+export function noteOtherServices({ sets, ledger }: Release, others: readonly WrittenObject[]): void {
   for (const service of others.filter(({ kind }) => kind === 'Service')) {
-    if (!sets.some((set) => maySelect(object(object(service.raw, 'spec'), 'selector'), set))) continue;
+    if (!sets.some((set) => maySelect(service.raw, set.raw))) continue;
     const words =
       'it selects single pods, and stays as it is. Check that the new pods have these labels, ' +
       'and write its targetPort as a number';
-    account.note(service, 'spec.selector', 'open', words, ['spec', 'selector']);
+    ledger.note(service, 'spec.selector', 'open', words, ['spec', 'selector']);
   }
 }
 
@@ -63,20 +66,17 @@ const BACKUP_HOOKS = [
  * because their commands use its variables and programs.
  */
 export const isOfOldPod = (key: string, value: Json | undefined): boolean =>
-  BACKUP_HOOKS.some((each) => each.test(key)) || String(value).includes('/bitnami/');
+  BACKUP_HOOKS.some((hook) => hook.test(key)) || String(value).includes('/bitnami/');
 
 /** Call it before the engine marks the annotations as taken. */
-export function noteHooks({ sets, account }: Release): void {
+export function noteHooks({ sets, ledger }: Release): void {
   for (const set of sets) {
-    for (const path of [
-      ['metadata', 'annotations'],
-      ['spec', 'template', 'metadata', 'annotations'],
-    ]) {
-      const found = Object.entries(path.reduce(object, set.raw)).filter(([key, value]) => isOfOldPod(key, value));
+    for (const { path, metadata } of setAndPodMetadata(set.raw)) {
+      const found = Object.entries(metadata.annotations ?? {}).filter(([key, value]) => isOfOldPod(key, value));
       for (const [key] of found) {
-        account.mark(
+        ledger.mark(
           set,
-          [...path, key],
+          [...path, 'annotations', key],
           'open',
           'it is written for the programs, paths and containers of the old ' +
             'pods, so it is left out, and backups run without it. Write it for the new pods',
@@ -89,30 +89,30 @@ export function noteHooks({ sets, account }: Release): void {
 const BACKUP_VOLUMES = 'backup.velero.io/backup-volumes';
 
 /** Velero skips a volume that the pod lacks, with a warning in its log. */
-export function noteBackupVolumes({ sets, account }: Release, written: readonly JsonObject[]): void {
-  for (const set of written) {
-    const spec = object(set, 'spec');
+export function noteBackupVolumes({ sets, ledger }: Release, newSets: readonly JsonObject[]): void {
+  for (const set of newSets) {
+    const spec = setSpec(set);
     const volumes = [
-      ...list(podOf(set), 'volumes').map(({ name }) => name),
-      ...list(spec, 'volumeClaimTemplates').map(nameOf),
+      ...(podSpec(set).volumes ?? []).map(({ name }) => name),
+      ...(spec.volumeClaimTemplates ?? []).map(objectName),
     ];
-    const lost = text(object(object(object(spec, 'template'), 'metadata'), 'annotations'), BACKUP_VOLUMES)
+    const lost = (annotationsOf(spec.template)[BACKUP_VOLUMES] ?? '')
       .split(',')
       .filter((name) => name !== '' && !volumes.includes(name.trim()));
-    const old = sets.find(({ name }) => name === nameOf(set))!;
+    const old = sets.find(({ name }) => name === objectName(set))!;
     if (lost.length === 0) continue;
-    account.note(old, BACKUP_VOLUMES, 'open', `the new pods have no volume ${lost.join(', ')}. Name theirs`);
+    ledger.note(old, BACKUP_VOLUMES, 'open', `the new pods have no volume ${lost.join(', ')}. Name theirs`);
   }
 }
 
 /** For sets that keep their pods. */
-export function noteEmptyDirs({ sets, account }: Release): void {
-  for (const set of sets.filter(({ raw }) => list(object(raw, 'spec'), 'volumeClaimTemplates').length === 0)) {
-    const volumes = list(podOf(set.raw), 'volumes');
-    if (volumes.some((each) => each.persistentVolumeClaim ?? each.hostPath ?? each.nfs)) continue;
+export function noteEmptyDirs({ sets, ledger }: Release): void {
+  for (const set of sets.filter(({ raw }) => claimTemplates(raw).length === 0)) {
+    const volumes = podSpec(set.raw).volumes ?? [];
+    if (volumes.some((volume) => volume.persistentVolumeClaim ?? volume.hostPath ?? volume.nfs)) continue;
     volumes.forEach((volume, index) => {
       if (volume.emptyDir === undefined) return;
-      account.mark(
+      ledger.mark(
         set,
         [...POD, 'volumes', index],
         'open',

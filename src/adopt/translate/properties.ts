@@ -1,25 +1,36 @@
 /** Fields of the API as properties of cdk8s-plus and of the constructs. Each is undefined where it has no property. */
+import { typed } from '../../manifest/api/typed';
+import {
+  Container,
+  LabelSelector,
+  PersistentVolumeClaim,
+  PodAffinityTerm,
+  PodAntiAffinity,
+  PodSecurityContext,
+  PodSpec,
+  SecurityContext,
+  StatefulSetSpec,
+  Toleration,
+} from '../../manifest/api/types';
+import { same } from '../../manifest/compare';
+import { objectName } from '../../manifest/metadata';
 import type { Json, JsonObject } from '../../manifest/objects';
 import { parseQuantity } from '../../manifest/quantity';
-import { list, numberIf, object, objectIf, same, text, textIf, texts } from '../../manifest/values';
-import { call, CHART, type Code, name, type Props, type Statement, unlessEmpty, type Value } from '../program/code';
+import { call, CHART, type Code, name, type Props, type Statement, unlessEmpty } from '../program/code';
 import { without } from '../release/plain';
 
 /** `kplus.FsGroupChangePolicy.ON_ROOT_MISMATCH` for `OnRootMismatch`. */
-export const member = (enumeration: string, value: Json | undefined): Code | undefined =>
-  typeof value !== 'string'
-    ? undefined
-    : name(
-        `${enumeration}.${value
-          .replace(/([a-z])([A-Z])/g, '$1_$2')
-          .replace(/\W/g, '_')
-          .toUpperCase()}`,
-      );
+export function enumMember(enumeration: string, value: string | undefined): Code | undefined {
+  if (value === undefined) return undefined;
+  const words = value.replace(/([a-z])([A-Z])/g, '$1_$2').replace(/\W/g, '_');
+  return name(`${enumeration}.${words.toUpperCase()}`);
+}
 
 export const seconds = (value: Json | undefined): Code | undefined =>
   typeof value === 'number' && value > 0 ? call('Duration.seconds', value) : undefined;
 
-export const nonEmpty = <T>(items: readonly T[]): readonly T[] | undefined => (items.length > 0 ? items : undefined);
+export const nonEmpty = <T>(items: readonly T[] = []): readonly T[] | undefined =>
+  items.length > 0 ? items : undefined;
 
 const NANOS = 1_000_000_000n;
 const nanosOf = (value: Json | undefined): bigint | undefined => {
@@ -47,8 +58,8 @@ function cpu(value: Json | undefined): Code | undefined {
   return millis % 1000 === 0 ? call('kplus.Cpu.units', millis / 1000) : call('kplus.Cpu.millis', millis);
 }
 
-export function resources(container: JsonObject): Props | undefined {
-  const [requests, limits] = ['requests', 'limits'].map((field) => object(object(container, 'resources'), field));
+export function resources(container: Container): Props | undefined {
+  const { requests = {}, limits = {} } = container.resources ?? {};
   const both = (key: string, code: typeof size): Props | undefined =>
     unlessEmpty({ request: code(requests[key]), limit: code(limits[key]) });
   // cdk8s-plus writes ephemeral storage in gibibytes, and throws for a fraction of one.
@@ -73,21 +84,20 @@ function percentOrAbsolute(value: Json | undefined): Code | undefined {
 }
 
 export function disruptionBudget(budget: JsonObject): Code | undefined {
-  const spec = object(budget, 'spec');
-  const limit = ['maxUnavailable', 'minAvailable'].find((each) => (spec[each] ?? undefined) !== undefined);
-  return limit === undefined
-    ? undefined
-    : call(`DisruptionBudget.${limit}`, percentOrAbsolute(spec[limit]), {
-        name: text(object(budget, 'metadata'), 'name'),
-        unhealthyPodEvictionPolicy: member('UnhealthyPodEvictionPolicy', spec.unhealthyPodEvictionPolicy),
-      });
+  const { spec = {} } = typed(budget, 'PodDisruptionBudget');
+  const limit = spec.maxUnavailable === undefined ? 'minAvailable' : 'maxUnavailable';
+  if (spec[limit] === undefined) return undefined;
+  return call(`DisruptionBudget.${limit}`, percentOrAbsolute(spec[limit]), {
+    name: objectName(budget),
+    unhealthyPodEvictionPolicy: enumMember('UnhealthyPodEvictionPolicy', spec.unhealthyPodEvictionPolicy),
+  });
 }
 
-export function updateStrategy(spec: JsonObject): Code | undefined {
-  const strategy = object(spec, 'updateStrategy');
+export function updateStrategy(spec: StatefulSetSpec): Code | undefined {
+  const strategy = spec.updateStrategy ?? {};
   if (strategy.type === 'OnDelete') return call('UpdateStrategy.onDelete');
-  const { partition, maxUnavailable } = object(strategy, 'rollingUpdate');
-  const options = unlessEmpty({ partition: partition as Value, maxUnavailable: percentOrAbsolute(maxUnavailable) });
+  const { partition, maxUnavailable } = strategy.rollingUpdate ?? {};
+  const options = unlessEmpty({ partition: partition, maxUnavailable: percentOrAbsolute(maxUnavailable) });
   return options && call('UpdateStrategy.rollingUpdate', options);
 }
 
@@ -101,41 +111,52 @@ const topology = (key: string): Code =>
   TOPOLOGIES.has(key) ? name(`kplus.Topology.${TOPOLOGIES.get(key)}`) : call('kplus.Topology.custom', key);
 
 /** Labels that some releases of Bitnami's charts have only in the selector, or only in their default anti-affinity. */
-const UNSTEADY = ['app.kubernetes.io/component', 'app.kubernetes.io/part-of', 'role'];
+const VARYING_LABELS = ['app.kubernetes.io/component', 'app.kubernetes.io/part-of', 'role'];
 
 /** The pod with its one term of anti-affinity as the constructs write it, if that places the pods in the same way. */
-export function withOwnAntiAffinity(spec: JsonObject, pod: JsonObject, namespace: string): JsonObject {
-  const affinity = object(pod, 'affinity');
-  const [[field, terms] = [], ...more] = Object.entries(object(affinity, 'podAntiAffinity'));
-  if (!Array.isArray(terms) || terms.length !== 1 || more.length > 0) return pod;
-  const written = terms[0] as JsonObject;
-  const { namespaces = [namespace], ...term } = objectIf(written, 'podAffinityTerm') ?? written;
+export function withOwnAntiAffinity(spec: StatefulSetSpec, pod: PodSpec, namespace: string): PodSpec {
+  const terms = antiAffinityTerms(pod);
+  if (terms.length !== 1) return pod;
+  const { namespaces = [namespace], ...term } = terms[0].term;
   if (!same(namespaces, [namespace])) return pod;
-  const selectors = [object(spec, 'selector'), object(term, 'labelSelector')];
-  const [own, named] = selectors.map((each) => ({
-    ...each,
-    matchLabels: without(object(each, 'matchLabels'), UNSTEADY),
-  }));
-  const isPreferred = written.podAffinityTerm !== undefined;
-  const isOfOthers = new Set(selectors.flatMap((each) => object(each, 'matchLabels')[UNSTEADY[0]] ?? [])).size > 1;
-  const changed = isPreferred && same(own, named) && !isOfOthers ? { ...term, labelSelector: spec.selector } : term;
-  const podAntiAffinity = { [field!]: [isPreferred ? { ...written, podAffinityTerm: changed } : changed] };
-  return { ...pod, affinity: { ...affinity, podAntiAffinity } };
+  const withTerms = (podAntiAffinity: PodAntiAffinity): PodSpec => ({
+    ...pod,
+    affinity: { ...pod.affinity, podAntiAffinity },
+  });
+  const preferred = pod.affinity?.podAntiAffinity?.preferredDuringSchedulingIgnoredDuringExecution?.[0];
+  if (preferred === undefined) return withTerms({ requiredDuringSchedulingIgnoredDuringExecution: [term] });
+  const podAffinityTerm = selectSamePods(spec.selector, term.labelSelector)
+    ? { ...term, labelSelector: spec.selector }
+    : term;
+  return withTerms({ preferredDuringSchedulingIgnoredDuringExecution: [{ ...preferred, podAffinityTerm }] });
+}
+
+function selectSamePods(a: LabelSelector = {}, b: LabelSelector = {}): boolean {
+  const components = [a, b].flatMap(({ matchLabels }) => matchLabels?.['app.kubernetes.io/component'] ?? []);
+  if (new Set(components).size > 1) return false;
+  const stablePart = (selector: LabelSelector): JsonObject => ({
+    ...selector,
+    matchLabels: without(selector.matchLabels ?? {}, VARYING_LABELS),
+  });
+  return same(stablePart(a), stablePart(b));
+}
+
+/** A required term has no weight. */
+function antiAffinityTerms({ affinity }: PodSpec): { term: PodAffinityTerm; weight?: number }[] {
+  const required = affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
+  const preferred = affinity?.podAntiAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? [];
+  return [
+    ...required.map((term) => ({ term })),
+    ...preferred.map(({ podAffinityTerm, weight }) => ({ term: podAffinityTerm, weight })),
+  ];
 }
 
 /** A single term that keeps the pods of the set itself apart. */
-export function antiAffinity(spec: JsonObject, pod: JsonObject): Code | undefined {
-  const terms = object(object(pod, 'affinity'), 'podAntiAffinity');
-  const all = [
-    ...list(terms, 'requiredDuringSchedulingIgnoredDuringExecution').map((term) => ({ term, weight: undefined })),
-    ...list(terms, 'preferredDuringSchedulingIgnoredDuringExecution').map((each) => ({
-      term: object(each, 'podAffinityTerm'),
-      weight: numberIf(each, 'weight'),
-    })),
-  ];
+export function antiAffinity(spec: StatefulSetSpec, pod: PodSpec): Code | undefined {
+  const all = antiAffinityTerms(pod);
   if (all.length === 0) return name('AntiAffinity.NONE');
   const [{ term, weight }] = all;
-  const key = text(term, 'topologyKey');
+  const key = term.topologyKey;
   if (all.length > 1 || !same(term, { topologyKey: key, labelSelector: spec.selector })) return undefined;
   if (TOPOLOGIES.get(key) === 'HOSTNAME' && (weight ?? 100) === 100) {
     return name(weight === undefined ? 'AntiAffinity.REQUIRED' : 'AntiAffinity.PREFERRED');
@@ -144,70 +165,71 @@ export function antiAffinity(spec: JsonObject, pod: JsonObject): Code | undefine
 }
 
 /** Undefined if a constraint counts other pods than those of the set. */
-export function topologySpread(spec: JsonObject, pod: JsonObject): readonly Props[] | undefined {
-  const constraints = list(pod, 'topologySpreadConstraints');
-  if (constraints.some((each) => !same(each.labelSelector, spec.selector) || each.matchLabelKeys)) return undefined;
+export function topologySpread(spec: StatefulSetSpec, pod: PodSpec): readonly Props[] | undefined {
+  const constraints = pod.topologySpreadConstraints ?? [];
+  if (constraints.some((constraint) => !same(constraint.labelSelector, spec.selector) || constraint.matchLabelKeys))
+    return undefined;
   return nonEmpty(
-    constraints.map((each) => ({
-      topology: topology(text(each, 'topologyKey')),
-      maxSkew: each.maxSkew === 1 ? undefined : numberIf(each, 'maxSkew'),
+    constraints.map((constraint) => ({
+      topology: topology(constraint.topologyKey),
+      maxSkew: constraint.maxSkew === 1 ? undefined : constraint.maxSkew,
       whenUnsatisfiable:
-        each.whenUnsatisfiable === 'DoNotSchedule' ? undefined : member('WhenUnsatisfiable', each.whenUnsatisfiable),
-      minDomains: numberIf(each, 'minDomains'),
-      nodeAffinityPolicy: member('NodeInclusionPolicy', each.nodeAffinityPolicy),
-      nodeTaintsPolicy: member('NodeInclusionPolicy', each.nodeTaintsPolicy),
+        constraint.whenUnsatisfiable === 'DoNotSchedule'
+          ? undefined
+          : enumMember('WhenUnsatisfiable', constraint.whenUnsatisfiable),
+      minDomains: constraint.minDomains,
+      nodeAffinityPolicy: enumMember('NodeInclusionPolicy', constraint.nodeAffinityPolicy),
+      nodeTaintsPolicy: enumMember('NodeInclusionPolicy', constraint.nodeTaintsPolicy),
     })),
   );
 }
 
 /** The properties that StatefulWorkload and StatefulDatabase take alike. */
-export const placement = (spec: JsonObject, pod: JsonObject, id: string): Props => ({
+export const placement = (spec: StatefulSetSpec, pod: PodSpec, id: string): Props => ({
   topologySpreadConstraints: topologySpread(spec, pod),
-  priorityClassName: textIf(pod, 'priorityClassName'),
-  imagePullSecretNames: nonEmpty(list(pod, 'imagePullSecrets').map((each) => text(each, 'name'))),
+  priorityClassName: pod.priorityClassName,
+  imagePullSecretNames: nonEmpty((pod.imagePullSecrets ?? []).map((reference) => reference.name ?? '')),
   serviceAccount:
     pod.serviceAccountName === undefined
       ? undefined
-      : call('kplus.ServiceAccount.fromServiceAccountName', CHART, `${id}-account`, text(pod, 'serviceAccountName')),
+      : call('kplus.ServiceAccount.fromServiceAccountName', CHART, `${id}-account`, pod.serviceAccountName ?? ''),
 });
 
-export const tolerations = (workload: string, pod: JsonObject): Statement[] =>
-  list(pod, 'tolerations').map((each) => {
-    const options = unlessEmpty({
-      effect: member('kplus.TaintEffect', each.effect || undefined),
-      evictAfter: seconds(each.tolerationSeconds),
-    });
-    const query =
-      each.operator !== 'Exists'
-        ? call('kplus.NodeTaintQuery.is', text(each, 'key'), text(each, 'value'), options)
-        : each.key
-          ? call('kplus.NodeTaintQuery.exists', text(each, 'key'), options)
-          : call('kplus.NodeTaintQuery.any');
-    return { code: call(`${workload}.scheduling.tolerate`, call('kplus.Node.tainted', query)) };
-  });
+export const tolerations = (workload: string, pod: PodSpec): Statement[] =>
+  (pod.tolerations ?? []).map((toleration) => ({
+    code: call(`${workload}.scheduling.tolerate`, call('kplus.Node.tainted', taintQuery(toleration))),
+  }));
 
-export function seccompProfile(context: JsonObject): Props | undefined {
-  const profile = objectIf(context, 'seccompProfile');
+function taintQuery({ operator, key = '', value = '', effect, tolerationSeconds }: Toleration): Code {
+  const options = unlessEmpty({
+    effect: enumMember('kplus.TaintEffect', effect || undefined),
+    evictAfter: seconds(tolerationSeconds),
+  });
+  if (operator !== 'Exists') return call('kplus.NodeTaintQuery.is', key, value, options);
+  return key ? call('kplus.NodeTaintQuery.exists', key, options) : call('kplus.NodeTaintQuery.any');
+}
+
+export function seccompProfile(context: SecurityContext | PodSecurityContext): Props | undefined {
+  const profile = context.seccompProfile;
   return (
     profile && {
-      type: member('kplus.SeccompProfileType', profile.type),
-      localhostProfile: textIf(profile, 'localhostProfile'),
+      type: enumMember('kplus.SeccompProfileType', profile.type),
+      localhostProfile: profile.localhostProfile,
     }
   );
 }
 
-export function claimOptions(template: JsonObject): Props {
-  const [metadata, spec] = [object(template, 'metadata'), object(template, 'spec')];
-  const modes = texts(spec, 'accessModes');
+export function claimOptions({ metadata = {}, spec = {} }: PersistentVolumeClaim): Props {
+  const modes = spec.accessModes ?? [];
   return {
-    storage: size(object(object(spec, 'resources'), 'requests').storage),
-    storageClassName: textIf(spec, 'storageClassName'),
+    storage: size(spec.resources?.requests?.storage),
+    storageClassName: spec.storageClassName,
     accessModes:
       modes.join() === 'ReadWriteOnce'
         ? undefined
-        : nonEmpty(modes.map((each) => member('kplus.PersistentVolumeAccessMode', each))),
-    volumeMode: member('kplus.PersistentVolumeMode', spec.volumeMode),
-    labels: objectIf(metadata, 'labels') as Value,
-    annotations: objectIf(metadata, 'annotations') as Value,
+        : nonEmpty(modes.map((mode) => enumMember('kplus.PersistentVolumeAccessMode', mode))),
+    volumeMode: enumMember('kplus.PersistentVolumeMode', spec.volumeMode),
+    labels: metadata.labels,
+    annotations: metadata.annotations,
   };
 }

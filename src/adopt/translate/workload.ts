@@ -1,10 +1,10 @@
 /** Writes any StatefulSet as a StatefulWorkload that synthesizes to the same spec, with its Services and its budget. */
-import { containerProps, distinctPorts, type Existing, mountOptions, volumeCode } from './container';
+import { containerProps, distinctPorts, type ExistingObject, mountOptions, volumeCode } from './container';
 import {
   antiAffinity,
   claimOptions,
   disruptionBudget,
-  member,
+  enumMember,
   placement,
   seccompProfile,
   seconds,
@@ -12,32 +12,25 @@ import {
   updateStrategy,
   withOwnAntiAffinity,
 } from './properties';
+import { typed } from '../../manifest/api/typed';
+import { Container, PodSpec, StringMap, VolumeDevice, VolumeMount } from '../../manifest/api/types';
+import { same } from '../../manifest/compare';
+import { annotationsOf, labelsOf, metadataOf, objectName } from '../../manifest/metadata';
 import type { JsonObject, WrittenObject } from '../../manifest/objects';
-import { serviceSelects } from '../../manifest/selector';
-import { list, numberIf, object, objectIf, podOf, same, text, textIf } from '../../manifest/values';
+import { containersInStartOrder, podLabels, podSpec, setSpec } from '../../manifest/workloads';
 import { isLiteralSecret } from '../../prove/rules/literal-secret';
-import {
-  call,
-  CHART,
-  type Code,
-  create,
-  method,
-  name,
-  type Props,
-  type Statement,
-  unlessEmpty,
-  type Value,
-} from '../program/code';
+import { call, CHART, type Code, create, method, name, type Props, type Statement, unlessEmpty } from '../program/code';
 import { patchesBetween, patchStatement, portNumber } from '../program/patches';
 import { identifier } from '../program/typescript';
-import { podLabelsOf } from '../release/labels';
+import { containerPorts, selectorLabels, serviceSpec } from '../release/fields';
+import { selectsPodsOf } from '../release/labels';
 import { withoutOwner } from '../release/owner';
 import type { Release } from '../release/release';
 
 /** Synthesizes the statements. @throws the errors of the constructs */
 export type Synthesize = (statements: readonly Statement[]) => JsonObject[];
 
-export interface Written {
+export interface ProgramPart {
   readonly statements: readonly Statement[];
   /** The Services and budgets of the input that the program has, too. */
   readonly taken: readonly WrittenObject[];
@@ -50,33 +43,24 @@ const KEYWORDS = (
   'while,with,yield'
 ).split(',');
 
-export const nameOf = (raw: JsonObject): string => text(object(raw, 'metadata'), 'name');
-
-export const selectsPodsOf = (service: WrittenObject, set: JsonObject): boolean =>
-  service.kind === 'Service' &&
-  service.apiVersion === 'v1' &&
-  serviceSelects(objectIf(object(service.raw, 'spec'), 'selector') as { [key: string]: string }, podLabelsOf(set));
-
-export const budgetOf = (set: JsonObject, objects: readonly WrittenObject[]): WrittenObject | undefined =>
-  objects.find(
-    ({ kind, raw }) =>
-      kind === 'PodDisruptionBudget' &&
-      same(object(raw, 'spec').selector, object(set, 'spec').selector) &&
-      disruptionBudget(raw),
-  );
+export function findBudget(set: JsonObject, objects: readonly WrittenObject[]): WrittenObject | undefined {
+  const { selector } = setSpec(set);
+  const budgets = objects.filter(({ kind, raw }) => kind === 'PodDisruptionBudget' && disruptionBudget(raw));
+  return budgets.find(({ raw }) => same(typed(raw, 'PodDisruptionBudget').spec?.selector, selector));
+}
 
 /** @param added new objects that the pods need */
-export function workloads(
-  written: readonly JsonObject[],
+export function translateWorkloads(
+  wantedSets: readonly JsonObject[],
   { objects, namespace }: Release,
   added: readonly JsonObject[],
   synthesize: Synthesize,
-): Written & { readonly constants: readonly string[] } {
-  const sets = written.map((set) => withToken(set, objects));
+): ProgramPart & { readonly constants: readonly string[] } {
+  const sets = wantedSets.map((set) => withToken(set, objects));
   const writer = new Writer(objects, namespace, added);
   const constants = sets.map((set) => writer.addSet(set));
   const services = objects.filter(
-    (each) => !writer.taken.includes(each) && sets.some((set) => selectsPodsOf(each, set)),
+    (object) => !writer.taken.includes(object) && sets.some((set) => selectsPodsOf(object, set)),
   );
   const statements = [
     ...writer.statements,
@@ -87,7 +71,7 @@ export function workloads(
     patchStatement(
       call('ApiObject.of', name(constants[index])),
       patchesBetween(
-        synthesized.find((each) => each.kind === 'StatefulSet' && nameOf(each) === nameOf(set))!,
+        synthesized.find((object) => object.kind === 'StatefulSet' && objectName(object) === objectName(set))!,
         set,
       ),
       'Fields that have no property, or that the construct would write in another way.',
@@ -96,25 +80,59 @@ export function workloads(
   return { statements: [...statements, ...patches], taken: [...writer.taken, ...services], constants };
 }
 
-const metadataProps = (raw: JsonObject, known: JsonObject = {}): Props => {
-  const [labels, annotations] = ['labels', 'annotations'].map((field) =>
-    withoutOwner(object(object(raw, 'metadata'), field)),
-  );
-  return { labels: unlessEmpty(beyond(labels, known)), annotations: unlessEmpty(annotations) as Value };
-};
+/** @param known the labels that the construct writes itself */
+const metadataProps = (raw: JsonObject, known: StringMap = {}): Props => ({
+  labels: unlessEmpty(extraLabels(withoutOwner(labelsOf(raw)), known)),
+  annotations: unlessEmpty(withoutOwner(annotationsOf(raw))),
+});
 
-const beyond = (labels: JsonObject, known: JsonObject): Props =>
-  Object.fromEntries(Object.entries(labels).filter(([key, value]) => known[key] !== value)) as Props;
+export const extraLabels = (labels: StringMap, known: StringMap): StringMap =>
+  Object.fromEntries(Object.entries(labels).filter(([key, value]) => known[key] !== value));
+
+/** Whether the construct would write this Service as the governing one of the set. */
+function isUsualService(service: JsonObject, set: JsonObject): boolean {
+  const { publishNotReadyAddresses: _publish, ports: servicePorts = [], ...spec } = serviceSpec(service);
+  const selector = selectorLabels(set);
+  if (!same(spec, { clusterIP: 'None', selector }) || unlessEmpty(metadataProps(service, selector))) return false;
+  if (servicePorts.some(({ appProtocol }) => appProtocol !== undefined)) return false;
+  const distinct = distinctPorts(podSpec(set));
+  const ports = containerPorts(podSpec(set)).filter((port) => distinct.includes(port));
+  const declared = ports.map((port) => ({
+    name: port.name,
+    port: port.containerPort,
+    target: port.containerPort,
+    protocol: port.protocol,
+  }));
+  const served = servicePorts.map((port) => ({
+    name: port.name,
+    port: port.port,
+    target: portNumber({ ports }, port.targetPort ?? port.port),
+    protocol: port.protocol,
+  }));
+  return same(declared, served);
+}
+
+/** The method of StatefulWorkload that adds a container. */
+function addMethod(container: Container, pod: PodSpec): string {
+  if (pod.containers.includes(container)) return 'addContainer';
+  return container.restartPolicy === 'Always' ? 'addSidecar' : 'addInitContainer';
+}
+
+/** Without a budget in the input, the construct must not add its own for several replicas. */
+function budgetCode(budget: WrittenObject | undefined, replicas = 2): Code | undefined {
+  if (budget) return disruptionBudget(budget.raw);
+  return replicas > 1 ? call('DisruptionBudget.none') : undefined;
+}
 
 export const apiObject = (raw: JsonObject): Statement => ({
-  code: create('ApiObject', CHART, `${nameOf(raw)}-${text(raw, 'kind').toLowerCase()}`, {
-    ...(raw as Props),
-    metadata: { name: nameOf(raw), ...metadataProps(raw) },
+  code: create('ApiObject', CHART, `${objectName(raw)}-${String(raw.kind).toLowerCase()}`, {
+    ...raw,
+    metadata: { name: objectName(raw), ...metadataProps(raw) },
   }),
 });
 
 function blocksDrains(budget: JsonObject | undefined, replicas: number | undefined): boolean {
-  const { maxUnavailable, minAvailable } = object(budget ?? {}, 'spec');
+  const { maxUnavailable, minAvailable } = typed(budget, 'PodDisruptionBudget').spec ?? {};
   const count =
     typeof minAvailable === 'string'
       ? Math.ceil((Number.parseInt(minAvailable, 10) * (replicas ?? 100)) / 100)
@@ -124,16 +142,19 @@ function blocksDrains(budget: JsonObject | undefined, replicas: number | undefin
 
 /** A pod that does not say whether it gets a token leaves that to its service account. */
 function withToken(set: JsonObject, objects: readonly WrittenObject[]): JsonObject {
-  const [spec, pod] = [object(set, 'spec'), podOf(set)];
-  const account = objects.find(
+  const spec = setSpec(set);
+  const pod = podSpec(set);
+  const serviceAccount = objects.find(
     ({ kind, name: own }) => kind === 'ServiceAccount' && own === (pod.serviceAccountName ?? 'default'),
   );
-  if (account === undefined) return set;
+  if (serviceAccount === undefined) return set;
   const automountServiceAccountToken =
-    pod.automountServiceAccountToken ?? account.raw.automountServiceAccountToken ?? true;
+    pod.automountServiceAccountToken ??
+    typed(serviceAccount.raw, 'ServiceAccount').automountServiceAccountToken ??
+    true;
   return {
     ...set,
-    spec: { ...spec, template: { ...object(spec, 'template'), spec: { ...pod, automountServiceAccountToken } } },
+    spec: { ...spec, template: { ...spec.template, spec: { ...pod, automountServiceAccountToken } } },
   };
 }
 
@@ -151,46 +172,47 @@ class Writer {
 
   /** The new objects that no container has asked for. */
   public undeclared(): JsonObject[] {
-    return this.added.filter((each) => !this.declared.has(`${each.kind} ${nameOf(each)}`));
+    return this.added.filter((object) => !this.declared.has(`${object.kind} ${objectName(object)}`));
   }
 
   /** @returns the constant of the workload */
   public addSet(set: JsonObject): string {
-    const [id, spec, pod] = [nameOf(set), object(set, 'spec'), podOf(set)];
+    const id = objectName(set);
+    const spec = setSpec(set);
+    const pod = podSpec(set);
     const workload = this.declare(id, 'set', create('StatefulWorkload', CHART, id, this.props(set)));
     const volumes = new Map<string, string>();
-    const containers = [...list(pod, 'initContainers'), ...list(pod, 'containers')];
+    const containers = containersInStartOrder(pod);
     const mounted = new Set(
-      containers.flatMap((each) =>
-        [...list(each, 'volumeMounts'), ...list(each, 'volumeDevices')].map((mount) => mount.name),
+      containers.flatMap((container) =>
+        [...(container.volumeMounts ?? []), ...(container.volumeDevices ?? [])].map((mount) => mount.name),
       ),
     );
-    for (const template of list(spec, 'volumeClaimTemplates').filter((each) => mounted.has(nameOf(each)))) {
+    for (const template of (spec.volumeClaimTemplates ?? []).filter((claim) => mounted.has(objectName(claim)))) {
       volumes.set(
-        nameOf(template),
-        this.declare(nameOf(template), 'claim', call(`${workload}.addClaim`, nameOf(template), claimOptions(template))),
+        objectName(template),
+        this.declare(
+          objectName(template),
+          'claim',
+          call(`${workload}.addClaim`, objectName(template), claimOptions(template)),
+        ),
       );
     }
-    const others = list(pod, 'volumes').filter((each) => mounted.has(each.name) && !volumes.has(text(each, 'name')));
+    const others = (pod.volumes ?? []).filter((volume) => mounted.has(volume.name) && !volumes.has(volume.name));
     for (const volume of others) {
-      const own = text(volume, 'name');
+      const own = volume.name;
       volumes.set(own, this.declare(own, 'volume', volumeCode(volume, `${id}-${own}-volume`, this.existing)));
     }
     for (const container of containers) {
-      const isInit = list(pod, 'initContainers').includes(container);
-      const adder = !isInit ? 'addContainer' : container.restartPolicy === 'Always' ? 'addSidecar' : 'addInitContainer';
       this.addContainer(
-        call(`${workload}.${adder}`, containerProps(container, pod, this.existing)),
+        call(`${workload}.${addMethod(container, pod)}`, containerProps(container, pod, this.existing)),
         container,
         volumes,
       );
     }
     this.statements.push(...tolerations(workload, pod));
-    if (
-      containers.some((each) =>
-        list(each, 'env').some((variable) => isLiteralSecret(text(variable, 'name'), text(variable, 'value'))),
-      )
-    ) {
+    const variables = containers.flatMap(({ env = [] }) => env);
+    if (variables.some((variable) => isLiteralSecret(variable.name, variable.value ?? ''))) {
       this.statements.push({
         code: call(
           `${workload}.accept`,
@@ -199,7 +221,7 @@ class Writer {
         ),
       });
     }
-    if (blocksDrains(budgetOf(set, this.objects)?.raw, numberIf(spec, 'replicas'))) {
+    if (blocksDrains(findBudget(set, this.objects)?.raw, spec.replicas)) {
       this.statements.push({
         code: call(
           `${workload}.accept`,
@@ -211,130 +233,97 @@ class Writer {
     return workload;
   }
 
-  private addContainer(code: Code, container: JsonObject, volumes: ReadonlyMap<string, string>): void {
-    const known = (field: string): JsonObject[] =>
-      list(container, field).filter((each) => volumes.has(text(each, 'name')));
-    const volume = (each: JsonObject): Code => name(volumes.get(text(each, 'name'))!);
-    const [mounts, devices] = [known('volumeMounts'), known('volumeDevices')];
-    const owner =
-      mounts.length + devices.length > 1 ? name(this.declare(text(container, 'name'), 'container', code)) : code;
+  private addContainer(code: Code, container: Container, volumes: ReadonlyMap<string, string>): void {
+    const volume = (use: VolumeMount | VolumeDevice): Code => name(volumes.get(use.name)!);
+    const mounts = container.volumeMounts?.filter((mount) => volumes.has(mount.name)) ?? [];
+    const devices = container.volumeDevices?.filter((device) => volumes.has(device.name)) ?? [];
+    const owner = mounts.length + devices.length > 1 ? name(this.declare(container.name, 'container', code)) : code;
     const uses = [
-      ...mounts.map((each) => method(owner, 'mount', text(each, 'mountPath'), volume(each), mountOptions(each))),
-      ...devices.map((each) => method(volume(each), 'attachTo', owner, text(each, 'devicePath'))),
+      ...mounts.map((mount) => method(owner, 'mount', mount.mountPath, volume(mount), mountOptions(mount))),
+      ...devices.map((device) => method(volume(device), 'attachTo', owner, device.devicePath)),
     ];
     this.statements.push(...(uses.length === 0 ? [code] : uses).map((each) => ({ code: each })));
   }
 
   private props(set: JsonObject): Props {
-    const [id, spec, pod] = [nameOf(set), object(set, 'spec'), podOf(set)];
-    const selector = objectIf(object(spec, 'selector'), 'matchLabels') ?? podLabelsOf(set);
-    const context = object(pod, 'securityContext');
-    const budget = budgetOf(
+    const id = objectName(set);
+    const spec = setSpec(set);
+    const pod = podSpec(set);
+    const selector = spec.selector?.matchLabels ?? podLabels(set);
+    const context = pod.securityContext ?? {};
+    const budget = findBudget(
       set,
-      this.objects.filter((each) => !this.taken.includes(each)),
+      this.objects.filter((object) => !this.taken.includes(object)),
     );
     if (budget) this.taken.push(budget);
-    const retention = objectIf(spec, 'persistentVolumeClaimRetentionPolicy');
-    const replicas = numberIf(spec, 'replicas');
+    const retention = spec.persistentVolumeClaimRetentionPolicy;
+    const replicas = spec.replicas;
     return {
       replicas,
-      matchLabels: selector as Value,
+      matchLabels: selector,
       metadata: unlessEmpty(metadataProps(set, selector)),
       podMetadata: unlessEmpty({
-        labels: unlessEmpty(beyond(podLabelsOf(set), selector)),
-        annotations: object(object(spec, 'template'), 'metadata').annotations as Value,
+        labels: unlessEmpty(extraLabels(podLabels(set), selector)),
+        annotations: metadataOf(spec.template).annotations,
       }),
       service: this.service(set),
-      podManagementPolicy: member('kplus.PodManagementPolicy', spec.podManagementPolicy),
+      podManagementPolicy: enumMember('kplus.PodManagementPolicy', spec.podManagementPolicy),
       updateStrategy: updateStrategy(spec),
       minReady: seconds(spec.minReadySeconds),
-      revisionHistoryLimit: numberIf(spec, 'revisionHistoryLimit'),
-      ordinalsStart: numberIf(object(spec, 'ordinals'), 'start'),
+      revisionHistoryLimit: spec.revisionHistoryLimit,
+      ordinalsStart: spec.ordinals?.start,
       persistentVolumeClaimRetentionPolicy: retention && {
-        whenDeleted: member('ClaimRetention', retention.whenDeleted),
-        whenScaled: member('ClaimRetention', retention.whenScaled),
+        whenDeleted: enumMember('ClaimRetention', retention.whenDeleted),
+        whenScaled: enumMember('ClaimRetention', retention.whenScaled),
       },
-      disruptionBudget: budget
-        ? disruptionBudget(budget.raw)
-        : (replicas ?? 2) > 1
-          ? call('DisruptionBudget.none')
-          : undefined,
+      disruptionBudget: budgetCode(budget, replicas),
       antiAffinity: antiAffinity(spec, withOwnAntiAffinity(spec, pod, this.namespace)) ?? name('AntiAffinity.NONE'),
       ...placement(spec, pod, id),
       automountServiceAccountToken: pod.automountServiceAccountToken !== false || undefined,
       enableServiceLinks: pod.enableServiceLinks === undefined || undefined,
       terminationGracePeriod: seconds(pod.terminationGracePeriodSeconds),
-      hostNetwork: pod.hostNetwork as Value,
-      shareProcessNamespace: pod.shareProcessNamespace as Value,
-      schedulerName: textIf(pod, 'schedulerName'),
-      runtimeClassName: textIf(pod, 'runtimeClassName'),
+      hostNetwork: pod.hostNetwork,
+      shareProcessNamespace: pod.shareProcessNamespace,
+      schedulerName: pod.schedulerName,
+      runtimeClassName: pod.runtimeClassName,
       securityContext: unlessEmpty({
         ensureNonRoot: context.runAsNonRoot === true ? undefined : false,
-        user: numberIf(context, 'runAsUser'),
-        group: numberIf(context, 'runAsGroup'),
-        fsGroup: numberIf(context, 'fsGroup'),
+        user: context.runAsUser,
+        group: context.runAsGroup,
+        fsGroup: context.fsGroup,
         fsGroupChangePolicy: context.fsGroupChangePolicy ? undefined : name('kplus.FsGroupChangePolicy.ALWAYS'),
-        sysctls: context.sysctls as Value,
+        sysctls: context.sysctls,
       }),
       seccompProfile: seccompProfile(context),
-      supplementalGroups: context.supplementalGroups as Value,
+      supplementalGroups: context.supplementalGroups,
     };
   }
 
   /** The construct creates the governing Service if it would be the same. Otherwise it is an object of its own. */
   private service(set: JsonObject): Code {
-    const serviceName = text(object(set, 'spec'), 'serviceName');
+    const serviceName = setSpec(set).serviceName ?? '';
     if (serviceName === '') return call('GoverningService.none');
     const service = this.objects.find(
-      (each) => each.name === serviceName && selectsPodsOf(each, set) && !this.taken.includes(each),
+      (object) => object.name === serviceName && selectsPodsOf(object, set) && !this.taken.includes(object),
     );
-    const { publishNotReadyAddresses, ports: _ports, ...spec } = object(service?.raw ?? {}, 'spec');
-    const selector = object(object(object(set, 'spec'), 'selector'), 'matchLabels');
-    const distinct = distinctPorts(podOf(set));
-    const all = {
-      ports: list(podOf(set), 'containers')
-        .flatMap((each) => list(each, 'ports'))
-        .filter((each) => distinct.includes(each)),
-    };
-    const declared = all.ports.map(({ name: own, containerPort, protocol }) => [
-      own ?? null,
-      containerPort!,
-      containerPort!,
-      protocol ?? null,
-    ]);
-    const served = list(object(service?.raw ?? {}, 'spec'), 'ports').map(
-      ({ name: own, port, targetPort, protocol }) => [
-        own ?? null,
-        port!,
-        portNumber(all, targetPort ?? port)!,
-        protocol ?? null,
-      ],
-    );
-    const hasAppProtocol = list(object(service?.raw ?? {}, 'spec'), 'ports').some((each) => 'appProtocol' in each);
-    if (
-      service === undefined ||
-      !same(spec, { clusterIP: 'None', selector }) ||
-      !same(declared, served) ||
-      hasAppProtocol ||
-      unlessEmpty(metadataProps(service.raw, selector))
-    ) {
+    if (service === undefined || !isUsualService(service.raw, set)) {
       return call('GoverningService.existing', serviceName);
     }
     this.taken.push(service);
     return call('GoverningService.create', {
       name: serviceName,
-      publishNotReadyAddresses: publishNotReadyAddresses ? undefined : false,
+      publishNotReadyAddresses: serviceSpec(service.raw).publishNotReadyAddresses ? undefined : false,
     });
   }
 
-  private readonly existing: Existing = (kind, own) => {
+  private readonly existing: ExistingObject = (kind, own) => {
     const key = `${kind} ${own}`;
     const id = `${own}-${kind.toLowerCase()}`;
-    const added = this.added.find((each) => `${each.kind} ${nameOf(each)}` === key);
+    const added = this.added.find((object) => `${object.kind} ${objectName(object)}` === key);
     const code = added
       ? create(`kplus.${kind}`, CHART, id, {
           metadata: { name: own, ...metadataProps(added) },
-          data: added.data as Value,
+          data: typed(added, 'ConfigMap').data,
         })
       : call(`kplus.${kind}.from${kind}Name`, CHART, id, own);
     if (!this.declared.has(key)) {

@@ -4,10 +4,10 @@
  */
 import { CONFIGURATION, DATA, isSecure, settingsOf, urlOf } from './settings';
 import { compared, parsed } from '../../../images/versions';
+import { Container } from '../../../manifest/api/types';
 import type { JsonObject } from '../../../manifest/objects';
-import { list, text, texts } from '../../../manifest/values';
 import type { ChartWorkload } from '../../release/chart-workload';
-import { storageIf } from '../../release/volumes';
+import { findStorage } from '../../release/volumes';
 import { inlineScript, scriptFile, ScriptValues } from '../../steps/script';
 import type { AsWorkload } from '../adopter';
 import { isYes } from '../shared/bitnami';
@@ -31,14 +31,14 @@ const HOME = '/usr/share/elasticsearch';
 const connectionValues = (server: ChartWorkload): ScriptValues => ({ url: urlOf(server), is_secure: isSecure(server) });
 
 /** The reason why the claims cannot be taken over, if there is one. */
-export function obstacleOf(server: ChartWorkload): string | undefined {
-  const names = list(server.container, 'env').map((each) => text(each, 'name'));
+export function findObstacle(server: ChartWorkload): string | undefined {
+  const names = server.env.map((variable) => variable.name);
   const has = (pattern: RegExp): boolean => names.some((name) => pattern.test(name));
   const keepsData =
     !isYes(server.peek('ELASTICSEARCH_IS_DEDICATED_NODE')) ||
     /master|data/.test(server.peek('ELASTICSEARCH_NODE_ROLES') ?? '');
   if (has(/^ELASTICSEARCH_NODE_TYPE$/)) return 'its chart is older than release 18';
-  if ((keepsData && storageIf(server, DATA) === undefined) || has(/_DATA_DIR_LIST$/)) {
+  if ((keepsData && findStorage(server, DATA) === undefined) || has(/_DATA_DIR_LIST$/)) {
     return 'its data are not on one claim';
   }
   if (server.peek('ELASTICSEARCH_PLUGINS')) return 'it downloads plugins that the official image lacks';
@@ -58,10 +58,10 @@ export function obstacleOf(server: ChartWorkload): string | undefined {
   return isOwn ? 'not all of its settings are in the input as the chart writes them' : strategyObstacle(server);
 }
 
-export function inPlace(servers: readonly ChartWorkload[]): AsWorkload {
+export function takeOverInPlace(servers: readonly ChartWorkload[]): AsWorkload {
   const version = requireOneVersion(servers.map(exactVersion), servers);
   return {
-    sets: servers.map((server) => ({ server, set: rewritten(server, version) })),
+    sets: servers.map((server) => ({ server, set: rewriteSet(server, version) })),
     added: servers.map((server) => ({
       apiVersion: 'v1',
       kind: 'ConfigMap',
@@ -89,12 +89,12 @@ export function inPlace(servers: readonly ChartWorkload[]): AsWorkload {
 
 const settingsName = ({ name }: ChartWorkload): string => `${name}-settings`;
 
-function rewritten(server: ChartWorkload, version: string): JsonObject {
+function rewriteSet(server: ChartWorkload, version: string): JsonObject {
   const { container, pod } = server;
   const password = isSecure(server) ? server.secret('ELASTICSEARCH_PASSWORD') : undefined;
   const heap = server.take('ELASTICSEARCH_HEAP_SIZE') ?? '1024m';
   const host = server.take('ELASTICSEARCH_ADVERTISED_HOSTNAME');
-  const ofImage = anyOf(
+  const imageFolders = anyOf(
     /^\/(?:tmp|bitnami\/elasticsearch|docker-entrypoint-initdb\.d.*)\/?$/,
     /^\/opt\/bitnami\/elasticsearch\/(?:config|config\/my_elasticsearch\.yml|tmp|logs|plugins|secrets)\/?$/,
   );
@@ -103,14 +103,14 @@ function rewritten(server: ChartWorkload, version: string): JsonObject {
     ...connectionValues(server),
     waits_for_shards: startsTogether(server),
   });
-  const own = {
+  const newContainer: Container = {
     ...container,
     image: `docker.elastic.co/elasticsearch/elasticsearch:${version}`,
     securityContext: sameUser(server),
     command: ['bash', '-ec', start],
     env: [
-      ...list(container, 'env').filter(
-        (each) => isKeptVariable(each, /ELASTICSEARCH_\w+|ES_JAVA_OPTS/) || text(each, 'name').startsWith('MY_POD_'),
+      ...server.env.filter(
+        (variable) => isKeptVariable(variable, /ELASTICSEARCH_\w+|ES_JAVA_OPTS/) || variable.name.startsWith('MY_POD_'),
       ),
       { name: 'ES_PATH_CONF', value: CONFIGURATION },
       { name: 'ES_JAVA_OPTS', value: `-Xms${heap} -Xmx${heap} ${server.take('ES_JAVA_OPTS') ?? ''}`.trim() },
@@ -124,32 +124,32 @@ function rewritten(server: ChartWorkload, version: string): JsonObject {
         ['config', CONFIGURATION],
       ].map(([subPath, mountPath]) => ({ name: 'scratch', mountPath, subPath })),
       { name: 'settings', mountPath: `${CONFIGURATION}/elasticsearch.yml`, subPath: 'elasticsearch.yml' },
-      ...list(container, 'volumeMounts').filter((each) => !ofImage.test(text(each, 'mountPath'))),
+      ...server.volumeMounts.filter((mount) => !imageFolders.test(mount.mountPath)),
     ],
     startupProbe: undefined,
     livenessProbe: undefined,
     readinessProbe: { exec: { command: ['bash', '-ec', ready] }, timeoutSeconds: 10 },
   };
   server.mark(['command'], 'replaced', 'the container starts the node itself');
-  server.variables(/MY_POD_\w+/, 'taken');
-  server.mounts(/^\/docker-entrypoint-initdb\.d/, 'replaced', 'these scripts ran at the first start');
-  server.mounts(ofImage, 'replaced', 'the new container has its own');
-  const dropped = server.containers(
+  server.markVariables(/MY_POD_\w+/, 'taken');
+  server.markMounts(/^\/docker-entrypoint-initdb\.d/, 'replaced', 'these scripts ran at the first start');
+  server.markMounts(imageFolders, 'replaced', 'the new container has its own');
+  const dropped = server.markContainers(
     /^(?:copy-default-plugins|volume-permissions)$/,
     'replaced',
     'only the image needed it',
   );
-  const [sysctl] = server.containers(/^sysctl$/, 'replaced', 'it runs the same script in busybox');
-  const inBusybox = (each: JsonObject): JsonObject => ({
+  const [sysctl] = server.markContainers(/^sysctl$/, 'replaced', 'it runs the same script in busybox');
+  const inBusybox = (each: Container): Container => ({
     ...each,
     image: 'busybox:1.37',
-    command: ['sh', ...texts(each, 'command').slice(1)],
+    command: ['sh', ...(each.command ?? []).slice(1)],
   });
   return withPod(server, {
-    initContainers: list(pod, 'initContainers')
+    initContainers: (pod.initContainers ?? [])
       .filter((each) => !dropped.includes(each))
       .map((each) => (each === sysctl ? inBusybox(each) : each)),
-    containers: list(pod, 'containers').map((each) => (each === container ? own : each)),
+    containers: pod.containers.map((each) => (each === container ? newContainer : each)),
     volumes: [
       { name: 'scratch', emptyDir: {} },
       { name: 'settings', configMap: { name: settingsName(server) } },

@@ -1,22 +1,22 @@
 /** Bitnami's chart elasticsearch, with a set for each role: github.com/bitnami/charts, elasticsearch/templates. */
-import { inPlace, obstacleOf } from './in-place';
+import { takeOverInPlace, findObstacle } from './in-place';
 import { DATA, isSecure } from './settings';
 import { call, commented, unlessEmpty } from '../../program/code';
 import type { ChartWorkload } from '../../release/chart-workload';
 import type { Adopter, AsWorkload, AsEmptyDatabase } from '../adopter';
 import { isYes } from '../shared/bitnami';
 import {
-  accountForScripts,
-  configurationOf,
+  markChartScripts,
+  takeSettings,
   hasMetrics,
-  linesOf,
+  fileSettings,
   newCertificate,
   newSecret,
   supportedVersion,
 } from '../shared/carried-settings';
 import { anyOf } from '../shared/patterns';
 
-const OWN = anyOf(
+const MANAGED_SETTINGS = anyOf(
   /^(?:cluster\.(?:name|initial_master_nodes)$|node\.(?:name|roles|master|data|ingest)$|discovery\.)/,
   /^(?:network\.|(?:http|transport)\.port$|path\.(?:data|logs)$|xpack\.security\.)/,
 );
@@ -24,38 +24,38 @@ const OWN = anyOf(
 export const elasticsearch: Adopter = {
   images: ['elasticsearch'],
   takeOver(servers): AsWorkload | AsEmptyDatabase {
-    const obstacle = servers.map(obstacleOf).find((each) => each !== undefined);
-    return obstacle === undefined ? inPlace(servers) : beside(servers, obstacle);
+    const obstacle = servers.map(findObstacle).find((each) => each !== undefined);
+    return obstacle === undefined ? takeOverInPlace(servers) : asEmptyDatabase(servers, obstacle);
   },
 };
 
-function beside(servers: readonly ChartWorkload[], obstacle: string): AsEmptyDatabase {
+function asEmptyDatabase(servers: readonly ChartWorkload[], obstacle: string): AsEmptyDatabase {
   const running = servers.filter(({ replicas }) => replicas > 0);
   const holders = running.filter(holdsData);
   const primary = holders[0] ?? servers[0];
   // All sets of the chart mount the same files.
   const settings = ['elasticsearch.yml', 'my_elasticsearch.yml'].flatMap((name) =>
-    linesOf(primary, primary.file(`/opt/bitnami/elasticsearch/config/${name}`)),
+    fileSettings(primary, primary.file(`/opt/bitnami/elasticsearch/config/${name}`)),
   );
-  const configuration = Object.entries(configurationOf(settings, OWN)).map(([name, value]) => [
+  const configuration = Object.entries(takeSettings(settings, MANAGED_SETTINGS)).map(([name, value]) => [
     name,
     value.replace(/^(["'])(.*)\1$/, '$2'),
   ]);
   for (const server of servers) {
-    server.mounts(/elasticsearch\.yml$/, 'replaced', 'its settings are in `configuration`');
-    server.variables(/ELASTICSEARCH_PLUGINS/, 'open', 'build an image with these plugins, and write it as `image`');
-    server.variables(
+    server.markMounts(/elasticsearch\.yml$/, 'replaced', 'its settings are in `configuration`');
+    server.markVariables(/ELASTICSEARCH_PLUGINS/, 'open', 'build an image with these plugins, and write it as `image`');
+    server.markVariables(
       /ELASTICSEARCH_(?:NODE_(?:ROLES|TYPE)|IS_DEDICATED_NODE)/,
       'replaced',
       'each new server has all roles',
     );
-    server.account.mark(
+    server.ledger.mark(
       server.set,
       ['spec', 'replicas'],
       'replaced',
       'there is one server for each that holds data, and three at least for a majority',
     );
-    accountForScripts(
+    markChartScripts(
       server,
       anyOf(
         /ELASTICSEARCH_(?:\w+_PORT_NUMBER|CLUSTER_\w+|TOTAL_NODES|MINIMUM_MASTER_NODES|ADVERTISED_HOSTNAME)/,
@@ -85,7 +85,7 @@ function beside(servers: readonly ChartWorkload[], obstacle: string): AsEmptyDat
       }),
       metrics: hasMetrics(primary),
     },
-    ownMeans:
+    manualCopyAdvice:
       `Its claims cannot be taken over, because ${obstacle}. ` +
       'Deploy the new cluster, take a snapshot with the old one, and restore it in the new one. ' +
       'Stop the writers before the last snapshot.',

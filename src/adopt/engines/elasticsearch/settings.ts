@@ -24,11 +24,9 @@ export const urlOf = (server: ChartWorkload): string =>
 export function settingsOf(server: ChartWorkload): string {
   const take = (name: string): string | undefined => server.take(`ELASTICSEARCH_${name}`) || undefined;
   const words = (name: string): string[] => (take(name) ?? '').split(/[\s,;]+/).filter((each) => each !== '');
-  const [hosts, roles, destructive] = [
-    words('CLUSTER_HOSTS'),
-    words('NODE_ROLES'),
-    take('ACTION_DESTRUCTIVE_REQUIRES_NAME'),
-  ];
+  const hosts = words('CLUSTER_HOSTS');
+  const roles = words('NODE_ROLES');
+  const destructive = take('ACTION_DESTRUCTIVE_REQUIRES_NAME');
   const settings = {
     'cluster.name': take('CLUSTER_NAME'),
     'node.roles': isYes(take('IS_DEDICATED_NODE')) ? roles : undefined,
@@ -53,13 +51,13 @@ export function settingsOf(server: ChartWorkload): string {
         }
       : {}),
   };
-  server.variables(/ELASTICSEARCH_(?:ENABLE_(?:SECURITY|REST_TLS|FIPS_MODE)|TLS_USE_PEM)/, 'taken');
-  server.variables(
+  server.markVariables(/ELASTICSEARCH_(?:ENABLE_(?:SECURITY|REST_TLS|FIPS_MODE)|TLS_USE_PEM)/, 'taken');
+  server.markVariables(
     /ELASTICSEARCH_(?:CLUSTER_MASTER_HOSTS|TOTAL_NODES|MINIMUM_MASTER_NODES)/,
     'replaced',
     'it was only for the first start. An empty cluster needs cluster.initial_master_nodes in elasticsearch.yml',
   );
-  server.variables(
+  server.markVariables(
     /ELASTICSEARCH_\w+/,
     'open',
     'only the image of Bitnami reads it. If you need it, add its setting to elasticsearch.yml',

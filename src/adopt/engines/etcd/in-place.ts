@@ -6,9 +6,9 @@
  */
 import type { Step } from '../../../advice/step';
 import { compared, parsed } from '../../../images/versions';
-import { list, text } from '../../../manifest/values';
+import { Container } from '../../../manifest/api/types';
 import type { ChartWorkload } from '../../release/chart-workload';
-import { storageIf } from '../../release/volumes';
+import { findStorage } from '../../release/volumes';
 import { exec, execFile } from '../../steps/exec';
 import { scriptFile } from '../../steps/script';
 import type { AsWorkload } from '../adopter';
@@ -27,7 +27,7 @@ import { exactVersion, userOf } from '../shared/same-server';
 const SCRIPT = 'etcd.sh';
 
 /** These have the prefix of etcd's flags, but are for the scripts of the image. */
-export const OF_SCRIPTS = anyOf(
+export const SCRIPT_VARIABLES = anyOf(
   /ETCD_(?:ON_K8S|START_FROM_SNAPSHOT|INIT_SNAPSHOTS?_\w+|DISASTER_RECOVERY|CLUSTER_DOMAIN|ROOT_PASSWORD\w*)/,
   /ETCD_(?:DISABLE_\w+|CONFIG_FILE|ACTIVE_ENDPOINTS|SNAPSHOT_HISTORY_LIMIT|SNAPSHOTS_DIR)/,
 );
@@ -38,8 +38,8 @@ const portOf = (server: ChartWorkload): string | undefined =>
   /^http:\/\/0\.0\.0\.0:(\d+)$/.exec(server.peek('ETCD_LISTEN_CLIENT_URLS') ?? '')?.[1];
 
 /** The reason why the claims cannot be taken over, if there is one. */
-export function obstacleOf(server: ChartWorkload): string | undefined {
-  if (storageIf(server, dataPathOf(server)) === undefined) return 'its data are not on a claim';
+export function findObstacle(server: ChartWorkload): string | undefined {
+  if (findStorage(server, dataPathOf(server)) === undefined) return 'its data are not on a claim';
   if (server.container.lifecycle !== undefined) return 'a hook removes each member from the cluster when its pod stops';
   if (isYes(server.peek('ETCD_DISASTER_RECOVERY'))) {
     return 'the image replaces the data with a snapshot if a majority is away';
@@ -47,49 +47,49 @@ export function obstacleOf(server: ChartWorkload): string | undefined {
   if (portOf(server) === undefined) return 'its clients use TLS';
   const hasFile =
     server.peek('ETCD_CONFIG_FILE') !== undefined ||
-    list(server.container, 'env').some((each) => text(each, 'name').startsWith('ETCD_CFG_'));
+    server.env.some((variable) => variable.name.startsWith('ETCD_CFG_'));
   return hasFile ? 'it has a configuration file' : strategyObstacle(server);
 }
 
-export function inPlace(server: ChartWorkload): AsWorkload {
+export function takeOverInPlace(server: ChartWorkload): AsWorkload {
   const { container, pod } = server;
   const version = exactVersion(server);
   const port = Number(portOf(server));
   const password = server.secret('ETCD_ROOT_PASSWORD');
-  const dropped = new RegExp(`${OF_SCRIPTS.source}|ETCD_INITIAL_CLUSTER_STATE|ALLOW_NONE_AUTHENTICATION|MY_STS_NAME`);
-  const ofImage = /^\/opt\/bitnami\/etcd\/(?:conf|secrets)\/?$/;
-  const own = {
+  const dropped = new RegExp(
+    `${SCRIPT_VARIABLES.source}|ETCD_INITIAL_CLUSTER_STATE|ALLOW_NONE_AUTHENTICATION|MY_STS_NAME`,
+  );
+  const imageFolders = /^\/opt\/bitnami\/etcd\/(?:conf|secrets)\/?$/;
+  const newContainer: Container = {
     ...container,
     image: `gcr.io/etcd-development/etcd:v${version}`,
     securityContext: sameUser(server),
     command: ['/usr/local/bin/etcd'],
     args: undefined,
     env: [
-      ...list(container, 'env').filter(
-        (each) => isKeptVariable(each, dropped) || text(each, 'name').startsWith('MY_POD_'),
-      ),
+      ...server.env.filter((variable) => isKeptVariable(variable, dropped) || variable.name.startsWith('MY_POD_')),
       // Without data, a member then fails instead of founding a second cluster.
       { name: 'ETCD_INITIAL_CLUSTER_STATE', value: 'existing' },
       ...(password ? [{ name: 'ETCDCTL_USER', value: 'root' }, fromSecret('ETCDCTL_PASSWORD', password)] : []),
     ],
-    volumeMounts: list(container, 'volumeMounts').filter((each) => !ofImage.test(text(each, 'mountPath'))),
+    volumeMounts: server.volumeMounts.filter((mount) => !imageFolders.test(mount.mountPath)),
     startupProbe: { tcpSocket: { port }, periodSeconds: 2, failureThreshold: 1800 },
     livenessProbe: { tcpSocket: { port }, failureThreshold: 6 },
     readinessProbe: { httpGet: { path: '/health', port }, timeoutSeconds: 5 },
   };
-  server.variables(
+  server.markVariables(
     /ETCD_ON_K8S/,
     'open',
     'a member that lost its volume no longer adds itself. Run `etcdctl member remove`, delete its claim and pod, ' +
       'and run `etcdctl member add`',
   );
-  server.variables(dropped, 'replaced', 'only the scripts of the image read it');
-  server.variables(/MY_POD_\w+/, 'taken');
-  server.mounts(ofImage, 'replaced', 'only the scripts of the image used it');
-  const unneeded = server.containers(/^volume-permissions$/, 'replaced', 'the files have their owner already');
+  server.markVariables(dropped, 'replaced', 'only the scripts of the image read it');
+  server.markVariables(/MY_POD_\w+/, 'taken');
+  server.markMounts(imageFolders, 'replaced', 'only the scripts of the image used it');
+  const unneeded = server.markContainers(/^volume-permissions$/, 'replaced', 'the files have their owner already');
   const set = withPod(server, {
-    initContainers: list(pod, 'initContainers').filter((each) => !unneeded.includes(each)),
-    containers: list(pod, 'containers').map((each) => (each === container ? own : each)),
+    initContainers: (pod.initContainers ?? []).filter((each) => !unneeded.includes(each)),
+    containers: pod.containers.map((each) => (each === container ? newContainer : each)),
     volumes: [],
   });
   // The new image has no shell.
@@ -125,7 +125,7 @@ const record = (statuses: readonly string[]): Step => ({
     'Check that all members answer, and have the version, user and folder of the input. ' +
     'Record the id of the cluster, and its revision.',
   commands: [
-    ...statuses.map((each) => `fields=$(${each})`),
+    ...statuses.map((status) => `fields=$(${status})`),
     `echo "${field('ClusterID')}" > cluster.txt`,
     `echo "${field('Revision')}" > position.txt`,
   ],
@@ -133,8 +133,8 @@ const record = (statuses: readonly string[]): Step => ({
 
 const proof = (statuses: readonly string[]): Step => ({
   words: 'Check that each member belongs to the same cluster, and has all revisions up to the recorded one.',
-  commands: statuses.flatMap((each) => [
-    `fields=$(${each})`,
+  commands: statuses.flatMap((status) => [
+    `fields=$(${status})`,
     `test "${field('ClusterID')}" = "$(cat cluster.txt)"`,
     `test "${field('Revision')}" -ge "$(cat position.txt)"`,
   ]),

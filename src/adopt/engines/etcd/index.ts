@@ -1,21 +1,21 @@
 /** Bitnami's chart etcd: github.com/bitnami/charts, etcd/templates. */
-import { dataPathOf, inPlace, obstacleOf, OF_SCRIPTS } from './in-place';
+import { dataPathOf, takeOverInPlace, findObstacle, SCRIPT_VARIABLES } from './in-place';
 import { call, unlessEmpty } from '../../program/code';
 import type { ChartWorkload } from '../../release/chart-workload';
 import type { Adopter, AsWorkload, AsEmptyDatabase } from '../adopter';
 import { isYes } from '../shared/bitnami';
 import {
-  accountForScripts,
-  configurationOf,
+  markChartScripts,
+  takeSettings,
   hasMetrics,
   newCertificate,
   supportedVersion,
-  variablesOf,
+  variableSettings,
   voters,
 } from '../shared/carried-settings';
 import { anyOf } from '../shared/patterns';
 
-const OWN = anyOf(
+const MANAGED_SETTINGS = anyOf(
   /^(?:name|data-dir|initial-.*|(?:advertise|listen)-.*|auth-token)$/,
   /^(?:peer-)?(?:cert-file|key-file|trusted-ca-file|client-cert-auth|auto-tls)$/,
 );
@@ -23,26 +23,26 @@ const OWN = anyOf(
 export const etcd: Adopter = {
   images: ['etcd'],
   takeOver([server]): AsWorkload | AsEmptyDatabase {
-    const obstacle = obstacleOf(server);
-    return obstacle === undefined ? inPlace(server) : beside(server, obstacle);
+    const obstacle = findObstacle(server);
+    return obstacle === undefined ? takeOverInPlace(server) : asEmptyDatabase(server, obstacle);
   },
 };
 
-function beside(server: ChartWorkload, obstacle: string): AsEmptyDatabase {
-  const settings = variablesOf(server, 'ETCD_', (rest) =>
-    OF_SCRIPTS.test(`ETCD_${rest}`) ? undefined : rest.toLowerCase().replaceAll('_', '-'),
+function asEmptyDatabase(server: ChartWorkload, obstacle: string): AsEmptyDatabase {
+  const settings = variableSettings(server, 'ETCD_', (rest) =>
+    SCRIPT_VARIABLES.test(`ETCD_${rest}`) ? undefined : rest.toLowerCase().replaceAll('_', '-'),
   );
-  server.variables(
+  server.markVariables(
     /ETCD_ROOT_PASSWORD\w*/,
     'open',
     'the new cluster has no users, and asks for no password until you create them with etcdctl',
   );
-  server.variables(/ETCD_CONFIG_FILE/, 'open', 'the file was not read. Add its settings to `configuration`');
+  server.markVariables(/ETCD_CONFIG_FILE/, 'open', 'the file was not read. Add its settings to `configuration`');
   if (isYes(server.peek('ETCD_DISASTER_RECOVERY'))) {
-    server.variables(/ETCD_DISASTER_RECOVERY/, 'open', 'for snapshots, write `backup`');
+    server.markVariables(/ETCD_DISASTER_RECOVERY/, 'open', 'for snapshots, write `backup`');
   }
-  const configuration = configurationOf(settings, OWN);
-  accountForScripts(server, /ETCD(?:CTL)?_\w+|ALLOW_NONE_AUTHENTICATION/, /init-snapshot/);
+  const configuration = takeSettings(settings, MANAGED_SETTINGS);
+  markChartScripts(server, /ETCD(?:CTL)?_\w+|ALLOW_NONE_AUTHENTICATION/, /init-snapshot/);
   const hasTls = server.peek('ETCD_LISTEN_CLIENT_URLS')?.startsWith('https:');
   return {
     primary: server,
@@ -53,7 +53,7 @@ function beside(server: ChartWorkload, obstacle: string): AsEmptyDatabase {
     }),
     replicas: voters(server),
     props: { ...(hasTls ? newCertificate(server) : {}), metrics: hasMetrics(server) },
-    ownMeans:
+    manualCopyAdvice:
       `Its claims cannot be taken over, because ${obstacle}. ` +
       'Deploy the new cluster, run `etcdctl make-mirror` from the old one to it, and switch the clients when it has ' +
       'caught up. That copies keys, but no leases, revisions or users.',

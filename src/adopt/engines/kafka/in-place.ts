@@ -5,14 +5,14 @@
  * Sources: kafka/templates in github.com/bitnami/charts; setup.sh and run.sh in github.com/bitnami/containers.
  */
 import { compared, parsed } from '../../../images/versions';
+import { Container } from '../../../manifest/api/types';
 import type { JsonObject } from '../../../manifest/objects';
-import { list, text, texts } from '../../../manifest/values';
 import type { ChartWorkload } from '../../release/chart-workload';
-import { storageIf } from '../../release/volumes';
+import { findStorage } from '../../release/volumes';
 import { inlineScript, scriptFile } from '../../steps/script';
 import type { AsWorkload } from '../adopter';
 import { versionOf } from '../shared/bitnami';
-import { linesOf } from '../shared/carried-settings';
+import { fileSettings } from '../shared/carried-settings';
 import { positionSteps } from '../shared/positions';
 import {
   fromSecret,
@@ -31,34 +31,34 @@ const SCRIPT = 'kafka.sh';
 const PREPARATION = /^(?:prepare-config|kafka-init)$/;
 
 /** The variables that the server does not read. With a mounted server.properties, the image ignores KAFKA_CFG_*. */
-const OF_THE_IMAGE =
+const IMAGE_VARIABLES =
   /KAFKA_(?:CFG_\w+|INITIAL_CONTROLLERS\w*|KRAFT_\w+|CLUSTER_ID|(?:CLIENT|INTER_BROKER|CONTROLLER)_\w+)/;
 
 const LIBRARY = '. /opt/bitnami/scripts/libkafka.sh';
 
-const preparationOf = ({ pod }: ChartWorkload): JsonObject | undefined =>
-  list(pod, 'initContainers').find((each) => PREPARATION.test(text(each, 'name')));
+const preparationOf = ({ pod }: ChartWorkload): Container | undefined =>
+  (pod.initContainers ?? []).find((container) => PREPARATION.test(container.name));
 
 const preparingValue = (server: ChartWorkload, variable: string): unknown =>
-  list(preparationOf(server)!, 'env').find(({ name }) => name === variable)?.value;
+  (preparationOf(server)!.env ?? []).find(({ name }) => name === variable)?.value;
 
 function settingOf(server: ChartWorkload, wanted: string): string | undefined {
   const file = server.fileOfVolume('kafka-configmaps', 'server.properties');
   if (file?.text === undefined) return undefined;
-  return linesOf(server, file)
+  return fileSettings(server, file)
     .filter(({ name }) => name === wanted)
     .at(-1)?.value;
 }
 
 /** The reason why the claims cannot be taken over, if there is one. */
-export function obstacleOf(server: ChartWorkload): string | undefined {
-  if (storageIf(server, DATA) === undefined) return 'its data are not on a claim';
+export function findObstacle(server: ChartWorkload): string | undefined {
+  if (findStorage(server, DATA) === undefined) return 'its data are not on a claim';
   if (preparationOf(server) === undefined) return 'its chart is older than release 24';
   if (settingOf(server, 'process.roles') === undefined || settingOf(server, 'zookeeper.connect') !== undefined) {
     return 'it uses ZooKeeper, or its server.properties is not in the input';
   }
   if (compared(versionOf(server), [3, 7]) < 0) return 'the official image begins with 3.7';
-  const preparing = [...texts(preparationOf(server)!, 'args'), server.fileOfVolume('scripts', 'kafka-init.sh')?.text];
+  const preparing = [...(preparationOf(server)!.args ?? []), server.fileOfVolume('scripts', 'kafka-init.sh')?.text];
   if (
     preparingValue(server, 'EXTERNAL_ACCESS_HOST_USE_PUBLIC_IP') ||
     preparing.some((each) => each?.includes('broker.rack'))
@@ -72,10 +72,10 @@ export function obstacleOf(server: ChartWorkload): string | undefined {
   return isOwn ? 'it has a command, flags or a JAAS file of its own' : strategyObstacle(server);
 }
 
-export function inPlace(servers: readonly ChartWorkload[]): AsWorkload {
+export function takeOverInPlace(servers: readonly ChartWorkload[]): AsWorkload {
   const version = requireOneVersion(servers.map(exactVersion), servers);
   return {
-    sets: servers.map((server) => ({ server, set: rewritten(server, version) })),
+    sets: servers.map((server) => ({ server, set: rewriteSet(server, version) })),
     isRolling: servers.every(isReplacedWhileRunning),
     dataPath: DATA,
     steps: {
@@ -101,36 +101,36 @@ export function inPlace(servers: readonly ChartWorkload[]): AsWorkload {
   };
 }
 
-function rewritten(server: ChartWorkload, version: string): JsonObject {
+function rewriteSet(server: ChartWorkload, version: string): JsonObject {
   const { container, pod } = server;
   const image = `apache/kafka:${version}`;
   const securityContext = sameUser(server);
   const cluster = server.secret('KAFKA_KRAFT_CLUSTER_ID', 'KAFKA_CLUSTER_ID');
-  const ofImage = /^\/(?:shared|opt\/bitnami\/kafka\/config\/secrets)\/?$/;
+  const imageFolders = /^\/(?:shared|opt\/bitnami\/kafka\/config\/secrets)\/?$/;
   // This port opens when the server has the metadata of the cluster, which takes a majority of the controllers.
-  const waitsForOthers = startsTogether(server) && list(container, 'ports').some(({ name }) => name === 'client');
+  const waitsForOthers = startsTogether(server) && (container.ports ?? []).some(({ name }) => name === 'client');
   const start = inlineScript('engines/kafka/start.sh', {
     data: DATA,
     can_format: cluster !== undefined,
     format_flag: isDynamicController(server) ? '--no-initial-controllers' : '',
     logging: loggingOption(server, version),
   });
-  const own = {
+  const newContainer: Container = {
     ...container,
     image,
     securityContext,
     command: ['bash', '-ec', start],
     env: [
-      ...list(container, 'env').filter((each) => isKeptVariable(each, OF_THE_IMAGE)),
+      ...server.env.filter((variable) => isKeptVariable(variable, IMAGE_VARIABLES)),
       { name: 'LOG_DIR', value: '/tmp' },
       ...(cluster ? [fromSecret('CLUSTER_ID', cluster)] : []),
     ],
-    volumeMounts: list(container, 'volumeMounts').filter((each) => !ofImage.test(text(each, 'mountPath'))),
+    volumeMounts: server.volumeMounts.filter((mount) => !imageFolders.test(mount.mountPath)),
     livenessProbe: undefined,
     readinessProbe: waitsForOthers ? { tcpSocket: { port: 'client' } } : container.readinessProbe,
   };
   if (isDynamicController(server)) {
-    server.account.note(
+    server.ledger.note(
       server.set,
       'a controller without data',
       'open',
@@ -139,25 +139,29 @@ function rewritten(server: ChartWorkload, version: string): JsonObject {
       server.path,
     );
   }
-  server.variables(/KAFKA_CFG_\w+/, 'replaced', 'it had no effect, because the chart mounts server.properties');
-  server.variables(OF_THE_IMAGE, 'replaced', 'it was read only for the first start. Ids and users are in the data');
-  server.mounts(/^\/docker-entrypoint-initdb\.d$/, 'replaced', 'these scripts ran at the first start');
-  server.mounts(ofImage, 'replaced', 'only the scripts of the image used it');
-  const [preparation] = server.containers(
+  server.markVariables(/KAFKA_CFG_\w+/, 'replaced', 'it had no effect, because the chart mounts server.properties');
+  server.markVariables(
+    IMAGE_VARIABLES,
+    'replaced',
+    'it was read only for the first start. Ids and users are in the data',
+  );
+  server.markMounts(/^\/docker-entrypoint-initdb\.d$/, 'replaced', 'these scripts ran at the first start');
+  server.markMounts(imageFolders, 'replaced', 'only the scripts of the image used it');
+  const [preparation] = server.markContainers(
     PREPARATION,
     'replaced',
     'it runs the same script in the image of the server',
   );
-  const dropped = server.containers(/^volume-permissions$/, 'replaced', 'the files have their owner already');
-  const args = texts(preparation, 'args').map((each) =>
+  const dropped = server.markContainers(/^volume-permissions$/, 'replaced', 'the files have their owner already');
+  const args = (preparation?.args ?? []).map((each) =>
     each.replace(LIBRARY, () => inlineScript('engines/kafka/libkafka.sh')),
   );
   const prepared = { ...preparation, image, securityContext, args };
   return withPod(server, {
-    initContainers: list(pod, 'initContainers')
+    initContainers: (pod.initContainers ?? [])
       .filter((each) => !dropped.includes(each))
       .map((each) => (each === preparation ? prepared : each)),
-    containers: list(pod, 'containers').map((each) => (each === container ? own : each)),
+    containers: pod.containers.map((each) => (each === container ? newContainer : each)),
     volumes: [],
   });
 }

@@ -1,22 +1,22 @@
 /** Bitnami's chart kafka, with controllers or with ZooKeeper: github.com/bitnami/charts, kafka/templates. */
-import { DATA, inPlace, obstacleOf } from './in-place';
+import { DATA, takeOverInPlace, findObstacle } from './in-place';
 import { call, unlessEmpty } from '../../program/code';
 import type { ChartWorkload } from '../../release/chart-workload';
 import type { Adopter, AsWorkload, AsEmptyDatabase } from '../adopter';
 import {
-  accountForScripts,
-  configurationOf,
+  markChartScripts,
+  takeSettings,
   hasMetrics,
-  linesOf,
+  fileSettings,
   newCertificate,
   newSecret,
   type Setting,
   supportedVersion,
-  variablesOf,
+  variableSettings,
 } from '../shared/carried-settings';
 import { anyOf } from '../shared/patterns';
 
-const OWN = new RegExp(
+const MANAGED_SETTINGS = new RegExp(
   `^(?:${[
     '(?:advertised\\.)?listeners$',
     'listener\\.',
@@ -37,12 +37,12 @@ const OWN = new RegExp(
 export const kafka: Adopter = {
   images: ['kafka'],
   takeOver(servers): AsWorkload | AsEmptyDatabase {
-    const obstacle = servers.map(obstacleOf).find((each) => each !== undefined);
-    return obstacle === undefined ? inPlace(servers) : beside(servers, obstacle);
+    const obstacle = servers.map(findObstacle).find((each) => each !== undefined);
+    return obstacle === undefined ? takeOverInPlace(servers) : asEmptyDatabase(servers, obstacle);
   },
 };
 
-function beside(servers: readonly ChartWorkload[], obstacle: string): AsEmptyDatabase {
+function asEmptyDatabase(servers: readonly ChartWorkload[], obstacle: string): AsEmptyDatabase {
   const all = servers.map((server) => ({ server, settings: settingsOf(server) }));
   const valueOf = (settings: readonly Setting[], wanted: string): string =>
     settings.filter(({ name }) => name === wanted).at(-1)?.value ?? '';
@@ -51,10 +51,10 @@ function beside(servers: readonly ChartWorkload[], obstacle: string): AsEmptyDat
   );
   // A set of brokers alone comes first, by its name.
   const { server: primary, settings } = brokers[0] ?? all[0];
-  const configuration = configurationOf(settings, OWN);
+  const configuration = takeSettings(settings, MANAGED_SETTINGS);
   for (const other of all.filter(({ server }) => server !== primary)) {
     for (const { name, value, note } of other.settings) {
-      if (OWN.test(name) || valueOf(settings, name) === value) {
+      if (MANAGED_SETTINGS.test(name) || valueOf(settings, name) === value) {
         note('replaced', 'all servers have the same settings');
       } else {
         note(
@@ -68,13 +68,13 @@ function beside(servers: readonly ChartWorkload[], obstacle: string): AsEmptyDat
   const [, protocol = ''] = /(?:^|,)CLIENT:(\w+)/i.exec(protocols) ?? [];
   for (const server of servers) {
     if (protocol.startsWith('SASL')) {
-      server.variables(
+      server.markVariables(
         /KAFKA_CLIENT_USERS/,
         'open',
         'declare these users in `databases` of the engine. They log in with SCRAM, and with encryption',
       );
     }
-    accountForScripts(
+    markChartScripts(
       server,
       anyOf(
         /KAFKA_(?:HEAP_OPTS|INITIAL_CONTROLLERS\w*|KRAFT_\w+|ENABLE_KRAFT)/,
@@ -100,7 +100,7 @@ function beside(servers: readonly ChartWorkload[], obstacle: string): AsEmptyDat
       ...(/SASL|SSL/.test(protocol) ? newCertificate(primary) : {}),
       metrics: servers.map(hasMetrics).find(Boolean),
     },
-    ownMeans:
+    manualCopyAdvice:
       `Its claims cannot be taken over, because ${obstacle}. ` +
       'Deploy the new cluster, and copy topics and offsets with MirrorMaker 2 and its IdentityReplicationPolicy, ' +
       'which keeps the names. Switch the consumers first, and the producers when the consumers have caught up.',
@@ -112,9 +112,9 @@ function settingsOf(server: ChartWorkload): Setting[] {
   const file =
     server.fileOfVolume('kafka-configmaps', 'server.properties') ??
     server.file('/bitnami/kafka/config/server.properties');
-  server.mounts(/\/server\.properties$/, 'replaced', 'its settings are in `configuration`');
+  server.markMounts(/\/server\.properties$/, 'replaced', 'its settings are in `configuration`');
   return [
-    ...linesOf(server, file),
-    ...variablesOf(server, 'KAFKA_CFG_', (rest) => rest.toLowerCase().replaceAll('_', '.')),
+    ...fileSettings(server, file),
+    ...variableSettings(server, 'KAFKA_CFG_', (rest) => rest.toLowerCase().replaceAll('_', '.')),
   ];
 }

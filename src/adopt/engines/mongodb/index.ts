@@ -8,10 +8,10 @@ import { DATA, KEY_FILE, type Options, optionsOf, SETTINGS } from './options';
 import { shellWord } from '../../../advice/kubectl';
 import type { Step } from '../../../advice/step';
 import { compared, parsed } from '../../../images/versions';
+import { Container } from '../../../manifest/api/types';
 import type { JsonObject } from '../../../manifest/objects';
-import { list, number, numberIf, object, text, texts } from '../../../manifest/values';
 import { ChartWorkload } from '../../release/chart-workload';
-import { storageIf } from '../../release/volumes';
+import { findStorage } from '../../release/volumes';
 import { scriptFile } from '../../steps/script';
 import { type Adopter, CannotAdopt, type AsWorkload } from '../adopter';
 import { Inventory } from '../shared/inventory';
@@ -51,7 +51,8 @@ function takeOver(servers: readonly ChartWorkload[]): AsWorkload {
   const inventory = new Inventory(server, SCRIPT, 'the collections with their UUIDs, the indexes and the users');
   const following = (pod: string): Step | undefined =>
     isReplicaSet ? { words: 'all members follow the primary', commands: [inventory.run('members', pod)] } : undefined;
-  const [before, after] = [server.target, `${server.name}-0`];
+  const before = server.target;
+  const after = `${server.name}-0`;
   const check = {
     words:
       'Check that the server has the version, user, folder and settings of the input' +
@@ -59,22 +60,18 @@ function takeOver(servers: readonly ChartWorkload[]): AsWorkload {
     commands: [inventory.run('check'), ...(following(before)?.commands ?? [])],
   };
   return {
-    sets: [main, ...members.filter((each) => each !== main)].map((each) => ({
+    sets: [main, ...members.filter((member) => member !== main)].map((each) => ({
       server: each.server,
-      set: rewritten(each.server, each.options, version, each.mode === 'arbiter'),
+      set: rewriteSet(each.server, each.options, version, each.mode === 'arbiter'),
     })),
-    added: members.flatMap((each) =>
-      each.options.file === undefined
-        ? []
-        : [
-            {
-              apiVersion: 'v1',
-              kind: 'ConfigMap',
-              metadata: { name: settingsName(each.server) },
-              data: { 'mongod.conf': each.options.file },
-            },
-          ],
-    ),
+    added: members
+      .filter((member) => member.options.file !== undefined)
+      .map((member) => ({
+        apiVersion: 'v1',
+        kind: 'ConfigMap',
+        metadata: { name: settingsName(member.server) },
+        data: { 'mongod.conf': member.options.file },
+      })),
     isRolling: servers.every(isReplacedWhileRunning),
     dataPath: options.storage.dbPath,
     steps: {
@@ -101,12 +98,12 @@ function checksScript(server: ChartWorkload, options: Options, version: string, 
 
 const settingsName = ({ name }: ChartWorkload): string => `${name}-mongod`;
 
-function rewritten(server: ChartWorkload, options: Options, version: string, isArbiter: boolean): JsonObject {
+function rewriteSet(server: ChartWorkload, options: Options, version: string, isArbiter: boolean): JsonObject {
   const { container, pod } = server;
   const image = `mongo:${version}`;
   const securityContext = sameUser(server);
   const mount = server.mountAt(options.storage.dbPath);
-  if (!isArbiter && storageIf(server, options.storage.dbPath) === undefined) {
+  if (!isArbiter && findStorage(server, options.storage.dbPath) === undefined) {
     throw new CannotAdopt(
       `the data of ${server.name} are not on a claim, so they end with its pods. ` +
         'Deploy a StatefulDatabase under another name, and copy the data with mongodump and mongorestore',
@@ -121,8 +118,8 @@ function rewritten(server: ChartWorkload, options: Options, version: string, isA
   const shell = [compared(parsed(version), [5]) < 0 ? 'mongo' : 'mongosh', '--quiet', ...options.clientFlags];
   const hello = ['--eval', 'const { ismaster, secondary } = db.isMaster(); quit(ismaster || secondary ? 0 : 1)'];
   // The shell takes seconds to start.
-  const timeoutSeconds = Math.max(10, number(object(container, 'readinessProbe'), 'timeoutSeconds'));
-  const mongod = {
+  const timeoutSeconds = Math.max(10, container.readinessProbe?.timeoutSeconds ?? 0);
+  const mongod: Container = {
     ...container,
     image,
     securityContext,
@@ -131,7 +128,9 @@ function rewritten(server: ChartWorkload, options: Options, version: string, isA
       : ['mongod'],
     args: [...options.flags],
     env: [
-      ...list(container, 'env').filter((each) => isKeptVariable(each, /MONGODB_.*|K8S_SERVICE_NAME|SHARED_FILE/)),
+      ...(container.env ?? []).filter((variable) =>
+        isKeptVariable(variable, /MONGODB_.*|K8S_SERVICE_NAME|SHARED_FILE/),
+      ),
       { name: 'HOME', value: '/tmp' },
       ...(password
         ? [
@@ -144,24 +143,23 @@ function rewritten(server: ChartWorkload, options: Options, version: string, isA
     volumeMounts: [
       data,
       ...(options.file === undefined ? [] : [{ name: 'mongod', mountPath: SETTINGS }]),
-      ...list(container, 'volumeMounts').filter((each) => !OF_THE_IMAGE.test(text(each, 'mountPath'))),
+      ...(container.volumeMounts ?? []).filter((each) => !IMAGE_FOLDERS.test(each.mountPath)),
     ],
     // The port opens after recovery.
     startupProbe: { tcpSocket, periodSeconds: 2, failureThreshold: 1800 },
     livenessProbe: { tcpSocket, failureThreshold: 6 },
     readinessProbe: isArbiter ? { tcpSocket } : { exec: { command: [...shell, ...hello] }, timeoutSeconds },
   };
-  accountFor(server, options);
+  markImageSettings(server, options);
   // The script of the chart needs only bash and openssl.
-  const certificates = (each: JsonObject): JsonObject =>
-    CERTIFICATES.test(text(each, 'name')) ? { ...each, image, securityContext } : each;
+  const certificates = (each: Container): Container =>
+    CERTIFICATES.test(each.name) ? { ...each, image, securityContext } : each;
   return withPod(server, {
-    initContainers: list(pod, 'initContainers')
-      .filter((each) => !DROPPED.test(text(each, 'name')))
-      .map(certificates),
-    containers: list(pod, 'containers').map((each, index) =>
-      each === container ? mongod : each.name === 'metrics' ? exporter(server, index, options) : each,
-    ),
+    initContainers: (pod.initContainers ?? []).filter((each) => !DROPPED.test(each.name)).map(certificates),
+    containers: pod.containers.map((each, index) => {
+      if (each === container) return mongod;
+      return each.name === 'metrics' ? exporter(server, index, options) : each;
+    }),
     volumes: [
       { name: 'arbiter', emptyDir: {} },
       { name: 'mongod', configMap: { name: settingsName(server) } },
@@ -169,13 +167,13 @@ function rewritten(server: ChartWorkload, options: Options, version: string, isA
   });
 }
 
-const OF_THE_IMAGE = /^\/(?:opt\/bitnami|bitnami|scripts|shared|\.mongodb|docker-entrypoint-initdb\.d)(?:\/|$)/;
+const IMAGE_FOLDERS = /^\/(?:opt\/bitnami|bitnami|scripts|shared|\.mongodb|docker-entrypoint-initdb\.d)(?:\/|$)/;
 const CERTIFICATES = /^generate-(?:tls-certs|client)$/;
 const DROPPED = /^(?:log-dir|volume-permissions|auto-discovery|dns-check)$/;
 
-function accountFor(server: ChartWorkload, { replicaSet }: Options): void {
+function markImageSettings(server: ChartWorkload, { replicaSet }: Options): void {
   const variables = (names: string, words: string): void =>
-    server.variables(new RegExp(`(?:${names})(?:_FILE)?`), 'replaced', words);
+    server.markVariables(new RegExp(`(?:${names})(?:_FILE)?`), 'replaced', words);
   variables(
     'MONGODB_(?:(?:EXTRA_)?(?:USERNAME|PASSWORD|DATABASE)S?|METRICS_(?:USERNAME|PASSWORD))' + '|ALLOW_EMPTY_PASSWORD',
     'it was read only for the first start. Users and databases are in the data',
@@ -186,20 +184,20 @@ function accountFor(server: ChartWorkload, { replicaSet }: Options): void {
     'the members and their addresses are in the configuration of the replica set',
   );
   variables('MONGODB_ENABLE_(?:JOURNAL|MAJORITY_READ)', 'it is on by default');
-  server.variables(
+  server.markVariables(
     /MONGODB_.*/,
     'open',
     'only the image of Bitnami reads it. If you need it, add an argument of mongod',
   );
-  server.mounts(
+  server.markMounts(
     /^\/docker-entrypoint-initdb\.d$/,
     'replaced',
     'these scripts ran at the first start, and their results are in the data',
   );
-  server.mounts(/^\/bitnami\/mongodb$/, 'replaced', `the folder with the data is mounted at ${DATA}`);
-  server.mounts(OF_THE_IMAGE, 'replaced', 'only the scripts of the image and the chart used it');
-  server.containers(DROPPED, 'replaced', 'only the scripts of the image and the chart needed it');
-  server.containers(CERTIFICATES, 'replaced', 'it runs the same script in the image of the server');
+  server.markMounts(/^\/bitnami\/mongodb$/, 'replaced', `the folder with the data is mounted at ${DATA}`);
+  server.markMounts(IMAGE_FOLDERS, 'replaced', 'only the scripts of the image and the chart used it');
+  server.markContainers(DROPPED, 'replaced', 'only the scripts of the image and the chart needed it');
+  server.markContainers(CERTIFICATES, 'replaced', 'it runs the same script in the image of the server');
   server.mark(
     ['command'],
     replicaSet === undefined ? 'replaced' : 'open',
@@ -209,16 +207,16 @@ function accountFor(server: ChartWorkload, { replicaSet }: Options): void {
 }
 
 /** Bitnami's image has the same program, which its chart starts with a shell. */
-function exporter({ set, objects, account }: ChartWorkload, index: number, { port, clientFlags }: Options): JsonObject {
-  const old = new ChartWorkload(set, index, objects, account);
+function exporter({ set, objects, ledger }: ChartWorkload, index: number, { port, clientFlags }: Options): Container {
+  const old = new ChartWorkload(set, index, objects, ledger);
   const { container } = old;
   const password = old.secret('MONGODB_METRICS_PASSWORD', 'MONGODB_ROOT_PASSWORD');
-  const listening = numberIf(list(container, 'ports')[0] ?? {}, 'containerPort') ?? 9216;
+  const listening = (container.ports ?? [])[0]?.containerPort ?? 9216;
   const flags =
-    [...texts(container, 'command'), ...texts(container, 'args')]
+    old.commandLine
       .join(' ')
       .match(/--(?:collect\S+|compatible-mode|discovering-mode|log\.\S+=\S+|mongodb\.(?!uri|user|password)\S+)/g) ?? [];
-  const files = clientFlags.flatMap((each) => /^--(tls\w+File=.*)/.exec(each)?.[1] ?? []);
+  const files = clientFlags.flatMap((flag) => /^--(tls\w+File=.*)/.exec(flag)?.[1] ?? []);
   const query = clientFlags.includes('--tls') ? `?${['tls=true', 'tlsInsecure=true', ...files].join('&')}` : '';
   const uri = `mongodb://127.0.0.1:${port}/admin${query}`;
   old.mark(
@@ -242,6 +240,6 @@ function exporter({ set, objects, account }: ChartWorkload, index: number, { por
           ]
         : []),
     ],
-    volumeMounts: list(container, 'volumeMounts').filter((each) => !OF_THE_IMAGE.test(text(each, 'mountPath'))),
+    volumeMounts: (container.volumeMounts ?? []).filter((mount) => !IMAGE_FOLDERS.test(mount.mountPath)),
   };
 }

@@ -50,7 +50,7 @@ const FLAGS: { readonly [name: string]: (value: Json) => string | false } = {
 };
 
 /** Settings of a file that name folders of the image, or that the flags of the new server have. */
-const OWN = anyOf(
+const MANAGED_SETTINGS = anyOf(
   /^(?:storage\.dbPath|systemLog\.(?:destination|path|logAppend|logRotate))$/,
   /^(?:processManagement\.(?:fork|pidFilePath)|net\.(?:bindIp(?:All)?|unixDomainSocket\..*)|security\.keyFile)$/,
 );
@@ -61,7 +61,7 @@ export function optionsOf(server: ChartWorkload): Options {
     server.file('/opt/bitnami/mongodb/conf/mongodb.conf') ?? server.file('/bitnami/mongodb/conf/mongodb.conf');
   const fromVariables = settingsOfVariables(server);
   const settings = mounted ? settingsOfFile(server, mounted) : fromVariables;
-  const kept = Object.entries(settings).filter(([name, value]) => !OWN.test(name) && value !== undefined);
+  const kept = Object.entries(settings).filter(([name, value]) => !MANAGED_SETTINGS.test(name) && value !== undefined);
   const extra = words(server.take('MONGODB_EXTRA_FLAGS'));
   const foreign = [...extra, ...kept.map(([name, value]) => `${name}=${value}`)].find((each) =>
     /\/bitnami\//.test(each),
@@ -87,17 +87,19 @@ export function optionsOf(server: ChartWorkload): Options {
   }
   const port = Number(settings['net.port'] ?? 27017);
   const tls = words(server.take('MONGODB_CLIENT_EXTRA_FLAGS', 'MONGODB_SHELL_EXTRA_FLAGS'));
+  const flags = ['--bind_ip_all'];
+  if (mounted) {
+    flags.push(`--config=${SETTINGS}/mongod.conf`);
+  } else {
+    flags.push(...kept.flatMap(([name, value]) => FLAGS[name](value!) || []));
+    // As the image sets it. Otherwise a server without users would let anybody in its pod create one.
+    if (settings['security.authorization'] === 'enabled' && !extra.join().includes(BYPASS)) {
+      flags.push(`--setParameter=${BYPASS}=false`);
+    }
+  }
+  if (needsKey) flags.push(`--keyFile=${KEY_FILE}`);
   return {
-    flags: [
-      '--bind_ip_all',
-      ...(mounted ? [`--config=${SETTINGS}/mongod.conf`] : kept.flatMap(([name, value]) => FLAGS[name](value!) || [])),
-      // As the image sets it. Otherwise a server without users would let anybody in its pod create one.
-      ...(!mounted && settings['security.authorization'] === 'enabled' && !extra.join().includes(BYPASS)
-        ? [`--setParameter=${BYPASS}=false`]
-        : []),
-      ...(needsKey ? [`--keyFile=${KEY_FILE}`] : []),
-      ...extra,
-    ],
+    flags: [...flags, ...extra],
     file: mounted && dump(Object.fromEntries(kept), { lineWidth: -1 }),
     // The certificate need not have the name localhost.
     clientFlags: [`--port=${port}`, ...tls, ...(tls.includes('--tls') ? ['--tlsAllowInvalidHostnames'] : [])],
@@ -149,7 +151,7 @@ function settingsOfFile(server: ChartWorkload, file: MountedFile): Settings {
     dottedSettings(file.text ?? refuse('is not in the input'), 'setParameter') ??
     refuse('is not a mapping in YAML without aliases');
   for (const name of Object.keys(settings)) {
-    if (OWN.test(name)) file.note(name, 'replaced', 'the arguments of the new server have its own');
+    if (MANAGED_SETTINGS.test(name)) file.note(name, 'replaced', 'the arguments of the new server have its own');
     else file.note(name, 'taken');
   }
   return settings;

@@ -4,16 +4,16 @@
  *
  * Source: libmariadbgalera.sh in github.com/bitnami/containers.
  */
-import { accountFor, certificateOf, rootPassword } from '.';
+import { markImageSettings, certificateOf, rootPassword } from '.';
 import { configurationOf, settingsOf } from './settings';
 import { checks, proof, run, checksScript, SCRIPT } from './steps';
 import { kubectlIn, shellWord } from '../../../advice/kubectl';
 import { call, unlessEmpty } from '../../program/code';
 import type { ChartWorkload } from '../../release/chart-workload';
-import { storageOf } from '../../release/volumes';
+import { requireStorage } from '../../release/volumes';
 import { inlineScript } from '../../steps/script';
 import { type Adopter, CannotAdopt, type AsDatabase } from '../adopter';
-import { ownerOf } from '../shared/bitnami';
+import { fileOwner } from '../shared/bitnami';
 import { exactVersion, requireSince, userOf } from '../shared/same-server';
 
 const DATA = '/bitnami/mariadb/data';
@@ -34,22 +34,22 @@ export const galera: Adopter = {
       ['CERT', 'KEY', 'CA'].map((name) => server.take(`MARIADB_TLS_${name}_FILE`)),
     );
     // The engine gives each setting a value, which this flag refuses.
-    const { skip_host_cache: hasNoCache, ...written } = configurationOf(server, settings);
+    const { skip_host_cache: hasNoCache, ...configured } = configurationOf(server, settings);
     const configuration = {
       ...(certificate ? { require_secure_transport: 'OFF' } : {}),
       ...(hasNoCache ? { host_cache_size: '0' } : {}),
-      ...written,
+      ...configured,
     };
-    server.variables(
+    server.markVariables(
       /MY_POD_NAME|MARIADB_(?:GALERA_\w+|ENABLE_TLS|ENABLE_LDAP)/,
       'replaced',
       'the servers find each other, and choose the first one, by themselves',
     );
-    server.mounts(/\/\.bootstrap$/, 'replaced', 'only the scripts of the image used it');
+    server.markMounts(/\/\.bootstrap$/, 'replaced', 'only the scripts of the image used it');
     if (server.commandLine.join(' ').includes('mariadb-galera/run.sh')) {
       server.mark(['command'], 'replaced', 'the construct has its own');
     }
-    const metrics = accountFor(server, 'MARIADB');
+    const metrics = markImageSettings(server, 'MARIADB');
     return {
       primary: server,
       dataPath: DATA,
@@ -81,8 +81,8 @@ export const galera: Adopter = {
           beforeStop: leaveFirst(server),
           move: {
             words: 'Give the files back, and empty the list of addresses that may join.',
-            script: inlineScript('engines/mysql/galera-move-back.sh', { owner: ownerOf(server) }),
-            owner: ownerOf(server),
+            script: inlineScript('engines/mysql/galera-move-back.sh', { owner: fileOwner(server) }),
+            owner: fileOwner(server),
           },
           proof: proof(server, server.containerName, []),
         },
@@ -99,7 +99,7 @@ export const galera: Adopter = {
 
 function requireSupport(server: ChartWorkload): void {
   const instead = 'Deploy a StatefulDatabase under another name, and load a dump into it';
-  const { subPath, within } = storageOf(server, DATA);
+  const { subPath, within } = requireStorage(server, DATA);
   if (subPath !== undefined || within !== 'data') {
     throw new CannotAdopt(`StatefulSet ${server.name} has its data in a subPath of its claims. ${instead}`);
   }

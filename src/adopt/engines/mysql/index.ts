@@ -9,7 +9,7 @@ import { checks, proof, checksScript, SCRIPT } from './steps';
 import { compared, parsed } from '../../../images/versions';
 import { call, commented, unlessEmpty } from '../../program/code';
 import type { SecretKey, ChartWorkload } from '../../release/chart-workload';
-import { storageOf } from '../../release/volumes';
+import { requireStorage } from '../../release/volumes';
 import { type Adopter, CannotAdopt, type AsDatabase } from '../adopter';
 import { exactVersion, requireSince, userOf } from '../shared/same-server';
 
@@ -26,9 +26,9 @@ export const mysql: Adopter = { images: ['mysql'], takeOver: (servers) => takeOv
 
 function takeOver(product: Product, servers: readonly ChartWorkload[]): AsDatabase {
   const prefix = product.toUpperCase();
-  const secondaries = servers.filter((each) => each.take(`${prefix}_REPLICATION_MODE`) === 'slave');
+  const secondaries = servers.filter((server) => server.take(`${prefix}_REPLICATION_MODE`) === 'slave');
   const primary = primaryOf(
-    servers.filter((each) => !secondaries.includes(each)),
+    servers.filter((server) => !secondaries.includes(server)),
     servers,
   );
   const version = exactVersion(primary);
@@ -36,31 +36,32 @@ function takeOver(product: Product, servers: readonly ChartWorkload[]): AsDataba
   requireSince(primary, version, since);
   const user = userOf(primary);
   const dataPath = `/bitnami/${product}/data`;
-  const { within } = storageOf(primary, dataPath);
+  const { within } = requireStorage(primary, dataPath);
   const settings = settingsOf(primary, product, version);
   const certificate = certificateOf(
     primary,
-    ['ssl_cert', 'ssl_key', 'ssl_ca'].map((name) => settings.filter((each) => each.name === name).at(-1)?.value),
+    ['ssl_cert', 'ssl_key', 'ssl_ca'].map((name) => settings.filter((setting) => setting.name === name).at(-1)?.value),
   );
-  const written = configurationOf(primary, settings);
+  const configured = configurationOf(primary, settings);
   const isReplicated = primary.peek(`${prefix}_REPLICATION_MODE`) === 'master';
-  const replicas = secondaries.reduce((sum, each) => sum + each.replicas, 1);
-  const configuration = {
-    ...(within === 'data' ? {} : { datadir: `${VOLUME}/${within}` }),
-    // For replication, the image names the log as the engine does, whatever my.cnf says.
-    ...(isReplicated ? {} : binaryLog(product, version, written)),
-    ...(product === 'mariadb' && (isReplicated || 'log_bin' in written) ? logDefaults(isReplicated, written) : {}),
-    ...(settings.some(({ name }) => name === 'skip_name_resolve') ? {} : { skip_name_resolve: 'OFF' }),
-    ...(certificate ? { require_secure_transport: 'OFF' } : {}),
-    ...written,
-    ...(isReplicated && 'log_bin' in written ? { log_bin: flaggedLog(primary, prefix) } : {}),
-  };
+  const replicas = secondaries.reduce((sum, secondary) => sum + secondary.replicas, 1);
+  const configuration: Record<string, string> = {};
+  if (within !== 'data') configuration.datadir = `${VOLUME}/${within}`;
+  // For replication, the image names the log as the engine does, whatever my.cnf says.
+  if (!isReplicated) Object.assign(configuration, binaryLog(product, version, configured));
+  if (product === 'mariadb' && (isReplicated || 'log_bin' in configured)) {
+    Object.assign(configuration, logDefaults(isReplicated, configured));
+  }
+  if (!settings.some(({ name }) => name === 'skip_name_resolve')) configuration.skip_name_resolve = 'OFF';
+  if (certificate) configuration.require_secure_transport = 'OFF';
+  Object.assign(configuration, configured);
+  if (isReplicated && 'log_bin' in configured) configuration.log_bin = flaggedLog(primary, prefix);
   const credentials = {
     password: rootPassword(primary, prefix),
     ...(replicas > 1 ? { 'replication-password': replicationPassword(primary, prefix) } : {}),
   };
-  for (const secondary of secondaries) accountForSecondary(secondary, product, version, settings);
-  const metrics = servers.map((server) => accountFor(server, prefix)).includes(true);
+  for (const secondary of secondaries) markSecondary(secondary, product, version, settings);
+  const metrics = servers.map((server) => markImageSettings(server, prefix)).includes(true);
   const copies = Array.from({ length: replicas - 1 }, (_, index) => `${primary.name}-${index + 1}`);
   return {
     primary,
@@ -70,7 +71,7 @@ function takeOver(product: Product, servers: readonly ChartWorkload[]): AsDataba
     credentials,
     certificate,
     props: { metrics: metrics || undefined, securityContext: commented('The user who owns the files.', { ...user }) },
-    roles: Object.fromEntries(servers.map((each) => [each.name, each === primary ? 'read-write' : 'read-only'])),
+    roles: Object.fromEntries(servers.map((server) => [server.name, server === primary ? 'read-write' : 'read-only'])),
     ports: { mysql: 3306, ...(metrics ? { metrics: 9104 } : {}) },
     steps: {
       forth: { checks: checks(primary), proof: proof(primary, product, copies) },
@@ -88,7 +89,7 @@ function takeOver(product: Product, servers: readonly ChartWorkload[]): AsDataba
 }
 
 function primaryOf(writers: readonly ChartWorkload[], servers: readonly ChartWorkload[]): ChartWorkload {
-  const count = writers.reduce((sum, each) => sum + each.replicas, 0);
+  const count = writers.reduce((sum, writer) => sum + writer.replicas, 0);
   if (writers.length === 1 && count <= 1) return writers[0];
   throw new CannotAdopt(
     `${servers.map(({ name }) => name).join(' and ')}: ${count} servers accept writes, ` +
@@ -97,16 +98,16 @@ function primaryOf(writers: readonly ChartWorkload[], servers: readonly ChartWor
 }
 
 /** Without replication, MariaDB has no binary log, and MySQL from 8.0 on has one with its default name. */
-function binaryLog(product: Product, version: string, written: object): { [name: string]: string } {
-  if ('log_bin' in written || 'skip_log_bin' in written) return {};
-  return product === 'mysql' && !version.startsWith('5.') && !('disable_log_bin' in written)
+function binaryLog(product: Product, version: string, configured: object): { [name: string]: string } {
+  if ('log_bin' in configured || 'skip_log_bin' in configured) return {};
+  return product === 'mysql' && !version.startsWith('5.') && !('disable_log_bin' in configured)
     ? { log_bin: 'binlog' }
     : { skip_log_bin: 'ON' };
 }
 
 /** The defaults of MariaDB that the engine changes. For replication, the image sets the last two as the engine does. */
-const logDefaults = (isReplicated: boolean, written: object): { [name: string]: string } => ({
-  ...('binlog_expire_logs_seconds' in written ? {} : { expire_logs_days: '0' }),
+const logDefaults = (isReplicated: boolean, configured: object): { [name: string]: string } => ({
+  ...('binlog_expire_logs_seconds' in configured ? {} : { expire_logs_days: '0' }),
   ...(isReplicated ? {} : { binlog_format: 'MIXED', sync_binlog: '0' }),
 });
 
@@ -155,18 +156,13 @@ export function certificateOf(
 }
 
 /** All servers get the settings of the primary. */
-function accountForSecondary(
-  server: ChartWorkload,
-  product: Product,
-  version: string,
-  primary: readonly Setting[],
-): void {
+function markSecondary(server: ChartWorkload, product: Product, version: string, primary: readonly Setting[]): void {
   const prefix = product.toUpperCase();
   const settings = settingsOf(server, product, version);
   const differing = settings.filter(
-    ({ name, value }) => !primary.some((each) => each.name === name && each.value === value),
+    ({ name, value }) => !primary.some((setting) => setting.name === name && setting.value === value),
   );
-  for (const { note } of settings.filter((each) => !differing.includes(each))) {
+  for (const { note } of settings.filter((setting) => !differing.includes(setting))) {
     note('replaced', 'the primary has the same');
   }
   for (const { name, note } of differing) {
@@ -174,44 +170,44 @@ function accountForSecondary(
     else note('open', 'all servers get the settings of the primary. If it fits them all, add it to `configuration`');
   }
   const source = 'MASTER_(?:HOST|PORT_NUMBER|ROOT_USER|ROOT_PASSWORD(?:_FILE)?)|REPLICATION_SLAVE_DUMP';
-  server.variables(
+  server.markVariables(
     new RegExp(`${prefix}_(?:${source})`),
     'replaced',
     'the new replicas copy the primary by themselves',
   );
-  server.mounts(/^\/opt\/bitnami\/\w+\/certs$/, 'replaced', 'all servers get the certificate of the primary');
+  server.markMounts(/^\/opt\/bitnami\/\w+\/certs$/, 'replaced', 'all servers get the certificate of the primary');
 }
 
 /** Marks what the charts of MariaDB, Galera and MySQL have in common. @returns whether the pods have an exporter */
-export function accountFor(server: ChartWorkload, prefix: string): boolean {
+export function markImageSettings(server: ChartWorkload, prefix: string): boolean {
   const variables = (names: string, words: string): void =>
-    server.variables(new RegExp(`${prefix}_(?:${names})(?:_FILE)?`), 'replaced', words);
+    server.markVariables(new RegExp(`${prefix}_(?:${names})(?:_FILE)?`), 'replaced', words);
   variables(
     'USER|PASSWORD|DATABASE|REPLICATION_USER|REPLICATION_PASSWORD',
     'it was read only for the first start. Accounts and databases are in the data',
   );
   variables('PORT|PORT_NUMBER|DEFAULT_PORT_NUMBER', 'the new servers listen at 3306, and the Services lead there');
   variables('ENABLE_SSL|STARTUP_WAIT_RETRIES|STARTUP_WAIT_SLEEP_TIME', 'only the scripts of the image read it');
-  server.variables(/MYSQL_CLIENT_CA_FILE/, 'replaced', 'only the scripts of the image read it');
-  server.mounts(/^\/opt\/bitnami\/\w+\/secrets$/, 'replaced', 'the new servers get the passwords as variables');
-  server.mounts(
+  server.markVariables(/MYSQL_CLIENT_CA_FILE/, 'replaced', 'only the scripts of the image read it');
+  server.markMounts(/^\/opt\/bitnami\/\w+\/secrets$/, 'replaced', 'the new servers get the passwords as variables');
+  server.markMounts(
     /^\/docker-entrypoint-initdb\.d$/,
     'replaced',
     'these scripts ran at the first start, and their results are in the data',
   );
-  server.mounts(
+  server.markMounts(
     /^\/docker-entrypoint-startdb\.d$/,
     'open',
     'these scripts no longer run at each start. Run them in a Job',
   );
-  server.containers(
+  server.markContainers(
     /^preserve-logs-symlinks$/,
     'replaced',
     'the new servers write their log to the output of the container',
   );
-  server.containers(/^volume-permissions$/, 'replaced', 'the files have their owner already');
+  server.markContainers(/^volume-permissions$/, 'replaced', 'the files have their owner already');
   const words =
     'the exporter of the construct serves the same port. It does not log in as root, ' +
     'and lacks the extra flags and collectors';
-  return server.containers(/^metrics$/, 'replaced', words).length > 0;
+  return server.markContainers(/^metrics$/, 'replaced', words).length > 0;
 }

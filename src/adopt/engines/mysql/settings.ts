@@ -38,9 +38,10 @@ export function settingsOf(server: ChartWorkload, product: Product, version: str
     : (server.file(`${folder}/my_custom.cnf`) ?? server.file(`${folder}/bitnami/my_custom.cnf`));
   const more = product === 'mariadb' ? '|mariadbd?|galera|client-server' : '';
   const groups = new RegExp(`^(?:mysqld|server${more})(?:-${version.replace(/\.\d+$/, '')})?$`);
-  const read = (file?: MountedFile): Setting[] => (file ? settingsIn(server, file, groups, [file.path]) : []);
+  const read = (file?: MountedFile): Setting[] => (file ? parseOptionFile(server, file, groups, [file.path]) : []);
   const fromVariables = Object.entries(VARIABLES).flatMap(([suffix, name]): Setting[] => {
-    const note = (fate: Fate, words?: string): void => server.variables(new RegExp(`${prefix}_${suffix}`), fate, words);
+    const note = (fate: Fate, words?: string): void =>
+      server.markVariables(new RegExp(`${prefix}_${suffix}`), fate, words);
     if (mounted) note('replaced', 'the server did not get it, because my.cnf is mounted');
     const value = server.peek(`${prefix}_${suffix}`);
     return mounted || !value ? [] : [{ name, value, note }];
@@ -51,7 +52,7 @@ export function settingsOf(server: ChartWorkload, product: Product, version: str
     .flatMap((word, index): Setting[] => {
       const [, name, value] = /^--([\w.-]+)(?:=(.*))?$/.exec(word) ?? [];
       const note = (fate: Fate, words?: string): void =>
-        server.account.note(
+        server.ledger.note(
           server.set,
           `${prefix}_EXTRA_FLAGS: ${name ?? `word ${index + 1}`}`,
           fate,
@@ -59,16 +60,21 @@ export function settingsOf(server: ChartWorkload, product: Product, version: str
           server.path,
         );
       if (name === undefined) note('open', 'it is not of the form --name=value. Add the setting to `configuration`');
-      return name === undefined ? [] : [{ name: nameOf(name), value, note }];
+      return name === undefined ? [] : [{ name: withUnderscores(name), value, note }];
     });
   const defaults = Object.entries(DEFAULTS).map(([name, value]) => ({ name, value, note: (): void => undefined }));
   return [...(main ? read(main) : defaults), ...fromVariables, ...read(custom), ...flags];
 }
 
-const nameOf = (written: string): string => written.replaceAll('-', '_');
+const withUnderscores = (name: string): string => name.replaceAll('-', '_');
 
 /** https://dev.mysql.com/doc/refman/8.4/en/option-files.html */
-function settingsIn(server: ChartWorkload, file: MountedFile, groups: RegExp, parents: readonly string[]): Setting[] {
+function parseOptionFile(
+  server: ChartWorkload,
+  file: MountedFile,
+  groups: RegExp,
+  parents: readonly string[],
+): Setting[] {
   if (file.text === undefined) {
     throw new CannotAdopt(
       `the ConfigMap with ${file.path} of StatefulSet ${server.name} is not in the input, ` +
@@ -98,31 +104,31 @@ function settingsIn(server: ChartWorkload, file: MountedFile, groups: RegExp, pa
         }
         return files
           .filter((each) => !parents.includes(each.path))
-          .flatMap((each) => settingsIn(server, each, groups, [...parents, each.path]));
+          .flatMap((each) => parseOptionFile(server, each, groups, [...parents, each.path]));
       }
       if (line.startsWith('[')) group = line.slice(1).split(']')[0].trim().toLowerCase();
       const [, name, value] = /^([\w.-]+)\s*(?:=\s*(.*))?/.exec(line) ?? [];
       if (name === undefined) return [];
       if (groups.test(group)) {
         const note: Setting['note'] = (fate, why) => file.note(name, fate, why);
-        return [{ name: nameOf(name), value: value && unquoted(value), note }];
+        return [{ name: withUnderscores(name), value: value && unquoted(value), note }];
       }
       file.note(`[${group}] ${name}`, 'replaced', 'the server does not read this group');
       return [];
     });
 }
 
-function unquoted(written: string): string {
-  const [, , quoted] = /^(["'])(.*)\1\s*(?:#.*)?$/.exec(written) ?? [];
+function unquoted(value: string): string {
+  const [, , quoted] = /^(["'])(.*)\1\s*(?:#.*)?$/.exec(value) ?? [];
   const escapes: { readonly [letter: string]: string } = { b: '\b', t: '\t', n: '\n', r: '\r', s: ' ' };
-  return (quoted ?? written.replace(/\s*#.*/, '')).replace(
+  return (quoted ?? value.replace(/\s*#.*/, '')).replace(
     /\\([btnrs"'\\])/g,
     (_, letter: string) => escapes[letter] ?? letter,
   );
 }
 
 /** Settings that the engines choose. */
-const OWN = new RegExp(
+const MANAGED_SETTINGS = new RegExp(
   `^(?:${[
     'basedir',
     'datadir',
@@ -159,8 +165,8 @@ const LOGS: { readonly [file: string]: string } = {
 export function configurationOf(server: ChartWorkload, settings: readonly Setting[]): { [name: string]: string } {
   const configuration = new Map<string, string>();
   const off: string[] = [];
-  for (const { name: written, value, note } of settings) {
-    const name = written.replace(/^loose_/, '');
+  for (const { name: fullName, value, note } of settings) {
+    const name = fullName.replace(/^loose_/, '');
     const isPath = /^\/(?!tmp(?:\/|$))/.test(value ?? '');
     if (ENCRYPTION.test(name) || (name.startsWith('plugin_load') && ENCRYPTION.test(value ?? ''))) {
       throw new CannotAdopt(
@@ -174,10 +180,10 @@ export function configurationOf(server: ChartWorkload, settings: readonly Settin
           'the image. Deploy a StatefulDatabase under another name, and load a dump into it',
       );
     }
-    if (OWN.test(name)) {
+    if (MANAGED_SETTINGS.test(name)) {
       note('replaced', 'the construct has its own');
     } else if (isPath && Object.hasOwn(LOGS, name)) {
-      const [last] = settings.filter((each) => each.name === LOGS[name]).slice(-1);
+      const [last] = settings.filter((setting) => setting.name === LOGS[name]).slice(-1);
       off.push(LOGS[name]);
       if (last === undefined || /^(?:0|off|false)$/i.test(last.value ?? '')) {
         note('replaced', 'this log is off');
@@ -193,13 +199,13 @@ export function configurationOf(server: ChartWorkload, settings: readonly Settin
         'open',
         'the new servers do not have this path. Mount a volume there, and add the setting to `configuration`',
       );
-    } else if (REPEATED.test(name) && configuration.has(written)) {
+    } else if (REPEATED.test(name) && configuration.has(fullName)) {
       note('open', '`configuration` takes each setting once, and has the first value');
     } else {
-      const earlier = name === 'plugin_load_add' ? configuration.get(written) : undefined;
+      const earlier = name === 'plugin_load_add' ? configuration.get(fullName) : undefined;
       // The last of `x` and `skip_x` counts, so keep their order.
-      configuration.delete(written);
-      configuration.set(written, [earlier ?? [], value ?? 'ON'].flat().join(';'));
+      configuration.delete(fullName);
+      configuration.set(fullName, [earlier ?? [], value ?? 'ON'].flat().join(';'));
       note('taken');
     }
   }

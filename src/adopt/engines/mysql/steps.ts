@@ -2,7 +2,7 @@
 import type { Product } from './settings';
 import type { Step } from '../../../advice/step';
 import type { ChartWorkload } from '../../release/chart-workload';
-import { execFile, orSay } from '../../steps/exec';
+import { execFile, withFailureMessage } from '../../steps/exec';
 import { scriptFile } from '../../steps/script';
 import { type User } from '../shared/same-server';
 
@@ -58,7 +58,7 @@ export const proof = (primary: ChartWorkload, container: string, replicas: reado
     'The only differences may be changes that your applications have made since.',
   commands: [
     ...replicas.map((pod) => run(primary, 'replica', pod, container)),
-    orSay(
+    withFailureMessage(
       `test "$(${run(primary, 'position', undefined, container)})" -ge "$(cat position.txt)"`,
       'The log is behind the recorded position, so this is an older copy of the data.',
     ),

@@ -8,17 +8,17 @@ import { parametersOf, spellings } from './settings';
 import { engineSteps, type OldServer } from './steps';
 import { kubectlIn, shellWord } from '../../../advice/kubectl';
 import type { Step } from '../../../advice/step';
-import { list, object, text } from '../../../manifest/values';
 import { call, commented } from '../../program/code';
 import type { SecretKey, ChartWorkload } from '../../release/chart-workload';
-import { storageOf } from '../../release/volumes';
+import { requireStorage } from '../../release/volumes';
 import { type Adopter, CannotAdopt, type AsDatabase } from '../adopter';
 import { isYes, takeExporter, versionOf } from '../shared/bitnami';
 
 const DEBIAN: { readonly [release: string]: string } = { 11: 'bullseye', 12: 'bookworm', 13: 'trixie' };
 
 /** The oldest release of the engine, and the one that older data are restored to. */
-const [OLDEST, UPGRADED] = [14, 17];
+const OLDEST = 14;
+const UPGRADED = 17;
 
 /** The construct derives both from the size of the claim. libpostgresql.sh sets these. */
 const OLD_LOG_SIZES = {
@@ -30,7 +30,7 @@ export const postgresql: Adopter = {
   images: ['postgresql'],
   takeOver(servers): AsDatabase {
     const primaries = servers.filter(
-      (each) => !/^(?:slave|replica)$/.test(each.take(...spellings('REPLICATION_MODE')) ?? ''),
+      (server) => !/^(?:slave|replica)$/.test(server.take(...spellings('REPLICATION_MODE')) ?? ''),
     );
     const [primary] = primaries;
     if (primaries.length !== 1 || primary.replicas > 1) {
@@ -40,14 +40,14 @@ export const postgresql: Adopter = {
           'one. Give the command the whole release of the primary',
       );
     }
-    const all = servers.map(read);
+    const all = servers.map(readServer);
     const { old, password, replication, certificate, parameters, hasMetrics } = all[servers.indexOf(primary)];
     noteOtherParameters(
       servers,
-      all.map((each) => each.parameters),
+      all.map((settings) => settings.parameters),
       parameters,
     );
-    const replicas = servers.reduce((sum, each) => sum + each.replicas, 0);
+    const replicas = servers.reduce((sum, server) => sum + server.replicas, 0);
     const [major, minor] = versionOf(primary);
     const release = /-debian-(\d+)/.exec(primary.tag)?.[1] ?? '';
     const debian =
@@ -78,7 +78,7 @@ export const postgresql: Adopter = {
               ),
         parameters: {
           jit: commented('As before: the old image has no compiler for queries.', 'off'),
-          ...(storageOf(primary, old.data).spec === undefined && OLD_LOG_SIZES),
+          ...(requireStorage(primary, old.data).spec === undefined && OLD_LOG_SIZES),
           ...parameters,
           synchronous_standby_names: synchronous > 0 ? `ANY ${synchronous} (*)` : undefined,
         },
@@ -94,7 +94,9 @@ export const postgresql: Adopter = {
         ...(names.length > 0 && { 'ca.crt': { ...certificate['tls.crt'], key: 'ca.crt' } }),
       },
       props: { metrics: hasMetrics || undefined },
-      roles: Object.fromEntries(servers.map((each) => [each.name, each === primary ? 'read-write' : 'read-only'])),
+      roles: Object.fromEntries(
+        servers.map((server) => [server.name, server === primary ? 'read-write' : 'read-only']),
+      ),
       ports: {
         'tcp-postgresql': 5432,
         'postgresql': 5432,
@@ -119,7 +121,7 @@ interface Settings {
   readonly hasMetrics: boolean;
 }
 
-function read(server: ChartWorkload): Settings {
+function readServer(server: ChartWorkload): Settings {
   const variables = (names: string): RegExp => new RegExp(`POSTGRES(?:QL)?_(?:${names})`);
   if (isYes(server.take('POSTGRESQL_ENABLE_LDAP'))) {
     throw new CannotAdopt(
@@ -140,13 +142,13 @@ function read(server: ChartWorkload): Settings {
   }
   const inData = 'the data have the role, its password and its database';
   server.secret(...spellings('PASSWORD'));
-  server.variables(variables('USER(?:NAME)?|DATABASE|DB|PASSWORD(?:_FILE)?'), 'replaced', inData);
-  server.variables(variables('INITDB_ARGS|INITSCRIPTS_\\w+'), 'replaced', 'it is only for a new database');
-  server.mounts(/^\/docker-entrypoint-(?:pre)?initdb\.d/, 'replaced', 'it is only for a new database');
+  server.markVariables(variables('USER(?:NAME)?|DATABASE|DB|PASSWORD(?:_FILE)?'), 'replaced', inData);
+  server.markVariables(variables('INITDB_ARGS|INITSCRIPTS_\\w+'), 'replaced', 'it is only for a new database');
+  server.markMounts(/^\/docker-entrypoint-(?:pre)?initdb\.d/, 'replaced', 'it is only for a new database');
   const ofReplication = 'REPLICATION_USER|CLUSTER_APP_NAME|POSTGRES_PASSWORD(?:_FILE)?|MASTER_(?:HOST|PORT_NUMBER)';
-  server.variables(variables(ofReplication), 'replaced', 'the construct sets up the replication');
-  server.variables(/POSTGRESQL_PGAUDIT_LOG_CATALOG/, 'replaced', 'the official image has no pgaudit');
-  server.variables(
+  server.markVariables(variables(ofReplication), 'replaced', 'the construct sets up the replication');
+  server.markVariables(/POSTGRESQL_PGAUDIT_LOG_CATALOG/, 'replaced', 'the official image has no pgaudit');
+  server.markVariables(
     /POSTGRESQL_PGAUDIT_\w+/,
     'open',
     'the official image has no pgaudit, so the audit log ends. ' +
@@ -176,19 +178,21 @@ function certificateOf(server: ChartWorkload): Settings['certificate'] {
         'and the construct knows only passwords. Give their roles passwords, and remove that value first',
     );
   }
-  const source = list(server.pod, 'volumes').find(({ name }) => name === 'raw-certificates') ?? {};
-  const [certificate, key] = ['CERT', 'KEY'].map((name): SecretKey => {
+  const source = server.volume('raw-certificates');
+  const takeFile = (name: string): SecretKey => {
     const path = server.take(`POSTGRESQL_TLS_${name}_FILE`) ?? '';
     const found = server.secretAt(path) ?? {
-      secret: text(object(source, 'secret'), 'secretName'),
+      secret: source?.secret?.secretName ?? '',
       key: path.replace(/.*\//, ''),
     };
     if (found.secret === '' || found.key === '') {
       throw new CannotAdopt(`the certificate of ${server.name} is not in a Secret. Put it into one first`);
     }
     return found;
-  });
-  server.containers(/^copy-certs$/, 'replaced', 'the servers read the Secret');
+  };
+  const certificate = takeFile('CERT');
+  const key = takeFile('KEY');
+  server.markContainers(/^copy-certs$/, 'replaced', 'the servers read the Secret');
   if (isYes(server.peek('POSTGRESQL_TLS_PREFER_SERVER_CIPHERS'))) server.take('POSTGRESQL_TLS_PREFER_SERVER_CIPHERS');
   return { 'tls.crt': certificate, 'tls.key': key };
 }
@@ -201,7 +205,7 @@ function noteOtherParameters(
   servers.forEach((server, index) => {
     for (const [name, value] of Object.entries(all[index])) {
       if (taken[name] !== value) {
-        server.account.note(server.set, `parameter ${name}`, 'open', 'all servers get the parameters of the primary');
+        server.ledger.note(server.set, `parameter ${name}`, 'open', 'all servers get the parameters of the primary');
       }
     }
   });
@@ -209,7 +213,7 @@ function noteOtherParameters(
 
 /** Standbys verify the certificate of the primary, which those of the chart do not. */
 function certificateCheck(primary: ChartWorkload, { secret, key }: SecretKey): Step {
-  const host = `${primary.name}-0.${text(primary.spec, 'serviceName')}`;
+  const host = `${primary.name}-0.${primary.spec.serviceName ?? ''}`;
   const get = (field: string): string =>
     kubectlIn(
       primary,

@@ -33,7 +33,7 @@ export const spellings = (name: string): string[] => [`POSTGRESQL_${name}`, `POS
 
 const NOT_UNDERSTOOD = 'the line was not understood. Add it to the parameters of the engine';
 
-const OWN = anyOf(
+const MANAGED_SETTINGS = anyOf(
   /^(?:listen_addresses|port|data_directory|(?:hba|ident|external_pid)_file|unix_socket_\w+)$/,
   /^(?:ssl|ssl_(?:cert|key)_file|hot_standby|wal_keep_segments)$/,
 );
@@ -48,9 +48,9 @@ const LIBRARIES = ['auth_delay', 'auto_explain', 'passwordcheck', 'pg_prewarm', 
 
 export function parametersOf(server: ChartWorkload, volume: string): Parameters {
   const parameters: Parameters = {};
-  const set = (written: string, value: string, note: (fate: Fate, words?: string) => void): void => {
-    const name = written.toLowerCase().replaceAll('-', '_');
-    if (OWN.test(name)) return note('replaced', 'the construct has its own');
+  const set = (spelling: string, value: string, note: (fate: Fate, words?: string) => void): void => {
+    const name = spelling.toLowerCase().replaceAll('-', '_');
+    if (MANAGED_SETTINGS.test(name)) return note('replaced', 'the construct has its own');
     if (NEEDS_FILES.test(name) || name.startsWith('pgaudit.') || value.includes('/bitnami/')) {
       return note(
         'open',
@@ -64,17 +64,12 @@ export function parametersOf(server: ChartWorkload, volume: string): Parameters 
       return note('taken');
     }
     const libraries = value.split(/[\s,]+/).filter((each) => each !== '');
-    const [known, missing] = [true, false].map((isKnown) =>
-      libraries.filter((each) => LIBRARIES.includes(each) === isKnown),
-    );
+    const known = libraries.filter((library) => LIBRARIES.includes(library));
+    const missing = libraries.filter((library) => !LIBRARIES.includes(library));
     if (known.length > 0) parameters[name] = known.join(',');
+    if (missing.length === 0) return note('taken');
     // The chart always loads pgaudit, which logs nothing without pgaudit.log.
-    if (missing.every((each) => each === 'pgaudit')) {
-      return note(
-        missing.length === 0 ? 'taken' : 'replaced',
-        missing.length === 0 ? '' : 'the official image has no pgaudit',
-      );
-    }
+    if (missing.every((library) => library === 'pgaudit')) return note('replaced', 'the official image has no pgaudit');
     return note(
       'open',
       `the official image lacks ${missing.join(', ')}. Give the construct an image that has it, and add the parameter`,
@@ -103,9 +98,9 @@ export function parametersOf(server: ChartWorkload, volume: string): Parameters 
     const names = new RegExp(spellings(variable).join('|'));
     const value = server.peek(...spellings(variable));
     if (value === undefined) continue;
-    if (main) server.variables(names, 'replaced', 'the image ignores it beside your postgresql.conf');
-    else if (value === otherwise) server.variables(names, 'taken');
-    else set(name, value, (fate, words) => server.variables(names, fate, words));
+    if (main) server.markVariables(names, 'replaced', 'the image ignores it beside your postgresql.conf');
+    else if (value === otherwise) server.markVariables(names, 'taken');
+    else set(name, value, (fate, words) => server.markVariables(names, fate, words));
   }
   const more = server.filesIn(`${volume}/conf/conf.d`).filter(({ path }) => path.endsWith('.conf'));
   more.forEach(read);
@@ -121,7 +116,7 @@ export function parametersOf(server: ChartWorkload, volume: string): Parameters 
     [`${volume}/conf/conf.d`, more],
   ] as const) {
     const mount = server.mountAt(`${folder}/any`);
-    if (mount?.volume.configMap === undefined) continue;
+    if (mount?.volume?.configMap === undefined) continue;
     const unread = 'its ConfigMap is not in the input, so its settings are missing. Add it to the input';
     server.mark(['volumeMounts', mount.index], found.length > 0 ? 'taken' : 'open', found.length > 0 ? '' : unread);
   }
@@ -129,7 +124,7 @@ export function parametersOf(server: ChartWorkload, volume: string): Parameters 
   if (/^(?:\s*(?:-c\s*|--)[\w.-]+=[^\s'"]*)+\s*$/.test(flags)) {
     server.take(...spellings('EXTRA_FLAGS'));
     for (const [, name, value] of flags.matchAll(/(?:-c\s*|--)([\w.-]+)=(\S*)/g)) {
-      set(name, value, (fate, words) => server.account.note(server.set, `EXTRA_FLAGS: ${name}`, fate, words));
+      set(name, value, (fate, words) => server.ledger.note(server.set, `EXTRA_FLAGS: ${name}`, fate, words));
     }
   }
   return parameters;

@@ -2,11 +2,11 @@
 import { shellWord } from '../../../advice/kubectl';
 import { Step } from '../../../advice/step';
 import { ChartWorkload } from '../../release/chart-workload';
-import { storageIf, storageOf } from '../../release/volumes';
+import { findStorage, requireStorage } from '../../release/volumes';
 import { exec, execFile } from '../../steps/exec';
 import { inlineScript, scriptFile, ScriptValues } from '../../steps/script';
 import { CannotAdopt, EngineSteps } from '../adopter';
-import { ifRunning, ownerOf } from '../shared/bitnami';
+import { ifRunning, fileOwner } from '../shared/bitnami';
 
 /** The old server, as scripts in its container see it. */
 export interface OldServer {
@@ -33,8 +33,8 @@ export interface Target {
 const USER = 999;
 
 export function engineSteps(primary: ChartWorkload, old: OldServer, target: Target): EngineSteps {
-  const { within } = storageOf(primary, old.data);
-  if (within === '' || /^(?:pgdata|\d+)(?:\/|$)/.test(within) || storageIf(primary, old.volume)?.within !== '') {
+  const { within } = requireStorage(primary, old.data);
+  if (within === '' || /^(?:pgdata|\d+)(?:\/|$)/.test(within) || findStorage(primary, old.volume)?.within !== '') {
     throw new CannotAdopt(
       `the data of ${primary.name} lie in /${within} of their mount, where the steps cannot move ` +
         'them aside. Restore a dump to a new database',
@@ -59,7 +59,7 @@ const CHECK = 'Check that the official image can take the data: version, passwor
 
 /** The data folder stays, under the name `folder` within the claim. */
 function renameSteps(primary: ChartWorkload, old: OldServer, folder: string): EngineSteps {
-  const owner = ownerOf(primary);
+  const owner = fileOwner(primary);
   // At SIGTERM the server waits for its clients until it is killed. This ends their sessions, and writes a checkpoint.
   const fastShutdown = exec(primary, `pg_ctl stop -D ${shellWord(old.data)} -m fast`);
   return {
@@ -92,7 +92,7 @@ function renameSteps(primary: ChartWorkload, old: OldServer, folder: string): En
 
 /** The data are dumped, and restored into `folder` within the claim. */
 function dumpSteps(primary: ChartWorkload, old: OldServer, folder: string): EngineSteps {
-  const owner = ownerOf(primary);
+  const owner = fileOwner(primary);
   const values = { ...connectionValues(old), volume: old.volume };
   return {
     forth: {

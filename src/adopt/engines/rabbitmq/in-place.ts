@@ -4,10 +4,10 @@
  * Sources: librabbitmq.sh and rabbitmq-env.sh in github.com/bitnami/containers.
  */
 import { compared, parsed } from '../../../images/versions';
+import { Container, Probe, VolumeMount } from '../../../manifest/api/types';
 import type { JsonObject } from '../../../manifest/objects';
-import { list, numberIf, text } from '../../../manifest/values';
 import type { ChartWorkload } from '../../release/chart-workload';
-import { storageIf } from '../../release/volumes';
+import { findStorage } from '../../release/volumes';
 import { inlineScript, scriptFile } from '../../steps/script';
 import type { AsWorkload } from '../adopter';
 import { isYes } from '../shared/bitnami';
@@ -28,7 +28,7 @@ const SCRIPT = 'rabbitmq.sh';
 const CONFIGURATION = '/bitnami/rabbitmq/conf';
 
 /** The variables that the server does not read, or gets under another name. */
-const OF_THE_IMAGE = anyOf(
+const IMAGE_VARIABLES = anyOf(
   /RABBITMQ_(?:FORCE_BOOT|NODE_NAME|MNESIA_DIR|UPDATE_PASSWORD|LDAP_\w+|ULIMIT_NOFILES)/,
   /RABBITMQ_(?:LOAD_DEFINITIONS|DEFINITIONS_FILE|SECURE_PASSWORD|USERNAME|PLUGINS)/,
   /RABBITMQ_(?:CLUSTER_REBALANCE|(?:ERL_COOKIE|PASSWORD)(?:_FILE)?)/,
@@ -43,12 +43,12 @@ const AWAIT_QUORUM = 'timeout 100 rabbitmq-upgrade --timeout 90 await_online_quo
 /** The folder with the data of all node names, which is the mount path of the claim. */
 export const dataPathOf = (server: ChartWorkload): string | undefined =>
   ['/opt/bitnami/rabbitmq/.rabbitmq/mnesia', '/bitnami/rabbitmq/mnesia'].find(
-    (path) => storageIf(server, path) !== undefined,
+    (path) => findStorage(server, path) !== undefined,
   );
 
 /** The reason why the claims cannot be taken over, if there is one. */
-export function obstacleOf(server: ChartWorkload): string | undefined {
-  const names = list(server.container, 'env').map((each) => text(each, 'name'));
+export function findObstacle(server: ChartWorkload): string | undefined {
+  const names = server.env.map((variable) => variable.name);
   if (dataPathOf(server) === undefined) return 'its data are not on a claim';
   if (server.peek('RABBITMQ_COMMUNITY_PLUGINS')) return 'it downloads plugins that the official image lacks';
   if (names.some((name) => /^RABBITMQ_(?:MANAGEMENT_)?SSL_/.test(name))) return 'the image writes its settings for TLS';
@@ -61,7 +61,7 @@ export function obstacleOf(server: ChartWorkload): string | undefined {
     : 'its rabbitmq.conf, its node name or the Secret with its cookie is not known';
 }
 
-export function inPlace(server: ChartWorkload): AsWorkload {
+export function takeOverInPlace(server: ChartWorkload): AsWorkload {
   const version = exactVersion(server);
   const dataPath = dataPathOf(server)!;
   const inventory = new Inventory(server, SCRIPT, 'the nodes, plugins, feature flags, users and durable queues');
@@ -75,7 +75,7 @@ export function inPlace(server: ChartWorkload): AsWorkload {
   };
   const proof = inventory.proof(server.target, members);
   return {
-    sets: [{ server, set: rewritten(server, version, dataPath) }],
+    sets: [{ server, set: rewriteSet(server, version, dataPath) }],
     isRolling: isReplacedWhileRunning(server),
     dataPath,
     steps: {
@@ -90,15 +90,15 @@ export function inPlace(server: ChartWorkload): AsWorkload {
 }
 
 /** Under OrderedReady, a probe of the port alone would keep a stopped cluster from starting. */
-function readiness(server: ChartWorkload, port: number): JsonObject {
+function readiness(server: ChartWorkload, port: number): Probe {
   if (server.replicas < 2 || startsTogether(server)) return { tcpSocket: { port } };
   const last = server.pods.at(-1)!;
-  const host = `${last}.${text(server.spec, 'serviceName')}`;
+  const host = `${last}.${server.spec.serviceName ?? ''}`;
   const script = inlineScript('engines/rabbitmq/ready.sh', { port, last_pod: last, last_host: host });
   return { exec: { command: ['bash', '-c', script] }, timeoutSeconds: 5 };
 }
 
-function rewritten(server: ChartWorkload, version: string, dataPath: string): JsonObject {
+function rewriteSet(server: ChartWorkload, version: string, dataPath: string): JsonObject {
   const { container, pod } = server;
   const password = server.secret('RABBITMQ_PASSWORD');
   const plugins = new Set([
@@ -119,13 +119,12 @@ function rewritten(server: ChartWorkload, version: string, dataPath: string): Js
     RABBITMQ_ENABLED_PLUGINS: [...plugins].filter((each) => each !== '').join(),
     RABBITMQ_ENABLED_PLUGINS_FILE: '/tmp/enabled_plugins',
   };
-  const isScratch = (mount: JsonObject): boolean =>
-    text(mount, 'mountPath').startsWith('/opt/bitnami/') &&
-    (/\/secrets\/?$/.test(text(mount, 'mountPath')) ||
-      list(pod, 'volumes').some(({ name, emptyDir }) => name === mount.name && emptyDir !== undefined));
-  const ports = list(container, 'ports');
+  const isScratch = (mount: VolumeMount): boolean =>
+    mount.mountPath.startsWith('/opt/bitnami/') &&
+    (/\/secrets\/?$/.test(mount.mountPath) || server.volume(mount.name)?.emptyDir !== undefined);
+  const ports = container.ports ?? [];
   const amqp = ports.find(({ name }) => name === 'amqp') ?? ports.find(({ name }) => String(name).startsWith('amqp'));
-  const own = {
+  const newContainer: Container = {
     ...container,
     image: `rabbitmq:${version}-management`,
     securityContext: sameUser(server),
@@ -133,44 +132,44 @@ function rewritten(server: ChartWorkload, version: string, dataPath: string): Js
     command: ['bash', '-ec', '(umask 077; printenv COOKIE > ~/.erlang.cookie); exec rabbitmq-server'],
     args: undefined,
     env: [
-      ...list(container, 'env').filter(
-        (each) => isKeptVariable(each, OF_THE_IMAGE) || text(each, 'name').startsWith('MY_POD_'),
+      ...server.env.filter(
+        (variable) => isKeptVariable(variable, IMAGE_VARIABLES) || variable.name.startsWith('MY_POD_'),
       ),
       ...Object.entries(values).map(([name, value]) => ({ name, value })),
       fromSecret('COOKIE', server.secret('RABBITMQ_ERL_COOKIE')!),
       // Otherwise a node that starts without data would have the password `guest`.
       ...(password ? [fromSecret('RABBITMQ_DEFAULT_PASS', password)] : []),
     ],
-    volumeMounts: list(container, 'volumeMounts').filter((each) => !isScratch(each)),
+    volumeMounts: server.volumeMounts.filter((mount) => !isScratch(mount)),
     lifecycle: server.replicas > 1 ? { preStop: { exec: { command: ['sh', '-c', AWAIT_QUORUM] } } } : undefined,
     startupProbe: undefined,
     livenessProbe: undefined,
-    readinessProbe: readiness(server, numberIf(amqp ?? {}, 'containerPort') ?? 5672),
+    readinessProbe: readiness(server, amqp?.containerPort ?? 5672),
   };
   for (const name of ['RABBITMQ_FORCE_BOOT', 'RABBITMQ_UPDATE_PASSWORD', 'RABBITMQ_CLUSTER_REBALANCE'].filter((each) =>
     isYes(server.peek(each)),
   )) {
-    server.variables(
+    server.markVariables(
       new RegExp(name),
       'open',
       'the new servers do not do this at each start. Use rabbitmqctl when you need it',
     );
   }
-  server.variables(OF_THE_IMAGE, 'replaced', 'only the scripts of the image read it');
-  server.variables(/MY_POD_\w+/, 'taken');
+  server.markVariables(IMAGE_VARIABLES, 'replaced', 'only the scripts of the image read it');
+  server.markVariables(/MY_POD_\w+/, 'taken');
   server.mark(['lifecycle'], 'replaced', 'the server stops cleanly on SIGTERM');
-  server.mounts(/^\/docker-entrypoint-initdb\.d$/, 'open', 'these scripts no longer run. Run them in a Job');
-  list(container, 'volumeMounts').forEach((each, index) => {
-    if (isScratch(each)) server.mark(['volumeMounts', index], 'replaced', 'only the image used it');
+  server.markMounts(/^\/docker-entrypoint-initdb\.d$/, 'open', 'these scripts no longer run. Run them in a Job');
+  container.volumeMounts?.forEach((mount, index) => {
+    if (isScratch(mount)) server.mark(['volumeMounts', index], 'replaced', 'only the image used it');
   });
-  const dropped = server.containers(
+  const dropped = server.markContainers(
     /^(?:prepare-plugins-dir|volume-permissions)$/,
     'replaced',
     'only the image needed it',
   );
   return withPod(server, {
-    initContainers: list(pod, 'initContainers').filter((each) => !dropped.includes(each)),
-    containers: list(pod, 'containers').map((each) => (each === container ? own : each)),
+    initContainers: (pod.initContainers ?? []).filter((each) => !dropped.includes(each)),
+    containers: pod.containers.map((each) => (each === container ? newContainer : each)),
     volumes: [],
   });
 }

@@ -1,14 +1,14 @@
 /** Bitnami's chart rabbitmq: github.com/bitnami/charts, rabbitmq/templates. */
-import { dataPathOf, inPlace, obstacleOf } from './in-place';
+import { dataPathOf, takeOverInPlace, findObstacle } from './in-place';
 import { call, unlessEmpty } from '../../program/code';
 import type { ChartWorkload } from '../../release/chart-workload';
 import type { Adopter, AsWorkload, AsEmptyDatabase } from '../adopter';
 import { isYes } from '../shared/bitnami';
 import {
-  accountForScripts,
-  configurationOf,
+  markChartScripts,
+  takeSettings,
   hasMetrics,
-  linesOf,
+  fileSettings,
   newCertificate,
   newSecret,
   supportedVersion,
@@ -16,7 +16,7 @@ import {
 } from '../shared/carried-settings';
 import { anyOf } from '../shared/patterns';
 
-const OWN = anyOf(
+const MANAGED_SETTINGS = anyOf(
   /^(?:cluster_|default_user$|default_pass$|loopback_users|listeners\.|ssl_options\.)/,
   /^(?:management\.(?:ssl|tcp)\.|prometheus\.|log\.|queue_(?:master|leader)_locator$)/,
 );
@@ -29,17 +29,17 @@ const FILE = '/bitnami/rabbitmq/conf/rabbitmq.conf';
 export const rabbitmq: Adopter = {
   images: ['rabbitmq'],
   takeOver([server]): AsWorkload | AsEmptyDatabase {
-    const obstacle = obstacleOf(server);
-    return obstacle === undefined ? inPlace(server) : beside(server, obstacle);
+    const obstacle = findObstacle(server);
+    return obstacle === undefined ? takeOverInPlace(server) : asEmptyDatabase(server, obstacle);
   },
 };
 
-function beside(server: ChartWorkload, obstacle: string): AsEmptyDatabase {
-  const settings = linesOf(server, server.file(FILE));
+function asEmptyDatabase(server: ChartWorkload, obstacle: string): AsEmptyDatabase {
+  const settings = fileSettings(server, server.file(FILE));
   if (settings.length > 0) {
-    server.mounts(/^\/bitnami\/rabbitmq\/conf$/, 'replaced', 'its settings are in `configuration`');
+    server.markMounts(/^\/bitnami\/rabbitmq\/conf$/, 'replaced', 'its settings are in `configuration`');
   }
-  server.mounts(
+  server.markMounts(
     /^\/bitnami\/rabbitmq\/conf$/,
     'open',
     'rabbitmq.conf is in a Secret, which is not read. Add your own settings to `configuration`',
@@ -48,22 +48,26 @@ function beside(server: ChartWorkload, obstacle: string): AsEmptyDatabase {
     .split(/[\s,;]+/)
     .filter((each) => each !== '' && !PLUGINS.test(each));
   if (plugins.length > 0) {
-    server.variables(/RABBITMQ_PLUGINS/, 'open', `the new servers do not enable ${plugins.join(', ')}`);
+    server.markVariables(/RABBITMQ_PLUGINS/, 'open', `the new servers do not enable ${plugins.join(', ')}`);
   }
   if (isYes(server.peek('RABBITMQ_LDAP_ENABLE'))) {
-    server.variables(/RABBITMQ_LDAP_\w+/, 'open', 'the new servers do not ask LDAP');
+    server.markVariables(/RABBITMQ_LDAP_\w+/, 'open', 'the new servers do not ask LDAP');
   }
   if (isYes(server.peek('RABBITMQ_LOAD_DEFINITIONS'))) {
-    server.variables(/RABBITMQ_LOAD_DEFINITIONS/, 'open', 'import the definitions into the new cluster');
+    server.markVariables(/RABBITMQ_LOAD_DEFINITIONS/, 'open', 'import the definitions into the new cluster');
   }
-  server.variables(
+  server.markVariables(
     /RABBITMQ_USERNAME/,
     'open',
     'the administrator of the new cluster is `admin`. This user comes with the definitions',
   );
-  server.variables(/RABBITMQ_COMMUNITY_PLUGINS/, 'open', 'build an image with these plugins, and write it as `image`');
+  server.markVariables(
+    /RABBITMQ_COMMUNITY_PLUGINS/,
+    'open',
+    'build an image with these plugins, and write it as `image`',
+  );
   const hasTls = server.mountAt('/opt/bitnami/rabbitmq/certs/any') !== undefined;
-  accountForScripts(
+  markChartScripts(
     server,
     anyOf(
       /RABBITMQ_(?:FORCE_BOOT|NODE_NAME|UPDATE_PASSWORD|MNESIA_DIR|LDAP_ENABLE|LOGS|ULIMIT_NOFILES)/,
@@ -77,7 +81,7 @@ function beside(server: ChartWorkload, obstacle: string): AsEmptyDatabase {
     dataPath: dataPathOf(server) ?? '/bitnami/rabbitmq/mnesia',
     engine: call('Engine.rabbitmq', {
       version: supportedVersion(server, '4.0', '4.1'),
-      configuration: unlessEmpty(configurationOf(settings, OWN)),
+      configuration: unlessEmpty(takeSettings(settings, MANAGED_SETTINGS)),
     }),
     replicas: voters(server),
     props: {
@@ -85,7 +89,7 @@ function beside(server: ChartWorkload, obstacle: string): AsEmptyDatabase {
       ...(hasTls ? newCertificate(server) : {}),
       metrics: hasMetrics(server) ?? (/rabbitmq_prometheus/.test(server.peek('RABBITMQ_PLUGINS') ?? '') || undefined),
     },
-    ownMeans:
+    manualCopyAdvice:
       `Its claims cannot be taken over, because ${obstacle}. ` +
       'Deploy the new cluster, and copy users, virtual hosts and queues with `rabbitmqctl export_definitions` and ' +
       '`import_definitions`. They have no messages: switch the publishers first, and the consumers when the old ' +

@@ -6,10 +6,10 @@
  */
 import { type Settings, settingsOf } from './settings';
 import { redisSteps, type OldServers } from './steps';
-import { list, object, text } from '../../../manifest/values';
+import { metadataOf } from '../../../manifest/metadata';
 import { call, commented } from '../../program/code';
 import type { SecretKey, ChartWorkload } from '../../release/chart-workload';
-import { storageIf } from '../../release/volumes';
+import { findStorage } from '../../release/volumes';
 import { type Adopter, CannotAdopt, type AsDatabase, type AsEmptyDatabase } from '../adopter';
 import { isYes, takeExporter, versionOf } from '../shared/bitnami';
 import { newCertificate } from '../shared/carried-settings';
@@ -24,10 +24,10 @@ export const valkey: Adopter = { images: ['valkey'], takeOver: (servers) => take
 function takeOver(product: 'redis' | 'valkey', servers: readonly ChartWorkload[]): AsDatabase | AsEmptyDatabase {
   const prefix = product.toUpperCase();
   const primaries = servers.filter(
-    (each) => !/^(?:slave|replica)$/.test(each.take(`${prefix}_REPLICATION_MODE`) ?? ''),
+    (server) => !/^(?:slave|replica)$/.test(server.take(`${prefix}_REPLICATION_MODE`) ?? ''),
   );
   const [primary] = primaries;
-  const [watcher] = primary?.containers(/^sentinel$/, 'replaced', 'the construct has its own') ?? [];
+  const [watcher] = primary?.markContainers(/^sentinel$/, 'replaced', 'the construct has its own');
   if (
     primaries.length !== 1 ||
     (primary.replicas > 1 && watcher === undefined) ||
@@ -46,7 +46,7 @@ function takeOver(product: 'redis' | 'valkey', servers: readonly ChartWorkload[]
         'Upgrade it to 6.2 or later first: bitnamilegacy has the images',
     );
   }
-  if (primary.containers(/^kubectl-shared$/, 'open').length > 0) {
+  if (primary.markContainers(/^kubectl-shared$/, 'open').length > 0) {
     throw new CannotAdopt(
       `${primary.name} has a Service that follows the primary of Sentinel ` +
         '(sentinel.masterService), and the construct has none. Let its clients ask Sentinel first',
@@ -58,10 +58,10 @@ function takeOver(product: 'redis' | 'valkey', servers: readonly ChartWorkload[]
         'for their votes. Add a replica first',
     );
   }
-  const all = servers.map((each) => read(each, product, version[0]));
+  const all = servers.map((server) => readServer(server, product, version[0]));
   const { settings, password, certificate, hasMetrics, port, data } = all[servers.indexOf(primary)];
   servers.forEach((server, index) => noteOthers(server, all[index].settings, settings));
-  const storage = storageIf(primary, data);
+  const storage = findStorage(primary, data);
   if (storage !== undefined && storage.within !== '') {
     throw new CannotAdopt(
       `the data of ${primary.name} lie in a folder of their mount, and the new server reads its ` +
@@ -90,11 +90,11 @@ function takeOver(product: 'redis' | 'valkey', servers: readonly ChartWorkload[]
       },
       configurationLines: settings.lines.length > 0 ? settings.lines : undefined,
     }),
-    replicas: servers.reduce((sum, each) => sum + each.replicas, 0),
+    replicas: servers.reduce((sum, server) => sum + server.replicas, 0),
   };
   if (storage === undefined) return cache(common, password !== undefined, certificate !== undefined, hasMetrics);
   if (!old.isAppendOnly && settings.single.save === '') {
-    primary.account.note(
+    primary.ledger.note(
       primary.set,
       'save',
       'open',
@@ -102,7 +102,7 @@ function takeOver(product: 'redis' | 'valkey', servers: readonly ChartWorkload[]
         ' but the steps leave it a dump.rdb that it loads at each start. Delete that file after the last step',
     );
   }
-  const host = `${primary.name}-0.${text(primary.spec, 'serviceName')}${sentinel?.domain ? `.${sentinel.domain}` : ''}`;
+  const host = `${primary.name}-0.${primary.spec.serviceName ?? ''}${sentinel?.domain ? `.${sentinel.domain}` : ''}`;
 
   const loading = [...settings.lines, ...Object.entries(settings.single).map((each) => each.join(' '))].filter((line) =>
     LOADING.test(line),
@@ -114,7 +114,7 @@ function takeOver(product: 'redis' | 'valkey', servers: readonly ChartWorkload[]
     props: { metrics: hasMetrics || undefined },
     roles: sentinel
       ? {}
-      : Object.fromEntries(servers.map((each) => [each.name, each === primary ? 'read-write' : 'read-only'])),
+      : Object.fromEntries(servers.map((server) => [server.name, server === primary ? 'read-write' : 'read-only'])),
     ports: {
       [product]: 6379,
       ...(sentinel && { [`${product}-sentinel`]: 26379 }),
@@ -131,7 +131,7 @@ function takeOver(product: 'redis' | 'valkey', servers: readonly ChartWorkload[]
 
 /** The steps would stop the servers, and their keys would be gone. */
 const cache = (
-  common: Omit<AsEmptyDatabase, 'ownMeans'>,
+  common: Omit<AsEmptyDatabase, 'manualCopyAdvice'>,
   hasPassword: boolean,
   hasTls: boolean,
   hasMetrics: boolean,
@@ -143,7 +143,7 @@ const cache = (
     ...(hasTls ? newCertificate(common.primary) : {}),
     metrics: hasMetrics || undefined,
   },
-  ownMeans:
+  manualCopyAdvice:
     'Its data are not on a claim, so they end with its pods. Deploy the new cache, and switch the clients to ' +
     'it. If they need the old keys, copy those with MIGRATE first.',
 });
@@ -154,14 +154,14 @@ function releaseOf(server: ChartWorkload): number[] {
   return version.length > 1 ? version : exactVersion(server).split('.').map(Number);
 }
 
-interface Read extends Pick<OldServers, 'port' | 'data'> {
+interface ServerSettings extends Pick<OldServers, 'port' | 'data'> {
   readonly settings: Settings;
   readonly password?: SecretKey;
   readonly certificate?: AsDatabase['certificate'];
   readonly hasMetrics: boolean;
 }
 
-function read(server: ChartWorkload, product: string, major: number): Read {
+function readServer(server: ChartWorkload, product: string, major: number): ServerSettings {
   const prefix = product.toUpperCase();
   const password = server.secret(`${prefix}_PASSWORD`);
   if (password === undefined && server.peek(`${prefix}_PASSWORD`, `${prefix}_PASSWORD_FILE`)) {
@@ -169,9 +169,9 @@ function read(server: ChartWorkload, product: string, major: number): Read {
       `the password of ${server.name} is not in a Secret. Move it to one first: ` + 'auth.existingSecret',
     );
   }
-  server.variables(/ALLOW_EMPTY_PASSWORD/, 'taken');
+  server.markVariables(/ALLOW_EMPTY_PASSWORD/, 'taken');
   const ofReplication = '(?:MASTER|PRIMARY)_(?:HOST|PORT_NUMBER|PASSWORD(?:_FILE)?)|SENTINEL_(?:PORT|TLS_\\w+)';
-  server.variables(
+  server.markVariables(
     new RegExp(`POD_NAME|${prefix}_(?:${ofReplication})`),
     'replaced',
     'the construct sets up the replication',
@@ -191,23 +191,21 @@ function read(server: ChartWorkload, product: string, major: number): Read {
     port: server.take(`${prefix}_TLS_PORT`, `${prefix}_PORT`) ?? '6379',
     data:
       server.take(`${prefix}_DATA_DIR`) ??
-      text(
-        list(server.container, 'volumeMounts').find(({ name }) => name === `${product}-data`) ?? { mountPath: '/data' },
-        'mountPath',
-      ),
+      server.volumeMounts.find(({ name }) => name === `${product}-data`)?.mountPath ??
+      '/data',
   };
 }
 
 function certificateOf(server: ChartWorkload, prefix: string): AsDatabase['certificate'] {
   const clients = new RegExp(`${prefix}_TLS_AUTH_CLIENTS`);
   if (isYes(server.peek(clients.source))) {
-    server.variables(
+    server.markVariables(
       clients,
       'open',
       'the new servers do not ask clients for a certificate. Restrict access with `clients`',
     );
   }
-  server.variables(clients, 'taken');
+  server.markVariables(clients, 'taken');
   return Object.fromEntries(
     [
       ['tls.crt', 'CERT'],
@@ -229,7 +227,7 @@ function noteOthers(server: ChartWorkload, own: Settings, taken: Settings): void
     ...own.lines.filter((line) => !taken.lines.includes(line)).map((line) => line.split(' ')[0]),
   ];
   for (const name of new Set(names)) {
-    server.account.note(server.set, `setting ${name}`, 'open', 'all servers get the settings of the primary');
+    server.ledger.note(server.set, `setting ${name}`, 'open', 'all servers get the settings of the primary');
   }
 }
 
@@ -239,11 +237,8 @@ function sentinelOf(
   { script }: Settings,
   hasPassword: boolean,
 ): NonNullable<OldServers['sentinel']> & { readonly domain?: string } {
-  const container = list(server.pod, 'containers').find(({ name }) => name === 'sentinel')!;
-  const fileOf = (volume: string, key: string): string => {
-    const source = object(list(server.pod, 'volumes').find(({ name }) => name === volume) ?? {}, 'configMap');
-    return text(object(server.find('ConfigMap', text(source, 'name'))?.raw ?? {}, 'data'), key);
-  };
+  const container = server.pod.containers.find(({ name }) => name === 'sentinel')!;
+  const fileOf = (volume: string, key: string): string => server.fileOfVolume(volume, key)?.text ?? '';
   const configuration = fileOf('config', 'sentinel.conf');
   const name = /^\s*sentinel monitor (\S+)/m.exec(configuration)?.[1];
   if (name === undefined) {
@@ -257,7 +252,7 @@ function sentinelOf(
         'Set auth.enabled and auth.sentinel first',
     );
   }
-  if (list(server.spec, 'volumeClaimTemplates').some((each) => object(each, 'metadata').name === 'sentinel-data')) {
+  if ((server.spec.volumeClaimTemplates ?? []).some((claim) => metadataOf(claim).name === 'sentinel-data')) {
     throw new CannotAdopt(
       `the Sentinels of ${server.name} keep their state on claims, where it would be outdated in a ` +
         `rollback. Restore a backup to a new database with Engine.${product}`,
@@ -267,7 +262,7 @@ function sentinelOf(
     const isOwn = /^(?:dir|port|sentinel (?:monitor|down-after-milliseconds|failover-timeout|parallel-syncs))$/.test(
       setting,
     );
-    server.account.note(
+    server.ledger.note(
       server.set,
       `sentinel.conf: ${setting}`,
       isOwn ? 'replaced' : 'open',
@@ -276,11 +271,11 @@ function sentinelOf(
         : 'the construct has no option for it. Do without it, or use SENTINEL SET after each start',
     );
   }
-  const service = `${text(server.spec, 'serviceName')}.`;
+  const service = `${server.spec.serviceName ?? ''}.`;
   const headless = /HEADLESS_SERVICE="([\w.-]+)"/.exec(script)?.[1] ?? '';
   return {
     name,
-    port: String(list(container, 'ports')[0]?.containerPort ?? 26379),
+    port: String((container.ports ?? [])[0]?.containerPort ?? 26379),
     domain: headless.startsWith(service) ? headless.slice(service.length) : undefined,
   };
 }

@@ -16,7 +16,7 @@ export interface Settings {
   readonly script: string;
 }
 
-const OWN = anyOf(
+const MANAGED_SETTINGS = anyOf(
   /^(?:port|bind|dir|protected-mode|daemonize|pidfile|logfile|supervised|replicaof|slaveof|replica-announce-\w+)$/,
   /^tls-(?:port|replication|cert-file|key-file|ca-cert-file|auth-clients)$/,
 );
@@ -43,14 +43,14 @@ export function settingsOf(server: ChartWorkload, product: string, hasModules: b
   }
   const found: { name: string; value: string }[] = [];
   const set = (line: string, note: (setting: string, fate: Fate, words?: string) => void): void => {
-    const [, written, value] = /^\s*(\S+)\s*(.*?)\s*$/s.exec(line)!;
-    const name = written.toLowerCase();
+    const [, directive, value] = /^\s*(\S+)\s*(.*?)\s*$/s.exec(line)!;
+    const name = directive.toLowerCase();
     if (name === 'rename-command' && NEEDED.test(value.split(/\s/)[0])) {
       throw new CannotAdopt(
         `${server.name} has disabled or renamed ${value.split(/\s/)[0]}, which the steps need. ` + 'Enable it first',
       );
     }
-    if (OWN.test(name)) return note(name, 'replaced', 'the construct has its own');
+    if (MANAGED_SETTINGS.test(name)) return note(name, 'replaced', 'the construct has its own');
     if (PASSWORDS.test(name)) {
       if (value.includes('$')) return note(name, 'taken');
       throw new CannotAdopt(
@@ -78,7 +78,7 @@ export function settingsOf(server: ChartWorkload, product: string, hasModules: b
     const included = /^include \/opt\/bitnami\/\w+\/etc\/(\S+)$/.exec(flag)?.[1];
     const file = included === undefined ? undefined : server.file(`/opt/bitnami/${product}/mounted-etc/${included}`);
     if (included === undefined) {
-      set(flag, (name, fate, words) => server.account.note(server.set, `flag --${name}`, fate, words));
+      set(flag, (name, fate, words) => server.ledger.note(server.set, `flag --${name}`, fate, words));
     } else if (file !== undefined && file.text === undefined) {
       throw new CannotAdopt(
         `the input lacks the ConfigMap with ${included} of ${server.name}, ` +
@@ -99,7 +99,7 @@ export function settingsOf(server: ChartWorkload, product: string, hasModules: b
       .slice(1)
       .some((line) => !/^\s*(?:$|#|fi\b|exec |\S*\/run\.sh )/.test(line))
   ) {
-    server.account.note(
+    server.ledger.note(
       server.set,
       'preExecCmds',
       'open',
@@ -108,7 +108,7 @@ export function settingsOf(server: ChartWorkload, product: string, hasModules: b
   }
   server.mark(['command'], 'replaced', 'the construct has its own');
   server.mark(['args'], 'replaced', 'the construct has its own');
-  server.mounts(
+  server.markMounts(
     /^\/(?:health|opt\/bitnami\/(?:scripts\/start-scripts|[\w-]+\/mounted-etc))$/,
     'replaced',
     'the construct has its own',

@@ -2,7 +2,7 @@
 import type { ChartWorkload } from '../../release/chart-workload';
 import { inlineScript, scriptFile } from '../../steps/script';
 import { EngineSteps } from '../adopter';
-import { ownerOf } from '../shared/bitnami';
+import { fileOwner } from '../shared/bitnami';
 
 /** The old servers, as scripts in their containers see them. */
 export interface OldServers {
@@ -30,7 +30,7 @@ export function redisSteps(
   settings: readonly string[],
   host: string,
 ): EngineSteps {
-  const owner = ownerOf(primary);
+  const owner = fileOwner(primary);
   return {
     forth: {
       checks: [

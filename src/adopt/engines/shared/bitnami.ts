@@ -1,8 +1,8 @@
 /** Facts and steps that the charts of Bitnami share. */
 import { kubectlIn, shellWord } from '../../../advice/kubectl';
-import { list, number, numberIf, object, text, textIf, texts } from '../../../manifest/values';
+import { labelsOf } from '../../../manifest/metadata';
 import type { ChartWorkload } from '../../release/chart-workload';
-import { labelsOf } from '../../release/labels';
+import { commandWords } from '../../release/fields';
 import { CannotAdopt } from '../adopter';
 
 /** libvalidations.sh:is_boolean_yes */
@@ -10,10 +10,10 @@ export const isYes = (value: string | undefined): boolean => /^(?:1|yes|true)$/i
 
 /** The release of the server, from the tag or, for `latest` and digests, from the label of the chart. */
 export function versionOf(server: ChartWorkload): number[] {
-  const written =
+  const match =
     /^\d+(?:\.\d+)*/.exec(server.tag) ??
-    /^\d+(?:\.\d+)*/.exec(textIf(labelsOf(server.set), 'app.kubernetes.io/version') ?? '');
-  if (written) return written[0].split('.').map(Number);
+    /^\d+(?:\.\d+)*/.exec(labelsOf(server.set.raw)['app.kubernetes.io/version'] ?? '');
+  if (match) return match[0].split('.').map(Number);
   throw new CannotAdopt(
     `the image ${server.image} does not tell its version, and an older server cannot read the data ` +
       'of a newer one. Write the version that runs into the label app.kubernetes.io/version of the set in the input',
@@ -21,9 +21,9 @@ export function versionOf(server: ChartWorkload): number[] {
 }
 
 /** The user and group of the old server, for chown. */
-export function ownerOf({ container, pod }: ChartWorkload): string {
-  const [own, shared] = [container, pod].map((each) => object(each, 'securityContext'));
-  return `${numberIf(own, 'runAsUser') ?? numberIf(shared, 'runAsUser') ?? 1001}:${number(shared, 'fsGroup')}`;
+export function fileOwner({ container, pod }: ChartWorkload): string {
+  const user = container.securityContext?.runAsUser ?? pod.securityContext?.runAsUser ?? 1001;
+  return `${user}:${pod.securityContext?.fsGroup ?? 0}`;
 }
 
 /**
@@ -32,14 +32,17 @@ export function ownerOf({ container, pod }: ChartWorkload): string {
  * @param usual the variables with which the chart connects it to the server
  */
 export function takeExporter(server: ChartWorkload, usual: RegExp): boolean {
-  const [exporter] = server.containers(/^metrics$/, 'replaced', 'the construct has its own exporter');
+  const [exporter] = server.markContainers(/^metrics$/, 'replaced', 'the construct has its own exporter');
   if (exporter === undefined) return false;
-  const flags = [...texts(exporter, 'command'), ...texts(exporter, 'args')].join(' ').match(/(?<=^| )--[\w.-]+/g) ?? [];
-  const variables = list(exporter, 'env')
-    .map((each) => text(each, 'name'))
+  const flags =
+    commandWords(exporter)
+      .join(' ')
+      .match(/(?<=^| )--[\w.-]+/g) ?? [];
+  const variables = (exporter?.env ?? [])
+    .map((variable) => variable.name)
     .filter((name) => !usual.test(name) && name !== 'OPENSSL_FIPS');
   for (const setting of [...flags, ...variables]) {
-    server.account.note(
+    server.ledger.note(
       server.set,
       `containers[metrics]: ${setting}`,
       'open',

@@ -1,7 +1,6 @@
 /** Decisions that all engines with an AsEmptyDatabase share. */
 import { versionOf } from './bitnami';
 import { compared, parsed } from '../../../images/versions';
-import { list, text } from '../../../manifest/values';
 import { commented, type Props } from '../../program/code';
 import type { MountedFile, ChartWorkload } from '../../release/chart-workload';
 import type { Fate } from '../../release/ledger';
@@ -29,7 +28,7 @@ export function supportedVersion(server: ChartWorkload, since: string, otherwise
 /** The next odd number: an even number of voters survives no more losses than one less. */
 export function voters(server: ChartWorkload): number {
   if (server.replicas % 2 === 1) return server.replicas;
-  server.account.mark(
+  server.ledger.mark(
     server.set,
     ['spec', 'replicas'],
     'replaced',
@@ -39,10 +38,10 @@ export function voters(server: ChartWorkload): number {
 }
 
 /** The lines `name = value` or `name: value` of a file. */
-export function linesOf(server: ChartWorkload, file: MountedFile | undefined): Setting[] {
+export function fileSettings(server: ChartWorkload, file: MountedFile | undefined): Setting[] {
   if (file === undefined) return [];
   if (file.text === undefined) {
-    server.account.note(
+    server.ledger.note(
       server.set,
       file.path,
       'open',
@@ -59,40 +58,48 @@ export function linesOf(server: ChartWorkload, file: MountedFile | undefined): S
     });
 }
 
-/** The variables with a prefix, under the names that `nameOf` gives them. Those without such a name are left out. */
-export const variablesOf = (
+/** The variables with a prefix, under the names that `settingName` gives them. Those without a name are left out. */
+export function variableSettings(
   server: ChartWorkload,
   prefix: string,
-  nameOf: (rest: string) => string | undefined,
-): Setting[] =>
-  list(server.container, 'env').flatMap((variable, index) => {
-    const written = text(variable, 'name');
-    const name = written.startsWith(prefix) ? nameOf(written.slice(prefix.length)) : undefined;
-    const value = variable.valueFrom === undefined ? text(variable, 'value') : undefined;
-    return name === undefined ? [] : [{ name, value, note: (fate, words) => server.mark(['env', index], fate, words) }];
-  });
+  settingName: (rest: string) => string | undefined,
+): Setting[] {
+  const settings: Setting[] = [];
+  for (const [index, variable] of server.env.entries()) {
+    if (!variable.name.startsWith(prefix)) continue;
+    const name = settingName(variable.name.slice(prefix.length));
+    if (name === undefined) continue;
+    const value = variable.valueFrom === undefined ? (variable.value ?? '') : undefined;
+    settings.push({ name, value, note: (fate, words) => server.mark(['env', index], fate, words) });
+  }
+  return settings;
+}
 
-/** Settings that may have a password, a path of the old image, or a value that is not known here. */
-const isUnsafe = ({ name, value }: Setting): boolean =>
-  value === undefined || /pass|secret|token|jaas|credential/i.test(name) || /\/bitnami\/|\$\(/.test(value);
+/** Whether a setting may have a password, a path of the old image, or a reference to a variable. */
+const isUnsafe = (name: string, value: string): boolean =>
+  /pass|secret|token|jaas|credential/i.test(name) || /\/bitnami\/|\$\(/.test(value);
 
 /** @param own the settings that the engine chooses, such as addresses */
-export function configurationOf(settings: readonly Setting[], own: RegExp): { [name: string]: string } {
-  return Object.fromEntries(
-    settings.flatMap((setting) => {
-      const { name, value, note } = setting;
-      if (own.test(name) || value === '') note('replaced', 'the construct has its own');
-      else if (isUnsafe(setting)) note('open', 'its value was not copied. If you need it, add it to `configuration`');
-      else note('taken');
-      return own.test(name) || !value || isUnsafe(setting) ? [] : [[name, value]];
-    }),
-  );
+export function takeSettings(settings: readonly Setting[], own: RegExp): { [name: string]: string } {
+  const taken = new Map<string, string>();
+  for (const setting of settings) {
+    const { name, value, note } = setting;
+    if (own.test(name) || value === '') {
+      note('replaced', 'the construct has its own');
+    } else if (value === undefined || isUnsafe(name, value)) {
+      note('open', 'its value was not copied. If you need it, add it to `configuration`');
+    } else {
+      note('taken');
+      taken.set(name, value);
+    }
+  }
+  return Object.fromEntries(taken);
 }
 
 /** A new Secret, because `helm uninstall` deletes that of the release. */
 export function newSecret(server: ChartWorkload, kind: 'credentials' | 'tls', keys: string): Props {
   const name = `${emptyDatabaseName(server)}-${kind}`;
-  server.account.note(server.set, `${kind}SecretName`, 'open', `create the Secret ${name} with ${keys}`, server.path);
+  server.ledger.note(server.set, `${kind}SecretName`, 'open', `create the Secret ${name} with ${keys}`, server.path);
   return { [`${kind}SecretName`]: commented(`Create it first, with ${keys}.`, name) };
 }
 
@@ -104,16 +111,16 @@ export const newCertificate = (server: ChartWorkload): Props =>
  *
  * @param variables the variables of the image, and `containers` the init containers of the chart
  */
-export function accountForScripts(server: ChartWorkload, variables: RegExp, containers: RegExp): void {
+export function markChartScripts(server: ChartWorkload, variables: RegExp, containers: RegExp): void {
   const words = 'only the scripts of the chart and its image needed it';
-  server.variables(new RegExp(`${variables.source}|(?:MY_)?POD_\\w+|MY_STS_NAME|K8S_\\w+`), 'replaced', words);
-  server.containers(new RegExp(`^(?:${containers.source}|volume-permissions)$`), 'replaced', words);
-  server.mounts(
+  server.markVariables(new RegExp(`${variables.source}|(?:MY_)?POD_\\w+|MY_STS_NAME|K8S_\\w+`), 'replaced', words);
+  server.markContainers(new RegExp(`^(?:${containers.source}|volume-permissions)$`), 'replaced', words);
+  server.markMounts(
     /^\/scripts\/|^\/opt\/bitnami\/.*\/(?:secrets|certs)(?:\/|$)/,
     'replaced',
     'the construct mounts its own scripts, passwords and certificates',
   );
-  for (const field of ['command', 'lifecycle']) {
+  for (const field of ['command', 'lifecycle'] as const) {
     if (/\/scripts\/|bitnami/.test(JSON.stringify(server.container[field] ?? ''))) {
       server.mark([field], 'replaced', words);
     }
@@ -121,15 +128,12 @@ export function accountForScripts(server: ChartWorkload, variables: RegExp, cont
 }
 
 /** Whether the release has an exporter, as a container or as a port. The construct has its own. */
-export const hasMetrics = (server: ChartWorkload): true | undefined =>
-  server.containers(
-    /^(?:metrics|jmx-exporter)$/,
-    'replaced',
-    'the construct has its own exporter, whose metrics may have other names',
-  ).length > 0 ||
-  server.objects.some(
-    ({ kind, name }) =>
-      kind !== 'ConfigMap' &&
-      ((name.startsWith(server.name) && name.endsWith('-metrics')) || (/Monitor$/.test(kind) && name === server.name)),
-  ) ||
-  undefined;
+export function hasMetrics(server: ChartWorkload): true | undefined {
+  const words = 'the construct has its own exporter, whose metrics may have other names';
+  if (server.markContainers(/^(?:metrics|jmx-exporter)$/, 'replaced', words).length > 0) return true;
+  for (const { kind, name } of server.objects) {
+    if (kind !== 'ConfigMap' && name.startsWith(server.name) && name.endsWith('-metrics')) return true;
+    if (kind.endsWith('Monitor') && name === server.name) return true;
+  }
+  return undefined;
+}

@@ -1,8 +1,11 @@
 /** Parts of an `AsWorkload` that do not depend on the engine. */
 import { userOf } from './same-server';
+import { Container, EnvVar, SecurityContext, StringMap, Volume } from '../../../manifest/api/types';
+import { same } from '../../../manifest/compare';
+import { metadataOf } from '../../../manifest/metadata';
 import type { JsonObject } from '../../../manifest/objects';
-import { list, object, same, text } from '../../../manifest/values';
 import { POD, type SecretKey, type ChartWorkload } from '../../release/chart-workload';
+import { CONTAINER_LISTS } from '../../release/fields';
 import { bitnamiName } from '../../release/labels';
 import { OWNER_IS_GONE, withoutOwner } from '../../release/owner';
 import { without } from '../../release/plain';
@@ -10,22 +13,22 @@ import { isOfOldPod } from '../../translate/notes';
 import { withOwnAntiAffinity } from '../../translate/properties';
 import { CannotAdopt } from '../adopter';
 
-export const fromSecret = (name: string, { secret, key }: SecretKey): JsonObject => ({
+export const fromSecret = (name: string, { secret, key }: SecretKey): EnvVar => ({
   name,
   valueFrom: { secretKeyRef: { name: secret, key } },
 });
 
 /** Variables that the charts set for the scripts of all images. */
-const OF_ALL_CHARTS = /BITNAMI_DEBUG|OPENSSL_FIPS|ALLOW_EMPTY_PASSWORD|MY_POD_\w+/;
+const CHART_VARIABLES = /BITNAMI_DEBUG|OPENSSL_FIPS|ALLOW_EMPTY_PASSWORD|MY_POD_\w+/;
 
 /** Whether a variable is one that the user added, such as TZ. @param own the variables of the image */
-export const isKeptVariable = (variable: JsonObject, own: RegExp): boolean =>
-  !new RegExp(`^(?:${own.source}|${OF_ALL_CHARTS.source})$`).test(text(variable, 'name'));
+export const isKeptVariable = (variable: EnvVar, own: RegExp): boolean =>
+  !new RegExp(`^(?:${own.source}|${CHART_VARIABLES.source})$`).test(variable.name);
 
 /** The official images would start as root. */
-export function sameUser(server: ChartWorkload): JsonObject {
+export function sameUser(server: ChartWorkload): SecurityContext {
   const { user, group } = userOf(server);
-  return { ...object(server.container, 'securityContext'), runAsUser: user, runAsGroup: group };
+  return { ...server.container.securityContext, runAsUser: user, runAsGroup: group };
 }
 
 /** With OnDelete or a partition, old pods would stay. */
@@ -42,15 +45,15 @@ export const strategyObstacle = (server: ChartWorkload): string | undefined =>
     : undefined;
 
 interface Changes {
-  readonly initContainers: JsonObject[];
-  readonly containers: JsonObject[];
+  readonly initContainers: Container[];
+  readonly containers: Container[];
   /** More volumes. All that no container mounts are left out, old or new. */
-  readonly volumes: readonly JsonObject[];
+  readonly volumes: readonly Volume[];
 }
 
 /** The set with other containers. Marks the fields of the server that every engine replaces. */
 export function withPod(server: ChartWorkload, { initContainers, containers, volumes }: Changes): JsonObject {
-  const { set, spec, pod, account } = server;
+  const { set, spec, pod, ledger } = server;
   const all = [...initContainers, ...containers];
   requireReferences(
     server,
@@ -67,36 +70,28 @@ export function withPod(server: ChartWorkload, { initContainers, containers, vol
   ]) {
     server.mark([field], 'replaced', 'the official image needs another');
   }
-  server.variables(OF_ALL_CHARTS, 'replaced', 'only the scripts of the image read it');
+  server.markVariables(CHART_VARIABLES, 'replaced', 'only the scripts of the image read it');
   server.mark(
     ['envFrom'],
     'open',
     "the container keeps it, but the new server does not read the variables of Bitnami's image",
   );
-  for (const field of ['initContainers', 'containers']) {
-    list(pod, field).forEach((container, index) => {
+  for (const field of CONTAINER_LISTS) {
+    (pod[field] ?? []).forEach((container, index) => {
       if (!all.includes(container) || bitnamiName(container) === undefined) return;
-      account.mark(set, [...POD, field, index, 'image'], 'open', 'it is still an image of Bitnami. Write another one');
+      ledger.mark(set, [...POD, field, index, 'image'], 'open', 'it is still an image of Bitnami. Write another one');
     });
   }
-  const mounted = new Set(all.flatMap((each) => list(each, 'volumeMounts')).map(({ name }) => name));
-  list(pod, 'volumes').forEach(({ name }, index) => {
-    if (!mounted.has(name)) account.mark(set, [...POD, 'volumes', index], 'replaced', 'see the mounts of the volume');
+  const mounted = new Set(all.flatMap((container) => container.volumeMounts ?? []).map(({ name }) => name));
+  pod.volumes?.forEach(({ name }, index) => {
+    if (!mounted.has(name)) ledger.mark(set, [...POD, 'volumes', index], 'replaced', 'see the mounts of the volume');
   });
-  const template = object(spec, 'template');
-  const metadata = object(template, 'metadata');
-  const [labels, annotations] = ['labels', 'annotations'].map((field) => {
-    const [written, selector] = [object(metadata, field), object(object(spec, 'selector'), 'matchLabels')];
-    const own = Object.entries(withoutOwner(written)).filter(([key, value]) => !isOfOldPod(key, value));
-    const kept = { ...Object.fromEntries(own), ...(field === 'labels' ? selector : {}) };
-    for (const key of Object.keys(written).filter((each) => !(each in kept))) {
-      account.mark(set, ['spec', 'template', 'metadata', field, key], 'replaced', OWNER_IS_GONE);
-    }
-    return kept;
-  });
+  const metadata = metadataOf(spec.template);
+  const labels = keepPodMetadata(server, 'labels');
+  const annotations = keepPodMetadata(server, 'annotations');
   const placed = withOwnAntiAffinity(spec, pod, set.namespace);
-  if (!same(placed, pod)) account.mark(set, [...POD, 'affinity'], 'taken');
-  const used = [...list(pod, 'volumes'), ...volumes].filter(({ name }) => mounted.has(name));
+  if (!same(placed, pod)) ledger.mark(set, [...POD, 'affinity'], 'taken');
+  const used = [...(pod.volumes ?? []), ...volumes].filter(({ name }) => mounted.has(name));
   const changed = { ...placed, initContainers, containers, volumes: used };
   return withoutEmpty({
     ...set.raw,
@@ -105,12 +100,24 @@ export function withPod(server: ChartWorkload, { initContainers, containers, vol
   });
 }
 
+/** The labels or annotations of the new pods. Marks those that are left out. The labels of the selector always stay. */
+function keepPodMetadata({ set, spec, ledger }: ChartWorkload, field: 'labels' | 'annotations'): StringMap {
+  const before = metadataOf(spec.template)[field] ?? {};
+  const own = Object.entries(withoutOwner(before)).filter(([key, value]) => !isOfOldPod(key, value));
+  const after = Object.fromEntries(own);
+  if (field === 'labels') Object.assign(after, spec.selector?.matchLabels);
+  for (const key of Object.keys(before)) {
+    if (!(key in after)) ledger.mark(set, ['spec', 'template', 'metadata', field, key], 'replaced', OWNER_IS_GONE);
+  }
+  return after;
+}
+
 /** Kubernetes leaves `$(NAME)` as it is if the variable is gone. In a path, the server would begin an empty folder. */
-function requireReferences(server: ChartWorkload, written: JsonObject): void {
-  const namesIn = (container: JsonObject): string[] => list(container, 'env').map((each) => text(each, 'name'));
-  const values = JSON.stringify([written.env, written.args]);
+function requireReferences(server: ChartWorkload, newContainer: Container): void {
+  const namesIn = (container: Container): string[] => (container.env ?? []).map((variable) => variable.name);
+  const values = JSON.stringify([newContainer.env, newContainer.args]);
   const lost = namesIn(server.container).find(
-    (name) => !namesIn(written).includes(name) && values.includes(`$(${name})`),
+    (name) => !namesIn(newContainer).includes(name) && values.includes(`$(${name})`),
   );
   if (lost === undefined) return;
   throw new CannotAdopt(
@@ -120,7 +127,7 @@ function requireReferences(server: ChartWorkload, written: JsonObject): void {
 }
 
 /** A Deployment with one server becomes a set that mounts the same claim. */
-function specOfSet({ set, spec, account, name, replicas }: ChartWorkload): JsonObject {
+function specOfSet({ set, spec, ledger, name, replicas }: ChartWorkload): JsonObject {
   if (set.kind === 'StatefulSet') return spec;
   if (replicas !== 1) {
     throw new CannotAdopt(
@@ -129,7 +136,7 @@ function specOfSet({ set, spec, account, name, replicas }: ChartWorkload): JsonO
   }
   const own = ['strategy', 'progressDeadlineSeconds'];
   for (const path of [['kind'], ...own.map((field) => ['spec', field])]) {
-    account.mark(set, path, 'replaced', 'a StatefulSet never runs two servers on one claim');
+    ledger.mark(set, path, 'replaced', 'a StatefulSet never runs two servers on one claim');
   }
   return without(spec, own);
 }

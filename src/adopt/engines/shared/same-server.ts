@@ -1,6 +1,6 @@
 /** A folder can go to another image, and back, without any change if the version and the user stay the same. */
 import { compared, parsed } from '../../../images/versions';
-import { numberIf, object, text } from '../../../manifest/values';
+import { labelsOf } from '../../../manifest/metadata';
 import type { ChartWorkload } from '../../release/chart-workload';
 import { CannotAdopt } from '../adopter';
 
@@ -14,7 +14,7 @@ const BITNAMI_USER = 1001;
  * @throws CannotAdopt if neither has it
  */
 export function exactVersion({ tag, set, name }: ChartWorkload): string {
-  const label = text(object(object(set.raw, 'metadata'), 'labels'), 'app.kubernetes.io/version');
+  const label = labelsOf(set.raw)['app.kubernetes.io/version'] ?? '';
   const [known] = /^\d+(?:\.\d+)*/.exec(tag) ?? [''];
   const [version] = [tag, label]
     .flatMap((each) => /^\d+\.\d+\.\d+/.exec(each)?.[0] ?? [])
@@ -46,15 +46,15 @@ export interface User {
 
 /** The user who owns the files. @throws CannotAdopt for root, because the image then changes to a user of its own */
 export function userOf({ pod, container, name }: ChartWorkload): User {
-  const context = { ...object(pod, 'securityContext'), ...object(container, 'securityContext') };
-  const user = numberIf(context, 'runAsUser') ?? BITNAMI_USER;
+  const context = { ...pod.securityContext, ...container.securityContext };
+  const user = context.runAsUser ?? BITNAMI_USER;
   if (user === 0) {
     throw new CannotAdopt(
       `StatefulSet ${name} starts as root, so the owner of its files is not known. ` +
         `Run the release as the user ${BITNAMI_USER} first, with volumePermissions.enabled=true`,
     );
   }
-  return { user, group: numberIf(context, 'runAsGroup'), fsGroup: numberIf(context, 'fsGroup') };
+  return { user, group: context.runAsGroup, fsGroup: context.fsGroup };
 }
 
 /** @throws CannotAdopt unless all sets have the same version */

@@ -6,14 +6,14 @@
  */
 import type { Step } from '../../../advice/step';
 import { compared, parsed } from '../../../images/versions';
-import { list, text } from '../../../manifest/values';
+import { Container } from '../../../manifest/api/types';
 import type { ChartWorkload } from '../../release/chart-workload';
-import { storageIf } from '../../release/volumes';
+import { findStorage } from '../../release/volumes';
 import { execFile } from '../../steps/exec';
 import { inlineScript, scriptFile } from '../../steps/script';
 import type { AsWorkload } from '../adopter';
 import { isYes } from '../shared/bitnami';
-import { variablesOf } from '../shared/carried-settings';
+import { variableSettings } from '../shared/carried-settings';
 import { isKeptVariable, isReplacedWhileRunning, sameUser, strategyObstacle, withPod } from '../shared/rewritten-pod';
 import { exactVersion, userOf } from '../shared/same-server';
 
@@ -44,9 +44,9 @@ export const settingOf = (rest: string): string | undefined =>
 const NO_EMPTY_VOTE = '-Dzookeeper.db.autocreate=false';
 
 /** The reason why the claims cannot be taken over, if there is one. */
-export function obstacleOf(server: ChartWorkload): string | undefined {
+export function findObstacle(server: ChartWorkload): string | undefined {
   const isOn = (...names: string[]): boolean => names.some((name) => isYes(server.peek(`ZOO_${name}`)));
-  if (storageIf(server, DATA) === undefined) return 'its data are not on a claim';
+  if (findStorage(server, DATA) === undefined) return 'its data are not on a claim';
   if (isOn('ENABLE_AUTH', 'ENABLE_QUORUM_AUTH', 'TLS_CLIENT_ENABLE', 'TLS_QUORUM_ENABLE')) {
     return 'the image writes its files for SASL or TLS';
   }
@@ -55,11 +55,11 @@ export function obstacleOf(server: ChartWorkload): string | undefined {
     isOn('RECONFIG_ENABLED') ||
     server.peek('ZOO_PEER_TYPE') ||
     server.container.envFrom ||
-    variablesOf(server, 'ZOO_', settingOf).some(({ value }) => value === undefined);
+    variableSettings(server, 'ZOO_', settingOf).some(({ value }) => value === undefined);
   return isOwn ? 'not all of its settings are variables in the input' : strategyObstacle(server);
 }
 
-export function inPlace(server: ChartWorkload): AsWorkload {
+export function takeOverInPlace(server: ChartWorkload): AsWorkload {
   const { container, pod } = server;
   const version = exactVersion(server);
   const port = Number(server.take('ZOO_PORT_NUMBER') ?? 2181);
@@ -74,9 +74,9 @@ export function inPlace(server: ChartWorkload): AsWorkload {
     metadata: { name: `${server.name}-settings` },
     data: { 'zoo.cfg': fileOf(server, port, members) },
   };
-  const ofImage = /^\/(?:opt\/bitnami|scripts)\//;
+  const imageFolders = /^\/(?:opt\/bitnami|scripts)\//;
   const tcpSocket = { port };
-  const own = {
+  const newContainer: Container = {
     ...container,
     image: `zookeeper:${version}`,
     securityContext: sameUser(server),
@@ -85,14 +85,12 @@ export function inPlace(server: ChartWorkload): AsWorkload {
       : ['zkServer.sh', 'start-foreground'],
     args: undefined,
     env: [
-      ...list(container, 'env').filter((each) =>
-        isKeptVariable(each, /ZOO_\w+|JVMFLAGS|POD_NAME|ALLOW_ANONYMOUS_LOGIN/),
-      ),
+      ...server.env.filter((variable) => isKeptVariable(variable, /ZOO_\w+|JVMFLAGS|POD_NAME|ALLOW_ANONYMOUS_LOGIN/)),
       { name: 'JVMFLAGS', value: `-Xms${heap}m -Xmx${heap}m ${ownFlags} ${flags}`.trim() },
       { name: 'ZOO_LOG_DIR', value: '/tmp' },
     ],
     volumeMounts: [
-      ...list(container, 'volumeMounts').filter((each) => !ofImage.test(text(each, 'mountPath'))),
+      ...server.volumeMounts.filter((mount) => !imageFolders.test(mount.mountPath)),
       { name: 'settings', mountPath: '/conf/zoo.cfg', subPath: 'zoo.cfg' },
     ],
     startupProbe: { tcpSocket, periodSeconds: 2, failureThreshold: 1800 },
@@ -109,17 +107,21 @@ export function inPlace(server: ChartWorkload): AsWorkload {
       isEnsemble ? `. A new server needs its line in zoo.cfg. A new ensemble starts only without ${NO_EMPTY_VOTE}` : ''
     }`,
   );
-  server.variables(
+  server.markVariables(
     /POD_NAME|ALLOW_ANONYMOUS_LOGIN|ZOO_(?:ENABLE_(?:QUORUM_)?AUTH|LOG_LEVEL)/,
     'replaced',
     'only the scripts of the image read it',
   );
-  server.variables(/ZOO_\w+/, 'open', 'only the image of Bitnami reads it. If you need it, add its setting to zoo.cfg');
-  server.mounts(ofImage, 'replaced', 'only the scripts of the image and the chart used it');
-  const dropped = server.containers(/^volume-permissions$/, 'replaced', 'the files have their owner already');
+  server.markVariables(
+    /ZOO_\w+/,
+    'open',
+    'only the image of Bitnami reads it. If you need it, add its setting to zoo.cfg',
+  );
+  server.markMounts(imageFolders, 'replaced', 'only the scripts of the image and the chart used it');
+  const dropped = server.markContainers(/^volume-permissions$/, 'replaced', 'the files have their owner already');
   const set = withPod(server, {
-    initContainers: list(pod, 'initContainers').filter((each) => !dropped.includes(each)),
-    containers: list(pod, 'containers').map((each) => (each === container ? own : each)),
+    initContainers: (pod.initContainers ?? []).filter((each) => !dropped.includes(each)),
+    containers: pod.containers.map((each) => (each === container ? newContainer : each)),
     volumes: [{ name: 'settings', configMap: { name: configuration.metadata.name } }],
   });
   return {
@@ -145,7 +147,7 @@ const membersOf = (server: ChartWorkload): string[][] =>
     .map((each) => each.split('::'));
 
 function fileOf(server: ChartWorkload, port: number, members: readonly string[][]): string {
-  const settings = variablesOf(server, 'ZOO_', settingOf);
+  const settings = variableSettings(server, 'ZOO_', settingOf);
   for (const { note } of settings) note('taken');
   const hasMetrics = isYes(server.take('ZOO_ENABLE_PROMETHEUS_METRICS'));
   const lines = {

@@ -1,22 +1,22 @@
 /** Bitnami's chart zookeeper: github.com/bitnami/charts, zookeeper/templates. */
-import { DATA, inPlace, obstacleOf, settingOf } from './in-place';
+import { DATA, takeOverInPlace, findObstacle, settingOf } from './in-place';
 import { call, unlessEmpty } from '../../program/code';
 import type { ChartWorkload } from '../../release/chart-workload';
 import type { Adopter, AsWorkload, AsEmptyDatabase } from '../adopter';
 import { isYes } from '../shared/bitnami';
 import {
-  accountForScripts,
-  configurationOf,
+  markChartScripts,
+  takeSettings,
   hasMetrics,
-  linesOf,
+  fileSettings,
   newCertificate,
   supportedVersion,
-  variablesOf,
+  variableSettings,
   voters,
 } from '../shared/carried-settings';
 import { anyOf } from '../shared/patterns';
 
-const OWN = anyOf(
+const MANAGED_SETTINGS = anyOf(
   /^(?:data(?:Log)?Dir$|(?:secure)?[cC]lientPort|server\.|ssl|serverCnxnFactory$)/,
   /^(?:admin\.|4lw\.|metricsProvider\.|quorumListenOnAllIPs$)/,
 );
@@ -24,20 +24,20 @@ const OWN = anyOf(
 export const zookeeper: Adopter = {
   images: ['zookeeper'],
   takeOver([server]): AsWorkload | AsEmptyDatabase {
-    const obstacle = obstacleOf(server);
-    return obstacle === undefined ? inPlace(server) : beside(server, obstacle);
+    const obstacle = findObstacle(server);
+    return obstacle === undefined ? takeOverInPlace(server) : asEmptyDatabase(server, obstacle);
   },
 };
 
-function beside(server: ChartWorkload, obstacle: string): AsEmptyDatabase {
+function asEmptyDatabase(server: ChartWorkload, obstacle: string): AsEmptyDatabase {
   const settings = [
-    ...variablesOf(server, 'ZOO_', settingOf),
-    ...linesOf(server, server.file('/opt/bitnami/zookeeper/conf/zoo.cfg')),
+    ...variableSettings(server, 'ZOO_', settingOf),
+    ...fileSettings(server, server.file('/opt/bitnami/zookeeper/conf/zoo.cfg')),
   ];
-  server.mounts(/\/zoo\.cfg$/, 'replaced', 'its settings are in `configuration`');
-  const configuration = configurationOf(settings, OWN);
+  server.markMounts(/\/zoo\.cfg$/, 'replaced', 'its settings are in `configuration`');
+  const configuration = takeSettings(settings, MANAGED_SETTINGS);
   if (['ZOO_ENABLE_AUTH', 'ZOO_ENABLE_QUORUM_AUTH'].some((name) => isYes(server.peek(name)))) {
-    server.variables(
+    server.markVariables(
       /ZOO_(?:ENABLE_(?:QUORUM_)?AUTH|(?:CLIENT|SERVER|QUORUM)_\w*(?:USER|PASSWORD)\w*)/,
       'open',
       'the new servers have no SASL. Restrict who can reach them with `clients`',
@@ -45,7 +45,7 @@ function beside(server: ChartWorkload, obstacle: string): AsEmptyDatabase {
   }
   const hasTls = isYes(server.peek('ZOO_TLS_CLIENT_ENABLE'));
   const hasPort = isYes(server.peek('ZOO_ENABLE_PROMETHEUS_METRICS'));
-  accountForScripts(
+  markChartScripts(
     server,
     anyOf(
       /ALLOW_ANONYMOUS_LOGIN|ZOO_(?:DATA_LOG_DIR|\w*PORT_NUMBER|4LW_\w+|LISTEN_ALLIPS_ENABLED|SERVERS)/,
@@ -62,7 +62,7 @@ function beside(server: ChartWorkload, obstacle: string): AsEmptyDatabase {
     }),
     replicas: voters(server),
     props: { ...(hasTls ? newCertificate(server) : {}), metrics: hasMetrics(server) ?? (hasPort || undefined) },
-    ownMeans:
+    manualCopyAdvice:
       `Its claims cannot be taken over, because ${obstacle}. ` +
       'ZooKeeper does not copy between ensembles. Either let the applications create their nodes anew, or stop both ' +
       'ensembles, and copy the snapshots and transaction logs in /bitnami/zookeeper/data/version-2 to the volumes of ' +
