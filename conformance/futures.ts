@@ -81,11 +81,11 @@ function leftUndone({ model, rows: [row] }: Situation): Obstacle[] {
     const blockedBy = (actors: readonly number[], revision?: number): Obstacle => ({
       id: 'recorded',
       stage: 'start',
-      place,
+      slot: place,
       which: '',
       why: '',
       evidence: [],
-      blocked: { actors, place, ...(revision !== undefined && { revisions: [revision] }) },
+      blocked: { actors, slot: place, ...(revision !== undefined && { revisions: [revision] }) },
     });
     const exists = value(f.phase(place)) !== f.ABSENT;
     return [
@@ -156,7 +156,7 @@ function compareEpisode(story: Story, episode: Episode, next: Episode | undefine
       const ended = situation.causes.find(
         (cause) =>
           cause.movesUntil === undefined &&
-          !truth.causes.some(({ id, place }) => id === cause.id && place === cause.place),
+          !truth.causes.some(({ id, slot }) => id === cause.id && slot === cause.slot),
       );
       const what = `${story.name}, ${rows[moment - 1].t.toFixed(2)} s, after: ${step.cmd}`;
       return [

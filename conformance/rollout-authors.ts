@@ -7,7 +7,8 @@
  */
 import type { Row, Story } from './rollout-recording';
 import type { Change, Claim, Pod, Revision, SetObject, Write } from './trace-format';
-import { isTerminating, metadataOf } from '../src/diagnose/live/metadata';
+import { isTerminating } from '../src/diagnose/live/metadata';
+import { metadataOf } from '../src/manifest/metadata';
 import type { JsonObject } from '../src/manifest/objects';
 import { object, text } from '../src/manifest/values';
 

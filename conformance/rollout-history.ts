@@ -9,7 +9,10 @@ import { Uids } from './trace-uids';
 import { json } from '../src/admission/print';
 import type { Profile } from '../src/cluster/profile';
 import { profileOf } from '../src/cluster/profile';
-import { REVISION_LABEL, labelsOf, metadataOf, nameOf, seconds } from '../src/diagnose/live/metadata';
+import { REVISION_LABEL, createdAt } from '../src/diagnose/live/metadata';
+import { podStatus } from '../src/diagnose/live/status';
+import { secondsIn } from '../src/diagnose/live/time';
+import { labelsOf, metadataOf, objectName } from '../src/manifest/metadata';
 import type { JsonObject } from '../src/manifest/objects';
 import { list, object } from '../src/manifest/values';
 
@@ -89,7 +92,7 @@ function profileIn({ version }: Story, moments: readonly Moment[]): Profile {
 function revisionsIn(rows: readonly Row[]): Map<string, string | undefined> {
   const revisions = new Map<string, string | undefined>();
   for (const { kind, obj } of rows) {
-    if (kind === 'ControllerRevision') revisions.set(nameOf(obj!), json(obj!.data as JsonObject));
+    if (kind === 'ControllerRevision') revisions.set(objectName(obj!), json(obj!.data as JsonObject));
     const labelled = kind === 'Pod' ? labelsOf(obj!)[REVISION_LABEL] : undefined;
     if (labelled !== undefined && !revisions.has(labelled)) revisions.set(labelled, undefined);
   }
@@ -102,17 +105,14 @@ function revisionsIn(rows: readonly Row[]): Map<string, string | undefined> {
  */
 function beginning(rows: readonly Row[]): number {
   const bounds = rows.flatMap(({ t, type, obj }) => {
-    const times = [
-      ...(type === 'ADDED' ? [seconds(metadataOf(obj!), 'creationTimestamp')] : []),
-      ...(obj?.kind === 'Pod' ? transitions(obj) : []),
-    ];
+    const times = [...(type === 'ADDED' ? [createdAt(obj!)] : []), ...(obj?.kind === 'Pod' ? transitions(obj) : [])];
     return times.filter(Number.isFinite).map((time) => time - t);
   });
   return Math.max(0, ...bounds);
 }
 
 const transitions = (pod: JsonObject): number[] =>
-  list(object(pod, 'status'), 'conditions').map((condition) => seconds(condition, 'lastTransitionTime'));
+  (podStatus(pod).conditions ?? []).map((condition) => secondsIn(condition.lastTransitionTime));
 
 /** Whether the controller of this set may read or write an object, judged by name, owner and labels. */
 function concerns(set: string, { kind, name, obj }: Row, rows: readonly Row[]): boolean {
@@ -149,7 +149,9 @@ function selected(set: string, labels: Readonly<Record<string, string>>, rows: r
 
 function claimTemplates(set: string, rows: readonly Row[]): string[] {
   return [
-    ...new Set(setsIn(set, rows).flatMap(({ spec }) => list(spec as JsonObject, 'volumeClaimTemplates').map(nameOf))),
+    ...new Set(
+      setsIn(set, rows).flatMap(({ spec }) => list(spec as JsonObject, 'volumeClaimTemplates').map(objectName)),
+    ),
   ];
 }
 

@@ -7,7 +7,8 @@ import type { History } from './rollout-history';
 import type { SetObject } from './trace-format';
 import { claimsOfPod, podOf } from '../src/admission/derived-objects';
 import { revisionData, revisionHash } from '../src/admission/revision-name';
-import { labelsOf, metadataOf, nameOf, ordinalIn, REVISION_LABEL } from '../src/diagnose/live/metadata';
+import { ordinalIn, REVISION_LABEL } from '../src/diagnose/live/metadata';
+import { labelsOf, metadataOf, objectName } from '../src/manifest/metadata';
 import type { Json, JsonObject } from '../src/manifest/objects';
 import { list, object, same, text } from '../src/manifest/values';
 
@@ -55,7 +56,7 @@ function ownerReferences(set: JsonObject): Json {
     {
       apiVersion: 'apps/v1',
       kind: 'StatefulSet',
-      name: nameOf(set),
+      name: objectName(set),
       uid: text(metadataOf(set), 'uid'),
       controller: true,
       blockOwnerDeletion: true,
@@ -77,7 +78,7 @@ function podFields(history: History, moment: number, pod: JsonObject): [Fields, 
   const template = templateOf(setBefore(history, moment, revision));
   const ours = podOf(
     { ...set, spec: { ...object(set, 'spec'), template } },
-    ordinalIn(nameOf(pod)) ?? -1,
+    ordinalIn(objectName(pod)) ?? -1,
     revision,
     history.profile.labelsPodIndex,
   );
@@ -145,8 +146,8 @@ const byName = (volumes: readonly JsonObject[]): JsonObject[] =>
 /** Admission adds a default class and a finalizer (plugin/pkg/admission/storage). */
 function claimFields(history: History, moment: number, claim: JsonObject): [Fields, Fields] {
   const ours =
-    claimsOfPod(setBefore(history, moment), ordinalIn(nameOf(claim)) ?? -1).find(
-      (each) => nameOf(each) === nameOf(claim),
+    claimsOfPod(setBefore(history, moment), ordinalIn(objectName(claim)) ?? -1).find(
+      (each) => objectName(each) === objectName(claim),
     ) ?? {};
   const asked = object(ours, 'spec');
   const { storageClassName, ...spec } = object(claim, 'spec');
@@ -162,13 +163,13 @@ function claimFields(history: History, moment: number, claim: JsonObject): [Fiel
 
 /** stateful_set_utils.go:newRevision, controller_history.go:NewControllerRevision. Without a set that wants this name, all fields differ. */
 function revisionFields(history: History, moment: number, revision: JsonObject): [Fields, Fields] {
-  const name = nameOf(revision);
+  const name = objectName(revision);
   const set = setBefore(history, moment, name);
   const template = templateOf(set);
   return [
     { ...metadataFields(revision), data: revision.data },
     {
-      name: nameOf(set) === 'undefined' ? undefined : name,
+      name: objectName(set) === 'undefined' ? undefined : name,
       namespace: metadataOf(set).namespace,
       annotations: metadataOf(set).annotations,
       labels: {

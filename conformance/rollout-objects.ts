@@ -1,15 +1,8 @@
 /** Converts objects of a real API server into the short format of traces (trace-format.ts). */
 import type { Change, Claim, Pod, Revision, SetObject } from './trace-format';
 import { revisionData } from '../src/admission/revision-name';
-import {
-  claimTemplatesOf,
-  isTerminating,
-  livePod,
-  liveStatus,
-  metadataOf,
-  nameOf,
-  ownersOf,
-} from '../src/diagnose/live/metadata';
+import { claimTemplatesOf, isTerminating, livePod, liveStatus, ownersOf } from '../src/diagnose/live/metadata';
+import { metadataOf, objectName } from '../src/manifest/metadata';
 import type { JsonObject } from '../src/manifest/objects';
 import { list, number, object, text } from '../src/manifest/values';
 
@@ -27,7 +20,7 @@ export class Incarnations {
   }
 
   public ofObject(whole: JsonObject): string {
-    return this.of(text(whole, 'kind'), nameOf(whole), text(metadataOf(whole), 'uid'));
+    return this.of(text(whole, 'kind'), objectName(whole), text(metadataOf(whole), 'uid'));
   }
 
   public ownersOf(whole: JsonObject): string[] {
@@ -49,7 +42,7 @@ function setChange(whole: JsonObject, version: string, incarnations: Incarnation
   const claims = claimTemplatesOf(whole);
   return {
     k: 'set',
-    n: nameOf(whole),
+    n: objectName(whole),
     uid: incarnations.ofObject(whole),
     del: isTerminating(whole),
     gen: number(metadataOf(whole), 'generation'),
@@ -106,11 +99,11 @@ function podChange(whole: JsonObject, incarnations: Incarnations): Pod {
 }
 
 function claimChange(whole: JsonObject, incarnations: Incarnations): Claim {
-  return { k: 'pvc', n: nameOf(whole), refs: incarnations.ownersOf(whole), del: isTerminating(whole) };
+  return { k: 'pvc', n: objectName(whole), refs: incarnations.ownersOf(whole), del: isTerminating(whole) };
 }
 
 function revisionChange(whole: JsonObject, incarnations: Incarnations): Revision {
-  return { k: 'cr', n: nameOf(whole), num: number(whole, 'revision'), own: incarnations.ownersOf(whole) };
+  return { k: 'cr', n: objectName(whole), num: number(whole, 'revision'), own: incarnations.ownersOf(whole) };
 }
 
 /** Undefined for kinds that the controller does not read. */

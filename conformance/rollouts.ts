@@ -19,7 +19,7 @@ import { madeDifferences, madeIn } from './rollout-made';
 import { quietPoints, pendingWritesAt } from './rollout-quiet';
 import type { Story, Row } from './rollout-recording';
 import { readStory } from './rollout-recording';
-import { metadataOf } from '../src/diagnose/live/metadata';
+import { metadataOf } from '../src/manifest/metadata';
 import { list, object } from '../src/manifest/values';
 
 export interface Difference {

@@ -13,13 +13,14 @@ import type { LiveObjects } from './live/objects';
 import { liveObjectsOf } from './live/objects';
 import { liveSetOf } from './live/set';
 import { withSketches } from './live/sketches';
+import { nodeStatus } from './live/status';
 import { otherWorkloads } from './live/workload';
 import type { PastedLine } from './messages';
 import { answersTo } from './messages';
 import { withRefusals } from './messages/script-refusals';
 import { type Diagnosis, type SetDiagnosis, type State, type WorkloadDiagnosis, repairSteps } from './report';
 import { setDiagnosis } from './sets/diagnosis';
-import { thenApplied } from './sets/next-manifests';
+import { applyNextManifests } from './sets/next-manifests';
 import { withDataLoss } from './workloads/deleted-claims';
 import { workloadDiagnosis } from './workloads/diagnosis';
 import { TOOL_VERSION } from '../base/version';
@@ -30,7 +31,6 @@ import type { Diagnostic } from '../manifest/diagnostic';
 import { EXIT, type ReportExitCode } from '../manifest/exit-code';
 import type { ReadResult } from '../manifest/read';
 import { isKind } from '../manifest/registered';
-import { object, text } from '../manifest/values';
 import type { UnitVersion } from '../plan/units/unit';
 
 export type { Diagnosis, SetDiagnosis } from './report';
@@ -54,7 +54,7 @@ export interface DiagnoseOptions extends ClusterOptions {
 export function diagnose(input: DiagnoseInput, { then, clock, ...options }: DiagnoseOptions = {}): Diagnosis {
   const { kubernetes, diagnostics } = whereOf({ ...versionOfNodes(input, options), ...options });
   const given = withCompleteSets(withSketches(input.manifests), kubernetes);
-  const changed = then && thenApplied(given, then, kubernetes);
+  const changed = then && applyNextManifests(given, then, kubernetes);
   const live = liveObjectsOf(changed?.manifests ?? given, { clock, takenAt: input.takenAt, applied: changed?.applied });
   const diagnosed = diagnoseAll(live, kubernetes);
   const all = diagnosed.map(({ workload, found: { steps, ...found } }) => {
@@ -108,7 +108,7 @@ function diagnoseAll(live: LiveObjects, kubernetes: Kubernetes): Diagnosed[] {
   const sets = live.manifests.statefulSets
     .filter(({ raw }) => hasTemplate(raw))
     .map((set) => liveSetOf(set, live, kubernetes));
-  const modelled = new Set(sets.flatMap(({ object: whole, workload }) => [whole, ...workload.pods]));
+  const modelled = new Set(sets.flatMap(({ object, workload }) => [object, ...workload.pods]));
   return [
     ...sets.map((set) => ({
       workload: set.workload,
@@ -124,8 +124,8 @@ function diagnoseAll(live: LiveObjects, kubernetes: Kubernetes): Diagnosed[] {
 /** By default, the version of the first node. */
 function versionOfNodes({ manifests }: DiagnoseInput, { cluster }: ClusterOptions): KubernetesOptions {
   if (cluster !== undefined) return {};
-  const nodes = manifests.others.filter((each) => isKind(each, 'Node'));
-  const versions = nodes.map(({ raw }) => text(object(object(raw, 'status'), 'nodeInfo'), 'kubeletVersion'));
+  const nodes = manifests.others.filter((other) => isKind(other, 'Node'));
+  const versions = nodes.map(({ raw }) => nodeStatus(raw).nodeInfo?.kubeletVersion ?? '');
   const kubernetes = versions.find((version) => releaseIn(version) !== undefined);
   return kubernetes === undefined ? {} : { kubernetes };
 }

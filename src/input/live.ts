@@ -4,7 +4,7 @@ import { readPasted } from './pasted';
 import { notRead } from './units/left-out';
 import { UsageError } from './usage-error';
 import type { DiagnoseInput } from '../diagnose';
-import { everything } from '../diagnose/gaps/missing';
+import { listAllCommand } from '../diagnose/gaps/missing';
 import { isTrouble } from '../diagnose/messages/trouble';
 import { REMOVED_API } from '../manifest/findings';
 import { metadataOf } from '../manifest/metadata';
@@ -25,7 +25,7 @@ export function readLive({ files, unread }: InputFiles, pipedAt?: number): Diagn
   if (read.objects + pasted.lines.length === 0 && isText && !pasted.unread.some(({ text }) => isTrouble(text))) {
     throw new UsageError(
       'there is text in the input, but no object, table or message of Kubernetes:' +
-        ` give the output of ${everything('default')}`,
+        ` give the output of ${listAllCommand('default')}`,
     );
   }
   const manifests = withObjects(read.manifests, read.removed ?? []);
@@ -39,7 +39,7 @@ export function readLive({ files, unread }: InputFiles, pipedAt?: number): Diagn
     throw new UsageError(
       `${manifest.kind} ${manifest.name} in ${manifest.at().file} is a manifest,` +
         ' which does not say how its pods are: ' +
-        `give the output of ${everything(manifest.namespace)} instead`,
+        `give the output of ${listAllCommand(manifest.namespace)} instead`,
     );
   }
   return {

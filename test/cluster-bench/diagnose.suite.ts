@@ -8,7 +8,7 @@ import { Scene, startBench } from './diagnose/scene';
 import { Situation } from './diagnose/situation';
 import { STORAGE } from './diagnose/storage';
 import { Diagnosis } from '../../src/diagnose';
-import { everything } from '../../src/diagnose/gaps/missing';
+import { listAllCommand } from '../../src/diagnose/gaps/missing';
 import { RepairStep } from '../../src/diagnose/report';
 import { diagnosisText } from '../../src/report/diagnose/text';
 import { diagnosisOf, diagnosisOfText } from '../diagnose/live';
@@ -35,7 +35,7 @@ test.concurrent.each(Object.entries({ ...STORAGE, ...CONTAINERS, ...CONTROLLERS 
     const scene = new Scene(bench, name);
     await scene.open();
     await situation.make(scene);
-    const objects = later(JSON.parse(await scene.type(everything(name).replace('-o yaml', '-o json'))).items);
+    const objects = later(JSON.parse(await scene.type(listAllCommand(name).replace('-o yaml', '-o json'))).items);
     const diagnosis = diagnosisOf(objects);
     if (process.env.REWRITE) await record(scene, objects);
     expect(diagnosisText(diagnosis)).toMatch(situation.says);

@@ -2,7 +2,7 @@
 import { diagnosisOf, diagnosisOfText, expectValid, listOf } from './live';
 import { recordingOf } from './recordings';
 import { SITUATIONS, liveTextOf } from './situations';
-import { everything } from '../../src/diagnose/gaps/missing';
+import { listAllCommand } from '../../src/diagnose/gaps/missing';
 import { diagnosisText } from '../../src/report/diagnose/text';
 
 function answerTo(text: string): string {
@@ -113,7 +113,7 @@ test.each<[string, RegExp]>([
   ],
 ])('%s', (text, answer) => {
   expect(answerTo(text)).toMatch(answer);
-  expect(answerTo(text)).toContain(everything('default'));
+  expect(answerTo(text)).toContain(listAllCommand('default'));
   // The kind of the workload is a guess.
   expect(answerTo(text)).not.toMatch(/kubectl (?:delete|patch|set|rollout)/);
 });

@@ -3,26 +3,27 @@ import type { ExistingPod, PodContext, Remedy } from './cause';
 import { CLUSTER, kubectl, patched } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
 import { engineOf } from '../../images';
+import { volumeSpec } from '../../manifest/claims';
 import type { Runbook, Sentence } from '../../manifest/diagnostic';
-import type { JsonObject } from '../../manifest/objects';
+import { JsonObject } from '../../manifest/json';
+import { annotationsOf, labelsOf, objectName } from '../../manifest/metadata';
 import { perObject } from '../../manifest/per-object';
-import { list, number, object, text } from '../../manifest/values';
-import { annotationsOf, labelsOf, nameOf, specOf } from '../live/metadata';
+import { containersInStartOrder, podSpec, setSpec } from '../../manifest/workloads';
 import type { LiveContainer } from '../live/pod';
-import { allContainersIn, containerIn, isReady, ofImage } from '../live/pod';
+import { findContainer, isReady, ofImage } from '../live/pod';
 import type { Workload } from '../live/workload';
 import { ROLLING_KINDS, targetOf } from '../live/workload';
 
 /** A command that only reads. */
-export const looking = (command: string): Step => ({ commands: [command], cost: 'changes nothing' });
+export const readOnlyStep = (command: string): Step => ({ commands: [command], cost: 'changes nothing' });
 
-export function logOf({ workload, name }: PodContext, container: LiveContainer, isPrevious = false): Step {
+export function logStep({ workload, name }: PodContext, container: LiveContainer, isPrevious = false): Step {
   const which = container.name === '' ? ['--all-containers', '--ignore-errors'] : ['-c', container.name];
-  return looking(kubectl(workload, ['logs', name, ...which, ...(isPrevious ? ['--previous'] : [])]));
+  return readOnlyStep(kubectl(workload, ['logs', name, ...which, ...(isPrevious ? ['--previous'] : [])]));
 }
 
 /** A repair in words, outside of the template. */
-export const provide = (missing: Sentence): Remedy => ({ steps: [{ words: missing }], changes: 'cause' });
+export const manualRemedy = (missing: Sentence): Remedy => ({ steps: [{ words: missing }], changes: 'cause' });
 
 /** A list of names that stays short. */
 export const namesText = (names: readonly string[]): string =>
@@ -41,9 +42,9 @@ export interface TemplateChange {
 
 export function templateChange(workload: Workload, { words, command, cost, container }: TemplateChange): Remedy {
   const { template, operator, kind, isSketch } = workload;
-  const isInjected = template !== undefined && container !== undefined && !containerIn(template, container);
-  const isTyped = command && !operator && !isSketch && !isInjected && ROLLING_KINDS.includes(kind);
-  const step: Step = isTyped
+  const isInjected = template !== undefined && container !== undefined && !findContainer(template, container);
+  const hasCommand = command && !operator && !isSketch && !isInjected && ROLLING_KINDS.includes(kind);
+  const step: Step = hasCommand
     ? {
         commands: [kubectl(workload, command(targetOf(workload)))],
         cost: [cost ?? [], restartsText(workload)].flat().join('; '),
@@ -67,27 +68,27 @@ export const templatePatch =
   (target: string): string[] => ['patch', target, '-p', JSON.stringify({ spec: { template: { spec } } })];
 
 export function containerPatch({ pod }: ExistingPod, { name }: LiveContainer, fields: object) {
-  const isInit = list(specOf(pod), 'initContainers').some((each) => each.name === name);
+  const isInit = (podSpec(pod).initContainers ?? []).some((container) => container.name === name);
   return templatePatch({ [isInit ? 'initContainers' : 'containers']: [{ name, ...fields }] });
 }
 
 /** The effect of a new template on the pods that are ready. */
 export const restartsText = perObject((workload: Workload): Sentence => {
-  if (text(object(specOf(workload.object ?? {}), 'updateStrategy'), 'type') === 'OnDelete') {
+  if (setSpec(workload.object).updateStrategy?.type === 'OnDelete') {
     return 'other pods keep their template';
   }
   if (workload.object === undefined) return 'the other pods are replaced too';
-  const ready = workload.pods.filter(isReady).map(nameOf);
+  const ready = workload.pods.filter(isReady).map(objectName);
   if (ready.length === 0) return 'no ready pod is restarted';
-  const lock = lockOf(workload);
+  const lock = manualUnlock(workload);
   return `the rollout then restarts ${namesText(ready)}${lock === undefined ? '' : `, after which ${lock.effect}`}`;
 });
 
 /** The manual step that the workload's server needs after every start, if there is one. */
-export function lockOf({ template, pods }: Workload): Runbook | undefined {
-  const spec = template ?? specOf(pods[0] ?? {});
-  const engine = allContainersIn(spec)
-    .map((container) => engineOf(ofImage(text(container, 'image'))))
+export function manualUnlock({ template, pods }: Workload): Runbook | undefined {
+  const spec = template ?? podSpec(pods[0]);
+  const engine = containersInStartOrder(spec)
+    .map((container) => engineOf(ofImage(container.image ?? '')))
     .find((each) => each?.startsLocked);
   return engine?.byHand?.unless?.test(JSON.stringify(spec)) === true ? undefined : engine?.byHand;
 }
@@ -103,7 +104,7 @@ export const thenDelete = ({ workload, name }: PodContext): string =>
 
 /** Waits until so many pods of a set are ready. */
 export function waitFor({ name, namespace, object: set = {} }: Workload, count: number): Step {
-  const field = number(specOf(set), 'minReadySeconds') > 0 ? 'availableReplicas' : 'readyReplicas';
+  const field = (setSpec(set).minReadySeconds ?? 0) > 0 ? 'availableReplicas' : 'readyReplicas';
   const until = `--for=jsonpath={.status.${field}}=${count}`;
   return { commands: [kubectl({ namespace }, ['wait', `statefulset/${name}`, until, '--timeout=10m'])] };
 }
@@ -124,29 +125,26 @@ export function withRetry({ workload }: PodContext, remedy: Remedy): Remedy {
 }
 
 /** Makes a volume outlive its claim. No step if it does already. */
-export function retention(name: string, volume: JsonObject | undefined): Step[] {
-  if (specOf(volume ?? {}).persistentVolumeReclaimPolicy === 'Retain') return [];
+export function retainSteps(name: string, volume: JsonObject | undefined): Step[] {
+  if (volumeSpec(volume ?? {}).persistentVolumeReclaimPolicy === 'Retain') return [];
   const spec = { persistentVolumeReclaimPolicy: 'Retain' };
   return [{ commands: [patched(CLUSTER, 'pv', name, { spec })], cost: 'keeps the disk when its claim goes' }];
 }
 
 /** A volume is bound to a new claim of the old name if its claimRef has no uid (pv_controller.go:syncVolume). */
-export const rebinding = (volume: string): Step => ({
+export const rebindStep = (volume: string): Step => ({
   commands: [patched(CLUSTER, 'pv', volume, { spec: { claimRef: { uid: null, resourceVersion: null } } })],
   cost: 'the volume goes to the new claim of the same name, with its data',
 });
 
 /** Warns of a tool that would revert a manual change of the spec. */
-export function writerOf({ object: whole, pods, name, operator }: Workload): Sentence[] {
+export function revertWarnings({ object, pods, name, operator }: Workload): Sentence[] {
   if (operator !== undefined) return [`the operator of ${operator.title} writes ${name}, and reverts changes of it`];
-  const marked = whole ?? pods[0] ?? {};
+  const marked = object ?? pods[0] ?? {};
   const marks = [...Object.keys(labelsOf(marked)), ...Object.keys(annotationsOf(marked))];
-  const tool = marks.some((mark) => mark.startsWith('argocd.argoproj.io/'))
-    ? 'Argo CD'
-    : marks.some((mark) => mark.includes('.toolkit.fluxcd.io/'))
-      ? 'Flux'
-      : undefined;
-  if (tool !== undefined) return [`${tool} applies ${name} again: make the change in git too`];
-  const release = text(annotationsOf(marked), 'meta.helm.sh/release-name');
+  const reapplies = (tool: string): Sentence[] => [`${tool} applies ${name} again: make the change in git too`];
+  if (marks.some((mark) => mark.startsWith('argocd.argoproj.io/'))) return reapplies('Argo CD');
+  if (marks.some((mark) => mark.includes('.toolkit.fluxcd.io/'))) return reapplies('Flux');
+  const release = annotationsOf(marked)['meta.helm.sh/release-name'] ?? '';
   return release === '' ? [] : [`the next upgrade of the Helm release ${release} reverts this: change its values too`];
 }

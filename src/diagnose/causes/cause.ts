@@ -1,7 +1,8 @@
 /** Reasons why a pod is not created, started, ready or removed, read from live objects, and the remedies. */
 import type { Step } from '../../advice/step';
+import { PodSpec } from '../../manifest/api/types';
 import type { Sentence } from '../../manifest/diagnostic';
-import type { JsonObject } from '../../manifest/objects';
+import { JsonObject } from '../../manifest/json';
 import { PATIENCE } from '../live/clock';
 import type { LiveEvent } from '../live/events';
 import type { LiveObjects } from '../live/objects';
@@ -31,7 +32,7 @@ export interface Cause {
    * Present if the cause lies in the pod's spec: whether a pod of another template has it too. Only such a cause
    * justifies the deletion of a pod, and only if the template has changed so that this is false.
    */
-  readonly persistsIn?: (template: JsonObject) => boolean;
+  readonly persistsIn?: (template: PodSpec) => boolean;
   /** Whether it is better to take back the update that brought the cause than to apply the remedy. */
   readonly prefersUndo?: true;
 }
@@ -82,3 +83,15 @@ export const quoted = ({ about, reason, message }: LiveEvent): Evidence => ({
 });
 
 export const keyOfRemedy = ({ key, steps }: Remedy): string => key ?? JSON.stringify(steps);
+
+/** Asks the rules in their order, and returns the first answer. */
+export function firstAnswer<Args extends unknown[], T>(
+  rules: readonly ((...args: Args) => T | undefined)[],
+  ...args: Args
+): T | undefined {
+  for (const rule of rules) {
+    const answer = rule(...args);
+    if (answer !== undefined) return answer;
+  }
+  return undefined;
+}

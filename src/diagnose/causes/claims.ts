@@ -1,30 +1,33 @@
 /** Claims without a volume, and claims that are stuck in Terminating. */
-import { looking, provide, rebinding, retention } from './advice';
+import { readOnlyStep, manualRemedy, rebindStep, retainSteps } from './advice';
 import type { Cause, CauseRule, Explained, PodContext, Remedy } from './cause';
 import { isLate, quoted } from './cause';
 import { CLUSTER, kubectl, patched } from '../../advice/kubectl';
 import { NO_PROVISIONER } from '../../environment/profile';
-import { classNameOf } from '../../manifest/claims';
+import { typed } from '../../manifest/api/typed';
+import { ObjectReference } from '../../manifest/api/types';
+import { claimSpec, classNameOf, volumeSpec } from '../../manifest/claims';
 import { groupedBy } from '../../manifest/grouped';
-import type { JsonObject } from '../../manifest/objects';
+import { JsonObject } from '../../manifest/json';
+import { annotationsOf, metadataOf, objectName } from '../../manifest/metadata';
 import { perObject } from '../../manifest/per-object';
 import { quantityOf, quantityText } from '../../manifest/quantity';
-import { object, text, texts } from '../../manifest/values';
 import { eventsAbout } from '../live/events';
-import { annotationsOf, createdAt, isTerminating, metadataOf, nameOf, specOf, statusOf, uidOf } from '../live/metadata';
+import { createdAt, isTerminating, uidOf } from '../live/metadata';
 import type { LiveObjects } from '../live/objects';
 import { isApplied } from '../live/objects';
 import { nodeNameOf } from '../live/pod';
+import { commonStatus } from '../live/status';
 import { claimsOfPod, volumeNameOf } from '../live/storage';
 
-const phaseOf = (whole: JsonObject): string => text(statusOf(whole), 'phase');
-const claimRefOf = (volume: JsonObject): JsonObject => object(specOf(volume), 'claimRef');
+const phaseOf = (object: JsonObject): string => commonStatus(object).phase ?? '';
+const claimRefOf = (volume: JsonObject): ObjectReference => volumeSpec(volume).claimRef ?? {};
 
 /** By the name of the claim that they are reserved for. Free volumes have an empty one. */
 const volumesIn = perObject((live: LiveObjects) =>
   groupedBy(
     live.ofKind('PersistentVolume').map(({ raw }) => raw),
-    (raw) => text(claimRefOf(raw), 'name'),
+    (raw) => claimRefOf(raw).name ?? '',
   ),
 );
 const volumesFor = ({ live }: PodContext, claim: string): readonly JsonObject[] => volumesIn(live).get(claim) ?? [];
@@ -35,7 +38,7 @@ const DEFAULT_CLASS = 'storageclass.kubernetes.io/is-default-class';
 const NO_CLASS = /storageclass\S* "([^"]*)" not found/i;
 
 export const pendingClaimsOf = (context: PodContext): JsonObject[] =>
-  claimsOfPod(context).filter((each) => phaseOf(each) === 'Pending' && !isTerminating(each));
+  claimsOfPod(context).filter((object) => phaseOf(object) === 'Pending' && !isTerminating(object));
 
 export const unbound: CauseRule<PodContext> = (context) =>
   pendingClaimsOf(context)
@@ -47,7 +50,7 @@ function whyUnbound(context: PodContext, claim: JsonObject): Cause | undefined {
     live,
     workload: { namespace },
   } = context;
-  const name = nameOf(claim);
+  const name = objectName(claim);
   const released = volumesFor(context, name).find((volume) => isReleasedFrom(context, volume, claim));
   if (released !== undefined) return releasedVolume(claim, released);
   if (hasFreeVolume(context, claim)) return undefined;
@@ -77,17 +80,19 @@ function whyUnbound(context: PodContext, claim: JsonObject): Cause | undefined {
   if (lacksClass) {
     // The class was created after the event.
     if (storageClass !== undefined) return undefined;
-    const others = live.ofKind('StorageClass').map((each) => each.name);
+    const others = live.ofKind('StorageClass').map((object) => object.name);
     return {
       ...known,
       which: `${whose} names the StorageClass ${className}, which does not exist`,
       why: 'the class of a claim cannot be changed; the claim gets its volume as soon as the class is there',
-      remedy: provide(`the StorageClass ${className}${others.length === 0 ? '' : ` (there are ${others.join(', ')})`}`),
+      remedy: manualRemedy(
+        `the StorageClass ${className}${others.length === 0 ? '' : ` (there are ${others.join(', ')})`}`,
+      ),
     };
   }
   if (isApplied(live, 'StorageClass', className ?? '')) return undefined;
   if (failure !== undefined) {
-    const remedy = provide(
+    const remedy = manualRemedy(
       failure.reason === 'ProvisioningFailed'
         ? `what the provisioner${ofClass} reports here; it retries by itself`
         : `${volumeText(claim)}${ofClass}`,
@@ -99,75 +104,75 @@ function whyUnbound(context: PodContext, claim: JsonObject): Cause | undefined {
   return {
     ...known,
     which: `${whose} gets no answer from the provisioner ${provisioner}`,
-    remedy: provide(`the storage driver ${provisioner}: install it, or see why its controller does not run`),
+    remedy: manualRemedy(`the storage driver ${provisioner}: install it, or see why its controller does not run`),
   };
 }
 
 const isReservedFor = ({ workload }: PodContext, volume: JsonObject, claim: JsonObject): boolean =>
-  claimRefOf(volume).name === nameOf(claim) && claimRefOf(volume).namespace === workload.namespace;
+  claimRefOf(volume).name === objectName(claim) && claimRefOf(volume).namespace === workload.namespace;
 
 /** The volume remembers the uid of an earlier claim of this name. */
 function isReleasedFrom(context: PodContext, volume: JsonObject, claim: JsonObject): boolean {
-  const uid = text(claimRefOf(volume), 'uid');
+  const uid = claimRefOf(volume).uid ?? '';
   const isEarlier = uid !== '' && uidOf(claim) !== '' ? uid !== uidOf(claim) : phaseOf(volume) === 'Released';
-  const isKept = specOf(volume).persistentVolumeReclaimPolicy !== 'Delete' || phaseOf(volume) === 'Failed';
-  const isFreed = uid === '' && isApplied(context.live, 'PersistentVolume', nameOf(volume));
+  const isKept = volumeSpec(volume).persistentVolumeReclaimPolicy !== 'Delete' || phaseOf(volume) === 'Failed';
+  const isFreed = uid === '' && isApplied(context.live, 'PersistentVolume', objectName(volume));
   return isReservedFor(context, volume, claim) && isEarlier && isKept && !isFreed && !isTerminating(volume);
 }
 
 const releasedVolume = (claim: JsonObject, volume: JsonObject): Cause => ({
   id: 'released-volume',
   stage: 'binding',
-  which: `whose volume ${nameOf(volume)} is Released, and still names an earlier claim ${nameOf(claim)}`,
+  which: `whose volume ${objectName(volume)} is Released, and still names an earlier claim ${objectName(claim)}`,
   why: 'the data are there, but a volume is not bound again while its claimRef has the uid of the old claim',
   evidence: [
     {
-      object: `PersistentVolume ${nameOf(volume)}`,
+      object: `PersistentVolume ${objectName(volume)}`,
       reason: phaseOf(volume),
-      message: `claimRef ${nameOf(claim)} ${text(claimRefOf(volume), 'uid')}`.trimEnd(),
+      message: `claimRef ${objectName(claim)} ${claimRefOf(volume).uid ?? ''}`.trimEnd(),
     },
   ],
-  remedy: { steps: [...retention(nameOf(volume), volume), rebinding(nameOf(volume))], changes: 'cause' },
+  remedy: { steps: [...retainSteps(objectName(volume), volume), rebindStep(objectName(volume))], changes: 'cause' },
 });
 
 /** A volume that fits is bound soon (pv_controller.go:syncUnboundClaim), so an earlier failure is out of date. */
 export function hasFreeVolume(context: PodContext, claim: JsonObject): boolean {
-  const wanted = specOf(claim);
-  const size = quantityOf(object(object(wanted, 'resources'), 'requests').storage).nanos;
-  return [...volumesFor(context, nameOf(claim)), ...volumesFor(context, '')].some((raw) => {
-    const volume = specOf(raw);
-    const isNew = isApplied(context.live, 'PersistentVolume', nameOf(raw));
-    if (text(claimRefOf(raw), 'name') !== '') {
+  const wanted = claimSpec(claim);
+  const size = quantityOf(wanted.resources?.requests?.storage).nanos;
+  return [...volumesFor(context, objectName(claim)), ...volumesFor(context, '')].some((raw) => {
+    const volume = volumeSpec(raw);
+    const isNew = isApplied(context.live, 'PersistentVolume', objectName(raw));
+    if ((claimRefOf(raw).name ?? '') !== '') {
       return isReservedFor(context, raw, claim) && (isNew || phaseOf(raw) !== 'Released');
     }
     return (
       (isNew || ['Pending', 'Available'].includes(phaseOf(raw))) &&
       wanted.selector === undefined &&
-      text(volume, 'storageClassName') === (classNameOf(claim) ?? '') &&
-      quantityOf(object(volume, 'capacity').storage).nanos >= size &&
-      texts(wanted, 'accessModes').every((mode) => texts(volume, 'accessModes').includes(mode))
+      (volume.storageClassName ?? '') === (classNameOf(claim) ?? '') &&
+      quantityOf(volume.capacity?.storage).nanos >= size &&
+      (wanted.accessModes ?? []).every((mode) => (volume.accessModes ?? []).includes(mode))
     );
   });
 }
 
 export function volumeText(claim: JsonObject): string {
-  const spec = specOf(claim);
-  const size = object(object(spec, 'resources'), 'requests').storage;
+  const spec = claimSpec(claim);
+  const size = spec.resources?.requests?.storage;
   return [
     size === undefined ? 'a volume' : `a volume of ${quantityText(quantityOf(size))}`,
-    ...texts(spec, 'accessModes'),
+    ...(spec.accessModes ?? []),
   ].join(', ');
 }
 
 /** A claim without a class takes the one that becomes the default (KEP-3333). Undefined if one has just become so. */
 function withoutClass({ live }: PodContext, claim: JsonObject): Remedy | undefined {
-  if (classNameOf(claim) === '') return provide(`${volumeText(claim)}, without a class`);
+  if (classNameOf(claim) === '') return manualRemedy(`${volumeText(claim)}, without a class`);
   const classes = live.ofKind('StorageClass');
   if (classes.some(({ raw }) => annotationsOf(raw)[DEFAULT_CLASS] === 'true')) return undefined;
-  const provisioning = classes.filter(({ raw }) => raw.provisioner !== NO_PROVISIONER);
+  const provisioning = classes.filter(({ raw }) => typed(raw, 'StorageClass').provisioner !== NO_PROVISIONER);
   if (provisioning.length !== 1) {
     const names = provisioning.length === 0 ? '' : ` (there are ${provisioning.map(({ name }) => name).join(', ')})`;
-    return provide(`a default StorageClass${names}; or ${volumeText(claim)}, without a class`);
+    return manualRemedy(`a default StorageClass${names}; or ${volumeText(claim)}, without a class`);
   }
   const command = kubectl(CLUSTER, [
     'annotate',
@@ -187,11 +192,12 @@ function withoutClass({ live }: PodContext, claim: JsonObject): Remedy | undefin
  * (pv_controller.go:syncBoundClaim).
  */
 export const lostVolume: CauseRule<PodContext> = (context) => {
-  const claim = claimsOfPod(context).find((each) => phaseOf(each) === 'Lost');
+  const claim = claimsOfPod(context).find((object) => phaseOf(object) === 'Lost');
   if (claim === undefined) return undefined;
-  const [name, volume] = [nameOf(claim), volumeNameOf(claim)];
+  const name = objectName(claim);
+  const volume = volumeNameOf(claim);
   const found = context.live.find('PersistentVolume', volume);
-  const holder = text(claimRefOf(found ?? {}), 'name');
+  const holder = claimRefOf(found ?? {}).name ?? '';
   const uid = uidOf(claim);
   if (found !== undefined && (holder === '' || (uid !== '' && claimRefOf(found).uid === uid))) return undefined;
   const known = {
@@ -205,14 +211,14 @@ export const lostVolume: CauseRule<PodContext> = (context) => {
     return {
       ...known,
       why: `${volume} is reserved for ${holder}`,
-      remedy: provide('decide which claim the data belong to'),
+      remedy: manualRemedy('decide which claim the data belong to'),
     };
   }
   const step = {
     commands: [patched(CLUSTER, 'pv', volume, { spec: { claimRef: { uid, resourceVersion: null } } })],
     cost: 'the claim binds to the volume again, with its data',
   };
-  const steps = [...retention(volume, found), step];
+  const steps = [...retainSteps(volume, found), step];
   return {
     ...known,
     why: `the claimRef of ${volume} lacks the uid of this claim`,
@@ -222,7 +228,7 @@ export const lostVolume: CauseRule<PodContext> = (context) => {
 
 export const withoutVolume = (volume: string): Pick<Cause, 'why' | 'remedy'> => ({
   why: 'the PersistentVolume is gone, but its disk may still exist: do not delete the claim before you know',
-  remedy: provide(
+  remedy: manualRemedy(
     `create the PersistentVolume ${volume} again, under that name, for the same disk or one from a backup, ` +
       'with the reclaim policy Retain and without a claimRef; the claim then binds again',
   ),
@@ -239,14 +245,13 @@ export const keptClaim: CauseRule<PodContext> = (context): Cause | undefined => 
     pod,
   } = context;
   const claim = claimsOfPod(context).find(isTerminating);
-  const finalizers = texts(metadataOf(claim ?? {}), 'finalizers')
-    .filter((each) => each !== PROTECTS)
-    .join(', ');
+  const finalizers = (metadataOf(claim ?? {}).finalizers ?? []).filter((each) => each !== PROTECTS).join(', ');
   if (claim === undefined || finalizers === '' || nodeNameOf(pod ?? {}) !== '') return undefined;
-  const [name, volume] = [nameOf(claim), volumeNameOf(claim)];
+  const name = objectName(claim);
+  const volume = volumeNameOf(claim);
   // The patch deletes the claim. `kubectl wait --for=delete` could find the new one of that name, and wait in vain.
   const steps = [
-    ...(volume === '' ? [] : retention(volume, live.find('PersistentVolume', volume))),
+    ...(volume === '' ? [] : retainSteps(volume, live.find('PersistentVolume', volume))),
     {
       first: `make sure that the controller that set ${finalizers} has finished, or is gone`,
       commands: [patched({ namespace }, 'pvc', name, { metadata: { finalizers: null } })],
@@ -269,5 +274,5 @@ export const unexplainedClaim = ({ workload, claims }: PodContext): Explained =>
   stage: 'binding',
   which: `whose claim ${claims.length === 1 ? `${claims[0]} ` : ''}has no volume`,
   why: 'the events of the claim say why',
-  look: looking(kubectl(workload, ['describe', 'pvc', ...claims])),
+  look: readOnlyStep(kubectl(workload, ['describe', 'pvc', ...claims])),
 });

@@ -1,53 +1,59 @@
 /** Nodes that a pod could use if they were not cordoned, tainted or down. */
-import { provide, templateChange, templatePatch, thenDelete } from './advice';
+import { manualRemedy, templateChange, templatePatch, thenDelete } from './advice';
 import type { ExistingPod, Explained, Remedy } from './cause';
 import { CLUSTER, kubectl } from '../../advice/kubectl';
 import { isSelected } from '../../environment/placement/node-selection';
 import { untolerated } from '../../environment/placement/tolerations';
 import type { Taint } from '../../environment/profile';
-import { typed } from '../../manifest/api/typed';
-import type { JsonObject } from '../../manifest/objects';
-import { list, same } from '../../manifest/values';
-import { nameOf, specOf } from '../live/metadata';
+import { PodSpec } from '../../manifest/api/types';
+import { same } from '../../manifest/compare';
+import { JsonObject } from '../../manifest/json';
+import { objectName } from '../../manifest/metadata';
+import { podSpec } from '../../manifest/workloads';
 import { isApplied } from '../live/objects';
 import { nodeNameOf } from '../live/pod';
-import { asClusterNode, isCordoned, isNodeDown, nodesReaching, reachOf, volumesOfPod } from '../live/storage';
+import { asClusterNode, isCordoned, isNodeDown, nodesReaching, nodeAffinityTerms, volumesOfPod } from '../live/storage';
 
-export const isPlacedAlike = (template: JsonObject, spec: JsonObject): boolean =>
-  ['nodeSelector', 'affinity', 'topologySpreadConstraints'].every((field) => same(template[field], spec[field])) &&
-  list(template, 'tolerations').every((each) => list(spec, 'tolerations').some((own) => same(own, each)));
+export const isPlacedAlike = (template: PodSpec, spec: PodSpec): boolean =>
+  same(template.nodeSelector, spec.nodeSelector) &&
+  same(template.affinity, spec.affinity) &&
+  same(template.topologySpreadConstraints, spec.topologySpreadConstraints) &&
+  (template.tolerations ?? []).every((wanted) => spec.tolerations?.some((own) => same(own, wanted)));
 
 /** The nodes that reach the pod's volumes, match its selector, and have no pod that it avoids. */
 export function candidatesOf(context: ExistingPod, message: string): JsonObject[] {
-  const spec = typed(context.pod.spec, 'PodSpec');
+  const spec = podSpec(context.pod);
   const taken = /anti-affinity/.test(message) ? context.workload.pods.map(nodeNameOf) : [];
   return nodesReaching(context).filter(
-    (node) => isSelected(spec, asClusterNode(node)) && !taken.includes(nameOf(node)),
+    (node) => isSelected(spec, asClusterNode(node)) && !taken.includes(objectName(node)),
   );
 }
 
 const CORDON = 'node.kubernetes.io/unschedulable';
 
-const taintOn = (node: JsonObject, spec: JsonObject): Taint | undefined =>
+const taintOn = (node: JsonObject, spec: PodSpec): Taint | undefined =>
   untolerated(
-    typed(spec, 'PodSpec'),
+    spec,
     asClusterNode(node).taints.filter(({ key }) => key !== CORDON),
   );
 
-const isOpen = (node: JsonObject, spec: JsonObject): boolean =>
+const isOpen = (node: JsonObject, spec: PodSpec): boolean =>
   !isCordoned(node) && !isNodeDown(node) && taintOn(node, spec) === undefined;
 
 /** Whether a node has opened since the scheduler's message, so that it is about to try again. */
 export function isOpenNow(context: ExistingPod, message: string): boolean {
   const { live, pod } = context;
-  const open = candidatesOf(context, message).filter((node) => isOpen(node, specOf(pod)));
+  const open = candidatesOf(context, message).filter((node) => isOpen(node, podSpec(pod)));
   const cordoned = Number(/(\d+) node\(s\) were unschedulable/.exec(message)?.[1]);
   const isUncordoned = live.ofKind('Node').filter(({ raw }) => isCordoned(raw)).length < cordoned;
   const isComplete = live.ofKind('Node').length >= Number(/^0\/(\d+)/.exec(message)?.[1]);
-  return open.some((node) => (isUncordoned && isComplete) || isApplied(live, 'Node', nameOf(node)));
+  return open.some((node) => (isUncordoned && isComplete) || isApplied(live, 'Node', objectName(node)));
 }
 
 const PRESSURE = /^node\.kubernetes\.io\/(disk|memory|pid)-pressure$/;
+
+const SCARCE: Record<string, string> = { disk: 'disk space', memory: 'memory', pid: 'process ids' };
+
 const DOWN = /^node\.kubernetes\.io\/(?:not-ready|unreachable|network-unavailable|out-of-service)$/;
 /** An autoscaler or the provider is removing the node. */
 const LEAVING =
@@ -69,23 +75,23 @@ export function closedNodes(
   certainty: 'certain' | 'possible',
 ): Explained | undefined {
   if (!/unschedulable|taint/.test(message)) return undefined;
-  const spec = specOf(context.pod);
+  const spec = podSpec(context.pod);
   const candidates = candidatesOf(context, message);
   const closed = candidates.filter((node) => !isOpen(node, spec));
-  const on = (node: JsonObject): string => describeNeed(context, message, nameOf(node));
+  const on = (node: JsonObject): string => describeNeed(context, message, objectName(node));
   const cordoned = closed.find((node) => !isNodeDown(node) && taintOn(node, spec) === undefined);
   if (cordoned !== undefined) {
     const step = {
-      commands: [kubectl(CLUSTER, ['uncordon', nameOf(cordoned)])],
-      cost: `${nameOf(cordoned)} takes pods again, which ends a maintenance that somebody may have begun`,
+      commands: [kubectl(CLUSTER, ['uncordon', objectName(cordoned)])],
+      cost: `${objectName(cordoned)} takes pods again, which ends a maintenance that somebody may have begun`,
     };
     return { which: `${on(cordoned)} is cordoned`, remedy: { steps: [step], changes: 'cause' } };
   }
   if (closed.length > 0 && closed.length === candidates.length) {
     const rank = (node: JsonObject): number =>
       Number(isManaged(taintOn(node, spec) ?? UNKNOWN)) + Number(/^node-role\./.test(taintOn(node, spec)?.key ?? ''));
-    const node = closed.reduce((best, each) => (rank(each) < rank(best) ? each : best));
-    return tainted(context, on(node), taintOn(node, spec) ?? UNKNOWN, nameOf(node));
+    const node = closed.reduce((best, object) => (rank(object) < rank(best) ? object : best));
+    return tainted(context, on(node), taintOn(node, spec) ?? UNKNOWN, objectName(node));
   }
   const isAlone = !/Insufficient|Too many|affinity rules|topology spread|free ports|persistent volumes to bind/.test(
     message,
@@ -97,10 +103,10 @@ export function closedNodes(
 
 /** Says why no other node will do. A volume can have a node affinity that many nodes match. */
 function describeNeed(context: ExistingPod, message: string, node: string): string {
-  const spec = specOf(context.pod);
-  const reachesOpenNode = nodesReaching(context).some((each) => isOpen(each, spec));
+  const spec = podSpec(context.pod);
+  const reachesOpenNode = nodesReaching(context).some((object) => isOpen(object, spec));
   if (reachesOpenNode && /anti-affinity/.test(message)) return `whose anti-affinity leaves it only ${node}, which`;
-  const isTied = !reachesOpenNode && volumesOfPod(context).some((volume) => reachOf(volume).length > 0);
+  const isTied = !reachesOpenNode && volumesOfPod(context).some((volume) => nodeAffinityTerms(volume).length > 0);
   return isTied ? `whose volume ties it to ${node}, which` : `which needs ${node}, a node that`;
 }
 
@@ -111,7 +117,7 @@ function byMessage(context: ExistingPod, message: string): Explained | undefined
   if (/were unschedulable/.test(message)) {
     return {
       which: 'which needs a node that is cordoned',
-      remedy: provide('uncordon that node when its maintenance is over'),
+      remedy: manualRemedy('uncordon that node when its maintenance is over'),
     };
   }
   const taints = [...message.matchAll(/taint \{([^:}]+): ?([^}]*)\}/g)].map(([, key, value]) => ({
@@ -131,18 +137,16 @@ function tainted(context: ExistingPod, which: string, taint: Taint, node?: strin
   if (pressure !== undefined) {
     return {
       which: `${which} is under ${pressure} pressure`,
-      remedy: provide(
-        `free ${pressure === 'disk' ? 'disk space' : pressure === 'pid' ? 'process ids' : 'memory'} on ${name}; its kubelet then takes the taint off by itself`,
-      ),
+      remedy: manualRemedy(`free ${SCARCE[pressure]} on ${name}; its kubelet then takes the taint off by itself`),
     };
   }
-  if (DOWN.test(taint.key)) return { which: `${which} is not ready`, remedy: provide(`bring ${name} back`) };
+  if (DOWN.test(taint.key)) return { which: `${which} is not ready`, remedy: manualRemedy(`bring ${name} back`) };
   if (LEAVING.test(taint.key)) {
-    return { which: `${which} is being removed`, remedy: provide(`a node in the place of ${name}`) };
+    return { which: `${which} is being removed`, remedy: manualRemedy(`a node in the place of ${name}`) };
   }
   const known = {
     which: `${which} has ${taint.key === '' ? 'a taint' : `the taint ${taintText(taint)}`}`,
-    persistsIn: (template: JsonObject) => isPlacedAlike(template, specOf(context.pod)),
+    persistsIn: (template: PodSpec) => isPlacedAlike(template, podSpec(context.pod)),
   };
   if (node !== undefined && !isManaged(taint)) {
     const step = {
@@ -159,14 +163,14 @@ function tainted(context: ExistingPod, which: string, taint: Taint, node?: strin
   return {
     ...known,
     ...(isManaged(taint) && { why: 'the taint belongs to Kubernetes or the provider: leave it on' }),
-    remedy: provide(`a node without this taint; or a toleration for it${thenDelete(context)}`),
+    remedy: manualRemedy(`a node without this taint; or a toleration for it${thenDelete(context)}`),
     prefersUndo: true,
   };
 }
 
 /** A patch replaces the whole list of tolerations, so the command needs those of the template. */
 function toleration({ workload }: ExistingPod, { key }: Taint): Remedy {
-  const tolerations = [...list(workload.template ?? {}, 'tolerations'), { key, operator: 'Exists' }];
+  const tolerations = [...(workload.template?.tolerations ?? []), { key, operator: 'Exists' }];
   const remedy = templateChange(workload, {
     words: 'a toleration for this taint',
     ...(workload.template !== undefined && { command: templatePatch({ tolerations }) }),

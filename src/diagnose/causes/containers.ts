@@ -1,23 +1,24 @@
 /** Containers that cannot be created, that crash, or that do not end. */
-import { absence, absentIn } from './absent';
-import { containerPatch, logOf, looking, provide, templateChange, templatePatch } from './advice';
+import { missingReferenceCause, parseMissingReference } from './absent';
+import { containerPatch, logStep, readOnlyStep, manualRemedy, templateChange, templatePatch } from './advice';
 import type { CauseRule, ExistingPod, Explained } from './cause';
-import { isLate } from './cause';
+import { firstAnswer, isLate } from './cause';
 import { architectureOf, architectureRemedy, fullDisk, workingArchitectures } from './node-faults';
 import { hasReadyTwin, killedByProbe } from './probes';
 import { kubectl } from '../../advice/kubectl';
 import { imageFactsOf } from '../../images/data-folders';
 import { upgradeProblem } from '../../images/upgrades';
-import type { JsonObject } from '../../manifest/objects';
+import { Container, NumberOrString, PodSecurityContext, PodSpec, SecurityContext } from '../../manifest/api/types';
+import { same } from '../../manifest/compare';
 import { quantityOf, quantityText } from '../../manifest/quantity';
-import { number, object, same, text } from '../../manifest/values';
+import { podSpec } from '../../manifest/workloads';
 import { PATIENCE } from '../live/clock';
 import { revisionsOf, templateBefore } from '../live/history';
-import { conditionOf, seconds, specOf, statusOf, uidOf } from '../live/metadata';
+import { uidOf } from '../live/metadata';
 import { databaseOfTask, isOwnWorkload, isServerSet } from '../live/own-pods';
 import type { LiveContainer } from '../live/pod';
 import {
-  containerIn,
+  findContainer,
   containerText,
   liveContainers,
   nodeNameOf,
@@ -26,8 +27,9 @@ import {
   revisionOfPod,
   runsAlike,
 } from '../live/pod';
+import { nodeStatus, readinessChangedAt } from '../live/status';
 import { nodesReaching } from '../live/storage';
-import { durationText } from '../live/time';
+import { durationText, secondsIn } from '../live/time';
 import { isTrouble } from '../messages/trouble';
 import type { Evidence } from '../report';
 
@@ -41,8 +43,8 @@ export const notCreated: CauseRule = (context) => {
   const event = events.find(({ reason, message }) => reason === 'Failed' && message.startsWith('Error: '));
   const message = container.message || (event?.message ?? '');
   const evidence = [{ object: `Pod ${name}`, reason: container.reason, message }];
-  const absent = absentIn(message, pod);
-  if (absent !== undefined) return absence(context, absent, evidence);
+  const absent = parseMissingReference(message, pod);
+  if (absent !== undefined) return missingReferenceCause(context, absent, evidence);
   const known = { id: 'container', stage: 'start', evidence } as const;
   if (/runAsNonRoot|non-root policy/.test(message)) return { ...known, ...rootForbidden(context, container) };
   if (/no space left on device/.test(message)) return { ...known, ...fullDisk(context) };
@@ -50,16 +52,16 @@ export const notCreated: CauseRule = (context) => {
     ...known,
     which: `whose ${containerText(container)} cannot be started`,
     ...(message === ''
-      ? { look: looking(kubectl(workload, ['describe', 'pod', name])) }
+      ? { look: readOnlyStep(kubectl(workload, ['describe', 'pod', name])) }
       : { remedy: templateChange(workload, { words: 'a container without this error' }) }),
     persistsIn: () => hasReadyTwin(context),
     prefersUndo: true,
   };
 };
 
-const securityOf = (spec: JsonObject, container: string): JsonObject => ({
-  ...object(spec, 'securityContext'),
-  ...object(containerIn(spec, container) ?? {}, 'securityContext'),
+const securityOf = (spec: PodSpec, container: string): PodSecurityContext & SecurityContext => ({
+  ...spec.securityContext,
+  ...findContainer(spec, container)?.securityContext,
 });
 
 const userOf = ({ image }: LiveContainer): number | undefined => {
@@ -83,7 +85,7 @@ function rootForbidden(context: ExistingPod, container: LiveContainer): Explaine
     }),
     persistsIn: (template) => {
       const { runAsNonRoot, runAsUser } = securityOf(template, container.name);
-      return runAsNonRoot === true && !runAsUser && containerIn(template, container.name)?.image === container.image;
+      return runAsNonRoot === true && !runAsUser && findContainer(template, container.name)?.image === container.image;
     },
     prefersUndo: true,
   };
@@ -96,19 +98,18 @@ function isCrashing(context: ExistingPod, container: LiveContainer): boolean {
   if (ended === undefined || isReady) return false;
   if (isOver && podPhase(context.pod) === 'Failed') return ended.exitCode !== 0 && ended.reason !== 'Completed';
   if (isOver && ended.exitCode !== 0 && isOwnWorkload(context.workload) && failsAgain(container)) return true;
-  const isLongUnready = isLate(
-    context,
-    seconds(conditionOf(context.pod, 'Ready') ?? {}, 'lastTransitionTime') || Infinity,
-  );
+  const isLongUnready = isLate(context, readinessChangedAt(context.pod) || Infinity);
   // A table does not show since when a pod is not ready.
   const isOnceEnough = ended.reason === 'OOMKilled' || isLongUnready || (isOver && context.workload.isSketch);
   const isRepeated = restarts >= (isOnceEnough ? 1 : 2);
-  return isRepeated && (isOver || !isLate(context, seconds(ended, 'finishedAt'), 2 * PATIENCE));
+  return isRepeated && (isOver || !isLate(context, secondsIn(ended.finishedAt), 2 * PATIENCE));
 }
 
 /** For our own containers, whose first failure can show that a restart does not help. */
 const failsAgain = (container: LiveContainer): boolean =>
-  container.isInit || FULL_VOLUME.test(lastWords(container)) || WRONG_SETTING.test(lastWords(container));
+  container.isInit ||
+  FULL_VOLUME.test(terminationMessage(container)) ||
+  WRONG_SETTING.test(terminationMessage(container));
 
 /** The kubelet copies up to 80 lines of the log. */
 function excerptOf(message: string): string {
@@ -129,25 +130,25 @@ export const crashes: CauseRule = (context) => {
   const container = crashing.find(({ ended }) => ended?.reason === 'OOMKilled') ?? crashing[0];
   if (container === undefined) return undefined;
   const { ended, restarts, reason, message } = container;
-  const exit = ended?.exitCode === undefined ? [] : [`exit code ${number(ended, 'exitCode')}`];
+  const exit = ended?.exitCode === undefined ? [] : [`exit code ${ended?.exitCode ?? 0}`];
   const end = [...exit, ...(restarts > 1 ? [`${restarts} restarts`] : [])].join(', ');
   const evidence: Evidence[] = [
     ended === undefined
       ? { object: `Pod ${name}`, reason, message }
       : {
           object: `Pod ${name}`,
-          reason: text(ended, 'reason'),
-          message: [end, excerptOf(lastWords(container))].filter((part) => part !== '').join(': '),
+          reason: ended?.reason ?? '',
+          message: [end, excerptOf(terminationMessage(container))].filter((part) => part !== '').join(': '),
         },
   ];
   const known = { id: 'crash', stage: 'start', evidence } as const;
   if (ended?.reason === 'OOMKilled') return { ...known, ...outOfMemory(context, container) };
   const killed = killedByProbe(context, container);
   if (killed !== undefined) return { ...killed, evidence: [...killed.evidence, ...evidence] };
-  const explained = EXPLANATIONS.map((explain) => explain(context, container)).find((each) => each !== undefined);
+  const explained = firstAnswer(EXPLANATIONS, context, container);
   return {
     ...known,
-    look: logOf(context, container, !container.isOver),
+    look: logStep(context, container, !container.isOver),
     // A template of `--then` is meant as the repair, and the deletion of a crashing pod costs nothing.
     persistsIn: (template) =>
       hasReadyTwin(context) && workload.observedTemplate === undefined && runsAlike(container, template),
@@ -157,11 +158,12 @@ export const crashes: CauseRule = (context) => {
 
 type Explanation = (context: ExistingPod, container: LiveContainer) => Explained | undefined;
 
-const memoryOf = (container: JsonObject, field: string) => object(object(container, 'resources'), field).memory;
+const memoryLimit = (container: Container | undefined): NumberOrString | undefined =>
+  container?.resources?.limits?.memory;
 
 function outOfMemory(context: ExistingPod, container: LiveContainer): Explained {
   const { name, spec } = container;
-  const limit = memoryOf(spec, 'limits');
+  const limit = memoryLimit(spec);
   const { nanos, format } = quantityOf(limit);
   const whose = `whose ${containerText(container)} runs out of memory`;
   if (limit === undefined && !context.workload.isSketch) {
@@ -171,13 +173,13 @@ function outOfMemory(context: ExistingPod, container: LiveContainer): Explained 
       why: 'it has no limit, so the kernel killed it when the node had no memory left',
       remedy: templateChange(context.workload, { words: `a memory request for ${name} that covers what it uses` }),
       persistsIn: (template) =>
-        same(containerIn(template, name)?.resources, spec.resources) && runsAlike(container, template),
+        same(findContainer(template, name)?.resources, spec.resources) && runsAlike(container, template),
     };
   }
-  const before = memoryOf(containerIn(templateBefore(context) ?? {}, name) ?? {}, 'limits');
+  const before = memoryLimit(findContainer(templateBefore(context), name));
   const doubled = quantityText({ nanos: 2n * nanos, format });
   const sizes = nodesReaching(context)
-    .map((node) => object(statusOf(node), 'allocatable').memory)
+    .map((node) => nodeStatus(node).allocatable?.memory)
     .filter((size) => size);
   const fits = sizes.length === 0 || sizes.some((size) => quantityOf(size).nanos >= 2n * nanos);
   return {
@@ -190,7 +192,7 @@ function outOfMemory(context: ExistingPod, container: LiveContainer): Explained 
       container: name,
     }),
     persistsIn: (template) => {
-      const other = memoryOf(containerIn(template, name) ?? spec, 'limits');
+      const other = memoryLimit(findContainer(template, name) ?? spec);
       return other !== undefined && quantityOf(other).nanos <= nanos && runsAlike(container, template);
     },
     // Going back helps if the update lowered the limit.
@@ -201,7 +203,7 @@ function outOfMemory(context: ExistingPod, container: LiveContainer): Explained 
 /** The table of engines knows which versions cannot use each other's data. */
 const otherVersion: Explanation = (context, container) => {
   const { name, image } = container;
-  const before = text(containerIn(templateBefore(context) ?? {}, name) ?? {}, 'image');
+  const before = findContainer(templateBefore(context), name)?.image ?? '';
   const problem = hasReadyTwin(context) ? undefined : upgradeProblem(before, image);
   if (problem === undefined || context.claims.length === 0) return undefined;
   return {
@@ -214,21 +216,21 @@ const otherVersion: Explanation = (context, container) => {
       cost: 'goes back to the version that wrote the data',
       container: name,
     }),
-    persistsIn: (template) => upgradeProblem(before, text(containerIn(template, name) ?? {}, 'image')) !== undefined,
+    persistsIn: (template) => upgradeProblem(before, findContainer(template, name)?.image ?? '') !== undefined,
     prefersUndo: true,
   };
 };
 
-const lastWords = ({ ended = {} }: LiveContainer): string => text(ended, 'message');
+const terminationMessage = ({ ended = {} }: LiveContainer): string => ended.message ?? '';
 
 /** Runtimes report a program for another processor as exit code 1 or 255, at once. */
 const otherArchitecture: Explanation = (context, container) => {
   const { ended = {} } = container;
   const own = architectureOf(context, context.pod);
   const working = workingArchitectures(context);
-  const endsAtOnce = seconds(ended, 'finishedAt') - seconds(ended, 'startedAt') <= 1;
+  const endsAtOnce = secondsIn(ended.finishedAt) - secondsIn(ended.startedAt) <= 1;
   const isOddOne = own !== undefined && working.length > 0 && !working.includes(own);
-  if (!/exec format error/.test(lastWords(container)) && !(isOddOne && endsAtOnce)) return undefined;
+  if (!/exec format error/.test(terminationMessage(container)) && !(isOddOne && endsAtOnce)) return undefined;
   return {
     id: 'architecture',
     which: `whose ${containerText(container)} ends at once on the ${own === undefined ? '' : `${own} `}node ${nodeNameOf(context.pod)}`,
@@ -240,12 +242,14 @@ const otherArchitecture: Explanation = (context, container) => {
 const FULL_VOLUME = /no space left on device|disk (?:is )?full|\benospc\b/i;
 
 const fullVolume: Explanation = ({ claims, pod }, container) => {
-  if (!FULL_VOLUME.test(lastWords(container)) || claims.length === 0) return undefined;
+  if (!FULL_VOLUME.test(terminationMessage(container)) || claims.length === 0) return undefined;
   const otherwise = databaseOfTask(pod, 'backup') === undefined ? '' : ', or lower keep in backup';
   return {
     id: 'full-volume',
     which: `whose ${containerText(container)} crashes because its volume is full`,
-    remedy: provide(`more space: raise spec.resources.requests.storage of the claim ${claims.join(', ')}${otherwise}`),
+    remedy: manualRemedy(
+      `more space: raise spec.resources.requests.storage of the claim ${claims.join(', ')}${otherwise}`,
+    ),
     persistsIn: undefined,
   };
 };
@@ -264,21 +268,21 @@ const WRONG_SETTING = new RegExp(
 );
 
 const wrongSetting: Explanation = ({ workload, name }, container) => {
-  if (!isServerSet(workload) || !WRONG_SETTING.test(lastWords(container))) return undefined;
+  if (!isServerSet(workload) || !WRONG_SETTING.test(terminationMessage(container))) return undefined;
   return {
     id: 'setting',
     which: 'whose server refuses a setting',
-    remedy: provide(`correct that setting in the options of the engine, and apply it; then delete ${name}`),
+    remedy: manualRemedy(`correct that setting in the options of the engine, and apply it; then delete ${name}`),
   };
 };
 
 /** A new volume belongs to root, unless the pod has an fsGroup. */
 const wrongUser: Explanation = (context, container) => {
-  const spec = specOf(context.pod);
+  const spec = podSpec(context.pod);
   const security = securityOf(spec, container.name);
   const isDenied = /permission denied|operation not permitted|wrong ownership|AccessDenied|not writable/i;
-  if (!isDenied.test(lastWords(container)) || context.claims.length === 0) return undefined;
-  const user = number(security, 'runAsUser') || userOf(container);
+  if (!isDenied.test(terminationMessage(container)) || context.claims.length === 0) return undefined;
+  const user = (security.runAsUser ?? 0) || userOf(container);
   return {
     id: 'user',
     which: `whose ${containerText(container)} crashes because its user may not write to a file`,
@@ -299,13 +303,15 @@ const wrongUser: Explanation = (context, container) => {
 const BROKEN_MOUNT = /creating mount source path|transport endpoint is not connected|stale (?:NFS )?file handle/i;
 
 const brokenMount: Explanation = ({ name }, container) =>
-  BROKEN_MOUNT.test(lastWords(container))
+  BROKEN_MOUNT.test(terminationMessage(container))
     ? {
         id: 'broken-mount',
         which: `whose ${containerText(container)} cannot use a volume: its mount on the node is broken`,
         why: 'the template needs no change, and a restart of the container keeps the mount',
         look: undefined,
-        remedy: provide(`see that the storage and its driver work; then delete ${name}, so that it is mounted again`),
+        remedy: manualRemedy(
+          `see that the storage and its driver work; then delete ${name}, so that it is mounted again`,
+        ),
         persistsIn: undefined,
       }
     : undefined;
@@ -336,9 +342,9 @@ function suspicions(context: ExistingPod, container: LiveContainer): string[] {
   if (claims.length === 0 || hasReadyTwin(context)) return [];
   // Without a readiness probe a rollout completes, although its pods crash.
   const [own, previous] = revisionsOf(live, workload);
-  const before = text(containerIn(previous?.template ?? {}, container.name) ?? {}, 'image');
+  const before = findContainer(previous?.template, container.name)?.image ?? '';
   const problem = own?.name === revisionOfPod(pod) ? upgradeProblem(before, container.image) : undefined;
-  const { fsGroup, runAsUser = userOf(container) } = securityOf(specOf(pod), container.name);
+  const { fsGroup, runAsUser = userOf(container) } = securityOf(podSpec(pod), container.name);
   const takesOver = runAsUser === 0 || imageFactsOf(ofImage(container.image))?.startsAsRoot === true;
   // A description does not show the securityContext.
   const lacksGroup = typeof runAsUser === 'number' && fsGroup === undefined && !takesOver && uidOf(pod) !== '';
@@ -350,22 +356,25 @@ function suspicions(context: ExistingPod, container: LiveContainer): string[] {
 
 function unknownCrash(context: ExistingPod, container: LiveContainer): Explained {
   const isAlone = hasReadyTwin(context);
-  const how =
-    podPhase(context.pod) === 'Failed'
-      ? 'has failed'
-      : container.ended?.exitCode === 0
-        ? 'ends without an error, and is restarted'
-        : 'keeps crashing';
+
   return {
-    which: `whose ${containerText(container)} ${how}`,
+    which: `whose ${containerText(container)} ${describeEnd(context, container)}`,
     why: [
-      lastWords(container) === '' ? 'only the log knows why' : 'its last words follow, and the log has more',
+      terminationMessage(container) === '' ? 'only the log knows why' : 'its last words follow, and the log has more',
       ...(isAlone ? ['another pod is ready with this template, so look at its data and its node'] : []),
       ...suspicions(context, container),
     ].join('; '),
-    remedy: { ...provide(`what the log of ${container.name || context.name} asks for`), key: `log ${container.name}` },
+    remedy: {
+      ...manualRemedy(`what the log of ${container.name || context.name} asks for`),
+      key: `log ${container.name}`,
+    },
     ...(!isAlone && { prefersUndo: true }),
   };
+}
+
+function describeEnd({ pod }: ExistingPod, { ended }: LiveContainer): string {
+  if (podPhase(pod) === 'Failed') return 'has failed';
+  return ended?.exitCode === 0 ? 'ends without an error, and is restarted' : 'keeps crashing';
 }
 
 /** An init container may restore data for a while. After this many seconds it more likely waits for something. */
@@ -382,8 +391,8 @@ export const initContainer: CauseRule = (context) => {
     why: `${running > 0 ? `it has run for ${durationText(running)}; ` : ''}only its log knows whether it works or waits`,
     evidence: [],
     ...(!(running >= LONG_INIT) && { isUndecided: true }),
-    look: logOf(context, container),
-    remedy: provide(`the Service, database or file that ${container.name || 'it'} waits for`),
-    persistsIn: (template) => containerIn(template, container.name) !== undefined && runsAlike(container, template),
+    look: logStep(context, container),
+    remedy: manualRemedy(`the Service, database or file that ${container.name || 'it'} waits for`),
+    persistsIn: (template) => findContainer(template, container.name) !== undefined && runsAlike(container, template),
   };
 };

@@ -1,14 +1,16 @@
 /** Pods that the controller cannot create, because the API server refuses them. */
-import { looking, provide, templateChange, withRetry } from './advice';
+import { readOnlyStep, manualRemedy, templateChange, withRetry } from './advice';
 import type { Cause, Explained, PodContext } from './cause';
+import { firstAnswer } from './cause';
 import { overQuota } from './quota';
 import { violationsOf } from '../../admission/pod-security';
 import { kubectl } from '../../advice/kubectl';
-import type { JsonObject } from '../../manifest/objects';
-import { same, text } from '../../manifest/values';
+import { PodSpec } from '../../manifest/api/types';
+import { same } from '../../manifest/compare';
+import { labelsOf } from '../../manifest/metadata';
+import { containersInStartOrder } from '../../manifest/workloads';
 import { LONGEST } from '../../prove/rules/name-length';
-import { labelsOf } from '../live/metadata';
-import { allContainersIn } from '../live/pod';
+import { NO_TEMPLATE } from '../live/pod';
 import type { Evidence } from '../report';
 
 /** Returns `gone` if an object of the input shows that the refusal is out of date. */
@@ -19,10 +21,10 @@ export function refused(context: PodContext, evidence: Evidence): Cause | undefi
   const error = evidence.message.replace(/^.*? failed error: /, '');
   // The old claim disappears soon, or `keptClaim` reports why it does not.
   if (/pvc \S+ is being deleted$/.test(error)) return undefined;
-  const explained = REFUSALS.reduce<ReturnType<Refusal>>((found, each) => found ?? each(context, error), undefined);
+  const explained = firstAnswer(REFUSALS, context, error);
   if (explained === 'gone') return undefined;
   const cause = explained ?? ofTemplate(context, 'a pod template that the API server accepts');
-  const { template = {}, observedTemplate } = context.workload;
+  const { template = NO_TEMPLATE, observedTemplate } = context.workload;
   if (observedTemplate !== undefined && cause.persistsIn?.(template) === false) return undefined;
   return { id: 'refused', stage: 'creation', evidence: [evidence], ...cause };
 }
@@ -40,7 +42,7 @@ const endingNamespace: Refusal = ({ workload }, error) =>
     ? {
         which: `which is not created: the namespace ${workload.namespace} is being deleted`,
         why: 'that cannot be undone, and deletes all its objects and claims; there is nothing to repair here',
-        remedy: provide('save the data that you need now, then apply everything again when the namespace is gone'),
+        remedy: manualRemedy('save the data that you need now, then apply everything again when the namespace is gone'),
       }
     : undefined;
 
@@ -55,19 +57,20 @@ const webhookDown: Refusal = (context, error) => {
     id: 'webhook',
     which: `which is not created: the webhook ${webhook} does not answer`,
     why: 'the template needs no change',
-    ...(service !== undefined && { look: looking(kubectl({ namespace }, ['get', 'deployments,pods,endpointslices'])) }),
-    remedy: withRetry(
-      context,
-      provide(
-        /x509|tls:/.test(error)
-          ? `a certificate of ${behind} that the caBundle of the webhook trusts`
-          : /service "[^"]*" not found/.test(error)
-            ? "install the webhook's server again, or delete the configuration that is left of it"
-            : `bring the webhook up: ${behind}`,
-      ),
-    ),
+    ...(service !== undefined && {
+      look: readOnlyStep(kubectl({ namespace }, ['get', 'deployments,pods,endpointslices'])),
+    }),
+    remedy: withRetry(context, manualRemedy(webhookAdvice(error, behind))),
   };
 };
+
+function webhookAdvice(error: string, server: string): string {
+  if (/x509|tls:/.test(error)) return `a certificate of ${server} that the caBundle of the webhook trusts`;
+  if (/service "[^"]*" not found/.test(error)) {
+    return "install the webhook's server again, or delete the configuration that is left of it";
+  }
+  return `bring the webhook up: ${server}`;
+}
 
 const NAMED = [
   ['ServiceAccount', /serviceaccount "([^"]+)" not found/, 'serviceAccountName'],
@@ -92,9 +95,9 @@ const absentObject: Refusal = (context, error) => {
     which: `which is not created: the ${kind} ${name} does not exist`,
     remedy: withRetry(
       context,
-      kind === 'ServiceAccount' ? { steps: [creation], changes: 'cause' } : provide(`the ${kind} ${name}`),
+      kind === 'ServiceAccount' ? { steps: [creation], changes: 'cause' } : manualRemedy(`the ${kind} ${name}`),
     ),
-    persistsIn: (template) => (text(template, field!) || 'default') === name,
+    persistsIn: (template) => (template[field!] || 'default') === name,
   };
 };
 
@@ -109,16 +112,16 @@ const podSecurity: Refusal = (context, error) => {
   const { live, workload } = context;
   const namespace = live.find('Namespace', workload.namespace);
   const level = namespace === undefined ? reported : (labelsOf(namespace)[ENFORCE] ?? reported);
-  const violates = (spec: JsonObject): boolean =>
+  const violates = (spec: PodSpec): boolean =>
     violationsOf({ annotations: {}, spec }, level, version, MINOR).length > 0;
-  if (level !== reported && !violates(workload.template ?? {})) return 'gone';
+  if (level !== reported && !violates(workload.template ?? NO_TEMPLATE)) return 'gone';
   const words = `a pod template that the API server accepts: the securityContext that the level ${level} asks for`;
   const changed = ofTemplate(context, words);
   return {
     ...changed,
     which: `which the namespace refuses: it enforces the Pod Security level ${level}`,
     persistsIn: (template) =>
-      changed.persistsIn!(template) || (allContainersIn(template).length > 0 && violates(template)),
+      changed.persistsIn!(template) || (containersInStartOrder(template).length > 0 && violates(template)),
   };
 };
 
@@ -146,7 +149,7 @@ const longName: Refusal = ({ workload: { name, kind } }, error) =>
   kind === 'StatefulSet' && name.length > LONGEST && /must be no more than 63 /.test(error)
     ? {
         which: 'which the API server refuses',
-        remedy: provide(`a set with a name of at most ${LONGEST} characters, in the place of this one`),
+        remedy: manualRemedy(`a set with a name of at most ${LONGEST} characters, in the place of this one`),
       }
     : undefined;
 

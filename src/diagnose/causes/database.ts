@@ -1,37 +1,39 @@
 /** Causes whose remedy is in the program of a `StatefulDatabase`, or in another of its pods. */
-import { looking, provide } from './advice';
+import { readOnlyStep, manualRemedy } from './advice';
 import type { Cause, CauseRule, ExistingPod, Explained } from './cause';
 import { isPlacedAlike } from './closed-nodes';
 import { kubectl } from '../../advice/kubectl';
 import { ENGINE_ANNOTATION } from '../../manifest/annotations';
-import type { JsonObject } from '../../manifest/objects';
-import { number, object, pairs } from '../../manifest/values';
-import { annotationsOf, conditionOf, controllerIn, createdAt, nameOf, ownersOf, specOf } from '../live/metadata';
+import { JsonObject } from '../../manifest/json';
+import { annotationsOf, objectName, sortedEntries } from '../../manifest/metadata';
+import { podSpec, setSpec } from '../../manifest/workloads';
+import { controllerIn, createdAt, ownersOf } from '../live/metadata';
 import { databaseOfTask, isServerSet } from '../live/own-pods';
 import { isReady, podPhase } from '../live/pod';
+import { conditionOf } from '../live/status';
 import type { Evidence } from '../report';
 
 /** The required anti-affinity of the pods that run also keeps new ones from their node, so all have to be replaced. */
 export function tooFewNodes({ workload, pod }: ExistingPod, message: string): Explained | undefined {
   const { object: set = {} } = workload;
   if (!message.includes('anti-affinity rules') || annotationsOf(set)[ENGINE_ANNOTATION] === undefined) return undefined;
-  const replicas = number(specOf(set), 'replicas');
-  const selector = pairs(object(specOf(set), 'selector'), 'matchLabels')
+  const replicas = setSpec(set).replicas ?? 0;
+  const selector = sortedEntries(setSpec(set).selector?.matchLabels)
     .map((pair) => pair.join('='))
     .join(',');
   const deletion = kubectl(workload, ['delete', 'pod', `--selector=${selector}`]);
   return {
     which: `which finds no node: the ${replicas} servers cannot all be placed, as each needs a node of its own`,
-    remedy: provide(
+    remedy: manualRemedy(
       `${replicas} nodes for the servers; or write antiAffinity: AntiAffinity.PREFERRED in the StatefulDatabase,` +
         ` apply it, and then delete its pods, which stops the database and keeps its data: ${deletion}`,
     ),
-    persistsIn: (template) => isPlacedAlike(template, specOf(pod)) || workload.pods.some(hasRequiredAntiAffinity),
+    persistsIn: (template) => isPlacedAlike(template, podSpec(pod)) || workload.pods.some(hasRequiredAntiAffinity),
   };
 }
 
 function hasRequiredAntiAffinity(pod: ExistingPod['pod']): boolean {
-  const antiAffinity = object(object(specOf(pod), 'affinity'), 'podAntiAffinity');
+  const antiAffinity = podSpec(pod).affinity?.podAntiAffinity ?? {};
   return antiAffinity.requiredDuringSchedulingIgnoredDuringExecution !== undefined;
 }
 
@@ -40,7 +42,7 @@ function unplacedServer({ live, workload }: ExistingPod, set: string): string | 
   const pods = live.ofKind('Pod', workload.namespace).map(({ raw }) => raw);
   const servers = pods.filter((pod) => controllerIn(ownersOf(pod))?.name === set);
   const unplaced = servers.find((pod) => conditionOf(pod, 'PodScheduled')?.status === 'False');
-  return unplaced && nameOf(unplaced);
+  return unplaced && objectName(unplaced);
 }
 
 /** The pod for accounts is ready once it has tried each login. */
@@ -56,7 +58,7 @@ export const accountsAwaitServers: CauseRule = (context) => {
     which: `which is not ready before it can log in to ${set}`,
     why: `${server} has no node, and a new database can stay closed until it has a second server`,
     evidence: [],
-    remedy: provide(`repair StatefulSet ${set} first`),
+    remedy: manualRemedy(`repair StatefulSet ${set} first`),
   };
 };
 
@@ -76,11 +78,11 @@ function awaitedRestore(context: ExistingPod, set: string): Cause | undefined {
     id: 'restore',
     stage: 'start',
     which: `which gets no login before ${set} is restored`,
-    why: `Job ${nameOf(job)} has not succeeded yet; create no Secret by hand`,
+    why: `Job ${objectName(job)} has not succeeded yet; create no Secret by hand`,
     evidence: [],
   };
   if (conditionOf(job, 'Failed')?.status !== 'True') return { ...cause, movesUntil: context.live.now };
-  return { ...cause, remedy: provide(`repair Job ${nameOf(job)} first`) };
+  return { ...cause, remedy: manualRemedy(`repair Job ${objectName(job)} first`) };
 }
 
 /** The names of the Secrets that the pod for accounts writes. */
@@ -124,7 +126,7 @@ export function generatedSecret(
   const which = `whose Secret ${secret} is not written yet`;
   const cause: Cause = { id: 'configuration', stage: 'start', which, why, evidence };
   const obstacle = findObstacle(context, set);
-  if (obstacle !== undefined) return { ...cause, remedy: provide(`repair ${obstacle} first`) };
+  if (obstacle !== undefined) return { ...cause, remedy: manualRemedy(`repair ${obstacle} first`) };
   const logs = kubectl(context.workload, ['logs', `deployment/${set}-accounts`, '--all-containers']);
-  return { ...cause, look: looking(logs) };
+  return { ...cause, look: readOnlyStep(logs) };
 }

@@ -1,33 +1,41 @@
 /** Pods that are Terminating, and pods on a node that does not answer. */
-import { looking, provide } from './advice';
+import { readOnlyStep, manualRemedy } from './advice';
 import type { Cause, CauseRule, ExistingPod, Remedy } from './cause';
 import { isLate, quoted } from './cause';
 import { CLUSTER, kubectl, patched } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
 import { UNREACHABLE } from '../../environment/placement/tolerations';
-import type { JsonObject } from '../../manifest/objects';
-import { list, number, numberIf, text, texts } from '../../manifest/values';
-import { conditionOf, isTerminating, metadataOf, seconds, specOf, uidOf } from '../live/metadata';
+import { volumeSpec } from '../../manifest/claims';
+import { JsonObject } from '../../manifest/json';
+import { metadataOf } from '../../manifest/metadata';
+import { podSpec } from '../../manifest/workloads';
+import { isTerminating, uidOf } from '../live/metadata';
 import { hasEnded, isReady, liveContainers, nodeNameOf, podPhase } from '../live/pod';
+import { conditionOf, readinessChangedAt } from '../live/status';
 import { isNodeDown, isTiedTo, volumesOfPod } from '../live/storage';
-import { durationText } from '../live/time';
+import { durationText, secondsIn } from '../live/time';
 import type { Evidence } from '../report';
 
 /** The API server sets deletionTimestamp to the end of the grace period. */
-const deadlineOf = (pod: JsonObject): number => seconds(metadataOf(pod), 'deletionTimestamp');
+const deadlineOf = (pod: JsonObject): number => secondsIn(metadataOf(pod).deletionTimestamp);
+
+/** @param node undefined if the input lacks it, so that only its pods show its state */
+const downText = (node: JsonObject | undefined): string => (node ? 'is not ready' : 'seems not to answer');
 
 function nodeEvidence(name: string, node: JsonObject | undefined): Evidence[] {
   const ready = node && conditionOf(node, 'Ready');
   if (ready === undefined) return [];
-  return [{ object: `Node ${name}`, reason: text(ready, 'reason') || 'NotReady', message: text(ready, 'message') }];
+  return [{ object: `Node ${name}`, reason: ready.reason || 'NotReady', message: ready.message ?? '' }];
 }
 
 /** The node controller marks the pods of a lost node as not ready, and leaves the status of their containers. */
 function isMarkedLost({ pod, events }: ExistingPod): boolean {
   const containers = liveContainers(pod);
   const isStale =
-    podPhase(pod) === 'Running' && containers.length > 0 && containers.every((each) => each.isReady || each.isInit);
-  const hasGates = list(specOf(pod), 'readinessGates').length > 0;
+    podPhase(pod) === 'Running' &&
+    containers.length > 0 &&
+    containers.every((container) => container.isReady || container.isInit);
+  const hasGates = (podSpec(pod).readinessGates ?? []).length > 0;
   const isUnready = conditionOf(pod, 'Ready')?.status === 'False';
   return (isStale && isUnready && !hasGates) || (!isReady(pod) && events[0]?.reason === 'NodeNotReady');
 }
@@ -42,7 +50,7 @@ export const lostNode: CauseRule = (context) => {
   const isGone = node === undefined && live.ofKind('Node').some(({ raw }) => uidOf(raw) !== '');
   const isLost = node === undefined ? isMarkedLost(context) && isLate(context, deadlineOf(pod)) : isNodeDown(node);
   if (!isGone && !isLost) return undefined;
-  const state = isGone ? 'no longer exists' : node === undefined ? 'seems not to answer' : 'is not ready';
+  const state = isGone ? 'no longer exists' : downText(node);
   return {
     id: 'lost-node',
     stage: 'stop',
@@ -54,7 +62,7 @@ export const lostNode: CauseRule = (context) => {
 };
 
 const returnOf = (node: string): Remedy =>
-  provide(`bring ${node} back: no other node reaches the volume, so a forced deletion does not help`);
+  manualRemedy(`bring ${node} back: no other node reaches the volume, so a forced deletion does not help`);
 
 /** With the taint, Kubernetes deletes the node's pods and detaches its volumes without the kubelet (KEP-2268). */
 export const outOfService = (node: string): Step => ({
@@ -66,7 +74,7 @@ export const outOfService = (node: string): Step => ({
 /** After a forced deletion, an attached volume would stay with the old node for six more minutes. */
 function removal(context: ExistingPod, node: JsonObject | undefined): Remedy {
   const { pod, name, workload } = context;
-  const isAttached = node !== undefined && volumesOfPod(context).some((volume) => specOf(volume).csi !== undefined);
+  const isAttached = node !== undefined && volumesOfPod(context).some((volume) => volumeSpec(volume).csi !== undefined);
   const held = finalizersOf(pod).length === 0 ? [] : [finalizerRemoval(context)];
   // `kubectl delete` would wait for the finalizers.
   const options = ['--grace-period=0', '--force', ...(held.length === 0 ? [] : ['--wait=false'])];
@@ -78,7 +86,7 @@ function removal(context: ExistingPod, node: JsonObject | undefined): Remedy {
   return { steps: [isAttached ? outOfService(nodeNameOf(pod)) : forced, ...held], changes: 'pod' };
 }
 
-const finalizersOf = (pod: JsonObject): readonly string[] => texts(metadataOf(pod), 'finalizers');
+const finalizersOf = (pod: JsonObject): readonly string[] => metadataOf(pod).finalizers ?? [];
 
 const finalizerRemoval = ({ workload, name, pod }: ExistingPod): Step => ({
   first: `make sure that the controller that set ${finalizersOf(pod).join(', ')} has finished, or is gone`,
@@ -106,14 +114,15 @@ export const podFinalizer: CauseRule = (context) => {
 export const stopping: CauseRule = (context): Cause | undefined => {
   const { live, pod, events } = context;
   if (!isTerminating(pod)) return undefined;
-  const [deadline, node] = [deadlineOf(pod), nodeNameOf(pod)];
+  const deadline = deadlineOf(pod);
+  const node = nodeNameOf(pod);
   const failure = events.find(({ reason }) => ['FailedKillPod', 'FailedPreStopHook'].includes(reason));
   const known = { id: 'stopping', stage: 'stop', evidence: failure === undefined ? [] : [quoted(failure)] } as const;
   // A table shows neither the grace period nor the time of the deletion.
   if (Number.isNaN(deadline)) return { ...known, which: 'which is Terminating', isUndecided: true };
   if (!isLate(context, deadline)) {
     const left = deadline - live.now;
-    const grace = number(metadataOf(pod), 'deletionGracePeriodSeconds');
+    const grace = metadataOf(pod).deletionGracePeriodSeconds ?? 0;
     return {
       ...known,
       which: 'which is shutting down',
@@ -126,8 +135,8 @@ export const stopping: CauseRule = (context): Cause | undefined => {
     ...known,
     which: 'which is stuck in Terminating',
     why: `its grace period ended ${durationText(live.now - deadline)} ago, and the kubelet has not removed it`,
-    ...(node !== '' && { look: looking(kubectl(CLUSTER, ['describe', 'node', node])) }),
-    remedy: provide(
+    ...(node !== '' && { look: readOnlyStep(kubectl(CLUSTER, ['describe', 'node', node])) }),
+    remedy: manualRemedy(
       answers
         ? `restart the kubelet or the container runtime of ${node}; a forced deletion would leave the containers running`
         : `if ${node || 'its node'} is ready, restart its kubelet; force the deletion only if the node is off`,
@@ -141,22 +150,22 @@ export const silentNode: CauseRule = (context) => {
   const name = nodeNameOf(pod);
   const node = live.find('Node', name);
   if (hasEnded(pod) || !(node === undefined ? isMarkedLost(context) : isNodeDown(node))) return undefined;
-  const since = seconds(conditionOf(node ?? pod, 'Ready') ?? {}, 'lastTransitionTime');
-  const toleration = list(specOf(pod), 'tolerations').find(({ key }) => key === UNREACHABLE.key || key === undefined);
-  const tolerated = numberIf(toleration ?? {}, 'tolerationSeconds');
+  const since = readinessChangedAt(node ?? pod);
+  const toleration = (podSpec(pod).tolerations ?? []).find(({ key }) => key === UNREACHABLE.key || key === undefined);
+  const tolerated = toleration?.tolerationSeconds;
   const isStuck = node !== undefined && isLate(context, since, 2 * (tolerated ?? 300));
   const event = events.find(({ reason }) => reason === 'NodeNotReady');
   return {
     id: 'silent-node',
     stage: 'start',
-    which: `whose node ${name === '' ? '' : `${name} `}${node === undefined ? 'seems not to answer' : 'is not ready'}`,
+    which: `whose node ${name === '' ? '' : `${name} `}${downText(node)}`,
     why: [
       ...(Number.isNaN(since) ? [] : [`that began ${durationText(live.now - since)} ago`]),
       `${podName} may still run there, so force nothing while the node is on`,
     ].join('; '),
     evidence: node === undefined && event !== undefined ? [quoted(event)] : nodeEvidence(name, node),
     ...(!isStuck && { isUndecided: true }),
-    ...(name !== '' && { look: looking(kubectl(CLUSTER, ['describe', 'node', name])) }),
+    ...(name !== '' && { look: readOnlyStep(kubectl(CLUSTER, ['describe', 'node', name])) }),
     ...(isStuck && {
       remedy: isTiedTo(context, name) ? returnOf(name) : { steps: [outOfService(name)], changes: 'pod' },
     }),

@@ -1,22 +1,21 @@
 /** Pods that have ended, and containers in a state that no other rule knows. */
-import { looking, templateChange } from './advice';
+import { readOnlyStep, templateChange } from './advice';
 import type { CauseRule } from './cause';
 import { kubectl } from '../../advice/kubectl';
-import type { JsonObject } from '../../manifest/objects';
-import { text } from '../../manifest/values';
-import { statusOf } from '../live/metadata';
+import { JsonObject } from '../../manifest/json';
 import { containerText, hasEnded, liveContainers, podPhase } from '../live/pod';
+import { podStatus } from '../live/status';
 import type { Evidence } from '../report';
 
 const endOf = (name: string, pod: JsonObject): Evidence => ({
   object: `Pod ${name}`,
-  reason: text(statusOf(pod), 'reason') || podPhase(pod),
-  message: text(statusOf(pod), 'message'),
+  reason: podStatus(pod).reason || podPhase(pod),
+  message: podStatus(pod).message ?? '',
 });
 
 /** A pod that its node has ended or refused. A set replaces it by itself, which does not help against a refusal. */
 export const endedByNode: CauseRule = ({ pod, name, workload }) => {
-  const reason = text(statusOf(pod), 'reason');
+  const reason = podStatus(pod).reason ?? '';
   if (podPhase(pod) !== 'Failed' || reason === '') return undefined;
   const known = { id: 'ended', stage: 'start', evidence: [endOf(name, pod)] } as const;
   if (reason === 'SysctlForbidden') {
@@ -49,7 +48,7 @@ export const notReplaced: CauseRule = ({ pod, name, workload }) =>
         why: 'a set replaces such a pod at once, unless a finalizer blocks its deletion or the controller is down',
         evidence: [endOf(name, pod)],
         isUndecided: true,
-        look: looking(kubectl(workload, ['get', 'pod', name, '-o', 'yaml'])),
+        look: readOnlyStep(kubectl(workload, ['get', 'pod', name, '-o', 'yaml'])),
       }
     : undefined;
 
@@ -65,7 +64,7 @@ export const unknownState: CauseRule = ({ pod, name, workload }) => {
       which: `whose ${containerText(container)} waits for a reason that is not known here: ${container.reason}`,
       evidence: [{ object: `Pod ${name}`, reason: container.reason, message: container.message }],
       isUndecided: true,
-      look: looking(kubectl(workload, ['describe', 'pod', name])),
+      look: readOnlyStep(kubectl(workload, ['describe', 'pod', name])),
     }
   );
 };

@@ -1,17 +1,16 @@
 /** Images that cannot be pulled, told apart by the error of the container runtime. */
-import { containerPatch, looking, provide, templateChange, templatePatch, thenDelete } from './advice';
+import { containerPatch, readOnlyStep, manualRemedy, templateChange, templatePatch, thenDelete } from './advice';
 import type { CauseRule, ExistingPod, Explained, Remedy } from './cause';
 import { architectureRemedy, fullDisk } from './node-faults';
 import { kubectl } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
 import { correctedReference, registryOf } from '../../images/reference';
 import { withdrawalOf } from '../../images/registries';
-import type { JsonObject } from '../../manifest/objects';
-import { list, text } from '../../manifest/values';
-import { specOf } from '../live/metadata';
+import { PodSpec } from '../../manifest/api/types';
+import { podSpec } from '../../manifest/workloads';
 import { isApplied } from '../live/objects';
 import type { LiveContainer } from '../live/pod';
-import { containerIn, liveContainers, nodeNameOf } from '../live/pod';
+import { findContainer, liveContainers, nodeNameOf } from '../live/pod';
 
 const HUB = 'docker.io';
 
@@ -49,8 +48,8 @@ export const images: CauseRule = (context) => {
   );
 };
 
-const hasImage = (template: JsonObject, { name, image }: LiveContainer): boolean =>
-  (containerIn(template, name)?.image ?? image) === image;
+const hasImage = (template: PodSpec, { name, image }: LiveContainer): boolean =>
+  (findContainer(template, name)?.image ?? image) === image;
 
 const whose = ({ image }: LiveContainer): string => `whose image ${image}`.trimEnd();
 
@@ -92,24 +91,25 @@ const unknown: Explanation = (context, container) => ({
   ...(context.events.length === 0
     ? {
         why: 'only the events of the pod have the error of the registry',
-        look: looking(kubectl(context.workload, ['describe', 'pod', context.name])),
+        look: readOnlyStep(kubectl(context.workload, ['describe', 'pod', context.name])),
       }
     : { remedy: otherImage(context, container) }),
   prefersUndo: true,
 });
 
-const pullSecretsIn = (spec: JsonObject): string[] => list(spec, 'imagePullSecrets').map((each) => text(each, 'name'));
+const pullSecretsIn = (spec: PodSpec): string[] =>
+  (spec.imagePullSecrets ?? []).map((reference) => reference.name ?? '');
 
 /** The kubelet reads pull secrets at each try, but only those that the pod names. */
 const denied: Explanation = (context, container, error) => {
   const { live, workload, pod, events } = context;
-  const named = pullSecretsIn(specOf(pod));
+  const named = pullSecretsIn(podSpec(pod));
   if (named.some((name) => isApplied(live, 'Secret', name))) return undefined;
   const warning = events.find(({ reason }) => reason === 'FailedToRetrieveImagePullSecret');
   const absent = /secrets \(([^,)]+)/.exec(warning?.message ?? '')?.[1];
   const known = {
     which: `${whose(container)} the registry refuses without valid credentials`,
-    persistsIn: (template: JsonObject) =>
+    persistsIn: (template: PodSpec) =>
       hasImage(template, container) && pullSecretsIn(template).every((name) => named.includes(name)),
   };
   if (absent !== undefined) {
@@ -117,7 +117,10 @@ const denied: Explanation = (context, container, error) => {
     return { ...known, why: `its pull secret ${absent} does not exist`, remedy };
   }
   if (named.length > 0) {
-    return { ...known, remedy: provide(`valid credentials for this image in the pull secret ${named.join(', ')}`) };
+    return {
+      ...known,
+      remedy: manualRemedy(`valid credentials for this image in the pull secret ${named.join(', ')}`),
+    };
   }
   // Docker Hub gives the same answer for a repository that does not exist.
   const mayBeMistyped = /repository does not exist/.test(error);
@@ -150,7 +153,9 @@ function pullSecret({ workload }: ExistingPod, { image }: LiveContainer, name: s
 const limited: Explanation = (context, container) => ({
   which: `${whose(container)} is held back by the rate limit of its registry (429)`,
   why: 'the image is not wrong, and the kubelet retries every five minutes',
-  remedy: provide(`wait until the limit ends; or use a pull secret or a mirror of the registry${thenDelete(context)}`),
+  remedy: manualRemedy(
+    `wait until the limit ends; or use a pull secret or a mirror of the registry${thenDelete(context)}`,
+  ),
   persistsIn: (template) => hasImage(template, container) && pullSecretsIn(template).length === 0,
 });
 
@@ -161,7 +166,7 @@ const never: Explanation = (context, container) => {
   return {
     which: `${whose(container)} is not on ${node}, and imagePullPolicy is Never`,
     remedy: isLocal
-      ? provide(
+      ? manualRemedy(
           `load the image into ${node}, as kind load docker-image and minikube image load do; the pod then starts`,
         )
       : templateChange(context.workload, {
@@ -170,7 +175,8 @@ const never: Explanation = (context, container) => {
           cost: 'lets nodes pull the image',
           container: name,
         }),
-    persistsIn: (template) => hasImage(template, container) && containerIn(template, name)?.imagePullPolicy === 'Never',
+    persistsIn: (template) =>
+      hasImage(template, container) && findContainer(template, name)?.imagePullPolicy === 'Never',
   };
 };
 
@@ -181,7 +187,7 @@ const otherPlatform: Explanation = (context, container) => ({
 
 const unreachable: Explanation = ({ pod }, container) => ({
   which: `${whose(container)} cannot be pulled: the node does not reach or trust the registry`,
-  remedy: provide(
+  remedy: manualRemedy(
     `a way from ${nodeNameOf(pod) || 'the node'} to ${registryOf(container.image)} ` +
       '(its name, DNS, proxy, certificate); the kubelet retries by itself',
   ),

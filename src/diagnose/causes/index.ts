@@ -1,5 +1,6 @@
 /** The rules that look for causes, in the order in which they are asked. */
 import type { Cause, CauseRule, PodContext } from './cause';
+import { firstAnswer } from './cause';
 import { keptClaim, lostVolume, unbound } from './claims';
 import { crashes, initContainer, notCreated } from './containers';
 import { refused } from './creation';
@@ -10,11 +11,10 @@ import { images } from './images';
 import { readiness } from './probes';
 import { scheduling } from './scheduling';
 import { volumes } from './volumes';
-import type { JsonObject } from '../../manifest/objects';
+import { JsonObject } from '../../manifest/json';
+import { claimNames, podSpec } from '../../manifest/workloads';
 import { eventsAbout } from '../live/events';
-import { specOf } from '../live/metadata';
 import type { LiveObjects } from '../live/objects';
-import { claimNamesIn } from '../live/pod';
 import type { Workload } from '../live/workload';
 import type { Evidence } from '../report';
 
@@ -54,9 +54,9 @@ export function contextOf(
     live,
     workload,
     name,
-    ...(pod && { pod }),
+    pod,
     events: pod === undefined ? [] : eventsAbout(live, { kind: 'Pod', name, namespace: workload.namespace }, pod),
-    claims: [...new Set([...claims, ...claimNamesIn(specOf(pod ?? {}))])],
+    claims: [...new Set([...claims, ...claimNames(podSpec(pod))])],
   };
 }
 
@@ -66,5 +66,5 @@ export function causeOf(context: PodContext, refusal?: Evidence): Cause | undefi
   if (pod === undefined) {
     return (refusal && refused(context, refusal)) ?? keptClaim(context) ?? lostVolume(context) ?? unbound(context);
   }
-  return RULES.reduce<Cause | undefined>((found, rule) => found ?? rule({ ...context, pod }), undefined);
+  return firstAnswer(RULES, { ...context, pod });
 }

@@ -1,14 +1,15 @@
 /** Faults of the node that a pod is on. The same pod works elsewhere. */
-import { podDeletion, provide, templateChange, templatePatch } from './advice';
+import { podDeletion, manualRemedy, templateChange, templatePatch } from './advice';
 import type { Cause, ExistingPod, Remedy } from './cause';
 import { CLUSTER, kubectl } from '../../advice/kubectl';
-import type { JsonObject } from '../../manifest/objects';
+import { same } from '../../manifest/compare';
+import { JsonObject } from '../../manifest/json';
+import { labelsOf, objectName } from '../../manifest/metadata';
 import { perObject } from '../../manifest/per-object';
-import { object, same } from '../../manifest/values';
-import { labelsOf, nameOf, specOf } from '../live/metadata';
+import { podSpec } from '../../manifest/workloads';
 import type { LiveObjects } from '../live/objects';
 import type { LiveContainer } from '../live/pod';
-import { containerIn, nodeNameOf, revisionOfPod } from '../live/pod';
+import { findContainer, nodeNameOf, revisionOfPod } from '../live/pod';
 import { isCordoned, isNodeDown, nodesReaching, volumesOfPod } from '../live/storage';
 import type { Workload } from '../live/workload';
 import { readyByRevision } from '../live/workload';
@@ -22,14 +23,14 @@ export function offTheNode(context: ExistingPod, repair: string): Remedy {
   const { pod, workload, name, claims, live } = context;
   const node = nodeNameOf(pod);
   const hasOther = nodesReaching(context).some(
-    (each) => nameOf(each) !== node && !isCordoned(each) && !isNodeDown(each),
+    (object) => objectName(object) !== node && !isCordoned(object) && !isNodeDown(object),
   );
   const knowsVolumes = volumesOfPod(context).length === claims.length;
   const keepsApart =
-    object(specOf(pod), 'affinity').podAntiAffinity !== undefined && live.ofKind('Node').length <= workload.pods.length;
+    podSpec(pod).affinity?.podAntiAffinity !== undefined && live.ofKind('Node').length <= workload.pods.length;
   const mayMove = hasOther && knowsVolumes && !keepsApart && ['StatefulSet', 'Deployment'].includes(workload.kind);
   if (!mayMove || workload.isSketch) {
-    return provide(`${repair} on ${node || 'its node'}; the kubelet retries by itself`);
+    return manualRemedy(`${repair} on ${node || 'its node'}; the kubelet retries by itself`);
   }
   const cordon = {
     commands: [kubectl(CLUSTER, ['cordon', node])],
@@ -75,7 +76,7 @@ export function architectureRemedy(context: ExistingPod, { name, image }: LiveCo
   const isMovable =
     working !== undefined && nodesReaching(context).some((node) => labelsOf(node)[ARCHITECTURE] === working);
   const built = `an image that is built for ${own ?? 'the node'}`;
-  const spec = specOf(context.pod);
+  const spec = podSpec(context.pod);
   return {
     remedy: templateChange(
       context.workload,
@@ -88,7 +89,7 @@ export function architectureRemedy(context: ExistingPod, { name, image }: LiveCo
         : { words: built },
     ),
     persistsIn: (template) =>
-      containerIn(template, name)?.image === image &&
+      findContainer(template, name)?.image === image &&
       same(template.nodeSelector, spec.nodeSelector) &&
       same(template.affinity, spec.affinity),
     ...(working === undefined && { prefersUndo: true }),

@@ -1,17 +1,20 @@
 /** Containers that run and are not ready, and containers that a probe kills. */
-import { containerPatch, lockOf, logOf, provide, templateChange, thenDelete } from './advice';
+import { containerPatch, manualUnlock, logStep, manualRemedy, templateChange, thenDelete } from './advice';
 import type { Cause, CauseRule, ExistingPod } from './cause';
 import { isLate, quoted } from './cause';
-import type { JsonObject } from '../../manifest/objects';
+import { AnyCondition, Container, PodSpec, Probe } from '../../manifest/api/types';
+import { same } from '../../manifest/compare';
+import { JsonObject } from '../../manifest/json';
+import { objectName } from '../../manifest/metadata';
 import { perObject } from '../../manifest/per-object';
-import { list, number, numberIf, object, objectIf, same, text } from '../../manifest/values';
+import { podSpec, setSpec } from '../../manifest/workloads';
 import { PATIENCE } from '../live/clock';
 import type { LiveEvent } from '../live/events';
 import { eventsOfNamespace } from '../live/events';
-import { conditionOf, createdAt, nameOf, ordinalIn, seconds, specOf, uidOf } from '../live/metadata';
+import { createdAt, ordinalIn, uidOf } from '../live/metadata';
 import type { LiveContainer } from '../live/pod';
 import {
-  containerIn,
+  findContainer,
   containerText,
   isConfiguredAlike,
   isReady,
@@ -19,18 +22,20 @@ import {
   podPhase,
   revisionOfPod,
 } from '../live/pod';
-import { durationText } from '../live/time';
+import { conditionOf } from '../live/status';
+import { durationText, secondsIn } from '../live/time';
 import type { Workload } from '../live/workload';
 import { readyByRevision } from '../live/workload';
+import { Evidence } from '../report';
 
 const PROBES = ['startupProbe', 'livenessProbe', 'readinessProbe'] as const;
 type ProbeName = (typeof PROBES)[number];
-const HANDLERS = ['httpGet', 'tcpSocket', 'grpc', 'exec'];
+const HANDLERS = ['httpGet', 'tcpSocket', 'grpc', 'exec'] as const;
 
 /** Seconds after the start of a container at which a probe that never succeeds has failed for good. */
-function budgetOf(probe: JsonObject): number {
-  const failures = numberIf(probe, 'failureThreshold') ?? 3;
-  return number(probe, 'initialDelaySeconds') + failures * (numberIf(probe, 'periodSeconds') ?? 10);
+function secondsUntilFailure(probe: Probe): number {
+  const failures = probe.failureThreshold ?? 3;
+  return (probe.initialDelaySeconds ?? 0) + failures * (probe.periodSeconds ?? 10);
 }
 
 const eventsOf = ({ events }: ExistingPod, { name }: LiveContainer): LiveEvent[] =>
@@ -39,7 +44,7 @@ const eventsOf = ({ events }: ExistingPod, { name }: LiveContainer): LiveEvent[]
 const failureOf = (events: readonly LiveEvent[], kinds: RegExp): LiveEvent | undefined =>
   events.find(({ reason, message }) => reason === 'Unhealthy' && kinds.test(message));
 
-const hasSameProbes = (own: JsonObject, other: JsonObject): boolean =>
+const hasSameProbes = (own: Container, other: Container): boolean =>
   PROBES.every((probe) => same(own[probe], other[probe])) && isConfiguredAlike(own, other);
 
 /** The probe asks a port that the container does not declare, and nothing listens there. */
@@ -49,24 +54,21 @@ function wrongPort(
   kind: ProbeName,
   failure?: LiveEvent,
 ): Cause | undefined {
-  const portOf = (probe: JsonObject) =>
-    HANDLERS.map((handler) => object(probe, handler).port).find(
-      (each) => typeof each === 'string' || typeof each === 'number',
-    );
-  const port = portOf(object(container.spec, kind));
-  const declared = list(container.spec, 'ports');
+  const portOf = ({ httpGet, tcpSocket, grpc }: Probe) => (httpGet ?? tcpSocket ?? grpc)?.port || undefined;
+  const port = portOf(container.spec[kind] ?? {});
+  const declared = container.spec.ports ?? [];
   const isDeclared = declared.some(({ containerPort, name }) => containerPort === port || name === port);
   const isRefused = /connection refused|strconv\.Atoi|port .* not found/.test(failure?.message ?? '');
   // Other containers of the pod share its ports, and an undeclared port works if the template ever did.
-  const isOthers = list(specOf(context.pod), 'containers').some((each) =>
-    list(each, 'ports').some(({ containerPort }) => containerPort === port),
+  const isOthers = podSpec(context.pod).containers.some((each) =>
+    (each.ports ?? []).some(({ containerPort }) => containerPort === port),
   );
   if (port === undefined || isDeclared || isOthers || declared.length === 0 || !isRefused) return undefined;
   if (hasReadyTwin(context)) return undefined;
-  const ports = declared.map((each) => number(each, 'containerPort')).join(', ');
-  const patch = PROBES.filter((each) => portOf(object(container.spec, each)) === port).map((each) => {
-    const handler = HANDLERS.find((name) => object(container.spec, each)[name] !== undefined)!;
-    return [each, { [handler]: { port: number(declared[0], 'containerPort') } }];
+  const ports = declared.map((each) => each.containerPort).join(', ');
+  const patch = PROBES.filter((probe) => portOf(container.spec[probe] ?? {}) === port).map((each) => {
+    const handler = HANDLERS.find((name) => (container.spec[each] ?? {})[name] !== undefined)!;
+    return [each, { [handler]: { port: declared[0]?.containerPort ?? 0 } }];
   });
   return {
     id: 'probe-port',
@@ -79,7 +81,7 @@ function wrongPort(
       cost: `assumes that ${container.name} listens on ${ports}`,
       container: container.name,
     }),
-    persistsIn: (template) => hasSameProbes(container.spec, containerIn(template, container.name) ?? container.spec),
+    persistsIn: (template) => hasSameProbes(container.spec, findContainer(template, container.name) ?? container.spec),
     prefersUndo: true,
   };
 }
@@ -107,7 +109,7 @@ function missingProgram(context: ExistingPod, container: LiveContainer, failure?
     evidence: [quoted(failure)],
     remedy: templateChange(context.workload, { words: `probes that do without ${program}, or an image that has it` }),
     persistsIn: (template) => {
-      const other = containerIn(template, container.name) ?? container.spec;
+      const other = findContainer(template, container.name) ?? container.spec;
       return other.image === container.spec.image && hasSameProbes(container.spec, other);
     },
     prefersUndo: true,
@@ -120,15 +122,14 @@ export const hasReadyTwin = ({ workload, pod }: ExistingPod): boolean =>
 
 /** An ordered set creates a pod only when those below it are ready. */
 function hasSuccessor({ workload, pod }: ExistingPod): boolean {
-  const isOrdered =
-    workload.kind === 'StatefulSet' && specOf(workload.object ?? {}).podManagementPolicy === 'OrderedReady';
+  const isOrdered = workload.kind === 'StatefulSet' && setSpec(workload.object).podManagementPolicy === 'OrderedReady';
   return isOrdered && uidOf(pod) !== '' && succeededPods(workload).has(pod);
 }
 
 /** The pods that are older than one with a higher ordinal. */
 const succeededPods = perObject(({ pods }: Workload): ReadonlySet<JsonObject> => {
   let newest = -Infinity;
-  const highestFirst = [...pods].sort((a, b) => ordinalIn(nameOf(b))! - ordinalIn(nameOf(a))!);
+  const highestFirst = [...pods].sort((a, b) => ordinalIn(objectName(b))! - ordinalIn(objectName(a))!);
   return new Set(
     highestFirst.filter((pod) => {
       newest = Math.max(newest, createdAt(pod) || -Infinity);
@@ -148,13 +149,13 @@ export function killedByProbe(context: ExistingPod, container: LiveContainer): C
   const failure = failureOf(events, /^(?:Liveness|Startup) probe/);
   const isStartup = /startup/i.test((kill ?? failure)?.message ?? (spec.startupProbe === undefined ? '' : 'startup'));
   const kind = isStartup ? 'startupProbe' : 'livenessProbe';
-  const probe = objectIf(spec, kind);
-  const budget = budgetOf(probe ?? {});
-  const lifetime = seconds(ended, 'finishedAt') - seconds(ended, 'startedAt');
-  const grace = numberIf(specOf(context.pod), 'terminationGracePeriodSeconds') ?? 30;
+  const probe = spec[kind];
+  const budget = secondsUntilFailure(probe ?? {});
+  const lifetime = secondsIn(ended.finishedAt) - secondsIn(ended.startedAt);
+  const grace = podSpec(context.pod).terminationGracePeriodSeconds ?? 30;
   const isAtStart = !(lifetime > budget + grace + 30) || /connection refused/.test(failure?.message ?? '');
   // Without events: it ended by SIGKILL or SIGTERM, just when the probe gave up.
-  const isSignalled = [137, 143].includes(number(ended, 'exitCode'));
+  const isSignalled = [137, 143].includes(ended.exitCode ?? 0);
   const fitsProbe = probe !== undefined && isSignalled && isAtStart && lifetime >= budget / 2;
   if (kill === undefined && !fitsProbe && !(failure !== undefined && isSignalled)) return undefined;
   const lacking = missingProgram(context, container, failure);
@@ -163,9 +164,9 @@ export function killedByProbe(context: ExistingPod, container: LiveContainer): C
     id: 'probe-kill',
     stage: 'start',
     evidence: [failure ?? [], kill ?? []].flat().map(quoted),
-    look: logOf(context, container, true),
-    persistsIn: (template: JsonObject) => {
-      const other = containerIn(template, name) ?? spec;
+    look: logStep(context, container, true),
+    persistsIn: (template: PodSpec) => {
+      const other = findContainer(template, name) ?? spec;
       return other.image === spec.image && hasSameProbes(spec, other) && same(other.resources, spec.resources);
     },
   } as const;
@@ -173,7 +174,7 @@ export function killedByProbe(context: ExistingPod, container: LiveContainer): C
     return {
       ...known,
       which: `whose ${containerText(container)} is killed by its ${kind}`,
-      remedy: provide(
+      remedy: manualRemedy(
         `what the log shows: ${name || 'the server'} hangs, or needs more time, which a startupProbe gives it`,
       ),
     };
@@ -204,16 +205,11 @@ export const readiness: CauseRule = (context) => {
   if (podPhase(pod) !== 'Running' || isReady(pod)) return undefined;
   const container = liveContainers(pod).find((each) => !each.isInit && !each.isReady);
   const condition = conditionOf(pod, 'Ready') ?? {};
-  const since = seconds(condition, 'lastTransitionTime') || (container?.runsSince ?? NaN);
-  const startup = objectIf(container?.spec ?? {}, 'startupProbe');
-  const delay = number(object(container?.spec ?? {}, 'readinessProbe'), 'initialDelaySeconds');
+  const since = secondsIn(condition.lastTransitionTime) || (container?.runsSince ?? NaN);
+  const startup = container?.spec.startupProbe;
+  const delay = container?.spec.readinessProbe?.initialDelaySeconds ?? 0;
   const failure = container && failureOf(eventsOf(context, container), /^(?:Readiness|Startup) probe/);
-  const evidence =
-    failure !== undefined
-      ? [quoted(failure)]
-      : condition.message === undefined
-        ? []
-        : [{ object: `Pod ${name}`, reason: text(condition, 'reason'), message: text(condition, 'message') }];
+  const evidence = failure ? [quoted(failure)] : conditionEvidence(name, condition);
   const known = { id: 'probe', stage: 'start', evidence } as const;
   if (container === undefined) return isLate(context, since) ? readinessGate(context, known) : undefined;
   const wasReady = (since > (container.runsSince ?? Infinity) + 1 && container.restarts === 0) || hasSuccessor(context);
@@ -226,17 +222,17 @@ export const readiness: CauseRule = (context) => {
     return failure && { ...known, id: 'young', which, why, movesUntil: since + delay };
   }
   if (closed !== undefined) return closed;
-  const look = logOf(context, container);
-  const allowedUntil = (container.runsSince ?? NaN) + budgetOf(startup ?? {});
+  const look = logStep(context, container);
+  const allowedUntil = (container.runsSince ?? NaN) + secondsUntilFailure(startup ?? {});
   if (startup !== undefined && !container.hasStarted && live.now < allowedUntil) {
     const why = `its startupProbe allows ${durationText(allowedUntil - live.now)} more`;
     return { ...known, which: 'which is still starting', why, look, movesUntil: allowedUntil };
   }
   const which = `whose ${containerText(container)} runs and ${wasReady ? 'is no longer' : 'does not become'} ready`;
-  const lock = lockOf(workload);
+  const lock = manualUnlock(workload);
   if (lock !== undefined) {
     const why = `when ${lock.event}, ${lock.effect}; deleting the pod does not help`;
-    return { ...known, id: 'locked', which, why, look, remedy: provide(lock.action) };
+    return { ...known, id: 'locked', which, why, look, remedy: manualRemedy(lock.action) };
   }
   const isOutside = wasReady || hasReadyTwin(context);
   const isClosed = !isOutside && /connection refused/.test(failure?.message ?? '');
@@ -250,7 +246,7 @@ export const readiness: CauseRule = (context) => {
     evidence: [...evidence, ...(stopped === undefined ? [] : [quoted(stopped)])],
     look,
     remedy: {
-      ...provide(
+      ...manualRemedy(
         [
           `what ${name} needs to become ready`,
           ...(stopped === undefined ? [] : [`${stopped.about.name} was scaled to 0 just before it failed`]),
@@ -262,10 +258,13 @@ export const readiness: CauseRule = (context) => {
       key: `probe ${container.name}`,
     },
     persistsIn: (template) =>
-      isOutside && hasSameProbes(container.spec, containerIn(template, container.name) ?? container.spec),
+      isOutside && hasSameProbes(container.spec, findContainer(template, container.name) ?? container.spec),
     ...(!isOutside && { prefersUndo: true }),
   };
 };
+
+const conditionEvidence = (pod: string, { reason = '', message }: AnyCondition): Evidence[] =>
+  message === undefined ? [] : [{ object: `Pod ${pod}`, reason, message }];
 
 /** A Deployment of the namespace that lost its last pod in the two minutes before this time. */
 const scaledDownAt = ({ live, workload }: ExistingPod, time: number): LiveEvent | undefined =>
@@ -275,14 +274,14 @@ const scaledDownAt = ({ live, workload }: ExistingPod, time: number): LiveEvent 
   );
 
 function readinessGate({ pod }: ExistingPod, known: Pick<Cause, 'id' | 'stage' | 'evidence'>): Cause {
-  const gates = list(specOf(pod), 'readinessGates')
-    .map((gate) => text(gate, 'conditionType'))
+  const gates = (podSpec(pod).readinessGates ?? [])
+    .map((gate) => gate.conditionType)
     .filter((type) => conditionOf(pod, type)?.status !== 'True');
   if (gates.length === 0) return { ...known, which: 'which runs and does not become ready', isUndecided: true };
   return {
     ...known,
     id: 'readiness-gate',
     which: `whose readiness gate ${gates.join(', ')} is not open`,
-    remedy: provide('the controller that sets this condition, such as that of a load balancer: see its log'),
+    remedy: manualRemedy('the controller that sets this condition, such as that of a load balancer: see its log'),
   };
 }

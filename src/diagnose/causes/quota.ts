@@ -2,12 +2,12 @@
 import { withRetry } from './advice';
 import type { Explained, PodContext } from './cause';
 import { patched } from '../../advice/kubectl';
-import type { JsonObject } from '../../manifest/objects';
+import { typed } from '../../manifest/api/typed';
+import { PodSpec } from '../../manifest/api/types';
 import type { Quantity } from '../../manifest/quantity';
 import { quantityOf, quantityText } from '../../manifest/quantity';
-import { list, number, numberIf, object } from '../../manifest/values';
-import { specOf, statusOf } from '../live/metadata';
-import { hasEnded, requestIn } from '../live/pod';
+import { claimTemplates, setSpec } from '../../manifest/workloads';
+import { hasEnded, NO_TEMPLATE, requestIn } from '../live/pod';
 
 /** quota/v1/resource_access.go and admission/plugin/resourcequota/controller.go:CheckRequest. */
 const EXCEEDED = /exceeded quota: ([^\s,]+), requested: (\S+), used: (\S+), limited: ([^\s;\]]+)/;
@@ -21,21 +21,21 @@ const amountsIn = (pairs: string): Map<string, Quantity> =>
   );
 
 /** The amount that a pod of this template counts. Undefined for resources that are not in its spec. */
-function amountIn(template: JsonObject, resource: string): bigint | undefined {
+function amountIn(template: PodSpec, resource: string): bigint | undefined {
   if (resource === 'pods' || resource === 'count/pods') return quantityOf(1).nanos;
   const [, field = 'requests', name] = /^(?:(requests|limits)\.)?(cpu|memory|ephemeral-storage)$/.exec(resource) ?? [];
   if (name === undefined) return undefined;
   return field === 'requests'
     ? requestIn(template, name)
-    : list(template, 'containers').reduce(
-        (sum, each) => sum + quantityOf(object(object(each, 'resources'), 'limits')[name] ?? 0).nanos,
+    : template.containers.reduce(
+        (sum, container) => sum + quantityOf((container.resources?.limits ?? {})[name] ?? 0).nanos,
         0n,
       );
 }
 
 /** The number of pods that the workload still has to create. A Deployment needs one more for an update. */
-function absentPods({ workload: { object: whole = {}, pods } }: PodContext): bigint {
-  const wanted = numberIf(specOf(whole), 'replicas') ?? number(statusOf(whole), 'desiredNumberScheduled');
+function absentPods({ workload: { object = {}, pods } }: PodContext): bigint {
+  const wanted = setSpec(object).replicas ?? typed(object, 'DaemonSet').status?.desiredNumberScheduled ?? 0;
   return BigInt(Math.max(1, Math.trunc(wanted) - pods.filter((pod) => !hasEnded(pod)).length));
 }
 
@@ -44,24 +44,24 @@ export function overQuota(context: PodContext, error: string): Explained | 'gone
   if (name === undefined) return undefined;
   const {
     live,
-    workload: { namespace, template = {}, object: whole = {} },
+    workload: { namespace, template = NO_TEMPLATE, object = {} },
   } = context;
   const [requested, used, limited] = amounts.map(amountsIn);
-  const quota = live.find('ResourceQuota', name, namespace) ?? {};
-  const hard = object(specOf(quota), 'hard');
+  const quota = typed(live.find('ResourceQuota', name, namespace), 'ResourceQuota');
+  const hard = quota.spec?.hard ?? {};
   const limitOf = (resource: string): Quantity =>
     hard[resource] === undefined ? (limited.get(resource) ?? quantityOf(0)) : quantityOf(hard[resource]);
   const usedOf = (resource: string): bigint =>
-    used.get(resource)?.nanos ?? quantityOf(object(statusOf(quota), 'used')[resource] ?? 0).nanos;
+    used.get(resource)?.nanos ?? quantityOf((quota.status?.used ?? {})[resource] ?? 0).nanos;
   const count = absentPods(context);
-  const lacking = (each: ReadonlyMap<string, bigint>): (readonly [string, bigint])[] =>
-    [...each]
+  const lacking = (map: ReadonlyMap<string, bigint>): (readonly [string, bigint])[] =>
+    [...map]
       .map(([resource, amount]) => [resource, usedOf(resource) + count * amount] as const)
       .filter(([resource, needed]) => needed > limitOf(resource).nanos);
   const reported = new Map([...requested].map(([resource, { nanos }]) => [resource, nanos]));
   if (lacking(reported).length === 0) return 'gone';
   // The quota's other limits are raised too, or the next refusal is about them.
-  const claims = quantityOf(list(specOf(whole), 'volumeClaimTemplates').length).nanos;
+  const claims = quantityOf(claimTemplates(object).length).nanos;
   const others = Object.keys(hard).map(
     (resource) =>
       [resource, resource === 'persistentvolumeclaims' ? claims : (amountIn(template, resource) ?? 0n)] as const,

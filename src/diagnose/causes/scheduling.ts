@@ -1,60 +1,61 @@
 /** Pods that cannot be scheduled: the scheduler's reasons, and the steps that remove them. */
-import { looking, provide, templateChange, thenDelete } from './advice';
+import { readOnlyStep, manualRemedy, templateChange, thenDelete } from './advice';
 import type { CauseRule, ExistingPod, Explained, Remedy } from './cause';
-import { isLate, quoted } from './cause';
+import { firstAnswer, isLate, quoted } from './cause';
 import { hasFreeVolume, pendingClaimsOf, unexplainedClaim, volumeText, withoutVolume } from './claims';
 import { candidatesOf, closedNodes, isOpenNow, isPlacedAlike } from './closed-nodes';
 import { tooFewNodes } from './database';
 import { otherUsers } from './volumes';
 import { kubectl, patched } from '../../advice/kubectl';
-import type { JsonObject } from '../../manifest/objects';
+import { PodSpec } from '../../manifest/api/types';
+import { JsonObject } from '../../manifest/json';
+import { objectName, sortedEntries } from '../../manifest/metadata';
 import { quantityOf, quantityText } from '../../manifest/quantity';
-import { list, object, pairs, text, texts } from '../../manifest/values';
+import { claimNames, containersInStartOrder, podSpec } from '../../manifest/workloads';
 import { eventsAbout } from '../live/events';
-import { conditionOf, controllerIn, nameOf, ownersOf, specOf, statusOf, uidOf } from '../live/metadata';
-import { allContainersIn, claimNamesIn, liveContainers, nodeNameOf, podPhase, requestIn, startOf } from '../live/pod';
-import { claimsOfPod, nodesReaching, reachOf, volumesOfPod } from '../live/storage';
+import { controllerIn, ownersOf, uidOf } from '../live/metadata';
+import { liveContainers, nodeNameOf, podPhase, requestIn, startOf } from '../live/pod';
+import { commonStatus, conditionOf, nodeStatus } from '../live/status';
+import { claimsOfPod, nodesReaching, nodeAffinityTerms, volumesOfPod } from '../live/storage';
 import type { Evidence } from '../report';
 
 /** Undefined if the reason does not apply. */
-type Answer = (context: ExistingPod, message: string) => Explained | undefined;
+type Explanation = (context: ExistingPod, message: string) => Explained | undefined;
 
 export const scheduling: CauseRule = (context) => {
   const { pod, name, events } = context;
   if (nodeNameOf(pod) !== '' || podPhase(pod) !== 'Pending' || liveContainers(pod).length > 0) return undefined;
   const known = { id: 'scheduling', stage: 'scheduling' } as const;
-  const gates = list(specOf(pod), 'schedulingGates')
-    .map((gate) => text(gate, 'name'))
-    .join(', ');
+  const gates = (podSpec(pod).schedulingGates ?? []).map((gate) => gate.name).join(', ');
   if (gates !== '') {
-    const remedy = provide('what the controller that set the gate waits for, such as room in a queue');
+    const remedy = manualRemedy('what the controller that set the gate waits for, such as room in a queue');
     return { ...known, which: `which the scheduling gate ${gates} holds back`, evidence: [], remedy };
   }
   const scheduled = conditionOf(pod, 'PodScheduled') ?? {};
   const event = events.find(({ reason }) => reason === 'FailedScheduling');
   const [reason, message] =
     scheduled.status === 'False' && scheduled.message !== undefined
-      ? [text(scheduled, 'reason'), text(scheduled, 'message')]
+      ? [scheduled.reason ?? '', scheduled.message ?? '']
       : [event?.reason ?? '', event?.message ?? ''];
   if (message === '') return isLate(context, startOf(pod)) ? { ...known, evidence: [], ...unseen(context) } : undefined;
   const reasons = withoutPreemption(message);
   const evidence = [{ object: `Pod ${name}`, reason, message: reasons }, ...preemption(context)];
   const scaleUp = events.find((each) => ['TriggeredScaleUp', 'Nominated'].includes(each.reason));
-  if (scaleUp !== undefined && !isLate(context, scaleUp.last, NEW_NODE)) {
+  if (scaleUp !== undefined && !isLate(context, scaleUp.last, NODE_PROVISION_SECONDS)) {
     const which = 'for which an autoscaler adds a node';
-    return { ...known, which, evidence: [quoted(scaleUp)], movesUntil: scaleUp.last + NEW_NODE };
+    return { ...known, which, evidence: [quoted(scaleUp)], movesUntil: scaleUp.last + NODE_PROVISION_SECONDS };
   }
   if (isOutdated(context, reasons)) return undefined;
-  const answer = ANSWERS.reduce<Explained | undefined>((found, each) => found ?? each(context, reasons), undefined);
+  const answer = firstAnswer(EXPLANATIONS, context, reasons);
   return {
     ...known,
     evidence,
-    ...(answer ?? { which: 'which cannot be scheduled', remedy: provide('a node that takes it') }),
+    ...(answer ?? { which: 'which cannot be scheduled', remedy: manualRemedy('a node that takes it') }),
   };
 };
 
 /** The cluster autoscaler gives up on a new node after 15 minutes (--max-node-provision-time). */
-const NEW_NODE = 900;
+const NODE_PROVISION_SECONDS = 900;
 
 /** Drops the part of the message about preemption, which users cannot act on. */
 const withoutPreemption = (message: string): string =>
@@ -86,14 +87,14 @@ function isOutdated(context: ExistingPod, message: string): boolean {
 const isStorage = ({ kind }: { readonly kind: string }): boolean => ['StorageClass', 'PersistentVolume'].includes(kind);
 
 function unseen({ pod, workload, name }: ExistingPod): Explained {
-  const scheduler = text(specOf(pod), 'schedulerName');
+  const scheduler = podSpec(pod).schedulerName ?? '';
   if (scheduler === '' || conditionOf(pod, 'PodScheduled') !== undefined) {
-    const look = looking(kubectl(workload, ['describe', 'pod', name]));
+    const look = readOnlyStep(kubectl(workload, ['describe', 'pod', name]));
     return { which: 'which is Pending', why: 'its events say why', isUndecided: true, look };
   }
   return {
     which: `which the scheduler ${scheduler} has not looked at`,
-    remedy: provide(`a running scheduler with the name ${scheduler}`),
+    remedy: manualRemedy(`a running scheduler with the name ${scheduler}`),
     persistsIn: (template) => template.schedulerName === scheduler,
   };
 }
@@ -107,7 +108,7 @@ function preemption({ live, workload: { namespace }, name }: ExistingPod): Evide
   return [{ ...quoted(event), message }];
 }
 
-const claimAnswer: Answer = (context, message) => {
+const claimAnswer: Explanation = (context, message) => {
   if (UNBOUND.test(message)) return unexplainedClaim(context);
   const lost = LOST.exec(message)?.[1];
   if (lost !== undefined) return { which: `whose claim has lost its volume ${lost}`, ...withoutVolume(lost) };
@@ -115,28 +116,32 @@ const claimAnswer: Answer = (context, message) => {
   if (claim === undefined) return undefined;
   return {
     which: `whose claim ${claim} ${state === 'not found' ? 'does not exist' : state}`,
-    remedy: provide(
+    remedy: manualRemedy(
       `the PersistentVolumeClaim ${claim}${state === 'not found' ? '' : ' again, when the old one is gone'}`,
     ),
-    persistsIn: (template) => claimNamesIn(template).includes(claim),
+    persistsIn: (template) => claimNames(template).includes(claim),
   };
 };
 
-const onePodOnly: Answer = (context, message) => {
+const onePodOnly: Explanation = (context, message) => {
   if (!/ReadWriteOncePod/.test(message)) return undefined;
   const [user] = otherUsers(context);
   if (user === undefined) {
-    return { which: 'whose ReadWriteOncePod claim another pod uses', remedy: provide('let that pod end') };
+    return { which: 'whose ReadWriteOncePod claim another pod uses', remedy: manualRemedy('let that pod end') };
   }
-  const claim = claimNamesIn(specOf(user)).find((each) => context.claims.includes(each));
-  return { which: `whose ReadWriteOncePod claim ${claim} the pod ${nameOf(user)} uses`, remedy: endOf(context, user) };
+  const claim = claimNames(podSpec(user)).find((each) => context.claims.includes(each));
+  return {
+    which: `whose ReadWriteOncePod claim ${claim} the pod ${objectName(user)} uses`,
+    remedy: endOf(context, user),
+  };
 };
 
 /** A controller would create its pod again, and race for the claim. */
 function endOf({ workload: { namespace } }: ExistingPod, user: JsonObject): Remedy {
-  const [name, owner] = [nameOf(user), controllerIn(ownersOf(user))];
+  const name = objectName(user);
+  const owner = controllerIn(ownersOf(user));
   if (owner !== undefined && owner.kind !== 'Job') {
-    return provide(`stop ${owner.kind} ${owner.name}, which runs ${name}`);
+    return manualRemedy(`stop ${owner.kind} ${owner.name}, which runs ${name}`);
   }
   const command =
     owner === undefined
@@ -146,7 +151,7 @@ function endOf({ workload: { namespace } }: ExistingPod, user: JsonObject): Reme
   return { steps: [{ first, commands: [command], cost: `stops ${name} before its work is done` }], changes: 'cause' };
 }
 
-const outOfReach: Answer = (context, message) => {
+const outOfReach: Explanation = (context, message) => {
   const isReported = /volume node affinity conflict|no available volume zone|PersistentVolume's node affinity/.test(
     message,
   );
@@ -157,40 +162,40 @@ const outOfReach: Answer = (context, message) => {
     ? nodesReaching(context).length === 0
     : !/Insufficient|unschedulable|Too many|taint(?! \{node-role)/.test(message);
   if (!isReported || !isOnly) return undefined;
-  const places = volumesOfPod(context)
-    .flatMap(reachOf)
-    .flatMap((term) => list(term, 'matchExpressions'))
-    .map((each) => `${text(each, 'key')}=${texts(each, 'values').join(',')}`);
+  const requirements = volumesOfPod(context)
+    .flatMap(nodeAffinityTerms)
+    .flatMap((term) => term.matchExpressions ?? [])
+    .map((requirement) => `${requirement.key}=${(requirement.values ?? []).join(',')}`);
   const of = context.claims.length === 0 ? '' : ` of ${context.claims.join(', ')}`;
   return {
     which: 'whose volume is in a zone or on a node where the pod cannot run',
     why: 'a volume does not move; deleting its claim would give the pod an empty one',
-    remedy: provide(`a node that reaches the volume${of}${places.length === 0 ? '' : ` (${places.join(', ')})`}`),
+    remedy: manualRemedy(
+      `a node that reaches the volume${of}${requirements.length === 0 ? '' : ` (${requirements.join(', ')})`}`,
+    ),
   };
 };
 
-const tooLittle: Answer = (context, message) => {
+const insufficientResources: Explanation = (context, message) => {
   const resources = [...message.matchAll(/Insufficient ([\w./-]*\w)/g)].map(([, resource]) => resource);
   if (resources.length === 0) return undefined;
-  const spec = specOf(context.pod);
-  const sizesOf = (resource: string): bigint[] =>
-    candidatesOf(context, message).flatMap((node) =>
-      statusOf(node).allocatable === undefined
-        ? []
-        : [quantityOf(object(statusOf(node), 'allocatable')[resource] ?? 0).nanos],
-    );
-  const exceeds = (template: JsonObject, resource: string): boolean =>
+  const spec = podSpec(context.pod);
+  const capacities = candidatesOf(context, message)
+    .map((node) => nodeStatus(node).allocatable)
+    .filter((amounts) => amounts !== undefined);
+  const sizesOf = (resource: string): bigint[] => capacities.map((amounts) => quantityOf(amounts[resource] ?? 0).nanos);
+  const exceeds = (template: PodSpec, resource: string): boolean =>
     sizesOf(resource).length > 0 && sizesOf(resource).every((size) => size < requestIn(template, resource));
   const resource = resources.find((each) => exceeds(spec, each)) ?? resources[0];
   const nanos = requestIn(spec, resource);
   const textOf = (amount: bigint): string =>
     quantityText({ nanos: amount, format: /memory|storage|hugepages/.test(resource) ? 'BinarySI' : 'DecimalSI' });
   const wanted = `${nanos === 0n ? 'more' : textOf(nanos)} ${resource}`;
-  const persistsIn = (template: JsonObject): boolean =>
+  const persistsIn = (template: PodSpec): boolean =>
     exceeds(template, resource) ||
     (requestIn(template, resource) >= nanos &&
       isPlacedAlike(template, spec) &&
-      text(template, 'priorityClassName') === text(spec, 'priorityClassName'));
+      (template.priorityClassName ?? '') === (spec.priorityClassName ?? ''));
   if (exceeds(spec, resource)) {
     const largest = textOf(sizesOf(resource).reduce((a, b) => (a > b ? a : b)));
     return {
@@ -205,56 +210,56 @@ const tooLittle: Answer = (context, message) => {
   return {
     which: `which ${isPreempted ? 'was preempted by a pod of higher priority, and ' : ''}finds no node with ${wanted} left`,
     ...(/taint(?! \{node-role)/.test(message) && { why: 'other nodes have a taint, which keeps them for other pods' }),
-    remedy: provide(`a node with ${wanted} left; or ${otherwise}${thenDelete(context)}`),
+    remedy: manualRemedy(`a node with ${wanted} left; or ${otherwise}${thenDelete(context)}`),
     persistsIn,
-    ...(allContainersIn(spec).length > 0 && !isPreempted && { prefersUndo: true }),
+    ...(containersInStartOrder(spec).length > 0 && !isPreempted && { prefersUndo: true }),
   };
 };
 
-const noVolume: Answer = (context, message) => {
+const noVolume: Explanation = (context, message) => {
   if (!NO_VOLUME.test(message)) return undefined;
   const [claim] = pendingClaimsOf(context);
   const released = context.live
     .ofKind('PersistentVolume')
-    .filter(({ raw }) => statusOf(raw).phase === 'Released')
+    .filter(({ raw }) => commonStatus(raw).phase === 'Released')
     .map(({ name }) => name);
   return {
-    which: `whose claim ${claim === undefined ? '' : `${nameOf(claim)} `}finds no free volume`,
+    which: `whose claim ${claim === undefined ? '' : `${objectName(claim)} `}finds no free volume`,
     ...(released.length > 0 && { why: `${released.join(', ')} is Released, but has the data of another claim` }),
-    remedy: provide(`${volumeText(claim ?? {})}, that is free and that a node reaches`),
+    remedy: manualRemedy(`${volumeText(claim ?? {})}, that is free and that a node reaches`),
   };
 };
 
 /** For reasons that lie in the template, and that another node removes as well. */
 const placement =
-  (reason: RegExp, which: string, node: (spec: JsonObject) => string, field: string): Answer =>
+  (reason: RegExp, which: string, node: (spec: PodSpec) => string, field: string): Explanation =>
   (context, message) =>
     reason.test(message)
       ? {
           which,
-          remedy: provide(`${node(specOf(context.pod))}; or change ${field}${thenDelete(context)}`),
-          persistsIn: (template) => isPlacedAlike(template, specOf(context.pod)),
+          remedy: manualRemedy(`${node(podSpec(context.pod))}; or change ${field}${thenDelete(context)}`),
+          persistsIn: (template) => isPlacedAlike(template, podSpec(context.pod)),
           prefersUndo: true,
         }
       : undefined;
 
-const selectorOf = (spec: JsonObject): string =>
-  pairs(spec, 'nodeSelector')
+const selectorOf = (spec: PodSpec): string =>
+  sortedEntries(spec.nodeSelector)
     .map(([key, value]) => `${key}=${value}`)
     .join(', ');
 
 const simple =
-  (reason: RegExp, which: string, missing: string): Answer =>
+  (reason: RegExp, which: string, missing: string): Explanation =>
   (_, message) =>
-    reason.test(message) ? { which, remedy: provide(missing) } : undefined;
+    reason.test(message) ? { which, remedy: manualRemedy(missing) } : undefined;
 
 /** The message counts nodes by reason. The reasons of nodes that the pod could otherwise use come first. */
-const ANSWERS: readonly Answer[] = [
+const EXPLANATIONS: readonly Explanation[] = [
   claimAnswer,
   onePodOnly,
   outOfReach,
   (context, message) => closedNodes(context, message, 'certain'),
-  tooLittle,
+  insufficientResources,
   simple(/Too many pods/, 'which finds no node with room for another pod', 'a node with room for another pod'),
   simple(/exceed max volume count/, 'which finds no node that can attach another volume', 'a node with fewer volumes'),
   simple(

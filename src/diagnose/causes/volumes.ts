@@ -1,20 +1,26 @@
 /** Scheduled pods that do not start because a volume or the network is missing. */
-import { absence, absentIn, referencesIn } from './absent';
-import { inWords, looking, provide, templateChange } from './advice';
+import { missingReferenceCause, parseMissingReference, requiredReferences } from './absent';
+import { inWords, readOnlyStep, manualRemedy, templateChange } from './advice';
 import type { Cause, CauseRule, ExistingPod, Explained, Remedy } from './cause';
 import { isLate, quoted } from './cause';
 import { outOfService } from './deletion';
 import { fullDisk, offTheNode } from './node-faults';
 import { CLUSTER, kubectl, patched } from '../../advice/kubectl';
+import { typed } from '../../manifest/api/typed';
+import { VolumeAttachment } from '../../manifest/api/types';
+import { volumeSpec } from '../../manifest/claims';
+import { same } from '../../manifest/compare';
 import { groupedBy } from '../../manifest/grouped';
-import type { JsonObject } from '../../manifest/objects';
+import { JsonObject } from '../../manifest/json';
+import { objectName } from '../../manifest/metadata';
 import { perObject } from '../../manifest/per-object';
-import { list, number, object, same, text } from '../../manifest/values';
+import { claimNames, podSpec, setSpec } from '../../manifest/workloads';
 import { PATIENCE } from '../live/clock';
 import type { LiveEvent } from '../live/events';
-import { isTerminating, nameOf, specOf, statusOf } from '../live/metadata';
+import { isTerminating } from '../live/metadata';
 import type { LiveObjects } from '../live/objects';
-import { claimNamesIn, hasEnded, liveContainers, nodeNameOf, podPhase, startOf } from '../live/pod';
+import { hasEnded, liveContainers, nodeNameOf, podPhase, startOf } from '../live/pod';
+import { nodeStatus } from '../live/status';
 import { claimsOfPod, isNodeDown, volumeNameOf } from '../live/storage';
 import { durationText } from '../live/time';
 
@@ -36,9 +42,9 @@ export const volumes: CauseRule = (context) => {
     ({ reason, last }) => FAILURES.includes(reason) && !(reason === 'FailedAttachVolume' && last <= attachedAt),
   );
   const event = failures.find(({ message }) => !ONLY_TIMEOUT.test(message));
-  const absent = event && absentIn(event.message, pod);
+  const absent = event && parseMissingReference(event.message, pod);
   // Mounting may take some time, except if the volume needs a Secret or ConfigMap that does not exist.
-  if (absent !== undefined) return absence(context, absent, [quoted(event!)]);
+  if (absent !== undefined) return missingReferenceCause(context, absent, [quoted(event!)]);
   const isYoung = !isLate(context, startOf(pod));
   if (isYoung && event === undefined) return undefined;
   const owners = events.find(({ reason }) => reason === 'VolumePermissionChangeInProgress');
@@ -68,7 +74,7 @@ const ownershipChange = ({ workload }: ExistingPod, event: LiveEvent): Cause => 
   why: 'deleting the pod makes it begin again',
   evidence: [quoted(event)],
   movesUntil: event.last + PATIENCE,
-  remedy: provide(
+  remedy: manualRemedy(
     `wait; for the next start, ${inWords(workload, 'set securityContext.fsGroupChangePolicy: OnRootMismatch')}`,
   ),
 });
@@ -87,13 +93,13 @@ const pulling = (event: LiveEvent): Cause => ({
 function withoutReason(context: ExistingPod, timeout: LiveEvent | undefined): Cause | undefined {
   const { pod, live, workload, name, claims } = context;
   if (nodeNameOf(pod) === '' && liveContainers(pod).length === 0) return undefined;
-  const security = object(specOf(pod), 'securityContext');
+  const security = podSpec(pod).securityContext ?? {};
   const changesOwners =
     claims.length > 0 && security.fsGroup !== undefined && security.fsGroupChangePolicy !== 'OnRootMismatch';
-  const mounted = referencesIn({ volumes: specOf(pod).volumes })
+  const mounted = requiredReferences({ containers: [], volumes: podSpec(pod).volumes })
     // Every pod mounts this one, and every namespace has it.
-    .filter((each) => !/^(?:kube-root|openshift-service)-ca\.crt$/.test(each.name))
-    .map((each) => `the ${each.kind} ${each.name}`);
+    .filter((reference) => !/^(?:kube-root|openshift-service)-ca\.crt$/.test(reference.name))
+    .map((reference) => `the ${reference.kind} ${reference.name}`);
   const suspects = [
     ...(timeout === undefined ? new Set(mounted) : []),
     ...(changesOwners ? ['a change of the owner of every file (fsGroup without OnRootMismatch)'] : []),
@@ -106,7 +112,7 @@ function withoutReason(context: ExistingPod, timeout: LiveEvent | undefined): Ca
     why: `no object gives a reason${suspects.length === 0 ? '' : `; it may wait for ${suspects.join(', or ')}`}`,
     evidence: timeout === undefined ? [] : [quoted(timeout)],
     isUndecided: true,
-    look: looking(kubectl(workload, ['describe', 'pod', name])),
+    look: readOnlyStep(kubectl(workload, ['describe', 'pod', name])),
   };
 }
 
@@ -131,24 +137,26 @@ function notMounted({ pod, workload }: ExistingPod, { message, reason }: LiveEve
   if (driver !== null) {
     return {
       which: `whose storage driver ${driver[1] ?? driver[2]} does not run on ${node}`,
-      remedy: provide(`the pod of that driver on ${node}: see whether its DaemonSet tolerates the node, and is ready`),
+      remedy: manualRemedy(
+        `the pod of that driver on ${node}: see whether its DaemonSet tolerates the node, and is ready`,
+      ),
     };
   }
   if (/hostPath type check failed/.test(message)) {
     return {
       which: `whose hostPath does not exist on ${node}`,
-      remedy: provide(`that path on ${node}; the kubelet retries by itself`),
+      remedy: manualRemedy(`that path on ${node}; the kubelet retries by itself`),
       persistsIn: (template) =>
-        list(specOf(pod), 'volumes').every(
+        (podSpec(pod).volumes ?? []).every(
           ({ hostPath }) =>
-            hostPath === undefined || list(template, 'volumes').some((other) => same(other.hostPath, hostPath)),
+            hostPath === undefined || (template.volumes ?? []).some((other) => same(other.hostPath, hostPath)),
         ),
     };
   }
   if (/fsck|bad superblock|structure needs cleaning/i.test(message)) {
     return {
       which: 'whose volume has a damaged file system',
-      remedy: provide('take a snapshot of the disk, then repair its file system by hand; do not delete the claim'),
+      remedy: manualRemedy('take a snapshot of the disk, then repair its file system by hand; do not delete the claim'),
     };
   }
   if (/references non-existent/.test(message)) {
@@ -157,7 +165,7 @@ function notMounted({ pod, workload }: ExistingPod, { message, reason }: LiveEve
   return {
     which: `whose volume is not ${reason === 'FailedAttachVolume' ? 'attached' : 'mounted'}`,
     why: 'Kubernetes retries, and starts the pod when this works',
-    remedy: provide('what the event asks for; the log of the storage driver has more'),
+    remedy: manualRemedy('what the event asks for; the log of the storage driver has more'),
   };
 }
 
@@ -168,7 +176,7 @@ const usersIn = perObject((live: LiveObjects) =>
       .ofKind('Pod')
       .filter(({ raw }) => nodeNameOf(raw) !== '' && !hasEnded(raw))
       .flatMap(({ raw, namespace }) =>
-        claimNamesIn(specOf(raw)).map((claim) => ({ pod: raw, key: `${namespace} ${claim}` })),
+        claimNames(podSpec(raw)).map((claim) => ({ pod: raw, key: `${namespace} ${claim}` })),
       ),
     ({ key }) => key,
   ),
@@ -179,7 +187,7 @@ export const otherUsers = ({ live, workload, name, claims }: ExistingPod): JsonO
   claims
     .flatMap((claim) => usersIn(live).get(`${workload.namespace} ${claim}`) ?? [])
     .map(({ pod }) => pod)
-    .filter((other) => nameOf(other) !== name);
+    .filter((other) => objectName(other) !== name);
 
 function attachedElsewhere(context: ExistingPod, { message }: LiveEvent): Explained {
   const { live, pod } = context;
@@ -192,24 +200,28 @@ function attachedElsewhere(context: ExistingPod, { message }: LiveEvent): Explai
     const remedy: Remedy = { steps: [outOfService(old!)], changes: 'cause' };
     return { ...known, why: `${old} is not ready, so it cannot release the volume`, remedy };
   }
-  const named = user === undefined ? /already used by pod\(s\) (\S+)/.exec(message)?.[1] : nameOf(user);
+  const named = user === undefined ? /already used by pod\(s\) (\S+)/.exec(message)?.[1] : objectName(user);
   if (named !== undefined) {
     return { ...known, why: `the pod ${named} uses it there`, remedy: releaseBy(context, named, user) };
   }
   if (attachment?.object === undefined) {
     return {
       ...known,
-      look: looking(kubectl(CLUSTER, ['get', 'volumeattachments'])),
-      remedy: provide(`the volume, once ${old ?? 'the other node'} has unmounted it and its VolumeAttachment is gone`),
+      look: readOnlyStep(kubectl(CLUSTER, ['get', 'volumeattachments'])),
+      remedy: manualRemedy(
+        `the volume, once ${old ?? 'the other node'} has unmounted it and its VolumeAttachment is gone`,
+      ),
     };
   }
-  const name = nameOf(attachment.object);
-  const error = text(object(statusOf(attachment.object), 'detachError'), 'message');
+  const name = objectName(attachment.object);
+  const error = attachment.object.status?.detachError?.message ?? '';
   return {
     ...known,
     why: `no pod uses it there, but the VolumeAttachment ${name} is left${node === undefined ? '' : `; ${old} itself is ready`}`,
     remedy: isTerminating(attachment.object)
-      ? provide(`a storage driver that can detach it${error === '' ? '' : ` (${error})`}: see the log of its attacher`)
+      ? manualRemedy(
+          `a storage driver that can detach it${error === '' ? '' : ` (${error})`}: see the log of its attacher`,
+        )
       : {
           steps: [
             {
@@ -226,12 +238,12 @@ function attachedElsewhere(context: ExistingPod, { message }: LiveEvent): Explai
 /** A Deployment keeps its old pod until the new one is ready, which needs the volume of the old one. */
 function releaseBy({ workload }: ExistingPod, name: string, user: JsonObject | undefined): Remedy {
   if (workload.kind !== 'Deployment' || user === undefined || !workload.pods.includes(user)) {
-    return provide(`let ${name} end, or stop its workload: the volume can be on one node only`);
+    return manualRemedy(`let ${name} end, or stop its workload: the volume can be on one node only`);
   }
-  if (number(specOf(workload.object ?? {}), 'replicas') > 1) {
-    return provide(inWords(workload, 'one replica, or a volume for each pod, as a StatefulSet makes them'));
+  if ((setSpec(workload.object).replicas ?? 0) > 1) {
+    return manualRemedy(inWords(workload, 'one replica, or a volume for each pod, as a StatefulSet makes them'));
   }
-  if (workload.operator !== undefined) return provide(inWords(workload, 'the strategy Recreate'));
+  if (workload.operator !== undefined) return manualRemedy(inWords(workload, 'the strategy Recreate'));
   const spec = { strategy: { type: 'Recreate', rollingUpdate: null } };
   const command = patched(workload, 'deployment', workload.name, { spec });
   return {
@@ -243,12 +255,13 @@ function releaseBy({ workload }: ExistingPod, name: string, user: JsonObject | u
 interface Attachment {
   readonly node: string;
   /** Absent if only the status of the node shows it. */
-  readonly object?: JsonObject;
+  readonly object?: VolumeAttachment;
 }
 
-const attachmentsIn = perObject((live: LiveObjects) =>
-  groupedBy(live.ofKind('VolumeAttachment'), ({ raw }) => text(object(specOf(raw), 'source'), 'persistentVolumeName')),
-);
+const attachmentsIn = perObject((live: LiveObjects) => {
+  const attachments = live.ofKind('VolumeAttachment').map(({ raw }) => typed(raw, 'VolumeAttachment'));
+  return groupedBy(attachments, ({ spec }) => spec?.source.persistentVolumeName ?? '');
+});
 
 /** The attachment of one of the pod's volumes to another node. */
 function attachmentOf(context: ExistingPod, reported: string | undefined): Attachment | undefined {
@@ -256,17 +269,16 @@ function attachmentOf(context: ExistingPod, reported: string | undefined): Attac
   const names = [...claimsOfPod(context).map(volumeNameOf), reported ?? ''].filter((name) => name !== '');
   const found = names
     .flatMap((name) => attachmentsIn(live).get(name) ?? [])
-    .find(({ raw }) => nodeNameOf(raw) !== nodeNameOf(pod))?.raw;
-  if (found !== undefined) return { node: nodeNameOf(found), object: found };
+    .find(({ spec }) => (spec?.nodeName ?? '') !== nodeNameOf(pod));
+  if (found !== undefined) return { node: found.spec?.nodeName ?? '', object: found };
   const ids = names
-    .map((name) => object(specOf(live.find('PersistentVolume', name) ?? {}), 'csi'))
-    .map((csi) => `kubernetes.io/csi/${text(csi, 'driver')}^${text(csi, 'volumeHandle')}`);
+    .map((name) => volumeSpec(live.find('PersistentVolume', name) ?? {}).csi)
+    .map((csi) => `kubernetes.io/csi/${csi?.driver ?? ''}^${csi?.volumeHandle ?? ''}`);
   const node = live
     .ofKind('Node')
     .find(
       ({ name, raw }) =>
-        name !== nodeNameOf(pod) &&
-        list(statusOf(raw), 'volumesAttached').some((each) => ids.includes(text(each, 'name'))),
+        name !== nodeNameOf(pod) && (nodeStatus(raw).volumesAttached ?? []).some((volume) => ids.includes(volume.name)),
     );
   return node && { node: node.name };
 }

@@ -1,10 +1,11 @@
 /** Objects that the input lacks: what `diagnose` assumes about them, and the command that prints them. */
 import { kubectl } from '../../advice/kubectl';
 import { groupedBy } from '../../manifest/grouped';
+import { claimNames, podSpec } from '../../manifest/workloads';
 import { LIVE_KINDS } from '../live/kinds';
-import { isTerminating, specOf, uidOf } from '../live/metadata';
+import { isTerminating, uidOf } from '../live/metadata';
 import type { LiveObjects } from '../live/objects';
-import { claimNamesIn, isReady, nodeNameOf, podPhase, revisionOfPod } from '../live/pod';
+import { isReady, nodeNameOf, podPhase, revisionOfPod } from '../live/pod';
 import type { Workload } from '../live/workload';
 import type { Findings, Missing, WorkloadDiagnosis } from '../report';
 
@@ -43,7 +44,7 @@ const NEEDED: readonly Needed[] = [
     assumed: 'every claim has its volume',
     matters: ({ workload }) =>
       workload.pods.some(
-        (pod) => podPhase(pod) === 'Pending' && nodeNameOf(pod) === '' && claimNamesIn(specOf(pod)).length > 0,
+        (pod) => podPhase(pod) === 'Pending' && nodeNameOf(pod) === '' && claimNames(podSpec(pod)).length > 0,
       ),
   },
   {
@@ -56,13 +57,13 @@ const NEEDED: readonly Needed[] = [
     kind: 'ControllerRevision',
     resource: 'controllerrevisions',
     assumed: 'the ready pods have the template before the last one',
-    matters: (each) => each.workload.kind !== 'Deployment' && hasTwoTemplates(each),
+    matters: (diagnosed) => diagnosed.workload.kind !== 'Deployment' && hasTwoTemplates(diagnosed),
   },
   {
     kind: 'ReplicaSet',
     resource: 'replicasets',
     assumed: 'the ready pods have the template before the last one',
-    matters: (each) => each.workload.kind === 'Deployment' && hasTwoTemplates(each),
+    matters: (diagnosed) => diagnosed.workload.kind === 'Deployment' && hasTwoTemplates(diagnosed),
   },
   {
     kind: 'Node',
@@ -87,7 +88,7 @@ const NEEDED: readonly Needed[] = [
 ];
 
 /** The command for all objects of a namespace. */
-export const everything = (namespace: string): string =>
+export const listAllCommand = (namespace: string): string =>
   kubectl({ namespace }, ['get', LIVE_KINDS.join(','), '-o', 'yaml']);
 
 /** One command for each namespace. Settled workloads need no more objects. */
@@ -96,7 +97,7 @@ export function missingFor(live: LiveObjects, diagnosed: readonly Diagnosed[]): 
   return [...groupedBy(open, ({ workload }) => workload.namespace)].flatMap(([namespace, here]) => {
     if (here.some(({ workload }) => workload.isSketch)) {
       const assumed = 'nothing else is wrong; tables and messages show neither specs nor volumes';
-      return [{ kinds: NEEDED.map(({ kind }) => kind), assumed, command: everything(namespace) }];
+      return [{ kinds: NEEDED.map(({ kind }) => kind), assumed, command: listAllCommand(namespace) }];
     }
     // A command that lists classes also lists claims, so there are none.
     const lacks = (kind: string): boolean =>
@@ -118,5 +119,5 @@ export function missingForText(live: LiveObjects, answers: readonly WorkloadDiag
   const open = answers.find(({ state }) => state === 'UNDECIDED');
   const isWhole = ['Pod', 'Event'].every((kind) => live.ofKind(kind).some(({ raw }) => uidOf(raw) !== ''));
   if (open === undefined || isWhole) return [];
-  return [{ kinds: ['Pod', 'Event'], assumed: 'the message is still true', command: everything(open.namespace) }];
+  return [{ kinds: ['Pod', 'Event'], assumed: 'the message is still true', command: listAllCommand(open.namespace) }];
 }

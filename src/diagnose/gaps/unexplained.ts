@@ -5,18 +5,23 @@
 import type { Diagnosed } from './missing';
 import { isAccountedFor } from './warnings';
 import { plural } from '../../base/format';
+import { typed } from '../../manifest/api/typed';
 import { classNameOf } from '../../manifest/claims';
 import type { Location } from '../../manifest/diagnostic';
 import { groupedBy } from '../../manifest/grouped';
-import type { JsonObject, WrittenObject } from '../../manifest/objects';
-import { list, object, text } from '../../manifest/values';
+import { JsonObject, objectOrEmpty } from '../../manifest/json';
+import { metadataOf, objectName } from '../../manifest/metadata';
+import { WrittenObject } from '../../manifest/objects';
+import { claimNames, claimTemplates, podSpec, setSpec } from '../../manifest/workloads';
 import { quoted } from '../causes/cause';
 import { PATIENCE } from '../live/clock';
 import type { Named } from '../live/events';
-import { eventOf, eventsAbout } from '../live/events';
-import { createdAt, isTerminating, metadataOf, nameOf, seconds, specOf, statusOf } from '../live/metadata';
+import { eventOf, eventsAbout, objectKey } from '../live/events';
+import { createdAt, isTerminating } from '../live/metadata';
 import type { LiveObjects } from '../live/objects';
-import { claimNamesIn, hasEnded, liveContainers, nodeNameOf, podPhase } from '../live/pod';
+import { hasEnded, liveContainers, nodeNameOf, podPhase } from '../live/pod';
+import { commonStatus, podStatus } from '../live/status';
+import { secondsIn } from '../live/time';
 import { ROLLING_KINDS, workloadOfEvent } from '../live/workload';
 import type { PastedLine } from '../messages';
 import { isTrouble } from '../messages/trouble';
@@ -27,8 +32,8 @@ interface Quotation extends Evidence {
   readonly where: Location;
 }
 
-const MOST_QUOTATIONS = 8;
-const LONGEST_QUOTATION = 500;
+const MAX_QUOTATIONS = 8;
+const MAX_QUOTATION_LENGTH = 500;
 
 /** @param shown the evidence that the answer has already */
 export function unexplained(
@@ -41,17 +46,17 @@ export function unexplained(
   const messages = new Set(shown.map(({ message }) => message));
   const answered = shown.filter(({ object: source }) => source === 'the input');
   const isShown = ({ message }: Quotation): boolean =>
-    message !== '' && (messages.has(message) || answered.some((each) => each.message.endsWith(message)));
+    message !== '' && (messages.has(message) || answered.some((evidence) => evidence.message.endsWith(message)));
   const all = [...warnings(live, isTroubled), ...statuses(live, diagnosed, isTroubled), ...troubleIn(lines)];
   const distinct = [
     ...groupedBy(
-      all.filter((each) => !isShown(each)),
+      all.filter((quotation) => !isShown(quotation)),
       keyOfQuotation,
     ).values(),
   ].map(([one]) => one);
   if (distinct.length === 0) return [];
   const count = distinct.length === 1 ? 'a warning or error' : `${distinct.length} warnings or errors`;
-  const more = distinct.length - MOST_QUOTATIONS;
+  const more = distinct.length - MAX_QUOTATIONS;
   return [
     {
       kind: '',
@@ -61,9 +66,9 @@ export function unexplained(
       state: 'UNDECIDED',
       what: `has ${count} that this diagnosis does not explain`,
       why: more > 0 ? [`the first ones follow, and it has ${plural(more, 'other')}`] : [],
-      evidence: distinct.slice(0, MOST_QUOTATIONS).map(({ where: _, message, ...rest }) => ({
+      evidence: distinct.slice(0, MAX_QUOTATIONS).map(({ where: _, message, ...rest }) => ({
         ...rest,
-        message: message.length > LONGEST_QUOTATION ? `${message.slice(0, LONGEST_QUOTATION)}...` : message,
+        message: message.length > MAX_QUOTATION_LENGTH ? `${message.slice(0, MAX_QUOTATION_LENGTH)}...` : message,
       })),
       steps: [],
     },
@@ -94,21 +99,20 @@ type IsTroubled = (about: Named) => boolean;
 
 /** Workloads that are stuck or undecided, with their pods and claims. Their diagnosis is no reassurance. */
 function troubledIn(diagnosed: readonly Diagnosed[]): IsTroubled {
-  const keyOf = ({ kind, namespace, name }: Named): string => `${kind} ${namespace} ${name}`;
   const keys = new Set(
     diagnosed
       .filter(({ found }) => TROUBLED.includes(found.state))
-      .flatMap(({ workload, workload: { namespace, pods, object: whole = {} } }) => [
+      .flatMap(({ workload, workload: { namespace, pods, object = {} } }) => [
         workload,
-        ...pods.map((pod) => ({ kind: 'Pod', namespace, name: nameOf(pod) })),
+        ...pods.map((pod) => ({ kind: 'Pod', namespace, name: objectName(pod) })),
         ...[
-          ...pods.flatMap((pod) => claimNamesIn(specOf(pod))),
-          ...list(specOf(whole), 'volumeClaimTemplates').map((template) => `${nameOf(template)}-${workload.name}-`),
+          ...pods.flatMap((pod) => claimNames(podSpec(pod))),
+          ...claimTemplates(object).map((template) => `${objectName(template)}-${workload.name}-`),
         ].map((name) => ({ kind: 'PersistentVolumeClaim', namespace, name })),
       ])
-      .map(keyOf),
+      .map(objectKey),
   );
-  return (about) => keys.has(keyOf(workloadOfEvent(about))) || keys.has(keyOf(about).replace(/\d+$/, ''));
+  return (about) => keys.has(objectKey(workloadOfEvent(about))) || keys.has(objectKey(about).replace(/\d+$/, ''));
 }
 
 const warnings = (live: LiveObjects, isTroubled: IsTroubled): Quotation[] =>
@@ -125,7 +129,7 @@ const AROUND_PODS = ['Node', 'VolumeAttachment', 'Namespace'];
 function statuses(live: LiveObjects, diagnosed: readonly Diagnosed[], isTroubled: IsTroubled): Quotation[] {
   const running = live.ofKind('Pod').filter(({ raw }) => !hasEnded(raw));
   const nodes = new Set(running.map(({ raw }) => nodeNameOf(raw)));
-  const isStopped = ({ workload }: Diagnosed): boolean => specOf(workload.object ?? {}).replicas === 0;
+  const isStopped = ({ workload }: Diagnosed): boolean => setSpec(workload.object).replicas === 0;
   const mayLackPods = running.length === 0 && (diagnosed.length === 0 || !diagnosed.every(isStopped));
   const mayBeUsed = (node: string): boolean => mayLackPods || nodes.has('') || nodes.has(node);
   const hasTrouble = diagnosed.some(({ found }) => TROUBLED.includes(found.state));
@@ -147,7 +151,8 @@ type Problem = Omit<Evidence, 'object'>;
 
 /** The controller replaces a pod that its kubelet has refused, but the next one may fare no better. */
 function refusalOf(pod: JsonObject): Problem | undefined {
-  const [reason, message] = [text(statusOf(pod), 'reason'), text(statusOf(pod), 'message')];
+  const reason = podStatus(pod).reason ?? '';
+  const message = podStatus(pod).message ?? '';
   const isRefused = podPhase(pod) === 'Failed' && !/^(?:|Evicted|Terminated|(?:Node)?Shutdown)$/.test(reason);
   return isRefused ? { reason, message } : undefined;
 }
@@ -159,11 +164,11 @@ const MANY_RESTARTS = 5;
 function restartsOf({ now, applied }: LiveObjects, pod: JsonObject): Problem | undefined {
   const { restarts } =
     liveContainers(pod).find(
-      (each) =>
-        each.isReady &&
-        !each.isInit &&
-        each.restarts >= MANY_RESTARTS &&
-        now - seconds(each.ended ?? {}, 'finishedAt') < PATIENCE,
+      (container) =>
+        container.isReady &&
+        !container.isInit &&
+        container.restarts >= MANY_RESTARTS &&
+        now - secondsIn(container.ended?.finishedAt) < PATIENCE,
     ) ?? {};
   return restarts === undefined || applied.length > 0
     ? undefined
@@ -172,16 +177,16 @@ function restartsOf({ now, applied }: LiveObjects, pod: JsonObject): Problem | u
 
 function claimProblem(live: LiveObjects, claim: WrittenObject): Problem | undefined {
   const { raw } = claim;
-  const phase = text(statusOf(raw), 'phase');
+  const phase = commonStatus(raw).phase ?? '';
   const isRecent = (time: number): boolean => live.now - time < PATIENCE;
   if (isTerminating(raw)) {
-    const isNew = isRecent(seconds(metadataOf(raw), 'deletionTimestamp'));
+    const isNew = isRecent(secondsIn(metadataOf(raw).deletionTimestamp));
     return isNew ? undefined : { reason: 'Terminating', message: '' };
   }
   if (phase !== 'Pending') return statusProblem(raw);
   const waitsForPod =
-    live.find('StorageClass', classNameOf(raw) ?? '')?.volumeBindingMode === 'WaitForFirstConsumer' ||
-    eventsAbout(live, claim)[0]?.reason === 'WaitForFirstConsumer';
+    typed(live.find('StorageClass', classNameOf(raw) ?? ''), 'StorageClass').volumeBindingMode ===
+      'WaitForFirstConsumer' || eventsAbout(live, claim)[0]?.reason === 'WaitForFirstConsumer';
   const maySoonBind = isRecent(createdAt(raw)) || live.applied.length > 0;
   return waitsForPod || maySoonBind ? undefined : { reason: phase, message: '' };
 }
@@ -190,20 +195,26 @@ function claimProblem(live: LiveObjects, claim: WrittenObject): Problem | undefi
 const GOOD = /^(?:Ready|Available|Healthy|Synced|Reconciled)$/;
 const BAD = /(?:Error|Failed|Failure|Degraded|Stalled|Pressure|Unavailable)$/;
 
-function statusProblem(whole: JsonObject): Problem | undefined {
-  const status = statusOf(whole);
-  const condition = list(status, 'conditions').find((each) =>
-    each.status === 'True' ? BAD.test(text(each, 'type')) : GOOD.test(text(each, 'type')),
+function statusProblem(object: JsonObject): Problem | undefined {
+  const status = commonStatus(object);
+  const condition = (status.conditions ?? []).find((each) =>
+    each.status === 'True' ? BAD.test(each.type ?? '') : GOOD.test(each.type ?? ''),
   );
   if (condition !== undefined) {
-    const message = text(condition, 'message') || text(condition, 'reason');
-    return { reason: `${text(condition, 'type')}=${text(condition, 'status')}`, message };
+    const message = condition.message || (condition.reason ?? '');
+    return { reason: `${condition.type ?? ''}=${condition.status ?? ''}`, message };
   }
-  const valueOf = (name: string): string =>
-    text(status, name) || text(object(status, name), 'status') || text(object(status, name), 'message');
-  const field = Object.keys(status)
+  // Custom resources have fields of their own, each with a word or a nested status.
+  const fields = objectOrEmpty(object.status);
+  const valueOf = (name: string): string => {
+    const value = fields[name];
+    if (typeof value === 'string') return value;
+    const nested = typed(value, 'AnyStatus');
+    return nested.status || (nested.message ?? '');
+  };
+  const field = Object.keys(fields)
     .filter((name) => /^(?:phase|state|status|health|\w*[eE]rror|\w+Status)$/.test(name))
     .find((name) => (/error$/i.test(name) ? valueOf(name) !== '' : isTrouble(valueOf(name))));
   if (field === undefined) return undefined;
-  return { reason: `status.${field}`, message: `${valueOf(field)} ${text(status, 'message')}`.trim() };
+  return { reason: `status.${field}`, message: `${valueOf(field)} ${status.message ?? ''}`.trim() };
 }

@@ -1,12 +1,12 @@
 /** Decides which warnings the diagnosis accounts for: it names their cause, or the objects show that they are over. */
-import { text } from '../../manifest/values';
 import { PATIENCE } from '../live/clock';
 import type { LiveEvent, Named } from '../live/events';
 import { UNNAMED_POD, eventsAbout } from '../live/events';
-import { conditionOf, seconds, statusOf, uidOf } from '../live/metadata';
+import { uidOf } from '../live/metadata';
 import type { LiveObjects } from '../live/objects';
 import { hasEnded, liveContainers, nodeNameOf } from '../live/pod';
 import { ownerByName } from '../live/sketches';
+import { commonStatus, readinessChangedAt } from '../live/status';
 import { workloadOfEvent } from '../live/workload';
 
 /** The event reports a success, a retry that follows at once, or something that stops no pod. */
@@ -49,10 +49,10 @@ export function isAccountedFor(live: LiveObjects, event: LiveEvent, isTroubled: 
   if (eventsAbout(live, about).some((each) => each.last > last && PROGRESS.includes(each.reason))) return true;
   if (about.kind === 'Pod') return isOverForPod(live, event);
   const owner = workloadOfEvent(about);
-  const whole = live.find(owner.kind, owner.name, owner.namespace);
-  if (whole === undefined) return hasStopped(live, event) && listsPods(live, about);
+  const object = live.find(owner.kind, owner.name, owner.namespace);
+  if (object === undefined) return hasStopped(live, event) && listsPods(live, about);
   // The status of a workload says whether it has its pods.
-  return about.kind !== 'PersistentVolumeClaim' || text(statusOf(whole), 'phase') === 'Bound';
+  return about.kind !== 'PersistentVolumeClaim' || commonStatus(object).phase === 'Bound';
 }
 
 /** A failure that lasts is reported again at least every five minutes (client-go, EventSourceObjectSpamFilter). */
@@ -71,7 +71,7 @@ function isOverForPod(live: LiveObjects, event: LiveEvent): boolean {
     return hasOwner || (hasStopped(live, event) && listsPods(live, about));
   }
   if ((uid !== '' && uidOf(pod) !== '' && uid !== uidOf(pod)) || hasEnded(pod)) return true;
-  if (hasStopped(live, event) || last <= seconds(conditionOf(pod, 'Ready') ?? {}, 'lastTransitionTime')) return true;
+  if (hasStopped(live, event) || last <= readinessChangedAt(pod)) return true;
   // The diagnosis has judged the readiness of the pod itself.
   if (/^(?:Readiness|Startup) probe/.test(message)) return true;
   if (reason === 'FailedScheduling' && nodeNameOf(pod) !== '') return true;

@@ -1,9 +1,9 @@
 /** The time at which the input was taken. No object states it, and it decides whether a pod is slow or stuck. */
-import { conditionOf, seconds } from './metadata';
+import { conditionOf } from './status';
 import { secondsIn } from './time';
-import type { Json, JsonObject } from '../../manifest/objects';
-import { isObject } from '../../manifest/objects';
-import { number } from '../../manifest/values';
+import { typed } from '../../manifest/api/typed';
+import { ObjectMeta } from '../../manifest/api/types';
+import { Json, JsonObject } from '../../manifest/json';
 
 /** An unfinished step counts as stuck after this many seconds. */
 export const PATIENCE = 300;
@@ -38,29 +38,32 @@ const TIMES = new Set([
 ]);
 
 /** The latest past time in an object, or 0. */
-export function latestIn(value: Json | undefined): number {
+export function latestTime(value: Json | undefined): number {
   if (typeof value !== 'object' || value === null) return 0;
-  const deleted = isObject(value)
-    ? seconds(value, 'deletionTimestamp') - number(value, 'deletionGracePeriodSeconds')
-    : 0;
-  return Object.entries(value).reduce(
-    (latest, [name, part]: [string, Json | undefined]) => {
-      const time = typeof part === 'string' && TIMES.has(name) ? secondsIn(part) : latestIn(part);
-      return time > latest ? time : latest;
-    },
-    isObject(value) && value.deletionGracePeriodSeconds !== undefined && deleted > 0 ? deleted : 0,
-  );
+  let latest = 0;
+  for (const [name, part] of Object.entries(value)) {
+    const time = typeof part === 'string' && TIMES.has(name) ? secondsIn(part) : latestTime(part);
+    if (time > latest) latest = time;
+    if (name === 'metadata') latest = Math.max(latest, deletionTime(typed(part, 'ObjectMeta')));
+  }
+  return latest;
+}
+
+/** When the deletion of an object was asked for, or 0. */
+function deletionTime({ deletionTimestamp, deletionGracePeriodSeconds }: ObjectMeta): number {
+  if (deletionGracePeriodSeconds === undefined) return 0;
+  return secondsIn(deletionTimestamp) - deletionGracePeriodSeconds || 0;
 }
 
 /** A kubelet reports at least every five minutes (nodeStatusReportFrequency), so a ready node dates the input. */
-function hasHeartbeat(whole: JsonObject): boolean {
-  const ready = whole.kind === 'Node' ? conditionOf(whole, 'Ready') : undefined;
-  return ready?.status === 'True' && Number.isFinite(seconds(ready, 'lastHeartbeatTime'));
+function hasHeartbeat(object: JsonObject): boolean {
+  const ready = object.kind === 'Node' ? conditionOf(object, 'Ready') : undefined;
+  return ready?.status === 'True' && Number.isFinite(secondsIn(ready.lastHeartbeatTime));
 }
 
 /** @param takenAt the time of the input, if its reader knows it */
 export function presentOf(objects: readonly JsonObject[], clock?: Clock, takenAt?: number): Present {
-  const latest = objects.reduce((most, each) => Math.max(most, latestIn(each)), takenAt ?? 0);
+  const latest = objects.reduce((most, object) => Math.max(most, latestTime(object)), takenAt ?? 0);
   const byInput = { now: latest, atMost: latest };
   if (clock === undefined || takenAt !== undefined) return byInput;
   const now = Math.max(latest, clock.now);

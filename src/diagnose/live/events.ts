@@ -1,11 +1,12 @@
 /** The events about an object, as `kubectl get events -o yaml` has them, of either API group. */
-import { metadataOf, uidOf } from './metadata';
+import { uidOf } from './metadata';
 import type { LiveObjects } from './objects';
 import { secondsIn } from './time';
+import { typed } from '../../manifest/api/typed';
 import { groupedBy } from '../../manifest/grouped';
-import type { JsonObject, WrittenObject } from '../../manifest/objects';
+import { JsonObject } from '../../manifest/json';
+import { WrittenObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
-import { object, text } from '../../manifest/values';
 
 /** Names an object. */
 export interface Named {
@@ -34,28 +35,29 @@ export interface LiveEvent {
 const CONTAINER_IN_MESSAGE = /failed container[ =]([a-z\d-]+) |^Container ([a-z\d-]+) failed \w+ probe/;
 
 export function eventOf({ raw, namespace }: WrittenObject): LiveEvent {
-  const regarding = object(raw, raw.involvedObject === undefined ? 'regarding' : 'involvedObject');
+  const event = typed(raw, 'Event');
+  const regarding = event.involvedObject ?? event.regarding ?? {};
   const times = [
-    text(raw, 'lastTimestamp'),
-    text(object(raw, 'series'), 'lastObservedTime'),
-    text(raw, 'deprecatedLastTimestamp'),
-    text(raw, 'eventTime'),
-    text(metadataOf(raw), 'creationTimestamp'),
+    event.lastTimestamp,
+    event.series?.lastObservedTime,
+    event.deprecatedLastTimestamp,
+    event.eventTime,
+    event.metadata?.creationTimestamp,
   ];
-  const message = text(raw, 'message') || text(raw, 'note');
+  const message = event.message || (event.note ?? '');
   const [, restarted, killed] = CONTAINER_IN_MESSAGE.exec(message) ?? [];
   return {
-    isWarning: text(raw, 'type') === 'Warning',
-    reason: text(raw, 'reason'),
+    isWarning: event.type === 'Warning',
+    reason: event.reason ?? '',
     message,
-    about: { kind: text(regarding, 'kind'), name: text(regarding, 'name'), namespace },
-    uid: text(regarding, 'uid'),
-    container: /\{(.+)\}$/.exec(text(regarding, 'fieldPath'))?.[1] ?? restarted ?? killed ?? '',
+    about: { kind: regarding.kind ?? '', name: regarding.name ?? '', namespace },
+    uid: regarding.uid ?? '',
+    container: /\{(.+)\}$/.exec(regarding.fieldPath ?? '')?.[1] ?? restarted ?? killed ?? '',
     last: Math.max(0, ...times.map(secondsIn).filter(Number.isFinite)),
   };
 }
 
-const keyOf = ({ kind, namespace, name }: Named): string => `${kind} ${namespace} ${name}`;
+export const objectKey = ({ kind, namespace, name }: Named): string => `${kind} ${namespace} ${name}`;
 
 const latestFirst = perObject((live: LiveObjects) =>
   live
@@ -63,7 +65,7 @@ const latestFirst = perObject((live: LiveObjects) =>
     .map(eventOf)
     .sort((a, b) => b.last - a.last),
 );
-const eventsIn = perObject((live: LiveObjects) => groupedBy(latestFirst(live), ({ about }) => keyOf(about)));
+const eventsIn = perObject((live: LiveObjects) => groupedBy(latestFirst(live), ({ about }) => objectKey(about)));
 const eventsByNamespace = perObject((live: LiveObjects) =>
   groupedBy(latestFirst(live), ({ about }) => about.namespace),
 );
@@ -71,11 +73,11 @@ const eventsByNamespace = perObject((live: LiveObjects) =>
 /**
  * The latest event first.
  *
- * @param whole the object, whose uid excludes events about an earlier object of the same name
+ * @param object the object, whose uid excludes events about an earlier object of the same name
  */
-export function eventsAbout(live: LiveObjects, about: Named, whole?: JsonObject): LiveEvent[] {
-  const uid = whole === undefined ? '' : uidOf(whole);
-  return (eventsIn(live).get(keyOf(about)) ?? []).filter(
+export function eventsAbout(live: LiveObjects, about: Named, object?: JsonObject): LiveEvent[] {
+  const uid = object === undefined ? '' : uidOf(object);
+  return (eventsIn(live).get(objectKey(about)) ?? []).filter(
     (event) => uid === '' || event.uid === '' || event.uid === uid,
   );
 }

@@ -1,23 +1,16 @@
 /** The earlier templates of a workload, from its ControllerRevisions or ReplicaSets, or else from its pods. */
-import {
-  REVISION_LABEL,
-  annotationsOf,
-  controllerIn,
-  createdAt,
-  labelsOf,
-  nameOf,
-  ownersOf,
-  refersTo,
-  specOf,
-  statusOf,
-} from './metadata';
+import { REVISION_LABEL, controllerIn, createdAt, ownersOf, refersTo } from './metadata';
 import type { LiveObjects } from './objects';
 import { revisionOfPod } from './pod';
+import { setStatus } from './status';
 import type { Workload } from './workload';
 import { readyByRevision } from './workload';
-import type { JsonObject } from '../../manifest/objects';
+import { typed } from '../../manifest/api/typed';
+import { PodSpec } from '../../manifest/api/types';
+import { JsonObject } from '../../manifest/json';
+import { annotationsOf, labelsOf, objectName } from '../../manifest/metadata';
 import { perObject } from '../../manifest/per-object';
-import { number, object, text } from '../../manifest/values';
+import { podSpec } from '../../manifest/workloads';
 import type { ExistingPod } from '../causes/cause';
 
 export interface Revision {
@@ -26,27 +19,29 @@ export interface Revision {
   /** As for `kubectl rollout undo --to-revision`. */
   readonly number: number;
   /** The spec of its pods. */
-  readonly template: JsonObject;
+  readonly template: PodSpec;
   readonly object: JsonObject;
 }
 
 /** The latest first. */
-export function revisionsOf(live: LiveObjects, { kind, name, namespace, object: whole }: Workload): Revision[] {
+export function revisionsOf(live: LiveObjects, { kind, name, namespace, object }: Workload): Revision[] {
   const isOurs = (raw: JsonObject): boolean => {
     const controller = controllerIn(ownersOf(raw));
     if (controller === undefined) {
-      return labelsOf(raw)[REVISION_LABEL] !== undefined && nameOf(raw).startsWith(`${name}-`);
+      return labelsOf(raw)[REVISION_LABEL] !== undefined && objectName(raw).startsWith(`${name}-`);
     }
-    return refersTo(controller, whole ?? { kind, metadata: { name } });
+    return refersTo(controller, object ?? { kind, metadata: { name } });
   };
   return live
     .ofKind(kind === 'Deployment' ? 'ReplicaSet' : 'ControllerRevision', namespace)
     .map(({ raw }) => raw)
     .filter(isOurs)
     .map((raw) => ({
-      name: kind === 'StatefulSet' ? nameOf(raw) : revisionOfPod(raw),
-      number: number(raw, 'revision') || Number(text(annotationsOf(raw), 'deployment.kubernetes.io/revision')),
-      template: specOf(object(specOf(kind === 'Deployment' ? raw : object(raw, 'data')), 'template')),
+      name: kind === 'StatefulSet' ? objectName(raw) : revisionOfPod(raw),
+      number:
+        typed(raw, 'ControllerRevision').revision ||
+        Number(annotationsOf(raw)['deployment.kubernetes.io/revision'] ?? ''),
+      template: podSpec(kind === 'Deployment' ? raw : typed(raw, 'ControllerRevision').data),
       object: raw,
     }))
     .sort((a, b) => b.number - a.number);
@@ -61,14 +56,14 @@ const oldestReadyPods = perObject((workload: Workload): JsonObject[] =>
  * The template that ran before that of this pod: that of an older pod that is ready, or else the last one that the
  * workload rolled out. A template in between may never have started.
  */
-export function templateBefore({ live, workload, pod }: ExistingPod): JsonObject | undefined {
+export function templateBefore({ live, workload, pod }: ExistingPod): PodSpec | undefined {
   const own = revisionOfPod(pod);
   const older = oldestReadyPods(workload).find(
-    (each) => revisionOfPod(each) !== own && !(createdAt(each) > createdAt(pod)),
+    (object) => revisionOfPod(object) !== own && !(createdAt(object) > createdAt(pod)),
   );
-  if (older !== undefined) return specOf(older);
+  if (older !== undefined) return podSpec(older);
   const revisions = revisionsOf(live, workload);
   if (workload.kind !== 'StatefulSet') return revisions[0]?.name === own ? revisions[1]?.template : undefined;
-  const current = statusOf(workload.object ?? {}).currentRevision;
+  const current = setStatus(workload.object).currentRevision;
   return revisions.find(({ name }) => name === current && name !== own)?.template;
 }

@@ -2,31 +2,24 @@
  * Reads the fields of live objects that the StatefulSet controller looks at. Recordings of real clusters are read by
  * the same functions (conformance/rollout-objects.ts), so they test them too.
  */
+import { conditionOf, podStatus, setStatus } from './status';
 import { secondsIn } from './time';
 import * as f from '../../cluster/fields';
-import type { JsonObject } from '../../manifest/objects';
-import { flag, list, number, object, pairs, text, textIf } from '../../manifest/values';
+import { typed } from '../../manifest/api/typed';
+import { JsonObject } from '../../manifest/json';
+import { labelsOf, metadataOf, objectName, sortedEntries } from '../../manifest/metadata';
+import { claimNames, claimTemplates } from '../../manifest/workloads';
 
 export const REVISION_LABEL = 'controller-revision-hash';
 const POD_NAME_LABEL = 'statefulset.kubernetes.io/pod-name';
 const POD_INDEX_LABEL = 'apps.kubernetes.io/pod-index';
 
-export const metadataOf = (whole: JsonObject): JsonObject => object(whole, 'metadata');
-export const nameOf = (whole: JsonObject): string => text(metadataOf(whole), 'name');
-export const labelsOf = (whole: JsonObject): Record<string, string> =>
-  Object.fromEntries(pairs(metadataOf(whole), 'labels'));
-export const annotationsOf = (whole: JsonObject): JsonObject => object(metadataOf(whole), 'annotations');
 /** Empty for objects that were described, or pasted without it. */
-export const uidOf = (whole: JsonObject): string => text(metadataOf(whole), 'uid');
-export const specOf = (whole: JsonObject): JsonObject => object(whole, 'spec');
-export const statusOf = (whole: JsonObject): JsonObject => object(whole, 'status');
-export const isTerminating = (whole: JsonObject): boolean => metadataOf(whole).deletionTimestamp !== undefined;
-export const conditionOf = (whole: JsonObject, kind: string): JsonObject | undefined =>
-  list(object(whole, 'status'), 'conditions').find(({ type }) => type === kind);
-/** Seconds since the epoch, or NaN. */
-export const seconds = (whole: JsonObject, field: string): number => secondsIn(text(whole, field));
+export const uidOf = (object: JsonObject): string => metadataOf(object).uid ?? '';
 
-export const createdAt = (whole: JsonObject): number => seconds(metadataOf(whole), 'creationTimestamp');
+export const isTerminating = (object: JsonObject): boolean => metadataOf(object).deletionTimestamp !== undefined;
+
+export const createdAt = (object: JsonObject): number => secondsIn(metadataOf(object).creationTimestamp);
 
 export interface Owner {
   readonly apiVersion: string;
@@ -37,14 +30,14 @@ export interface Owner {
   readonly blocksDeletion: boolean;
 }
 
-export const ownersOf = (whole: JsonObject): Owner[] =>
-  list(metadataOf(whole), 'ownerReferences').map((reference) => ({
-    apiVersion: text(reference, 'apiVersion'),
-    kind: text(reference, 'kind'),
-    name: text(reference, 'name'),
-    uid: text(reference, 'uid'),
-    isController: flag(reference, 'controller'),
-    blocksDeletion: flag(reference, 'blockOwnerDeletion'),
+export const ownersOf = (object: JsonObject): Owner[] =>
+  (metadataOf(object).ownerReferences ?? []).map((reference) => ({
+    apiVersion: reference.apiVersion,
+    kind: reference.kind,
+    name: reference.name,
+    uid: reference.uid,
+    isController: reference.controller ?? false,
+    blocksDeletion: reference.blockOwnerDeletion ?? false,
   }));
 
 /** The owner that manages the object. */
@@ -52,8 +45,8 @@ export const controllerIn = (owners: readonly Owner[]): Owner | undefined =>
   owners.find(({ isController }) => isController);
 
 /** Whether a reference means this object. Uids are compared only if both have one. */
-export const refersTo = ({ kind, name, uid }: Owner, whole: JsonObject): boolean =>
-  uid !== '' && uidOf(whole) !== '' ? uid === uidOf(whole) : kind === whole.kind && name === nameOf(whole);
+export const refersTo = ({ kind, name, uid }: Owner, object: JsonObject): boolean =>
+  uid !== '' && uidOf(object) !== '' ? uid === uidOf(object) : kind === object.kind && name === objectName(object);
 
 export interface LivePod {
   readonly name: string;
@@ -74,32 +67,30 @@ export interface LivePod {
   readonly owners: readonly Owner[];
 }
 
-export function livePod(whole: JsonObject): LivePod {
+export function livePod(pod: JsonObject): LivePod {
   const {
     [REVISION_LABEL]: revision,
     [POD_NAME_LABEL]: podName,
     [POD_INDEX_LABEL]: _index,
     ...labels
-  } = labelsOf(whole);
-  const ready = conditionOf(whole, 'Ready');
-  const spec = object(whole, 'spec');
-  const node = text(spec, 'nodeName');
-  const claims = list(spec, 'volumes').flatMap(
-    (volume) => textIf(object(volume, 'persistentVolumeClaim'), 'claimName') ?? [],
-  );
+  } = Object.fromEntries(sortedEntries(labelsOf(pod)));
+  const ready = conditionOf(pod, 'Ready');
+  const spec = typed(pod.spec, 'PodSpec');
+  const node = spec.nodeName ?? '';
+  const claims = claimNames(spec);
   return {
-    name: nameOf(whole),
-    uid: uidOf(whole),
-    phase: text(object(whole, 'status'), 'phase'),
+    name: objectName(pod),
+    uid: uidOf(pod),
+    phase: podStatus(pod).phase ?? '',
     isReady: ready?.status === 'True',
-    ...(ready && { readySince: seconds(ready, 'lastTransitionTime') }),
-    isTerminating: isTerminating(whole),
+    ...(ready && { readySince: secondsIn(ready.lastTransitionTime) }),
+    isTerminating: isTerminating(pod),
     ...(node !== '' && { node }),
     ...(revision !== undefined && { revision }),
     ...(podName !== undefined && { podName }),
     claims: claims.sort(),
     labels,
-    owners: ownersOf(whole),
+    owners: ownersOf(pod),
   };
 }
 
@@ -118,7 +109,7 @@ export const phaseOf = (phase: string, hasNode: boolean): number =>
 
 /** The names of the claim templates, without repetitions. */
 export const claimTemplatesOf = (set: JsonObject): string[] => [
-  ...new Set(list(object(set, 'spec'), 'volumeClaimTemplates').map((template) => nameOf(template))),
+  ...new Set(claimTemplates(set).map((template) => objectName(template))),
 ];
 
 /** The status of a set, which its controller writes. */
@@ -135,17 +126,17 @@ export interface LiveStatus {
 }
 
 export function liveStatus(set: JsonObject): LiveStatus {
-  const status = object(set, 'status');
+  const status = setStatus(set);
   return {
-    replicas: number(status, 'replicas'),
-    ready: number(status, 'readyReplicas'),
-    available: number(status, 'availableReplicas'),
-    current: number(status, 'currentReplicas'),
-    updated: number(status, 'updatedReplicas'),
-    currentRevision: text(status, 'currentRevision'),
-    updateRevision: text(status, 'updateRevision'),
-    ...(status.collisionCount !== undefined && { collisions: number(status, 'collisionCount') }),
-    observedGeneration: number(status, 'observedGeneration'),
+    replicas: status.replicas ?? 0,
+    ready: status.readyReplicas ?? 0,
+    available: status.availableReplicas ?? 0,
+    current: status.currentReplicas ?? 0,
+    updated: status.updatedReplicas ?? 0,
+    currentRevision: status.currentRevision ?? '',
+    updateRevision: status.updateRevision ?? '',
+    ...(status.collisionCount !== undefined && { collisions: status.collisionCount }),
+    observedGeneration: status.observedGeneration ?? 0,
   };
 }
 

@@ -2,7 +2,8 @@
 import type { Clock, Present } from './clock';
 import { presentOf } from './clock';
 import { groupedBy } from '../../manifest/grouped';
-import type { JsonObject, Manifests, WrittenManifests, WrittenObject } from '../../manifest/objects';
+import { JsonObject } from '../../manifest/json';
+import { Manifests, WrittenManifests, WrittenObject } from '../../manifest/objects';
 import { isOwn } from '../../manifest/registered';
 
 export interface LiveObjects extends Present {
@@ -29,10 +30,10 @@ export interface Circumstances {
 }
 
 export function liveObjectsOf(
-  written: WrittenManifests,
+  input: WrittenManifests,
   { clock, takenAt, applied = [] }: Circumstances = {},
 ): LiveObjects {
-  const manifests = asAdmitted({ ...written, others: written.others.filter(isOwn) });
+  const manifests = asAdmitted({ ...input, others: input.others.filter(isOwn) });
   const all: readonly WrittenObject[] = Object.values(manifests).flat();
   const byKind = groupedBy(all, ({ kind }) => kind);
   const byNamespace = groupedBy(all, ({ kind, namespace }) => `${kind} ${namespace}`);
@@ -44,22 +45,22 @@ export function liveObjectsOf(
       takenAt,
     ),
     manifests,
-    custom: written.others.filter((each) => !isOwn(each)),
+    custom: input.others.filter((other) => !isOwn(other)),
     ofKind: (kind, namespace) =>
       (namespace === undefined ? byKind.get(kind) : byNamespace.get(`${kind} ${namespace}`)) ?? [],
     find: (kind, name, namespace) =>
-      byName.get(`${kind} ${name}`)?.find((each) => namespace === undefined || each.namespace === namespace)?.raw,
+      byName.get(`${kind} ${name}`)?.find((object) => namespace === undefined || object.namespace === namespace)?.raw,
     applied,
   };
 }
 
 /** Live objects have the API server's defaults already, so they are not admitted again. */
-function asAdmitted(written: WrittenManifests): Manifests {
+function asAdmitted(input: WrittenManifests): Manifests {
   const kept = (each: WrittenObject) => ({ ...each, object: each.raw, warnings: [] });
-  const lists = Object.entries(written).map(([name, all]) => [name, name === 'others' ? all : all.map(kept)]);
+  const lists = Object.entries(input).map(([name, all]) => [name, name === 'others' ? all : all.map(kept)]);
   return Object.fromEntries(lists);
 }
 
 /** Whether `--then` has created or changed this object. */
 export const isApplied = ({ applied }: LiveObjects, kind: string, name: string): boolean =>
-  applied.some((each) => each.kind === kind && each.name === name);
+  applied.some((object) => object.kind === kind && object.name === name);

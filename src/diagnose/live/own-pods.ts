@@ -1,10 +1,13 @@
 /** Recognizes the pods that a `StatefulDatabase` has brought. */
-import { annotationsOf, createdAt, labelsOf, seconds } from './metadata';
+import { createdAt } from './metadata';
 import type { LiveObjects } from './objects';
 import { hasEnded, liveContainers, podPhase } from './pod';
+import { secondsIn } from './time';
 import type { Workload } from './workload';
 import { ENGINE_ANNOTATION, SCRIPTS_ANNOTATION } from '../../manifest/annotations';
-import type { JsonObject } from '../../manifest/objects';
+import { ContainerStateTerminated } from '../../manifest/api/types';
+import { JsonObject } from '../../manifest/json';
+import { annotationsOf, labelsOf } from '../../manifest/metadata';
 
 /** The name of the database, if the object is one of its Deployments or Jobs with this role, or a pod of that. */
 export function databaseOfTask(raw: JsonObject, role = labelsOf(raw)['app.kubernetes.io/name']): string | undefined {
@@ -24,8 +27,8 @@ export const isOwnWorkload = (workload: Workload): boolean =>
 const MARGIN = 30;
 
 /** Whether an attempt that began at this time has got past the point at which the one before has failed. */
-export function hasOutlasted({ now }: LiveObjects, since: number, failed: JsonObject): boolean {
-  return now - since > seconds(failed, 'finishedAt') - seconds(failed, 'startedAt') + MARGIN;
+export function hasOutlasted({ now }: LiveObjects, since: number, failed: ContainerStateTerminated): boolean {
+  return now - since > secondsIn(failed.finishedAt) - secondsIn(failed.startedAt) + MARGIN;
 }
 
 /** The last failed pod of a Job of a database, unless a later one has got further. */

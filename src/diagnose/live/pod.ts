@@ -1,15 +1,19 @@
 /** Reads pods and their containers. A pod may be a mere row of a table, so every field can be missing. */
-import { conditionOf, createdAt, isTerminating, labelsOf, REVISION_LABEL, seconds, specOf, statusOf } from './metadata';
+import { createdAt, isTerminating, REVISION_LABEL } from './metadata';
+import { conditionOf, podStatus } from './status';
+import { secondsIn } from './time';
 import { requestsOf } from '../../environment/placement/room';
-import { typed } from '../../manifest/api/typed';
-import type { Container, JsonObject } from '../../manifest/objects';
-import { flag, list, number, object, objectIf, same, text } from '../../manifest/values';
+import { Container, ContainerStateTerminated, PodSpec } from '../../manifest/api/types';
+import { same } from '../../manifest/compare';
+import { JsonObject } from '../../manifest/json';
+import { labelsOf } from '../../manifest/metadata';
+import { containersInStartOrder, podSpec } from '../../manifest/workloads';
 
 export interface LiveContainer {
   /** Empty if the input does not name it. */
   readonly name: string;
   readonly image: string;
-  readonly spec: JsonObject;
+  readonly spec: Container;
   /** An init container that has to end. A sidecar is none. */
   readonly isInit: boolean;
   readonly isReady: boolean;
@@ -22,44 +26,39 @@ export interface LiveContainer {
   /** Present while it runs. NaN if the time is not known. */
   readonly runsSince?: number;
   /** Its last end: `state.terminated`, or else `lastState.terminated`. */
-  readonly ended?: JsonObject;
+  readonly ended?: ContainerStateTerminated;
   /** Whether the container has ended and is not waiting for a restart yet. */
   readonly isOver: boolean;
 }
 
 /** Init containers first, in the order in which the kubelet starts them. */
 export function liveContainers(pod: JsonObject): LiveContainer[] {
-  const inits = list(statusOf(pod), 'initContainerStatuses');
-  return [...inits, ...list(statusOf(pod), 'containerStatuses')].map((status, index) => {
-    const name = text(status, 'name');
-    const spec = containerIn(specOf(pod), name) ?? {};
-    const state = object(status, 'state');
-    const [waiting, running] = [object(state, 'waiting'), objectIf(state, 'running')];
-    const ended = objectIf(state, 'terminated') ?? objectIf(object(status, 'lastState'), 'terminated');
+  const inits = podStatus(pod).initContainerStatuses ?? [];
+  return [...inits, ...(podStatus(pod).containerStatuses ?? [])].map((status, index) => {
+    const name = status.name;
+    const spec = findContainer(podSpec(pod), name) ?? { name };
+    const state = status.state ?? {};
+    const { waiting, running } = state;
+    const ended = state.terminated ?? status.lastState?.terminated;
     return {
       name,
-      image: text(spec, 'image') || text(status, 'image'),
+      image: spec.image || (status.image ?? ''),
       spec,
       isInit: index < inits.length && spec.restartPolicy !== 'Always',
-      isReady: flag(status, 'ready'),
-      hasStarted: flag(status, 'started'),
-      restarts: number(status, 'restartCount'),
-      reason: text(waiting, 'reason'),
-      message: text(waiting, 'message'),
-      ...(running && { runsSince: seconds(running, 'startedAt') }),
-      ...(ended && { ended }),
+      isReady: status.ready ?? false,
+      hasStarted: status.started ?? false,
+      restarts: status.restartCount ?? 0,
+      reason: waiting?.reason ?? '',
+      message: waiting?.message ?? '',
+      runsSince: running && secondsIn(running.startedAt),
+      ended,
       isOver: state.terminated !== undefined,
     };
   });
 }
 
-export const allContainersIn = (spec: JsonObject): JsonObject[] => [
-  ...list(spec, 'initContainers'),
-  ...list(spec, 'containers'),
-];
-
-export const containerIn = (spec: JsonObject, name: string): JsonObject | undefined =>
-  allContainersIn(spec).find((container) => container.name === name);
+export const findContainer = (spec: PodSpec | undefined, name: string): Container | undefined =>
+  spec && containersInStartOrder(spec).find((container) => container.name === name);
 
 /** For questions to `src/images`, which need only the image. */
 export const ofImage = (image: string): Container => ({ name: '', image });
@@ -72,19 +71,22 @@ export const containerText = ({ name, isInit }: LiveContainer): string =>
  * Whether a template would give a container the same program and settings. Variables that only the pod has were added
  * by a webhook. A container that the template lacks was injected, and would be again.
  */
-export function runsAlike({ name, spec: own }: LiveContainer, template: JsonObject): boolean {
-  const other = containerIn(template, name);
+export function runsAlike({ name, spec: own }: LiveContainer, template: PodSpec): boolean {
+  const other = findContainer(template, name);
   return other === undefined || (other.image === own.image && isConfiguredAlike(own, other));
 }
 
-export const isConfiguredAlike = (own: JsonObject, other: JsonObject): boolean =>
-  ['command', 'args', 'envFrom'].every((field) => same(own[field], other[field])) &&
-  list(other, 'env').every((variable) => list(own, 'env').some((each) => same(each, variable)));
+export function isConfiguredAlike(own: Container, other: Container): boolean {
+  if (!same(own.command, other.command) || !same(own.args, other.args) || !same(own.envFrom, other.envFrom)) {
+    return false;
+  }
+  return (other.env ?? []).every((wanted) => own.env?.some((variable) => same(variable, wanted)));
+}
 
 export const isReady = (pod: JsonObject): boolean =>
   conditionOf(pod, 'Ready')?.status === 'True' && !isTerminating(pod);
-export const nodeNameOf = (pod: JsonObject): string => text(specOf(pod), 'nodeName');
-export const podPhase = (pod: JsonObject): string => text(statusOf(pod), 'phase');
+export const nodeNameOf = (pod: JsonObject): string => podSpec(pod).nodeName ?? '';
+export const podPhase = (pod: JsonObject): string => podStatus(pod).phase ?? '';
 export const hasEnded = (pod: JsonObject): boolean => ['Succeeded', 'Failed'].includes(podPhase(pod));
 
 /** The label that pods of one template share. */
@@ -92,22 +94,18 @@ export const revisionOfPod = (pod: JsonObject): string =>
   labelsOf(pod)[REVISION_LABEL] ?? labelsOf(pod)['pod-template-hash'] ?? '';
 
 /** When the kubelet took the pod, or else when it was created. NaN if neither is known. */
-export const startOf = (pod: JsonObject): number => seconds(statusOf(pod), 'startTime') || createdAt(pod);
-
-export const claimNamesIn = (spec: JsonObject): string[] =>
-  list(spec, 'volumes')
-    .map((volume) => text(object(volume, 'persistentVolumeClaim'), 'claimName'))
-    .filter((name) => name !== '');
+export const startOf = (pod: JsonObject): number => secondsIn(podStatus(pod).startTime) || createdAt(pod);
 
 /** Templates do not have the requests that the API server copies from the limits of a pod. */
-export function requestIn(spec: JsonObject, resource: string): bigint {
-  const filled = (container: JsonObject): JsonObject => {
-    const resources = object(container, 'resources');
-    return {
-      ...container,
-      resources: { requests: { ...object(resources, 'limits'), ...object(resources, 'requests') } },
-    };
-  };
-  const [containers, initContainers] = ['containers', 'initContainers'].map((field) => list(spec, field).map(filled));
-  return requestsOf(typed({ ...spec, containers, initContainers }, 'PodSpec')).get(resource) ?? 0n;
+export function requestIn(spec: PodSpec, resource: string): bigint {
+  const withRequests = ({ resources, ...container }: Container): Container => ({
+    ...container,
+    resources: { requests: { ...resources?.limits, ...resources?.requests } },
+  });
+  const containers = spec.containers.map(withRequests);
+  const initContainers = spec.initContainers?.map(withRequests);
+  return requestsOf({ ...spec, containers, initContainers }).get(resource) ?? 0n;
 }
+
+/** Stands for a pod template that the input lacks. */
+export const NO_TEMPLATE: PodSpec = { containers: [] };

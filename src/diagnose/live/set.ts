@@ -2,30 +2,24 @@
 import type { Revision } from './history';
 import { revisionsOf } from './history';
 import type { LivePod, LiveStatus, Owner } from './metadata';
-import {
-  controllerIn,
-  isMemberName,
-  livePod,
-  liveStatus,
-  metadataOf,
-  nameOf,
-  ordinalIn,
-  ownersOf,
-  refersTo,
-  specOf,
-} from './metadata';
+import { controllerIn, isMemberName, livePod, liveStatus, ordinalIn, ownersOf, refersTo } from './metadata';
 import type { LiveObjects } from './objects';
+import { setStatus } from './status';
 import type { Workload } from './workload';
 import { workloadOf } from './workload';
 import { revisionData, revisionName } from '../../admission/revision-name';
 import { clusterOf } from '../../environment';
 import type { Kubernetes } from '../../environment/kubernetes';
+import { typed } from '../../manifest/api/typed';
+import { same } from '../../manifest/compare';
 import { groupedBy } from '../../manifest/grouped';
+import { JsonObject } from '../../manifest/json';
+import { metadataOf, objectName } from '../../manifest/metadata';
 import { NO_OBJECTS } from '../../manifest/nearby';
-import type { JsonObject, ManifestObject, StatefulSet } from '../../manifest/objects';
+import { StatefulSet, ManifestObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 import { selects } from '../../manifest/selector';
-import { number, object, same } from '../../manifest/values';
+import { rawPodTemplate, setSpec } from '../../manifest/workloads';
 import { subjectOf } from '../../subject';
 import type { Subject } from '../../subject';
 
@@ -61,59 +55,58 @@ const members = perObject((live: LiveObjects) =>
 
 export function liveSetOf(set: ManifestObject<StatefulSet>, live: LiveObjects, kubernetes: Kubernetes): LiveSet {
   const subject = subjectOf(set, kubernetes, live.manifests, ANY_CLUSTER);
-  const known = { subject, object: set.raw };
+  const identity = { subject, object: set.raw };
   const status = liveStatus(set.raw);
-  const isObserved =
-    status.observedGeneration >= number(metadataOf(set.raw), 'generation') && status.updateRevision !== '';
-  const minReadySeconds = number(specOf(set.raw), 'minReadySeconds');
+  const isObserved = status.observedGeneration >= (metadataOf(set.raw).generation ?? 0) && status.updateRevision !== '';
+  const minReadySeconds = setSpec(set.raw).minReadySeconds ?? 0;
   const relevant = (members(live).get(`${set.namespace} ${set.name}`) ?? [])
     .map(({ raw }) => raw)
-    .filter((pod) => isRelevant(known, pod));
+    .filter((pod) => isRelevant(identity, pod));
   const workload = workloadOf(
     live,
     set,
     set.at(),
-    relevant.filter((pod) => isOurs(known, livePod(pod))),
+    relevant.filter((pod) => isOurs(identity, livePod(pod))),
   );
   const revisions = revisionsOf(live, workload);
   return {
-    ...known,
+    ...identity,
     workload,
     status,
     isObserved,
     wantedRevision: isObserved ? status.updateRevision : revisionOfSpec(set.raw, revisions, kubernetes.version),
     revisions,
     pods: relevant.map(livePod),
-    podObjects: new Map(relevant.map((pod) => [nameOf(pod), pod])),
+    podObjects: new Map(relevant.map((pod) => [objectName(pod), pod])),
     live,
     isAvailable: ({ readySince = 0 }) => minReadySeconds === 0 || !(live.now - readySince < minReadySeconds),
   };
 }
 
-type Known = Pick<LiveSet, 'object' | 'subject'>;
+type SetIdentity = Pick<LiveSet, 'object' | 'subject'>;
 
-export const isSet = ({ object: whole }: Known, owner: Owner): boolean => refersTo(owner, whole);
+export const isSet = ({ object }: SetIdentity, owner: Owner): boolean => refersTo(owner, object);
 
 /** Whether the set owns the pod, or needs its name. */
-function isRelevant(set: Known, pod: JsonObject): boolean {
+function isRelevant(set: SetIdentity, pod: JsonObject): boolean {
   const { name, start, replicas } = set.subject;
-  const ordinal = isMemberName(name, nameOf(pod)) ? ordinalIn(nameOf(pod)) : undefined;
-  if (ordinal === undefined || nameOf(pod) !== `${name}-${ordinal}`) return false;
+  const ordinal = isMemberName(name, objectName(pod)) ? ordinalIn(objectName(pod)) : undefined;
+  if (ordinal === undefined || objectName(pod) !== `${name}-${ordinal}`) return false;
   return (ordinal >= start && ordinal < start + replicas) || ownersOf(pod).some((owner) => isSet(set, owner));
 }
 
 /** Whether the set's controller owns the pod or will adopt it (stateful_set.go:getPodsForStatefulSet). */
-export function isOurs(set: Known, { owners, labels }: LivePod): boolean {
+export function isOurs(set: SetIdentity, { owners, labels }: LivePod): boolean {
   const controller = controllerIn(owners);
   return controller === undefined ? selects(set.subject.manifest.object.spec.selector, labels) : isSet(set, controller);
 }
 
 /** The revision of the present spec, which the controller has not reported yet: it will find this one or create it. */
 function revisionOfSpec(set: JsonObject, revisions: readonly Revision[], version: string): string {
-  const data = JSON.parse(revisionData(version, object(specOf(set), 'template'))) as JsonObject;
+  const data = JSON.parse(revisionData(version, rawPodTemplate(set) ?? {})) as JsonObject;
   return (
-    revisions.find((revision) => same(object(revision.object, 'data'), data))?.name ??
-    revisionName(version, set, number(object(set, 'status'), 'collisionCount'))
+    revisions.find((revision) => same(typed(revision.object, 'ControllerRevision').data, data))?.name ??
+    revisionName(version, set, setStatus(set).collisionCount ?? 0)
   );
 }
 

@@ -1,43 +1,43 @@
 /** Pods and claims that the input shows only through events or as rows of a table, as far as these show them. */
 import type { LiveEvent, Named } from './events';
 import { UNNAMED_POD, eventOf } from './events';
-import { metadataOf, ownersOf, specOf, statusOf } from './metadata';
+import { ownersOf } from './metadata';
 import { hasEnded, isReady, liveContainers } from './pod';
+import { podStatus } from './status';
 import { groupedBy } from '../../manifest/grouped';
-import type { JsonObject, WrittenManifests, WrittenObject } from '../../manifest/objects';
+import { JsonObject } from '../../manifest/json';
+import { metadataOf } from '../../manifest/metadata';
+import { WrittenManifests, WrittenObject } from '../../manifest/objects';
+import { podSpec } from '../../manifest/workloads';
 
 /** Events that name no pod are about the one pod of the input that is not ready, if there is just one. */
 function withNamedEvents(manifests: WrittenManifests): WrittenManifests {
   const unready = manifests.others.filter(({ kind, raw }) => kind === 'Pod' && !isReady(raw) && !hasEnded(raw));
   if (unready.length !== 1) return manifests;
   const [{ kind, name, namespace }] = unready;
-  const others = manifests.others.map((each) =>
-    each.kind === 'Event' && eventOf(each).about.name === UNNAMED_POD
-      ? { ...each, namespace, raw: { ...each.raw, involvedObject: { kind, name } } }
-      : each,
+  const others = manifests.others.map((other) =>
+    other.kind === 'Event' && eventOf(other).about.name === UNNAMED_POD
+      ? { ...other, namespace, raw: { ...other.raw, involvedObject: { kind, name } } }
+      : other,
   );
   return { ...manifests, others };
 }
 
 export function withSketches(given: WrittenManifests): WrittenManifests {
   const manifests = withNamedEvents(given);
-  const written = manifests.others.filter(({ kind }) => kind === 'Event');
+  const eventObjects = manifests.others.filter(({ kind }) => kind === 'Event');
   const pods = manifests.others.filter(({ kind }) => kind === 'Pod');
-  const isRow = ({ kind, raw }: WrittenObject): boolean => kind === 'Pod' && specOf(raw).containers === undefined;
+  const isRow = ({ kind, raw }: WrittenObject): boolean => kind === 'Pod' && podSpec(raw).containers.length === 0;
   if (pods.length > 0 && !pods.some(isRow)) return manifests;
   const events = groupedBy(
-    written.map((source) => ({ source, ...eventOf(source) })).sort((a, b) => b.last - a.last),
+    eventObjects.map((source) => ({ source, ...eventOf(source) })).sort((a, b) => b.last - a.last),
     ({ about }) => `${about.kind} ${about.namespace} ${about.name}`,
   );
   const sketched = (kind: string, statusBy: (own: readonly LiveEvent[]) => JsonObject | undefined): WrittenObject[] =>
     [...events.values()].flatMap((own) => {
-      const [
-        {
-          source,
-          about: { kind: of, name, namespace },
-        },
-      ] = own;
-      const status = of === kind ? statusBy(own) : undefined;
+      const { source, about } = own[0];
+      const { name, namespace } = about;
+      const status = about.kind === kind ? statusBy(own) : undefined;
       const raw = { apiVersion: 'v1', kind, metadata: { name, namespace }, status };
       return status === undefined ? [] : [{ apiVersion: 'v1', kind, name, namespace, raw, at: () => source.at() }];
     });
@@ -54,7 +54,7 @@ export function withSketches(given: WrittenManifests): WrittenManifests {
   const claims =
     manifests.claims.length > 0
       ? manifests.claims
-      : sketched('PersistentVolumeClaim', claimStatus).filter((claim) => !isBound(claim));
+      : sketched('PersistentVolumeClaim', claimStatusFromEvents).filter((claim) => !isBound(claim));
   const claimsByPod = groupedBy(
     claims.flatMap(({ name, namespace }) => podNamesIn(name).map((pod) => ({ name, key: `${namespace} ${pod}` }))),
     ({ key }) => key,
@@ -62,50 +62,53 @@ export function withSketches(given: WrittenManifests): WrittenManifests {
   const filled = (pod: WrittenObject): WrittenObject => {
     const own = claimsByPod.get(`${pod.namespace} ${pod.name}`) ?? [];
     const volumes = own.map(({ name }) => ({ persistentVolumeClaim: { claimName: name } }));
-    const told = podStatus(events.get(`Pod ${pod.namespace} ${pod.name}`) ?? []);
+    const fromEvents = podStatusFromEvents(events.get(`Pod ${pod.namespace} ${pod.name}`) ?? []);
     const metadata =
       ownersOf(pod.raw).length > 0 ? metadataOf(pod.raw) : { ...metadataOf(pod.raw), ...ownedByName(pod.name) };
     return {
       ...pod,
-      raw: { ...pod.raw, metadata, spec: { volumes, ...specOf(pod.raw) }, status: combined(pod.raw, told) },
+      raw: { ...pod.raw, metadata, spec: { volumes, ...podSpec(pod.raw) }, status: combineStatus(pod.raw, fromEvents) },
     };
   };
-  const others = [...manifests.others, ...(pods.length === 0 ? sketched('Pod', podStatus) : [])];
-  return { ...manifests, claims, others: others.map((each) => (isRow(each) ? filled(each) : each)) };
+  const others = [...manifests.others, ...(pods.length === 0 ? sketched('Pod', podStatusFromEvents) : [])];
+  return { ...manifests, claims, others: others.map((other) => (isRow(other) ? filled(other) : other)) };
 }
 
 /** The names that the pod of a claim may have: a set calls the claim TEMPLATE-POD. */
 const podNamesIn = (claim: string): string[] => [...claim.matchAll(/-/g)].map(({ index }) => claim.slice(index + 1));
 
 /** A row says how a pod is now. Events add the container and its image, and tell a mount from an init container. */
-function combined(pod: JsonObject, told: JsonObject | undefined): JsonObject {
-  const [[row], [event]] = [pod, { status: told }].map(liveContainers);
-  if (row === undefined || event === undefined || isReady(pod)) return statusOf(pod);
+function combineStatus(pod: JsonObject, fromEvents: JsonObject | undefined): JsonObject {
+  const [row] = liveContainers(pod);
+  const [event] = liveContainers({ status: fromEvents });
+  if (row === undefined || event === undefined || isReady(pod)) return podStatus(pod);
   const isSame = row.reason.replace('ErrImagePull', 'ImagePullBackOff') === event.reason && row.ended === undefined;
   const isMount = row.isInit && row.reason === '' && event.reason === 'ContainerCreating';
-  return isSame || isMount ? { ...statusOf(pod), initContainerStatuses: [], ...told } : statusOf(pod);
+  return isSame || isMount ? { ...podStatus(pod), initContainerStatuses: [], ...fromEvents } : podStatus(pod);
 }
 
 /** The letters of generated names (apimachinery, util/rand). */
 const GENERATED = '[bcdfghjklmnpqrstvwxz2456789]';
-const OF_DEPLOYMENT = new RegExp(`^(.+-(${GENERATED}{6,10}))-${GENERATED}{5}$`);
+const DEPLOYMENT_POD_NAME = new RegExp(`^(.+-(${GENERATED}{6,10}))-${GENERATED}{5}$`);
 
 /** A guess: only the controllers of sets and Deployments give names by which they can be told. */
 export function ownerByName(pod: string): Omit<Named, 'namespace'> | undefined {
-  const [replicaSet, set] = [OF_DEPLOYMENT.exec(pod)?.[1], /^(.+)-\d{1,4}$/.exec(pod)?.[1]];
+  const replicaSet = DEPLOYMENT_POD_NAME.exec(pod)?.[1];
+  const set = /^(.+)-\d{1,4}$/.exec(pod)?.[1];
   if (replicaSet !== undefined) return { kind: 'ReplicaSet', name: replicaSet };
   return set === undefined ? undefined : { kind: 'StatefulSet', name: set };
 }
 
 function ownedByName(pod: string): JsonObject {
-  const [owner, hash] = [ownerByName(pod), OF_DEPLOYMENT.exec(pod)?.[2]];
+  const owner = ownerByName(pod);
+  const hash = DEPLOYMENT_POD_NAME.exec(pod)?.[2];
   return {
     ...(hash !== undefined && { labels: { 'pod-template-hash': hash } }),
     ...(owner && { ownerReferences: [{ ...owner, controller: true }] }),
   };
 }
 
-function claimStatus(events: readonly LiveEvent[]): JsonObject | undefined {
+function claimStatusFromEvents(events: readonly LiveEvent[]): JsonObject | undefined {
   const has = (...reasons: readonly string[]): boolean => events.some(({ reason }) => reasons.includes(reason));
   const waits = has('ProvisioningFailed', 'FailedBinding', 'ExternalProvisioning') && !has('ProvisioningSucceeded');
   return waits ? { phase: 'Pending' } : undefined;
@@ -129,7 +132,7 @@ const showsState = ({ reason, message }: LiveEvent): boolean =>
   WAITING.some(([pattern]) => pattern.test(`${reason} ${message}`));
 
 /** Undefined if the events show no trouble, or if the pod has got past it. */
-function podStatus(events: readonly LiveEvent[]): JsonObject | undefined {
+function podStatusFromEvents(events: readonly LiveEvent[]): JsonObject | undefined {
   const warning = events.find((event) => event.isWarning && showsState(event));
   if (warning === undefined) return undefined;
   const later = events.filter(({ last }) => last > warning.last).map(({ reason }) => reason);
@@ -149,7 +152,7 @@ function podStatus(events: readonly LiveEvent[]): JsonObject | undefined {
   if (reason === undefined) return withReadiness('Running', { running: {} });
   if (reason !== 'CrashLoopBackOff' && later.includes('Started')) return undefined;
   const image = events
-    .map((each) => /(?:pull|pulling|Container) image "([^"]+)"/.exec(each.message)?.[1])
+    .map((event) => /(?:pull|pulling|Container) image "([^"]+)"/.exec(event.message)?.[1])
     .find((each) => each);
   return withReadiness(reason === 'CrashLoopBackOff' ? 'Running' : 'Pending', { waiting: { reason, message } }, image);
 }

@@ -10,16 +10,16 @@ function daysUntil(year: number, month: number, day: number): number {
 }
 
 /** Seconds since the epoch of a time as the API server writes it (RFC 3339), or NaN. */
-export function secondsIn(time: string): number {
-  const [, year, month, day, hours, minutes, seconds, sign = '+', awayHours = 0, awayMinutes = 0] =
+export function secondsIn(time = ''): number {
+  const [, year, month, day, hours, minutes, seconds, sign = '+', offsetHours = 0, offsetMinutes = 0] =
     TIME.exec(time) ?? [];
-  const away = 3600 * Number(awayHours) + 60 * Number(awayMinutes);
+  const offset = 3600 * Number(offsetHours) + 60 * Number(offsetMinutes);
   return (
     86400 * daysUntil(Number(year), Number(month), Number(day)) +
     3600 * Number(hours) +
     60 * Number(minutes) +
     Number(seconds) -
-    (sign === '+' ? away : -away)
+    (sign === '+' ? offset : -offset)
   );
 }
 

@@ -1,24 +1,29 @@
 /** Groups pods by the object that people edit to change them: a StatefulSet, Deployment, DaemonSet, Job or none. */
 import type { Named } from './events';
-import { eventOf } from './events';
+import { eventOf, objectKey } from './events';
 import type { Owner } from './metadata';
-import { controllerIn, labelsOf, ownersOf, specOf } from './metadata';
+import { controllerIn, ownersOf } from './metadata';
 import type { LiveObjects } from './objects';
-import { isReady, revisionOfPod } from './pod';
+import { isReady, NO_TEMPLATE, revisionOfPod } from './pod';
+import { typed } from '../../manifest/api/typed';
+import { PodSpec } from '../../manifest/api/types';
+import { same } from '../../manifest/compare';
 import type { Location } from '../../manifest/diagnostic';
 import { groupedBy } from '../../manifest/grouped';
-import type { JsonObject, WrittenObject } from '../../manifest/objects';
+import { JsonObject } from '../../manifest/json';
+import { labelsOf } from '../../manifest/metadata';
+import { WrittenObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
-import { list, object, objectIf, same } from '../../manifest/values';
+import { podSpec, podTemplate, rawPodTemplate } from '../../manifest/workloads';
 
 export interface Workload extends Named {
   readonly where: Location;
   /** Absent if the input has only its pods. */
   readonly object?: JsonObject;
   /** The spec of its pod template, if the input has it. */
-  readonly template?: JsonObject;
+  readonly template?: PodSpec;
   /** Present if `--then` has changed the template: the one before, which events are about. */
-  readonly observedTemplate?: JsonObject;
+  readonly observedTemplate?: PodSpec;
   readonly pods: readonly JsonObject[];
   /** It reverts changes of the workload. */
   readonly operator?: Operator;
@@ -38,36 +43,35 @@ export const ROLLING_KINDS = ['StatefulSet', 'Deployment', 'DaemonSet'];
 const KINDS = [...ROLLING_KINDS, 'Job'];
 const OWN_KINDS = [...KINDS, 'CronJob', 'ReplicaSet', 'ReplicationController', 'Node', 'Pod', 'ConfigMap', 'Secret'];
 
-export const templateOf = (whole: JsonObject): JsonObject | undefined =>
-  objectIf(object(specOf(whole), 'template'), 'spec');
+export const templateOf = (workload: JsonObject): PodSpec | undefined => podTemplate(workload).spec;
 
 export function workloadOf(live: LiveObjects, named: Named, where: Location, pods: readonly JsonObject[]): Workload {
-  const whole = named.kind === 'Pod' ? undefined : live.find(named.kind, named.name, named.namespace);
-  const template = whole && templateOf(whole);
-  const { before = {} } = live.applied.find((each) => keyOf(each) === keyOf(named)) ?? {};
-  const observedTemplate = same(specOf(before).template, specOf(whole ?? {}).template) ? undefined : templateOf(before);
-  const operator = operatorOf(whole ?? pods[0] ?? {});
-  const specs = [template ?? {}, ...pods.map(specOf)];
+  const object = named.kind === 'Pod' ? undefined : live.find(named.kind, named.name, named.namespace);
+  const template = object && templateOf(object);
+  const { before = {} } = live.applied.find((each) => objectKey(each) === objectKey(named)) ?? {};
+  const observedTemplate = same(rawPodTemplate(before), rawPodTemplate(object)) ? undefined : templateOf(before);
+  const operator = operatorOf(object ?? pods[0] ?? {});
+  const specs = [template ?? NO_TEMPLATE, ...pods.map(podSpec)];
   return {
     kind: named.kind,
     name: named.name,
     namespace: named.namespace,
     where,
     pods,
-    ...(whole && { object: whole }),
-    ...(template && { template }),
-    ...(observedTemplate && { observedTemplate }),
-    ...(operator && { operator }),
-    isSketch: specs.every((spec) => list(spec, 'containers').length === 0),
+    object,
+    template,
+    observedTemplate,
+    operator,
+    isSketch: specs.every((spec) => spec.containers.length === 0),
   };
 }
 
 /** Not every operator marks itself as the controller, and pods show only its label. */
-function operatorOf(whole: JsonObject): Operator | undefined {
-  const custom = ownersOf(whole).filter(({ kind }) => !OWN_KINDS.includes(kind));
+function operatorOf(object: JsonObject): Operator | undefined {
+  const custom = ownersOf(object).filter(({ kind }) => !OWN_KINDS.includes(kind));
   const owner = controllerIn(custom) ?? custom[0];
   if (owner !== undefined) return { title: `${owner.kind} ${owner.name}`, resource: resourceOf(owner) };
-  const manager = labelsOf(whole)['app.kubernetes.io/managed-by'] ?? '';
+  const manager = labelsOf(object)['app.kubernetes.io/managed-by'] ?? '';
   return manager.includes('operator') ? { title: `the custom resource of ${manager}` } : undefined;
 }
 
@@ -79,8 +83,6 @@ function resourceOf({ apiVersion, kind, name }: Owner): string {
 /** Computed once, because the cause of each pod asks for them. */
 export const readyByRevision = perObject(({ pods }: Workload) => groupedBy(pods.filter(isReady), revisionOfPod));
 
-const keyOf = ({ kind, namespace, name }: Named): string => `${namespace} ${kind} ${name}`;
-
 /**
  * All workloads of the input, but for the sets that are modelled.
  *
@@ -88,25 +90,25 @@ const keyOf = ({ kind, namespace, name }: Named): string => `${namespace} ${kind
  */
 export function otherWorkloads(live: LiveObjects, modelled: ReadonlySet<JsonObject>): Workload[] {
   const pods = live.ofKind('Pod').filter(({ raw }) => !modelled.has(raw));
-  const owned = groupedBy(pods, (pod) => keyOf(workloadNameOf(live, pod)));
-  const written = KINDS.flatMap((kind) => live.ofKind(kind));
+  const owned = groupedBy(pods, (pod) => objectKey(workloadNameOf(live, pod)));
+  const workloadObjects = KINDS.flatMap((kind) => live.ofKind(kind));
   const raws = (of: readonly WrittenObject[] = []): JsonObject[] => of.map(({ raw }) => raw);
   // An event is all that shows a workload whose kind is not in the input, and whose pods are refused.
   const refused = live
     .ofKind('Event')
-    .filter(({ raw }) => raw.reason === 'FailedCreate')
+    .filter(({ raw }) => typed(raw, 'Event').reason === 'FailedCreate')
     .map((event) => ({ named: workloadOfEvent(eventOf(event).about), source: event }))
     .filter(({ named }) => KINDS.includes(named.kind) && live.ofKind(named.kind).length === 0);
-  const isAlone = written.length + live.ofKind('Pod').length === 0;
+  const isAlone = workloadObjects.length + live.ofKind('Pod').length === 0;
   const sources = [
-    ...[...written, ...(isAlone ? live.ofKind('PersistentVolumeClaim') : [])].map((source) => ({
+    ...[...workloadObjects, ...(isAlone ? live.ofKind('PersistentVolumeClaim') : [])].map((source) => ({
       named: source,
       source,
     })),
     ...[...owned.values()].map(([source]) => ({ named: workloadNameOf(live, source), source })),
     ...refused,
   ];
-  return [...groupedBy(sources, ({ named }) => keyOf(named))]
+  return [...groupedBy(sources, ({ named }) => objectKey(named))]
     .filter(([, [{ source }]]) => !modelled.has(source.raw))
     .map(([key, [{ named, source }]]) => workloadOf(live, named, source.at(), raws(owned.get(key))));
 }

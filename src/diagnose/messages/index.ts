@@ -21,8 +21,8 @@ type Answer = Findings & Partial<Pick<WorkloadDiagnosis, 'kind' | 'name'>>;
 
 interface Message {
   readonly pattern: RegExp;
-  /** @param whole the message with its further lines */
-  readonly answer: (found: RegExpExecArray, namespace: string, whole: string) => Answer;
+  /** @param object the message with its further lines */
+  readonly answer: (found: RegExpExecArray, namespace: string, object: string) => Answer;
   /** Present if the message is only a symptom: the states of workloads that explain it. */
   readonly explainedBy?: readonly State[];
 }
@@ -31,8 +31,8 @@ const MESSAGES: readonly Message[] = [
   {
     // The event of a probe is a cause of its pod.
     pattern: new RegExp(`^(?!.*probe failed).*${REFUSAL_START.source}`),
-    answer: (_, namespace, whole) => {
-      const refusal = readRefusal(whole)!;
+    answer: (_, namespace, object) => {
+      const refusal = readRefusal(object)!;
       return {
         name: 'the log',
         state: 'STUCK',
@@ -62,7 +62,7 @@ const MESSAGES: readonly Message[] = [
   {
     pattern:
       /(?:persistentvolumeclaims|PersistentVolumeClaim) \\?"([^"\\]+)\\?" is (?:forbidden|invalid): .*(?:can be resized|less than|is immutable)/,
-    answer: ([, name], _, whole) => ({ kind: 'PersistentVolumeClaim', name, ...refusedClaim(whole) }),
+    answer: ([, name], _, object) => ({ kind: 'PersistentVolumeClaim', name, ...refusedClaim(object) }),
   },
   {
     pattern: /update Pod (\S+) in StatefulSet (\S+) failed error: .*pod updates may not change fields/,
@@ -78,7 +78,7 @@ const MESSAGES: readonly Message[] = [
   {
     pattern:
       /\b([A-Z]\w+)(?:\.[\w.]+)? \\?"([^"\\]+)\\?" is invalid: \[?([\w.[\]]+): .*(?:is immutable|may not change|updates to \w+ are forbidden)/,
-    answer: ([, kind, name, field], _, whole) => ({ kind, name, ...refusedObject(kind, field, whole) }),
+    answer: ([, kind, name, field], _, object) => ({ kind, name, ...refusedObject(kind, field, object) }),
   },
   {
     pattern: /\b([A-Z]\w+)(?:\.[\w.]+)? \\?"([^"\\]+)\\?" is invalid: \[?([\w.[\]/-]+): [A-Z]/,
@@ -181,7 +181,7 @@ const MESSAGES: readonly Message[] = [
 export const isKnownMessage = (text: string): boolean => MESSAGES.some(({ pattern }) => pattern.test(text));
 
 /** Tools repeat their messages, with small differences. */
-const MOST_QUOTATIONS = 3;
+const MAX_QUOTATIONS = 3;
 
 /** @param states those of the workloads of the input, whose diagnosis may explain a symptom */
 export function answersTo(lines: readonly PastedLine[], states: ReadonlySet<State>): WorkloadDiagnosis[] {
@@ -195,6 +195,6 @@ export function answersTo(lines: readonly PastedLine[], states: ReadonlySet<Stat
   });
   return [...groupedBy(answered, ({ kind, name, what }) => `${kind} ${name} ${what}`).values()].map((same) => {
     const distinct = new Map(same.map(({ evidence: [each] }) => [each.message, each]));
-    return { ...same.at(-1)!, evidence: [...distinct.values()].slice(-MOST_QUOTATIONS) };
+    return { ...same.at(-1)!, evidence: [...distinct.values()].slice(-MAX_QUOTATIONS) };
   });
 }

@@ -1,18 +1,18 @@
 /** Refusals of our own scripts, in the status or the events of a pod. The model lacks them: such a pod can be ready. */
 import { namespaceOption } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
-import type { JsonObject } from '../../manifest/objects';
-import { text } from '../../manifest/values';
+import { objectName } from '../../manifest/metadata';
 import { readRefusal } from '../../refusals/read';
 import type { Refusal } from '../../refusals/refusal';
 import { causeOf, contextOf } from '../causes';
-import { logOf } from '../causes/advice';
+import { logStep } from '../causes/advice';
 import type { ExistingPod } from '../causes/cause';
 import { PATIENCE } from '../live/clock';
-import { conditionOf, isTerminating, nameOf, seconds } from '../live/metadata';
+import { isTerminating } from '../live/metadata';
 import type { LiveObjects } from '../live/objects';
 import { hasOutlasted, lastFailedAttempt } from '../live/own-pods';
 import { hasEnded, isReady, type LiveContainer, liveContainers, podPhase } from '../live/pod';
+import { readinessChangedAt } from '../live/status';
 import { durationText } from '../live/time';
 import type { Workload } from '../live/workload';
 import type { Findings } from '../report';
@@ -44,16 +44,14 @@ export function withRefusals(live: LiveObjects, workload: Workload, found: Findi
   if (isFinishedJob || workload.observedTemplate !== undefined) return found;
   const failed = lastFailedAttempt(live, workload);
   const pods = workload.pods.filter((pod) => pod === failed || !hasEnded(pod) || workload.kind === 'Pod');
-  const contexts = pods.map((pod) => ({ ...contextOf(live, workload, nameOf(pod), pod), pod }));
+  const contexts = pods.map((pod) => ({ ...contextOf(live, workload, objectName(pod), pod), pod }));
   const refusing = contexts.flatMap((context) => findRefusal(context) ?? []);
   if (refusing.length === 0) return found;
 
   const [{ context, container, refusal, age }] = refusing;
-  const distinct = refusing.filter(
-    (each, at) => refusing.findIndex((one) => one.refusal.id === each.refusal.id) === at,
-  );
-  const notes = distinct.map((each) => `${each.context.name} refuses (${each.refusal.id}): ${each.refusal.problem}`);
-  const steps = refusal.steps.length > 0 ? refusalSteps(refusal, workload.namespace) : [logOf(context, container)];
+  const distinct = refusing.filter((pod, at) => refusing.findIndex((one) => one.refusal.id === pod.refusal.id) === at);
+  const notes = distinct.map((pod) => `${pod.context.name} refuses (${pod.refusal.id}): ${pod.refusal.problem}`);
+  const steps = refusal.steps.length > 0 ? refusalSteps(refusal, workload.namespace) : [logStep(context, container)];
   const proof = found.proof && { states: found.proof.states, everyOrder: found.proof.everyOrder };
   const others = contexts.filter((each) => refusing.every((one) => one.context !== each));
   const noted = { ...found, why: [...(found.why ?? []), ...notes], ...(proof && { proof }) };
@@ -102,12 +100,10 @@ function refusalAtExit(context: ExistingPod, container: LiveContainer): Refusing
   if (container.isReady && context.workload.kind !== 'Job') return undefined;
   if (runsSince !== undefined && hasOutlasted(context.live, runsSince, ended)) return undefined;
   // Further down, it is a line of the log that the kubelet has copied, and the script has gone on since.
-  const message = text(ended, 'message');
+  const message = ended.message ?? '';
   const refusal = message.startsWith('Refused') ? readRefusal(message) : undefined;
   return refusal && { context, container, refusal };
 }
-
-const readySince = (pod: JsonObject): number => seconds(conditionOf(pod, 'Ready') ?? {}, 'lastTransitionTime');
 
 function refusalOfProbe(context: ExistingPod, container: LiveContainer): RefusingPod | undefined {
   const { events, live, workload, pod } = context;
@@ -122,6 +118,6 @@ function refusalOfProbe(context: ExistingPod, container: LiveContainer): Refusin
   const age = live.now - event.last;
   if (container.isReady && age > PATIENCE + REPORT_PERIOD) return undefined;
   const witnesses = workload.pods.every(isReady) ? workload.pods : [pod].filter(isReady);
-  if (witnesses.some((each) => readySince(each) >= event.last)) return undefined;
+  if (witnesses.some((witness) => readinessChangedAt(witness) >= event.last)) return undefined;
   return { context, container, refusal: readRefusal(event.message)!, age };
 }

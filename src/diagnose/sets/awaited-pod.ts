@@ -6,11 +6,11 @@ import * as f from '../../cluster/fields';
 import { fieldOf } from '../../cluster/row';
 import type { LiveSet } from '../live/set';
 
-export const fieldsOf =
+export const fieldReader =
   ({ model }: Pick<Situation, 'model'>, row: Int32Array) =>
   (field: number): number =>
     fieldOf(model.layout, row, 0, field);
-type Fields = ReturnType<typeof fieldsOf>;
+type Fields = ReturnType<typeof fieldReader>;
 
 const isHealthy = (value: Fields, i: number): boolean =>
   value(f.phase(i)) === f.RUNNING &&
@@ -20,18 +20,18 @@ const isHealthy = (value: Fields, i: number): boolean =>
 
 export interface Awaited {
   /** The index of the pod in `Model.pods`. */
-  readonly place: number;
+  readonly slot: number;
   readonly cause?: Obstacle;
 }
 
 /** The pod's own cause, or else that of another pod with the same template. */
-function causeAt({ model, causes }: Situation, row: Int32Array, place: number): Obstacle | undefined {
-  const exists = fieldOf(model.layout, row, 0, f.phase(place)) !== f.ABSENT;
+function causeAt({ model, causes }: Situation, row: Int32Array, slot: number): Obstacle | undefined {
+  const exists = fieldOf(model.layout, row, 0, f.phase(slot)) !== f.ABSENT;
   const applying = causes.filter(
     ({ blocked, movesUntil }) =>
-      movesUntil === undefined && appliesTo(blocked, model, row, place) && (exists || blocked.revisions === undefined),
+      movesUntil === undefined && appliesTo(blocked, model, row, slot) && (exists || blocked.revisions === undefined),
   );
-  return applying.find((cause) => cause.place === place) ?? applying[0];
+  return applying.find((cause) => cause.slot === slot) ?? applying[0];
 }
 
 /**
@@ -39,21 +39,21 @@ function causeAt({ model, causes }: Situation, row: Int32Array, place: number): 
  * old template. Among the first two, a pod with a cause comes first: the others may only wait for it.
  */
 export function awaitedPod(situation: Situation, row: Int32Array): Awaited | undefined {
-  const value = fieldsOf(situation, row);
-  const places = situation.model.pods.map((_, place) => place);
+  const value = fieldReader(situation, row);
+  const slots = situation.model.pods.map((_, slot) => slot);
   const replicas = value(f.REPLICAS);
   const open = [
-    ...places.filter((i) => i < replicas && !isHealthy(value, i)),
-    ...places.filter((i) => i >= replicas && value(f.phase(i)) !== f.ABSENT).reverse(),
-  ].map((place) => ({ place, cause: isHealthy(value, place) ? undefined : causeAt(situation, row, place) }));
+    ...slots.filter((i) => i < replicas && !isHealthy(value, i)),
+    ...slots.filter((i) => i >= replicas && value(f.phase(i)) !== f.ABSENT).reverse(),
+  ].map((slot) => ({ slot, cause: isHealthy(value, slot) ? undefined : causeAt(situation, row, slot) }));
   const lost = situation.causes.find(({ stage }) => stage === 'binding');
-  const outdated = places.filter((i) => i < replicas && value(f.revision(i)) !== value(f.TEMPLATE)).at(-1);
+  const outdated = slots.filter((i) => i < replicas && value(f.revision(i)) !== value(f.TEMPLATE)).at(-1);
   return (
     open.find(({ cause }) => cause !== undefined && cause.id !== 'probe') ??
     open.find(({ cause }) => cause !== undefined) ??
     open[0] ??
-    (lost && { place: lost.place, cause: lost }) ??
-    (outdated === undefined ? undefined : { place: outdated })
+    (lost && { slot: lost.slot, cause: lost }) ??
+    (outdated === undefined ? undefined : { slot: outdated })
   );
 }
 
@@ -64,10 +64,10 @@ export const isLeftBehind = (value: Fields, { cause }: Awaited): boolean =>
 /**
  * A pod that fails with the template from before the rollout may fail for a reason that the new one does not remove.
  */
-export const isInDoubt = (value: Fields, { place, cause }: Awaited): boolean =>
+export const isInDoubt = (value: Fields, { slot, cause }: Awaited): boolean =>
   cause?.look !== undefined &&
   cause.remedy?.changes !== 'template' &&
-  value(f.revision(place)) === value(f.CURRENT_REVISION);
+  value(f.revision(slot)) === value(f.CURRENT_REVISION);
 
 interface Description {
   /** Follows the name of the set, such as `waits for db-2`. */
@@ -78,12 +78,12 @@ interface Description {
 
 /** @param row the state in which the set is stuck */
 export function describeStuck(set: LiveSet, situation: Situation, row: Int32Array): Description {
-  const value = fieldsOf(situation, row);
+  const value = fieldReader(situation, row);
   const awaited = awaitedPod(situation, row);
   if (awaited === undefined) return { what: 'cannot continue', why: [] };
-  const { place, cause } = awaited;
-  if (cause === undefined) return describeWithoutCause(set, value, place, situation.model.pods[place]);
-  const pod = situation.model.pods[cause.place];
+  const { slot, cause } = awaited;
+  if (cause === undefined) return describeWithoutCause(set, value, slot, situation.model.pods[slot]);
+  const pod = situation.model.pods[cause.slot];
   if (!isLeftBehind(value, awaited)) {
     return { what: `waits for ${pod}, ${cause.which}`, why: cause.why === undefined ? [] : [cause.why], cause };
   }
@@ -93,7 +93,7 @@ export function describeStuck(set: LiveSet, situation: Situation, row: Int32Arra
     return { what: `waits for ${pod}, ${cause.which}`, why: [why], cause };
   }
   const kept =
-    value(f.ON_DELETE) === 1 || place < value(f.PARTITION)
+    value(f.ON_DELETE) === 1 || slot < value(f.PARTITION)
       ? 'the update strategy does not replace it'
       : `${set.subject.parallel ? 'the controller does not replace it' : 'an ordered set never replaces it'}, even after the fix (kubernetes#67250)`;
   return {
@@ -106,10 +106,10 @@ export function describeStuck(set: LiveSet, situation: Situation, row: Int32Arra
 function describeWithoutCause(
   { subject: { readiness }, live }: LiveSet,
   value: Fields,
-  place: number,
+  slot: number,
   pod: string,
 ): Description {
-  if (value(f.phase(place)) === f.ABSENT && value(f.QUEUED) === 0) {
+  if (value(f.phase(slot)) === f.ABSENT && value(f.QUEUED) === 0) {
     return {
       what: `waits for ${pod}, which is not created`,
       why: [
@@ -120,7 +120,7 @@ function describeWithoutCause(
       ],
     };
   }
-  if (value(f.phase(place)) === f.RUNNING && value(f.deleting(place)) === 0 && value(f.ready(place)) === 0) {
+  if (value(f.phase(slot)) === f.RUNNING && value(f.deleting(slot)) === 0 && value(f.ready(slot)) === 0) {
     return {
       what: `waits for ${pod}, which needs members that do not exist yet`,
       why: [
@@ -137,26 +137,27 @@ const PHASES: readonly string[] = ['be created', 'be scheduled', 'start', 'becom
 /** Describes the next step of a set that is not stuck. */
 export function describeNext(situation: Situation): Description {
   const [row] = situation.rows;
-  const value = fieldsOf(situation, row);
+  const value = fieldReader(situation, row);
   const slow = situation.causes.find(({ movesUntil }) => movesUntil !== undefined);
   if (slow !== undefined) {
     const why = slow.why === undefined ? [] : [slow.why];
-    return { what: `waits for ${situation.model.pods[slow.place]}, ${slow.which}`, why, cause: slow };
+    return { what: `waits for ${situation.model.pods[slow.slot]}, ${slow.which}`, why, cause: slow };
   }
-  const place = awaitedPod(situation, row)?.place;
-  if (place === undefined) return { what: 'is about to continue', why: [] };
-  const pod = situation.model.pods[place];
-  if (isHealthy(value, place) && place < value(f.REPLICAS)) {
+  const slot = awaitedPod(situation, row)?.slot;
+  if (slot === undefined) return { what: 'is about to continue', why: [] };
+  const pod = situation.model.pods[slot];
+  if (isHealthy(value, slot) && slot < value(f.REPLICAS)) {
     return { what: `replaces ${pod} next, which has the old template`, why: [] };
   }
-  const isGoing = value(f.deleting(place)) === 1 || place >= value(f.REPLICAS);
-  const isReplaced = situation.causes.some((cause) => cause.place === place && isLeftBehind(value, { place, cause }));
-  const next = isGoing ? 'stop' : isReplaced ? 'be replaced' : PHASES[value(f.phase(place))];
+  const isGoing = value(f.deleting(slot)) === 1 || slot >= value(f.REPLICAS);
+  const isReplaced = situation.causes.some((cause) => cause.slot === slot && isLeftBehind(value, { slot, cause }));
+  if (isGoing) return { what: `waits for ${pod} to stop`, why: [] };
+  const next = isReplaced ? 'be replaced' : PHASES[value(f.phase(slot))];
   return { what: `waits for ${pod} to ${next}`, why: [] };
 }
 
 /** Pods with an old template. The spec of a settled set can ask for that, with a partition or OnDelete. */
 export function outdatedPods(situation: Situation, row: Int32Array): string[] {
-  const value = fieldsOf(situation, row);
+  const value = fieldReader(situation, row);
   return situation.model.pods.filter((_, i) => i < value(f.REPLICAS) && value(f.revision(i)) !== value(f.TEMPLATE));
 }

@@ -7,14 +7,14 @@ import { ANY, FAILED, type PlannedError, withErrors } from '../../cluster/write'
 import type { Step } from '../../prove/search/walk';
 import { isSameRow, stepsFrom } from '../../prove/search/walk';
 
-/** Steps that cannot happen: `{ actors: [SCHEDULER], place: 2 }` if the pod at index 2 fits on no node. */
+/** Steps that cannot happen: `{ actors: [SCHEDULER], slot: 2 }` if the pod at index 2 fits on no node. */
 export interface BlockedSteps {
   /** Actors of cluster/label.ts, such as `SCHEDULER` or `KUBELET_START`. */
   readonly actors: readonly number[];
   /** Writes of the controller that the API server refuses, such as `CREATE_POD` (cluster/write.ts). */
   readonly refused?: readonly number[];
   /** The index of the pod in `Model.pods`. Absent: every pod. */
-  readonly place?: number;
+  readonly slot?: number;
   /** Only pods of these revisions, by their index in `Model.revisions`. */
   readonly revisions?: readonly number[];
 }
@@ -25,15 +25,15 @@ const ALWAYS = 1e6;
 const refusalsOf = (blocked: readonly BlockedSteps[]): PlannedError[] =>
   blocked
     .filter(({ refused = [] }) => refused.length > 0)
-    .map(({ refused = [], place = ANY }) => ({
+    .map(({ refused = [], slot = ANY }) => ({
       kinds: refused.reduce((kinds, kind) => kinds + 2 ** kind, 0),
-      object: place,
+      object: slot,
       answer: FAILED,
       times: ALWAYS,
     }));
 
-export const appliesTo = ({ place, revisions }: BlockedSteps, model: Model, row: Int32Array, pod: number): boolean =>
-  (place === undefined || place === pod) &&
+export const appliesTo = ({ slot, revisions }: BlockedSteps, model: Model, row: Int32Array, pod: number): boolean =>
+  (slot === undefined || slot === pod) &&
   (revisions === undefined || revisions.includes(fieldOf(model.layout, row, 0, f.revision(pod))));
 
 /** The steps that can follow a state without a user or a fault, except those that change nothing. */

@@ -1,5 +1,5 @@
 /** Diagnoses one set: whether it reaches its spec without help, which pod it waits for, and the repair. */
-import { awaitedPod, describeNext, describeStuck, fieldsOf, isLeftBehind } from './awaited-pod';
+import { awaitedPod, describeNext, describeStuck, fieldReader, isLeftBehind } from './awaited-pod';
 import { possibleSteps } from './blocked-steps';
 import type { Future, Situation } from './future';
 import { futureOf, isSettled, proofOf } from './future';
@@ -16,7 +16,8 @@ import { isApplied } from '../live/objects';
 import type { LiveSet } from '../live/set';
 import { isStatusCurrent } from '../live/set';
 import type { Findings } from '../report';
-import { moving, sameWith, scaledToZero, stateBy, unobserved } from '../workloads/at-rest';
+import { moving, sameWith, stateBy, unobserved } from '../workloads/at-rest';
+import { scaledToZero } from '../workloads/scaled-to-zero';
 
 /** The state of a set according to its objects. Undefined if it has more pods than the model holds. */
 export function situationOf(set: LiveSet): Situation | undefined {
@@ -47,8 +48,8 @@ function withoutWaitingMembers(situation: Situation): Situation {
   const { model, causes } = situation;
   if (model.problem.readiness === READY_SELF || causes.every(({ id }) => id !== 'probe')) return situation;
   const { ends } = futureOf({ ...situation, causes: causes.filter(({ id }) => id !== 'probe') });
-  const waits = (place: number): boolean => ends.every((row) => fieldsOf(situation, row)(f.ready(place)) === 0);
-  return { ...situation, causes: causes.filter(({ id, place }) => id !== 'probe' || !waits(place)) };
+  const waits = (slot: number): boolean => ends.every((row) => fieldReader(situation, row)(f.ready(slot)) === 0);
+  return { ...situation, causes: causes.filter(({ id, slot }) => id !== 'probe' || !waits(slot)) };
 }
 
 /** Undefined if the model cannot follow the set: its pods are not in the input, are too many, or go with it. */
@@ -85,12 +86,12 @@ function stuckSet(set: LiveSet, situation: Situation, future: Future, stuck: Int
   const { what, why, cause } = describeStuck(set, situation, stuck);
   const repair = repairFrom(set, { ...situation, rows: future.ends }, future, isGoal);
   const awaited = awaitedPod(situation, stuck);
-  const isCertain = awaited !== undefined && isLeftBehind(fieldsOf(situation, stuck), awaited);
+  const isCertain = awaited !== undefined && isLeftBehind(fieldReader(situation, stuck), awaited);
   const { state, why: doubts = [] } = stateBy(set.live, set.workload, isCertain ? undefined : cause);
   const others = situation.causes
     .filter(({ id, movesUntil }) => id !== cause?.id && movesUntil === undefined)
-    .filter(({ id }, index, all) => all.findIndex((each) => each.id === id) === index)
-    .map(({ place, which }) => `it also waits for ${situation.model.pods[place]}, ${which}`);
+    .filter(({ id }, index, all) => all.findIndex((obstacle) => obstacle.id === id) === index)
+    .map(({ slot, which }) => `it also waits for ${situation.model.pods[slot]}, ${which}`);
   const alike = situation.causes.filter(({ id }) => id === cause?.id).length;
   return {
     ...repair,

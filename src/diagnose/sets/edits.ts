@@ -1,5 +1,5 @@
 /** Edits by which a user can repair a set. Each changes the state as the API server would, or removes a cause. */
-import { fieldsOf } from './awaited-pod';
+import { fieldReader } from './awaited-pod';
 import type { Situation } from './future';
 import { NEW_TEMPLATE } from './model';
 import type { Obstacle } from './obstacles';
@@ -9,12 +9,11 @@ import type { Step } from '../../advice/step';
 import { deletePod, forceDeletePod, wake } from '../../cluster/apiserver';
 import * as f from '../../cluster/fields';
 import { put } from '../../cluster/row';
-import { object } from '../../manifest/values';
+import { setSpec } from '../../manifest/workloads';
 import { rowAfter } from '../../prove/search/walk';
-import { inWords, lockOf, podDeletion, restartsText, wakeUp } from '../causes/advice';
+import { inWords, manualUnlock, podDeletion, restartsText, wakeUp } from '../causes/advice';
 import type { Remedy } from '../causes/cause';
 import { keyOfRemedy } from '../causes/cause';
-import { specOf } from '../live/metadata';
 import type { LiveSet } from '../live/set';
 import { undoStep } from '../workloads/undo';
 
@@ -48,14 +47,14 @@ export const wakeController = ({ workload }: LiveSet): Edit => ({
 
 /** One remedy repairs all pods that ask for it. */
 export function withRemedy(cause: Obstacle, remedy: Remedy): Edit {
-  const isRepaired = (each: Obstacle): boolean =>
-    each === cause || (each.remedy !== undefined && keyOfRemedy(each.remedy) === keyOfRemedy(remedy));
+  const isRepaired = (obstacle: Obstacle): boolean =>
+    obstacle === cause || (obstacle.remedy !== undefined && keyOfRemedy(obstacle.remedy) === keyOfRemedy(remedy));
   const steps = [...(cause.look === undefined ? [] : [cause.look]), ...remedy.steps];
   if (remedy.changes !== 'template') {
     const apply = (situation: Situation): Situation =>
-      afterWrite({ ...situation, causes: situation.causes.filter((each) => !isRepaired(each)) }, () => {
+      afterWrite({ ...situation, causes: situation.causes.filter((obstacle) => !isRepaired(obstacle)) }, () => {
         const removed = remedy.changes === 'pod' ? situation.causes.filter(isRepaired) : [];
-        for (const { place } of removed) forceDeletePod(place);
+        for (const { slot } of removed) forceDeletePod(slot);
         wake();
       });
     return { steps, apply };
@@ -66,28 +65,28 @@ export function withRemedy(cause: Obstacle, remedy: Remedy): Edit {
     apply: (situation) => {
       const corrected = situation.model.revisions.indexOf(NEW_TEMPLATE);
       // Existing pods keep their template, and the cause with it.
-      const causes = situation.causes.flatMap((each) => {
-        const revisions = each.blocked.revisions?.filter((revision) => revision !== corrected);
-        if (!isRepaired(each)) return [each];
-        return revisions === undefined ? [] : [{ ...each, blocked: { ...each.blocked, revisions } }];
+      const causes = situation.causes.flatMap((obstacle) => {
+        const revisions = obstacle.blocked.revisions?.filter((revision) => revision !== corrected);
+        if (!isRepaired(obstacle)) return [obstacle];
+        return revisions === undefined ? [] : [{ ...obstacle, blocked: { ...obstacle.blocked, revisions } }];
       });
       return withFields({ ...situation, causes }, [f.TEMPLATE, corrected]);
     },
   };
 }
 
-export function deletionOf({ workload }: LiveSet, situation: Situation, row: Int32Array, place: number): Edit {
-  const value = fieldsOf(situation, row);
-  const name = situation.model.pods[place];
-  const isWanted = place < value(f.REPLICAS);
+export function deletionOf({ workload }: LiveSet, situation: Situation, row: Int32Array, slot: number): Edit {
+  const value = fieldReader(situation, row);
+  const name = situation.model.pods[slot];
+  const isWanted = slot < value(f.REPLICAS);
   const cost =
-    value(f.ready(place)) === 1
+    value(f.ready(slot)) === 1
       ? `${name} is down until it has restarted`
       : `${name} is not ready anyway; ${isWanted ? 'it comes back with the present template' : 'the set no longer wants it'}`;
-  const lock = isWanted ? lockOf(workload) : undefined;
+  const lock = isWanted ? manualUnlock(workload) : undefined;
   return {
     steps: [podDeletion(workload, name, cost), ...(lock === undefined ? [] : [{ words: `${name}: ${lock.action}` }])],
-    apply: (before) => afterWrite(before, () => deletePod(place)),
+    apply: (before) => afterWrite(before, () => deletePod(slot)),
     deletes: true,
     ...(lock === undefined && { isExact: true }),
   };
@@ -96,20 +95,21 @@ export function deletionOf({ workload }: LiveSet, situation: Situation, row: Int
 /** If no pod of the present template is ready, goes back to the template that the set had before. */
 export function undoRollout(set: LiveSet, situation: Situation, row: Int32Array, cause: Obstacle): Edit | undefined {
   const { model } = situation;
-  const value = fieldsOf(situation, row);
+  const value = fieldReader(situation, row);
   const ready = model.pods.flatMap((_, i) => (value(f.ready(i)) === 1 ? [value(f.revision(i))] : []));
   const current = value(f.CURRENT_REVISION);
   const target = ready.includes(current) ? current : (ready[0] ?? current);
-  const [from, to] = [value(f.TEMPLATE), target].map((index) => templateIn(set, model.revisions[index]));
+  const from = templateIn(set, model.revisions[value(f.TEMPLATE)]);
+  const to = templateIn(set, model.revisions[target]);
   const isOwnPod = set.pods.some(
-    ({ name, revision }) => name === model.pods[cause.place] && revision !== set.wantedRevision,
+    ({ name, revision }) => name === model.pods[cause.slot] && revision !== set.wantedRevision,
   );
   if (from === undefined || to === undefined || target === value(f.TEMPLATE) || isOwnPod) return undefined;
   if (ready.includes(value(f.TEMPLATE)) || (cause.persistsIn?.(to) ?? true)) return undefined;
   const revision = model.revisions[target];
   const step = undoStep(set.workload, {
     cause,
-    pod: model.pods[cause.place],
+    pod: model.pods[cause.slot],
     from,
     revision,
     to,
@@ -167,7 +167,7 @@ export const resumeRollout = (set: LiveSet): Edit => ({
   ...strategyChange(
     set,
     'the update strategy RollingUpdate again',
-    object(specOf(set.object), 'updateStrategy'),
+    setSpec(set.object).updateStrategy ?? {},
     restartsText(set.workload),
   ),
   apply: (situation) => withFields(situation, [f.ON_DELETE, 0]),

@@ -79,22 +79,22 @@ function withLocalStepsFirst({ problem, layout }: Model, row: Int32Array, steps:
   const value = (field: number): number => fieldOf(layout, row, 0, field);
   const mayClaimsGo =
     value(f.WHEN_SCALED) === 1 ||
-    placesIn(problem.slots).some((i) => problem.claims > 0 && value(f.claimDeleting(i)) === 1);
+    slotIndexes(problem.slots).some((i) => problem.claims > 0 && value(f.claimDeleting(i)) === 1);
   if (mayClaimsGo || problem.readiness !== READY_SELF) return steps;
   const local = steps.find(({ label }) => LOCAL.includes(actorOf(label)));
   return local === undefined ? steps : [local];
 }
 
-const placesIn = (slots: number): number[] => Array.from({ length: slots }, (_, place) => place);
+const slotIndexes = (slots: number): number[] => Array.from({ length: slots }, (_, slot) => slot);
 
 /** More steps than any run needs: each pod takes about ten. */
-const MOST_STEPS = 100 * f.MAX_SLOTS;
+const MAX_STEPS = 100 * f.MAX_SLOTS;
 
 function ordinaryOrder(model: Model, starts: readonly Int32Array[], blocked: readonly BlockedSteps[]): Future {
   const rows: Int32Array[] = [];
   const ends = starts.map((start) => {
     let row = start;
-    for (let taken = 0; taken < MOST_STEPS; taken++) {
+    for (let taken = 0; taken < MAX_STEPS; taken++) {
       rows.push(row);
       const from = row;
       const state = (field: number): number => fieldOf(model.layout, from, 0, field);
@@ -124,14 +124,14 @@ function sideEffects(
   rows: readonly Int32Array[],
   starts: readonly Int32Array[],
 ): Pick<Future, 'leastReady' | 'lostClaims'> {
-  const places = placesIn(problem.slots);
+  const slots = slotIndexes(problem.slots);
   const readyIn = (row: Int32Array): number =>
-    places.filter((i) => i < fieldOf(layout, row, 0, f.REPLICAS) && fieldOf(layout, row, 0, f.ready(i)) === 1).length;
+    slots.filter((i) => i < fieldOf(layout, row, 0, f.REPLICAS) && fieldOf(layout, row, 0, f.ready(i)) === 1).length;
   const hasData = (row: Int32Array, i: number): boolean =>
     fieldOf(layout, row, 0, f.claim(i)) !== f.CLAIM_ABSENT &&
     fieldOf(layout, row, 0, f.claimData(i)) === 1 &&
     fieldOf(layout, row, 0, f.claimDeleting(i)) === 0;
-  const kept = places.filter((i) => problem.claims > 0 && starts.every((row) => hasData(row, i)));
+  const kept = slots.filter((i) => problem.claims > 0 && starts.every((row) => hasData(row, i)));
   return {
     leastReady: rows.reduce((least, row) => Math.min(least, readyIn(row)), Infinity),
     lostClaims: kept.filter((i) => rows.some((row) => !hasData(row, i))),

@@ -5,13 +5,17 @@ import { proofOf } from './future';
 import { contextIn } from './obstacles';
 import type { Goal } from './repair';
 import { repairFrom, restartsOf } from './repair';
-import { number, object, text } from '../../manifest/values';
+import { typed } from '../../manifest/api/typed';
+import { claimSpec } from '../../manifest/claims';
+import { objectName } from '../../manifest/metadata';
+import { podSpec } from '../../manifest/workloads';
 import { namesText } from '../causes/advice';
 import { isLate } from '../causes/cause';
-import { conditionOf, nameOf, seconds, specOf, statusOf } from '../live/metadata';
-import { nodeNameOf } from '../live/pod';
+import { NO_TEMPLATE, nodeNameOf } from '../live/pod';
 import type { LiveSet } from '../live/set';
+import { conditionOf } from '../live/status';
 import { claimsOfPod, isCordoned, isTiedTo } from '../live/storage';
+import { secondsIn } from '../live/time';
 import type { Findings } from '../report';
 import { dataProblem } from '../workloads/undo';
 
@@ -24,7 +28,7 @@ const heldUpdate: Hold = (set, situation, future, isGoal) => {
   if (held.length === 0) return undefined;
   const {
     subject: { onDelete, partition, replicas },
-    workload: { operator, template = {} },
+    workload: { operator, template = NO_TEMPLATE },
   } = set;
   const pods = `${namesText(held)} ${held.length === 1 ? 'has' : 'have'} the old template`;
   const known = {
@@ -46,7 +50,7 @@ const heldUpdate: Hold = (set, situation, future, isGoal) => {
     return { ...known, why: [why], steps };
   }
   const problem =
-    set.subject.claims.length === 0 ? undefined : dataProblem(specOf(set.podObjects.get(held[0]) ?? {}), template);
+    set.subject.claims.length === 0 ? undefined : dataProblem(podSpec(set.podObjects.get(held[0])), template);
   if (problem !== undefined) {
     return {
       ...known,
@@ -65,17 +69,15 @@ const heldResize: Hold = (set, situation, future, isGoal) => {
     const context = contextIn(set, pod);
     return claimsOfPod(context).flatMap((claim) => {
       const condition = conditionOf(claim, 'FileSystemResizePending');
-      const isDue = condition?.status === 'True' && isLate(context, seconds(condition, 'lastTransitionTime'));
+      const isDue = condition?.status === 'True' && isLate(context, secondsIn(condition.lastTransitionTime));
       return isDue && context.pod !== undefined ? [{ pod, claim, condition }] : [];
     });
   });
   if (pending.length === 0) return undefined;
   const pods = [...new Set(pending.map(({ pod }) => pod))];
   const [{ claim, condition }] = pending;
-  const [has, wanted] = [
-    object(statusOf(claim), 'capacity'),
-    object(object(specOf(claim), 'resources'), 'requests'),
-  ].map((amounts) => text(amounts, 'storage'));
+  const has = typed(claim, 'PersistentVolumeClaim').status?.capacity?.storage ?? '';
+  const wanted = claimSpec(claim).resources?.requests?.storage ?? '';
   return {
     state: 'HELD',
     what: `waits for a restart of ${namesText(pods)} to grow the file system${
@@ -83,9 +85,9 @@ const heldResize: Hold = (set, situation, future, isGoal) => {
     }`,
     evidence: [
       {
-        object: `PersistentVolumeClaim ${nameOf(claim)}`,
+        object: `PersistentVolumeClaim ${objectName(claim)}`,
         reason: 'FileSystemResizePending',
-        message: text(condition, 'message'),
+        message: condition.message ?? '',
       },
     ],
     ...restartsOf(set, situation, future, pods.reverse(), isGoal),
@@ -96,16 +98,17 @@ const heldResize: Hold = (set, situation, future, isGoal) => {
 const heldDrain: Hold = (set, situation, future, isGoal) => {
   const { live, subject, workload } = set;
   const kept = workload.pods.filter((pod) => isCordoned(live.find('Node', nodeNameOf(pod)) ?? {}));
-  const budget = subject.budgets.find(
-    ({ raw }) => raw.status !== undefined && number(statusOf(raw), 'disruptionsAllowed') === 0,
-  );
+  const budget = subject.budgets.find(({ raw }) => {
+    const { status } = typed(raw, 'PodDisruptionBudget');
+    return status !== undefined && !status.disruptionsAllowed;
+  });
   if (kept.length === 0 || budget === undefined) return undefined;
-  const [healthy, desired] = ['currentHealthy', 'desiredHealthy'].map((field) => number(statusOf(budget.raw), field));
-  const tied = kept.find((pod) => isTiedTo(contextIn(set, nameOf(pod)), nodeNameOf(pod)));
+  const { currentHealthy = 0, desiredHealthy = 0 } = typed(budget.raw, 'PodDisruptionBudget').status ?? {};
+  const tied = kept.find((pod) => isTiedTo(contextIn(set, objectName(pod)), nodeNameOf(pod)));
   const {
     steps: [step, ...rest],
     proof,
-  } = restartsOf(set, situation, future, kept.map(nameOf), isGoal);
+  } = restartsOf(set, situation, future, kept.map(objectName), isGoal);
   const first = 'make sure that the service can do without one pod: the budget says that it cannot';
   return {
     state: 'HELD',
@@ -113,13 +116,13 @@ const heldDrain: Hold = (set, situation, future, isGoal) => {
     why: [
       tied === undefined
         ? 'kubectl drain evicts pods, which the budget forbids; kubectl delete ignores the budget'
-        : `no other node reaches the volume of ${nameOf(tied)}: once it is deleted, it is down until its node is uncordoned`,
+        : `no other node reaches the volume of ${objectName(tied)}: once it is deleted, it is down until its node is uncordoned`,
     ],
     evidence: [
       {
         object: `PodDisruptionBudget ${budget.name}`,
         reason: 'status',
-        message: `disruptionsAllowed 0, currentHealthy ${healthy}, desiredHealthy ${desired}`,
+        message: `disruptionsAllowed 0, currentHealthy ${currentHealthy}, desiredHealthy ${desiredHealthy}`,
       },
     ],
     steps: tied !== undefined || step === undefined ? [] : [{ first, ...step }, ...rest],

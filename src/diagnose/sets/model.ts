@@ -14,13 +14,13 @@ import {
 } from '../../cluster/problem';
 import type { Edit, Problem } from '../../cluster/problem';
 import { put } from '../../cluster/row';
-import type { JsonObject } from '../../manifest/objects';
-import { object, text } from '../../manifest/values';
+import { JsonObject } from '../../manifest/json';
 import { rowAfter } from '../../prove/search/walk';
 import type { LivePod, Owner } from '../live/metadata';
 import { isTerminating, ordinalIn, ownersOf, phaseOf, refersTo } from '../live/metadata';
 import type { LiveSet } from '../live/set';
 import { claimNameOf, isOurs, isSet } from '../live/set';
+import { commonStatus } from '../live/status';
 
 /** The model of a live set, with the pod and revision names behind its indices. */
 export interface Model extends ClusterModel {
@@ -48,7 +48,7 @@ const EDITABLE: readonly Edit[] = [
 ].map((kind) => ({ kind, argument: 0 }));
 
 /** READY_PEERS keeps one bit for each peer, which limits it to 30 pods. */
-const MOST_PEERS = 30;
+const MAX_PEERS = 30;
 
 /** The names for `Model.pods`, in the order of statefulset/stateful_set_control.go, where the last are `condemned`. */
 function podsOf(set: LiveSet): string[] {
@@ -71,7 +71,7 @@ export function modelOf(set: LiveSet): Model | undefined {
     ...posed,
     slots: pods.length,
     partition: Math.min(posed.partition, pods.length),
-    readiness: posed.readiness === READY_PEERS && pods.length > MOST_PEERS ? READY_SELF : posed.readiness,
+    readiness: posed.readiness === READY_PEERS && pods.length > MAX_PEERS ? READY_SELF : posed.readiness,
     templates: revisions.length,
     edits: EDITABLE,
     settled: false,
@@ -110,29 +110,29 @@ export function rowOf(set: LiveSet, model: Model, isQueued: boolean): Int32Array
     [f.SET_DELETING, Number(isTerminating(set.object))],
     [f.QUEUED, Number(isQueued)],
     [f.EDIT, problem.edits.length],
-    ...pods.flatMap((name, place) => [
+    ...pods.flatMap((name, slot) => [
       ...podFields(
         set,
         model,
         set.pods.find((pod) => pod.name === name),
-        place,
+        slot,
       ),
-      ...(problem.claims === 0 ? [] : claimFields(set, name, place)),
+      ...(problem.claims === 0 ? [] : claimFields(set, name, slot)),
     ]),
   ]);
 }
 
-function podFields(set: LiveSet, { revisions }: Model, pod: LivePod | undefined, place: number): Field[] {
-  if (pod === undefined) return [[f.phase(place), f.ABSENT]];
+function podFields(set: LiveSet, { revisions }: Model, pod: LivePod | undefined, slot: number): Field[] {
+  if (pod === undefined) return [[f.phase(slot), f.ABSENT]];
   // A terminating pod counts as unready everywhere (cluster/apiserver.ts:deletePod).
   const isReady = pod.isReady && !pod.isTerminating;
   return [
-    [f.phase(place), phaseOf(pod.phase, pod.node !== undefined) ?? f.PENDING],
-    [f.ready(place), Number(isReady)],
-    [f.available(place), Number(isReady && set.isAvailable(pod))],
-    [f.deleting(place), Number(pod.isTerminating)],
-    [f.revision(place), revisions.indexOf(pod.revision ?? '')],
-    [f.podOwner(place), ownerOfPod(set, pod)],
+    [f.phase(slot), phaseOf(pod.phase, pod.node !== undefined) ?? f.PENDING],
+    [f.ready(slot), Number(isReady)],
+    [f.available(slot), Number(isReady && set.isAvailable(pod))],
+    [f.deleting(slot), Number(pod.isTerminating)],
+    [f.revision(slot), revisions.indexOf(pod.revision ?? '')],
+    [f.podOwner(slot), ownerOfPod(set, pod)],
   ];
 }
 
@@ -143,16 +143,16 @@ function ownerOfPod(set: LiveSet, pod: LivePod): number {
 }
 
 /** The model has one claim for each ordinal: the claim that delays the pod most stands for all. */
-function claimFields(set: LiveSet, pod: string, place: number): Field[] {
+function claimFields(set: LiveSet, pod: string, slot: number): Field[] {
   const states = set.subject.claims.map(({ name }) =>
     claimState(set, pod, set.live.find('PersistentVolumeClaim', claimNameOf(name, pod), set.subject.namespace)),
   );
-  const slowest = states.reduce((worst, each) => (delayOf(each) > delayOf(worst) ? each : worst));
+  const slowest = states.reduce((worst, state) => (delayOf(state) > delayOf(worst) ? state : worst));
   return [
-    [f.claim(place), slowest.phase],
-    [f.claimDeleting(place), Number(slowest.isDeleting)],
-    [f.claimOwner(place), slowest.owner],
-    [f.claimData(place), Number(slowest.phase === f.CLAIM_BOUND)],
+    [f.claim(slot), slowest.phase],
+    [f.claimDeleting(slot), Number(slowest.isDeleting)],
+    [f.claimOwner(slot), slowest.owner],
+    [f.claimData(slot), Number(slowest.phase === f.CLAIM_BOUND)],
   ];
 }
 
@@ -167,7 +167,7 @@ function claimState(set: LiveSet, pod: string, claim: JsonObject | undefined): C
   const isScheduled = set.pods.some(({ name, node }) => name === pod && node !== undefined);
   const absent = isScheduled || set.live.ofKind('PersistentVolumeClaim').length === 0 ? f.CLAIM_BOUND : f.CLAIM_ABSENT;
   if (claim === undefined) return { phase: absent, isDeleting: false, owner: f.OWNER_NONE };
-  const isBound = text(object(claim, 'status'), 'phase') === 'Bound';
+  const isBound = commonStatus(claim).phase === 'Bound';
   // Other owners, such as the resource of an operator, are not known to be gone.
   const owner = ownersOf(claim).find(({ kind }) => kind === 'StatefulSet' || kind === 'Pod');
   return {
@@ -179,8 +179,8 @@ function claimState(set: LiveSet, pod: string, claim: JsonObject | undefined): C
 
 function ownerOfClaim(set: LiveSet, pod: string, owner: Owner): number {
   if (owner.kind === 'StatefulSet') return isSet(set, owner) ? f.OWNER_SET : f.OWNER_EARLIER_SET;
-  const whole = set.podObjects.get(pod);
-  return whole !== undefined && refersTo(owner, whole) ? f.OWNER_POD : f.OWNER_GONE;
+  const object = set.podObjects.get(pod);
+  return object !== undefined && refersTo(owner, object) ? f.OWNER_POD : f.OWNER_GONE;
 }
 
 /** Ranks claims by how long they delay their pod: one that has to be deleted and created again is the worst. */

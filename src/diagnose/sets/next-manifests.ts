@@ -3,10 +3,12 @@
  * any other state.
  */
 import type { Kubernetes } from '../../environment/kubernetes';
+import { same } from '../../manifest/compare';
 import { groupedBy } from '../../manifest/grouped';
-import type { Json, JsonObject, WrittenManifests, WrittenObject } from '../../manifest/objects';
-import { isObject, mapLists } from '../../manifest/objects';
-import { number, same } from '../../manifest/values';
+import { isObject, Json, JsonObject } from '../../manifest/json';
+import { metadataOf } from '../../manifest/metadata';
+import { mapLists, WrittenManifests, WrittenObject } from '../../manifest/objects';
+import { setSpec } from '../../manifest/workloads';
 import { applyManifests } from '../../plan/apply';
 import { type Applied, isSet } from '../../plan/apply/applied';
 import { changesInWords } from '../../plan/changes/difference-words';
@@ -15,19 +17,23 @@ import { errorText } from '../../plan/report';
 import { resolveApiVersions } from '../../plan/units/api-versions';
 import type { UnitVersion } from '../../plan/units/unit';
 import type { Named } from '../live/events';
-import { metadataOf, specOf } from '../live/metadata';
+import { objectKey } from '../live/events';
 import type { AppliedObject } from '../live/objects';
 import type { SetChange } from '../report';
 
-export interface Then {
+export interface AppliedManifests {
   readonly manifests: WrittenManifests;
   readonly applied: readonly AppliedObject[];
   /** The changes that the new manifests make to a workload, or the reason why the API server refuses them. */
   readonly changeOf: (workload: Named) => SetChange | undefined;
 }
 
-export function thenApplied(live: WrittenManifests, written: UnitVersion, kubernetes: Kubernetes): Then {
-  const { before: old, after: wanted, unserved } = resolveApiVersions({ manifests: live, diagnostics: [] }, written);
+export function applyNextManifests(
+  live: WrittenManifests,
+  next: UnitVersion,
+  kubernetes: Kubernetes,
+): AppliedManifests {
+  const { before: old, after: wanted, unserved } = resolveApiVersions({ manifests: live, diagnostics: [] }, next);
   const placed = inNamespaces(wanted, live);
   const results = applyManifests(old, placed, { ...kubernetes, unserved }, (_, kept) => kept).filter(
     (result) => result.after !== undefined,
@@ -39,11 +45,11 @@ export function thenApplied(live: WrittenManifests, written: UnitVersion, kubern
       .map((result) => [result.before ?? result.after!, objectAfter(result)] as const)
       .filter(([before, now]) => !wasThere.has(before) || !same(before.raw, now.raw)),
   );
-  const changes = new Map(results.map((result) => [keyOf(result.after!), changeOf(result)]));
+  const changes = new Map(results.map((result) => [objectKey(result.after!), changeOf(result)]));
   return {
     manifests: mapLists(old, (objects, name) => [
-      ...objects.map((each) => after.get(each) ?? each),
-      ...placed[name].flatMap((each) => after.get(each) ?? []),
+      ...objects.map((object) => after.get(object) ?? object),
+      ...placed[name].flatMap((object) => after.get(object) ?? []),
     ]),
     applied: [...after].map(([before, { kind, name, namespace }]) => ({
       kind,
@@ -51,33 +57,31 @@ export function thenApplied(live: WrittenManifests, written: UnitVersion, kubern
       namespace,
       ...(wasThere.has(before) && { before: before.raw }),
     })),
-    changeOf: (workload) => changes.get(keyOf(workload)),
+    changeOf: (workload) => changes.get(objectKey(workload)),
   };
 }
-
-const keyOf = ({ kind, namespace, name }: Named): string => `${kind} ${namespace}/${name}`;
 
 /**
  * Puts manifests without a namespace into that of the running workload, as `kubectl apply -n` does: of the one with
  * their name, or else of the only namespace with pods.
  */
-function inNamespaces(written: WrittenManifests, live: WrittenManifests): WrittenManifests {
+function inNamespaces(next: WrittenManifests, live: WrittenManifests): WrittenManifests {
   const running = Object.values(live)
     .flat()
     .filter(({ raw, kind }) => metadataOf(raw).namespace !== undefined && kind !== 'Event');
   const names = new Set(
-    Object.values(written)
+    Object.values(next)
       .flat()
       .map(({ kind, name }) => `${kind} ${name}`),
   );
   const namespace = [running.filter(({ kind, name }) => names.has(`${kind} ${name}`)), live.statefulSets, running]
-    .map((objects) => [...groupedBy(objects, (each) => each.namespace).keys()])
+    .map((objects) => [...groupedBy(objects, (object) => object.namespace).keys()])
     .find((namespaces) => namespaces.length === 1)?.[0];
   const isMoved = ({ raw, kind }: WrittenObject): boolean =>
     metadataOf(raw).namespace === undefined && !CLUSTER_KINDS.includes(kind);
   return namespace === undefined
-    ? written
-    : mapLists(written, (all) => all.map((each) => (isMoved(each) ? { ...each, namespace } : each)));
+    ? next
+    : mapLists(next, (all) => all.map((object) => (isMoved(object) ? { ...object, namespace } : object)));
 }
 
 /** The kinds without a namespace that causes look at. */
@@ -86,7 +90,7 @@ const CLUSTER_KINDS = ['Node', 'Namespace', 'PersistentVolume', 'StorageClass', 
 function changeOf({
   outcome,
   before: old,
-  after: written,
+  after: next,
   storedBefore: before,
   storedAfter: after,
   requested: asked,
@@ -94,7 +98,7 @@ function changeOf({
 }: Applied): SetChange {
   const refused = outcome === 'refused' ? errors.map(errorText) : [];
   if (old === undefined) {
-    return { changes: [`the ${written!.kind === 'StatefulSet' ? 'set' : written!.kind} is created`], refused };
+    return { changes: [`the ${next!.kind === 'StatefulSet' ? 'set' : next!.kind} is created`], refused };
   }
   if (before !== undefined) return { changes: changesInWords(differencesOf(before, asked ?? after)), refused };
   return { changes: outcome === 'unchanged' ? [] : ['its spec changes'], refused };
@@ -102,25 +106,25 @@ function changeOf({
 
 /** Keeps the status and other fields that no manifest sets. A new template waits for the controller. */
 function objectAfter(result: Applied): WrittenObject {
-  const { before: old, after: written, storedBefore: before, storedAfter: after } = result;
-  if (old === undefined) return { ...written!, raw: isSet(result) ? (after ?? written!.raw) : written!.raw };
-  if (!isSet(result) || after === undefined) return { ...old, raw: merged(old.raw, written!.raw) as JsonObject };
+  const { before: old, after: next, storedBefore: before, storedAfter: after } = result;
+  if (old === undefined) return { ...next!, raw: isSet(result) ? (after ?? next!.raw) : next!.raw };
+  if (!isSet(result) || after === undefined) return { ...old, raw: merged(old.raw, next!.raw) as JsonObject };
   const metadata = metadataOf(old.raw);
-  const isSameTemplate = same(specOf(before ?? {}).template, specOf(after).template);
+  const isSameTemplate = same(setSpec(before).template, setSpec(after).template);
   const raw: JsonObject = {
     ...old.raw,
-    metadata: { ...metadata, generation: number(metadata, 'generation') + Number(!isSameTemplate) },
-    spec: { ...specOf(after), ...(isSameTemplate && { template: specOf(old.raw).template }) },
+    metadata: { ...metadata, generation: (metadata.generation ?? 0) + Number(!isSameTemplate) },
+    spec: { ...setSpec(after), ...(isSameTemplate && { template: setSpec(old.raw).template }) },
   };
-  return same(specOf(before ?? {}), specOf(after)) ? old : { ...old, raw };
+  return same(setSpec(before), setSpec(after)) ? old : { ...old, raw };
 }
 
 /** The fields of a manifest over those of a live object, whose status stays. `null` removes a field. */
-function merged(live: Json | undefined, written: Json | undefined): Json | undefined {
-  if (!isObject(live) || !isObject(written)) return written === undefined ? live : (written ?? undefined);
-  const fields = [...new Set([...Object.keys(live), ...Object.keys(written)])].map((name) => [
+function merged(live: Json | undefined, next: Json | undefined): Json | undefined {
+  if (!isObject(live) || !isObject(next)) return next === undefined ? live : (next ?? undefined);
+  const fields = [...new Set([...Object.keys(live), ...Object.keys(next)])].map((name) => [
     name,
-    name === 'status' ? live.status : merged(live[name], written[name]),
+    name === 'status' ? live.status : merged(live[name], next[name]),
   ]);
   return Object.fromEntries(fields.filter(([, value]) => value !== undefined));
 }

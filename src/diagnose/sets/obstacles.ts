@@ -13,20 +13,21 @@ import {
   VOLUMES,
 } from '../../cluster/label';
 import { CREATE_CLAIM, CREATE_POD } from '../../cluster/write';
-import type { JsonObject } from '../../manifest/objects';
+import { PodSpec } from '../../manifest/api/types';
+import { podSpec } from '../../manifest/workloads';
 import { refusedPods } from '../../prove/rules/refused-pods';
 import { causeOf, contextOf } from '../causes';
 import type { Cause, PodContext, Stage } from '../causes/cause';
 import { quoted } from '../causes/cause';
 import { eventsAbout } from '../live/events';
-import { controllerIn, specOf, uidOf } from '../live/metadata';
+import { controllerIn, uidOf } from '../live/metadata';
 import type { LiveSet } from '../live/set';
 import { claimNameOf, isOurs } from '../live/set';
 import type { Evidence } from '../report';
 
 export interface Obstacle extends Cause {
   /** The index of the pod in `Model.pods`. */
-  readonly place: number;
+  readonly slot: number;
   /** The steps of the cluster that cannot happen until a remedy is applied. */
   readonly blocked: BlockedSteps;
 }
@@ -52,19 +53,19 @@ export const contextIn = (set: LiveSet, name: string): PodContext =>
   );
 
 export const obstaclesOf = (set: LiveSet, model: Model): Obstacle[] =>
-  model.pods.flatMap((name, place) => {
+  model.pods.flatMap((name, slot) => {
     const cause = takenName(set, name) ?? causeOf(contextIn(set, name), refusalOf(set, name));
-    return cause === undefined ? [] : [{ ...cause, place, blocked: blockedBy(set, model, place, cause) }];
+    return cause === undefined ? [] : [{ ...cause, slot, blocked: blockedBy(set, model, slot, cause) }];
   });
 
 /**
  * A cause in the pod's spec blocks the revisions that have it. If no pod of them is ready, it blocks their other pods
  * too.
  */
-function blockedBy(set: LiveSet, model: Model, place: number, { stage, persistsIn, movesUntil }: Cause): BlockedSteps {
-  if (movesUntil !== undefined) return { actors: [], place };
-  const own = set.pods.find(({ name }) => name === model.pods[place]);
-  if (persistsIn === undefined || own === undefined) return { ...BLOCKED[stage], place };
+function blockedBy(set: LiveSet, model: Model, slot: number, { stage, persistsIn, movesUntil }: Cause): BlockedSteps {
+  if (movesUntil !== undefined) return { actors: [], slot };
+  const own = set.pods.find(({ name }) => name === model.pods[slot]);
+  if (persistsIn === undefined || own === undefined) return { ...BLOCKED[stage], slot };
   const hasCause = (revision: string): boolean => {
     if (revision === NEW_TEMPLATE) return hasCause(set.wantedRevision);
     const template = templateIn(set, revision);
@@ -72,24 +73,21 @@ function blockedBy(set: LiveSet, model: Model, place: number, { stage, persistsI
   };
   const names = model.revisions.filter(hasCause);
   const works = set.pods.some(({ isReady, revision = '' }) => isReady && names.includes(revision));
-  return { ...BLOCKED[stage], revisions: names.map((name) => model.revisions.indexOf(name)), ...(works && { place }) };
+  return { ...BLOCKED[stage], revisions: names.map((name) => model.revisions.indexOf(name)), ...(works && { slot }) };
 }
 
 /** The spec of a revision's pods, if the input shows it. */
-export function templateIn(set: LiveSet, revision: string): JsonObject | undefined {
+export function templateIn(set: LiveSet, revision: string): PodSpec | undefined {
   if (revision === set.wantedRevision) return set.workload.template;
-  const kept = set.revisions.find(({ name, template }) => name === revision && template.containers !== undefined);
+  const kept = set.revisions.find(({ name, template }) => name === revision && template.containers.length > 0);
   const pod = set.pods.find((each) => each.revision === revision);
-  return kept?.template ?? (pod && specOf(set.podObjects.get(pod.name)!));
+  return kept?.template ?? (pod && podSpec(set.podObjects.get(pod.name)));
 }
 
 /** The latest event about the creation of this pod, if it reports a failure. The controller retries. */
-export function reportedRefusal(
-  { live, workload, podObjects, object: whole }: LiveSet,
-  name: string,
-): Evidence | undefined {
+export function reportedRefusal({ live, workload, podObjects, object }: LiveSet, name: string): Evidence | undefined {
   if (podObjects.has(name)) return undefined;
-  const events = eventsAbout(live, workload, whole).filter(({ message }) =>
+  const events = eventsAbout(live, workload, object).filter(({ message }) =>
     message.toLowerCase().includes(`pod ${name} `),
   );
   // Times have whole seconds, and the claims of a pod are created just before it.

@@ -2,7 +2,7 @@
  * Finds the steps that repair a set. Each round takes the pod that the set waits for, makes the one edit that its cause
  * justifies, and follows every order of events after it. So no step touches a pod that is not in the way.
  */
-import { awaitedPod, fieldsOf, isInDoubt, isLeftBehind } from './awaited-pod';
+import { awaitedPod, fieldReader, isInDoubt, isLeftBehind } from './awaited-pod';
 import type { Edit } from './edits';
 import {
   allAtOnce,
@@ -19,8 +19,8 @@ import { futureOf, proofOf } from './future';
 import type { Step } from '../../advice/step';
 import * as f from '../../cluster/fields';
 import { READY_SELF } from '../../cluster/problem';
-import { restartsText, waitFor, writerOf } from '../causes/advice';
-import { nameOf } from '../live/metadata';
+import { objectName } from '../../manifest/metadata';
+import { restartsText, waitFor, revertWarnings } from '../causes/advice';
 import type { LiveSet } from '../live/set';
 import type { Findings } from '../report';
 
@@ -84,7 +84,7 @@ export function repairFrom(set: LiveSet, start: Situation, future: Future, isGoa
     why: [
       ...warnings,
       ...lostData(situation, rounds),
-      ...(rounds.some(({ edit }) => edit.changes) ? writerOf(set.workload) : []),
+      ...(rounds.some(({ edit }) => edit.changes) ? revertWarnings(set.workload) : []),
     ],
     steps,
     proof: { ...proof, ...(isProved && { repairs: true }) },
@@ -95,12 +95,12 @@ const openRow = ({ rows }: Situation, isGoal: Goal): Int32Array | undefined => r
 
 /** The model lets every pod start that has no cause. That is known only of a template with a ready pod. */
 function works({ pods }: LiveSet, situation: Situation): boolean {
-  const template = situation.model.revisions[fieldsOf(situation, situation.rows[0])(f.TEMPLATE)];
+  const template = situation.model.revisions[fieldReader(situation, situation.rows[0])(f.TEMPLATE)];
   return pods.some(({ isReady, revision }) => isReady && revision === template);
 }
 
 function lostData({ model }: Situation, rounds: readonly Round[]): string[] {
-  const pods = [...new Set(rounds.flatMap(({ future }) => future.lostClaims))].map((place) => model.pods[place]);
+  const pods = [...new Set(rounds.flatMap(({ future }) => future.lostClaims))].map((slot) => model.pods[slot]);
   return pods.length === 0
     ? []
     : [`when the set goes on, it deletes the claims of ${pods.join(', ')}, as whenScaled asks`];
@@ -108,60 +108,60 @@ function lostData({ model }: Situation, rounds: readonly Round[]): string[] {
 
 /** Undefined if the input does not show what to do about the awaited pod. */
 function nextEdit(set: LiveSet, situation: Situation, row: Int32Array): Edit | undefined {
-  const value = fieldsOf(situation, row);
+  const value = fieldReader(situation, row);
   const awaited = awaitedPod(situation, row);
   if (awaited === undefined) return undefined;
-  const { place, cause } = awaited;
-  const isSurplus = place >= value(f.REPLICAS) && value(f.deleting(place)) === 0 && value(f.ready(place)) === 0;
-  if (isSurplus) return deletionOf(set, situation, row, place);
+  const { slot, cause } = awaited;
+  const isSurplus = slot >= value(f.REPLICAS) && value(f.deleting(slot)) === 0 && value(f.ready(slot)) === 0;
+  if (isSurplus) return deletionOf(set, situation, row, slot);
   if (isLeftBehind(value, awaited)) {
-    const edit = replacement(set, situation, row, place);
+    const edit = replacement(set, situation, row, slot);
     return isInDoubt(value, awaited) ? { ...edit, steps: [cause!.look!, ...edit.steps], isExact: undefined } : edit;
   }
   if (cause !== undefined) {
     const undo = cause.prefersUndo && undoRollout(set, situation, row, cause);
     return undo ?? (cause.remedy && withRemedy(cause, cause.remedy));
   }
-  if (value(f.ready(place)) === 1) {
+  if (value(f.ready(slot)) === 1) {
     return value(f.ON_DELETE) === 1
-      ? deletionOf(set, situation, row, place)
+      ? deletionOf(set, situation, row, slot)
       : withPartition(
           set,
           0,
           restartsText({
             ...set.workload,
-            pods: set.workload.pods.filter((pod) => situation.model.pods.indexOf(nameOf(pod)) < value(f.PARTITION)),
+            pods: set.workload.pods.filter((pod) => situation.model.pods.indexOf(objectName(pod)) < value(f.PARTITION)),
           }),
         );
   }
-  if (value(f.phase(place)) !== f.RUNNING) return value(f.QUEUED) === 0 ? wakeController(set) : undefined;
+  if (value(f.phase(slot)) !== f.RUNNING) return value(f.QUEUED) === 0 ? wakeController(set) : undefined;
   const { parallel, readiness } = situation.model.problem;
   return parallel || readiness === READY_SELF ? undefined : allAtOnce(set);
 }
 
 /** Deletes a pod that has a broken template, unless the controller would create it from that template again. */
-function replacement(set: LiveSet, situation: Situation, row: Int32Array, place: number): Edit {
-  const value = fieldsOf(situation, row);
+function replacement(set: LiveSet, situation: Situation, row: Int32Array, slot: number): Edit {
+  const value = fieldReader(situation, row);
   // stateful_set_utils.go:newVersionedStatefulSetPod. After a deletion, currentReplicas counts the other pods only.
   const others = situation.model.pods.filter(
-    (_, i) => i !== place && value(f.phase(i)) !== f.ABSENT && value(f.revision(i)) === value(f.CURRENT_REVISION),
+    (_, i) => i !== slot && value(f.phase(i)) !== f.ABSENT && value(f.revision(i)) === value(f.CURRENT_REVISION),
   );
   const below = value(f.NO_ROLLING_UPDATE_BLOCK) === 1 ? others.length : value(f.PARTITION);
-  if (value(f.ON_DELETE) === 1 || place >= below || value(f.CURRENT_REVISION) === value(f.TEMPLATE)) {
-    return deletionOf(set, situation, row, place);
+  if (value(f.ON_DELETE) === 1 || slot >= below || value(f.CURRENT_REVISION) === value(f.TEMPLATE)) {
+    return deletionOf(set, situation, row, slot);
   }
-  const cost = `or ${situation.model.pods[place]} would come back with the old template`;
-  return withPartition(set, Math.min(place, value(f.PARTITION)), cost);
+  const cost = `or ${situation.model.pods[slot]} would come back with the old template`;
+  return withPartition(set, Math.min(slot, value(f.PARTITION)), cost);
 }
 
 function readyIn(situation: Situation, row: Int32Array): number {
-  const value = fieldsOf(situation, row);
+  const value = fieldReader(situation, row);
   return situation.model.pods.filter((_, i) => value(f.ready(i)) === 1).length;
 }
 
 /** Whether fewer than a majority are ready at some time, or none of a pair, although enough are ready now. */
 function losesMajority(situation: Situation, row: Int32Array, { leastReady }: Future): boolean {
-  const value = fieldsOf(situation, row);
+  const value = fieldReader(situation, row);
   const replicas = value(f.REPLICAS);
   const needed = replicas > 2 ? Math.floor(replicas / 2) + 1 : replicas - 1;
   return value(f.ON_DELETE) === 0 && readyIn(situation, row) >= needed && leastReady < needed;

@@ -1,26 +1,25 @@
 /** States of a whole workload, of any kind, that no pod explains. */
 import { kubectl } from '../../advice/kubectl';
-import type { Step } from '../../advice/step';
 import { plural } from '../../base/format';
-import type { JsonObject } from '../../manifest/objects';
-import { list, number, numberIf, object, text, texts } from '../../manifest/values';
-import { inWords, looking, writerOf } from '../causes/advice';
+import { metadataOf, objectName } from '../../manifest/metadata';
+import { setSpec } from '../../manifest/workloads';
+import { readOnlyStep } from '../causes/advice';
 import type { Cause } from '../causes/cause';
-import { PATIENCE, latestIn } from '../live/clock';
-import { eventsAbout, eventsOfNamespace } from '../live/events';
-import { annotationsOf, isTerminating, metadataOf, nameOf, seconds, specOf, statusOf } from '../live/metadata';
+import { PATIENCE, latestTime } from '../live/clock';
+import { eventsAbout } from '../live/events';
+import { isTerminating } from '../live/metadata';
 import type { LiveObjects } from '../live/objects';
 import { isApplied } from '../live/objects';
-import { durationText } from '../live/time';
+import { setStatus } from '../live/status';
+import { durationText, secondsIn } from '../live/time';
 import type { Workload } from '../live/workload';
-import { targetOf } from '../live/workload';
-import type { Evidence, Findings } from '../report';
+import type { Findings } from '../report';
 
 /** The latest time in the workload, its pods and their events. */
 function lastSignOfLife(live: LiveObjects, workload: Workload): number {
-  const { namespace, pods, object: whole = {} } = workload;
-  const about = [workload, ...pods.map((pod) => ({ kind: 'Pod', name: nameOf(pod), namespace }))];
-  return [latestIn([whole, ...pods]), ...about.map((each) => eventsAbout(live, each)[0]?.last ?? 0)].reduce(
+  const { namespace, pods, object = {} } = workload;
+  const about = [workload, ...pods.map((pod) => ({ kind: 'Pod', name: objectName(pod), namespace }))];
+  return [latestTime([object, ...pods]), ...about.map((each) => eventsAbout(live, each)[0]?.last ?? 0)].reduce(
     (latest, time) => Math.max(latest, time),
   );
 }
@@ -31,7 +30,7 @@ export function moving(live: LiveObjects, workload: Workload, found: Omit<Findin
   const steps = [cause?.look ?? [], cause?.remedy?.steps ?? []].flat();
   const known = { ...found, evidence: cause?.evidence ?? [], steps };
   const last = lastSignOfLife(live, workload);
-  const expected = Math.max(last + number(specOf(workload.object ?? {}), 'minReadySeconds'), cause?.movesUntil ?? 0);
+  const expected = Math.max(last + (setSpec(workload.object).minReadySeconds ?? 0), cause?.movesUntil ?? 0);
   if (live.applied.length > 0 || live.atMost - expected < PATIENCE) return { ...known, state: 'MOVES' };
   const isOldFile = live.now - expected < PATIENCE;
   const silence =
@@ -43,11 +42,9 @@ export function moving(live: LiveObjects, workload: Workload, found: Omit<Findin
 
 /** A controller reports a new spec within a second. */
 export function unobserved(live: LiveObjects, workload: Workload): Findings | undefined {
-  const { object: whole = {}, kind, name } = workload;
-  const [generation, observed] = [
-    number(metadataOf(whole), 'generation'),
-    number(statusOf(whole), 'observedGeneration'),
-  ];
+  const { object = {}, kind, name } = workload;
+  const generation = metadataOf(object).generation ?? 0;
+  const observed = setStatus(object).observedGeneration ?? 0;
   const isRecent = live.now - lastSignOfLife(live, workload) < PATIENCE / 5 && live.atMost === live.now;
   if (kind === 'Job' || observed >= generation || isRecent || isApplied(live, kind, name)) return undefined;
   return {
@@ -62,20 +59,17 @@ export function unobserved(live: LiveObjects, workload: Workload): Findings | un
       },
     ],
     steps: [
-      looking(kubectl({ namespace: 'kube-system' }, ['get', 'leases,pods'])),
+      readOnlyStep(kubectl({ namespace: 'kube-system' }, ['get', 'leases,pods'])),
       { words: 'a kube-controller-manager that runs: see its log, or ask the provider of the cluster' },
     ],
   };
 }
 
 /** A workload that is being deleted creates no pods. */
-export function beingDeleted(
-  live: LiveObjects,
-  { object: whole = {}, kind, name, pods }: Workload,
-): Findings | undefined {
-  if (!isTerminating(whole)) return undefined;
-  const finalizers = texts(metadataOf(whole), 'finalizers').join(', ');
-  if (live.now - seconds(metadataOf(whole), 'deletionTimestamp') < PATIENCE) {
+export function beingDeleted(live: LiveObjects, { object = {}, kind, name, pods }: Workload): Findings | undefined {
+  if (!isTerminating(object)) return undefined;
+  const finalizers = (metadataOf(object).finalizers ?? []).join(', ');
+  if (live.now - secondsIn(metadataOf(object).deletionTimestamp) < PATIENCE) {
     return { state: 'MOVES', what: 'is being deleted' };
   }
   return {
@@ -84,96 +78,6 @@ export function beingDeleted(
     evidence: [{ object: `${kind} ${name}`, reason: 'metadata.finalizers', message: finalizers }],
     steps: [{ words: `the controller that removes ${finalizers}: see its log` }],
   };
-}
-
-interface Scaler {
-  readonly who: string;
-  readonly evidence: readonly Evidence[];
-  /** Absent if `kubectl scale` lasts. */
-  readonly instead?: string;
-}
-
-export function scaledToZero(live: LiveObjects, workload: Workload): Findings | undefined {
-  if (numberIf(specOf(workload.object ?? {}), 'replicas') !== 0) return undefined;
-  const scaler = scalerOf(live, workload);
-  const had = formerReplicas(live, workload);
-  const scale: Step = {
-    first: 'make sure that nobody stopped it on purpose, such as for a restore',
-    commands: [kubectl(workload, ['scale', targetOf(workload), `--replicas=${had ?? 1}`])],
-    cost: had === undefined ? 'starts one pod' : 'starts as many pods as it has claims for',
-  };
-  const instead = scaler?.instead ?? (workload.operator && inWords(workload, 'more replicas'));
-  return {
-    state: 'HELD',
-    what: `is scaled to 0${scaler === undefined ? ': its spec asks for no pods' : ` by ${scaler.who}`}`,
-    why: scaler?.instead === undefined ? writerOf(workload) : [],
-    evidence: scaler?.evidence ?? [],
-    steps: [
-      instead === undefined && !workload.isSketch ? scale : { words: instead ?? 'more replicas, if that is not meant' },
-    ],
-  };
-}
-
-/** Claims outlive their pods. */
-function formerReplicas(live: LiveObjects, { object: whole = {}, name, namespace }: Workload): number | undefined {
-  const [template] = list(specOf(whole), 'volumeClaimTemplates');
-  const start = number(object(specOf(whole), 'ordinals'), 'start');
-  let count = 0;
-  while (template && live.find('PersistentVolumeClaim', `${nameOf(template)}-${name}-${start + count}`, namespace)) {
-    count++;
-  }
-  return count === 0 ? undefined : count;
-}
-
-const KEDA_PAUSE = 'autoscaling.keda.sh/paused-replicas';
-const KEDA_WAKES =
-  'KEDA starts it when a trigger is active; for a pod at all times, set minReplicaCount: 1 in the ScaledObject';
-
-function scalerOf(live: LiveObjects, workload: Workload): Scaler | undefined {
-  const { kind, name, namespace, object: whole = {} } = workload;
-  const scales = ({ raw, namespace: own }: { raw: JsonObject; namespace: string }): boolean => {
-    const target = object(specOf(raw), 'scaleTargetRef');
-    return own === namespace && target.name === name && (text(target, 'kind') || 'Deployment') === kind;
-  };
-  const scaled = live.custom.find((each) => each.kind === 'ScaledObject' && scales(each));
-  const autoscaler = live.ofKind('HorizontalPodAutoscaler', namespace).find(scales);
-  const paused = [scaled?.raw, autoscaler?.raw, whole].some(
-    (each) => annotationsOf(each ?? {})[KEDA_PAUSE] !== undefined,
-  );
-  const event = eventsOfNamespace(live, namespace).find(
-    ({ reason, message }) => reason === 'KEDAScaleTargetDeactivated' && message.includes(` ${namespace}/${name} `),
-  );
-  const managers = list(metadataOf(whole), 'managedFields')
-    .filter(({ subresource }) => subresource === 'scale')
-    .map((each) => text(each, 'manager'));
-  const marks = Object.keys({ ...annotationsOf(whole), ...object(metadataOf(whole), 'labels') });
-  if (
-    scaled ||
-    event ||
-    autoscaler?.name.startsWith('keda-hpa-') ||
-    [...managers, ...marks].some((each) => /\bkeda\b/.test(each))
-  ) {
-    const which = scaled?.name ?? event?.about.name ?? autoscaler?.name.replace('keda-hpa-', '');
-    return {
-      who: `KEDA${which === undefined ? '' : ` (ScaledObject ${which})`}${paused ? ', which is paused' : ''}`,
-      evidence:
-        event === undefined ? [] : [{ object: `ScaledObject ${which}`, reason: event.reason, message: event.message }],
-      instead: paused ? `remove the annotation ${KEDA_PAUSE} from the ScaledObject` : KEDA_WAKES,
-    };
-  }
-  const downscaler = marks.find((mark) => mark.startsWith('downscaler/'));
-  if (downscaler !== undefined) {
-    const evidence = [{ object: `${kind} ${name}`, reason: 'metadata.annotations', message: downscaler }];
-    return {
-      who: 'the schedule of kube-downscaler',
-      evidence,
-      instead: 'the annotation downscaler/exclude: "true", or another schedule',
-    };
-  }
-  if (autoscaler === undefined) return managers.length === 0 ? undefined : { who: managers[0], evidence: [] };
-  return specOf(autoscaler.raw).minReplicas === 0
-    ? { who: `its autoscaler ${autoscaler.name}`, evidence: [], instead: `minReplicas: 1 in ${autoscaler.name}` }
-    : { who: `somebody, which turns its autoscaler ${autoscaler.name} off`, evidence: [] };
 }
 
 export const sameWith = (others: number): string[] =>

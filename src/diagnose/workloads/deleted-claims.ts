@@ -6,12 +6,13 @@
 import { kubectl } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
 import { groupedBy } from '../../manifest/grouped';
-import type { JsonObject } from '../../manifest/objects';
-import { list, number, numberIf, object, text } from '../../manifest/values';
-import { podDeletion, rebinding, retention, waitFor } from '../causes/advice';
-import { isTerminating, metadataOf, nameOf, ordinalIn, specOf } from '../live/metadata';
+import { JsonObject } from '../../manifest/json';
+import { metadataOf, objectName } from '../../manifest/metadata';
+import { claimNames, claimTemplates, podSpec, setSpec } from '../../manifest/workloads';
+import { podDeletion, rebindStep, retainSteps, waitFor } from '../causes/advice';
+import { isTerminating, ordinalIn } from '../live/metadata';
 import type { LiveObjects } from '../live/objects';
-import { claimNamesIn, hasEnded, isReady, nodeNameOf } from '../live/pod';
+import { hasEnded, isReady, nodeNameOf } from '../live/pod';
 import { volumeNameOf } from '../live/storage';
 import type { Workload } from '../live/workload';
 import type { Evidence, Findings } from '../report';
@@ -46,28 +47,28 @@ export function withDataLoss(live: LiveObjects, workload: Workload, found: Findi
 }
 
 /** A set may delete the claims of pods that it no longer wants. */
-function isWanted({ kind, object: whole }: Workload, pod: JsonObject): boolean {
-  if (kind !== 'StatefulSet' || whole === undefined) return !isTerminating(pod);
-  const place = (ordinalIn(nameOf(pod)) ?? -1) - number(object(specOf(whole), 'ordinals'), 'start');
-  return !isTerminating(whole) && place >= 0 && place < (numberIf(specOf(whole), 'replicas') ?? 1);
+function isWanted({ kind, object }: Workload, pod: JsonObject): boolean {
+  if (kind !== 'StatefulSet' || object === undefined) return !isTerminating(pod);
+  const slot = (ordinalIn(objectName(pod)) ?? -1) - (setSpec(object).ordinals?.start ?? 0);
+  return !isTerminating(object) && slot >= 0 && slot < (setSpec(object).replicas ?? 1);
 }
 
 function deletedClaims(live: LiveObjects, workload: Workload): DeletedClaim[] {
   return workload.pods
     .filter((pod) => (nodeNameOf(pod) !== '' || isReady(pod)) && !hasEnded(pod) && isWanted(workload, pod))
     .flatMap((pod) =>
-      claimNamesIn(specOf(pod)).flatMap((name): DeletedClaim[] => {
+      claimNames(podSpec(pod)).flatMap((name): DeletedClaim[] => {
         const claim = live.find('PersistentVolumeClaim', name, workload.namespace) ?? {};
         const volume = volumeNameOf(claim);
         if (!isTerminating(claim) || volume === '') return [];
-        const deletedAt = text(metadataOf(claim), 'deletionTimestamp');
+        const deletedAt = metadataOf(claim).deletionTimestamp ?? '';
         return [
           {
-            pod: nameOf(pod),
+            pod: objectName(pod),
             name,
             deletedAt,
             volume,
-            retention: retention(volume, live.find('PersistentVolume', volume)),
+            retention: retainSteps(volume, live.find('PersistentVolume', volume)),
           },
         ];
       }),
@@ -91,9 +92,9 @@ const evidenceOf = ({ name, deletedAt }: DeletedClaim): Evidence => ({
  * claim before the controller creates the new one, so the set is deleted first and applied again at the end.
  */
 function restoreSteps(workload: Workload, deleted: readonly DeletedClaim[], pods: readonly string[]): Step[] {
-  const { name, namespace, kind, operator, object: whole = {} } = workload;
+  const { name, namespace, kind, operator, object = {} } = workload;
   const isOfTemplate = (claim: DeletedClaim): boolean =>
-    list(specOf(whole), 'volumeClaimTemplates').some((template) => `${nameOf(template)}-${claim.pod}` === claim.name);
+    claimTemplates(object).some((template) => `${objectName(template)}-${claim.pod}` === claim.name);
   if (kind !== 'StatefulSet' || operator !== undefined || !deleted.every(isOfTemplate)) {
     const pause = operator === undefined ? '' : `pause the operator of ${operator.title}; `;
     const volumes = [...new Set(deleted.map(({ volume }) => volume))].join(', ');
@@ -128,7 +129,7 @@ function restoreSteps(workload: Workload, deleted: readonly DeletedClaim[], pods
           ]),
         ],
       },
-      ...claims.map(({ volume }) => rebinding(volume)),
+      ...claims.map(({ volume }) => rebindStep(volume)),
       { words: `apply ${name} again` },
       ...(index + 1 < pods.length ? [allReady] : []),
     ];

@@ -2,23 +2,27 @@
  * Diagnoses a workload from its pods and its status alone: a Deployment, DaemonSet, Job or single pod, or a set that
  * the model cannot follow.
  */
-import { beingDeleted, moving, sameWith, scaledToZero, stateBy, unobserved } from './at-rest';
+import { beingDeleted, moving, sameWith, stateBy, unobserved } from './at-rest';
+import { scaledToZero } from './scaled-to-zero';
 import { undoStep } from './undo';
 import { kubectl } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
-import type { JsonObject } from '../../manifest/objects';
-import { number, numberIf, object, text } from '../../manifest/values';
+import { typed } from '../../manifest/api/typed';
+import { JsonObject } from '../../manifest/json';
+import { objectName } from '../../manifest/metadata';
+import { declaredReplicas, podSpec, setSpec } from '../../manifest/workloads';
 import { causeOf, contextOf } from '../causes';
-import { inWords, podDeletion, restartsText, writerOf } from '../causes/advice';
+import { inWords, podDeletion, restartsText, revertWarnings } from '../causes/advice';
 import type { Cause } from '../causes/cause';
 import { quoted } from '../causes/cause';
 import { notReplaced } from '../causes/ended';
 import { eventsAbout, eventsOfNamespace } from '../live/events';
 import { revisionsOf } from '../live/history';
-import { conditionOf, createdAt, nameOf, ordinalIn, specOf, statusOf, uidOf } from '../live/metadata';
+import { createdAt, ordinalIn, uidOf } from '../live/metadata';
 import type { LiveObjects } from '../live/objects';
 import { lastFailedAttempt } from '../live/own-pods';
 import { hasEnded, isReady, podPhase, revisionOfPod } from '../live/pod';
+import { commonStatus, conditionOf, setStatus } from '../live/status';
 import type { Workload } from '../live/workload';
 import { ROLLING_KINDS, targetOf, workloadOfEvent } from '../live/workload';
 import type { Evidence, Findings } from '../report';
@@ -40,8 +44,8 @@ export function workloadDiagnosis(live: LiveObjects, workload: Workload): Findin
     const found = stuck(live, workload, worst, worst.cause, troubles);
     return ofJob === undefined ? found : { ...found, evidence: [...(found.evidence ?? []), ...(ofJob.evidence ?? [])] };
   }
-  const whole = ofJob ?? beingDeleted(live, workload) ?? unobserved(live, workload);
-  if (whole !== undefined) return whole;
+  const overall = ofJob ?? beingDeleted(live, workload) ?? unobserved(live, workload);
+  if (overall !== undefined) return overall;
   if (worst === undefined) return scaledToZero(live, workload) ?? paused(workload) ?? byStatus(live, workload);
   const { name, cause } = worst;
   const what = cause === undefined ? `waits for ${name} to become ready` : waitsFor(workload, name, cause);
@@ -60,24 +64,29 @@ const waitsFor = ({ kind }: Workload, name: string, { which }: Cause): string =>
 const newestFirst = (a: JsonObject, b: JsonObject): number => createdAt(b) - createdAt(a) || 0;
 
 /** Pods that have ended count only if nothing has come after them. In a set, the next pod would have the same name. */
-function unreadyPods(live: LiveObjects, workload: Workload): Trouble[] {
-  const { pods, kind, template, observedTemplate } = workload;
+function relevantPods(live: LiveObjects, workload: Workload): readonly JsonObject[] {
+  const { pods, kind } = workload;
+  if (kind === 'StatefulSet') return pods;
   const failed = lastFailedAttempt(live, workload);
   const active = pods.filter((pod) => !hasEnded(pod) || pod === failed);
-  const isDone = active.length > 0 || pods.some((pod) => podPhase(pod) === 'Succeeded');
-  const counted = kind === 'StatefulSet' ? pods : isDone ? active : [...pods].sort(newestFirst).slice(0, 1);
-  return counted
+  if (active.length > 0 || pods.some((pod) => podPhase(pod) === 'Succeeded')) return active;
+  return [...pods].sort(newestFirst).slice(0, 1);
+}
+
+function unreadyPods(live: LiveObjects, workload: Workload): Trouble[] {
+  const { kind, template, observedTemplate } = workload;
+  return relevantPods(live, workload)
     .filter((pod) => !isReady(pod))
     .sort((a, b) =>
-      kind === 'StatefulSet' ? (ordinalIn(nameOf(a)) ?? 0) - (ordinalIn(nameOf(b)) ?? 0) : newestFirst(a, b),
+      kind === 'StatefulSet' ? (ordinalIn(objectName(a)) ?? 0) - (ordinalIn(objectName(b)) ?? 0) : newestFirst(a, b),
     )
     .map((pod) => {
-      const context = contextOf(live, workload, nameOf(pod), pod);
+      const context = contextOf(live, workload, objectName(pod), pod);
       const cause = causeOf(context) ?? notReplaced({ ...context, pod });
       // Unlike a set, these controllers replace a pod that is not ready.
       const isReplaced =
         kind !== 'StatefulSet' && observedTemplate !== undefined && cause?.persistsIn?.(template!) === false;
-      return { name: nameOf(pod), pod, ...(cause && !isReplaced && { cause }) };
+      return { name: objectName(pod), pod, ...(cause && !isReplaced && { cause }) };
     });
 }
 
@@ -88,19 +97,19 @@ interface Counts {
   readonly updated: number;
 }
 
-function countsOf({ kind, object: whole }: Workload): Counts | undefined {
-  if (whole === undefined || kind === 'Job') return undefined;
-  const status = statusOf(whole);
-  const [wanted, existing, ready, updated] =
-    kind === 'DaemonSet'
-      ? ['desiredNumberScheduled', 'currentNumberScheduled', 'numberReady', 'updatedNumberScheduled'].map((field) =>
-          number(status, field),
-        )
-      : [
-          numberIf(specOf(whole), 'replicas') ?? 1,
-          ...['replicas', 'readyReplicas', 'updatedReplicas'].map((field) => number(status, field)),
-        ];
-  return { wanted, existing, ready, updated };
+function countsOf({ kind, object }: Workload): Counts | undefined {
+  if (object === undefined || kind === 'Job') return undefined;
+  if (kind === 'DaemonSet') {
+    const { status = {} } = typed(object, 'DaemonSet');
+    return {
+      wanted: status.desiredNumberScheduled ?? 0,
+      existing: status.currentNumberScheduled ?? 0,
+      ready: status.numberReady ?? 0,
+      updated: status.updatedNumberScheduled ?? 0,
+    };
+  }
+  const { replicas = 0, readyReplicas = 0, updatedReplicas = 0 } = setStatus(object);
+  return { wanted: declaredReplicas(object) ?? 1, existing: replicas, ready: readyReplicas, updated: updatedReplicas };
 }
 
 const isComplete = (counts?: Counts): boolean =>
@@ -110,23 +119,23 @@ function refusal(live: LiveObjects, workload: Workload): Trouble[] {
   const evidence = isComplete(countsOf(workload)) ? undefined : failedCreation(live, workload);
   if (evidence === undefined) return [];
   const name = /Pod (\S+) in StatefulSet/.exec(evidence.message)?.[1];
-  if (workload.pods.some((pod) => nameOf(pod) === name)) return [];
+  if (workload.pods.some((pod) => objectName(pod) === name)) return [];
   const cause = causeOf(contextOf(live, workload, name ?? workload.name, undefined), evidence);
   return cause === undefined ? [] : [{ name: name ?? 'a new pod', cause }];
 }
 
 function failedCreation(live: LiveObjects, workload: Workload): Evidence | undefined {
-  const { kind, name, namespace, object: whole } = workload;
-  const condition = conditionOf(whole ?? {}, 'ReplicaFailure');
+  const { kind, name, namespace, object } = workload;
+  const condition = conditionOf(object ?? {}, 'ReplicaFailure');
   if (condition?.status === 'True' && condition.message !== undefined) {
-    return { object: `${kind} ${name}`, reason: text(condition, 'reason'), message: text(condition, 'message') };
+    return { object: `${kind} ${name}`, reason: condition.reason ?? '', message: condition.message ?? '' };
   }
   const events =
     kind === 'Deployment'
       ? eventsOfNamespace(live, namespace).filter(
           ({ about }) => about.kind === 'ReplicaSet' && workloadOfEvent(about).name === name,
         )
-      : eventsAbout(live, workload, whole);
+      : eventsAbout(live, workload, object);
   const failure = events.find(({ reason }) => reason === 'FailedCreate');
   const isOver = events.some(({ reason, last }) => reason === 'SuccessfulCreate' && last > (failure?.last ?? 0));
   return failure === undefined || isOver ? undefined : quoted(failure);
@@ -145,34 +154,25 @@ function stuck(
     isSet && pod !== undefined && isOutdated(workload, pod) && cause.persistsIn?.(workload.template!) === false;
   const undo = isFixed || pod === undefined ? undefined : undoOf(live, workload, pod, cause);
   const changesTemplate = isFixed || undo !== undefined || cause.remedy?.changes === 'template';
-  const repair = isFixed ? [] : undo === undefined ? (cause.remedy?.steps ?? []) : [undo];
   const cost = `${name} is not ready anyway, and an ordered set does not replace such a pod`;
   const alike = all.filter((each) => each !== trouble && each.cause?.id === cause.id).length;
   const { state, why: doubts = [] } = stateBy(live, workload, cause);
-  return {
-    state,
-    what: waitsFor(workload, name, cause),
-    why: [
-      ...(isFixed
-        ? ['the template has changed since, but this pod keeps the old one']
-        : cause.why === undefined
-          ? []
-          : [cause.why]),
-      ...doubts,
-      ...sameWith(alike),
-      ...(changesTemplate && !isFixed ? writerOf(workload) : []),
-    ],
-    evidence: cause.evidence,
-    steps: [
-      ...(cause.look === undefined ? [] : [cause.look]),
-      ...repair,
-      ...(isSet && changesTemplate && pod !== undefined ? [podDeletion(workload, name, cost)] : []),
-    ],
-  };
+  const why: string[] = [];
+  if (isFixed) why.push('the template has changed since, but this pod keeps the old one');
+  else if (cause.why !== undefined) why.push(cause.why);
+  why.push(...doubts, ...sameWith(alike));
+  if (changesTemplate && !isFixed) why.push(...revertWarnings(workload));
+
+  const steps: Step[] = [];
+  if (cause.look) steps.push(cause.look);
+  if (undo) steps.push(undo);
+  else if (!isFixed && cause.remedy) steps.push(...cause.remedy.steps);
+  if (isSet && changesTemplate && pod !== undefined) steps.push(podDeletion(workload, name, cost));
+  return { state, what: waitsFor(workload, name, cause), why, evidence: cause.evidence, steps };
 }
 
-function isOutdated({ object: whole = {}, template, observedTemplate }: Workload, pod: JsonObject): boolean {
-  const wanted = text(statusOf(whole), 'updateRevision');
+function isOutdated({ object = {}, template, observedTemplate }: Workload, pod: JsonObject): boolean {
+  const wanted = setStatus(object).updateRevision ?? '';
   return template !== undefined && (observedTemplate !== undefined || (wanted !== '' && wanted !== revisionOfPod(pod)));
 }
 
@@ -183,16 +183,23 @@ function undoOf(live: LiveObjects, workload: Workload, pod: JsonObject, cause: C
   const revisions = revisionsOf(live, workload);
   const isNewest =
     revisions.length === 0
-      ? ready.every((each) => newestFirst(pod, each) <= 0)
+      ? ready.every((object) => newestFirst(pod, object) <= 0)
       : revisions[0].name === revisionOfPod(pod);
   if (!cause.prefersUndo || older === undefined || !isNewest || !ROLLING_KINDS.includes(workload.kind)) {
     return undefined;
   }
-  if (ready.some((each) => revisionOfPod(each) === revisionOfPod(pod)) || cause.persistsIn?.(specOf(older))) {
+  if (ready.some((object) => revisionOfPod(object) === revisionOfPod(pod)) || cause.persistsIn?.(podSpec(older))) {
     return undefined;
   }
   const revision = revisionOfPod(older);
-  return undoStep(workload, { cause, pod: nameOf(pod), from: specOf(pod), revision, to: specOf(older), revisions });
+  return undoStep(workload, {
+    cause,
+    pod: objectName(pod),
+    from: podSpec(pod),
+    revision,
+    to: podSpec(older),
+    revisions,
+  });
 }
 
 /** A CronJob keeps its last failed Job for the record. */
@@ -201,25 +208,25 @@ function isSuperseded(live: LiveObjects, { name, namespace }: Workload): boolean
   const isLater = (job: string): boolean =>
     job.startsWith(`${schedule}-`) && parseInt(job.slice(schedule.length + 1)) > Number(minute);
   const jobs = [...live.ofKind('Job', namespace), ...live.ofKind('Pod', namespace)];
-  return schedule !== undefined && jobs.some((each) => isLater(each.name));
+  return schedule !== undefined && jobs.some((job) => isLater(job.name));
 }
 
 function jobState(live: LiveObjects, workload: Workload): Findings | undefined {
-  const { kind, name, pods, object: whole = {} } = workload;
+  const { kind, name, pods, object = {} } = workload;
   if (kind !== 'Job') return undefined;
   if (pods.every(hasEnded) && isSuperseded(live, workload)) {
     return { state: 'SETTLED', what: 'has ended, and a later run exists' };
   }
-  if (conditionOf(whole, 'Complete')?.status === 'True') return { state: 'SETTLED', what: 'is complete' };
-  if (specOf(whole).suspend === true) return { state: 'HELD', what: 'is suspended' };
-  const failed = conditionOf(whole, 'Failed');
+  if (conditionOf(object, 'Complete')?.status === 'True') return { state: 'SETTLED', what: 'is complete' };
+  if (typed(object, 'Job').spec?.suspend === true) return { state: 'HELD', what: 'is suspended' };
+  const failed = conditionOf(object, 'Failed');
   if (failed?.status !== 'True') return undefined;
-  const evidence = [{ object: `Job ${name}`, reason: text(failed, 'reason'), message: text(failed, 'message') }];
+  const evidence = [{ object: `Job ${name}`, reason: failed.reason ?? '', message: failed.message ?? '' }];
   return { state: 'STUCK', what: 'has failed, and does not try again', evidence };
 }
 
 function paused(workload: Workload): Findings | undefined {
-  if (specOf(workload.object ?? {}).paused !== true) return undefined;
+  if (typed(workload.object, 'Deployment').spec?.paused !== true) return undefined;
   const resume = {
     commands: [kubectl(workload, ['rollout', 'resume', targetOf(workload)])],
     cost: restartsText(workload),
@@ -231,7 +238,7 @@ function paused(workload: Workload): Findings | undefined {
 /** The pod of a set whose ordinal lies between those of two others. */
 function skippedPod({ kind, name, pods }: Workload): string | undefined {
   if (kind !== 'StatefulSet') return undefined;
-  const ordinals = pods.flatMap((pod) => ordinalIn(nameOf(pod)) ?? []).sort((a, b) => a - b);
+  const ordinals = pods.flatMap((pod) => ordinalIn(objectName(pod)) ?? []).sort((a, b) => a - b);
   const before = ordinals.find((ordinal, index) => ordinals[index + 1] > ordinal + 1);
   return before === undefined ? undefined : `${name}-${before + 1}`;
 }
@@ -261,8 +268,8 @@ function byStatus(live: LiveObjects, workload: Workload): Findings {
       what: `${known}, and ${active === 0 ? 'the pods' : 'the others'} are not in the input`,
     };
   }
-  const strategy = object(specOf(workload.object!), 'updateStrategy');
-  const isHeld = strategy.type === 'OnDelete' || number(object(strategy, 'rollingUpdate'), 'partition') > 0;
+  const strategy = setSpec(workload.object).updateStrategy ?? {};
+  const isHeld = strategy.type === 'OnDelete' || (strategy.rollingUpdate?.partition ?? 0) > 0;
   if (ready >= wanted && isHeld) return { state: 'HELD', what: `is held by its update strategy: it ${what}` };
   return moving(live, workload, { what });
 }
@@ -271,7 +278,7 @@ function byStatus(live: LiveObjects, workload: Workload): Findings {
 function claimAlone(live: LiveObjects, workload: Workload): Findings {
   const cause = causeOf(contextOf(live, workload, 'its pod', undefined, [workload.name]));
   if (cause === undefined) {
-    const phase = text(statusOf(workload.object ?? {}), 'phase');
+    const phase = commonStatus(workload.object).phase ?? '';
     return phase === 'Bound'
       ? { state: 'SETTLED', what: 'is bound' }
       : { state: 'UNDECIDED', what: `is ${phase}, and its pod is not in the input` };

@@ -3,21 +3,19 @@ import { kubectl } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
 import type { UpgradeProblem } from '../../images/upgrades';
 import { upgradeProblem } from '../../images/upgrades';
-import type { JsonObject } from '../../manifest/objects';
-import { text } from '../../manifest/values';
+import { PodSpec } from '../../manifest/api/types';
+import { containersInStartOrder } from '../../manifest/workloads';
 import { inWords } from '../causes/advice';
 import type { Cause } from '../causes/cause';
 import type { Revision } from '../live/history';
-import { allContainersIn, containerIn } from '../live/pod';
+import { findContainer } from '../live/pod';
 import type { Workload } from '../live/workload';
 import { targetOf } from '../live/workload';
 
 /** Why the servers of one template cannot use the data of another's. */
-export const dataProblem = (from: JsonObject, to: JsonObject): UpgradeProblem | undefined =>
-  allContainersIn(to)
-    .map((container) =>
-      upgradeProblem(text(containerIn(from, text(container, 'name')) ?? {}, 'image'), text(container, 'image')),
-    )
+export const dataProblem = (from: PodSpec, to: PodSpec): UpgradeProblem | undefined =>
+  containersInStartOrder(to)
+    .map((container) => upgradeProblem(findContainer(from, container.name)?.image ?? '', container.image ?? ''))
     .find((problem) => problem !== undefined);
 
 /** Causes of a server that has run, so that it may have written to its data. */
@@ -27,10 +25,10 @@ export interface Undo {
   readonly cause: Cause;
   /** The pod that has the cause, and its spec. */
   readonly pod: string;
-  readonly from: JsonObject;
+  readonly from: PodSpec;
   /** The revision to go back to, and its spec. */
   readonly revision: string;
-  readonly to: JsonObject;
+  readonly to: PodSpec;
   /** The revisions of the workload, the latest first. */
   readonly revisions: readonly Revision[];
 }

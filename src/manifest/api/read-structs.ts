@@ -10,6 +10,9 @@ const HEAD = 'apiVersion?:string kind?:string metadata?:ObjectMeta';
 /** `KubernetesObject` fits every kind, and `Workload` every kind with a pod template. */
 const ANY_KIND = `
   KubernetesObject ${HEAD} sops?:any
+  AnyStatus phase?:string reason?:string message?:string status?:string conditions?:[]AnyCondition
+  AnyCondition type?:string status?:string reason?:string message?:string lastTransitionTime?:time
+    lastHeartbeatTime?:time
   KubernetesList ${HEAD} items?:[]object
   Workload ${HEAD} spec?:WorkloadSpec status?:WorkloadStatus
   WorkloadSpec replicas?:int32 selector?:LabelSelector template?:PodTemplateSpec jobTemplate?:JobTemplateSpec

@@ -1989,6 +1989,23 @@ export type KubernetesObject = Checked & {
   readonly sops?: Json;
 };
 
+export type AnyStatus = Checked & {
+  readonly phase?: string;
+  readonly reason?: string;
+  readonly message?: string;
+  readonly status?: string;
+  readonly conditions?: AnyCondition[];
+};
+
+export type AnyCondition = Checked & {
+  readonly type?: string;
+  readonly status?: string;
+  readonly reason?: string;
+  readonly message?: string;
+  readonly lastTransitionTime?: string;
+  readonly lastHeartbeatTime?: string;
+};
+
 export type KubernetesList = Checked & {
   readonly apiVersion?: string;
   readonly kind?: string;
@@ -3044,6 +3061,8 @@ export interface Structs {
   ServiceBackendPort: ServiceBackendPort;
   Subject: Subject;
   KubernetesObject: KubernetesObject;
+  AnyStatus: AnyStatus;
+  AnyCondition: AnyCondition;
   KubernetesList: KubernetesList;
   Workload: Workload;
   WorkloadSpec: WorkloadSpec;
