@@ -1,7 +1,7 @@
 /**
  * A sentence that this tool writes for people. Code does not look for words in it, so that it can be reworded: a fact
- * that code needs has a field of its own. `forPeople` never exists. It marks the type for `test/sentences.check.ts`, and
- * any string can still be assigned.
+ * that code needs has a field of its own. `forPeople` never exists. It marks the type for `test/sentences.check.ts`,
+ * and any string can still be assigned.
  */
 export type Sentence = string & { readonly forPeople?: never };
 

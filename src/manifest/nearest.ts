@@ -16,9 +16,9 @@ export function nearest(word: string, ids: readonly string[]): string[] {
 
 /** The name that a misspelt word most likely stands for. At most half of its letters may be wrong. */
 export function meant(word: string, names: readonly string[]): string | undefined {
-  const written = word.toLowerCase();
+  const lowerCase = word.toLowerCase();
   return names
-    .map((name) => ({ name, distance: edits(written, name.toLowerCase()) }))
+    .map((name) => ({ name, distance: edits(lowerCase, name.toLowerCase()) }))
     .filter(({ name, distance }) => distance <= name.length / 2)
     .sort((a, b) => a.distance - b.distance)[0]?.name;
 }

@@ -123,3 +123,18 @@ test.each([
     outcome === 'refused',
   );
 });
+
+test('an old Deployment with a map as the name of a volume has a plan', () => {
+  const withVolume = (volumeName: string): string => `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: shop}
+spec:
+  selector: {matchLabels: {app: shop}}
+  template:
+    metadata: {labels: {app: shop}}
+    spec:
+      containers: [{name: shop, image: shop:1}]
+      volumes: [{name: ${volumeName}, persistentVolumeClaim: {claimName: files}}]
+`;
+  expect(planOf(withVolume('{a: b}'), withVolume('data')).objects).toMatchObject([{ outcome: 'created' }]);
+});

@@ -30,10 +30,7 @@ export interface Storage {
 const allowsManyNodes = ({ accessModes = [] }: Volume | PersistentVolumeClaimSpec): boolean =>
   accessModes.includes('ReadWriteMany') || accessModes.includes('ReadOnlyMany');
 
-/**
- * The storage of a claim template, for pods on any of these nodes. `isOwnClaim` returns whether a claim, as `namespace/name`,
- * belongs to the template.
- */
+/** The storage of a claim template. `isOwnClaim` tests whether a claim, as `namespace/name`, is made from it. */
 export function storageOf(
   template: PersistentVolumeClaim,
   nodes: readonly ClusterNode[],

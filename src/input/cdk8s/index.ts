@@ -8,7 +8,7 @@ import { type App, appsIn, hasManifests, isConcerned, PACKAGE, type Version } fr
 import { checkOut, copyFiles, versionOf } from './checkout';
 import { differentLock } from './locked';
 import { linkPackages } from './packages';
-import { refusalToRun, removeOutput, synthesize, commandInFolder } from './synthesize';
+import { commandInFolder, refusalToRun, removeOutput, synthesize } from './synthesize';
 import type { Diagnostic, Sentence } from '../../manifest/diagnostic';
 import { NOT_RENDERED } from '../../manifest/findings';
 import type { Base } from '../git/git';
@@ -42,45 +42,45 @@ export function withSynthesized<T>(
   { path, mayRun, needsOldApp, terminal }: VersionOptions,
   read: (synthesized: Synthesized | undefined) => T,
 ): T {
-  const old = versionOf(listings.old);
-  const written = versionOf(listings.new);
+  const before = versionOf(listings.old);
+  const after = versionOf(listings.new);
   const compared = withSlashes(relative(realPath(base.root), realPath(path))) || '.';
-  const pairs = pairsToRun(old, written).filter((pair) => isConcerned(latest(pair), compared));
+  const pairs = pairsToRun(before, after).filter((pair) => isConcerned(latest(pair), compared));
   if (pairs.length === 0) return read(undefined);
-  const isFirst = needsOldApp && appsIn(old).length === 0;
+  const isFirst = needsOldApp && appsIn(before).length === 0;
   return inTemporaryFolder((temporary) => {
     const trees = { old: join(temporary, 'old'), new: join(temporary, 'new') };
     Object.values(trees).forEach((tree) => mkdirSync(tree));
     checkOut(base, trees.old);
-    copyFiles(base, written.names, trees.new);
+    copyFiles(base, after.names, trees.new);
     const apps = pairs.map((pair) => latest(pair).folder);
-    linkPackages(base.root, trees.old, { packages: packagesIn(old), apps });
-    linkPackages(base.root, trees.new, { packages: packagesIn(written), apps });
+    linkPackages(base.root, trees.old, { packages: packagesIn(before), apps });
+    linkPackages(base.root, trees.new, { packages: packagesIn(after), apps });
     const notCompared = pairs.flatMap((pair) => synthesizeBoth(pair, { base, trees, mayRun, isFirst, terminal }));
     return read({ trees, notCompared });
   });
 }
 
 /** The versions of an app. A change can add or remove it. */
-interface Pair {
+interface AppPair {
   readonly old?: App;
   readonly new?: App;
 }
 
-const latest = (pair: Pair): App => (pair.new ?? pair.old)!;
+const latest = (pair: AppPair): App => (pair.new ?? pair.old)!;
 
 /** If git has the manifests of one version only, both are synthesized, so that they are made in the same way. */
-function pairsToRun(old: Version, written: Version): Pair[] {
-  const before = appsIn(old);
-  const after = appsIn(written);
-  const folders = new Set([...after, ...before].map(({ folder }) => folder));
+function pairsToRun(before: Version, after: Version): AppPair[] {
+  const oldApps = appsIn(before);
+  const newApps = appsIn(after);
+  const folders = new Set([...newApps, ...oldApps].map(({ folder }) => folder));
   const inFolder = (apps: readonly App[], folder: string): App | undefined => apps.find((app) => app.folder === folder);
   return [...folders]
-    .map((folder): Pair => ({ old: inFolder(before, folder), new: inFolder(after, folder) }))
+    .map((folder): AppPair => ({ old: inFolder(oldApps, folder), new: inFolder(newApps, folder) }))
     .filter(
       (pair) =>
-        (pair.old !== undefined && !hasManifests(pair.old, old.names)) ||
-        (pair.new !== undefined && !hasManifests(pair.new, written.names)),
+        (pair.old !== undefined && !hasManifests(pair.old, before.names)) ||
+        (pair.new !== undefined && !hasManifests(pair.new, after.names)),
     );
 }
 
@@ -102,7 +102,7 @@ interface SynthesisContext {
 }
 
 function synthesizeBoth(
-  pair: Pair,
+  pair: AppPair,
   { base: { root, commit }, trees, mayRun, isFirst, terminal }: SynthesisContext,
 ): Diagnostic[] {
   const app = latest(pair);
@@ -130,10 +130,10 @@ function synthesizeBoth(
     ['new', 'in the present files'],
     ['old', `at ${revision}`],
   ] as const) {
-    const each = pair[version];
-    if (each === undefined) continue;
+    const appVersion = pair[version];
+    if (appVersion === undefined) continue;
     terminal.progress?.(`synthesizing ${name} ${title}`);
-    const failure = synthesize(each, trees[version]);
+    const failure = synthesize(appVersion, trees[version]);
     terminal.progress?.('');
     if (failure === undefined) continue;
     const reason = `${failure.command} fails ${title}: ${failure.reason}`;

@@ -1,7 +1,7 @@
 /** Manifests that cdk8s synthesized before the last change of their app. */
-import { readFileSync, readdirSync, statSync } from 'fs';
+import { readdirSync, readFileSync, statSync } from 'fs';
 import { basename, posix } from 'path';
-import { type App, CONFIG, PACKAGE, appsIn } from './apps';
+import { type App, appsIn, CONFIG, PACKAGE } from './apps';
 import { textIn } from './checkout';
 import { commandInFolder } from './synthesize';
 import type { Diagnostic } from '../../manifest/diagnostic';
@@ -27,9 +27,9 @@ export function staleOutputs(paths: readonly string[]): Diagnostic[] {
       posix.normalize(folder) === app.output || isBelow(app.output, folder) ? files : [],
     );
     if (manifests.length === 0 || app.output === app.folder) return [];
-    const written = Math.max(...manifests.map(changedAt));
+    const synthesizedAt = Math.max(...manifests.map(changedAt));
     const newer = [app.file, ...sourcesIn(app.folder, app)].find(
-      (file) => basename(file) !== PACKAGE && changedAt(file) > written + MOMENT_MS,
+      (file) => basename(file) !== PACKAGE && changedAt(file) > synthesizedAt + MOMENT_MS,
     );
     if (newer === undefined) return [];
     return [

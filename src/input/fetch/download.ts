@@ -4,11 +4,11 @@ import { join } from 'path';
 import { type Login, loginFor } from './credentials';
 import { withRelay } from './relay';
 import { type ChartSource, type Content, type Files, type GitSource, isVersion, type Source } from './source';
+import { isChartFile } from '../charts/files';
 import { contentsOf, filesAt } from '../git/commit';
+import { isKustomizationFile } from '../kustomize/kustomization';
 import type { Programs } from '../render/program';
 import { type ProgramFailure, type ProgramResult, runProgram } from '../render/run-program';
-import { isChartFile } from '../charts/files';
-import { isKustomizationFile } from '../kustomize/kustomization';
 import { folderOf, isInFolders, withSlashes } from '../units/paths';
 
 /** The unpacked size of a source. The largest public charts have 7 MiB. */
@@ -163,8 +163,8 @@ function clone({ revision }: GitSource, { address, folder, programs, logins }: D
     ['init', '--quiet', '--template=', repository],
     ['-C', repository, 'fetch', '--quiet', '--depth=1', '--no-tags', '--', address, revision || 'HEAD'],
   ]) {
-    const written = runProgram(git, args, { bounds: BOUNDS, environment });
-    if (written.reason !== undefined) return written;
+    const result = runProgram(git, args, { bounds: BOUNDS, environment });
+    if (result.reason !== undefined) return result;
   }
   const all = filesAt('FETCH_HEAD', repository).filter(
     ({ isLink, name }) => !isLink && !name.split('/').includes('..'),
@@ -196,6 +196,6 @@ function load({ address, folder, programs }: DownloadContext): Downloaded {
   mkdirSync(root);
   writeFileSync(join(root, 'kustomization.yaml'), JSON.stringify({ resources: [address] }));
   const args = [kustomize === undefined ? 'kustomize' : 'build', root];
-  const written = runProgram(program, args, { bounds: BOUNDS, environment: networkOf(folder) });
-  return written.reason === undefined ? { files: new Map([[FETCHED_FILE, written.output]]) } : written;
+  const result = runProgram(program, args, { bounds: BOUNDS, environment: networkOf(folder) });
+  return result.reason === undefined ? { files: new Map([[FETCHED_FILE, result.output]]) } : result;
 }

@@ -27,8 +27,8 @@ export function fetcherOf(programs: Programs, { logins, store, progress }: Fetch
   const fetch = (source: Source): Fetched => {
     const address = addressOf(source);
     if (address === undefined) {
-      const written = source.kind === 'file' ? source.url : source.repository;
-      const reason = `${written.replace(/\/\/[^/]*@/, '//')} is not an address of HTTP or of a registry`;
+      const url = source.kind === 'file' ? source.url : source.repository;
+      const reason = `${url.replace(/\/\/[^/]*@/, '//')} is not an address of HTTP or of a registry`;
       return { failure: { cause: 'not allowed', reason, advice: 'render it yourself, and name the output' } };
     }
     const kept = store && recall(source, store);

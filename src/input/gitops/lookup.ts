@@ -66,11 +66,8 @@ export function lookupIn({ reader, layout, read, unitsWith }: LookupScope): Look
     const among = (units: readonly Unit[]): WrittenObject | undefined => {
       for (const unit of units) {
         const content = read(unit);
-        const found =
-          content &&
-          indexOf(content)
-            .get(`${kind} ${name}`)
-            ?.find((object) => object.namespace === namespace);
+        const namesakes = content && indexOf(content).get(`${kind} ${name}`);
+        const found = namesakes?.find((object) => object.namespace === namespace);
         if (found !== undefined) return found;
       }
       return undefined;
@@ -80,15 +77,17 @@ export function lookupIn({ reader, layout, read, unitsWith }: LookupScope): Look
     const { objects, files } = findInFiles(JSON.stringify([kind, name]));
     const cluster = clusterOf(from);
     const units = [...new Set(files.flatMap(unitsWith))];
-    const folders = [cluster, ...foldersAbove(cluster)];
-    const distance = (path: string): number =>
-      folders.findIndex((folder) => foldersAbove(posix.normalize(path)).includes(folder));
-    return (
-      among(units.filter((unit) => clusterOf(unit) === cluster)) ??
-      objects
-        .filter(({ object }) => [namespace, 'default'].includes(object.namespace))
-        .sort((a, b) => distance(a.path) - distance(b.path))[0]?.object ??
-      among(units)
-    );
+    const inCluster = among(units.filter((unit) => clusterOf(unit) === cluster));
+    if (inCluster !== undefined) return inCluster;
+    // A file without a namespace may get any from its kustomization.
+    const candidates = objects.filter(({ object }) => [namespace, 'default'].includes(object.namespace));
+    const [nearest] = candidates.sort((a, b) => distance(cluster, a.path) - distance(cluster, b.path));
+    return nearest?.object ?? among(units);
   };
+}
+
+/** The number of steps up from a folder to the first one that has the file. */
+function distance(folder: string, file: string): number {
+  const containing = foldersAbove(posix.normalize(file));
+  return [folder, ...foldersAbove(folder)].findIndex((ancestor) => containing.includes(ancestor));
 }

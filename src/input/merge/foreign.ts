@@ -1,4 +1,6 @@
-/** Leaves out the touched units that no cluster gets in this form. */
+/**
+ * Leaves out touched units that no cluster gets in this form: a released chart's own values, and files of Terraform.
+ */
 import { isGuess, type RepositoryVersion } from './groups';
 import { groupsIn, type UnitPair } from './pairs';
 import { relativePath } from './versions';
@@ -7,41 +9,41 @@ import { foldersAbove, isBelow, joined } from '../units/paths';
 /** `foreign` has the changed files of modules of Terraform. */
 export function withoutForeign(
   pairs: readonly UnitPair[],
-  side: RepositoryVersion,
+  version: RepositoryVersion,
 ): { readonly own: UnitPair[]; readonly foreign: string[] } {
-  const chartsOf = (pair: UnitPair) =>
-    groupsIn(pair).flatMap((group) =>
-      group.units.flatMap((unit) => {
-        if (unit.kind !== 'chart') return [];
-        return [{ folder: relativePath(group.side, unit.folder), hasValues: unit.values.length > 0 }];
-      }),
-    );
-  const released = new Set(
-    pairs
-      .filter((pair) => !groupsIn(pair).every(isGuess))
-      .flatMap(chartsOf)
-      .map(({ folder }) => folder),
-  );
-  // The own values of a chart count only if no release says what it gets.
-  const isReplaced = (pair: UnitPair): boolean =>
-    groupsIn(pair).every(isGuess) &&
-    chartsOf(pair).every(({ folder, hasValues }) => !hasValues && released.has(folder));
-  const ofTerraform = (pair: UnitPair): readonly string[] => {
-    const isLoose = groupsIn(pair).every(({ units: [unit] }) => unit.kind === 'plain' && unit.declared === undefined);
-    return isLoose && pair.files.every((file) => isInModule(file, side)) ? pair.files : [];
-  };
-  return {
-    own: pairs.filter((pair) => !isReplaced(pair) && ofTerraform(pair).length === 0),
-    foreign: pairs.flatMap(ofTerraform),
-  };
+  const releases = pairs.filter((pair) => !groupsIn(pair).every(isGuess));
+  const releasedCharts = new Set(releases.flatMap(chartsOf).map(({ folder }) => folder));
+  const own: UnitPair[] = [];
+  const foreign: string[] = [];
+  for (const pair of pairs) {
+    if (isAppliedByTerraform(pair, version)) foreign.push(...pair.files);
+    else if (!isCoveredByRelease(pair, releasedCharts)) own.push(pair);
+  }
+  return { own, foreign };
 }
 
-/**
- * In a repository of Flux or Argo CD, a manifest in a module of Terraform is handed to that, which has its own plan.
- */
-const isInModule = (file: string, { disk, path, units }: RepositoryVersion): boolean =>
-  units.all.some(({ declared }) => declared !== undefined) &&
-  foldersAbove(joined(path, file)).some(
-    (folder) =>
-      folder !== path && isBelow(path, folder) && disk.namesIn(folder).some((name) => /\.(?:tf|tofu)$/.test(name)),
-  );
+function chartsOf(pair: UnitPair): { readonly folder: string; readonly hasValues: boolean }[] {
+  return groupsIn(pair).flatMap(({ units, side }) => {
+    const charts = units.filter((unit) => unit.kind === 'chart');
+    return charts.map(({ folder, values }) => ({ folder: relativePath(side, folder), hasValues: values.length > 0 }));
+  });
+}
+
+/** A chart is planned with its own values only if no release says which values it gets. */
+function isCoveredByRelease(pair: UnitPair, releasedCharts: ReadonlySet<string>): boolean {
+  if (!groupsIn(pair).every(isGuess)) return false;
+  return chartsOf(pair).every(({ folder, hasValues }) => !hasValues && releasedCharts.has(folder));
+}
+
+/** In a repository of Flux or Argo CD, a manifest that neither applies may be input of Terraform. */
+function isAppliedByTerraform(pair: UnitPair, version: RepositoryVersion): boolean {
+  const isLoose = groupsIn(pair).every(({ units: [unit] }) => unit.kind === 'plain' && unit.declared === undefined);
+  if (!isLoose || pair.files.length === 0) return false;
+  const usesGitOps = version.units.all.some(({ declared }) => declared !== undefined);
+  return usesGitOps && pair.files.every((file) => isInTerraformModule(file, version));
+}
+
+function isInTerraformModule(file: string, { disk, path }: RepositoryVersion): boolean {
+  const folders = foldersAbove(joined(path, file)).filter((folder) => folder !== path && isBelow(path, folder));
+  return folders.some((folder) => disk.namesIn(folder).some((name) => /\.(?:tf|tofu)$/.test(name)));
+}

@@ -62,13 +62,9 @@ export function buildFingerprint({ units, side }: Group): string {
   const root = side.units.reader.repository;
   // Two folders that are compared have other paths for the same files.
   const relative = (field: string, value: unknown): unknown => {
-    if (
-      ['folder', 'file', 'files', 'values'].includes(field) &&
-      [value].flat().every((each) => typeof each === 'string')
-    ) {
-      return [value].flat().map((path) => relativePath(side, path as string));
-    }
-    return value;
+    if (!['folder', 'file', 'files', 'values'].includes(field)) return value;
+    const paths: unknown[] = Array.isArray(value) ? value : [value];
+    return paths.every((path) => typeof path === 'string') ? paths.map((path) => relativePath(side, path)) : value;
   };
   return JSON.stringify(
     units.map((unit) => {

@@ -43,7 +43,7 @@ export function readLines(lines: readonly Line[]): ReadLines {
     if (found !== undefined || isMessage) {
       if (found !== undefined) objects.push(found);
       if (isMessage) messages.push(pasted);
-      const hasOutput = WITH_OUTPUT.test(typed(found ?? {}, 'Event').reason ?? '');
+      const hasOutput = WITH_OUTPUT.test(typed(found, 'Event').reason ?? '');
       open = isMessage && text.includes(' is invalid: ') ? 'difference' : hasOutput ? 'output' : undefined;
       if (isMessage && found === undefined && REFUSAL_START.test(text)) open = 'steps';
     } else if (pasted.text === '' || isNoise(text)) {

@@ -31,11 +31,11 @@ export const inCopy = (copy: Copy, render: (copied: (path: string) => string) =>
     const files = [...copy].map(([path, content]) => ({ file: copied(path), content }));
     for (const folder of new Set(files.map(({ file }) => dirname(file)))) mkdirSync(folder, { recursive: true });
     for (const { file, content } of files) writeFileSync(file, content);
-    const written = render(copied);
-    if (written.reason === undefined) return written;
+    const result = render(copied);
+    if (result.reason === undefined) return result;
     const prefixes = [relative('.', copied('.')) + sep, copied('.') + sep, relative('.', root), root];
     return {
-      ...written,
-      reason: prefixes.reduce((text, prefix) => text.replaceAll(prefix, ''), written.reason).replaceAll(SLASH, '/'),
+      ...result,
+      reason: prefixes.reduce((text, prefix) => text.replaceAll(prefix, ''), result.reason).replaceAll(SLASH, '/'),
     };
   });

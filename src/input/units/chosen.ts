@@ -1,8 +1,8 @@
 import { posix } from 'path';
-import type { Chart } from '../charts/files';
-import { type Kustomization, pathsOf } from '../kustomize/kustomization';
 import { isBelow, joined } from './paths';
 import type { ChartUnit, Plain, Pointer } from './unit';
+import type { Chart } from '../charts/files';
+import { type Kustomization, pathsOf } from '../kustomize/kustomization';
 import { UsageError } from '../usage-error';
 
 /** A folder that the user declares to be one unit. */
@@ -57,11 +57,11 @@ export function withChosen(pointers: readonly Pointer[], chosen: readonly Chosen
     );
     // The tool stays known, also where nothing else of its pointer counts.
     const { declared } = pointers.find((pointer) => pointer.folder === folder && values.length === 0) ?? {};
-    if (replacing.length === 0) return [{ folder, chart: { values }, ...(declared && { declared }) }];
+    if (replacing.length === 0) return [{ folder, chart: { values }, declared }];
     return replacing.map(({ variables, edits, declared: own, folder: at }) => ({
       folder,
       chart: { values },
-      ...(variables && { variables }),
+      variables,
       ...(at === folder && { edits, declared: own }),
     }));
   });
@@ -94,8 +94,8 @@ export function chosenFolders(chosen: readonly Chosen[], found: RepositoryConten
     kind: 'plain',
     name: folder,
     files: filesOf.get(folder)!,
-    ...(variables && { variables }),
-    ...(declared && { declared }),
+    variables,
+    declared,
   }));
   return [...new Map(units.map((unit) => [JSON.stringify([unit.name, unit.variables]), unit])).values()];
 }

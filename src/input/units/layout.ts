@@ -1,16 +1,16 @@
 /** Sorts the files of a repository into kustomizations, charts, helmfiles and manifests. */
 import { posix } from 'path';
-import { type Chart, chartIn, isChartFile, isEnvironment, isPartOfChart } from '../charts/files';
 import { type Chosen, unitName } from './chosen';
 import { holdsObject } from './file-content';
-import { isKustomizationFile, type Kustomization, namedPaths, reachOf } from '../kustomize/kustomization';
 import { foldersAbove, isInFolders, pathIn } from './paths';
 import type { Reader } from './reader';
 import type { ChartUnit, Plain, Pointer, Rendered } from './unit';
 import { groupedByAll } from '../../manifest/grouped';
 import { once } from '../../manifest/once';
 import { TEMPLATE_ACTION } from '../../manifest/template';
+import { type Chart, chartIn, isChartFile, isEnvironment, isPartOfChart } from '../charts/files';
 import { isHelmfile } from '../helmfile/find';
+import { isKustomizationFile, type Kustomization, namedPaths, reachOf } from '../kustomize/kustomization';
 
 export interface Layout {
   /** By folder. */
@@ -74,27 +74,18 @@ export function layoutOf(paths: readonly string[], reader: Reader, chosen: reado
 /** The unit that a tool makes of a folder. */
 export function unitAt(pointer: Pointer, layout: Layout): Rendered | Plain {
   const { folder, declared, variables, edits, applies, chart = { values: [] }, isRelease } = pointer;
-  const common = { name: folder, ...(declared && { declared }) };
-  const isChart = layout.charts.has(folder) && (pointer.chart !== undefined || !layout.kustomizations.has(folder));
-  if (isRelease || isChart) {
-    const name = isRelease ? declared!.id : unitName({ folder, values: chart.values });
-    return { kind: 'chart', ...common, name, folder, ...chart };
+  if (isRelease) return { kind: 'chart', name: declared!.id, declared, folder, ...chart };
+  const hasKustomization = layout.kustomizations.has(folder);
+  if (layout.charts.has(folder) && (pointer.chart !== undefined || !hasKustomization)) {
+    return { kind: 'chart', name: unitName({ folder, values: chart.values }), declared, folder, ...chart };
   }
-  const resources = layout.kustomizations.has(folder) ? undefined : builtByFlux(pointer, layout);
-  if (resources !== undefined || layout.kustomizations.has(folder)) {
-    return {
-      kind: 'kustomization',
-      ...common,
-      folder,
-      ...(variables && { variables }),
-      ...(edits && { edits }),
-      ...(resources && { resources }),
-    };
+  const resources = hasKustomization ? undefined : builtByFlux(pointer, layout);
+  if (hasKustomization || resources !== undefined) {
+    return { kind: 'kustomization', name: folder, declared, folder, variables, edits, resources };
   }
-  const files = layout
-    .manifestsBelow(folder)
-    .filter((path) => !layout.used.has(path) && (applies === undefined || applies(pathIn(folder, path))));
-  return { kind: 'plain', ...common, files, ...(variables && { variables }) };
+  const unused = layout.manifestsBelow(folder).filter((path) => !layout.used.has(path));
+  const files = applies === undefined ? unused : unused.filter((path) => applies(pathIn(folder, path)));
+  return { kind: 'plain', name: folder, declared, files, variables };
 }
 
 /**

@@ -1,11 +1,8 @@
 /** Reads one unit of any kind. */
 import { isYttTemplate } from './file-content';
-import { isKustomizationFile } from '../kustomize/kustomization';
 import { type Layout, layoutOf, unitAt } from './layout';
 import { notFetched, unknownUnit } from './left-out';
 import { withFields, withLocators } from './origin';
-import { readChart } from '../charts/read-chart';
-import { readKustomization } from '../kustomize/read-kustomization';
 import { readPlain } from './read-plain';
 import type { Reader } from './reader';
 import type { ReadUnit, RemoteUnit, Unit, UnitResult, Variables } from './unit';
@@ -15,7 +12,10 @@ import { metadataOf } from '../../manifest/metadata';
 import { mapLists, type WrittenObject } from '../../manifest/objects';
 import type { ManifestFile } from '../../manifest/read';
 import { hasNamespace } from '../../plan/apply/applied';
+import { readChart } from '../charts/read-chart';
 import { readHelmfile } from '../helmfile/releases';
+import { isKustomizationFile } from '../kustomize/kustomization';
+import { readKustomization } from '../kustomize/read-kustomization';
 
 export interface ReadContext {
   readonly reader: Reader;
@@ -28,7 +28,7 @@ export interface ReadContext {
 
 export function readUnit(given: Unit, context: ReadContext): UnitResult {
   const { reader, layout, isAsked, variables } = context;
-  const unit = 'variables' in given ? { ...given, variables: { ...variables, ...given.variables } } : given;
+  const unit = withVariables(given, variables);
   switch (unit.kind) {
     case 'plain':
       return readPlain(unit, manifestsAt(unit.files, reader, layout), isAsked);
@@ -43,6 +43,12 @@ export function readUnit(given: Unit, context: ReadContext): UnitResult {
     case 'unknown':
       return { leftOut: [unknownUnit(unit)] };
   }
+}
+
+/** Adds the variables of `substituteFrom`, if Flux substitutes at all. Those of `substitute` win. */
+function withVariables(unit: Unit, fromSources: Variables): Unit {
+  if (!('variables' in unit) || unit.variables === undefined) return unit;
+  return { ...unit, variables: { ...fromSources, ...unit.variables } };
 }
 
 export const isManifest = (path: string, { named, textAt }: Reader, layout: Layout): boolean =>

@@ -3,6 +3,7 @@
  * util/strategicpatch/patch.go:StrategicMergePatch).
  */
 import { type FieldPatch, type ItemPatch, type ListPatch, mergeKeyValue, type ObjectPatch } from './patch';
+import { unique } from '../../manifest/grouped';
 import { deepMerge } from '../../manifest/json';
 import { isObject, type Json, type JsonObject } from '../../manifest/objects';
 
@@ -72,17 +73,18 @@ function patchItem(list: Json[], item: Exclude<ItemPatch, { kind: 'delete' }>, m
  * (normalizeElementOrder).
  */
 function inOrder(list: readonly Json[], live: readonly Json[], order: readonly Json[], mergeKey: string): Json[] {
-  const key = (item: Json): Json => mergeKeyValue(item, mergeKey);
-  const places = new Map(live.map((item, index) => [key(item), index]).reverse() as [Json, number][]);
-  const named = order
-    .filter((item, index) => order.indexOf(item) === index)
-    .flatMap((each) => list.filter((item) => key(item) === each));
-  const others = list.filter((item) => !order.includes(key(item)));
-  const all: Json[] = [];
-  while (named.length + others.length > 0) {
-    const [place, next] = [others, named].map(([item]) => (item === undefined ? undefined : places.get(key(item))));
-    const isOther = named.length === 0 || (place !== undefined && next !== undefined && place < next);
-    all.push((isOther ? others : named).shift()!);
+  const keyOf = (item: Json): Json => mergeKeyValue(item, mergeKey);
+  const liveKeys = live.map(keyOf);
+  const wasEarlier = (first: Json, second: Json): boolean => {
+    const position = liveKeys.indexOf(keyOf(first));
+    return position >= 0 && position < liveKeys.indexOf(keyOf(second));
+  };
+  const inManifest = unique(order).flatMap((key) => list.filter((item) => keyOf(item) === key));
+  const onlyLive = list.filter((item) => !order.includes(keyOf(item)));
+  const merged: Json[] = [];
+  while (inManifest.length > 0 && onlyLive.length > 0) {
+    const source = wasEarlier(onlyLive[0], inManifest[0]) ? onlyLive : inManifest;
+    merged.push(source.shift()!);
   }
-  return all;
+  return [...merged, ...inManifest, ...onlyLive];
 }

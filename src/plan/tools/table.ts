@@ -1,7 +1,7 @@
 /**
- * What each tool creates, replaces, prunes, uninstalls and keeps. For one tool and one event, the first row whose
- * conditions are all met decides. docs/reference/tools.md is generated from the rows, and test/tools has a trial with
- * the real tool for each.
+ * The objects that each tool creates, replaces, prunes, uninstalls and keeps. For one tool and one event, the first
+ * row whose conditions are all met decides. docs/reference/tools.md is generated from the rows, and test/tools has a
+ * trial with the real tool for each.
  */
 import {
   argoMark,

@@ -3,7 +3,7 @@
  * net/http/client.go:shouldCopyHeaderOnRedirect). helm talks to a relay on the loopback interface instead.
  */
 import { randomUUID } from 'crypto';
-import { MessageChannel, Worker, receiveMessageOnPort } from 'worker_threads';
+import { MessageChannel, receiveMessageOnPort, Worker } from 'worker_threads';
 import { readNetwork } from './network';
 import { Relay, type RelayOptions } from './relay';
 import { Socks } from './socks';
@@ -35,10 +35,10 @@ export function withRelay(login: Login, isRegistry: boolean, run: (relay: Login)
   const worker = new Worker(threadCode(), { eval: true, workerData, transferList: [errors], execArgv: [] });
   try {
     if (Atomics.wait(port, 0, 0, START_TIMEOUT_MS) === 'timed-out') return { reason: 'no local port can be opened' };
-    const written = run({ ...client, origin: `http://127.0.0.1:${port[0]}` });
-    if (written.reason === undefined) return written;
-    const reason: string = receiveMessageOnPort(received)?.message ?? written.reason;
-    return { ...written, reason: reason.replaceAll(`127.0.0.1:${port[0]}`, new URL(origin).host) };
+    const result = run({ ...client, origin: `http://127.0.0.1:${port[0]}` });
+    if (result.reason === undefined) return result;
+    const reason: string = receiveMessageOnPort(received)?.message ?? result.reason;
+    return { ...result, reason: reason.replaceAll(`127.0.0.1:${port[0]}`, new URL(origin).host) };
   } finally {
     received.close();
     void worker.terminate();

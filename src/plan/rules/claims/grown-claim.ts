@@ -1,20 +1,21 @@
 /** A claim that asks for a larger size. */
-import type { ObjectChange } from '../../changes/object-change';
-import { requestedSize } from '../../../manifest/claims';
-import { quantityOf } from '../../../manifest/quantity';
+import { requestedSize, sizeChange } from '../../../manifest/claims';
 import { isKind } from '../../../manifest/registered';
+import { latestOf } from '../../apply/applied';
+import type { ObjectChange } from '../../changes/object-change';
 import type { Consequence } from '../../report';
 import { detail } from '../details';
 
 export function grownClaim({ applied, surroundings: { sync } }: ObjectChange): Consequence | undefined {
-  const { before, after: claim, storedBefore, outcome } = applied;
-  if (outcome !== 'configured' || storedBefore === undefined || !isKind(claim!, 'PersistentVolumeClaim'))
-    return undefined;
-  const otherWays = [sync.skipOf, sync.recreationOf, sync.replacementOf, sync.conflictOf];
-  if (otherWays.some((wayOf) => wayOf(applied) !== undefined)) return undefined;
-  const from = requestedSize(before?.raw ?? storedBefore);
-  const to = requestedSize(claim!.raw);
-  const details = [detail('grows', `from ${from} to ${to}, if its class has allowVolumeExpansion`)];
-  const grows = quantityOf(to).nanos > quantityOf(from).nanos;
-  return grows ? { rule: 'around', headline: 'CHANGES', fails: false, details } : undefined;
+  const after = latestOf(applied);
+  if (applied.outcome !== 'configured' || !isKind(after, 'PersistentVolumeClaim')) return undefined;
+  // A claim that a set has made from its template has no old manifest.
+  const before = applied.before?.raw ?? applied.storedBefore;
+  if (before === undefined || sizeChange(before, after.raw) <= 0n) return undefined;
+  // Other rules report a tool that sends no ordinary update.
+  const exception =
+    sync.skipOf(applied) ?? sync.recreationOf(applied) ?? sync.replacementOf(applied) ?? sync.conflictOf(applied);
+  if (exception !== undefined) return undefined;
+  const growth = `from ${requestedSize(before)} to ${requestedSize(after.raw)}, if its class has allowVolumeExpansion`;
+  return { rule: 'around', headline: 'CHANGES', fails: false, details: [detail('grows', growth)] };
 }

@@ -1,39 +1,34 @@
 /** A volume stays reserved for the claim that had it, also once that claim is deleted. */
-import type { ObjectChange } from '../../changes/object-change';
 import { kubectl } from '../../../advice/kubectl';
+import type { WrittenObject } from '../../../manifest/objects';
 import { isKind } from '../../../manifest/registered';
+import { latestOf } from '../../apply/applied';
+import type { ObjectChange } from '../../changes/object-change';
 import { command, merge, recipe } from '../../recipes/steps';
-import type { Consequence } from '../../report';
-import { detail } from '../details';
+import type { Consequence, Detail } from '../../report';
 import { isDeletedWithClaim, volumeOf } from '../../storage/volumes';
+import { detail } from '../details';
 
 export function releasedVolume({ applied, storage }: ObjectChange): Consequence | undefined {
-  const { after: claim, outcome } = applied;
-  if (outcome !== 'created' || claim === undefined || !isKind(claim, 'PersistentVolumeClaim')) return undefined;
-  const volume = volumeOf(claim, storage.after);
-  const former =
-    volume && storage.claims.find(({ manifest }) => volumeOf(manifest, storage.before)?.name === volume.name);
-  if (former === undefined) return undefined;
-  const { name, namespace } = former.manifest;
-  const release = `kubectl patch pv ${volume!.name} --type merge --patch '{"spec":{"claimRef":null}}'`;
-  const isDeleted = isDeletedWithClaim(claim, storage.after);
-  return {
-    rule: 'stuck',
-    headline: 'STUCK',
-    fails: true,
-    details: [
-      detail('stuck', `${claim.name} waits: volume ${volume!.name} stays reserved for claim ${namespace}/${name}`),
-      // The merge would undo a patch of the policy.
-      isDeleted
-        ? detail(
-            'instead',
-            `merge persistentVolumeReclaimPolicy: Retain for ${volume!.name} first, and keep it in this change`,
-          )
-        : recipe('instead', [
-            merge('merge', claim, `pvc ${claim.name}`),
-            command(kubectl(former.manifest, `delete pvc ${name} --ignore-not-found`)),
-            command(release),
-          ]),
-    ],
-  };
+  const claim = latestOf(applied);
+  if (applied.outcome !== 'created' || !isKind(claim, 'PersistentVolumeClaim')) return undefined;
+  const volume = volumeOf(claim, storage.after)?.name;
+  if (volume === undefined) return undefined;
+  const oldClaim = storage.before.claims.find((candidate) => volumeOf(candidate, storage.before)?.name === volume);
+  if (oldClaim === undefined) return undefined;
+
+  const why = `${claim.name} waits: volume ${volume} stays reserved for claim ${oldClaim.namespace}/${oldClaim.name}`;
+  const advice = isDeletedWithClaim(claim, storage.after) ? retainFirst(volume) : handOver(volume, oldClaim, claim);
+  return { rule: 'stuck', headline: 'STUCK', fails: true, details: [detail('stuck', why), advice] };
 }
+
+/** The policy has to be merged, because the merge would undo a patch. */
+const retainFirst = (volume: string): Detail =>
+  detail('instead', `merge persistentVolumeReclaimPolicy: Retain for ${volume} first, and keep it in this change`);
+
+const handOver = (volume: string, from: WrittenObject, to: WrittenObject): Detail =>
+  recipe('instead', [
+    merge('merge', to, `pvc ${to.name}`),
+    command(kubectl(from, `delete pvc ${from.name} --ignore-not-found`)),
+    command(`kubectl patch pv ${volume} --type merge --patch '{"spec":{"claimRef":null}}'`),
+  ]);

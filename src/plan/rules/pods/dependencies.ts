@@ -1,4 +1,6 @@
 /** The rules about what the pods of any workload depend on: configuration, their Namespace, and earlier sync waves. */
+import { changedConfiguration, type Readers } from './changed-configuration';
+import { refusedByNamespace } from './namespace-policy';
 import { kubectl } from '../../../advice/kubectl';
 import { typed } from '../../../manifest/api/typed';
 import { annotationsOf } from '../../../manifest/metadata';
@@ -8,14 +10,7 @@ import type { Subject } from '../../../subject';
 import { latestOf } from '../../apply/applied';
 import { withoutIgnored } from '../servers/lasting-settings';
 import type { Change, Rule } from '../rule';
-import {
-  changedConfiguration,
-  laterWave,
-  missingConfiguration,
-  type Readers,
-  refusedByNamespace,
-  type Templates,
-} from './needs';
+import { laterWave, missingConfiguration, type Templates } from './needs';
 import { findResult, isAnyChanged } from '../../apply/neighbours';
 import type { ObjectChange } from '../../changes/object-change';
 import { restartsOf } from './workload-rollout';

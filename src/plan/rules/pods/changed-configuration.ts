@@ -1,0 +1,79 @@
+import type { Step } from '../../../advice/step';
+import { APPLIED_LIVE_ANNOTATION, ENGINE_ANNOTATION } from '../../../manifest/annotations';
+import type { PodSpec, StringMap } from '../../../manifest/api/types';
+import { kindAndName } from '../../../manifest/objects';
+import type { Applied } from '../../apply/applied';
+import { findResult } from '../../apply/neighbours';
+import { changedKeys, configReferences, isKeyRead } from '../../changes/configs';
+import type { Surroundings } from '../../changes/surroundings';
+import { recipe } from '../../recipes/steps';
+import type { Consequence } from '../../report';
+import { detail, listed } from '../details';
+
+/** Changed values of the ConfigMaps and Secrets that running pods have read. */
+
+export interface Readers {
+  readonly namespace: string;
+  /** The spec of the pods. */
+  readonly pod: PodSpec;
+  /** Whether the change replaces the pods anyway. */
+  readonly rolls: boolean;
+  readonly restart: readonly Step[];
+  /** The annotations of the workload. */
+  readonly annotations: StringMap;
+}
+
+/** stakater/Reloader restarts a workload with such an annotation when its configuration changes. */
+const RELOADER = /^(?:configmap\.|secret\.)?reloader\.stakater\.com\/(?:auto|reload)$/;
+
+/** Values that running pods have read. */
+export function changedConfiguration(readers: Readers, { results }: Surroundings): Consequence | undefined {
+  const changed = findChangedConfigs(readers, results);
+  if (changed.length === 0) return undefined;
+  const isLive = changed.every((config) => config.isLive);
+  const automatic = automaticEffect(readers, isLive);
+  const withoutRestart = changed.some(({ isStale }) => isStale)
+    ? 'running pods keep the old values until they restart'
+    : 'files follow in running pods within a minute or so, if the program reads them again';
+  const details = [detail('config', `${listed(changed.map(({ title }) => title))}: ${automatic ?? withoutRestart}`)];
+  if (automatic === undefined && readers.restart.length > 0) details.push(recipe('to apply', readers.restart));
+  const consequence: Consequence = { rule: 'configuration', headline: 'CHANGES', fails: false, details };
+  if (isLive && ENGINE_ANNOTATION in readers.annotations) return { ...consequence, internal: { isKnown: true } };
+  return consequence;
+}
+
+interface ChangedConfig {
+  /** Such as `max_connections of ConfigMap db`. */
+  readonly title: string;
+  /** Running pods keep the old values. */
+  readonly isStale: boolean;
+  /** The scripts of a StatefulDatabase apply the new values to the running servers. */
+  readonly isLive: boolean;
+}
+
+function findChangedConfigs({ namespace, pod, annotations }: Readers, results: readonly Applied[]): ChangedConfig[] {
+  const references = configReferences(pod);
+  const live = annotations[APPLIED_LIVE_ANNOTATION]?.split(',') ?? [];
+  const configs = references.flatMap(({ kind, name }) => findResult(results, kind, namespace, name) ?? []);
+  const changed: ChangedConfig[] = [];
+  for (const { before, after, outcome } of new Set(configs)) {
+    if (outcome !== 'configured' || before === undefined || after === undefined) continue;
+    const reads = references.filter(({ kind, name }) => kind === before.kind && name === before.name);
+    const keys = changedKeys(before, after).filter((key) => isKeyRead(key, reads));
+    if (keys.length === 0) continue;
+    const variables = reads.filter((reference) => reference.as === 'variables');
+    const isStale = keys.some((key) => isKeyRead(key, variables));
+    const isLive =
+      (!isStale && live.includes(before.name)) || keys.every((key) => live.includes(`${before.name}/${key}`));
+    changed.push({ title: `${listed(keys)} of ${kindAndName(before)}`, isStale, isLive });
+  }
+  return changed;
+}
+
+/** How the pods get the new values without a step of the user. Undefined if they do not. */
+function automaticEffect({ rolls, annotations }: Readers, isLive: boolean): string | undefined {
+  if (rolls) return 'each pod reads the new values when it restarts';
+  if (isLive) return 'the running servers apply that within two minutes';
+  const isReloaded = Object.entries(annotations).some(([name, value]) => RELOADER.test(name) && value !== 'false');
+  return isReloaded ? 'an annotation asks Reloader to restart the pods' : undefined;
+}
