@@ -2,8 +2,10 @@ import { REMEMBERING } from '../cache/remembering';
 import type { ClusterOptions } from '../environment/options';
 import { inputFrom } from '../input';
 import { objectsIn } from '../input/units/yaml-objects';
+import { same } from '../manifest/compare';
+import { objectOrEmpty } from '../manifest/json';
+import { metadataOf, withMetadata } from '../manifest/metadata';
 import type { Json, JsonObject } from '../manifest/objects';
-import { object, same } from '../manifest/values';
 import { plan, type PlanInput, type SetPlan } from '../plan';
 
 /**
@@ -18,21 +20,20 @@ const DESCRIPTIONS: readonly string[] = [
   'kubernetes.io/change-cause',
 ];
 
-function withoutDescriptions(whole: JsonObject): JsonObject {
-  const { labels: _labels, annotations: _annotations, ...metadata } = object(whole, 'metadata');
-  const kept = ['labels', 'annotations'].flatMap((field) => {
-    const entries = Object.entries(object(object(whole, 'metadata'), field)).filter(
-      ([key]) => !DESCRIPTIONS.includes(key),
-    );
-    return entries.length === 0 ? [] : [[field, Object.fromEntries(entries)]];
-  });
-  return { ...whole, metadata: { ...metadata, ...Object.fromEntries(kept) } };
+function withoutDescriptions(object: JsonObject): JsonObject {
+  const keep = (map: Json | undefined): JsonObject | undefined => {
+    const entries = Object.entries(objectOrEmpty(map)).filter(([key]) => !DESCRIPTIONS.includes(key));
+    return entries.length === 0 ? undefined : Object.fromEntries(entries);
+  };
+  // The values stay as they are written, because admission has yet to judge them.
+  const { labels, annotations } = objectOrEmpty(object.metadata);
+  return withMetadata(object, { labels: keep(labels), annotations: keep(annotations) });
 }
 
 /** The objects of valid manifests, without the labels and annotations that only describe them. */
 function behaviourIn(yaml: string): PlanInput {
   const text = objectsIn(yaml)
-    .map((each) => JSON.stringify(withoutDescriptions(each)))
+    .map((object) => JSON.stringify(withoutDescriptions(object)))
     .join('\n---\n');
   return inputFrom([{ path: 'manifests.yaml', bytes: new TextEncoder().encode(`---\n${text}\n`) }]).input;
 }
@@ -41,18 +42,19 @@ const VERBS = { created: 'is created', configured: 'changes', refused: 'is refus
 
 /** A phrase for each object that the API server does not store as before. */
 export function changesBetween(oldYaml: string, newYaml: string, options: ClusterOptions): string[] {
-  const [old, written] = [oldYaml, newYaml].map(behaviourIn);
-  const { sets, objects } = plan(old, written, options, REMEMBERING);
+  const before = behaviourIn(oldYaml);
+  const after = behaviourIn(newYaml);
+  const { sets, objects } = plan(before, after, options, REMEMBERING);
   const metadataIn = ({ manifests }: PlanInput, set: SetPlan): Json => {
     const { raw = {} } =
       manifests.statefulSets.find(({ namespace, name }) => namespace === set.namespace && name === set.name) ?? {};
-    return { ...object(raw, 'metadata'), namespace: set.namespace };
+    return { ...metadataOf(raw), namespace: set.namespace };
   };
   // kubectl reports every set with claim templates as configured, even if the API server stores it as it was.
   const isChanged = (set: SetPlan): boolean =>
     set.outcome !== 'configured' ||
     set.changes.length + set.consequences.length > 0 ||
-    !same(metadataIn(old, set), metadataIn(written, set));
+    !same(metadataIn(before, set), metadataIn(after, set));
   return [...sets.filter(isChanged).map((set) => ({ ...set, kind: 'StatefulSet' })), ...objects].flatMap(
     ({ kind, namespace, name, outcome }) =>
       outcome === 'unchanged'

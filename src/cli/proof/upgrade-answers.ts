@@ -3,16 +3,16 @@ import type { SetReport } from '../../prove/report';
 import { byGuarantee } from '../../report/prove/matrix';
 
 /** The answer for one guarantee. */
-interface Answer {
+interface GuaranteeResult {
   readonly isProved: boolean;
   /** The messages of its findings, or its verdict if it has none. */
   readonly texts: readonly string[];
 }
 
-const NO_ANSWER: Answer = { isProved: false, texts: [] };
+const NO_ANSWER: GuaranteeResult = { isProved: false, texts: [] };
 
 /** Undefined stands for a guarantee that is not decided. */
-function answersOf(set: SetReport): ReadonlyMap<string, Answer | undefined> {
+function answersOf(set: SetReport): ReadonlyMap<string, GuaranteeResult | undefined> {
   return new Map(
     byGuarantee(set).map(({ guarantee, label, cells }) => {
       if (cells.some(({ verdict }) => verdict === 'BOUNDED')) return [guarantee, undefined];
@@ -44,8 +44,8 @@ function differenceIn(
   guarantee: string,
   before: SetReport,
   after: SetReport,
-  was: Answer = NO_ANSWER,
-  is: Answer = NO_ANSWER,
+  was: GuaranteeResult = NO_ANSWER,
+  is: GuaranteeResult = NO_ANSWER,
 ): string[] {
   if (is === NO_ANSWER) {
     const why = whyNotPromised(after, guarantee);

@@ -6,7 +6,7 @@ import { profileOf } from '../../cluster/profile';
 import { gateProblem } from '../../kubernetes/gates';
 import { versionIn, versionText } from '../../kubernetes/version';
 import type { Version } from '../../kubernetes/version';
-import { object } from '../../manifest/values';
+import { rawPodTemplate } from '../../manifest/workloads';
 import type { ProveInput, RunOptions } from '../../prove';
 import type { Report, SetReport } from '../../prove/report';
 import { wrap } from '../../report/format/layout';
@@ -94,7 +94,7 @@ function rolledOut({ manifests }: ProveInput, before: Version, after: Version, {
   if (profileOf(versionText(after), featureGates).comparesRevisionsByMeaning) return [];
   return manifests.statefulSets
     .filter(({ raw }) => {
-      const template = object(object(raw, 'spec'), 'template');
+      const template = rawPodTemplate(raw) ?? {};
       return revisionData(versionText(before), template) !== revisionData(versionText(after), template);
     })
     .map((set) => ({

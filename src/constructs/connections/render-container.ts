@@ -1,10 +1,13 @@
 import * as kplus from '../kplus';
 import { withoutStatelessDefaults } from '../workload/container-defaults';
 
-type Written = Pick<kplus.ContainerProps, 'name' | 'image' | 'command' | 'args' | 'envVariables' | 'resources'>;
+type ContainerOptions = Pick<
+  kplus.ContainerProps,
+  'name' | 'image' | 'command' | 'args' | 'envVariables' | 'resources'
+>;
 
 /** A container as the manifest has it, with only the fields that were written. */
-export function renderContainer(props: Written): object {
+export function renderContainer(props: ContainerOptions): object {
   const containers = [new kplus.Container(withoutStatelessDefaults(props, true))._toKube()];
   const [{ name, image, command, args, env, resources }] = kplus.k8s.KubePod.manifest({ spec: { containers } }).spec
     .containers;

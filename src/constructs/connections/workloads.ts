@@ -1,19 +1,9 @@
 import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
+import { podTemplatePath, WORKLOAD_KINDS } from '../../manifest/workloads';
 import * as kplus from '../kplus';
 import { renderedWithoutEdits } from '../overrides';
 import { refuse } from '../validation/refuse';
-
-const WORKLOAD_KINDS = new Set([
-  'Deployment',
-  'StatefulSet',
-  'DaemonSet',
-  'ReplicaSet',
-  'ReplicationController',
-  'Job',
-  'CronJob',
-  'Pod',
-]);
 
 /** The label by which cdk8s-plus selects the pods of its workloads. */
 const ADDRESS_LABEL = 'cdk8s.io/metadata.addr';
@@ -49,9 +39,10 @@ export interface Pod {
   };
 }
 
-/** Custom resources, such as the Rollout of Argo, have their pod template where a Deployment has it. */
+/** Custom resources, such as the Rollout of Argo, have their pod template where a Deployment or a CronJob has it. */
 export function podOf(json: any): Pod | undefined {
-  const pod = json.kind === 'Pod' ? json : (json.spec?.jobTemplate ?? json).spec?.template;
+  const kind = json.spec?.jobTemplate ? 'CronJob' : json.kind;
+  const pod = podTemplatePath(kind).reduce((parent, field) => parent?.[field], json);
   return Array.isArray(pod?.spec?.containers) ? pod : undefined;
 }
 
@@ -72,7 +63,7 @@ export const containersOf = ({ spec }: Pod): Container[] => [...(spec.initContai
 
 /** Whether an object can have pods: one of the built-in workloads, or a custom resource. */
 export function mayHavePods({ kind, apiGroup }: ApiObject): boolean {
-  return WORKLOAD_KINDS.has(kind) || (apiGroup.includes('.') && !apiGroup.endsWith('.k8s.io'));
+  return WORKLOAD_KINDS.includes(kind) || (apiGroup.includes('.') && !apiGroup.endsWith('.k8s.io'));
 }
 
 export const objectsIn = (scope: IConstruct): ApiObject[] => scope.node.findAll().filter(ApiObject.isApiObject);
@@ -85,7 +76,7 @@ export const objectsIn = (scope: IConstruct): ApiObject[] => scope.node.findAll(
 export function workloadObject(construct: IConstruct): ApiObject {
   const own = defaultObject(construct);
   if (own && mayHavePods(own)) return own;
-  const found = objectsIn(construct).filter(({ kind }) => WORKLOAD_KINDS.has(kind));
+  const found = objectsIn(construct).filter(({ kind }) => WORKLOAD_KINDS.includes(kind));
   if (found.length === 1) return found[0];
   if (found.length === 0) {
     refuse(

@@ -1,6 +1,8 @@
 import { Chart } from 'cdk8s';
 import { ProofOptions } from './proof-options';
 import { failuresOf, synthesizedFiles } from './prover';
+import { compare, Pair } from '../../manifest/compare';
+import { isObject, Json } from '../../manifest/json';
 
 /**
  * Assertions on the manifests of a chart, for any language and test framework. Each method throws if its assertion
@@ -74,32 +76,26 @@ export class Assertions {
   }
 }
 
-/** One line for each field of the part that the value lacks or has otherwise. */
-function differencesFrom(value: unknown, part: unknown, path: string = ''): string[] {
-  if (isList(part)) {
-    if (!isList(value)) return [difference(value, part, path)];
-    if (value.length !== part.length) return [`${path} has ${value.length} items, not ${part.length}`];
-    return part.flatMap((item, index) => differencesFrom(value[index], item, `${path}[${index}]`));
+/** One line for each field of the part that the object lacks or has otherwise. */
+function differencesFrom(object: Json, part: Json): string[] {
+  const isSame = ({ before, after }: Pair): boolean => before === after;
+  return compare<Pair>({ path: [], before: object, after: part }, { isSame, children }).map(describeDifference);
+}
+
+/** Only the fields of `after`, the expected part, are compared. */
+function children({ path, before, after }: Pair): Pair[] | undefined {
+  if (Array.isArray(before) && Array.isArray(after) && before.length === after.length) {
+    return after.map((item, index) => ({ path: [...path, `[${index}]`], before: before[index], after: item }));
   }
-  if (isFields(part)) {
-    if (!isFields(value)) return [difference(value, part, path)];
-    return Object.entries(part).flatMap(([name, field]) =>
-      differencesFrom(value[name], field, path === '' ? name : `${path}.${name}`),
-    );
+  if (!isObject(before) || !isObject(after)) return undefined;
+  return Object.keys(after).map((name) => ({ path: [...path, `.${name}`], before: before[name], after: after[name] }));
+}
+
+function describeDifference({ path, before: actual, after: expected }: Pair): string {
+  const field = path.join('').replace(/^\./, '');
+  if (actual === undefined) return `${field} is missing, and should be ${JSON.stringify(expected)}`;
+  if (Array.isArray(actual) && Array.isArray(expected)) {
+    return `${field} has ${actual.length} items, not ${expected.length}`;
   }
-  return value === part ? [] : [difference(value, part, path)];
-}
-
-function difference(value: unknown, part: unknown, path: string): string {
-  return value === undefined
-    ? `${path} is missing, and should be ${JSON.stringify(part)}`
-    : `${path} is ${JSON.stringify(value)}, not ${JSON.stringify(part)}`;
-}
-
-function isList(value: unknown): value is readonly unknown[] {
-  return Array.isArray(value);
-}
-
-function isFields(value: unknown): value is { readonly [name: string]: unknown } {
-  return typeof value === 'object' && value !== null && !isList(value);
+  return `${field} is ${JSON.stringify(actual)}, not ${JSON.stringify(expected)}`;
 }

@@ -17,12 +17,12 @@ export interface PastedLine {
   readonly below?: string;
 }
 
-type Answer = Findings & Partial<Pick<WorkloadDiagnosis, 'kind' | 'name'>>;
+type MessageDiagnosis = Findings & Partial<Pick<WorkloadDiagnosis, 'kind' | 'name'>>;
 
 interface Message {
   readonly pattern: RegExp;
   /** @param object the message with its further lines */
-  readonly answer: (found: RegExpExecArray, namespace: string, object: string) => Answer;
+  readonly answer: (found: RegExpExecArray, namespace: string, object: string) => MessageDiagnosis;
   /** Present if the message is only a symptom: the states of workloads that explain it. */
   readonly explainedBy?: readonly State[];
 }

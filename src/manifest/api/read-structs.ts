@@ -78,6 +78,14 @@ const SECRET_MAKERS = `
   VaultStaticSecretSpec destination?:LocalObjectReference
 `;
 
+/** Custom resources of OpenShift, and of the vertical autoscaler. */
+const ADD_ONS = `
+  SecurityContextConstraints ${HEAD} users?:[]string groups?:[]string
+  VerticalPodAutoscaler ${HEAD} spec?:VerticalPodAutoscalerSpec
+  VerticalPodAutoscalerSpec targetRef?:CrossVersionObjectReference updatePolicy?:PodUpdatePolicy
+  PodUpdatePolicy updateMode?:string minReplicas?:int32
+`;
+
 const FLUX = `
   FluxReference kind?:string name?:string namespace?:string
   FluxKustomization ${HEAD} spec?:FluxKustomizationSpec
@@ -177,4 +185,4 @@ const RENDERERS = `
   NpmLock packages?:object
 `;
 
-export const READ_STRUCTS = ANY_KIND + KUBERNETES + SECRET_MAKERS + FLUX + ARGO_CD + RENDERERS;
+export const READ_STRUCTS = ANY_KIND + KUBERNETES + SECRET_MAKERS + ADD_ONS + FLUX + ARGO_CD + RENDERERS;

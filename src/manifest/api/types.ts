@@ -2313,6 +2313,31 @@ export type VaultStaticSecretSpec = Checked & {
   readonly destination?: LocalObjectReference;
 };
 
+export type SecurityContextConstraints = Checked & {
+  readonly apiVersion?: string;
+  readonly kind?: string;
+  readonly metadata?: ObjectMeta;
+  readonly users?: string[];
+  readonly groups?: string[];
+};
+
+export type VerticalPodAutoscaler = Checked & {
+  readonly apiVersion?: string;
+  readonly kind?: string;
+  readonly metadata?: ObjectMeta;
+  readonly spec?: VerticalPodAutoscalerSpec;
+};
+
+export type VerticalPodAutoscalerSpec = Checked & {
+  readonly targetRef?: CrossVersionObjectReference;
+  readonly updatePolicy?: PodUpdatePolicy;
+};
+
+export type PodUpdatePolicy = Checked & {
+  readonly updateMode?: string;
+  readonly minReplicas?: number;
+};
+
 export type FluxReference = Checked & {
   readonly kind?: string;
   readonly name?: string;
@@ -3112,6 +3137,10 @@ export interface Structs {
   SealedSecretSpec: SealedSecretSpec;
   VaultStaticSecret: VaultStaticSecret;
   VaultStaticSecretSpec: VaultStaticSecretSpec;
+  SecurityContextConstraints: SecurityContextConstraints;
+  VerticalPodAutoscaler: VerticalPodAutoscaler;
+  VerticalPodAutoscalerSpec: VerticalPodAutoscalerSpec;
+  PodUpdatePolicy: PodUpdatePolicy;
   FluxReference: FluxReference;
   FluxKustomization: FluxKustomization;
   FluxKustomizationSpec: FluxKustomizationSpec;

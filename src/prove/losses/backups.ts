@@ -1,8 +1,9 @@
 /** The part of a database that is left when all of its servers' volumes are lost. */
 import type { Form } from './forms';
 import type { Outcome } from './table';
+import { typed } from '../../manifest/api/typed';
 import type { Sentence } from '../../manifest/diagnostic';
-import { object, text } from '../../manifest/values';
+import { allContainers } from '../../manifest/workloads';
 import type { PodGroup } from '../../subject/pod-groups';
 
 export interface Backups {
@@ -13,18 +14,16 @@ export interface Backups {
   readonly archive?: 'claim' | 'object store';
 }
 
-const allContainers = ({ spec }: PodGroup) => [...(spec.initContainers ?? []), ...spec.containers];
-
 /** Undefined if no backup is scheduled. */
 export function readBackups(servers: PodGroup, helpers: readonly PodGroup[]): Backups | undefined {
-  const running = helpers.filter(({ written }) => object(written.raw, 'spec').suspend !== true);
+  const running = helpers.filter(({ written }) => typed(written.raw, 'CronJob').spec?.suspend !== true);
   const backup = running.find(({ role }) => role === 'backup');
   if (backup === undefined) return undefined;
-  const hasArchive = allContainers(servers).some(({ env = [] }) => env.some(({ name }) => name === 'ARCHIVE'));
+  const hasArchive = allContainers(servers.spec).some(({ env = [] }) => env.some(({ name }) => name === 'ARCHIVE'));
   const archivePlace = running.some(({ role }) => role === 'archive') ? 'object store' : 'claim';
   return {
-    schedule: text(object(backup.written.raw, 'spec'), 'schedule'),
-    isUploaded: allContainers(backup).some(({ name }) => name === 'upload'),
+    schedule: typed(backup.written.raw, 'CronJob').spec?.schedule ?? '',
+    isUploaded: allContainers(backup.spec).some(({ name }) => name === 'upload'),
     isVerified: running.some(({ role }) => role === 'verify'),
     archive: hasArchive ? archivePlace : undefined,
   };

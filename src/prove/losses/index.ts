@@ -6,7 +6,6 @@ import type { Loss, LossRow, LossTable, Outcome } from './table';
 import { BY_ZONE } from '../../cluster/placement';
 import { HOSTNAME, ZONE } from '../../environment/profile';
 import type { Manifests } from '../../manifest/objects';
-import { list, number } from '../../manifest/values';
 import type { Subject } from '../../subject';
 import { helperPods, type PodGroup, serverPods } from '../../subject/pod-groups';
 
@@ -136,15 +135,17 @@ function losePlace(database: Database, takesClaims: boolean): Outcome {
 function mostServersInZone(subject: Subject): number {
   const { placement, replicas, hasKnownNodes } = subject;
   if ((placement.apart & (1 << BY_ZONE)) !== 0) return 1;
-  const constraints = list(serverPods(subject).rawSpec, 'topologySpreadConstraints');
-  const spread = constraints.find((each) => each.topologyKey === ZONE && each.whenUnsatisfiable === 'DoNotSchedule');
+  const constraints = serverPods(subject).rawSpec.topologySpreadConstraints ?? [];
+  const spread = constraints.find(
+    (constraint) => constraint.topologyKey === ZONE && constraint.whenUnsatisfiable === 'DoNotSchedule',
+  );
   const usable = placement.zones.filter((_, node) => (placement.eligible >>> node) & 1);
   const nodesInZones = [...new Set(usable)].map((zone) => usable.filter((each) => each === zone).length);
   const byNodes = hasKnownNodes && hasOwnNodes(subject) ? Math.max(1, ...nodesInZones) : replicas;
   if (spread === undefined) return byNodes;
-  const zones = hasKnownNodes ? Math.max(1, nodesInZones.length) : number(spread, 'minDomains') || ASSUMED_ZONES;
+  const zones = hasKnownNodes ? Math.max(1, nodesInZones.length) : (spread.minDomains ?? 0) || ASSUMED_ZONES;
   // Each other zone has at most maxSkew servers less.
-  return Math.min(byNodes, Math.floor((replicas + (zones - 1) * number(spread, 'maxSkew')) / zones));
+  return Math.min(byNodes, Math.floor((replicas + (zones - 1) * spread.maxSkew) / zones));
 }
 
 function placesCopiesByZone(subject: Subject): boolean {

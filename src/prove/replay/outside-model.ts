@@ -2,12 +2,11 @@
 import { kubectl, namespaceOption } from '../../advice/kubectl';
 import { engineOf } from '../../images';
 import { upgradeProblem } from '../../images/upgrades';
+import { labelOf } from '../../manifest/metadata';
 import type { Manifests } from '../../manifest/objects';
-import { object, text } from '../../manifest/values';
 import { type Subject, podName } from '../../subject';
 import { configNamed } from '../../subject/names/configs';
 import { governingService } from '../rules/governing-service';
-import { field } from '../rules/pods';
 import type { Trouble } from '../timeline';
 
 /** Why the pods crash after an image is rolled out, if they do: their claims have the data of the old one. */
@@ -28,10 +27,10 @@ export function passwordTroubles(subject: Subject, manifests: Manifests, scenari
   if (!MADE_AGAIN.includes(scenario) || claims.length === 0 || problem.whenDeletedDelete) return [];
   const secrets = manifest.object.spec.template.spec.containers
     .filter((container) => engineOf(container)?.keepsData === true)
-    .flatMap(({ env = [] }) => env.map(({ valueFrom = {} }) => text(object(valueFrom, 'secretKeyRef'), 'name')));
+    .flatMap(({ env = [] }) => env.map(({ valueFrom = {} }) => valueFrom.secretKeyRef?.name ?? ''));
   const made = secrets
     .map((secret) => configNamed(manifests, subject.namespace, 'Secret', secret))
-    .find((secret) => field(secret?.raw, 'metadata', 'labels', 'app.kubernetes.io/managed-by') === 'Helm');
+    .find((secret) => labelOf(secret?.raw, 'app.kubernetes.io/managed-by') === 'Helm');
   return made === undefined
     ? []
     : [

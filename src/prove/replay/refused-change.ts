@@ -1,8 +1,10 @@
 import { admit } from '../../admission/admit';
 import { causesText } from '../../admission/field';
 import { namespaceOption } from '../../advice/kubectl';
-import { asJson, isObject, type Json, type JsonObject } from '../../manifest/objects';
-import { list, object, pairs, text } from '../../manifest/values';
+import { PersistentVolumeClaim, StatefulSetSpec } from '../../manifest/api/types';
+import { deepMerge } from '../../manifest/json';
+import { metadataOf, sortedEntries } from '../../manifest/metadata';
+import { type JsonObject } from '../../manifest/objects';
 import type { Subject } from '../../subject';
 import type { Snapshot, TimelineStep } from '../timeline';
 
@@ -19,37 +21,30 @@ export interface RefusedChange {
 export const IMMUTABLE_FIELDS = ['serviceName', 'podManagementPolicy', 'selector', 'volumeClaimTemplates'];
 
 /** A patch of the spec with another value for the field. */
-function patchOf(spec: JsonObject, field: string): JsonObject {
+function patchOf(spec: StatefulSetSpec, field: string): JsonObject {
   switch (field) {
     case 'serviceName':
-      return { serviceName: `${text(spec, 'serviceName') || 'service'}-next` };
+      return { serviceName: `${spec.serviceName || 'service'}-next` };
     case 'podManagementPolicy':
-      return { podManagementPolicy: text(spec, 'podManagementPolicy') === 'Parallel' ? 'OrderedReady' : 'Parallel' };
+      return { podManagementPolicy: spec.podManagementPolicy === 'Parallel' ? 'OrderedReady' : 'Parallel' };
     case 'selector': {
       const labels = Object.fromEntries(
-        pairs(object(spec, 'selector'), 'matchLabels').map(([key, value]) => [key, `${value}-next`]),
+        sortedEntries(spec.selector?.matchLabels).map(([key, value]) => [key, `${value}-next`]),
       );
       return { selector: { matchLabels: labels }, template: { metadata: { labels } } };
     }
     default:
-      return { volumeClaimTemplates: list(spec, 'volumeClaimTemplates').map(largerClaim) };
+      return { volumeClaimTemplates: (spec.volumeClaimTemplates ?? []).map(largerClaim) };
   }
 }
 
 /** Only the fields that a user would write. */
-function largerClaim(claim: JsonObject): JsonObject {
-  const { accessModes, storageClassName } = object(claim, 'spec');
+function largerClaim(claim: PersistentVolumeClaim): JsonObject {
+  const { accessModes, storageClassName } = claim.spec ?? {};
   return {
-    metadata: { name: text(object(claim, 'metadata'), 'name') },
+    metadata: { name: metadataOf(claim).name ?? '' },
     spec: { accessModes, storageClassName, resources: { requests: { storage: '2Ti' } } },
   };
-}
-
-/** A merge patch without deletions (RFC 7386). */
-function merged(of: JsonObject, patch: JsonObject): JsonObject {
-  const value = (name: string, change: Json | undefined): Json | undefined =>
-    isObject(change) && isObject(of[name]) ? merged(of[name], change) : change;
-  return { ...of, ...Object.fromEntries(Object.entries(patch).map(([name, change]) => [name, value(name, change)])) };
 }
 
 /**
@@ -58,9 +53,9 @@ function merged(of: JsonObject, patch: JsonObject): JsonObject {
  */
 export function refusedChange({ manifest, kubernetes }: Subject, field: string): RefusedChange | undefined {
   const { name } = manifest;
-  const stored = asJson(manifest.object);
-  const patch = { spec: patchOf(object(stored, 'spec'), field) };
-  const { causes } = admit(kubernetes.version, 'StatefulSet', merged(stored, patch), stored, {
+  const stored = manifest.object;
+  const patch = { spec: patchOf(stored.spec, field) };
+  const { causes } = admit(kubernetes.version, 'StatefulSet', deepMerge(stored, patch), stored, {
     gates: kubernetes.gates,
   });
   if (causes.length === 0) return undefined;

@@ -1,8 +1,8 @@
 import { flow } from './flow';
-import { POD, field, found, list, mostReplicas, podLabels, podOf, selectorIn, staysOnOneNode, texts } from './pods';
+import { POD, found, maxReplicas, podLabels, podOf, staysOnOneNode } from './pods';
 import type { StaticRule } from './rule';
 import { mostPodsApart } from '../../environment/placement/nodes-apart';
-import { asJson, type Json, type JsonObject } from '../../manifest/objects';
+import { PodAffinityTerm, TopologySpreadConstraint } from '../../manifest/api/types';
 import { selects } from '../../manifest/selector';
 import { type Subject, subjectWith } from '../../subject';
 
@@ -17,8 +17,8 @@ export const antiAffinity: StaticRule = {
     const spreads = podOf(subject).topologySpreadConstraints ?? [];
     const keepsApart =
       terms.some((term) => selectsOwn(subject, term)) || spreads.some((spread) => spreadsOwn(subject, spread));
-    if (keepsApart || mostReplicas(subject, manifests) < 2 || hasHostPorts(subject)) return [];
-    const advice = adviceFor(subject, mostReplicas(subject, manifests));
+    if (keepsApart || maxReplicas(subject, manifests) < 2 || hasHostPorts(subject)) return [];
+    const advice = adviceFor(subject, maxReplicas(subject, manifests));
     // scheduler, plugins/podtopologyspread/plugin.go:systemDefaultConstraints.
     const reason =
       'the scheduler then only prefers other nodes, so one node that fails may take several members at once';
@@ -62,36 +62,33 @@ function adviceFor(subject: Subject, replicas: number): string {
 }
 
 /** Required and preferred terms. */
-function termsOf(subject: Subject): Json[] {
-  const written = field(podOf(subject).affinity, 'podAntiAffinity');
-  return [
-    ...list(field(written, 'requiredDuringSchedulingIgnoredDuringExecution')),
-    ...list(field(written, 'preferredDuringSchedulingIgnoredDuringExecution')).map(
-      (weighted) => field(weighted, 'podAffinityTerm') ?? null,
-    ),
-  ];
+function termsOf(subject: Subject): PodAffinityTerm[] {
+  const terms = podOf(subject).affinity?.podAntiAffinity;
+  const required = terms?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
+  const preferred = terms?.preferredDuringSchedulingIgnoredDuringExecution ?? [];
+  return [...required, ...preferred.map(({ podAffinityTerm }) => podAffinityTerm)];
 }
 
 /**
  * A term applies to the pod's own namespace, unless it names or selects namespaces (core/v1 PodAffinityTerm). The files
  * do not show which ones a selector matches, so the pod's own counts as selected.
  */
-function selectsOwn(subject: Subject, term: Json): boolean {
-  const namespaces = texts(field(term, 'namespaces'));
+function selectsOwn(subject: Subject, term: PodAffinityTerm): boolean {
+  const namespaces = term.namespaces ?? [];
   const isNear =
-    namespaces.length === 0 || namespaces.includes(subject.namespace) || field(term, 'namespaceSelector') !== undefined;
-  return isNear && selects(selectorIn(field(term, 'labelSelector')), podLabels(subject));
+    namespaces.length === 0 || namespaces.includes(subject.namespace) || term.namespaceSelector !== undefined;
+  return isNear && selects(term.labelSelector, podLabels(subject));
 }
 
-const spreadsOwn = (subject: Subject, spread: JsonObject): boolean =>
-  selects(selectorIn(spread.labelSelector), podLabels(subject));
+const spreadsOwn = (subject: Subject, spread: TopologySpreadConstraint): boolean =>
+  selects(spread.labelSelector, podLabels(subject));
 
 /**
  * A host port is available once per node (scheduler, plugins/nodeports); with hostNetwork, every port is a host port
  * (core/v1/defaults.go:SetDefaults_PodSpec).
  */
 function hasHostPorts(subject: Subject): boolean {
-  const { containers, ...rest } = podOf(subject);
-  const ports = containers.flatMap((container) => (container.ports ?? []).map(asJson));
-  return ports.some(({ hostPort }) => hostPort !== undefined || field(rest as JsonObject, 'hostNetwork') === true);
+  const { containers, hostNetwork } = podOf(subject);
+  const ports = containers.flatMap((container) => container.ports ?? []);
+  return ports.some(({ hostPort }) => hostPort !== undefined || hostNetwork);
 }

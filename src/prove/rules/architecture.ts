@@ -3,9 +3,8 @@ import type { StaticRule } from './rule';
 import { nodesWithRoom } from '../../environment/placement';
 import { matchesTerms, nodeTermsOf } from '../../environment/placement/node-selection';
 import { amd64OnlyOf } from '../../images/processors';
-import { typed } from '../../manifest/api/typed';
-import { asJson, type JsonObject } from '../../manifest/objects';
-import { pairs } from '../../manifest/values';
+import { PodSpec } from '../../manifest/api/types';
+import { sortedEntries } from '../../manifest/metadata';
 import type { Subject } from '../../subject';
 
 const id = 'hygiene/architecture';
@@ -39,21 +38,21 @@ export const architecture: StaticRule = {
 
 /** Undefined if nothing shows that a pod can get an arm64 node. */
 function armNodes(subject: Subject): 'all' | 'some' | undefined {
-  const pod = asJson(podOf(subject));
+  const pod = podOf(subject);
   if (allows(pod, 'arm64') && !allows(pod, 'amd64')) return 'all';
   const isArm = nodesWithRoom(subject).map(({ labels }) => LABELS.some((label) => labels[label] === 'arm64'));
   return !isArm.includes(true) ? undefined : isArm.includes(false) ? 'some' : 'all';
 }
 
 /** Whether the requirements for the architecture hold, whatever the others ask for. */
-function allows(pod: JsonObject, processor: string): boolean {
+function allows(pod: PodSpec, processor: string): boolean {
   const labels = Object.fromEntries(LABELS.map((label) => [label, processor]));
   const node = { name: '', labels, taints: [], allocatable: {} };
-  const terms = nodeTermsOf(typed(pod, 'PodSpec'))?.map(({ matchExpressions = [] }) =>
+  const terms = nodeTermsOf(pod)?.map(({ matchExpressions = [] }) =>
     matchExpressions.filter(({ key }) => LABELS.includes(key)),
   );
   return (
-    pairs(pod, 'nodeSelector').every(([key, value]) => !LABELS.includes(key) || value === processor) &&
+    sortedEntries(pod.nodeSelector).every(([key, value]) => !LABELS.includes(key) || value === processor) &&
     (terms?.some((matchExpressions) => matchExpressions.length === 0 || matchesTerms([{ matchExpressions }], node)) ??
       true)
   );

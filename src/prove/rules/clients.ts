@@ -1,12 +1,15 @@
 /** The workloads that name a Service of some pods in their commands or variables, and the policies in their way. */
 import { type Text, hostsUsed, portsIn } from './connections';
+import { commandLine } from '../../images/container';
+import { typed } from '../../manifest/api/typed';
+import { Container, StringMap } from '../../manifest/api/types';
+import { sortedEntries } from '../../manifest/metadata';
 import { nearby } from '../../manifest/nearby';
-import { asJson } from '../../manifest/objects';
-import type { JsonObject, ManifestObject, Manifests, Service } from '../../manifest/objects';
+import type { ManifestObject, Manifests, Service } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 import { serviceSelector } from '../../manifest/selector';
 import { selectorIndex } from '../../manifest/selector-index';
-import { list, object, pairs, text, texts } from '../../manifest/values';
+import { containersInStartOrder, declaredReplicas } from '../../manifest/workloads';
 import { configNamed } from '../../subject/names/configs';
 import { type PodGroup, type PodTemplate, podTemplates } from '../../subject/pod-groups';
 import { type Block, type Port, blockBetween, blockToDns } from '../../subject/traffic';
@@ -20,18 +23,17 @@ export interface Client {
   readonly block?: Block;
 }
 
-function containerTexts(container: JsonObject, namespace: string, manifests: Manifests): Text[] {
-  const configMap = (reference: JsonObject): JsonObject =>
-    configNamed(manifests, namespace, 'ConfigMap', text(reference, 'name'))?.raw ?? {};
-  const imported = list(container, 'envFrom').map((source) => configMap(object(source, 'configMapRef')));
-  const variables = new Map(imported.flatMap((raw) => pairs(raw, 'data')));
-  for (const variable of list(container, 'env')) {
-    const reference = object(object(variable, 'valueFrom'), 'configMapKeyRef');
-    const value = text(variable, 'value') || text(object(configMap(reference), 'data'), text(reference, 'key'));
-    variables.set(text(variable, 'name'), value);
+function containerTexts(container: Container, namespace: string, manifests: Manifests): Text[] {
+  const configData = (name = ''): StringMap =>
+    typed(configNamed(manifests, namespace, 'ConfigMap', name)?.raw, 'ConfigMap').data ?? {};
+  const { env = [], envFrom = [] } = container;
+  const variables = new Map(envFrom.flatMap(({ configMapRef }) => sortedEntries(configData(configMapRef?.name))));
+  for (const { name, value, valueFrom } of env) {
+    const reference = valueFrom?.configMapKeyRef;
+    const fromConfigMap = reference && configData(reference.name)[reference.key];
+    variables.set(name, value || (fromConfigMap ?? ''));
   }
-  const command = [...texts(container, 'command'), ...texts(container, 'args')].join(' ');
-  return [{ key: '', text: command }, ...[...variables].map(([key, value]) => ({ key, text: value }))];
+  return [{ key: '', text: commandLine(container) }, ...[...variables].map(([key, text]) => ({ key, text }))];
 }
 
 const servicesByName = perObject(
@@ -48,7 +50,7 @@ function lookUp(host: string, namespace: string, manifests: Manifests): ServiceO
 
 function resolve(host: string, namespace: string, manifests: Manifests): ServiceObject | undefined {
   const service = lookUp(host, namespace, manifests);
-  const alias = text(asJson(service?.object.spec ?? {}), 'externalName');
+  const alias = service?.object.spec.externalName ?? '';
   return alias === '' ? service : lookUp(alias, namespace, manifests);
 }
 
@@ -61,8 +63,8 @@ const usersByService = perObject((manifests: Manifests) => {
       written: { namespace, raw },
     } = pods;
     // Most plugins apply no policy to the network of the node.
-    if (rawSpec.hostNetwork === true || object(raw, 'spec').replicas === 0) continue;
-    const containers = [...list(rawSpec, 'initContainers'), ...list(rawSpec, 'containers')];
+    if (rawSpec.hostNetwork === true || declaredReplicas(raw) === 0) continue;
+    const containers = containersInStartOrder(rawSpec);
     const allTexts = containers.map((container) => containerTexts(container, namespace, manifests));
     const ports = allTexts.flatMap(portsIn);
     for (const host of allTexts.flatMap(hostsUsed)) {

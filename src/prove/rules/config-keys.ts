@@ -3,81 +3,72 @@ import { keysMadeBy, makersOfSecret } from './made-secrets';
 import { POD, containersOf, found, podOf } from './pods';
 import type { Path } from './pods';
 import type { StaticRule } from './rule';
+import { SecretKeySelector, SecretProjection } from '../../manifest/api/types';
 import type { Diagnostic } from '../../manifest/diagnostic';
-import type { JsonObject, Manifests } from '../../manifest/objects';
-import { list, object, text } from '../../manifest/values';
+import type { Manifests } from '../../manifest/objects';
 import type { Subject } from '../../subject';
-import { type ConfigKind, IN_VARIABLES, IN_VOLUMES, configNamed, keysOf } from '../../subject/names/configs';
+import { type ConfigKind, configNamed, keysOf } from '../../subject/names/configs';
 
 const id = 'hygiene/config-keys';
 
 /** A key of a ConfigMap or Secret that a pod needs to start. */
-interface Wanted {
+interface RequiredKey {
   readonly kind: ConfigKind;
   readonly name: string;
   readonly key: string;
   readonly path: Path;
 }
 
-const inVariables = (subject: Subject): Wanted[] =>
-  containersOf(subject).flatMap(({ container: { env = [] }, path }) =>
-    env.flatMap(({ valueFrom = {} }, index) =>
-      IN_VARIABLES.flatMap(([field, kind]) => {
-        const { optional } = object(valueFrom, field);
-        const [name, key] = ['name', 'key'].map((each) => text(object(valueFrom, field), each));
-        return name === '' || optional === true
-          ? []
-          : [{ kind, name, key, path: [...path, 'env', index, 'valueFrom', field, 'key'] }];
-      }),
-    ),
-  );
+function keysOfVariables(subject: Subject): RequiredKey[] {
+  const keys: RequiredKey[] = [];
+  const add = (kind: ConfigKind, reference: SecretKeySelector | undefined, path: Path): void => {
+    if (!reference?.name || reference.optional) return;
+    keys.push({ kind, name: reference.name, key: reference.key, path: [...path, 'key'] });
+  };
+  for (const { container, path } of containersOf(subject)) {
+    container.env?.forEach(({ valueFrom }, index) => {
+      add('Secret', valueFrom?.secretKeyRef, [...path, 'env', index, 'valueFrom', 'secretKeyRef']);
+      add('ConfigMap', valueFrom?.configMapKeyRef, [...path, 'env', index, 'valueFrom', 'configMapKeyRef']);
+    });
+  }
+  return keys;
+}
 
-const inVolumes = (subject: Subject): Wanted[] =>
-  (podOf(subject).volumes ?? []).flatMap((volume: JsonObject, index) =>
-    IN_VOLUMES.flatMap(([field, kind, nameField]) =>
-      object(volume, field).optional === true
-        ? []
-        : list(object(volume, field), 'items').map((item, at) => ({
-            kind,
-            name: text(object(volume, field), nameField),
-            key: text(item, 'key'),
-            path: [...POD, 'volumes', index, field, 'items', at, 'key'],
-          })),
-    ),
-  );
+function keysOfItems(kind: ConfigKind, source: SecretProjection | undefined, path: Path): RequiredKey[] {
+  if (source === undefined || source.optional) return [];
+  const { name = '', items = [] } = source;
+  return items.map(({ key }, index) => ({ kind, name, key, path: [...path, 'items', index, 'key'] }));
+}
 
-const PROJECTED = [
-  ['secret', 'Secret'],
-  ['configMap', 'ConfigMap'],
-] as const;
+function keysOfVolumes(subject: Subject): RequiredKey[] {
+  const { volumes = [] } = podOf(subject);
+  return volumes.flatMap(({ secret, configMap }, index) => [
+    ...keysOfItems('Secret', { ...secret, name: secret?.secretName }, [...POD, 'volumes', index, 'secret']),
+    ...keysOfItems('ConfigMap', configMap, [...POD, 'volumes', index, 'configMap']),
+  ]);
+}
 
-const inProjections = (subject: Subject): Wanted[] =>
-  (podOf(subject).volumes ?? []).flatMap((volume: JsonObject, index) =>
-    list(object(volume, 'projected'), 'sources').flatMap((source, place) =>
-      PROJECTED.flatMap(([field, kind]) => {
-        const reference = object(source, field);
-        const path = [...POD, 'volumes', index, 'projected', 'sources', place, field, 'items'];
-        return reference.optional === true
-          ? []
-          : list(reference, 'items').map((item, at) => ({
-              kind,
-              name: text(reference, 'name'),
-              key: text(item, 'key'),
-              path: [...path, at, 'key'],
-            }));
-      }),
-    ),
-  );
+function keysOfProjections(subject: Subject): RequiredKey[] {
+  const keys: RequiredKey[] = [];
+  podOf(subject).volumes?.forEach(({ projected }, volumeIndex) => {
+    projected?.sources.forEach(({ secret, configMap }, index) => {
+      const path = [...POD, 'volumes', volumeIndex, 'projected', 'sources', index];
+      keys.push(...keysOfItems('Secret', secret, [...path, 'secret']));
+      keys.push(...keysOfItems('ConfigMap', configMap, [...path, 'configMap']));
+    });
+  });
+  return keys;
+}
 
 /**
  * Checks only objects whose keys are in the files, or in the SealedSecret or ExternalSecret that makes them. An empty
  * one is filled by another tool, such as an operator.
  */
-function missing(subject: Subject, manifests: Manifests, { kind, name, key, path }: Wanted): Diagnostic[] {
+function missing(subject: Subject, manifests: Manifests, { kind, name, key, path }: RequiredKey): Diagnostic[] {
   const config = configNamed(manifests, subject.namespace, kind, name);
   const makers = kind === 'Secret' ? makersOfSecret(manifests, subject.namespace, name) : [];
   const lists = [config ? keysOf(config) : [], ...makers.map(keysMadeBy)];
-  const keys = lists.includes(undefined) ? [] : [...new Set(lists.flatMap((each) => each!))];
+  const keys = lists.includes(undefined) ? [] : [...new Set(lists.flatMap((list) => list!))];
   const source = makers.length > 0 ? `${makers[0].kind} ${makers[0].name}` : kind;
   if (keys.length === 0 || keys.includes(key)) return [];
   return [
@@ -97,7 +88,7 @@ export const configKeys: StaticRule = {
   title: 'the ConfigMaps and Secrets have the keys that the pods read',
   check: (subject, manifests) => [
     ...refusedConfigs(subject, manifests, id),
-    ...[...inVariables(subject), ...inVolumes(subject), ...inProjections(subject)].flatMap((wanted) =>
+    ...[...keysOfVariables(subject), ...keysOfVolumes(subject), ...keysOfProjections(subject)].flatMap((wanted) =>
       missing(subject, manifests, wanted),
     ),
   ],

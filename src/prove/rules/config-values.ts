@@ -1,28 +1,34 @@
-import { containersOf, podOf } from './pods';
+import { podOf } from './pods';
+import { SecretEnvSource } from '../../manifest/api/types';
 import type { Diagnostic } from '../../manifest/diagnostic';
-import type { Json, JsonObject, Manifests, WrittenObject } from '../../manifest/objects';
-import { asJson } from '../../manifest/objects';
-import { list, object } from '../../manifest/values';
+import { objectOrEmpty } from '../../manifest/json';
+import type { Json, Manifests, WrittenObject } from '../../manifest/objects';
+import { allContainers } from '../../manifest/workloads';
 import type { Subject } from '../../subject';
-import {
-  type ConfigName,
-  IN_ENVIRONMENTS,
-  IN_VARIABLES,
-  IN_VOLUMES,
-  configNamed,
-  configsIn,
-} from '../../subject/names/configs';
+import { ConfigKind, configNamed, type ConfigName } from '../../subject/names/configs';
 
 /** The ConfigMaps and Secrets that a pod needs to start. */
 export function configsNamedBy(subject: Subject): ConfigName[] {
-  const all = [
-    ...containersOf(subject).flatMap(({ container }) => [
-      ...list(asJson(container), 'envFrom').flatMap((from) => configsIn(from, IN_ENVIRONMENTS)),
-      ...(container.env ?? []).flatMap(({ valueFrom = {} }) => configsIn(valueFrom, IN_VARIABLES)),
-    ]),
-    ...(podOf(subject).volumes ?? []).flatMap((volume: JsonObject) => configsIn(volume, IN_VOLUMES)),
-  ];
-  return [...new Map(all.map((each) => [`${each.kind}/${each.name}`, each])).values()];
+  const pod = podOf(subject);
+  const configs = new Map<string, ConfigName>();
+  const add = (kind: ConfigKind, { name, optional }: SecretEnvSource = {}): void => {
+    if (name && !optional) configs.set(`${kind}/${name}`, { kind, name });
+  };
+  for (const { envFrom = [], env = [] } of allContainers(pod)) {
+    for (const { secretRef, configMapRef } of envFrom) {
+      add('Secret', secretRef);
+      add('ConfigMap', configMapRef);
+    }
+    for (const { valueFrom } of env) {
+      add('Secret', valueFrom?.secretKeyRef);
+      add('ConfigMap', valueFrom?.configMapKeyRef);
+    }
+  }
+  for (const { secret, configMap } of pod.volumes ?? []) {
+    add('Secret', { name: secret?.secretName, optional: secret?.optional });
+    add('ConfigMap', configMap);
+  }
+  return [...configs.values()];
 }
 
 const givenConfigs = (subject: Subject, manifests: Manifests): WrittenObject[] =>
@@ -54,7 +60,7 @@ function mistakeIn(kind: string, field: string, key: string, value: Json | undef
 export function refusedConfigs(subject: Subject, manifests: Manifests, rule: string): Diagnostic[] {
   return givenConfigs(subject, manifests).flatMap(({ kind, name, raw, at }) => {
     const mistakes = ['data', 'stringData'].flatMap((field) =>
-      Object.entries(object(raw, field)).flatMap(([key, value]) => {
+      Object.entries(objectOrEmpty(raw[field])).flatMap(([key, value]) => {
         const mistake = mistakeIn(kind, field, key, value);
         return mistake === undefined ? [] : { ...mistake, field, key };
       }),

@@ -1,12 +1,11 @@
 /** Whether the data of a set outlive its pods. Rules, the closing sentences of `prove`, and `plan` all ask here. */
 import { foldersOf, isClaim, isLasting, type Mount, mountOf, volumeOf, whyLost } from './data-mounts';
-import { type Path, type Placed, POD, podOf, runningContainers, staysOnOneNode } from './pods';
+import { type Path, type LocatedContainer, POD, podOf, runningContainers, staysOnOneNode } from './pods';
 import { namesServer, type Server, serversOf } from './servers';
 import { containerText } from '../../images/container';
 import { type FoundFolder, isIn } from '../../images/data-folders';
 import { holds } from '../../images/fact';
-import { asJson, type Manifests } from '../../manifest/objects';
-import { object, text } from '../../manifest/values';
+import { type Manifests } from '../../manifest/objects';
 import type { Pods } from '../../subject/pods';
 import type { DataFate } from '../report';
 
@@ -30,7 +29,7 @@ export const storesOf = (subject: Pods, manifests: Manifests): Store[] =>
     return hasData ? [{ ...server, folders, ...fateOf(subject, server, folders) }] : [];
   });
 
-export const mountsClaim = (subject: Pods, { container: { volumeMounts = [] } }: Placed): boolean =>
+export const mountsClaim = (subject: Pods, { container: { volumeMounts = [] } }: LocatedContainer): boolean =>
   volumeMounts.some(({ name }) => isClaim(subject, name));
 
 function isDatabase(subject: Pods, server: Server): boolean {
@@ -47,11 +46,11 @@ function isDatabase(subject: Pods, server: Server): boolean {
 }
 
 /** Folders of a node that pods mount for other purposes than their data, such as /etc/localtime. */
-const OF_THE_SYSTEM = /^\/(?:etc|sys|proc|dev|run|var\/run|var\/log|usr\/share)(?:\/|$)/;
+const SYSTEM_FOLDERS = /^\/(?:etc|sys|proc|dev|run|var\/run|var\/log|usr\/share)(?:\/|$)/;
 
 /** The folder of the node behind a volume, if it is a hostPath volume. */
 export const nodeFolderOf = (subject: Pods, volume: string): string | undefined =>
-  isClaim(subject, volume) ? undefined : text(object(volumeOf(subject, volume) ?? {}, 'hostPath'), 'path') || undefined;
+  isClaim(subject, volume) ? undefined : volumeOf(subject, volume)?.hostPath?.path || undefined;
 
 function fateOf(
   subject: Pods,
@@ -63,8 +62,8 @@ function fateOf(
   const lasting = mounts.filter(
     (mount) =>
       isLasting(subject, mount.name) &&
-      asJson(mount).readOnly !== true &&
-      !OF_THE_SYSTEM.test(nodeFolderOf(subject, mount.name) ?? ''),
+      mount.readOnly !== true &&
+      !SYSTEM_FOLDERS.test(nodeFolderOf(subject, mount.name) ?? ''),
   );
   const holding = ({ path }: FoundFolder): Mount | Mount[] =>
     mountOf(mounts, path) ?? lasting.filter(({ mountPath }) => isIn(mountPath, path));
@@ -85,15 +84,15 @@ function changesItsName(subject: Pods, { container: { env = [] }, facts, setting
   if (fact === undefined || start === 'script' || !holds(fact, settings.everything)) return false;
   const isDeployment = subject.manifest.kind === 'Deployment';
   const changing = isDeployment ? ['status.podIP', 'metadata.name'] : ['status.podIP'];
-  const written = env.find(({ name }) => fact.variables.includes(name))?.value ?? '';
+  const nameTemplate = env.find(({ name }) => fact.variables.includes(name))?.value ?? '';
   const isChanging = env.some(
     ({ name, valueFrom = {} }) =>
-      changing.includes(text(object(valueFrom, 'fieldRef'), 'fieldPath')) && written.includes(`$(${name})`),
+      changing.includes(valueFrom.fieldRef?.fieldPath ?? '') && nameTemplate.includes(`$(${name})`),
   );
   const [name = fact.unset ?? ''] = fact.variables
-    .filter((each) => settings.variables.has(each))
+    .filter((variable) => settings.variables.has(variable))
     .map((each) => settings.variables.get(each) ?? '@');
-  const hasHostName = settings.isWhole && !name.includes('@') && text(asJson(podOf(subject)), 'hostname') === '';
+  const hasHostName = settings.isWhole && !name.includes('@') && (podOf(subject).hostname ?? '') === '';
   return isChanging || (isDeployment && hasHostName);
 }
 
@@ -105,7 +104,7 @@ export interface ClaimVolume {
 }
 
 /** The claims of a set that none of these containers mounts. */
-export function claimsWithoutMount(subject: Pods, containers: readonly Placed[]): ClaimVolume[] {
+export function claimsWithoutMount(subject: Pods, containers: readonly LocatedContainer[]): ClaimVolume[] {
   const mounted = new Set(
     containers.flatMap(({ container: { volumeMounts = [], volumeDevices = [] } }) =>
       [...volumeMounts, ...volumeDevices].map(({ name }) => name),

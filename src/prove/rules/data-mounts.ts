@@ -1,19 +1,19 @@
 /** The volumes behind the data folders of a container, and the mounts to write for a known image. */
-import { field, podOf } from './pods';
+import { podOf } from './pods';
 import { dataFoldersOf, type FoundFolder, imageFactsOf, isIn, isSamePath } from '../../images/data-folders';
 import type { DataFolder } from '../../images/engine';
 import type { Settings } from '../../images/settings';
 import { ENGINE_ANNOTATION, SCRIPTS_ANNOTATION } from '../../manifest/annotations';
+import { ProjectedVolumeSource, SecretVolumeSource } from '../../manifest/api/types';
+import { annotationsOf } from '../../manifest/metadata';
 import { nearby } from '../../manifest/nearby';
 import {
-  asJson,
   type Container,
-  type JsonObject,
   type ManifestObject,
   type Manifests,
   type PersistentVolumeClaim,
 } from '../../manifest/objects';
-import { object, objectIf } from '../../manifest/values';
+import { rawPodTemplate } from '../../manifest/workloads';
 import { OWN } from '../../subject/names/environment';
 import type { Pods } from '../../subject/pods';
 import { settingsOf } from '../../subject/settings';
@@ -36,22 +36,25 @@ export const isClaim = (subject: Pods, volume: string): boolean =>
 
 /** Whether a volume outlives the pod: a claim, or a volume such as NFS. */
 export function isLasting(subject: Pods, volume: string): boolean {
-  const written = volumeOf(subject, volume);
-  return isClaim(subject, volume) || (written !== undefined && isLastingSource(written));
+  const source = volumeOf(subject, volume);
+  return isClaim(subject, volume) || (source !== undefined && isLastingSource(source));
 }
 
 export const isLastingSource = (volume: object): boolean => !Object.keys(volume).some((key) => TRANSIENT.includes(key));
 
+/** The fields of the volume sources `secret`, `configMap` and `projected`. */
+export type ConfigSource = SecretVolumeSource & Partial<ProjectedVolumeSource>;
+
 /** The source of a volume whose files come from ConfigMaps and Secrets. */
-export function configIn(subject: Pods, volume: string): JsonObject | undefined {
-  const written = isClaim(subject, volume) ? undefined : volumeOf(subject, volume);
-  return written && (objectIf(written, 'secret') ?? objectIf(written, 'configMap') ?? objectIf(written, 'projected'));
+export function configIn(subject: Pods, volume: string): ConfigSource | undefined {
+  const source = isClaim(subject, volume) ? undefined : volumeOf(subject, volume);
+  return source && (source.secret ?? source.configMap ?? source.projected);
 }
 
 /** Whether an init container can write to the lasting volumes of a container, or to any of its volumes. */
 export function isPrepared(subject: Pods, { volumeMounts = [] }: Container, which: 'data' | 'any'): boolean {
   const shared = (podOf(subject).initContainers ?? [])
-    .flatMap((each) => each.volumeMounts ?? [])
+    .flatMap((container) => container.volumeMounts ?? [])
     .filter(({ name }) => volumeMounts.some((mount) => mount.name === name));
   return shared.some(({ name }) =>
     which === 'data' ? isLasting(subject, name) : configIn(subject, name) === undefined,
@@ -61,20 +64,20 @@ export function isPrepared(subject: Pods, { volumeMounts = [] }: Container, whic
 /** The claims among the files that the pod template names. */
 export const namedClaims = (subject: Pods, manifests: Manifests): ManifestObject<PersistentVolumeClaim>[] =>
   (podOf(subject).volumes ?? []).flatMap((volume) => {
-    const claim = field(volume, 'persistentVolumeClaim', 'claimName');
+    const claim = volume.persistentVolumeClaim?.claimName;
     return claim === undefined ? [] : nearby(manifests, subject.namespace).claims.filter(({ name }) => name === claim);
   });
 
 /** The user that starts the container, from the manifest or else the image. Undefined for root. */
 export function nonRootUserOf(subject: Pods, container: Container): number | undefined {
-  const own = field(asJson(container), 'securityContext', 'runAsUser');
-  const user = own ?? field(asJson(podOf(subject)), 'securityContext', 'runAsUser');
+  const own = container.securityContext?.runAsUser;
+  const user = own ?? podOf(subject).securityContext?.runAsUser;
   if (typeof user === 'number') return user || undefined;
   const facts = imageFactsOf(container);
   return facts?.startsAsRoot === true ? undefined : facts?.user;
 }
 
-export const fsGroupOf = (subject: Pods): unknown => field(asJson(podOf(subject)), 'securityContext', 'fsGroup');
+export const fsGroupOf = (subject: Pods): number | undefined => podOf(subject).securityContext?.fsGroup;
 
 export const settingsIn = ({ manifest: set }: Pods, manifests: Manifests, container: Container): Settings =>
   settingsOf(container, { set, manifests });
@@ -90,8 +93,7 @@ export const foldersOf = (subject: Pods, manifests: Manifests, container: Contai
 
 /** The scripts of this library keep the data of PostgreSQL in PGDATA, whatever the image. */
 function ownFolders({ manifest: { raw } }: Pods, { env = [] }: Container): FoundFolder[] {
-  const has = (of: JsonObject, name: string): boolean => name in object(object(of, 'metadata'), 'annotations');
-  const isOwn = has(raw, ENGINE_ANNOTATION) && has(object(object(raw, 'spec'), 'template'), SCRIPTS_ANNOTATION);
+  const isOwn = ENGINE_ANNOTATION in annotationsOf(raw) && SCRIPTS_ANNOTATION in annotationsOf(rawPodTemplate(raw));
   const path = env.find(({ name }) => name === 'PGDATA')?.value;
   return isOwn && path !== undefined ? [{ path, isAssumed: false }] : [];
 }
@@ -140,16 +142,17 @@ export function mountsFor(
       ? [
           `{name: ${claim}, mountPath: ${target}${wantsEmpty !== undefined && wantsEmpty.variable === undefined && !isBelow ? ', subPath: data' : ''}}`,
         ]
-      : folders.map((each) => `{name: ${claim}, mountPath: ${each.path}, subPath: ${each.path.split('/').at(-1)}}`);
+      : folders.map(
+          (folder) => `{name: ${claim}, mountPath: ${folder.path}, subPath: ${folder.path.split('/').at(-1)}}`,
+        );
   const user = nonRootUserOf(subject, container);
-  return [
-    `volumeMounts: [${mounts.join(', ')}]`,
-    ...(toMove === undefined ? [] : [toMove.replace('{path}', () => target)]),
-    ...(wantsEmpty?.variable === undefined || isBelow
-      ? []
-      : [`env: [{name: ${wantsEmpty.variable}, value: ${path}/${wantsEmpty.variable.toLowerCase()}}]`]),
-    ...(user === undefined || fsGroupOf(subject) !== undefined
-      ? []
-      : [`securityContext: {fsGroup: ${user}} of the pod`]),
-  ].join(', and ');
+  const settings = [`volumeMounts: [${mounts.join(', ')}]`];
+  if (toMove !== undefined) settings.push(toMove.replace('{path}', () => target));
+  if (wantsEmpty?.variable !== undefined && !isBelow) {
+    settings.push(`env: [{name: ${wantsEmpty.variable}, value: ${path}/${wantsEmpty.variable.toLowerCase()}}]`);
+  }
+  if (user !== undefined && fsGroupOf(subject) === undefined) {
+    settings.push(`securityContext: {fsGroup: ${user}} of the pod`);
+  }
+  return settings.join(', and ');
 }

@@ -1,9 +1,9 @@
 import { foldersOf, isClaim, mountOf, mountsFor, volumeOf, whyLost } from './data-mounts';
-import { POD, type Path, field, found, podOf } from './pods';
+import { POD, type Path, found, podOf } from './pods';
 import type { StaticRule } from './rule';
 import { ifRunning } from './running-set';
 import type { FoundFolder } from '../../images/data-folders';
-import { type Container, asJson } from '../../manifest/objects';
+import { type Container } from '../../manifest/objects';
 import type { Subject } from '../../subject';
 
 const id = 'hygiene/data-path';
@@ -59,8 +59,7 @@ function readOnly(subject: Subject, container: Container, folders: readonly Foun
     .filter(
       (each) =>
         isClaim(subject, each.name) &&
-        (asJson(each).readOnly === true ||
-          field(volumeOf(subject, each.name) ?? {}, 'persistentVolumeClaim', 'readOnly') === true),
+        (each.readOnly === true || volumeOf(subject, each.name)?.persistentVolumeClaim?.readOnly === true),
     );
   return mount === undefined
     ? []

@@ -3,7 +3,6 @@ import { writePolicies } from './database-advice';
 import { placedContainers, podRule } from './pod-rule';
 import type { Diagnostic, Sentence } from '../../manifest/diagnostic';
 import type { Manifests } from '../../manifest/objects';
-import { list, object } from '../../manifest/values';
 import type { Subject } from '../../subject';
 import { type PodGroup, type PodTemplate, SERVERS, helperPods, isDatabase, serverPods } from '../../subject/pod-groups';
 import {
@@ -58,9 +57,9 @@ export function checkOwnTraffic(pods: PodGroup, subject: Subject, manifests: Man
 /** The constructs give a token only to pods that use it. One with an audience is for another service. */
 function usesApiServer({ rawSpec }: PodGroup): boolean {
   if (rawSpec.automountServiceAccountToken === true) return true;
-  const sources = list(rawSpec, 'volumes').flatMap((volume) => list(object(volume, 'projected'), 'sources'));
-  const tokens = sources.map((source) => object(source, 'serviceAccountToken'));
-  return tokens.some(({ path, audience }) => path !== undefined && audience === undefined);
+  const sources = (rawSpec.volumes ?? []).flatMap((volume) => volume.projected?.sources ?? []);
+  const tokens = sources.flatMap((source) => source.serviceAccountToken ?? []);
+  return tokens.some(({ path, audience }) => path !== '' && audience === undefined);
 }
 
 const hasContainer = (pods: PodGroup, name: string): boolean =>

@@ -1,5 +1,5 @@
 import { flow } from './flow';
-import { found, hasServices, metadataOf, mostReplicas } from './pods';
+import { found, hasServices, metadataYaml, maxReplicas } from './pods';
 import type { StaticRule } from './rule';
 import { othersSelected } from './workloads';
 import type { Diagnostic } from '../../manifest/diagnostic';
@@ -16,7 +16,7 @@ export const disruptionBudget: StaticRule = {
   aboutService: true,
   check: (subject, manifests) => {
     const { budgets } = subject;
-    if (budgets.length === 0) return mostReplicas(subject, manifests) < 2 ? [] : unguarded(subject, manifests);
+    if (budgets.length === 0) return maxReplicas(subject, manifests) < 2 ? [] : unguarded(subject, manifests);
     if (budgets.length > 1) return [several(subject, budgets)];
     return blocks(subject, budgets[0], manifests) ? [blocked(subject, budgets[0])] : [];
   },
@@ -58,7 +58,7 @@ function missing(subject: Subject): Diagnostic {
     severity: 'warning',
     message: `no PodDisruptionBudget among the files given selects the pods of StatefulSet ${subject.name}`,
     reason: 'drains of several nodes, as in an upgrade of the cluster, may take away all members at once',
-    advice: `add {apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: ${metadataOf(subject, subject.name)}, spec: {maxUnavailable: 1, selector: ${selector}}}`,
+    advice: `add {apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: ${metadataYaml(subject, subject.name)}, spec: {maxUnavailable: 1, selector: ${selector}}}`,
   });
 }
 
@@ -128,7 +128,7 @@ function expectedPods(
 ): number {
   return othersSelected(subject, manifests, selector).reduce(
     (sum, { replicas = Infinity }) => sum + replicas,
-    mostReplicas(subject, manifests),
+    maxReplicas(subject, manifests),
   );
 }
 

@@ -1,6 +1,5 @@
-import { POD, field, found, podOf } from './pods';
+import { POD, found, podOf } from './pods';
 import type { StaticRule } from './rule';
-import { asJson } from '../../manifest/objects';
 
 const id = 'hygiene/dns-policy';
 
@@ -14,7 +13,7 @@ export const dnsPolicy: StaticRule = {
       names: { notAsked },
     } = subject;
     if (notAsked === undefined) return [];
-    const isOnNode = field(asJson(podOf(subject)), 'hostNetwork') === true;
+    const isOnNode = podOf(subject).hostNetwork === true;
     return [
       found(id, subject, [...POD, isOnNode ? 'hostNetwork' : 'dnsPolicy'], {
         severity: 'error',

@@ -1,8 +1,8 @@
-import { field, found } from './pods';
+import { found } from './pods';
 import type { Path } from './pods';
 import type { StaticRule } from './rule';
+import { fieldAt } from '../../manifest/json';
 import type { JsonObject } from '../../manifest/objects';
-import { asJson } from '../../manifest/objects';
 
 const id = 'hygiene/dropped-fields';
 
@@ -25,8 +25,8 @@ export const droppedFields: StaticRule = {
       name,
       kubernetes: { version },
     } = subject;
-    const isIn = (of: JsonObject, path: Path) => (field(of, ...path.map(String)) ?? null) !== null;
-    return GATED.filter(({ path }) => isIn(raw, path) && !isIn(asJson(object), path)).map(({ path, gate }) =>
+    const isIn = (of: JsonObject, path: Path) => (fieldAt(of, path.map(String)) ?? null) !== null;
+    return GATED.filter(({ path }) => isIn(raw, path) && !isIn(object, path)).map(({ path, gate }) =>
       found(id, subject, path, {
         severity: 'warning',
         message: `Kubernetes ${version} drops ${path.at(-1)} of StatefulSet ${name}: the feature gate ${gate} is off`,

@@ -1,16 +1,16 @@
 import { type Mount, foldersOf, isLasting, mountOf, nonRootUserOf, volumeOf } from './data-mounts';
-import { field, found } from './pods';
+import { found } from './pods';
 import type { StaticRule } from './rule';
 import { ifRunning } from './running-set';
 import { type Server, serversOf } from './servers';
 import { defaultClass } from '../../environment';
 import { provisionerOf } from '../../environment/provisioners';
 import { userOf } from '../../images/data-folders';
-import { classNameOf } from '../../manifest/claims';
+import { typed } from '../../manifest/api/typed';
+import { PersistentVolumeSpec, StorageClass, Volume } from '../../manifest/api/types';
+import { classNameOf, volumeSpec } from '../../manifest/claims';
 import { nearby, ofKind } from '../../manifest/nearby';
-import type { JsonObject, Manifests } from '../../manifest/objects';
-import { asJson } from '../../manifest/objects';
-import { object, text, texts } from '../../manifest/values';
+import type { Manifests } from '../../manifest/objects';
 import type { Subject } from '../../subject';
 
 const id = 'hygiene/file-share';
@@ -61,22 +61,24 @@ function dataMounts(subject: Subject, manifests: Manifests, { container }: Serve
 /** Names the share behind a volume of the pod, if it is one. */
 function shareOf(subject: Subject, manifests: Manifests, volume: string, user: number | undefined): string | undefined {
   const template = subject.manifest.object.spec.volumeClaimTemplates?.find(({ metadata }) => metadata.name === volume);
-  const written = volumeOf(subject, volume) ?? {};
-  const claimName = field(written, 'persistentVolumeClaim', 'claimName');
+  const podVolume = volumeOf(subject, volume) ?? { name: volume };
+  const claimName = podVolume.persistentVolumeClaim?.claimName;
   const claim = template ?? nearby(manifests, subject.namespace).claims.find(({ name }) => name === claimName)?.object;
-  if (claim === undefined) return isShare(written) ? `volume ${volume}` : undefined;
-  const className = classNameOf(asJson(claim)) ?? defaultClass(subject.cluster)?.name ?? '';
-  const bound = text(asJson(claim.spec), 'volumeName');
+  if (claim === undefined) return isShare(podVolume) ? `volume ${volume}` : undefined;
+  const className = classNameOf(claim) ?? defaultClass(subject.cluster)?.name ?? '';
+  const bound = claim.spec.volumeName ?? '';
   const candidates = persistentVolumes(manifests).filter(({ name, raw }) =>
-    bound === '' ? text(object(raw, 'spec'), 'storageClassName') === className : name === bound,
+    bound === '' ? (volumeSpec(raw).storageClassName ?? '') === className : name === bound,
   );
   if (candidates.length > 0) {
-    return candidates.every(({ raw }) => isShare(object(raw, 'spec')))
+    return candidates.every(({ raw }) => isShare(volumeSpec(raw)))
       ? `PersistentVolume ${candidates[0].name}`
       : undefined;
   }
   const provisioner = subject.cluster.storageClasses.find(({ name }) => name === className)?.provisioner;
-  const isOwned = manifests.storageClasses.some(({ name, raw }) => name === className && givesFilesTo(raw, user));
+  const isOwned = manifests.storageClasses.some(
+    ({ name, raw }) => name === className && givesFilesTo(typed(raw, 'StorageClass'), user),
+  );
   return isShareDriver(provisioner ?? className) && !isOwned
     ? `class ${className}${provisioner === undefined ? '' : `, ${provisioner}`}`
     : undefined;
@@ -84,10 +86,9 @@ function shareOf(subject: Subject, manifests: Manifests, volume: string, user: n
 
 const isShareDriver = (name: string): boolean => provisionerOf(name)?.isShare ?? SHARE_NAME.test(name);
 
-const isShare = (source: JsonObject): boolean =>
-  source.nfs !== undefined || source.azureFile !== undefined || isShareDriver(text(object(source, 'csi'), 'driver'));
+const isShare = (source: Volume | PersistentVolumeSpec): boolean =>
+  source.nfs !== undefined || source.azureFile !== undefined || isShareDriver(source.csi?.driver ?? '');
 
 /** Whether the author has made the files of a class those of the server's user. */
-const givesFilesTo = (storageClass: JsonObject, user: number | undefined): boolean =>
-  text(object(storageClass, 'parameters'), 'uid') === String(user) ||
-  texts(storageClass, 'mountOptions').includes(`uid=${user}`);
+const givesFilesTo = (storageClass: StorageClass, user: number | undefined): boolean =>
+  (storageClass.parameters?.uid ?? '') === String(user) || (storageClass.mountOptions ?? []).includes(`uid=${user}`);

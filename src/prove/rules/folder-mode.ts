@@ -1,10 +1,10 @@
 import { foldersOf, fsGroupOf, isClaim, mountOf, namedClaims } from './data-mounts';
 import { podText } from './pod-text';
-import { field, found, POD, podOf } from './pods';
+import { found, POD, podOf } from './pods';
 import type { StaticRule } from './rule';
 import { type Server, serversOf } from './servers';
 import { isSamePath } from '../../images/data-folders';
-import { asJson, type Manifests } from '../../manifest/objects';
+import { type Manifests } from '../../manifest/objects';
 import type { Pods } from '../../subject/pods';
 
 const id = 'hygiene/folder-mode';
@@ -28,7 +28,7 @@ export const folderMode = {
       if (mount === undefined || !isClaim(subject, mount.name) || isShared(subject, manifests)) return [];
       // The server's own mode for the root of the volume is a mismatch at each start.
       const isRoot = mount.subPath === undefined && isSamePath(mount.mountPath, folder.path);
-      const policy = field(asJson(podOf(subject)), 'securityContext', 'fsGroupChangePolicy');
+      const policy = podOf(subject).securityContext?.fsGroupChangePolicy;
       if ((policy === 'OnRootMismatch' && !isRoot) || mayChangeMode(subject, manifests, mount.name)) return [];
       return [
         found(id, subject, [...POD, 'securityContext', 'fsGroup'], {

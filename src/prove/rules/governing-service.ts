@@ -1,5 +1,5 @@
 import { flow } from './flow';
-import { metadataOf, mostReplicas, podLabels, podOf, servicesSelecting } from './pods';
+import { metadataYaml, maxReplicas, podLabels, podOf, servicesSelecting } from './pods';
 import type { Finding } from './pods';
 import type { StaticRule } from './rule';
 import { ifRunning } from './running-set';
@@ -84,7 +84,7 @@ function needsNoNames(subject: Subject, service: Found | undefined): boolean {
 /** A single pod has no peers that look it up by name, and several may have a Service each. */
 const canDoWithout = (subject: Subject, manifests: Manifests): boolean =>
   !subject.names.usesGoverning &&
-  (mostReplicas(subject, manifests) < 2 || ownServicesIn(subject.manifest, subject.services) !== undefined);
+  (maxReplicas(subject, manifests) < 2 || ownServicesIn(subject.manifest, subject.services) !== undefined);
 
 function atSet(subject: Subject, finding: Finding): Diagnostic {
   return { rule: id, ...finding, where: subject.manifest.at('spec', 'serviceName') };
@@ -127,7 +127,7 @@ function missing(subject: Subject, serviceName: string, manifests: Manifests): D
 }
 
 function headlessService(subject: Subject, name: string): string {
-  return `{apiVersion: v1, kind: Service, metadata: ${metadataOf(subject, name)}, spec: {clusterIP: None, selector: ${selectorText(subject)}}}`;
+  return `{apiVersion: v1, kind: Service, metadata: ${metadataYaml(subject, name)}, spec: {clusterIP: None, selector: ${selectorText(subject)}}}`;
 }
 
 function selectorText(subject: Subject): string {
@@ -147,7 +147,7 @@ function withAddress(subject: Subject, service: Found, manifests: Manifests): Di
   const kind = type === 'ExternalName' || clusterIP === 'None' ? `has the type ${type}` : 'is not headless';
   const { names, readiness, quorum } = subject;
   const areNeeded =
-    mostReplicas(subject, manifests) > 1 && (names.usesGoverning || readiness.peersByName || quorum !== undefined);
+    maxReplicas(subject, manifests) > 1 && (names.usesGoverning || readiness.peersByName || quorum !== undefined);
   return {
     rule: id,
     severity: areNeeded || type === 'ExternalName' ? 'error' : 'warning',
@@ -162,7 +162,7 @@ function withAddress(subject: Subject, service: Found, manifests: Manifests): Di
 export function servicesForPods(subject: Subject): string {
   const pod = podName(subject, 0);
   const spec = `{publishNotReadyAddresses: true, clusterIP: None, selector: {${POD_NAME_LABEL}: ${pod}}}`;
-  return `keep this Service for clients, and give each pod one of its own, whose name the others use: {apiVersion: v1, kind: Service, metadata: ${metadataOf(subject, pod)}, spec: ${spec}}`;
+  return `keep this Service for clients, and give each pod one of its own, whose name the others use: {apiVersion: v1, kind: Service, metadata: ${metadataYaml(subject, pod)}, spec: ${spec}}`;
 }
 
 function unselected(subject: Subject, service: Found): Diagnostic | undefined {

@@ -1,5 +1,5 @@
 import { containersOf, found, runningContainers } from './pods';
-import type { Placed } from './pods';
+import type { LocatedContainer } from './pods';
 import type { StaticRule } from './rule';
 import { imageFactsOf } from '../../images/data-folders';
 import { correctedReference, isValidReference, tagOf } from '../../images/reference';
@@ -82,8 +82,8 @@ function withoutDebianRelease(subject: Subject): Diagnostic[] {
 }
 
 /** The running containers whose images match, grouped by image. */
-function containersByImage(subject: Subject, matches: (image: string) => boolean): Placed[][] {
-  const groups = new Map<string, Placed[]>();
+function containersByImage(subject: Subject, matches: (image: string) => boolean): LocatedContainer[][] {
+  const groups = new Map<string, LocatedContainer[]>();
   for (const placed of runningContainers(subject)) {
     const { image = '' } = placed.container;
     if (!isPlaceholder(image) && matches(image)) groups.set(image, [...(groups.get(image) ?? []), placed]);
@@ -91,7 +91,7 @@ function containersByImage(subject: Subject, matches: (image: string) => boolean
   return [...groups.values()];
 }
 
-const namesOf = (placed: readonly Placed[]): string =>
+const namesOf = (placed: readonly LocatedContainer[]): string =>
   `${placed.length === 1 ? 'container' : 'containers'} ${placed.map(({ container }) => container.name).join(', ')}`;
 
 /** Another tool fills in the image later: it is empty, or has a form such as `${IMAGE}` or `<image>`. */

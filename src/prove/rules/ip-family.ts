@@ -3,8 +3,6 @@ import { found, servicesSelecting } from './pods';
 import type { StaticRule } from './rule';
 import { type Server, serversOf } from './servers';
 import { settingOf } from '../../images/settings';
-import { asJson } from '../../manifest/objects';
-import { text, texts } from '../../manifest/values';
 
 const id = 'hygiene/ip-family';
 
@@ -18,8 +16,7 @@ export const ipFamily: StaticRule = {
   check: (subject, manifests) => {
     const service = servicesSelecting(subject, manifests).find(
       ({ object: { spec } }) =>
-        texts(asJson(spec), 'ipFamilies').join() === 'IPv6' &&
-        !text(asJson(spec), 'ipFamilyPolicy').includes('DualStack'),
+        (spec.ipFamilies ?? []).join() === 'IPv6' && !(spec.ipFamilyPolicy ?? '').includes('DualStack'),
     );
     if (service === undefined) return [];
     return serversOf(subject, manifests).flatMap((server) => {

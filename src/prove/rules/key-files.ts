@@ -1,19 +1,17 @@
-import { type Mount, configIn, fsGroupOf, mountOf, nonRootUserOf } from './data-mounts';
+import { configIn, ConfigSource, fsGroupOf, mountOf, nonRootUserOf, type Mount } from './data-mounts';
 import { found } from './pods';
 import type { StaticRule } from './rule';
 import { serversOf } from './servers';
 import { userOf } from '../../images/data-folders';
 import { holds } from '../../images/fact';
 import { settingOf } from '../../images/settings';
-import type { JsonObject } from '../../manifest/objects';
-import { list, numberIf, object, text } from '../../manifest/values';
 
 const id = 'hygiene/key-files';
 
 /** core/v1 SecretVolumeSourceDefaultMode */
 const DEFAULT_MODE = 0o644;
 /** With an fsGroup, the kubelet adds these bits in a read-only volume (pkg/volume/volume_linux.go: roMask). */
-const OF_FS_GROUP = 0o440;
+const FS_GROUP_BITS = 0o440;
 
 export const keyFiles: StaticRule = {
   id,
@@ -31,11 +29,11 @@ export const keyFiles: StaticRule = {
       const mount = path.startsWith('/') ? mountOf(container.volumeMounts ?? [], path) : undefined;
       const source = mount && configIn(subject, mount.name);
       if (mount === undefined || source === undefined) return [];
-      const written = modeOf(source, mount, path);
-      const mode = fsGroupOf(subject) === undefined ? written : written | OF_FS_GROUP;
+      const declaredMode = modeOf(source, mount, path);
+      const mode = fsGroupOf(subject) === undefined ? declaredMode : declaredMode | FS_GROUP_BITS;
       const forbidden = file.allowsGroup ? 0o037 : 0o077;
       if ((mode & forbidden) === 0) return [];
-      const isOfGroup = (written & forbidden) === 0;
+      const isOfGroup = (declaredMode & forbidden) === 0;
       const user = nonRootUserOf(subject, container) ?? userOf(container);
       const group = fsGroupOf(subject) !== undefined ? '' : `, and securityContext: {fsGroup: ${user ?? 'GROUP'}}`;
       return [
@@ -51,12 +49,12 @@ export const keyFiles: StaticRule = {
     }),
 };
 
-function modeOf(source: JsonObject, { mountPath, subPath }: Mount, path: string): number {
+function modeOf(source: ConfigSource, { mountPath, subPath }: Mount, path: string): number {
   const file = subPath ?? path.slice(mountPath.length).replace(/^\/+/, '');
   const sources = [
     source,
-    ...list(source, 'sources').flatMap((each) => [object(each, 'secret'), object(each, 'configMap')]),
+    ...(source.sources ?? []).flatMap((projection) => [projection.secret ?? {}, projection.configMap ?? {}]),
   ];
-  const item = sources.flatMap((each) => list(each, 'items')).find((each) => text(each, 'path') === file);
-  return numberIf(item ?? {}, 'mode') ?? numberIf(source, 'defaultMode') ?? DEFAULT_MODE;
+  const item = sources.flatMap((each) => each.items ?? []).find((each) => (each.path ?? '') === file);
+  return item?.mode ?? source.defaultMode ?? DEFAULT_MODE;
 }

@@ -1,10 +1,11 @@
 import { foundInPods, placedContainers, podRule } from './pod-rule';
 import type { Path } from './pods';
+import { typed } from '../../manifest/api/typed';
+import { LimitRangeItem, ResourceList, ResourceRequirements } from '../../manifest/api/types';
 import type { Diagnostic, Sentence } from '../../manifest/diagnostic';
 import { nearby, ofKind } from '../../manifest/nearby';
-import type { JsonObject, WrittenObject } from '../../manifest/objects';
+import type { WrittenObject } from '../../manifest/objects';
 import { quantityOf, quantityText } from '../../manifest/quantity';
-import { list, object, text } from '../../manifest/values';
 import type { Subject } from '../../subject';
 import { type PodGroup, SERVERS, isDatabase } from '../../subject/pod-groups';
 
@@ -14,18 +15,18 @@ const id = 'hygiene/limit-range';
 interface Sized {
   readonly type: 'Container' | 'PersistentVolumeClaim';
   readonly name: string;
-  readonly requests: JsonObject;
-  readonly limits: JsonObject;
+  readonly requests: ResourceList;
+  readonly limits: ResourceList;
   readonly path: Path;
 }
 
 function sizedIn(pods: PodGroup, subject: Subject): Sized[] {
   const claims = pods.role === SERVERS ? (subject.manifest.object.spec.volumeClaimTemplates ?? []) : [];
-  const sized = (type: Sized['type'], name: string, resources: JsonObject, path: Path): Sized => ({
+  const sized = (type: Sized['type'], name: string, resources: ResourceRequirements, path: Path): Sized => ({
     type,
     name,
-    requests: object(resources, 'requests'),
-    limits: object(resources, 'limits'),
+    requests: resources.requests ?? {},
+    limits: resources.limits ?? {},
     path,
   });
   return [
@@ -41,34 +42,32 @@ function sizedIn(pods: PodGroup, subject: Subject): Sized[] {
 /** The written amounts, or the defaults of the LimitRange (core/v1/defaults.go:SetDefaults_LimitRangeItem). */
 function amountsOf(
   { requests, limits }: Sized,
-  item: JsonObject,
+  item: LimitRangeItem,
   resource: string,
 ): readonly (readonly [string, unknown])[] {
-  const [byDefault, forRequest, max, min] = ['default', 'defaultRequest', 'max', 'min'].map(
-    (field) => object(item, field)[resource],
-  );
-  const limit = limits[resource] ?? byDefault ?? max;
+  const defaultLimit = item.default?.[resource] ?? item.max?.[resource];
+  const defaultRequest = item.defaultRequest?.[resource] ?? defaultLimit ?? item.min?.[resource];
   return [
-    ['requests', requests[resource] ?? limits[resource] ?? forRequest ?? byDefault ?? max ?? min],
-    ['limits', limit],
+    ['requests', requests[resource] ?? limits[resource] ?? defaultRequest],
+    ['limits', limits[resource] ?? defaultLimit],
   ];
 }
 
 /**
  * The first amount outside the bounds (plugin/pkg/admission/limitranger). Limits on the sum of a pod are not checked.
  */
-function beyond(
+function outOfBounds(
   pods: PodGroup,
   subject: Subject,
   range: WrittenObject,
-  item: JsonObject,
+  item: LimitRangeItem,
   sized: Sized,
 ): Diagnostic | undefined {
   for (const [field, word, sign] of [
     ['min', 'minimum', -1n],
     ['max', 'maximum', 1n],
   ] as const) {
-    for (const [resource, bound] of Object.entries(object(item, field))) {
+    for (const [resource, bound] of Object.entries(item[field] ?? {})) {
       const wrong = amountsOf(sized, item, resource).find(
         ([, amount]) => amount !== undefined && (quantityOf(amount).nanos - quantityOf(bound).nanos) * sign > 0n,
       );
@@ -107,9 +106,14 @@ function adviseDatabase({ role, spec }: PodGroup, { type, name }: Sized, bound: 
 }
 
 /** The default limit is also given to a container that requests more, which makes its pod invalid. */
-function aboveDefault(pods: PodGroup, range: WrittenObject, item: JsonObject, sized: Sized): Diagnostic | undefined {
+function aboveDefault(
+  pods: PodGroup,
+  range: WrittenObject,
+  item: LimitRangeItem,
+  sized: Sized,
+): Diagnostic | undefined {
   if (sized.type !== 'Container') return undefined;
-  for (const [resource, limit] of Object.entries(object(item, 'default'))) {
+  for (const [resource, limit] of Object.entries(item.default ?? {})) {
     const request = quantityOf(sized.requests[resource] ?? 0);
     if (sized.limits[resource] !== undefined || request.nanos <= quantityOf(limit).nanos) continue;
     return foundInPods(id, pods, [...sized.path, 'resources', 'requests', resource], {
@@ -130,9 +134,9 @@ export const limitRange = podRule({
   checkPods: (pods, subject, manifests) => {
     const findings: Diagnostic[] = [];
     for (const range of limitRanges(nearby(manifests, subject.namespace))) {
-      for (const item of list(object(range.raw, 'spec'), 'limits')) {
-        for (const sized of sizedIn(pods, subject).filter(({ type }) => type === text(item, 'type'))) {
-          const finding = beyond(pods, subject, range, item, sized) ?? aboveDefault(pods, range, item, sized);
+      for (const item of typed(range.raw, 'LimitRange').spec?.limits ?? []) {
+        for (const sized of sizedIn(pods, subject).filter(({ type }) => type === item.type)) {
+          const finding = outOfBounds(pods, subject, range, item, sized) ?? aboveDefault(pods, range, item, sized);
           if (finding !== undefined) findings.push(finding);
         }
       }

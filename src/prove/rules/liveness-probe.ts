@@ -1,4 +1,4 @@
-import { exampleOf, found, runningContainers } from './pods';
+import { exampleProbe, found, runningContainers } from './pods';
 import type { StaticRule } from './rule';
 import { READY_SELF } from '../../cluster/problem';
 import type { Probe } from '../../manifest/objects';
@@ -30,7 +30,7 @@ export const livenessProbe: StaticRule = {
           severity: 'warning',
           message: `the liveness probe of container ${container.name} of StatefulSet ${subject.name} asks the same as its readiness probe, which other pods decide`,
           reason: 'when the other pods are away, the kubelet kills the members that are left',
-          advice: `write a livenessProbe that only asks whether the process answers${exampleOf('livenessProbe', subject, container)}`,
+          advice: `write a livenessProbe that only asks whether the process answers${exampleProbe('livenessProbe', subject, container)}`,
         }),
       ];
     }),

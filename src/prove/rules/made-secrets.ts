@@ -1,28 +1,26 @@
 /** Secrets that are not among the files, because a controller makes them from an object that is. */
-import { field } from './pods';
+import { typed } from '../../manifest/api/typed';
+import { ExternalSecret, SealedSecret } from '../../manifest/api/types';
 import { groupedBy } from '../../manifest/grouped';
+import { annotationsOf, metadataOf } from '../../manifest/metadata';
 import { nearby } from '../../manifest/nearby';
 import type { JsonObject, Manifests, WrittenObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
-import { list, object, text } from '../../manifest/values';
 
-/** By API group and kind, the field with the name of the Secret. Without it, the Secret has the name of the object. */
-const NAMED_BY: { readonly [type: string]: readonly string[] } = {
-  'cert-manager.io Certificate': ['spec', 'secretName'],
-  'external-secrets.io ExternalSecret': ['spec', 'target', 'name'],
-  'bitnami.com SealedSecret': ['metadata', 'name'],
-  'secrets.hashicorp.com VaultStaticSecret': ['spec', 'destination', 'name'],
+/** By API group and kind, the name of the Secret. Without one, the Secret has the name of the object. */
+const NAMED_BY: { readonly [type: string]: (raw: JsonObject) => string | undefined } = {
+  'cert-manager.io Certificate': (raw) => typed(raw, 'Certificate').spec?.secretName,
+  'external-secrets.io ExternalSecret': (raw) => typed(raw, 'ExternalSecret').spec?.target?.name,
+  'bitnami.com SealedSecret': (raw) => metadataOf(raw).name,
+  'secrets.hashicorp.com VaultStaticSecret': (raw) => typed(raw, 'VaultStaticSecret').spec?.destination?.name,
 };
 
 const typeOf = ({ apiVersion, kind }: WrittenObject): string => `${apiVersion.split('/')[0]} ${kind}`;
 
 const makers = perObject(({ others }: Manifests) =>
   groupedBy(
-    others.filter((each) => Object.hasOwn(NAMED_BY, typeOf(each))),
-    (each) => {
-      const name = field(each.raw, ...NAMED_BY[typeOf(each)]);
-      return typeof name === 'string' ? name : each.name;
-    },
+    others.filter((other) => Object.hasOwn(NAMED_BY, typeOf(other))),
+    (maker) => NAMED_BY[typeOf(maker)](maker.raw) ?? maker.name,
   ),
 );
 
@@ -34,30 +32,29 @@ export const makerOfSecret = (manifests: Manifests, namespace: string, name: str
 
 /** The keys of the Secret that an object makes. Undefined unless the object names all of them. */
 export function keysMadeBy({ kind, raw }: WrittenObject): string[] | undefined {
-  const spec = object(raw, 'spec');
-  if (kind === 'SealedSecret') return sealedKeys(object(object(raw, 'metadata'), 'annotations'), spec);
-  return kind === 'ExternalSecret' ? externalKeys(spec) : undefined;
+  if (kind === 'SealedSecret') return sealedKeys(typed(raw, kind));
+  return kind === 'ExternalSecret' ? externalKeys(typed(raw, kind)) : undefined;
 }
 
 /** https://github.com/bitnami-labs/sealed-secrets#patching-existing-secrets */
-function sealedKeys(annotations: JsonObject, spec: JsonObject): string[] | undefined {
-  const template = object(spec, 'template');
-  const all = { ...annotations, ...object(object(template, 'metadata'), 'annotations') };
+function sealedKeys({ metadata, spec = {} }: SealedSecret): string[] | undefined {
+  const template = spec.template ?? {};
+  const all = { ...metadata?.annotations, ...annotationsOf(template) };
   // `data` is the old form, a whole Secret in one encrypted value.
   if (all['sealedsecrets.bitnami.com/patch'] !== undefined || spec.data !== undefined) return undefined;
-  return Object.keys({ ...object(spec, 'encryptedData'), ...object(template, 'data') });
+  return Object.keys({ ...spec.encryptedData, ...template.data });
 }
 
 /** https://external-secrets.io/latest/guides/templating/#mergepolicy */
-function externalKeys(spec: JsonObject): string[] | undefined {
-  const target = object(spec, 'target');
-  const template = object(target, 'template');
-  const templated = Object.keys(object(template, 'data'));
-  const isShared = !['', 'Owner', 'Orphan'].includes(text(target, 'creationPolicy'));
-  if (isShared || list(template, 'templateFrom').length > 0 || templated.some((key) => key.includes('{{'))) {
+function externalKeys({ spec = {} }: ExternalSecret): string[] | undefined {
+  const target = spec.target ?? {};
+  const template = target.template ?? {};
+  const templated = Object.keys(template.data ?? {});
+  const isShared = !['', 'Owner', 'Orphan'].includes(target.creationPolicy ?? '');
+  if (isShared || (template.templateFrom ?? []).length > 0 || templated.some((key) => key.includes('{{'))) {
     return undefined;
   }
-  if (templated.length > 0 && text(template, 'mergePolicy') !== 'Merge') return templated;
-  if (list(spec, 'dataFrom').length > 0) return undefined;
-  return [...new Set([...list(spec, 'data').map((each) => text(each, 'secretKey')), ...templated])];
+  if (templated.length > 0 && template.mergePolicy !== 'Merge') return templated;
+  if ((spec.dataFrom ?? []).length > 0) return undefined;
+  return [...new Set([...(spec.data ?? []).map((data) => data.secretKey), ...templated])];
 }

@@ -1,5 +1,5 @@
 import { isPrepared } from './data-mounts';
-import { found, mostReplicas } from './pods';
+import { found, maxReplicas } from './pods';
 import type { StaticRule } from './rule';
 import { ifRunning } from './running-set';
 import { type Server, serversOf } from './servers';
@@ -22,7 +22,7 @@ export const memberId: StaticRule = {
         settings,
         start,
       } = server;
-      if (fact === undefined || mostReplicas(subject, manifests) < 2 || !holds(fact, settings.everything)) return [];
+      if (fact === undefined || maxReplicas(subject, manifests) < 2 || !holds(fact, settings.everything)) return [];
       const written = settingOf(settings, fact.settings);
       const isFinal = start !== 'script' && !isPrepared(subject, server.container, 'any');
       const unset = isFinal && settings.isWhole && server.facts !== undefined ? fact.unset : undefined;

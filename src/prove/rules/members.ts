@@ -1,5 +1,5 @@
-import { POD, found, mostReplicas, runningContainers } from './pods';
-import type { Placed } from './pods';
+import { POD, found, maxReplicas, runningContainers } from './pods';
+import type { LocatedContainer } from './pods';
 import type { StaticRule } from './rule';
 import { engineOf } from '../../images';
 import { commandLine } from '../../images/container';
@@ -15,7 +15,7 @@ export const members: StaticRule = {
     runningContainers(subject).flatMap((placed) => {
       const rule = engineOf(placed.container)?.members;
       const listed = listedIn(subject, placed);
-      const last = subject.start + mostReplicas(subject, manifests) - 1;
+      const last = subject.start + maxReplicas(subject, manifests) - 1;
       const most = Math.max(...listed);
       // A single name may be the address of the first member or of the pod itself, not a list.
       if (listed.length < 2 || most >= last) return [];
@@ -40,13 +40,13 @@ export function lastListed(subject: Subject): number | undefined {
     ?.reduce((most, ordinal) => Math.max(most, ordinal));
 }
 
-function listedIn(subject: Subject, placed: Placed): number[] {
+function listedIn(subject: Subject, placed: LocatedContainer): number[] {
   const rule = engineOf(placed.container)?.members;
   return rule === undefined ? [] : ordinalsIn(subject, listIn(placed, rule.names));
 }
 
 /** The command line or the variable with the list. */
-function listIn({ container }: Placed, names: RegExp): string {
+function listIn({ container }: LocatedContainer, names: RegExp): string {
   const line = commandLine(container);
   const variables = (container.env ?? []).filter(({ name }) => names.test(name)).map(({ value = '' }) => value);
   return [...(names.test(line) ? [line] : []), ...variables].join(' ');

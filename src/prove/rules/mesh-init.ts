@@ -1,11 +1,11 @@
 import { type Text, portsIn, runsClient, servicesUsed, textsFor } from './connections';
 import { writeForAllPods } from './database-advice';
 import { foundInPods, placedContainers, podRule } from './pod-rule';
-import { type Labels, field, labelsIn } from './pods';
+import { type Labels } from './pods';
 import { engineOf } from '../../images';
+import { annotationsOf, labelsOf } from '../../manifest/metadata';
 import { ofKind } from '../../manifest/nearby';
 import type { Container, Manifests } from '../../manifest/objects';
-import { asJson } from '../../manifest/objects';
 import type { Subject } from '../../subject';
 import { type PodGroup, isDatabase, isJob } from '../../subject/pod-groups';
 import { settingsOf } from '../../subject/settings';
@@ -65,7 +65,7 @@ export const meshInit = podRule({
   aboutStart: true,
   checkPods: (pods, subject, manifests) => {
     const { initContainers = [] } = pods.spec;
-    if (asJson(pods.spec).hostNetwork === true) return [];
+    if (pods.spec.hostNetwork === true) return [];
     const marks = marksOf(pods, manifests);
     const mesh = MESHES.find(({ injects, yes }) => yes.test(injects.map((name) => marks[name]).find(Boolean) ?? ''));
     if (mesh === undefined) return [];
@@ -84,7 +84,7 @@ export const meshInit = podRule({
     if (mesh.skipsAddresses.some((name) => name in marks)) return [];
     return placedContainers(pods).flatMap(({ container, path }) => {
       const isInit = initContainers.includes(container) && container.restartPolicy !== 'Always';
-      if (!isInit || field(asJson(container), 'securityContext', 'runAsUser') === mesh.user) return [];
+      if (!isInit || container.securityContext?.runAsUser === mesh.user) return [];
       const ports = portsOf(subject, manifests, container);
       if (ports === undefined || isSkipped(ports, marks[mesh.skipsPorts])) return [];
       return [
@@ -101,9 +101,8 @@ export const meshInit = podRule({
 
 /** The labels and annotations of the Namespace, and above them those of the pod. */
 function marksOf({ written, annotations, labels }: PodGroup, manifests: Manifests): Labels {
-  const metadata = field(namespaces(manifests).find(({ name }) => name === written.namespace)?.raw, 'metadata');
-  const ofNamespace = { ...labelsIn(field(metadata, 'annotations')), ...labelsIn(field(metadata, 'labels')) };
-  return { ...ofNamespace, ...annotations, ...labels };
+  const namespace = namespaces(manifests).find(({ name }) => name === written.namespace)?.raw;
+  return { ...annotationsOf(namespace), ...labelsOf(namespace), ...annotations, ...labels };
 }
 
 /** The mounted scripts that the command of a container names. */
@@ -125,9 +124,9 @@ function portsOf(subject: Subject, manifests: Manifests, container: Container): 
 }
 
 /** A list such as `3306,4000-4010`. If the ports are not known, it is taken to have them. */
-function isSkipped(ports: readonly number[], written: string | undefined): boolean {
-  if (written === undefined) return false;
-  const ranges = written.split(',').map((range) => range.split('-').map(Number));
+function isSkipped(ports: readonly number[], skippedPorts: string | undefined): boolean {
+  if (skippedPorts === undefined) return false;
+  const ranges = skippedPorts.split(',').map((range) => range.split('-').map(Number));
   return (
     ports.length === 0 || ports.some((port) => ranges.some(([first, last = first]) => port >= first && port <= last))
   );

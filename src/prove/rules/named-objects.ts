@@ -2,14 +2,16 @@ import { configsNamedBy } from './config-values';
 import { makerOfSecret } from './made-secrets';
 import { POD, found, podOf } from './pods';
 import type { StaticRule } from './rule';
+import { typed } from '../../manifest/api/typed';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { groupedBy } from '../../manifest/grouped';
+import { objectOrEmpty } from '../../manifest/json';
+import { annotationsOf, metadataOf } from '../../manifest/metadata';
 import { nearby, ofKind } from '../../manifest/nearby';
 import { edits, meant } from '../../manifest/nearest';
-import type { Manifests, WrittenObject } from '../../manifest/objects';
-import { asJson } from '../../manifest/objects';
+import type { Manifests } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
-import { list, object, text, texts } from '../../manifest/values';
+import { podSpec } from '../../manifest/workloads';
 import type { Subject } from '../../subject';
 import { type ConfigName, configNamed } from '../../subject/names/configs';
 
@@ -19,28 +21,18 @@ const serviceAccounts = ofKind('v1 ServiceAccount');
 const priorityClasses = ofKind('scheduling.k8s.io/v1 PriorityClass');
 
 /** The ServiceAccounts that pods of a namespace run as. */
-const inUse = perObject(
-  ({ statefulSets, others }: Manifests) =>
-    new Set(
-      [...statefulSets, ...others]
-        .filter(({ hasTemplate }) => hasTemplate !== false)
-        .map(({ raw }) => {
-          const spec = object(raw, 'spec');
-          return (
-            text(
-              object(object(object(object(spec, 'jobTemplate'), 'spec'), 'template'), 'spec'),
-              'serviceAccountName',
-            ) || text(object(object(spec, 'template'), 'spec'), 'serviceAccountName')
-          );
-        }),
-    ),
-);
+const inUse = perObject(({ statefulSets, others }: Manifests) => {
+  const workloads = [...statefulSets, ...others].filter(
+    ({ kind, hasTemplate }) => kind === 'Pod' || hasTemplate !== false,
+  );
+  return new Set(workloads.map(({ raw }) => podSpec(raw).serviceAccountName));
+});
 
 /** The specs of all workloads of a namespace as text, to find out whether any of them uses a name. */
 const specText = perObject(({ statefulSets, others }: Manifests) =>
   [...statefulSets, ...others]
     .filter(({ kind, hasTemplate }) => kind === 'Pod' || hasTemplate !== false)
-    .map(({ raw }) => JSON.stringify(object(raw, 'spec')))
+    .map(({ raw }) => JSON.stringify(objectOrEmpty(raw.spec)))
     .join(),
 );
 
@@ -52,8 +44,8 @@ const roles = ofKind('rbac.authorization.k8s.io/v1 Role');
 const isMadeLater = ({ namespace }: Subject, manifests: Manifests, { kind, name }: ConfigName): boolean =>
   (kind === 'Secret' && makerOfSecret(manifests, namespace, name) !== undefined) ||
   roles(nearby(manifests, namespace)).some(({ raw }) =>
-    list(raw, 'rules').some(
-      (rule) => texts(rule, 'resources').includes(`${kind.toLowerCase()}s`) && texts(rule, 'verbs').includes('create'),
+    (typed(raw, 'Role').rules ?? []).some(
+      (rule) => (rule.resources ?? []).includes(`${kind.toLowerCase()}s`) && rule.verbs.includes('create'),
     ),
   );
 
@@ -64,27 +56,23 @@ const configsByName = perObject((manifests: Manifests) =>
 /** Annotations of controllers that copy an object to other namespaces. */
 const COPIES = /reflector\.v1\.k8s\.emberstack\.com|replicator\.v1\.mittwald\.de|kubed\.appscode\.com/;
 
-const metadataOf = ({ raw }: WrittenObject) => object(raw, 'metadata');
-
 /** A pod sees only the objects of its own namespace. An object that names none may be applied to any. */
 function inOtherNamespace(subject: Subject, manifests: Manifests): Diagnostic[] {
-  const pod = asJson(podOf(subject));
+  const pod = podOf(subject);
   const account = serviceAccounts(nearby(manifests, subject.namespace)).find(
-    ({ name }) => name === (text(pod, 'serviceAccountName') || 'default'),
+    ({ name }) => name === (pod.serviceAccountName || 'default'),
   );
   // A pod without any gets those of its ServiceAccount (plugin/pkg/admission/serviceaccount).
-  const pullSecrets = list(pod.imagePullSecrets === undefined ? (account?.raw ?? {}) : pod, 'imagePullSecrets').map(
-    (each): ConfigName => ({ kind: 'Secret', name: text(each, 'name') }),
-  );
+  const references = pod.imagePullSecrets ?? typed(account?.raw, 'ServiceAccount').imagePullSecrets ?? [];
+  const pullSecrets = references.map((reference): ConfigName => ({ kind: 'Secret', name: reference.name ?? '' }));
   return [...pullSecrets, ...configsNamedBy(subject)].flatMap((config) => {
     const { kind, name } = config;
     if (configNamed(manifests, subject.namespace, kind, name) !== undefined) return [];
     const [other] = configsByName(manifests).get(`${kind}/${name}`) ?? [];
     if (other === undefined || isMadeLater(subject, manifests, config)) return [];
     const isPullSecret = pullSecrets.includes(config);
-    const areNamed = [other, subject.manifest].every((each) => text(metadataOf(each), 'namespace') !== '');
-    if ((!areNamed && !isPullSecret) || COPIES.test(Object.keys(object(metadataOf(other), 'annotations')).join()))
-      return [];
+    const areNamed = [other, subject.manifest].every((object) => (metadataOf(object.raw).namespace ?? '') !== '');
+    if ((!areNamed && !isPullSecret) || COPIES.test(Object.keys(annotationsOf(other.raw)).join())) return [];
     // The workloads of that namespace may have one of the same name.
     if (!isPullSecret && specText(nearby(manifests, other.namespace)).includes(JSON.stringify(name))) return [];
     return [
@@ -105,7 +93,7 @@ function inOtherNamespace(subject: Subject, manifests: Manifests): Diagnostic[] 
 const misspeltConfigs = (subject: Subject, manifests: Manifests): Diagnostic[] =>
   configsNamedBy(subject).flatMap(({ kind, name }) => {
     const near = nearby(manifests, subject.namespace);
-    const given = configs[kind](near).map((each) => each.name);
+    const given = configs[kind](near).map((object) => object.name);
     if (given.length === 0 || given.includes(name)) return [];
     const similar = meant(
       name,
@@ -132,9 +120,9 @@ export const namedObjects: StaticRule = {
   title: 'the ServiceAccount, PriorityClass, ConfigMaps and Secrets that the pods name exist',
   check: (subject, manifests) => {
     const near = nearby(manifests, subject.namespace);
-    const pod = asJson(podOf(subject));
-    const objectTo = (kind: string, field: string, given: readonly string[]) => {
-      const name = text(pod, field);
+    const pod = podOf(subject);
+    const objectTo = (kind: string, field: 'serviceAccountName' | 'priorityClassName', given: readonly string[]) => {
+      const name = pod[field] ?? '';
       return found(id, subject, [...POD, field], {
         severity: 'warning',
         message: `the pods of StatefulSet ${subject.name} name the ${kind} ${name}, and the files have ${given.join(', ')}`,
@@ -145,20 +133,15 @@ export const namedObjects: StaticRule = {
     const unused = serviceAccounts(near)
       .map(({ name }) => name)
       .filter((name) => !inUse(near).has(name));
-    const account = text(pod, 'serviceAccountName');
+    const account = pod.serviceAccountName ?? '';
     const isAbsent = !['', 'default'].includes(account) && serviceAccounts(near).every(({ name }) => name !== account);
     const classes = priorityClasses(manifests).map(({ name }) => name);
-    const priority = text(pod, 'priorityClassName');
-    return [
-      ...misspeltConfigs(subject, manifests),
-      ...inOtherNamespace(subject, manifests),
-      ...(isAbsent && unused.length > 0 ? [objectTo('ServiceAccount', 'serviceAccountName', unused)] : []),
-      ...(priority === '' ||
-      /^system-(?:cluster|node)-critical$/.test(priority) ||
-      classes.length === 0 ||
-      classes.includes(priority)
-        ? []
-        : [objectTo('PriorityClass', 'priorityClassName', classes)]),
-    ];
+    const priority = pod.priorityClassName ?? '';
+    const findings = [...misspeltConfigs(subject, manifests), ...inOtherNamespace(subject, manifests)];
+    if (isAbsent && unused.length > 0) findings.push(objectTo('ServiceAccount', 'serviceAccountName', unused));
+    const isKnown =
+      priority === '' || /^system-(?:cluster|node)-critical$/.test(priority) || classes.includes(priority);
+    if (!isKnown && classes.length > 0) findings.push(objectTo('PriorityClass', 'priorityClassName', classes));
+    return findings;
   },
 };

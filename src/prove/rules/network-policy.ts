@@ -1,6 +1,6 @@
 import { writePolicies } from './database-advice';
 import { flow } from './flow';
-import { metadataOf, podLabels } from './pods';
+import { metadataYaml, podLabels } from './pods';
 import type { StaticRule } from './rule';
 import { READY_NEVER, READY_SELF } from '../../cluster/problem';
 import type { Subject } from '../../subject';
@@ -51,7 +51,7 @@ function forMembers(subject: Subject): string {
     ingress: [between('from')],
     egress: [between('to'), dns],
   };
-  return `{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: ${metadataOf(subject, `${subject.name}-members`)}, spec: ${flow(spec)}}`;
+  return `{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: ${metadataYaml(subject, `${subject.name}-members`)}, spec: ${flow(spec)}}`;
 }
 
 export const networkPolicy: StaticRule = {

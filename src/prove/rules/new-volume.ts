@@ -1,5 +1,5 @@
 import { type Mount, foldersOf, fsGroupOf, nonRootUserOf, settingsIn } from './data-mounts';
-import { type Finding, POD, field, found, podOf } from './pods';
+import { type Finding, POD, found, podOf } from './pods';
 import type { StaticRule } from './rule';
 import { ifRunning } from './running-set';
 import { defaultClass } from '../../environment';
@@ -8,6 +8,7 @@ import { engineOf } from '../../images';
 import { startOf } from '../../images/container';
 import { type FoundFolder, imageFactsOf, isIn, isSamePath } from '../../images/data-folders';
 import { holds } from '../../images/fact';
+import { typed } from '../../manifest/api/typed';
 import type { Container, Manifests } from '../../manifest/objects';
 import type { Subject } from '../../subject';
 
@@ -24,7 +25,7 @@ export const newVolume: StaticRule = {
   aboutStart: true,
   check: (subject, manifests) => {
     // A running set has started on its volumes. Our advice would move its data folder, and so lose its data.
-    if (field(subject.manifest.raw, 'status', 'readyReplicas') !== undefined) return [];
+    if (typed(subject.manifest.raw, 'StatefulSet').status?.readyReplicas !== undefined) return [];
     return podOf(subject).containers.flatMap((container, index) =>
       disksOf(subject, container)
         .slice(0, 1)

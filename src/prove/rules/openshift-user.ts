@@ -1,12 +1,13 @@
 import { needsImageUser, writeForAllPods } from './database-advice';
 import { foundInPods, placedContainers, podRule } from './pod-rule';
-import { field } from './pods';
+import { Path } from './pods';
 import { inProse } from '../../base/format';
 import { UID_RANGE } from '../../environment';
+import { typed } from '../../manifest/api/typed';
+import type { StringMap, Subject as BindingSubject } from '../../manifest/api/types';
+import { annotationsOf } from '../../manifest/metadata';
 import { nearby, ofKind } from '../../manifest/nearby';
-import type { JsonObject, Manifests, WrittenObject } from '../../manifest/objects';
-import { asJson } from '../../manifest/objects';
-import { list, object, text, texts } from '../../manifest/values';
+import type { Manifests, WrittenObject } from '../../manifest/objects';
 import type { Subject } from '../../subject';
 import { type PodGroup, isDatabase } from '../../subject/pod-groups';
 
@@ -18,12 +19,10 @@ const FIRST_ID = 1_000_000_000;
 
 const namespaces = ofKind('v1 Namespace');
 const constraints = ofKind('security.openshift.io/v1 SecurityContextConstraints');
-const [roles, clusterRoles, roleBindings, clusterRoleBindings] = [
-  'Role',
-  'ClusterRole',
-  'RoleBinding',
-  'ClusterRoleBinding',
-].map((kind) => ofKind(`rbac.authorization.k8s.io/v1 ${kind}`));
+const roles = ofKind('rbac.authorization.k8s.io/v1 Role');
+const clusterRoles = ofKind('rbac.authorization.k8s.io/v1 ClusterRole');
+const roleBindings = ofKind('rbac.authorization.k8s.io/v1 RoleBinding');
+const clusterRoleBindings = ofKind('rbac.authorization.k8s.io/v1 ClusterRoleBinding');
 
 /**
  * A warning, because an administrator may have granted another SCC outside of the files. An error for a database, whose
@@ -36,19 +35,7 @@ export const openshiftUser = podRule({
   checkPods: (pods, subject, manifests) => {
     if (!subject.cluster.isOpenShift) return [];
     const namespace = namespaces(manifests).find(({ name }) => name === subject.namespace);
-    const annotations = object(object(namespace?.raw ?? {}, 'metadata'), 'annotations');
-    const pod = { container: pods.spec, path: pods.path };
-    const refused = [
-      ...[pod, ...placedContainers(pods)].map((each) => ({
-        ...each,
-        name: 'runAsUser',
-        range: text(annotations, UID_RANGE),
-      })),
-      { ...pod, name: 'fsGroup', range: text(annotations, GROUP_RANGE) || text(annotations, UID_RANGE) },
-    ].flatMap(({ container, path, name, range }) => {
-      const value = field(asJson(container), 'securityContext', name);
-      return typeof value === 'number' && !isInRange(value, range) ? [{ name, value, path }] : [];
-    });
+    const refused = refusedIds(pods, annotationsOf(namespace?.raw));
     if (refused.length === 0 || hasOtherConstraints(pods, manifests)) return [];
     const distinct = (words: readonly string[]): string => inProse([...new Set(words)]);
     return [
@@ -65,10 +52,33 @@ export const openshiftUser = podRule({
   },
 });
 
+interface RefusedId {
+  readonly name: 'runAsUser' | 'fsGroup';
+  readonly value: number;
+  /** The path of the pod or container. */
+  readonly path: Path;
+}
+
+/** @param annotations those of the Namespace, which have its ranges */
+function refusedIds(pods: PodGroup, annotations: StringMap): RefusedId[] {
+  const users = annotations[UID_RANGE] ?? '';
+  const ranges = { runAsUser: users, fsGroup: annotations[GROUP_RANGE] || users };
+  const refused: RefusedId[] = [];
+  const check = (name: RefusedId['name'], value: number | undefined, path: Path): void => {
+    if (value !== undefined && !isInRange(value, ranges[name])) refused.push({ name, value, path });
+  };
+  check('runAsUser', pods.spec.securityContext?.runAsUser, pods.path);
+  for (const { container, path } of placedContainers(pods)) {
+    check('runAsUser', container.securityContext?.runAsUser, path);
+  }
+  check('fsGroup', pods.spec.securityContext?.fsGroup, pods.path);
+  return refused;
+}
+
 /** A migration also has the ids of its application. */
 function adviseDatabase({ role, spec }: PodGroup, subject: Subject): string | undefined {
   if (needsImageUser(subject)) {
-    const account = text(asJson(spec), 'serviceAccountName') || 'default';
+    const account = spec.serviceAccountName || 'default';
     return `the image needs its user: add a RoleBinding of the ClusterRole system:openshift:scc:nonroot-v2 for the ServiceAccount ${account}`;
   }
   const advice = writeForAllPods(subject, 'securityContext: {}');
@@ -79,8 +89,8 @@ function adviseDatabase({ role, spec }: PodGroup, subject: Subject): string | un
 }
 
 /** A range is `first/count` or `first-last`; several are separated by commas. */
-function isInRange(value: number, written: string): boolean {
-  const ranges = [...written.matchAll(/(\d+)([/-])(\d+)/g)];
+function isInRange(value: number, annotation: string): boolean {
+  const ranges = [...annotation.matchAll(/(\d+)([/-])(\d+)/g)];
   return ranges.length === 0
     ? value >= FIRST_ID
     : ranges.some(
@@ -94,30 +104,30 @@ function hasOtherConstraints(pods: PodGroup, manifests: Manifests): boolean {
   const { namespace } = pods.written;
   const required = pods.annotations['openshift.io/required-scc'];
   if (required !== undefined) return !required.startsWith('restricted');
-  const account = text(asJson(pods.spec), 'serviceAccountName') || 'default';
+  const account = pods.spec.serviceAccountName || 'default';
   const names = [
     `system:serviceaccount:${namespace}:${account}`,
     `system:serviceaccounts:${namespace}`,
     'system:serviceaccounts',
     'system:authenticated',
   ];
-  const isOwn = (each: JsonObject): boolean =>
-    text(each, 'kind') === 'ServiceAccount'
-      ? text(each, 'name') === account && [namespace, ''].includes(text(each, 'namespace'))
-      : names.includes(text(each, 'name'));
+  const isOwn = (subject: BindingSubject): boolean =>
+    subject.kind === 'ServiceAccount'
+      ? subject.name === account && [namespace, ''].includes(subject.namespace ?? '')
+      : names.includes(subject.name);
   const near = nearby(manifests, namespace);
   const grants = (role: string): boolean =>
     /^system:openshift:scc:(?!restricted)/.test(role) ||
-    [...roles(near), ...clusterRoles(manifests)].some((each) => each.name === role && usesConstraints(each));
-  return (
-    constraints(manifests).some(({ raw }) =>
-      [...texts(raw, 'users'), ...texts(raw, 'groups')].some((name) => names.includes(name)),
-    ) ||
-    [...roleBindings(near), ...clusterRoleBindings(manifests)].some(
-      ({ raw }) => list(raw, 'subjects').some(isOwn) && grants(text(object(raw, 'roleRef'), 'name')),
-    )
+    [...roles(near), ...clusterRoles(manifests)].some((object) => object.name === role && usesConstraints(object));
+  for (const { raw } of constraints(manifests)) {
+    const { users = [], groups = [] } = typed(raw, 'SecurityContextConstraints');
+    if ([...users, ...groups].some((name) => names.includes(name))) return true;
+  }
+  const bindings = [...roleBindings(near), ...clusterRoleBindings(manifests)].map(({ raw }) =>
+    typed(raw, 'RoleBinding'),
   );
+  return bindings.some(({ subjects = [], roleRef }) => subjects.some(isOwn) && grants(roleRef.name));
 }
 
 const usesConstraints = ({ raw }: WrittenObject): boolean =>
-  list(raw, 'rules').some((rule) => texts(rule, 'resources').includes('securitycontextconstraints'));
+  (typed(raw, 'Role').rules ?? []).some((rule) => (rule.resources ?? []).includes('securitycontextconstraints'));

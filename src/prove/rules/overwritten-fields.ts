@@ -1,9 +1,8 @@
-import { POD, field, found, podLabels, podOf } from './pods';
+import { POD, found, podLabels, podOf } from './pods';
 import type { StaticRule } from './rule';
 import { CONTROLLER_LABELS } from './stable';
+import { Volume } from '../../manifest/api/types';
 import type { Diagnostic } from '../../manifest/diagnostic';
-import type { JsonObject } from '../../manifest/objects';
-import { asJson } from '../../manifest/objects';
 import type { Subject } from '../../subject';
 
 const id = 'hygiene/overwritten-fields';
@@ -19,8 +18,8 @@ export const overwrittenFields: StaticRule = {
 };
 
 function identity(subject: Subject): Diagnostic[] {
-  return ['hostname', 'subdomain']
-    .filter((name) => (field(asJson(podOf(subject)), name) ?? '') !== '')
+  return (['hostname', 'subdomain'] as const)
+    .filter((name) => (podOf(subject)[name] ?? '') !== '')
     .map((name) =>
       found(id, subject, [...POD, name], {
         severity: 'warning',
@@ -44,9 +43,8 @@ function labels(subject: Subject): Diagnostic[] {
 
 /** A volume that refers to the claim of the template is redundant, but frequent and harmless. */
 function volumes(subject: Subject): Diagnostic[] {
-  const isReplaced = (volume: { readonly name: string } & JsonObject): boolean =>
-    subject.claims.some(({ name }) => name === volume.name) &&
-    field(volume, 'persistentVolumeClaim', 'claimName') !== volume.name;
+  const isReplaced = (volume: Volume): boolean =>
+    subject.claims.some(({ name }) => name === volume.name) && volume.persistentVolumeClaim?.claimName !== volume.name;
   return (podOf(subject).volumes ?? []).flatMap((volume, index) =>
     !isReplaced(volume)
       ? []

@@ -1,4 +1,4 @@
-import { found, mostReplicas } from './pods';
+import { found, maxReplicas } from './pods';
 import type { StaticRule } from './rule';
 
 const id = 'hygiene/partition';
@@ -13,7 +13,7 @@ export const partition: StaticRule = {
   title: 'the partition leaves pods to update',
   check: (subject, manifests) => {
     const { name, start, replicas, partition: kept } = subject;
-    const most = mostReplicas(subject, manifests);
+    const most = maxReplicas(subject, manifests);
     if (replicas === 0 || kept < most) return [];
     if (kept < start || kept >= start + most) {
       return [

@@ -1,5 +1,5 @@
 /** Rules that judge the servers and each other pod of a database in the same way. */
-import type { Finding, Path, Placed } from './pods';
+import type { Finding, Path, LocatedContainer } from './pods';
 import type { StaticRule } from './rule';
 import { inProse } from '../../base/format';
 import type { Diagnostic } from '../../manifest/diagnostic';
@@ -45,7 +45,7 @@ export const foundInPods = (rule: string, { written }: PodGroup, path: Path, fin
 });
 
 /** All containers with their paths in the workload. */
-export const placedContainers = ({ spec: { containers, initContainers = [] }, path }: PodGroup): Placed[] => [
+export const placedContainers = ({ spec: { containers, initContainers = [] }, path }: PodGroup): LocatedContainer[] => [
   ...containers.map((container, index) => ({ container, path: [...path, 'containers', index] })),
   ...initContainers.map((container, index) => ({ container, path: [...path, 'initContainers', index] })),
 ];

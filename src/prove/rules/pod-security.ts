@@ -1,17 +1,16 @@
 import { foundInPods, podRule } from './pod-rule';
 import { violationsOf } from '../../admission/pod-security';
+import { labelsOf } from '../../manifest/metadata';
 import { ofKind } from '../../manifest/nearby';
 import type { Manifests } from '../../manifest/objects';
-import { asJson } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
-import { object, text } from '../../manifest/values';
 
 const id = 'hygiene/pod-security';
 const LABEL = 'pod-security.kubernetes.io/enforce';
 
 const allNamespaces = ofKind('v1 Namespace');
 const namespaces = perObject(
-  (manifests: Manifests) => new Map(allNamespaces(manifests).map((each) => [each.name, each])),
+  (manifests: Manifests) => new Map(allNamespaces(manifests).map((object) => [object.name, object])),
 );
 
 /** The Namespace's policy is enforced for each pod, not for the set (pod-security-admission, admission.go). */
@@ -22,10 +21,10 @@ export const podSecurity = podRule({
     const release = subject.kubernetes.version;
     const namespace = namespaces(manifests).get(subject.namespace);
     if (namespace === undefined) return [];
-    const labels = object(object(namespace.raw, 'metadata'), 'labels');
-    const level = text(labels, LABEL);
-    const version = text(labels, `${LABEL}-version`) || 'latest';
-    const pod = { annotations: pods.annotations, spec: asJson(pods.spec) };
+    const labels = labelsOf(namespace.raw);
+    const level = labels[LABEL] ?? '';
+    const version = labels[`${LABEL}-version`] || 'latest';
+    const pod = { annotations: pods.annotations, spec: pods.spec };
     const isRefused = (by: string) => violationsOf(pod, by, version, Number(release.split('.')[1]));
     const violations = isRefused(level);
     if (violations.length === 0) return [];
@@ -33,7 +32,7 @@ export const podSecurity = podRule({
     return [
       foundInPods(id, pods, [...pods.path, ...violations[0].path], {
         severity: 'error',
-        message: `the Namespace ${subject.namespace} refuses every pod of ${pods.title}: violates PodSecurity "${level}:${version}": ${violations.map((each) => each.text).join(', ')}`,
+        message: `the Namespace ${subject.namespace} refuses every pod of ${pods.title}: violates PodSecurity "${level}:${version}": ${violations.map((violation) => violation.text).join(', ')}`,
         reason:
           'the API server takes the set and refuses its pods; the controller tries again for ever, and only events show it',
         advice:

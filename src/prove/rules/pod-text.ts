@@ -1,5 +1,7 @@
-import { field, list, podOf } from './pods';
-import { asJson, type Json, type JsonObject, type Manifests } from '../../manifest/objects';
+import { podOf } from './pods';
+import { PodSpec } from '../../manifest/api/types';
+import { type Manifests } from '../../manifest/objects';
+import { allContainers } from '../../manifest/workloads';
 import { configNamed } from '../../subject/names/configs';
 import type { Pods } from '../../subject/pods';
 
@@ -11,7 +13,7 @@ export interface PodText {
 }
 
 export function podText(subject: Pods, manifests: Manifests): PodText {
-  const pod = asJson(podOf(subject));
+  const pod = podOf(subject);
   const names = [...new Set(configMapsIn(pod))];
   const given = names.flatMap((name) => configNamed(manifests, subject.namespace, 'ConfigMap', name) ?? []);
   return {
@@ -21,14 +23,11 @@ export function podText(subject: Pods, manifests: Manifests): PodText {
 }
 
 /** The ConfigMaps of volumes, projected volumes and envFrom. */
-function configMapsIn(pod: JsonObject): string[] {
-  const volumes = list(pod.volumes).flatMap((volume) => [volume, ...list(field(volume, 'projected', 'sources'))]);
-  const sources = [...list(pod.containers), ...list(pod.initContainers)].flatMap((container) => [
-    ...list(field(container, 'envFrom')),
-  ]);
-  const found: (Json | undefined)[] = [
-    ...volumes.map((volume) => field(volume, 'configMap', 'name')),
-    ...sources.map((source) => field(source, 'configMapRef', 'name')),
+function configMapsIn(pod: PodSpec): string[] {
+  const mounted = (pod.volumes ?? []).flatMap((volume) => [volume, ...(volume.projected?.sources ?? [])]);
+  const imported = allContainers(pod).flatMap(({ envFrom = [] }) => envFrom);
+  return [
+    ...mounted.flatMap(({ configMap }) => configMap?.name ?? []),
+    ...imported.flatMap(({ configMapRef }) => configMapRef?.name ?? []),
   ];
-  return found.filter((name): name is string => typeof name === 'string');
 }

@@ -4,12 +4,7 @@ import { ENGINES } from '../../images';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { nearby } from '../../manifest/nearby';
 import {
-  asJson,
   type Container,
-  isObject,
-  type Json,
-  type JsonObject,
-  type LabelSelector,
   type ManifestObject,
   type Manifests,
   type PodSpec,
@@ -18,7 +13,6 @@ import {
 import { perObject } from '../../manifest/per-object';
 import { serviceSelector } from '../../manifest/selector';
 import { selectorIndex } from '../../manifest/selector-index';
-import { text } from '../../manifest/values';
 import type { Subject } from '../../subject';
 import type { Pods } from '../../subject/pods';
 import { autoscalersOf } from '../../subject/surroundings';
@@ -29,7 +23,7 @@ export interface Labels {
 }
 
 /** The metadata of an object for the same namespace, as one line of YAML. */
-export const metadataOf = ({ namespace }: Subject, name: string): string =>
+export const metadataYaml = ({ namespace }: Subject, name: string): string =>
   namespace === 'default' ? `{name: ${name}}` : `{name: ${name}, namespace: ${namespace}}`;
 
 /** The content of a finding; its location is a path in the set's manifest. */
@@ -47,7 +41,7 @@ export const podOf = (subject: Pods): PodSpec => subject.manifest.object.spec.te
 
 export const podLabels = (subject: Subject): Labels => subject.manifest.object.spec.template.metadata?.labels ?? {};
 
-export interface Placed {
+export interface LocatedContainer {
   readonly container: Container;
   readonly path: Path;
 }
@@ -61,7 +55,7 @@ const MEMBER_PORTS: ReadonlySet<number> = new Set(
  * An example of a probe for a container, to end an advice: on its first port for clients, or else on that of the
  * governing Service. Empty where neither names one, because a probe of a wrong port is worse than none.
  */
-export function exampleOf(
+export function exampleProbe(
   probe: 'readinessProbe' | 'livenessProbe',
   {
     services,
@@ -78,7 +72,7 @@ export function exampleOf(
 }
 
 /** All containers of a pod with their paths. */
-export const containersOf = (subject: Pods): Placed[] => [
+export const containersOf = (subject: Pods): LocatedContainer[] => [
   ...podOf(subject).containers.map((container, index) => ({ container, path: [...POD, 'containers', index] })),
   ...(podOf(subject).initContainers ?? []).map((container, index) => ({
     container,
@@ -87,7 +81,7 @@ export const containersOf = (subject: Pods): Placed[] => [
 ];
 
 /** The containers that run as long as the pod: init containers with restartPolicy Always are sidecars (KEP-753). */
-export const runningContainers = (subject: Pods): Placed[] =>
+export const runningContainers = (subject: Pods): LocatedContainer[] =>
   containersOf(subject).filter(
     ({ container, path }) => path[POD.length] === 'containers' || container.restartPolicy === 'Always',
   );
@@ -109,47 +103,17 @@ export const hasServices = (subject: Subject, manifests: Manifests): boolean =>
   nearby(manifests, subject.namespace).services.some(({ name }) => name === subject.manifest.object.spec.serviceName);
 
 /** The most replicas according to the manifests. */
-export const mostReplicas = ({ manifest, replicas }: Subject, manifests: Manifests): number =>
+export const maxReplicas = ({ manifest, replicas }: Subject, manifests: Manifests): number =>
   Math.max(replicas, ...autoscalersOf(manifest, manifests).map(({ object }) => object.spec.maxReplicas));
 
 /** Whether the pods may use one node only, or have to be on the same one. */
 export function staysOnOneNode(subject: Pods): boolean {
-  const { nodeName, nodeSelector, affinity } = asJson(podOf(subject));
-  const together = list(field(affinity, 'podAffinity', 'requiredDuringSchedulingIgnoredDuringExecution'));
+  const { nodeName, nodeSelector, affinity } = podOf(subject);
+  const together = affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
   return (
     nodeName !== undefined ||
-    field(nodeSelector, HOSTNAME) !== undefined ||
+    nodeSelector?.[HOSTNAME] !== undefined ||
     nodesWithRoom(subject).length === 1 ||
-    together.some((term) => field(term, 'topologyKey') === HOSTNAME)
+    together.some((term) => term.topologyKey === HOSTNAME)
   );
-}
-
-export const list = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? value : []);
-
-/** A nested field of a value that may not be an object. */
-export const field = (value: Json | undefined, ...path: string[]): Json | undefined =>
-  path.reduce<Json | undefined>((parent, name) => (isObject(parent) ? parent[name] : undefined), value);
-
-export const texts = (value: Json | undefined): string[] =>
-  list(value).filter((item): item is string => typeof item === 'string');
-
-export function labelsIn(value: Json | undefined): Labels {
-  return isObject(value)
-    ? Object.fromEntries(
-        Object.entries(value).filter((entry): entry is [string, string] => typeof entry[1] === 'string'),
-      )
-    : {};
-}
-
-/** Parses a label selector from an unchecked part of a manifest. */
-export function selectorIn(value: Json | undefined): LabelSelector | undefined {
-  if (!isObject(value)) return undefined;
-  const expressions = list(value.matchExpressions)
-    .filter(isObject)
-    .map((each: JsonObject) => ({
-      key: text(each, 'key'),
-      operator: text(each, 'operator'),
-      values: texts(each.values),
-    }));
-  return { matchLabels: labelsIn(value.matchLabels), matchExpressions: expressions };
 }

@@ -1,4 +1,4 @@
-import { field, found, podOf, runningContainers, texts } from './pods';
+import { found, podOf, runningContainers } from './pods';
 import type { StaticRule } from './rule';
 import { ENGINES } from '../../images';
 import type { Container } from '../../manifest/objects';
@@ -56,7 +56,7 @@ const LEAVE_COMMANDS = new RegExp(
 
 /** The command in the hook after which the member does not come back with its data. */
 function leaveCommandIn(container: Container): string | undefined {
-  const script = texts(field(container.lifecycle?.preStop, 'exec', 'command')).join(' ');
+  const script = (container.lifecycle?.preStop?.exec?.command ?? []).join(' ');
   // A script that reads the number of replicas can tell a scale-down from a restart.
   return /replicas/i.test(script) ? undefined : LEAVE_COMMANDS.exec(script)?.[1].replace(/\s+/g, ' ');
 }
@@ -72,9 +72,9 @@ interface Sleep {
 
 function sleepOf(container: Container): Sleep | undefined {
   const hook = container.lifecycle?.preStop;
-  const seconds = field(hook, 'sleep', 'seconds');
+  const seconds = hook?.sleep?.seconds;
   if (typeof seconds === 'number') return { seconds, isFirst: true };
-  const command = texts(field(hook, 'exec', 'command'));
+  const command = hook?.exec?.command ?? [];
   // The argument after `sh -c`, `bash -ec` and the like is a script; otherwise the words are the command.
   const script = command.length > 2 && /^-[a-z]*c$/.test(command[1]) ? command[2] : command.join(' ');
   // The duration of loops and branches is unknown.

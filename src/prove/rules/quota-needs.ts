@@ -6,10 +6,9 @@ import { admit } from '../../admission/admit';
 import { claimsOfPod, podOf } from '../../admission/derived-objects';
 import { requestsOf } from '../../environment/placement/room';
 import { typed } from '../../manifest/api/typed';
-import { classNameOf } from '../../manifest/claims';
-import { asJson, type JsonObject } from '../../manifest/objects';
+import { Container, PodSpec } from '../../manifest/api/types';
+import { claimSpec, classNameOf } from '../../manifest/claims';
 import { quantityOf } from '../../manifest/quantity';
-import { list, object } from '../../manifest/values';
 import type { Subject } from '../../subject';
 
 const ONE = 1_000_000_000n;
@@ -26,11 +25,9 @@ export function needsOf(subject: Subject): Needs {
 }
 
 /** @param pod a spec with the defaults of a Pod */
-export function podNeeds(pod: JsonObject): Needs {
-  const requests = [...requestsOf(typed(pod, 'PodSpec'))].filter(([resource]) => MEASURED.includes(resource));
-  const limits = [...requestsOf(typed(askingForLimits(pod), 'PodSpec'))].filter(([resource]) =>
-    MEASURED.includes(resource),
-  );
+export function podNeeds(pod: PodSpec): Needs {
+  const requests = [...requestsOf(pod)].filter(([resource]) => MEASURED.includes(resource));
+  const limits = [...requestsOf(askingForLimits(pod))].filter(([resource]) => MEASURED.includes(resource));
   return new Map([
     ['pods', ONE],
     ['count/pods', ONE],
@@ -41,32 +38,28 @@ export function podNeeds(pod: JsonObject): Needs {
 }
 
 /** The first pod, as the API server stores it. */
-function madePod({ manifest, kubernetes: { version, gates }, profile, start }: Subject): JsonObject | undefined {
-  const pod = podOf(asJson(manifest.object), start, '', profile.labelsPodIndex);
+function madePod({ manifest, kubernetes: { version, gates }, profile, start }: Subject): PodSpec | undefined {
+  const pod = podOf(manifest.object, start, '', profile.labelsPodIndex);
   const { defaulted } = admit(version, 'Pod', pod, undefined, { gates });
-  return defaulted && object(defaulted, 'spec');
+  return defaulted && typed(defaulted.spec, 'PodSpec');
 }
 
 /** Limits are summed like requests (component-helpers, resource/helpers.go:PodLimits). */
-function askingForLimits(pod: JsonObject): JsonObject {
-  const asking = (of: JsonObject): JsonObject => ({
-    ...of,
-    ...(of.resources === undefined ? {} : { resources: { requests: object(object(of, 'resources'), 'limits') } }),
+function askingForLimits(pod: PodSpec): PodSpec {
+  const asking = <T extends Container | PodSpec>(part: T): T => ({
+    ...part,
+    resources: part.resources && { requests: part.resources.limits ?? {} },
   });
-  return {
-    ...asking(pod),
-    containers: list(pod, 'containers').map(asking),
-    initContainers: list(pod, 'initContainers').map(asking),
-  };
+  return { ...asking(pod), containers: pod.containers.map(asking), initContainers: pod.initContainers?.map(asking) };
 }
 
 function claimNeeds({ manifest, start }: Subject): Map<string, bigint> {
   const needs = new Map<string, bigint>();
   const add = (name: string, amount: bigint) => needs.set(name, (needs.get(name) ?? 0n) + amount);
-  for (const claim of claimsOfPod(asJson(manifest.object), start)) {
-    const spec = object(claim, 'spec');
+  for (const claim of claimsOfPod(manifest.object, start)) {
+    const spec = claimSpec(claim);
     const className = classNameOf(claim) ?? '';
-    const storage = quantityOf(object(object(spec, 'resources'), 'requests').storage ?? 0).nanos;
+    const storage = quantityOf(spec.resources?.requests?.storage ?? 0).nanos;
     for (const of of ['', ...(className === '' ? [] : [`${className}.storageclass.storage.k8s.io/`])]) {
       add(`${of}persistentvolumeclaims`, ONE);
       add(`${of}requests.storage`, storage);

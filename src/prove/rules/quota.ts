@@ -1,12 +1,12 @@
 import { writeForAllPods } from './database-advice';
 import { foundInPods, placedContainers, podRule } from './pod-rule';
-import { field, list, mostReplicas } from './pods';
-import type { Placed } from './pods';
+import { maxReplicas } from './pods';
+import type { LocatedContainer } from './pods';
 import { needsOf, podNeeds } from './quota-needs';
 import type { Needs } from './quota-needs';
+import { typed } from '../../manifest/api/typed';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { nearby, ofKind } from '../../manifest/nearby';
-import { asJson, isObject } from '../../manifest/objects';
 import type { JsonObject, Manifests, WrittenObject } from '../../manifest/objects';
 import type { Quantity } from '../../manifest/quantity';
 import { parseQuantity, quantityOf, quantityText } from '../../manifest/quantity';
@@ -23,11 +23,11 @@ export const quota = podRule({
   id,
   title: 'the quotas of the namespace have room for all pods and claims',
   checkPods: (pods, subject, manifests) =>
-    quotasFor(subject, manifests).flatMap((given) => {
-      const refusal = withoutAmount(pods, subject, given, manifests);
+    quotasFor(subject, manifests).flatMap((resourceQuota) => {
+      const refusal = withoutAmount(pods, subject, resourceQuota, manifests);
       if (refusal !== undefined) return refusal;
-      if (pods.role !== SERVERS) return noRoomBesideServers(pods, subject, given, manifests) ?? [];
-      return tooSmall(subject, given, needsOf(subject), mostReplicas(subject, manifests)) ?? [];
+      if (pods.role !== SERVERS) return noRoomBesideServers(pods, subject, resourceQuota, manifests) ?? [];
+      return tooSmall(subject, resourceQuota, needsOf(subject), maxReplicas(subject, manifests)) ?? [];
     }),
 });
 
@@ -37,13 +37,15 @@ const limitRanges = ofKind('v1 LimitRange');
 const quotasFor = ({ namespace }: Subject, manifests: Manifests): WrittenObject[] =>
   resourceQuotas(nearby(manifests, namespace)).filter(({ raw }) => !hasScopes(raw));
 
-const hasScopes = (raw: JsonObject): boolean =>
-  list(field(raw, 'spec', 'scopes')).length > 0 || isObject(field(raw, 'spec', 'scopeSelector'));
+function hasScopes(raw: JsonObject): boolean {
+  const { scopes = [], scopeSelector } = typed(raw, 'ResourceQuota').spec ?? {};
+  return scopes.length > 0 || scopeSelector !== undefined;
+}
 
-function hardOf({ raw }: WrittenObject): [string, Quantity][] {
-  const hard = field(raw, 'spec', 'hard');
-  return Object.entries(isObject(hard) ? hard : {}).flatMap(([resource, amount]): [string, Quantity][] => {
-    const quantity = typeof amount === 'string' || typeof amount === 'number' ? parseQuantity(String(amount)) : '';
+function hardLimits({ raw }: WrittenObject): [string, Quantity][] {
+  const hard = typed(raw, 'ResourceQuota').spec?.hard ?? {};
+  return Object.entries(hard).flatMap(([resource, amount]): [string, Quantity][] => {
+    const quantity = parseQuantity(String(amount));
     return typeof quantity === 'string' ? [] : [[resource, quantity]];
   });
 }
@@ -52,7 +54,7 @@ function hardOf({ raw }: WrittenObject): [string, Quantity][] {
  * The amount that each container must specify if a quota counts the resource
  * (quota/v1/evaluator/core/pods.go:Constraints), and the possible fields.
  */
-const AMOUNT_FIELDS: { readonly [resource: string]: readonly (readonly string[])[] } = {
+const AMOUNT_FIELDS: { readonly [resource: string]: readonly (readonly ['requests' | 'limits', string])[] } = {
   'cpu': [
     ['requests', 'cpu'],
     ['limits', 'cpu'],
@@ -76,15 +78,16 @@ const AMOUNT_FIELDS: { readonly [resource: string]: readonly (readonly string[])
 /** Whether a LimitRange gives containers this amount (core/v1/defaults.go:SetDefaults_LimitRangeItem). */
 function hasDefault(counted: string, near: Manifests): boolean {
   const [kind, resource] = AMOUNT_FIELDS[counted][0];
-  const sources = kind === 'limits' ? ['default', 'max'] : ['default', 'max', 'defaultRequest', 'min'];
-  const items = limitRanges(near).flatMap(({ raw }) => list(field(raw, 'spec', 'limits')));
-  return items.some((item) => sources.some((source) => field(item, source, resource) !== undefined));
+  const items = limitRanges(near).flatMap(({ raw }) => typed(raw, 'LimitRange').spec?.limits ?? []);
+  const defaults = items.flatMap((item) => [item.default, item.max]);
+  if (kind === 'requests') defaults.push(...items.flatMap((item) => [item.defaultRequest, item.min]));
+  return defaults.some((amounts) => amounts?.[resource] !== undefined);
 }
 
 /** The property that gives the servers the limits that a quota counts. None if they have them. */
-function limitsProperty({ manifest }: Subject, given: WrittenObject): string[] {
+function limitsProperty({ manifest }: Subject, resourceQuota: WrittenObject): string[] {
   const { requests = {}, limits = {} } = manifest.object.spec.template.spec.containers[0].resources ?? {};
-  const counted = hardOf(given).map(([resource]) => resource);
+  const counted = hardLimits(resourceQuota).map(([resource]) => resource);
   const lacksLimit = (resource: string) => counted.includes(`limits.${resource}`) && limits[resource] === undefined;
   if (!lacksLimit('cpu') && !lacksLimit('memory')) return [];
   const amounts = Object.entries(CONSTRUCT_AMOUNTS).map(([resource, { method, unit, example }]) => {
@@ -104,24 +107,24 @@ const CONSTRUCT_AMOUNTS = {
 function withoutAmount(
   pods: PodGroup,
   subject: Subject,
-  given: WrittenObject,
+  resourceQuota: WrittenObject,
   manifests: Manifests,
 ): Diagnostic | undefined {
-  if (isObject(field(asJson(pods.spec), 'resources'))) return undefined;
-  for (const [resource] of hardOf(given)) {
+  if (pods.spec.resources !== undefined) return undefined;
+  for (const [resource] of hardLimits(resourceQuota)) {
     if (!Object.hasOwn(AMOUNT_FIELDS, resource) || hasDefault(resource, nearby(manifests, subject.namespace))) continue;
-    const hasAmount = ({ container }: Placed) =>
-      AMOUNT_FIELDS[resource].some((path) => field(asJson(container.resources ?? {}), ...path) !== undefined);
+    const hasAmount = ({ container }: LocatedContainer) =>
+      AMOUNT_FIELDS[resource].some(([kind, name]) => container.resources?.[kind]?.[name] !== undefined);
     const missing = placedContainers(pods).filter((placed) => !hasAmount(placed));
     if (missing.length === 0) continue;
     const names = missing.map(({ container }) => container.name).join(', ');
     return foundInPods(id, pods, missing[0].path, {
       severity: 'error',
-      message: `ResourceQuota ${given.name} refuses every pod of ${pods.title}: it counts ${resource}, and no amount is given for ${names}`,
+      message: `ResourceQuota ${resourceQuota.name} refuses every pod of ${pods.title}: it counts ${resource}, and no amount is given for ${names}`,
       reason:
         'where a quota counts cpu or memory, each container must give its amount; the controller tries again for ever, and only events show it',
       advice:
-        writeForAllPods(subject, ...limitsProperty(subject, given)) ??
+        writeForAllPods(subject, ...limitsProperty(subject, resourceQuota)) ??
         `write ${AMOUNT_FIELDS[resource][0].join('.')} in each container, init containers too, or add a LimitRange with a default`,
     });
   }
@@ -137,8 +140,8 @@ interface Bound {
   readonly room: bigint;
 }
 
-function boundsOf(given: WrittenObject, needs: Needs): Bound[] {
-  return hardOf(given).flatMap(([resource, hard]) => {
+function boundsOf(resourceQuota: WrittenObject, needs: Needs): Bound[] {
+  return hardLimits(resourceQuota).flatMap(([resource, hard]) => {
     const need = needs.get(resource) ?? 0n;
     return need > 0n ? [{ resource, hard, need, room: hard.nanos / need }] : [];
   });
@@ -149,15 +152,15 @@ export function roomIn(subject: Subject, manifests: Manifests): number | undefin
   const quotas = quotasFor(subject, manifests);
   if (quotas.length === 0) return undefined;
   const needs = needsOf(subject);
-  const rooms = quotas.flatMap((each) => boundsOf(each, needs)).map(({ room }) => Number(room));
+  const rooms = quotas.flatMap((object) => boundsOf(object, needs)).map(({ room }) => Number(room));
   return rooms.length === 0 ? undefined : Math.min(...rooms);
 }
 
-function tooSmall(subject: Subject, given: WrittenObject, needs: Needs, most: number): Diagnostic | undefined {
-  const [tightest, ...others] = boundsOf(given, needs);
+function tooSmall(subject: Subject, resourceQuota: WrittenObject, needs: Needs, most: number): Diagnostic | undefined {
+  const [tightest, ...others] = boundsOf(resourceQuota, needs);
   if (tightest === undefined) return undefined;
   const { resource, hard, need, room } = others.reduce(
-    (least, each) => (each.room < least.room ? each : least),
+    (least, other) => (other.room < least.room ? other : least),
     tightest,
   );
   if (room >= BigInt(most)) return undefined;
@@ -169,10 +172,10 @@ function tooSmall(subject: Subject, given: WrittenObject, needs: Needs, most: nu
   return {
     rule: id,
     severity: room < BigInt(subject.replicas) ? 'error' : 'warning',
-    message: `ResourceQuota ${given.name} has room for ${room} of ${most} pods of StatefulSet ${subject.name}: ${resource} is ${quantityText(hard)}, and each takes ${taken(need)}`,
+    message: `ResourceQuota ${resourceQuota.name} has room for ${room} of ${most} pods of StatefulSet ${subject.name}: ${resource} is ${quantityText(hard)}, and each takes ${taken(need)}`,
     reason: `the API server refuses the others, the controller tries again for ever, and only events show it${deadlock}`,
     advice: `raise ${resource} to ${taken(need * BigInt(most))} and what the rest of the namespace takes, or ask for less`,
-    where: given.at('spec', 'hard', resource),
+    where: resourceQuota.at('spec', 'hard', resource),
   };
 }
 
@@ -183,13 +186,13 @@ const amountText = (resource: string, nanos: bigint): string =>
 function noRoomBesideServers(
   pods: PodGroup,
   subject: Subject,
-  given: WrittenObject,
+  resourceQuota: WrittenObject,
   manifests: Manifests,
 ): Diagnostic | undefined {
   const helpers = helperPods(subject, manifests);
   const serverNeeds = needsOf(subject);
-  for (const [resource, hard] of hardOf(given)) {
-    const need = ({ spec, replicas }: PodGroup) => (podNeeds(asJson(spec)).get(resource) ?? 0n) * BigInt(replicas);
+  for (const [resource, hard] of hardLimits(resourceQuota)) {
+    const need = ({ spec, replicas }: PodGroup) => (podNeeds(spec).get(resource) ?? 0n) * BigInt(replicas);
     const ofServers = (serverNeeds.get(resource) ?? 0n) * BigInt(subject.replicas);
     if (need(pods) === 0n || ofServers > hard.nanos) continue;
     let permanent = ofServers;
@@ -203,10 +206,10 @@ function noRoomBesideServers(
     return {
       rule: id,
       severity: 'error',
-      message: `ResourceQuota ${given.name} has no room for ${pods.title} beside the other pods of StatefulSet ${subject.name}: ${resource} is ${quantityText(hard)}, and together they take ${amountText(resource, total)}`,
+      message: `ResourceQuota ${resourceQuota.name} has no room for ${pods.title} beside the other pods of StatefulSet ${subject.name}: ${resource} is ${quantityText(hard)}, and together they take ${amountText(resource, total)}`,
       reason: 'the API server refuses the pods that come last, and only events show it',
       advice: `raise ${resource} to ${amountText(resource, permanent + largestJob)} and what the rest of the namespace takes, or ask for less`,
-      where: given.at('spec', 'hard', resource),
+      where: resourceQuota.at('spec', 'hard', resource),
     };
   }
   return undefined;

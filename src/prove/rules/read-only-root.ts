@@ -1,12 +1,11 @@
 import { foldersOf, isClaim, mountOf } from './data-mounts';
 import { podText } from './pod-text';
-import { field, found } from './pods';
+import { found } from './pods';
 import type { StaticRule } from './rule';
 import { type Server, serversOf, writtenFolders } from './servers';
 import { inProse } from '../../base/format';
 import type { WrittenFolder } from '../../images/image';
 import type { Manifests } from '../../manifest/objects';
-import { asJson } from '../../manifest/objects';
 import type { Subject } from '../../subject';
 
 const id = 'hygiene/read-only-root';
@@ -20,7 +19,7 @@ export const readOnlyRoot: StaticRule = {
   check: (subject, manifests) =>
     serversOf(subject, manifests).flatMap((server) => {
       const { container, path, start } = server;
-      if (field(asJson(container), 'securityContext', 'readOnlyRootFilesystem') !== true) return [];
+      if (container.securityContext?.readOnlyRootFilesystem !== true) return [];
       // A script or a configuration that is not given may choose other folders.
       if (start === 'script' || !podText(subject, manifests).isWhole) return [];
       const missing = [...writtenFolders(server), ...dataWithoutClaim(subject, manifests, server)].filter(

@@ -1,9 +1,8 @@
-import { POD, exampleOf, found, list, mostReplicas, podOf, runningContainers } from './pods';
+import { POD, exampleProbe, found, maxReplicas, podOf, runningContainers } from './pods';
 import type { StaticRule } from './rule';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { meant } from '../../manifest/nearest';
 import type { Manifests } from '../../manifest/objects';
-import { asJson } from '../../manifest/objects';
 import type { Subject } from '../../subject';
 
 const id = 'hygiene/readiness-probe';
@@ -42,12 +41,12 @@ const unknownPorts = (subject: Subject): Diagnostic[] =>
   );
 
 function unprobed(subject: Subject, manifests: Manifests): Diagnostic[] {
-  const gates = list(asJson(podOf(subject)).readinessGates);
+  const gates = podOf(subject).readinessGates ?? [];
   const running = runningContainers(subject);
   const isProbed = running.some(
     ({ container }) => container.readinessProbe !== undefined || container.startupProbe !== undefined,
   );
-  if (running.length === 0 || isProbed || gates.length > 0 || mostReplicas(subject, manifests) < 2) return [];
+  if (running.length === 0 || isProbed || gates.length > 0 || maxReplicas(subject, manifests) < 2) return [];
   const path = podOf(subject).containers.length === 1 ? [...POD, 'containers', 0] : [...POD, 'containers'];
   return [
     found(id, subject, path, {
@@ -56,7 +55,7 @@ function unprobed(subject: Subject, manifests: Manifests): Diagnostic[] {
       reason: subject.parallel
         ? 'ready then means that a process started, so an update goes on while the member before it cannot serve yet'
         : 'ready then means that a process started, so the order of pods proves nothing about the members in them',
-      advice: `write a readinessProbe that asks the member itself${exampleOf('readinessProbe', subject, podOf(subject).containers[0])}`,
+      advice: `write a readinessProbe that asks the member itself${exampleProbe('readinessProbe', subject, podOf(subject).containers[0])}`,
     }),
   ];
 }

@@ -4,9 +4,8 @@ import { ownPodsOf } from '../../environment/placement';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { setFieldSteps } from '../../manifest/field-path';
 import { ADMITTED } from '../../manifest/findings';
-import { asJson } from '../../manifest/objects';
+import { metadataOf } from '../../manifest/metadata';
 import { perObject } from '../../manifest/per-object';
-import { object, text } from '../../manifest/values';
 import { type Subject, podName } from '../../subject';
 import { type ClaimLine, type EventLine, type Snapshot, type Timeline, timelineOf } from '../timeline';
 import { aggregated, claimEvent, podEvent } from '../timeline/event-texts';
@@ -56,12 +55,12 @@ const tryToCreate = perObject((subject: Subject): Attempt | undefined => {
     profile,
     start,
   } = subject;
-  const set = asJson(manifest.object);
+  const set = manifest.object;
   const pod = podName(subject, 0);
   const asked = claimsOfPod(set, start).map((claim, index) => {
     const { message, causes } = admit(version, 'PersistentVolumeClaim', claim, undefined, { gates });
     return {
-      name: text(object(claim, 'metadata'), 'name'),
+      name: metadataOf(claim).name ?? '',
       message,
       path: setFieldSteps(`spec.volumeClaimTemplates[${index}].${causes[0]?.field ?? ''}`, []),
     };
@@ -89,14 +88,14 @@ const tryToCreate = perObject((subject: Subject): Attempt | undefined => {
 /** The most characters of a label value. */
 const MAX_LABEL = 63;
 /** A dash, and a hash of 32 bits in decimal. */
-const MOST_OF_REVISION = 11;
+const MAX_REVISION_SUFFIX = 11;
 
 /**
  * Whether the pod is accepted with every revision. It was already admitted with a short one
  * (subject/placement/index.ts), so that a longer one can only exceed the limit.
  */
 const isAccepted = ({ manifest, kubernetes, name }: Subject): boolean =>
-  ownPodsOf(manifest, kubernetes).accepted && name.length + MOST_OF_REVISION <= MAX_LABEL;
+  ownPodsOf(manifest, kubernetes).accepted && name.length + MAX_REVISION_SUFFIX <= MAX_LABEL;
 
 /**
  * The field of the set that a field of its pod comes from. The set's own labels are already valid, so the rest comes

@@ -1,11 +1,10 @@
 import { configIn } from './data-mounts';
 import { makerOfSecret } from './made-secrets';
 import { podText } from './pod-text';
-import { type Placed, containersOf, found, runningContainers } from './pods';
+import { type LocatedContainer, containersOf, found, runningContainers } from './pods';
 import type { StaticRule } from './rule';
 import { engineOf } from '../../images';
 import type { Manifests } from '../../manifest/objects';
-import { list, object, text } from '../../manifest/values';
 import type { Subject } from '../../subject';
 
 const id = 'hygiene/renewed-certificates';
@@ -13,7 +12,7 @@ const id = 'hygiene/renewed-certificates';
 /** Annotations of controllers that restart pods when a Secret changes. */
 const RESTARTS = /reloader\.stakater\.com\/|wave\.pusher\.com\/update-on-config-change/;
 
-interface Use extends Placed {
+interface Use extends LocatedContainer {
   readonly secret: string;
   readonly isSubPath: boolean;
 }
@@ -52,10 +51,7 @@ const usesOf = (subject: Subject): Use[] =>
   containersOf(subject).flatMap((placed) =>
     (placed.container.volumeMounts ?? []).flatMap(({ name, subPath = '' }) => {
       const source = configIn(subject, name) ?? {};
-      return [
-        text(source, 'secretName'),
-        ...list(source, 'sources').map((each) => text(object(each, 'secret'), 'name')),
-      ]
+      return [source.secretName ?? '', ...(source.sources ?? []).map((projection) => projection.secret?.name ?? '')]
         .filter((secret) => secret !== '')
         .map((secret) => ({ ...placed, secret, isSubPath: subPath !== '' }));
     }),

@@ -1,5 +1,5 @@
 import { podText } from './pod-text';
-import { found, mostReplicas, runningContainers, servicesSelecting } from './pods';
+import { found, maxReplicas, runningContainers, servicesSelecting } from './pods';
 import type { StaticRule } from './rule';
 import { READY_SELF } from '../../cluster/problem';
 import { engineOf } from '../../images';
@@ -18,7 +18,7 @@ export const replication: StaticRule = {
     if (subject.claims.length === 0) return [];
     // Members that wait for others or vote are replicated.
     const isReplicated = subject.readiness.model !== READY_SELF || subject.quorum !== undefined;
-    if (mostReplicas(subject, manifests) < 2 || isReplicated) {
+    if (maxReplicas(subject, manifests) < 2 || isReplicated) {
       return [];
     }
     const engine = runningContainers(subject)

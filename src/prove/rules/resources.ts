@@ -1,11 +1,10 @@
 import { writeForAllPods } from './database-advice';
-import { POD, type Path, containersOf, field, found, podOf } from './pods';
+import { POD, type Path, containersOf, found, podOf } from './pods';
 import type { StaticRule } from './rule';
 import { serversOf } from './servers';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { nearby, ofKind } from '../../manifest/nearby';
 import type { Container } from '../../manifest/objects';
-import { asJson } from '../../manifest/objects';
 
 const id = 'hygiene/resources';
 const limitRanges = ofKind('v1 LimitRange');
@@ -22,8 +21,8 @@ export const resources: StaticRule = {
   check: (subject, manifests) => {
     const pod = podOf(subject);
     const hasDefaults = limitRanges(nearby(manifests, subject.namespace)).length > 0;
-    const ofPod = field(asJson(pod), 'resources') as Container['resources'];
-    if (hasDefaults || asks(ofPod)) return [];
+
+    if (hasDefaults || asks(pod.resources)) return [];
     const warning = (path: Path, message: string): Diagnostic[] => [
       found(id, subject, path, {
         severity: 'warning',
@@ -50,5 +49,7 @@ export const resources: StaticRule = {
   },
 };
 
-const asks = (written: Container['resources']): boolean =>
-  [written?.requests, written?.limits].some((amounts) => amounts?.cpu !== undefined || amounts?.memory !== undefined);
+const asks = (requirements: Container['resources']): boolean =>
+  [requirements?.requests, requirements?.limits].some(
+    (amounts) => amounts?.cpu !== undefined || amounts?.memory !== undefined,
+  );

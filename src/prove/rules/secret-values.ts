@@ -1,7 +1,7 @@
 import { containersOf } from './pods';
 import type { StaticRule } from './rule';
+import { typed } from '../../manifest/api/typed';
 import { groupedBy } from '../../manifest/grouped';
-import { object } from '../../manifest/values';
 import { configNamed } from '../../subject/names/configs';
 import { variablesFromSecrets } from '../../subject/settings';
 
@@ -21,7 +21,7 @@ export const secretValues: StaticRule = {
       .filter(({ value }) => ENDS_WITH_BREAK.test(value));
     return [...groupedBy(broken, ({ secret, key }) => `${secret}/${key}`).values()].map(([{ name, secret, key }]) => {
       const { raw, at } = configNamed(manifests, subject.namespace, 'Secret', secret)!;
-      const isText = object(raw, 'stringData')[key] !== undefined;
+      const isText = typed(raw, 'Secret').stringData?.[key] !== undefined;
       return {
         rule: id,
         severity: 'warning',

@@ -1,6 +1,6 @@
 /** The running containers of a pod, with what is known about their images and what the manifests tell them. */
 import { settingsIn } from './data-mounts';
-import { type Placed, runningContainers } from './pods';
+import { type LocatedContainer, runningContainers } from './pods';
 import { type Engine, engineOf } from '../../images';
 import { type Start, startOf } from '../../images/container';
 import { imageFactsOf } from '../../images/data-folders';
@@ -9,7 +9,7 @@ import { settingOf, type Settings } from '../../images/settings';
 import type { Manifests } from '../../manifest/objects';
 import type { Pods } from '../../subject/pods';
 
-export interface Server extends Placed {
+export interface Server extends LocatedContainer {
   readonly engine: Engine;
   /** Absent for an image of another maker. */
   readonly facts?: ImageFacts;

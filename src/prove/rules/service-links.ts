@@ -4,7 +4,6 @@ import { engineOf } from '../../images';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { nearby } from '../../manifest/nearby';
 import type { Container, Manifests, Service } from '../../manifest/objects';
-import { asJson } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 
 const id = 'hygiene/service-links';
@@ -38,7 +37,7 @@ export const serviceLinks: StaticRule = {
   id,
   title: 'no Service adds a variable that a container reads as a setting',
   check: (subject, manifests) => {
-    if (asJson(podOf(subject)).enableServiceLinks === false) return [];
+    if (podOf(subject).enableServiceLinks === false) return [];
     const services = servicesByVariable(nearby(manifests, subject.namespace));
     return containersOf(subject).flatMap(({ container }) => {
       const { env = [], image = '' } = container;

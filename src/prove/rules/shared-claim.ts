@@ -1,18 +1,14 @@
 import { foldersOf, mountOf } from './data-mounts';
-import { field, type Finding, found, mostReplicas, POD, podOf, staysOnOneNode } from './pods';
+import { type Finding, found, maxReplicas, POD, podOf, staysOnOneNode } from './pods';
 import type { StaticRule } from './rule';
 import { ifRunning } from './running-set';
 import { BINDS_NEVER } from '../../cluster/placement';
 import { refusalOf } from '../../environment/placement/refused-claim';
 import { storageOf } from '../../environment/placement/storage';
 import { engineOf } from '../../images';
-import {
-  asJson,
-  type JsonObject,
-  type ManifestObject,
-  type Manifests,
-  type PersistentVolumeClaim,
-} from '../../manifest/objects';
+import { Volume } from '../../manifest/api/types';
+import { claimSpec } from '../../manifest/claims';
+import { type ManifestObject, type Manifests, type PersistentVolumeClaim } from '../../manifest/objects';
 import type { Subject } from '../../subject';
 
 const id = 'hygiene/shared-claim';
@@ -41,15 +37,11 @@ export const sharedClaim: StaticRule = {
     }),
 };
 
-function problemOf(
-  subject: Subject,
-  manifests: Manifests,
-  volume: { readonly name: string } & JsonObject,
-): Finding | undefined {
-  const name = field(volume, 'persistentVolumeClaim', 'claimName');
-  const claim = manifests.claims.find((each) => each.namespace === subject.namespace && each.name === name);
+function problemOf(subject: Subject, manifests: Manifests, volume: Volume): Finding | undefined {
+  const name = volume.persistentVolumeClaim?.claimName;
+  const claim = manifests.claims.find((object) => object.namespace === subject.namespace && object.name === name);
   const unbound = claim && withoutVolume(subject, claim);
-  if (unbound !== undefined || mostReplicas(subject, manifests) < 2) return unbound;
+  if (unbound !== undefined || maxReplicas(subject, manifests) < 2) return unbound;
   const isOneNode = staysOnOneNode(subject);
   const isShared = SHARED.some((each) => volume[each] !== undefined) || (isOneNode && volume.hostPath !== undefined);
   const server = isShared ? serverOn(subject, manifests, volume.name) : undefined;
@@ -64,7 +56,7 @@ const ADVICE = `${OWN}; a volume that all are to share needs accessModes: [ReadW
 /** The server whose data folder is on this volume, at the same path in each pod. */
 function serverOn(subject: Subject, manifests: Manifests, volume: string): string | undefined {
   const container = podOf(subject).containers.find((each) => {
-    const mounts = (each.volumeMounts ?? []).filter((mount) => field(asJson(mount), 'subPathExpr') === undefined);
+    const mounts = (each.volumeMounts ?? []).filter((mount) => mount.subPathExpr === undefined);
     return foldersOf(subject, manifests, each).some(({ path }) => mountOf(mounts, path)?.name === volume);
   });
   return container && engineOf(container)?.name;
@@ -81,10 +73,9 @@ const sameDirectory = ({ name }: Subject, server: string): Finding => ({
 function withoutVolume(subject: Subject, claim: ManifestObject<PersistentVolumeClaim>): Finding | undefined {
   const { cluster, nodes } = subject;
   const own = `${claim.namespace}/${claim.name}`;
-  const written = claim.raw;
-  if (field(written, 'spec', 'volumeName') !== undefined) return undefined;
+  if (claimSpec(claim.raw).volumeName !== undefined) return undefined;
   if (storageOf(claim.object, nodes, cluster, (name) => name === own, []).binding !== BINDS_NEVER) return undefined;
-  const refusal = refusalOf(subject, written);
+  const refusal = refusalOf(subject, claim.raw);
   return {
     severity: 'error',
     message: `PersistentVolumeClaim ${claim.name}, which the pods of StatefulSet ${subject.name} mount, never gets a volume`,

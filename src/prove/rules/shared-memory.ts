@@ -5,7 +5,6 @@ import { serversOf } from './servers';
 import { inProse } from '../../base/format';
 import { holds } from '../../images/fact';
 import { settingsAbove } from '../../images/memory';
-import { asJson } from '../../manifest/objects';
 
 const id = 'hygiene/shared-memory';
 
@@ -20,7 +19,7 @@ export const sharedMemory: StaticRule = {
       const { sharedMemory: fact } = engine;
       if (fact === undefined || !holds(fact, settings.everything)) return [];
       if (mountOf(container.volumeMounts ?? [], FOLDER) !== undefined) return [];
-      if (asJson(podOf(subject)).hostIPC === true) return [];
+      if (podOf(subject).hostIPC === true) return [];
       const large = settingsAbove(settings, fact.above);
       return large.length === 0
         ? []

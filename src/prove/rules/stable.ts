@@ -1,8 +1,6 @@
-import { POD, field, found, mostReplicas, podOf } from './pods';
+import { POD, found, maxReplicas, podOf } from './pods';
 import type { StaticRule } from './rule';
 import type { Diagnostic } from '../../manifest/diagnostic';
-import type { JsonObject } from '../../manifest/objects';
-import { asJson } from '../../manifest/objects';
 import type { Subject } from '../../subject';
 
 const id = 'identity/stable';
@@ -19,7 +17,7 @@ export const stable: StaticRule = {
     [
       selectsByIdentity(subject),
       sharedHostname(subject),
-      longHostname(subject, mostReplicas(subject, manifests)),
+      longHostname(subject, maxReplicas(subject, manifests)),
       nodeHostname(subject),
     ].flatMap((finding) => finding ?? []),
 };
@@ -50,11 +48,9 @@ function selectsByIdentity(subject: Subject): Diagnostic | undefined {
       });
 }
 
-const template = (subject: Subject): JsonObject => asJson(podOf(subject));
-
 /** kubelet_pods.go:GeneratePodHostNameAndDomain; up to 1.34 the API server drops the field. */
 function sharedHostname(subject: Subject): Diagnostic | undefined {
-  const name = field(template(subject), 'hostnameOverride');
+  const name = podOf(subject).hostnameOverride;
   return name === undefined
     ? undefined
     : found(id, subject, [...POD, 'hostnameOverride'], {
@@ -70,7 +66,7 @@ const LONGEST_HOSTNAME = 64;
 
 function longHostname(subject: Subject, replicas: number): Diagnostic | undefined {
   const { serviceName = '' } = subject.manifest.object.spec;
-  if (field(template(subject), 'setHostnameAsFQDN') !== true || serviceName === '' || replicas === 0) return undefined;
+  if (podOf(subject).setHostnameAsFQDN !== true || serviceName === '' || replicas === 0) return undefined;
   const name = `${subject.name}-${subject.start + replicas - 1}.${serviceName}.${subject.namespace}.svc.cluster.local`;
   return name.length <= LONGEST_HOSTNAME
     ? undefined
@@ -84,7 +80,7 @@ function longHostname(subject: Subject, replicas: number): Diagnostic | undefine
 
 /** kuberuntime_sandbox.go:generatePodSandboxConfig gives such a pod no hostname. */
 function nodeHostname(subject: Subject): Diagnostic | undefined {
-  return field(template(subject), 'hostNetwork') !== true
+  return podOf(subject).hostNetwork !== true
     ? undefined
     : found(id, subject, [...POD, 'hostNetwork'], {
         severity: 'limit',

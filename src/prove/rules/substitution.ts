@@ -1,6 +1,5 @@
 import { podRule } from './pod-rule';
 import type { Manifests, WrittenObject } from '../../manifest/objects';
-import { list, object, text } from '../../manifest/values';
 import { configNamed } from '../../subject/names/configs';
 import type { PodGroup } from '../../subject/pod-groups';
 
@@ -30,8 +29,8 @@ export const substitution = podRule({
 });
 
 function mountedConfigMaps({ rawSpec, written }: PodGroup, manifests: Manifests): WrittenObject[] {
-  const volumes = list(rawSpec, 'volumes');
-  const projected = volumes.flatMap((volume) => list(object(volume, 'projected'), 'sources'));
-  const names = [...volumes, ...projected].map((source) => text(object(source, 'configMap'), 'name'));
+  const volumes = rawSpec.volumes ?? [];
+  const projected = volumes.flatMap((volume) => volume.projected?.sources ?? []);
+  const names = [...volumes, ...projected].map((source) => source.configMap?.name ?? '');
   return names.flatMap((name) => configNamed(manifests, written.namespace, 'ConfigMap', name) ?? []);
 }

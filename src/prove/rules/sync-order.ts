@@ -2,17 +2,17 @@ import { configsNamedBy } from './config-values';
 import { servicesUsed, textsFor } from './connections';
 import { namedClaims } from './data-mounts';
 import { makerOfSecret } from './made-secrets';
-import { field, labelsIn, podOf, servicesSelecting } from './pods';
+import { podOf, servicesSelecting } from './pods';
 import type { StaticRule } from './rule';
 import { commandLine } from '../../images/container';
-import { typed } from '../../manifest/api/typed';
 import type { Diagnostic } from '../../manifest/diagnostic';
+import { labelsOf } from '../../manifest/metadata';
 import { nearby, ofKind } from '../../manifest/nearby';
-import { asJson, type Container, type JsonObject, type Manifests, type WrittenObject } from '../../manifest/objects';
+import { type Manifests, type WrittenObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 import { serviceSelects } from '../../manifest/selector';
 import { HELM_HOOK, installStepOf, isEarlier, WAVE } from '../../manifest/sync-step';
-import { list, object, text } from '../../manifest/values';
+import { allContainers, containersInStartOrder, podSpec, rawPodTemplate } from '../../manifest/workloads';
 import type { Subject } from '../../subject';
 import { configNamed } from '../../subject/names/configs';
 
@@ -21,7 +21,8 @@ const id = 'hygiene/sync-order';
 const stepOf = perObject(installStepOf);
 
 function isBefore(first: WrittenObject, second: WrittenObject): boolean {
-  const [a, b] = [first, second].map(stepOf);
+  const a = stepOf(first);
+  const b = stepOf(second);
   return a !== undefined && b !== undefined && isEarlier(a, b);
 }
 
@@ -43,11 +44,7 @@ export const syncOrder: StaticRule = {
 
 /** A Job that makes a ConfigMap or a Secret of the pods cannot move behind them. */
 function ifNeeded(job: WrittenObject, subject: Subject, manifests: Manifests): Pick<Diagnostic, 'advice'> {
-  const pod = object(object(object(job.raw, 'spec'), 'template'), 'spec');
-  const script = [...list(pod, 'initContainers'), ...list(pod, 'containers')]
-    .map(containerIn)
-    .map(commandLine)
-    .join(' ');
+  const script = containersInStartOrder(podSpec(job.raw)).map(commandLine).join(' ');
   const words = new Set(/\bkubectl\b/.test(script) ? script.split(/[^\w.-]+/) : []);
   const made = configsNamedBy(subject).find(
     ({ kind, name }) => words.has(name) && configNamed(manifests, subject.namespace, kind, name) === undefined,
@@ -61,23 +58,16 @@ function ifNeeded(job: WrittenObject, subject: Subject, manifests: Manifests): P
       };
 }
 
-const named = (each: WrittenObject): string => {
-  const { phase, wave, hook } = stepOf(each)!;
-  return `${each.kind} ${each.name} (${phase === 0 ? `wave ${wave}` : `a ${hook![1]} hook`})`;
+const named = (object: WrittenObject): string => {
+  const { phase, wave, hook } = stepOf(object)!;
+  return `${object.kind} ${object.name} (${phase === 0 ? `wave ${wave}` : `a ${hook![1]} hook`})`;
 };
 
 /** @param moved the one of the two that is not the set */
 function deadlock(early: WrittenObject, late: WrittenObject, moved: WrittenObject): Diagnostic {
-  const [{ phase, hook }, other] = [stepOf(moved)!, stepOf(moved === early ? late : early)!];
-  const later = hook?.[0] === HELM_HOOK ? 'post-install' : 'PostSync';
-  const advice =
-    phase === other.phase
-      ? `write ${WAVE}: "${other.wave}" in ${moved.kind} ${moved.name}`
-      : hook === undefined
-        ? `give ${moved.kind} ${moved.name} the hook of the set`
-        : moved === early && moved.kind === 'Job'
-          ? `write ${later} instead of ${hook[1]} in Job ${moved.name}`
-          : `leave ${hook[0]} out of ${moved.kind} ${moved.name}`;
+  const { phase, hook } = stepOf(moved)!;
+  const other = stepOf(moved === early ? late : early)!;
+  const advice = adviseOrder(moved, moved === early ? late : early, moved === early);
   return {
     rule: id,
     severity: 'warning',
@@ -86,6 +76,17 @@ function deadlock(early: WrittenObject, late: WrittenObject, moved: WrittenObjec
     advice,
     where: moved.at('metadata', 'annotations', phase === other.phase || hook === undefined ? WAVE : hook[0]),
   };
+}
+
+function adviseOrder(moved: WrittenObject, set: WrittenObject, isEarly: boolean): string {
+  const { phase, hook } = stepOf(moved)!;
+  const setStep = stepOf(set)!;
+  const title = `${moved.kind} ${moved.name}`;
+  if (phase === setStep.phase) return `write ${WAVE}: "${setStep.wave}" in ${title}`;
+  if (hook === undefined) return `give ${title} the hook of the set`;
+  const [annotation, value] = hook;
+  if (!isEarly || moved.kind !== 'Job') return `leave ${annotation} out of ${title}`;
+  return `write ${annotation === HELM_HOOK ? 'post-install' : 'PostSync'} instead of ${value} in ${title}`;
 }
 
 const serviceAccounts = ofKind('v1 ServiceAccount');
@@ -97,13 +98,13 @@ function neededBy(subject: Subject, manifests: Manifests): WrittenObject[] {
   const { namespace, manifest: set } = subject;
   const near = nearby(manifests, namespace);
   const pod = podOf(subject);
-  const account = text(asJson(pod), 'serviceAccountName');
-  const used = (pod.initContainers ?? []).flatMap((each) =>
-    servicesUsed(textsFor(each, { set, manifests }), near.services),
+  const account = pod.serviceAccountName ?? '';
+  const used = (pod.initContainers ?? []).flatMap((container) =>
+    servicesUsed(textsFor(container, { set, manifests }), near.services),
   );
   const behind = used.flatMap(({ object: { spec } }) =>
     [...near.statefulSets, ...deployments(near)].filter(({ raw }) =>
-      serviceSelects(spec.selector, labelsIn(field(raw, 'spec', 'template', 'metadata', 'labels'))),
+      serviceSelects(spec.selector, labelsOf(rawPodTemplate(raw))),
     ),
   );
   return [
@@ -129,10 +130,8 @@ function waitingFor(subject: Subject, manifests: Manifests): WrittenObject[] {
   const { manifest: set } = subject;
   const services = servicesSelecting(subject, manifests);
   const connects = ({ raw }: WrittenObject): boolean => {
-    const pod = object(object(object(raw, 'spec'), 'template'), 'spec');
-    return [...list(pod, 'initContainers'), ...list(pod, 'containers')].some(
-      (each) => servicesUsed(textsFor(containerIn(each), { set, manifests }), services).length > 0,
-    );
+    const containers = allContainers(podSpec(raw));
+    return containers.some((container) => servicesUsed(textsFor(container, { set, manifests }), services).length > 0);
   };
   const waitsForPod = (asked?: string): boolean =>
     subject.cluster.storageClasses.some(
@@ -149,6 +148,3 @@ function waitingFor(subject: Subject, manifests: Manifests): WrittenObject[] {
     ),
   ];
 }
-
-/** Jobs are not admitted, so their fields may have any type. */
-const containerIn = (written: JsonObject): Container => ({ ...typed(written, 'Container'), name: '' });

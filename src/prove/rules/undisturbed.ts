@@ -1,4 +1,4 @@
-import { found, mostReplicas } from './pods';
+import { found, maxReplicas } from './pods';
 import type { StaticRule } from './rule';
 import { ifRunning } from './running-set';
 import { adoptersOf, othersSelected, podsNamedAfter } from './workloads';
@@ -54,7 +54,7 @@ function sameClaims(subject: Subject, manifests: Manifests): Diagnostic[] {
  * can collide.
  */
 function samePods(subject: Subject, manifests: Manifests): Diagnostic[] {
-  const end = subject.start + mostReplicas(subject, manifests);
+  const end = subject.start + maxReplicas(subject, manifests);
   return podsNamedAfter(subject, manifests).flatMap((pod): Diagnostic[] => {
     const ordinal = ordinalIn(pod.name, subject.name);
     if (ordinal === undefined) return [];

@@ -1,7 +1,5 @@
 import { containersOf, found } from './pods';
 import type { StaticRule } from './rule';
-import type { JsonObject } from '../../manifest/objects';
-import { object, text } from '../../manifest/values';
 import { environmentOf } from '../../subject/names/environment';
 
 const id = 'hygiene/variables';
@@ -18,7 +16,7 @@ export const variables: StaticRule = {
         const { index, name: used, definedAt } = reference;
         const { env = [] } = container;
         const source = definedAt === undefined ? {} : (env[definedAt].valueFrom ?? {});
-        const isName = MAKES_NAMES.test(text(object(source as JsonObject, 'fieldRef'), 'fieldPath'));
+        const isName = MAKES_NAMES.test(source.fieldRef?.fieldPath ?? '');
         return found(id, subject, [...path, 'env', index, 'value'], {
           severity: isName ? 'error' : 'warning',
           message: `$(${used}) is not replaced in ${env[index].name} of StatefulSet ${subject.name}: ${definedAt === undefined ? 'no variable has that name' : 'it is defined further down'}`,

@@ -1,10 +1,10 @@
-import { field, mostReplicas } from './pods';
+import { maxReplicas } from './pods';
 import type { StaticRule } from './rule';
+import { typed } from '../../manifest/api/typed';
 import { groupedBy } from '../../manifest/grouped';
 import { nearby } from '../../manifest/nearby';
 import type { Manifests } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
-import { numberIf, object, text } from '../../manifest/values';
 
 const id = 'hygiene/vertical-autoscaler';
 
@@ -19,7 +19,10 @@ const autoscalersByTarget = perObject(({ others }: Manifests) =>
     others.filter(
       ({ apiVersion, kind }) => kind === 'VerticalPodAutoscaler' && apiVersion.startsWith('autoscaling.k8s.io/'),
     ),
-    ({ raw }) => JSON.stringify(['kind', 'name'].map((name) => field(raw, 'spec', 'targetRef', name))),
+    ({ raw }) => {
+      const target = typed(raw, 'VerticalPodAutoscaler').spec?.targetRef;
+      return JSON.stringify([target?.kind, target?.name]);
+    },
   ),
 );
 
@@ -28,14 +31,14 @@ export const verticalAutoscaler: StaticRule = {
   title: 'no VerticalPodAutoscaler evicts the only pod',
   aboutService: true,
   check: (subject, manifests) => {
-    if (mostReplicas(subject, manifests) !== 1) return [];
+    if (maxReplicas(subject, manifests) !== 1) return [];
     const own = autoscalersByTarget(nearby(manifests, subject.namespace)).get(
       JSON.stringify(['StatefulSet', subject.name]),
     );
     return (own ?? []).flatMap(({ name, raw, at }) => {
-      const policy = object(object(raw, 'spec'), 'updatePolicy');
-      const least = numberIf(policy, 'minReplicas') ?? MIN_REPLICAS;
-      if (!EVICTS.includes(text(policy, 'updateMode')) || least > 1) return [];
+      const policy = typed(raw, 'VerticalPodAutoscaler').spec?.updatePolicy ?? {};
+      const least = policy.minReplicas ?? MIN_REPLICAS;
+      if (!EVICTS.includes(policy.updateMode ?? '') || least > 1) return [];
       return [
         {
           rule: id,

@@ -1,7 +1,6 @@
 import { fsGroupOf, namedClaims } from './data-mounts';
-import { POD, field, found, podOf } from './pods';
+import { POD, found, podOf } from './pods';
 import type { StaticRule } from './rule';
-import { asJson } from '../../manifest/objects';
 import { bytesIn } from '../../manifest/quantity';
 
 const id = 'hygiene/volume-ownership';
@@ -15,7 +14,7 @@ export const volumeOwnership: StaticRule = {
   title: 'the kubelet does not change the owner of every file of a large volume at each start',
   aboutService: true,
   check: (subject, manifests) => {
-    const policy = field(asJson(podOf(subject)), 'securityContext', 'fsGroupChangePolicy');
+    const policy = podOf(subject).securityContext?.fsGroupChangePolicy;
     if (fsGroupOf(subject) === undefined || policy === 'OnRootMismatch') return [];
     const { volumeClaimTemplates = [] } = subject.manifest.object.spec;
     const claims = [...volumeClaimTemplates, ...namedClaims(subject, manifests).map(({ object }) => object)];

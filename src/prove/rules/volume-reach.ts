@@ -1,4 +1,4 @@
-import { field, found, list, podOf } from './pods';
+import { found, podOf } from './pods';
 import type { Finding } from './pods';
 import type { StaticRule } from './rule';
 import { ifRunning } from './running-set';
@@ -6,7 +6,7 @@ import type { StorageClass } from '../../environment';
 import { classOf, waitForConsumerAdvice } from '../../environment/placement/refused-claim';
 import { HOSTNAME, ZONE } from '../../environment/profile';
 import { provisionerOf } from '../../environment/provisioners';
-import { asJson } from '../../manifest/objects';
+import { typed } from '../../manifest/api/typed';
 import type { Subject } from '../../subject';
 
 const id = 'hygiene/volume-reach';
@@ -16,11 +16,14 @@ export const volumeReach: StaticRule = {
   id,
   title: 'a volume can be mounted wherever its pod may run',
   check: (subject) => {
-    const templates = (subject.manifest.object.spec.volumeClaimTemplates ?? []).map(asJson);
+    const templates = subject.manifest.object.spec.volumeClaimTemplates ?? [];
     const classes = templates.map((template) => classOf(subject, template));
-    return classes.flatMap((class_, index) => {
+    return classes.flatMap((storageClass, index) => {
       // Several templates with one class give one finding.
-      const finding = class_ === undefined || classes.indexOf(class_) < index ? undefined : problemOf(subject, class_);
+      const finding =
+        storageClass === undefined || classes.indexOf(storageClass) < index
+          ? undefined
+          : problemOf(subject, storageClass);
       return finding === undefined
         ? []
         : [found(id, subject, ['spec', 'volumeClaimTemplates', index, 'spec'], finding)];
@@ -28,15 +31,15 @@ export const volumeReach: StaticRule = {
   },
 };
 
-function problemOf(subject: Subject, class_: StorageClass): Finding | undefined {
-  const { name, provisioner, topologyKeys, volumeBindingMode } = class_;
-  const { nodeName } = asJson(podOf(subject));
+function problemOf(subject: Subject, storageClass: StorageClass): Finding | undefined {
+  const { name, provisioner, topologyKeys, volumeBindingMode } = storageClass;
+  const { nodeName } = podOf(subject);
   // Existing claims, and volumes that are kept for a claim, need no scheduler.
   const { claims, volumes } = subject.cluster;
   const isBound =
     claims.length > 0 ||
     volumes.some(({ claim }) => claim !== undefined) ||
-    field(subject.manifest.raw, 'status', 'readyReplicas') !== undefined;
+    typed(subject.manifest.raw, 'StatefulSet').status?.readyReplicas !== undefined;
   if (nodeName && volumeBindingMode === 'WaitForFirstConsumer' && !isBound) {
     return {
       severity: 'error',
@@ -77,15 +80,15 @@ function problemOf(subject: Subject, class_: StorageClass): Finding | undefined 
 
 /** Whether the pods are restricted to some nodes, or spread over zones. */
 function choosesNodes(subject: Subject): boolean {
-  const pod = asJson(podOf(subject));
+  const pod = podOf(subject);
   const required = 'requiredDuringSchedulingIgnoredDuringExecution';
   const apart = [
-    ...list(field(pod, 'affinity', 'podAntiAffinity', required)),
-    ...list(pod.topologySpreadConstraints).filter((spread) => field(spread, 'whenUnsatisfiable') !== 'ScheduleAnyway'),
+    ...(pod.affinity?.podAntiAffinity?.[required] ?? []),
+    ...(pod.topologySpreadConstraints ?? []).filter((spread) => spread.whenUnsatisfiable !== 'ScheduleAnyway'),
   ];
   return (
-    field(pod, 'nodeSelector') !== undefined ||
-    field(pod, 'affinity', 'nodeAffinity', required) !== undefined ||
-    apart.some((term) => field(term, 'topologyKey') === ZONE)
+    pod.nodeSelector !== undefined ||
+    pod.affinity?.nodeAffinity?.[required] !== undefined ||
+    apart.some((term) => term.topologyKey === ZONE)
   );
 }

@@ -1,12 +1,15 @@
-import { field, labelsIn, podLabels, selectorIn } from './pods';
+import { podLabels } from './pods';
 import type { Labels } from './pods';
+import { typed } from '../../manifest/api/typed';
 import { groupedBy } from '../../manifest/grouped';
+import { objectOrEmpty } from '../../manifest/json';
+import { annotationOf, controllingOwner, labelsOf } from '../../manifest/metadata';
 import { nearby } from '../../manifest/nearby';
-import { isObject } from '../../manifest/objects';
-import type { Json, LabelSelector, Manifests, WrittenObject } from '../../manifest/objects';
+import type { LabelSelector, Manifests, WrittenObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
+import { serviceSelector } from '../../manifest/selector';
 import { labelIndex, selectorIndex } from '../../manifest/selector-index';
-import { list, object, text } from '../../manifest/values';
+import { isWorkload, rawPodTemplate } from '../../manifest/workloads';
 import type { Subject } from '../../subject';
 
 /** An object that creates pods, or a Pod. */
@@ -20,29 +23,6 @@ export interface Workload {
   readonly adopts?: LabelSelector;
   readonly written: WrittenObject;
 }
-
-/** The path of the pod's metadata in each kind of object. */
-const POD_METADATA: { readonly [kind: string]: readonly string[] } = {
-  'v1 Pod': ['metadata'],
-  'v1 ReplicationController': ['spec', 'template', 'metadata'],
-  'apps/v1 Deployment': ['spec', 'template', 'metadata'],
-  'apps/v1 ReplicaSet': ['spec', 'template', 'metadata'],
-  'apps/v1 DaemonSet': ['spec', 'template', 'metadata'],
-  'batch/v1 Job': ['spec', 'template', 'metadata'],
-  'batch/v1 CronJob': ['spec', 'jobTemplate', 'spec', 'template', 'metadata'],
-};
-
-const COUNTED = ['v1 ReplicationController', 'apps/v1 Deployment', 'apps/v1 ReplicaSet'];
-
-/**
- * The selectors of kinds that adopt pods; that of a ReplicationController is a plain map of labels
- * (controller_ref_manager.go:ClaimPods and its callers).
- */
-const ADOPTS: { readonly [type: string]: (selector: Json | undefined) => LabelSelector | undefined } = {
-  'v1 ReplicationController': (selector) => ({ matchLabels: labelsIn(selector) }),
-  'apps/v1 ReplicaSet': selectorIn,
-  'apps/v1 DaemonSet': selectorIn,
-};
 
 /**
  * The workloads of one namespace, without Helm hooks, which are temporary (helm.sh/docs/topics/charts_hooks): the test
@@ -64,8 +44,8 @@ const workloadsIn = perObject(({ statefulSets, others }: Manifests): Workload[] 
 
 /** The controller of an object that was read from a cluster. A pod of a given set is not a separate workload. */
 function controllerOf({ raw }: WrittenObject): string | undefined {
-  const owner = list(object(raw, 'metadata'), 'ownerReferences').find((each) => each.controller === true);
-  return owner === undefined ? undefined : `${text(owner, 'kind')}/${text(owner, 'name')}`;
+  const owner = controllingOwner(raw);
+  return owner === undefined ? undefined : `${owner.kind}/${owner.name}`;
 }
 
 const selectedIn = perObject((near: Manifests) => labelIndex(workloadsIn(near), ({ labels }) => labels));
@@ -95,33 +75,25 @@ export const adoptersOf = (subject: Subject, manifests: Manifests): Workload[] =
 export const podsNamedAfter = ({ name, namespace }: Subject, manifests: Manifests): readonly Workload[] =>
   podsIn(nearby(manifests, namespace)).get(name) ?? [];
 
-function workloadOf(written: WrittenObject): Workload[] {
-  const { apiVersion, kind, name } = written;
-  const type = `${apiVersion} ${kind}`;
-  if (!Object.hasOwn(POD_METADATA, type)) return [];
-  const { raw } = written;
-  if (field(raw, 'metadata', 'annotations', 'helm.sh/hook') !== undefined) return [];
-  const replicas = type === 'v1 Pod' ? 1 : COUNTED.includes(type) ? countIn(field(raw, 'spec', 'replicas')) : undefined;
-  const labels = labelsIn(field(raw, ...POD_METADATA[type], 'labels'));
-  const selector = field(raw, 'spec', 'selector');
-  const adopts =
-    isObject(selector) && Object.keys(selector).length > 0 && Object.hasOwn(ADOPTS, type)
-      ? ADOPTS[type](selector)
-      : undefined;
-  return [
-    {
-      kind,
-      name,
-      labels,
-      ...(replicas === undefined ? {} : { replicas }),
-      ...(adopts === undefined ? {} : { adopts }),
-      written,
-    },
-  ];
+function workloadOf(object: WrittenObject): Workload[] {
+  if (!isWorkload(object) || annotationOf(object.raw, 'helm.sh/hook') !== undefined) return [];
+  const { kind, name, raw } = object;
+  const labels = labelsOf(rawPodTemplate(raw));
+  return [{ kind, name, labels, replicas: podCount(object), adopts: adoptionSelector(object), written: object }];
 }
 
-/** A workload without a count has one replica. */
-function countIn(written: Json | undefined): number | undefined {
-  if (written === undefined || written === null) return 1;
-  return typeof written === 'number' ? written : undefined;
+function podCount({ kind, raw }: WrittenObject): number | undefined {
+  if (kind === 'Pod') return 1;
+  if (!['ReplicationController', 'Deployment', 'ReplicaSet'].includes(kind)) return undefined;
+  // A count that is no number, such as a placeholder, is not known.
+  const count = objectOrEmpty(raw.spec).replicas ?? 1;
+  return typeof count === 'number' ? count : undefined;
+}
+
+/** The selector of a kind that adopts pods, unless it is empty (controller_ref_manager.go:ClaimPods and its callers). */
+function adoptionSelector({ kind, raw }: WrittenObject): LabelSelector | undefined {
+  if (kind === 'ReplicationController') return serviceSelector(typed(raw, kind).spec?.selector);
+  if (kind !== 'ReplicaSet' && kind !== 'DaemonSet') return undefined;
+  const selector = typed(raw, 'Workload').spec?.selector ?? {};
+  return Object.keys(selector).length > 0 ? selector : undefined;
 }

@@ -3,27 +3,27 @@ import { Fields, Scene, slotsOf } from './scene';
 import { podLabelsOf } from '../../admission/derived-objects';
 import * as f from '../../cluster/fields';
 import { groupedBy } from '../../manifest/grouped';
-import { type JsonObject, type LabelSelector, type ManifestObject, type Service, asJson } from '../../manifest/objects';
+import { type JsonObject, type LabelSelector, type ManifestObject, type Service } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 import { serviceSelector, serviceSelects } from '../../manifest/selector';
 import { selectorIndex } from '../../manifest/selector-index';
 import type { Subject } from '../../subject';
 import { isHeadless } from '../../subject/surroundings';
 
-type Given = ManifestObject<Service>;
+type ServiceObject = ManifestObject<Service>;
 
 /**
  * The address of a Service with a virtual one: from the manifest, otherwise an invented one, different for each
  * Service.
  */
-const clusterAddress = (services: readonly Given[], service: Given): string =>
+const clusterAddress = (services: readonly ServiceObject[], service: ServiceObject): string =>
   service.object.spec.clusterIP ?? `10.96.0.${services.indexOf(service) + 11}`;
 
 /** The labels of the pods by ordinal and template, which do not change during a run. */
 const knownLabels = perObject((_: Scene) => new Map<string, JsonObject>());
 
 /** Whether the Service selects the pod, by its template's labels and those from the controller. */
-function selectsPod(scene: Scene, state: Fields, { object }: Given, slot: number): boolean {
+function selectsPod(scene: Scene, state: Fields, { object }: ServiceObject, slot: number): boolean {
   const {
     subject: { manifest, start, profile },
     names,
@@ -32,27 +32,30 @@ function selectsPod(scene: Scene, state: Fields, { object }: Given, slot: number
   const key = `${slot} ${template}`;
   const known = knownLabels(scene);
   const labels =
-    known.get(key) ??
-    podLabelsOf(asJson(manifest.object), start + slot, names.revision(template), profile.labelsPodIndex);
+    known.get(key) ?? podLabelsOf(manifest.object, start + slot, names.revision(template), profile.labelsPodIndex);
   known.set(key, labels);
   return serviceSelects(object.spec.selector, labels as { readonly [key: string]: string });
 }
 
 /** The labels that the controller sets, which differ between pods. */
-const GIVEN_LABELS = ['controller-revision-hash', 'statefulset.kubernetes.io/pod-name', 'apps.kubernetes.io/pod-index'];
+const CONTROLLER_LABELS = [
+  'controller-revision-hash',
+  'statefulset.kubernetes.io/pod-name',
+  'apps.kubernetes.io/pod-index',
+];
 
 /** The part of a Service's selector that applies to all pods of a set alike. Undefined without a selector. */
 const wantedOfAll = ({
   object: {
     spec: { selector },
   },
-}: Given): LabelSelector | undefined =>
+}: ServiceObject): LabelSelector | undefined =>
   serviceSelector(selector) && {
-    matchLabels: Object.fromEntries(Object.entries(selector!).filter(([key]) => !GIVEN_LABELS.includes(key))),
+    matchLabels: Object.fromEntries(Object.entries(selector!).filter(([key]) => !CONTROLLER_LABELS.includes(key))),
   };
 
 /** Built once for the Services of a namespace: a repository may have thousands that do not concern a set. */
-const indexOf = perObject((services: readonly Given[]) => ({
+const indexOf = perObject((services: readonly ServiceObject[]) => ({
   places: new Map(services.map((service, place) => [service, place])),
   byName: groupedBy(services, ({ name }) => name),
   selecting: selectorIndex(services, wantedOfAll),
@@ -68,7 +71,7 @@ const servicesOf = perObject(
     manifest: {
       object: { spec },
     },
-  }: Subject): readonly Given[] => {
+  }: Subject): readonly ServiceObject[] => {
     const { places, byName, selecting } = indexOf(services);
     const concerning = new Set([
       ...(byName.get(spec.serviceName ?? '') ?? []),
@@ -82,7 +85,7 @@ const servicesOf = perObject(
  * A running pod has an endpoint; its address is published while it is ready and not terminating, or always
  * (endpointslice, utils.go:podToEndpoint).
  */
-function isAnswered(state: Fields, { object }: Given, slot: number): boolean {
+function isAnswered(state: Fields, { object }: ServiceObject, slot: number): boolean {
   if (state(f.phase(slot)) !== f.RUNNING) return false;
   return object.spec.publishNotReadyAddresses === true || (state(f.ready(slot)) === 1 && state(f.deleting(slot)) === 0);
 }
@@ -106,7 +109,7 @@ export function dnsIn(scene: Scene, state: Fields, addressOf: (slot: number) => 
   const isNamed = concerned.some(({ name }) => name === serviceName);
   const present = slotsOf(scene).filter((slot) => state(f.phase(slot)) !== f.ABSENT);
 
-  const answersOf = (service: Given): DnsAnswer[] => {
+  const answersOf = (service: ServiceObject): DnsAnswer[] => {
     const selected = slotsOf(scene).filter((slot) => selectsPod(scene, state, service, slot));
     const governs = service.name === serviceName;
     // An ExternalName is an alias, not an address.

@@ -1,5 +1,5 @@
 import { revisionName } from '../../admission/revision-name';
-import { type ManifestObject, type StatefulSet, asJson } from '../../manifest/objects';
+import { type ManifestObject, type StatefulSet } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 import { Subject, podName } from '../../subject';
 
@@ -50,7 +50,7 @@ function revisionWith(set: StatefulSet, version: string, image: string): string 
     index === 0 ? { ...container, image } : container,
   );
   const changed = { ...set, spec: { ...set.spec, template: { ...template, spec: { ...template.spec, containers } } } };
-  return revisionName(version, asJson(changed));
+  return revisionName(version, changed);
 }
 
 export function namesOf(subject: Subject, images: readonly string[]): Names {

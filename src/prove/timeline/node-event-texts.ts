@@ -1,7 +1,9 @@
 import type { EventLine } from '.';
 import type { Scene } from './scene';
+import { typed } from '../../manifest/api/typed';
+import { LabelSelector } from '../../manifest/api/types';
+import { sortedEntries } from '../../manifest/metadata';
 import type { HorizontalPodAutoscaler, JsonObject, ManifestObject } from '../../manifest/objects';
-import { list, object, objectIf, pairs, text, texts } from '../../manifest/values';
 
 const ofPod = (pod: string, type: EventLine['type'], reason: string, message: string): EventLine => ({
   type,
@@ -89,32 +91,28 @@ const USE_OF_CPU = 'cpu resource utilization (percentage of request)';
  * The first metric in the autoscaler's wording (computeReplicasForMetric and its callees); by default the CPU usage.
  */
 function metricOf(autoscaler: JsonObject): string {
-  const [metric] = list(object(autoscaler, 'spec'), 'metrics');
+  const metric = typed(autoscaler, 'HorizontalPodAutoscaler').spec?.metrics?.[0];
   if (metric === undefined) return USE_OF_CPU;
-  const type = text(metric, 'type');
-  const source = object(metric, `${type[0]?.toLowerCase()}${type.slice(1)}`);
+  const { type, resource, containerResource, pods, object, external } = metric;
   if (type === 'Resource' || type === 'ContainerResource') {
-    const name = text(source, 'name');
-    return text(object(source, 'target'), 'type') === 'Utilization'
-      ? `${name} ${type === 'Resource' ? '' : 'container '}resource utilization (percentage of request)`
-      : `${name} resource`;
+    const { name = '', target } = resource ?? containerResource ?? {};
+    if (target?.type !== 'Utilization') return `${name} resource`;
+    return `${name} ${type === 'Resource' ? '' : 'container '}resource utilization (percentage of request)`;
   }
-  const metricOfSource = object(source, 'metric');
-  const name = text(metricOfSource, 'name');
+  const { name = '', selector } = (pods ?? object ?? external)?.metric ?? {};
   if (type === 'Pods') return `pods metric ${name}`;
+  if (object?.target.type === 'Value') return `${object.describedObject.kind} metric ${name}`;
   // An average of an object's metric is called external, too (computeStatusForObjectMetric).
-  return type === 'Object' && text(object(source, 'target'), 'type') === 'Value'
-    ? `${text(object(source, 'describedObject'), 'kind')} metric ${name}`
-    : `external metric ${name}(${selectorText(objectIf(metricOfSource, 'selector'))})`;
+  return `external metric ${name}(${selectorText(selector)})`;
 }
 
 /** A label selector as Go prints a pointer to it (apimachinery, meta/v1/generated.pb.go:String). */
-function selectorText(selector: JsonObject | undefined): string {
+function selectorText(selector: LabelSelector | undefined): string {
   if (selector === undefined) return 'nil';
-  const labels = pairs(selector, 'matchLabels').map(([key, value]) => `${key}: ${value},`);
-  const requirements = list(selector, 'matchExpressions').map(
-    (each) =>
-      `LabelSelectorRequirement{Key:${text(each, 'key')},Operator:${text(each, 'operator')},Values:[${texts(each, 'values').join(' ')}],},`,
+  const labels = sortedEntries(selector.matchLabels).map(([key, value]) => `${key}: ${value},`);
+  const requirements = (selector.matchExpressions ?? []).map(
+    (requirement) =>
+      `LabelSelectorRequirement{Key:${requirement.key},Operator:${requirement.operator},Values:[${(requirement.values ?? []).join(' ')}],},`,
   );
   return `&LabelSelector{MatchLabels:map[string]string{${labels.join('')}},MatchExpressions:[]LabelSelectorRequirement{${requirements.join('')}},}`;
 }

@@ -3,7 +3,6 @@ import { Fields, Scene, isBroken, nodesOf, slotsOf } from './scene';
 import * as f from '../../cluster/fields';
 import { defaultClass } from '../../environment';
 import { classNameOf } from '../../manifest/claims';
-import { asJson } from '../../manifest/objects';
 
 /** Properties of a pod that are not part of the state, because no step depends on them. */
 export interface PodHistory {
@@ -84,7 +83,7 @@ export function leftoversIn(scene: Scene, state: Fields): Leftover[] {
 /** The admission plugin DefaultStorageClass writes the default class into a claim without one. */
 function storageClassOf({ manifest, cluster }: Scene['subject'], template: number): string {
   const claim = manifest.object.spec.volumeClaimTemplates![template];
-  return classNameOf(asJson(claim)) ?? defaultClass(cluster)?.name ?? (cluster.assumesStorage ? 'default' : '');
+  return classNameOf(claim) ?? defaultClass(cluster)?.name ?? (cluster.assumesStorage ? 'default' : '');
 }
 
 /** The claims of one ordinal: one for each claim template, all in the same state. */

@@ -2,11 +2,11 @@ import type { Screen } from './view';
 import { kubectl } from '../../advice/kubectl';
 import type { Snapshot, Timeline, TimelineStep } from '../../prove/timeline';
 
-type Place = Pick<Timeline, 'set' | 'namespace'>;
+type SetName = Pick<Timeline, 'set' | 'namespace'>;
 
 /** The output of kubectl at a moment, without ages, because the model has no clock. */
 export function screensOf(
-  place: Place,
+  place: SetName,
   snapshot: Snapshot,
   rollout: string | undefined,
   step?: TimelineStep,

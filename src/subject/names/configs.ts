@@ -3,41 +3,15 @@ import { bytesOf } from '../../admission/config';
 import { typed } from '../../manifest/api/typed';
 import type { Secret } from '../../manifest/api/types';
 import { nearby } from '../../manifest/nearby';
-import type { JsonObject, Manifests, WrittenObject } from '../../manifest/objects';
+import type { Manifests, WrittenObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
-import { object, text } from '../../manifest/values';
 
 export type ConfigKind = 'ConfigMap' | 'Secret';
-
-/** A field that refers to a ConfigMap or Secret, and the field in it with the name. */
-type Reference = readonly [field: string, kind: ConfigKind, nameField: string];
-
-/** In `valueFrom` of a variable. */
-export const IN_VARIABLES: readonly Reference[] = [
-  ['secretKeyRef', 'Secret', 'name'],
-  ['configMapKeyRef', 'ConfigMap', 'name'],
-];
-/** In `envFrom` of a container. */
-export const IN_ENVIRONMENTS: readonly Reference[] = [
-  ['secretRef', 'Secret', 'name'],
-  ['configMapRef', 'ConfigMap', 'name'],
-];
-export const IN_VOLUMES: readonly Reference[] = [
-  ['secret', 'Secret', 'secretName'],
-  ['configMap', 'ConfigMap', 'name'],
-];
 
 export interface ConfigName {
   readonly kind: ConfigKind;
   readonly name: string;
 }
-
-/** The objects that a source refers to, without optional ones. */
-export const configsIn = (source: JsonObject, references: readonly Reference[]): ConfigName[] =>
-  references.flatMap(([field, kind, nameField]) => {
-    const name = text(object(source, field), nameField);
-    return name === '' || object(source, field).optional === true ? [] : { kind, name };
-  });
 
 const byName = perObject(
   ({ others }: Manifests) =>
