@@ -47,7 +47,8 @@ function printError(error: unknown, terminal: Terminal): number {
   }
   const message = visible(error instanceof Error ? error.message : String(error));
   terminal.error(
-    `cdk8s-stateful failed, and that is its own fault, not the manifest's: ${message}\nPlease report it, with the manifest if you can: ${ISSUES}\n`,
+    `cdk8s-stateful failed, and that is its own fault, not the manifest's: ${message}\nPlease report it,` +
+      ` with the manifest if you can: ${ISSUES}\n`,
   );
   if (terminal.debug && error instanceof Error) terminal.error(`${error.stack}\n`);
   return EXIT.internal;

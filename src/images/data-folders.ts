@@ -22,8 +22,10 @@ export const isIn = (path: string, folder: string): boolean => comparable(path).
 
 export const isSamePath = (a: string, b: string): boolean => comparable(a) === comparable(b);
 
-const resolved = (path: string, workingDir: string | undefined): string =>
-  path.startsWith('/') ? path : path === '' || workingDir === undefined ? '' : normalized(`${workingDir}/${path}`);
+const resolved = (path: string, workingDir: string | undefined): string => {
+  if (path.startsWith('/')) return path;
+  return path === '' || workingDir === undefined ? '' : normalized(`${workingDir}/${path}`);
+};
 
 /** The facts about a container's image in its version. Undefined for a digest alone, which can be any version. */
 export const imageFactsOf = perObject((container: Container): ImageFacts | undefined => {

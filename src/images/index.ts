@@ -18,6 +18,6 @@ export const engineOf = perObject((container: Container): Engine | undefined => 
   return (
     ENGINES.find(({ recognizedBy }) => recognizedBy?.test(containerText(container))) ??
     ENGINES.find(({ imageNames }) => isImageOf(image, imageNames)) ??
-    ENGINES.find(({ images = [] }) => images.some((each) => each.repository.test(repository)))
+    ENGINES.find(({ images = [] }) => images.some((facts) => facts.repository.test(repository)))
   );
 });

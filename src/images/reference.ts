@@ -51,7 +51,9 @@ export function correctedReference(image: string): string | undefined {
     tags: [tag],
     digest,
   } = parse(image.replace(/^\w+:\/\//, '').replace(/[^\w./:@[\]-]/g, ''));
-  const corrected = `${host === '' ? '' : `${host}/`}${path.toLowerCase()}${tag ? `:${tag}` : ''}${digest === undefined ? '' : `@${digest}`}`;
+  const corrected =
+    `${host === '' ? '' : `${host}/`}${path.toLowerCase()}${tag ? `:${tag}` : ''}` +
+    `${digest === undefined ? '' : `@${digest}`}`;
   return isValidReference(corrected) ? corrected : undefined;
 }
 

@@ -17,7 +17,9 @@ const WITHDRAWALS: readonly Withdrawal[] = [
     matches: /^docker\.io\/bitnami\/(?!sealed-secrets|minideb|charts-syncer)(?=(?:minio|kafka):|[^:]+:(?!latest$).)/,
     why: 'Bitnami removed its versioned tags and most of its images from docker.io/bitnami',
     movedTo: 'docker.io/bitnamilegacy/',
-    then: 'it gets no updates there, so move to a maintained image later: for a database, use `npx cdk8s-stateful adopt`',
+    then:
+      'it gets no updates there, so move to a maintained image later: for a database,' +
+      ' use `npx cdk8s-stateful adopt`',
     source: 'bitnami/containers#89991',
   },
   {

@@ -32,7 +32,8 @@ interface Step {
 function stepOf(from: string, to: string): Step | undefined {
   const engine = engineOf({ name: '', image: to });
   const rule = engine?.upgrades;
-  const [before, after] = [from, to].map(versionOf);
+  const before = versionOf(from);
+  const after = versionOf(to);
   if (rule === undefined || engineOf({ name: '', image: from }) !== engine || !before || !after) return undefined;
   const parts = valueSince(rule.formatParts, after);
   const difference = compared(after.slice(0, parts), before.slice(0, parts));
@@ -57,7 +58,8 @@ const RESTORE = 'keep the version, or restore a backup that the older version ma
 
 /** Settings that the new release lacks, and the old one has. */
 export function removedSettings(from: string, to: string): RemovedSetting[] {
-  const [before, after] = [from, to].map(versionOf);
+  const before = versionOf(from);
+  const after = versionOf(to);
   if (before === undefined || after === undefined) return [];
   return (engineOf({ name: '', image: to })?.removedSettings ?? []).filter(
     ({ since, image }) =>

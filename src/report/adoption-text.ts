@@ -34,7 +34,7 @@ export function adoptionText(adoption: Adoption, options: AdoptionOptions): stri
     ),
     ...section(
       'DO NOT TAKE THE STEPS',
-      judgement.failures.flatMap((each) => paragraph(each)),
+      judgement.failures.flatMap((failure) => paragraph(failure)),
     ),
     ...section(
       'NOT TRIED',
@@ -60,7 +60,8 @@ export function adoptionText(adoption: Adoption, options: AdoptionOptions): stri
             ...paragraph(
               `Type the steps in the folder (cd ${shellWord(folder)}). Go on only if a step says that it is done. ` +
                 'A step that was interrupted can be typed ' +
-                `again.${program.length > 0 ? ` If you change ${PROGRAM}, run it to write ${adoption.manifest} anew.` : ''}`,
+                'again.' +
+                `${program.length > 0 ? ` If you change ${PROGRAM}, run it to write ${adoption.manifest} anew.` : ''}`,
             ),
             ...steps(way, '', palette),
           ],
@@ -107,7 +108,8 @@ function entries(all: readonly Entry[]): string[] {
 }
 
 function account({ account: all }: Adoption, { verbose }: AdoptionOptions): string[] {
-  const [taken, replaced] = ['taken', 'replaced'].map((wanted) => all.filter(({ fate }) => fate === wanted));
+  const taken = all.filter(({ fate }) => fate === 'taken');
+  const replaced = all.filter(({ fate }) => fate === 'replaced');
   if (verbose) return entries([...taken, ...replaced]);
   return paragraph(
     `${counted(taken.length, 'setting')} as ${taken.length === 1 ? 'it is' : 'they are'}, ` +
@@ -127,7 +129,7 @@ function steps(all: readonly AdoptionStep[], prefix: string, palette: Palette): 
       ...(writes === undefined
         ? []
         : [indent + palette.doubtful(writes === 'stop' ? 'WRITES STOP HERE' : 'WRITES RESUME HERE')]),
-      ...commands.map((each) => `${indent}  ${visible(each)} &&`),
+      ...commands.map((command) => `${indent}  ${visible(command)} &&`),
       ...(commands.length === 0 ? [] : [`${indent}  echo Step ${prefix}${index + 1} is done.`]),
     ];
   });
@@ -137,13 +139,14 @@ function leftovers({ leftovers: all }: Adoption, hasFile: boolean): string[] {
   const lines = (isNeeded: boolean): string[] =>
     [
       ...groupedBy(
-        all.filter((each) => each.isNeeded === isNeeded),
+        all.filter((leftover) => leftover.isNeeded === isNeeded),
         ({ words }) => words,
       ).values(),
     ].flatMap((group) =>
       paragraph(`${group.map(({ object }) => object).join(', ')}: ${group[0].words}`, '    ', '      '),
     );
-  const [needed, unneeded] = [lines(true), lines(false)];
+  const needed = lines(true);
+  const unneeded = lines(false);
   return [
     ...(needed.length === 0
       ? []

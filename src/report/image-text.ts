@@ -21,7 +21,8 @@ const INDENT = 14;
 /** Undefined if nothing is known about the image. */
 export function imageText(image: string): string | undefined {
   const container = { name: '', image };
-  const [engine, facts] = [engineOf(container), imageFactsOf(container)];
+  const engine = engineOf(container);
+  const facts = imageFactsOf(container);
   const rows = [
     ...rowOf(withdrawalOf(image), ({ why, instead, source }) => ['registry', `${why}; it is now ${instead}`, source]),
     ...rowOf(amd64OnlyOf(container), ({ before, source }) => [
@@ -78,8 +79,12 @@ function imageRows(image: string, facts: ImageFacts): Row[] {
       source,
     ]),
     ...rowOf(facts.movingTag?.matches.test(image) ? facts.movingTag : undefined, (tag) => ['tag', tag.why, tag.source]),
-    ...writes.map((each): Row => ['writes', `${each.what} to ${each.path}`, each.source]),
-    ...requires.map((each): Row => ['requires', `${each.oneOf.join(' or ')}, on an empty volume`, each.source]),
+    ...writes.map((write): Row => ['writes', `${write.what} to ${write.path}`, write.source]),
+    ...requires.map((require): Row => [
+      'requires',
+      `${require.oneOf.join(' or ')}, on an empty volume`,
+      require.source,
+    ]),
   ];
 }
 
@@ -182,7 +187,7 @@ const dataRows = (engine: Engine, image: string): Row[] => [
   ]),
   ...(engine.upgrades === undefined ? [] : upgradeRows(engine.upgrades, releaseOf(image))),
   ...(engine.removedSettings ?? [])
-    .filter((each) => each.image?.test(image) ?? true)
+    .filter((setting) => setting.image?.test(image) ?? true)
     .map(({ since, why, instead, source }): Row => ['upgrade', `to ${since}: ${why}; ${instead}`, source]),
 ];
 

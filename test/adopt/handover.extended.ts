@@ -15,7 +15,8 @@ describe('owner.sh, with programs that answer as a cluster would', () => {
     writeFileSync(join(folder(), 'bin/helm'), '#!/bin/sh\n[ -n "$DEPLOYED" ] && echo "$DEPLOYED"', { mode: 0o755 });
     writeFileSync(
       join(folder(), 'bin/kubectl'),
-      '#!/bin/sh\ncase $* in *--local*) cat ;; *tracking-id*) echo "$OTHER" ;; *delete\\ *) exit 9 ;; esac',
+      '#!/bin/sh\ncase $* in *--local*) cat ;; *tracking-id*) echo "$OTHER" ;; *delete\\ *) exit 9 ;; ' +
+        '*deletionTimestamp*secret/*) [ -z "$MISSING" ] || { echo NotFound >&2; exit 1; }; printf %s "$ENDING" ;; esac',
       { mode: 0o755 },
     );
   });
@@ -28,6 +29,9 @@ describe('owner.sh, with programs that answer as a cluster would', () => {
     ['check', { DEPLOYED: 'Secret/shop-postgresql' }, 'These sets are not among the objects'],
     ['check', { DEPLOYED: SET, OTHER: 'shop:apps/StatefulSet' }, 'the input does not show that'],
     ['forget', { DEPLOYED: `${SET}\nDeployment/shop-web` }, 'The input lacks these objects'],
+    ['kept', { MISSING: 'yes' }, 'NotFound'],
+    ['kept', { ENDING: '2026-03-02T09:00:00Z' }, 'is being deleted'],
+    ['check', { DEPLOYED: SET, MISSING: 'yes' }, 'NotFound'],
     ['released', { DEPLOYED: SET }, 'still among the objects'],
   ])('%s fails for %j', (action, answers, message) => {
     const env = { PATH: `${join(folder(), 'bin')}:${process.env.PATH}`, ...answers };

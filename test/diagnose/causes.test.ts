@@ -1,6 +1,7 @@
 /** Goal: causes and precautions that the bench cannot produce, shown by changing the objects of a recorded situation. */
-import { diagnosisOf } from './live';
+import { cluster, diagnosisOf, pod as livePod } from './live';
 import { recordingOf } from './recordings';
+import { withMetadata } from '../../src/manifest/metadata';
 import { diagnosisText } from '../../src/report/diagnose/text';
 
 /** Gets the first object of a kind, or the one with a name. It may add objects to `all`. */
@@ -187,4 +188,9 @@ test('a failed Job counts until a later run of its CronJob exists', () => {
   });
   expect(diagnosisOf([job('backup-28912340', 'Failed')]).exitCode).toBe(1);
   expect(diagnosisOf([job('backup-28912340', 'Failed'), job('backup-28912400', 'Complete')]).exitCode).toBe(0);
+});
+
+test('a pod with deletionTimestamp: null is not Terminating', () => {
+  const pods = [livePod(0), withMetadata(livePod(1), { deletionTimestamp: null })];
+  expect(diagnosisOf(cluster(pods, { claims: [], nodes: [] })).sets).toMatchObject([{ state: 'SETTLED' }]);
 });

@@ -23,14 +23,9 @@ function lastApplier({ release: { owner, sets }, isAlone }: Handover): Applier {
 
 /** @param replacing the new objects that have the name of an old one, and so may count as the owner's */
 export function judgeEnd(handover: Handover, replacing: readonly JsonObject[], cluster: ClusterOptions): PlanJudgement {
-  const {
-    release,
-    release: { owner, namespace },
-    parts: { others, rest },
-    marks,
-    marked,
-    isAlone,
-  } = handover;
+  const { release, marks, marked, isAlone } = handover;
+  const { owner, namespace } = release;
+  const { others, rest } = handover.parts;
   if (owner === undefined) return { holds: [], failures: lostServices(handover, replacing) };
   const applier = lastApplier(handover);
   const removal = isAlone ? removalOf(applier, undefined, (each) => each) : undefined;

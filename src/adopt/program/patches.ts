@@ -114,7 +114,7 @@ function children({ path, before, after, original }: SpecPair): SpecPair[] | und
 const listItemName = (item: Json): Json | undefined =>
   isObject(item) ? (item.name ?? metadataOf(item).name) : undefined;
 
-/** For each wanted item, its index in `actual`, or -1 if it can be appended. Undefined if the list has to be replaced. */
+/** For each wanted item, its index in `actual`, or -1 if it can be appended. Undefined to replace the list. */
 function pairItems(actual: readonly Json[], wanted: readonly Json[], inAnyOrder: boolean): number[] | undefined {
   const indexes = wanted.map((item, index) => {
     if (inAnyOrder) return actual.findIndex((other) => listItemName(other) === listItemName(item));

@@ -85,8 +85,10 @@ function printValue(value: Value, indent: string, usedColumns: number, used: Set
 }
 
 /** In a literal, a plain `__proto__` would set the prototype. */
-const propertyName = (key: string): string =>
-  key === '__proto__' ? `[${string(key)}]` : /^[A-Za-z_]\w*$/.test(key) ? key : string(key);
+const propertyName = (key: string): string => {
+  if (key === '__proto__') return `[${string(key)}]`;
+  return /^[A-Za-z_]\w*$/.test(key) ? key : string(key);
+};
 
 function enclosed(open: string, items: readonly string[], close: string, indent: string, usedColumns: number): string {
   const line = `${open}${items.join(', ')}${close}`;

@@ -81,12 +81,8 @@ function isTransient(object: WrittenObject, { all }: Release): boolean {
 
 /** @returns whether an object of the release is a part of the database, by its labels and its selector */
 function databaseTest(release: Release, siblings: readonly WrittenObject[]): (object: WrittenObject) => boolean {
-  const {
-    sets,
-    sets: [set],
-    owner,
-    bitnami,
-  } = release;
+  const { sets, owner, bitnami } = release;
+  const [set] = sets;
   const isOfChart = (object: WrittenObject): boolean => chartOf(object) === chartOf(set);
   // Bitnami's charts have Deployments of their own, such as exporters.
   const application = siblings.filter(

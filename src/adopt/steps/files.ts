@@ -64,10 +64,10 @@ export const newSets = ({ names }: Translation, newObjects: readonly JsonObject[
   names.map((name) => newObjects.find((object) => object.kind === 'StatefulSet' && objectName(object) === name)!);
 
 /** A StatefulWorkload has the labels and ports of the old pods, so it needs no such trial. */
-const networkObjects = (translation: Translation, newObjects: readonly JsonObject[]): JsonObject[] =>
-  translation.construct === 'StatefulDatabase'
-    ? networkTrial(translation.moved[0].server, newSets(translation, newObjects)[0], newObjects)
-    : [];
+const networkObjects = (translation: Translation, newObjects: readonly JsonObject[]): JsonObject[] => {
+  if (translation.construct !== 'StatefulDatabase') return [];
+  return networkTrial(translation.moved[0].server, newSets(translation, newObjects)[0], newObjects);
+};
 
 /** The facts that the pods of trial.yaml show, beside that the new image runs. Each completes "Try". */
 export function describeTrials(translation: Translation, newObjects: readonly JsonObject[]): string[] {

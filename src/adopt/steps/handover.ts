@@ -52,12 +52,8 @@ export function planHandover(
   unused: readonly string[],
   files: readonly string[],
 ): Handover {
-  const {
-    owner,
-    all,
-    namespace,
-    sets: [set],
-  } = release;
+  const { owner, all, namespace } = release;
+  const [set] = release.sets;
   const isOfAnother = (reference: Reference): boolean =>
     all.some(
       (object) =>
@@ -167,7 +163,9 @@ function markSteps({ release: { owner, sets }, marks, marked, moved }: Handover)
   );
   return [
     {
-      words: `Mark the objects that have to stay, so that ${owner ? ownerTitle(owner) : 'Argo CD'} does not delete them.`,
+      words:
+        'Mark the objects that have to stay,' +
+        ` so that ${owner ? ownerTitle(owner) : 'Argo CD'} does not delete them.`,
       commands: [...changeCommands('annotate --overwrite', marked, annotations), ...untracking],
     },
   ];
@@ -215,10 +213,8 @@ function removeOwnerSteps(handover: Handover, owner: Owner): Step[] {
 }
 
 function shrinkOwnerSteps(handover: Handover, owner: Owner): Step[] {
-  const {
-    release,
-    parts: { rest },
-  } = handover;
+  const { release } = handover;
+  const { rest } = handover.parts;
   const title = ownerTitle(owner);
   const more = [...rest].sort((a, b) => Number(b.apiVersion === 'apps/v1') - Number(a.apiVersion === 'apps/v1'))[0];
   const stays = more ? `${title.replace('the', 'The')} also has ${titleOf(more)}, so it stays. ` : '';
@@ -251,11 +247,8 @@ function shrinkOwnerSteps(handover: Handover, owner: Owner): Step[] {
 
 /** The steps after the new servers run. */
 export function handoverSteps(handover: Handover): Step[] {
-  const {
-    release: { owner },
-    isAlone,
-    files,
-  } = handover;
+  const { isAlone, files } = handover;
+  const { owner } = handover.release;
   const fileNames = inProse(files);
   if (owner === undefined) {
     const change =
@@ -293,13 +286,8 @@ function forgetLastApplySteps({ parts }: Handover): Step[] {
 
 /** The steps after the old servers run again. @param hasOtherImages whether the rollback names other images */
 export function returnSteps(handover: Handover, hasOtherImages: boolean): Step[] {
-  const {
-    release,
-    release: { owner, objects },
-    marks,
-    moved,
-    isAlone,
-  } = handover;
+  const { release, marks, moved, isAlone } = handover;
+  const { owner, objects } = release;
   // Secrets and claims keep the marks: they may have had them before.
   const unmarked = objects.filter(
     (object) =>
@@ -325,7 +313,8 @@ export function returnSteps(handover: Handover, hasOtherImages: boolean): Step[]
   const remediation =
     owner.release === undefined
       ? ''
-      : ' Leave out install.remediation: after a failed install it would uninstall the objects that Helm has taken back.';
+      : ' Leave out install.remediation:' +
+        ' after a failed install it would uninstall the objects that Helm has taken back.';
   const reverting = `Revert your commits to ${ownerTitle(owner)}${images}, all in one commit.${remediation}`;
   return [
     ...(owner.tool === 'Argo CD' ? forgetLastApplySteps(handover) : []),

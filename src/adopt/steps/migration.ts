@@ -52,12 +52,8 @@ export interface Migration {
 }
 
 export function migrationSteps(migration: Migration): Step[] {
-  const {
-    steps: { forth },
-    handover,
-    tried,
-    hasTrial,
-  } = migration;
+  const { handover, tried, hasTrial } = migration;
+  const { forth } = migration.steps;
   const words = `While the old servers run, try ${inProse(['that the new image runs', ...tried])}.`;
   const steps = [checkInputStep(migration), ownerCheck(handover), ...(forth.checks ?? [])];
   if (hasTrial) steps.push({ words, commands: [`sh ${FILES.run} ${FILES.trial}`] });
@@ -157,13 +153,14 @@ function prepareStep(migration: Migration): Step {
 function waitCommand(migration: Migration, set: JsonObject): string {
   const spec = setSpec(set);
   // `rollout status` refuses this strategy.
-  return spec.updateStrategy?.type === 'OnDelete'
-    ? kubectlIn(
-        migration,
-        `wait statefulset ${shellWord(objectName(set))}` +
-          ` '--for=jsonpath={.status.availableReplicas}=${podNames(set).length}' --timeout=1h`,
-      )
-    : kubectlIn(migration, `rollout status ${titleOf(set)}`);
+  if (spec.updateStrategy?.type === 'OnDelete') {
+    return kubectlIn(
+      migration,
+      `wait statefulset ${shellWord(objectName(set))}` +
+        ` '--for=jsonpath={.status.availableReplicas}=${podNames(set).length}' --timeout=1h`,
+    );
+  }
+  return kubectlIn(migration, `rollout status ${titleOf(set)}`);
 }
 
 function rollingSteps(migration: Migration, file: string, sets: readonly JsonObject[]): Step[] {

@@ -43,11 +43,8 @@ export function imagesPod(server: ChartWorkload, sets: readonly JsonObject[]): J
 
 /** Shows that the new image runs, and that the pods of the move are admitted and can work on the first claim. */
 export function trialPod(server: ChartWorkload, storage: Storage, image: string, steps: EngineSteps): JsonObject {
-  const {
-    forth: { move },
-    back,
-    trial = ['sh', '-c', 'echo The image runs.'],
-  } = steps;
+  const { back, trial = ['sh', '-c', 'echo The image runs.'] } = steps;
+  const { move } = steps.forth;
   const name = `${server.name}-trial`;
   const { limits } = server.container.resources ?? {};
   const resources = { requests: REQUESTS, limits };

@@ -1,5 +1,6 @@
 /** A container and its volumes as properties of cdk8s-plus. What has no property is left to patches.ts. */
 import { enumMember, nonEmpty, resources, seccompProfile, seconds, size } from './properties';
+import { anyOf } from '../../base/patterns';
 import {
   ConfigMapVolumeSource,
   Container,
@@ -16,7 +17,6 @@ import {
 } from '../../manifest/api/types';
 import type { Json } from '../../manifest/objects';
 import { allContainers } from '../../manifest/workloads';
-import { anyOf } from '../engines/shared/patterns';
 import { call, CHART, type Code, octal, type Props, unlessEmpty, type Value } from '../program/code';
 import { portNumber } from '../program/patches';
 
@@ -111,9 +111,8 @@ const CAPABILITIES = anyOf(
 function securityContext(context: SecurityContext): Props | undefined {
   const capabilities = (field: 'add' | 'drop'): Value => {
     const names = context.capabilities?.[field] ?? [];
-    return names.every((name) => CAPABILITIES.test(name))
-      ? nonEmpty(names.map((name) => enumMember('kplus.Capability', name)))
-      : undefined;
+    if (!names.every((name) => CAPABILITIES.test(name))) return undefined;
+    return nonEmpty(names.map((name) => enumMember('kplus.Capability', name)));
   };
   return unlessEmpty({
     user: context.runAsUser,

@@ -69,7 +69,7 @@ function objectsOf({ manifests, diagnostics, units = [] }: ProveInput): WrittenO
     const { where, message, advice } = mistake;
     throw new UsageError(`${where ? `${where.file}:${where.line}: ` : ''}${message}${advice ? `; ${advice}` : ''}`);
   }
-  const withSets = units.filter((each) => each.manifests.statefulSets.length > 0);
+  const withSets = units.filter((unit) => unit.manifests.statefulSets.length > 0);
   if (withSets.length > 1) {
     throw new UsageError(
       `${withSets.length} units have StatefulSets, such as ${withSets[0].unit} and ` +

@@ -31,7 +31,8 @@ function page(rule: string, core: Core): string {
   }
   if (/\s/.test(rule)) {
     throw new UsageError(
-      'no page is known for this message. Paste the line that says why, such as one of kubectl describe pod; all pages: cdk8s-stateful explain',
+      'no page is known for this message. Paste the line that says why, such as one of kubectl describe pod;' +
+        ' all pages: cdk8s-stateful explain',
     );
   }
   if (rule.includes(':') && isValidReference(rule)) {

@@ -83,7 +83,8 @@ function write(
   }
   if (beside !== undefined && extname(file) !== `.${format}`)
     throw new UsageError(
-      `other tools look for the model in a file whose name ends in .${format}: write --${format} ${basename(file, extname(file))}.${format}`,
+      `other tools look for the model in a file whose name ends in .${format}:` +
+        ` write --${format} ${basename(file, extname(file))}.${format}`,
     );
   const files = [
     { file, text },

@@ -70,7 +70,8 @@ function addProve(root: Command, { core, terminal, end }: Invocation): void {
     .option('--shard <i/n>', 'prove only the i-th of n parts; `merge` combines their reports')
     .option(
       '--fail-on <what>',
-      'which findings fail the run: avoidable (default), those that a change of the manifest would avoid; or all from a severity up: error, limit, question, warning',
+      'which findings fail the run: avoidable (default), those that a change of the manifest would avoid;' +
+        ' or all from a severity up: error, limit, question, warning',
     )
     .option('--verbose', 'list every guarantee, scenario and state count')
     .option('--runbook', 'list the incidents that no manifest prevents, with the commands for them')
@@ -79,11 +80,11 @@ function addProve(root: Command, { core, terminal, end }: Invocation): void {
       () =>
         `\n${help.UNITS}\n${names(
           'Scenarios',
-          core().scenarios.map((each) => [each.name, each.title]),
+          core().scenarios.map((scenario) => [scenario.name, scenario.title]),
         )}` +
         `\n${names(
           'Guarantees',
-          core().guarantees.map((each) => [each.id, each.title]),
+          core().guarantees.map((guarantee) => [guarantee.id, guarantee.title]),
         )}\n${help.PROVE_EXIT_CODES}`,
     )
     .action((paths: string[], flags: ProveFlags) =>
@@ -195,7 +196,7 @@ function addExport(root: Command, { core, terminal, version, end }: Invocation):
       () =>
         `\n${names(
           'Scenarios',
-          core().exploredScenarios.map((each) => [each.name, each.title]),
+          core().exploredScenarios.map((scenario) => [scenario.name, scenario.title]),
         )}`,
     )
     .action((paths: string[], flags: ExportFlags) =>

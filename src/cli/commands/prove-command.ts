@@ -190,7 +190,8 @@ function compareVersions(
   const { kubernetes, output, certificate, shard, ...rest } = flags;
   if (output !== undefined || certificate !== undefined || shard !== undefined) {
     throw new UsageError(
-      `--kubernetes ${kubernetes} compares versions in text: leave out --output, --certificate and --shard, or name one version`,
+      `--kubernetes ${kubernetes} compares versions in text: leave out --output, --certificate and --shard,` +
+        ' or name one version',
     );
   }
   const options = proveOptions(rest, core);
@@ -217,7 +218,8 @@ function printStatistics(
   if (terminal.progress === undefined || explorer === undefined) return;
   const { seconds } = explorer.statistics();
   terminal.error(
-    `${counted(shapes + hits, 'question')}, ${counted(shapes, 'shape')}, ${thousands(cached)} of them known from earlier runs, in ${seconds.toFixed(1)} s\n`,
+    `${counted(shapes + hits, 'question')}, ${counted(shapes, 'shape')},` +
+      ` ${thousands(cached)} of them known from earlier runs, in ${seconds.toFixed(1)} s\n`,
   );
 }
 

@@ -45,7 +45,8 @@ export function memoryWarning(flags: BoundFlags, machine: Machine): string | und
       ? `three quarters of the available memory (${mebibytes(memory)} MiB) leave`
       : `--max-memory ${flags.maxMemory} leaves`;
   return (
-    `${bound} no memory for states: the process itself takes ${mebibytes(used)} MiB, and explorations stop at half of the limit. Answers that are not cached are BOUNDED. ` +
+    `${bound} no memory for states: the process itself takes ${mebibytes(used)} MiB,` +
+    ' and explorations stop at half of the limit. Answers that are not cached are BOUNDED. ' +
     `Write --max-memory ${mebibytes(STEP * Math.ceil((2 * (used + ORDINARY_SCENARIO)) / STEP))} or more`
   );
 }

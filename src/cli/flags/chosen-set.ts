@@ -15,7 +15,8 @@ function chosenUnit(input: ProveInput, name: string | undefined, within: string 
   }
   if (having.length > 1) {
     throw new UsageError(
-      `${name ?? 'a set'} is applied in ${having.length} places: give one of them as the path: ${having.map(({ unit }) => unit).join(', ')}`,
+      `${name ?? 'a set'} is applied in ${having.length} places: give one of them as the path:` +
+        ` ${having.map(({ unit }) => unit).join(', ')}`,
     );
   }
   return having.length === 0 ? input : { ...others, manifests: having[0].manifests };
@@ -30,7 +31,8 @@ export function chosenSet(read: ProveInput, name: string | undefined, within?: s
   const unreadable = input.diagnostics.find((diagnostic) => diagnostic.severity === 'error');
   if (unreadable)
     throw new UsageError(
-      `${unreadable.where ? `${unreadable.where.file}:${unreadable.where.line}: ` : ''}${unreadable.message}. Run prove to see all of it`,
+      `${unreadable.where ? `${unreadable.where.file}:${unreadable.where.line}: ` : ''}${unreadable.message}.` +
+        ' Run prove to see all of it',
     );
   const sets = input.manifests.statefulSets;
   const meant = theOne(setsNamed(sets, name), 'with --set');

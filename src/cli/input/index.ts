@@ -3,6 +3,7 @@ import { isCi } from '../../cache/folder';
 import { type ClusterOptions, whereOf } from '../../environment/options';
 import { type Input, nothingToProve, sourceOf } from '../../input';
 import { appsIn, declares, hasManifests } from '../../input/cdk8s/apps';
+import { fetchedCharts } from '../../input/charts/fetched-charts';
 import { chosenAt } from '../../input/chosen-at';
 import { constructPaths, parseConstructMetadata, withConstructs } from '../../input/construct-paths';
 import { diskFrom } from '../../input/disk';
@@ -16,7 +17,6 @@ import {
   type RepositoryOptions,
 } from '../../input/repository';
 import type { Chosen } from '../../input/units/chosen';
-import { fetchedCharts } from '../../input/charts/fetched-charts';
 import { notRead, notSynthesized } from '../../input/units/left-out';
 import { withSlashes } from '../../input/units/paths';
 import type { ReadUnits } from '../../input/units/read-units';
@@ -157,11 +157,10 @@ function combined(
   unread: readonly Unread[],
   paths: readonly string[],
 ): ProveInput {
-  const named = units.flatMap(({ unit, manifests, aside, hasChartDefaults }) =>
-    unit === undefined
-      ? []
-      : [{ unit, manifests, ...(aside && { aside }), ...(hasChartDefaults && { hasChartDefaults }) }],
-  );
+  const named = units.flatMap(({ unit, manifests, aside, hasChartDefaults }) => {
+    if (unit === undefined) return [];
+    return [{ unit, manifests, ...(aside && { aside }), ...(hasChartDefaults && { hasChartDefaults }) }];
+  });
   const isOne = named.length < units.length && !paths.some(isRepository);
   if (isOne && unread.length > 0) throw new UsageError(unread[0].message);
   const all = [...leftOut, ...unread.map(notRead), ...units.flatMap(({ diagnostics }) => diagnostics)];
@@ -191,7 +190,7 @@ function withConstructsIn(file: InputFile, input: ProveInput): ProveInput {
 
 /** The objects of several units. */
 const together = (all: readonly WrittenManifests[]): WrittenManifests =>
-  mapLists(emptyLists(), (_none, list) => all.flatMap((each) => each[list]));
+  mapLists(emptyLists(), (_none, list) => all.flatMap((manifests) => manifests[list]));
 
 const allOf = ({ files, profile }: Pick<Files, 'files' | 'profile'>): readonly InputFile[] =>
   profile === undefined ? files : [...files, profile];

@@ -14,7 +14,8 @@ export function verificationText(file: string, verification: Verification): stri
   return join([
     `Certificate ${harmless(file)}`,
     ...wrap(
-      `written by ${tool}, for Kubernetes ${kubernetes}${gates}, ${faults === 0 ? 'no fault' : `at most ${counted(faults, 'fault')}`} in a run`,
+      `written by ${tool}, for Kubernetes ${kubernetes}${gates},` +
+        ` ${faults === 0 ? 'no fault' : `at most ${counted(faults, 'fault')}`} in a run`,
       '  ',
     ),
     ...sets.flatMap(({ namespace, name, fields }, set) => [
@@ -42,8 +43,10 @@ export function verificationText(file: string, verification: Verification): stri
 }
 
 const ON_TRUST =
-  'Taken from the certificate without a check: what pods need to become ready, whose names resolve, what a PodDisruptionBudget allows, ' +
-  'where pods and volumes can be, and that fewer replicas, nodes or claims stand for more, also for every replica count.';
+  'Taken from the certificate without a check: what pods need to become ready, whose names resolve,' +
+  ' what a PodDisruptionBudget allows, ' +
+  'where pods and volumes can be, and that fewer replicas, nodes or claims stand for more,' +
+  ' also for every replica count.';
 
 function comparison(otherwise: readonly string[] | undefined): string[] {
   if (otherwise === undefined)
@@ -72,7 +75,8 @@ function linesOf(claims: readonly VerifiedClaim[], replicas: number): string[] {
   }
   return [...groups.values()].flatMap((group) => {
     const [{ found, verdict, guarantee, why }] = group;
-    const lead = `  ${WORDS[found].padEnd(WORD_WIDTH)}${verdict.padEnd(VERDICT_WIDTH)}${guarantee.padEnd(GUARANTEE_WIDTH)}`;
+    const lead =
+      `  ${WORDS[found].padEnd(WORD_WIDTH)}${verdict.padEnd(VERDICT_WIDTH)}` + `${guarantee.padEnd(GUARANTEE_WIDTH)}`;
     // If something is wrong, name the scenarios one by one.
     return found === 'verified'
       ? wrap(extents(group, replicas), lead)
@@ -113,8 +117,14 @@ function conclusion(claims: readonly VerifiedClaim[], exitCode: number): string 
   if (exitCode === 3 && count('not verified') === '0')
     return `Exit 3: every statement holds (${counted(claims.length, 'statement')}), but there is none about some sets.`;
   if (exitCode === 3)
-    return `Exit 3: nothing is wrong, but not everything could be verified (not verified: ${count('not verified')} ${of}).`;
+    return (
+      'Exit 3: nothing is wrong, but not everything could be verified (not verified:' +
+      ` ${count('not verified')} ${of}).`
+    );
   if (claims.some(({ found }) => found === 'wrong'))
     return `Exit 1: the certificate does not hold (wrong: ${count('wrong')} ${of}).`;
-  return `Exit 1: the certificate is about other manifests, and shows nothing about these (verified about others: ${count('verified')} ${of}).`;
+  return (
+    'Exit 1: the certificate is about other manifests, and shows nothing about these (verified about others:' +
+    ` ${count('verified')} ${of}).`
+  );
 }

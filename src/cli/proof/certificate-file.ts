@@ -29,7 +29,8 @@ export function certificateFile(content: Uint8Array): Uint8Array {
   compressed[SYSTEM] = UNKNOWN_SYSTEM;
   if (content.length > MAX_CONTENT_BYTES || compressed.length > MAX_CERTIFICATE_BYTES) {
     throw new UsageError(
-      'the certificate is larger than verify would read: name fewer files, or ask for some scenarios only, with --scenario',
+      'the certificate is larger than verify would read: name fewer files, or ask for some scenarios only,' +
+        ' with --scenario',
     );
   }
   return Buffer.concat([Buffer.from(`${MAGIC} ${CERTIFICATE_VERSION}\nsha256 ${sha256(content)}\n`), compressed]);
@@ -42,7 +43,8 @@ export function certificateContent(path: string, file: Uint8Array): Uint8Array {
   if (first === null) throw new UsageError(`${path} is not a certificate: prove --certificate FILE writes one`);
   if (Number(first[1]) !== CERTIFICATE_VERSION) {
     throw new UsageError(
-      `${path} is a certificate of format ${first[1]}, and this release reads format ${CERTIFICATE_VERSION}: verify it with the release that wrote it`,
+      `${path} is a certificate of format ${first[1]}, and this release reads format ${CERTIFICATE_VERSION}:` +
+        ' verify it with the release that wrote it',
     );
   }
   const second = SECOND_LINE.exec(head.slice(first[0].length));

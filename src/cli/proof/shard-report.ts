@@ -59,7 +59,8 @@ export function reportIn({ path, bytes }: InputFile): Report {
   const { formatVersion } = report;
   if (!isText(formatVersion) || !FORMAT_VERSION.test(formatVersion))
     throw new UsageError(
-      `${path} has format version ${String(formatVersion)}, and this tool reads 1.x: merge with the version that proved`,
+      `${path} has format version ${String(formatVersion)}, and this tool reads 1.x:` +
+        ' merge with the version that proved',
     );
   const sets = isWhole(report) ? withoutSharing(report.sets!) : undefined;
   if (sets === undefined)

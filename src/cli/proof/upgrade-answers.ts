@@ -61,7 +61,8 @@ function differenceIn(
 }
 
 export function differenceOf(before: SetReport, after: SetReport): Difference {
-  const [was, is] = [answersOf(before), answersOf(after)];
+  const was = answersOf(before);
+  const is = answersOf(after);
   const guarantees = [...new Set([...is.keys(), ...was.keys()])];
   const isUndecided = (guarantee: string): boolean =>
     [was, is].some((answers) => answers.has(guarantee) && answers.get(guarantee) === undefined);

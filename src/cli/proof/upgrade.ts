@@ -110,7 +110,8 @@ export function upgradeText({ versions, changes, undecided }: Upgrade): string {
     undecided.length === 0
       ? []
       : wrap(
-          `not compared, as not every version decides it: ${undecided.join(', ')}; allow more states, memory or time (--max-states, --max-memory, --timeout)`,
+          `not compared, as not every version decides it: ${undecided.join(', ')}; allow more states,` +
+            ' memory or time (--max-states, --max-memory, --timeout)',
           '',
           '  ',
         );

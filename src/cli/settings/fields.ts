@@ -69,10 +69,10 @@ const notEmpty = (text: string): readonly string[] => (text.trim() === '' ? ['it
 const pathOfUnit = (path: string): readonly string[] =>
   /[=,]/.test(path) ? ['a path with = or , cannot be named'] : notEmpty(path);
 
-const address = (text: string): readonly string[] =>
-  /^(?:https?|oci):\/\/[^\sA-Z/@]+(?:\/\S*)?$/.test(text)
-    ? []
-    : ['it is not a URL such as https://charts.example.com or oci://ghcr.io/org'];
+const address = (text: string): readonly string[] => {
+  if (/^(?:https?|oci):\/\/[^\sA-Z/@]+(?:\/\S*)?$/.test(text)) return [];
+  return ['it is not a URL such as https://charts.example.com or oci://ghcr.io/org'];
+};
 
 const unit: FieldReader<UnitSetting> = record('a unit', {
   path: required(validText('the path of a unit', pathOfUnit)),
@@ -81,9 +81,8 @@ const unit: FieldReader<UnitSetting> = record('a unit', {
 
 const day: FieldReader<string> = validText('the day of until', (text) => {
   const time = /^\d{4}-\d\d-\d\d$/.test(text) ? new Date(text) : undefined;
-  return time !== undefined && !isNaN(time.getTime()) && time.toISOString().startsWith(text)
-    ? []
-    : ['it is not a day such as 2027-01-31'];
+  if (time !== undefined && !isNaN(time.getTime()) && time.toISOString().startsWith(text)) return [];
+  return ['it is not a day such as 2027-01-31'];
 });
 
 const acceptance: FieldReader<AcceptanceSetting> = record('an acceptance', {

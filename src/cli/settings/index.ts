@@ -2,11 +2,11 @@
 import { existsSync, statSync } from 'fs';
 import { posix, relative, resolve } from 'path';
 import { type AcceptanceSetting, settingsIn, type SettingsFile, type UnitSetting } from './fields';
+import { CHART_FILE } from '../../input/charts/files';
 import type { Disk } from '../../input/disk';
 import { type InputFile, readFile, SETTINGS_FILE } from '../../input/files';
 import { isInside, realPath } from '../../input/real-path';
 import { foldersUpFrom } from '../../input/repository';
-import { CHART_FILE } from '../../input/charts/files';
 import { glob } from '../../input/units/glob';
 import { joined, withSlashes } from '../../input/units/paths';
 import { UsageError } from '../../input/usage-error';
@@ -53,7 +53,7 @@ export function withSettings<F extends SettingsFlags>(flags: F, paths: readonly 
   const unit = units
     ?.filter(({ path }) => paths.some((named) => isInside(realPath(named), realPath(beside(path)))))
     .map(({ path, values }) => [beside(path), values.map(beside).join(',')].filter((part) => part !== '').join('='));
-  const accept = read.accept.map((each, index) => ({ ...each, where: read.at('accept', index) }));
+  const accept = read.accept.map((setting, index) => ({ ...setting, where: read.at('accept', index) }));
   const isOver = <A extends AcceptanceSetting>(each: A): each is A & { readonly until: string } =>
     each.until !== undefined && each.until < today();
   return {

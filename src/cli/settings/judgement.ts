@@ -24,7 +24,7 @@ export function judgementFor(settings: Settings | undefined, { command, paths, o
   if (settings === undefined) return { expired: [] };
   const isWhole = coversAll(settings, paths);
   const isAsked = ({ rule, set }: Acceptance): boolean =>
-    rule.startsWith('plan/') === (command === 'plan') && (isWhole || objects.some((each) => isNamed(each, set)));
+    rule.startsWith('plan/') === (command === 'plan') && (isWhole || objects.some((object) => isNamed(object, set)));
   return {
     accept: settings.accept.filter(isAsked),
     severities: settings.severities,

@@ -75,7 +75,10 @@ export function proveInWorker(program: string, streams: Streams): void {
 
 function outOfMemory(): string {
   const limit = Math.round(getHeapStatistics().heap_size_limit / 2 ** 20);
-  return `error: Node.js may take ${limit} MiB of memory, which is not enough for these files and their report: prove fewer files at a time, or set NODE_OPTIONS=--max-old-space-size=${2 * limit}\n`;
+  return (
+    `error: Node.js may take ${limit} MiB of memory, which is not enough for these files and their report:` +
+    ` prove fewer files at a time, or set NODE_OPTIONS=--max-old-space-size=${2 * limit}\n`
+  );
 }
 
 function helperFor(request: HelpRequest, program: string, interrupted: Int32Array): Worker {

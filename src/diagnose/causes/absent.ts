@@ -57,9 +57,8 @@ export function parseMissingReference(message: string, pod: JsonObject): Referen
   const variable = /couldn't find key (\S+) in (Secret|ConfigMap) [^/\s]+\/(\S+)/.exec(message);
   if (variable !== null) return { kind: kindOf(variable[2]), name: variable[3], key: variable[1] };
   const [, word, key] = /references non-existent (secret|config) key: (\S+)/.exec(message) ?? [];
-  return key === undefined
-    ? undefined
-    : requiredReferences(podSpec(pod)).find((reference) => reference.kind === kindOf(word) && reference.key === key);
+  if (key === undefined) return undefined;
+  return requiredReferences(podSpec(pod)).find((reference) => reference.kind === kindOf(word) && reference.key === key);
 }
 
 function hasKey(holder: JsonObject, key: string): boolean {

@@ -46,10 +46,8 @@ export const unbound: CauseRule<PodContext> = (context) =>
     .find((cause) => cause !== undefined);
 
 function whyUnbound(context: PodContext, claim: JsonObject): Cause | undefined {
-  const {
-    live,
-    workload: { namespace },
-  } = context;
+  const { live } = context;
+  const { namespace } = context.workload;
   const name = objectName(claim);
   const released = volumesFor(context, name).find((volume) => isReleasedFrom(context, volume, claim));
   if (released !== undefined) return releasedVolume(claim, released);
@@ -239,13 +237,10 @@ const PROTECTS = 'kubernetes.io/pvc-protection';
 
 /** A claim that a running pod uses is in deleted-claims.ts. */
 export const keptClaim: CauseRule<PodContext> = (context): Cause | undefined => {
-  const {
-    live,
-    workload: { namespace },
-    pod,
-  } = context;
+  const { live, pod } = context;
+  const { namespace } = context.workload;
   const claim = claimsOfPod(context).find(isTerminating);
-  const finalizers = (metadataOf(claim ?? {}).finalizers ?? []).filter((each) => each !== PROTECTS).join(', ');
+  const finalizers = (metadataOf(claim).finalizers ?? []).filter((each) => each !== PROTECTS).join(', ');
   if (claim === undefined || finalizers === '' || nodeNameOf(pod ?? {}) !== '') return undefined;
   const name = objectName(claim);
   const volume = volumeNameOf(claim);

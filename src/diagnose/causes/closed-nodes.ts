@@ -2,6 +2,7 @@
 import { manualRemedy, templateChange, templatePatch, thenDelete } from './advice';
 import type { ExistingPod, Explained, Remedy } from './cause';
 import { CLUSTER, kubectl } from '../../advice/kubectl';
+import { anyOf } from '../../base/patterns';
 import { isSelected } from '../../environment/placement/node-selection';
 import { untolerated } from '../../environment/placement/tolerations';
 import type { Taint } from '../../environment/profile';
@@ -56,11 +57,16 @@ const SCARCE: Record<string, string> = { disk: 'disk space', memory: 'memory', p
 
 const DOWN = /^node\.kubernetes\.io\/(?:not-ready|unreachable|network-unavailable|out-of-service)$/;
 /** An autoscaler or the provider is removing the node. */
-const LEAVING =
-  /^(?:ToBeDeletedByClusterAutoscaler|karpenter\.sh\/disrupt|aws-node-termination-handler\/|.*(?:impending-node-termination|cloudprovider\.kubernetes\.io\/shutdown))/;
+const LEAVING = anyOf(
+  /^(?:ToBeDeletedByClusterAutoscaler|karpenter\.sh\/disrupt|aws-node-termination-handler\/)/,
+  /impending-node-termination|cloudprovider\.kubernetes\.io\/shutdown/,
+);
 /** Taints that Kubernetes, a provider or an add-on sets. It would set them again, or needs them to protect the node. */
-const MANAGED =
-  /^CriticalAddonsOnly$|spot|preemptible|(?:^|\.)(?:kubernetes\.io|k8s\.io|azure\.com|google\.com|gke\.io|amazonaws\.com|karpenter\.sh|nvidia\.com|cilium\.io|aws\.com)\//i;
+const MANAGED = anyOf(
+  /^CriticalAddonsOnly$|spot|preemptible/i,
+  /(?:^|\.)(?:kubernetes\.io|k8s\.io|azure\.com|google\.com|gke\.io)\//,
+  /(?:^|\.)(?:amazonaws\.com|karpenter\.sh|nvidia\.com|cilium\.io|aws\.com)\//,
+);
 
 const taintText = ({ key, value }: Taint): string => (value === '' ? key : `${key}=${value}`);
 const isManaged = (taint: Taint): boolean => MANAGED.test(taintText(taint));

@@ -186,7 +186,9 @@ function outOfMemory(context: ExistingPod, container: LiveContainer): Explained 
     id: 'memory',
     which: limit === undefined ? whose : `${whose} at its limit of ${quantityText({ nanos, format })}`,
     remedy: templateChange(context.workload, {
-      words: `a higher memory limit${name === '' ? '' : ` for ${name}`}${fits ? '' : ', and a node that is large enough'}`,
+      words:
+        `a higher memory limit${name === '' ? '' : ` for ${name}`}` +
+        `${fits ? '' : ', and a node that is large enough'}`,
       ...(fits && { command: (target) => ['set', 'resources', target, '-c', name, `--limits=memory=${doubled}`] }),
       cost: 'twice the limit is a guess',
       container: name,
@@ -233,8 +235,12 @@ const otherArchitecture: Explanation = (context, container) => {
   if (!/exec format error/.test(terminationMessage(container)) && !(isOddOne && endsAtOnce)) return undefined;
   return {
     id: 'architecture',
-    which: `whose ${containerText(container)} ends at once on the ${own === undefined ? '' : `${own} `}node ${nodeNameOf(context.pod)}`,
-    why: `${isOddOne ? `the same image runs on ${working[0]}; ` : ''}"exec format error" in the log means that it is built for another architecture`,
+    which:
+      `whose ${containerText(container)} ends at once on the ${own === undefined ? '' : `${own} `}node` +
+      ` ${nodeNameOf(context.pod)}`,
+    why:
+      `${isOddOne ? `the same image runs on ${working[0]}; ` : ''}"exec format error" in the log means that it is` +
+      ' built for another architecture',
     ...architectureRemedy(context, container),
   };
 };
@@ -302,29 +308,29 @@ const wrongUser: Explanation = (context, container) => {
 /** A mount stays behind when its server or its FUSE process goes away. */
 const BROKEN_MOUNT = /creating mount source path|transport endpoint is not connected|stale (?:NFS )?file handle/i;
 
-const brokenMount: Explanation = ({ name }, container) =>
-  BROKEN_MOUNT.test(terminationMessage(container))
-    ? {
-        id: 'broken-mount',
-        which: `whose ${containerText(container)} cannot use a volume: its mount on the node is broken`,
-        why: 'the template needs no change, and a restart of the container keeps the mount',
-        look: undefined,
-        remedy: manualRemedy(
-          `see that the storage and its driver work; then delete ${name}, so that it is mounted again`,
-        ),
-        persistsIn: undefined,
-      }
-    : undefined;
+const brokenMount: Explanation = ({ name }, container) => {
+  if (!BROKEN_MOUNT.test(terminationMessage(container))) return undefined;
+  return {
+    id: 'broken-mount',
+    which: `whose ${containerText(container)} cannot use a volume: its mount on the node is broken`,
+    why: 'the template needs no change, and a restart of the container keeps the mount',
+    look: undefined,
+    remedy: manualRemedy(`see that the storage and its driver work; then delete ${name}, so that it is mounted again`),
+    persistsIn: undefined,
+  };
+};
 
-const wrongCommand: Explanation = (context, container) =>
-  container.ended?.reason === 'StartError' || container.ended?.reason === 'ContainerCannotRun'
-    ? {
-        which: `whose ${containerText(container)} cannot be started`,
-        look: undefined,
-        remedy: templateChange(context.workload, { words: 'a container without this error' }),
-        prefersUndo: true,
-      }
-    : undefined;
+const wrongCommand: Explanation = (context, container) => {
+  if (container.ended?.reason === 'StartError' || container.ended?.reason === 'ContainerCannotRun') {
+    return {
+      which: `whose ${containerText(container)} cannot be started`,
+      look: undefined,
+      remedy: templateChange(context.workload, { words: 'a container without this error' }),
+      prefersUndo: true,
+    };
+  }
+  return undefined;
+};
 
 const EXPLANATIONS: readonly Explanation[] = [
   fullVolume,
@@ -348,10 +354,12 @@ function suspicions(context: ExistingPod, container: LiveContainer): string[] {
   const takesOver = runAsUser === 0 || imageFactsOf(ofImage(container.image))?.startsAsRoot === true;
   // A description does not show the securityContext.
   const lacksGroup = typeof runAsUser === 'number' && fsGroup === undefined && !takesOver && uidOf(pod) !== '';
-  return [
-    ...(problem === undefined ? [] : [`if the data are still those of ${before}, ${problem.why}: ${problem.instead}`]),
-    ...(lacksGroup ? [`if it says "permission denied", the user ${runAsUser} needs securityContext.fsGroup`] : []),
-  ];
+  const parts: string[] = [];
+  if (problem !== undefined) {
+    parts.push(`if the data are still those of ${before}, ${problem.why}: ${problem.instead}`);
+  }
+  if (lacksGroup) parts.push(`if it says "permission denied", the user ${runAsUser} needs securityContext.fsGroup`);
+  return parts;
 }
 
 function unknownCrash(context: ExistingPod, container: LiveContainer): Explained {
@@ -388,7 +396,9 @@ export const initContainer: CauseRule = (context) => {
     id: 'init',
     stage: 'start',
     which: `whose ${containerText(container)} does not end`,
-    why: `${running > 0 ? `it has run for ${durationText(running)}; ` : ''}only its log knows whether it works or waits`,
+    why:
+      `${running > 0 ? `it has run for ${durationText(running)}; ` : ''}only its log knows` +
+      ' whether it works or waits',
     evidence: [],
     ...(!(running >= LONG_INIT) && { isUndecided: true }),
     look: logStep(context, container),

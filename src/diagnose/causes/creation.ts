@@ -37,14 +37,14 @@ const ofTemplate = ({ workload }: PodContext, words: string): Explained => ({
   prefersUndo: true,
 });
 
-const endingNamespace: Refusal = ({ workload }, error) =>
-  /because it is being terminated/.test(error)
-    ? {
-        which: `which is not created: the namespace ${workload.namespace} is being deleted`,
-        why: 'that cannot be undone, and deletes all its objects and claims; there is nothing to repair here',
-        remedy: manualRemedy('save the data that you need now, then apply everything again when the namespace is gone'),
-      }
-    : undefined;
+const endingNamespace: Refusal = ({ workload }, error) => {
+  if (!/because it is being terminated/.test(error)) return undefined;
+  return {
+    which: `which is not created: the namespace ${workload.namespace} is being deleted`,
+    why: 'that cannot be undone, and deletes all its objects and claims; there is nothing to repair here',
+    remedy: manualRemedy('save the data that you need now, then apply everything again when the namespace is gone'),
+  };
+};
 
 const webhookDown: Refusal = (context, error) => {
   const webhook = /failed calling webhook "([^"]+)"/.exec(error)?.[1];
@@ -79,10 +79,8 @@ const NAMED = [
 ] as const;
 
 const absentObject: Refusal = (context, error) => {
-  const {
-    live,
-    workload: { namespace },
-  } = context;
+  const { live } = context;
+  const { namespace } = context.workload;
   const [kind, pattern, field] = NAMED.find(([, each]) => each.test(error)) ?? [];
   if (kind === undefined) return undefined;
   const name = pattern!.exec(error)![1];
@@ -145,13 +143,15 @@ const limits: Refusal = (context, error) => {
   };
 };
 
-const longName: Refusal = ({ workload: { name, kind } }, error) =>
-  kind === 'StatefulSet' && name.length > LONGEST && /must be no more than 63 /.test(error)
-    ? {
-        which: 'which the API server refuses',
-        remedy: manualRemedy(`a set with a name of at most ${LONGEST} characters, in the place of this one`),
-      }
-    : undefined;
+const longName: Refusal = ({ workload: { name, kind } }, error) => {
+  if (kind === 'StatefulSet' && name.length > LONGEST && /must be no more than 63 /.test(error)) {
+    return {
+      which: 'which the API server refuses',
+      remedy: manualRemedy(`a set with a name of at most ${LONGEST} characters, in the place of this one`),
+    };
+  }
+  return undefined;
+};
 
 const REFUSALS: readonly Refusal[] = [
   endingNamespace,

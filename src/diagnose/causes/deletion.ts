@@ -138,7 +138,8 @@ export const stopping: CauseRule = (context): Cause | undefined => {
     ...(node !== '' && { look: readOnlyStep(kubectl(CLUSTER, ['describe', 'node', node])) }),
     remedy: manualRemedy(
       answers
-        ? `restart the kubelet or the container runtime of ${node}; a forced deletion would leave the containers running`
+        ? `restart the kubelet or the container runtime of ${node};` +
+            ' a forced deletion would leave the containers running'
         : `if ${node || 'its node'} is ready, restart its kubelet; force the deletion only if the node is off`,
     ),
   };

@@ -29,28 +29,31 @@ export const endedByNode: CauseRule = ({ pod, name, workload }) => {
     };
   }
   if (workload.kind === 'StatefulSet') return undefined;
-  return reason === 'Evicted'
-    ? {
-        ...known,
-        which: 'which its node has evicted',
-        why: 'a node that is short of memory or disk space evicts the pods that use most beyond their requests',
-      }
-    : { ...known, which: `which has failed: ${reason}` };
+  if (reason === 'Evicted') {
+    return {
+      ...known,
+      which: 'which its node has evicted',
+      why: 'a node that is short of memory or disk space evicts the pods that use most beyond their requests',
+    };
+  }
+  return { ...known, which: `which has failed: ${reason}` };
 };
 
 /** For a set that the model cannot follow. The model knows whether the controller replaces the pod. */
-export const notReplaced: CauseRule = ({ pod, name, workload }) =>
-  workload.kind === 'StatefulSet' && hasEnded(pod)
-    ? {
-        id: 'not-replaced',
-        stage: 'stop',
-        which: 'which has ended, and is not replaced',
-        why: 'a set replaces such a pod at once, unless a finalizer blocks its deletion or the controller is down',
-        evidence: [endOf(name, pod)],
-        isUndecided: true,
-        look: readOnlyStep(kubectl(workload, ['get', 'pod', name, '-o', 'yaml'])),
-      }
-    : undefined;
+export const notReplaced: CauseRule = ({ pod, name, workload }) => {
+  if (workload.kind === 'StatefulSet' && hasEnded(pod)) {
+    return {
+      id: 'not-replaced',
+      stage: 'stop',
+      which: 'which has ended, and is not replaced',
+      why: 'a set replaces such a pod at once, unless a finalizer blocks its deletion or the controller is down',
+      evidence: [endOf(name, pod)],
+      isUndecided: true,
+      look: readOnlyStep(kubectl(workload, ['get', 'pod', name, '-o', 'yaml'])),
+    };
+  }
+  return undefined;
+};
 
 /** The reasons of an ordinary start, and those that the rules for images and containers have judged. */
 const JUDGED = /^(?:|ContainerCreating|PodInitializing|CrashLoopBackOff|CreateContainerConfigError)$|Image/;

@@ -186,7 +186,9 @@ export function killedByProbe(context: ExistingPod, container: LiveContainer): C
     wrongPort(context, container, kind, failure) ?? {
       ...known,
       which: `whose ${containerText(container)} is killed by its ${kind} before it has started`,
-      why: `the probe gives it ${budget} s; a server that replays a log or loads data needs longer, and begins again each time`,
+      why:
+        `the probe gives it ${budget} s; a server that replays a log or loads data needs longer,` +
+        ' and begins again each time',
       remedy: templateChange(context.workload, {
         words: `a startupProbe that gives ${name} more time`,
         ...(HANDLERS.some((each) => each in probe) && {
@@ -241,7 +243,9 @@ export const readiness: CauseRule = (context) => {
     ...known,
     which,
     ...(isOutside && {
-      why: `${wasReady ? 'it was' : 'another pod is'} ready with this template, so deleting the pod is unlikely to help`,
+      why:
+        `${wasReady ? 'it was' : 'another pod is'} ready with this template,` +
+        ' so deleting the pod is unlikely to help',
     }),
     evidence: [...evidence, ...(stopped === undefined ? [] : [quoted(stopped)])],
     look,

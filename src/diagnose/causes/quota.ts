@@ -25,12 +25,11 @@ function amountIn(template: PodSpec, resource: string): bigint | undefined {
   if (resource === 'pods' || resource === 'count/pods') return quantityOf(1).nanos;
   const [, field = 'requests', name] = /^(?:(requests|limits)\.)?(cpu|memory|ephemeral-storage)$/.exec(resource) ?? [];
   if (name === undefined) return undefined;
-  return field === 'requests'
-    ? requestIn(template, name)
-    : template.containers.reduce(
-        (sum, container) => sum + quantityOf((container.resources?.limits ?? {})[name] ?? 0).nanos,
-        0n,
-      );
+  if (field === 'requests') return requestIn(template, name);
+  return template.containers.reduce(
+    (sum, container) => sum + quantityOf((container.resources?.limits ?? {})[name] ?? 0).nanos,
+    0n,
+  );
 }
 
 /** The number of pods that the workload still has to create. A Deployment needs one more for an update. */
@@ -42,10 +41,8 @@ function absentPods({ workload: { object = {}, pods } }: PodContext): bigint {
 export function overQuota(context: PodContext, error: string): Explained | 'gone' | undefined {
   const [, name, ...amounts] = EXCEEDED.exec(error) ?? [];
   if (name === undefined) return undefined;
-  const {
-    live,
-    workload: { namespace, template = NO_TEMPLATE, object = {} },
-  } = context;
+  const { live } = context;
+  const { namespace, template = NO_TEMPLATE, object = {} } = context.workload;
   const [requested, used, limited] = amounts.map(amountsIn);
   const quota = typed(live.find('ResourceQuota', name, namespace), 'ResourceQuota');
   const hard = quota.spec?.hard ?? {};
@@ -72,7 +69,9 @@ export function overQuota(context: PodContext, error: string): Explained | 'gone
   ]);
   const step = {
     commands: [patched({ namespace }, 'resourcequota', name, { spec: { hard: Object.fromEntries(raised) } })],
-    cost: `raises a limit that the owner of the cluster has set, by what ${count === 1n ? 'one pod needs' : `${count} pods need`}`,
+    cost:
+      'raises a limit that the owner of the cluster has set,' +
+      ` by what ${count === 1n ? 'one pod needs' : `${count} pods need`}`,
   };
   const { observedTemplate = template } = context.workload;
   return {

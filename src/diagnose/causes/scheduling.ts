@@ -208,7 +208,9 @@ const insufficientResources: Explanation = (context, message) => {
   const isPreempted = preemption(context).length > 0;
   const otherwise = `a lower ${resource} request${isPreempted ? ' or a higher PriorityClass' : ''}`;
   return {
-    which: `which ${isPreempted ? 'was preempted by a pod of higher priority, and ' : ''}finds no node with ${wanted} left`,
+    which:
+      `which ${isPreempted ? 'was preempted by a pod of higher priority, and ' : ''}finds no node` +
+      ` with ${wanted} left`,
     ...(/taint(?! \{node-role)/.test(message) && { why: 'other nodes have a taint, which keeps them for other pods' }),
     remedy: manualRemedy(`a node with ${wanted} left; or ${otherwise}${thenDelete(context)}`),
     persistsIn,
@@ -233,15 +235,15 @@ const noVolume: Explanation = (context, message) => {
 /** For reasons that lie in the template, and that another node removes as well. */
 const placement =
   (reason: RegExp, which: string, node: (spec: PodSpec) => string, field: string): Explanation =>
-  (context, message) =>
-    reason.test(message)
-      ? {
-          which,
-          remedy: manualRemedy(`${node(podSpec(context.pod))}; or change ${field}${thenDelete(context)}`),
-          persistsIn: (template) => isPlacedAlike(template, podSpec(context.pod)),
-          prefersUndo: true,
-        }
-      : undefined;
+  (context, message) => {
+    if (!reason.test(message)) return undefined;
+    return {
+      which,
+      remedy: manualRemedy(`${node(podSpec(context.pod))}; or change ${field}${thenDelete(context)}`),
+      persistsIn: (template) => isPlacedAlike(template, podSpec(context.pod)),
+      prefersUndo: true,
+    };
+  };
 
 const selectorOf = (spec: PodSpec): string =>
   sortedEntries(spec.nodeSelector)

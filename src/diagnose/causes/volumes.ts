@@ -217,7 +217,9 @@ function attachedElsewhere(context: ExistingPod, { message }: LiveEvent): Explai
   const error = attachment.object.status?.detachError?.message ?? '';
   return {
     ...known,
-    why: `no pod uses it there, but the VolumeAttachment ${name} is left${node === undefined ? '' : `; ${old} itself is ready`}`,
+    why:
+      'no pod uses it there,' +
+      ` but the VolumeAttachment ${name} is left${node === undefined ? '' : `; ${old} itself is ready`}`,
     remedy: isTerminating(attachment.object)
       ? manualRemedy(
           `a storage driver that can detach it${error === '' ? '' : ` (${error})`}: see the log of its attacher`,

@@ -170,9 +170,8 @@ function restartsOf({ now, applied }: LiveObjects, pod: JsonObject): Problem | u
         container.restarts >= MANY_RESTARTS &&
         now - secondsIn(container.ended?.finishedAt) < PATIENCE,
     ) ?? {};
-  return restarts === undefined || applied.length > 0
-    ? undefined
-    : { reason: 'Restarted', message: `it is ready, but has just restarted, and ${restarts} times in all` };
+  if (restarts === undefined || applied.length > 0) return undefined;
+  return { reason: 'Restarted', message: `it is ready, but has just restarted, and ${restarts} times in all` };
 }
 
 function claimProblem(live: LiveObjects, claim: WrittenObject): Problem | undefined {

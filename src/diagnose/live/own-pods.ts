@@ -17,7 +17,7 @@ export function databaseOfTask(raw: JsonObject, role = labelsOf(raw)['app.kubern
 }
 
 export function isServerSet({ object: set = {}, pods }: Workload): boolean {
-  return ENGINE_ANNOTATION in annotationsOf(set) || SCRIPTS_ANNOTATION in annotationsOf(pods[0] ?? {});
+  return ENGINE_ANNOTATION in annotationsOf(set) || SCRIPTS_ANNOTATION in annotationsOf(pods[0]);
 }
 
 export const isOwnWorkload = (workload: Workload): boolean =>

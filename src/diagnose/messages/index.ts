@@ -1,6 +1,7 @@
 /** Errors of helm and kubectl, and lines of logs, that people paste. They name no pod. */
 import { refusedClaim, refusedObject, refusedSet } from './refusals';
 import { refusalSteps } from './script-refusals';
+import { anyOf, inSequence } from '../../base/patterns';
 import type { Location } from '../../manifest/diagnostic';
 import { groupedBy } from '../../manifest/grouped';
 import { readRefusal, REFUSAL_START } from '../../refusals/read';
@@ -60,8 +61,10 @@ const MESSAGES: readonly Message[] = [
     answer: ([, name, field], namespace) => ({ kind: 'StatefulSet', name, ...refusedSet(name, namespace, field) }),
   },
   {
-    pattern:
-      /(?:persistentvolumeclaims|PersistentVolumeClaim) \\?"([^"\\]+)\\?" is (?:forbidden|invalid): .*(?:can be resized|less than|is immutable)/,
+    pattern: inSequence(
+      /(?:persistentvolumeclaims|PersistentVolumeClaim) \\?"([^"\\]+)\\?" is (?:forbidden|invalid): /,
+      /.*(?:can be resized|less than|is immutable)/,
+    ),
     answer: ([, name], _, object) => ({ kind: 'PersistentVolumeClaim', name, ...refusedClaim(object) }),
   },
   {
@@ -76,8 +79,10 @@ const MESSAGES: readonly Message[] = [
     }),
   },
   {
-    pattern:
-      /\b([A-Z]\w+)(?:\.[\w.]+)? \\?"([^"\\]+)\\?" is invalid: \[?([\w.[\]]+): .*(?:is immutable|may not change|updates to \w+ are forbidden)/,
+    pattern: inSequence(
+      /\b([A-Z]\w+)(?:\.[\w.]+)? \\?"([^"\\]+)\\?" is invalid: \[?([\w.[\]]+): /,
+      /.*(?:is immutable|may not change|updates to \w+ are forbidden)/,
+    ),
     answer: ([, kind, name, field], _, object) => ({ kind, name, ...refusedObject(kind, field, object) }),
   },
   {
@@ -162,8 +167,11 @@ const MESSAGES: readonly Message[] = [
     }),
   },
   {
-    pattern:
-      /^Error: .*(?:timed out waiting for the condition|context deadline exceeded|not ready)|^Waiting for (?:\d+ pods to be ready|partitioned roll out|statefulset|deployment|daemon set)|exceeded its progress deadline/i,
+    pattern: anyOf(
+      /^Error: .*(?:timed out waiting for the condition|context deadline exceeded|not ready)/i,
+      /^Waiting for (?:\d+ pods to be ready|partitioned roll out|statefulset|deployment|daemon set)/,
+      /exceeded its progress deadline/,
+    ),
     explainedBy: [...TROUBLED, 'MOVES'],
     answer: () => ({
       state: 'UNDECIDED',

@@ -95,9 +95,12 @@ export function describeStuck(set: LiveSet, situation: Situation, row: Int32Arra
   const kept =
     value(f.ON_DELETE) === 1 || slot < value(f.PARTITION)
       ? 'the update strategy does not replace it'
-      : `${set.subject.parallel ? 'the controller does not replace it' : 'an ordered set never replaces it'}, even after the fix (kubernetes#67250)`;
+      : `${set.subject.parallel ? 'the controller does not replace it' : 'an ordered set never replaces it'},` +
+        ' even after the fix (kubernetes#67250)';
   return {
-    what: `waits for ${pod}, which still ${cause.stage === 'start' ? 'runs' : 'has'} the broken ${cause.id === 'image' ? 'image' : 'template'}`,
+    what:
+      `waits for ${pod}, which still ${cause.stage === 'start' ? 'runs' : 'has'} the broken ` +
+      `${cause.id === 'image' ? 'image' : 'template'}`,
     why: [kept],
     cause,
   };

@@ -82,7 +82,8 @@ export function deletionOf({ workload }: LiveSet, situation: Situation, row: Int
   const cost =
     value(f.ready(slot)) === 1
       ? `${name} is down until it has restarted`
-      : `${name} is not ready anyway; ${isWanted ? 'it comes back with the present template' : 'the set no longer wants it'}`;
+      : `${name} is not ready anyway;` +
+        ` ${isWanted ? 'it comes back with the present template' : 'the set no longer wants it'}`;
   const lock = isWanted ? manualUnlock(workload) : undefined;
   return {
     steps: [podDeletion(workload, name, cost), ...(lock === undefined ? [] : [{ words: `${name}: ${lock.action}` }])],

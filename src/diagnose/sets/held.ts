@@ -26,10 +26,8 @@ type Hold = (set: LiveSet, situation: Situation, future: Future, isGoal: Goal) =
 const heldUpdate: Hold = (set, situation, future, isGoal) => {
   const held = outdatedPods(situation, situation.rows[0]);
   if (held.length === 0) return undefined;
-  const {
-    subject: { onDelete, partition, replicas },
-    workload: { operator, template = NO_TEMPLATE },
-  } = set;
+  const { onDelete, partition, replicas } = set.subject;
+  const { operator, template = NO_TEMPLATE } = set.workload;
   const pods = `${namesText(held)} ${held.length === 1 ? 'has' : 'have'} the old template`;
   const known = {
     state: 'HELD',
@@ -38,7 +36,8 @@ const heldUpdate: Hold = (set, situation, future, isGoal) => {
   } as const;
   const why = onDelete
     ? 'with updateStrategy OnDelete, a pod gets the new template when it is deleted'
-    : `pods below the partition keep their template${partition < replicas ? '' : ', and all pods of this set are below it'}`;
+    : 'pods below the partition keep their template' +
+      `${partition < replicas ? '' : ', and all pods of this set are below it'}`;
   if (operator !== undefined) {
     const steps = [
       {
@@ -116,7 +115,8 @@ const heldDrain: Hold = (set, situation, future, isGoal) => {
     why: [
       tied === undefined
         ? 'kubectl drain evicts pods, which the budget forbids; kubectl delete ignores the budget'
-        : `no other node reaches the volume of ${objectName(tied)}: once it is deleted, it is down until its node is uncordoned`,
+        : `no other node reaches the volume of ${objectName(tied)}: once it is deleted,` +
+          ' it is down until its node is uncordoned',
     ],
     evidence: [
       {

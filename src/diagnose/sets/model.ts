@@ -92,10 +92,8 @@ type Field = readonly [field: number, value: number];
 /** @param isQueued whether the set is in the controller's work queue */
 export function rowOf(set: LiveSet, model: Model, isQueued: boolean): Int32Array {
   const { problem, revisions, pods } = model;
-  const {
-    status,
-    subject: { replicas },
-  } = set;
+  const { status } = set;
+  const { replicas } = set.subject;
   return rowWith(model, [
     [f.REPLICAS, replicas],
     [f.PARTITION, problem.partition],

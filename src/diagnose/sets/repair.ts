@@ -101,9 +101,8 @@ function works({ pods }: LiveSet, situation: Situation): boolean {
 
 function lostData({ model }: Situation, rounds: readonly Round[]): string[] {
   const pods = [...new Set(rounds.flatMap(({ future }) => future.lostClaims))].map((slot) => model.pods[slot]);
-  return pods.length === 0
-    ? []
-    : [`when the set goes on, it deletes the claims of ${pods.join(', ')}, as whenScaled asks`];
+  if (pods.length === 0) return [];
+  return [`when the set goes on, it deletes the claims of ${pods.join(', ')}, as whenScaled asks`];
 }
 
 /** Undefined if the input does not show what to do about the awaited pod. */
@@ -123,16 +122,15 @@ function nextEdit(set: LiveSet, situation: Situation, row: Int32Array): Edit | u
     return undo ?? (cause.remedy && withRemedy(cause, cause.remedy));
   }
   if (value(f.ready(slot)) === 1) {
-    return value(f.ON_DELETE) === 1
-      ? deletionOf(set, situation, row, slot)
-      : withPartition(
-          set,
-          0,
-          restartsText({
-            ...set.workload,
-            pods: set.workload.pods.filter((pod) => situation.model.pods.indexOf(objectName(pod)) < value(f.PARTITION)),
-          }),
-        );
+    if (value(f.ON_DELETE) === 1) return deletionOf(set, situation, row, slot);
+    return withPartition(
+      set,
+      0,
+      restartsText({
+        ...set.workload,
+        pods: set.workload.pods.filter((pod) => situation.model.pods.indexOf(objectName(pod)) < value(f.PARTITION)),
+      }),
+    );
   }
   if (value(f.phase(slot)) !== f.RUNNING) return value(f.QUEUED) === 0 ? wakeController(set) : undefined;
   const { parallel, readiness } = situation.model.problem;

@@ -34,7 +34,9 @@ export function withDataLoss(live: LiveObjects, workload: Workload, found: Findi
   const { proof: { states = 0, everyOrder = false } = {} } = found;
   return {
     state: 'LOSES',
-    what: `loses the data of ${pods.join(', ')} when ${pods.length === 1 ? 'that pod is' : 'those pods are'} next replaced`,
+    what:
+      `loses the data of ${pods.join(', ')} when ` +
+      `${pods.length === 1 ? 'that pod is' : 'those pods are'} next replaced`,
     why: [...deleted.map(whyOf), ...(found.state === 'SETTLED' ? [] : [`besides, it ${found.what}`])],
     evidence: deleted.map(evidenceOf),
     steps: [

@@ -66,9 +66,7 @@ function scalerOf(live: LiveObjects, workload: Workload): Scaler | undefined {
   };
   const scaled = live.custom.find((each) => each.kind === 'ScaledObject' && scales(each));
   const autoscaler = live.ofKind('HorizontalPodAutoscaler', namespace).find(scales);
-  const paused = [scaled?.raw, autoscaler?.raw, object].some(
-    (each) => annotationsOf(each ?? {})[KEDA_PAUSE] !== undefined,
-  );
+  const paused = [scaled?.raw, autoscaler?.raw, object].some((each) => annotationsOf(each)[KEDA_PAUSE] !== undefined);
   const event = eventsOfNamespace(live, namespace).find(
     ({ reason, message }) => reason === 'KEDAScaleTargetDeactivated' && message.includes(` ${namespace}/${name} `),
   );

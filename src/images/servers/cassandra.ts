@@ -21,7 +21,9 @@ const RING = {
       name: /^CASSANDRA_CLUSTER_NAME$|^SCYLLADB_CLUSTER_NAME$|(?:^|\.)cluster[_-]name$/,
       ifChanged: 'refused',
       unset: 'Test Cluster',
-      why: 'the cluster name is stored in the data, and the server refuses another: "Saved cluster name != configured name"',
+      why:
+        'the cluster name is stored in the data, and the server refuses another:' +
+        ' "Saved cluster name != configured name"',
       instead: 'keep the cluster name',
       source: 'github.com/apache/cassandra, SystemKeyspace.java: checkHealth',
     },

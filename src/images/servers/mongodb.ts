@@ -77,7 +77,7 @@ export const MONGODB: Engine = {
   lastingSettings: [
     {
       what: 'users, passwords and database',
-      name: /^(?:MONGO_INITDB_(?:ROOT_USERNAME|ROOT_PASSWORD|DATABASE)|MONGODB_(?:ROOT_)?(?:USERNAMES?|USER|PASSWORDS?))$/,
+      name: /^MONGO(?:_INITDB_(?:ROOT_(?:USERNAME|PASSWORD)|DATABASE)|DB_(?:ROOT_)?(?:USERNAMES?|USER|PASSWORDS?))$/,
       ifChanged: 'ignored',
       unset: '',
       instead: 'change it in the server too (db.changeUserPassword), before clients get the new value',

@@ -22,7 +22,9 @@ export const PATRONI: Engine = {
     {
       matches: /\/readiness\b/,
       model: READY_PEERS,
-      why: 'a standby needs a primary, and in synchronous mode only the last primary or its synchronous standby becomes one',
+      why:
+        'a standby needs a primary,' +
+        ' and in synchronous mode only the last primary or its synchronous standby becomes one',
     },
   ],
   // Members publish the addresses of their pods in the store.

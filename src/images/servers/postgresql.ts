@@ -40,7 +40,9 @@ const OFFICIAL: ImageFacts = {
   ],
   movingTag: {
     matches: /^(?:(?:docker\.io\/)?library\/)?postgres:\d+$/,
-    why: 'the tag moves to the next release, which sorts text differently: queries with existing indexes then miss rows',
+    why:
+      'the tag moves to the next release, which sorts text differently:' +
+      ' queries with existing indexes then miss rows',
     suffix: 'trixie',
     source: 'wiki.postgresql.org/wiki/Locale_data_changes: text is sorted by the C library of the image',
   },

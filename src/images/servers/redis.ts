@@ -32,7 +32,9 @@ const COMMON = {
       onlyTo: 'yes',
       // Bitnami's images have it on by default.
       unless: /^\S*bitnami/,
-      why: 'the server then reads only the append-only file, which is empty, and starts without the data of its snapshot',
+      why:
+        'the server then reads only the append-only file, which is empty,' +
+        ' and starts without the data of its snapshot',
       instead:
         'run CONFIG SET appendonly yes in each server, wait until its rewrite has ended,' +
         ' and then accept the change',

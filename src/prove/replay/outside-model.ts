@@ -31,15 +31,17 @@ export function passwordTroubles(subject: Subject, manifests: Manifests, scenari
   const made = secrets
     .map((secret) => configNamed(manifests, subject.namespace, 'Secret', secret))
     .find((secret) => labelOf(secret?.raw, 'app.kubernetes.io/managed-by') === 'Helm');
-  return made === undefined
-    ? []
-    : [
-        {
-          object: `secret/${made.name}`,
-          problem: `a chart that makes a random password writes another one into Secret ${made.name} when it is installed again, and the claims of ${name} know the first: password authentication failed. The Secret and the claims have to stay, or go, together`,
-          look: [kubectl(subject, `get secret ${made.name}`), kubectl(subject, 'get pvc')],
-        },
-      ];
+  if (made === undefined) return [];
+  return [
+    {
+      object: `secret/${made.name}`,
+      problem:
+        `a chart that makes a random password writes another one into Secret ${made.name} when it is installed` +
+        ` again, and the claims of ${name} know the first: password authentication failed.` +
+        ' The Secret and the claims have to stay, or go, together',
+      look: [kubectl(subject, `get secret ${made.name}`), kubectl(subject, 'get pvc')],
+    },
+  ];
 }
 
 /** Problems with the DNS names of the pods, as far as the files show them; the set itself may run. */
@@ -56,7 +58,8 @@ export function nameTroubles(subject: Subject, manifests: Manifests): Trouble[] 
       look: [
         `kubectl get statefulset ${name} -o jsonpath='{.spec.serviceName}'${inNamespace}`,
         `kubectl get service,endpointslices -o wide${inNamespace}`,
-        `kubectl exec ${podName(subject, 0)}${inNamespace} -- nslookup ${podName(subject, 0)}${service === '' ? '' : `.${service}`}`,
+        `kubectl exec ${podName(subject, 0)}${inNamespace} -- nslookup ${podName(subject, 0)}` +
+          `${service === '' ? '' : `.${service}`}`,
       ],
     }));
 }

@@ -3,7 +3,7 @@ import { causesText } from '../../admission/field';
 import { namespaceOption } from '../../advice/kubectl';
 import { PersistentVolumeClaim, StatefulSetSpec } from '../../manifest/api/types';
 import { deepMerge } from '../../manifest/json';
-import { metadataOf, sortedEntries } from '../../manifest/metadata';
+import { objectName, sortedEntries } from '../../manifest/metadata';
 import { type JsonObject } from '../../manifest/objects';
 import type { Subject } from '../../subject';
 import type { Snapshot, TimelineStep } from '../timeline';
@@ -42,7 +42,7 @@ function patchOf(spec: StatefulSetSpec, field: string): JsonObject {
 function largerClaim(claim: PersistentVolumeClaim): JsonObject {
   const { accessModes, storageClassName } = claim.spec ?? {};
   return {
-    metadata: { name: metadataOf(claim).name ?? '' },
+    metadata: { name: objectName(claim) },
     spec: { accessModes, storageClassName, resources: { requests: { storage: '2Ti' } } },
   };
 }

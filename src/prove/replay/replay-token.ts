@@ -187,7 +187,10 @@ function judged(
 }
 
 function impossible(scene: Scene, { steps: { length } }: Run, { labels }: PinnedRun): string {
-  return `${IMPOSSIBLE}: step ${length}, ${ACTORS[actorOf(labels[length])] ?? 'an unknown actor'}: ${stepWords(scene, labels[length])}, cannot be taken`;
+  return (
+    `${IMPOSSIBLE}: step ${length}, ${ACTORS[actorOf(labels[length])] ?? 'an unknown actor'}:` +
+    ` ${stepWords(scene, labels[length])}, cannot be taken`
+  );
 }
 
 /** Describes the impossible step. The label may refer to objects that do not exist. */

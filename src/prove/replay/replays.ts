@@ -32,11 +32,10 @@ const step = (actor: number, object: number): Command => ({ kind: 'step', actor,
  * a replay takes the first.
  */
 export function commandsOf(scenario: string, { edits, autoscalesFrom, autoscalesTo }: Problem): Command[] {
-  return [
-    ...edits.map(({ kind, argument }) => edit(kind, argument)),
-    ...(autoscalesTo > 0 ? [step(AUTOSCALER, autoscalesTo), step(AUTOSCALER, autoscalesFrom)] : []),
-    ...(scenario === 'node-lost' ? [step(NODE_RETURNED, 0)] : []),
-  ];
+  const commands: Command[] = [...edits.map(({ kind, argument }) => edit(kind, argument))];
+  if (autoscalesTo > 0) commands.push(step(AUTOSCALER, autoscalesTo), step(AUTOSCALER, autoscalesFrom));
+  if (scenario === 'node-lost') commands.push(step(NODE_RETURNED, 0));
+  return commands;
 }
 
 export const REPLAYS: readonly Replay[] = [

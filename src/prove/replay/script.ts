@@ -186,12 +186,8 @@ class OrdinaryRun {
   }
 
   private take(index: number): void {
-    const {
-      row,
-      model: {
-        layout: { words },
-      },
-    } = this;
+    const { row } = this;
+    const { words } = this.model.layout;
     const label = successorLabels()[index];
     const next = successorRows().slice(index * words, (index + 1) * words);
     const step = this.decoder.step(row, label, next);

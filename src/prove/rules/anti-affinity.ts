@@ -55,10 +55,13 @@ function adviceFor(subject: Subject, replicas: number): string {
     );
   }
   // Nodes with a taint, such as those of the control plane, would count as empty ones, and stop the others at one pod.
-  return replicas > NODE_EACH
-    ? 'write topologySpreadConstraints: [{maxSkew: 1, whenUnsatisfiable: DoNotSchedule, nodeTaintsPolicy:' +
-        ` Honor, ${where}}]`
-    : `write affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{${where}}]}}`;
+  if (replicas > NODE_EACH) {
+    return (
+      'write topologySpreadConstraints: [{maxSkew: 1, whenUnsatisfiable: DoNotSchedule, nodeTaintsPolicy:' +
+      ` Honor, ${where}}]`
+    );
+  }
+  return `write affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{${where}}]}}`;
 }
 
 /** Required and preferred terms. */

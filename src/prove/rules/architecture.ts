@@ -28,7 +28,9 @@ export const architecture: StaticRule = {
       return [
         found(id, subject, [...path, 'image'], {
           severity: isCertain ? 'error' : 'warning',
-          message: `${container.image} is built for amd64 only, and the pods of StatefulSet ${subject.name} ${onArm === 'all' ? 'go' : 'may go'} to arm64 nodes`,
+          message:
+            `${container.image} is built for amd64 only,` +
+            ` and the pods of StatefulSet ${subject.name} ${onArm === 'all' ? 'go' : 'may go'} to arm64 nodes`,
           reason: 'the pull finds no image for the platform, or the container ends with "exec format error"',
           advice: `write nodeSelector: {${ARCH}: amd64}, or choose ${release}, which has arm64 too`,
         }),
@@ -41,7 +43,8 @@ function armNodes(subject: Subject): 'all' | 'some' | undefined {
   const pod = podOf(subject);
   if (allows(pod, 'arm64') && !allows(pod, 'amd64')) return 'all';
   const isArm = nodesWithRoom(subject).map(({ labels }) => LABELS.some((label) => labels[label] === 'arm64'));
-  return !isArm.includes(true) ? undefined : isArm.includes(false) ? 'some' : 'all';
+  if (!isArm.includes(true)) return undefined;
+  return isArm.includes(false) ? 'some' : 'all';
 }
 
 /** Whether the requirements for the architecture hold, whatever the others ask for. */

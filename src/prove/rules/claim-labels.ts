@@ -28,7 +28,9 @@ export const claimLabels: StaticRule = {
         return [
           found(id, subject, ['spec', 'volumeClaimTemplates', index, 'metadata', field, keys[0]], {
             severity: 'warning',
-            message: `the claim template ${metadata.name} of StatefulSet ${subject.name} has ${keys.join(' and ')} among its ${field}, which the next release changes`,
+            message:
+              `the claim template ${metadata.name} of StatefulSet ${subject.name} has ${keys.join(' and ')} among` +
+              ` its ${field}, which the next release changes`,
             reason: 'a claim template cannot be changed, so the API server refuses every later upgrade of the set',
             advice: ifRunning('orphan', `leave ${keys.join(' and ')} out of the claim template`),
           }),

@@ -10,17 +10,16 @@ export const claimNames: StaticRule = {
   title: 'every claim template has a name of its own',
   check: (subject) => {
     const names = subject.claims.map(({ name }) => name);
-    return names.flatMap((name, index) =>
-      name === '' || names.indexOf(name) === index
-        ? []
-        : [
-            found(id, subject, ['spec', 'volumeClaimTemplates', index, 'metadata', 'name'], {
-              severity: 'error',
-              message: `StatefulSet ${subject.name} has two claim templates named ${name}`,
-              reason: 'the controller makes one claim per name, so one of the two is never made',
-              advice: ifRunning('move', 'give each claim template a name of its own'),
-            }),
-          ],
-    );
+    return names.flatMap((name, index) => {
+      if (name === '' || names.indexOf(name) === index) return [];
+      return [
+        found(id, subject, ['spec', 'volumeClaimTemplates', index, 'metadata', 'name'], {
+          severity: 'error',
+          message: `StatefulSet ${subject.name} has two claim templates named ${name}`,
+          reason: 'the controller makes one claim per name, so one of the two is never made',
+          advice: ifRunning('move', 'give each claim template a name of its own'),
+        }),
+      ];
+    });
   },
 };

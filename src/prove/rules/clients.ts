@@ -58,10 +58,8 @@ function resolve(host: string, namespace: string, manifests: Manifests): Service
 const usersByService = perObject((manifests: Manifests) => {
   const users = new Map<ServiceObject, Map<PodTemplate, number[]>>();
   for (const pods of podTemplates(manifests)) {
-    const {
-      rawSpec,
-      written: { namespace, raw },
-    } = pods;
+    const { rawSpec } = pods;
+    const { namespace, raw } = pods.written;
     // Most plugins apply no policy to the network of the node.
     if (rawSpec.hostNetwork === true || declaredReplicas(raw) === 0) continue;
     const containers = containersInStartOrder(rawSpec);

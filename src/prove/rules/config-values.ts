@@ -68,7 +68,9 @@ export function refusedConfigs(subject: Subject, manifests: Manifests, rule: str
     return mistakes.slice(0, 1).map(({ is, advice, field, key }): Diagnostic => ({
       rule,
       severity: 'error',
-      message: `no pod of StatefulSet ${subject.name} starts: the API server refuses ${kind} ${name}, because ${key} is ${is}`,
+      message:
+        `no pod of StatefulSet ${subject.name} starts: the API server refuses ${kind} ${name},` +
+        ` because ${key} is ${is}`,
       reason: `the pods wait until there is a ${kind} ${name}`,
       advice,
       where: at(field, key),

@@ -33,12 +33,8 @@ export const mountsClaim = (subject: Pods, { container: { volumeMounts = [] } }:
   volumeMounts.some(({ name }) => isClaim(subject, name));
 
 function isDatabase(subject: Pods, server: Server): boolean {
-  const {
-    engine: { keepsData, keepsDataIf, withoutData },
-    container,
-    start,
-    settings,
-  } = server;
+  const { container, start, settings } = server;
+  const { keepsData, keepsDataIf, withoutData } = server.engine;
   // A script beside the first container may only use the client programs of the image.
   const isTool = start === 'script' && !namesServer(server) && container !== podOf(subject).containers[0];
   if ((isTool && !mountsClaim(subject, server)) || withoutData?.test(containerText(container))) return false;
@@ -115,11 +111,10 @@ export function claimsWithoutMount(subject: Pods, containers: readonly LocatedCo
     path: ['spec', 'volumeClaimTemplates', index, 'metadata', 'name'],
     isTemplate: true,
   }));
-  const named = (podOf(subject).volumes ?? []).flatMap(({ name, persistentVolumeClaim }, index) =>
-    persistentVolumeClaim === undefined || templates.some((template) => template.name === name)
-      ? []
-      : [{ name, path: [...POD, 'volumes', index, 'name'], isTemplate: false }],
-  );
+  const named = (podOf(subject).volumes ?? []).flatMap(({ name, persistentVolumeClaim }, index) => {
+    if (persistentVolumeClaim === undefined || templates.some((template) => template.name === name)) return [];
+    return [{ name, path: [...POD, 'volumes', index, 'name'], isTemplate: false }];
+  });
   return [...templates, ...named].filter(({ name }) => name !== '' && !mounted.has(name));
 }
 

@@ -83,13 +83,13 @@ export const settingsIn = ({ manifest: set }: Pods, manifests: Manifests, contai
   settingsOf(container, { set, manifests });
 
 /** The data folders of a container, as far as the manifests show them. */
-export const foldersOf = (subject: Pods, manifests: Manifests, container: Container): FoundFolder[] =>
-  imageFactsOf(container) === undefined
-    ? ownFolders(subject, container)
-    : dataFoldersOf(container, settingsIn(subject, manifests, container)).map((folder) => ({
-        ...folder,
-        path: folder.path.replaceAll(OWN, String(subject.start)),
-      }));
+export const foldersOf = (subject: Pods, manifests: Manifests, container: Container): FoundFolder[] => {
+  if (imageFactsOf(container) === undefined) return ownFolders(subject, container);
+  return dataFoldersOf(container, settingsIn(subject, manifests, container)).map((folder) => ({
+    ...folder,
+    path: folder.path.replaceAll(OWN, String(subject.start)),
+  }));
+};
 
 /** The scripts of this library keep the data of PostgreSQL in PGDATA, whatever the image. */
 function ownFolders({ manifest: { raw } }: Pods, { env = [] }: Container): FoundFolder[] {
@@ -111,16 +111,17 @@ export function whyLost(subject: Pods, container: Container, { path, volume }: D
   // Somebody who mounts a subfolder knows where the data are, and chose which part to keep.
   const isPartOfData = ({ name, mountPath }: Mount): boolean => isIn(mountPath, path) && isLasting(subject, name);
   if (mount === undefined) {
-    return mounts.some(isPartOfData)
-      ? undefined
-      : 'no volume is mounted there, so a restarted container begins without data';
+    if (mounts.some(isPartOfData)) return undefined;
+    return 'no volume is mounted there, so a restarted container begins without data';
   }
   if (volume !== undefined && isIn(path, volume) && !isIn(mount.mountPath, volume) && !subject.cluster.hasCriO) {
-    return `the image declares a volume at ${volume}, so containerd gives each container a new, empty folder there, which hides the claim`;
+    return (
+      `the image declares a volume at ${volume}, so containerd gives each container a new, empty folder there,` +
+      ' which hides the claim'
+    );
   }
-  return isLasting(subject, mount.name)
-    ? undefined
-    : `the volume ${mount.name} is mounted there, which ends with the pod`;
+  if (isLasting(subject, mount.name)) return undefined;
+  return `the volume ${mount.name} is mounted there, which ends with the pod`;
 }
 
 /** Advice on the mounts and settings with which a claim holds the data in these folders. */
@@ -140,7 +141,9 @@ export function mountsFor(
   const mounts =
     folders.length === 1
       ? [
-          `{name: ${claim}, mountPath: ${target}${wantsEmpty !== undefined && wantsEmpty.variable === undefined && !isBelow ? ', subPath: data' : ''}}`,
+          `{name: ${claim}, mountPath: ${target}` +
+            `${wantsEmpty !== undefined && wantsEmpty.variable === undefined && !isBelow ? ', subPath: data' : ''}` +
+            '}',
         ]
       : folders.map(
           (folder) => `{name: ${claim}, mountPath: ${folder.path}, subPath: ${folder.path.split('/').at(-1)}}`,

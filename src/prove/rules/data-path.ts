@@ -28,7 +28,10 @@ export const dataPath: StaticRule = {
         return [
           found(id, subject, at, {
             severity: 'question',
-            message: `a script or configuration decides where container ${container.name} of StatefulSet ${subject.name} keeps ${holds === undefined ? 'its' : 'some of its'} data, and the files do not show that it is the claim at ${mounted}`,
+            message:
+              `a script or configuration decides where container ${container.name} of StatefulSet ${subject.name}` +
+              ` keeps ${holds === undefined ? 'its' : 'some of its'} data,` +
+              ` and the files do not show that it is the claim at ${mounted}`,
             reason: `without it, ${container.image} writes to ${path}: ${reason}`,
             advice: 'look in a running pod for the files of the server before you change a mount',
           }),
@@ -37,7 +40,10 @@ export const dataPath: StaticRule = {
       return [
         found(id, subject, at, {
           severity: 'error',
-          message: `${holds === undefined ? 'the data' : 'some of the data'} of StatefulSet ${subject.name} are lost with each pod: ${container.image} writes ${holds === undefined ? '' : `${holds} `}to ${path}, and its claim is mounted at ${mounted}`,
+          message:
+            `${holds === undefined ? 'the data' : 'some of the data'} of StatefulSet ${subject.name} are lost` +
+            ` with each pod: ${container.image} writes ${holds === undefined ? '' : `${holds} `}to ${path},` +
+            ` and its claim is mounted at ${mounted}`,
           reason,
           // If only some folders are lost, keep the other mounts: the claim may already hold data there.
           advice: ifRunning(
@@ -61,16 +67,15 @@ function readOnly(subject: Subject, container: Container, folders: readonly Foun
         isClaim(subject, each.name) &&
         (each.readOnly === true || volumeOf(subject, each.name)?.persistentVolumeClaim?.readOnly === true),
     );
-  return mount === undefined
-    ? []
-    : [
-        found(id, subject, at, {
-          severity: 'warning',
-          message:
-            `${container.image} in StatefulSet ${subject.name} cannot write its data: ` +
-            `the claim at ${mount.mountPath} is read-only`,
-          reason: 'most servers end with "Read-only file system"',
-          advice: `remove readOnly from the volume ${mount.name} and its mount`,
-        }),
-      ];
+  if (mount === undefined) return [];
+  return [
+    found(id, subject, at, {
+      severity: 'warning',
+      message:
+        `${container.image} in StatefulSet ${subject.name} cannot write its data: ` +
+        `the claim at ${mount.mountPath} is read-only`,
+      reason: 'most servers end with "Read-only file system"',
+      advice: `remove readOnly from the volume ${mount.name} and its mount`,
+    }),
+  ];
 }

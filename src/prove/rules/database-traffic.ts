@@ -31,7 +31,9 @@ function blocked(source: string, destination: string, { policies, direction }: B
   return {
     rule: id,
     severity: 'error',
-    message: `${source} cannot reach ${destination}: the NetworkPolicy ${policies[0].name} restricts ${direction}, and no policy allows it`,
+    message:
+      `${source} cannot reach ${destination}: the NetworkPolicy ${policies[0].name} restricts ${direction},` +
+      ' and no policy allows it',
     reason: 'once a policy selects a pod, only traffic that some policy lists gets through, on both ends',
     advice,
     where: policies[0].at('spec'),

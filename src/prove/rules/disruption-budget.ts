@@ -45,7 +45,9 @@ function misses(subject: Subject, budget: Budget): Diagnostic {
   return {
     rule: id,
     severity: 'warning',
-    message: `PodDisruptionBudget ${budget.name} selects neither the pods of StatefulSet ${subject.name} nor those of any other workload given`,
+    message:
+      `PodDisruptionBudget ${budget.name} selects neither the pods of StatefulSet ${subject.name} nor those of` +
+      ' any other workload given',
     reason: 'drains of several nodes, as in an upgrade of the cluster, may take away all members at once',
     advice: `write selector: ${flow(subject.manifest.object.spec.selector)}`,
     where: budget.at('spec', 'selector'),
@@ -58,7 +60,9 @@ function missing(subject: Subject): Diagnostic {
     severity: 'warning',
     message: `no PodDisruptionBudget among the files given selects the pods of StatefulSet ${subject.name}`,
     reason: 'drains of several nodes, as in an upgrade of the cluster, may take away all members at once',
-    advice: `add {apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: ${metadataYaml(subject, subject.name)}, spec: {maxUnavailable: 1, selector: ${selector}}}`,
+    advice:
+      `add {apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: ${metadataYaml(subject, subject.name)},` +
+      ` spec: {maxUnavailable: 1, selector: ${selector}}}`,
   });
 }
 
@@ -101,7 +105,9 @@ function blocked(subject: Subject, budget: Budget): Diagnostic {
   return {
     rule: id,
     severity: 'warning',
-    message: `PodDisruptionBudget ${budget.name} never lets a pod of StatefulSet ${subject.name} go: ${whyBlocked(budget)}`,
+    message:
+      `PodDisruptionBudget ${budget.name} never lets a pod of StatefulSet ${subject.name} go:` +
+      ` ${whyBlocked(budget)}`,
     reason: 'a drain of any node with such a pod waits until the pod is deleted by hand',
     advice: howToUnblock([budget]),
     where: budget.at('spec', limitOf(budget).field),

@@ -20,18 +20,18 @@ export const droppedFields: StaticRule = {
   id,
   title: 'the API server drops no field of the set',
   check: (subject) => {
-    const {
-      manifest: { raw, object },
-      name,
-      kubernetes: { version },
-    } = subject;
+    const { name } = subject;
+    const { raw, object } = subject.manifest;
+    const { version } = subject.kubernetes;
     const isIn = (of: JsonObject, path: Path) => (fieldAt(of, path.map(String)) ?? null) !== null;
     return GATED.filter(({ path }) => isIn(raw, path) && !isIn(object, path)).map(({ path, gate }) =>
       found(id, subject, path, {
         severity: 'warning',
         message: `Kubernetes ${version} drops ${path.at(-1)} of StatefulSet ${name}: the feature gate ${gate} is off`,
         reason: 'the API server stores the object without the field, and gives no warning',
-        advice: `leave it out, or turn the gate on in API server and controller manager, and prove with --feature-gates ${gate}=true`,
+        advice:
+          'leave it out, or turn the gate on in API server and controller manager,' +
+          ` and prove with --feature-gates ${gate}=true`,
       }),
     );
   },

@@ -29,7 +29,10 @@ export const failover: StaticRule = {
               field === 'readinessProbe'
                 ? 'the standbys are never ready, so no rolling update ends, and OrderedReady creates no third pod'
                 : 'the kubelet restarts each standby for ever',
-            advice: `write ${field}: {httpGet: {path: ${field === 'readinessProbe' ? instead.readiness : instead.liveness}, port: ${instead.port}}}, and let the Service for writers select the label of the primary`,
+            advice:
+              `write ${field}: {httpGet: {path: ` +
+              `${field === 'readinessProbe' ? instead.readiness : instead.liveness}, port: ${instead.port}}},` +
+              ' and let the Service for writers select the label of the primary',
           }),
         ),
         ...servicesToOnePod(subject, manifests).map(({ service, pod }) =>

@@ -27,25 +27,24 @@ export const fileShare: StaticRule = {
   aboutStart: true,
   check: (subject, manifests) =>
     serversOf(subject, manifests).flatMap((server) => {
-      const {
-        engine: { name, onFileShares },
-        container,
-      } = server;
+      const { container } = server;
+      const { name, onFileShares } = server.engine;
       if (onFileShares === undefined) return [];
       const user = nonRootUserOf(subject, container) ?? userOf(container);
       const [share] = dataMounts(subject, manifests, server).flatMap(
         (mount) => shareOf(subject, manifests, mount.name, user) ?? [],
       );
-      return share === undefined
-        ? []
-        : [
-            found(id, subject, [...server.path, 'volumeMounts'], {
-              severity: 'warning',
-              message: `${name} in StatefulSet ${subject.name} keeps its data on a network file system (${share}), and may not start there`,
-              reason: onFileShares.why,
-              advice: ifRunning('move', 'name a storageClassName for block storage'),
-            }),
-          ];
+      if (share === undefined) return [];
+      return [
+        found(id, subject, [...server.path, 'volumeMounts'], {
+          severity: 'warning',
+          message:
+            `${name} in StatefulSet ${subject.name} keeps its data on a network file system (${share}),` +
+            ' and may not start there',
+          reason: onFileShares.why,
+          advice: ifRunning('move', 'name a storageClassName for block storage'),
+        }),
+      ];
     }),
 };
 
@@ -71,17 +70,17 @@ function shareOf(subject: Subject, manifests: Manifests, volume: string, user: n
     bound === '' ? (volumeSpec(raw).storageClassName ?? '') === className : name === bound,
   );
   if (candidates.length > 0) {
-    return candidates.every(({ raw }) => isShare(volumeSpec(raw)))
-      ? `PersistentVolume ${candidates[0].name}`
-      : undefined;
+    if (!candidates.every(({ raw }) => isShare(volumeSpec(raw)))) return undefined;
+    return `PersistentVolume ${candidates[0].name}`;
   }
   const provisioner = subject.cluster.storageClasses.find(({ name }) => name === className)?.provisioner;
   const isOwned = manifests.storageClasses.some(
     ({ name, raw }) => name === className && givesFilesTo(typed(raw, 'StorageClass'), user),
   );
-  return isShareDriver(provisioner ?? className) && !isOwned
-    ? `class ${className}${provisioner === undefined ? '' : `, ${provisioner}`}`
-    : undefined;
+  if (isShareDriver(provisioner ?? className) && !isOwned) {
+    return `class ${className}${provisioner === undefined ? '' : `, ${provisioner}`}`;
+  }
+  return undefined;
 }
 
 const isShareDriver = (name: string): boolean => provisionerOf(name)?.isShare ?? SHARE_NAME.test(name);

@@ -113,21 +113,28 @@ function missing(subject: Subject, serviceName: string, manifests: Manifests): D
   if (candidate !== undefined) {
     return atSet(subject, {
       severity: 'error',
-      message: `StatefulSet ${subject.name} has serviceName ${serviceName}, but the headless Service that selects its pods is ${candidate.name}`,
+      message:
+        `StatefulSet ${subject.name} has serviceName ${serviceName},` +
+        ` but the headless Service that selects its pods is ${candidate.name}`,
       reason: REASON,
       advice: ifRunning('orphan', `write serviceName: ${candidate.name}`),
     });
   }
   return atSet(subject, {
     severity: 'question',
-    message: `Service ${serviceName}, which StatefulSet ${subject.name} names as serviceName, is not among the files given`,
+    message:
+      `Service ${serviceName}, which StatefulSet ${subject.name} names as serviceName,` +
+      ' is not among the files given',
     reason: REASON,
     advice: `give the file that contains it too, or add ${headlessService(subject, serviceName)}`,
   });
 }
 
 function headlessService(subject: Subject, name: string): string {
-  return `{apiVersion: v1, kind: Service, metadata: ${metadataYaml(subject, name)}, spec: {clusterIP: None, selector: ${selectorText(subject)}}}`;
+  return (
+    `{apiVersion: v1, kind: Service, metadata: ${metadataYaml(subject, name)}, spec: {clusterIP: None, selector:` +
+    ` ${selectorText(subject)}}}`
+  );
 }
 
 function selectorText(subject: Subject): string {
@@ -162,7 +169,10 @@ function withAddress(subject: Subject, service: Found, manifests: Manifests): Di
 export function servicesForPods(subject: Subject): string {
   const pod = podName(subject, 0);
   const spec = `{publishNotReadyAddresses: true, clusterIP: None, selector: {${POD_NAME_LABEL}: ${pod}}}`;
-  return `keep this Service for clients, and give each pod one of its own, whose name the others use: {apiVersion: v1, kind: Service, metadata: ${metadataYaml(subject, pod)}, spec: ${spec}}`;
+  return (
+    'keep this Service for clients, and give each pod one of its own, whose name the others use: {apiVersion: v1,' +
+    ` kind: Service, metadata: ${metadataYaml(subject, pod)}, spec: ${spec}}`
+  );
 }
 
 function unselected(subject: Subject, service: Found): Diagnostic | undefined {
@@ -172,7 +182,9 @@ function unselected(subject: Subject, service: Found): Diagnostic | undefined {
   return {
     rule: id,
     severity: hasSelector ? 'error' : 'question',
-    message: `${describe(subject, service)} ${hasSelector ? 'does not select its pods' : 'has no selector: it selects no pod'}`,
+    message:
+      `${describe(subject, service)} ` +
+      `${hasSelector ? 'does not select its pods' : 'has no selector: it selects no pod'}`,
     reason: REASON,
     advice: `write selector: ${selectorText(subject)}`,
     where: service.at('spec', 'selector'),
@@ -201,7 +213,9 @@ function shared(subject: Subject, service: Found, manifests: Manifests): Diagnos
   return {
     rule: id,
     severity: 'warning',
-    message: `Service ${service.name}, which StatefulSet ${subject.name} names as serviceName, also selects the pods of ${other.kind} ${other.name}`,
+    message:
+      `Service ${service.name}, which StatefulSet ${subject.name} names as serviceName,` +
+      ` also selects the pods of ${other.kind} ${other.name}`,
     reason: 'a lookup of the Service also returns pods that are not members',
     advice: 'give the pods of the set a label that no other pods have, and select by it',
     where: service.at('spec', 'selector'),

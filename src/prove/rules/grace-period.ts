@@ -9,7 +9,8 @@ const id = 'hygiene/grace-period';
 /** Shared with the finding that a search makes, because both need the same change. */
 export const WITHOUT_GRACE = {
   reason:
-    'with terminationGracePeriodSeconds 0 every delete is a force delete: the pod object is gone, and its name free, while the process still runs',
+    'with terminationGracePeriodSeconds 0 every delete is a force delete: the pod object is gone,' +
+    ' and its name free, while the process still runs',
   advice: 'write terminationGracePeriodSeconds: 30, or as long as the process takes to end',
 };
 
@@ -20,16 +21,18 @@ export const WITHOUT_GRACE = {
 export const gracePeriod: StaticRule = {
   id,
   title: 'a deleted pod has time to shut down',
-  check: (subject) =>
-    podOf(subject).terminationGracePeriodSeconds !== 0
-      ? tooShort(subject)
-      : [
-          found(id, subject, [...POD, 'terminationGracePeriodSeconds'], {
-            severity: 'error',
-            message: `the pods of StatefulSet ${subject.name} have terminationGracePeriodSeconds 0: every delete is a force delete`,
-            ...WITHOUT_GRACE,
-          }),
-        ],
+  check: (subject) => {
+    if (podOf(subject).terminationGracePeriodSeconds !== 0) return tooShort(subject);
+    return [
+      found(id, subject, [...POD, 'terminationGracePeriodSeconds'], {
+        severity: 'error',
+        message:
+          `the pods of StatefulSet ${subject.name} have terminationGracePeriodSeconds 0:` +
+          ' every delete is a force delete',
+        ...WITHOUT_GRACE,
+      }),
+    ];
+  },
 };
 
 /** Only for sets with claims: an interrupted shutdown costs nothing if the data end with the pod anyway. */

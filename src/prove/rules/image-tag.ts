@@ -26,7 +26,9 @@ function invalid(subject: Subject): Diagnostic[] {
     return [
       found(id, subject, [...path, 'image'], {
         severity: 'error',
-        message: `no pod of StatefulSet ${subject.name} starts: container ${name} has ${JSON.stringify(image)}, which is not a valid image name`,
+        message:
+          `no pod of StatefulSet ${subject.name} starts: container ${name} has ${JSON.stringify(image)},` +
+          ' which is not a valid image name',
         reason: 'the kubelet answers InvalidImageName: a name is lowercase, has no spaces, and at most one tag',
         advice:
           corrected === undefined
@@ -52,7 +54,8 @@ function unversioned(subject: Subject): Diagnostic[] {
       severity: 'warning',
       message: `the image ${image} of StatefulSet ${subject.name} names no version: ${namesOf(placed)}`,
       reason:
-        'pods of one revision may run different versions; a pod that moves to another node may be updated, and no rollback undoes that',
+        'pods of one revision may run different versions; a pod that moves to another node may be updated,' +
+        ' and no rollback undoes that',
       advice: `write a version, such as image: ${image.replace(/:[^:/]*$/, '')}:1.2.3`,
     });
   });

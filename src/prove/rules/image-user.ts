@@ -25,7 +25,9 @@ export const imageUser = podRule({
         severity: 'warning',
         message: `container ${container.name} of ${pods.title} has runAsNonRoot, and ${container.image} starts as root`,
         reason: 'the kubelet does not start it: "container has runAsNonRoot and image will run as root"',
-        advice: `write securityContext: {runAsUser: ${userOf(container)}, fsGroup: ${userOf(container)}} in the pod template`,
+        advice:
+          `write securityContext: {runAsUser: ${userOf(container)}, fsGroup:` +
+          ` ${userOf(container)}} in the pod template`,
       }),
     );
   },
@@ -63,7 +65,9 @@ function checkDatabase(pods: PodGroup, subject: Subject): Diagnostic[] {
   return [
     foundInPods(id, pods, path, {
       severity: group === undefined ? 'warning' : 'error',
-      message: `container ${container.name} of ${pods.title} has runAsNonRoot, and lacks the user id that ${container.image} needs for that`,
+      message:
+        `container ${container.name} of ${pods.title} has runAsNonRoot,` +
+        ` and lacks the user id that ${container.image} needs for that`,
       reason: 'the kubelet does not start it, unless the platform assigns a user, as OpenShift does',
       advice,
     }),
@@ -88,7 +92,9 @@ function checkUserName(pods: PodGroup, subject: Subject): Diagnostic[] {
       severity: 'error',
       message: `${pods.title} runs as user ${runAsUser}, which has no name in ${server.image}`,
       reason: 'its probes log in under the name of their user, so no server becomes ready',
-      advice: `${writeInDatabase(`securityContext: { user: ${own}, fsGroup: ${own} }`)}, or mount an /etc/passwd with that user`,
+      advice:
+        `${writeInDatabase(`securityContext: { user: ${own}, fsGroup: ${own} }`)},` +
+        ' or mount an /etc/passwd with that user',
     }),
   ];
 }

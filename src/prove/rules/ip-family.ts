@@ -21,16 +21,17 @@ export const ipFamily: StaticRule = {
     if (service === undefined) return [];
     return serversOf(subject, manifests).flatMap((server) => {
       const only = ipv4Only(server, podText(subject, manifests).isWhole);
-      return only === undefined
-        ? []
-        : [
-            found(id, subject, server.path, {
-              severity: 'warning',
-              message: `Service ${service.name} has IPv6 addresses only, and ${server.engine.name} in StatefulSet ${subject.name} listens on IPv4 only (${only.because})`,
-              reason: 'clients and members connect to the IPv6 address of the pod, and are refused',
-              advice: only.advice,
-            }),
-          ];
+      if (only === undefined) return [];
+      return [
+        found(id, subject, server.path, {
+          severity: 'warning',
+          message:
+            `Service ${service.name} has IPv6 addresses only,` +
+            ` and ${server.engine.name} in StatefulSet ${subject.name} listens on IPv4 only (${only.because})`,
+          reason: 'clients and members connect to the IPv6 address of the pod, and are refused',
+          advice: only.advice,
+        }),
+      ];
     });
   },
 };

@@ -15,7 +15,7 @@ const NAME = 'max_map_count';
 const FOR_NODES = ['DaemonSet', 'Tuned', 'MachineConfig', 'EC2NodeClass'];
 
 const isSetOnNodes = perObject(({ others }: Manifests) =>
-  others.some((each) => FOR_NODES.includes(each.kind) && JSON.stringify(each.raw).includes(NAME)),
+  others.some((other) => FOR_NODES.includes(other.kind) && JSON.stringify(other.raw).includes(NAME)),
 );
 
 /** A warning, because some nodes have a higher value. `securityContext.sysctls` cannot set it: it is not namespaced. */
@@ -32,9 +32,13 @@ export const kernelSettings: StaticRule = {
       return [
         found(id, subject, path, {
           severity: 'warning',
-          message: `${engine.name} in StatefulSet ${subject.name} does not start unless its node has a vm.${NAME} of ${fact.least}, and nothing in the files sets that`,
+          message:
+            `${engine.name} in StatefulSet ${subject.name} does not start unless its node has a vm.${NAME} of` +
+            ` ${fact.least}, and nothing in the files sets that`,
           reason: 'the default of Linux is 65530, and only some distributions and clouds raise it',
-          advice: `run sysctl -w vm.${NAME}=${fact.least} on the nodes or in a privileged init container, or write env: [${flow(fact.instead)}]`,
+          advice:
+            `run sysctl -w vm.${NAME}=${fact.least} on the nodes or in a privileged init container, or write env:` +
+            ` [${flow(fact.instead)}]`,
         }),
       ];
     }),

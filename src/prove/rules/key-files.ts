@@ -19,11 +19,8 @@ export const keyFiles: StaticRule = {
   aboutStart: true,
   check: (subject, manifests) =>
     serversOf(subject, manifests).flatMap((server) => {
-      const {
-        container,
-        engine: { name, privateFile: file },
-        settings,
-      } = server;
+      const { container, settings } = server;
+      const { name, privateFile: file } = server.engine;
       if (file === undefined || !holds(file, settings.everything)) return [];
       const path = settingOf(settings, file.settings)?.value ?? file.path ?? '';
       const mount = path.startsWith('/') ? mountOf(container.volumeMounts ?? [], path) : undefined;
@@ -39,11 +36,15 @@ export const keyFiles: StaticRule = {
       return [
         found(id, subject, [...server.path, 'volumeMounts'], {
           severity: server.start === 'script' || isOfGroup ? 'warning' : 'error',
-          message: `${name} in StatefulSet ${subject.name} refuses its ${file.what}: ${path} has the mode 0${mode.toString(8)}${isOfGroup ? ', because fsGroup makes it readable by the group' : ''}`,
+          message:
+            `${name} in StatefulSet ${subject.name} refuses its ${file.what}:` +
+            ` ${path} has the mode 0${mode.toString(8)}` +
+            `${isOfGroup ? ', because fsGroup makes it readable by the group' : ''}`,
           reason: `it ends with: ${file.error}`,
           advice: file.allowsGroup
             ? `write defaultMode: 0640 in volume ${mount.name}${group}`
-            : `copy it from volume ${mount.name} to an emptyDir in an init container, with chmod 400${user === undefined ? '' : ` and chown ${user}`}`,
+            : `copy it from volume ${mount.name} to an emptyDir in an init container,` +
+              ` with chmod 400${user === undefined ? '' : ` and chown ${user}`}`,
         }),
       ];
     }),

@@ -76,9 +76,13 @@ function outOfBounds(
       const path = `resources.${which}.${resource}`;
       return foundInPods(id, pods, [...sized.path, 'resources', which, resource], {
         severity: 'error',
-        message: `LimitRange ${range.name} refuses every ${sized.type === 'Container' ? 'pod' : 'claim'} of ${pods.title}: ${path} of ${sized.name} is ${quantityText(quantityOf(amount))}, and the ${word} is ${quantityText(quantityOf(bound))}`,
+        message:
+          `LimitRange ${range.name} refuses every ${sized.type === 'Container' ? 'pod' : 'claim'} of` +
+          ` ${pods.title}: ${path} of ${sized.name} is ${quantityText(quantityOf(amount))},` +
+          ` and the ${word} is ${quantityText(quantityOf(bound))}`,
         reason:
-          'the API server takes the set and refuses what it makes; the controller tries again for ever, and only events show it',
+          'the API server takes the set and refuses what it makes; the controller tries again for ever,' +
+          ' and only events show it',
         advice: isDatabase(subject)
           ? adviseDatabase(pods, sized, `${field}.${resource}: ${quantityText(quantityOf(amount))}`)
           : `write ${path}: ${quantityText(quantityOf(bound))}, or another ${word} in the LimitRange`,
@@ -118,9 +122,14 @@ function aboveDefault(
     if (sized.limits[resource] !== undefined || request.nanos <= quantityOf(limit).nanos) continue;
     return foundInPods(id, pods, [...sized.path, 'resources', 'requests', resource], {
       severity: 'error',
-      message: `LimitRange ${range.name} makes every pod of ${pods.title} invalid: ${sized.name} requests ${quantityText(request)} of ${resource}, and gets the default limit ${quantityText(quantityOf(limit))}`,
+      message:
+        `LimitRange ${range.name} makes every pod of ${pods.title} invalid:` +
+        ` ${sized.name} requests ${quantityText(request)} of ${resource},` +
+        ` and gets the default limit ${quantityText(quantityOf(limit))}`,
       reason: 'a request must not exceed its limit; the controller tries again for ever, and only events show it',
-      advice: `write a limit for ${resource} in resources, or default.${resource}: ${quantityText(request)} in the LimitRange`,
+      advice:
+        `write a limit for ${resource} in resources, or default.${resource}:` +
+        ` ${quantityText(request)} in the LimitRange`,
     });
   }
   return undefined;

@@ -1,6 +1,7 @@
 import { containersOf, found } from './pods';
 import type { Finding } from './pods';
 import type { StaticRule } from './rule';
+import { anyOf, inSequence } from '../../base/patterns';
 import { ENGINES } from '../../images';
 import type { Container } from '../../manifest/objects';
 import type { Subject } from '../../subject';
@@ -11,8 +12,11 @@ const id = 'hygiene/literal-secret';
  * Names with these endings hold the secret itself; MYSQL_PASSWORD_FILE, SECRET_NAME, TOKEN_TTL and AWS_ACCESS_KEY_ID do
  * not, nor do PARTITION_KEY and PUBLIC_KEY.
  */
-const SECRET =
-  /(?:PASSWORD|PASSWD|PASSPHRASE|(?:^|[_.-])(?:PASS|SECRET|TOKEN|CREDENTIALS?|(?:API|SECRET|SECRET_ACCESS|PRIVATE|ENCRYPTION|SIGNING|AUTH)[_.-]?KEY))$/i;
+const SECRET = anyOf(
+  /(?:PASSWORD|PASSWD|PASSPHRASE)$/i,
+  /(?:^|[_.-])(?:PASS|SECRET|TOKEN|CREDENTIALS?)$/,
+  /(?:^|[_.-])(?:API|SECRET|SECRET_ACCESS|PRIVATE|ENCRYPTION|SIGNING|AUTH)[_.-]?KEY$/,
+);
 
 /** etcd's token only tells clusters apart, and is not secret. */
 const CLUSTER_ID = /initial[_-]cluster[_-]token$/i;
@@ -41,7 +45,10 @@ export function isLiteralSecret(name: string, value: string): boolean {
 const INSIDE = [
   /\b[a-z][a-z0-9+.-]*:\/\/[^\s/:@]*:([^\s/@]+)@/i,
   /[?&;](?:password|passwd|pwd|secret|token)=([^\s&;]+)/i,
-  /(?:^|\s)--?(?:(?!-?initial-cluster-)[\w-]*(?:password|passwd|secret(?:-key)?|token)|requirepass|masterauth)(?:=|\s+)(?!-)["']?([^\s"']+)/i,
+  inSequence(
+    /(?:^|\s)--?(?:(?!-?initial-cluster-)[\w-]*(?:password|passwd|secret(?:-key)?|token)|requirepass|masterauth)/i,
+    /(?:=|\s+)(?!-)["']?([^\s"']+)/,
+  ),
 ];
 
 /** Whether a text has a secret among other things. */
@@ -58,16 +65,17 @@ export const literalSecret: StaticRule = {
     containersOf(subject).flatMap(({ container, path }) => [
       ...(container.env ?? []).flatMap(({ name, value = '' }, index) => {
         if (!isLiteralSecret(name, value)) {
-          return hasSecret(value)
-            ? [found(id, subject, [...path, 'env', index, 'value'], inside(subject, container, name))]
-            : [];
+          if (!hasSecret(value)) return [];
+          return [found(id, subject, [...path, 'env', index, 'value'], inside(subject, container, name))];
         }
         return [
           found(id, subject, [...path, 'env', index, 'value'], {
             severity: 'warning',
             message: `${name} of container ${container.name} of StatefulSet ${subject.name} is written in the manifest`,
             reason: 'everyone with access to the set, its revisions or the repository can read it',
-            advice: `write valueFrom: {secretKeyRef: {name: ${subject.name}, key: ${name.toLowerCase().replace(/[_.]/g, '-')}}}`,
+            advice:
+              `write valueFrom: {secretKeyRef: {name: ${subject.name}, key:` +
+              ` ${name.toLowerCase().replace(/[_.]/g, '-')}}}`,
           }),
         ];
       }),
@@ -81,5 +89,7 @@ const inside = ({ name }: Subject, container: Container, what: string): Finding 
   severity: 'warning',
   message: `${what} of container ${container.name} of StatefulSet ${name} has a password in it`,
   reason: 'everyone with access to the set, its revisions or the repository can read it',
-  advice: `write $(PASSWORD) in its place, and before it {name: PASSWORD, valueFrom: {secretKeyRef: {name: ${name}, key: password}}} among env`,
+  advice:
+    `write $(PASSWORD) in its place, and before it {name: PASSWORD, valueFrom: {secretKeyRef: {name: ${name},` +
+    ' key: password}}} among env',
 });

@@ -28,9 +28,13 @@ export const livenessProbe: StaticRule = {
       return [
         found(id, subject, [...path, 'livenessProbe'], {
           severity: 'warning',
-          message: `the liveness probe of container ${container.name} of StatefulSet ${subject.name} asks the same as its readiness probe, which other pods decide`,
+          message:
+            `the liveness probe of container ${container.name} of StatefulSet ${subject.name} asks the same as` +
+            ' its readiness probe, which other pods decide',
           reason: 'when the other pods are away, the kubelet kills the members that are left',
-          advice: `write a livenessProbe that only asks whether the process answers${exampleProbe('livenessProbe', subject, container)}`,
+          advice:
+            'write a livenessProbe that only asks whether the process answers' +
+            `${exampleProbe('livenessProbe', subject, container)}`,
         }),
       ];
     }),

@@ -17,11 +17,8 @@ export const memberId: StaticRule = {
   aboutStart: true,
   check: (subject, manifests) =>
     serversOf(subject, manifests).flatMap((server) => {
-      const {
-        engine: { memberId: fact, lastingSettings = [] },
-        settings,
-        start,
-      } = server;
+      const { settings, start } = server;
+      const { memberId: fact, lastingSettings = [] } = server.engine;
       if (fact === undefined || maxReplicas(subject, manifests) < 2 || !holds(fact, settings.everything)) return [];
       const written = settingOf(settings, fact.settings);
       const isFinal = start !== 'script' && !isPrepared(subject, server.container, 'any');
@@ -32,7 +29,9 @@ export const memberId: StaticRule = {
       return [
         found(id, subject, server.path, {
           severity: isFinal && written !== undefined ? 'error' : 'warning',
-          message: `all members of StatefulSet ${subject.name} have the same id: ${setting.name} is ${setting.value}${written === undefined ? ' by default' : ''}`,
+          message:
+            `all members of StatefulSet ${subject.name} have the same id:` +
+            ` ${setting.name} is ${setting.value}${written === undefined ? ' by default' : ''}`,
           reason: fact.why,
           advice: lastingSettings.some(({ name }) => name.test(setting.name)) ? ifRunning('move', advice) : advice,
         }),

@@ -19,12 +19,15 @@ export const members: StaticRule = {
       const most = Math.max(...listed);
       // A single name may be the address of the first member or of the pod itself, not a list.
       if (listed.length < 2 || most >= last) return [];
-      const [first, end] = [`${subject.name}-${most + 1}`, `${subject.name}-${last}`];
+      const first = `${subject.name}-${most + 1}`;
+      const end = `${subject.name}-${last}`;
       const missing = last - most === 1 ? `${first} is` : `${first} ${last - most === 2 ? 'and' : 'to'} ${end} are`;
       return [
         found(id, subject, placed.path.length > POD.length ? [...placed.path] : POD, {
           severity: 'error',
-          message: `${missing} missing from the list of members of StatefulSet ${subject.name}, which has ${listed.length}`,
+          message:
+            `${missing} missing from the list of members of StatefulSet ${subject.name},` +
+            ` which has ${listed.length}`,
           reason: rule!.why,
           advice: `write replicas: ${most - subject.start + 1}; ${rule!.instead}`,
         }),

@@ -35,12 +35,14 @@ export const memoryLimit: StaticRule = {
       const hasHeap = all.some(({ isHeap }) => isHeap);
       const { share, enough, advised } = hasHeap ? BESIDE_HEAP : BESIDE_BUFFERS;
       if (Math.ceil(limit - taken) >= Math.floor(Math.min(limit * share, enough))) return [];
-      const names = inProse(all.map((each) => each.written));
+      const names = inProse(all.map((allocation) => allocation.written));
       const lower = `lower ${names} to about ${Math.round(100 / advised)}% of the limit`;
       return [
         found(id, subject, [...path, 'resources', 'limits', 'memory'], {
           severity: 'warning',
-          message: `the ${hasHeap ? 'heap' : 'buffers'} of container ${container.name} of StatefulSet ${subject.name} (${names}) may take ${Math.round((100 * taken) / limit)}% of its memory limit, ${written}`,
+          message:
+            `the ${hasHeap ? 'heap' : 'buffers'} of container ${container.name} of StatefulSet ${subject.name}` +
+            ` (${names}) may take ${Math.round((100 * taken) / limit)}% of its memory limit, ${written}`,
           reason: 'the process needs memory beside that, so the kernel kills it once the memory is in use: OOMKilled',
           // A percentage grows with the limit.
           advice: names.includes('Percentage')

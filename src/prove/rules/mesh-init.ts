@@ -90,7 +90,9 @@ export const meshInit = podRule({
       return [
         foundInPods(id, pods, path, {
           severity: 'warning',
-          message: `init container ${container.name} of ${pods.title} uses the network, and may run before the proxy of ${mesh.name}`,
+          message:
+            `init container ${container.name} of ${pods.title} uses the network,` +
+            ` and may run before the proxy of ${mesh.name}`,
           reason: `${mesh.when}, its connections fail, and the proxy starts only when it has ended`,
           advice: writeForAllPods(subject) ?? `${annotate}, or name its ports in ${mesh.skipsPorts}`,
         }),

@@ -16,16 +16,17 @@ export const nameLength: StaticRule = {
   id,
   title: `the name of the set has at most ${LONGEST} characters`,
   // Where even the first revision is rejected, rollout/admitted reports it.
-  check: (subject) =>
-    subject.name.length <= LONGEST || refusedPods(subject) !== undefined
-      ? []
-      : [
-          found(id, subject, ['metadata', 'name'], {
-            severity: 'error',
-            message: `the name of StatefulSet ${subject.name} has ${subject.name.length} characters, more than ${LONGEST}`,
-            reason:
-              'its pods carry the name and the hash of their revision in a label of at most 63 characters: the API server takes them now, and refuses those of a later revision',
-            advice: ifRunning('move', `choose a name of at most ${LONGEST} characters`),
-          }),
-        ],
+  check: (subject) => {
+    if (subject.name.length <= LONGEST || refusedPods(subject) !== undefined) return [];
+    return [
+      found(id, subject, ['metadata', 'name'], {
+        severity: 'error',
+        message: `the name of StatefulSet ${subject.name} has ${subject.name.length} characters, more than ${LONGEST}`,
+        reason:
+          'its pods carry the name and the hash of their revision in a label of at most 63 characters:' +
+          ' the API server takes them now, and refuses those of a later revision',
+        advice: ifRunning('move', `choose a name of at most ${LONGEST} characters`),
+      }),
+    ];
+  },
 };

@@ -78,8 +78,12 @@ function inOtherNamespace(subject: Subject, manifests: Manifests): Diagnostic[] 
     return [
       found(id, subject, isPullSecret ? [...POD, 'imagePullSecrets'] : POD, {
         severity: areNamed ? 'warning' : 'question',
-        message: `the pods of StatefulSet ${subject.name} name the ${isPullSecret ? 'pull secret' : kind} ${name}, and the files have it in the namespace ${other.namespace}, not in ${subject.namespace}`,
-        reason: `a pod sees only its own namespace, so ${isPullSecret ? 'the pull is refused: ImagePullBackOff' : 'the pods wait'}`,
+        message:
+          `the pods of StatefulSet ${subject.name} name the ${isPullSecret ? 'pull secret' : kind} ${name},` +
+          ` and the files have it in the namespace ${other.namespace}, not in ${subject.namespace}`,
+        reason:
+          'a pod sees only its own namespace,' +
+          ` so ${isPullSecret ? 'the pull is refused: ImagePullBackOff' : 'the pods wait'}`,
         advice: `give a ${kind} ${name} with namespace: ${subject.namespace} too`,
       }),
     ];
@@ -125,8 +129,12 @@ export const namedObjects: StaticRule = {
       const name = pod[field] ?? '';
       return found(id, subject, [...POD, field], {
         severity: 'warning',
-        message: `the pods of StatefulSet ${subject.name} name the ${kind} ${name}, and the files have ${given.join(', ')}`,
-        reason: `the API server refuses every pod as long as there is no ${kind} ${name}; the controller tries again for ever, and only events show it`,
+        message:
+          `the pods of StatefulSet ${subject.name} name the ${kind} ${name},` +
+          ` and the files have ${given.join(', ')}`,
+        reason:
+          `the API server refuses every pod as long as there is no ${kind} ${name};` +
+          ' the controller tries again for ever, and only events show it',
         advice: `write ${field}: ${given[0]}, or give the ${kind} ${name} too`,
       });
     };

@@ -51,7 +51,10 @@ function forMembers(subject: Subject): string {
     ingress: [between('from')],
     egress: [between('to'), dns],
   };
-  return `{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: ${metadataYaml(subject, `${subject.name}-members`)}, spec: ${flow(spec)}}`;
+  return (
+    '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata:' +
+    ` ${metadataYaml(subject, `${subject.name}-members`)}, spec: ${flow(spec)}}`
+  );
 }
 
 export const networkPolicy: StaticRule = {
@@ -69,7 +72,11 @@ export const networkPolicy: StaticRule = {
       {
         rule: id,
         severity: 'error',
-        message: `the members of StatefulSet ${subject.name} cannot ${hasPeers ? 'look each other up' : 'talk to each other'}: the NetworkPolicy ${policy.name} selects them, and nothing allows ${hasPeers ? 'DNS' : 'traffic between them'}`,
+        message:
+          `the members of StatefulSet ${subject.name} cannot ` +
+          `${hasPeers ? 'look each other up' : 'talk to each other'}:` +
+          ` the NetworkPolicy ${policy.name} selects them,` +
+          ` and nothing allows ${hasPeers ? 'DNS' : 'traffic between them'}`,
         reason: 'once a policy selects a pod, only traffic that some policy lists gets through, on both ends',
         advice: isDatabase(subject)
           ? writePolicies(block)

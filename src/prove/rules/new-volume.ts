@@ -36,9 +36,8 @@ export const newVolume: StaticRule = {
           const finding =
             refusedVolume(subject, manifests, container, data, mount, disk) ??
             unwritable(subject, container, mount, disk);
-          return finding === undefined
-            ? []
-            : [found(id, subject, [...POD, 'containers', index, 'volumeMounts'], finding)];
+          if (finding === undefined) return [];
+          return [found(id, subject, [...POD, 'containers', index, 'volumeMounts'], finding)];
         }),
     );
   },
@@ -99,13 +98,18 @@ function refusedVolume(
   const isCertain = disk.isCertain && startOf(container, engineOf(container)) !== 'script';
   return {
     severity: isCertain ? 'error' : 'warning',
-    message: `the pods of StatefulSet ${subject.name} ${isCertain ? 'never start' : 'may never start'}: ${container.image} keeps its data in ${data.path}, which is the root of ${disk.name}`,
-    reason: `a new ext4 volume${disk.isCertain ? '' : ', the usual kind of cloud disk,'} has a folder lost+found, and ${wantsEmpty.why}`,
+    message:
+      `the pods of StatefulSet ${subject.name} ${isCertain ? 'never start' : 'may never start'}:` +
+      ` ${container.image} keeps its data in ${data.path}, which is the root of ${disk.name}`,
+    reason:
+      `a new ext4 volume${disk.isCertain ? '' : ', the usual kind of cloud disk,'} has a folder lost+found,` +
+      ` and ${wantsEmpty.why}`,
     advice: ifRunning(
       'onlyNew',
       wantsEmpty.variable === undefined
         ? `write {name: ${mount.name}, mountPath: ${mount.mountPath}, subPath: data} among volumeMounts`
-        : `write env: [{name: ${wantsEmpty.variable}, value: ${data.path}/${wantsEmpty.variable.toLowerCase()}}], a folder below the mount`,
+        : `write env: [{name: ${wantsEmpty.variable}, value: ${data.path}/${wantsEmpty.variable.toLowerCase()}}],` +
+            ' a folder below the mount',
     ),
   };
 }
@@ -117,8 +121,13 @@ function unwritable(subject: Subject, container: Container, mount: Mount, disk: 
   if (user === undefined || fsGroupOf(subject) !== undefined || subject.cluster.isOpenShift) return undefined;
   return {
     severity: disk.isCertain ? 'error' : 'warning',
-    message: `container ${container.name} of StatefulSet ${subject.name} ${disk.isCertain ? 'cannot' : 'may be unable to'} write to its volume at ${mount.mountPath}: it runs as user ${user}`,
-    reason: `${disk.name}${disk.isCertain ? '' : ', if it is a disk,'} belongs to root unless there is an fsGroup: permission denied`,
+    message:
+      `container ${container.name} of StatefulSet ${subject.name} ` +
+      `${disk.isCertain ? 'cannot' : 'may be unable to'} write to its volume at ${mount.mountPath}:` +
+      ` it runs as user ${user}`,
+    reason:
+      `${disk.name}${disk.isCertain ? '' : ', if it is a disk,'} belongs to root unless there is an fsGroup:` +
+      ' permission denied',
     advice: `write securityContext: {fsGroup: ${user}} in the pod template`,
   };
 }

@@ -41,12 +41,16 @@ export const openshiftUser = podRule({
     return [
       foundInPods(id, pods, [...refused[0].path, 'securityContext', refused[0].name], {
         severity: isDatabase(subject) ? 'error' : 'warning',
-        message: `OpenShift refuses the pods of ${pods.title}: the SCC restricted-v2 allows only ids from the range of the namespace, not ${distinct(refused.map(({ name, value }) => `${name} ${value}`))}`,
+        message:
+          `OpenShift refuses the pods of ${pods.title}: the SCC restricted-v2 allows only ids from the range of` +
+          ` the namespace, not ${distinct(refused.map(({ name, value }) => `${name} ${value}`))}`,
         reason:
           'the set is accepted, and only its events say "unable to validate against any security context constraint"',
         advice:
           adviseDatabase(pods, subject) ??
-          `leave ${distinct(refused.map(({ name }) => name))} out if the image runs as any user, or let its ServiceAccount use the SCC ${refused.some(({ value }) => value === 0) ? 'anyuid' : 'nonroot-v2'}`,
+          `leave ${distinct(refused.map(({ name }) => name))} out if the image runs as any user,` +
+            ' or let its ServiceAccount use the SCC ' +
+            `${refused.some(({ value }) => value === 0) ? 'anyuid' : 'nonroot-v2'}`,
       }),
     ];
   },
@@ -79,7 +83,10 @@ function refusedIds(pods: PodGroup, annotations: StringMap): RefusedId[] {
 function adviseDatabase({ role, spec }: PodGroup, subject: Subject): string | undefined {
   if (needsImageUser(subject)) {
     const account = spec.serviceAccountName || 'default';
-    return `the image needs its user: add a RoleBinding of the ClusterRole system:openshift:scc:nonroot-v2 for the ServiceAccount ${account}`;
+    return (
+      'the image needs its user:' +
+      ` add a RoleBinding of the ClusterRole system:openshift:scc:nonroot-v2 for the ServiceAccount ${account}`
+    );
   }
   const advice = writeForAllPods(subject, 'securityContext: {}');
   if (role !== 'migration') return advice;
@@ -91,12 +98,11 @@ function adviseDatabase({ role, spec }: PodGroup, subject: Subject): string | un
 /** A range is `first/count` or `first-last`; several are separated by commas. */
 function isInRange(value: number, annotation: string): boolean {
   const ranges = [...annotation.matchAll(/(\d+)([/-])(\d+)/g)];
-  return ranges.length === 0
-    ? value >= FIRST_ID
-    : ranges.some(
-        ([, first, sign, second]) =>
-          value >= Number(first) && value <= (sign === '/' ? Number(first) + Number(second) - 1 : Number(second)),
-      );
+  if (ranges.length === 0) return value >= FIRST_ID;
+  return ranges.some(
+    ([, first, sign, second]) =>
+      value >= Number(first) && value <= (sign === '/' ? Number(first) + Number(second) - 1 : Number(second)),
+  );
 }
 
 /** Whether the files let the ServiceAccount of the pods use an SCC other than the restricted ones. */

@@ -24,7 +24,9 @@ function identity(subject: Subject): Diagnostic[] {
       found(id, subject, [...POD, name], {
         severity: 'warning',
         message: `the ${name} in the pod template of StatefulSet ${subject.name} has no effect`,
-        reason: `the controller gives each pod ${name === 'hostname' ? 'its own name as hostname' : 'serviceName as subdomain'}`,
+        reason:
+          'the controller gives each pod ' +
+          `${name === 'hostname' ? 'its own name as hostname' : 'serviceName as subdomain'}`,
         advice: name === 'hostname' ? 'leave it out' : 'leave it out, and write serviceName',
       }),
     );
@@ -45,16 +47,15 @@ function labels(subject: Subject): Diagnostic[] {
 function volumes(subject: Subject): Diagnostic[] {
   const isReplaced = (volume: Volume): boolean =>
     subject.claims.some(({ name }) => name === volume.name) && volume.persistentVolumeClaim?.claimName !== volume.name;
-  return (podOf(subject).volumes ?? []).flatMap((volume, index) =>
-    !isReplaced(volume)
-      ? []
-      : [
-          found(id, subject, [...POD, 'volumes', index], {
-            severity: 'warning',
-            message: `the volume ${volume.name} in the pod template of StatefulSet ${subject.name} has no effect`,
-            reason: 'the claim template of the same name takes its place',
-            advice: 'leave it out, or rename one of the two',
-          }),
-        ],
-  );
+  return (podOf(subject).volumes ?? []).flatMap((volume, index) => {
+    if (!isReplaced(volume)) return [];
+    return [
+      found(id, subject, [...POD, 'volumes', index], {
+        severity: 'warning',
+        message: `the volume ${volume.name} in the pod template of StatefulSet ${subject.name} has no effect`,
+        reason: 'the claim template of the same name takes its place',
+        advice: 'leave it out, or rename one of the two',
+      }),
+    ];
+  });
 }

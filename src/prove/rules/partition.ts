@@ -28,8 +28,12 @@ export const partition: StaticRule = {
     return [
       found(id, subject, ['spec', 'updateStrategy', 'rollingUpdate', 'partition'], {
         severity: 'warning',
-        message: `partition ${kept} of StatefulSet ${name} keeps all ${replicas} pods at the old revision, ${name}-${kept} too`,
-        reason: `it is the number of pods that keep it, counted from ${name}-${start}, and an ordinal only where ordinals start at 0 (kubernetes#128529)`,
+        message:
+          `partition ${kept} of StatefulSet ${name} keeps all ${replicas} pods at the old revision,` +
+          ` ${name}-${kept} too`,
+        reason:
+          `it is the number of pods that keep it, counted from ${name}-${start},` +
+          ' and an ordinal only where ordinals start at 0 (kubernetes#128529)',
         advice: `write partition: ${kept - start} where ${name}-${kept} is to be the lowest that changes`,
       }),
     ];

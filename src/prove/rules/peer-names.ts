@@ -20,7 +20,9 @@ const WORDS: {
   'other service': ({ written, instead, set }, names, { name }) => ({
     severity: 'error',
     message: `StatefulSet ${name} looks for ${names}, which no pod is called`,
-    reason: `the pods of ${set} have names only under ${instead.split('.')[1]}, their serviceName, whatever other Services select them`,
+    reason:
+      `the pods of ${set} have names only under ${instead.split('.')[1]}, their serviceName,` +
+      ' whatever other Services select them',
     advice: `write ${instead} for ${written}, and so on`,
   }),
   'other namespace': ({ written, instead, set }, names, { name, namespace }) => ({
@@ -29,22 +31,23 @@ const WORDS: {
     reason: 'a name with a namespace is looked up there and nowhere else',
     advice: `write ${instead} for ${written}, and so on`,
   }),
-  'no ordinal': ({ instead, set, isBelow, isPeer }, names, { name, problem }) =>
-    isBelow
-      ? {
-          // If all others wait for this pod, they never start. Otherwise it counts as one lost member.
-          severity: isPeer && problem.readiness === READY_ORDINAL_0 ? 'error' : 'warning',
-          message: `StatefulSet ${name} looks for ${names}, and the first pod of ${set} is ${instead.split('.')[0]}`,
-          reason: 'ordinals.start leaves out the pods below it, and each lookup of them fails',
-          advice: `write ordinals.start: 0, or ${instead} for the name`,
-        }
-      : {
-          severity: 'warning',
-          message: `StatefulSet ${name} looks for ${names}, and the last pod of ${set} is ${instead.split('.')[0]}`,
-          reason:
-            'a member that is listed and never comes counts as lost where members vote, and each lookup of it fails',
-          advice: 'list the pods that there are, or write replicas for all that are listed',
-        },
+  'no ordinal': ({ instead, set, isBelow, isPeer }, names, { name, problem }) => {
+    if (isBelow) {
+      return {
+        // If all others wait for this pod, they never start. Otherwise it counts as one lost member.
+        severity: isPeer && problem.readiness === READY_ORDINAL_0 ? 'error' : 'warning',
+        message: `StatefulSet ${name} looks for ${names}, and the first pod of ${set} is ${instead.split('.')[0]}`,
+        reason: 'ordinals.start leaves out the pods below it, and each lookup of them fails',
+        advice: `write ordinals.start: 0, or ${instead} for the name`,
+      };
+    }
+    return {
+      severity: 'warning',
+      message: `StatefulSet ${name} looks for ${names}, and the last pod of ${set} is ${instead.split('.')[0]}`,
+      reason: 'a member that is listed and never comes counts as lost where members vote, and each lookup of it fails',
+      advice: 'list the pods that there are, or write replicas for all that are listed',
+    };
+  },
 };
 
 /** Names in the pods, compared with the Services, namespaces and replicas among the files (subject/names). */

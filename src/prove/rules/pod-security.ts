@@ -32,14 +32,19 @@ export const podSecurity = podRule({
     return [
       foundInPods(id, pods, [...pods.path, ...violations[0].path], {
         severity: 'error',
-        message: `the Namespace ${subject.namespace} refuses every pod of ${pods.title}: violates PodSecurity "${level}:${version}": ${violations.map((violation) => violation.text).join(', ')}`,
+        message:
+          `the Namespace ${subject.namespace} refuses every pod of ${pods.title}:` +
+          ` violates PodSecurity "${level}:${version}":` +
+          ` ${violations.map((violation) => violation.text).join(', ')}`,
         reason:
-          'the API server takes the set and refuses its pods; the controller tries again for ever, and only events show it',
+          'the API server takes the set and refuses its pods; the controller tries again for ever,' +
+          ' and only events show it',
         advice:
           isRefused('baseline').length > 0
             ? `remove these fields, or write ${LABEL}: privileged in the Namespace`
             : (forMigration ??
-              `write securityContext: ${FOR_POD} in the pod and securityContext: ${FOR_CONTAINER} in each of its containers, or ${LABEL}: baseline in the Namespace`),
+              `write securityContext: ${FOR_POD} in the pod and securityContext:` +
+                ` ${FOR_CONTAINER} in each of its containers, or ${LABEL}: baseline in the Namespace`),
       }),
     ];
   },

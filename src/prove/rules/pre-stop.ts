@@ -1,5 +1,6 @@
 import { found, podOf, runningContainers } from './pods';
 import type { StaticRule } from './rule';
+import { anyOf } from '../../base/patterns';
 import { ENGINES } from '../../images';
 import type { Container } from '../../manifest/objects';
 
@@ -22,9 +23,12 @@ export const preStop: StaticRule = {
         return [
           found(id, subject, [...path, 'lifecycle', 'preStop'], {
             severity: 'warning',
-            message: `the preStop hook of container ${container.name} of StatefulSet ${subject.name} runs ${command}, at every restart`,
+            message:
+              `the preStop hook of container ${container.name} of StatefulSet ${subject.name} runs ${command},` +
+              ' at every restart',
             reason:
-              'the kubelet runs the hook before every stop, not only when the set is scaled down: an update removes one member after the other, or its data',
+              'the kubelet runs the hook before every stop, not only when the set is scaled down:' +
+              ' an update removes one member after the other, or its data',
             advice: 'remove that command from the hook, and run it by hand before the set is scaled down',
           }),
         ];
@@ -37,10 +41,15 @@ export const preStop: StaticRule = {
       return [
         found(id, subject, [...path, 'lifecycle', 'preStop'], {
           severity: 'warning',
-          message: `the preStop hook of container ${container.name} of StatefulSet ${subject.name} sleeps ${sleep.seconds} seconds, and its pods have ${grace} seconds to end`,
+          message:
+            `the preStop hook of container ${container.name} of StatefulSet ${subject.name} sleeps` +
+            ` ${sleep.seconds} seconds, and its pods have ${grace} seconds to end`,
           reason:
-            'the hook is part of that time: at its end, the kubelet kills the process after 2 seconds, in the middle of its shutdown',
-          advice: `write terminationGracePeriodSeconds: ${Math.ceil(sleep.seconds) + 30}, which covers the sleep and the shutdown of the process`,
+            'the hook is part of that time: at its end, the kubelet kills the process after 2 seconds,' +
+            ' in the middle of its shutdown',
+          advice:
+            `write terminationGracePeriodSeconds: ${Math.ceil(sleep.seconds) + 30},` +
+            ' which covers the sleep and the shutdown of the process',
         }),
       ];
     });
@@ -50,9 +59,8 @@ export const preStop: StaticRule = {
 /** Deletes data. The hook of helm/charts/incubator/etcd did this, and removed the member, at each restart. */
 const DELETION = /rm\s+-\w*r\w*\s+(?!\/(?:tmp|run|var\/run|dev)\b)\/\S+/;
 
-const LEAVE_COMMANDS = new RegExp(
-  `\\b(${[...ENGINES.flatMap(({ leaveCommand }) => leaveCommand ?? []), DELETION].map(({ source }) => source).join('|')})`,
-);
+const LEAVE_PATTERNS = [...ENGINES.flatMap(({ leaveCommand }) => leaveCommand ?? []), DELETION];
+const LEAVE_COMMANDS = new RegExp(`\\b(${anyOf(...LEAVE_PATTERNS).source})`);
 
 /** The command in the hook after which the member does not come back with its data. */
 function leaveCommandIn(container: Container): string | undefined {

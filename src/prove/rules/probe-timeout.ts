@@ -35,8 +35,12 @@ export const probeTimeout: StaticRule = {
       return [
         found(id, subject, [...path, field], {
           severity: 'warning',
-          message: `the ${fields} of container ${container.name} of StatefulSet ${subject.name} ${hasty.length === 1 ? 'has' : 'have'} one second for ${command}`,
-          reason: `it starts ${SLOW.get(command)}, which often takes longer: the probe fails, and the pod ${field === 'readinessProbe' ? 'is not ready' : 'is restarted'}`,
+          message:
+            `the ${fields} of container ${container.name} of StatefulSet ${subject.name} ` +
+            `${hasty.length === 1 ? 'has' : 'have'} one second for ${command}`,
+          reason:
+            `it starts ${SLOW.get(command)}, which often takes longer: the probe fails,` +
+            ` and the pod ${field === 'readinessProbe' ? 'is not ready' : 'is restarted'}`,
           advice: `write timeoutSeconds: 10 in the ${fields}`,
         }),
       ];

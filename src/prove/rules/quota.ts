@@ -120,12 +120,16 @@ function withoutAmount(
     const names = missing.map(({ container }) => container.name).join(', ');
     return foundInPods(id, pods, missing[0].path, {
       severity: 'error',
-      message: `ResourceQuota ${resourceQuota.name} refuses every pod of ${pods.title}: it counts ${resource}, and no amount is given for ${names}`,
+      message:
+        `ResourceQuota ${resourceQuota.name} refuses every pod of ${pods.title}: it counts ${resource},` +
+        ` and no amount is given for ${names}`,
       reason:
-        'where a quota counts cpu or memory, each container must give its amount; the controller tries again for ever, and only events show it',
+        'where a quota counts cpu or memory, each container must give its amount;' +
+        ' the controller tries again for ever, and only events show it',
       advice:
         writeForAllPods(subject, ...limitsProperty(subject, resourceQuota)) ??
-        `write ${AMOUNT_FIELDS[resource][0].join('.')} in each container, init containers too, or add a LimitRange with a default`,
+        `write ${AMOUNT_FIELDS[resource][0].join('.')} in each container, init containers too,` +
+          ' or add a LimitRange with a default',
     });
   }
   return undefined;
@@ -167,14 +171,20 @@ function tooSmall(subject: Subject, resourceQuota: WrittenObject, needs: Needs, 
   const taken = (nanos: bigint): string => amountText(resource, nanos);
   // stateful_set_control.go:updateStatefulSet returns the error before it reaches the surplus pods.
   const deadlock = subject.parallel
-    ? ', and under Parallel a smaller number of replicas may not end it: while one pod is refused, none is deleted (kubernetes#140858)'
+    ? ', and under Parallel a smaller number of replicas may not end it: while one pod is refused,' +
+      ' none is deleted (kubernetes#140858)'
     : '';
   return {
     rule: id,
     severity: room < BigInt(subject.replicas) ? 'error' : 'warning',
-    message: `ResourceQuota ${resourceQuota.name} has room for ${room} of ${most} pods of StatefulSet ${subject.name}: ${resource} is ${quantityText(hard)}, and each takes ${taken(need)}`,
-    reason: `the API server refuses the others, the controller tries again for ever, and only events show it${deadlock}`,
-    advice: `raise ${resource} to ${taken(need * BigInt(most))} and what the rest of the namespace takes, or ask for less`,
+    message:
+      `ResourceQuota ${resourceQuota.name} has room for ${room} of ${most} pods of StatefulSet ${subject.name}:` +
+      ` ${resource} is ${quantityText(hard)}, and each takes ${taken(need)}`,
+    reason:
+      'the API server refuses the others, the controller tries again for ever,' + ` and only events show it${deadlock}`,
+    advice:
+      `raise ${resource} to ${taken(need * BigInt(most))} and what the rest of the namespace takes,` +
+      ' or ask for less',
     where: resourceQuota.at('spec', 'hard', resource),
   };
 }
@@ -206,9 +216,14 @@ function noRoomBesideServers(
     return {
       rule: id,
       severity: 'error',
-      message: `ResourceQuota ${resourceQuota.name} has no room for ${pods.title} beside the other pods of StatefulSet ${subject.name}: ${resource} is ${quantityText(hard)}, and together they take ${amountText(resource, total)}`,
+      message:
+        `ResourceQuota ${resourceQuota.name} has no room for ${pods.title} beside the other pods of StatefulSet` +
+        ` ${subject.name}: ${resource} is ${quantityText(hard)},` +
+        ` and together they take ${amountText(resource, total)}`,
       reason: 'the API server refuses the pods that come last, and only events show it',
-      advice: `raise ${resource} to ${amountText(resource, permanent + largestJob)} and what the rest of the namespace takes, or ask for less`,
+      advice:
+        `raise ${resource} to ${amountText(resource, permanent + largestJob)} and what the rest of the namespace` +
+        ' takes, or ask for less',
       where: resourceQuota.at('spec', 'hard', resource),
     };
   }

@@ -30,18 +30,24 @@ export const readOnlyRoot: StaticRule = {
       return [
         found(id, subject, [...path, 'securityContext', 'readOnlyRootFilesystem'], {
           severity: 'warning',
-          message: `${container.image} in StatefulSet ${subject.name} has a read-only root, and cannot write ${inProse(missing.map((folder) => `${folder.what} to ${folder.path}`))}`,
+          message:
+            `${container.image} in StatefulSet ${subject.name} has a read-only root,` +
+            ` and cannot write ${inProse(missing.map((folder) => `${folder.what} to ${folder.path}`))}`,
           reason: 'it ends with "Read-only file system"',
-          advice: `mount an emptyDir at ${inProse(missing.map((folder) => folder.path))}${toFill.length === 0 ? '' : `, and copy the image's ${inProse(toFill)} into it in an init container`}`,
+          advice:
+            `mount an emptyDir at ${inProse(missing.map((folder) => folder.path))}` +
+            `${toFill.length === 0 ? '' : `, and copy the image's ${inProse(toFill)} into it in an init container`}`,
         }),
       ];
     }),
 };
 
 /** With a claim in the wrong place, hygiene/data-path reports the data. */
-const dataWithoutClaim = (subject: Subject, manifests: Manifests, { container, engine }: Server): Folder[] =>
-  engine.keepsData !== true || (container.volumeMounts ?? []).some(({ name }) => isClaim(subject, name))
-    ? []
-    : foldersOf(subject, manifests, container)
-        .filter(({ isAssumed }) => !isAssumed)
-        .map(({ path }) => ({ path, what: 'its data' }));
+const dataWithoutClaim = (subject: Subject, manifests: Manifests, { container, engine }: Server): Folder[] => {
+  if (engine.keepsData !== true || (container.volumeMounts ?? []).some(({ name }) => isClaim(subject, name))) {
+    return [];
+  }
+  return foldersOf(subject, manifests, container)
+    .filter(({ isAssumed }) => !isAssumed)
+    .map(({ path }) => ({ path, what: 'its data' }));
+};

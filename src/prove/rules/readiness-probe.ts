@@ -32,7 +32,10 @@ const unknownPorts = (subject: Subject): Diagnostic[] =>
       return [
         found(id, subject, [...path, which], {
           severity: 'error',
-          message: `no pod of StatefulSet ${subject.name} becomes ready: the ${which} of container ${container.name} asks port ${port}, and the container has no port of that name`,
+          message:
+            `no pod of StatefulSet ${subject.name} becomes ready:` +
+            ` the ${which} of container ${container.name} asks port ${port},` +
+            ' and the container has no port of that name',
           reason: 'the kubelet cannot run the probe, and without a result the container is not ready',
           advice: `write port: ${meant(port, names) ?? 'NUMBER'}, or name a port of the container ${port}`,
         }),
@@ -55,7 +58,9 @@ function unprobed(subject: Subject, manifests: Manifests): Diagnostic[] {
       reason: subject.parallel
         ? 'ready then means that a process started, so an update goes on while the member before it cannot serve yet'
         : 'ready then means that a process started, so the order of pods proves nothing about the members in them',
-      advice: `write a readinessProbe that asks the member itself${exampleProbe('readinessProbe', subject, podOf(subject).containers[0])}`,
+      advice:
+        'write a readinessProbe that asks the member itself' +
+        `${exampleProbe('readinessProbe', subject, podOf(subject).containers[0])}`,
     }),
   ];
 }

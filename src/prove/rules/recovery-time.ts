@@ -24,11 +24,15 @@ export const recoveryTime: StaticRule = {
       return [
         found(id, subject, [...path, field], {
           severity: 'warning',
-          message: `the ${field} of container ${container.name} of StatefulSet ${subject.name} gives ${engine} ${secondsOf(probe)} seconds to recover`,
+          message:
+            `the ${field} of container ${container.name} of StatefulSet ${subject.name} gives ${engine}` +
+            ` ${secondsOf(probe)} seconds to recover`,
           reason:
-            'it fails while the log is replayed: the kubelet kills the server in the middle, the replay starts again, and never ends',
+            'it fails while the log is replayed: the kubelet kills the server in the middle,' +
+            ' the replay starts again, and never ends',
           advice:
-            'write a startupProbe with the same check, periodSeconds: 10 and failureThreshold: 360: that allows an hour, and the livenessProbe starts only after it',
+            'write a startupProbe with the same check, periodSeconds: 10 and failureThreshold: 360:' +
+            ' that allows an hour, and the livenessProbe starts only after it',
         }),
       ];
     }),

@@ -4,7 +4,7 @@ import { ownPodsOf } from '../../environment/placement';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { setFieldSteps } from '../../manifest/field-path';
 import { ADMITTED } from '../../manifest/findings';
-import { metadataOf } from '../../manifest/metadata';
+import { objectName } from '../../manifest/metadata';
 import { perObject } from '../../manifest/per-object';
 import { type Subject, podName } from '../../subject';
 import { type ClaimLine, type EventLine, type Snapshot, type Timeline, timelineOf } from '../timeline';
@@ -49,18 +49,14 @@ export function refusedPods(subject: Subject): RefusedPods | undefined {
  * two rules need it.
  */
 const tryToCreate = perObject((subject: Subject): Attempt | undefined => {
-  const {
-    manifest,
-    kubernetes: { version, gates },
-    profile,
-    start,
-  } = subject;
+  const { manifest, profile, start } = subject;
+  const { version, gates } = subject.kubernetes;
   const set = manifest.object;
   const pod = podName(subject, 0);
   const asked = claimsOfPod(set, start).map((claim, index) => {
     const { message, causes } = admit(version, 'PersistentVolumeClaim', claim, undefined, { gates });
     return {
-      name: metadataOf(claim).name ?? '',
+      name: objectName(claim),
       message,
       path: setFieldSteps(`spec.volumeClaimTemplates[${index}].${causes[0]?.field ?? ''}`, []),
     };
@@ -75,14 +71,13 @@ const tryToCreate = perObject((subject: Subject): Attempt | undefined => {
   if (isAccepted(subject)) return undefined;
   const made = podOf(set, start, revisionOf(subject, subject.image), profile.labelsPodIndex);
   const { message: error, causes } = admit(version, 'Pod', made, undefined, { gates });
-  return error === undefined
-    ? undefined
-    : {
-        error,
-        path: fieldInSet(causes[0].field, subject),
-        claims,
-        events: [...events, podEvent(subject, 'create', pod, error)],
-      };
+  if (error === undefined) return undefined;
+  return {
+    error,
+    path: fieldInSet(causes[0].field, subject),
+    claims,
+    events: [...events, podEvent(subject, 'create', pod, error)],
+  };
 });
 
 /** The most characters of a label value. */
@@ -115,7 +110,9 @@ function diagnosticOf({ name, manifest, kubernetes: { version } }: Subject, { er
     rule: ADMITTED,
     severity: 'error',
     message: `no pod of StatefulSet ${name} can be created: ${error}`,
-    reason: `Kubernetes ${version} takes the set and refuses its pods; the controller tries again for ever, and only events show it`,
+    reason:
+      `Kubernetes ${version} takes the set and refuses its pods; the controller tries again for ever,` +
+      ' and only events show it',
     advice: 'change the field as the API server says',
     where: manifest.at(...path),
   };

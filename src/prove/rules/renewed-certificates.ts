@@ -32,16 +32,19 @@ export const renewedCertificates: StaticRule = {
     return [...new Set(uses.map(({ secret }) => secret))].flatMap((secret) => {
       const same = uses.filter((use) => use.secret === secret);
       const why = whyOld(subject, manifests, same);
-      return why === undefined
-        ? []
-        : [
-            found(id, subject, [...same[0].path, 'volumeMounts'], {
-              severity: 'warning',
-              message: `StatefulSet ${subject.name} keeps its old certificate when cert-manager renews Secret ${secret}: ${why}`,
-              reason: 'unless the pods restart in between, the old one expires, and clients refuse the server',
-              advice: `restart the pods when the Secret changes: with Reloader, write annotations: {secret.reloader.stakater.com/reload: ${secret}} in the set`,
-            }),
-          ];
+      if (why === undefined) return [];
+      return [
+        found(id, subject, [...same[0].path, 'volumeMounts'], {
+          severity: 'warning',
+          message:
+            `StatefulSet ${subject.name} keeps its old certificate when cert-manager renews Secret ${secret}:` +
+            ` ${why}`,
+          reason: 'unless the pods restart in between, the old one expires, and clients refuse the server',
+          advice:
+            'restart the pods when the Secret changes: with Reloader, write annotations:' +
+            ` {secret.reloader.stakater.com/reload: ${secret}} in the set`,
+        }),
+      ];
     });
   },
 };
@@ -67,7 +70,6 @@ function whyOld(subject: Subject, manifests: Manifests, uses: readonly Use[]): s
   const { name, reloadCertificates: reload } = engineOf(following[0].container) ?? {};
   if (reload === undefined) return undefined;
   const { text: all, isWhole } = podText(subject, manifests);
-  return !isWhole || reload.matches.test(all)
-    ? undefined
-    : `${name} reads the files again only after ${reload.command}`;
+  if (!isWhole || reload.matches.test(all)) return undefined;
+  return `${name} reads the files again only after ${reload.command}`;
 }

@@ -27,7 +27,9 @@ export const replicasUnderAutoscaler: StaticRule = {
       findings.push({
         rule: id,
         severity: 'warning',
-        message: `HorizontalPodAutoscaler ${autoscaler.name} takes members of ${engine.name} away from StatefulSet ${subject.name}, and nothing takes them out of the cluster first`,
+        message:
+          `HorizontalPodAutoscaler ${autoscaler.name} takes members of ${engine.name} away from StatefulSet` +
+          ` ${subject.name}, and nothing takes them out of the cluster first`,
         reason: 'the others still count on the deleted member, and the next of its name comes back with its old data',
         advice: `remove the autoscaler, and do this before scaling down: ${engine.leave}`,
         where: autoscaler.at('spec', 'maxReplicas'),
@@ -37,9 +39,12 @@ export const replicasUnderAutoscaler: StaticRule = {
       findings.push(
         found(id, subject, ['spec', 'replicas'], {
           severity: 'warning',
-          message: `StatefulSet ${subject.name} has replicas: ${replicas}, and HorizontalPodAutoscaler ${autoscaler.name} sets them too`,
+          message:
+            `StatefulSet ${subject.name} has replicas: ${replicas},` +
+            ` and HorizontalPodAutoscaler ${autoscaler.name} sets them too`,
           reason:
-            'each time the manifest is applied, the set goes back to its number, and pods of higher ordinals are removed',
+            'each time the manifest is applied, the set goes back to its number,' +
+            ' and pods of higher ordinals are removed',
           advice: 'leave replicas out of the manifest',
         }),
       );

@@ -28,14 +28,17 @@ export const replication: StaticRule = {
     const { text, isWhole } = podText(subject, manifests);
     if (!isWhole || engine.replicates.test(text)) return [];
     // With a headless Service alone, clients choose pods by name, and may shard the data deliberately.
-    const service = servicesSelecting(subject, manifests).find((each) => !isHeadless(each));
+    const service = servicesSelecting(subject, manifests).find((object) => !isHeadless(object));
     if (service === undefined) return [];
     return [
       found(id, subject, ['spec', 'replicas'], {
         severity: 'warning',
-        message: `the ${subject.replicas} replicas of StatefulSet ${subject.name} are separate ${engine.name} servers behind one Service, ${service.name}`,
+        message:
+          `the ${subject.replicas} replicas of StatefulSet ${subject.name} are separate ${engine.name} servers` +
+          ` behind one Service, ${service.name}`,
         reason:
-          'nothing in the files sets up replication: each has data of its own, and each connection may reach another one',
+          'nothing in the files sets up replication: each has data of its own,' +
+          ' and each connection may reach another one',
         advice: 'write replicas: 1, or configure replication',
       }),
     ];

@@ -26,7 +26,9 @@ export const requiredVariables: StaticRule = {
               : `value: ${JSON.stringify(value)}`;
           return found(id, subject, [...path, 'env'], {
             severity: 'warning',
-            message: `${container.image} in StatefulSet ${subject.name} does not start on an empty volume without ${name}`,
+            message:
+              `${container.image} in StatefulSet ${subject.name} does not start on an empty` +
+              ` volume without ${name}`,
             reason: `it ends with: ${error}`,
             advice: `write env: [{name: ${name}, ${source}}]`,
           });

@@ -28,10 +28,12 @@ export const resources: StaticRule = {
         severity: 'warning',
         message,
         reason:
-          'such pods are the first that a node short of memory evicts, and the scheduler puts them on nodes that are full',
+          'such pods are the first that a node short of memory evicts,' +
+          ' and the scheduler puts them on nodes that are full',
         advice:
           writeForAllPods(subject) ??
-          'write resources: {requests: {cpu: 500m, memory: 1Gi}, limits: {memory: 1Gi}} with the amounts that the member needs',
+          'write resources: {requests: {cpu: 500m, memory: 1Gi}, limits: {memory:' +
+            ' 1Gi}} with the amounts that the member needs',
       }),
     ];
     if (!containersOf(subject).some(({ container }) => asks(container.resources))) {
@@ -41,10 +43,8 @@ export const resources: StaticRule = {
     // The kubelet evicts by the use above the requests, so those of an exporter do not protect the server.
     const [server] = serversOf(subject, manifests);
     if (server === undefined || asks(server.container.resources)) return [];
-    const {
-      container: { name },
-      path,
-    } = server;
+    const { path } = server;
+    const { name } = server.container;
     return warning(path, `the server of StatefulSet ${subject.name}, container ${name}, requests no cpu or memory`);
   },
 };

@@ -34,7 +34,9 @@ const namedFiles = (subject: Subject, { container, engine, start, settings }: Se
     return [
       {
         severity: start === 'script' ? 'warning' : 'error',
-        message: `${engine.name} in StatefulSet ${subject.name} rewrites ${path}, and volume ${mount.name} is read-only, as all ConfigMaps and Secrets are`,
+        message:
+          `${engine.name} in StatefulSet ${subject.name} rewrites ${path}, and volume ${mount.name} is read-only,` +
+          ' as all ConfigMaps and Secrets are',
         reason: why,
         advice: adviceFor(path.slice(0, path.lastIndexOf('/')), mount),
       },
@@ -47,14 +49,15 @@ const folders = (subject: Subject, server: Server): Finding[] =>
     const mounts = server.container.volumeMounts ?? [];
     const below = changesAll ? mounts.filter(({ mountPath }) => isIn(mountPath, path)) : [];
     const mount = [mountOf(mounts, path), ...below].find((each) => each && configIn(subject, each.name));
-    return mount === undefined
-      ? []
-      : [
-          {
-            severity: 'warning',
-            message: `${server.container.image} in StatefulSet ${subject.name} writes ${what} to ${path}, and volume ${mount.name} is read-only, as all ConfigMaps and Secrets are`,
-            reason: 'it ends with "Read-only file system"',
-            advice: `${adviceFor(path, mount)}${hasFiles ? ', after those of the image' : ''}`,
-          },
-        ];
+    if (mount === undefined) return [];
+    return [
+      {
+        severity: 'warning',
+        message:
+          `${server.container.image} in StatefulSet ${subject.name} writes ${what} to ${path},` +
+          ` and volume ${mount.name} is read-only, as all ConfigMaps and Secrets are`,
+        reason: 'it ends with "Read-only file system"',
+        advice: `${adviceFor(path, mount)}${hasFiles ? ', after those of the image' : ''}`,
+      },
+    ];
   });

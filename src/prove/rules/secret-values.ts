@@ -27,7 +27,11 @@ export const secretValues: StaticRule = {
         severity: 'warning',
         message: `${name} of StatefulSet ${subject.name} ends with a line break, from key ${key} of Secret ${secret}`,
         reason: 'some programs keep it as a part of the value and others drop it, so that a login fails',
-        advice: `if a server has stored it, change it there too; ${isText ? 'write it in quotes or after |-, not after |' : 'encode it with printf %s or echo -n, or write it under stringData'}`,
+        advice:
+          'if a server has stored it, change it there too; ' +
+          (isText
+            ? 'write it in quotes or after |-, not after |'
+            : 'encode it with printf %s or echo -n, or write it under stringData'),
         where: at(isText ? 'stringData' : 'data', key),
       };
     });

@@ -16,19 +16,21 @@ export const selectorLabels: StaticRule = {
       operator === 'In' && values.length === 1 ? [[key, values[0]] as const] : [],
     );
     const keys = releaseLabels({ ...matchLabels, ...Object.fromEntries(single) });
-    return keys.length === 0
-      ? []
-      : [
-          found(id, subject, ['spec', 'selector', 'matchLabels', keys[0]], {
-            severity: 'warning',
-            message: `the selector of StatefulSet ${subject.name} has a version in ${inProse(keys)}, which the next release changes`,
-            reason:
-              'a selector cannot be changed, so the API server refuses that release, and Services with the new label select no pod',
-            advice: ifRunning(
-              'orphan',
-              `leave ${inProse(keys)} out of the selectors; with kustomize, write it under labels, not commonLabels`,
-            ),
-          }),
-        ];
+    if (keys.length === 0) return [];
+    return [
+      found(id, subject, ['spec', 'selector', 'matchLabels', keys[0]], {
+        severity: 'warning',
+        message:
+          `the selector of StatefulSet ${subject.name} has a version in ${inProse(keys)},` +
+          ' which the next release changes',
+        reason:
+          'a selector cannot be changed, so the API server refuses that release,' +
+          ' and Services with the new label select no pod',
+        advice: ifRunning(
+          'orphan',
+          `leave ${inProse(keys)} out of the selectors; with kustomize, write it under labels, not commonLabels`,
+        ),
+      }),
+    ];
   },
 };

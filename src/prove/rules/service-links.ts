@@ -53,7 +53,9 @@ export const serviceLinks: StaticRule = {
         return [
           found(id, subject, [...POD, 'enableServiceLinks'], {
             severity: why === undefined ? 'warning' : 'error',
-            message: `the Service ${service} gives the pods of StatefulSet ${subject.name} the variable ${variable}=tcp://..., which ${container.name} ${does}`,
+            message:
+              `the Service ${service} gives the pods of StatefulSet ${subject.name} the variable` +
+              ` ${variable}=tcp://..., which ${container.name} ${does}`,
             reason: why ?? 'every Service with a cluster IP adds such variables to the pods of its namespace',
             advice: 'write enableServiceLinks: false in the pod, or rename the Service',
           }),

@@ -78,7 +78,9 @@ function withoutVolume(subject: Subject, claim: ManifestObject<PersistentVolumeC
   const refusal = refusalOf(subject, claim.raw);
   return {
     severity: 'error',
-    message: `PersistentVolumeClaim ${claim.name}, which the pods of StatefulSet ${subject.name} mount, never gets a volume`,
+    message:
+      `PersistentVolumeClaim ${claim.name}, which the pods of StatefulSet ${subject.name} mount,` +
+      ' never gets a volume',
     reason:
       refusal?.why ??
       'no PersistentVolume in the files has its class, size and access modes, and no provisioner makes one',
@@ -91,7 +93,9 @@ function withoutVolume(subject: Subject, claim: ManifestObject<PersistentVolumeC
 function unknown({ name }: Subject, claim: string): Finding {
   return {
     severity: 'question',
-    message: `PersistentVolumeClaim ${claim}, which all replicas of StatefulSet ${name} share, is not among the files given`,
+    message:
+      `PersistentVolumeClaim ${claim}, which all replicas of StatefulSet ${name} share,` +
+      ' is not among the files given',
     reason: 'a volume that is not ReadWriteMany can only be mounted where the first of them runs',
     advice: `give the file that contains it too, or, ${ADVICE}`,
   };
@@ -103,7 +107,9 @@ function shared(subject: Subject, claim: ManifestObject<PersistentVolumeClaim>):
   const isForOnePod = accessModes.includes('ReadWriteOncePod');
   return {
     severity: 'error',
-    message: `all replicas of StatefulSet ${subject.name} share PersistentVolumeClaim ${claim.name}, which is ${isForOnePod ? 'ReadWriteOncePod' : 'ReadWriteOnce'}`,
+    message:
+      `all replicas of StatefulSet ${subject.name} share PersistentVolumeClaim ${claim.name},` +
+      ` which is ${isForOnePod ? 'ReadWriteOncePod' : 'ReadWriteOnce'}`,
     // scheduler, plugins/volumerestrictions; attachdetach/reconciler.go:reportMultiAttachError.
     reason: isForOnePod
       ? 'one pod can use it, and the others stay Pending'

@@ -21,15 +21,18 @@ export const sharedMemory: StaticRule = {
       if (mountOf(container.volumeMounts ?? [], FOLDER) !== undefined) return [];
       if (podOf(subject).hostIPC === true) return [];
       const large = settingsAbove(settings, fact.above);
-      return large.length === 0
-        ? []
-        : [
-            found(id, subject, [...path, 'volumeMounts'], {
-              severity: 'warning',
-              message: `${engine.name} in StatefulSet ${subject.name} has 64 MiB of shared memory in ${FOLDER}, which is little for ${inProse(large)}`,
-              reason: fact.why,
-              advice: `write volumes: [{name: shm, emptyDir: {medium: Memory}}], and volumeMounts: [{name: shm, mountPath: ${FOLDER}}]`,
-            }),
-          ];
+      if (large.length === 0) return [];
+      return [
+        found(id, subject, [...path, 'volumeMounts'], {
+          severity: 'warning',
+          message:
+            `${engine.name} in StatefulSet ${subject.name} has 64 MiB of shared memory in ${FOLDER},` +
+            ` which is little for ${inProse(large)}`,
+          reason: fact.why,
+          advice:
+            'write volumes: [{name: shm, emptyDir: {medium: Memory}}], and volumeMounts: [{name: shm, mountPath:' +
+            ` ${FOLDER}}]`,
+        }),
+      ];
     }),
 };

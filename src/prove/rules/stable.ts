@@ -36,29 +36,30 @@ function selectsByIdentity(subject: Subject): Diagnostic | undefined {
     ...matchExpressions.filter(({ operator }) => operator !== 'Exists').map(({ key }) => key),
   ];
   const label = CONTROLLER_LABELS.find((each) => selected.includes(each));
-  return label === undefined
-    ? undefined
-    : found(id, subject, ['spec', 'selector'], {
-        severity: 'error',
-        message: `the selector of StatefulSet ${subject.name} asks for the label ${label}, which the controller gives each pod a value of its own`,
-        // controller_ref_manager.go:ClaimObject releases owned pods that the selector does not match.
-        reason:
-          'the controller lets go of the pods that it does not select, and cannot make them again, because their names are taken',
-        advice: 'select by a label that all pods of the template have',
-      });
+  if (label === undefined) return undefined;
+  return found(id, subject, ['spec', 'selector'], {
+    severity: 'error',
+    message:
+      `the selector of StatefulSet ${subject.name} asks for the label ${label},` +
+      ' which the controller gives each pod a value of its own',
+    // controller_ref_manager.go:ClaimObject releases owned pods that the selector does not match.
+    reason:
+      'the controller lets go of the pods that it does not select, and cannot make them again,' +
+      ' because their names are taken',
+    advice: 'select by a label that all pods of the template have',
+  });
 }
 
 /** kubelet_pods.go:GeneratePodHostNameAndDomain; up to 1.34 the API server drops the field. */
 function sharedHostname(subject: Subject): Diagnostic | undefined {
   const name = podOf(subject).hostnameOverride;
-  return name === undefined
-    ? undefined
-    : found(id, subject, [...POD, 'hostnameOverride'], {
-        severity: 'error',
-        message: `all pods of StatefulSet ${subject.name} have the hostname ${String(name)}, from hostnameOverride`,
-        reason: 'a member that asks for its hostname takes itself for every other',
-        advice: 'leave hostnameOverride out: the hostname is then the name of the pod',
-      });
+  if (name === undefined) return undefined;
+  return found(id, subject, [...POD, 'hostnameOverride'], {
+    severity: 'error',
+    message: `all pods of StatefulSet ${subject.name} have the hostname ${String(name)}, from hostnameOverride`,
+    reason: 'a member that asks for its hostname takes itself for every other',
+    advice: 'leave hostnameOverride out: the hostname is then the name of the pod',
+  });
 }
 
 /** The kernel's limit (kubelet, util/util_linux.go:GetNodenameForKernel). */
@@ -68,24 +69,26 @@ function longHostname(subject: Subject, replicas: number): Diagnostic | undefine
   const { serviceName = '' } = subject.manifest.object.spec;
   if (podOf(subject).setHostnameAsFQDN !== true || serviceName === '' || replicas === 0) return undefined;
   const name = `${subject.name}-${subject.start + replicas - 1}.${serviceName}.${subject.namespace}.svc.cluster.local`;
-  return name.length <= LONGEST_HOSTNAME
-    ? undefined
-    : found(id, subject, [...POD, 'setHostnameAsFQDN'], {
-        severity: 'error',
-        message: `the full name of a pod of StatefulSet ${subject.name} has ${name.length} characters, too many for a hostname: ${name}`,
-        reason: `setHostnameAsFQDN makes it the hostname, which has at most ${LONGEST_HOSTNAME} characters, so the pod stays in ContainerCreating`,
-        advice: 'leave setHostnameAsFQDN out, or shorten the names of set, Service or namespace',
-      });
+  if (name.length <= LONGEST_HOSTNAME) return undefined;
+  return found(id, subject, [...POD, 'setHostnameAsFQDN'], {
+    severity: 'error',
+    message:
+      `the full name of a pod of StatefulSet ${subject.name} has ${name.length} characters,` +
+      ` too many for a hostname: ${name}`,
+    reason:
+      `setHostnameAsFQDN makes it the hostname, which has at most ${LONGEST_HOSTNAME} characters,` +
+      ' so the pod stays in ContainerCreating',
+    advice: 'leave setHostnameAsFQDN out, or shorten the names of set, Service or namespace',
+  });
 }
 
 /** kuberuntime_sandbox.go:generatePodSandboxConfig gives such a pod no hostname. */
 function nodeHostname(subject: Subject): Diagnostic | undefined {
-  return podOf(subject).hostNetwork !== true
-    ? undefined
-    : found(id, subject, [...POD, 'hostNetwork'], {
-        severity: 'limit',
-        message: `the hostname in the pods of StatefulSet ${subject.name} is that of the node, because of hostNetwork`,
-        reason: 'a pod that comes back on another node has another hostname and another address',
-        advice: 'let the member take its name from metadata.name through the downward API, not from its hostname',
-      });
+  if (podOf(subject).hostNetwork !== true) return undefined;
+  return found(id, subject, [...POD, 'hostNetwork'], {
+    severity: 'limit',
+    message: `the hostname in the pods of StatefulSet ${subject.name} is that of the node, because of hostNetwork`,
+    reason: 'a pod that comes back on another node has another hostname and another address',
+    advice: 'let the member take its name from metadata.name through the downward API, not from its hostname',
+  });
 }

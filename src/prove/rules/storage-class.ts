@@ -18,17 +18,18 @@ export const storageClass: StaticRule = {
     if (given.length === 0 || !assumesStorage) return [];
     // Existing volumes need no object of their class.
     const known = ['', ...given, ...volumes.map(({ storageClassName }) => storageClassName)];
-    return subject.claims.flatMap(({ name, storageClass: asked }, index) =>
-      known.includes(asked)
-        ? []
-        : [
-            found(id, subject, ['spec', 'volumeClaimTemplates', index, 'spec', 'storageClassName'], {
-              severity: 'question',
-              message: `StorageClass ${asked}, which the claims ${name} of StatefulSet ${subject.name} name, is not among the files given, and ${given.join(', ')} ${given.length === 1 ? 'is' : 'are'}`,
-              reason: 'the claims of a class that does not exist stay Pending, and the pods with them',
-              advice: `give the file that contains it too, or, ${ifRunning('move', `write storageClassName: ${given[0]}`)}`,
-            }),
-          ],
-    );
+    return subject.claims.flatMap(({ name, storageClass: asked }, index) => {
+      if (known.includes(asked)) return [];
+      return [
+        found(id, subject, ['spec', 'volumeClaimTemplates', index, 'spec', 'storageClassName'], {
+          severity: 'question',
+          message:
+            `StorageClass ${asked}, which the claims ${name} of StatefulSet ${subject.name} name,` +
+            ` is not among the files given, and ${given.join(', ')} ${given.length === 1 ? 'is' : 'are'}`,
+          reason: 'the claims of a class that does not exist stay Pending, and the pods with them',
+          advice: `give the file that contains it too, or, ${ifRunning('move', `write storageClassName: ${given[0]}`)}`,
+        }),
+      ];
+    });
   },
 };

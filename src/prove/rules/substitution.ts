@@ -19,7 +19,9 @@ export const substitution = podRule({
       {
         rule: id,
         severity: 'error',
-        message: `postBuild of Flux ${isUnparsable ? 'cannot parse' : 'replaces'} ${expression} in a script of ${damaged.kind} ${damaged.name}`,
+        message:
+          `postBuild of Flux ${isUnparsable ? 'cannot parse' : 'replaces'} ${expression} in a script of` +
+          ` ${damaged.kind} ${damaged.name}`,
         reason: 'Flux then applies nothing of the Kustomization, or the pods get another script than is written',
         advice: isOfLibrary ? 'synthesize with cdk8s-stateful 1.3.0 or later' : `write $${expression}, or ${DISABLE}`,
         where: damaged.at(),

@@ -49,13 +49,12 @@ function ifNeeded(job: WrittenObject, subject: Subject, manifests: Manifests): P
   const made = configsNamedBy(subject).find(
     ({ kind, name }) => words.has(name) && configNamed(manifests, subject.namespace, kind, name) === undefined,
   );
-  return made === undefined
-    ? {}
-    : {
-        advice:
-          `split Job ${job.name}: keep the part that makes ${made.kind} ${made.name},` +
-          ' and connect in a Job after the set',
-      };
+  if (made === undefined) return {};
+  return {
+    advice:
+      `split Job ${job.name}: keep the part that makes ${made.kind} ${made.name},` +
+      ' and connect in a Job after the set',
+  };
 }
 
 const named = (object: WrittenObject): string => {

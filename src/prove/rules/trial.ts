@@ -1,9 +1,13 @@
 import { podLabels } from './pods';
+import { inSequence } from '../../base/patterns';
 import type { Subject } from '../../subject';
 
 /** Names of sets that have no real users. */
-const TRIAL =
-  /(?:^|[^a-z])(?:demos?|examples?|samples?|tests?|testing|e2e|tutorials?|quickstarts?|playground|sandbox|dev|development)(?![a-z])/i;
+const TRIAL = inSequence(
+  /^|[^a-z]/i,
+  /demos?|examples?|samples?|tests?|testing|e2e|tutorials?|quickstarts?|playground|sandbox|dev|development/,
+  /(?![a-z])/,
+);
 
 /** The file and the two folders above it. Folders further up are about more than this set. */
 const FOLDERS = 3;

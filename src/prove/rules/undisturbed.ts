@@ -41,7 +41,9 @@ function sameClaims(subject: Subject, manifests: Manifests): Diagnostic[] {
     return [
       found(id, subject, ['spec', 'volumeClaimTemplates', index, 'metadata', 'name'], {
         severity: 'error',
-        message: `StatefulSet ${subject.name} and StatefulSet ${other.name} have the same claims, such as ${claim}-${subject.start}`,
+        message:
+          `StatefulSet ${subject.name} and StatefulSet ${other.name} have the same claims,` +
+          ` such as ${claim}-${subject.start}`,
         reason: 'pods of two sets write to one volume',
         advice: ifRunning('move', 'rename the claim template of one of them'),
       }),
@@ -100,7 +102,9 @@ function adopters(subject: Subject, manifests: Manifests): Diagnostic[] {
     found(id, subject, ['spec', 'template', 'metadata', 'labels'], {
       severity: 'error',
       message: `the selector of ${kind} ${name} also matches the pods of StatefulSet ${subject.name}`,
-      reason: `kubectl delete --cascade=orphan, as a change of a claim template needs it, leaves the pods to ${kind} ${name}, which deletes those that it has no use for`,
+      reason:
+        'kubectl delete --cascade=orphan, as a change of a claim template needs it,' +
+        ` leaves the pods to ${kind} ${name}, which deletes those that it has no use for`,
       advice: `give the pods of the set a label with a value of its own, and let ${kind} ${name} select another`,
     }),
   );
@@ -124,9 +128,11 @@ function overlaps(subject: Subject, manifests: Manifests): Diagnostic[] {
       severity: areShards ? 'warning' : 'error',
       message: `the selector of StatefulSet ${subject.name} also matches the pods of ${listed(others)}`,
       reason:
-        'whatever finds the members by that selector, such as an autoscaler, a disruption budget or an anti-affinity, takes the pods of the other for members',
+        'whatever finds the members by that selector, such as an autoscaler,' +
+        ' a disruption budget or an anti-affinity, takes the pods of the other for members',
       advice:
-        'give the pods of the set a label that no other pods have, such as app.kubernetes.io/component, and select by it; the selector of a set that exists cannot be changed',
+        'give the pods of the set a label that no other pods have, such as app.kubernetes.io/component,' +
+        ' and select by it; the selector of a set that exists cannot be changed',
     }),
   ];
 }

@@ -19,7 +19,9 @@ export const variables: StaticRule = {
         const isName = MAKES_NAMES.test(source.fieldRef?.fieldPath ?? '');
         return found(id, subject, [...path, 'env', index, 'value'], {
           severity: isName ? 'error' : 'warning',
-          message: `$(${used}) is not replaced in ${env[index].name} of StatefulSet ${subject.name}: ${definedAt === undefined ? 'no variable has that name' : 'it is defined further down'}`,
+          message:
+            `$(${used}) is not replaced in ${env[index].name} of StatefulSet ${subject.name}:` +
+            ` ${definedAt === undefined ? 'no variable has that name' : 'it is defined further down'}`,
           reason: 'the kubelet replaces a variable only if it is defined above the place where it is used',
           advice:
             definedAt === undefined

@@ -43,7 +43,9 @@ export const verticalAutoscaler: StaticRule = {
         {
           rule: id,
           severity: 'warning',
-          message: `VerticalPodAutoscaler ${name} evicts the only pod of StatefulSet ${subject.name} when its recommendation changes`,
+          message:
+            `VerticalPodAutoscaler ${name} evicts the only pod of StatefulSet ${subject.name} when its` +
+            ' recommendation changes',
           reason: 'the service is down until the pod has started again, at a time that nobody chose',
           advice: 'write updateMode: Initial, which sets the requests when the pod is replaced anyway',
           where: at('spec', 'updatePolicy', 'updateMode'),

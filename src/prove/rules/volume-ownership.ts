@@ -24,15 +24,16 @@ export const volumeOwnership: StaticRule = {
       .filter(({ volumeMode, accessModes = [] }) => volumeMode !== 'Block' && !accessModes.includes('ReadWriteMany'))
       .map(({ resources }) => resources?.requests?.storage ?? 0)
       .find((storage) => bytesIn(storage) > LARGE);
-    return size === undefined
-      ? []
-      : [
-          found(id, subject, [...POD, 'securityContext', 'fsGroup'], {
-            severity: 'warning',
-            message: `before each start of a pod of StatefulSet ${subject.name}, the kubelet changes the group of every file on a volume of ${size}`,
-            reason: 'with millions of files the pod stays in ContainerCreating for hours',
-            advice: 'write securityContext: {fsGroupChangePolicy: OnRootMismatch} in the pod template',
-          }),
-        ];
+    if (size === undefined) return [];
+    return [
+      found(id, subject, [...POD, 'securityContext', 'fsGroup'], {
+        severity: 'warning',
+        message:
+          `before each start of a pod of StatefulSet ${subject.name},` +
+          ` the kubelet changes the group of every file on a volume of ${size}`,
+        reason: 'with millions of files the pod stays in ContainerCreating for hours',
+        advice: 'write securityContext: {fsGroupChangePolicy: OnRootMismatch} in the pod template',
+      }),
+    ];
   },
 };

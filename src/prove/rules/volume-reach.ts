@@ -24,9 +24,8 @@ export const volumeReach: StaticRule = {
         storageClass === undefined || classes.indexOf(storageClass) < index
           ? undefined
           : problemOf(subject, storageClass);
-      return finding === undefined
-        ? []
-        : [found(id, subject, ['spec', 'volumeClaimTemplates', index, 'spec'], finding)];
+      if (finding === undefined) return [];
+      return [found(id, subject, ['spec', 'volumeClaimTemplates', index, 'spec'], finding)];
     });
   },
 };
@@ -55,27 +54,35 @@ function problemOf(subject: Subject, storageClass: StorageClass): Finding | unde
   if (topologyKeys.includes(HOSTNAME)) {
     return {
       severity: 'warning',
-      message: `the data of StatefulSet ${subject.name} stay on their nodes: ${provisioner} of class ${name} makes ${known.makesDisks ? 'disks' : 'folders'} there`,
+      message:
+        `the data of StatefulSet ${subject.name} stay on their nodes:` +
+        ` ${provisioner} of class ${name} makes ${known.makesDisks ? 'disks' : 'folders'} there`,
       reason: 'a drained pod stays Pending until its node is back, and a node that is lost takes its data with it',
       advice: ifRunning(
         'move',
-        'name a storageClassName whose volumes follow their pods, or keep copies elsewhere and accept it with that reason',
+        'name a storageClassName whose volumes follow their pods,' +
+          ' or keep copies elsewhere and accept it with that reason',
       ),
     };
   }
   // Where the nodes are known, placement/schedulable decides.
-  return volumeBindingMode === 'Immediate' &&
+  if (
+    volumeBindingMode === 'Immediate' &&
     topologyKeys.length > 0 &&
     subject.cluster.nodes === undefined &&
     choosesNodes(subject)
-    ? {
-        severity: 'warning',
-        message: `StorageClass ${name} makes the volumes of StatefulSet ${subject.name} before its pods have nodes, perhaps where they cannot go`,
-        reason:
-          'with volumeBindingMode: Immediate a volume may be in a zone that its pod may not use: the pod stays Pending',
-        advice: waitForConsumerAdvice(name),
-      }
-    : undefined;
+  ) {
+    return {
+      severity: 'warning',
+      message:
+        `StorageClass ${name} makes the volumes of StatefulSet ${subject.name} before its pods have nodes,` +
+        ' perhaps where they cannot go',
+      reason:
+        'with volumeBindingMode: Immediate a volume may be in a zone that its pod may not use: the pod stays Pending',
+      advice: waitForConsumerAdvice(name),
+    };
+  }
+  return undefined;
 }
 
 /** Whether the pods are restricted to some nodes, or spread over zones. */

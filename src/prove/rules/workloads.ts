@@ -30,11 +30,8 @@ export interface Workload {
  */
 const workloadsIn = perObject(({ statefulSets, others }: Manifests): Workload[] => {
   const sets = statefulSets.map((written): Workload => {
-    const {
-      kind,
-      name,
-      object: { spec },
-    } = written;
+    const { kind, name } = written;
+    const { spec } = written.object;
     return { kind, name, labels: spec.template.metadata?.labels ?? {}, replicas: spec.replicas, written };
   });
   const given = new Set([...statefulSets, ...others].map(({ kind, name }) => `${kind}/${name}`));
@@ -90,7 +87,7 @@ function podCount({ kind, raw }: WrittenObject): number | undefined {
   return typeof count === 'number' ? count : undefined;
 }
 
-/** The selector of a kind that adopts pods, unless it is empty (controller_ref_manager.go:ClaimPods and its callers). */
+/** The selector of a kind that adopts pods, unless it is empty (controller_ref_manager.go:ClaimPods). */
 function adoptionSelector({ kind, raw }: WrittenObject): LabelSelector | undefined {
   if (kind === 'ReplicationController') return serviceSelector(typed(raw, kind).spec?.selector);
   if (kind !== 'ReplicaSet' && kind !== 'DaemonSet') return undefined;

@@ -19,10 +19,10 @@ export interface Message {
 }
 
 /** The pods that have no node. */
-export const pendingIn = (scene: Scene, state: Fields): number[] =>
-  scene.problem.nodes
-    ? slotsOf(scene).filter((slot) => state(f.phase(slot)) === f.PENDING && state(f.deleting(slot)) === 0)
-    : [];
+export const pendingIn = (scene: Scene, state: Fields): number[] => {
+  if (!scene.problem.nodes) return [];
+  return slotsOf(scene).filter((slot) => state(f.phase(slot)) === f.PENDING && state(f.deleting(slot)) === 0);
+};
 
 export const isUnbound = ({ problem }: Scene, state: Fields, slot: number): boolean =>
   problem.claims > 0 && state(f.claim(slot)) !== f.CLAIM_BOUND;

@@ -43,7 +43,10 @@ export function claimCause({ subject, names }: Scene, slot: number, template: nu
     };
   }
   if (known === undefined) {
-    const problem = `${named === undefined ? 'it names no StorageClass, and the cluster has no default' : 'it asks for a volume without a class'}; no such volume is free and fits`;
+    const problem =
+      (named === undefined
+        ? 'it names no StorageClass, and the cluster has no default'
+        : 'it asks for a volume without a class') + '; no such volume is free and fits';
     return {
       event: normal('FailedBinding', 'no persistent volumes available for this claim and no storage class is set'),
       problem,
@@ -59,7 +62,8 @@ export function claimCause({ subject, names }: Scene, slot: number, template: nu
     };
   }
   const waiting =
-    `Waiting for a volume to be created either by the external provisioner '${known.provisioner}' or manually by the system administrator. ` +
+    `Waiting for a volume to be created either by the external provisioner '${known.provisioner}' or manually` +
+    ' by the system administrator. ' +
     'If volume creation is delayed, please verify that the provisioner is running and correctly registered.';
   return {
     event: normal('ExternalProvisioning', waiting),

@@ -122,7 +122,7 @@ class SceneDecoder implements Decoder {
     const state = this.fieldsOf(row);
     const before = this.messages;
     this.messages = messagesOf(this.scene, state, row);
-    const unknown = this.messages.filter((each) => !before.some((known) => same(known, each)));
+    const unknown = this.messages.filter((message) => !before.some((known) => same(known, message)));
     return unknown.map(({ backsOff, ...message }) => {
       const seen = this.podsIn(state);
       if (backsOff !== undefined) this.updateHistory(backsOff, { backsOff: true });
@@ -196,9 +196,8 @@ const same = (a: object, b: object): boolean => JSON.stringify(a) === JSON.strin
 function watchLines(label: number, before: PodState | undefined, after: PodState | undefined): PodLine[] {
   const line = ({ name, ready, status, restarts }: PodState): PodLine => ({ name, ready, status, restarts });
   if (after === undefined) {
-    return before === undefined
-      ? []
-      : [{ ...line(before), ready: before.ready.replace(/^\d+/, '0'), status: 'Terminating' }];
+    if (before === undefined) return [];
+    return [{ ...line(before), ready: before.ready.replace(/^\d+/, '0'), status: 'Terminating' }];
   }
   if (before === undefined) return [line(after)];
   // kubectl shows a terminating pod as ready until its containers have stopped.

@@ -24,10 +24,8 @@ const knownLabels = perObject((_: Scene) => new Map<string, JsonObject>());
 
 /** Whether the Service selects the pod, by its template's labels and those from the controller. */
 function selectsPod(scene: Scene, state: Fields, { object }: ServiceObject, slot: number): boolean {
-  const {
-    subject: { manifest, start, profile },
-    names,
-  } = scene;
+  const { names } = scene;
+  const { manifest, start, profile } = scene.subject;
   const template = state(f.revision(slot));
   const key = `${slot} ${template}`;
   const known = knownLabels(scene);
@@ -100,10 +98,8 @@ function isAnswered(state: Fields, { object }: ServiceObject, slot: number): boo
  * below the others show the problem.
  */
 export function dnsIn(scene: Scene, state: Fields, addressOf: (slot: number) => string): DnsAnswer[] {
-  const {
-    subject: { services, namespace, manifest },
-    names,
-  } = scene;
+  const { names } = scene;
+  const { services, namespace, manifest } = scene.subject;
   const { serviceName } = manifest.object.spec;
   const concerned = servicesOf(scene.subject);
   const isNamed = concerned.some(({ name }) => name === serviceName);

@@ -30,15 +30,13 @@ export function drainLines(scene: Scene, label: number, before: Fields): string[
 }
 
 /** The pods that a drain waits for, in a state at rest. */
-export const undrained = (scene: Scene, state: Fields): number[] =>
-  state(f.DRAINING) === 0
-    ? []
-    : slotsOf(scene).filter(
-        (slot) =>
-          state(f.phase(slot)) !== f.ABSENT &&
-          state(f.deleting(slot)) === 0 &&
-          state(f.node(slot)) === state(f.DRAINING),
-      );
+export const undrained = (scene: Scene, state: Fields): number[] => {
+  if (state(f.DRAINING) === 0) return [];
+  return slotsOf(scene).filter(
+    (slot) =>
+      state(f.phase(slot)) !== f.ABSENT && state(f.deleting(slot)) === 0 && state(f.node(slot)) === state(f.DRAINING),
+  );
+};
 
 /** The API server's answer to an eviction (pkg/registry/core/pod/storage/eviction.go). */
 export const answerTo = ({ problem }: Scene): string =>
@@ -52,5 +50,8 @@ export const answerTo = ({ problem }: Scene): string =>
  */
 export function refusedEviction(scene: Scene, slot: number): string {
   const again = scene.problem.budget === SEVERAL_BUDGETS ? '' : ' (will retry after 5s)';
-  return `error when evicting pods/"${scene.names.pod(slot)}" -n "${scene.subject.namespace}"${again}: ${answerTo(scene)}`;
+  return (
+    `error when evicting pods/"${scene.names.pod(slot)}" -n "${scene.subject.namespace}"${again}:` +
+    ` ${answerTo(scene)}`
+  );
 }

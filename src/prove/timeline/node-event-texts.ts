@@ -112,7 +112,11 @@ function selectorText(selector: LabelSelector | undefined): string {
   const labels = sortedEntries(selector.matchLabels).map(([key, value]) => `${key}: ${value},`);
   const requirements = (selector.matchExpressions ?? []).map(
     (requirement) =>
-      `LabelSelectorRequirement{Key:${requirement.key},Operator:${requirement.operator},Values:[${(requirement.values ?? []).join(' ')}],},`,
+      `LabelSelectorRequirement{Key:${requirement.key},Operator:${requirement.operator},Values:[` +
+      `${(requirement.values ?? []).join(' ')}],},`,
   );
-  return `&LabelSelector{MatchLabels:map[string]string{${labels.join('')}},MatchExpressions:[]LabelSelectorRequirement{${requirements.join('')}},}`;
+  return (
+    `&LabelSelector{MatchLabels:map[string]string{${labels.join('')}},` +
+    `MatchExpressions:[]LabelSelectorRequirement{${requirements.join('')}},}`
+  );
 }

@@ -64,7 +64,9 @@ export function nodesIn(scene: Scene, state: Fields): NodeLine[] {
     .filter((node) => state(f.nodeState(node)) !== f.NODE_GONE)
     .map((node) => ({
       name: scene.names.node(node),
-      status: `${state(f.nodeState(node)) > f.NODE_SILENT ? 'NotReady' : 'Ready'}${state(f.DRAINING) === node + 1 ? ',SchedulingDisabled' : ''}`,
+      status:
+        `${state(f.nodeState(node)) > f.NODE_SILENT ? 'NotReady' : 'Ready'}` +
+        `${state(f.DRAINING) === node + 1 ? ',SchedulingDisabled' : ''}`,
     }));
 }
 

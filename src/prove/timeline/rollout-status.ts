@@ -21,12 +21,21 @@ export function rolloutLine(names: Pick<Names, 'revision'>, spec: Fields, status
   if (spec(f.NO_ROLLING_UPDATE_BLOCK) === 0) {
     const wanted = replicas - spec(f.PARTITION);
     if (status.updatedReplicas < wanted) {
-      return `Waiting for partitioned roll out to finish: ${status.updatedReplicas} out of ${wanted} new pods have been updated...`;
+      return (
+        'Waiting for partitioned roll out to finish:' +
+        ` ${status.updatedReplicas} out of ${wanted} new pods have been updated...`
+      );
     }
     return `partitioned roll out complete: ${status.updatedReplicas} new pods have been updated...`;
   }
   if (status.currentRevision !== template) {
-    return `waiting for statefulset rolling update to complete ${status.updatedReplicas} pods at revision ${names.revision(template)}...`;
+    return (
+      `waiting for statefulset rolling update to complete ${status.updatedReplicas} pods at revision` +
+      ` ${names.revision(template)}...`
+    );
   }
-  return `statefulset rolling update complete ${status.currentReplicas} pods at revision ${names.revision(status.currentRevision)}...`;
+  return (
+    `statefulset rolling update complete ${status.currentReplicas} pods at revision ` +
+    `${names.revision(status.currentRevision)}...`
+  );
 }

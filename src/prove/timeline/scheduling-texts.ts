@@ -148,7 +148,10 @@ const preemption = ({ preemptionHasTwoStops }: Wording, objections: readonly Obj
 /** The scheduler's message for a pod that fits no node, with the reason of each node. */
 export function failedScheduling(wording: Wording, objections: readonly Objection[]): string {
   const filters = noneOf(objections.length, counted(objections.flatMap(({ reasons }) => reasons)));
-  return `${filters} ${wording.checksResourceClaims ? 'no new claims to deallocate, ' : ''}${preemption(wording, objections)}`;
+  return (
+    `${filters} ${wording.checksResourceClaims ? 'no new claims to deallocate, ' : ''}` +
+    `${preemption(wording, objections)}`
+  );
 }
 
 /** The message for a pod that fails before nodes are considered, such as one with unbound claims. */

@@ -30,7 +30,9 @@ const describe = (scene: Scene, object: string): string => kubectl(scene.subject
 function withoutEviction(scene: Scene, state: Fields, slot: number): Trouble {
   const { names } = scene;
   const pod = names.pod(slot);
-  const problem = `${pod} cannot be evicted from ${names.node(state(f.DRAINING) - 1)}, and the drain does not end: ${answerTo(scene)}`;
+  const problem =
+    `${pod} cannot be evicted from ${names.node(state(f.DRAINING) - 1)}, and the drain does not end:` +
+    ` ${answerTo(scene)}`;
   return {
     object: `pod/${pod}`,
     problem,
@@ -67,7 +69,7 @@ function withoutNode(scene: Scene, row: Int32Array, slot: number): Trouble {
   const reasons = meanings.map(
     (meaning) =>
       `${found
-        .filter((each) => each.meaning === meaning)
+        .filter((node) => node.meaning === meaning)
         .map(({ node }) => names.node(node))
         .join(', ')} (${meaning})`,
   );
@@ -76,7 +78,9 @@ function withoutNode(scene: Scene, row: Int32Array, slot: number): Trouble {
   );
   return {
     object: `pod/${pod}`,
-    problem: `${pod} is Pending, as ${reasons.length === 0 ? 'there is no node' : `no node takes it: ${reasons.join(', ')}`}`,
+    problem:
+      `${pod} is Pending, as ` +
+      `${reasons.length === 0 ? 'there is no node' : `no node takes it: ${reasons.join(', ')}`}`,
     look: [describe(scene, `pod ${pod}`), ...looks],
   };
 }
@@ -105,7 +109,9 @@ function ofPod(scene: Scene, state: Fields, row: Int32Array, slot: number): Trou
   if (state(f.phase(slot)) === f.SCHEDULED && isBroken(scene, state(f.revision(slot)))) {
     const isOld = state(f.revision(slot)) !== state(f.TEMPLATE);
     const image = names.image(state(f.revision(slot)));
-    const problem = `${scene.crash === undefined ? `cannot pull ${image}` : `crashes with ${image}: ${scene.crash}`}${isOld ? ', which is not wanted any more: the controller waits for it before it replaces it' : ''}`;
+    const problem =
+      `${scene.crash === undefined ? `cannot pull ${image}` : `crashes with ${image}: ${scene.crash}`}` +
+      `${isOld ? ', which is not wanted any more: the controller waits for it before it replaces it' : ''}`;
     return trouble(
       problem,
       [describe(scene, `pod ${pod}`)],

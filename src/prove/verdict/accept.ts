@@ -75,7 +75,7 @@ export function unusedAcceptances(
   refused: readonly { readonly namespace: string; readonly name: string }[],
 ): Diagnostic[] {
   return accept
-    .filter((each) => !needed.includes(each) && !refused.some((set) => isNamed(set, each.set)))
+    .filter((acceptance) => !needed.includes(acceptance) && !refused.some((set) => isNamed(set, acceptance.set)))
     .map(unusedAcceptance);
 }
 

@@ -150,9 +150,10 @@ function possibleRefutations(
   }
   if (guarantee.refutedIn?.includes(scenario.name)) return [];
   // If no run ends well, for a reason of another guarantee, this one was not tested.
-  return id === scenario.converges || completes
-    ? [{ guarantee, runOf: () => undefined, tested: completes, cause: WAITS }]
-    : [];
+  if (id === scenario.converges || completes) {
+    return [{ guarantee, runOf: () => undefined, tested: completes, cause: WAITS }];
+  }
+  return [];
 }
 
 /** The decisions of a scenario about each guarantee that it tests. */
@@ -170,12 +171,8 @@ export function scenarioCells(
 }
 
 function decisionOn(all: ExploredScenario, { guarantee, runOf, tested, cause }: PossibleRefutation): Decision {
-  const {
-    scenario,
-    original,
-    explorer,
-    explored: { set, problem, outcome, bounded, isOutOfMemory },
-  } = all;
+  const { scenario, original, explorer } = all;
+  const { set, problem, outcome, bounded, isOutOfMemory } = all.explored;
   const cell = {
     guarantee: guarantee.id,
     scenario: scenario.name,

@@ -3,7 +3,6 @@ import { type Acceptance, type Judgement, acceptedBy, judged, judgedCell } from 
 import { type Answer, renderCell } from './decision';
 import type { Kinds } from './kinds';
 import { startedServerOf } from './started';
-import { findLosses, needsFirstServer } from '../losses';
 import { type Check, isHygiene, staticCells } from './static-cells';
 import type { Refusal } from '../../admission/admitted';
 import { patchNote } from '../../environment/patch-note';
@@ -16,6 +15,7 @@ import { perObject } from '../../manifest/per-object';
 import { object, text } from '../../manifest/values';
 import type { Subject } from '../../subject';
 import { READINESS_MODELS } from '../../subject/readiness';
+import { findLosses, needsFirstServer } from '../losses';
 import { type RunQuery, promised } from '../question';
 import { GUARANTEES } from '../question/guarantees';
 import { SCENARIOS } from '../question/scenarios';
@@ -134,8 +134,8 @@ function readManifests(
   return {
     cells,
     isShortened,
-    diagnostics: [...diagnostics, ...warnings].map((each) => judged(each, severities)),
-    obstacles: OBSTACLES.flatMap(check).map((each) => judged(each, severities)),
+    diagnostics: [...diagnostics, ...warnings].map((diagnostic) => judged(diagnostic, severities)),
+    obstacles: OBSTACLES.flatMap(check).map((diagnostic) => judged(diagnostic, severities)),
   };
 }
 
@@ -191,9 +191,9 @@ function judgeFindings(
     const reason = reasons.get(cell.guarantee);
     return cell.verdict === 'REFUTED' && reason !== undefined ? { ...cell, ...reason } : cell;
   });
-  const accepted = read.diagnostics.flatMap((each): AcceptedFinding[] => {
-    const reason = reasons.get(each.rule);
-    return reason === undefined ? [] : [{ ...each, ...reason }];
+  const accepted = read.diagnostics.flatMap((diagnostic): AcceptedFinding[] => {
+    const reason = reasons.get(diagnostic.rule);
+    return reason === undefined ? [] : [{ ...diagnostic, ...reason }];
   });
   return {
     cells,
@@ -255,12 +255,13 @@ function vacuousCells(subject: Subject, cells: readonly Cell[], query: RunQuery)
 }
 
 /** A note on an annotation with an unknown value, which is ignored. */
-const unknownReadiness = ({ readiness: { unknown } }: Subject): string[] =>
-  unknown === undefined
-    ? []
-    : [
-        `the annotation ${READINESS_ANNOTATION} is ${unknown}, which is none of ${READINESS_MODELS.join(', ')}: it is not used`,
-      ];
+const unknownReadiness = ({ readiness: { unknown } }: Subject): string[] => {
+  if (unknown === undefined) return [];
+  return [
+    `the annotation ${READINESS_ANNOTATION} is ${unknown}, which is none of ${READINESS_MODELS.join(', ')}:` +
+      ' it is not used',
+  ];
+};
 
 /** Limits of the answers that do not depend on an exploration. */
 function caveats(subject: Subject): string[] {

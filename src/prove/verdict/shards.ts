@@ -22,7 +22,8 @@ export function merge(reports: readonly Report[]): Report {
     const difference = differenceOf(other, first);
     if (difference !== undefined) {
       throw new RequestError(
-        `shard ${nameOf(other)} is from another run than shard ${nameOf(first)}: ${difference}: prove all shards with the same files, options and version`,
+        `shard ${nameOf(other)} is from another run than shard ${nameOf(first)}: ${difference}:` +
+          ' prove all shards with the same files, options and version',
       );
     }
   }
@@ -31,7 +32,8 @@ export function merge(reports: readonly Report[]): Report {
   );
   if (missing.length > 0) {
     throw new RequestError(
-      `the report of shard ${missing.map((number) => `${number}/${of}`).join(', ')} is missing, and with it the results of its sets`,
+      `the report of shard ${missing.map((number) => `${number}/${of}`).join(', ')} is missing,` +
+        ' and with it the results of its sets',
     );
   }
   const twice = shards.find(({ shard }, i) => shards.findIndex((other) => other.shard.number === shard.number) !== i);
@@ -43,8 +45,8 @@ export function merge(reports: readonly Report[]): Report {
     shard: { unused = [] },
     ...whole
   } = first;
-  const isUnused = (each: Diagnostic): boolean =>
-    shards.every(({ shard }) => shard.unused?.some((other) => JSON.stringify(other) === JSON.stringify(each)));
+  const isUnused = (diagnostic: Diagnostic): boolean =>
+    shards.every(({ shard }) => shard.unused?.some((other) => JSON.stringify(other) === JSON.stringify(diagnostic)));
   const diagnostics = [...first.diagnostics, ...unused.filter(isUnused)];
   return {
     ...whole,
@@ -74,9 +76,8 @@ const SEEN: readonly (readonly [string, (report: ShardOfRun) => string | number]
 function differenceOf(report: ShardOfRun, other: ShardOfRun): string | undefined {
   const seen = SEEN.find(([, valueOf]) => valueOf(report) !== valueOf(other));
   if (seen !== undefined) return `its ${seen[0]} is ${seen[1](report)}, and not ${seen[1](other)}`;
-  return report.shard.run === other.shard.run && report.shard.sets === other.shard.sets
-    ? undefined
-    : 'its files or its options differ';
+  if (report.shard.run === other.shard.run && report.shard.sets === other.shard.sets) return undefined;
+  return 'its files or its options differ';
 }
 
 function shardIn(report: Report): ShardOfRun {

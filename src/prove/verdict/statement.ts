@@ -1,6 +1,5 @@
-import { plural, thousands } from '../../base/format';
-import type { Outcome } from '../search';
 import type { Ends } from './every-count/ends';
+import { plural, thousands } from '../../base/format';
 import {
   CACHE,
   FAULT_CRASHED,
@@ -17,6 +16,7 @@ import type { Problem } from '../../cluster/problem';
 import { kubernetesText } from '../../environment/kubernetes';
 import type { Traits } from '../../subject/traits';
 import type { Window } from '../question/window';
+import type { Outcome } from '../search';
 
 /** The names of faults, by their actors. */
 const FAULT_NAMES: readonly (readonly [number, string])[] = [
@@ -55,7 +55,10 @@ function extent({ exploration }: Outcome): string {
   const frontier =
     exploration.frontier === 0 ? 'frontier empty' : `${thousands(exploration.frontier)} states not expanded`;
   // The levels of a reduced search are not distances.
-  return `${thousands(exploration.states)} states${exploration.reduced ? ' after reductions' : `, depth ${exploration.depth}`}, ${frontier}`;
+  return (
+    `${thousands(exploration.states)} states` +
+    `${exploration.reduced ? ' after reductions' : `, depth ${exploration.depth}`}, ${frontier}`
+  );
 }
 
 const under = ({ kubernetes: { version, changed } }: Traits): string =>
@@ -64,7 +67,8 @@ const under = ({ kubernetes: { version, changed } }: Traits): string =>
 const faultsAmong = (outcome: Pick<Outcome, 'actors'>): string => `faults among {${namesOf(outcome)}}`;
 
 export const statementForEveryCount = (set: Traits, title: string, window: Window, outcome: Outcome): string =>
-  `However many replicas, under ${under(set)}, with any number of scalings, partitions, template changes and ${faultsAmong(outcome)}, fresh caches${window.scope}: ` +
+  `However many replicas, under ${under(set)}, with any number of scalings, partitions,` +
+  ` template changes and ${faultsAmong(outcome)}, fresh caches${window.scope}: ` +
   `${title}. Window of ${plural(window.ordinals, 'ordinal')}, ${extent(outcome)}.`;
 
 /** The same for guarantees about the end of runs, with the most steps that remain once users and faults stop. */
@@ -75,9 +79,11 @@ export const statementForEveryEnd = (
   { rank, states, actors, together }: Ends,
   proved: boolean,
 ): string =>
-  `However many replicas, under ${under(set)}, with any number of ${changes}${faultsAmong({ actors })}, fresh caches, fair controllers and kubelets, a node for every pod: ${title}. ` +
+  `However many replicas, under ${under(set)}, with any number of ${changes}${faultsAmong({ actors })},` +
+  ` fresh caches, fair controllers and kubelets, a node for every pod: ${title}. ` +
   `Once users and faults stop, at most ${plural(rank, 'step')} for each ordinal that is wanted or has a pod: ` +
-  `window of 1 ordinal, ${thousands(states)} states without a cycle of such steps, and ${proved ? `no ${together}` : together} ordinals that stay where the spec is not met.`;
+  `window of 1 ordinal, ${thousands(states)} states without a cycle of such steps,` +
+  ` and ${proved ? `no ${together}` : together} ordinals that stay where the spec is not met.`;
 
 /** The assumptions about caches, fairness and placement. */
 const given = (set: Traits, { staleCaches, nodes }: Problem): string =>
@@ -95,7 +101,8 @@ export function statementFor(set: Traits, problem: Problem, title: string, scena
       ? ` (they stand for ${set.replicas}: what happens to more also happens to these)`
       : '';
   return (
-    `For ${plural(problem.replicas, 'replica')}${standFor} under ${under(set)}, when ${scenario}${drainsIn(problem)}, with ${faultsOf(problem, outcome)}, ` +
+    `For ${plural(problem.replicas, 'replica')}${standFor} under ${under(set)},` +
+    ` when ${scenario}${drainsIn(problem)}, with ${faultsOf(problem, outcome)}, ` +
     `${given(set, problem)}: ${title}. ${extent(outcome)}.`
   );
 }

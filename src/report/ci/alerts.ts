@@ -51,7 +51,7 @@ export function alertsOf(report: Report, { failOn = 'avoidable' }: Pick<TextOpti
   // Notes about parts that are left out ask for no change.
   const besides = shown.diagnostics
     .map(findingOf)
-    .filter((each) => each.diagnostic.rule !== LEFT_OUT || fails(each, failOn));
+    .filter((finding) => finding.diagnostic.rule !== LEFT_OUT || fails(finding, failOn));
   const members = answers.flatMap((answer) => answer.members);
   const ofSets = members.flatMap(({ set, outcome: { failing, suggestions, accepted } }) => [
     ...failing.map(([finding]) => ({ set, finding, isFailure: true })),
@@ -96,7 +96,10 @@ function alertOf({ diagnostic, cell, accepted, acceptedAt }: Finding, isFailure:
 function stepLines({ timeline: { start, steps } }: Counterexample): string[] {
   return steps.map(({ actor, action, command, after, note }, i) => {
     const changed = changes(i === 0 ? start : steps[i - 1].after, after).join('; ');
-    return `${actor}: ${command ?? action}${changed === '' ? '' : ` (${changed})`}${note === undefined ? '' : `: ${note}`}`;
+    return (
+      `${actor}: ${command ?? action}${changed === '' ? '' : ` (${changed})`}` +
+      `${note === undefined ? '' : `: ${note}`}`
+    );
   });
 }
 
@@ -110,7 +113,7 @@ export function alertsOfPlan(plan: Plan): Alerts {
     alerts: worstFirst([
       ...diagnostics
         .filter(({ rule }) => rule !== LEFT_OUT)
-        .map((each) => alertOf(findingOf(each), each.severity === 'error')),
+        .map((diagnostic) => alertOf(findingOf(diagnostic), diagnostic.severity === 'error')),
       ...rowsOf(affectedBy(shown)).flatMap(alertsOfObject),
     ]),
     undecided: [],

@@ -17,7 +17,8 @@ const commandsOf = ({ steps }: Entry): string =>
 
 export function alertsOfDiagnosis(diagnosis: Diagnosis): Alerts {
   const shown = harmless(diagnosis);
-  const [{ tool, diagnostics }, sets] = [shown, entriesOf(shown)];
+  const { tool, diagnostics } = shown;
+  const sets = entriesOf(shown);
   return {
     command: 'diagnose',
     version: tool.version,
@@ -44,7 +45,8 @@ const messageOf = ({ what, then }: Entry): string =>
 
 export function diagnosisJunit(diagnosis: Diagnosis): string {
   const shown = harmless(diagnosis);
-  const [{ diagnostics }, sets] = [shown, entriesOf(shown)];
+  const { diagnostics } = shown;
+  const sets = entriesOf(shown);
   const unread = diagnostics
     .filter(({ severity }) => severity === 'error')
     .map(({ rule, message }): Case => ({ name: rule, outcome: 'failure', message }));

@@ -12,12 +12,11 @@ export function annotations({ alerts, undecided }: Alerts): string {
     const first =
       level === 'note' ? undecided.slice(0, 1).map((text) => `::notice title=Undecided::${data(text)}`) : [];
     const all = [...first, ...open.filter((alert) => alert.level === level).map(annotation)];
-    return all.length <= SHOWN
-      ? all
-      : [
-          ...all.slice(0, SHOWN - 1),
-          `::${COMMANDS[level]}::${all.length - SHOWN + 1} more are in the log of this step`,
-        ];
+    if (all.length <= SHOWN) return all;
+    return [
+      ...all.slice(0, SHOWN - 1),
+      `::${COMMANDS[level]}::${all.length - SHOWN + 1} more are in the log of this step`,
+    ];
   });
   return lines.map((line) => `${line}\n`).join('');
 }

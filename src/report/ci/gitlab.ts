@@ -13,15 +13,14 @@ export function codeQuality({ alerts }: Alerts, digest: Digest): string {
   return stableJson(
     open.flatMap((alert, i) => {
       const { rule, level, where } = alert;
-      return where === undefined
-        ? []
-        : {
-            check_name: rule,
-            description: sentences(alert),
-            fingerprint: fingerprints[i],
-            location: { path: relative(where.file), lines: { begin: where.line } },
-            severity: SEVERITIES[level],
-          };
+      if (where === undefined) return [];
+      return {
+        check_name: rule,
+        description: sentences(alert),
+        fingerprint: fingerprints[i],
+        location: { path: relative(where.file), lines: { begin: where.line } },
+        severity: SEVERITIES[level],
+      };
     }),
   );
 }

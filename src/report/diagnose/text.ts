@@ -18,7 +18,7 @@ export function diagnosisText(diagnosis: Diagnosis, palette: Palette = PLAIN): s
   const sets = worstFirst(entriesOf(shown)).filter(isShown);
   const spaces = new Set(entriesOf(shown).map(({ namespace }) => namespace));
   const blocks = [
-    ...shown.diagnostics.map((each) => warning(each, palette)),
+    ...shown.diagnostics.map((diagnostic) => warning(diagnostic, palette)),
     ...sets.map((set) => setLines(set, spaces.size > 1, palette)),
   ];
   const end = [...assumptions(shown), ...diagnosisSummary(shown, palette)];
@@ -121,7 +121,7 @@ const assumptions = ({ missing }: Diagnosis): string[] =>
 
 function countsText(title: string, entries: readonly Entry[]): string {
   const counts = COUNTED.map(
-    ([words, state]) => [words, entries.filter((each) => each.state === state).length] as const,
+    ([words, state]) => [words, entries.filter((entry) => entry.state === state).length] as const,
   );
   const nonZero = counts.filter(([, count]) => count > 0).map(([words, count]) => `${thousands(count)} ${words}`);
   return `${title}: ${nonZero.join(', ') || 'none'}.`;
@@ -145,12 +145,13 @@ export function diagnosisSummary(diagnosis: Diagnosis, palette: Palette): string
 }
 
 const unreadText = ({ unread }: Diagnosis): string[] =>
-  unread.map(({ where: { file, line }, lines }) =>
-    lines === 1
-      ? `Not understood: line ${line} of ${file}. It has no word of a warning or an error.`
-      : `Not understood: ${thousands(lines)} lines of ${file}, from line ${line} on. ` +
-        'None has a word of a warning or an error.',
-  );
+  unread.map(({ where: { file, line }, lines }) => {
+    if (lines === 1) return `Not understood: line ${line} of ${file}. It has no word of a warning or an error.`;
+    return (
+      `Not understood: ${thousands(lines)} lines of ${file}, from line ${line} on. ` +
+      'None has a word of a warning or an error.'
+    );
+  });
 
 function meaningOf(diagnosis: Diagnosis): string {
   const { exitCode } = diagnosis;
@@ -168,7 +169,10 @@ function passedText({ sets, workloads, unread }: Diagnosis): string {
 function failureText(diagnosis: Diagnosis): string {
   const [worst] = worstFirst(entriesOf(diagnosis));
   if (worst === undefined || !isBad(worst)) return 'the API server refuses the new manifests';
-  return `a ${worst.kind === undefined ? 'set' : 'workload'} is ${worst.state === 'LOSES' ? 'about to lose data' : 'stuck'}`;
+  return (
+    `a ${worst.kind === undefined ? 'set' : 'workload'} is ` +
+    `${worst.state === 'LOSES' ? 'about to lose data' : 'stuck'}`
+  );
 }
 
 /** Names the sets, because it must not seem to speak of the steps of others. */

@@ -31,8 +31,10 @@ export interface TextOptions {
 }
 
 /** The colour of the line with the exit code. */
-export const exitColour = (exitCode: number, { good, doubtful, bad }: Palette): ((text: string) => string) =>
-  exitCode === EXIT.passed ? good : exitCode === EXIT.inconclusive ? doubtful : bad;
+export const exitColour = (exitCode: number, { good, doubtful, bad }: Palette): ((text: string) => string) => {
+  if (exitCode === EXIT.passed) return good;
+  return exitCode === EXIT.inconclusive ? doubtful : bad;
+};
 
 export const ONE_SHARD = 'This is one shard: `merge` answers for the whole run.';
 

@@ -20,7 +20,10 @@ export function planMarkdown(plan: Plan): string {
       plainText(titleOf(each)),
       plainText(changesText(each.changes)),
     ]),
-    sections: [...shown.diagnostics.map((each) => `- ${plainText(inWords(each))}\n`), ...affected.map(section)],
+    sections: [
+      ...shown.diagnostics.map((diagnostic) => `- ${plainText(inWords(diagnostic))}\n`),
+      ...affected.map(section),
+    ],
     end: planSummary(shown, PLAIN).map(plainText).join(' '),
   });
 }

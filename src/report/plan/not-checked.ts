@@ -12,29 +12,33 @@ function listed(names: readonly string[]): string {
 }
 
 export function notCheckedLines({ objects, notChecked = [], diagnostics }: Plan): string[] {
-  const covered = new Set(notChecked.flatMap((each) => each.objects ?? []));
+  const covered = new Set(notChecked.flatMap((checked) => checked.objects ?? []));
   const nameOf = ({ kind, name }: ObjectPlan): string => `${kind} ${name}`;
-  const unknown = objects.filter((each) => each.unchecked && each.outcome !== 'refused' && !covered.has(nameOf(each)));
-  const [partly, not] = [true, false].map((isKnown) => [
-    ...new Set(
-      unknown
-        .filter(({ hasSchema = false }) => hasSchema === isKnown)
-        .map((each) => `${nameOf(each)}${each.outcome === 'left' ? ' (removed)' : ''}`),
-    ),
-  ]);
-  const [unopened, others] = [true, false].map((needs) =>
-    notChecked.filter(({ needsFetch = false }) => needsFetch === needs),
+  const unknown = objects.filter(
+    (object) => object.unchecked && object.outcome !== 'refused' && !covered.has(nameOf(object)),
   );
+  const titles = (plans: typeof unknown): string[] => [
+    ...new Set(plans.map((plan) => `${nameOf(plan)}${plan.outcome === 'left' ? ' (removed)' : ''}`)),
+  ];
+  const withSchema = titles(unknown.filter(({ hasSchema }) => hasSchema));
+  const withoutSchema = titles(unknown.filter(({ hasSchema }) => !hasSchema));
+  const unopened = notChecked.filter(({ needsFetch }) => needsFetch);
+  const others = notChecked.filter(({ needsFetch }) => !needsFetch);
   const namesOf = (all: readonly NotChecked[]): string => listed([...new Set(all.map(({ name }) => name))]);
   const shown = new Set(diagnostics.flatMap(({ internal }) => internal?.notProved.name ?? []));
-  const [above, explained] = [true, false].map((isShown) => others.filter(({ name }) => shown.has(name) === isShown));
+  const above = others.filter(({ name }) => shown.has(name));
+  const explained = others.filter(({ name }) => !shown.has(name));
   const releases = new Set(unopened.map(({ name }) => name)).size;
   const were = counted(releases, 'release was', 'releases were');
+  const lines: string[] = [];
+  if (withSchema.length > 0) lines.push(`Only the schema was checked for ${listed(withSchema)}.`);
+  if (withoutSchema.length > 0) {
+    lines.push(`Not checked: ${listed(withoutSchema)}. The effects of such a change are not known.`);
+  }
+  if (releases !== 0) lines.push(`Not checked: ${were} not opened without --fetch: ${namesOf(unopened)}.`);
+  if (above.length > 0) lines.push(`Not checked: ${namesOf(above)}: see above.`);
   return [
-    ...(partly.length === 0 ? [] : [`Only the schema was checked for ${listed(partly)}.`]),
-    ...(not.length === 0 ? [] : [`Not checked: ${listed(not)}. The effects of such a change are not known.`]),
-    ...(releases === 0 ? [] : [`Not checked: ${were} not opened without --fetch: ${namesOf(unopened)}.`]),
-    ...(above.length === 0 ? [] : [`Not checked: ${namesOf(above)}: see above.`]),
+    ...lines,
     ...[...groupedBy(explained, ({ reason, advice }) => JSON.stringify([reason, advice])).values()].map(
       (same) => `Not checked: ${namesOf(same)}, because ${same[0].reason}; ${same[0].advice}.`,
     ),

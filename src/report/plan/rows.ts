@@ -44,10 +44,10 @@ export const keyOf = ({
 }: Pick<Affected, 'kind' | 'unit' | 'namespace' | 'name'>): string => JSON.stringify([kind, unit, namespace, name]);
 
 /** Equal for objects that differ only in their unit, name, namespace and number of pods. */
-const changeOf = (each: Affected): string => {
-  const { kind = '', changes, consequences } = each;
+const changeOf = (affected: Affected): string => {
+  const { kind = '', changes, consequences } = affected;
   const found = consequences.map(({ rule, headline, fails, accepted }) => [rule, headline, fails, accepted]);
-  return withoutNames(each, [kind, changes, found]);
+  return withoutNames(affected, [kind, changes, found]);
 };
 
 const withoutNames = (of: Affected, value: unknown): string =>
@@ -59,22 +59,20 @@ const linesIn = ({ consequences }: Affected): Detail[] => consequences.flatMap((
 
 /** The row that most of them would have, and what differs for the others. */
 function together(alike: readonly Affected[]): Affected[] {
-  const byDetails = groupedBy(alike, (each) => withoutNames(each, linesIn(each)));
+  const byDetails = groupedBy(alike, (affected) => withoutNames(affected, linesIn(affected)));
   const [shown] = [...byDetails.values()].reduce((most, each) => (each.length > most.length ? each : most));
-  const known = linesIn(shown).map((each) => withoutNames(shown, each));
+  const known = linesIn(shown).map((detail) => withoutNames(shown, detail));
   const others = alike
-    .filter((each) => each !== shown)
+    .filter((affected) => affected !== shown)
     .map((each) => ({
       each,
       other: linesIn(each).filter((line) => !known.includes(withoutNames(each, line))),
     }));
-  const [same, different] = [true, false].map((isSame) =>
-    others.filter(({ other }) => (other.length === 0) === isSame),
-  );
+  const same = others.filter(({ other }) => other.length === 0);
+  const different = others.filter(({ other }) => other.length > 0);
   // Steps that differ need a row of their own.
-  const [inline, apart] = [true, false].map((fits) =>
-    different.filter(({ other }) => other.every(({ lines }) => lines.length === 1) === fits),
-  );
+  const inline = different.filter(({ other }) => other.every(({ lines }) => lines.length === 1));
+  const apart = different.filter(({ other }) => other.some(({ lines }) => lines.length !== 1));
   const details: Detail[] = [
     ...(same.length === 0
       ? []

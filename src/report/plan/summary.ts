@@ -17,7 +17,8 @@ const MEANING: { readonly [exitCode: number]: string } = {
 /** The last line has the exit code. */
 export function planSummary(plan: Plan, palette: Palette): string[] {
   const { exitCode } = plan;
-  const [counts, end] = [countsText(plan), `Exit ${exitCode}: ${meaningOf(plan)}.`];
+  const counts = countsText(plan);
+  const end = `Exit ${exitCode}: ${meaningOf(plan)}.`;
   const paint = exitColour(exitCode, palette);
   const isLong = counts.length + end.length + 2 > presentWidth();
   return [
@@ -34,15 +35,10 @@ const meaningOf = (plan: Plan): string =>
   plan.exitCode === EXIT.passed ? passedText(plan) : (MEANING[plan.exitCode] ?? nextStep(plan));
 
 function passedText(plan: Plan): string {
-  const {
-    sets,
-    objects,
-    files = [],
-    notChecked = [],
-    coverage: { checked },
-  } = plan;
+  const { sets, objects, files = [], notChecked = [] } = plan;
+  const { checked } = plan.coverage;
   const isWhole = plan.coverage.unchecked + notChecked.length === 0;
-  const consequences = affectedBy(plan).flatMap((each) => each.consequences);
+  const consequences = affectedBy(plan).flatMap((affected) => affected.consequences);
   if (consequences.some(({ accepted }) => accepted !== undefined)) return 'every consequence that fails is accepted';
   if (checked === 0 && isWhole) {
     return files.length === 0
@@ -80,7 +76,10 @@ function nextStep(plan: Plan): string {
   if (names.length === 0) return 'change the manifests';
   if (names.length === 1) return `change the manifests, or accept it: --accept ${names[0]}=REASON`;
   const more = names.length > MOST_NAMES ? ', ...' : '';
-  return `change the manifests, or accept each with --accept NAME=REASON: ${names.slice(0, MOST_NAMES).join(', ')}${more}`;
+  return (
+    'change the manifests, or accept each with --accept NAME=REASON:' +
+    ` ${names.slice(0, MOST_NAMES).join(', ')}${more}`
+  );
 }
 
 const MOST_NAMES = 4;
@@ -125,12 +124,14 @@ function checkedText({ sets }: Plan): string[] {
     // These pods get other volumes, or the set is deleted, which the proof is not about.
     consequences.every(({ rule }) => !['new-volume', 'recreated', 'removed'].includes(rule));
   const proved = sets.filter(isProved);
-  return [
-    ...(proved.some(({ outcome }) => outcome !== 'refused')
-      ? [`Checked, also during another rollout and when you revert: ${KEPT}`]
-      : []),
-    ...(proved.some(({ outcome }) => outcome === 'refused') ? [`Checked for the steps after "instead": ${KEPT}`] : []),
-  ];
+  const lines: string[] = [];
+  if (proved.some(({ outcome }) => outcome !== 'refused')) {
+    lines.push(`Checked, also during another rollout and when you revert: ${KEPT}`);
+  }
+  if (proved.some(({ outcome }) => outcome === 'refused')) {
+    lines.push(`Checked for the steps after "instead": ${KEPT}`);
+  }
+  return lines;
 }
 
 const withUnknownData = ({ sets, objects }: Plan): (SetPlan | ObjectPlan)[] =>
@@ -146,7 +147,6 @@ function unknownDataText(plan: Plan): string[] {
     ),
   ];
   const more = all.length > MOST_NAMES ? ` and ${counted(all.length - MOST_NAMES, 'other')}` : '';
-  return all.length === 0
-    ? []
-    : [`Not known: the effect on the data of ${all.slice(0, MOST_NAMES).join(', ')}${more}.`];
+  if (all.length === 0) return [];
+  return [`Not known: the effect on the data of ${all.slice(0, MOST_NAMES).join(', ')}${more}.`];
 }

@@ -16,7 +16,7 @@ export function planText(plan: Plan, palette: Palette = PLAIN): string {
   const affected = rowsOf(affectedBy(shown));
   const width = Math.max(0, ...affected.map((each) => titleOf(each).length).filter(leavesRoom)) + 2;
   const blocks = [
-    ...shown.diagnostics.map((each) => warning(each, palette)),
+    ...shown.diagnostics.map((diagnostic) => warning(diagnostic, palette)),
     ...affected.map((each) => affectedLines(each, width, palette)),
   ];
   return join([...blocks.flatMap((lines) => [...lines, '']), ...planSummary(shown, palette)]);

@@ -35,10 +35,8 @@ export function failure(
   same: readonly Finding[],
   { source, palette, replay }: FailureOptions,
 ): string[] {
-  const {
-    diagnostic: { rule, message, reason, advice, where },
-    cell,
-  } = finding;
+  const { cell } = finding;
+  const { rule, message, reason, advice, where } = finding.diagnostic;
   const run = cell?.counterexample;
   return [
     ...wrap(message, '  ! ', '    ').map(palette.bad),

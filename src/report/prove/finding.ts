@@ -22,14 +22,15 @@ export function longFinding(
 ): string[] {
   const { diagnostic, cell } = finding;
   const counterexample = cell?.counterexample;
-  return [
-    ...headline([finding], palette),
-    ...(diagnostic.where ? [...location(diagnostic.where, set), ...codeWindow(diagnostic.where, source, palette)] : []),
-    ...(diagnostic.reason ? wrap(diagnostic.reason, '   = why: ') : []),
-    ...scenario(finding),
-    ...(counterexample ? [...run(counterexample, palette), ...token(counterexample, replay)] : []),
-    ...(diagnostic.advice ? wrap(diagnostic.advice, 'help: ').map(palette.strong) : []),
-  ];
+  const lines: string[] = [...headline([finding], palette)];
+  if (diagnostic.where) {
+    lines.push(...location(diagnostic.where, set), ...codeWindow(diagnostic.where, source, palette));
+  }
+  if (diagnostic.reason) lines.push(...wrap(diagnostic.reason, '   = why: '));
+  lines.push(...scenario(finding));
+  if (counterexample) lines.push(...run(counterexample, palette), ...token(counterexample, replay));
+  if (diagnostic.advice) lines.push(...wrap(diagnostic.advice, 'help: ').map(palette.strong));
+  return lines;
 }
 
 /**
@@ -48,13 +49,12 @@ export function repeatedFinding(finding: Finding, earlier: Finding, palette: Pal
 export function shortFinding(same: readonly Finding[], palette: Palette): string[] {
   const [{ diagnostic, cell, accepted }] = same;
   const counterexample = cell?.counterexample;
-  return [
-    ...headline(same, palette),
-    ...(accepted !== undefined ? wrap(accepted, '  accepted because: ') : []),
-    ...(counterexample?.kubectlSays ? wrap(counterexample.kubectlSays, '  kubectl will say: ') : []),
-    ...(counterexample?.remedy ? wrap(counterexample.remedy, '  to recover: ') : []),
-    ...(diagnostic.advice ? wrap(diagnostic.advice, '  help: ') : []),
-  ];
+  const lines: string[] = [...headline(same, palette)];
+  if (accepted !== undefined) lines.push(...wrap(accepted, '  accepted because: '));
+  if (counterexample?.kubectlSays) lines.push(...wrap(counterexample.kubectlSays, '  kubectl will say: '));
+  if (counterexample?.remedy) lines.push(...wrap(counterexample.remedy, '  to recover: '));
+  if (diagnostic.advice) lines.push(...wrap(diagnostic.advice, '  help: '));
+  return lines;
 }
 
 /** Limits that every manifest of this kind has, each in one line: most readers know them already. */
@@ -136,12 +136,10 @@ export function run(counterexample: Counterexample, palette: Palette): string[] 
     ...(timeline.steps.at(-1)?.note === ending ? [] : [ending]),
     ...(stuck ? ['the cluster does not recover from this by itself'] : []),
   ].join('; ');
-  return [
-    '',
-    ...steps(timeline, palette),
-    ...(conclusion === '' ? [] : wrap(conclusion, '   so: ').map(palette.bad)),
-    '',
-    ...(counterexample.kubectlSays ? wrap(counterexample.kubectlSays, 'kubectl will say: ') : []),
-    ...(counterexample.remedy ? wrap(counterexample.remedy, 'to repair a running cluster: ') : []),
-  ];
+  const lines: string[] = ['', ...steps(timeline, palette)];
+  if (conclusion !== '') lines.push(...wrap(conclusion, '   so: ').map(palette.bad));
+  lines.push('');
+  if (counterexample.kubectlSays) lines.push(...wrap(counterexample.kubectlSays, 'kubectl will say: '));
+  if (counterexample.remedy) lines.push(...wrap(counterexample.remedy, 'to repair a running cluster: '));
+  return lines;
 }

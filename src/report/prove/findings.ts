@@ -26,7 +26,7 @@ export interface Finding extends Partial<Accepted> {
 
 /** The findings of a set, by rule and message. Several parts of a report need them, so they are computed once. */
 export const findings = perObject((set: SetReport): readonly Finding[] => {
-  const found = set.cells.flatMap((each) => (each.verdict === 'REFUTED' || each.verdict === 'INVALID' ? [each] : []));
+  const found = set.cells.flatMap((cell) => (cell.verdict === 'REFUTED' || cell.verdict === 'INVALID' ? [cell] : []));
   const groups = groupedBy(found, (cell) => {
     const { rule, message } = cell.diagnostic;
     return JSON.stringify([label(cell), rule, message]);
@@ -98,7 +98,7 @@ export function findingOf(diagnostic: Diagnostic): Finding {
 
 /** The rule of one of the worst findings. Leaves out `manifest/*`, findings about the input that no page explains. */
 export function worstRule(all: readonly Diagnostic[]): string | undefined {
-  const worst = SEVERITIES.find((severity) => all.some((each) => each.severity === severity));
+  const worst = SEVERITIES.find((severity) => all.some((diagnostic) => diagnostic.severity === severity));
   return all.find(({ severity, rule }) => severity === worst && !rule.startsWith('manifest/'))?.rule;
 }
 

@@ -22,8 +22,8 @@ export function proveMarkdown(report: Report, options: Pick<TextOptions, 'failOn
   const withoutSet = shown.diagnostics.map(findingOf).filter((finding) => fails(finding, failOn));
   const advice = options.runbook ? runbook(shown.sets) : [];
   const notes = shown.diagnostics
-    .filter((each) => !fails(findingOf(each), failOn))
-    .map((each) => `- ${plainText(inWords(each))}`);
+    .filter((diagnostic) => !fails(findingOf(diagnostic), failOn))
+    .map((diagnostic) => `- ${plainText(inWords(diagnostic))}`);
   return comment({
     title: 'What these StatefulSets guarantee',
     heading: ['', 'set', ''],
@@ -66,12 +66,11 @@ function section({ set, outcome, units }: SameSet): string[] {
 
 function findingText({ diagnostic: { rule, message, advice, reason, where }, cell }: Finding): string[] {
   const run = cell?.counterexample;
-  return [
-    `- **${plainText(message)}**`,
-    ...(advice === undefined ? [] : [`  - **instead** ${plainText(advice)}`]),
-    ...(where === undefined ? [] : [`  - **at** ${plainText(`${where.file}:${where.line}`)}`]),
-    ...(reason === undefined ? [] : [`  - **why** ${plainText(reason)}`]),
-    `  - **rule** ${plainText(rule)}`,
-    ...(run === undefined ? [] : ['', ...fenced(steps(run.timeline, PLAIN)).map((line) => `  ${line}`), '']),
-  ];
+  const lines: string[] = [`- **${plainText(message)}**`];
+  if (advice !== undefined) lines.push(`  - **instead** ${plainText(advice)}`);
+  if (where !== undefined) lines.push(`  - **at** ${plainText(`${where.file}:${where.line}`)}`);
+  if (reason !== undefined) lines.push(`  - **why** ${plainText(reason)}`);
+  lines.push(`  - **rule** ${plainText(rule)}`);
+  if (run !== undefined) lines.push('', ...fenced(steps(run.timeline, PLAIN)).map((line) => `  ${line}`), '');
+  return lines;
 }

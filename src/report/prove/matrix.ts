@@ -122,7 +122,10 @@ function whyNotProved(worst: Label, cells: readonly Cell[]): string {
     case 'QUESTION':
       return 'open: the files given do not decide it';
     default:
-      return `${worst === 'REFUTED' ? '' : 'refuted '}${cells.every((cell) => cell.scenario === STATIC) ? 'by reading' : `in ${scenarioNames(cells)}`}`;
+      return (
+        `${worst === 'REFUTED' ? '' : 'refuted '}` +
+        `${cells.every((cell) => cell.scenario === STATIC) ? 'by reading' : `in ${scenarioNames(cells)}`}`
+      );
   }
 }
 
@@ -146,9 +149,13 @@ function byReason(cells: readonly Cell[], reason: (cell: Cell) => string): strin
 
 function boundedReason({ bounded, exploration }: Cell): string {
   if (bounded !== undefined) return bounded;
-  return exploration && exploration.frontier > 0
-    ? `${exploration.stopped ?? 'stopped'} at ${counted(exploration.states, 'state')} with ${thousands(exploration.frontier)} not expanded`
-    : 'explored in part';
+  if (exploration && exploration.frontier > 0) {
+    return (
+      `${exploration.stopped ?? 'stopped'} at ${counted(exploration.states, 'state')} with` +
+      ` ${thousands(exploration.frontier)} not expanded`
+    );
+  }
+  return 'explored in part';
 }
 
 function vacuousReason(cell: Cell): string {
@@ -164,7 +171,8 @@ function provedWords(cells: readonly Cell[]): string {
   return [
     ...every.map(
       ({ exploration }) =>
-        `${EVERY_COUNT} (${exploration?.window === undefined ? '' : `window ${exploration.window}, `}${counted(exploration?.states ?? 0, 'state')})`,
+        `${EVERY_COUNT} (${exploration?.window === undefined ? '' : `window ${exploration.window}, `}` +
+        `${counted(exploration?.states ?? 0, 'state')})`,
     ),
     ...(concrete.length > 0 ? [`${counted(concrete.length, 'scenario')} (${counted(states, 'state')})`] : []),
     // A proof with a frontier would be a contradiction, so the report must show it.

@@ -36,7 +36,7 @@ export function passedText(
   const formal = rules.filter(([, found]) => !statesFormal && found.every(({ finding }) => isFormal(finding)));
   const aboutData = rules.filter(([, found]) => found.some(({ finding }) => isAboutLostData(finding)));
   const accepted = all.flatMap(({ outcome }) =>
-    outcome.accepted.map((each) => `accepted: ${each.diagnostic.message}, because ${each.accepted}`),
+    outcome.accepted.map((finding) => `accepted: ${finding.diagnostic.message}, because ${finding.accepted}`),
   );
   const remarks = groupedBy(
     all.flatMap(({ set }) => (set.remarks ?? []).map((text) => ({ text, set }))),

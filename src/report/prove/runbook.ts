@@ -2,13 +2,13 @@ import type { Runbook } from '../../manifest/diagnostic';
 import type { SetReport } from '../../prove/report';
 import { table } from '../format/layout';
 
-const entriesOf = ({ cells, diagnostics, aside }: SetReport): Runbook[] =>
-  aside !== undefined
-    ? []
-    : [
-        ...cells.flatMap(({ accepted, diagnostic }) => (accepted === undefined ? (diagnostic?.runbook ?? []) : [])),
-        ...diagnostics.flatMap(({ runbook: entry }) => entry ?? []),
-      ];
+const entriesOf = ({ cells, diagnostics, aside }: SetReport): Runbook[] => {
+  if (aside !== undefined) return [];
+  return [
+    ...cells.flatMap(({ accepted, diagnostic }) => (accepted === undefined ? (diagnostic?.runbook ?? []) : [])),
+    ...diagnostics.flatMap(({ runbook: entry }) => entry ?? []),
+  ];
+};
 
 export const hasRunbook = (sets: readonly SetReport[]): boolean => sets.some((set) => entriesOf(set).length > 0);
 

@@ -47,8 +47,8 @@ const sharesStem = (a: string, b: string): boolean => a.split('-').some((part) =
 function answersOf(alike: readonly Judged[]): SameSet[] {
   const suggestionCount = ([{ outcome }]: readonly Judged[]): number => outcome.suggestions.length;
   const answers = [
-    ...groupedBy(alike, (each) =>
-      JSON.stringify([each.set.replicas, failureOf(each), suggestionsOf(each), worstLosses(each.set.losses)]),
+    ...groupedBy(alike, (judged) =>
+      JSON.stringify([judged.set.replicas, failureOf(judged), suggestionsOf(judged), worstLosses(judged.set.losses)]),
     ).values(),
   ].sort((a, b) => suggestionCount(b) - suggestionCount(a) || b.length - a.length);
   return [...groupedBy(answers, ([first]) => failureOf(first)).values()].map(([first, ...rest]) => {
@@ -56,15 +56,12 @@ function answersOf(alike: readonly Judged[]): SameSet[] {
     const isAlone = members.length === 1 && first[0].set.unit === undefined;
     const hasOneName = members.every(({ set }) => nameOf(set) === nameOf(first[0].set));
     const unitsOf = (sets: readonly Judged[]): string[] =>
-      sets.map(({ set }) =>
-        set.unit === undefined
-          ? hasOneName
-            ? set.where.file
-            : nameOf(set)
-          : hasOneName
-            ? set.unit
-            : `${set.unit} (${nameOf(set)})`,
-      );
+      sets.map(({ set }) => {
+        if (set.unit === undefined) {
+          return hasOneName ? set.where.file : nameOf(set);
+        }
+        return hasOneName ? set.unit : `${set.unit} (${nameOf(set)})`;
+      });
     return {
       ...first[0],
       members,
@@ -91,13 +88,13 @@ const suggestionsOf = ({ set, outcome }: Judged): string[] =>
   outcome.suggestions.map((finding) => wordsOf(set, finding));
 
 /** The findings about one set that the other, which has more suggestions, does not have. */
-function differenceOf(each: Judged, other: Judged): string {
+function differenceOf(judged: Judged, other: Judged): string {
   const known = suggestionsOf(other);
-  const losses = worstLosses(each.set.losses).join(' ');
+  const losses = worstLosses(judged.set.losses).join(' ');
   const own = [
-    ...(each.set.replicas === other.set.replicas ? [] : [counted(each.set.replicas, 'replica')]),
-    ...each.outcome.suggestions
-      .filter((finding) => !known.includes(wordsOf(each.set, finding)))
+    ...(judged.set.replicas === other.set.replicas ? [] : [counted(judged.set.replicas, 'replica')]),
+    ...judged.outcome.suggestions
+      .filter((finding) => !known.includes(wordsOf(judged.set, finding)))
       .map(({ diagnostic }) => diagnostic.message),
     ...(losses === worstLosses(other.set.losses).join(' ') || losses === '' ? [] : [losses]),
   ];

@@ -85,7 +85,8 @@ export function setText(set: SetReport, outcome: SetOutcome, options: SetOptions
     wrap(suggestionText(finding, earlierOf(finding), set), '  - ', '    ');
   const assured = status === 'PASSED' ? assurances([set]) : '';
   return [
-    `${palette.strong(`${name}: `)}${paint(status)}${head.slice(name.length + 2 + status.length)}${gap}${palette.faint(at)}`,
+    `${palette.strong(`${name}: `)}${paint(status)}` +
+      `${head.slice(name.length + 2 + status.length)}${gap}${palette.faint(at)}`,
     ...suggestions.filter(isAboutLostData).flatMap(suggested),
     ...(assured === '' ? [] : wrap(assured, '  ')),
     ...failing.flatMap(([first, ...same]) => {

@@ -105,7 +105,8 @@ function notes(title: string, findings: readonly Finding[]): string[] {
     .slice(0, LISTED)
     .flatMap(({ diagnostic: { message, advice, where } }) =>
       wrap(
-        `${message}${advice === undefined ? '' : `: ${advice}`}${where === undefined ? '' : ` (${where.file}:${where.line})`}`,
+        `${message}${advice === undefined ? '' : `: ${advice}`}` +
+          `${where === undefined ? '' : ` (${where.file}:${where.line})`}`,
         '  - ',
         '    ',
       ),
@@ -156,20 +157,18 @@ export function summary(report: Report, failOn: FailOn, palette: Palette): strin
   });
   const worst = worstRule(diagnosticsOf({ ...report, sets }));
   const of = shard === undefined ? '' : `shard ${shard.number}/${shard.of}, ${sets.length} of `;
-  return [
+  const proved = `${of}${counted(shard?.sets ?? sets.length, 'StatefulSet')} in ${counted(files, 'file')}`;
+  const kubernetes = kubernetesText(report.kubernetes, report.featureGates);
+  const result = counts.length === 0 ? 'nothing to prove' : counts.join(', ');
+  const lines: string[] = [
     ...asideText(report.sets, failOn),
-    ...wrap(
-      `${of}${counted(shard?.sets ?? sets.length, 'StatefulSet')} in ${counted(files, 'file')}, for Kubernetes ${kubernetesText(
-        report.kubernetes,
-        report.featureGates,
-      )}: ${counts.length === 0 ? 'nothing to prove' : counts.join(', ')}.`,
-      '',
-    ),
+    ...wrap(`${proved}, for Kubernetes ${kubernetes}: ${result}.`, ''),
     ...(report.notes ?? []).flatMap((note) => wrap(`Note: ${note}.`, '')),
     ...wrap(`Exit ${exitCode}: ${meaningOf(report, sets, failOn)}.`, '').map(exitColour(exitCode, palette)),
-    ...(shard === undefined ? [] : [ONE_SHARD]),
-    ...(sets.length === 0 ? [] : wrap(`More: ${nextStep(exitCode, worst, sets)}.`, '')),
   ];
+  if (shard !== undefined) lines.push(ONE_SHARD);
+  if (sets.length > 0) lines.push(...wrap(`More: ${nextStep(exitCode, worst, sets)}.`, ''));
+  return lines;
 }
 
 function nextStep(exitCode: number, worst: string | undefined, sets: Report['sets']): string {
@@ -196,7 +195,8 @@ interface Reported {
  * failure refers only to an earlier failure, never to a suggestion, because suggestions are short.
  */
 function earlierIn(answers: readonly SameSet[]): EarlierOf {
-  const [knownFailures, knownSuggestions] = [new Map<string, Reported>(), new Map<string, Reported>()];
+  const knownFailures = new Map<string, Reported>();
+  const knownSuggestions = new Map<string, Reported>();
   const earlier = new Map<Finding, Earlier>();
   for (const { set, outcome } of answers) {
     const withoutName = (words = ''): string => words.replaceAll(set.name, '\0');
@@ -240,6 +240,8 @@ function oneForEachReason(findings: readonly Finding[]): Finding[] {
 /** Of the parts that are left out and show no workload, one is named and the others are counted. */
 function firstOf([first, ...others]: readonly Finding[]): Finding[] {
   if (others.length === 0) return first === undefined ? [] : [first];
-  const message = `${counted(others.length, 'more part is', 'more parts are')} left out: --verbose names ${others.length === 1 ? 'it' : 'them'}`;
+  const message =
+    `${counted(others.length, 'more part is', 'more parts are')} left out:` +
+    ` --verbose names ${others.length === 1 ? 'it' : 'them'}`;
   return [first, findingOf({ rule: LEFT_OUT, severity: 'warning', message })];
 }

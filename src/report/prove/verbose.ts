@@ -14,7 +14,8 @@ import { exitColour, ONE_SHARD, replayOf, type TextOptions } from '../format/tex
 /** Explains the terms of this report. */
 const WORDS =
   'Proved: every reachable state was explored, and none breaks it. A window of ordinals stands for every replica ' +
-  'count; the frontier is what was found and not explored; vacuous means that the situation in question never occurred; ' +
+  'count; the frontier is what was found and not explored;' +
+  ' vacuous means that the situation in question never occurred; ' +
   'a limit is what Kubernetes itself does not guarantee.';
 
 /** Every guarantee, scenario and state count, with the counterexamples that fail the run. */
@@ -75,19 +76,24 @@ function setText(set: SetReport, settings: Settings): string[] {
 
 function heading(set: SetReport, palette: Palette): string[] {
   const construct = set.where.construct === undefined ? '' : ` (construct ${set.where.construct})`;
-  return [
+  const lines: string[] = [
     `${palette.strong(`StatefulSet ${set.namespace}/${set.name}`)}  ${place(set.where)}${construct}`,
-    ...(set.unit === undefined
-      ? []
-      : wrap(
-          set.aside === undefined
-            ? `applied with ${set.unit}`
-            : `in ${set.unit}: ${set.aside}, does not count for the exit code`,
-          '  ',
-        )),
-    ...wrap(`${counted(set.replicas, 'replica')}, ${set.podManagementPolicy}, readiness: ${set.readiness}`, '  '),
-    ...(set.cluster === undefined ? [] : wrap(`cluster: ${set.cluster}`, '  ')),
   ];
+  if (set.unit !== undefined) {
+    lines.push(
+      ...wrap(
+        set.aside === undefined
+          ? `applied with ${set.unit}`
+          : `in ${set.unit}: ${set.aside}, does not count for the exit code`,
+        '  ',
+      ),
+    );
+  }
+  lines.push(
+    ...wrap(`${counted(set.replicas, 'replica')}, ${set.podManagementPolicy}, readiness: ${set.readiness}`, '  '),
+  );
+  if (set.cluster !== undefined) lines.push(...wrap(`cluster: ${set.cluster}`, '  '));
+  return lines;
 }
 
 /** Groups findings with the same text. */
@@ -162,21 +168,24 @@ function summary(report: Report, palette: Palette): string[] {
     return count > 0 ? [counted(count, one, many)] : [];
   });
   const paint = exitColour(report.exitCode, palette);
-  return [
+  const lines: string[] = [
     ...wrap(
       [
-        `${setsOf(report)} in ${counted(report.files, 'file')} (${counted(report.objects, 'object')}), Kubernetes ${kubernetesText(report.kubernetes, report.featureGates)}:`,
-        `${counts.length > 0 ? counts.join(', ') : 'nothing to prove'}; ${counted(report.explored, 'state')} explored${ofShapes(report)}.`,
+        `${setsOf(report)} in ${counted(report.files, 'file')} (${counted(report.objects, 'object')}),` +
+          ` Kubernetes ${kubernetesText(report.kubernetes, report.featureGates)}:`,
+        `${counts.length > 0 ? counts.join(', ') : 'nothing to prove'};` +
+          ` ${counted(report.explored, 'state')} explored${ofShapes(report)}.`,
       ].join(' '),
       '',
     ),
     ...(report.notes ?? []).flatMap((note) => wrap(`note: ${note}`, '  ')),
-    ...(report.passedOver === undefined
-      ? []
-      : [`Skipped: ${counted(report.passedOver, 'file')} without a Kubernetes object.`]),
-    paint(`Exit ${report.exitCode}: ${meaning(report, labels)}.`),
-    ...(report.shard === undefined ? [] : [ONE_SHARD]),
   ];
+  if (report.passedOver !== undefined) {
+    lines.push(`Skipped: ${counted(report.passedOver, 'file')} without a Kubernetes object.`);
+  }
+  lines.push(paint(`Exit ${report.exitCode}: ${meaning(report, labels)}.`));
+  if (report.shard !== undefined) lines.push(ONE_SHARD);
+  return lines;
 }
 
 /** The number of sets, or of those in this shard. */

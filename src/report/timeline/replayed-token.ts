@@ -42,7 +42,8 @@ function otherProblem({ scenario, replicas, faults, namespace, set }: ReplayedTo
   const faultsText =
     faults < 0 ? 'any number of faults' : faults === 0 ? 'no fault' : `at most ${counted(faults, 'fault')}`;
   return (
-    `the token is of ${scenario} with ${replicasText}${faultsText}, and was not made for StatefulSet ${namespace}/${set} as it is here: ` +
+    `the token is of ${scenario} with ${replicasText}${faultsText},` +
+    ` and was not made for StatefulSet ${namespace}/${set} as it is here: ` +
     'the manifests, the cluster or cdk8s-stateful have changed, or it is the token of another set (it holds no names)'
   );
 }

@@ -13,7 +13,8 @@ export function timelineSnapshot(timeline: Timeline): string {
   const shown = harmless(timeline);
   const end = shown.steps.at(-1)?.after ?? shown.start;
   return join([
-    `replay ${shown.namespace}/${shown.set} ${shown.scenario} on Kubernetes ${kubernetesText(shown.kubernetes, shown.featureGates)}`,
+    `replay ${shown.namespace}/${shown.set} ${shown.scenario} on Kubernetes ` +
+      `${kubernetesText(shown.kubernetes, shown.featureGates)}`,
     '----',
     ...(shown.cluster === undefined ? [] : [`cluster: ${shown.cluster}`]),
     ...state(shown.start),
@@ -47,7 +48,8 @@ function state(snapshot: Snapshot): string[] {
   const lines = [
     ...snapshot.pods.map(
       (pod) =>
-        `${pod.name} ${pod.ready} ${pod.status}, ${revisionWords(pod.revision, snapshot)}, ${pod.image}${pod.address ? `, ${pod.address}` : ''}`,
+        `${pod.name} ${pod.ready} ${pod.status}, ${revisionWords(pod.revision, snapshot)},` +
+        ` ${pod.image}${pod.address ? `, ${pod.address}` : ''}`,
     ),
     ...snapshot.claims.map((claim) => `claim ${claim.name} ${claim.status}${claim.data ? ', has data' : ''}`),
   ];

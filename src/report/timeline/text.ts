@@ -14,7 +14,8 @@ export function timelineText(timeline: Timeline, palette: Palette = PLAIN): stri
   const end = shown.steps.at(-1)?.after ?? shown.start;
   return join([
     palette.strong(
-      `StatefulSet ${shown.namespace}/${shown.set}, scenario ${shown.scenario}, Kubernetes ${kubernetesText(shown.kubernetes, shown.featureGates)}`,
+      `StatefulSet ${shown.namespace}/${shown.set}, scenario ${shown.scenario},` +
+        ` Kubernetes ${kubernetesText(shown.kubernetes, shown.featureGates)}`,
     ),
     ...(shown.cluster === undefined ? [] : wrap(shown.cluster, 'cluster: ')),
     '',
@@ -132,9 +133,12 @@ function podTable(pods: readonly PodState[]): string[][][] {
     pod.revision,
     pod.image,
   ]);
-  return body.length > 0
-    ? [[['NAME', 'READY', 'STATUS', 'RESTARTS', 'IP', ...(onNodes ? ['NODE'] : []), 'REVISION', 'IMAGE'], ...body]]
-    : [];
+  if (body.length > 0) {
+    return [
+      [['NAME', 'READY', 'STATUS', 'RESTARTS', 'IP', ...(onNodes ? ['NODE'] : []), 'REVISION', 'IMAGE'], ...body],
+    ];
+  }
+  return [];
 }
 
 function claimTable(claims: readonly ClaimLine[]): string[][][] {
@@ -142,22 +146,21 @@ function claimTable(claims: readonly ClaimLine[]): string[][][] {
 }
 
 function dnsTable(answers: readonly DnsAnswer[]): string[][][] {
-  return answers.length > 0
-    ? [[['DNS NAME', 'ADDRESSES'], ...answers.map((answer) => [answer.name, addressWords(answer)])]]
-    : [];
+  if (answers.length > 0) {
+    return [[['DNS NAME', 'ADDRESSES'], ...answers.map((answer) => [answer.name, addressWords(answer)])]];
+  }
+  return [];
 }
 
 /** Nodes get a table only if one of them is not ready. */
 function nodeTable({ nodes = [] }: Snapshot): string[][][] {
-  return nodes.every(({ status }) => status === 'Ready')
-    ? []
-    : [[['NODE', 'STATUS'], ...nodes.map(({ name, status }) => [name, status])]];
+  if (nodes.every(({ status }) => status === 'Ready')) return [];
+  return [[['NODE', 'STATUS'], ...nodes.map(({ name, status }) => [name, status])]];
 }
 
 function leftoverTable({ leftovers }: Snapshot): string[][][] {
-  return leftovers.length === 0
-    ? []
-    : [[['PROCESS WITHOUT A POD', 'NODE'], ...leftovers.map(({ name, node }) => [name, node ?? '<unknown>'])]];
+  if (leftovers.length === 0) return [];
+  return [[['PROCESS WITHOUT A POD', 'NODE'], ...leftovers.map(({ name, node }) => [name, node ?? '<unknown>'])]];
 }
 
 function troubleText(troubles: readonly Trouble[], palette: Palette): string[] {

@@ -85,3 +85,8 @@ it('reports objects in another namespace, unless they are copied', () => {
   expect(named(SOUND + object('v1', 'ConfigMap', 'db', '', 'tools'))).toHaveLength(1);
   expect(named(SOUND + object('v1', 'ConfigMap', 'db', '', ''))).toEqual([]);
 });
+
+it('does not offer the ServiceAccount of a bare Pod as an unused one', () => {
+  const pod = object('v1', 'Pod', 'web', 'spec: {serviceAccountName: web}');
+  expect(named(running('serviceAccountName: db') + account('web') + pod)).toEqual([]);
+});

@@ -3,6 +3,7 @@
  * so the nodes of a set are replaced one at a time.
  */
 import { CONFIGURATION, DATA, isSecure, settingsOf, urlOf } from './settings';
+import { anyOf } from '../../../base/patterns';
 import { compared, parsed } from '../../../images/versions';
 import { Container } from '../../../manifest/api/types';
 import type { JsonObject } from '../../../manifest/objects';
@@ -11,7 +12,6 @@ import { findStorage } from '../../release/volumes';
 import { inlineScript, scriptFile, ScriptValues } from '../../steps/script';
 import type { AsWorkload } from '../adopter';
 import { isYes } from '../shared/bitnami';
-import { anyOf } from '../shared/patterns';
 import { positionSteps } from '../shared/positions';
 import {
   fromSecret,

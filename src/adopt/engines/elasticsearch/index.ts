@@ -1,6 +1,7 @@
 /** Bitnami's chart elasticsearch, with a set for each role: github.com/bitnami/charts, elasticsearch/templates. */
 import { takeOverInPlace, findObstacle } from './in-place';
 import { DATA, isSecure } from './settings';
+import { anyOf } from '../../../base/patterns';
 import { call, commented, unlessEmpty } from '../../program/code';
 import type { ChartWorkload } from '../../release/chart-workload';
 import type { Adopter, AsWorkload, AsEmptyDatabase } from '../adopter';
@@ -14,7 +15,6 @@ import {
   newSecret,
   supportedVersion,
 } from '../shared/carried-settings';
-import { anyOf } from '../shared/patterns';
 
 const MANAGED_SETTINGS = anyOf(
   /^(?:cluster\.(?:name|initial_master_nodes)$|node\.(?:name|roles|master|data|ingest)$|discovery\.)/,

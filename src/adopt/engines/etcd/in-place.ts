@@ -5,6 +5,7 @@
  * Source: libetcd.sh in github.com/bitnami/containers.
  */
 import type { Step } from '../../../advice/step';
+import { anyOf } from '../../../base/patterns';
 import { compared, parsed } from '../../../images/versions';
 import { Container } from '../../../manifest/api/types';
 import type { ChartWorkload } from '../../release/chart-workload';
@@ -13,7 +14,6 @@ import { exec, execFile } from '../../steps/exec';
 import { scriptFile } from '../../steps/script';
 import type { AsWorkload } from '../adopter';
 import { isYes } from '../shared/bitnami';
-import { anyOf } from '../shared/patterns';
 import {
   fromSecret,
   isKeptVariable,

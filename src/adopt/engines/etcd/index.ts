@@ -1,5 +1,6 @@
 /** Bitnami's chart etcd: github.com/bitnami/charts, etcd/templates. */
 import { dataPathOf, takeOverInPlace, findObstacle, SCRIPT_VARIABLES } from './in-place';
+import { anyOf } from '../../../base/patterns';
 import { call, unlessEmpty } from '../../program/code';
 import type { ChartWorkload } from '../../release/chart-workload';
 import type { Adopter, AsWorkload, AsEmptyDatabase } from '../adopter';
@@ -13,7 +14,6 @@ import {
   variableSettings,
   voters,
 } from '../shared/carried-settings';
-import { anyOf } from '../shared/patterns';
 
 const MANAGED_SETTINGS = anyOf(
   /^(?:name|data-dir|initial-.*|(?:advertise|listen)-.*|auth-token)$/,

@@ -1,5 +1,6 @@
 /** Bitnami's chart kafka, with controllers or with ZooKeeper: github.com/bitnami/charts, kafka/templates. */
 import { DATA, takeOverInPlace, findObstacle } from './in-place';
+import { anyOf } from '../../../base/patterns';
 import { call, unlessEmpty } from '../../program/code';
 import type { ChartWorkload } from '../../release/chart-workload';
 import type { Adopter, AsWorkload, AsEmptyDatabase } from '../adopter';
@@ -14,7 +15,6 @@ import {
   supportedVersion,
   variableSettings,
 } from '../shared/carried-settings';
-import { anyOf } from '../shared/patterns';
 
 const MANAGED_SETTINGS = new RegExp(
   `^(?:${[

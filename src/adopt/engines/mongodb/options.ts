@@ -1,11 +1,11 @@
 /** The options with which Bitnami's image starts mongod: libmongodb.sh in github.com/bitnami/containers. */
 import { dump } from 'js-yaml';
+import { anyOf } from '../../../base/patterns';
 import type { Json } from '../../../manifest/objects';
 import type { MountedFile, SecretKey, ChartWorkload } from '../../release/chart-workload';
 import { CannotAdopt } from '../adopter';
 import { isYes } from '../shared/bitnami';
 import { dottedSettings } from '../shared/dotted-settings';
-import { anyOf } from '../shared/patterns';
 
 /** The mount path of the data in the new pods. */
 export const DATA = '/data/db';

@@ -123,7 +123,6 @@ function leaveFirst(server: ChartWorkload): string[] {
     .slice(1)
     .reverse()
     .flat();
-  return steps.length === 0
-    ? []
-    : [`replicas=$(${kubectlIn(server, `get ${set} --ignore-not-found -o 'jsonpath={.spec.replicas}'`)})`, ...steps];
+  if (steps.length === 0) return [];
+  return [`replicas=$(${kubectlIn(server, `get ${set} --ignore-not-found -o 'jsonpath={.spec.replicas}'`)})`, ...steps];
 }

@@ -1,9 +1,9 @@
 /**
  * Collects the settings of Bitnami's PostgreSQL from its files, variables and flags, in the order of their precedence.
  */
+import { anyOf } from '../../../base/patterns';
 import type { MountedFile, ChartWorkload } from '../../release/chart-workload';
 import type { Fate } from '../../release/ledger';
-import { anyOf } from '../shared/patterns';
 
 type Parameters = { [name: string]: string };
 

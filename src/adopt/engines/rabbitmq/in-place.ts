@@ -3,6 +3,7 @@
  *
  * Sources: librabbitmq.sh and rabbitmq-env.sh in github.com/bitnami/containers.
  */
+import { anyOf } from '../../../base/patterns';
 import { compared, parsed } from '../../../images/versions';
 import { Container, Probe, VolumeMount } from '../../../manifest/api/types';
 import type { JsonObject } from '../../../manifest/objects';
@@ -12,7 +13,6 @@ import { inlineScript, scriptFile } from '../../steps/script';
 import type { AsWorkload } from '../adopter';
 import { isYes } from '../shared/bitnami';
 import { Inventory } from '../shared/inventory';
-import { anyOf } from '../shared/patterns';
 import {
   fromSecret,
   isKeptVariable,

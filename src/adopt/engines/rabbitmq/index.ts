@@ -1,5 +1,6 @@
 /** Bitnami's chart rabbitmq: github.com/bitnami/charts, rabbitmq/templates. */
 import { dataPathOf, takeOverInPlace, findObstacle } from './in-place';
+import { anyOf } from '../../../base/patterns';
 import { call, unlessEmpty } from '../../program/code';
 import type { ChartWorkload } from '../../release/chart-workload';
 import type { Adopter, AsWorkload, AsEmptyDatabase } from '../adopter';
@@ -14,7 +15,6 @@ import {
   supportedVersion,
   voters,
 } from '../shared/carried-settings';
-import { anyOf } from '../shared/patterns';
 
 const MANAGED_SETTINGS = anyOf(
   /^(?:cluster_|default_user$|default_pass$|loopback_users|listeners\.|ssl_options\.)/,

@@ -2,10 +2,10 @@
  * Collects the settings of Bitnami's Redis or Valkey from the start script of the chart, and the files that it
  * includes.
  */
+import { anyOf } from '../../../base/patterns';
 import type { ChartWorkload } from '../../release/chart-workload';
 import type { Fate } from '../../release/ledger';
 import { CannotAdopt } from '../adopter';
-import { anyOf } from '../shared/patterns';
 
 export interface Settings {
   /** Directives that occur once, with one word as their value. */

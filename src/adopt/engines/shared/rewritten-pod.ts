@@ -39,10 +39,12 @@ export const isReplacedWhileRunning = ({ set, spec }: ChartWorkload): boolean =>
 export const startsTogether = ({ spec }: ChartWorkload): boolean => spec.podManagementPolicy === 'Parallel';
 
 /** The obstacle for servers that may wait for each other after a stop of all. */
-export const strategyObstacle = (server: ChartWorkload): string | undefined =>
-  server.replicas > 1 && !isReplacedWhileRunning(server)
-    ? 'its update strategy is not a plain RollingUpdate'
-    : undefined;
+export const strategyObstacle = (server: ChartWorkload): string | undefined => {
+  if (server.replicas > 1 && !isReplacedWhileRunning(server)) {
+    return 'its update strategy is not a plain RollingUpdate';
+  }
+  return undefined;
+};
 
 interface Changes {
   readonly initContainers: Container[];
@@ -144,9 +146,13 @@ function specOfSet({ set, spec, ledger, name, replicas }: ChartWorkload): JsonOb
 /** Leaves out undefined fields, empty lists and empty annotations, as the objects of the input do. */
 const withoutEmpty = (raw: JsonObject): JsonObject =>
   JSON.parse(
-    JSON.stringify(raw, (key, value) =>
-      (Array.isArray(value) && value.length === 0) || (key === 'annotations' && Object.keys(value ?? {}).length === 0)
-        ? undefined
-        : value,
-    ),
+    JSON.stringify(raw, (key, value) => {
+      if (
+        (Array.isArray(value) && value.length === 0) ||
+        (key === 'annotations' && Object.keys(value ?? {}).length === 0)
+      ) {
+        return undefined;
+      }
+      return value;
+    }),
   );

@@ -33,7 +33,8 @@ export function requireSince({ name }: ChartWorkload, version: string, since: st
   if (compared(parsed(version), parsed(since)) >= 0) return;
   throw new CannotAdopt(
     `StatefulSet ${name} runs ${version}, and the construct needs ${since} or later. ` +
-      'Upgrade the release first, with an image of bitnamilegacy, or deploy a StatefulDatabase under another name and ' +
+      'Upgrade the release first, with an image of bitnamilegacy,' +
+      ' or deploy a StatefulDatabase under another name and ' +
       'load a dump into it',
   );
 }

@@ -1,5 +1,6 @@
 /** Bitnami's chart zookeeper: github.com/bitnami/charts, zookeeper/templates. */
 import { DATA, takeOverInPlace, findObstacle, settingOf } from './in-place';
+import { anyOf } from '../../../base/patterns';
 import { call, unlessEmpty } from '../../program/code';
 import type { ChartWorkload } from '../../release/chart-workload';
 import type { Adopter, AsWorkload, AsEmptyDatabase } from '../adopter';
@@ -14,7 +15,6 @@ import {
   variableSettings,
   voters,
 } from '../shared/carried-settings';
-import { anyOf } from '../shared/patterns';
 
 const MANAGED_SETTINGS = anyOf(
   /^(?:data(?:Log)?Dir$|(?:secure)?[cC]lientPort|server\.|ssl|serverCnxnFactory$)/,
