@@ -25,9 +25,9 @@ import { futureOf } from '../src/diagnose/sets/future';
 import { rowOf } from '../src/diagnose/sets/model';
 import type { Obstacle } from '../src/diagnose/sets/obstacles';
 import { kubernetesOf } from '../src/environment/kubernetes';
-import type { JsonObject } from '../src/manifest/objects';
+import type { JsonObject } from '../src/manifest/json';
 import { readManifests } from '../src/manifest/read';
-import { number, object } from '../src/manifest/values';
+import { number, object } from '../src/admission/values';
 
 interface Compared {
   readonly what: string;

@@ -1,8 +1,8 @@
 /**
  * JSON as Go's encoding/json writes it: sorted keys, and `<`, `>`, `&` and the line separators of JavaScript escaped.
  */
-import { UNPAIRED_SURROGATE } from '../src/manifest/node';
-import type { Node } from '../src/manifest/node';
+import { UNPAIRED_SURROGATE } from '../src/manifest/yaml/node';
+import type { Node } from '../src/manifest/yaml/node';
 import { byCodePoint } from '../src/manifest/text';
 
 export function toJson(node: Node): string {

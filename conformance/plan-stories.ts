@@ -12,9 +12,9 @@ import { readStory } from './rollout-recording';
 import type { Gates } from '../src/kubernetes/gates';
 import { defaultGates } from '../src/kubernetes/gates';
 import { versionIn } from '../src/kubernetes/version';
-import type { JsonObject } from '../src/manifest/objects';
+import type { JsonObject } from '../src/manifest/json';
 import { readManifests } from '../src/manifest/read';
-import { list, number, object, text } from '../src/manifest/values';
+import { list, number, object, text } from '../src/admission/values';
 import { plan } from '../src/plan';
 
 /** A command with all changes until the next command that changes something. */

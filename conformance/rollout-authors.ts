@@ -8,9 +8,9 @@
 import type { Row, Story } from './rollout-recording';
 import type { Change, Claim, Pod, Revision, SetObject, Write } from './trace-format';
 import { isTerminating } from '../src/diagnose/live/metadata';
+import type { JsonObject } from '../src/manifest/json';
 import { metadataOf } from '../src/manifest/metadata';
-import type { JsonObject } from '../src/manifest/objects';
-import { object, text } from '../src/manifest/values';
+import { object, text } from '../src/admission/values';
 
 export interface Circumstances {
   readonly story: Story;

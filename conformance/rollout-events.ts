@@ -12,7 +12,7 @@ import { refusalIn } from './rollout-refusals';
 import { syncAt } from './rollout-sync';
 import { eventText } from './rollout-texts';
 import { claimTemplatesOf, worksInBatches } from './trace-state';
-import { number, object, text } from '../src/manifest/values';
+import { number, object, text } from '../src/admission/values';
 
 export interface EventDifference {
   readonly moment: number;

@@ -12,9 +12,9 @@ import { profileOf } from '../src/cluster/profile';
 import { REVISION_LABEL, createdAt } from '../src/diagnose/live/metadata';
 import { podStatus } from '../src/diagnose/live/status';
 import { secondsIn } from '../src/diagnose/live/time';
+import type { JsonObject } from '../src/manifest/json';
 import { labelsOf, metadataOf, objectName } from '../src/manifest/metadata';
-import type { JsonObject } from '../src/manifest/objects';
-import { list, object } from '../src/manifest/values';
+import { list, object } from '../src/admission/values';
 
 export interface Moment {
   readonly row: Row;

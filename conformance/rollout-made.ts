@@ -8,9 +8,10 @@ import type { SetObject } from './trace-format';
 import { claimsOfPod, podOf } from '../src/admission/derived-objects';
 import { revisionData, revisionHash } from '../src/admission/revision-name';
 import { ordinalIn, REVISION_LABEL } from '../src/diagnose/live/metadata';
+import { same } from '../src/manifest/compare';
+import type { Json, JsonObject } from '../src/manifest/json';
 import { labelsOf, metadataOf, objectName } from '../src/manifest/metadata';
-import type { Json, JsonObject } from '../src/manifest/objects';
-import { list, object, same, text } from '../src/manifest/values';
+import { list, object, text } from '../src/admission/values';
 
 export interface MadeDifference {
   readonly field: string;

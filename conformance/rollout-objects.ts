@@ -2,9 +2,9 @@
 import type { Change, Claim, Pod, Revision, SetObject } from './trace-format';
 import { revisionData } from '../src/admission/revision-name';
 import { claimTemplatesOf, isTerminating, livePod, liveStatus, ownersOf } from '../src/diagnose/live/metadata';
+import type { JsonObject } from '../src/manifest/json';
 import { metadataOf, objectName } from '../src/manifest/metadata';
-import type { JsonObject } from '../src/manifest/objects';
-import { list, number, object, text } from '../src/manifest/values';
+import { list, number, object, text } from '../src/admission/values';
 
 const KINDS: Readonly<Record<string, string>> = { StatefulSet: 'set', Pod: 'pod' };
 

@@ -1,7 +1,7 @@
 /** Reads a story: a recording of a real control plane with the user's commands and every change of every object. */
 import { basename, dirname } from 'node:path';
 import { recordedLines } from './recordings';
-import type { JsonObject } from '../src/manifest/objects';
+import type { JsonObject } from '../src/manifest/json';
 
 export interface Row {
   /** When the watch delivered the change, in seconds since the start. */

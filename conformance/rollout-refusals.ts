@@ -1,7 +1,7 @@
 /** Infers the writes that the API server refused from the controller's warnings, because recordings do not contain them. */
 import type { History } from './rollout-history';
 import type { Plan } from './trace-injections';
-import { object, text } from '../src/manifest/values';
+import { object, text } from '../src/admission/values';
 
 /** The most seconds between a refused write and its event. */
 const DELAY = 1;

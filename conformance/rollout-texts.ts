@@ -1,7 +1,7 @@
 /** The full texts of the model's events (src/prove/timeline/event-texts.ts). */
 import type { EventText } from './rollout-correlator';
 import type { History } from './rollout-history';
-import { text } from '../src/manifest/values';
+import { text } from '../src/admission/values';
 import { claimEvent, podEvent } from '../src/prove/timeline/event-texts';
 import type { Verb } from '../src/prove/timeline/event-texts';
 

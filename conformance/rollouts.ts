@@ -20,7 +20,7 @@ import { quietPoints, pendingWritesAt } from './rollout-quiet';
 import type { Story, Row } from './rollout-recording';
 import { readStory } from './rollout-recording';
 import { metadataOf } from '../src/manifest/metadata';
-import { list, object } from '../src/manifest/values';
+import { list, object } from '../src/admission/values';
 
 export interface Difference {
   readonly story: string;

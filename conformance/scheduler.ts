@@ -15,8 +15,9 @@ import { initialStates } from '../src/cluster/step';
 import { clusterOf } from '../src/environment';
 import { kubernetesOf } from '../src/environment/kubernetes';
 import { type Placed, placementOf } from '../src/environment/placement';
+import type { JsonObject } from '../src/manifest/json';
 import { NO_OBJECTS } from '../src/manifest/nearby';
-import type { JsonObject, Manifests } from '../src/manifest/objects';
+import type { Manifests } from '../src/manifest/objects';
 import { perObject } from '../src/manifest/per-object';
 import { subjectOf } from '../src/subject';
 

@@ -3,7 +3,7 @@ import type { SetObject, Write } from './trace-format';
 import { claimsOfPod, podOf } from '../src/admission/derived-objects';
 import type { Profile } from '../src/cluster/profile';
 import { ordinalIn } from '../src/diagnose/live/metadata';
-import type { JsonObject } from '../src/manifest/objects';
+import type { JsonObject } from '../src/manifest/json';
 
 /** The governing Service of all recorded sets. */
 const SERVICE = 'svc';

@@ -10,7 +10,7 @@ import type { ClusterState } from './trace-state';
 import { revisionData, revisionHash } from '../src/admission/revision-name';
 import { NO_REVISION } from '../src/cluster/fields';
 import { adoptionOrder, meaningOf, revisionNamed } from '../src/cluster/module-state';
-import type { JsonObject } from '../src/manifest/objects';
+import type { JsonObject } from '../src/manifest/json';
 
 /** The most collisions of names in one sync. */
 const MAX_COLLISIONS = 16;

@@ -1,6 +1,5 @@
 /** Reconstructs the objects that the recorded patches changed. Only the patched objects were recorded. */
-import type { Json, JsonObject } from '../src/manifest/objects';
-import { isObject } from '../src/manifest/objects';
+import { isObject, type Json, type JsonObject } from '../src/manifest/json';
 
 export interface Update {
   readonly base: string;

@@ -1,6 +1,5 @@
 /** Applies strategic merge patches, as kubectl sends them, to the five admitted kinds (k8s.io/api, the tags patchStrategy and patchMergeKey). */
-import type { Json, JsonObject } from '../src/manifest/objects';
-import { isObject } from '../src/manifest/objects';
+import { isObject, type Json, type JsonObject } from '../src/manifest/json';
 
 const MERGE_KEYS: { readonly [field: string]: readonly string[] } = {
   containers: ['name'],

@@ -16,9 +16,8 @@ import { admit, admitScale, invalidVerdict, isAdmittedKind } from '../src/admiss
 import { type Misfit, decode } from '../src/admission/codec';
 import { invalid, quoted } from '../src/admission/field';
 import { minorOf, profileOf } from '../src/admission/profile';
-import type { Json, JsonObject } from '../src/manifest/objects';
-import { isObject } from '../src/manifest/objects';
-import { same } from '../src/manifest/values';
+import { same } from '../src/manifest/compare';
+import { isObject, type Json, type JsonObject } from '../src/manifest/json';
 
 export interface Recorded {
   readonly id: number;

@@ -139,6 +139,8 @@ function importFaults(file: string, layer: string, module: string): string[] {
       return fault('only cli/ may use the certificate checker');
     if (layer === 'verify' && target === 'cluster' && !READ_BY_VERIFY.some((name) => module.endsWith(`/${name}`)))
       return fault('the checker may use only the readable step functions');
+    if (path.join('/') === 'admission/values' && layer !== 'admission' && layer !== 'operators')
+      return fault('read typed objects instead (manifest/api/typed.ts)');
     const isWithinProve = layer === 'prove' && target === 'prove';
     if (isWithinProve && !(stageOf(path) <= stageOf(file.split('/')))) return fault('it belongs to a later stage');
     return LAYERS.includes(target) && LAYERS.indexOf(target) >= LAYERS.indexOf(layer)
@@ -273,6 +275,7 @@ test.each([
     'verify/x.ts',
     "import { learnedSuccessorsOf } from '../cluster/learned';",
   ],
+  ['an import of the readers by string', 'plan/x.ts', "import { text } from '../admission/values';"],
   ['an import from test/', 'report/x.ts', "import { x } from '../../test/x';"],
   ['an export of more than constructs/ by the public API', 'index.ts', "export * from './prove';"],
   ['an import of cdk8s-plus outside constructs/kplus.ts', 'constructs/x.ts', "import * as kplus from 'cdk8s-plus-28';"],

@@ -144,7 +144,7 @@ export const WORDS = [
     ],
     ['Quantity.IsInt: every quantity is whole', 'nanos % ONE === 0n;', 'nanos >= 0n;'],
   ]),
-  ...mutantsOf('src/manifest/values.ts', [
+  ...mutantsOf('src/manifest/compare.ts', [
     ['equality.Semantic: order of keys', '.every((key) => same(a[key], b[key]))', '.every((key) => a[key] === b[key])'],
   ]),
   ...mutantsOf('src/admission/print.ts', [

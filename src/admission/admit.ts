@@ -14,9 +14,9 @@ import type { Profile } from './profile';
 import { minorOf, profileOf } from './profile';
 import type { Warning } from './warnings';
 import type { Sentence } from '../manifest/diagnostic';
-import type { Json, JsonObject } from '../manifest/objects';
-import { number, object, text } from '../manifest/values';
-import type { Fields } from '../manifest/values';
+import type { Json, JsonObject } from '../manifest/json';
+import { number, object, text } from './values';
+import type { Fields } from './values';
 
 export type { AdmittedKind, Surroundings } from './kinds';
 

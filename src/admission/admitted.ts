@@ -8,9 +8,10 @@ import type { Gates } from '../kubernetes/gates';
 import type { Diagnostic, Location } from '../manifest/diagnostic';
 import { setFieldSteps, fieldSteps } from '../manifest/field-path';
 import { invalid, refused, warned } from '../manifest/findings';
-import type { JsonObject, ManifestObject, Manifests, WrittenManifests, WrittenObject } from '../manifest/objects';
-import type { Fields } from '../manifest/values';
-import { fieldOf, list, object, text } from '../manifest/values';
+import type { JsonObject } from '../manifest/json';
+import type { ManifestObject, Manifests, WrittenManifests, WrittenObject } from '../manifest/objects';
+import type { Fields } from './values';
+import { fieldOf, list, object, text } from './values';
 
 export interface ApiServer {
   /** Such as `1.34.4`. */

@@ -2,10 +2,10 @@
 import { structOf } from './codec';
 import type { WrongField } from './field';
 import type { NameRule } from './names';
-import { hiddenIn, withoutHidden } from '../manifest/hidden';
+import type { Json, JsonObject } from '../manifest/json';
+import { hiddenIn, withoutHidden } from '../manifest/yaml/hidden';
 import { meant } from '../manifest/nearest';
-import type { Json, JsonObject } from '../manifest/objects';
-import { list, object, text } from '../manifest/values';
+import { list, object, text } from './values';
 
 type Path = readonly (string | number)[];
 

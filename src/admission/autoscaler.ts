@@ -3,9 +3,10 @@ import type { FieldError } from './field';
 import { forbidden, invalid, invalids, notSupported, required } from './field';
 import { dnsLabel, pathSegment } from './names';
 import type { Profile } from './profile';
-import type { JsonObject } from '../manifest/objects';
+import { same } from '../manifest/compare';
+import type { JsonObject } from '../manifest/json';
 import { quantityOf } from '../manifest/quantity';
-import { list, number, numberIf, object, same, text, textIf } from '../manifest/values';
+import { list, number, numberIf, object, text, textIf } from './values';
 
 /** @param autoscaler of autoscaling/v1 or v2 */
 export function autoscalerErrors(autoscaler: JsonObject, old: JsonObject | undefined, profile: Profile): FieldError[] {

@@ -8,8 +8,8 @@ import { metadataErrors, selectorErrors } from './meta';
 import { pathSegment, percent } from './names';
 import { budgetPrinted, intOrPercentPrinted } from './print';
 import type { Profile } from './profile';
-import type { Json, JsonObject } from '../manifest/objects';
-import { fieldOf, object, objectIf, textIf } from '../manifest/values';
+import type { Json, JsonObject } from '../manifest/json';
+import { fieldOf, object, objectIf, textIf } from './values';
 
 export function budgetErrors(budget: JsonObject, profile: Profile): FieldError[] {
   const errors = budgetSpecErrors(object(budget, 'spec'), profile);

@@ -9,10 +9,11 @@ import { IMMUTABLE, coreMetadataUpdateErrors, finalizersErrors, metadataErrors, 
 import { dnsSubdomain } from './names';
 import type { Profile } from './profile';
 import { storageErrors } from './resources';
-import type { JsonObject } from '../manifest/objects';
+import { same } from '../manifest/compare';
+import type { JsonObject } from '../manifest/json';
 import { quantityOf } from '../manifest/quantity';
-import type { Fields } from '../manifest/values';
-import { fieldOf, object, objectIf, same, text, textIf, texts } from '../manifest/values';
+import type { Fields } from './values';
+import { fieldOf, object, objectIf, text, textIf, texts } from './values';
 
 const MODES = ['ReadOnlyMany', 'ReadWriteMany', 'ReadWriteOnce', 'ReadWriteOncePod'];
 

@@ -6,11 +6,11 @@ import type { WrongField } from './field';
 import { PLAIN_STRUCTS, STRUCTS } from '../manifest/api/admitted-structs';
 import { type Field, type Struct, StructTable } from '../manifest/api/structs';
 import type { Sentence } from '../manifest/diagnostic';
-import { isObject, type Json, type JsonObject } from '../manifest/objects';
+import { isObject, type Json, type JsonObject } from '../manifest/json';
 import { once } from '../manifest/once';
 import { parseQuantity, quantityText, roundedToMilli } from '../manifest/quantity';
 import { byCodePoint } from '../manifest/text';
-import type { Fields } from '../manifest/values';
+import type { Fields } from './values';
 
 const structs = once(() => new StructTable(STRUCTS + PLAIN_STRUCTS));
 

@@ -3,8 +3,9 @@ import type { FieldError } from './field';
 import { forbidden, invalid, invalids, required, tooLong } from './field';
 import { IMMUTABLE } from './meta';
 import { configKey } from './names';
-import type { JsonObject } from '../manifest/objects';
-import { object, pairs, same, text } from '../manifest/values';
+import { same } from '../manifest/compare';
+import type { JsonObject } from '../manifest/json';
+import { object, pairs, text } from './values';
 
 /** MaxSecretSize, which also limits ConfigMaps. */
 const MOST_BYTES = 1024 * 1024;

@@ -8,8 +8,8 @@ import type { Profile } from './profile';
 import { resourceErrors } from './resources';
 import { containerSecurityErrors } from './security';
 import { descendingErrors } from './volume-files';
-import type { JsonObject } from '../manifest/objects';
-import { flag, list, number, object, objectIf, text, textIf } from '../manifest/values';
+import type { JsonObject } from '../manifest/json';
+import { flag, list, number, object, objectIf, text, textIf } from './values';
 
 export interface PodContext {
   readonly profile: Profile;

@@ -4,9 +4,9 @@
  */
 import { type FieldError, invalid, notSupported, required, tooLong } from './field';
 import { isPlaceholder } from './placeholder';
-import type { Json, JsonObject } from '../manifest/objects';
-import { isObject } from '../manifest/objects';
-import { flag, list, numberIf, object, objectIf, same, text, textIf, texts } from '../manifest/values';
+import { same } from '../manifest/compare';
+import { isObject, type Json, type JsonObject } from '../manifest/json';
+import { flag, list, numberIf, object, objectIf, text, textIf, texts } from './values';
 
 /** The fields that every object has, and that no schema describes. */
 const COMMON = ['apiVersion', 'kind', 'metadata'];

@@ -15,8 +15,8 @@ import {
   selectsTemplate,
   unselectedTemplate,
 } from './selection';
-import type { JsonObject } from '../manifest/objects';
-import { fieldOf, number, object, objectIf, text } from '../manifest/values';
+import type { JsonObject } from '../manifest/json';
+import { fieldOf, number, object, objectIf, text } from './values';
 
 export const daemonSetErrors = (set: JsonObject, profile: Profile): FieldError[] => [
   ...metadataErrors(object(set, 'metadata'), dnsSubdomain, profile),

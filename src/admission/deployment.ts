@@ -18,8 +18,8 @@ import {
   selectsTemplate,
   unselectedTemplate,
 } from './selection';
-import type { JsonObject } from '../manifest/objects';
-import { fieldOf, number, numberIf, object, objectIf, text } from '../manifest/values';
+import type { JsonObject } from '../manifest/json';
+import { fieldOf, number, numberIf, object, objectIf, text } from './values';
 
 export const deploymentErrors = (deployment: JsonObject, profile: Profile): FieldError[] => [
   ...metadataErrors(object(deployment, 'metadata'), dnsSubdomain, profile),

@@ -2,8 +2,8 @@
  * The pods and claims that the StatefulSet controller creates for a set:
  * pkg/controller/statefulset/stateful_set_utils.go. Pass the set with the defaults of the API server.
  */
-import type { JsonObject } from '../manifest/objects';
-import { list, object, pairs, text } from '../manifest/values';
+import type { JsonObject } from '../manifest/json';
+import { list, object, pairs, text } from './values';
 
 /** The pod of an ordinal, without its owner reference (newStatefulSetPod, initIdentity, updateStorage). */
 export function podOf(set: JsonObject, ordinal: number, revision: string, labelsPodIndex: boolean): JsonObject {

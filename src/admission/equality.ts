@@ -3,10 +3,9 @@
  * empty list or map equals a missing one.
  */
 import { structOf } from './codec';
-import type { Json, JsonObject } from '../manifest/objects';
-import { isObject } from '../manifest/objects';
+import { same } from '../manifest/compare';
+import { isObject, type Json, type JsonObject } from '../manifest/json';
 import { quantityOf } from '../manifest/quantity';
-import { same } from '../manifest/values';
 
 /** @param type the Go type of both values, such as `PodSpec`, as admitted-structs.ts writes it */
 export function isEqual(a: Json | undefined, b: Json | undefined, type: string): boolean {

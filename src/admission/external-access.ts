@@ -6,9 +6,10 @@ import type { FieldError } from './field';
 import { forbidden, invalid, invalids } from './field';
 import { cidr, ipAddress, qualifiedName } from './names';
 import type { Profile } from './profile';
-import type { JsonObject } from '../manifest/objects';
-import type { Fields } from '../manifest/values';
-import { fieldOf, list, number, object, same, text, textIf, texts } from '../manifest/values';
+import { same } from '../manifest/compare';
+import type { JsonObject } from '../manifest/json';
+import type { Fields } from './values';
+import { fieldOf, list, number, object, text, textIf, texts } from './values';
 
 const ONLY_LOAD_BALANCERS = "may only be used when `type` is 'LoadBalancer'";
 

@@ -6,9 +6,9 @@ import type { FieldError } from './field';
 import { invalid, invalids, notSupported, required } from './field';
 import { qualifiedName } from './names';
 import type { Profile } from './profile';
-import type { JsonObject } from '../manifest/objects';
+import type { JsonObject } from '../manifest/json';
 import { quantityOf, quantityText } from '../manifest/quantity';
-import { fieldOf, text } from '../manifest/values';
+import { fieldOf, text } from './values';
 
 export const VARIABLE_FIELDS: readonly string[] = [
   'metadata.name',

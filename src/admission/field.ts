@@ -1,10 +1,9 @@
 /** Field errors with the messages of apimachinery's field package (pkg/util/validation/field/errors.go). */
 import type { NameRule } from './names';
 import type { Profile } from './profile';
+import { same } from '../manifest/compare';
 import type { Sentence } from '../manifest/diagnostic';
-import type { Json } from '../manifest/objects';
-import { isObject } from '../manifest/objects';
-import { same } from '../manifest/values';
+import { isObject, type Json } from '../manifest/json';
 
 /**
  * A value in an error message. Strings and numbers are printed the same way by every version. Other values are printed

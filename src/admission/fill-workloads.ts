@@ -4,8 +4,8 @@
  */
 import { filledTemplate, withDefaults, withPointerDefaults } from './fill';
 import type { Profile } from './profile';
-import type { JsonObject } from '../manifest/objects';
-import { object, objectIf, pairs, text, texts } from '../manifest/values';
+import type { JsonObject } from '../manifest/json';
+import { object, objectIf, pairs, text, texts } from './values';
 
 type Fill = (of: JsonObject, profile: Profile) => JsonObject;
 

@@ -3,10 +3,9 @@
  * zz_generated.defaults.go), without the fields that it drops while their feature gates are off.
  */
 import type { Profile } from './profile';
-import type { Json, JsonObject } from '../manifest/objects';
-import { isObject } from '../manifest/objects';
-import type { Fields } from '../manifest/values';
-import { fieldOf, number, object, objectIf, text } from '../manifest/values';
+import { isObject, type Json, type JsonObject } from '../manifest/json';
+import type { Fields } from './values';
+import { fieldOf, number, object, objectIf, text } from './values';
 
 /**
  * Sets defaults for fields that are missing, empty or zero. Go cannot tell these apart unless the field is a pointer.

@@ -12,8 +12,8 @@ import {
   wildcardDomain,
 } from './names';
 import type { Profile } from './profile';
-import type { JsonObject } from '../manifest/objects';
-import { list, number, object, objectIf, text, textIf, texts } from '../manifest/values';
+import type { JsonObject } from '../manifest/json';
+import { list, number, object, objectIf, text, textIf, texts } from './values';
 
 const CLASS = 'kubernetes.io/ingress.class';
 

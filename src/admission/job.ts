@@ -12,9 +12,9 @@ import { podTemplateErrors } from './pod';
 import { json, selectorPrinted } from './print';
 import type { Profile } from './profile';
 import { changedSelectorErrors, selectsTemplate, unselectedTemplate } from './selection';
-import type { JsonObject } from '../manifest/objects';
-import type { Fields } from '../manifest/values';
-import { fieldOf, number, numberIf, object, objectIf, text, textIf } from '../manifest/values';
+import type { JsonObject } from '../manifest/json';
+import type { Fields } from './values';
+import { fieldOf, number, numberIf, object, objectIf, text, textIf } from './values';
 
 export function jobErrors(job: JsonObject, profile: Profile): FieldError[] {
   const [metadata, spec] = [object(job, 'metadata'), object(job, 'spec')];

@@ -30,8 +30,8 @@ import { storageClassErrors, storageClassUpdateErrors } from './storage-class';
 import { type Warning, claimWarnings, podWarnings, serviceWarnings, statefulSetWarnings } from './warnings';
 import { cronJobWarnings, daemonSetWarnings, volumeWarnings, workloadWarnings } from './warnings-workloads';
 import type { Gates } from '../kubernetes/gates';
-import type { JsonObject } from '../manifest/objects';
-import { fieldOf, list, object, texts } from '../manifest/values';
+import type { JsonObject } from '../manifest/json';
+import { fieldOf, list, object, texts } from './values';
 
 export type AdmittedKind =
   | 'StatefulSet'

@@ -2,8 +2,8 @@
 import type { FieldError } from './field';
 import { forbidden, invalid, invalids, nonNegative, notSupported, required } from './field';
 import { headerName, portName, portNumber } from './names';
-import type { JsonObject } from '../manifest/objects';
-import { fieldOf, list, number, numberIf, object, objectIf, text, texts } from '../manifest/values';
+import type { JsonObject } from '../manifest/json';
+import { fieldOf, list, number, numberIf, object, objectIf, text, texts } from './values';
 
 export function lifecycleErrors(container: JsonObject, at: string, gracePeriod: number): FieldError[] {
   const lifecycle = object(container, 'lifecycle');

@@ -6,8 +6,9 @@ import type { FieldError } from './field';
 import { forbidden, invalid, invalids, nameErrors, nonNegative, required, tooLong } from './field';
 import { type NameRule, dnsLabel, labelValue, qualifiedName } from './names';
 import type { Profile } from './profile';
-import type { JsonObject } from '../manifest/objects';
-import { fieldOf, list, number, objectIf, pairs, same, text, texts } from '../manifest/values';
+import { same } from '../manifest/compare';
+import type { JsonObject } from '../manifest/json';
+import { fieldOf, list, number, objectIf, pairs, text, texts } from './values';
 
 export const IMMUTABLE = 'field is immutable';
 const STANDARD_FINALIZERS = new Set(['kubernetes', 'orphan', 'foregroundDeletion']);

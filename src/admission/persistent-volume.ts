@@ -13,9 +13,9 @@ import type { Profile } from './profile';
 import { nodeSelectorErrors } from './scheduling';
 import { hostPathErrors, nfsErrors } from './volume';
 import { missing } from './volume-files';
-import type { JsonObject } from '../manifest/objects';
+import type { JsonObject } from '../manifest/json';
 import { quantityOf, quantityText } from '../manifest/quantity';
-import { fieldOf, list, object, objectIf, pairs, text, textIf, texts } from '../manifest/values';
+import { fieldOf, list, object, objectIf, pairs, text, textIf, texts } from './values';
 
 /** In the order of the checks. The first source found is validated; each further one is an error. */
 const SOURCES = [

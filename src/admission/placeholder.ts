@@ -1,4 +1,4 @@
-import type { Json } from '../manifest/objects';
+import type { Json } from '../manifest/json';
 
 /**
  * `${NAME}` of Flux and envsubst, `$(NAME)`, templates, `<path:...>` and others of Vault, SOPS, and `A_NAME` for sed.

@@ -12,9 +12,9 @@ import { finalizersErrors, metadataErrors } from './meta';
 import { type NameRule, dnsSubdomain, pathSegment } from './names';
 import type { Profile } from './profile';
 import { bindingErrors, roleErrors } from './rbac';
-import type { JsonObject } from '../manifest/objects';
+import type { JsonObject } from '../manifest/json';
 import type { Type } from '../manifest/registered';
-import { object, pairs } from '../manifest/values';
+import { object, pairs } from './values';
 
 interface Rules {
   readonly errors: (of: JsonObject, old: JsonObject | undefined, profile: Profile) => FieldError[];

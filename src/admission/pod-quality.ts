@@ -1,7 +1,7 @@
 /** The quality-of-service class of a pod: core/helper/qos/qos.go:ComputePodQOS. */
-import type { JsonObject } from '../manifest/objects';
+import type { JsonObject } from '../manifest/json';
 import { quantityOf } from '../manifest/quantity';
-import { list, object, objectIf } from '../manifest/values';
+import { list, object, objectIf } from './values';
 
 export type Quality = 'BestEffort' | 'Burstable' | 'Guaranteed';
 

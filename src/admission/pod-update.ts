@@ -15,8 +15,9 @@ import { qualityOf } from './pod-quality';
 import { labelsPrinted, nodeTermPrinted, nodeTermsPrinted } from './print';
 import type { Profile } from './profile';
 import { tolerationsErrors } from './scheduling';
-import type { Json, JsonObject } from '../manifest/objects';
-import { fieldOf, list, numberIf, object, objectIf, pairs, same, text } from '../manifest/values';
+import { same } from '../manifest/compare';
+import type { Json, JsonObject } from '../manifest/json';
+import { fieldOf, list, numberIf, object, objectIf, pairs, text } from './values';
 
 const MIRROR = 'kubernetes.io/config.mirror';
 const APP_ARMOR = 'container.apparmor.security.beta.kubernetes.io/';

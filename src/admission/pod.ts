@@ -12,8 +12,8 @@ import type { Profile } from './profile';
 import { affinityErrors, spreadErrors, tolerationsErrors } from './scheduling';
 import { podSecurityErrors } from './security';
 import { checkVolumes } from './volume';
-import type { JsonObject } from '../manifest/objects';
-import { fieldOf, flag, list, number, numberIf, object, objectIf, text, textIf, texts } from '../manifest/values';
+import type { JsonObject } from '../manifest/json';
+import { fieldOf, flag, list, number, numberIf, object, objectIf, text, textIf, texts } from './values';
 
 const RESTART_POLICIES = ['Always', 'OnFailure', 'Never'];
 const DNS_POLICIES = ['ClusterFirstWithHostNet', 'ClusterFirst', 'Default', 'None'];

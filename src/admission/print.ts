@@ -2,9 +2,9 @@
  * Values in error messages, other than strings and numbers: JSON of the internal types from 1.34 on, Go's %#v before.
  */
 import type { Printed } from './field';
-import type { Json, JsonObject } from '../manifest/objects';
+import type { Json, JsonObject } from '../manifest/json';
 import { byCodePoint } from '../manifest/text';
-import { fieldOf, list, numberIf, object as fieldsIn, objectIf, pairs, text, texts } from '../manifest/values';
+import { fieldOf, list, numberIf, object as fieldsIn, objectIf, pairs, text, texts } from './values';
 
 /** Go prints the address of a pointer, which differs from run to run. Here it is always 0. */
 const ADDRESS = '0x0';

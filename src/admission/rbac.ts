@@ -4,8 +4,9 @@ import { invalid, invalids, notSupported, required } from './field';
 import { selectorErrors } from './meta';
 import { dnsSubdomain, pathSegment } from './names';
 import type { Profile } from './profile';
-import type { JsonObject } from '../manifest/objects';
-import { list, object, objectIf, same, text, texts } from '../manifest/values';
+import { same } from '../manifest/compare';
+import type { JsonObject } from '../manifest/json';
+import { list, object, objectIf, text, texts } from './values';
 
 const GROUP = 'rbac.authorization.k8s.io';
 

@@ -6,9 +6,9 @@ import type { FieldError } from './field';
 import { forbidden, invalid, invalids, required } from './field';
 import { qualifiedName } from './names';
 import type { Profile } from './profile';
-import type { JsonObject } from '../manifest/objects';
+import type { JsonObject } from '../manifest/json';
 import { isWhole, quantityOf, quantityText } from '../manifest/quantity';
-import { fieldOf, pairs } from '../manifest/values';
+import { fieldOf, pairs } from './values';
 
 const OF_CONTAINERS = new Set(['cpu', 'memory', 'ephemeral-storage']);
 const WHOLE = new Set([

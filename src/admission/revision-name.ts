@@ -7,8 +7,8 @@ import { encode } from './codec';
 import { filledTemplate } from './fill';
 import { json } from './print';
 import { minorOf, profileOf } from './profile';
-import type { JsonObject } from '../manifest/objects';
-import { object } from '../manifest/values';
+import type { JsonObject } from '../manifest/json';
+import { object } from './values';
 
 /**
  * The JSON that a ControllerRevision stores.

@@ -4,8 +4,8 @@ import { duplicate, forbidden, invalid, invalids, nameErrors, notSupported, requ
 import { selectorErrors } from './meta';
 import { dnsLabel, dnsSubdomain, labelValue, qualifiedName } from './names';
 import type { Profile } from './profile';
-import type { JsonObject } from '../manifest/objects';
-import { fieldOf, list, number, numberIf, object, objectIf, text, textIf, texts } from '../manifest/values';
+import type { JsonObject } from '../manifest/json';
+import { fieldOf, list, number, numberIf, object, objectIf, text, textIf, texts } from './values';
 
 const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
 const PREFERRED = 'preferredDuringSchedulingIgnoredDuringExecution';

@@ -8,8 +8,8 @@ import { matches } from './names';
 import { json, pointer } from './print';
 import type { Profile } from './profile';
 import { descendingErrors } from './volume-files';
-import type { JsonObject } from '../manifest/objects';
-import { fieldOf, flag, list, numberIf, object, objectIf, text, textIf, texts } from '../manifest/values';
+import type { JsonObject } from '../manifest/json';
+import { fieldOf, flag, list, numberIf, object, objectIf, text, textIf, texts } from './values';
 
 const SECCOMP_TYPES = ['Localhost', 'RuntimeDefault', 'Unconfined'];
 const ID = 'must be between 0 and 2147483647, inclusive';

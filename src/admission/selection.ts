@@ -4,9 +4,10 @@ import type { FieldError } from './field';
 import { forbidden, invalid, notSupported } from './field';
 import { IMMUTABLE } from './meta';
 import { labelsPrinted, selectorPrinted } from './print';
-import type { Json, JsonObject, LabelSelector } from '../manifest/objects';
+import type { LabelSelector } from '../manifest/api/types';
+import type { Json, JsonObject } from '../manifest/json';
 import { selects } from '../manifest/selector';
-import { fieldOf, list, object, objectIf, pairs, text, texts } from '../manifest/values';
+import { fieldOf, list, object, objectIf, pairs, text, texts } from './values';
 
 /** The selector with a type for each field. */
 const labelSelector = (selector: JsonObject): LabelSelector => ({

@@ -10,8 +10,8 @@ import { coreMetadataUpdateErrors, finalizersErrors, labelsErrors, metadataError
 import { dns1035Label, dnsLabel, dnsSubdomain, ipAddress, portNumber, qualifiedName } from './names';
 import { servicePortPrinted, textsPrinted } from './print';
 import type { Profile } from './profile';
-import type { JsonObject } from '../manifest/objects';
-import { fieldOf, list, number, numberIf, object, objectIf, text, textIf, texts } from '../manifest/values';
+import type { JsonObject } from '../manifest/json';
+import { fieldOf, list, number, numberIf, object, objectIf, text, textIf, texts } from './values';
 
 const PROTOCOLS = ['SCTP', 'TCP', 'UDP'];
 const TYPES = ['ClusterIP', 'ExternalName', 'LoadBalancer', 'NodePort'];

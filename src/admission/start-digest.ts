@@ -1,7 +1,7 @@
 /** A hash of the parts of a pod that decide whether its programs start. Constructs write it, and `prove` compares. */
 import { revisionHash } from './revision-name';
-import { isObject, type Json, type JsonObject } from '../manifest/objects';
-import { list, object, text } from '../manifest/values';
+import { isObject, type Json, type JsonObject } from '../manifest/json';
+import { list, object, text } from './values';
 
 /** Without resources, probes and placement: they are checked by rules, and users often patch them. */
 const FIELDS = ['name', 'image', 'command', 'args', 'env', 'envFrom', 'workingDir', 'securityContext'];

@@ -28,8 +28,8 @@ import {
 } from './print';
 import type { Profile } from './profile';
 import { isEmptySelector, restartErrors, selectsTemplate, unselectedTemplate } from './selection';
-import type { JsonObject } from '../manifest/objects';
-import { fieldOf, list, number, object, objectIf, text } from '../manifest/values';
+import type { JsonObject } from '../manifest/json';
+import { fieldOf, list, number, object, objectIf, text } from './values';
 
 interface Leniency {
   /** The update strategy Recreate is accepted, because its gate is on or the set already has it. */

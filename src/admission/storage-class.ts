@@ -5,8 +5,8 @@ import { duplicate, forbidden, invalid, invalids, notSupported, required } from 
 import { IMMUTABLE, coreMetadataUpdateErrors, finalizersErrors, metadataErrors } from './meta';
 import { dnsSubdomain, qualifiedName } from './names';
 import type { Profile } from './profile';
-import type { JsonObject } from '../manifest/objects';
-import { fieldOf, list, object, text, texts } from '../manifest/values';
+import type { JsonObject } from '../manifest/json';
+import { fieldOf, list, object, text, texts } from './values';
 
 const POLICIES = ['Delete', 'Retain'];
 const MODES = ['Immediate', 'WaitForFirstConsumer'];

@@ -6,8 +6,8 @@ import type { FieldError } from './field';
 import { forbidden, invalid, required } from './field';
 import { FILE_FIELDS, fieldRefErrors, resourceRefErrors } from './field-ref';
 import type { Profile } from './profile';
-import type { JsonObject } from '../manifest/objects';
-import { list, number, numberIf, object, objectIf, text } from '../manifest/values';
+import type { JsonObject } from '../manifest/json';
+import { list, number, numberIf, object, objectIf, text } from './values';
 
 const MODE_ADVICE = 'must be a number between 0 and 0777 (octal), both inclusive';
 const TEN_MINUTES = 600;

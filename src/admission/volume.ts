@@ -5,9 +5,9 @@ import { duplicate, forbidden, invalid, nameErrors, notSupported, required } fro
 import { dnsLabel, dnsSubdomain } from './names';
 import type { Profile } from './profile';
 import { downwardErrors, keysErrors, missing, projectedErrors } from './volume-files';
-import type { JsonObject } from '../manifest/objects';
+import type { JsonObject } from '../manifest/json';
 import { quantityOf } from '../manifest/quantity';
-import { fieldOf, object, objectIf, text, textIf } from '../manifest/values';
+import { fieldOf, object, objectIf, text, textIf } from './values';
 
 /** In the order of the checks. The first source found is validated; each further one is an error. */
 const SOURCES = [

@@ -2,8 +2,8 @@
 import { dnsLabel } from './names';
 import type { Profile } from './profile';
 import { type Warning, templateWarnings, warningAt } from './warnings';
-import type { JsonObject } from '../manifest/objects';
-import { number, object, objectIf, pairs, text } from '../manifest/values';
+import type { JsonObject } from '../manifest/json';
+import { number, object, objectIf, pairs, text } from './values';
 
 const HOSTNAME =
   'this is used in Pod names and hostnames, which can result in surprising behavior; a DNS label is recommended';

@@ -6,9 +6,9 @@ import { quoted } from './field';
 import { dnsLabel } from './names';
 import type { Profile } from './profile';
 import type { Sentence } from '../manifest/diagnostic';
-import type { JsonObject } from '../manifest/objects';
+import type { JsonObject } from '../manifest/json';
 import { isWhole, quantityOf, quantityText } from '../manifest/quantity';
-import { fieldOf, list, number, numberIf, object, objectIf, pairs, text, texts } from '../manifest/values';
+import { fieldOf, list, number, numberIf, object, objectIf, pairs, text, texts } from './values';
 
 export interface Warning {
   /** The path of the field that the warning is about. Empty if the server does not name one. */

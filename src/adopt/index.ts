@@ -24,8 +24,9 @@ import { type Step, wordsOf } from '../advice/step';
 import { TOOL_VERSION } from '../base/version';
 import type { ClusterOptions } from '../environment/options';
 import { EXIT, type ReportExitCode } from '../manifest/exit-code';
+import type { JsonObject } from '../manifest/json';
 import { objectName, withMetadata } from '../manifest/metadata';
-import type { JsonObject, WrittenObject } from '../manifest/objects';
+import type { WrittenObject } from '../manifest/objects';
 
 export { CannotAdopt, type Library };
 

@@ -14,11 +14,11 @@ import {
 import { provisionerOf } from './provisioners';
 import { typed } from '../manifest/api/typed';
 import type { NodeSelector, NodeSelectorTerm } from '../manifest/api/types';
+import { same } from '../manifest/compare';
 import { annotationOf, labelsOf, sortedEntries } from '../manifest/metadata';
 import type { ManifestObject, Manifests, StorageClass as StorageClassObject, WrittenObject } from '../manifest/objects';
 import { type Quantity, quantityOf } from '../manifest/quantity';
 import { templateOfClaim } from '../manifest/template-claims';
-import { same } from '../manifest/values';
 
 export interface ClusterNode {
   readonly name: string;

@@ -29,7 +29,7 @@ import type { ManifestFile } from '../manifest/read';
 
 /** Limits of storage classes and of taints on a node, far above those of real clusters. */
 export const MAX_STORAGE_CLASSES = 100;
-export const MAX_TAINTS = 20;
+const MAX_TAINTS = 20;
 /** The most existing volumes: each is a separate place in every state. */
 export const MAX_VOLUMES = MAX_PLACES;
 

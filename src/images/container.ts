@@ -1,6 +1,6 @@
 /** The start of a container, as far as its own fields show it. */
 import type { Engine } from './engine';
-import type { Container } from '../manifest/objects';
+import type { Container } from '../manifest/api/types';
 
 export const commandLine = ({ command = [], args = [] }: Container): string => [...command, ...args].join(' ');
 

@@ -6,7 +6,7 @@ import { engineOf } from './index';
 import { releaseOf, repositoryOf } from './reference';
 import { type Settings, settingOf } from './settings';
 import { valuesSince } from './versions';
-import type { Container } from '../manifest/objects';
+import type { Container } from '../manifest/api/types';
 import { perObject } from '../manifest/per-object';
 
 /** Without empty parts and dots. `/var/run` is a link to `/run` in all usual images. */

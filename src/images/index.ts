@@ -6,7 +6,7 @@ import { containerText } from './container';
 import type { Engine } from './engine';
 import { isImageOf, repositoryOf } from './reference';
 import { ENGINES } from './servers';
-import type { Container } from '../manifest/objects';
+import type { Container } from '../manifest/api/types';
 import { perObject } from '../manifest/per-object';
 
 export { type Engine, ENGINES };

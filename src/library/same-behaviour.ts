@@ -3,9 +3,8 @@ import type { ClusterOptions } from '../environment/options';
 import { inputFrom } from '../input';
 import { objectsIn } from '../input/units/yaml-objects';
 import { same } from '../manifest/compare';
-import { objectOrEmpty } from '../manifest/json';
+import { type Json, type JsonObject, objectOrEmpty } from '../manifest/json';
 import { metadataOf, withMetadata } from '../manifest/metadata';
-import type { Json, JsonObject } from '../manifest/objects';
 import { plan, type PlanInput, type SetPlan } from '../plan';
 
 /**

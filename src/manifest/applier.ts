@@ -1,7 +1,7 @@
 import { typed } from './api/typed';
 import type { HelmfileRelease, HelmReleaseSpec } from './api/types';
 import type { Location } from './diagnostic';
-import type { JsonObject } from './objects';
+import type { JsonObject } from './json';
 
 /** The programs that apply manifests. helmfile runs Helm, and an ApplicationSet is part of Argo CD. */
 export type Tool = 'kubectl' | 'Helm' | 'Flux Kustomization' | 'Flux HelmRelease' | 'Argo CD';

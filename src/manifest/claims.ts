@@ -1,8 +1,8 @@
 /** The fields of claims, claim templates and volumes. */
 import { typed } from './api/typed';
 import type { PersistentVolumeClaimSpec, PersistentVolumeSpec } from './api/types';
+import type { JsonObject } from './json';
 import { annotationOf } from './metadata';
-import type { JsonObject } from './objects';
 import { quantityOf } from './quantity';
 
 /**

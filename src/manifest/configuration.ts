@@ -1,13 +1,13 @@
 /** Reads the files that belong to this tool, such as the cluster profile. */
 import type { Diagnostic, Location } from './diagnostic';
-import { readDocument } from './document';
+import { readDocument } from './yaml/document';
 import type { Path, FieldReader, Reading } from './fields';
 import { documentsIn, open } from './file';
 import type { ManifestFile } from './file';
 import { badEncoding, tooMuch } from './findings';
 import { LIMITS } from './limits';
-import { offsetOf } from './locate';
-import { type Node, toValue } from './node';
+import { offsetOf } from './yaml/locate';
+import { type Node, toValue } from './yaml/node';
 import { decodeUtf8 } from './text';
 
 /** The location of a field in the file. */

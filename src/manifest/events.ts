@@ -9,9 +9,9 @@
  */
 import { YAMLException, parseEvents } from 'js-yaml';
 import type { Event } from 'js-yaml';
-import { firstLine } from './first-document';
+import { firstLine } from './yaml/first-document';
 import type { Limits } from './limits';
-import { failure } from './yaml-problem';
+import { failure } from './yaml/problem';
 
 export interface Parsed {
   readonly events: readonly Event[];

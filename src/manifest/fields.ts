@@ -3,8 +3,8 @@
  * returns undefined if there is one. Unknown fields are mistakes too: otherwise a misspelt field would be ignored.
  */
 import type { Location } from './diagnostic';
+import { isObject, type Json } from './json';
 import { meant, nearest } from './nearest';
-import { isObject, type Json } from './objects';
 import { parseQuantity, type Quantity, quantityText } from './quantity';
 
 export type Path = readonly (string | number)[];

@@ -2,7 +2,7 @@
  * Cuts a file into documents, as kubectl does before it parses YAML. They stay bytes, because most are never parsed.
  */
 import type { Location } from './diagnostic';
-import type { Locate } from './locate';
+import type { Locate } from './yaml/locate';
 import { once } from './once';
 import { byteLineStarts, type Decoded, decodeUtf8, lineStarts, positionAt } from './text';
 

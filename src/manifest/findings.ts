@@ -1,7 +1,7 @@
 /** The diagnostics of this folder, one function for each. */
 import type { Diagnostic, Location } from './diagnostic';
 import type { Mistake, Type } from './registered';
-import type { YamlProblem } from './yaml-problem';
+import type { YamlProblem } from './yaml/problem';
 
 /** The rule of the API server's refusals and warnings. */
 export const ADMITTED = 'rollout/admitted';

@@ -20,9 +20,6 @@ const NO_FIELDS = Object.freeze(Object.create(null) as object);
 export const emptyObject = (): { [key: string]: Json | undefined } =>
   Object.create(NO_FIELDS) as { [key: string]: Json | undefined };
 
-/** The same object as JSON, for functions that also read fields without a type here. */
-export const asJson = (object: object): JsonObject => object as JsonObject;
-
 export function isObject(value: Json | undefined): value is JsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -2,9 +2,6 @@ import type * as api from './api/types';
 import type { Diagnostic, Location } from './diagnostic';
 import type { JsonObject } from './json';
 
-export { asJson, emptyObject, isObject, type Json, type JsonObject } from './json';
-export type { Container, LabelSelector, ObjectMeta, PersistentVolumeClaimSpec, PodSpec, Probe } from './api/types';
-
 /** A piece of YAML. Two objects with the same are equal. */
 export interface Source {
   readonly bytes: Uint8Array;
@@ -61,6 +58,7 @@ type DefaultedSetSpec = With<
   'replicas' | 'selector' | 'podManagementPolicy' | 'revisionHistoryLimit'
 >;
 
+/** This type and those below are the structs of api/types.ts with the API server's defaults. */
 export type StatefulSet = WithSpec<
   api.StatefulSet,
   Omit<DefaultedSetSpec, 'volumeClaimTemplates'> & {

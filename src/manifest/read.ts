@@ -2,24 +2,17 @@
 import { typed } from './api/typed';
 import type { LabelSelector } from './api/types';
 import type { Diagnostic } from './diagnostic';
-import { readDocument } from './document';
+import { emptyObject, isObject, type Json, type JsonObject } from './json';
+import { readDocument } from './yaml/document';
 import { cut, type DocumentRange, itemsOf, type ManifestFile, open, type OpenFile } from './file';
 import * as findings from './findings';
-import { firstDocument } from './first-document';
+import { firstDocument } from './yaml/first-document';
 import { jsonItems } from './json-list';
 import { listOf, type Removal, removalOf, typeFilter } from './kinds';
 import { type Limits, LIMITS } from './limits';
-import { type Locate, locator, offsetOf } from './locate';
-import { type Node, toValue } from './node';
-import {
-  emptyLists,
-  emptyObject,
-  isObject,
-  type Json,
-  type JsonObject,
-  type WrittenManifests,
-  type WrittenObject,
-} from './objects';
+import { type Locate, locator, offsetOf } from './yaml/locate';
+import { type Node, toValue } from './yaml/node';
+import { emptyLists, type WrittenManifests, type WrittenObject } from './objects';
 import { apiGroup, mistakeIn } from './registered';
 import { type Skim, type Skimmed, skimmer } from './skim';
 import { TEMPLATE_ACTION } from './template';

@@ -1,6 +1,5 @@
-import type { StringMap } from './api/types';
+import type { LabelSelector, StringMap } from './api/types';
 import { groupedBy, groupedByAll } from './grouped';
-import type { LabelSelector } from './objects';
 import { selects } from './selector';
 
 type Labels = StringMap | undefined;

@@ -1,5 +1,4 @@
-import type { LabelSelectorRequirement, StringMap } from './api/types';
-import type { LabelSelector } from './objects';
+import type { LabelSelector, LabelSelectorRequirement, StringMap } from './api/types';
 
 type Labels = StringMap | undefined;
 

@@ -1,7 +1,8 @@
 /** The claims that the controller creates from the templates of a set, which manifests may also have as objects. */
 import type { PersistentVolumeClaim } from './api/types';
+import type { JsonObject } from './json';
 import { objectName } from './metadata';
-import type { JsonObject, WrittenObject } from './objects';
+import type { WrittenObject } from './objects';
 import { perObject } from './per-object';
 import { claimTemplates } from './workloads';
 

@@ -1,9 +1,10 @@
-import { readDocument } from './document';
+import type { JsonObject } from './json';
+import { readDocument } from './yaml/document';
 import type { DocumentRange, ManifestFile, OpenFile } from './file';
 import { LIMITS } from './limits';
-import { offsetOf } from './locate';
-import { toValue } from './node';
-import type { JsonObject, WrittenObject } from './objects';
+import { offsetOf } from './yaml/locate';
+import { toValue } from './yaml/node';
+import type { WrittenObject } from './objects';
 import { once } from './once';
 import type { Skimmed } from './skim';
 

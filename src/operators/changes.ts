@@ -1,9 +1,8 @@
 /** Finds the row for each changed field of a custom resource. */
 import { keyOfItem, segmentsOf, valueAt } from './fields';
 import type { FieldChange, FieldRule, Rows } from './resource';
-import { compare, type Comparison, isIdentical, type Pair, pairByKey } from '../manifest/compare';
-import { isObject, type Json, type JsonObject } from '../manifest/objects';
-import { same } from '../manifest/values';
+import { compare, type Comparison, isIdentical, type Pair, pairByKey, same } from '../manifest/compare';
+import { isObject, type Json, type JsonObject } from '../manifest/json';
 
 export interface Match {
   readonly rule: FieldRule;

@@ -1,7 +1,7 @@
 /** Reads fields of custom resources by their paths. Rows of `resources/` are written with these functions. */
 import type { FieldChange } from './resource';
 import { childrenByKey } from '../manifest/compare';
-import { isObject, type Json, type JsonObject } from '../manifest/objects';
+import { isObject, type Json, type JsonObject } from '../manifest/json';
 import { parseQuantity } from '../manifest/quantity';
 
 /** The keys of labels and annotations have dots of their own. */

@@ -14,10 +14,11 @@ import { OPENSHIFT_MONITORING } from './resources/openshift-monitoring';
 import { PROMETHEUS_OPERATOR } from './resources/prometheus';
 import { ROOK } from './resources/rook';
 import { STRIMZI_KAFKA } from './resources/strimzi';
-import { toValue } from '../manifest/node';
-import type { JsonObject, WrittenObject } from '../manifest/objects';
+import type { JsonObject } from '../manifest/json';
+import { toValue } from '../manifest/yaml/node';
+import type { WrittenObject } from '../manifest/objects';
 import { type Type, isKind } from '../manifest/registered';
-import { object, textIf } from '../manifest/values';
+import { object, textIf } from '../admission/values';
 import { readYaml } from '../manifest/yaml';
 
 export const RESOURCES: readonly Resource[] = [

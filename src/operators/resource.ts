@@ -1,6 +1,6 @@
 /** The fields of an entry in `resources/`: facts about a custom resource or a ConfigMap, each with its source. */
 import type { Fact } from '../images/fact';
-import type { Json, JsonObject } from '../manifest/objects';
+import type { Json, JsonObject } from '../manifest/json';
 
 /** Everything that the update of an object needs. */
 export interface Rows {

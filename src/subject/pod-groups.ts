@@ -4,10 +4,11 @@ import { admit } from '../admission/admit';
 import type { Labels } from '../environment/profile';
 import { ENGINE_ANNOTATION } from '../manifest/annotations';
 import { typed } from '../manifest/api/typed';
+import type { PodSpec } from '../manifest/api/types';
 import { groupedBy } from '../manifest/grouped';
 import { annotationsOf, labelsOf, sortedEntries } from '../manifest/metadata';
 import { nearby } from '../manifest/nearby';
-import type { Manifests, PodSpec, WrittenObject } from '../manifest/objects';
+import type { Manifests, WrittenObject } from '../manifest/objects';
 import { perObject } from '../manifest/per-object';
 import { declaredReplicas, isWorkload, podSpec, podTemplatePath, rawPodTemplate } from '../manifest/workloads';
 

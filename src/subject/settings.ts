@@ -5,8 +5,9 @@ import { environmentOf, type PodContext } from './names/environment';
 import { expand } from './names/expand';
 import { commandLine } from '../images/container';
 import type { Settings } from '../images/settings';
-import type { SecretProjection, Volume } from '../manifest/api/types';
-import { type Container, isObject, type Json, type Manifests } from '../manifest/objects';
+import type { Container, SecretProjection, Volume } from '../manifest/api/types';
+import { isObject, type Json } from '../manifest/json';
+import type { Manifests } from '../manifest/objects';
 import { perObject } from '../manifest/per-object';
 import { yamlValue } from '../manifest/yaml';
 

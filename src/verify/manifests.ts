@@ -2,7 +2,8 @@ import type { CertifiedObject, Header, SetFields } from './certificate';
 import { admitted } from '../admission/admitted';
 import { defaultGates } from '../kubernetes/gates';
 import { versionIn } from '../kubernetes/version';
-import type { Json, ManifestObject, Manifests, StatefulSet, WrittenManifests } from '../manifest/objects';
+import type { Json } from '../manifest/json';
+import type { ManifestObject, Manifests, StatefulSet, WrittenManifests } from '../manifest/objects';
 import { scales } from '../manifest/scale-target';
 
 /** A digest as hexadecimal digits. */

@@ -1,5 +1,5 @@
 import { violationsOf } from '../../src/admission/pod-security';
-import type { JsonObject } from '../../src/manifest/objects';
+import type { JsonObject } from '../../src/manifest/json';
 
 /** Goal: the answers of k8s.io/pod-security-admission v0.37.0 (policy/check_*.go), level by level and version by version. */
 

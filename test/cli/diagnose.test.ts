@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'fs';
 import { dirname, join } from 'path';
 import { runCli, temporaryFolder } from './fake';
-import type { JsonObject } from '../../src/manifest/objects';
+import type { JsonObject } from '../../src/manifest/json';
 import { listOf } from '../diagnose/live';
 import { SITUATIONS } from '../diagnose/situations';
 import { SET, changed } from '../plan/manifests';

@@ -1,7 +1,7 @@
 import type { Row, Story } from '../../conformance/rollout-recording';
 import type { Change, Pod, Revision, SetObject, Step, Trace, Write } from '../../conformance/trace-format';
 import { revisionData } from '../../src/admission/revision-name';
-import type { JsonObject } from '../../src/manifest/objects';
+import type { JsonObject } from '../../src/manifest/json';
 
 /**
  * Converts a trace into a story: complete objects in the order of their changes, the user's commands, and the controller's warnings, but not the syncs. So the

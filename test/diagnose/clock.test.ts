@@ -2,7 +2,7 @@
 import { NEW, NOW, claim, cluster, diagnosisOf, node, pod, waiting } from './live';
 import type { Clock } from '../../src/diagnose/live/clock';
 import { secondsIn } from '../../src/diagnose/live/time';
-import type { JsonObject } from '../../src/manifest/objects';
+import type { JsonObject } from '../../src/manifest/json';
 
 const starting = (nodes: readonly JsonObject[]): JsonObject[] =>
   cluster([pod(0), pod(1), waiting(2, 'ContainerCreating', '', { started: NOW })], {

@@ -1,7 +1,7 @@
 /** Goal: sets of any size are diagnosed within seconds. */
 import { NEW, NOW, claim, cluster, diagnosisOf, node, pod, waiting } from './live';
 import type { SetDiagnosis } from '../../src/diagnose';
-import type { JsonObject } from '../../src/manifest/objects';
+import type { JsonObject } from '../../src/manifest/json';
 
 const numbers = (count: number): number[] => Array.from({ length: count }, (_, ordinal) => ordinal);
 const broken = (ordinal: number): JsonObject =>

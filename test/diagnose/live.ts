@@ -4,7 +4,7 @@ import { join } from 'path';
 import Ajv from 'ajv/dist/2020';
 import { type DiagnoseOptions, type Diagnosis, diagnose } from '../../src/diagnose';
 import { readLive } from '../../src/input/live';
-import type { JsonObject } from '../../src/manifest/objects';
+import type { JsonObject } from '../../src/manifest/json';
 import { stableJson } from '../../src/report/json';
 
 const OLD = 'db-6f5b8c7d9f';

@@ -1,8 +1,8 @@
 /** The live objects of each situation in testdata. */
 import { readFileSync } from 'fs';
 import { join } from 'path';
-import { toValue } from '../../src/manifest/node';
-import type { JsonObject } from '../../src/manifest/objects';
+import type { JsonObject } from '../../src/manifest/json';
+import { toValue } from '../../src/manifest/yaml/node';
 import { readYaml } from '../../src/manifest/yaml';
 import { casesIn } from '../answer';
 

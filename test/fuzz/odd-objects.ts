@@ -1,6 +1,5 @@
 import type { Next } from './yaml-writer';
-import type { Json, JsonObject } from '../../src/manifest/objects';
-import { isObject } from '../../src/manifest/objects';
+import { isObject, type Json, type JsonObject } from '../../src/manifest/json';
 import { readManifests } from '../../src/manifest/read';
 import { SOUND, autoscaler } from '../prove/rules/sound';
 

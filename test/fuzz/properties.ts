@@ -4,7 +4,7 @@ import { type Next, shuffled, written } from './yaml-writer';
 import { REPORT_FORMATS } from '../../src/cli/output/outputs';
 import { renderReport } from '../../src/cli/output/report-outputs';
 import { inputFrom } from '../../src/input';
-import type { JsonObject } from '../../src/manifest/objects';
+import type { JsonObject } from '../../src/manifest/json';
 import { readManifests } from '../../src/manifest/read';
 import { readYaml } from '../../src/manifest/yaml';
 import { plan } from '../../src/plan';

@@ -1,4 +1,4 @@
-import type { Json } from '../../src/manifest/objects';
+import type { Json } from '../../src/manifest/json';
 
 /** A whole number from 0 up to a bound. */
 export type Next = (below: number) => number;

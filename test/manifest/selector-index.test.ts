@@ -1,4 +1,4 @@
-import type { LabelSelector } from '../../src/manifest/objects';
+import type { LabelSelector } from '../../src/manifest/api/types';
 import { selects } from '../../src/manifest/selector';
 import { labelIndex, selectorIndex } from '../../src/manifest/selector-index';
 

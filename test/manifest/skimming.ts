@@ -1,8 +1,7 @@
-import { readDocument } from '../../src/manifest/document';
+import { isObject, type Json, type JsonObject } from '../../src/manifest/json';
+import { readDocument } from '../../src/manifest/yaml/document';
 import { LIMITS } from '../../src/manifest/limits';
-import { toValue } from '../../src/manifest/node';
-import type { Json, JsonObject } from '../../src/manifest/objects';
-import { isObject } from '../../src/manifest/objects';
+import { toValue } from '../../src/manifest/yaml/node';
 import { skimmer } from '../../src/manifest/skim';
 import type { Skimmed } from '../../src/manifest/skim';
 

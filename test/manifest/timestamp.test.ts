@@ -1,4 +1,4 @@
-import { isTimestamp } from '../../src/manifest/scalar';
+import { isTimestamp } from '../../src/manifest/yaml/scalar';
 
 /** The formats of go-yaml v2 (resolve.go:allowedTimestampFormats). */
 test.each([

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { toJson } from '../../conformance/go-json';
 import { agrees, readRecordings, recordOurs } from '../../conformance/yaml';
-import { toValue } from '../../src/manifest/node';
+import { toValue } from '../../src/manifest/yaml/node';
 import { readYaml } from '../../src/manifest/yaml';
 
 function json(text: string): string {

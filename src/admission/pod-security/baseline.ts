@@ -1,8 +1,8 @@
 /** The checks of the level baseline (pod-security-admission, policy/check_*.go), in the order of upstream. */
 import { containersThat, counted, has, inOrder, named, quoted, settersOf } from './pod';
 import type { Check, CheckedPod, Objection, PodContainer } from './pod';
-import type { JsonObject } from '../../manifest/objects';
-import { list, object, text, texts } from '../../manifest/values';
+import type { JsonObject } from '../../manifest/json';
+import { list, object, text, texts } from '../values';
 
 const APP_ARMOR_ANNOTATION = 'container.apparmor.security.beta.kubernetes.io/';
 

@@ -1,7 +1,6 @@
 /** The pods that the checks read, and the wording of objections (pod-security-admission, policy/helpers.go). */
-import type { JsonObject } from '../../manifest/objects';
-import { isObject } from '../../manifest/objects';
-import { list, object, text } from '../../manifest/values';
+import { isObject, type JsonObject } from '../../manifest/json';
+import { list, object, text } from '../values';
 
 export interface CheckedPod {
   readonly annotations: JsonObject;

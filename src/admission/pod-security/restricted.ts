@@ -4,8 +4,8 @@
 import { addedCapabilities, procMount, seccomp, unlessInUserNamespace, uses } from './baseline';
 import { containersThat, counted, has, inOrder, named, quoted, settersOf } from './pod';
 import type { Check, CheckedPod, Objection } from './pod';
-import type { JsonObject } from '../../manifest/objects';
-import { list, object, text, texts } from '../../manifest/values';
+import type { JsonObject } from '../../manifest/json';
+import { list, object, text, texts } from '../values';
 
 const escalation = ({ spec }: CheckedPod): Objection | undefined =>
   containersThat(

@@ -4,8 +4,8 @@
 import { inProse, plural } from '../../base/format';
 import type { ClusterOptions } from '../../environment/options';
 import { typed } from '../../manifest/api/typed';
+import type { JsonObject } from '../../manifest/json';
 import { objectName } from '../../manifest/metadata';
-import type { JsonObject } from '../../manifest/objects';
 import { readManifests, type ReadResult } from '../../manifest/read';
 import { claimNames, podSpec, setSpec } from '../../manifest/workloads';
 import { plan, type Plan } from '../../plan';

@@ -1,6 +1,6 @@
 /** The interface that each chart in engines/ implements. database.ts and migration.ts have the shared parts. */
 import type { Step } from '../../advice/step';
-import type { JsonObject } from '../../manifest/objects';
+import type { JsonObject } from '../../manifest/json';
 import type { Code, Props } from '../program/code';
 import type { SecretKey, ChartWorkload } from '../release/chart-workload';
 

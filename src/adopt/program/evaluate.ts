@@ -1,6 +1,6 @@
 /** Runs a program with the real constructs, which the command line hands in. No text of the input becomes code. */
 import { Code, type Program, type Value } from './code';
-import type { JsonObject } from '../../manifest/objects';
+import type { JsonObject } from '../../manifest/json';
 
 /** The exports of cdk8s and of this package, and `kplus`. */
 export type Library = { readonly [name: string]: any };

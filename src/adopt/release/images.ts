@@ -6,8 +6,8 @@ import { tagOf } from '../../images/reference';
 import { isMissingInLegacy, withdrawalOf } from '../../images/registries';
 import { typed } from '../../manifest/api/typed';
 import type { Path } from '../../manifest/fields';
-import { isObject, Json } from '../../manifest/json';
-import type { JsonObject, WrittenObject } from '../../manifest/objects';
+import { isObject, Json, type JsonObject } from '../../manifest/json';
+import type { WrittenObject } from '../../manifest/objects';
 import { podSpec, rawPodTemplate } from '../../manifest/workloads';
 
 /** The same image where a registry has it. A lost one keeps its name, under which nodes may have a copy. */

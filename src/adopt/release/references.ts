@@ -1,8 +1,9 @@
 /** The objects that an object cannot work without, and their names in commands. */
 import { shellWord } from '../../advice/kubectl';
 import { typed } from '../../manifest/api/typed';
+import type { JsonObject } from '../../manifest/json';
 import { objectName } from '../../manifest/metadata';
-import type { JsonObject, WrittenObject } from '../../manifest/objects';
+import type { WrittenObject } from '../../manifest/objects';
 import { podSpec } from '../../manifest/workloads';
 import { configReferences } from '../../plan/changes/configs';
 

@@ -1,7 +1,8 @@
 import type { ChartWorkload } from './chart-workload';
 import type { Ledger } from './ledger';
 import type { Owner } from './owner';
-import type { JsonObject, WrittenObject } from '../../manifest/objects';
+import type { JsonObject } from '../../manifest/json';
+import type { WrittenObject } from '../../manifest/objects';
 import type { Adopter } from '../engines/adopter';
 
 /** The sets to adopt, and the objects around them. */

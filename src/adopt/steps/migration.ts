@@ -8,8 +8,8 @@ import { returnSteps, type Handover, handoverSteps, ownerCheck, pauseOwner, paus
 import { kubectlIn, shellWord } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
 import { inProse } from '../../base/format';
+import type { JsonObject } from '../../manifest/json';
 import { objectName } from '../../manifest/metadata';
-import type { JsonObject } from '../../manifest/objects';
 import { podSpec, setSpec } from '../../manifest/workloads';
 import { CannotAdopt, type Hooks, type EngineSteps } from '../engines/adopter';
 import type { SecretKey } from '../release/chart-workload';

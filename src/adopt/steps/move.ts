@@ -1,5 +1,5 @@
 /** The pods that work on a claim while no server runs. */
-import type { JsonObject } from '../../manifest/objects';
+import type { JsonObject } from '../../manifest/json';
 import type { Move } from '../engines/adopter';
 import type { ChartWorkload } from '../release/chart-workload';
 import { without } from '../release/plain';

@@ -2,8 +2,8 @@
 import { helperPod, onVolume, ROOT } from './move';
 import { inlineScript } from './script';
 import { isMissingInLegacy } from '../../images/registries';
+import type { JsonObject } from '../../manifest/json';
 import { objectName } from '../../manifest/metadata';
-import type { JsonObject } from '../../manifest/objects';
 import { containersInStartOrder, podLabels, podSpec, setSpec } from '../../manifest/workloads';
 import type { EngineSteps } from '../engines/adopter';
 import type { ChartWorkload } from '../release/chart-workload';

@@ -15,7 +15,7 @@ import {
   Volume,
   VolumeMount,
 } from '../../manifest/api/types';
-import type { Json } from '../../manifest/objects';
+import type { Json } from '../../manifest/json';
 import { allContainers } from '../../manifest/workloads';
 import { call, CHART, type Code, octal, type Props, unlessEmpty, type Value } from '../program/code';
 import { portNumber } from '../program/patches';

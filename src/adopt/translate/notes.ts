@@ -1,7 +1,8 @@
 /** Entries of the ledger that show only when the new objects are compared with the rest of the release. */
 import { typed } from '../../manifest/api/typed';
+import type { Json, JsonObject } from '../../manifest/json';
 import { annotationsOf, metadataOf, objectName } from '../../manifest/metadata';
-import type { Json, JsonObject, WrittenObject } from '../../manifest/objects';
+import type { WrittenObject } from '../../manifest/objects';
 import { claimTemplates, declaredReplicas, podSpec, setSpec } from '../../manifest/workloads';
 import { POD } from '../release/chart-workload';
 import { METADATA_MAPS, setAndPodMetadata } from '../release/fields';

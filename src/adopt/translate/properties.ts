@@ -13,8 +13,8 @@ import {
   Toleration,
 } from '../../manifest/api/types';
 import { same } from '../../manifest/compare';
+import type { Json, JsonObject } from '../../manifest/json';
 import { objectName } from '../../manifest/metadata';
-import type { Json, JsonObject } from '../../manifest/objects';
 import { parseQuantity } from '../../manifest/quantity';
 import { call, CHART, type Code, name, type Props, type Statement, unlessEmpty } from '../program/code';
 import { without } from '../release/plain';

@@ -2,8 +2,9 @@
 import { enumMember } from './properties';
 import { extraLabels, type ProgramPart } from './workload';
 import { ServicePort } from '../../manifest/api/types';
+import type { JsonObject } from '../../manifest/json';
 import { annotationsOf, labelsOf } from '../../manifest/metadata';
-import type { JsonObject, WrittenObject } from '../../manifest/objects';
+import type { WrittenObject } from '../../manifest/objects';
 import type { AsDatabase } from '../engines/adopter';
 import { call, type Statement, unlessEmpty } from '../program/code';
 import { Patch, patchStatement, portNumber } from '../program/patches';

@@ -15,8 +15,9 @@ import {
 import { typed } from '../../manifest/api/typed';
 import { Container, PodSpec, StringMap, VolumeDevice, VolumeMount } from '../../manifest/api/types';
 import { same } from '../../manifest/compare';
+import type { JsonObject } from '../../manifest/json';
 import { annotationsOf, labelsOf, metadataOf, objectName } from '../../manifest/metadata';
-import type { JsonObject, WrittenObject } from '../../manifest/objects';
+import type { WrittenObject } from '../../manifest/objects';
 import { containersInStartOrder, podLabels, podSpec, setSpec } from '../../manifest/workloads';
 import { isLiteralSecret } from '../../prove/rules/literal-secret';
 import { call, CHART, type Code, create, method, name, type Props, type Statement, unlessEmpty } from '../program/code';

@@ -1,7 +1,6 @@
 /** Whether the terms of a pod's scheduling rules select the other pods of its set. */
 import type { Cluster } from '..';
-import type { PodAffinityTerm, PodSpec } from '../../manifest/api/types';
-import type { LabelSelector } from '../../manifest/objects';
+import type { LabelSelector, PodAffinityTerm, PodSpec } from '../../manifest/api/types';
 import { restrictSelector, selectorKeys, selects } from '../../manifest/selector';
 import type { Labels } from '../profile';
 

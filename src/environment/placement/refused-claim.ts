@@ -3,7 +3,8 @@ import { BINDS_AT_ONCE, type Placement } from '../../cluster/placement';
 import { typed } from '../../manifest/api/typed';
 import type { PersistentVolumeClaimSpec } from '../../manifest/api/types';
 import { classNameOf } from '../../manifest/claims';
-import type { JsonObject, ManifestObject, StatefulSet } from '../../manifest/objects';
+import type { JsonObject } from '../../manifest/json';
+import type { ManifestObject, StatefulSet } from '../../manifest/objects';
 import { provisionerOf } from '../provisioners';
 
 /** Why the provisioner of a class never makes the volume of a claim. */

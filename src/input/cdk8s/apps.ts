@@ -1,8 +1,7 @@
 import { posix } from 'path';
 import { typed } from '../../manifest/api/typed';
 import type { NpmPackage } from '../../manifest/api/types';
-import type { Json } from '../../manifest/json';
-import type { JsonObject } from '../../manifest/objects';
+import type { Json, JsonObject } from '../../manifest/json';
 import { isBelow, joined } from '../units/paths';
 import { objectsIn } from '../units/yaml-objects';
 

@@ -1,9 +1,10 @@
+import type { JsonObject } from '../../manifest/json';
 import { fetchedElsewhere } from '../units/left-out';
 import { objectsIn } from '../units/yaml-objects';
 import { typed } from '../../manifest/api/typed';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { identify } from '../../manifest/metadata';
-import { type JsonObject, kindAndName } from '../../manifest/objects';
+import { kindAndName } from '../../manifest/objects';
 import { apiGroup } from '../../manifest/registered';
 import { declaredSources } from '../gitops/argo-application';
 import { isHelmfile } from '../helmfile/find';

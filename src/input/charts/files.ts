@@ -1,6 +1,6 @@
 import { posix } from 'path';
 import { typed } from '../../manifest/api/typed';
-import type { JsonObject } from '../../manifest/objects';
+import type { JsonObject } from '../../manifest/json';
 
 export const CHART_FILE = 'Chart.yaml';
 

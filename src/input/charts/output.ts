@@ -4,11 +4,11 @@ import { posix } from 'path';
 import { readChartFile, type WholeChart } from './copy';
 import { CHART_FILE } from './files';
 import { CLOCK, type Masked, RANDOM, showsToday, withoutRandom } from './random-values';
+import { isObject, type Json } from '../../manifest/json';
 import type { Reader } from '../units/reader';
 import type { Copy } from '../units/repository-files';
 import type { ChartOptions } from '../units/unit';
 import type { Sentence } from '../../manifest/diagnostic';
-import { isObject, type Json } from '../../manifest/objects';
 import type { HelmJob, Render } from '../render/render';
 import type { ProgramFailure, ProgramResult } from '../render/run-program';
 

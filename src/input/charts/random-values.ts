@@ -1,9 +1,9 @@
 /** Takes the random values out of a chart's output, so that they do not look like changes. */
+import { isObject, type Json, type JsonObject } from '../../manifest/json';
 import type { Regenerated } from '../units/unit';
 import { objectsIn } from '../units/yaml-objects';
 import { typed } from '../../manifest/api/typed';
 import { objectName } from '../../manifest/metadata';
-import { isObject, type Json, type JsonObject } from '../../manifest/objects';
 import { randomValue } from '../../manifest/random-value';
 
 /** Sprig's functions whose results differ from run to run (helm.sh/docs/chart_template_guide/function_list). */

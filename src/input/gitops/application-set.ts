@@ -5,9 +5,9 @@ import { type ApplicationParameters, flattened, type GeneratorContext, NotGenera
 import { mapTexts, renderObject } from './go-templates';
 import { typed } from '../../manifest/api/typed';
 import type { ApplicationSetSpec } from '../../manifest/api/types';
-import { deepMerge } from '../../manifest/json';
+import { deepMerge, type JsonObject } from '../../manifest/json';
 import { objectName } from '../../manifest/metadata';
-import type { JsonObject, WrittenObject } from '../../manifest/objects';
+import type { WrittenObject } from '../../manifest/objects';
 import { withFields } from '../units/origin';
 import type { Reader } from '../units/reader';
 import type { Target } from '../units/unit';

@@ -15,8 +15,8 @@ import {
 import { typed } from '../../manifest/api/typed';
 import type { ApplicationSpec, ArgoDirectory, ArgoHelm, ArgoKustomize, ArgoSource } from '../../manifest/api/types';
 import type { Applier } from '../../manifest/applier';
-import { deepMerge } from '../../manifest/json';
-import type { JsonObject, WrittenObject } from '../../manifest/objects';
+import { deepMerge, type JsonObject } from '../../manifest/json';
+import type { WrittenObject } from '../../manifest/objects';
 import { apiGroup } from '../../manifest/registered';
 import { chartInRegistry, type ChartSource, type GitSource } from '../fetch/source';
 import { glob } from '../units/glob';

@@ -1,7 +1,8 @@
 /** The parts that the readers of Flux's and Argo CD's objects share. */
 import { posix } from 'path';
 import type { Applier, Tool } from '../../manifest/applier';
-import type { JsonObject, WrittenObject } from '../../manifest/objects';
+import type { JsonObject } from '../../manifest/json';
+import type { WrittenObject } from '../../manifest/objects';
 import { addressOf, type GitSource, isPinnedRevision } from '../fetch/source';
 import { joined } from '../units/paths';
 import type { Reader } from '../units/reader';

@@ -14,8 +14,9 @@ import {
 import { decodedData, gitSource } from './flux-source';
 import { typed } from '../../manifest/api/typed';
 import type { FluxKustomizationSpec, FluxValuesReference, HelmKustomize } from '../../manifest/api/types';
+import type { JsonObject } from '../../manifest/json';
 import { metadataOf, sortedEntries } from '../../manifest/metadata';
-import { type JsonObject, kindAndName, type WrittenObject } from '../../manifest/objects';
+import { kindAndName, type WrittenObject } from '../../manifest/objects';
 import { apiGroup } from '../../manifest/registered';
 import { joined } from '../units/paths';
 import type { Declared, Pointer, Target, Variables } from '../units/unit';

@@ -1,7 +1,6 @@
 /** Renders Go templates with the engine of helm or helmfile, which have the same functions as their users' tools. */
 import { posix } from 'path';
-import { fieldAt } from '../../manifest/json';
-import { isObject, type Json, type JsonObject } from '../../manifest/objects';
+import { fieldAt, isObject, type Json, type JsonObject } from '../../manifest/json';
 import type { ProgramFailure } from '../render/run-program';
 import type { Reader } from '../units/reader';
 

@@ -17,7 +17,8 @@ import { decodedData, gitSource, ociChart, repositoryChart } from './flux-source
 import { typed } from '../../manifest/api/typed';
 import type { FluxReference, HelmPostRenderer, HelmReleaseSpec } from '../../manifest/api/types';
 import type { Release } from '../../manifest/applier';
-import type { JsonObject, WrittenObject } from '../../manifest/objects';
+import type { JsonObject } from '../../manifest/json';
+import type { WrittenObject } from '../../manifest/objects';
 import { apiGroup } from '../../manifest/registered';
 import { isEncrypted } from '../../plan/apply/other-kinds';
 import type { Source } from '../fetch/source';

@@ -3,7 +3,7 @@ import { posix } from 'path';
 import { argoSource, declaredSources } from './argo-application';
 import { FLUX_SOURCES, gitSource, ociChart, repositoryChart } from './flux-source';
 import { typed } from '../../manifest/api/typed';
-import type { JsonObject } from '../../manifest/objects';
+import type { JsonObject } from '../../manifest/json';
 import { apiGroup } from '../../manifest/registered';
 import type { Source } from '../fetch/source';
 import { repositorySource } from '../helmfile/releases';

@@ -2,9 +2,9 @@ import { posix } from 'path';
 import { isInline, type Kustomization } from './kustomization';
 import { FIELDS } from './fields';
 import { documentsOf, filesOfPlugin } from './gaps';
+import { isObject, type Json, type JsonObject } from '../../manifest/json';
 import { isBelow, joined } from '../units/paths';
 import { type Copy, type RepositoryFiles, SLASH } from '../units/repository-files';
-import { isObject, type Json, type JsonObject } from '../../manifest/objects';
 
 /** The limit of file systems is 255 bytes. */
 const MAX_FILE_NAME_LENGTH = 80;

@@ -1,4 +1,4 @@
-import { isObject, type Json, type JsonObject } from '../../manifest/objects';
+import { isObject, type Json, type JsonObject } from '../../manifest/json';
 
 /** The fields of api/types/kustomization.go that name files. */
 export const FIELDS = {

@@ -1,6 +1,8 @@
 /** The parts of a kustomization that cannot be had here, and the kustomization without them. */
 import { generatorFiles, isInline, isRemote, type Kustomization, kustomizationOf, type Reach } from './kustomization';
 import { FIELDS, respelled } from './fields';
+import { same } from '../../manifest/compare';
+import { isObject, type Json, type JsonObject } from '../../manifest/json';
 import { joined } from '../units/paths';
 import type { Reader } from '../units/reader';
 import type { Gap, RepositoryFiles } from '../units/repository-files';
@@ -8,8 +10,6 @@ import { mistakeIn, objectsIn } from '../units/yaml-objects';
 import { typed } from '../../manifest/api/typed';
 import type { KustomizationFile, KustomizeGenerator, KustomizePatch, KustomizeTarget } from '../../manifest/api/types';
 import { identify } from '../../manifest/metadata';
-import { isObject, type Json, type JsonObject } from '../../manifest/objects';
-import { same } from '../../manifest/values';
 
 /** Remote references, files that are not there, and plugins. */
 export function gapsIn(kustomization: Kustomization, files: Reader): Gap[] {

@@ -1,9 +1,9 @@
 import { posix } from 'path';
 import { FIELDS, respelled } from './fields';
+import type { Json, JsonObject } from '../../manifest/json';
 import { joined } from '../units/paths';
 import { typed } from '../../manifest/api/typed';
 import type { KustomizationFile, KustomizeGenerator } from '../../manifest/api/types';
-import type { Json, JsonObject } from '../../manifest/objects';
 import { apiGroup } from '../../manifest/registered';
 
 /** The file names that kustomize looks for (api/konfig/general.go:RecognizedKustomizationFileNames). */

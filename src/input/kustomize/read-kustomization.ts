@@ -1,4 +1,5 @@
 import { posix } from 'path';
+import { same } from '../../manifest/compare';
 import { mayHoldSet } from '../units/file-content';
 import {
   applyEdits,
@@ -21,7 +22,6 @@ import type { KustomizationUnit, UnitResult } from '../units/unit';
 import { mistakeIn } from '../units/yaml-objects';
 import type { WrittenObject } from '../../manifest/objects';
 import { withSuccessors } from '../../manifest/successors';
-import { same } from '../../manifest/values';
 import type { NotFetched } from '../fetch/source';
 import type { ProgramFailure } from '../render/run-program';
 

@@ -2,8 +2,9 @@
 import { relativePath, type Version } from './versions';
 import type { Applier } from '../../manifest/applier';
 import { groupedBy } from '../../manifest/grouped';
+import type { JsonObject } from '../../manifest/json';
 import { identify } from '../../manifest/metadata';
-import { type JsonObject, kindAndName } from '../../manifest/objects';
+import { kindAndName } from '../../manifest/objects';
 import { lineageOf } from '../gitops/lookup';
 import type { RepositoryUnits } from '../units/repository-units';
 import type { Unit } from '../units/unit';

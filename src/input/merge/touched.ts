@@ -17,9 +17,9 @@ import {
 } from './groups';
 import { type ClusterOf, groupsIn, pairGroups, type UnitPair } from './pairs';
 import { relativePath } from './versions';
+import { same } from '../../manifest/compare';
 import { groupedByAll, unique } from '../../manifest/grouped';
 import { once } from '../../manifest/once';
-import { same } from '../../manifest/values';
 import { lineageOf } from '../gitops/lookup';
 import type { Unit } from '../units/unit';
 

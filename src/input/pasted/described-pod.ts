@@ -2,7 +2,7 @@
 import type { Field } from './fields';
 import { fieldOf, fieldsIn, pairsIn, valueOf } from './fields';
 import { dateField } from './times';
-import type { JsonObject } from '../../manifest/objects';
+import type { JsonObject } from '../../manifest/json';
 
 type Fields = readonly Field[];
 const below = (fields: Fields, key: string): Field[] => fieldsIn(fieldOf(fields, key).below);

@@ -7,7 +7,7 @@ import { objectsIn } from './rows';
 import { dateField, secondsOf, timeText } from './times';
 import { UNNAMED_POD } from '../../diagnose/live/events';
 import { isTrouble } from '../../diagnose/messages/trouble';
-import type { JsonObject } from '../../manifest/objects';
+import type { JsonObject } from '../../manifest/json';
 
 type Fields = readonly Field[];
 

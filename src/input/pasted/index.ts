@@ -8,8 +8,7 @@ import { type LineContext, objectsIn } from './rows';
 import { isNoise, isQuoted, isStrayTrouble, linesOf, type Segment, segmentsOf, unquoted } from './segments';
 import { timeOf } from './times';
 import { isKnownMessage, type PastedLine } from '../../diagnose/messages';
-import { deepMerge } from '../../manifest/json';
-import type { JsonObject } from '../../manifest/objects';
+import { deepMerge, type JsonObject } from '../../manifest/json';
 import { decodeUtf8 } from '../../manifest/text';
 import type { InputFile } from '../files';
 

@@ -4,7 +4,7 @@ import { isNoise, isRemark } from './segments';
 import { isKnownMessage, type PastedLine } from '../../diagnose/messages';
 import { typed } from '../../manifest/api/typed';
 import type { Location } from '../../manifest/diagnostic';
-import type { JsonObject } from '../../manifest/objects';
+import type { JsonObject } from '../../manifest/json';
 import { REFUSAL_LINE, REFUSAL_START } from '../../refusals/read';
 
 export interface Line {

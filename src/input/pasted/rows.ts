@@ -2,7 +2,7 @@
 import { AGE, secondsOf, timeText } from './times';
 import { UNNAMED_POD } from '../../diagnose/live/events';
 import type { ContainerState, ObjectMeta, PodStatus } from '../../manifest/api/types';
-import type { JsonObject } from '../../manifest/objects';
+import type { JsonObject } from '../../manifest/json';
 
 /** The context of a line. */
 export interface LineContext {

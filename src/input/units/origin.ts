@@ -1,13 +1,7 @@
 /** Locates the fields of rendered objects in the files and templates that they were made from. */
 import type { Location } from '../../manifest/diagnostic';
-import {
-  isObject,
-  type Json,
-  type JsonObject,
-  mapLists,
-  type WrittenManifests,
-  type WrittenObject,
-} from '../../manifest/objects';
+import { isObject, type Json, type JsonObject } from '../../manifest/json';
+import { mapLists, type WrittenManifests, type WrittenObject } from '../../manifest/objects';
 import { once } from '../../manifest/once';
 
 type Path = readonly (string | number)[];

@@ -2,11 +2,11 @@
 import { createHash } from 'crypto';
 import { posix } from 'path';
 import { searchableText } from './file-content';
+import type { JsonObject } from '../../manifest/json';
 import { type Kustomization, KUSTOMIZATION_FILES, kustomizationIn } from '../kustomize/kustomization';
 import { isBelow, joined } from './paths';
 import type { RepositoryFiles } from './repository-files';
 import { objectsIn } from './yaml-objects';
-import type { JsonObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 import { type ManifestFile, readManifests, type ReadResult } from '../../manifest/read';
 import type { Fetch } from '../fetch';

@@ -5,9 +5,9 @@
 import { withFields } from './origin';
 import type { Variables } from './unit';
 import { fillIn } from './variables';
-import { allStrings } from '../../manifest/json';
+import { allStrings, isObject, type JsonObject } from '../../manifest/json';
 import { annotationOf, identify, labelOf } from '../../manifest/metadata';
-import { isObject, type JsonObject, mapLists, type ScriptDamage, type WrittenManifests } from '../../manifest/objects';
+import { mapLists, type ScriptDamage, type WrittenManifests } from '../../manifest/objects';
 import { yamlValue } from '../../manifest/yaml';
 
 const SUBSTITUTE = 'kustomize.toolkit.fluxcd.io/substitute';

@@ -1,7 +1,8 @@
 import type { Gap } from './repository-files';
 import type { Applier } from '../../manifest/applier';
 import type { Diagnostic, Sentence } from '../../manifest/diagnostic';
-import type { Json, JsonObject, WrittenObject } from '../../manifest/objects';
+import type { Json, JsonObject } from '../../manifest/json';
+import type { WrittenObject } from '../../manifest/objects';
 import type { ReadResult } from '../../manifest/read';
 import type { UnitInput } from '../../prove';
 import type { Source } from '../fetch/source';

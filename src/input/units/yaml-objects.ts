@@ -1,5 +1,5 @@
 import { documentsIn } from '../../manifest/file';
-import { isObject, type Json, type JsonObject } from '../../manifest/objects';
+import { isObject, type Json, type JsonObject } from '../../manifest/json';
 import { readYaml, yamlValue } from '../../manifest/yaml';
 
 /** The documents in a file that can be parsed. Mistakes are reported when the file is read as a manifest. */

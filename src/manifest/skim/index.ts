@@ -10,7 +10,7 @@ import { DOCUMENT_COLUMN, MAX_DEPTH, SEQUENCE, skimLine } from './lines';
 import type { Lines } from './lines';
 import type { Span } from './rest';
 import type { DocumentRange, Items } from '../file';
-import { resolveScalar } from '../scalar';
+import { resolveScalar } from '../yaml/scalar';
 
 export interface Skimmed {
   /** `template` is a document with an action such as `{{ .Values.name }}` where a value begins: that is never YAML. */

@@ -16,7 +16,7 @@ import type { Keys } from './keys';
 import { skimRest, skimText } from './rest';
 import type { Source, Span } from './rest';
 import { skimValue } from './values';
-import { WORDS, resolveScalar } from '../scalar';
+import { WORDS, resolveScalar } from '../yaml/scalar';
 
 export interface Lines extends Source {
   readonly keys: Keys;

@@ -1,7 +1,7 @@
 /** CloudNativePG. Sources are files of github.com/cloudnative-pg/cloudnative-pg at a95a534db. */
 import { tagOf } from '../../images/reference';
-import type { Json, JsonObject } from '../../manifest/objects';
-import { same } from '../../manifest/values';
+import { same } from '../../manifest/compare';
+import type { Json, JsonObject } from '../../manifest/json';
 import {
   below,
   compareSizes,

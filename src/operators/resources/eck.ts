@@ -1,7 +1,7 @@
 /** Elastic Cloud on Kubernetes. Sources are in pkg/controller of github.com/elastic/cloud-on-k8s at 7b93383d8. */
 import { type Version, compared, parsed } from '../../images/versions';
-import type { Json, JsonObject } from '../../manifest/objects';
-import { same } from '../../manifest/values';
+import { same } from '../../manifest/compare';
+import type { Json, JsonObject } from '../../manifest/json';
 import {
   below,
   grows,

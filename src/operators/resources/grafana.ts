@@ -1,5 +1,5 @@
 /** Grafana Operator. Sources are files of github.com/grafana/grafana-operator at 60d3ebd2. */
-import type { JsonObject } from '../../manifest/objects';
+import type { JsonObject } from '../../manifest/json';
 import { below, grows, isRemoved, isSameSize, nameOf, shrinks, textAt, valueAt } from '../fields';
 import type { ClaimGroup, FieldChange, Resource } from '../resource';
 

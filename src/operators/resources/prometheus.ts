@@ -1,6 +1,6 @@
 /** Prometheus Operator. Sources are files of github.com/prometheus-operator/prometheus-operator at 6adcebc50. */
-import type { JsonObject } from '../../manifest/objects';
-import { same } from '../../manifest/values';
+import { same } from '../../manifest/compare';
+import type { JsonObject } from '../../manifest/json';
 import { below, isSameSize, nameOf, numberAt, numbered, textAt, valueAt } from '../fields';
 import type { ClaimGroup, FieldChange, FieldRule, Resource } from '../resource';
 

@@ -1,6 +1,6 @@
 /** Strimzi. Sources are classes and pages of github.com/strimzi/strimzi-kafka-operator at 8541da1e33. */
 import { compared, parsed } from '../../images/versions';
-import type { Json, JsonObject } from '../../manifest/objects';
+import type { Json, JsonObject } from '../../manifest/json';
 import {
   below,
   grows,

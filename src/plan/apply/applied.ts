@@ -1,7 +1,8 @@
 import type { Pin } from './bound-claims';
 import { isAdmittedKind, isClusterScoped } from '../../admission/admit';
 import type { Sentence } from '../../manifest/diagnostic';
-import type { JsonObject, WrittenObject } from '../../manifest/objects';
+import type { JsonObject } from '../../manifest/json';
+import type { WrittenObject } from '../../manifest/objects';
 import { apiGroup, isKind } from '../../manifest/registered';
 import type { Outcome, PlanError } from '../report';
 

@@ -1,9 +1,9 @@
 /** Claims as they are in a running cluster: bound to a volume, so that they may grow and nothing else. */
 import { typed } from '../../manifest/api/typed';
 import { claimSpec, classNameOf, requestedSize, sizeChange, volumeSpec } from '../../manifest/claims';
-import { isObject } from '../../manifest/json';
+import { isObject, type JsonObject } from '../../manifest/json';
 import { objectName } from '../../manifest/metadata';
-import type { JsonObject, WrittenObject } from '../../manifest/objects';
+import type { WrittenObject } from '../../manifest/objects';
 import type { PlanError } from '../report';
 import { isReservedFor } from '../storage/volumes';
 

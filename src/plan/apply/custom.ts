@@ -5,7 +5,8 @@ import { minorOf, profileOf } from '../../admission/profile';
 import { typed } from '../../manifest/api/typed';
 import type { CustomResourceDefinitionSpec } from '../../manifest/api/types';
 import { groupedBy } from '../../manifest/grouped';
-import type { JsonObject, WrittenObject } from '../../manifest/objects';
+import type { JsonObject } from '../../manifest/json';
+import type { WrittenObject } from '../../manifest/objects';
 import type { PlanError } from '../report';
 
 const isDefinition = ({ kind, apiVersion }: WrittenObject): boolean =>

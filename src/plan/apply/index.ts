@@ -20,7 +20,8 @@ import type { FieldCause } from '../../admission/field';
 import { isPlainKind } from '../../admission/plain-kinds';
 import { minorOf } from '../../admission/profile';
 import { isExactlyEqual } from '../../manifest/compare';
-import { allObjects, type JsonObject, type WrittenManifests, type WrittenObject } from '../../manifest/objects';
+import type { JsonObject } from '../../manifest/json';
+import { allObjects, type WrittenManifests, type WrittenObject } from '../../manifest/objects';
 import { isKind, isOwn } from '../../manifest/registered';
 import type { PlanError } from '../report';
 

@@ -3,9 +3,9 @@ import type { ApiServer } from '../../admission/admitted';
 import { decode } from '../../admission/codec';
 import { minorOf } from '../../admission/profile';
 import { typed } from '../../manifest/api/typed';
-import { deepMerge } from '../../manifest/json';
+import { deepMerge, isObject, type JsonObject } from '../../manifest/json';
 import { annotationOf, metadataOf } from '../../manifest/metadata';
-import { isObject, type JsonObject, type WrittenObject } from '../../manifest/objects';
+import type { WrittenObject } from '../../manifest/objects';
 import { yamlValue } from '../../manifest/yaml';
 
 /** The object that the cluster has, as far as its old manifest shows it. */

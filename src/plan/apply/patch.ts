@@ -5,7 +5,7 @@
  */
 import { type Merging, mergingOf } from './merge-keys';
 import { isExactlyEqual } from '../../manifest/compare';
-import { isObject, type Json, type JsonObject } from '../../manifest/objects';
+import { isObject, type Json, type JsonObject } from '../../manifest/json';
 
 export interface ObjectPatch {
   readonly fields: ReadonlyMap<string, FieldPatch>;

@@ -4,8 +4,7 @@
  */
 import { type FieldPatch, type ItemPatch, type ListPatch, mergeKeyValue, type ObjectPatch } from './patch';
 import { unique } from '../../manifest/grouped';
-import { deepMerge } from '../../manifest/json';
-import { isObject, type Json, type JsonObject } from '../../manifest/objects';
+import { deepMerge, isObject, type Json, type JsonObject } from '../../manifest/json';
 
 export function applyPatch(live: JsonObject, { fields, retained }: ObjectPatch): JsonObject {
   const kept = new Map(Object.entries(live).filter(([name]) => retained?.includes(name) ?? true));

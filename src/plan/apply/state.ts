@@ -2,9 +2,10 @@
 import { type Applied, inEffect } from './applied';
 import { admitted, type ApiServer } from '../../admission/admitted';
 import { groupedBy } from '../../manifest/grouped';
+import type { JsonObject } from '../../manifest/json';
 import { listOf } from '../../manifest/kinds';
 import { NO_OBJECTS } from '../../manifest/nearby';
-import type { JsonObject, ManifestObject, Manifests, WrittenObject } from '../../manifest/objects';
+import type { ManifestObject, Manifests, WrittenObject } from '../../manifest/objects';
 
 interface ClusterObject {
   readonly manifest: WrittenObject;

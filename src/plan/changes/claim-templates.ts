@@ -1,8 +1,9 @@
 /** The differences between the claim templates of two versions of a set. */
 import { isEqual } from '../../admission/equality';
 import { sizeChange } from '../../manifest/claims';
+import type { JsonObject } from '../../manifest/json';
 import { objectName } from '../../manifest/metadata';
-import type { JsonObject, PersistentVolumeClaim } from '../../manifest/objects';
+import type { PersistentVolumeClaim } from '../../manifest/objects';
 import type { Subject } from '../../subject';
 
 /** A template that both versions have. */

@@ -2,7 +2,8 @@
 import { typed } from '../../manifest/api/typed';
 import type { EnvFromSource, EnvVarSource, PodSpec, Volume } from '../../manifest/api/types';
 import { unique } from '../../manifest/grouped';
-import { isObject, type Json, type WrittenObject } from '../../manifest/objects';
+import { isObject, type Json } from '../../manifest/json';
+import type { WrittenObject } from '../../manifest/objects';
 import { allContainers } from '../../manifest/workloads';
 import { type ConfigKind, valuesOf } from '../../subject/names/configs';
 

@@ -2,7 +2,7 @@
 import type { ServerChange } from './server-change';
 import { engineOf } from '../../images';
 import type { Settings } from '../../images/settings';
-import type { Container } from '../../manifest/objects';
+import type { Container } from '../../manifest/api/types';
 import { isLasting, settingsIn } from '../../prove/rules/data-mounts';
 import { podOf } from '../../prove/rules/pods';
 import type { Pods } from '../../subject/pods';

@@ -1,7 +1,7 @@
 /** Labels and annotations that only describe an object. Charts change them on every object with each version. */
+import { isObject, type Json } from '../../manifest/json';
 import { type Applied, latestOf } from '../apply/applied';
 import { typed } from '../../manifest/api/typed';
-import { isObject, type Json } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 import { isOwn } from '../../manifest/registered';
 import { selectorKeys } from '../../manifest/selector';

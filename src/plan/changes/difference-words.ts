@@ -1,6 +1,6 @@
 import { type Difference, isInPodTemplate, isVersionLabel } from './differences';
 import { START_ANNOTATION } from '../../manifest/annotations';
-import { isObject, type Json } from '../../manifest/objects';
+import { isObject, type Json } from '../../manifest/json';
 
 /** Describes the differences of two objects in words, such as `replicas 3 -> 5`. */
 

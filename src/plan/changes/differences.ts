@@ -1,8 +1,7 @@
 /** The fields in which two versions of an object differ. */
-import { compare, type Comparison, isIdentical, type Pair, pairByKey } from '../../manifest/compare';
-import { isObject, type Json } from '../../manifest/objects';
+import { compare, type Comparison, isIdentical, type Pair, pairByKey, same } from '../../manifest/compare';
+import { isObject, type Json } from '../../manifest/json';
 import { parseQuantity, quantityOf } from '../../manifest/quantity';
-import { same } from '../../manifest/values';
 
 /** In its path, the items of lists have their names. */
 export type Difference = Pair;

@@ -1,4 +1,5 @@
 /** One StatefulSet before and after a change, with the controller's actions. All consequences are derived from it. */
+import type { JsonObject } from '../../manifest/json';
 import { type Applied, latestOf } from '../apply/applied';
 import type { Surroundings } from './surroundings';
 import { templateChanges } from './claim-templates';
@@ -19,7 +20,7 @@ import { withDefaults } from '../apply/state';
 import { type Sides, transitionVerdicts } from '../controller/transition';
 import { revisionData } from '../../admission/revision-name';
 import { nearby } from '../../manifest/nearby';
-import type { JsonObject, Manifests, StatefulSet, WrittenObject } from '../../manifest/objects';
+import type { Manifests, StatefulSet, WrittenObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 import type { Cell } from '../../prove/report';
 import { roomIn } from '../../prove/rules/quota';

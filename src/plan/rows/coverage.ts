@@ -1,4 +1,5 @@
 /** Whether the effects of an object's change are known. */
+import { same } from '../../manifest/compare';
 import { isModelled } from '../apply';
 import { type Applied, latestOf } from '../apply/applied';
 import { changesOnlyDescription } from '../changes/descriptive-metadata';
@@ -7,7 +8,6 @@ import type { ObjectChange } from '../changes/object-change';
 import { unknownFields } from '../rules/operators/changed';
 import { perObject } from '../../manifest/per-object';
 import { isKind } from '../../manifest/registered';
-import { same } from '../../manifest/values';
 import { resourceOf, settingsOf } from '../../operators';
 
 export function isChecked(change: ObjectChange): boolean {

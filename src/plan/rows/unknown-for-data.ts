@@ -1,4 +1,5 @@
 /** Changes whose effect on the data of a workload no rule can tell. A plan with one promises nothing about data. */
+import type { Json, JsonObject } from '../../manifest/json';
 import type { Applied } from '../apply/applied';
 import { differencesOf, isOnlyFormatting } from '../changes/differences';
 import type { Consequence, SetPlan } from '../report';
@@ -8,7 +9,6 @@ import { FOUNDED_VARIABLE } from '../../manifest/annotations';
 import type { Container, PodSecurityContext, PodSpec } from '../../manifest/api/types';
 import { unique } from '../../manifest/grouped';
 import { objectName } from '../../manifest/metadata';
-import type { Json, JsonObject } from '../../manifest/objects';
 import { allContainers, claimTemplates, isWorkload, podSpec } from '../../manifest/workloads';
 import { isLastingSource } from '../../prove/rules/data-mounts';
 

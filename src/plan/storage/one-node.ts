@@ -8,7 +8,8 @@ import { provisionerOf } from '../../environment/provisioners';
 import { typed } from '../../manifest/api/typed';
 import type { DeploymentStrategy, NumberOrString, PodSpec } from '../../manifest/api/types';
 import { claimSpec, volumeSpec } from '../../manifest/claims';
-import type { JsonObject, WrittenObject } from '../../manifest/objects';
+import type { JsonObject } from '../../manifest/json';
+import type { WrittenObject } from '../../manifest/objects';
 import { podSpec } from '../../manifest/workloads';
 
 /** A claim that at most one node or one pod can use, and the situation in which more of them need it. */

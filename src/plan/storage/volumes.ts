@@ -2,8 +2,9 @@
 import { typed } from '../../manifest/api/typed';
 import type { PersistentVolumeSpec, Volume } from '../../manifest/api/types';
 import { claimSpec, classNameOf, requestedSize, volumeSpec } from '../../manifest/claims';
+import type { JsonObject } from '../../manifest/json';
 import { labelsOf } from '../../manifest/metadata';
-import type { JsonObject, WrittenObject } from '../../manifest/objects';
+import type { WrittenObject } from '../../manifest/objects';
 import { quantityOf } from '../../manifest/quantity';
 import { selects } from '../../manifest/selector';
 

@@ -9,10 +9,9 @@ import type {
   HelmRemediation,
 } from '../../manifest/api/types';
 import type { Applier, Release } from '../../manifest/applier';
-import { fieldAt } from '../../manifest/json';
+import { fieldAt, type JsonObject } from '../../manifest/json';
 import { ARGO_OPTIONS, FLUX_MARKS, HELM_KEEP } from '../../manifest/keep-marks';
 import { annotationOf, labelOf } from '../../manifest/metadata';
-import type { JsonObject } from '../../manifest/objects';
 
 export interface Situation {
   /** The object in the old manifests, which stands for the one in the cluster. */

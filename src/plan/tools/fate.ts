@@ -4,8 +4,8 @@ import type { Removal } from './removal';
 import { type Controller, controllerOf, decide, type Decision } from './table';
 import type { Applier } from '../../manifest/applier';
 import type { Sentence } from '../../manifest/diagnostic';
+import type { JsonObject } from '../../manifest/json';
 import { ARGO_OPTIONS, FLUX_MARKS, HELM_KEEP } from '../../manifest/keep-marks';
-import type { JsonObject } from '../../manifest/objects';
 
 export interface Deletion {
   readonly isDeleted: true;

@@ -9,9 +9,9 @@ import { kubectl, patched, shellWord } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
 import { typed } from '../../manifest/api/typed';
 import { type Applier, isSuspended } from '../../manifest/applier';
+import { same } from '../../manifest/compare';
+import type { Json } from '../../manifest/json';
 import { identify } from '../../manifest/metadata';
-import type { Json } from '../../manifest/objects';
-import { same } from '../../manifest/values';
 
 const ANY_TOOL: Step = { words: 'pause Argo CD (automated sync off) or Flux (suspend), or they undo the next step' };
 

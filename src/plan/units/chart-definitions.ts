@@ -6,10 +6,10 @@
 import type { PlanUnit, UnitVersion } from './unit';
 import { plural } from '../../base/format';
 import { type Applier, helmReleaseSpec } from '../../manifest/applier';
+import { same } from '../../manifest/compare';
 import { objectName } from '../../manifest/metadata';
 import type { WrittenObject } from '../../manifest/objects';
 import { apiGroup } from '../../manifest/registered';
-import { same } from '../../manifest/values';
 import { definitionSpec } from '../apply/custom';
 import type { Detail, ObjectPlan } from '../report';
 import { detail, rejected } from '../rules/details';

@@ -1,11 +1,11 @@
 /** Two different objects of the new manifests with one name. The cluster has one object for both. */
+import { same } from '../../manifest/compare';
 import type { Applied } from '../apply/applied';
 import type { Consequence } from '../report';
 import { detail } from '../rules/details';
 import type { PlanUnit, UnitVersion } from './unit';
 import type { WrittenObject } from '../../manifest/objects';
 import type { RepeatedObject } from '../../manifest/read';
-import { same } from '../../manifest/values';
 
 /** A release may have put the object into its namespace after it was read. */
 function findRepetition(

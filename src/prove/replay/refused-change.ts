@@ -2,9 +2,8 @@ import { admit } from '../../admission/admit';
 import { causesText } from '../../admission/field';
 import { namespaceOption } from '../../advice/kubectl';
 import { PersistentVolumeClaim, StatefulSetSpec } from '../../manifest/api/types';
-import { deepMerge } from '../../manifest/json';
+import { deepMerge, type JsonObject } from '../../manifest/json';
 import { objectName, sortedEntries } from '../../manifest/metadata';
-import { type JsonObject } from '../../manifest/objects';
 import type { Subject } from '../../subject';
 import type { Snapshot, TimelineStep } from '../timeline';
 

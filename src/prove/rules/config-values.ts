@@ -1,8 +1,8 @@
 import { podOf } from './pods';
 import { SecretEnvSource } from '../../manifest/api/types';
 import type { Diagnostic } from '../../manifest/diagnostic';
-import { objectOrEmpty } from '../../manifest/json';
-import type { Json, Manifests, WrittenObject } from '../../manifest/objects';
+import { type Json, objectOrEmpty } from '../../manifest/json';
+import type { Manifests, WrittenObject } from '../../manifest/objects';
 import { allContainers } from '../../manifest/workloads';
 import type { Subject } from '../../subject';
 import { ConfigKind, configNamed, type ConfigName } from '../../subject/names/configs';

@@ -1,6 +1,7 @@
 /** Where a container connects to, as far as its command and its variables show. */
 import { activeCommands } from './script-commands';
-import type { Container, ManifestObject, Service } from '../../manifest/objects';
+import type { Container } from '../../manifest/api/types';
+import type { ManifestObject, Service } from '../../manifest/objects';
 import type { SetContext } from '../../subject/names/environment';
 import { settingsOf } from '../../subject/settings';
 

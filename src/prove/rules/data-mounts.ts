@@ -4,15 +4,10 @@ import { dataFoldersOf, type FoundFolder, imageFactsOf, isIn, isSamePath } from 
 import type { DataFolder } from '../../images/engine';
 import type { Settings } from '../../images/settings';
 import { ENGINE_ANNOTATION, SCRIPTS_ANNOTATION } from '../../manifest/annotations';
-import { ProjectedVolumeSource, SecretVolumeSource } from '../../manifest/api/types';
+import { type Container, ProjectedVolumeSource, SecretVolumeSource } from '../../manifest/api/types';
 import { annotationsOf } from '../../manifest/metadata';
 import { nearby } from '../../manifest/nearby';
-import {
-  type Container,
-  type ManifestObject,
-  type Manifests,
-  type PersistentVolumeClaim,
-} from '../../manifest/objects';
+import type { ManifestObject, Manifests, PersistentVolumeClaim } from '../../manifest/objects';
 import { rawPodTemplate } from '../../manifest/workloads';
 import { OWN } from '../../subject/names/environment';
 import type { Pods } from '../../subject/pods';

@@ -3,7 +3,7 @@ import { POD, type Path, found, podOf } from './pods';
 import type { StaticRule } from './rule';
 import { ifRunning } from './running-set';
 import type { FoundFolder } from '../../images/data-folders';
-import { type Container } from '../../manifest/objects';
+import type { Container } from '../../manifest/api/types';
 import type { Subject } from '../../subject';
 
 const id = 'hygiene/data-path';

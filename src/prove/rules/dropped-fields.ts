@@ -1,8 +1,7 @@
 import { found } from './pods';
 import type { Path } from './pods';
 import type { StaticRule } from './rule';
-import { fieldAt } from '../../manifest/json';
-import type { JsonObject } from '../../manifest/objects';
+import { fieldAt, type JsonObject } from '../../manifest/json';
 
 const id = 'hygiene/dropped-fields';
 

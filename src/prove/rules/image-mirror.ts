@@ -1,8 +1,8 @@
 import { writeInDatabase } from './database-advice';
 import { foundInPods, placedContainers, podRule } from './pod-rule';
 import { registryOf, repositoryOf, tagOf } from '../../images/reference';
+import type { Container } from '../../manifest/api/types';
 import type { Diagnostic, Sentence } from '../../manifest/diagnostic';
-import type { Container } from '../../manifest/objects';
 import { type PodGroup, isDatabase } from '../../subject/pod-groups';
 
 const id = 'hygiene/image-mirror';

@@ -2,8 +2,8 @@ import { OPENSEARCH_USER, needsImageUser, writeInDatabase } from './database-adv
 import { foundInPods, placedContainers, podRule } from './pod-rule';
 import { imageFactsOf, userOf } from '../../images/data-folders';
 import { repositoryOf } from '../../images/reference';
+import type { Container } from '../../manifest/api/types';
 import type { Diagnostic } from '../../manifest/diagnostic';
-import type { Container } from '../../manifest/objects';
 import type { Subject } from '../../subject';
 import { type PodGroup, SERVERS, isDatabase, serverPods } from '../../subject/pod-groups';
 

@@ -3,7 +3,7 @@ import type { Finding } from './pods';
 import type { StaticRule } from './rule';
 import { anyOf, inSequence } from '../../base/patterns';
 import { ENGINES } from '../../images';
-import type { Container } from '../../manifest/objects';
+import type { Container } from '../../manifest/api/types';
 import type { Subject } from '../../subject';
 
 const id = 'hygiene/literal-secret';

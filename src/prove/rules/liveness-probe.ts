@@ -1,7 +1,7 @@
 import { exampleProbe, found, runningContainers } from './pods';
 import type { StaticRule } from './rule';
 import { READY_SELF } from '../../cluster/problem';
-import type { Probe } from '../../manifest/objects';
+import type { Probe } from '../../manifest/api/types';
 
 const id = 'hygiene/liveness-probe';
 

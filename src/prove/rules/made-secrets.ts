@@ -2,9 +2,10 @@
 import { typed } from '../../manifest/api/typed';
 import { ExternalSecret, SealedSecret } from '../../manifest/api/types';
 import { groupedBy } from '../../manifest/grouped';
+import type { JsonObject } from '../../manifest/json';
 import { annotationsOf, metadataOf } from '../../manifest/metadata';
 import { nearby } from '../../manifest/nearby';
-import type { JsonObject, Manifests, WrittenObject } from '../../manifest/objects';
+import type { Manifests, WrittenObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 
 /** By API group and kind, the name of the Secret. Without one, the Secret has the name of the object. */

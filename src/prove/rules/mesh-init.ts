@@ -1,11 +1,12 @@
 import { type Text, portsIn, runsClient, servicesUsed, textsFor } from './connections';
 import { writeForAllPods } from './database-advice';
 import { foundInPods, placedContainers, podRule } from './pod-rule';
-import { type Labels } from './pods';
+import type { Labels } from './pods';
 import { engineOf } from '../../images';
+import type { Container } from '../../manifest/api/types';
 import { annotationsOf, labelsOf } from '../../manifest/metadata';
 import { ofKind } from '../../manifest/nearby';
-import type { Container, Manifests } from '../../manifest/objects';
+import type { Manifests } from '../../manifest/objects';
 import type { Subject } from '../../subject';
 import { type PodGroup, isDatabase, isJob } from '../../subject/pod-groups';
 import { settingsOf } from '../../subject/settings';

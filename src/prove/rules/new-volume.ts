@@ -9,7 +9,8 @@ import { startOf } from '../../images/container';
 import { type FoundFolder, imageFactsOf, isIn, isSamePath } from '../../images/data-folders';
 import { holds } from '../../images/fact';
 import { typed } from '../../manifest/api/typed';
-import type { Container, Manifests } from '../../manifest/objects';
+import type { Container } from '../../manifest/api/types';
+import type { Manifests } from '../../manifest/objects';
 import type { Subject } from '../../subject';
 
 const id = 'hygiene/new-volume';

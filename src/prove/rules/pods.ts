@@ -1,15 +1,10 @@
 import { nodesWithRoom } from '../../environment/placement';
 import { HOSTNAME } from '../../environment/profile';
 import { ENGINES } from '../../images';
+import type { Container, PodSpec } from '../../manifest/api/types';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { nearby } from '../../manifest/nearby';
-import {
-  type Container,
-  type ManifestObject,
-  type Manifests,
-  type PodSpec,
-  type Service,
-} from '../../manifest/objects';
+import type { ManifestObject, Manifests, Service } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 import { serviceSelector } from '../../manifest/selector';
 import { selectorIndex } from '../../manifest/selector-index';

@@ -2,7 +2,7 @@ import { found, podOf, runningContainers } from './pods';
 import type { StaticRule } from './rule';
 import { anyOf } from '../../base/patterns';
 import { ENGINES } from '../../images';
-import type { Container } from '../../manifest/objects';
+import type { Container } from '../../manifest/api/types';
 
 const id = 'hygiene/pre-stop';
 

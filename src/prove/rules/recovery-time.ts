@@ -1,7 +1,7 @@
 import { found, runningContainers } from './pods';
 import type { StaticRule } from './rule';
 import { engineOf } from '../../images';
-import type { Container, Probe } from '../../manifest/objects';
+import type { Container, Probe } from '../../manifest/api/types';
 import { probeText } from '../../subject/readiness/probe';
 
 const id = 'hygiene/recovery-time';

@@ -2,9 +2,9 @@ import { writeForAllPods } from './database-advice';
 import { POD, type Path, containersOf, found, podOf } from './pods';
 import type { StaticRule } from './rule';
 import { serversOf } from './servers';
+import type { Container } from '../../manifest/api/types';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { nearby, ofKind } from '../../manifest/nearby';
-import type { Container } from '../../manifest/objects';
 
 const id = 'hygiene/resources';
 const limitRanges = ofKind('v1 LimitRange');

@@ -1,9 +1,10 @@
 import { POD, containersOf, found, podOf } from './pods';
 import type { StaticRule } from './rule';
 import { engineOf } from '../../images';
+import type { Container } from '../../manifest/api/types';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { nearby } from '../../manifest/nearby';
-import type { Container, Manifests, Service } from '../../manifest/objects';
+import type { Manifests, Service } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 
 const id = 'hygiene/service-links';

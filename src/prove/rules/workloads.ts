@@ -1,11 +1,12 @@
 import { podLabels } from './pods';
 import type { Labels } from './pods';
 import { typed } from '../../manifest/api/typed';
+import type { LabelSelector } from '../../manifest/api/types';
 import { groupedBy } from '../../manifest/grouped';
 import { objectOrEmpty } from '../../manifest/json';
 import { annotationOf, controllingOwner, labelsOf } from '../../manifest/metadata';
 import { nearby } from '../../manifest/nearby';
-import type { LabelSelector, Manifests, WrittenObject } from '../../manifest/objects';
+import type { Manifests, WrittenObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 import { serviceSelector } from '../../manifest/selector';
 import { labelIndex, selectorIndex } from '../../manifest/selector-index';

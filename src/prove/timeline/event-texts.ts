@@ -1,5 +1,5 @@
 import type { EventLine } from '.';
-import type { Container, Probe } from '../../manifest/objects';
+import type { Container, Probe } from '../../manifest/api/types';
 import type { Subject } from '../../subject';
 
 /** The object of an event: a set, whose version decides the wording. */

@@ -2,8 +2,9 @@ import type { EventLine } from '.';
 import type { Scene } from './scene';
 import { typed } from '../../manifest/api/typed';
 import { LabelSelector } from '../../manifest/api/types';
+import type { JsonObject } from '../../manifest/json';
 import { sortedEntries } from '../../manifest/metadata';
-import type { HorizontalPodAutoscaler, JsonObject, ManifestObject } from '../../manifest/objects';
+import type { HorizontalPodAutoscaler, ManifestObject } from '../../manifest/objects';
 
 const ofPod = (pod: string, type: EventLine['type'], reason: string, message: string): EventLine => ({
   type,

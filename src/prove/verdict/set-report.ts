@@ -1,5 +1,5 @@
 import { neverStarts } from '.';
-import { type Acceptance, type Judgement, acceptedBy, judged, judgedCell } from './accept';
+import { type Acceptance, acceptedBy, judged, judgedCell, type Judgement } from './accept';
 import { type Answer, renderCell } from './decision';
 import type { Kinds } from './kinds';
 import { startedServerOf } from './started';
@@ -7,26 +7,26 @@ import { type Check, isHygiene, staticCells } from './static-cells';
 import type { Refusal } from '../../admission/admitted';
 import { patchNote } from '../../environment/patch-note';
 import { READINESS_ANNOTATION } from '../../manifest/annotations';
+import { typed } from '../../manifest/api/typed';
 import { type Diagnostic, failsOn } from '../../manifest/diagnostic';
 import { ADMITTED } from '../../manifest/findings';
 import { isNamed } from '../../manifest/named';
 import type { Manifests } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
-import { object, text } from '../../manifest/values';
 import type { Subject } from '../../subject';
 import { READINESS_MODELS } from '../../subject/readiness';
 import { findLosses, needsFirstServer } from '../losses';
-import { type RunQuery, promised } from '../question';
+import { promised, type RunQuery } from '../question';
 import { GUARANTEES } from '../question/guarantees';
 import { SCENARIOS } from '../question/scenarios';
 import {
   type Accepted,
   type AcceptedFinding,
   type Cell,
+  isOpen,
   type SetReport,
   STATIC,
   type Verdict,
-  isOpen,
 } from '../report';
 import { OBSTACLES, STATIC_RULES } from '../rules';
 import { dataFateOf } from '../rules/data-fate';
@@ -287,7 +287,7 @@ export function refusedSet(
   { object: { name, namespace, raw, at }, diagnostics }: Refusal,
   kubernetes: string,
 ): SetReport {
-  const spec = object(raw, 'spec');
+  const spec = typed(raw.spec, 'StatefulSetSpec');
   const cells = diagnostics.map((diagnostic): Cell => ({
     guarantee: ADMITTED,
     scenario: STATIC,
@@ -301,8 +301,8 @@ export function refusedSet(
     name,
     namespace,
     where: at(),
-    replicas: typeof spec.replicas === 'number' ? spec.replicas : 1,
-    podManagementPolicy: text(spec, 'podManagementPolicy') || 'OrderedReady',
+    replicas: spec.replicas ?? 1,
+    podManagementPolicy: spec.podManagementPolicy || 'OrderedReady',
     readiness: 'not looked at',
     verdict: 'INVALID',
     cells,

@@ -3,8 +3,8 @@
  */
 import { configNamed, keysOf, textsOf } from './configs';
 import { expand, referencesIn } from './expand';
-import type { EnvVarSource } from '../../manifest/api/types';
-import type { Container, ManifestObject, Manifests, StatefulSet } from '../../manifest/objects';
+import type { Container, EnvVarSource } from '../../manifest/api/types';
+import type { ManifestObject, Manifests, StatefulSet } from '../../manifest/objects';
 import type { PodOwner } from '../pods';
 
 /**

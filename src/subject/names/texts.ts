@@ -4,8 +4,8 @@ import { type Environment, environmentOf, OWN, type SetContext } from './environ
 import { bounded, expand } from './expand';
 import { engineOf } from '../../images';
 import { startOf } from '../../images/container';
+import type { Container, PodSpec } from '../../manifest/api/types';
 import type { Location } from '../../manifest/diagnostic';
-import type { Container, PodSpec } from '../../manifest/objects';
 
 /** A text, with the values of variables filled in. */
 export interface PodText {

@@ -14,8 +14,9 @@ import { containerText } from '../../images/container';
 import type { ProbeRow } from '../../images/engine';
 import { holds } from '../../images/fact';
 import { QUORUM_ANNOTATION, READINESS_ANNOTATION } from '../../manifest/annotations';
+import type { Container } from '../../manifest/api/types';
 import { NO_OBJECTS } from '../../manifest/nearby';
-import type { Container, ManifestObject, Manifests, StatefulSet } from '../../manifest/objects';
+import type { ManifestObject, Manifests, StatefulSet } from '../../manifest/objects';
 
 export interface Readiness {
   readonly model: ReadinessModel;

@@ -1,4 +1,4 @@
-import type { Container, Probe } from '../../manifest/objects';
+import type { Container, Probe } from '../../manifest/api/types';
 
 /** A probe as one line: `exec command and its arguments`, `GET :8080/path?query`, `tcp 5672` or `grpc 2379`. */
 export function probeText(probe: Probe, container: Container): string {

@@ -1,7 +1,8 @@
 /** Containers whose script waits for something that only starts after them. */
 import { NAMES_PUBLISHED } from '../../cluster/problem';
+import type { Container } from '../../manifest/api/types';
 import { nearby } from '../../manifest/nearby';
-import type { Container, ManifestObject, StatefulSet } from '../../manifest/objects';
+import type { ManifestObject, StatefulSet } from '../../manifest/objects';
 import type { SetContext } from '../names/environment';
 import { type PodName, podNamesIn } from '../names/hosts';
 import { type PodText, textsOfContainer } from '../names/texts';

@@ -3,7 +3,7 @@
  * libelasticsearch.sh, github.com/bitnami/containers.
  */
 import { dump } from 'js-yaml';
-import type { JsonObject } from '../../../manifest/objects';
+import type { JsonObject } from '../../../manifest/json';
 import type { ChartWorkload } from '../../release/chart-workload';
 import { CannotAdopt } from '../adopter';
 import { isYes } from '../shared/bitnami';

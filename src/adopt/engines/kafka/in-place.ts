@@ -6,7 +6,7 @@
  */
 import { compared, parsed } from '../../../images/versions';
 import { Container } from '../../../manifest/api/types';
-import type { JsonObject } from '../../../manifest/objects';
+import type { JsonObject } from '../../../manifest/json';
 import type { ChartWorkload } from '../../release/chart-workload';
 import { findStorage } from '../../release/volumes';
 import { inlineScript, scriptFile } from '../../steps/script';

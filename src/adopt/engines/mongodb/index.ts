@@ -9,7 +9,7 @@ import { shellWord } from '../../../advice/kubectl';
 import type { Step } from '../../../advice/step';
 import { compared, parsed } from '../../../images/versions';
 import { Container } from '../../../manifest/api/types';
-import type { JsonObject } from '../../../manifest/objects';
+import type { JsonObject } from '../../../manifest/json';
 import { ChartWorkload } from '../../release/chart-workload';
 import { findStorage } from '../../release/volumes';
 import { scriptFile } from '../../steps/script';

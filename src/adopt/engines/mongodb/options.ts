@@ -1,7 +1,7 @@
 /** The options with which Bitnami's image starts mongod: libmongodb.sh in github.com/bitnami/containers. */
 import { dump } from 'js-yaml';
 import { anyOf } from '../../../base/patterns';
-import type { Json } from '../../../manifest/objects';
+import type { Json } from '../../../manifest/json';
 import type { MountedFile, SecretKey, ChartWorkload } from '../../release/chart-workload';
 import { CannotAdopt } from '../adopter';
 import { isYes } from '../shared/bitnami';

@@ -2,8 +2,8 @@
 import { userOf } from './same-server';
 import { Container, EnvVar, SecurityContext, StringMap, Volume } from '../../../manifest/api/types';
 import { same } from '../../../manifest/compare';
+import type { JsonObject } from '../../../manifest/json';
 import { metadataOf } from '../../../manifest/metadata';
-import type { JsonObject } from '../../../manifest/objects';
 import { POD, type SecretKey, type ChartWorkload } from '../../release/chart-workload';
 import { CONTAINER_LISTS } from '../../release/fields';
 import { bitnamiName } from '../../release/labels';

@@ -1,6 +1,6 @@
 /** Claims that are deleted with their data, now or later. */
+import { same } from '../../../manifest/compare';
 import { EXISTING, ruleFor, ruleForRun } from '../rule';
-import { same } from '../../../manifest/values';
 import { detail, listed, ordinalClaims } from '../details';
 
 export const dataLoss = ruleForRun(EXISTING, (change) => {

@@ -1,10 +1,11 @@
 /** Sets that only one side has: new ones, removed ones, and those that were renamed. */
 import { deletesIt, deletionCause, keptObject, stopsIt, waysToKeepNamespace } from './deletion';
+import type { JsonObject } from '../../../manifest/json';
 import { ruleFor, ruleForRun } from '../rule';
 import { classNameOf } from '../../../manifest/claims';
 import { groupedBy } from '../../../manifest/grouped';
 import { objectName } from '../../../manifest/metadata';
-import type { JsonObject, WrittenObject } from '../../../manifest/objects';
+import type { WrittenObject } from '../../../manifest/objects';
 import { perObject } from '../../../manifest/per-object';
 import { claimTemplates, podSpec } from '../../../manifest/workloads';
 import type { Subject } from '../../../subject';

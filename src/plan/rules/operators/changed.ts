@@ -1,7 +1,8 @@
 /** Changed custom resources and ConfigMaps whose operator is known (src/operators). */
 import { claimFates, claimsText, type Owned } from './owned';
 import { unique } from '../../../manifest/grouped';
-import type { Json, WrittenObject } from '../../../manifest/objects';
+import type { Json } from '../../../manifest/json';
+import type { WrittenObject } from '../../../manifest/objects';
 import { perObject } from '../../../manifest/per-object';
 import { claimGroupsOf, resourceOf, settingsOf, withDocument } from '../../../operators';
 import { type Changes, changesOf, type Match, sentenceOf } from '../../../operators/changes';

@@ -2,7 +2,8 @@
 import { claimDetails } from './changed';
 import { claimsText, ownedBy } from './owned';
 import { groupedBy } from '../../../manifest/grouped';
-import { isObject, type Json, type WrittenObject } from '../../../manifest/objects';
+import { isObject, type Json } from '../../../manifest/json';
+import type { WrittenObject } from '../../../manifest/objects';
 import { perObject } from '../../../manifest/per-object';
 import { isOwn } from '../../../manifest/registered';
 import { claimGroupsOf, resourceOf } from '../../../operators';

@@ -1,6 +1,7 @@
 /**
  * Services that lose their pods, and Ingresses that lose their Service. StatefulSets have their own rule for the first.
  */
+import { same } from '../../../manifest/compare';
 import type { ObjectChange } from '../../changes/object-change';
 import { typed } from '../../../manifest/api/typed';
 import type { IngressServiceBackend, StringMap } from '../../../manifest/api/types';
@@ -8,7 +9,6 @@ import { kindAndName, type WrittenObject } from '../../../manifest/objects';
 import { perObject } from '../../../manifest/per-object';
 import { isKind } from '../../../manifest/registered';
 import { serviceSelects } from '../../../manifest/selector';
-import { same } from '../../../manifest/values';
 import { isWorkload, podLabels, WORKLOAD_KINDS } from '../../../manifest/workloads';
 import { type Applied, inEffect, isSet, latestOf } from '../../apply/applied';
 import { findResult, isAnyChanged, resultsOfKinds } from '../../apply/neighbours';

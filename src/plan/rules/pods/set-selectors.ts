@@ -1,8 +1,9 @@
 /** Services and budgets that no longer select the pods of a StatefulSet. */
+import type { LabelSelector } from '../../../manifest/api/types';
 import { ruleFor } from '../rule';
 import { typed } from '../../../manifest/api/typed';
 import { groupedBy } from '../../../manifest/grouped';
-import type { LabelSelector, WrittenObject } from '../../../manifest/objects';
+import type { WrittenObject } from '../../../manifest/objects';
 import { perObject } from '../../../manifest/per-object';
 import { isKind } from '../../../manifest/registered';
 import { selects, serviceSelector, serviceSelects } from '../../../manifest/selector';

@@ -1,9 +1,9 @@
 /** Pods of Deployments, DaemonSets and ReplicaSets that are replaced. */
+import { same } from '../../../manifest/compare';
+import type { JsonObject } from '../../../manifest/json';
 import type { ObjectChange } from '../../changes/object-change';
 import { isEqual } from '../../../admission/equality';
 import { typed } from '../../../manifest/api/typed';
-import type { JsonObject } from '../../../manifest/objects';
-import { same } from '../../../manifest/values';
 import { allContainers, podSpec, rawPodTemplate } from '../../../manifest/workloads';
 import { type Applied, latestOf } from '../../apply/applied';
 import { afterMigrations } from '../database/migrations';

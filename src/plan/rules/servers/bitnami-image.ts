@@ -1,11 +1,11 @@
 /**
  * Images of Bitnami: pods that have to pull one that is gone, and databases that leave one by a change of the manifest.
  */
+import type { Container } from '../../../manifest/api/types';
 import { ruleForRun } from '../rule';
 import { engineOf } from '../../../images';
 import { repositoryOf } from '../../../images/reference';
 import { withdrawalOf } from '../../../images/registries';
-import type { Container } from '../../../manifest/objects';
 import { pairedContainers } from '../../changes/containers';
 import { detail } from '../details';
 

@@ -2,20 +2,19 @@ import {
   CLAIMS,
   type Explanation,
   type Guarantee,
-  NODE_GIVEN_UP,
   lastPod,
+  NODE_GIVEN_UP,
   onlyWithClaims,
   unexpected,
 } from './guarantee';
 import { noRoomForMore, whyPending } from './placement';
 import { kubectl } from '../../../advice/kubectl';
 import * as f from '../../../cluster/fields';
-import { KUBELET_START, PROTECTION, USER, actorOf, objectOf } from '../../../cluster/label';
+import { actorOf, KUBELET_START, objectOf, PROTECTION, USER } from '../../../cluster/label';
 import { problem } from '../../../cluster/module-state';
 import { changes, get, now } from '../../../cluster/row';
 import { refusalOf } from '../../../environment/placement/refused-claim';
-import { asJson } from '../../../manifest/objects';
-import { type Subject, podName } from '../../../subject';
+import { podName, type Subject } from '../../../subject';
 import { ifRunning } from '../../rules/running-set';
 import { LEFT_BEHIND, UNBOUND } from '../../search/causes';
 import { EXERCISED, type Monitor, SILENT, type StepResult, VIOLATED } from '../../search/monitor';
@@ -221,7 +220,7 @@ export const BINDS: Guarantee = {
 
 function whyUnbound(subject: Subject, obstacle: Obstacle | undefined): Pick<Explanation, 'reason' | 'advice' | 'path'> {
   const templates = subject.manifest.object.spec.volumeClaimTemplates ?? [];
-  const refusals = templates.map((template) => refusalOf(subject, asJson(template)));
+  const refusals = templates.map((template) => refusalOf(subject, template));
   const template = refusals.findIndex((refusal) => refusal !== undefined);
   if (template < 0) {
     return {

@@ -1,6 +1,6 @@
-import type { Location } from './diagnostic';
+import type { Location } from '../diagnostic';
 import type { Node } from './node';
-import { lineStarts, positionAt } from './text';
+import { lineStarts, positionAt } from '../text';
 
 /** Converts an offset in the text of a file to a location. */
 export type Locate = (offset: number) => Location;

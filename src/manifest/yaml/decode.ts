@@ -5,12 +5,12 @@
  * in a value that is overridden later is ignored.
  */
 import { float32Text } from './float32';
-import type { Limits } from './limits';
+import type { Limits } from '../limits';
 import type { Entry, MappingNode, Node, Range } from './node';
 import { BINARY_TAG, MERGE_TAG, binaryText, resolveScalar } from './scalar';
 import type { ScalarValue } from './scalar';
 import type { MappingSyntax, ScalarSyntax, Syntax } from './syntax';
-import { failure } from './yaml-problem';
+import { failure } from './problem';
 
 export interface DuplicateKey {
   readonly message: string;

@@ -1,4 +1,4 @@
-import { failure } from './yaml-problem';
+import { failure } from './problem';
 
 /**
  * Refuses tabs that YAML 1.2 allows and libyaml does not: outside of brackets, where a key could start. That is at the

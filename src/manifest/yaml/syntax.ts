@@ -9,10 +9,10 @@ import {
   type ScalarEvent,
   type SequenceEvent,
 } from 'js-yaml';
-import type { Limits } from './limits';
+import type { Limits } from '../limits';
 import { withSeparators } from './separators';
 import { afterPlain, refuseTabs } from './tabs';
-import { failure } from './yaml-problem';
+import { failure } from './problem';
 
 interface SourceRange {
   /** Offsets into the text, the end exclusive. */

@@ -1,5 +1,8 @@
-/** Reads fields as Go does: a missing field is the zero value of its type. */
-import { isObject, type Json, type JsonObject } from './objects';
+/**
+ * Reads fields as Go does: a missing field is the zero value of its type. Admission needs their names for its errors;
+ * other code reads typed objects (manifest/api/typed.ts).
+ */
+import { isObject, type Json, type JsonObject } from '../manifest/json';
 
 export type Fields = { [name: string]: Json };
 
@@ -41,10 +44,6 @@ export function object(of: JsonObject, name: string): JsonObject {
   return objectIf(of, name) ?? NOTHING;
 }
 
-/** The pod spec in a workload's template. */
-export const podOf = (workload: JsonObject = NOTHING): JsonObject =>
-  object(object(object(workload, 'spec'), 'template'), 'spec');
-
 export function list(of: JsonObject, name: string): readonly JsonObject[] {
   const value = of[name];
   return Array.isArray(value) ? value.map((item) => (isObject(item) ? item : NOTHING)) : [];
@@ -54,19 +53,16 @@ export function list(of: JsonObject, name: string): readonly JsonObject[] {
  * Objects that were not decoded may have any type where a string belongs, and a map without a prototype has no
  * toString.
  */
-const written = (value: Json | undefined): string =>
-  typeof value === 'object' ? JSON.stringify(value) : String(value);
+const asText = (value: Json | undefined): string => (typeof value === 'object' ? JSON.stringify(value) : String(value));
 
 export function texts(of: JsonObject, name: string): string[] {
   const value = of[name];
-  return Array.isArray(value) ? value.map(written) : [];
+  return Array.isArray(value) ? value.map(asText) : [];
 }
 
 /** A map of strings, sorted by key: Go's order is random. */
 export function pairs(of: JsonObject, name: string): readonly (readonly [string, string])[] {
   return Object.entries(object(of, name))
-    .map(([key, value]) => [key, written(value)] as const)
+    .map(([key, value]) => [key, asText(value)] as const)
     .sort(([a], [b]) => (a < b ? -1 : 1));
 }
-
-export { same } from './compare';

@@ -2,7 +2,7 @@
  * The types and values of scalars, by the rules of go-yaml v2 (resolve.go), which sigs.k8s.io/yaml 1.4 uses. They are
  * neither YAML 1.1 nor 1.2: `yes` is true and `017` is 15, but `1:30` and dates are strings.
  */
-import { sequenceLength } from './text';
+import { sequenceLength } from '../text';
 
 export type ScalarValue =
   | { readonly kind: 'null' }

@@ -1,11 +1,11 @@
 /** Parses one document, and reports the mistakes in its text. */
-import type { Diagnostic } from './diagnostic';
-import * as findings from './findings';
+import type { Diagnostic } from '../diagnostic';
+import * as findings from '../findings';
 import { HIDDEN, hiddenIn } from './hidden';
-import type { Limits } from './limits';
+import type { Limits } from '../limits';
 import type { Locate } from './locate';
 import type { Node } from './node';
-import { readYaml } from './yaml';
+import { readYaml } from '.';
 
 export interface LocatedDocument {
   /** Undefined if the document is empty or cannot be parsed. */

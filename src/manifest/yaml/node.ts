@@ -1,5 +1,4 @@
-import { emptyObject } from './objects';
-import type { Json } from './objects';
+import { emptyObject, type Json } from '../json';
 
 /** Offsets into the text of the document, the end exclusive. */
 export interface Range {

@@ -1,13 +1,13 @@
 /** Parses YAML to exactly the values that Kubernetes reads (sigs.k8s.io/yaml 1.4), each with its offset. */
 import { decode, type DuplicateKey } from './decode';
-import { eventsOf } from './events';
+import { eventsOf } from '../events';
 import { firstDocument, firstLine } from './first-document';
-import type { Json } from './json';
-import { type Limits, LIMITS } from './limits';
+import type { Json } from '../json';
+import { type Limits, LIMITS } from '../limits';
 import { type Node, toValue } from './node';
 import { hasSeparators } from './separators';
 import { buildTree } from './syntax';
-import { failure, type YamlProblem, yamlProblemIn } from './yaml-problem';
+import { failure, type YamlProblem, yamlProblemIn } from './problem';
 
 export type YamlDocument = ReadDocument | { readonly problem: YamlProblem };
 
