@@ -18,7 +18,7 @@ import { rollbackObjects, keptObjects, podFiles, newSets, describeTrials, yaml }
 import { planHandover, OWNER_SCRIPT } from './steps/handover';
 import { FILES, type Migration, rollbackSteps, migrationSteps } from './steps/migration';
 import { ownerScript } from './steps/owner-script';
-import { translate, Translation } from './translate';
+import { translate, type Translation } from './translate';
 import { noteAutoscalers, noteBackupVolumes, noteLostMetadata, noteOtherServices } from './translate/notes';
 import { type Step, wordsOf } from '../advice/step';
 import { TOOL_VERSION } from '../base/version';

@@ -191,6 +191,6 @@ test('a failed Job counts until a later run of its CronJob exists', () => {
 });
 
 test('a pod with deletionTimestamp: null is not Terminating', () => {
-  const pods = [livePod(0), withMetadata(livePod(1), { deletionTimestamp: null })];
+  const pods = [livePod(0), withMetadata(livePod(1), { deletionTimestamp: null }), livePod(2)];
   expect(diagnosisOf(cluster(pods, { claims: [], nodes: [] })).sets).toMatchObject([{ state: 'SETTLED' }]);
 });

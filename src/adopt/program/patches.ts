@@ -1,8 +1,8 @@
 /** The JSON patches that make a synthesized object equal to the wanted one. They cover all that has no property. */
-import { call, type Code, method, type Statement } from './code';
-import { Container } from '../../manifest/api/types';
-import { compare, Pair, same } from '../../manifest/compare';
-import { isObject, Json, JsonObject, objectOrEmpty } from '../../manifest/json';
+import { call, Code, method, type Statement } from './code';
+import type { Container } from '../../manifest/api/types';
+import { compare, type Pair, same } from '../../manifest/compare';
+import { isObject, type Json, type JsonObject, objectOrEmpty } from '../../manifest/json';
 import { metadataOf } from '../../manifest/metadata';
 import { parseQuantity } from '../../manifest/quantity';
 import { podSpec, setSpec } from '../../manifest/workloads';

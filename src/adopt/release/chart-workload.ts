@@ -3,7 +3,7 @@ import { commandWords, CONTAINER_LISTS } from './fields';
 import type { Ledger, Fate } from './ledger';
 import { tagOf } from '../../images/reference';
 import { typed } from '../../manifest/api/typed';
-import { Container, EnvVar, PodSpec, StatefulSetSpec, Volume, VolumeMount } from '../../manifest/api/types';
+import type { Container, EnvVar, PodSpec, StatefulSetSpec, Volume, VolumeMount } from '../../manifest/api/types';
 import type { Path } from '../../manifest/fields';
 import type { WrittenObject } from '../../manifest/objects';
 import { podSpec, setSpec } from '../../manifest/workloads';

@@ -1,7 +1,7 @@
 /** The parts of sets and Services that many files of `adopt` read. */
 import { typed } from '../../manifest/api/typed';
-import { Container, ContainerPort, ObjectMeta, PodSpec, ServiceSpec, StringMap } from '../../manifest/api/types';
-import { JsonObject } from '../../manifest/json';
+import type { Container, ContainerPort, ObjectMeta, PodSpec, ServiceSpec, StringMap } from '../../manifest/api/types';
+import type { JsonObject } from '../../manifest/json';
 import { metadataOf } from '../../manifest/metadata';
 import { rawPodTemplate, setSpec } from '../../manifest/workloads';
 

@@ -6,7 +6,7 @@ import { tagOf } from '../../images/reference';
 import { isMissingInLegacy, withdrawalOf } from '../../images/registries';
 import { typed } from '../../manifest/api/typed';
 import type { Path } from '../../manifest/fields';
-import { isObject, Json, type JsonObject } from '../../manifest/json';
+import { isObject, type Json, type JsonObject } from '../../manifest/json';
 import type { WrittenObject } from '../../manifest/objects';
 import { podSpec, rawPodTemplate } from '../../manifest/workloads';
 

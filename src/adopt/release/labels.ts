@@ -1,10 +1,10 @@
 /** The release, chart and image that an object comes from, by its labels. */
 import { serviceSpec } from './fields';
 import { repositoryOf } from '../../images/reference';
-import { Container } from '../../manifest/api/types';
-import { JsonObject } from '../../manifest/json';
+import type { Container } from '../../manifest/api/types';
+import type { JsonObject } from '../../manifest/json';
 import { annotationOf, labelOf } from '../../manifest/metadata';
-import { WrittenObject } from '../../manifest/objects';
+import type { WrittenObject } from '../../manifest/objects';
 import { serviceSelects } from '../../manifest/selector';
 import { podLabels } from '../../manifest/workloads';
 

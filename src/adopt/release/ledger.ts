@@ -4,8 +4,8 @@
  */
 import type { Location } from '../../manifest/diagnostic';
 import type { Path } from '../../manifest/fields';
-import { isObject, Json } from '../../manifest/json';
-import { WrittenObject } from '../../manifest/objects';
+import { isObject, type Json } from '../../manifest/json';
+import type { WrittenObject } from '../../manifest/objects';
 
 export type Fate =
   /** The new objects have it, too. */

@@ -1,6 +1,6 @@
 /** The tool that deploys an object, as the labels and annotations of the object show it. */
 import { chartOf, instanceOf } from './labels';
-import { StringMap } from '../../manifest/api/types';
+import type { StringMap } from '../../manifest/api/types';
 import type { Tool } from '../../manifest/applier';
 import { annotationsOf, labelsOf } from '../../manifest/metadata';
 import type { WrittenObject } from '../../manifest/objects';

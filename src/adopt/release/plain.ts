@@ -4,8 +4,8 @@
  */
 import { serviceSpec } from './fields';
 import { typed } from '../../manifest/api/typed';
-import { ServiceSpec } from '../../manifest/api/types';
-import { isObject, Json, JsonObject, objectOrEmpty } from '../../manifest/json';
+import type { ServiceSpec } from '../../manifest/api/types';
+import { isObject, type Json, type JsonObject, objectOrEmpty } from '../../manifest/json';
 import { metadataOf } from '../../manifest/metadata';
 import { parseQuantity, quantityText } from '../../manifest/quantity';
 

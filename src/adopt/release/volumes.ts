@@ -1,7 +1,7 @@
 /** The claims that hold the data of a set. */
 import type { ChartWorkload } from './chart-workload';
 import { typed } from '../../manifest/api/typed';
-import { PersistentVolumeClaim, PersistentVolumeClaimSpec } from '../../manifest/api/types';
+import type { PersistentVolumeClaim, PersistentVolumeClaimSpec } from '../../manifest/api/types';
 import { metadataOf } from '../../manifest/metadata';
 import { CannotAdopt } from '../engines/adopter';
 

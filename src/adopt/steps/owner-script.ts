@@ -1,6 +1,6 @@
 /** The script that asks the old owner. Each of its checks fails if it does not find the owner or the sets. */
 import { type Handover, OLD_VALUES } from './handover';
-import { scriptFile, ScriptValues } from './script';
+import { scriptFile, type ScriptValues } from './script';
 import { instanceOf, nameLabelOf } from '../release/labels';
 import { LIVE_INPUT } from '../release/leftovers';
 import { type Owner, OWNER_MARKS, ownerTitle } from '../release/owner';

@@ -1,7 +1,7 @@
 /** A container and its volumes as properties of cdk8s-plus. What has no property is left to patches.ts. */
 import { enumMember, nonEmpty, resources, seccompProfile, seconds, size } from './properties';
 import { anyOf } from '../../base/patterns';
-import {
+import type {
   ConfigMapVolumeSource,
   Container,
   ContainerPort,
@@ -17,7 +17,7 @@ import {
 } from '../../manifest/api/types';
 import type { Json } from '../../manifest/json';
 import { allContainers } from '../../manifest/workloads';
-import { call, CHART, type Code, octal, type Props, unlessEmpty, type Value } from '../program/code';
+import { call, CHART, Code, octal, type Props, unlessEmpty, type Value } from '../program/code';
 import { portNumber } from '../program/patches';
 
 /** Gives the constant for an existing Secret or ConfigMap, and declares it at its first use. */

@@ -1,10 +1,10 @@
 /** Enters into the ledger what becomes of each field of the old sets in a StatefulDatabase. */
 import { same } from '../../manifest/compare';
-import { Path } from '../../manifest/fields';
-import { JsonObject } from '../../manifest/json';
+import type { Path } from '../../manifest/fields';
+import type { JsonObject } from '../../manifest/json';
 import { metadataOf } from '../../manifest/metadata';
 import { podLabels } from '../../manifest/workloads';
-import { AsDatabase } from '../engines/adopter';
+import type { AsDatabase } from '../engines/adopter';
 import { ChartWorkload, POD } from '../release/chart-workload';
 import { METADATA_MAPS, setAndPodMetadata } from '../release/fields';
 import { isOwnerKey, OWNER_IS_GONE } from '../release/owner';

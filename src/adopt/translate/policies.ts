@@ -1,8 +1,8 @@
 /** The NetworkPolicies that the new pods need. */
 import { apiObject, type ProgramPart } from './workload';
 import { typed } from '../../manifest/api/typed';
-import { ContainerPort, NetworkPolicyPeer, NetworkPolicyRule, NetworkPolicySpec } from '../../manifest/api/types';
-import { isObject, Json, JsonObject } from '../../manifest/json';
+import type { ContainerPort, NetworkPolicyPeer, NetworkPolicyRule, NetworkPolicySpec } from '../../manifest/api/types';
+import { isObject, type Json, type JsonObject } from '../../manifest/json';
 import { objectName } from '../../manifest/metadata';
 import { selects } from '../../manifest/selector';
 import { podLabels, podSpec, setSpec } from '../../manifest/workloads';

@@ -1,6 +1,6 @@
 /** Fields of the API as properties of cdk8s-plus and of the constructs. Each is undefined where it has no property. */
 import { typed } from '../../manifest/api/typed';
-import {
+import type {
   Container,
   LabelSelector,
   PersistentVolumeClaim,
@@ -16,7 +16,7 @@ import { same } from '../../manifest/compare';
 import type { Json, JsonObject } from '../../manifest/json';
 import { objectName } from '../../manifest/metadata';
 import { parseQuantity } from '../../manifest/quantity';
-import { call, CHART, type Code, name, type Props, type Statement, unlessEmpty } from '../program/code';
+import { call, CHART, Code, name, type Props, type Statement, unlessEmpty } from '../program/code';
 import { without } from '../release/plain';
 
 /** `kplus.FsGroupChangePolicy.ON_ROOT_MISMATCH` for `OnRootMismatch`. */

@@ -3,9 +3,9 @@
  * out values that mean the same as none, such as `runAsNonRoot: false`, so only patches keep the pods running.
  */
 import { defaulted } from '../../admission/admit';
-import { compare, isIdentical, Pair, pairByKey } from '../../manifest/compare';
+import { compare, isIdentical, type Pair, pairByKey } from '../../manifest/compare';
 import type { Path } from '../../manifest/fields';
-import { isObject, Json, JsonObject } from '../../manifest/json';
+import { isObject, type Json, type JsonObject } from '../../manifest/json';
 import { rawPodTemplate, setSpec } from '../../manifest/workloads';
 import { call, type Code } from '../program/code';
 import { pointer } from '../program/patches';

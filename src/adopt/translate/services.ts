@@ -1,13 +1,13 @@
 /** Keeps the Services of a release under their names and addresses, and leads them to the new servers. */
 import { enumMember } from './properties';
 import { extraLabels, type ProgramPart } from './workload';
-import { ServicePort } from '../../manifest/api/types';
+import type { ServicePort } from '../../manifest/api/types';
 import type { JsonObject } from '../../manifest/json';
 import { annotationsOf, labelsOf } from '../../manifest/metadata';
 import type { WrittenObject } from '../../manifest/objects';
 import type { AsDatabase } from '../engines/adopter';
 import { call, type Statement, unlessEmpty } from '../program/code';
-import { Patch, patchStatement, portNumber } from '../program/patches';
+import { type Patch, patchStatement, portNumber } from '../program/patches';
 import type { ChartWorkload } from '../release/chart-workload';
 import { containerPorts, serviceSpec } from '../release/fields';
 import { selectsPodsOf } from '../release/labels';

@@ -13,14 +13,14 @@ import {
   withOwnAntiAffinity,
 } from './properties';
 import { typed } from '../../manifest/api/typed';
-import { Container, PodSpec, StringMap, VolumeDevice, VolumeMount } from '../../manifest/api/types';
+import type { Container, PodSpec, StringMap, VolumeDevice, VolumeMount } from '../../manifest/api/types';
 import { same } from '../../manifest/compare';
 import type { JsonObject } from '../../manifest/json';
 import { annotationsOf, labelsOf, metadataOf, objectName } from '../../manifest/metadata';
 import type { WrittenObject } from '../../manifest/objects';
 import { containersInStartOrder, podLabels, podSpec, setSpec } from '../../manifest/workloads';
 import { isLiteralSecret } from '../../prove/rules/literal-secret';
-import { call, CHART, type Code, create, method, name, type Props, type Statement, unlessEmpty } from '../program/code';
+import { call, CHART, Code, create, method, name, type Props, type Statement, unlessEmpty } from '../program/code';
 import { patchesBetween, patchStatement, portNumber } from '../program/patches';
 import { identifier } from '../program/typescript';
 import { containerPorts, selectorLabels, serviceSpec } from '../release/fields';

@@ -5,8 +5,8 @@ import { generatedSecret, looksGenerated } from './database';
 import { kubectl, patched } from '../../advice/kubectl';
 import { MIGRATED_VARIABLE } from '../../manifest/annotations';
 import { typed } from '../../manifest/api/typed';
-import { PodSpec, SecretKeySelector, SecretVolumeSource } from '../../manifest/api/types';
-import { JsonObject } from '../../manifest/json';
+import type { PodSpec, SecretKeySelector, SecretVolumeSource } from '../../manifest/api/types';
+import type { JsonObject } from '../../manifest/json';
 import { containersInStartOrder, podSpec } from '../../manifest/workloads';
 import type { Evidence } from '../report';
 

@@ -5,7 +5,7 @@ import type { Step } from '../../advice/step';
 import { engineOf } from '../../images';
 import { volumeSpec } from '../../manifest/claims';
 import type { Runbook, Sentence } from '../../manifest/diagnostic';
-import { JsonObject } from '../../manifest/json';
+import type { JsonObject } from '../../manifest/json';
 import { annotationsOf, labelsOf, objectName } from '../../manifest/metadata';
 import { perObject } from '../../manifest/per-object';
 import { containersInStartOrder, podSpec, setSpec } from '../../manifest/workloads';

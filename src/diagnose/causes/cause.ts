@@ -1,8 +1,8 @@
 /** Reasons why a pod is not created, started, ready or removed, read from live objects, and the remedies. */
 import type { Step } from '../../advice/step';
-import { PodSpec } from '../../manifest/api/types';
+import type { PodSpec } from '../../manifest/api/types';
 import type { Sentence } from '../../manifest/diagnostic';
-import { JsonObject } from '../../manifest/json';
+import type { JsonObject } from '../../manifest/json';
 import { PATIENCE } from '../live/clock';
 import type { LiveEvent } from '../live/events';
 import type { LiveObjects } from '../live/objects';

@@ -8,7 +8,7 @@ import { hasReadyTwin, killedByProbe } from './probes';
 import { kubectl } from '../../advice/kubectl';
 import { imageFactsOf } from '../../images/data-folders';
 import { upgradeProblem } from '../../images/upgrades';
-import { Container, NumberOrString, PodSecurityContext, PodSpec, SecurityContext } from '../../manifest/api/types';
+import type { Container, NumberOrString, PodSecurityContext, PodSpec, SecurityContext } from '../../manifest/api/types';
 import { same } from '../../manifest/compare';
 import { quantityOf, quantityText } from '../../manifest/quantity';
 import { podSpec } from '../../manifest/workloads';

@@ -5,7 +5,7 @@ import { firstAnswer } from './cause';
 import { overQuota } from './quota';
 import { violationsOf } from '../../admission/pod-security';
 import { kubectl } from '../../advice/kubectl';
-import { PodSpec } from '../../manifest/api/types';
+import type { PodSpec } from '../../manifest/api/types';
 import { same } from '../../manifest/compare';
 import { labelsOf } from '../../manifest/metadata';
 import { containersInStartOrder } from '../../manifest/workloads';

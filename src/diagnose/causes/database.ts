@@ -4,7 +4,7 @@ import type { Cause, CauseRule, ExistingPod, Explained } from './cause';
 import { isPlacedAlike } from './closed-nodes';
 import { kubectl } from '../../advice/kubectl';
 import { ENGINE_ANNOTATION } from '../../manifest/annotations';
-import { JsonObject } from '../../manifest/json';
+import type { JsonObject } from '../../manifest/json';
 import { annotationsOf, objectName, sortedEntries } from '../../manifest/metadata';
 import { podSpec, setSpec } from '../../manifest/workloads';
 import { controllerIn, createdAt, ownersOf } from '../live/metadata';

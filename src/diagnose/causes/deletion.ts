@@ -6,7 +6,7 @@ import { CLUSTER, kubectl, patched } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
 import { UNREACHABLE } from '../../environment/placement/tolerations';
 import { volumeSpec } from '../../manifest/claims';
-import { JsonObject } from '../../manifest/json';
+import type { JsonObject } from '../../manifest/json';
 import { metadataOf } from '../../manifest/metadata';
 import { podSpec } from '../../manifest/workloads';
 import { isTerminating, uidOf } from '../live/metadata';

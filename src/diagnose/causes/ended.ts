@@ -2,7 +2,7 @@
 import { readOnlyStep, templateChange } from './advice';
 import type { CauseRule } from './cause';
 import { kubectl } from '../../advice/kubectl';
-import { JsonObject } from '../../manifest/json';
+import type { JsonObject } from '../../manifest/json';
 import { containerText, hasEnded, liveContainers, podPhase } from '../live/pod';
 import { podStatus } from '../live/status';
 import type { Evidence } from '../report';

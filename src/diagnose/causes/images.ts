@@ -6,7 +6,7 @@ import { kubectl } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
 import { correctedReference, registryOf } from '../../images/reference';
 import { withdrawalOf } from '../../images/registries';
-import { PodSpec } from '../../manifest/api/types';
+import type { PodSpec } from '../../manifest/api/types';
 import { podSpec } from '../../manifest/workloads';
 import { isApplied } from '../live/objects';
 import type { LiveContainer } from '../live/pod';

@@ -11,7 +11,7 @@ import { images } from './images';
 import { readiness } from './probes';
 import { scheduling } from './scheduling';
 import { volumes } from './volumes';
-import { JsonObject } from '../../manifest/json';
+import type { JsonObject } from '../../manifest/json';
 import { claimNames, podSpec } from '../../manifest/workloads';
 import { eventsAbout } from '../live/events';
 import type { LiveObjects } from '../live/objects';

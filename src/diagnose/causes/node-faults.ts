@@ -3,7 +3,7 @@ import { podDeletion, manualRemedy, templateChange, templatePatch } from './advi
 import type { Cause, ExistingPod, Remedy } from './cause';
 import { CLUSTER, kubectl } from '../../advice/kubectl';
 import { same } from '../../manifest/compare';
-import { JsonObject } from '../../manifest/json';
+import type { JsonObject } from '../../manifest/json';
 import { labelsOf, objectName } from '../../manifest/metadata';
 import { perObject } from '../../manifest/per-object';
 import { podSpec } from '../../manifest/workloads';

@@ -2,9 +2,9 @@
 import { containerPatch, manualUnlock, logStep, manualRemedy, templateChange, thenDelete } from './advice';
 import type { Cause, CauseRule, ExistingPod } from './cause';
 import { isLate, quoted } from './cause';
-import { AnyCondition, Container, PodSpec, Probe } from '../../manifest/api/types';
+import type { AnyCondition, Container, PodSpec, Probe } from '../../manifest/api/types';
 import { same } from '../../manifest/compare';
-import { JsonObject } from '../../manifest/json';
+import type { JsonObject } from '../../manifest/json';
 import { objectName } from '../../manifest/metadata';
 import { perObject } from '../../manifest/per-object';
 import { podSpec, setSpec } from '../../manifest/workloads';
@@ -26,7 +26,7 @@ import { conditionOf } from '../live/status';
 import { durationText, secondsIn } from '../live/time';
 import type { Workload } from '../live/workload';
 import { readyByRevision } from '../live/workload';
-import { Evidence } from '../report';
+import type { Evidence } from '../report';
 
 const PROBES = ['startupProbe', 'livenessProbe', 'readinessProbe'] as const;
 type ProbeName = (typeof PROBES)[number];

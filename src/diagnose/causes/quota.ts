@@ -3,7 +3,7 @@ import { withRetry } from './advice';
 import type { Explained, PodContext } from './cause';
 import { patched } from '../../advice/kubectl';
 import { typed } from '../../manifest/api/typed';
-import { PodSpec } from '../../manifest/api/types';
+import type { PodSpec } from '../../manifest/api/types';
 import type { Quantity } from '../../manifest/quantity';
 import { quantityOf, quantityText } from '../../manifest/quantity';
 import { claimTemplates, setSpec } from '../../manifest/workloads';

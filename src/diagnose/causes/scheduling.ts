@@ -7,8 +7,8 @@ import { candidatesOf, closedNodes, isOpenNow, isPlacedAlike } from './closed-no
 import { tooFewNodes } from './database';
 import { otherUsers } from './volumes';
 import { kubectl, patched } from '../../advice/kubectl';
-import { PodSpec } from '../../manifest/api/types';
-import { JsonObject } from '../../manifest/json';
+import type { PodSpec } from '../../manifest/api/types';
+import type { JsonObject } from '../../manifest/json';
 import { objectName, sortedEntries } from '../../manifest/metadata';
 import { quantityOf, quantityText } from '../../manifest/quantity';
 import { claimNames, containersInStartOrder, podSpec } from '../../manifest/workloads';

@@ -2,8 +2,8 @@
 import { conditionOf } from './status';
 import { secondsIn } from './time';
 import { typed } from '../../manifest/api/typed';
-import { ObjectMeta } from '../../manifest/api/types';
-import { Json, JsonObject } from '../../manifest/json';
+import type { ObjectMeta } from '../../manifest/api/types';
+import type { Json, JsonObject } from '../../manifest/json';
 
 /** An unfinished step counts as stuck after this many seconds. */
 export const PATIENCE = 300;

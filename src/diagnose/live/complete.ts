@@ -5,12 +5,12 @@ import { setStatus } from './status';
 import { templateOf } from './workload';
 import { admit, defaulted } from '../../admission/admit';
 import type { Kubernetes } from '../../environment/kubernetes';
-import { PodSpec, ResourceList } from '../../manifest/api/types';
+import type { PodSpec, ResourceList } from '../../manifest/api/types';
 import { same } from '../../manifest/compare';
 import { groupedBy } from '../../manifest/grouped';
-import { JsonObject, objectOrEmpty } from '../../manifest/json';
+import { type JsonObject, objectOrEmpty } from '../../manifest/json';
 import { labelsOf, metadataOf, withMetadata } from '../../manifest/metadata';
-import { WrittenManifests, WrittenObject } from '../../manifest/objects';
+import type { WrittenManifests, WrittenObject } from '../../manifest/objects';
 import { quantityOf } from '../../manifest/quantity';
 import { allContainers, podSpec, rawPodTemplate, setSpec } from '../../manifest/workloads';
 

@@ -4,8 +4,8 @@ import type { LiveObjects } from './objects';
 import { secondsIn } from './time';
 import { typed } from '../../manifest/api/typed';
 import { groupedBy } from '../../manifest/grouped';
-import { JsonObject } from '../../manifest/json';
-import { WrittenObject } from '../../manifest/objects';
+import type { JsonObject } from '../../manifest/json';
+import type { WrittenObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 
 /** Names an object. */

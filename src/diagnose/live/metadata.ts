@@ -6,7 +6,7 @@ import { conditionOf, podStatus, setStatus } from './status';
 import { secondsIn } from './time';
 import * as f from '../../cluster/fields';
 import { typed } from '../../manifest/api/typed';
-import { JsonObject } from '../../manifest/json';
+import type { JsonObject } from '../../manifest/json';
 import { labelsOf, metadataOf, objectName, sortedEntries } from '../../manifest/metadata';
 import { claimNames, claimTemplates } from '../../manifest/workloads';
 

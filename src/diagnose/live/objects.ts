@@ -2,8 +2,8 @@
 import type { Clock, Present } from './clock';
 import { presentOf } from './clock';
 import { groupedBy } from '../../manifest/grouped';
-import { JsonObject } from '../../manifest/json';
-import { Manifests, WrittenManifests, WrittenObject } from '../../manifest/objects';
+import type { JsonObject } from '../../manifest/json';
+import type { Manifests, WrittenManifests, WrittenObject } from '../../manifest/objects';
 import { isOwn } from '../../manifest/registered';
 
 export interface LiveObjects extends Present {

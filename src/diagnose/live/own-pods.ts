@@ -5,8 +5,8 @@ import { hasEnded, liveContainers, podPhase } from './pod';
 import { secondsIn } from './time';
 import type { Workload } from './workload';
 import { ENGINE_ANNOTATION, SCRIPTS_ANNOTATION } from '../../manifest/annotations';
-import { ContainerStateTerminated } from '../../manifest/api/types';
-import { JsonObject } from '../../manifest/json';
+import type { ContainerStateTerminated } from '../../manifest/api/types';
+import type { JsonObject } from '../../manifest/json';
 import { annotationsOf, labelsOf } from '../../manifest/metadata';
 
 /** The name of the database, if the object is one of its Deployments or Jobs with this role, or a pod of that. */

@@ -3,9 +3,9 @@ import { createdAt, isTerminating, REVISION_LABEL } from './metadata';
 import { conditionOf, podStatus } from './status';
 import { secondsIn } from './time';
 import { requestsOf } from '../../environment/placement/room';
-import { Container, ContainerStateTerminated, PodSpec } from '../../manifest/api/types';
+import type { Container, ContainerStateTerminated, PodSpec } from '../../manifest/api/types';
 import { same } from '../../manifest/compare';
-import { JsonObject } from '../../manifest/json';
+import type { JsonObject } from '../../manifest/json';
 import { labelsOf } from '../../manifest/metadata';
 import { containersInStartOrder, podSpec } from '../../manifest/workloads';
 

@@ -5,9 +5,9 @@ import { ownersOf } from './metadata';
 import { hasEnded, isReady, liveContainers } from './pod';
 import { podStatus } from './status';
 import { groupedBy } from '../../manifest/grouped';
-import { JsonObject } from '../../manifest/json';
+import type { JsonObject } from '../../manifest/json';
 import { metadataOf } from '../../manifest/metadata';
-import { WrittenManifests, WrittenObject } from '../../manifest/objects';
+import type { WrittenManifests, WrittenObject } from '../../manifest/objects';
 import { podSpec } from '../../manifest/workloads';
 
 /** Events that name no pod are about the one pod of the input that is not ready, if there is just one. */

@@ -1,8 +1,8 @@
 /** The status of live objects, by their kind. Each is empty for an object that the input lacks. */
 import { secondsIn } from './time';
 import { typed } from '../../manifest/api/typed';
-import { AnyCondition, AnyStatus, NodeStatus, PodStatus, StatefulSetStatus } from '../../manifest/api/types';
-import { JsonObject } from '../../manifest/json';
+import type { AnyCondition, AnyStatus, NodeStatus, PodStatus, StatefulSetStatus } from '../../manifest/api/types';
+import type { JsonObject } from '../../manifest/json';
 
 type MaybeObject = JsonObject | undefined;
 

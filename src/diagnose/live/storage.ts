@@ -3,9 +3,9 @@ import { conditionOf } from './status';
 import type { ClusterNode } from '../../environment';
 import { matchesTerms } from '../../environment/placement/node-selection';
 import { typed } from '../../manifest/api/typed';
-import { NodeSelectorTerm } from '../../manifest/api/types';
+import type { NodeSelectorTerm } from '../../manifest/api/types';
 import { claimSpec, volumeSpec } from '../../manifest/claims';
-import { isObject, JsonObject } from '../../manifest/json';
+import { isObject, type JsonObject } from '../../manifest/json';
 import { labelsOf, objectName } from '../../manifest/metadata';
 import type { PodContext } from '../causes/cause';
 

@@ -6,13 +6,13 @@ import { controllerIn, ownersOf } from './metadata';
 import type { LiveObjects } from './objects';
 import { isReady, NO_TEMPLATE, revisionOfPod } from './pod';
 import { typed } from '../../manifest/api/typed';
-import { PodSpec } from '../../manifest/api/types';
+import type { PodSpec } from '../../manifest/api/types';
 import { same } from '../../manifest/compare';
 import type { Location } from '../../manifest/diagnostic';
 import { groupedBy } from '../../manifest/grouped';
-import { JsonObject } from '../../manifest/json';
+import type { JsonObject } from '../../manifest/json';
 import { labelsOf } from '../../manifest/metadata';
-import { WrittenObject } from '../../manifest/objects';
+import type { WrittenObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 import { podSpec, podTemplate, rawPodTemplate } from '../../manifest/workloads';
 

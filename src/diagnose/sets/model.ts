@@ -14,7 +14,7 @@ import {
 } from '../../cluster/problem';
 import type { Edit, Problem } from '../../cluster/problem';
 import { put } from '../../cluster/row';
-import { JsonObject } from '../../manifest/json';
+import type { JsonObject } from '../../manifest/json';
 import { rowAfter } from '../../prove/search/walk';
 import type { LivePod, Owner } from '../live/metadata';
 import { isTerminating, ordinalIn, ownersOf, phaseOf, refersTo } from '../live/metadata';

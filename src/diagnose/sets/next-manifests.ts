@@ -5,9 +5,9 @@
 import type { Kubernetes } from '../../environment/kubernetes';
 import { same } from '../../manifest/compare';
 import { groupedBy } from '../../manifest/grouped';
-import { isObject, Json, JsonObject } from '../../manifest/json';
+import { isObject, type Json, type JsonObject } from '../../manifest/json';
 import { metadataOf } from '../../manifest/metadata';
-import { mapLists, WrittenManifests, WrittenObject } from '../../manifest/objects';
+import { mapLists, type WrittenManifests, type WrittenObject } from '../../manifest/objects';
 import { setSpec } from '../../manifest/workloads';
 import { applyManifests } from '../../plan/apply';
 import { type Applied, isSet } from '../../plan/apply/applied';

@@ -13,7 +13,7 @@ import {
   VOLUMES,
 } from '../../cluster/label';
 import { CREATE_CLAIM, CREATE_POD } from '../../cluster/write';
-import { PodSpec } from '../../manifest/api/types';
+import type { PodSpec } from '../../manifest/api/types';
 import { podSpec } from '../../manifest/workloads';
 import { refusedPods } from '../../prove/rules/refused-pods';
 import { causeOf, contextOf } from '../causes';

@@ -6,7 +6,7 @@
 import { kubectl } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
 import { groupedBy } from '../../manifest/grouped';
-import { JsonObject } from '../../manifest/json';
+import type { JsonObject } from '../../manifest/json';
 import { metadataOf, objectName } from '../../manifest/metadata';
 import { claimNames, claimTemplates, podSpec, setSpec } from '../../manifest/workloads';
 import { podDeletion, rebindStep, retainSteps, waitFor } from '../causes/advice';

@@ -8,7 +8,7 @@ import { undoStep } from './undo';
 import { kubectl } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
 import { typed } from '../../manifest/api/typed';
-import { JsonObject } from '../../manifest/json';
+import type { JsonObject } from '../../manifest/json';
 import { objectName } from '../../manifest/metadata';
 import { declaredReplicas, podSpec, setSpec } from '../../manifest/workloads';
 import { causeOf, contextOf } from '../causes';

@@ -1,15 +1,15 @@
 /** Workloads without replicas: who has scaled them down, and how to start them again. */
 import { kubectl } from '../../advice/kubectl';
-import { Step } from '../../advice/step';
+import type { Step } from '../../advice/step';
 import { typed } from '../../manifest/api/typed';
-import { JsonObject } from '../../manifest/json';
+import type { JsonObject } from '../../manifest/json';
 import { annotationsOf, labelsOf, metadataOf, objectName } from '../../manifest/metadata';
 import { claimTemplates, setSpec } from '../../manifest/workloads';
 import { inWords, revertWarnings } from '../causes/advice';
 import { eventsOfNamespace } from '../live/events';
-import { LiveObjects } from '../live/objects';
-import { targetOf, Workload } from '../live/workload';
-import { Evidence, Findings } from '../report';
+import type { LiveObjects } from '../live/objects';
+import { targetOf, type Workload } from '../live/workload';
+import type { Evidence, Findings } from '../report';
 
 interface Scaler {
   readonly who: string;

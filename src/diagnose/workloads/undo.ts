@@ -3,7 +3,7 @@ import { kubectl } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
 import type { UpgradeProblem } from '../../images/upgrades';
 import { upgradeProblem } from '../../images/upgrades';
-import { PodSpec } from '../../manifest/api/types';
+import type { PodSpec } from '../../manifest/api/types';
 import { containersInStartOrder } from '../../manifest/workloads';
 import { inWords } from '../causes/advice';
 import type { Cause } from '../causes/cause';

@@ -1,7 +1,7 @@
 import { admit } from '../../admission/admit';
 import { causesText } from '../../admission/field';
 import { namespaceOption } from '../../advice/kubectl';
-import { PersistentVolumeClaim, StatefulSetSpec } from '../../manifest/api/types';
+import type { PersistentVolumeClaim, StatefulSetSpec } from '../../manifest/api/types';
 import { deepMerge, type JsonObject } from '../../manifest/json';
 import { objectName, sortedEntries } from '../../manifest/metadata';
 import type { Subject } from '../../subject';

@@ -2,7 +2,7 @@ import { flow } from './flow';
 import { POD, found, maxReplicas, podLabels, podOf, staysOnOneNode } from './pods';
 import type { StaticRule } from './rule';
 import { mostPodsApart } from '../../environment/placement/nodes-apart';
-import { PodAffinityTerm, TopologySpreadConstraint } from '../../manifest/api/types';
+import type { PodAffinityTerm, TopologySpreadConstraint } from '../../manifest/api/types';
 import { selects } from '../../manifest/selector';
 import { type Subject, subjectWith } from '../../subject';
 

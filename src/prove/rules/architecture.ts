@@ -3,7 +3,7 @@ import type { StaticRule } from './rule';
 import { nodesWithRoom } from '../../environment/placement';
 import { matchesTerms, nodeTermsOf } from '../../environment/placement/node-selection';
 import { amd64OnlyOf } from '../../images/processors';
-import { PodSpec } from '../../manifest/api/types';
+import type { PodSpec } from '../../manifest/api/types';
 import { sortedEntries } from '../../manifest/metadata';
 import type { Subject } from '../../subject';
 

@@ -2,7 +2,7 @@
 import { type Text, hostsUsed, portsIn } from './connections';
 import { commandLine } from '../../images/container';
 import { typed } from '../../manifest/api/typed';
-import { Container, StringMap } from '../../manifest/api/types';
+import type { Container, StringMap } from '../../manifest/api/types';
 import { sortedEntries } from '../../manifest/metadata';
 import { nearby } from '../../manifest/nearby';
 import type { ManifestObject, Manifests, Service } from '../../manifest/objects';

@@ -3,7 +3,7 @@ import { keysMadeBy, makersOfSecret } from './made-secrets';
 import { POD, containersOf, found, podOf } from './pods';
 import type { Path } from './pods';
 import type { StaticRule } from './rule';
-import { SecretKeySelector, SecretProjection } from '../../manifest/api/types';
+import type { SecretKeySelector, SecretProjection } from '../../manifest/api/types';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import type { Manifests } from '../../manifest/objects';
 import type { Subject } from '../../subject';

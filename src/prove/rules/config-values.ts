@@ -1,11 +1,11 @@
 import { podOf } from './pods';
-import { SecretEnvSource } from '../../manifest/api/types';
+import type { SecretEnvSource } from '../../manifest/api/types';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { type Json, objectOrEmpty } from '../../manifest/json';
 import type { Manifests, WrittenObject } from '../../manifest/objects';
 import { allContainers } from '../../manifest/workloads';
 import type { Subject } from '../../subject';
-import { ConfigKind, configNamed, type ConfigName } from '../../subject/names/configs';
+import { type ConfigKind, configNamed, type ConfigName } from '../../subject/names/configs';
 
 /** The ConfigMaps and Secrets that a pod needs to start. */
 export function configsNamedBy(subject: Subject): ConfigName[] {

@@ -5,7 +5,7 @@ import { namesServer, type Server, serversOf } from './servers';
 import { containerText } from '../../images/container';
 import { type FoundFolder, isIn } from '../../images/data-folders';
 import { holds } from '../../images/fact';
-import { type Manifests } from '../../manifest/objects';
+import type { Manifests } from '../../manifest/objects';
 import type { Pods } from '../../subject/pods';
 import type { DataFate } from '../report';
 

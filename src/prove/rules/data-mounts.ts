@@ -4,7 +4,7 @@ import { dataFoldersOf, type FoundFolder, imageFactsOf, isIn, isSamePath } from 
 import type { DataFolder } from '../../images/engine';
 import type { Settings } from '../../images/settings';
 import { ENGINE_ANNOTATION, SCRIPTS_ANNOTATION } from '../../manifest/annotations';
-import { type Container, ProjectedVolumeSource, SecretVolumeSource } from '../../manifest/api/types';
+import type { Container, ProjectedVolumeSource, SecretVolumeSource } from '../../manifest/api/types';
 import { annotationsOf } from '../../manifest/metadata';
 import { nearby } from '../../manifest/nearby';
 import type { ManifestObject, Manifests, PersistentVolumeClaim } from '../../manifest/objects';

@@ -7,7 +7,7 @@ import { defaultClass } from '../../environment';
 import { provisionerOf } from '../../environment/provisioners';
 import { userOf } from '../../images/data-folders';
 import { typed } from '../../manifest/api/typed';
-import { PersistentVolumeSpec, StorageClass, Volume } from '../../manifest/api/types';
+import type { PersistentVolumeSpec, StorageClass, Volume } from '../../manifest/api/types';
 import { classNameOf, volumeSpec } from '../../manifest/claims';
 import { nearby, ofKind } from '../../manifest/nearby';
 import type { Manifests } from '../../manifest/objects';

@@ -4,7 +4,7 @@ import { found, POD, podOf } from './pods';
 import type { StaticRule } from './rule';
 import { type Server, serversOf } from './servers';
 import { isSamePath } from '../../images/data-folders';
-import { type Manifests } from '../../manifest/objects';
+import type { Manifests } from '../../manifest/objects';
 import type { Pods } from '../../subject/pods';
 
 const id = 'hygiene/folder-mode';

@@ -1,4 +1,4 @@
-import { configIn, ConfigSource, fsGroupOf, mountOf, nonRootUserOf, type Mount } from './data-mounts';
+import { configIn, type ConfigSource, fsGroupOf, mountOf, nonRootUserOf, type Mount } from './data-mounts';
 import { found } from './pods';
 import type { StaticRule } from './rule';
 import { serversOf } from './servers';

@@ -1,7 +1,7 @@
 import { foundInPods, placedContainers, podRule } from './pod-rule';
 import type { Path } from './pods';
 import { typed } from '../../manifest/api/typed';
-import { LimitRangeItem, ResourceList, ResourceRequirements } from '../../manifest/api/types';
+import type { LimitRangeItem, ResourceList, ResourceRequirements } from '../../manifest/api/types';
 import type { Diagnostic, Sentence } from '../../manifest/diagnostic';
 import { nearby, ofKind } from '../../manifest/nearby';
 import type { WrittenObject } from '../../manifest/objects';

@@ -1,6 +1,6 @@
 /** Secrets that are not among the files, because a controller makes them from an object that is. */
 import { typed } from '../../manifest/api/typed';
-import { ExternalSecret, SealedSecret } from '../../manifest/api/types';
+import type { ExternalSecret, SealedSecret } from '../../manifest/api/types';
 import { groupedBy } from '../../manifest/grouped';
 import type { JsonObject } from '../../manifest/json';
 import { annotationsOf, metadataOf } from '../../manifest/metadata';

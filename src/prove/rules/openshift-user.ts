@@ -1,6 +1,6 @@
 import { needsImageUser, writeForAllPods } from './database-advice';
 import { foundInPods, placedContainers, podRule } from './pod-rule';
-import { Path } from './pods';
+import type { Path } from './pods';
 import { inProse } from '../../base/format';
 import { UID_RANGE } from '../../environment';
 import { typed } from '../../manifest/api/typed';

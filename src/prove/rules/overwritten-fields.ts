@@ -1,7 +1,7 @@
 import { POD, found, podLabels, podOf } from './pods';
 import type { StaticRule } from './rule';
 import { CONTROLLER_LABELS } from './stable';
-import { Volume } from '../../manifest/api/types';
+import type { Volume } from '../../manifest/api/types';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import type { Subject } from '../../subject';
 

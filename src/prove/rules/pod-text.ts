@@ -1,6 +1,6 @@
 import { podOf } from './pods';
-import { PodSpec } from '../../manifest/api/types';
-import { type Manifests } from '../../manifest/objects';
+import type { PodSpec } from '../../manifest/api/types';
+import type { Manifests } from '../../manifest/objects';
 import { allContainers } from '../../manifest/workloads';
 import { configNamed } from '../../subject/names/configs';
 import type { Pods } from '../../subject/pods';

@@ -6,7 +6,7 @@ import { admit } from '../../admission/admit';
 import { claimsOfPod, podOf } from '../../admission/derived-objects';
 import { requestsOf } from '../../environment/placement/room';
 import { typed } from '../../manifest/api/typed';
-import { Container, PodSpec } from '../../manifest/api/types';
+import type { Container, PodSpec } from '../../manifest/api/types';
 import { claimSpec, classNameOf } from '../../manifest/claims';
 import { quantityOf } from '../../manifest/quantity';
 import type { Subject } from '../../subject';

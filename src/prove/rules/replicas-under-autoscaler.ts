@@ -1,7 +1,7 @@
 import { found, podOf } from './pods';
 import type { StaticRule } from './rule';
 import { engineOf } from '../../images';
-import { Diagnostic } from '../../manifest/diagnostic';
+import type { Diagnostic } from '../../manifest/diagnostic';
 import { declaredReplicas } from '../../manifest/workloads';
 import { autoscalersOf } from '../../subject/surroundings';
 

@@ -6,9 +6,9 @@ import { BINDS_NEVER } from '../../cluster/placement';
 import { refusalOf } from '../../environment/placement/refused-claim';
 import { storageOf } from '../../environment/placement/storage';
 import { engineOf } from '../../images';
-import { Volume } from '../../manifest/api/types';
+import type { Volume } from '../../manifest/api/types';
 import { claimSpec } from '../../manifest/claims';
-import { type ManifestObject, type Manifests, type PersistentVolumeClaim } from '../../manifest/objects';
+import type { ManifestObject, Manifests, PersistentVolumeClaim } from '../../manifest/objects';
 import type { Subject } from '../../subject';
 
 const id = 'hygiene/shared-claim';

@@ -8,7 +8,7 @@ import { commandLine } from '../../images/container';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { labelsOf } from '../../manifest/metadata';
 import { nearby, ofKind } from '../../manifest/nearby';
-import { type Manifests, type WrittenObject } from '../../manifest/objects';
+import type { Manifests, WrittenObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 import { serviceSelects } from '../../manifest/selector';
 import { HELM_HOOK, installStepOf, isEarlier, WAVE } from '../../manifest/sync-step';

@@ -1,14 +1,14 @@
 import type { ClaimLine, DnsAnswer, PodLine, PodState, Snapshot, TimelineStep, Trouble } from '.';
 import { ACTORS, NOTHING_TO_DO, actionOf, verbsOf } from './actions';
-import { Message, messagesOf } from './at-rest';
+import { type Message, messagesOf } from './at-rest';
 import { commandOf, editOf, isFault } from './commands';
 import { dnsIn } from './dns';
 import { drainLines } from './drain-lines';
 import { eventsOf } from './events';
-import { PodHistory, claimsIn, leftoversIn, nodesIn, podIn } from './objects';
+import { type PodHistory, claimsIn, leftoversIn, nodesIn, podIn } from './objects';
 import { repeatSync } from './repeat-sync';
 import { rolloutLine } from './rollout-status';
-import { Fields, Scene, slotsOf } from './scene';
+import { type Fields, type Scene, slotsOf } from './scene';
 import { troublesOf } from './troubles';
 import * as f from '../../cluster/fields';
 import { FAULT_CRASHED, KUBELET_START, SCHEDULER, USER, actorOf, isSync, objectOf } from '../../cluster/label';

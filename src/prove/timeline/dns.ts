@@ -1,5 +1,5 @@
 import type { DnsAnswer } from '.';
-import { Fields, Scene, slotsOf } from './scene';
+import { type Fields, type Scene, slotsOf } from './scene';
 import { podLabelsOf } from '../../admission/derived-objects';
 import * as f from '../../cluster/fields';
 import type { LabelSelector } from '../../manifest/api/types';

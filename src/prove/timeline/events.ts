@@ -9,7 +9,7 @@ import {
   podNotReadyEvent,
   rescaledEvent,
 } from './node-event-texts';
-import { Fields, Scene, isBroken, slotsOf } from './scene';
+import { type Fields, type Scene, isBroken, slotsOf } from './scene';
 import * as f from '../../cluster/fields';
 import {
   AUTOSCALER,

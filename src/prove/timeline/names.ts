@@ -1,7 +1,7 @@
 import { revisionName } from '../../admission/revision-name';
-import { type ManifestObject, type StatefulSet } from '../../manifest/objects';
+import type { ManifestObject, StatefulSet } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
-import { Subject, podName } from '../../subject';
+import { type Subject, podName } from '../../subject';
 
 /** Names and images for the small integers in a state. */
 export interface Names {

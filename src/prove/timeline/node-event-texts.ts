@@ -1,7 +1,7 @@
 import type { EventLine } from '.';
 import type { Scene } from './scene';
 import { typed } from '../../manifest/api/typed';
-import { LabelSelector } from '../../manifest/api/types';
+import type { LabelSelector } from '../../manifest/api/types';
 import type { JsonObject } from '../../manifest/json';
 import { sortedEntries } from '../../manifest/metadata';
 import type { HorizontalPodAutoscaler, ManifestObject } from '../../manifest/objects';

@@ -1,5 +1,5 @@
 import type { ClaimLine, Leftover, NodeLine, PodState } from '.';
-import { Fields, Scene, isBroken, nodesOf, slotsOf } from './scene';
+import { type Fields, type Scene, isBroken, nodesOf, slotsOf } from './scene';
 import * as f from '../../cluster/fields';
 import { defaultClass } from '../../environment';
 import { classNameOf } from '../../manifest/claims';

@@ -3,7 +3,7 @@ import { isUnbound, pendingIn } from './at-rest';
 import { claimCause } from './claim-causes';
 import { answerTo, undrained } from './drain-lines';
 import { objectionsOf } from './objections';
-import { Fields, Scene, isBroken, slotsOf } from './scene';
+import { type Fields, type Scene, isBroken, slotsOf } from './scene';
 import { kubectl } from '../../advice/kubectl';
 import * as f from '../../cluster/fields';
 import { canBeReady } from '../../cluster/kubelet';

@@ -5,11 +5,11 @@
 import { CONFIGURATION, DATA, isSecure, settingsOf, urlOf } from './settings';
 import { anyOf } from '../../../base/patterns';
 import { compared, parsed } from '../../../images/versions';
-import { Container } from '../../../manifest/api/types';
+import type { Container } from '../../../manifest/api/types';
 import type { JsonObject } from '../../../manifest/json';
 import type { ChartWorkload } from '../../release/chart-workload';
 import { findStorage } from '../../release/volumes';
-import { inlineScript, scriptFile, ScriptValues } from '../../steps/script';
+import { inlineScript, scriptFile, type ScriptValues } from '../../steps/script';
 import type { AsWorkload } from '../adopter';
 import { isYes } from '../shared/bitnami';
 import { positionSteps } from '../shared/positions';

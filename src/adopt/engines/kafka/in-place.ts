@@ -5,7 +5,7 @@
  * Sources: kafka/templates in github.com/bitnami/charts; setup.sh and run.sh in github.com/bitnami/containers.
  */
 import { compared, parsed } from '../../../images/versions';
-import { Container } from '../../../manifest/api/types';
+import type { Container } from '../../../manifest/api/types';
 import type { JsonObject } from '../../../manifest/json';
 import type { ChartWorkload } from '../../release/chart-workload';
 import { findStorage } from '../../release/volumes';

@@ -8,7 +8,7 @@ import { DATA, KEY_FILE, type Options, optionsOf, SETTINGS } from './options';
 import { shellWord } from '../../../advice/kubectl';
 import type { Step } from '../../../advice/step';
 import { compared, parsed } from '../../../images/versions';
-import { Container } from '../../../manifest/api/types';
+import type { Container } from '../../../manifest/api/types';
 import type { JsonObject } from '../../../manifest/json';
 import { ChartWorkload } from '../../release/chart-workload';
 import { findStorage } from '../../release/volumes';

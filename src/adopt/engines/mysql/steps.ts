@@ -4,7 +4,7 @@ import type { Step } from '../../../advice/step';
 import type { ChartWorkload } from '../../release/chart-workload';
 import { execFile, withFailureMessage } from '../../steps/exec';
 import { scriptFile } from '../../steps/script';
-import { type User } from '../shared/same-server';
+import type { User } from '../shared/same-server';
 
 export const SCRIPT = 'mysql.sh';
 

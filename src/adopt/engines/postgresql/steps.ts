@@ -1,11 +1,11 @@
 /** The steps that take the data folder of Bitnami's PostgreSQL to the official image, and back. */
 import { shellWord } from '../../../advice/kubectl';
-import { Step } from '../../../advice/step';
+import type { Step } from '../../../advice/step';
 import { ChartWorkload } from '../../release/chart-workload';
 import { findStorage, requireStorage } from '../../release/volumes';
 import { exec, execFile } from '../../steps/exec';
-import { inlineScript, scriptFile, ScriptValues } from '../../steps/script';
-import { CannotAdopt, EngineSteps } from '../adopter';
+import { inlineScript, scriptFile, type ScriptValues } from '../../steps/script';
+import { CannotAdopt, type EngineSteps } from '../adopter';
 import { ifRunning, fileOwner } from '../shared/bitnami';
 
 /** The old server, as scripts in its container see it. */

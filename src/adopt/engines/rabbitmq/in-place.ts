@@ -5,7 +5,7 @@
  */
 import { anyOf } from '../../../base/patterns';
 import { compared, parsed } from '../../../images/versions';
-import { Container, Probe, VolumeMount } from '../../../manifest/api/types';
+import type { Container, Probe, VolumeMount } from '../../../manifest/api/types';
 import type { JsonObject } from '../../../manifest/json';
 import type { ChartWorkload } from '../../release/chart-workload';
 import { findStorage } from '../../release/volumes';

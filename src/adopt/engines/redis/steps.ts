@@ -1,7 +1,7 @@
 /** The steps that take the data of Bitnami's Redis or Valkey to the official image, and back. */
 import type { ChartWorkload } from '../../release/chart-workload';
 import { inlineScript, scriptFile } from '../../steps/script';
-import { EngineSteps } from '../adopter';
+import type { EngineSteps } from '../adopter';
 import { fileOwner } from '../shared/bitnami';
 
 /** The old servers, as scripts in their containers see them. */

@@ -1,5 +1,5 @@
 import { CORE_SCHEMA, load } from 'js-yaml';
-import { isObject, Json, JsonObject } from '../../../manifest/json';
+import { isObject, type Json, type JsonObject } from '../../../manifest/json';
 
 /**
  * The settings of a YAML file under names with dots, such as `storage.dbPath`. Undefined unless it is a mapping without

@@ -1,10 +1,10 @@
 /** Parts of an `AsWorkload` that do not depend on the engine. */
 import { userOf } from './same-server';
-import { Container, EnvVar, SecurityContext, StringMap, Volume } from '../../../manifest/api/types';
+import type { Container, EnvVar, SecurityContext, StringMap, Volume } from '../../../manifest/api/types';
 import { same } from '../../../manifest/compare';
 import type { JsonObject } from '../../../manifest/json';
 import { metadataOf } from '../../../manifest/metadata';
-import { POD, type SecretKey, type ChartWorkload } from '../../release/chart-workload';
+import { POD, type SecretKey, ChartWorkload } from '../../release/chart-workload';
 import { CONTAINER_LISTS } from '../../release/fields';
 import { bitnamiName } from '../../release/labels';
 import { OWNER_IS_GONE, withoutOwner } from '../../release/owner';

@@ -6,7 +6,7 @@
  */
 import type { Step } from '../../../advice/step';
 import { compared, parsed } from '../../../images/versions';
-import { Container } from '../../../manifest/api/types';
+import type { Container } from '../../../manifest/api/types';
 import type { ChartWorkload } from '../../release/chart-workload';
 import { findStorage } from '../../release/volumes';
 import { execFile } from '../../steps/exec';
