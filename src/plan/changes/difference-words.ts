@@ -102,7 +102,7 @@ function withoutVersionLabels(differences: readonly Difference[]): Difference[] 
 export function changesInWords(differences: readonly Difference[]): string[] {
   const found = withoutVersionLabels(differences).flatMap((difference) => {
     const path = difference.path.join('.');
-    const rank = SERVER_FIELDS.test(path) ? -1 : WORDS.findIndex((difference) => difference.path.test(path));
+    const rank = SERVER_FIELDS.test(path) ? -1 : WORDS.findIndex((row) => row.path.test(path));
     // That annotation only follows the pod template.
     if (rank < 0 || difference.path.at(-1) === START_ANNOTATION) return [];
     return [{ place: rank, words: WORDS[rank].words(WORDS[rank].path.exec(path)!.slice(1), difference) }];
