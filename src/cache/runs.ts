@@ -35,7 +35,6 @@ export const CODE = [
   'input',
   'kubernetes',
   'manifest',
-  'operators',
   'plan',
   'prove',
   'report',

@@ -357,6 +357,7 @@ test.each<[string, string, Parameters<typeof changed>[1], RegExp]>([
     variable('POSTGRES_REPLICATION_MODE', 'slave'),
     /no primary in the input/,
   ],
+  ['only replicas of Redis', 'redis-default', variable('REDIS_REPLICATION_MODE', 'replica'), /no primary in the input/],
   ['LDAP', 'postgresql-default', variable('POSTGRESQL_ENABLE_LDAP', 'yes'), /log in through LDAP/],
   [
     'logins with certificates',

@@ -27,7 +27,7 @@ function takeOver(product: 'redis' | 'valkey', servers: readonly ChartWorkload[]
     (server) => !/^(?:slave|replica)$/.test(server.take(`${prefix}_REPLICATION_MODE`) ?? ''),
   );
   const [primary] = primaries;
-  const [watcher] = primary?.markContainers(/^sentinel$/, 'replaced', 'the construct has its own');
+  const [watcher] = primary?.markContainers(/^sentinel$/, 'replaced', 'the construct has its own') ?? [];
   if (
     primaries.length !== 1 ||
     (primary.replicas > 1 && watcher === undefined) ||
