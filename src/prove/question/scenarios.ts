@@ -456,7 +456,8 @@ export const SCENARIOS: readonly Scenario[] = [
         ? undefined
         : {
             title:
-              'a replica is created, rolled, removed and added again by a controller whose caches lag behind, also those of claims and revisions',
+              'a replica is created, rolled, removed and added again by a controller whose caches lag behind,' +
+              ' also those of claims and revisions',
             tests: ['identity/at-most-one', 'storage/sticky', 'storage/kept'],
             change: () => ({
               ...templates(2, 0, edit(EDIT_TEMPLATE, 1), edit(EDIT_REPLICAS, 0), edit(EDIT_REPLICAS, 1)),

@@ -45,7 +45,9 @@ export const UNREAD_FIELDS: readonly UnreadFields[] = [
     canonical: { names: NAMES_PUBLISHED },
   },
   {
-    why: 'only readiness (kubelet.ts:canBeReady) and availability/quorum (guarantees/availability.ts) count a majority of the peers',
+    why:
+      'only readiness (kubelet.ts:canBeReady) and availability/quorum (guarantees/availability.ts) count a' +
+      ' majority of the peers',
     in: ({ readiness }, guarantees) => readiness !== READY_MAJORITY && !guarantees.includes('availability/quorum'),
     canonical: { peers: 0, voters: 0 },
   },
@@ -55,17 +57,23 @@ export const UNREAD_FIELDS: readonly UnreadFields[] = [
     canonical: { budget: NO_BUDGET, budgetAmount: 0, evictsUnhealthy: false },
   },
   {
-    why: 'without a budget, or with several, the answer to an eviction has nothing to do with numbers (disruption.ts:mayEvict)',
+    why:
+      'without a budget, or with several,' +
+      ' the answer to an eviction has nothing to do with numbers (disruption.ts:mayEvict)',
     in: ({ budget }) => budget === NO_BUDGET || budget === SEVERAL_BUDGETS,
     canonical: { budgetAmount: 0, evictsUnhealthy: false },
   },
   {
-    why: 'a controller whose caches are fresh has seen its own writes (statefulset.ts:isBehindOwnWrites reads bits that are only there with stale caches)',
+    why:
+      'a controller whose caches are fresh has seen its own writes (statefulset.ts:isBehindOwnWrites reads bits' +
+      ' that are only there with stale caches)',
     in: ({ staleCaches }) => !staleCaches,
     canonical: { waitsForOwnWrites: false },
   },
   {
-    why: 'only a Parallel set with a budget of unavailable pods replaces some of them first (statefulset.ts:rollingUpdateWithinBudget)',
+    why:
+      'only a Parallel set with a budget of unavailable pods replaces some of them first' +
+      ' (statefulset.ts:rollingUpdateWithinBudget)',
     in: ({ parallel, maxUnavailable }) => !parallel || maxUnavailable === 0,
     canonical: { replacesUnavailableFirst: false },
   },
@@ -75,7 +83,9 @@ export const UNREAD_FIELDS: readonly UnreadFields[] = [
     canonical: { completesEveryUpdate: false },
   },
   {
-    why: 'the garbage collector revises a decision only for a claim, and only with a stale cache (collector.ts:collectClaim)',
+    why:
+      'the garbage collector revises a decision only for a claim,' +
+      ' and only with a stale cache (collector.ts:collectClaim)',
     in: ({ staleCaches, claims }) => !staleCaches || claims === 0,
     canonical: { collectorChecksVersion: true },
   },
@@ -85,7 +95,9 @@ export const UNREAD_FIELDS: readonly UnreadFields[] = [
     canonical: { placement: ANYWHERE },
   },
   {
-    why: 'the controller and the kubelet do not act (step.ts:placingSteps), so neither the order of pods nor how they are deleted matters',
+    why:
+      'the controller and the kubelet do not act (step.ts:placingSteps),' +
+      ' so neither the order of pods nor how they are deleted matters',
     in: ({ onlyPlacing }) => onlyPlacing,
     canonical: { parallel: false, noGracePeriod: false },
   },

@@ -39,12 +39,16 @@ function lostToDrain(subject: Subject): Explanation {
     // A wrong budget is an error. A missing one may be intended.
     severity: asks ? 'question' : missing ? 'warning' : 'error',
     message: asks
-      ? `no PodDisruptionBudget for ${subject.name} is among the files given: without one, draining nodes takes its majority away`
+      ? `no PodDisruptionBudget for ${subject.name} is among the files given: without one,` +
+        ' draining nodes takes its majority away'
       : `draining nodes takes the majority of ${subject.name} away`,
     reason: missing
-      ? 'no PodDisruptionBudget selects its pods, so a drain does not wait until the pods of the previous node are ready again'
+      ? 'no PodDisruptionBudget selects its pods,' +
+        ' so a drain does not wait until the pods of the previous node are ready again'
       : 'its PodDisruptionBudget allows more disruptions than a majority can spare',
-    advice: `write a PodDisruptionBudget with maxUnavailable: ${Math.max(1, Math.ceil(members / 2) - 1)} and the selector of the set`,
+    advice:
+      'write a PodDisruptionBudget with maxUnavailable:' +
+      ` ${Math.max(1, Math.ceil(members / 2) - 1)} and the selector of the set`,
     path: ['metadata', 'name'],
     ...placeOf(subject),
     ending: 'fewer pods are ready than a majority needs',
@@ -57,12 +61,16 @@ function lostToDrain(subject: Subject): Explanation {
  */
 export const replacedAtOnce = (subject: Subject): Explanation => ({
   severity: 'limit',
-  message: `an update of ${subject.name} replaces all pods at once that have not been ready for minReadySeconds yet, although they serve`,
+  message:
+    `an update of ${subject.name} replaces all pods at once that have not been ready for minReadySeconds yet,` +
+    ' although they serve',
   reason:
-    'from Kubernetes 1.37 on, a Parallel set replaces outdated pods that are unavailable first, whatever maxUnavailable says, and a ready pod counts as unavailable ' +
+    'from Kubernetes 1.37 on, a Parallel set replaces outdated pods that are unavailable first,' +
+    ' whatever maxUnavailable says, and a ready pod counts as unavailable ' +
     'until minReadySeconds have passed: after the set was created, restarted or repaired, that is every pod',
   advice:
-    'leave minReadySeconds out, and let the readiness probe wait instead: a higher successThreshold; or write podManagementPolicy: OrderedReady',
+    'leave minReadySeconds out, and let the readiness probe wait instead: a higher successThreshold;' +
+    ' or write podManagementPolicy: OrderedReady',
   path: ['spec', 'minReadySeconds'],
   ending: 'pods that were ready are deleted together',
 });
@@ -78,7 +86,8 @@ const lostToController = (subject: Subject): Explanation => ({
   severity: 'limit',
   message: `the controller replaces a pod of ${subject.name} while another is not ready, and the majority is gone`,
   reason: subject.parallel
-    ? 'under podManagementPolicy: Parallel an update looks only at the pods above the one that it replaces, and no PodDisruptionBudget holds it back (kubernetes#96218)'
+    ? 'under podManagementPolicy: Parallel an update looks only at the pods above the one that it replaces,' +
+      ' and no PodDisruptionBudget holds it back (kubernetes#96218)'
     : 'no PodDisruptionBudget holds the StatefulSet controller back (kubernetes#123911)',
   advice: 'roll by hand: updateStrategy OnDelete, or a partition that you lower one by one when all members are ready',
   runbook: {
@@ -200,7 +209,9 @@ const neverReadyAgain = (subject: Subject, slot: number): Explanation => ({
   severity: 'error',
   message: `a drain of ${subject.name} can wait for ever: ${podName(subject, slot)} does not become ready again`,
   reason: 'the PodDisruptionBudget lets no other pod go until it is',
-  advice: `let ${podName(subject, slot)} become ready without the others: \`prove --guarantee boot/restarts\` says what it waits for`,
+  advice:
+    `let ${podName(subject, slot)} become ready without the others:` +
+    ` \`prove --guarantee boot/restarts\` says what it waits for`,
   path: ['spec', 'template', 'spec'],
   ending: 'the drain waits for ever',
 });

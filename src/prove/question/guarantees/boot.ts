@@ -28,9 +28,12 @@ export function bootDeadlock(subject: Subject, scenario: Scenario): Explanation 
   if (subject.readiness.model === READY_MAJORITY && !subject.parallel) {
     return {
       severity: 'error',
-      message: `${subject.name} never becomes ready ${whenScenario(scenario)}: ${first} waits for a majority, and ${second} is not created before ${first} is ready`,
+      message:
+        `${subject.name} never becomes ready ${whenScenario(scenario)}: ${first} waits for a majority,` +
+        ` and ${second} is not created before ${first} is ready`,
       reason:
-        'under OrderedReady the controller creates a pod only when all before it are ready, and this engine is ready only when a majority of its pods run',
+        'under OrderedReady the controller creates a pod only when all before it are ready,' +
+        ' and this engine is ready only when a majority of its pods run',
       advice: writeParallel(subject),
       path: POLICY,
       ending: `${first} waits for a majority, and the controller waits for ${first}`,
@@ -63,20 +66,28 @@ const writeParallel = (subject: Subject): string =>
   `write podManagementPolicy: Parallel${andFound(subject)} ${ON_LIVE_SET}`;
 
 const applyParallel = (subject: Subject): string =>
-  `${kubectl(subject, `delete statefulset ${subject.name} --cascade=orphan`)}, then apply it with podManagementPolicy: Parallel${andFound(subject)}`;
+  `${kubectl(subject, `delete statefulset ${subject.name} --cascade=orphan`)},` +
+  ` then apply it with podManagementPolicy: Parallel${andFound(subject)}`;
 
 /** A member waits for its peers of the last run, which are not created before it is ready. */
 function waitsForPeers(subject: Subject, scenario: Scenario): Explanation {
   const first = podName(subject, 0);
   return {
     severity: subject.parallel ? 'limit' : 'error',
-    message: `${subject.name} never becomes ready ${whenScenario(scenario)}: ${first} waits for the peers of its last run${subject.parallel ? '' : `, and none is created before ${first} is ready`}`,
-    reason: `a member that was not the last to stop waits for those that ran when it did${subject.parallel ? '' : ', and under OrderedReady the controller creates them only after it'}`,
+    message:
+      `${subject.name} never becomes ready ${whenScenario(scenario)}:` +
+      ` ${first} waits for the peers of its last run` +
+      `${subject.parallel ? '' : `, and none is created before ${first} is ready`}`,
+    reason:
+      'a member that was not the last to stop waits for those that ran when it did' +
+      `${subject.parallel ? '' : ', and under OrderedReady the controller creates them only after it'}`,
     advice: subject.parallel
       ? 'let the peers come back first, or have the member start without them as its manual says'
       : writeParallel(subject),
     path: POLICY,
-    ending: `${first} waits for its peers of the last run${subject.parallel ? '' : `, and the controller waits for ${first}`}`,
+    ending:
+      `${first} waits for its peers of the last run` +
+      `${subject.parallel ? '' : `, and the controller waits for ${first}`}`,
     ...(subject.parallel ? {} : { remedy: applyParallel(subject) }),
   };
 }

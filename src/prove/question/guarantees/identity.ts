@@ -43,7 +43,9 @@ function processLeft(subject: Subject, scenario: Scenario): Explanation | undefi
     everySet: true,
     message: `force after the loss of a node can leave two processes of ${podName(subject, 0)} running`,
     reason:
-      'a node that does not answer may still run its containers; deleting its pods by force, deleting the node or tainting it out-of-service declares that it does not, and Kubernetes relies on that',
+      'a node that does not answer may still run its containers; deleting its pods by force,' +
+      ' deleting the node or tainting it out-of-service declares that it does not,' +
+      ' and Kubernetes relies on that',
     advice: 'switch the machine off before any of these steps',
     path: ['spec', 'template', 'spec'],
     ending: 'the new process starts while the old one may still run on the lost node',

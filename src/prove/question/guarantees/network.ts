@@ -59,11 +59,14 @@ const unpublished = ({ name, problem, manifest: { object } }: Subject): Explanat
   reason:
     problem.names === NAMES_NEVER
       ? 'serviceName leads to no headless Service that selects these pods, so they have no names of their own'
-      : `the Service ${object.spec.serviceName} gives out the addresses of ready pods only, and none can become ready without its peers`,
+      : `the Service ${object.spec.serviceName} gives out the addresses of ready pods only,` +
+        ' and none can become ready without its peers',
   advice:
     problem.names === NAMES_NEVER
-      ? 'write a headless Service (clusterIP: None) of that name, with the selector of the set and publishNotReadyAddresses: true'
-      : `write publishNotReadyAddresses: true in the Service ${object.spec.serviceName}; clients get a second Service that gives out ready pods only`,
+      ? 'write a headless Service (clusterIP: None) of that name,' +
+        ' with the selector of the set and publishNotReadyAddresses: true'
+      : `write publishNotReadyAddresses: true in the Service ${object.spec.serviceName};` +
+        ' clients get a second Service that gives out ready pods only',
   path: ['spec', 'serviceName'],
   ending: ENDING,
 });

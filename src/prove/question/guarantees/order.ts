@@ -156,7 +156,8 @@ function onlyOneAtATime({
 export const ORDER_UPDATE: Guarantee = {
   id: 'order/update',
   title:
-    'outdated pods are replaced from the highest ordinal down to the partition, each only when all above it are updated and available',
+    'outdated pods are replaced from the highest ordinal down to the partition,' +
+    ' each only when all above it are updated and available',
   monitor: orderUpdate,
   notPromised: onlyOneAtATime,
   everyReplicaCount: 'two ordinals',
@@ -174,7 +175,9 @@ export const ORDER_UPDATE: Guarantee = {
 const rolledTooEarly = (subject: Subject): Explanation => ({
   severity: 'limit',
   message: `a rolling update of ${subject.name} does not wait for minReadySeconds`,
-  reason: `up to Kubernetes 1.33 the controller replaces the next pod of a Parallel set as soon as the one above is ready (kubernetes#123918); this is ${subject.kubernetes.version}`,
+  reason:
+    'up to Kubernetes 1.33 the controller replaces the next pod of a Parallel set as soon as the one above is' +
+    ` ready (kubernetes#123918); this is ${subject.kubernetes.version}`,
   advice:
     'upgrade to Kubernetes 1.34, or let the readiness probe wait: initialDelaySeconds, or a higher successThreshold',
   path: ['spec', 'minReadySeconds'],
@@ -190,7 +193,8 @@ function staleCacheViolation({ problem: { waitsForOwnWrites } }: Subject, scenar
     everySet: true,
     message: 'a controller with stale caches can create, replace or delete a pod out of order',
     reason:
-      'the controller keeps the order among the pods in its cache, which is outdated for a moment after a restart or behind a slow API server',
+      'the controller keeps the order among the pods in its cache,' +
+      ' which is outdated for a moment after a restart or behind a slow API server',
     advice: `do not rely on the order alone to keep two members from writing at once: use a lock or an epoch${
       waitsForOwnWrites
         ? ''

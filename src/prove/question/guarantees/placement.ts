@@ -71,7 +71,8 @@ function lostWithNode({ name }: Subject, scenario: string, { why, filter }: Obst
   const isVolume = filter === 'volume';
   const effect = isVolume ? 'a pod whose volume no other node reaches stays Pending' : 'a pod finds no other node';
   const action = isVolume
-    ? 'add a node that reaches the volume; if it was on the disk of the node, delete claim and pod, and restore the data from a backup'
+    ? 'add a node that reaches the volume; if it was on the disk of the node, delete claim and pod,' +
+      ' and restore the data from a backup'
     : 'add a node';
   return {
     severity: 'limit',
@@ -112,7 +113,9 @@ function madeTooEarly(subject: Subject): Partial<Explanation> {
   return class_ === undefined
     ? {}
     : {
-        reason: `StorageClass ${class_.name} has volumeBindingMode: Immediate, so its volume is made before the pod has a node, perhaps in a zone that the pod may not use`,
+        reason:
+          `StorageClass ${class_.name} has volumeBindingMode: Immediate,` +
+          ' so its volume is made before the pod has a node, perhaps in a zone that the pod may not use',
         advice: waitForConsumerAdvice(class_.name),
         path: CLAIMS,
       };

@@ -37,7 +37,9 @@ function notConverged(
       severity: 'limit',
       avoidable: true,
       message: `scaling up again just after scaling down leaves ${subject.name} one pod short, without an event`,
-      reason: `the claim ${claim} still names the pod that is gone as its owner, so the controller waits for it to be collected; it does not watch claims, so nothing wakes it`,
+      reason:
+        `the claim ${claim} still names the pod that is gone as its owner,` +
+        ' so the controller waits for it to be collected; it does not watch claims, so nothing wakes it',
       advice: RETAIN,
       path: ['spec', 'persistentVolumeClaimRetentionPolicy', 'whenScaled'],
       ending: asleep
@@ -64,9 +66,12 @@ function notConverged(
 const neverCollected = (subject: Subject): Explanation => ({
   severity: 'limit',
   everySet: true,
-  message: `pods of ${subject.name} on a node that stops answering stay Terminating, and are not replaced, until the node returns or is given up`,
+  message:
+    `pods of ${subject.name} on a node that stops answering stay Terminating, and are not replaced,` +
+    ' until the node returns or is given up',
   reason:
-    'Kubernetes cannot know whether they still run, and never runs two pods of one identity by itself (kubernetes#54368)',
+    'Kubernetes cannot know whether they still run,' +
+    ' and never runs two pods of one identity by itself (kubernetes#54368)',
   advice:
     'when the machine is off for certain, set the taint node.kubernetes.io/out-of-service, or delete the Node object',
   path: ['spec', 'template', 'spec'],
@@ -85,7 +90,8 @@ const claimTakenAway = (subject: Subject, slot: number): Explanation => ({
   everySet: true,
   message: `a pod of ${subject.name} whose claim was deleted by hand can stay Pending`,
   reason:
-    'the scheduler waits for the claim, and the controller, which would make it again, does not watch claims and is not woken',
+    'the scheduler waits for the claim, and the controller, which would make it again,' +
+    ' does not watch claims and is not woken',
   advice: 'delete the pod once more after the claim is gone',
   path: ['spec', 'volumeClaimTemplates'],
   ending: 'the pod waits for a claim that is not created again',
@@ -106,7 +112,8 @@ const scaleDownBlocked = (subject: Subject): Explanation => ({
   everySet: true,
   message: `two unhealthy pods above the wanted number block the scale-down of ${subject.name}`,
   reason:
-    'under OrderedReady the highest pod is deleted only if it is healthy or the lowest unhealthy one, and here it is neither',
+    'under OrderedReady the highest pod is deleted only if it is healthy or the lowest unhealthy one,' +
+    ' and here it is neither',
   advice: 'delete the highest pod by hand',
   path: POLICY,
   ending: 'the controller waits for a failed pod that is never replaced',
@@ -128,9 +135,12 @@ const scaleDownBlocked = (subject: Subject): Explanation => ({
 const createAndDeleteForEver = (subject: Subject): Explanation => ({
   severity: 'limit',
   avoidable: true,
-  message: `the controller can create and delete a pod of ${subject.name} for ever: its updateStrategy has no rollingUpdate block`,
+  message:
+    `the controller can create and delete a pod of ${subject.name} for ever:` +
+    ' its updateStrategy has no rollingUpdate block',
   reason:
-    'without the block a missing pod is made at the old revision as long as status.currentReplicas counts it; under Parallel the same sync deletes it as outdated, ' +
+    'without the block a missing pod is made at the old revision as long as status.currentReplicas counts it;' +
+    ' under Parallel the same sync deletes it as outdated, ' +
     'counts -1 current replicas, and the API server refuses that status, so the count never changes',
   advice: 'write updateStrategy: {type: RollingUpdate, rollingUpdate: {partition: 0}}',
   path: ['spec', 'updateStrategy'],
@@ -152,13 +162,18 @@ function notRecovered(subject: Subject, scenario: Scenario, ending: Ending): Exp
   return {
     severity: 'limit',
     ...(subject.parallel ? {} : { everySet: true }),
-    message: `an image that cannot start leaves ${subject.parallel ? `pods of ${subject.name}` : lastPod(subject)} broken, also after the fix is applied`,
+    message:
+      `an image that cannot start leaves ${subject.parallel ? `pods of ${subject.name}` : lastPod(subject)}` +
+      ' broken, also after the fix is applied',
     reason: subject.parallel
-      ? 'the pods with the fix need the broken ones for a quorum, and the controller waits for them before it replaces the broken ones'
-      : 'under OrderedReady the controller waits for the broken pod to become ready before it looks at any update (kubernetes#67250)',
+      ? 'the pods with the fix need the broken ones for a quorum,' +
+        ' and the controller waits for them before it replaces the broken ones'
+      : 'under OrderedReady the controller waits for the broken pod to become ready before it looks at any update' +
+        ' (kubernetes#67250)',
     advice: subject.parallel
       ? 'delete the broken pods by hand after applying the fix'
-      : 'delete the broken pod by hand after applying the fix; under podManagementPolicy: Parallel the set heals by itself',
+      : 'delete the broken pod by hand after applying the fix; under podManagementPolicy:' +
+        ' Parallel the set heals by itself',
     path: POLICY,
     ending: `${subject.parallel ? 'the broken pods stay' : `${lastPod(subject)} stays`} at the broken revision`,
     remedy: kubectl(subject, `delete pod ${subject.parallel ? podName(subject, 0) : lastPod(subject)}`),
@@ -178,8 +193,11 @@ const budgetUsedUp = (subject: Subject): Explanation => ({
   severity: 'limit',
   message: `an image that cannot start leaves pods of ${subject.name} broken, also after the fix is applied`,
   reason:
-    'with the feature gate MaxUnavailableStatefulSet nothing is replaced while as many pods as maxUnavailable are unavailable, and the broken ones are (kubernetes#137409)',
-  advice: `delete the broken pods by hand after applying the fix; without the gate, a Parallel set of Kubernetes ${subject.kubernetes.version} heals by itself`,
+    'with the feature gate MaxUnavailableStatefulSet nothing is replaced while as many pods as maxUnavailable' +
+    ' are unavailable, and the broken ones are (kubernetes#137409)',
+  advice:
+    'delete the broken pods by hand after applying the fix; without the gate,' +
+    ` a Parallel set of Kubernetes ${subject.kubernetes.version} heals by itself`,
   path: ['spec', 'updateStrategy'],
   ending: 'the broken pods use up maxUnavailable, and stay',
   remedy: kubectl(subject, `delete pod ${lastPod(subject)}`),

@@ -114,14 +114,16 @@ export const KEPT: Guarantee = {
 
 /** The advice if whenScaled: Delete can delete data that are still needed. */
 export const RETAIN =
-  'write whenScaled: Retain, and delete the claims of removed replicas by hand; until then, scale up again only when pod and claim are gone';
+  'write whenScaled: Retain, and delete the claims of removed replicas by hand; until then,' +
+  ' scale up again only when pod and claim are gone';
 
 const claimLostToRescale = (subject: Subject): Explanation => ({
   severity: 'limit',
   avoidable: true,
   message: `scaling down and soon up again deletes the data of ${lastPod(subject)}`,
   reason:
-    'the controller makes the removed pod the owner of its claim, so the garbage collector deletes the claim, even if the replica is needed again',
+    'the controller makes the removed pod the owner of its claim, so the garbage collector deletes the claim,' +
+    ' even if the replica is needed again',
   advice: RETAIN,
   path: WHEN_SCALED,
   ending: `the claim of ${lastPod(subject)} is deleted with its data, although ${lastPod(subject)} is needed again`,
@@ -132,7 +134,9 @@ function claimLostOtherwise(subject: Subject, scenario: Scenario): Explanation |
   if (scenario.name === 'autoscale') {
     return {
       severity: 'error',
-      message: `the autoscaler of ${subject.name} deletes data: whenScaled is Delete, and it takes replicas away whenever load is low`,
+      message:
+        `the autoscaler of ${subject.name} deletes data: whenScaled is Delete,` +
+        ' and it takes replicas away whenever load is low',
       reason: 'an autoscaler does not know which members hold which data',
       advice: 'write whenScaled: Retain',
       path: WHEN_SCALED,
@@ -143,9 +147,13 @@ function claimLostOtherwise(subject: Subject, scenario: Scenario): Explanation |
     return {
       severity: 'limit',
       avoidable: true,
-      message: `a controller whose caches lag behind can delete the data of a replica of ${subject.name} that is wanted again`,
+      message:
+        `a controller whose caches lag behind can delete the data of a replica of ${subject.name}` +
+        ' that is wanted again',
       reason:
-        'with whenScaled: Delete it gives the claim of a removed replica to the pod before it deletes the pod; after a restart or behind a slow API server, it does so without having seen that the replica was added again',
+        'with whenScaled: Delete it gives the claim of a removed replica to the pod before it deletes the pod;' +
+        ' after a restart or behind a slow API server,' +
+        ' it does so without having seen that the replica was added again',
       advice: RETAIN,
       path: WHEN_SCALED,
       ending: 'the claim is deleted with its data, although the replica is needed again',
@@ -155,9 +163,12 @@ function claimLostOtherwise(subject: Subject, scenario: Scenario): Explanation |
   return {
     severity: 'limit',
     avoidable: true,
-    message: `changing whenScaled to Retain does not keep the claim of a pod of ${subject.name} that is already being removed`,
+    message:
+      `changing whenScaled to Retain does not keep the claim of a pod of ${subject.name} that is` +
+      ' already being removed',
     reason:
-      'the controller made the pod the owner of the claim while the policy was Delete, and does not undo that once the pod is gone',
+      'the controller made the pod the owner of the claim while the policy was Delete,' +
+      ' and does not undo that once the pod is gone',
     advice: RETAIN,
     path: WHEN_SCALED,
     ending: 'a claim is deleted with its data, while the policy says Retain',
@@ -193,9 +204,11 @@ export const SINGLE_WRITER: Guarantee = {
       : ({ severity: 'error' } as const)),
     message: `the volume of ${podName(subject, 0)} can be mounted on two nodes at once`,
     reason:
-      'a volume is taken from a node that does not answer after six minutes, or at once with the taint out-of-service; what still runs there has it mounted',
+      'a volume is taken from a node that does not answer after six minutes,' +
+      ' or at once with the taint out-of-service; what still runs there has it mounted',
     advice:
-      'switch the machine off before its pod is replaced, or use storage that fences the old node off; ReadWriteOncePod does not help, the old pod object is gone',
+      'switch the machine off before its pod is replaced, or use storage that fences the old node off;' +
+      ' ReadWriteOncePod does not help, the old pod object is gone',
     path: CLAIMS,
     ending: 'the volume is mounted on the new node while the old process may still write to it',
   }),
@@ -225,7 +238,9 @@ function whyUnbound(subject: Subject, obstacle: Obstacle | undefined): Pick<Expl
   if (template < 0) {
     return {
       reason: whyPending(obstacle),
-      advice: `add volumes of the size, the access mode and on the nodes that the claims need; or, ${ifRunning('pending', 'name a storage class that makes such volumes, in storageClassName')}`,
+      advice:
+        'add volumes of the size, the access mode and on the nodes that the claims need; or,' +
+        ` ${ifRunning('pending', 'name a storage class that makes such volumes, in storageClassName')}`,
       path: [...CLAIMS, 0, 'spec'],
     };
   }
@@ -245,9 +260,11 @@ export const RELEASED: Guarantee = {
     severity: 'limit',
     message: `a claim of ${subject.name} can be left behind when the set is deleted, although whenDeleted is Delete`,
     reason:
-      'the claim gets its owner only in a sync after the one that made its pod; deleting the set in between leaves a claim without an owner (kubernetes#142130)',
+      'the claim gets its owner only in a sync after the one that made its pod;' +
+      ' deleting the set in between leaves a claim without an owner (kubernetes#142130)',
     advice:
-      'look for claims that are left before you create a set of this name again: a new set takes them with their old data',
+      'look for claims that are left before you create a set of this name again:' +
+      ' a new set takes them with their old data',
     path: ['spec', 'persistentVolumeClaimRetentionPolicy', 'whenDeleted'],
     ending: 'the set is gone, and the claim stays',
     runbook: {
