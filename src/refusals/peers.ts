@@ -139,10 +139,11 @@ export const PEER_REFUSALS: readonly Refusal[] = [
   {
     id: 'primary-without-patroni',
     problem:
-      '$POD_NAME was a standby of $PRIMARY, and waits until that runs Patroni: it would become a second primary.',
+      '$POD_NAME was a standby of $PRIMARY, and waits until that runs Patroni: it would become a second primary. ' +
+      'Clients cannot write meanwhile.',
     steps: [
       {
-        text: 'If the primary still runs without Patroni, replace it. Writes pause for a minute:',
+        text: 'If the primary still runs without Patroni, replace it:',
         command: 'kubectl delete pod $PRIMARY',
       },
     ],

@@ -50,7 +50,7 @@ function ofPeer(peer: Server): Texts {
 }
 
 function answers(server: Server): Texts {
-  const lastEpoch = Math.max(...server.world.servers.map((each) => viewOf(each).epoch));
+  const lastEpoch = Math.max(...server.world.servers.flatMap((each) => [viewOf(each).epoch, Number(historyOf(each))]));
   return {
     now: String(Math.floor(lastEpoch / EPOCHS_PER_HISTORY)),
     ...server.askPeers(ofPeer),

@@ -86,13 +86,14 @@ log_once() {
   last=$1
 }
 
-# Succeeds if all other servers are empty, or replicas of this one that cannot be elected: see allow_election.
+# Succeeds if all other servers are empty, or replicas that cannot be elected: see allow_election. Another former
+# primary follows no pod, and does not count as one.
 has_no_successor() {
   for each in $(other_hosts); do
     if is_waiting "$each"; then continue; fi
     is_itself "$each" || return 1
     state=$(send_command "$each" 6379 info replication)
-    [ "$(echo "$state" | grep -cxF -e slave_priority:0 -e "master_host:$me")" = 2 ] || return 1
+    [ "$(echo "$state" | grep -cx -e slave_priority:0 -e "master_host:$DATABASE-.*")" = 2 ] || return 1
   done
 }
 
