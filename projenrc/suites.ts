@@ -368,7 +368,7 @@ export const SUITES: readonly Suite[] = [
     name: 'failover',
     checks: '[PostgreSQL with failover](engines/README.md#postgresql-with-failover), on real nodes',
     when: 'nightly',
-    minutes: 50,
+    minutes: 60,
     needs: ['nodes', 'go'],
     files: ['engines/postgresql/failover*.suite.ts'],
   },

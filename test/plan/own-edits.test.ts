@@ -119,9 +119,9 @@ describe('a certificate', () => {
     },
   );
 
-  test('stops the plan for PostgreSQL with failover only if it is added', () => {
+  test('rolls for PostgreSQL with failover', () => {
     const [added, removed] = switches({ engine: Engine.postgresql({ version: '17', ...FAILOVER }) });
-    expect(added[0]).toMatch(/^BREAKS db members: /);
+    expect(added.filter((row) => !row.startsWith('ROLLS'))).toEqual([expect.stringMatching(/^CHANGES db clients: /)]);
     expect(removed.filter((row) => !row.startsWith('CHANGES db config: '))).toEqual([expect.stringMatching(/^ROLLS/)]);
   });
 
@@ -207,7 +207,7 @@ describe('the next release of PostgreSQL', () => {
       'with failover',
       { version: '17', failover: { image: 'patroni/postgres:17' } },
       { version: '18', failover: { image: 'patroni/postgres:18' } },
-      /restore into a new set/,
+      /add upgradeFrom/,
     ],
   ])('is stopped %s', (_name, old, written, row) => {
     expect(rowsOf(at(old), at(written)).filter((each) => each.startsWith('BREAKS'))).toContainEqual(
@@ -216,7 +216,7 @@ describe('the next release of PostgreSQL', () => {
   });
 
   test.each<[Partial<PostgresqlOptions>, Props, string]>([
-    [{ failover: { image: 'patroni:18' } }, {}, 'restore a backup into a new database'],
+    [{ failover: { image: 'patroni:18' } }, {}, 'Write the image of release 17 in upgradeFrom.image'],
     [{ standalone: true }, { replicas: 1 }, 'Leave standalone out'],
     [{ upgradeFrom: { version: '18' } }, {}, 'only to a later major release'],
     [{}, { image: 'pgvector/pgvector:pg18' }, 'Write the image of release 17 in upgradeFrom.image'],

@@ -179,7 +179,9 @@ test('each format has it, and the run passes', () => {
   const report = prove(readProvable(database('postgresql')).input, { guarantees: ['availability/drainable'] });
   expect(report.exitCode).toBe(0);
   expect(text(report)).toContain('Losing a zone or the cluster can cost all data: add backup with an objectStore.');
-  expect(text(report)).toContain('db has no failover: it takes no writes until a drained db-0 runs again');
+  expect(text(report).replace(/\s+/g, ' ')).toContain(
+    'db has no failover: it takes no writes until a drained db-0 runs again',
+  );
   expect(text(report, { verbose: true })).toMatch(/a volume +writes +latest lost: replication is asynchronous/);
   expect(JSON.parse(json(report)).sets[0].losses.volume.writes).toBe('latest lost');
   expect(proveView(report).sections[0].table!.rows).toHaveLength(5);

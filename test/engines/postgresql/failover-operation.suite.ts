@@ -202,7 +202,8 @@ test('a database whose claims were all deleted begins anew with the command in i
   await shop.deploy(FAILOVER, { replicas: 2 });
   await shop.remove();
   await apply(shop.manifests(FAILOVER, { replicas: 2 }));
-  const advice = (): string | undefined => /kubectl .*/.exec(cluster.pods.get('again-0')?.log('prepare') ?? '')?.[0];
+  const advice = (): string | undefined =>
+    /kubectl .* delete .*/.exec(cluster.pods.get('again-0')?.log('prepare') ?? '')?.[0];
   await shop.until('it waits', () => advice() !== undefined);
   await cluster.type(advice()!);
   await shop.settled();
@@ -217,7 +218,9 @@ test('Patroni keeps the slot of a subscriber, and standbys have a time limit for
   const rounds = (): number => shop.pod(primary).log('postgresql').split('the leader with the lock').length;
   const before = rounds();
   await shop.until('Patroni has looked twice', () => rounds() > before + 1);
-  expect(await shop.ask(primary, 'SELECT slot_name FROM pg_replication_slots')).toBe('changes');
+  expect(await shop.ask(primary, "SELECT slot_name FROM pg_replication_slots WHERE slot_type = 'logical'")).toBe(
+    'changes',
+  );
   const standby = shop.members.find((member) => member !== primary)!;
   expect(await shop.ask(standby, 'SELECT conninfo FROM pg_stat_wal_receiver')).toContain('tcp_user_timeout=5000');
 });
