@@ -430,7 +430,7 @@ jobs:
       - run: .ci/run cluster
   failover:
     runs-on: ubuntu-24.04
-    timeout-minutes: 165
+    timeout-minutes: 195
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev

@@ -97,7 +97,8 @@ data:
     state() {
       cat $files
       sql -c "SELECT pg_is_in_recovery()::text, pg_postmaster_start_time(), ARRAY(SELECT oid FROM pg_database ORDER BY 1),
-        (SELECT sum(hashtext(setconfig::text)) FROM pg_db_role_setting WHERE setrole = 0),
+        (SELECT sum(hashtext(setconfig::text)) FROM pg_db_role_setting WHERE setrole = 0), $\
+    {FURTHER_STATE:-0},
         shobj_description(oid, 'pg_database') FROM pg_database WHERE datname = 'postgres'"
     }
 
@@ -201,6 +202,35 @@ data:
     - Or apply the program with restore. To give up the data, apply it with mayStartEmpty: true."
       return 1
     }
+    release_in() { cat "$1/PG_VERSION" 2> /dev/null || true; }
+
+    release_of_primary() {
+      number=$(sql -d "$PRIMARY_CONNECTION replication=true connect_timeout=2" -c 'SHOW server_version_num' 2> /dev/null) ||
+        return 0
+      echo $((number / 10000))
+    }
+
+    set_aside() {
+      if [ "$(release_in "$1")" != "$2" ]; then return; fi
+      mkdir -p "$VOLUME/kept"
+      rm -rf "$\
+    {VOLUME:?}/kept/$2" "$1.outdated"
+      mv "$1" "$VOLUME/kept/$2"
+      echo "The data of release $2 stay in $VOLUME/kept/$2 until you delete them."
+    }
+
+    release_of_programs() { postgres -V | sed 's/^[^0-9]*\([0-9]*\).*/\1/'; }
+
+    other_releases() {
+      for folder in "$VOLUME/pgdata" "$VOLUME"/*/docker; do
+        if [ -s "$folder/PG_VERSION" ] && [ "$(release_in "$folder")" != "$(release_of_programs)" ]; then echo "$folder"; fi
+      done
+    }
+
+    keep_other_releases() {
+      if [ "$1" != "$(release_of_programs)" ]; then return 0; fi
+      other_releases | while read -r folder; do set_aside "$folder" "$(release_in "$folder")"; done
+    }
     here=$\
     {0%/*}
     memory=$\
@@ -226,6 +256,11 @@ data:
 
     system_identifier() { LC_ALL=C pg_controldata -D "$PGDATA" | sed -n 's/^Database system identifier: *//p'; }
 
+    start_prefix=cdk8s_stateful_start_
+    start_notes="pg_replication_origin WHERE roname ~ '^$\
+    {start_prefix}[0-9]+\$'"
+    last_start="(SELECT coalesce(max(substring(roname FROM '[0-9]+\$')::bigint), 0) FROM $start_notes)"
+
     identifier=''
     timeline=''
     lsn=''
@@ -233,7 +268,7 @@ data:
     copied_at=''
     ask_server() {
       fields=$(sql -F ' ' -d "$2 dbname=postgres replication=database connect_timeout=2" -c IDENTIFY_SYSTEM -c "SELECT
-        coalesce(substring(current_setting('primary_conninfo') FROM 'application_name=([^ ]+-[0-9]+)'), '$1'),
+        coalesce(substring(current_setting('primary_conninfo') FROM 'application_name=([^ ]+-[0-9]+)'), '$1'), $last_start,
         CASE WHEN pg_snapshot_xmax(pg_current_snapshot()) <= current_setting('cdk8s_stateful.copied_xid', true)::xid8
           THEN current_setting('cdk8s_stateful.copied_at', true) END
         WHERE pg_last_wal_receive_lsn() IS NOT NULL OR NOT pg_is_in_recovery()" 2> /dev/null) || return
@@ -241,11 +276,12 @@ data:
       [ "$1" = "$\
     {6:-}" ] || return
       identifier=$2 timeline=$3 lsn=$4 copied_at=$\
-    {7:-}
-      position=$(printf '%08X%08X%08X' "$timeline" "0x$\
-    {lsn%/*}" "0x$\
-    {lsn#*/}")
+    {8:-}
+      position=$(format_position "$timeline" "$7" "$lsn")
     }
+    format_position() { printf '%08X%010X%08X%08X' "$1" "$2" "0x$\
+    {3%/*}" "0x$\
+    {3#*/}"; }
 
     is_after() { [ "$(printf '%s\n' "$1" "$2" | LC_ALL=C sort | head -n 1)" != "$1" ]; }
 
@@ -301,9 +337,21 @@ data:
     fi
 
     note_position() {
-      if [ -e "$(closed_file)" ] || [ -e "$PGDATA/standby.signal" ] || [ "$(cat "$replicas_file")" -le 1 ]; then return; fi
+      if [ -e "$(closed_file)" ] || [ "$(cat "$replicas_file")" -le 1 ]; then return; fi
       until ask_server "$POD_NAME" "host=$memory user=postgres"; do kill -0 "$child"; sleep 0.1; done
       echo "$position" | save "$PGDATA.unchecked"
+    }
+
+    note_start() {
+      PGOPTIONS='-c synchronous_commit=local -c default_transaction_read_only=off' sql -h "$memory" -U postgres -c "
+        SELECT pg_replication_origin_create('$start_prefix' || greatest(extract(epoch FROM now())::bigint, $last_start + 1));
+        SELECT pg_replication_origin_drop(roname) FROM $start_notes AND roname <> '$start_prefix' || $last_start" > /dev/null
+    }
+
+    begin_history() {
+      if [ -e "$PGDATA/standby.signal" ]; then return; fi
+      note_position
+      note_start
     }
 
     apply_secrets() {
@@ -320,6 +368,8 @@ data:
 
     use_copy
 
+    if [ "$POD_NAME" != "$PRIMARY" ] && [ -n "$(other_releases)" ]; then keep_other_releases "$(release_of_primary)"; fi
+
     if [ -s "$PGDATA/PG_VERSION" ]; then
       echo "There is a database in $PGDATA."
       chmod 700 "$PGDATA"
@@ -331,7 +381,7 @@ data:
         settings=$(cat "$PGDATA/postgresql.conf"); printf '%s\n' "$settings" "$line" | save "$PGDATA/postgresql.conf"
       fi
       if [ "$POD_NAME" = "$PRIMARY" ]; then
-        if [ ! -e "$PGDATA/recovery.signal" ]; then apply_secrets note_position "$@"; fi
+        if [ ! -e "$PGDATA/recovery.signal" ]; then apply_secrets begin_history "$@"; fi
         exit 0
       fi
       if [ ! -e "$PGDATA.outdated" ] || ! ask_server "$PRIMARY" "$PRIMARY_CONNECTION"; then exit 0; fi
@@ -355,7 +405,8 @@ data:
       if [ -s "$other/PG_VERSION" ] && [ "$other" != "$PGDATA.new" ]; then
         other_release=$(cat "$other/PG_VERSION")
         refuse "Refused (postgresql-other-release): There is a database of PostgreSQL $other_release in $other.
-    - Write that release in upgradeFrom, or go back to it. Then delete this pod."
+    - If the primary has been upgraded, start it. This standby then copies it by itself.
+    - Otherwise write that release in upgradeFrom, or go back to it. Then delete this pod."
         exit 1
       fi
     done
@@ -464,7 +515,7 @@ data:
     {2:-}" -c "$1"; }
 
     ask_server "$POD_NAME" "$local" || not_streaming
-    own_position=$position own_timeline=$timeline own_lsn=$lsn own_copied_at=$copied_at
+    own_timeline=$timeline own_lsn=$lsn own_copied_at=$copied_at
     ask_server "$PRIMARY" "$PRIMARY_CONNECTION" || not_streaming
     if [ "$identifier" != "$(system_identifier)" ]; then
       if [ "$own_copied_at" = new ]; then copy_primary; fi
@@ -479,7 +530,10 @@ data:
       FROM pg_ls_waldir() WHERE name ~ '^[0-9A-F]{24}$'") || not_streaming
     replayed=$(sql -d "$local" -c 'SELECT pg_last_wal_replay_lsn()')
     if [ "$is_removed" != t ]; then
-      if is_after "$own_position" "$position"; then echo "$replayed" > "$PGDATA.stalled"; keep_data; fi
+      if is_after "$(format_position "$own_timeline" 0 "$own_lsn")" "$(format_position "$timeline" 0 "$lsn")"; then
+        echo "$replayed" > "$PGDATA.stalled"
+        keep_data
+      fi
       if ! grep -qsxF "$replayed" "$PGDATA.stalled"; then echo "$replayed" > "$PGDATA.stalled"; fi
       if [ -n "$(find "$PGDATA.stalled" -mmin +2)" ]; then keep_data; fi
       not_streaming
@@ -647,12 +701,12 @@ data:
     fi
 
     restore_command() {
-      echo "restore_command=if test -e '$1/%f.gz'; then gzip -dc '$1/%f.gz' > '%p' || exit $2;" \
+      echo "if test -e '$1/%f.gz'; then gzip -dc '$1/%f.gz' > '%p' || exit $2;" \
         "else test -e '$1/%f' && cp '$1/%f' '%p'; fi"
     }
     if [ -e "$PGDATA/recovery.signal" ]; then
       if [ -e "$PGDATA.moment" ]; then
-        set -- "$@" -c "$(restore_command "$(head -n 1 "$PGDATA.moment")" 255)"
+        set -- "$@" -c "restore_command=$(restore_command "$(head -n 1 "$PGDATA.moment")" 255)"
         target_time=$(sed -n 2p "$PGDATA.moment")
         if [ -n "$target_time" ]; then set -- "$@" -c "recovery_target_time=$target_time" -c recovery_target_action=promote; fi
       else
@@ -668,9 +722,8 @@ data:
 
     if [ -e "$PGDATA/standby.signal" ] && [ -n "$\
     {ARCHIVE:-}" ] && [ -z "$("$@" -C restore_command)" ]; then
-      setting=$(restore_command "$ARCHIVE/$(system_identifier)" 1)
-      set -- "$@" -c "restore_command=case %f in *.history) exit 1 ;; esac; $\
-    {setting#*=}"
+      fetch=$(restore_command "$ARCHIVE/$(system_identifier)" 1)
+      set -- "$@" -c "restore_command=case %f in *.history) exit 1 ;; esac; $fetch"
     fi
 
     sh "$here/accounts.sh" watch "sh $here/passfile.sh" &
@@ -775,7 +828,7 @@ metadata:
     cdk8s-stateful/local-superuser: postgres
     cdk8s-stateful/readiness: ordinal-0
     cdk8s-stateful/rolling-certificates: "true"
-    cdk8s-stateful/start: 77c8d6759f
+    cdk8s-stateful/start: 6c7fdffc5f
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/name: postgresql
@@ -794,7 +847,7 @@ spec:
         sidecar.istio.io/nativeSidecar: "true"
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
         config.beta.linkerd.io/proxy-enable-native-sidecar: "true"
-        cdk8s-stateful/scripts: 84c4e112ffd54ce96952b37dac94c0ed49b6cce9cb2a3ea4ab3a26f3c8d8c9a0
+        cdk8s-stateful/scripts: 13c9a050c3585c7c6f58ae233748b9641aa746c1b09fcea5cd115cc866f9adc4
       labels:
         app.kubernetes.io/instance: orders
         app.kubernetes.io/name: postgresql

@@ -303,8 +303,11 @@ data:
       if [ -n "$is_new_history" ]; then
         setting config-epoch "$first_epoch"
         echo "sentinel current-epoch $first_epoch"
+      elif [ ! -s "$file" ] && [ -e "$DATA/joined-epoch" ]; then
+        setting config-epoch "$(cat "$DATA/joined-epoch")"
       fi
     } | save "$file"
+    rm -f "$DATA/joined-epoch"
     watch_accounts true apply_accounts &
     adjust_quorum &
     if [ -z "$CERTIFICATES" ]; then supervise "$server" "$file" --sentinel; fi
@@ -384,7 +387,10 @@ data:
       for entry in "$DATA"/*; do
         case $\
     {entry##*/} in set-aside | lost+found | *.conf) continue ;; esac
-        cp -al "$entry" "$unfinished" 2> /dev/null || cp -a "$entry" "$unfinished" || return
+        cp -al "$entry" "$unfinished" 2> /dev/null || cp -a "$entry" "$unfinished" || {
+          rm -rf "$unfinished"
+          return 1
+        }
       done
       mv "$unfinished" "$aside" && sync -f "$aside" || return
       echo "This server may have writes that the primary lacks. Its files stay in $aside until you delete them."
@@ -450,12 +456,12 @@ data:
     sentinel_views() {
       for each in "$@" $(other_hosts); do
         if [ "$each" = saved ]; then saved_view; continue; fi
-        send_command "$each" 26379 sentinel master "$primary_name" | awk '
+        send_command "$each" 26379 sentinel master "$primary_name" | awk -v sender="$each" '
           NR % 2 { name = $0; next }
           { values[name] = $0 }
           END {
             is_silent = values["runid"] == "" || values["last-ok-ping-reply"] + 0 > 2000
-            print values["config-epoch"], values["ip"], values["flags"] (is_silent ? ",silent" : "")
+            print values["config-epoch"], values["ip"], values["flags"] (is_silent ? ",silent" : ""), sender
           }'
       done | grep " $DATABASE-[0-9]*\.$SERVICE " | awk -v first="$first_epoch" '$1 + 0 >= first + 0' | sort -s -k 1,1rn
     }
@@ -463,8 +469,23 @@ data:
 
     is_primary() { send_command "$1" 6379 info replication | grep -qx role:master; }
 
+    is_itself() { send_command "$1" 6379 config get replica-announce-ip | grep -qxF -e "$1"; }
+
     all_are_new() {
       for each in $(other_hosts); do is_waiting "$each" || return 1; done
+    }
+
+    override=$memory/join
+    has_heard_enough() {
+      silent=
+      for each in $(other_hosts); do
+        if echo "$known" | grep -q " $each\$" && is_itself "$each"; then continue; fi
+        if is_waiting "$each"; then continue; fi
+        silent="$\
+    {silent:+$silent }$\
+    {each%%.*}"
+      done
+      [ -z "$silent" ] || [ "$(echo "$silent" | wc -w)" -lt "$((replicas / 2))" ] || [ -e "$override" ]
     }
 
     enter_history() {
@@ -473,7 +494,7 @@ data:
       epoch=$(($\
     {epoch:-0} / epochs_per_history * epochs_per_history))
       if [ "$epoch" -le "$first_epoch" ]; then return 0; fi
-      if [ ! -e "$DATA/empty" ]; then set_aside "$((epoch / epochs_per_history))"; fi
+      if [ ! -e "$DATA/empty" ]; then set_aside "$((epoch / epochs_per_history))" || return; fi
       first_epoch=$epoch
       echo "$first_epoch" | save "$DATA/first-epoch"
     }
@@ -481,7 +502,8 @@ data:
     watch_history() {
       while sleep 2; do
         known=$(saved_view)
-        enter_history || true
+        enter_history || kill "$\
+    $"
       done
     }
 
@@ -503,9 +525,9 @@ data:
     has_no_successor() {
       for each in $(other_hosts); do
         if is_waiting "$each"; then continue; fi
-        send_command "$each" 6379 config get replica-announce-ip | grep -qxF "$each" || return 1
+        is_itself "$each" || return 1
         state=$(send_command "$each" 6379 info replication)
-        [ "$(echo "$state" | grep -cxF -e slave_priority:0 -e "master_host:$me")" = 2 ] || return 1
+        [ "$(echo "$state" | grep -cx -e slave_priority:0 -e "master_host:$DATABASE-.*")" = 2 ] || return 1
       done
     }
 
@@ -525,7 +547,7 @@ data:
         primary=$me
         healthy_rounds=$((healthy_rounds + 1))
         if has_no_successor; then continue; fi
-        if echo "$known" | grep -qE 'o_down|failover_in_progress' || [ "$(echo "$known" | grep -c " $me master$")" -le "$((replicas / 2))" ]; then healthy_rounds=0; fi
+        if echo "$known" | grep -qE 'o_down|failover_in_progress' || [ "$(echo "$known" | grep -c " $me master ")" -le "$((replicas / 2))" ]; then healthy_rounds=0; fi
       done
       clear_refusal
       enter_history
@@ -574,9 +596,22 @@ data:
         if [ -z "$primary" ]; then primary=$(cat "$DATA/primary"); fi
         break
       elif [ -n "$primary" ] && [ "$primary" != "$me" ]; then
+        if ! has_heard_enough; then
+          if has_waited 45; then refuse "Refused (sentinels-silent): $POD_NAME has no data, and does not join yet. A later primary may be known only to servers that do not answer: $silent.
+    - Bring those servers back. Their events say why they do not run:
+        kubectl describe pod $silent
+    - If they are lost and cannot run, give up the writes that only they have:
+        kubectl exec $POD_NAME -- touch $override"; fi
+          pause
+          continue
+        fi
         for primary in $(echo "$known" | grep "^$\
     {known%% *} " | cut -d ' ' -f 2); do
-          if is_primary "$primary"; then break 2; fi
+          if is_primary "$primary"; then
+            echo "$\
+    {known%% *}" | save "$DATA/joined-epoch"
+            break 2
+          fi
         done
         log_once "This server has no data. It waits until $primary or another one is open as the primary."
       elif [ -n "$primary" ]; then
@@ -593,6 +628,7 @@ data:
       pause
     done
     if [ -n "$waiting" ]; then stop_waiting_server; fi
+    rm -f "$override"
     clear_refusal
 
     is_only_server() { [ "$replicas" = 1 ] && [ "$POD_NAME" = "$DATABASE-0" ]; }
@@ -612,7 +648,9 @@ data:
       first_epoch=$(($(date +%s) * epochs_per_history))
       echo "$first_epoch" | save "$DATA/first-epoch"
     else
+      former_epoch=$first_epoch
       enter_history
+      if [ "$first_epoch" != "$former_epoch" ] && [ "$primary" != "$me" ]; then touch "$DATA/empty"; fi
     fi
 
     follows=
@@ -655,7 +693,7 @@ metadata:
     cdk8s-stateful/leaving: minority
     cdk8s-stateful/quorum: majority
     cdk8s-stateful/readiness: majority
-    cdk8s-stateful/start: 7468b7c786
+    cdk8s-stateful/start: dc6b74dd6
   labels:
     app.kubernetes.io/instance: sessions
     app.kubernetes.io/name: valkey
@@ -674,7 +712,7 @@ spec:
         sidecar.istio.io/nativeSidecar: "true"
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
         config.beta.linkerd.io/proxy-enable-native-sidecar: "true"
-        cdk8s-stateful/scripts: af7c6d80fa49e98061d706b9794566f21f423a1acd869da7a73473c4a08c5ede
+        cdk8s-stateful/scripts: f3bf1f81fd63a34697911feb5a8964e42d3f35801bf657705cee26f8ede761a0
       labels:
         app.kubernetes.io/instance: sessions
         app.kubernetes.io/name: valkey
