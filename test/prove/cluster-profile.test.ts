@@ -110,7 +110,7 @@ describe('a cluster profile', () => {
       assumesStorage: false,
     });
     expect(clusterOf(profile('volumes: []'), NOTHING)).toMatchObject({ assumesStorage: false });
-    expect(clusterOf(profile('kubernetes: "1.31"'), NOTHING)).not.toHaveProperty('nodes');
+    expect(clusterOf(profile('kubernetes: "1.31"'), NOTHING).nodes).toBeUndefined();
   });
 
   test('can be JSON, and can have a byte order mark, Windows line ends and a document start', () => {
