@@ -14,7 +14,6 @@ const NOT_RUN = [
     start,
     'no suite has a server of ClickHouse',
   ]),
-  ['reference/engines/postgresql', 'docker build', 'the suites build a stand-in from the RUN line of that Dockerfile'],
 ];
 
 const ALL = pageNames().flatMap(snippetsOf);

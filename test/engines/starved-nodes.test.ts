@@ -18,7 +18,7 @@ function codeOf(objects: any[], words: string[] = []): string {
   return words
     .map((word) => (word.startsWith('/') ? (files[basename(word)] ?? word) : word))
     .join('\n')
-    .replace(/exec sh "\$here\/([\w.-]+)" "\$@"/g, (_, name) => files[name]);
+    .replace(/(?:exec sh "\$here\/|^ *run_script )([\w.-]+)"? "\$@"/gm, (_, name) => files[name]);
 }
 
 /** A shell that waits for the server, programs that reap orphans as PID 1, and images whose entry point is one. */

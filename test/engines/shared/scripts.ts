@@ -37,6 +37,7 @@ export function scriptsIn(objects: readonly any[]): Script[] {
   const shellOf = (name: string) => calls.find(([, file]) => basename(file) === name)?.[0];
   return [
     ...calls.filter(([, option]) => /^-\w*c$/.test(option)).map(([shell, , text]) => scriptOf(text, shell)),
+    ...calls.flatMap((words) => words.slice(3).filter((word) => ORIGIN.test(word))).map((text) => scriptOf(text)),
     ...objects
       .filter(({ kind }) => kind === 'ConfigMap')
       .flatMap(({ data = {} }) =>

@@ -21,13 +21,13 @@ PROGRAMS = {
     'patroni': '-m patroni',
     'patronictl': """-c 'from patroni.ctl import ctl; ctl(prog_name="patronictl")'""",
 }
-CHECK = """
+CHECK = '''
 import hashlib, socket, ssl, patroni.api, patroni.ctl, patroni.dcs.kubernetes, patroni.ha
 ssl.create_default_context()
 hashlib.pbkdf2_hmac('sha256', b'password', b'patroni', 1)
 socket.getaddrinfo('localhost', None)
 print(open('/proc/self/maps').read())
-"""
+'''
 
 def mapped_libraries(maps):
     return {Path(each) for each in re.findall(r'/\S+\.so\S*', maps)}
@@ -61,11 +61,11 @@ def write_programs(loader):
         # A process has the name of the file that it starts from.
         (TARGET / name).symlink_to(SYSTEM / loader.name)
         program = TARGET / 'bin' / name
-        program.write_text(f"""#!/bin/sh
+        program.write_text(f'''#!/bin/sh
 [ -z "$LD_PRELOAD" ] || LD_PRELOAD=$(echo "$LD_PRELOAD" | sed 's|[^ :]*/libnss_wrapper|libnss_wrapper|')
 exec {TARGET / name} --inhibit-cache --library-path {SYSTEM} --argv0 {TARGET}/bin/python3 \\
   {SYSTEM / PYTHON.name} -E -S -X utf8 {arguments} "$@"
-""")
+''')
         program.chmod(0o755)
 
 # A library from outside of the copy would be missing in the image of the server.

@@ -17,9 +17,9 @@ saved_view() {
     END { print epoch, host, "saved" }' "$DATA/sentinel.conf"
 }
 
-# Prints EPOCH PRIMARY FLAGS SENDER from the Sentinel of each other server and of each argument, highest epoch first. The
-# flag `silent` is added if the primary has not answered that Sentinel in the last two seconds. Sentinels of an earlier
-# history are left out.
+# Prints EPOCH PRIMARY FLAGS SENDER from the Sentinel of each other server and of each argument, highest epoch first.
+# The flag `silent` is added if the primary has not answered that Sentinel in the last two seconds. Sentinels of an
+# earlier history are left out.
 sentinel_views() {
   for each in "$@" $(other_hosts); do
     if [ "$each" = saved ]; then saved_view; continue; fi
