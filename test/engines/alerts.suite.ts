@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { Chart, Cron, Size, Testing } from 'cdk8s';
 import { installed } from './shared/servers';
 import { backupClaim } from './shared/synthesized';
-import { Credentials, Engine, StatefulDatabase } from '../../src';
+import { Credentials, Defaults, Engine, StatefulDatabase } from '../../src';
 
 const backup = {
   schedule: Cron.daily(),
@@ -16,6 +16,7 @@ const backup = {
 const existing = { credentialsSecretName: 'passwords' };
 const DATABASES = {
   orders: {
+    defaults: Defaults.V1_3,
     engine: Engine.postgresql({ version: '17', archive: backupClaim() }),
     credentials: Credentials.generated(),
     backup,
