@@ -8,8 +8,9 @@ from pathlib import Path
 
 # The driver may load libpq by name, which only /proc/self/maps then shows.
 import patroni.psycopg
-from patroni.version import __version__
+import patroni.version
 
+VERSION = patroni.version.__version__
 TARGET = Path(FOLDER)
 SYSTEM = TARGET / 'system'
 PYTHON = Path(sys.executable).resolve()
@@ -77,8 +78,8 @@ def check_copy():
         if TARGET not in library.parents:
             sys.exit(f'the copy lacks {library}')
 
-if [int(part) for part in __version__.split('.')[:2]] < [4, 1]:
-    sys.exit(f'it has Patroni {__version__}')
+if [int(part) for part in VERSION.split('.')[:2]] < [4, 1]:
+    sys.exit(f'it has Patroni {VERSION}')
 # The container may run again in the same pod.
 subprocess.run(['rm', '-rf', *TARGET.iterdir()], check=True)
 loaded = mapped_libraries(Path('/proc/self/maps').read_text())
@@ -87,4 +88,4 @@ extensions = copy_modules()
 copy_libraries(own_loader, [*loaded, *extensions])
 write_programs(own_loader)
 check_copy()
-print(f'Copied Patroni {__version__}.')
+print(f'Copied Patroni {VERSION}.')
