@@ -48,6 +48,7 @@ export interface ObjectPlan {
   readonly restarts?: 'RollingUpdate' | 'Recreate';
   /** As for a set. */
   readonly unknownForData?: SetPlan['unknownForData'];
+  readonly start?: SetPlan['start'];
   /** Only for a claim. */
   readonly data?: DataOutcome;
   /** The object is new, changed or removed, but the effects are not all known: its kind or a field is not modelled. */
@@ -56,7 +57,10 @@ export interface ObjectPlan {
   readonly hasSchema?: true;
 }
 
-/** The first word of a set's entry shows its most important consequence. The worst headline comes first. */
+/**
+ * The first word of a set's entry shows its most important consequence. The worst headline comes first. A `WARNING` is
+ * a likely accident that the manifests do not decide: it never fails, and its first detail is the cause.
+ */
 export const HEADLINES = [
   'REJECTED',
   'DATA LOSS',
@@ -64,6 +68,7 @@ export const HEADLINES = [
   'STUCK',
   'QUORUM',
   'RENAMED',
+  'WARNING',
   'REMOVED',
   'ROLLS',
   'SCALES',
@@ -179,6 +184,8 @@ export interface SetPlan {
   readonly consequences: readonly Consequence[];
   /** The changed parts whose effect on the data in its volumes is not known, such as `image`. Absent without any. */
   readonly unknownForData?: readonly Sentence[];
+  /** Whether its next pods start. Absent if neither they nor the objects that they need change. */
+  readonly start?: 'starts' | 'cannot start' | 'not known';
   /**
    * Verdicts on guarantees while the change is applied, from any state of the old set, and while it is reverted. For a
    * refused set, they are about deleting and recreating it. Empty if no pod or claim is affected.

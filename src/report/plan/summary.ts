@@ -40,6 +40,8 @@ function passedText(plan: Plan): string {
   const isWhole = plan.coverage.unchecked + notChecked.length === 0;
   const consequences = affectedBy(plan).flatMap((affected) => affected.consequences);
   if (consequences.some(({ accepted }) => accepted !== undefined)) return 'every consequence that fails is accepted';
+  const warnings = consequences.filter(({ headline }) => headline === 'WARNING').length;
+  if (warnings > 0) return `${counted(warnings, 'warning')} to settle before the merge`;
   if (checked === 0 && isWhole) {
     return files.length === 0
       ? 'there is nothing to check'
@@ -90,6 +92,7 @@ const COUNTED: readonly (readonly [words: string, headlines: readonly Headline[]
   ['losing data', ['DATA LOSS']],
   ['breaking', ['BREAKS', 'STUCK']],
   ['risking quorum', ['QUORUM']],
+  ['with a warning', ['WARNING']],
   ['rolling', ['ROLLS']],
   ['scaling', ['SCALES']],
   ['created', ['CREATED', 'RENAMED']],
