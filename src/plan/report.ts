@@ -124,6 +124,7 @@ export const PLAN_RULES = [
   'substitution',
   'migration',
   'losses',
+  'malformed',
 ] as const;
 
 /** One consequence of a change for a set. */

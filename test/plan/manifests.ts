@@ -25,6 +25,31 @@ spec:
       spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 10Gi } } }
 `;
 
+export const CLAIM = `apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: { name: notes }
+spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 5Gi } } }
+`;
+
+/** An unknown program on that claim. */
+export const DEPLOYMENT = `apiVersion: apps/v1
+kind: Deployment
+metadata: { name: notes }
+spec:
+  strategy: { type: Recreate }
+  selector: { matchLabels: { app: notes } }
+  template:
+    metadata: { labels: { app: notes } }
+    spec:
+      securityContext: {}
+      containers:
+        - name: main
+          image: example.com/notes:2.4.0
+          env: []
+          volumeMounts: [{ name: files, mountPath: /data }]
+      volumes: [{ name: files, persistentVolumeClaim: { claimName: notes } }]
+`;
+
 /** The text with one part of it replaced, which must be there. */
 export function changed(text: string, from: string, to: string): string {
   if (!text.includes(from)) throw new Error(`there is no ${from}`);

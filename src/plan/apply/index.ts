@@ -103,7 +103,7 @@ function refuseIfTooLarge(
 }
 
 /** The kind, if `admission` models the API server's answer to it completely. */
-const admittedKindOf = (object: WrittenObject): AdmittedKind | undefined =>
+export const admittedKindOf = (object: WrittenObject): AdmittedKind | undefined =>
   isOwn(object) && isAdmittedKind(object.kind) ? object.kind : undefined;
 
 /** Whether the server's answer and the effects of the object are known. */

@@ -39,3 +39,11 @@ export const rejected = (details: readonly Detail[]): Consequence => ({
   fails: true,
   details,
 });
+
+/** A likely accident. The first detail is its cause. */
+export const warning = (rule: Consequence['rule'], details: readonly Detail[]): Consequence => ({
+  rule,
+  headline: 'WARNING',
+  fails: false,
+  details,
+});

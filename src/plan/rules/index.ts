@@ -1,5 +1,6 @@
 /** The one list of rules, for StatefulSets and all other objects, and the order of their consequences. */
 import { accountsDeployment } from './database/accounts-deployment';
+import { malformedBefore } from './lifecycle/malformed';
 import { bitnamiImage } from './servers/bitnami-image';
 import { brokenGuarantees } from './pods/broken-guarantees';
 import { certificates } from './database/certificates';
@@ -61,6 +62,7 @@ const REQUEST_RULES: readonly Rule[] = [
   recreatedSet,
   objectRule(recreatedObject),
   notApplied,
+  malformedBefore,
 ];
 
 /** Consequences with the same headline are reported in this order. */

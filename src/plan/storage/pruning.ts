@@ -14,13 +14,11 @@ export interface Pruned {
 }
 
 export function prunedIn({ results, fateOf }: Sync): Pruned {
-  const namespaces = new Map(
-    results
-      .filter(
-        (applied) => applied.outcome === 'left' && isKind(applied.before!, 'Namespace') && fateOf(applied)!.isDeleted,
-      )
-      .map((applied) => [applied.before!.name, applied]),
-  );
+  const namespaces = new Map<string, Applied>();
+  for (const applied of results) {
+    const { before } = applied;
+    if (before && isKind(before, 'Namespace') && fateOf(applied)?.isDeleted) namespaces.set(before.name, applied);
+  }
   const namespaceOf = ({ namespace }: WrittenObject): Applied | undefined => namespaces.get(namespace);
   const deletionOf = (applied: Applied): Deletion | undefined => {
     const fate = fateOf(namespaceOf((applied.before ?? applied.after)!) ?? applied);

@@ -93,15 +93,17 @@ export function lostClaims({ applied, storage }: ObjectChange): Consequence | un
   };
 }
 
+/** The deleted claims that pods still name. A Deployment has the row for its own; for a set, each claim has it. */
+function awaitedClaims(applied: Applied, storage: Storage): Claim[] {
+  const claim = storage.claimOf(applied);
+  if (claim === undefined) return (reportedBy(storage).get(applied) ?? []).flatMap((data) => data.missing);
+  const sets = storage.usersOf(claim).filter((data) => reportedOn(data) === undefined);
+  return sets.some((data) => data.missing.includes(claim)) ? [claim] : [];
+}
+
 /** A claim whose volume stays is pruned, and pods still ask for it. */
 export function missingClaims({ applied, storage }: ObjectChange): Consequence | undefined {
-  const claim = storage.claimOf(applied);
-  // For a StatefulSet, the claim has the row.
-  const ofSets =
-    claim && storage.usersOf(claim).some((data) => reportedOn(data) === undefined && data.missing.includes(claim));
-  const missing = (ofSets ? [claim] : (reportedBy(storage).get(applied) ?? []).flatMap((data) => data.missing)).filter(
-    ({ losesData }) => !losesData,
-  );
+  const missing = awaitedClaims(applied, storage).filter(({ losesData }) => !losesData);
   if (missing.length === 0) return undefined;
   return {
     rule: 'stuck',

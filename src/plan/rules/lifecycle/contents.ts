@@ -8,7 +8,7 @@ import { apiGroup, isKind, isOwn } from '../../../manifest/registered';
 import { RESOURCES } from '../../../operators';
 import { identityOf } from '../../apply/applied';
 import { definitionSpec } from '../../apply/custom';
-import { againstRecreation, deletesIt, deletionCause, keptObject, recreationText, waysToKeep } from './deletion';
+import { againstRecreation, deletionDetails, keptObject, recreationText, waysToKeep } from './deletion';
 import { ownedBy } from '../operators/owned';
 import type { Consequence, Detail } from '../../report';
 import { detail, detailIf, listed } from '../details';
@@ -82,7 +82,7 @@ function deletionOf(
   }
   if (!fate?.isDeleted) return undefined;
   return {
-    effect: [detail('effect', deletesIt(fate, rest)), ...deletionCause(fate)],
+    effect: deletionDetails(fate, { suffix: rest }),
     advice: waysToKeep(fate, [applied.before!]),
   };
 }
@@ -92,7 +92,7 @@ const AT_RISK = { rule: 'data-loss', headline: 'REMOVED', fails: false } as cons
 
 function keptWithContents({ applied, surroundings: { sync } }: ObjectChange): Consequence | undefined {
   const fate = sync.fateOf(applied);
-  return fate === undefined || fate.isDeleted ? undefined : keptObject(fate, 'it stays', true);
+  return fate === undefined || fate.isDeleted ? undefined : keptObject(fate, { effect: 'it stays', hasData: true });
 }
 
 export function removedWithContents(change: ObjectChange): Consequence | undefined {
@@ -155,7 +155,7 @@ export function removedApplier(change: ObjectChange): Consequence | undefined {
   if (effect === undefined) return undefined;
   const fate = sync.fateOf(applied);
   if (fate?.isDeleted === false && fate.isMoved && fate.unless !== undefined) {
-    return keptObject({ ...fate, unless: `${fate.unless}, and ${effect}` }, 'it stays', true);
+    return keptObject({ ...fate, unless: `${fate.unless}, and ${effect}` }, { effect: 'it stays', hasData: true });
   }
   const deletion = otherUnits.hasUnit(before!) ? undefined : deletionOf(change, '');
   return deletion && { ...AT_RISK, details: [...deletion.effect, detail('data', `${effect}. They were not read`)] };

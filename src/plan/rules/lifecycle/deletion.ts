@@ -15,25 +15,33 @@ const ANY_TOOL = 'a tool that prunes (Argo CD, Flux, Helm)';
 /** Empty if the tool is not known. */
 export const deletionCause = ({ cause }: Deletion): Detail[] => detailIf(cause !== undefined, 'sync', cause!);
 
-/** @param rest such as ` with its pods` */
-export const deletesIt = ({ cause }: Deletion, rest: string): string =>
-  cause === undefined ? `${ANY_TOOL} deletes it${rest}` : `it is deleted${rest}`;
+interface DeletedObject {
+  /** Continues "it is deleted", such as ` with its pods`. */
+  readonly suffix: string;
+  /** Whether it has pods, which go on if no tool prunes. */
+  readonly isRunning?: boolean;
+}
 
-/** For an object that runs. */
-export const stopsIt = (deletion: Deletion, rest: string): string =>
-  `${deletion.cause === undefined ? 'kubectl apply leaves it running; ' : ''}${deletesIt(deletion, rest)}`;
+/** Says that an object is deleted, and by which tool. */
+export function deletionDetails({ cause }: Deletion, { suffix, isRunning }: DeletedObject): Detail[] {
+  if (cause !== undefined) return [detail('effect', `it is deleted${suffix}`), detail('sync', cause)];
+  const withoutPruning = isRunning ? 'kubectl apply leaves it running; ' : '';
+  return [detail('effect', `${withoutPruning}${ANY_TOOL} deletes it${suffix}`)];
+}
 
 /** @param loss such as `data is deleted with its data` */
 export const lossBy = ({ cause }: Deletion, loss: string): string =>
   cause === undefined ? `${loss} by ${ANY_TOOL}` : loss;
 
-/**
- * The row of an object that leaves the manifests, and not the cluster. If that is not certain, its data are at risk.
- *
- * @param effect such as `it runs on`
- * @param hasData whether data would be deleted with it
- */
-export const keptObject = ({ because, unless }: Stay, effect: string, hasData: boolean): Consequence => ({
+interface KeptObject {
+  /** Such as `it runs on`. */
+  readonly effect: string;
+  /** Whether data would be deleted with it. */
+  readonly hasData: boolean;
+}
+
+/** The row of an object that leaves the manifests, and not the cluster. If that is uncertain, its data are at risk. */
+export const keptObject = ({ because, unless }: Stay, { effect, hasData }: KeptObject): Consequence => ({
   rule: unless !== undefined && hasData ? 'data-loss' : 'removed',
   headline: 'REMOVED',
   fails: false,

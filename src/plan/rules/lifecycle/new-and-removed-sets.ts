@@ -1,5 +1,5 @@
 /** Sets that only one side has: new ones, removed ones, and those that were renamed. */
-import { deletesIt, deletionCause, keptObject, stopsIt, waysToKeepNamespace } from './deletion';
+import { deletionDetails, keptObject, waysToKeepNamespace } from './deletion';
 import type { JsonObject } from '../../../manifest/json';
 import { ruleFor, ruleForRun } from '../rule';
 import { classNameOf } from '../../../manifest/claims';
@@ -87,9 +87,9 @@ export const removedSet = ruleFor(['removed'], (change) => {
   const { before, manifest, applied, surroundings } = change;
   const { whenDeletedDelete } = before.problem;
   const fate = surroundings.pruned.deletionOf(applied) ?? surroundings.sync.fateOf(applied)!;
-  if (!fate.isDeleted) return keptObject(fate, 'it runs on', whenDeletedDelete);
+  if (!fate.isDeleted) return keptObject(fate, { effect: 'it runs on', hasData: whenDeletedDelete });
 
-  const effect = [detail('effect', stopsIt(fate, withItsPods(before))), ...deletionCause(fate)];
+  const effect = deletionDetails(fate, { suffix: withItsPods(before), isRunning: true });
   const removal = (...more: Detail[]): Consequence => ({
     rule: 'removed',
     headline: 'REMOVED',
@@ -126,8 +126,7 @@ export const withoutNamespace = ruleFor(['updated', 'unchanged', 'refused'], (ch
     headline: loses ? 'DATA LOSS' : 'BREAKS',
     fails: true,
     details: [
-      detail('effect', deletesIt(deletion, ` with Namespace ${manifest.namespace}`)),
-      ...deletionCause(deletion),
+      ...deletionDetails(deletion, { suffix: ` with Namespace ${manifest.namespace}` }),
       ...detailIf(claims.length > 0, 'claims', `deleted with it: ${listed(claims)}${loses ? '' : RETAINED}`),
       ...waysToKeepNamespace(deletion, namespace.before!),
     ],

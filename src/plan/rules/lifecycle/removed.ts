@@ -1,54 +1,66 @@
-/** Workloads and claims that the new manifests lack. */
-import type { ObjectChange } from '../../changes/object-change';
+/**
+ * Workloads and claims that only the old manifests have, in the cases in which no data are lost. The tool that applies
+ * the unit decides whether such an object is deleted, or stays in the cluster.
+ */
+import type { WrittenObject } from '../../../manifest/objects';
 import { isWorkload } from '../../../manifest/workloads';
-import { deletesIt, deletionCause, keptObject, stopsIt } from './deletion';
+import type { ObjectChange } from '../../changes/object-change';
 import type { Consequence } from '../../report';
-import { claimsStay, detail, detailIf } from '../details';
+import type { Storage } from '../../storage';
 import { isDeletedWithClaim } from '../../storage/volumes';
+import { claimsStay, detail } from '../details';
+import { deletionDetails, keptObject } from './deletion';
 
-export function removedWorkload({ applied, storage, surroundings: { sync } }: ObjectChange): Consequence | undefined {
-  const { before } = applied;
+/** A removed Deployment, DaemonSet, CronJob or Pod. */
+export function removedWorkload({ applied, storage, surroundings }: ObjectChange): Consequence | undefined {
+  const workload = applied.before;
   // A Job ends by itself.
-  if (before === undefined || !isWorkload(before) || before.kind === 'Job') return undefined;
-  const fate = sync.fateOf(applied);
-  // Other rules report a removed Namespace, a workload in the place of this one, and lost data.
-  if (fate === undefined || storage.pruned.namespaceOf(before) !== undefined) return undefined;
-  if (!fate.isDeleted) return fate.isMoved ? undefined : keptObject(fate, 'it runs on', false);
-  const data = storage.dataOf(applied);
-  if (data?.successor !== undefined || data?.left.some(({ losesData }) => losesData)) return undefined;
-  const claims = (data?.left ?? []).map(({ manifest }) => manifest.name);
-  return {
-    rule: 'removed',
-    headline: 'REMOVED',
-    fails: false,
-    details: [
-      detail('effect', stopsIt(fate, ' with its pods')),
-      ...deletionCause(fate),
-      ...detailIf(claims.length > 0, 'data', claimsStay(claims)),
-    ],
-  };
-}
+  if (workload === undefined || !isWorkload(workload) || workload.kind === 'Job') return undefined;
+  const removal = surroundings.sync.fateOf(applied);
+  const isStillInManifests = removal === undefined;
+  if (isStillInManifests || isInDeletedNamespace(workload, storage)) return undefined;
 
-/** A claim that no workload of the manifests mounts, and whose volume stays. */
-export function removedClaim({
-  applied,
-  storage: { pruned, claimOf, usersOf },
-}: ObjectChange): Consequence | undefined {
-  const claim = claimOf(applied);
-  if (claim === undefined || !claim.isGone || claim.losesData || pruned.namespaceOf(claim.manifest) !== undefined) {
-    return undefined;
+  if (!removal.isDeleted) {
+    // It has moved to another unit, which reports it.
+    if (removal.isMoved) return undefined;
+    return keptObject(removal, { effect: 'it runs on', hasData: false });
   }
-  if (usersOf(claim).length > 0) return undefined;
-  const deletion = pruned.deletionOf(applied)!;
-  const details = [detail('effect', deletesIt(deletion, '; the data stay on its volume')), ...deletionCause(deletion)];
+
+  const { successor, left: unusedClaims = [] } = storage.dataOf(applied) ?? {};
+  // A new workload takes its place, for example under another name, and has the row.
+  if (successor !== undefined) return undefined;
+  // It has a row DATA LOSS instead.
+  if (unusedClaims.some((claim) => claim.losesData)) return undefined;
+
+  const details = deletionDetails(removal, { suffix: ' with its pods', isRunning: true });
+  const claimNames = unusedClaims.map((claim) => claim.manifest.name);
+  if (claimNames.length > 0) details.push(detail('data', claimsStay(claimNames)));
   return { rule: 'removed', headline: 'REMOVED', fails: false, details };
 }
 
-/** A claim that leaves the manifests, and not the cluster. */
-export function keptClaim({ applied, storage, surroundings: { sync } }: ObjectChange): Consequence | undefined {
+/** A claim that the tool deletes, while its volume keeps the data, for example by the reclaim policy Retain. */
+export function removedClaim({ applied, storage }: ObjectChange): Consequence | undefined {
   const claim = storage.claimOf(applied);
-  const fate = claim?.isGone === false ? sync.fateOf(applied) : undefined;
-  if (claim === undefined || fate === undefined || fate.isDeleted) return undefined;
-  const { before } = storage;
-  return keptObject(fate, 'it stays', isDeletedWithClaim(claim.manifest, before));
+  if (claim === undefined || claim.losesData) return undefined;
+  const deletion = storage.pruned.deletionOf(applied);
+  if (deletion === undefined || isInDeletedNamespace(claim.manifest, storage)) return undefined;
+  // The rows of the workloads that mounted the claim name it.
+  if (storage.usersOf(claim).length > 0) return undefined;
+  const details = deletionDetails(deletion, { suffix: '; the data stay on its volume' });
+  return { rule: 'removed', headline: 'REMOVED', fails: false, details };
+}
+
+/** A claim that the tool does not delete, for example because of `helm.sh/resource-policy: keep`. */
+export function keptClaim({ applied, storage, surroundings }: ObjectChange): Consequence | undefined {
+  const claim = storage.claimOf(applied);
+  if (claim === undefined || isInDeletedNamespace(claim.manifest, storage)) return undefined;
+  const removal = surroundings.sync.fateOf(applied);
+  if (removal === undefined || removal.isDeleted) return undefined;
+  const wouldLoseData = isDeletedWithClaim(claim.manifest, storage.before);
+  return keptObject(removal, { effect: 'it stays', hasData: wouldLoseData });
+}
+
+/** The row of the Namespace reports everything that is deleted with it. */
+function isInDeletedNamespace(object: WrittenObject, { pruned }: Storage): boolean {
+  return pruned.namespaceOf(object) !== undefined;
 }

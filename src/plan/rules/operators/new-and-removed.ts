@@ -8,7 +8,7 @@ import { perObject } from '../../../manifest/per-object';
 import { isOwn } from '../../../manifest/registered';
 import { claimGroupsOf, resourceOf } from '../../../operators';
 import { type Applied, latestOf } from '../../apply/applied';
-import { deletesIt, deletionCause, keptObject, waysToKeep } from '../lifecycle/deletion';
+import { deletionDetails, keptObject, waysToKeep } from '../lifecycle/deletion';
 import type { ObjectChange } from '../../changes/object-change';
 import type { Consequence, Detail } from '../../report';
 import { detail } from '../details';
@@ -34,17 +34,14 @@ function successorOf(before: WrittenObject, results: readonly Applied[]): Writte
 const titleOf = ({ kind, name, namespace }: WrittenObject, before: WrittenObject): string =>
   `${kind} ${name}${namespace === before.namespace ? '' : ` in ${namespace}`}`;
 
-const effectOf = (deletion: Deletion): Detail[] => [
-  detail('effect', deletesIt(deletion, '')),
-  ...deletionCause(deletion),
-];
+const effectOf = (deletion: Deletion): Detail[] => [...deletionDetails(deletion, { suffix: '' })];
 
 /** A resource that leaves the manifests, and not the cluster. */
 export function keptResource({ applied, storage, surroundings: { sync } }: ObjectChange): Consequence | undefined {
   const fate = storage.pruned.isPruned(applied) ? undefined : sync.fateOf(applied);
   const owned = fate && ownedBy(applied.before!, storage.before.storageClasses);
   if (fate === undefined || fate.isDeleted || owned === undefined) return undefined;
-  return keptObject(fate, 'it stays', owned.loss !== undefined);
+  return keptObject(fate, { effect: 'it stays', hasData: owned.loss !== undefined });
 }
 
 export function removedResource({ applied, storage, surroundings }: ObjectChange): Consequence | undefined {
