@@ -1,7 +1,7 @@
 /** Reads the changes of StatefulSet manifests from the history of a git repository, for history.ts. */
 import { execFileSync } from 'node:child_process';
 import { BadInput } from './recordings';
-import { contentsIn } from '../src/input/git/commit';
+import { parseBlobs } from '../src/input/git/commit';
 
 interface HistoryChange {
   readonly commit: string;
@@ -63,7 +63,7 @@ function editsIn(repository: string): Edit[] {
 const isApplied = (text: string): boolean => /^kind: StatefulSet/m.test(text) && !text.includes('{{');
 
 function textsOf(repository: string, blobs: readonly string[]): Map<string, string> {
-  const contents = contentsIn(git(repository, ['cat-file', '--batch'], blobs.map((blob) => `${blob}\n`).join('')));
+  const contents = parseBlobs(git(repository, ['cat-file', '--batch'], blobs.map((blob) => `${blob}\n`).join('')));
   const texts = [...contents].map(([blob, content]) => [blob, content.toString('utf8')] as const);
   return new Map(texts.filter(([, text]) => isApplied(text)));
 }

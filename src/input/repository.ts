@@ -1,14 +1,14 @@
 import { existsSync } from 'fs';
 import { basename, dirname, join, posix, relative, resolve } from 'path';
 import { type Disk, diskFrom, filesOn } from './disk';
-import { type FetchOptions, fetcherOf, NO_FETCH } from './fetch';
+import { type FetchOptions, createFetcher, NO_FETCH } from './fetch';
 import type { InputFile } from './files';
-import { remotesOf } from './git/git';
+import { listRemotes } from './git/git';
 import { isHelmfile } from './helmfile/find';
 import type { Progress } from './progress';
 import { isInside, realPath } from './real-path';
 import { programsOutside } from './render/program';
-import { NO_RENDER, rendererOn } from './render/render';
+import { NO_RENDER, createRenderer } from './render/render';
 import { isChartFile } from './charts/files';
 import type { Chosen } from './units/chosen';
 import { isKustomizationFile } from './kustomize/kustomization';
@@ -33,8 +33,8 @@ export type Means = Pick<RepositoryAccess, 'render' | 'fetch'>;
 export function meansFor(folders: readonly string[], { kubernetes, renders, fetch, progress }: MeansOptions): Means {
   const programs = programsOutside(folders.filter((path) => existsSync(path)));
   return {
-    render: renders ? rendererOn({ programs, kubernetes, progress }) : NO_RENDER,
-    fetch: renders && fetch !== undefined ? fetcherOf(programs, fetch) : NO_FETCH,
+    render: renders ? createRenderer({ programs, kubernetes, progress }) : NO_RENDER,
+    fetch: renders && fetch !== undefined ? createFetcher(programs, fetch) : NO_FETCH,
   };
 }
 
@@ -74,7 +74,7 @@ export function surroundingsOf(
     named: paths.map((path) => posix.normalize(withSlashes(path)).replace(/(.)\/$/, '$1')),
     repository,
     isWhole: folders.some(isRepository),
-    remotes: once(() => (isRepository(repository) ? remotesOf(repository) : [])),
+    remotes: once(() => (isRepository(repository) ? listRemotes(repository) : [])),
   };
 }
 

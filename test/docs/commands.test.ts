@@ -6,7 +6,7 @@ import { ROOT, snippet, snippets } from './manual';
 import { shows } from './page';
 import { sampleRepository, wordsOf } from './repository';
 import { CORE } from '../../src/cli/core';
-import { loginsIn } from '../../src/input/fetch/credentials';
+import { parseLogins } from '../../src/input/fetch/credentials';
 import { runCli, temporaryFolder } from '../cli/fake';
 
 const folder = temporaryFolder();
@@ -40,5 +40,5 @@ test('the variable for logins has one for each host', () => {
   const value = execSync(`${snippet('reference/tools', 'export ')}node -p process.env.CDK8S_STATEFUL_CREDENTIALS`, {
     encoding: 'utf8',
   });
-  expect(loginsIn(value)).toHaveLength(2);
+  expect(parseLogins(value)).toHaveLength(2);
 });

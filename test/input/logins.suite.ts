@@ -6,7 +6,7 @@ import { AddressInfo, createServer } from 'net';
 import { tmpdir } from 'os';
 import { join } from 'path';
 import { type ChartServer, startChartServer } from './merge/chart-server';
-import { fetcherOf } from '../../src/input/fetch';
+import { createFetcher } from '../../src/input/fetch';
 
 const folder = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-'));
 const certificate = join(folder, 'tls.crt');
@@ -63,7 +63,7 @@ afterAll(async () => {
 /** `fetched`, or the reason why the chart is not. */
 function pull(origin: string, kind: string, path = 'charts'): string {
   const repository = `${kind === 'registry' ? origin.replace(/^https?/, 'oci') : origin}/${path}`;
-  const fetch = fetcherOf(() => helm, { logins: [{ origin, user: 'bot', password: 's3cret' }] });
+  const fetch = createFetcher(() => helm, { logins: [{ origin, user: 'bot', password: 's3cret' }] });
   return fetch({ kind: 'chart', repository, name: 'blog', version: '1.x' }).failure?.reason ?? 'fetched';
 }
 

@@ -1,7 +1,7 @@
 import { openFetched } from '../../cache/fetched';
 import { cacheFolder, cacheFolderIn } from '../../cache/folder';
 import type { FetchOptions } from '../../input/fetch';
-import { CREDENTIALS, loginsIn } from '../../input/fetch/credentials';
+import { CREDENTIALS, parseLogins } from '../../input/fetch/credentials';
 import type { Terminal } from '../output/terminal';
 
 /**
@@ -12,7 +12,7 @@ import type { Terminal } from '../output/terminal';
 export function fetchOptions({ environment = {}, progress }: Terminal, cache?: string | false): FetchOptions {
   const folder = cacheFolderIn(cache, cacheFolder({ ...environment, CI: undefined }));
   return {
-    logins: loginsIn(environment[CREDENTIALS]),
+    logins: parseLogins(environment[CREDENTIALS]),
     progress,
     ...(folder !== undefined && { store: openFetched(folder) }),
   };

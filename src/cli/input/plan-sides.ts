@@ -1,7 +1,7 @@
 import { existsSync } from 'fs';
 import { type ClusterOptions, whereOf } from '../../environment/options';
 import type { Disk } from '../../input/disk';
-import { baseOf } from '../../input/git/git';
+import { findMergeBase } from '../../input/git/git';
 import { type Merge, readMerge } from '../../input/merge';
 import { commitOf, twoFolders, type Versions, withCommit } from '../../input/merge/versions';
 import { meansFor } from '../../input/repository';
@@ -47,7 +47,7 @@ export function withMerge<T>(
     const versions = twoFolders(first, second, finding);
     return read(versions, fetchingIn(versions.before.disk, first));
   }
-  const commit = commitOf(baseOf(first));
+  const commit = commitOf(findMergeBase(first));
   const fetching = fetchingIn(commit.before, '.');
   const options = { mayRun: renders, needsOldApp: fetching.fetches, terminal };
   return withCommit(commit, second ?? '.', finding, options, (versions) => read(versions, fetching));

@@ -42,8 +42,8 @@ export function withSynthesized<T>(
   { path, mayRun, needsOldApp, terminal }: VersionOptions,
   read: (synthesized: Synthesized | undefined) => T,
 ): T {
-  const before = versionOf(listings.old);
-  const after = versionOf(listings.new);
+  const before = versionOf(listings.before);
+  const after = versionOf(listings.after);
   const compared = withSlashes(relative(realPath(base.root), realPath(path))) || '.';
   const pairs = pairsToRun(before, after).filter((pair) => isConcerned(latest(pair), compared));
   if (pairs.length === 0) return read(undefined);

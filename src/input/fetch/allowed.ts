@@ -14,7 +14,7 @@ export interface Allowance {
  */
 export function allowanceOf(named: () => readonly Source[], prefixes: readonly string[]): Allowance {
   const trusted: Source[] = [];
-  const all = once(named);
+  const namedSources = once(named);
   return {
     trust: (source) => void trusted.push(source),
     allows: (source) => {
@@ -24,7 +24,7 @@ export function allowanceOf(named: () => readonly Source[], prefixes: readonly s
       return (
         prefixes.some((prefix) => isAtOrBelow(prefix.replace(/\/+$/, ''), address)) ||
         trusted.some(isCovered) ||
-        all().some(isCovered)
+        namedSources().some(isCovered)
       );
     },
   };

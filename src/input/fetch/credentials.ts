@@ -10,24 +10,25 @@ export interface Login {
   readonly password: string;
 }
 
+const LOGIN = /^(?<scheme>https?):\/\/(?<user>[^:]+):(?<password>.+)@(?<host>[^@/]+)\/?$/;
+
 /** Parses the format of git-credential-store: `https://USER:PASSWORD@HOST`, here separated by any white space. */
-export function loginsIn(value = ''): Login[] {
-  return value
-    .split(/\s+/)
-    .filter((candidate) => candidate !== '')
-    .map((each, index) => {
-      const [, scheme, user, password, host] = /^(https?):\/\/([^:]+):(.+)@([^@/]+)\/?$/.exec(each) ?? [];
-      if (host === undefined || !URL.canParse(`${scheme}://${host}`)) {
-        // The entry is not quoted: it has a password.
-        throw new UsageError(
-          `entry ${index + 1} of ${CREDENTIALS} is not a login,` +
-            ' so nothing is fetched: write https://USER:PASSWORD@HOST',
-        );
-      }
-      return { origin: new URL(`${scheme}://${host}`).origin, user: decoded(user), password: decoded(password) };
-    });
+export function parseLogins(value = ''): Login[] {
+  const entries = value.match(/\S+/g) ?? [];
+  return entries.map((entry, index) => {
+    const { scheme, user, password, host } = LOGIN.exec(entry)?.groups ?? {};
+    const address = `${scheme}://${host}`;
+    if (host === undefined || !URL.canParse(address)) {
+      // The entry is not quoted: it has a password.
+      throw new UsageError(
+        `entry ${index + 1} of ${CREDENTIALS} is not a login, so nothing is fetched: write https://USER:PASSWORD@HOST`,
+      );
+    }
+    return { origin: new URL(address).origin, user: decoded(user), password: decoded(password) };
+  });
 }
 
+/** A `%` that begins no escape stands for itself. */
 function decoded(text: string): string {
   try {
     return decodeURIComponent(text);

@@ -12,7 +12,7 @@ const NO_ANSWER =
 const NO_CONNECTION = /\bE(?:CONN\w+|TIMEDOUT|NOTFOUND|AI_AGAIN|(?:HOST|NET)UNREACH)\b/;
 const NOT_FOUND = /not found|no chart (?:name|version)|could not locate a version|find remote ref|not our ref/i;
 
-export function failureOf(source: Source, address: string, { reason, cause }: ProgramFailure): NotFetched {
+export function explainFailure(source: Source, address: string, { reason, cause }: ProgramFailure): NotFetched {
   const { host } = new URL(address);
   const failed = (why: Sentence, advice: Sentence): NotFetched => ({
     cause: 'failed',

@@ -1,10 +1,13 @@
 /** Fetches charts, git repositories and files for `--fetch`. No other code of the checker asks the network. */
 import type { Allowance } from './allowed';
 import type { Login } from './credentials';
-import { download } from './download';
-import { failureOf } from './failure';
+import { cloneRepository } from './clone-repository';
+import type { DownloadContext, Downloaded } from './download';
+import { loadManifest } from './load-manifest';
+import { pullChart } from './pull-chart';
+import { explainFailure } from './failure';
 import { addressOf, type Content, NOT_ASKED, type NotFetched, type Source, sourceName } from './source';
-import { keep, recall, type Store } from './stored';
+import { writeStored, readStored, type Store } from './stored';
 import { SETTINGS_FILE } from '../files';
 import type { Progress } from '../progress';
 import { inScratchFolder } from '../render/copy';
@@ -21,8 +24,14 @@ export interface FetchOptions extends Pick<Progress, 'progress'> {
   readonly store?: Store;
 }
 
+function download(source: Source, context: DownloadContext): Downloaded {
+  if (source.kind === 'chart') return pullChart(source, context);
+  if (source.kind === 'git') return cloneRepository(source, context);
+  return loadManifest(context);
+}
+
 /** Fetches each source once. */
-export function fetcherOf(programs: Programs, { logins, store, progress }: FetchOptions): Fetch {
+export function createFetcher(programs: Programs, { logins, store, progress }: FetchOptions): Fetch {
   const known = new Map<string, Fetched>();
   const fetch = (source: Source): Fetched => {
     const address = addressOf(source);
@@ -31,13 +40,13 @@ export function fetcherOf(programs: Programs, { logins, store, progress }: Fetch
       const reason = `${url.replace(/\/\/[^/]*@/, '//')} is not an address of HTTP or of a registry`;
       return { failure: { cause: 'not allowed', reason, advice: 'render it yourself, and name the output' } };
     }
-    const kept = store && recall(source, store);
-    if (kept !== undefined) return kept;
+    const stored = store && readStored(source, store);
+    if (stored !== undefined) return stored;
     progress?.(`fetching ${sourceName(source)}`);
     const downloaded = inScratchFolder((folder) => download(source, { address, folder, programs, logins }));
     progress?.('');
-    if (downloaded.reason !== undefined) return { failure: failureOf(source, address, downloaded) };
-    if (store !== undefined) keep(source, downloaded, store);
+    if (downloaded.reason !== undefined) return { failure: explainFailure(source, address, downloaded) };
+    if (store !== undefined) writeStored(source, downloaded, store);
     return downloaded;
   };
   return (source) => {
@@ -48,13 +57,13 @@ export function fetcherOf(programs: Programs, { logins, store, progress }: Fetch
 }
 
 /** The fetchers of both versions of a change. The new one may contact only what the allowance covers. */
-export function guarded(fetch: Fetch, { trust, allows }: Allowance): { readonly old: Fetch; readonly new: Fetch } {
+export function guardFetcher(fetch: Fetch, { trust, allows }: Allowance): Record<'before' | 'after', Fetch> {
   return {
-    old: (source) => {
+    before: (source) => {
       trust(source);
       return fetch(source);
     },
-    new: (source) => {
+    after: (source) => {
       const address = addressOf(source);
       if (address === undefined || allows(source)) return fetch(source);
       return {

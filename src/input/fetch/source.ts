@@ -66,21 +66,27 @@ const SCHEMES: { readonly [kind in Source['kind']]: { readonly [scheme: string]:
  * other schemes, such as `file:`, and for characters that servers and helm could read differently.
  */
 export function addressOf(source: Source): string | undefined {
-  const repository = source.kind === 'file' ? source.url : source.repository;
-  const written = source.kind === 'git' ? gitUrl(repository) : repository;
-  const whole =
-    written.startsWith('oci://') && source.kind === 'chart' ? `${written.replace(/\/+$/, '')}/${source.name}` : written;
-  if (!URL.canParse(whole.trim()) || /[\\\s]|%2f|%5c/i.test(whole.trim())) return undefined;
-  const { protocol, host, hostname, pathname } = new URL(whole.trim());
+  const url = sourceUrl(source).trim();
+  if (!URL.canParse(url) || /[\\\s]|%2f|%5c/i.test(url)) return undefined;
+  const { protocol, host, hostname, pathname } = new URL(url);
   const scheme = Object.hasOwn(SCHEMES[source.kind], protocol) ? SCHEMES[source.kind][protocol] : undefined;
   if (scheme === undefined || host === '') return undefined;
-  return `${scheme}//${(protocol === 'ssh:' ? hostname : host).toLowerCase()}${pathname.replace(/\/+$/, '')}`;
+  // The port of SSH is not that of HTTPS.
+  const server = protocol === 'ssh:' ? hostname : host;
+  return `${scheme}//${server.toLowerCase()}${pathname.replace(/\/+$/, '')}`;
+}
+
+function sourceUrl(source: Source): string {
+  if (source.kind === 'file') return source.url;
+  if (source.kind === 'git') return gitUrl(source.repository);
+  if (!source.repository.startsWith('oci://')) return source.repository;
+  return `${source.repository.replace(/\/+$/, '')}/${source.name}`;
 }
 
 /** git also takes `git@host:path`, and kustomize `github.com/owner/name`. */
-function gitUrl(written: string): string {
-  if (written.includes('://')) return written.replace(/^git::/, '');
-  return `https://${written.replace(/^[\w.-]+@/, '').replace(/^([^/:]+):/, '$1/')}`;
+function gitUrl(repository: string): string {
+  if (repository.includes('://')) return repository.replace(/^git::/, '');
+  return `https://${repository.replace(/^[\w.-]+@/, '').replace(/^([^/:]+):/, '$1/')}`;
 }
 
 /** The source in a message, such as `oci://ghcr.io/org/charts/db 1.2.0`. */

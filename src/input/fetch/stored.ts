@@ -15,13 +15,15 @@ export interface Store {
 const FRESH_MS = 60 * 60 * 1000;
 
 /** The number changes with the format of the entries. */
-const keyOf = (source: Source): string => `source 1 ${JSON.stringify(source)}`;
+const sourceKey = (source: Source): string => `source 1 ${JSON.stringify(source)}`;
 
-export function recall(source: Source, store: Store): Content | undefined {
-  const entry = store.read(keyOf(source));
+export function readStored(source: Source, store: Store): Content | undefined {
+  const entry = store.read(sourceKey(source));
   if (entry === undefined) return undefined;
   const { content, digest, time } = JSON.parse(entry) as { content: string; digest?: string; time: number };
-  const packed = isPinned(source) || Date.now() - time < FRESH_MS ? store.read(content) : undefined;
+  const isFresh = isPinned(source) || Date.now() - time < FRESH_MS;
+  if (!isFresh) return undefined;
+  const packed = store.read(content);
   if (packed === undefined) return undefined;
   const files = JSON.parse(gunzipSync(Buffer.from(packed, 'base64')).toString()) as [string, string][];
   return {
@@ -30,9 +32,9 @@ export function recall(source: Source, store: Store): Content | undefined {
   };
 }
 
-export function keep(source: Source, { files, digest }: Content, store: Store): void {
+export function writeStored(source: Source, { files, digest }: Content, store: Store): void {
   const text = JSON.stringify([...files].map(([name, bytes]) => [name, Buffer.from(bytes).toString('latin1')]));
   const content = `sha256:${createHash('sha256').update(text).digest('hex')}`;
   store.write(content, gzipSync(text, { level: 1 }).toString('base64'));
-  store.write(keyOf(source), JSON.stringify({ content, digest, time: Date.now() }));
+  store.write(sourceKey(source), JSON.stringify({ content, digest, time: Date.now() }));
 }

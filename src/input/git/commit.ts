@@ -10,24 +10,26 @@ export interface CommitFile {
   readonly isLink: boolean;
 }
 
+/** A line of `git ls-tree -l`. The mode of a regular file begins with 100. */
+const TREE_ENTRY = /^(?<mode>\d+) blob (?<blob>[0-9a-f]+) +(?<size>\d+)\t(?<name>[^]*)$/;
+
 /** Leaves out submodules, which are other repositories. */
-export function filesAt(commit: string, root: string): CommitFile[] {
-  const lines = git(['ls-tree', '-r', '-z', '-l', commit], `the files of ${commit} cannot be listed`, { cwd: root });
-  return lines
-    .toString()
-    .split('\0')
-    .flatMap((line) => {
-      const [, mode, blob, size, name] = /^(\d+) blob ([0-9a-f]+) +(\d+)\t([^]*)$/.exec(line) ?? [];
-      return name === undefined ? [] : [{ name, blob, size: Number(size), isLink: !mode.startsWith('100') }];
-    });
+export function listCommit(commit: string, root: string): CommitFile[] {
+  const output = git(['ls-tree', '-r', '-z', '-l', commit], `the files of ${commit} cannot be listed`, { cwd: root });
+  const files: CommitFile[] = [];
+  for (const line of output.toString().split('\0')) {
+    const { mode, blob, size, name } = TREE_ENTRY.exec(line)?.groups ?? {};
+    if (name !== undefined) files.push({ name, blob, size: Number(size), isLink: !mode.startsWith('100') });
+  }
+  return files;
 }
 
 /** Reads all files with one process: one for each would take longer than the plan. */
-export function contentsOf(files: readonly CommitFile[], root: string): Buffer[] {
+export function readBlobs(files: readonly CommitFile[], root: string): Buffer[] {
   if (files.length === 0) return [];
   const problem = 'the files of the commit cannot be read';
   const input = files.map(({ blob }) => `${blob}\n`).join('');
-  const contents = contentsIn(git(['cat-file', '--batch'], problem, { cwd: root, input }));
+  const contents = parseBlobs(git(['cat-file', '--batch'], problem, { cwd: root, input }));
   return files.map(({ blob }) => {
     const content = contents.get(blob);
     if (content === undefined) throw new UsageError(`${problem}: ${blob} is missing`);
@@ -36,7 +38,7 @@ export function contentsOf(files: readonly CommitFile[], root: string): Buffer[]
 }
 
 /** Parses the output of `git cat-file --batch`: contents by the names of the blobs, without those that are missing. */
-export function contentsIn(output: Buffer): Map<string, Buffer> {
+export function parseBlobs(output: Buffer): Map<string, Buffer> {
   const contents = new Map<string, Buffer>();
   for (let at = 0; at < output.length;) {
     const start = output.indexOf('\n', at) + 1;

@@ -14,53 +14,44 @@ export interface Base {
 }
 
 /** The merge base of a revision and HEAD. */
-export function baseOf(revision: string): Base {
+export function findMergeBase(revision: string): Base {
   const problem = `${revision} is neither a file nor a folder, and this folder is not in a git repository`;
-  return { root: git(['rev-parse', '--show-toplevel'], problem).toString().trimEnd(), commit: mergeBase(revision) };
+  const root = gitText(['rev-parse', '--show-toplevel'], problem);
+  const noMergeBase = `${revision} and HEAD have no commit in common here: ${WHOLE_HISTORY}`;
+  const commit = gitText(['merge-base', resolveCommit(revision), 'HEAD'], noMergeBase);
+  return { root, commit };
 }
 
 const WHOLE_HISTORY = 'fetch the whole history, with git fetch --unshallow (actions/checkout: fetch-depth: 0)';
 
 const isShallow = (): boolean =>
-  git(['rev-parse', '--is-shallow-repository'], 'the repository cannot be read').toString().trim() === 'true';
+  gitText(['rev-parse', '--is-shallow-repository'], 'the repository cannot be read') === 'true';
 
-function mergeBase(revision: string): string {
-  const known = commitOf(revision);
-  return git(['merge-base', known, 'HEAD'], `${revision} and HEAD have no commit in common here: ${WHOLE_HISTORY}`)
-    .toString()
-    .trimEnd();
-}
-
-function commitOf(revision: string): string {
+function resolveCommit(revision: string): string {
   const problem = `${revision} is neither a file or folder nor a commit of this repository`;
   try {
-    return git(['rev-parse', '--verify', '--quiet', '--end-of-options', `${revision}^{commit}`], problem)
-      .toString()
-      .trimEnd();
+    return gitText(['rev-parse', '--verify', '--quiet', '--end-of-options', `${revision}^{commit}`], problem);
   } catch (error) {
-    const branches = git(['for-each-ref', '--format=%(refname:short)', 'refs/heads', 'refs/remotes'], problem)
-      .toString()
-      .split('\n')
-      .filter((branch) => branch !== '');
+    const branches = gitText(['for-each-ref', '--format=%(refname:short)', 'refs/heads', 'refs/remotes'], problem);
     if (isShallow()) throw new UsageError(`${problem}: ${WHOLE_HISTORY}`);
-    throw branches.length === 0
-      ? error
-      : new UsageError(`${problem}; branches are ${nearest(revision, branches).join(', ')}`);
+    if (branches === '') throw error;
+    throw new UsageError(`${problem}; branches are ${nearest(revision, branches.split('\n')).join(', ')}`);
   }
 }
 
 /** The URLs of the remotes of a repository. None if git cannot say. */
-export function remotesOf(root: string): string[] {
+export function listRemotes(root: string): string[] {
   try {
-    const lines = git(['config', '--get-regexp', '^remote\\..*\\.url$'], 'there is no remote', {
-      cwd: root,
-    }).toString();
-    return lines.split('\n').flatMap((line) => /^\S+ (.+)$/.exec(line)?.[1] ?? []);
+    const settings = gitText(['config', '--get-regexp', '^remote\\..*\\.url$'], 'there is no remote', { cwd: root });
+    return settings.split('\n').flatMap((line) => /^\S+ (.+)$/.exec(line)?.[1] ?? []);
   } catch (error) {
     if (error instanceof UsageError) return [];
     throw error;
   }
 }
+
+const gitText = (args: readonly string[], problem: string, options?: GitOptions): string =>
+  git(args, problem, options).toString().trimEnd();
 
 export interface GitOptions {
   readonly cwd?: string;

@@ -11,40 +11,51 @@ import { cached } from '../units/reader';
  * working tree has them.
  */
 export function namesFrom(root: string, links: ReadonlySet<string>): (path: string) => string {
-  const real = realPath(root);
-  const here = withSlashes(relative(real, realPath('.')));
-  const follow = (name: string): string => {
-    const link = links.size === 0 ? undefined : [name, ...foldersAbove(name)].find((candidate) => links.has(candidate));
+  const realRoot = realPath(root);
+  const fromRoot = (absolute: string): string => withSlashes(relative(realRoot, absolute));
+  const workingFolder = fromRoot(realPath('.'));
+  const followLink = (name: string): string => {
+    if (links.size === 0) return name;
+    const link = [name, ...foldersAbove(name)].find((candidate) => links.has(candidate));
     if (link === undefined) return name;
-    return posix.join(withSlashes(relative(real, realPath(join(real, link)))), name.slice(link.length));
+    const target = fromRoot(realPath(join(realRoot, link)));
+    return posix.join(target, name.slice(link.length));
   };
   return cached((path) => {
-    const name = isAbsolute(path)
-      ? withSlashes(relative(real, realPath(path)))
-      : here === ''
-        ? path
-        : posix.join(here, path);
-    const isOutside = name.startsWith('../');
+    let name = path;
+    if (isAbsolute(path)) name = fromRoot(realPath(path));
+    else if (workingFolder !== '') name = posix.join(workingFolder, path);
     // A path can leave the repository and enter it again.
-    const inside = isOutside ? withSlashes(relative(real, resolve(real, name))) : name;
-    return follow(posix.normalize(inside).replace(/\/$/, '') || '.');
+    if (isOutside(name)) name = fromRoot(resolve(realRoot, name));
+    return followLink(posix.normalize(name).replace(/\/$/, '') || '.');
   });
 }
 
-export function listedDisk(root: string, { names, bytesOf }: Listing, nameOf: (path: string) => string): Disk {
-  const files = new Set(names);
+const isOutside = (name: string): boolean => name.startsWith('../');
+
+/** The entries of each folder that has one of the files, at any depth. */
+function listFolders(files: readonly string[]): ReadonlyMap<string, ReadonlySet<string>> {
   const folders = new Map<string, Set<string>>([['.', new Set()]]);
-  for (const name of names) {
-    for (let path = name; path !== '.'; path = posix.dirname(path)) {
-      const known = folders.get(posix.dirname(path));
-      folders.set(posix.dirname(path), (known ?? new Set<string>()).add(posix.basename(path)));
-      if (known !== undefined) break;
+  for (const file of files) {
+    for (let path = file; path !== '.'; path = posix.dirname(path)) {
+      const entries = folders.get(posix.dirname(path));
+      if (entries !== undefined) {
+        entries.add(posix.basename(path));
+        break;
+      }
+      folders.set(posix.dirname(path), new Set([posix.basename(path)]));
     }
   }
+  return folders;
+}
+
+/** @param nameOf leads from a path as the user sees it to that from the root of the repository */
+export function listedDisk(root: string, { names, bytesOf }: Listing, nameOf: (path: string) => string): Disk {
+  const files = new Set(names);
+  const folders = listFolders(names);
   const real = realPath(root);
   // Values that the user names can lie outside, and are the same for both versions.
   const outside = diskFrom(real);
-  const isOutside = (name: string): boolean => name.startsWith('../');
   return {
     kindAt: (path) => {
       const name = nameOf(path);

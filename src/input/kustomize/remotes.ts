@@ -4,7 +4,7 @@ import { isRemote, type Kustomization, kustomizationOf } from './kustomization';
 import { FIELDS } from './fields';
 import { joined } from '../units/paths';
 import type { Reader } from '../units/reader';
-import { FETCHED_FILE } from '../fetch/download';
+import { FETCHED_FILE } from '../fetch/load-manifest';
 import type { FileSource, GitSource, NotFetched } from '../fetch/source';
 
 /** @param failures collects the reasons for the references that stay, by reference */

@@ -2,7 +2,7 @@
 import type { RepositoryVersion } from './groups';
 import type { Versions } from './versions';
 import { chosenAt } from '../chosen-at';
-import { type Fetch, guarded, NO_FETCH } from '../fetch';
+import { type Fetch, guardFetcher, NO_FETCH } from '../fetch';
 import { allowanceOf } from '../fetch/allowed';
 import { namedSources } from '../gitops/named-sources';
 import { type Means, surroundingsOf } from '../repository';
@@ -33,9 +33,9 @@ export function sidesOf(
   };
   // The new version may fetch only from the addresses that the old one names or allows.
   const allowance = allowanceOf(() => namedSources(before.units.layout, before.units.reader), fetchFrom);
-  const fetchers = fetch === NO_FETCH ? { old: fetch, new: fetch } : guarded(fetch, allowance);
-  const before = open('before', fetchers.old);
-  return [before, open('after', fetchers.new)];
+  const fetchers = fetch === NO_FETCH ? { before: fetch, after: fetch } : guardFetcher(fetch, allowance);
+  const before = open('before', fetchers.before);
+  return [before, open('after', fetchers.after)];
 }
 
 /** A folder of `--unit` counts in each version that has it, and is refused if neither has. */

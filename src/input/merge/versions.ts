@@ -7,7 +7,7 @@ import { type Disk, diskFrom, filesOn } from '../disk';
 import { foundAmong, type InputFile, type InputFiles, NothingToRead, readFiles } from '../files';
 import type { Base } from '../git/git';
 import { listedDisk, namesFrom } from '../git/listed-disk';
-import { type Listings, listingsOf } from '../git/listings';
+import { type Listings, listVersions } from '../git/listings';
 import { realPath } from '../real-path';
 import { withSlashedPaths } from '../repository';
 import { mayHoldSet } from '../units/file-content';
@@ -71,9 +71,9 @@ export interface Commit {
 }
 
 export function commitOf(base: Base): Commit {
-  const listings = listingsOf(base);
+  const listings = listVersions(base);
   const nameOf = namesFrom(base.root, listings.links);
-  return { base, listings, nameOf, before: listedDisk(base.root, listings.old, nameOf) };
+  return { base, listings, nameOf, before: listedDisk(base.root, listings.before, nameOf) };
 }
 
 /** Gives a function both versions of a path. Those of cdk8s apps exist only until it returns. */
@@ -162,7 +162,7 @@ function compareContents(before: FoundVersion, after: FoundVersion, isCommit: bo
 
 /** Finds the changes by asking git. */
 function compareByGit(path: string, { base, before, listings, nameOf }: Commit, search: FileSearchOptions): Versions {
-  const after = listedDisk(base.root, listings.new, nameOf);
+  const after = listedDisk(base.root, listings.after, nameOf);
   const { files: found, unread, nothing } = readFilesIfAny(path, search);
   const isChanged = (file: string): boolean => listings.changed.has(nameOf(file));
   const folder = nameOf(path);
@@ -193,7 +193,7 @@ function compareByGit(path: string, { base, before, listings, nameOf }: Commit, 
   const ignored = all
     .filter((file) => after.kindAt(file.path) !== 'file')
     .filter(({ bytes }) => mayHoldSet(textOf(bytes)) || /persistentVolumeClaim/i.test(textOf(bytes)));
-  const known = new Set([...listings.old.names, ...listings.new.names]);
+  const known = new Set([...listings.before.names, ...listings.after.names]);
   const relativeOf = (name: string): string => posix.relative(folder, name) || '.';
   return {
     before: { path, files: oldFiles, disk: before, isOnDisk: false, isChanged },

@@ -1,34 +1,42 @@
 /** The spec and the status of a pod, from its description or that of a pod template (kubectl/pkg/describe). */
-import type { Field } from './fields';
-import { fieldOf, fieldsIn, pairsIn, valueOf } from './fields';
+import {
+  type Field,
+  findField,
+  type Fields,
+  parseFields,
+  parsePairs,
+  subfields,
+  fieldValue,
+  valuesByKey,
+} from './fields';
 import { dateField } from './times';
 import type { JsonObject } from '../../manifest/json';
 
-type Fields = readonly Field[];
-const below = (fields: Fields, key: string): Field[] => fieldsIn(fieldOf(fields, key).below);
-const wordsIn = (fields: Fields, key: string): string[] => fieldOf(fields, key).below.map((line) => line.trim());
-const mapIn = (fields: Fields): JsonObject => Object.fromEntries(fields.map(({ key, value }) => [key, value]));
+const linesBelow = (fields: Fields, key: string): string[] => findField(fields, key).below.map((line) => line.trim());
 
 /** Leaves out empty texts and lists, as the API does. */
-export const filled = (of: JsonObject): JsonObject =>
-  Object.fromEntries(
-    Object.entries(of).filter(
-      ([, value]) => value !== undefined && value !== '' && !(Array.isArray(value) && value.length === 0),
-    ),
-  );
+export function omitEmpty(object: JsonObject): JsonObject {
+  const isEmpty = (value: unknown) =>
+    value === undefined || value === '' || (Array.isArray(value) && value.length === 0);
+  return Object.fromEntries(Object.entries(object).filter(([, value]) => !isEmpty(value)));
+}
 
-const portOf = (word: string): string | number => (/^\d+$/.test(word) ? Number(word) : word);
+const parsePort = (word: string): string | number => (/^\d+$/.test(word) ? Number(word) : word);
 
-/** The words of a command cannot be told apart in a description, so such a probe gets no handler. */
-function probeOf(value: string): JsonObject | undefined {
+/**
+ * Such as `http-get http://:80/ready delay=0s timeout=1s period=10s #success=1 #failure=3`. The words of a command
+ * cannot be told apart in a description, so such a probe gets no handler.
+ */
+function parseProbe(value: string): JsonObject | undefined {
   if (value === '') return undefined;
-  const count = (name: string): number =>
-    Number(new RegExp(`${name}=(\\d+)`).exec(value.slice(value.lastIndexOf('delay=')))?.[1] ?? 0);
-  const [, scheme, port, path] = /^http-get (https?):\/\/[^:\s]*:([\w-]+)(\S*)/.exec(value) ?? [];
+  const timing = value.slice(value.lastIndexOf('delay='));
+  const count = (name: string): number => Number(new RegExp(`${name}=(\\d+)`).exec(timing)?.[1] ?? 0);
+  const httpGet = /^http-get (?<scheme>https?):\/\/[^:\s]*:(?<port>[\w-]+)(?<path>\S*)/.exec(value);
+  const { scheme, port, path } = httpGet?.groups ?? {};
   const socket = /^tcp-socket \S*:([\w-]+)/.exec(value)?.[1];
   return {
-    ...(port !== undefined && { httpGet: { path, port: portOf(port), scheme: scheme.toUpperCase() } }),
-    ...(socket !== undefined && { tcpSocket: { port: portOf(socket) } }),
+    ...(port !== undefined && { httpGet: { path, port: parsePort(port), scheme: scheme.toUpperCase() } }),
+    ...(socket !== undefined && { tcpSocket: { port: parsePort(socket) } }),
     initialDelaySeconds: count('delay'),
     timeoutSeconds: count('timeout'),
     periodSeconds: count('period'),
@@ -36,121 +44,123 @@ function probeOf(value: string): JsonObject | undefined {
   };
 }
 
-function variableOf({ key: name, value }: Field): JsonObject {
-  const [, key, kind, holder] = /^<set to the key '(.*)' (?:in|of) (secret|config map) '(.*)'>/.exec(value) ?? [];
+function parseVariable({ key: name, value }: Field): JsonObject {
+  const valueFrom = /^<set to the key '(?<key>.*)' (?:in|of) (?<kind>secret|config map) '(?<holder>.*)'>/.exec(value);
+  const { key, kind, holder } = valueFrom?.groups ?? {};
   if (key === undefined) return { name, value };
   const reference = { name: holder, key, optional: value.endsWith('true') };
   return { name, valueFrom: { [kind === 'secret' ? 'secretKeyRef' : 'configMapKeyRef']: reference } };
 }
 
-function containerOf(name: string, fields: Fields): JsonObject {
-  const ports = [...`${valueOf(fields, 'Port')}${valueOf(fields, 'Ports')}`.matchAll(/(\d+)\/\w+(?: \((\S+)\))?/g)];
-  return filled({
+function parseContainer(name: string, fields: Fields): JsonObject {
+  const ports = [
+    ...`${fieldValue(fields, 'Port')}${fieldValue(fields, 'Ports')}`.matchAll(/(\d+)\/\w+(?: \((\S+)\))?/g),
+  ];
+  return omitEmpty({
     name,
-    image: valueOf(fields, 'Image'),
-    command: wordsIn(fields, 'Command'),
-    args: wordsIn(fields, 'Args'),
-    ports: ports.map(([, port, called]) => filled({ containerPort: Number(port), name: called })),
-    resources: { limits: mapIn(below(fields, 'Limits')), requests: mapIn(below(fields, 'Requests')) },
-    env: below(fields, 'Environment').map(variableOf),
-    livenessProbe: probeOf(valueOf(fields, 'Liveness')),
-    readinessProbe: probeOf(valueOf(fields, 'Readiness')),
-    startupProbe: probeOf(valueOf(fields, 'Startup')),
+    image: fieldValue(fields, 'Image'),
+    command: linesBelow(fields, 'Command'),
+    args: linesBelow(fields, 'Args'),
+    ports: ports.map(([, port, portName]) => omitEmpty({ containerPort: Number(port), name: portName })),
+    resources: {
+      limits: valuesByKey(subfields(fields, 'Limits')),
+      requests: valuesByKey(subfields(fields, 'Requests')),
+    },
+    env: subfields(fields, 'Environment').map(parseVariable),
+    livenessProbe: parseProbe(fieldValue(fields, 'Liveness')),
+    readinessProbe: parseProbe(fieldValue(fields, 'Readiness')),
+    startupProbe: parseProbe(fieldValue(fields, 'Startup')),
   });
 }
 
-function volumeOf({ key: name, below: lines }: Field): JsonObject {
-  const fields = fieldsIn(lines);
-  const optional = valueOf(fields, 'Optional') === 'true';
-  switch (valueOf(fields, 'Type').split(' ')[0]) {
+function parseVolume({ key: name, below: lines }: Field): JsonObject {
+  const fields = parseFields(lines);
+  const optional = fieldValue(fields, 'Optional') === 'true';
+  switch (fieldValue(fields, 'Type').split(' ')[0]) {
     case 'PersistentVolumeClaim':
-      return { name, persistentVolumeClaim: { claimName: valueOf(fields, 'ClaimName') } };
+      return { name, persistentVolumeClaim: { claimName: fieldValue(fields, 'ClaimName') } };
     case 'Secret':
-      return { name, secret: { secretName: valueOf(fields, 'SecretName'), optional } };
+      return { name, secret: { secretName: fieldValue(fields, 'SecretName'), optional } };
     case 'ConfigMap':
-      return { name, configMap: { name: valueOf(fields, 'Name'), optional } };
+      return { name, configMap: { name: fieldValue(fields, 'Name'), optional } };
     default:
       return { name };
   }
 }
 
 /** Such as `node.kubernetes.io/not-ready:NoExecute op=Exists for 300s`. */
-function tolerationsIn({ value: first, below: rest }: Field): JsonObject[] {
-  return [first, ...rest]
-    .filter((line) => line !== '')
-    .map((line) => {
-      const [, key, value, effect] = /^(?!op=)([^=:\s]*)(?:=([^:\s]*))?(?::(\w+))?/.exec(line.trim()) ?? [];
-      const seconds = / for (\d+)s/.exec(line)?.[1];
-      const operator = line.includes('op=Exists') ? 'Exists' : 'Equal';
-      return filled({
-        key,
-        value,
-        effect,
-        operator,
-        tolerationSeconds: seconds === undefined ? undefined : Number(seconds),
-      });
-    });
+function parseToleration(line: string): JsonObject {
+  const taint = /^(?!op=)(?<key>[^=:\s]*)(?:=(?<value>[^:\s]*))?(?::(?<effect>\w+))?/.exec(line.trim());
+  const { key, value, effect } = taint?.groups ?? {};
+  const seconds = / for (\d+)s/.exec(line)?.[1];
+  const operator = line.includes('op=Exists') ? 'Exists' : 'Equal';
+  return omitEmpty({ key, value, effect, operator, tolerationSeconds: seconds && Number(seconds) });
 }
 
-const containersIn = (fields: Fields, key: string): (readonly [name: string, fields: Fields])[] =>
-  below(fields, key).map((field) => [field.key, fieldsIn(field.below)]);
+const parseTolerations = ({ value, below }: Field): JsonObject[] =>
+  [value, ...below].filter((line) => line !== '').map(parseToleration);
 
-export function podSpecOf(fields: Fields): JsonObject {
+const containersIn = (fields: Fields, key: string): (readonly [name: string, fields: Fields])[] =>
+  subfields(fields, key).map((field) => [field.key, parseFields(field.below)]);
+
+export function parsePodSpec(fields: Fields): JsonObject {
   const containers = containersIn(fields, 'Containers');
   // A description does not mark sidecars. They are the init containers that run beside the others.
   const hasBegun = containers.some(
-    ([, own]) => valueOf(below(own, 'State'), 'Reason') !== 'PodInitializing' && valueOf(own, 'State') !== '',
+    ([, container]) =>
+      fieldValue(subfields(container, 'State'), 'Reason') !== 'PodInitializing' &&
+      fieldValue(container, 'State') !== '',
   );
-  const isSidecar = (own: Fields): boolean => hasBegun && valueOf(own, 'State') !== 'Terminated';
-  return filled({
-    nodeName: valueOf(fields, 'Node').split('/')[0],
-    serviceAccountName: valueOf(fields, 'Service Account'),
-    priorityClassName: valueOf(fields, 'Priority Class Name'),
-    nodeSelector: pairsIn(fieldOf(fields, 'Node-Selectors')),
-    tolerations: tolerationsIn(fieldOf(fields, 'Tolerations')),
-    initContainers: containersIn(fields, 'Init Containers').map(([name, own]) => ({
-      ...containerOf(name, own),
-      ...(isSidecar(own) && { restartPolicy: 'Always' }),
+  const isSidecar = (container: Fields): boolean => hasBegun && fieldValue(container, 'State') !== 'Terminated';
+  return omitEmpty({
+    nodeName: fieldValue(fields, 'Node').split('/')[0],
+    serviceAccountName: fieldValue(fields, 'Service Account'),
+    priorityClassName: fieldValue(fields, 'Priority Class Name'),
+    nodeSelector: parsePairs(findField(fields, 'Node-Selectors')),
+    tolerations: parseTolerations(findField(fields, 'Tolerations')),
+    initContainers: containersIn(fields, 'Init Containers').map(([name, container]) => ({
+      ...parseContainer(name, container),
+      ...(isSidecar(container) && { restartPolicy: 'Always' }),
     })),
-    containers: containers.map(([name, own]) => containerOf(name, own)),
-    volumes: below(fields, 'Volumes').map(volumeOf),
+    containers: containers.map(([name, container]) => parseContainer(name, container)),
+    volumes: subfields(fields, 'Volumes').map(parseVolume),
   });
 }
 
-function stateOf({ value, below: lines }: Field): JsonObject {
-  const fields = fieldsIn(lines);
-  const message = [valueOf(fields, 'Message'), ...wordsIn(fields, 'Message')].join(' ').trim();
-  const reported = filled({ reason: valueOf(fields, 'Reason'), message });
-  const started = dateField('startedAt', valueOf(fields, 'Started'));
+function parseState({ value, below: lines }: Field): JsonObject {
+  const fields = parseFields(lines);
+  const message = [fieldValue(fields, 'Message'), ...linesBelow(fields, 'Message')].join(' ').trim();
+  const reported = omitEmpty({ reason: fieldValue(fields, 'Reason'), message });
+  const started = dateField('startedAt', fieldValue(fields, 'Started'));
   if (value === 'Waiting') return { waiting: reported };
   if (value === 'Running') return { running: started };
   const ended = {
-    exitCode: Number(valueOf(fields, 'Exit Code')) || 0,
-    ...dateField('finishedAt', valueOf(fields, 'Finished')),
+    exitCode: Number(fieldValue(fields, 'Exit Code')) || 0,
+    ...dateField('finishedAt', fieldValue(fields, 'Finished')),
   };
   return value === 'Terminated' ? { terminated: { ...reported, ...started, ...ended } } : {};
 }
 
-export const containerStatusOf = (name: string, fields: Fields): JsonObject => ({
+export const parseContainerStatus = (name: string, fields: Fields): JsonObject => ({
   name,
-  ready: valueOf(fields, 'Ready') === 'True',
-  restartCount: Number(valueOf(fields, 'Restart Count')) || 0,
-  state: stateOf(fieldOf(fields, 'State')),
-  lastState: stateOf(fieldOf(fields, 'Last State')),
+  ready: fieldValue(fields, 'Ready') === 'True',
+  restartCount: Number(fieldValue(fields, 'Restart Count')) || 0,
+  state: parseState(findField(fields, 'State')),
+  lastState: parseState(findField(fields, 'Last State')),
 });
 
-export function podStatusOf(fields: Fields): JsonObject {
-  const status = valueOf(fields, 'Status');
+export function parsePodStatus(fields: Fields): JsonObject {
+  const status = fieldValue(fields, 'Status');
   const statusesIn = (key: string): JsonObject[] =>
     containersIn(fields, key)
-      .filter(([, own]) => valueOf(own, 'State') !== '')
-      .map(([name, own]) => containerStatusOf(name, own));
-  return filled({
+      .filter(([, container]) => fieldValue(container, 'State') !== '')
+      .map(([name, container]) => parseContainerStatus(name, container));
+  return omitEmpty({
     phase: status.startsWith('Terminating') ? 'Running' : status,
-    reason: valueOf(fields, 'Reason'),
-    message: valueOf(fields, 'Message'),
-    ...dateField('startTime', valueOf(fields, 'Start Time')),
-    conditions: wordsIn(fields, 'Conditions')
+    reason: fieldValue(fields, 'Reason'),
+    message: fieldValue(fields, 'Message'),
+    ...dateField('startTime', fieldValue(fields, 'Start Time')),
+    conditions: linesBelow(fields, 'Conditions')
       .slice(1)
       .map((line) => line.split(/\s+/))
       .map(([type, is]) => ({ type, status: is })),

@@ -1,98 +1,103 @@
 /** Objects from the output of `kubectl describe`, which lacks uids, the names of revisions and podManagementPolicy. */
-import { containerStatusOf, filled, podSpecOf, podStatusOf } from './described-pod';
-import type { Field } from './fields';
-import { fieldOf, fieldsIn, pairsIn, rowsIn, valueOf } from './fields';
-import type { LineContext } from './rows';
-import { objectsIn } from './rows';
-import { dateField, secondsOf, timeText } from './times';
+import { parseContainerStatus, omitEmpty, parsePodSpec, parsePodStatus } from './described-pod';
+import {
+  findField,
+  type Fields,
+  parseFields,
+  parsePairs,
+  parseTable,
+  subfields,
+  fieldValue,
+  valuesByKey,
+} from './fields';
+import { type LineContext, parseRow } from './rows';
+import { dateField, parseAge, toTimestamp } from './times';
 import { UNNAMED_POD } from '../../diagnose/live/events';
 import { isTrouble } from '../../diagnose/messages/trouble';
 import type { JsonObject } from '../../manifest/json';
 
-type Fields = readonly Field[];
-
 /** `[a b]` */
-const listIn = (value: string): string[] =>
+const parseList = (value: string): string[] =>
   value
     .replace(/^\[|\]$/g, '')
     .split(/[ ,]+/)
     .filter((item) => item !== '');
 
 /** `lasts` counts from the end of the grace period, and is `<invalid>` before it. */
-function deletionOf(fields: Fields, now: number): JsonObject {
-  const lasts = /^Terminating \(lasts (.*)\)/.exec(valueOf(fields, 'Status'))?.[1];
+function parseDeletion(fields: Fields, now: number): JsonObject {
+  const lasts = /^Terminating \(lasts (.*)\)/.exec(fieldValue(fields, 'Status'))?.[1];
   if (lasts === undefined) return {};
-  const grace = parseInt(valueOf(fields, 'Termination Grace Period')) || 0;
-  const stopped = /Killing\s+(\d\w+)/.exec(fieldOf(fields, 'Events').below.join('\n'))?.[1] ?? '';
-  const end = lasts === '<invalid>' ? now + Math.max(1, grace - secondsOf(stopped)) : now - secondsOf(lasts);
-  return { deletionTimestamp: timeText(end), deletionGracePeriodSeconds: grace };
+  const grace = parseInt(fieldValue(fields, 'Termination Grace Period')) || 0;
+  const stopped = /Killing\s+(\d\w+)/.exec(findField(fields, 'Events').below.join('\n'))?.[1] ?? '';
+  const end = lasts === '<invalid>' ? now + Math.max(1, grace - parseAge(stopped)) : now - parseAge(lasts);
+  return { deletionTimestamp: toTimestamp(end), deletionGracePeriodSeconds: grace };
 }
 
-function metadataOf(fields: Fields, now: number): JsonObject {
-  const [kind, name] = valueOf(fields, 'Controlled By').split('/');
-  const { value, below } = fieldOf(fields, 'Annotations');
-  const annotations = fieldsIn([value, ...below].map((line) => line.trim()));
-  return filled({
-    name: valueOf(fields, 'Name'),
-    namespace: valueOf(fields, 'Namespace'),
-    ...dateField('creationTimestamp', valueOf(fields, 'CreationTimestamp')),
-    labels: pairsIn(fieldOf(fields, 'Labels')),
-    annotations: Object.fromEntries(annotations.map((field) => [field.key, field.value])),
+function parseMetadata(fields: Fields, now: number): JsonObject {
+  const [kind, name] = fieldValue(fields, 'Controlled By').split('/');
+  const { value, below } = findField(fields, 'Annotations');
+  const annotations = parseFields([value, ...below].map((line) => line.trim()));
+  return omitEmpty({
+    name: fieldValue(fields, 'Name'),
+    namespace: fieldValue(fields, 'Namespace'),
+    ...dateField('creationTimestamp', fieldValue(fields, 'CreationTimestamp')),
+    labels: parsePairs(findField(fields, 'Labels')),
+    annotations: valuesByKey(annotations),
     ownerReferences: name === undefined ? [] : [{ kind, name, controller: true }],
-    finalizers: listIn(valueOf(fields, 'Finalizers')),
-    ...deletionOf(fields, now),
+    finalizers: parseList(fieldValue(fields, 'Finalizers')),
+    ...parseDeletion(fields, now),
   });
 }
 
-function workloadSpecOf(fields: Fields): JsonObject {
-  const template = fieldsIn(fieldOf(fields, 'Pod Template').below);
+function parseWorkloadSpec(fields: Fields): JsonObject {
+  const template = subfields(fields, 'Pod Template');
   return {
-    replicas: parseInt(valueOf(fields, 'Replicas')) || 0,
-    selector: { matchLabels: pairsIn({ key: '', value: '', below: valueOf(fields, 'Selector').split(',') }) },
-    template: { metadata: { labels: pairsIn(fieldOf(template, 'Labels')) }, spec: podSpecOf(template) },
+    replicas: parseInt(fieldValue(fields, 'Replicas')) || 0,
+    selector: { matchLabels: parsePairs({ key: '', value: '', below: fieldValue(fields, 'Selector').split(',') }) },
+    template: { metadata: { labels: parsePairs(findField(template, 'Labels')) }, spec: parsePodSpec(template) },
   };
 }
 
 /** From `3 desired | 2 total`. */
-const countOf = (fields: Fields, word: string): number =>
-  Number(new RegExp(`(\\d+) ${word}`).exec(valueOf(fields, 'Replicas'))?.[1] ?? 0);
+const replicaCount = (fields: Fields, word: string): number =>
+  Number(new RegExp(`(\\d+) ${word}`).exec(fieldValue(fields, 'Replicas'))?.[1] ?? 0);
 
-function setOf(fields: Fields): JsonObject {
-  const { value: type, below } = fieldOf(fields, 'Update Strategy');
-  const written = valueOf(fieldsIn(below), 'Partition');
+function parseStatefulSet(fields: Fields): JsonObject {
+  const { value: type, below } = findField(fields, 'Update Strategy');
+  const printed = fieldValue(parseFields(below), 'Partition');
   // Old versions of kubectl print the address of the number.
-  const partition = /^\d{1,6}$/.test(written) ? Number(written) : 0;
+  const partition = /^\d{1,6}$/.test(printed) ? Number(printed) : 0;
   return {
     spec: {
-      ...workloadSpecOf(fields),
-      updateStrategy: { type: type || 'RollingUpdate', ...(written !== '' && { rollingUpdate: { partition } }) },
-      volumeClaimTemplates: claimTemplatesIn(fieldsIn(fieldOf(fields, 'Volume Claims').below)),
+      ...parseWorkloadSpec(fields),
+      updateStrategy: { type: type || 'RollingUpdate', ...(printed !== '' && { rollingUpdate: { partition } }) },
+      volumeClaimTemplates: parseClaimTemplates(subfields(fields, 'Volume Claims')),
     },
-    status: { replicas: countOf(fields, 'total') },
+    status: { replicas: replicaCount(fields, 'total') },
   };
 }
 
-function claimTemplatesIn(fields: Fields): JsonObject[] {
+function parseClaimTemplates(fields: Fields): JsonObject[] {
   const starts = fields.flatMap(({ key }, at) => (key === 'Name' ? [at] : []));
   return starts.map((start, index) => {
-    const own = fields.slice(start, starts[index + 1]);
+    const template = fields.slice(start, starts[index + 1]);
     return {
-      metadata: { name: valueOf(own, 'Name') },
-      spec: filled({
-        accessModes: listIn(valueOf(own, 'Access Modes')),
-        storageClassName: valueOf(own, 'StorageClass'),
-        resources: { requests: filled({ storage: valueOf(own, 'Capacity') }) },
+      metadata: { name: fieldValue(template, 'Name') },
+      spec: omitEmpty({
+        accessModes: parseList(fieldValue(template, 'Access Modes')),
+        storageClassName: fieldValue(template, 'StorageClass'),
+        resources: { requests: omitEmpty({ storage: fieldValue(template, 'Capacity') }) },
       }),
     };
   });
 }
 
-const deploymentOf = (fields: Fields): JsonObject => ({
-  spec: workloadSpecOf(fields),
+const parseDeployment = (fields: Fields): JsonObject => ({
+  spec: parseWorkloadSpec(fields),
   status: {
-    replicas: countOf(fields, 'total'),
-    readyReplicas: countOf(fields, 'available'),
-    updatedReplicas: countOf(fields, 'updated'),
+    replicas: replicaCount(fields, 'total'),
+    readyReplicas: replicaCount(fields, 'available'),
+    updatedReplicas: replicaCount(fields, 'updated'),
   },
 });
 
@@ -103,16 +108,16 @@ const MODES: { readonly [mode: string]: string } = {
   RWOP: 'ReadWriteOncePod',
 };
 
-const storageOf = (fields: Fields): JsonObject =>
-  filled({
-    accessModes: listIn(valueOf(fields, 'Access Modes')).map((mode) =>
+const parseStorage = (fields: Fields): JsonObject =>
+  omitEmpty({
+    accessModes: parseList(fieldValue(fields, 'Access Modes')).map((mode) =>
       Object.hasOwn(MODES, mode) ? MODES[mode] : mode,
     ),
-    storageClassName: valueOf(fields, 'StorageClass'),
+    storageClassName: fieldValue(fields, 'StorageClass'),
   });
 
-const conditionsOf = (fields: Fields): JsonObject[] =>
-  rowsIn(fieldOf(fields, 'Conditions').below).map((row) => ({
+const parseConditions = (fields: Fields): JsonObject[] =>
+  parseTable(findField(fields, 'Conditions').below).map((row) => ({
     type: row.Type,
     status: row.Status,
     reason: row.Reason,
@@ -121,91 +126,94 @@ const conditionsOf = (fields: Fields): JsonObject[] =>
     ...dateField('lastHeartbeatTime', row.LastHeartbeatTime ?? ''),
   }));
 
-function claimOf(fields: Fields): JsonObject {
-  const volumeName = valueOf(fields, 'Volume');
-  const status = valueOf(fields, 'Status');
+function parseClaim(fields: Fields): JsonObject {
+  const volumeName = fieldValue(fields, 'Volume');
+  let phase = fieldValue(fields, 'Status');
+  // kubectl prints this in place of the phase.
+  if (phase.startsWith('Terminating')) phase = volumeName === '' ? 'Pending' : 'Bound';
   return {
-    spec: filled({ ...storageOf(fields), volumeName }),
-    status: {
-      phase: status.startsWith('Terminating') ? (volumeName === '' ? 'Pending' : 'Bound') : status,
-      conditions: conditionsOf(fields),
-    },
+    spec: omitEmpty({ ...parseStorage(fields), volumeName }),
+    status: { phase, conditions: parseConditions(fields) },
   };
 }
 
-function volumeOf(fields: Fields): JsonObject {
-  const [namespace, name] = valueOf(fields, 'Claim').split('/');
-  const terms = [
-    ...fieldOf(fields, 'Node Affinity')
-      .below.join('\n')
-      .matchAll(/Term \d+:\s+(\S+) in \[(.*)\]/g),
-  ].map(([, key, values]) => ({ matchExpressions: [{ key, operator: 'In', values: listIn(values) }] }));
+function parseVolume(fields: Fields): JsonObject {
+  const [namespace, name] = fieldValue(fields, 'Claim').split('/');
+  const affinity = findField(fields, 'Node Affinity').below.join('\n');
+  const terms = [...affinity.matchAll(/Term \d+:\s+(\S+) in \[(.*)\]/g)].map(([, key, values]) => ({
+    matchExpressions: [{ key, operator: 'In', values: parseList(values) }],
+  }));
   return {
     spec: {
-      ...storageOf(fields),
-      capacity: { storage: valueOf(fields, 'Capacity') },
-      persistentVolumeReclaimPolicy: valueOf(fields, 'Reclaim Policy'),
+      ...parseStorage(fields),
+      capacity: { storage: fieldValue(fields, 'Capacity') },
+      persistentVolumeReclaimPolicy: fieldValue(fields, 'Reclaim Policy'),
       ...(name !== undefined && { claimRef: { namespace, name } }),
       nodeAffinity: { required: { nodeSelectorTerms: terms } },
     },
-    status: { phase: valueOf(fields, 'Status') },
+    status: { phase: fieldValue(fields, 'Status') },
   };
 }
 
-function nodeOf(fields: Fields): JsonObject {
-  const taints = [valueOf(fields, 'Taints'), ...fieldOf(fields, 'Taints').below].map((line) =>
-    /^([^=:]+)(?:=([^:]*))?:(\w+)$/.exec(line.trim()),
-  );
-  const allocatable = fieldsIn(fieldOf(fields, 'Allocatable').below).map(({ key, value }) => [key, value]);
+/** Such as `dedicated=db:NoSchedule`. */
+function parseTaint(line: string): JsonObject | undefined {
+  const { key, value = '', effect } = /^(?<key>[^=:]+)(?:=(?<value>[^:]*))?:(?<effect>\w+)$/.exec(line)?.groups ?? {};
+  return key === undefined ? undefined : { key, value, effect };
+}
+
+function parseNode(fields: Fields): JsonObject {
+  const { value, below } = findField(fields, 'Taints');
+  const taints = [value, ...below].map((line) => parseTaint(line.trim())).filter((taint) => taint !== undefined);
+  const allocatable = subfields(fields, 'Allocatable');
   return {
-    spec: {
-      unschedulable: valueOf(fields, 'Unschedulable') === 'true',
-      taints: taints.flatMap((taint) =>
-        taint === null ? [] : [{ key: taint[1], value: taint[2] ?? '', effect: taint[3] }],
-      ),
-    },
+    spec: { unschedulable: fieldValue(fields, 'Unschedulable') === 'true', taints },
     status: {
-      conditions: conditionsOf(fields),
-      ...(allocatable.length > 0 && { allocatable: Object.fromEntries(allocatable) }),
+      conditions: parseConditions(fields),
+      ...(allocatable.length > 0 && { allocatable: valuesByKey(allocatable) }),
     },
   };
 }
 
 interface Kind {
   readonly kind: string;
-  /** Fields that no kind before it has. */
-  readonly marks: readonly string[];
+  /** A description does not name its kind. It is of the first one whose keys it has. */
+  readonly keys: readonly string[];
   readonly apiVersion?: string;
   /** Absent if only its events are read. */
   readonly read?: (fields: Fields) => JsonObject;
 }
 
 const KINDS: readonly Kind[] = [
-  { kind: 'StatefulSet', marks: ['Replicas', 'Update Strategy'], apiVersion: 'apps/v1', read: setOf },
-  { kind: 'Deployment', marks: ['Replicas', 'StrategyType'], apiVersion: 'apps/v1', read: deploymentOf },
-  { kind: 'ReplicaSet', marks: ['Replicas', 'Pods Status'] },
-  { kind: 'DaemonSet', marks: ['Desired Number of Nodes Scheduled'] },
-  { kind: 'Job', marks: ['Parallelism', 'Pods Statuses'] },
-  { kind: 'Pod', marks: ['Containers'], read: (fields) => ({ spec: podSpecOf(fields), status: podStatusOf(fields) }) },
-  { kind: 'PersistentVolume', marks: ['Reclaim Policy', 'Claim'], read: volumeOf },
-  { kind: 'PersistentVolumeClaim', marks: ['StorageClass', 'Volume'], read: claimOf },
-  { kind: 'Node', marks: ['Roles', 'Taints'], read: nodeOf },
+  { kind: 'StatefulSet', keys: ['Replicas', 'Update Strategy'], apiVersion: 'apps/v1', read: parseStatefulSet },
+  { kind: 'Deployment', keys: ['Replicas', 'StrategyType'], apiVersion: 'apps/v1', read: parseDeployment },
+  { kind: 'ReplicaSet', keys: ['Replicas', 'Pods Status'] },
+  { kind: 'DaemonSet', keys: ['Desired Number of Nodes Scheduled'] },
+  { kind: 'Job', keys: ['Parallelism', 'Pods Statuses'] },
+  {
+    kind: 'Pod',
+    keys: ['Containers'],
+    read: (fields) => ({ spec: parsePodSpec(fields), status: parsePodStatus(fields) }),
+  },
+  { kind: 'PersistentVolume', keys: ['Reclaim Policy', 'Claim'], read: parseVolume },
+  { kind: 'PersistentVolumeClaim', keys: ['StorageClass', 'Volume'], read: parseClaim },
+  { kind: 'Node', keys: ['Roles', 'Taints'], read: parseNode },
 ];
 
-export interface Described {
+export interface Description {
   /** Empty for kinds that `diagnose` does not use. */
   readonly objects: readonly JsonObject[];
   /** The indexes of the lines that these objects do not cover: the events, and text that was pasted after them. */
   readonly others: readonly number[];
   /** The context of these lines. */
-  readonly around: LineContext;
+  readonly context: LineContext;
 }
 
 const FIELD = /^(?:\s|[A-Z][\w -]*:(?:\s|$))/;
 /** The fields that say how an object of an unknown kind is. */
 const STATUS = /^Name:|^\s*(?:Message|Reason|Phase|Status|State|Health|Error):\s+\S/;
 
-function otherLines(lines: readonly string[], isOther: (line: string) => boolean = () => false): number[] {
+/** The indexes of the events, of errors that were pasted along, and of the lines for which `isOther` holds. */
+function otherLines(lines: readonly string[], isOther: (line: string) => boolean): number[] {
   let isInEvents = false;
   let isInMessage = false;
   return lines.flatMap((line, index) => {
@@ -217,30 +225,31 @@ function otherLines(lines: readonly string[], isOther: (line: string) => boolean
   });
 }
 
-export function described(written: readonly string[], around: LineContext): Described {
-  const lines = written.filter((line) => line.trim() !== '').map((line) => line.replaceAll('\t', '    '));
+export function parseDescription(pasted: readonly string[], context: LineContext): Description {
+  const lines = pasted.filter((line) => line.trim() !== '').map((line) => line.replaceAll('\t', '    '));
   if (!lines[0].startsWith('Name:')) {
-    const others = otherLines(written, (line) => objectsIn(line, around).length > 0);
-    return { objects: [fragment(lines, around)], others, around };
+    const others = otherLines(pasted, (line) => parseRow(line, context) !== undefined);
+    return { objects: [parseContainerFragment(lines, context)], others, context };
   }
-  const fields = fieldsIn(lines.map((line) => (FIELD.test(line) ? line : `${' '.repeat(40)}${line}`)));
-  const known = KINDS.find(({ marks }) => marks.every((mark) => fields.some(({ key }) => key === mark)));
+  // The further lines of a message are indented, so that they belong to its field.
+  const fields = parseFields(lines.map((line) => (FIELD.test(line) ? line : `${' '.repeat(40)}${line}`)));
+  const known = KINDS.find(({ keys }) => keys.every((key) => fields.some((field) => field.key === key)));
   const { kind = 'Object', apiVersion = 'v1', read } = known ?? {};
-  const metadata = metadataOf(fields, around.now);
+  const metadata = parseMetadata(fields, context.now);
   return {
     objects: read === undefined ? [] : [{ apiVersion, kind, metadata, ...read(fields) }],
-    others: otherLines(written, (line) => read === undefined && STATUS.test(line)),
-    around: {
-      ...around,
-      about: { kind, name: valueOf(fields, 'Name') },
-      namespace: valueOf(fields, 'Namespace') || undefined,
+    others: otherLines(pasted, (line) => read === undefined && STATUS.test(line)),
+    context: {
+      ...context,
+      about: { kind, name: fieldValue(fields, 'Name') },
+      namespace: fieldValue(fields, 'Namespace') || undefined,
     },
   };
 }
 
 /** The state of one container, without the pod around it. */
-function fragment(lines: readonly string[], around: LineContext): JsonObject {
-  const metadata = { name: around.about?.name ?? UNNAMED_POD, namespace: around.namespace };
-  const status = { phase: 'Running', containerStatuses: [containerStatusOf('', fieldsIn(lines))] };
+function parseContainerFragment(lines: readonly string[], context: LineContext): JsonObject {
+  const metadata = { name: context.about?.name ?? UNNAMED_POD, namespace: context.namespace };
+  const status = { phase: 'Running', containerStatuses: [parseContainerStatus('', parseFields(lines))] };
   return { apiVersion: 'v1', kind: 'Pod', metadata, status };
 }

@@ -7,11 +7,14 @@ export interface Field {
 
 const indentOf = (line: string): number => line.length - line.trimStart().length;
 
-export function fieldsIn(lines: readonly string[]): Field[] {
+export type Fields = readonly Field[];
+
+/** The lines `Key: value` that are indented no deeper than the first line. */
+export function parseFields(lines: readonly string[]): Field[] {
   const [first] = lines;
   const fields: (Field & { below: string[] })[] = [];
   for (const line of lines) {
-    const [, key, value = ''] = /^([^:]+):(?:\s+(.*))?$/.exec(line.trim()) ?? [];
+    const { key, value = '' } = /^(?<key>[^:]+):(?:\s+(?<value>.*))?$/.exec(line.trim())?.groups ?? {};
     if (indentOf(line) > indentOf(first)) fields.at(-1)?.below.push(line);
     else if (key !== undefined) fields.push({ key: key.trim(), value: value.trim(), below: [] });
   }
@@ -22,15 +25,20 @@ const NOTHING: Field = { key: '', value: '', below: [] };
 const EMPTY = ['<none>', '<unset>', '<unknown>'];
 
 /** The field with this key. Its value is empty if the field is absent, or has a placeholder such as `<none>`. */
-export function fieldOf(fields: readonly Field[], key: string): Field {
+export function findField(fields: Fields, key: string): Field {
   const found = fields.find((field) => field.key === key) ?? NOTHING;
   return EMPTY.includes(found.value) ? { ...found, value: '' } : found;
 }
 
-export const valueOf = (fields: readonly Field[], key: string): string => fieldOf(fields, key).value;
+export const fieldValue = (fields: Fields, key: string): string => findField(fields, key).value;
+
+export const subfields = (fields: Fields, key: string): Field[] => parseFields(findField(fields, key).below);
+
+export const valuesByKey = (fields: Fields): { [key: string]: string } =>
+  Object.fromEntries(fields.map(({ key, value }) => [key, value]));
 
 /** `app=db`, and more of that on the lines below, as a map. */
-export const pairsIn = ({ value, below }: Field): { [key: string]: string } =>
+export const parsePairs = ({ value, below }: Field): { [key: string]: string } =>
   Object.fromEntries(
     [value, ...below]
       .map((line) => line.trim())
@@ -39,16 +47,14 @@ export const pairsIn = ({ value, below }: Field): { [key: string]: string } =>
   );
 
 /** The rows of a table, each as a map from headings to cells. Columns are at least two spaces apart. */
-export function rowsIn(lines: readonly string[]): { readonly [heading: string]: string }[] {
+export function parseTable(lines: readonly string[]): { readonly [heading: string]: string }[] {
   const [headings, ...rows] = lines
     .map((line) => line.trim().split(/\s{2,}/))
     .filter((cells) => !/^-+$/.test(cells[0]));
-  return rows.map((cells) =>
-    Object.fromEntries(
-      headings.map((heading, at) => [
-        heading,
-        at === headings.length - 1 ? cells.slice(at).join('  ') : (cells[at] ?? ''),
-      ]),
-    ),
-  );
+  return rows.map((cells) => {
+    // The last column is a message, which can have two spaces in a row.
+    const last = headings.length - 1;
+    const cellAt = (column: number) => (column === last ? cells.slice(last).join('  ') : (cells[column] ?? ''));
+    return Object.fromEntries(headings.map((heading, column) => [heading, cellAt(column)]));
+  });
 }

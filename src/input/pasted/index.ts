@@ -2,11 +2,11 @@
  * Reads the text that people have in hand when a rollout is stuck: descriptions, tables, messages, and several outputs
  * in one text, with the prompts between them.
  */
-import { described } from './descriptions';
+import { parseDescription } from './descriptions';
 import { type Line, readLines } from './lines';
-import { type LineContext, objectsIn } from './rows';
-import { isNoise, isQuoted, isStrayTrouble, linesOf, type Segment, segmentsOf, unquoted } from './segments';
-import { timeOf } from './times';
+import { type LineContext, parseRow } from './rows';
+import { isNoise, isQuoted, isStrayTrouble, splitLines, type Segment, splitSegments, unquoted } from './segments';
+import { inferTime } from './times';
 import { isKnownMessage, type PastedLine } from '../../diagnose/messages';
 import { deepMerge, type JsonObject } from '../../manifest/json';
 import { decodeUtf8 } from '../../manifest/text';
@@ -29,85 +29,86 @@ interface SegmentedFile {
   readonly segments?: readonly Segment[];
 }
 
-const isKnown = (line: string): boolean => isKnownMessage(line) || objectsIn(line, { now: 0 }).length > 0;
+const isKnown = (line: string): boolean => isKnownMessage(line) || parseRow(line, { now: 0 }) !== undefined;
 
 function segmentFile(file: InputFile): SegmentedFile {
   const decoded = decodeUtf8(file.bytes);
   if ('problem' in decoded) return { file };
-  const fileLines = linesOf(decoded.text);
-  const segments = segmentsOf(unquoted(fileLines), isKnown);
-  const isForeign = ({ type, lines: [first] }: Segment): boolean =>
+  const fileLines = splitLines(decoded.text);
+  const segments = splitSegments(unquoted(fileLines), isKnown);
+  const isTerminalText = ({ type, lines: [first] }: Segment): boolean =>
     type === 'description' || (type === 'line' && (isNoise(first) || isKnown(first) || isStrayTrouble(first)));
   const first = segments.findIndex(({ type }) => type === 'objects');
   const isJoined = first >= 0 && first < segments.length - 1;
-  return isJoined || segments.some(isForeign) || fileLines.some(isQuoted) ? { file, segments } : { file };
+  return isJoined || segments.some(isTerminalText) || fileLines.some(isQuoted) ? { file, segments } : { file };
 }
 
 /** The objects and messages of one file, but for those in YAML or JSON. */
-function readText(path: string, segments: readonly Segment[], aroundOf: (segment: Segment) => LineContext) {
-  const whole: JsonObject[] = [];
+function readText(path: string, segments: readonly Segment[], contextOf: (segment: Segment) => LineContext) {
+  const describedObjects: JsonObject[] = [];
   const lines = segments.flatMap((segment): Line[] => {
-    const at = (index: number, around: LineContext, text = segment.lines[index]): Line => ({
+    const lineAt = (index: number, context: LineContext, text = segment.lines[index]): Line => ({
       text,
       where: { file: path, line: segment.line + index, column: 1 },
-      around,
+      context,
     });
-    const around = aroundOf(segment);
-    if (segment.type === 'line') return [at(0, around)];
+    const context = contextOf(segment);
+    if (segment.type === 'line') return [lineAt(0, context)];
     // No message goes on after an object.
-    const end = at(0, around, '');
+    const end = lineAt(0, context, '');
     if (segment.type === 'objects') return [end];
-    const description = described(segment.lines, around);
-    whole.push(...description.objects);
-    return [end, ...description.others.map((index) => at(index, description.around)), end];
+    const description = parseDescription(segment.lines, context);
+    describedObjects.push(...description.objects);
+    return [end, ...description.others.map((index) => lineAt(index, description.context)), end];
   });
   const { objects, ...rest } = readLines(lines);
   // Of the rows that `kubectl get -w` prints for one pod, the last one counts. So does the last of equally old events.
-  return { ...rest, path, objects: [...whole, ...objects.reverse()] };
+  return { ...rest, path, objects: [...describedObjects, ...objects.reverse()] };
 }
 
 /** @param pipedAt the time of the run, if the text comes from a pipe */
 export function readPasted(files: readonly InputFile[], pipedAt?: number): Pasted {
-  const all = files.map(segmentFile);
-  const segments = all.flatMap((input) => input.segments ?? []);
-  if (segments.length === 0) return { files, lines: [], unread: [] };
-  const texts = segments.map(({ lines }) => lines.join('\n'));
-  const text = [
-    ...texts,
-    ...all.filter((input) => !input.segments).map(({ file }) => new TextDecoder().decode(file.bytes)),
-  ].join('\n');
-  const { now, isKnown: isDated } = timeOf(text, texts, pipedAt);
-  const aroundOf = surroundings(text, now);
-  const outside = all.map(({ file, segments: own = [] }) => readText(file.path, own, aroundOf));
-  let events = 0;
-  const named = (object: JsonObject): JsonObject =>
-    object.kind === 'Event' ? deepMerge(object, { metadata: { name: `pasted.${events++}` } }) : object;
-  const made = outside.flatMap(({ path, objects }) => {
-    const bytes = Buffer.from(JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objects.map(named) }));
-    return objects.length === 0 ? [] : [{ path, bytes }];
-  });
+  const inputs = files.map(segmentFile);
+  const segmentTexts = inputs.flatMap(({ segments = [] }) => segments.map(({ lines }) => lines.join('\n')));
+  if (segmentTexts.length === 0) return { files, lines: [], unread: [] };
+  const manifests = inputs.filter(({ segments }) => segments === undefined);
+  const manifestTexts = manifests.map(({ file }) => new TextDecoder().decode(file.bytes));
+  const text = [...segmentTexts, ...manifestTexts].join('\n');
+  const time = inferTime(text, segmentTexts, pipedAt);
+  const contextOf = inferContexts(text, time.now);
+  const parsed = inputs.map(({ file, segments = [] }) => readText(file.path, segments, contextOf));
+  const documents = inputs.map(({ file, segments }) => (segments ? { ...file, bytes: keepDocuments(segments) } : file));
+  const lists = toListFiles(parsed.filter(({ objects }) => objects.length > 0));
   return {
-    files: [
-      ...all.map(({ file, segments: own }) => (own === undefined ? file : { ...file, bytes: documentsOf(own) })),
-      ...made,
-    ],
-    lines: outside.flatMap(({ messages }) => messages),
-    unread: outside.flatMap(({ unread }) => unread),
-    ...(isDated && made.length > 0 && { takenAt: now }),
+    files: [...documents, ...lists],
+    lines: parsed.flatMap(({ messages }) => messages),
+    unread: parsed.flatMap(({ unread }) => unread),
+    ...(time.isKnown && lists.length > 0 && { takenAt: time.now }),
   };
 }
 
-/** The objects with `---` between them, in the place of the other lines where there are any. */
-const documentsOf = (segments: readonly Segment[]): Uint8Array =>
-  Buffer.from(
-    segments
-      .flatMap(({ type, lines }, index) => {
-        if (type !== 'objects')
-          return lines.map((_, at) => (at === 0 && segments[index + 1]?.type === 'objects' ? '---' : ''));
-        return segments[index - 1]?.type === 'objects' ? ['---', ...lines] : lines;
-      })
-      .join('\n'),
-  );
+/** Writes the objects of each file as a List in JSON. Events get numbers, because tables do not show their names. */
+function toListFiles(files: readonly { path: string; objects: readonly JsonObject[] }[]): InputFile[] {
+  let events = 0;
+  const withName = (object: JsonObject): JsonObject =>
+    object.kind === 'Event' ? deepMerge(object, { metadata: { name: `pasted.${events++}` } }) : object;
+  return files.map(({ path, objects }) => {
+    const list = { apiVersion: 'v1', kind: 'List', items: objects.map(withName) };
+    return { path, bytes: Buffer.from(JSON.stringify(list)) };
+  });
+}
+
+/** Only the YAML and JSON, with `---` between the outputs. Other lines become empty, so that line numbers stay. */
+function keepDocuments(segments: readonly Segment[]): Uint8Array {
+  const hasObjects = (index: number): boolean => segments[index]?.type === 'objects';
+  const kept = segments.flatMap(({ lines }, index) => {
+    if (hasObjects(index)) return hasObjects(index - 1) ? ['---', ...lines] : lines;
+    const blank = lines.map(() => '');
+    if (hasObjects(index + 1)) blank[0] = '---';
+    return blank;
+  });
+  return Buffer.from(kept.join('\n'));
+}
 
 const NAME = '([a-z\\d][a-z\\d.-]*)';
 const NAMESPACES = new RegExp(
@@ -125,7 +126,7 @@ const onlyMatch = (pattern: RegExp, text: string): string | undefined => {
 };
 
 /** A table does not name its namespace, nor a message its pod. The command above may, or else the rest of the text. */
-function surroundings(text: string, now: number): (segment: Segment) => LineContext {
+function inferContexts(text: string, now: number): (segment: Segment) => LineContext {
   const anyNamespace = onlyMatch(NAMESPACES, text);
   const anyPod = onlyMatch(PODS, text);
   return ({ command }) => {

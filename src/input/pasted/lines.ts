@@ -1,5 +1,5 @@
 /** Gives each line outside of objects a meaning: a row, an event, a known message, the rest of one, or none. */
-import { type LineContext, objectsIn } from './rows';
+import { type LineContext, parseRow } from './rows';
 import { isNoise, isRemark } from './segments';
 import { isKnownMessage, type PastedLine } from '../../diagnose/messages';
 import { typed } from '../../manifest/api/typed';
@@ -10,7 +10,7 @@ import { REFUSAL_LINE, REFUSAL_START } from '../../refusals/read';
 export interface Line {
   readonly text: string;
   readonly where: Location;
-  readonly around: LineContext;
+  readonly context: LineContext;
 }
 
 export interface ReadLines {
@@ -24,42 +24,60 @@ const WITH_OUTPUT = /^(?:Unhealthy|FailedMount|Failed\w+Hook)$/;
 /** The difference that the API server prints below a refusal. */
 const DIFFERENCE = /^[-+\s@}]|^core\./;
 /** The rest of a longer message counts as not read. */
-const LONGEST_MESSAGE = 8000;
+const MAX_MESSAGE_LENGTH = 8000;
+
+/** The lines that can follow one: the output of a probe, the diff of the API server, or the steps of our scripts. */
+type Continuation = 'output' | 'difference' | 'steps';
+
+function continuationAfter(text: string, object: JsonObject | undefined, isMessage: boolean): Continuation | undefined {
+  if (isMessage && object === undefined && REFUSAL_START.test(text)) return 'steps';
+  if (isMessage && text.includes(' is invalid: ')) return 'difference';
+  return WITH_OUTPUT.test(typed(object, 'Event').reason ?? '') ? 'output' : undefined;
+}
+
+/** Adds a line to the last message. False if that is full. */
+function extendMessage(messages: PastedLine[], text: string): boolean {
+  const last = messages.length - 1;
+  const { below = '' } = messages[last];
+  if (below.length >= MAX_MESSAGE_LENGTH) return false;
+  messages[last] = { ...messages[last], below: `${below}\n${text}` };
+  return true;
+}
+
+/** Adds a line to the last event. False if that is full. */
+function extendEvent(objects: JsonObject[], text: string): boolean {
+  const last = objects.length - 1;
+  const { message = '' } = typed(objects[last], 'Event');
+  if (message.length >= MAX_MESSAGE_LENGTH) return false;
+  objects[last] = { ...objects[last], message: `${message} ${text}` };
+  return true;
+}
 
 export function readLines(lines: readonly Line[]): ReadLines {
-  const { objects, messages, unread }: ReadLines = { objects: [], messages: [], unread: [] };
-  let open: 'output' | 'difference' | 'steps' | undefined;
-  for (const { text, where, around } of lines) {
-    const pasted = { text: text.trim().replace(/\s+/g, ' '), where, namespace: around.namespace ?? 'default' };
-    const event = objects.at(-1)!;
-    const message = messages.at(-1)!;
-    if (open === 'steps' && REFUSAL_LINE.test(text) && (message.below ?? '').length < LONGEST_MESSAGE) {
-      messages[messages.length - 1] = { ...message, below: `${message.below ?? ''}\n${text}` };
+  const objects: JsonObject[] = [];
+  const messages: PastedLine[] = [];
+  const unread: PastedLine[] = [];
+  let expected: Continuation | undefined;
+  for (const { text, where, context } of lines) {
+    if (expected === 'steps' && REFUSAL_LINE.test(text) && extendMessage(messages, text)) continue;
+
+    const pasted = { text: text.trim().replace(/\s+/g, ' '), where, namespace: context.namespace ?? 'default' };
+    const object = parseRow(text, context);
+    // The refusal of a pod is a cause of its workload.
+    const isMessage = isKnownMessage(text) && object?.reason !== 'FailedCreate';
+    if (object !== undefined) objects.push(object);
+    if (isMessage) messages.push(pasted);
+    if (object !== undefined || isMessage) {
+      expected = continuationAfter(text, object, isMessage);
       continue;
     }
-    const [found] = objectsIn(text, around);
-    // The refusal of a pod is a cause of its workload.
-    const isMessage = isKnownMessage(text) && found?.reason !== 'FailedCreate';
-    if (found !== undefined || isMessage) {
-      if (found !== undefined) objects.push(found);
-      if (isMessage) messages.push(pasted);
-      const hasOutput = WITH_OUTPUT.test(typed(found, 'Event').reason ?? '');
-      open = isMessage && text.includes(' is invalid: ') ? 'difference' : hasOutput ? 'output' : undefined;
-      if (isMessage && found === undefined && REFUSAL_START.test(text)) open = 'steps';
-    } else if (pasted.text === '' || isNoise(text)) {
-      open = undefined;
-    } else if (
-      open === 'output' &&
-      !isRemark(pasted.text) &&
-      (typed(event, 'Event').message ?? '').length < LONGEST_MESSAGE
-    ) {
-      objects[objects.length - 1] = { ...event, message: `${typed(event, 'Event').message ?? ''} ${pasted.text}` };
-    } else if (open === 'difference' && DIFFERENCE.test(text) && (message.below ?? '').length < LONGEST_MESSAGE) {
-      messages[messages.length - 1] = { ...message, below: `${message.below ?? ''}\n${text}` };
-    } else {
+
+    if (pasted.text !== '' && !isNoise(text)) {
+      if (expected === 'output' && !isRemark(pasted.text) && extendEvent(objects, pasted.text)) continue;
+      if (expected === 'difference' && DIFFERENCE.test(text) && extendMessage(messages, text)) continue;
       unread.push(pasted);
-      open = undefined;
     }
+    expected = undefined;
   }
   return { objects, messages, unread };
 }

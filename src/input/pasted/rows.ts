@@ -1,5 +1,5 @@
 /** Objects from single lines: rows of kubectl's tables, with or without their headings, and messages of events. */
-import { AGE, secondsOf, timeText } from './times';
+import { AGE, parseAge, toTimestamp } from './times';
 import { UNNAMED_POD } from '../../diagnose/live/events';
 import type { ContainerState, ObjectMeta, PodStatus } from '../../manifest/api/types';
 import type { JsonObject } from '../../manifest/json';
@@ -15,18 +15,18 @@ export interface LineContext {
 }
 
 type Cells = { readonly [name: string]: string | undefined };
-type Row = readonly [pattern: RegExp, of: (cells: Cells, around: LineContext) => JsonObject];
+type Row = readonly [pattern: RegExp, toObject: (cells: Cells, context: LineContext) => JsonObject];
 
 const NAME = '[a-z\\d][a-z\\d.-]{0,252}';
-const IN = `(?:(?<namespace>${NAME}) )?`;
-const SEEN = `(?<age>${AGE})(?: \\(x\\d+ over \\S+\\))?`;
+const NAMESPACE = `(?:(?<namespace>${NAME}) )?`;
+const LAST_SEEN = `(?<age>${AGE})(?: \\(x\\d+ over \\S+\\))?`;
 const row = (pattern: string): RegExp => new RegExp(`^${pattern}`);
 
-function rowMetadata({ name, namespace, age, status }: Cells, around: LineContext): ObjectMeta {
+function rowMetadata({ name, namespace, age, status }: Cells, context: LineContext): ObjectMeta {
   return {
     name,
-    namespace: namespace ?? around.namespace,
-    ...(age !== undefined && { creationTimestamp: timeText(around.now - secondsOf(age)) }),
+    namespace: namespace ?? context.namespace,
+    ...(age !== undefined && { creationTimestamp: toTimestamp(context.now - parseAge(age)) }),
     // A table does not say since when.
     ...(status === 'Terminating' && { deletionTimestamp: '' }),
   };
@@ -40,7 +40,7 @@ const FAILED =
 
 /** The reverse of printers/internalversion/printers.go:printPod. */
 function podStatus({ status = '', ready, all, restarts, restarted, age }: Cells, now: number): PodStatus {
-  const timeOf = (ago: string): string => timeText(now - secondsOf(ago));
+  const timestamp = (ago: string): string => toTimestamp(now - parseAge(ago));
   const isReady = status === 'Running' && ready === all;
   const conditions = [{ type: 'Ready', status: isReady ? 'True' : 'False' }];
   if (['Pending', 'SchedulingGated'].includes(status)) return { phase: 'Pending' };
@@ -50,8 +50,9 @@ function podStatus({ status = '', ready, all, restarts, restarted, age }: Cells,
   const restartCount = Number(restarts);
   const isOver = ENDED.includes(reason);
   let state: ContainerState = isOver ? { terminated: { reason } } : { waiting: { reason } };
-  if (reason === 'Running' || /^\d/.test(reason)) state = { running: { startedAt: timeOf(age!) } };
-  const lastState = isReady && restarted !== undefined ? { terminated: { finishedAt: timeOf(restarted) } } : undefined;
+  if (reason === 'Running' || /^\d/.test(reason)) state = { running: { startedAt: timestamp(age!) } };
+  const lastState =
+    isReady && restarted !== undefined ? { terminated: { finishedAt: timestamp(restarted) } } : undefined;
   const containers = [{ name: '', ready: isReady, restartCount, state, lastState }];
   if (reason !== status) return { phase: 'Pending', conditions, initContainerStatuses: containers };
   const hasRun = isOver || ['Running', 'CrashLoopBackOff'].includes(reason);
@@ -62,27 +63,27 @@ function podStatus({ status = '', ready, all, restarts, restarted, age }: Cells,
 
 const pod: Row = [
   row(
-    `${IN}(?:pod/)?(?<name>${NAME}) (?<ready>\\d+)/(?<all>\\d+) (?<status>[A-Z][\\w:/]+) (?<restarts>\\d+)` +
+    `${NAMESPACE}(?:pod/)?(?<name>${NAME}) (?<ready>\\d+)/(?<all>\\d+) (?<status>[A-Z][\\w:/]+) (?<restarts>\\d+)` +
       `(?: \\((?:(?<restarted>${AGE})|\\S+) ago\\))? (?<age>${AGE})(?: \\S+ (?<node>${NAME}))?`,
   ),
-  (cells, around) => ({
+  (cells, context) => ({
     apiVersion: 'v1',
     kind: 'Pod',
-    metadata: rowMetadata(cells, around),
+    metadata: rowMetadata(cells, context),
     spec: { nodeName: cells.node },
-    status: podStatus(cells, around.now),
+    status: podStatus(cells, context.now),
   }),
 ];
 
 const workload: Row = [
   row(
-    `${IN}(?:(?:statefulset|deployment)\\.apps/)?(?<name>${NAME}) (?<ready>\\d+)/(?<all>\\d+)` +
+    `${NAMESPACE}(?:(?:statefulset|deployment)\\.apps/)?(?<name>${NAME}) (?<ready>\\d+)/(?<all>\\d+)` +
       `(?: (?<updated>\\d+) \\d+)? (?<age>${AGE})(?: |$)`,
   ),
-  (cells, around) => ({
+  (cells, context) => ({
     apiVersion: 'apps/v1',
     kind: cells.updated === undefined ? 'StatefulSet' : 'Deployment',
-    metadata: rowMetadata(cells, around),
+    metadata: rowMetadata(cells, context),
     spec: { replicas: Number(cells.all) },
     status: { readyReplicas: Number(cells.ready), updatedReplicas: Number(cells.updated ?? cells.all) },
   }),
@@ -92,13 +93,13 @@ const MODES = '[A-Z,]{3,}';
 
 const claim: Row = [
   row(
-    `${IN}(?:persistentvolumeclaim/)?(?<name>${NAME}) (?<status>Pending|Bound|Lost|Terminating(?= \\S+ \\d))` +
+    `${NAMESPACE}(?:persistentvolumeclaim/)?(?<name>${NAME}) (?<status>Pending|Bound|Lost|Terminating(?= \\S+ \\d))` +
       `(?: (?<volume>${NAME}) \\d\\w*(?: ${MODES})?)?(?: (?<class>${NAME}))??(?: <unset>)? (?<age>${AGE})(?: \\w+)?$`,
   ),
-  (cells, around) => ({
+  (cells, context) => ({
     apiVersion: 'v1',
     kind: 'PersistentVolumeClaim',
-    metadata: rowMetadata(cells, around),
+    metadata: rowMetadata(cells, context),
     spec: { volumeName: cells.volume, storageClassName: cells.class },
     status: { phase: cells.status === 'Terminating' ? 'Bound' : cells.status },
   }),
@@ -141,7 +142,7 @@ const CLAIM_REASONS = [
 ];
 
 /** For an event that does not say what it is about. Words in capitals stand for names that the reader knows. */
-function subjectOf(reason: string, message: string, { about }: LineContext): { kind: string; name: string } {
+function guessInvolvedObject(reason: string, message: string, { about }: LineContext): { kind: string; name: string } {
   if (about !== undefined && about.kind !== 'Pod') return about;
   if (CLAIM_REASONS.includes(reason)) return { kind: 'PersistentVolumeClaim', name: 'CLAIM' };
   const set = /in StatefulSet (\S+)/.exec(message)?.[1];
@@ -154,9 +155,9 @@ function subjectOf(reason: string, message: string, { about }: LineContext): { k
   return { kind: 'StatefulSet', name: set };
 }
 
-function eventOf(
+function toEvent(
   { namespace, type = 'Warning', reason = '', age = '', message = '', kind, name }: Cells,
-  around: LineContext,
+  context: LineContext,
 ): JsonObject {
   const named = kind && {
     kind: KINDS.find((candidate) => candidate.toLowerCase() === kind.toLowerCase()) ?? kind,
@@ -165,12 +166,12 @@ function eventOf(
   return {
     apiVersion: 'v1',
     kind: 'Event',
-    metadata: { namespace: namespace ?? around.namespace },
-    involvedObject: named || subjectOf(reason, message, around),
+    metadata: { namespace: namespace ?? context.namespace },
+    involvedObject: named || guessInvolvedObject(reason, message, context),
     type,
     reason,
     message,
-    lastTimestamp: timeText(around.now - secondsOf(age)),
+    lastTimestamp: toTimestamp(context.now - parseAge(age)),
   };
 }
 
@@ -200,17 +201,17 @@ const MESSAGES: readonly (readonly [reason: string, message: RegExp])[] = [
 ];
 
 const ROWS: readonly Row[] = [
-  [row(`${IN}${SEEN} ${EVENT} (?<kind>\\w+)/(?<name>\\S+) (?<message>.*)`), eventOf],
-  [row(`${EVENT} ${SEEN} ${SOURCE} (?<message>.*)`), eventOf],
+  [row(`${NAMESPACE}${LAST_SEEN} ${EVENT} (?<kind>\\w+)/(?<name>\\S+) (?<message>.*)`), toEvent],
+  [row(`${EVENT} ${LAST_SEEN} ${SOURCE} (?<message>.*)`), toEvent],
   // Before kubectl 1.8, `get events` and `describe` began with two ages and a count.
   [
     row(
-      `${IN}(?<age>${AGE}) ${AGE} \\d+ (?<name>${NAME}?)(?:\\.[\\da-f]{16})? (?<kind>[A-Z]\\w+) ` +
+      `${NAMESPACE}(?<age>${AGE}) ${AGE} \\d+ (?<name>${NAME}?)(?:\\.[\\da-f]{16})? (?<kind>[A-Z]\\w+) ` +
         `(?:spec\\S+ )?${EVENT} ${SOURCE} (?<message>.*)`,
     ),
-    eventOf,
+    toEvent,
   ],
-  [row(`${AGE} (?<age>${AGE}) \\d+ ${SOURCE} (?:spec\\S+ )?${EVENT} (?<message>.*)`), eventOf],
+  [row(`${AGE} (?<age>${AGE}) \\d+ ${SOURCE} (?:spec\\S+ )?${EVENT} (?<message>.*)`), toEvent],
   pod,
   workload,
   claim,
@@ -218,13 +219,16 @@ const ROWS: readonly Row[] = [
   node,
 ];
 
-/** One object, or none for other lines. */
-export function objectsIn(line: string, around: LineContext): JsonObject[] {
+/** The object of a row of a table, or the event of a bare message. Undefined for other lines. */
+export function parseRow(line: string, context: LineContext): JsonObject | undefined {
   const words = line.trim().replace(/\s+/g, ' ');
   for (const [pattern, toObject] of ROWS) {
     const cells = pattern.exec(words)?.groups;
-    if (cells !== undefined) return [toObject(cells, around)];
+    if (cells !== undefined) return toObject(cells, context);
   }
-  const [reason, pattern] = MESSAGES.find(([, each]) => each.test(words)) ?? [];
-  return pattern === undefined ? [] : [eventOf({ reason, message: pattern.exec(words)![0] }, around)];
+  for (const [reason, pattern] of MESSAGES) {
+    const message = pattern.exec(words)?.[0];
+    if (message !== undefined) return toEvent({ reason, message }, context);
+  }
+  return undefined;
 }

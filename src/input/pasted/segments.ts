@@ -10,7 +10,9 @@ export interface Segment {
   readonly command: string;
 }
 
+/** A call of kubectl or helm, with or without a prompt before it. */
 const COMMAND = /^(?:[^{"\s-].{0,120}?[$#%>\u276f] *|[$#%\u276f] *|\u279c.*)?(?:sudo )?(?:kubectl|oc|k|helm) +[a-z-]/;
+/** The prompts of sh, zsh and PowerShell, a fence of Markdown, or a command. */
 const PROMPT = new RegExp(`^(?:[$\\u276f%] |\\u279c|PS \\S+> |\`{3}|\\S{0,80}[$#%\\u276f] *$)|${COMMAND.source}`);
 const HEADINGS = /^\s*(?:(?:NAME|NAMESPACE|LAST ?SEEN)\s+[A-Z]{3}|Events:\s*(?:<none>)?$|Type\s+Reason\s|FirstSeen\s)/;
 /** Rules below headings, and the marks of a cut. */
@@ -22,11 +24,12 @@ const HARMLESS = new RegExp(
 );
 const REMARK =
   /^(?:No resources found|(?:[Ww]arning|[Ee]rror|fatal|panic): |Error from server|Warning\s|[EWI]\d{4} \d\d:)/;
+/** A line with which an output in YAML or JSON can begin. */
 const FIRST_KEY = /^(?:apiVersion|kind|items|metadata):|^- apiVersion:|^---(?!-)|^\{|^\[\s*(?:[{\]]|$)/;
 /** A line of a log in JSON. */
-const RECORD = /^\{(?!.*"(?:kind|items)" ?:).*\}\s*$/;
+const LOG_RECORD = /^\{(?!.*"(?:kind|items)" ?:).*\}\s*$/;
 /** The lines of an object that may hold a warning. Another key at the top is the name of a program, as in `mount: `. */
-const OF_OBJECT =
+const OBJECT_LINE =
   /^(?:[-\s#"'{}\]]|(?:kind|message|note|reason|type|action|status|description|reporting\w+):|\w+:\s*(?:$|[{[|>]))/;
 /** Deeper down, such a row could be the text of a ConfigMap. */
 const WARNING_ROW = /^ {1,3}Warning\s+[A-Z]\w+\s+[\d<]/;
@@ -36,7 +39,7 @@ const DESCRIPTION = /^Name:\s+\S/;
 const CONTAINER_STATE = /^\s*(?:Last )?State:\s+(?:Waiting|Terminated|Running)/;
 
 /** Longer than any message of an event. Patterns see no more of a line, so their time is bounded. */
-const LONGEST_LINE = 4000;
+const MAX_LINE_LENGTH = 4000;
 
 const COLOURS = /\u001b\[[\d;]*m/g;
 
@@ -51,7 +54,7 @@ function withoutIndent(lines: readonly string[]): readonly string[] {
 }
 
 /** Without colours, and without the indentation that all lines have, as in a ticket. */
-export const linesOf = (text: string): readonly string[] =>
+export const splitLines = (text: string): readonly string[] =>
   withoutIndent(text.replace(COLOURS, '').replaceAll('\u00a0', ' ').split(/\r?\n/));
 
 export const isQuoted = (line: string): boolean => QUOTATION.test(line);
@@ -72,53 +75,63 @@ const isProse = (line: string): boolean => /^\p{L}[^:]*$/u.test(line);
 
 /** A warning or an error that cannot be a part of YAML or JSON. */
 export const isStrayTrouble = (line: string): boolean =>
-  (!OF_OBJECT.test(line) || RECORD.test(line) || REMARK.test(line)) && isTrouble(line);
+  (!OBJECT_LINE.test(line) || LOG_RECORD.test(line) || REMARK.test(line)) && isTrouble(line);
+
+/** Whether a line that is not indented stands by itself, and so ends the open segment. */
+function interrupts({ type, lines }: Segment, text: string, isKnown: (line: string) => boolean): boolean {
+  const isOwnHeading = type === 'description' && text.startsWith('Events:');
+  if ((HEADINGS.test(text) && !isOwnHeading) || REMARK.test(text)) return true;
+  const beginsParagraph = lines.at(-1)!.trim() === '' && isProse(text);
+  if (type === 'objects' && (isStrayTrouble(text) || beginsParagraph)) return true;
+  const mayBeYaml = /^[-#]|^\w+:/.test(text);
+  return !mayBeYaml && isKnown(text);
+}
+
+/**
+ * Whether a second output follows without `---`.
+ *
+ * @param keys the top-level keys that the present document has so far
+ */
+function beginsNextOutput({ lines }: Segment, text: string, keys: ReadonlySet<string>): boolean {
+  const key = TOP_KEY.exec(text)?.[1];
+  if (key !== undefined) return keys.has(key);
+  return /^[{[]/.test(text) && !lines.at(-1)!.startsWith('---');
+}
 
 /** @param isKnown whether a line means something by itself, such as a row of a table */
-export function segmentsOf(lines: readonly string[], isKnown: (line: string) => boolean): Segment[] {
+export function splitSegments(lines: readonly string[], isKnown: (line: string) => boolean): Segment[] {
   const segments: Segment[] = [];
+  const keys = new Set<string>();
   let open: Segment | undefined;
   let command = '';
-  let keys: string[] = [];
-  lines.forEach((whole, index) => {
-    const text = whole.slice(0, LONGEST_LINE);
-    const begin = (type: Segment['type']): void => {
-      segments.push({ type, line: index + 1, lines: [type === 'objects' ? whole : text], command });
-      open = type === 'line' ? undefined : segments.at(-1);
-      keys = [TOP_KEY.exec(text)?.[1] ?? ''];
-    };
-    const add = ({ type, lines: own }: Segment): void => void own.push(type === 'objects' ? whole : text);
-    const key = TOP_KEY.exec(text)?.[1];
-    if (RECORD.test(whole) || (open?.type === 'objects' && WARNING_ROW.test(text))) {
-      begin('line');
-    } else if (open !== undefined && (/^(?:\s|$)/.test(text) || (open.type === 'objects' && text.startsWith('#')))) {
-      add(open);
-    } else if (PROMPT.test(text)) {
-      command = text.startsWith('```') ? command : text;
-      begin('line');
-    } else if (DESCRIPTION.test(text) || (open?.type !== 'description' && CONTAINER_STATE.test(text))) {
-      begin('description');
-    } else if (open?.type === 'objects' && FIRST_KEY.test(text)) {
-      // Two outputs follow each other without `---`.
-      const isEmpty = open.lines.at(-1)?.startsWith('---') === true;
-      const isNext = key === undefined ? /^[{[]/.test(text) && !isEmpty : keys.includes(key);
-      keys = text.startsWith('---') ? [] : [...keys, key ?? ''];
-      if (isNext) begin('objects');
-      else add(open);
-    } else if (FIRST_KEY.test(text)) {
-      begin('objects');
-    } else if (
-      open === undefined ||
-      (HEADINGS.test(text) && !(open.type === 'description' && text.startsWith('Events:'))) ||
-      REMARK.test(text) ||
-      (open.type === 'objects' && (isStrayTrouble(text) || (lines[index - 1].trim() === '' && isProse(text)))) ||
-      (!/^[-#]|^\w+:/.test(text) && isKnown(text))
-    ) {
-      begin('line');
-    } else {
-      add(open);
+
+  /** The type of the segment that a line begins. */
+  function classify(whole: string, text: string): Segment['type'] | 'prompt' | 'continued' {
+    const isInObjects = open?.type === 'objects';
+    if (LOG_RECORD.test(whole) || (isInObjects && WARNING_ROW.test(text))) return 'line';
+    if (open !== undefined && /^(?:\s|$)/.test(text)) return 'continued';
+    if (isInObjects && text.startsWith('#')) return 'continued';
+    if (PROMPT.test(text)) return 'prompt';
+    if (DESCRIPTION.test(text) || (open?.type !== 'description' && CONTAINER_STATE.test(text))) return 'description';
+    if (FIRST_KEY.test(text)) return isInObjects && !beginsNextOutput(open!, text, keys) ? 'continued' : 'objects';
+    return open === undefined || interrupts(open, text, isKnown) ? 'line' : 'continued';
+  }
+
+  for (const [index, whole] of lines.entries()) {
+    const text = whole.slice(0, MAX_LINE_LENGTH);
+    const type = classify(whole, text);
+    if (type === 'prompt' && !text.startsWith('```')) command = text;
+    if (type !== 'continued') {
+      segments.push({ type: type === 'prompt' ? 'line' : type, line: index + 1, lines: [], command });
     }
-  });
+    const segment = segments.at(-1)!;
+    segment.lines.push(segment.type === 'objects' ? whole : text);
+    open = segment.type === 'line' ? undefined : segment;
+
+    if (type !== 'continued' || /^---(?!-)/.test(text)) keys.clear();
+    const key = TOP_KEY.exec(text)?.[1];
+    if (key !== undefined) keys.add(key);
+  }
   return segments;
 }
 

@@ -33,9 +33,9 @@ export const inCopy = (copy: Copy, render: (copied: (path: string) => string) =>
     for (const { file, content } of files) writeFileSync(file, content);
     const result = render(copied);
     if (result.reason === undefined) return result;
+    let message = result.reason;
     const prefixes = [relative('.', copied('.')) + sep, copied('.') + sep, relative('.', root), root];
-    return {
-      ...result,
-      reason: prefixes.reduce((text, prefix) => text.replaceAll(prefix, ''), result.reason).replaceAll(SLASH, '/'),
-    };
+    for (const prefix of prefixes) message = message.replaceAll(prefix, '');
+    // A file from another folder has its whole path in its name, with escaped slashes.
+    return { ...result, reason: message.replaceAll(SLASH, '/') };
   });

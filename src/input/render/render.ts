@@ -3,7 +3,7 @@ import { createHash } from 'crypto';
 import { posix } from 'path';
 import { inCopy } from './copy';
 import type { Programs } from './program';
-import { BOUNDS, type Bounds, OFFLINE, runProgram, type ProgramResult } from './run-program';
+import { BOUNDS, type Bounds, OFFLINE, runProgram, type RunOptions, type ProgramResult } from './run-program';
 import { SERVED } from '../../manifest/registered';
 import type { Progress } from '../progress';
 import type { Copy } from '../units/repository-files';
@@ -57,85 +57,84 @@ export interface RendererOptions extends Pick<Progress, 'progress'> {
 }
 
 /** Runs equal jobs only once: between two versions of a repository, most files do not change. */
-export function rendererOn(options: RendererOptions): Render {
+export function createRenderer(options: RendererOptions): Render {
   const known = new Map<string, ProgramResult>();
   return (job) => {
-    if (job.program === 'kustomize' && job.isInPlace) return kustomize(job.folder, options);
-    const key = keyOf(job);
-    if (!known.has(key)) {
-      options.progress?.(`rendering ${(job.program === 'helm' && job.release) || job.folder}`);
-      known.set(
-        key,
-        inCopy(job.copy, (copied) => run(job, copied, options)),
-      );
-      options.progress?.('');
-    }
-    return known.get(key)!;
+    if (job.program === 'kustomize' && job.isInPlace) return runJob(job, (path) => path, options);
+    const key = jobDigest(job);
+    const earlier = known.get(key);
+    if (earlier !== undefined) return earlier;
+    options.progress?.(`rendering ${(job.program === 'helm' && job.release) || job.folder}`);
+    const result = inCopy(job.copy, (copied) => runJob(job, copied, options));
+    options.progress?.('');
+    known.set(key, result);
+    return result;
   };
 }
 
-function keyOf({ copy, ...rest }: Job): string {
+function jobDigest({ copy, ...rest }: Job): string {
   const hash = createHash('sha256').update(JSON.stringify(rest));
   copy.forEach((content, file) => hash.update(`\n${JSON.stringify(file)} ${content.length}\n`).update(content));
   return hash.digest('hex');
 }
 
-const missing = (program: string): ProgramResult => ({
+const notInstalled = (program: string): ProgramResult => ({
   cause: 'not installed',
   reason: `there is no ${program} on this machine`,
 });
 
-function run(job: Job, copied: (path: string) => string, options: RendererOptions): ProgramResult {
-  if (job.program === 'kustomize') return kustomize(copied(job.folder), options);
+/** @param copied leads from a path of the repository to that of its copy */
+function runJob(job: Job, copied: (path: string) => string, options: RendererOptions): ProgramResult {
   const { programs, kubernetes, bounds = BOUNDS } = options;
+  if (job.program === 'kustomize') return runKustomize(copied(job.folder), programs, { bounds });
   const helm = programs('helm');
-  if (helm === undefined) return missing('helm');
+  if (helm === undefined) return notInstalled('helm');
   if (job.program === 'helm') {
-    if (job.repeat === 'next second') {
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1000 - (Date.now() % 1000));
-    }
+    if (job.repeat === 'next second') sleepUntilNextSecond();
     return runProgram(helm, helmArgs(job, copied, kubernetes), { bounds });
   }
   const helmfile = programs('helmfile');
-  if (helmfile === undefined) return missing('helmfile');
+  if (helmfile === undefined) return notInstalled('helmfile');
   const file = copied(posix.join(job.folder, 'helmfile.yaml.gotmpl'));
   const environment = { ...OFFLINE, HELMFILE_DISABLE_INSECURE_FEATURES: 'true' };
   const args = [`--helm-binary=${helm}`, `--file=${file}`, 'print-env', '--output=json'];
   return runProgram(helmfile, args, { bounds, environment });
 }
 
+function sleepUntilNextSecond(): void {
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1000 - (Date.now() % 1000));
+}
+
 /** helm reads `--values` as CSV, so a comma in a name would begin another path, anywhere on the machine. */
 const asOneValue = (path: string): string => (/[,"\r\n]/.test(path) ? `"${path.replaceAll('"', '""')}"` : path);
 
-function kustomize(path: string, { programs, bounds = BOUNDS }: RendererOptions): ProgramResult {
+export function runKustomize(path: string, programs: Programs, options: RunOptions): ProgramResult {
   // With `./`, kustomize does not take a folder's name for an option or an address.
   const folder = /^(?:\/|[A-Za-z]:)/.test(path) ? path : `./${path}`;
-  const own = programs('kustomize');
-  const program = own ?? programs('kubectl');
-  if (program === undefined) {
-    return { cause: 'not installed', reason: 'there is neither kustomize nor kubectl on this machine' };
-  }
-  return runProgram(program, [own === undefined ? 'kustomize' : 'build', folder], { bounds });
+  const kustomize = programs('kustomize');
+  if (kustomize !== undefined) return runProgram(kustomize, ['build', folder], options);
+  const kubectl = programs('kubectl');
+  if (kubectl !== undefined) return runProgram(kubectl, ['kustomize', folder], options);
+  return { cause: 'not installed', reason: 'there is neither kustomize nor kubectl on this machine' };
 }
 
 /**
  * The arguments of `helm template`. The kinds are listed, because helm alone knows only the versions of the API: charts
  * that ask for a kind would write a removed one.
  */
-const helmArgs = (job: HelmJob, copied: (path: string) => string, kubernetes: string): string[] => [
-  'template',
-  '--skip-tests',
-  `--kube-version=${kubernetes}`,
-  `--api-versions=${[...SERVED, ...(job.apiVersions ?? [])].join()}`,
-  ...(job.checksSchema ? [] : ['--skip-schema-validation']),
-  ...(job.includesCrds ? ['--include-crds'] : []),
-  ...(job.skipsHooks ? ['--no-hooks'] : []),
-  ...(job.namespace === undefined ? [] : [`--namespace=${job.namespace}`]),
-  ...(job.values ?? []).map((file) => `--values=${asOneValue(copied(file))}`),
-  ...(job.set ?? []).map((each) => `--set=${each}`),
-  ...(job.setString ?? []).map((each) => `--set-string=${each}`),
+function helmArgs(job: HelmJob, copied: (path: string) => string, kubernetes: string): string[] {
+  const { apiVersions = [], values = [], set = [], setString = [] } = job;
+  const args = ['template', '--skip-tests', `--kube-version=${kubernetes}`];
+  args.push(`--api-versions=${[...SERVED, ...apiVersions].join()}`);
+  if (!job.checksSchema) args.push('--skip-schema-validation');
+  if (job.includesCrds) args.push('--include-crds');
+  if (job.skipsHooks) args.push('--no-hooks');
+  if (job.namespace !== undefined) args.push(`--namespace=${job.namespace}`);
+  for (const file of values) args.push(`--values=${asOneValue(copied(file))}`);
+  for (const assignment of set) args.push(`--set=${assignment}`);
+  for (const assignment of setString) args.push(`--set-string=${assignment}`);
   // Names from the repository follow, which must not be taken for options.
-  '--',
-  ...(job.release === undefined ? [] : [job.release]),
-  copied(job.folder),
-];
+  args.push('--');
+  if (job.release !== undefined) args.push(job.release);
+  return [...args, copied(job.folder)];
+}

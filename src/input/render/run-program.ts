@@ -69,37 +69,33 @@ export function runProgram(file: string, args: readonly string[], options: RunOp
   if (error !== undefined) return { reason: error.message };
   const log = stderr.toString();
   if (status === 0) return { output: stdout, log };
-  return { reason: errorIn(log) ?? `it ended with ${signal ?? `exit code ${status}`}` };
+  return { reason: extractError(log) ?? `it ended with ${signal ?? `exit code ${status}`}` };
 }
 
 /**
  * The prefix of Go's loggers: `E1222 03:36:17.123456 4711 run.go:72] ` or `2026/12/22 03:36:17 `. It is removed,
  * because the same input has to give the same report.
  */
-const STAMP = /^(?:[IWEF]\d{4} [\d:.]+ +\d+ [^\]\s]+\] |\d{4}\/\d\d\/\d\d [\d:.]+ )/;
+const LOG_PREFIX = /^(?:[IWEF]\d{4} [\d:.]+ +\d+ [^\]\s]+\] |\d{4}\/\d\d\/\d\d [\d:.]+ )/;
 
 /** The error in a tool's output: everything from the line that begins with `Error:`, or the last line. */
-function errorIn(errors: string): string | undefined {
+function extractError(errors: string): string | undefined {
   // For a missing file, kustomize lists all ways in which it tried to read it.
   const [, missing] = /(?:open|stat) (\/[^:\n]+): no such file or directory/.exec(errors) ?? [];
   if (missing !== undefined) return `${relative('.', missing)} is not there`;
-  const all = errors.split(/\r?\n/).map((line) => line.trim().replace(STAMP, ''));
+  const all = errors.split(/\r?\n/).map((line) => line.trim().replace(LOG_PREFIX, ''));
   const lines = all.filter((line) => line !== '').map(withoutLogger);
   const at = lines.findIndex((line) => /^error:/i.test(line));
   if (at < 0) return lines.at(-1);
-  return causeIn(
-    lines
-      .slice(at)
-      .join(' ')
-      .replace(/^error:\s*/i, ''),
-  );
+  const error = lines.slice(at).join(' ');
+  return shortenError(error.replace(/^error:\s*/i, ''));
 }
 
 /**
  * Shortens an error to its cause. kustomize wraps it once for each kustomization on the way, and prints Go values with
  * their addresses, which differ from run to run.
  */
-const causeIn = (error: string): string =>
+const shortenError = (error: string): string =>
   error
     .replace(
       /^.*recursed accumulation of path '([^']*)': (.*?)[\\"]*$/,

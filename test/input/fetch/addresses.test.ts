@@ -1,5 +1,5 @@
 import { allowanceOf } from '../../../src/input/fetch/allowed';
-import { loginFor, loginsIn } from '../../../src/input/fetch/credentials';
+import { loginFor, parseLogins } from '../../../src/input/fetch/credentials';
 import { addressOf, type Source } from '../../../src/input/fetch/source';
 import { remoteOf } from '../../../src/input/kustomize/remotes';
 
@@ -83,7 +83,7 @@ test('the settings allow an address with all below it', () => {
 });
 
 test('a login is only for its scheme, host and port', () => {
-  const logins = loginsIn('https://bot:p%40ss:word@example.com\nhttp://a:b@localhost:5000/');
+  const logins = parseLogins('https://bot:p%40ss:word@example.com\nhttp://a:b@localhost:5000/');
   const urls = [
     'https://example.com/charts',
     'http://example.com',
@@ -101,7 +101,7 @@ test('a login is only for its scheme, host and port', () => {
 });
 
 test('the error for a login does not show it', () => {
-  expect(() => loginsIn('example.com=bot:secret')).toThrow(
+  expect(() => parseLogins('example.com=bot:secret')).toThrow(
     /^entry 1 of CDK8S_STATEFUL_CREDENTIALS is not a login, so nothing is fetched: write https:\/\/USER:PASSWORD@HOST$/,
   );
 });

@@ -1,7 +1,7 @@
 import { chmodSync, mkdirSync, symlinkSync, writeFileSync } from 'fs';
 import { delimiter, join } from 'path';
 import { programsOutside } from '../../../src/input/render/program';
-import { type HelmJob, type Job, rendererOn } from '../../../src/input/render/render';
+import { type HelmJob, type Job, createRenderer } from '../../../src/input/render/render';
 import type { Bounds } from '../../../src/input/render/run-program';
 import { temporaryFolder } from '../../cli/fake';
 
@@ -21,7 +21,7 @@ function program(where: string, name: string, script: string): void {
 /** The output or error for a unit, with the programs in `bin` and a repository in `repository`. */
 function render(job: Job, { path = at('bin'), bounds }: { path?: string; bounds?: Bounds } = {}): string {
   mkdirSync(at('repository'), { recursive: true });
-  const written = rendererOn({ programs: programsOutside([at('repository')], path), kubernetes: '1.34.4', bounds })(
+  const written = createRenderer({ programs: programsOutside([at('repository')], path), kubernetes: '1.34.4', bounds })(
     job,
   );
   return written.reason === undefined ? Buffer.from(written.output).toString() : `no: ${written.reason}`;
@@ -48,7 +48,7 @@ test('helm gets the values, and does not take names for options', () => {
 
 test('equal files are rendered once, and other files again', () => {
   program('bin', 'helm', `echo >> ${at('runs')}; /usr/bin/wc -l < ${at('runs')}`);
-  const renderer = rendererOn({ programs: programsOutside([], at('bin')), kubernetes: '1.34.4' });
+  const renderer = createRenderer({ programs: programsOutside([], at('bin')), kubernetes: '1.34.4' });
   const runOf = (values: string, more = {}) =>
     Number(
       Buffer.from(
