@@ -109,8 +109,8 @@ export const SUITES: readonly Suite[] = [
     name: 'input',
     checks: 'the reading of repositories, beside the programs that render them',
     when: 'commit',
-    minutes: 4,
-    needs: ['helm', 'helmfile', 'kustomize', 'microsocks'],
+    minutes: 7,
+    needs: ['flux', 'go', 'helm', 'helmfile', 'kustomize', 'microsocks'],
     files: ['input/!(units).suite.ts'],
   },
   {

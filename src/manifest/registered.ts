@@ -89,6 +89,13 @@ export const isOwn = ({ apiVersion }: Type): boolean => OWN.test(apiVersion);
 
 export const isKind = (type: Type, kind: string): boolean => type.kind === kind && isOwn(type);
 
+/** The kinds of Flux and Argo CD that apply others. With a misspelt one, all of those would look removed. */
+const DECLARING_KINDS: ReadonlyMap<string, readonly string[]> = new Map([
+  ['argoproj.io', ['ApplicationSet', 'Application']],
+  ['helm.toolkit.fluxcd.io', ['HelmRelease']],
+  ['kustomize.toolkit.fluxcd.io', ['Kustomization']],
+]);
+
 /** A mistake in an apiVersion or kind. */
 export interface Mistake {
   /** The type that was probably meant. */
@@ -104,6 +111,11 @@ export interface Mistake {
  * resembles no type of Kubernetes is not a mistake.
  */
 export function mistakeIn({ apiVersion, kind }: Type): Mistake | undefined {
+  const declaring = DECLARING_KINDS.get(apiGroup({ apiVersion }));
+  if (declaring !== undefined && !declaring.includes(kind.replace(/List$/, ''))) {
+    const similar = declaring.find((name) => edits(kind.slice(0, 40).toLowerCase(), name.toLowerCase()) <= 2);
+    if (similar !== undefined) return { meant: { apiVersion, kind: similar } };
+  }
   const known = KINDS.get(apiVersion);
   if (known?.includes(kind.replace(/List$/, ''))) return undefined;
   const exact = TYPES.find((type) => type.kind === kind);

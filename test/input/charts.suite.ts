@@ -288,7 +288,7 @@ describe('odd input', () => {
       { ...release('blog', '1.0.0'), 'apps/kustomization.yaml': 'resources: [blog.yaml]' },
       { 'apps/kustomization.yaml': 'resources: [blgo.yaml]' },
     );
-    expect(fetching()).toMatchObject({ exitCode: 3, rows: [] });
+    expect(fetching()).toMatchObject({ exitCode: 1, rows: ['REJECTED apps'] });
   });
 
   test('a source in a List is named by the old version', () => {

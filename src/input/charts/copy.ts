@@ -126,3 +126,10 @@ function openDependency(
 export function dependencySource({ repository = '', name, version = '' }: ChartDependency): ChartSource | undefined {
   return /^(?:https?|oci):\/\//.test(repository) ? { kind: 'chart', repository, name, version } : undefined;
 }
+
+/** The file of a template that helm names by the chart's name and its path in it, such as `db/templates/set.yaml`. */
+export function templateFile({ folders }: WholeChart, source: string): string {
+  const path = source.slice(source.indexOf('/') + 1);
+  const [at, folder] = [...folders].reverse().find(([prefix]) => prefix === '.' || path.startsWith(`${prefix}/`))!;
+  return posix.join(folder, posix.relative(at, path));
+}

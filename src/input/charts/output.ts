@@ -1,20 +1,22 @@
 /** Renders a chart as the tool that applies it would. */
 import { createHash } from 'crypto';
 import { posix } from 'path';
-import { readChartFile, type WholeChart } from './copy';
+import { readChartFile, templateFile, type WholeChart } from './copy';
 import { CHART_FILE } from './files';
 import { CLOCK, type Masked, RANDOM, showsToday, withoutRandom } from './random-values';
 import { isObject, type Json } from '../../manifest/json';
 import type { Reader } from '../units/reader';
 import type { Copy } from '../units/repository-files';
-import type { ChartOptions } from '../units/unit';
+import type { ChartOptions, Refusal } from '../units/unit';
 import type { Sentence } from '../../manifest/diagnostic';
 import type { HelmJob, Render } from '../render/render';
 import type { ProgramFailure, ProgramResult } from '../render/run-program';
+import { dependsOnLookup, LOOKUP } from './lookups';
+import { failedTemplate } from '../units/origin';
 
 /** `refusal` is the error of a chart that would refuse these values in a cluster, too. */
 export type ChartOutput = ((Masked & { readonly reason?: undefined }) | ProgramFailure) & {
-  readonly refusal?: Sentence;
+  readonly refusal?: Refusal;
   /** The content of the folders `crds`, if they are `apart`. */
   readonly crds?: string;
 };
@@ -34,14 +36,15 @@ export function chartOutput(
   const checksSchema = isApplied && !options.skipsSchema && hasOfflineSchemas(chart, reader);
   const first = { ...helmJob(folder, options, chart, reader), checksSchema };
   const { job, result, schemaError } = firstThatRenders(first, templates, reader.render);
-  const mayLookUp = !options.isOnlyRendered && uses(/\blookup\s+["($.]/);
-  // Unknown values and variables, missing dependencies and objects of the cluster can be what the chart misses.
-  const isCertain = (error: string): boolean =>
-    isApplied && (options.unknown ?? []).length + chart.gaps.length === 0 && !error.includes('${');
+  const mayLookUp = !options.isOnlyRendered && uses(LOOKUP);
+  const refusalFor = (error: string) => chartRefusal(error, options, chart, isApplied);
+  const schemaRefusal = schemaError === undefined ? undefined : refusalFor(schemaError);
   if (result.reason !== undefined) {
-    const isRefused = result.cause === undefined && !mayLookUp && !/\bkubeVersion\b/.test(result.reason);
-    const error = schemaError ?? (isRefused ? result.reason : undefined);
-    return { ...result, ...(error !== undefined && isCertain(error) && { refusal: error }) };
+    const reason = result.reason.replace(/\S*\.values\/(?:inline|file)-\d+\.yaml/, 'the values that it is given');
+    const needsCluster =
+      /\bkubeVersion\b/.test(reason) || (mayLookUp && mayNeedLookup(reason, chart, templates, reader));
+    const isRefused = result.cause === undefined && !needsCluster;
+    return { ...result, reason, refusal: schemaRefusal ?? (isRefused ? refusalFor(reason) : undefined) };
   }
   const { output, crds } = splitCrds(result.output, options);
   const hasPacked = [...chart.files.keys()].some(isPacked);
@@ -59,8 +62,36 @@ export function chartOutput(
           splitCrds(again.output, options).output,
           isKept || !isApplied ? undefined : digestOf(job),
         );
-  const refusal = schemaError !== undefined && isCertain(schemaError) ? { refusal: schemaError } : {};
-  return { ...postRender(masked, options, reader), ...refusal, crds };
+  const patched = postRender(masked, options, reader);
+  const isPatchRefused = patched.reason !== undefined && patched.cause === undefined;
+  const patchRefusal = isPatchRefused ? refusalFor(`a post-renderer fails: ${patched.reason}`) : undefined;
+  return { ...patched, refusal: schemaRefusal ?? (patchRefusal && { ...patchRefusal, step: 'build' }), crds };
+}
+
+/** The errors of helm for a file that it cannot parse, whatever the other values are. */
+const SYNTAX_ERROR = /^(?:failed to parse |parse error at |cannot load )/;
+
+/** Undefined if the chart may miss only unknown values or variables, or a dependency that cannot be had. */
+function chartRefusal(
+  error: string,
+  options: ChartOptions,
+  chart: WholeChart,
+  isApplied: boolean,
+): Refusal | undefined {
+  if (SYNTAX_ERROR.test(error)) return { step: 'build', error, needsOldVersion: !isApplied };
+  if ((options.unknown ?? []).length + chart.gaps.length > 0 || error.includes('${')) return undefined;
+  // With `required` and `fail`, a chart may ask its users for more than its own values.
+  if (!isApplied && options.values.length === 0 && error.startsWith('execution error')) return undefined;
+  return { step: 'chart', error, needsOldVersion: !isApplied };
+}
+
+function mayNeedLookup(error: string, chart: WholeChart, templates: readonly string[], { textAt }: Reader): boolean {
+  if (SYNTAX_ERROR.test(error)) return false;
+  const { source, line } = failedTemplate(error);
+  const template = textAt(templateFile(chart, source));
+  // The arguments of a helper are not known.
+  if (template === undefined || posix.basename(source).startsWith('_')) return true;
+  return dependsOnLookup(template, line, templates);
 }
 
 /** The comment with which helm begins a file of the folder `crds`, of the chart or of a dependency. */
@@ -108,6 +139,8 @@ function helmJob(folder: string, options: ChartOptions, chart: WholeChart, reade
     namespace,
     includesCrds: crds !== undefined,
     skipsHooks,
+    kubeVersion: options.kubeVersion,
+    apiVersions: options.apiVersions,
   };
 }
 
@@ -128,7 +161,7 @@ function firstThatRenders(
   const apiVersions = [...new Set(asked.map(([, version]) => version))].filter(
     (candidate) => !/openshift|\.k8s\.io\/v\d[ab]/.test(candidate),
   );
-  const served = { ...job, apiVersions };
+  const served = { ...job, apiVersions: [...(job.apiVersions ?? []), ...apiVersions] };
   const retried = apiVersions.length === 0 ? result : render(served);
   return retried.reason === undefined ? { job: served, result: retried } : { job, result };
 }

@@ -1,5 +1,5 @@
 import { posix } from 'path';
-import { readChartFile, wholeChart, type WholeChart } from './copy';
+import { readChartFile, templateFile, wholeChart, type WholeChart } from './copy';
 import { chartOutput, type ChartOutput } from './output';
 import { CHART_FILE } from './files';
 import { unitName } from '../units/chosen';
@@ -12,6 +12,7 @@ import type { ChartUnit, UnitResult } from '../units/unit';
 import type { Diagnostic, Location } from '../../manifest/diagnostic';
 import type { WrittenObject } from '../../manifest/objects';
 import { isKind } from '../../manifest/registered';
+import { isMissingEverywhere } from '../units/missing';
 
 /**
  * Renders a chart, and reads the objects.
@@ -34,7 +35,10 @@ export function readChart(declared: ChartUnit, reader: Reader, isAsked: boolean)
     const named = reader.isAdded(foreign)
       ? `${posix.basename(foreign)} is not in its source`
       : `${foreign} is not in this repository`;
-    return { leftOut: [notRendered(unit, { reason: `its values file ${named}` }, where)] };
+    const error = `its values file ${named}`;
+    const leftOut = [notRendered(unit, { reason: error }, where)];
+    if (!reader.isAdded(foreign) && !isMissingEverywhere(foreign, reader)) return { leftOut };
+    return { leftOut, refusal: { step: 'build', error, needsOldVersion: true } };
   }
   const templates = templatesOf(chart, where.file, reader);
   // A comparison has to see that a set is switched off.
@@ -116,13 +120,10 @@ function renderChart(
   return best;
 }
 
-/** helm names a template by the chart's name and its path in the chart. One in a packed chart is not a file. */
-function templatesOf({ folders }: WholeChart, chartFile: string, { textAt, isAdded }: Reader): Templates {
-  const deepestFirst = [...folders].reverse();
+/** A template in a packed or fetched chart is no file of the user. */
+function templatesOf(chart: WholeChart, chartFile: string, { textAt, isAdded }: Reader): Templates {
   return (source) => {
-    const path = source.slice(source.indexOf('/') + 1);
-    const [at, folder] = deepestFirst.find(([each]) => each === '.' || path.startsWith(`${each}/`))!;
-    const file = posix.join(folder, posix.relative(at, path));
+    const file = templateFile(chart, source);
     const content = isAdded(file) ? undefined : textAt(file);
     return content === undefined ? { file: chartFile, lines: [] } : { file, lines: content.split(/\r?\n/) };
   };

@@ -1,5 +1,6 @@
 /** Applications of Argo CD (argo-cd.readthedocs.io/en/stable/user-guide/application-specification). */
 import { posix } from 'path';
+import { withBuildVariables } from './argo-variables';
 import {
   applierOf,
   type DeclarationContext,
@@ -11,6 +12,7 @@ import {
   pathInSource,
   pickFields,
   withoutEmpty,
+  withPresentComponents,
 } from './context';
 import { typed } from '../../manifest/api/typed';
 import type { ApplicationSpec, ArgoDirectory, ArgoHelm, ArgoKustomize, ArgoSource } from '../../manifest/api/types';
@@ -19,7 +21,7 @@ import { deepMerge, type JsonObject } from '../../manifest/json';
 import type { WrittenObject } from '../../manifest/objects';
 import { apiGroup } from '../../manifest/registered';
 import { chartInRegistry, type ChartSource, type GitSource } from '../fetch/source';
-import { glob } from '../units/glob';
+import { glob, globBase } from '../units/glob';
 import { joined } from '../units/paths';
 import type { Reader } from '../units/reader';
 import type { ChartOptions, Declared, Pointer, Target } from '../units/unit';
@@ -27,8 +29,9 @@ import type { ChartOptions, Declared, Pointer, Target } from '../units/unit';
 export const isArgo = (object: WrittenObject, kind: 'Application' | 'ApplicationSet'): boolean =>
   object.kind === kind && apiGroup(object) === 'argoproj.io';
 
-/** `sources` wins over `source`. */
-function sourcesOf({ source, sources = [] }: ApplicationSpec): readonly ArgoSource[] {
+/** The source of the hydrator wins over `sources`, and that over `source`. */
+function sourcesOf({ source, sources = [], sourceHydrator }: ApplicationSpec): readonly ArgoSource[] {
+  if (sourceHydrator?.drySource !== undefined) return [sourceHydrator.drySource];
   return sources.length > 0 || source === undefined ? sources : [source];
 }
 
@@ -73,7 +76,7 @@ export function argoTargets(
     target: IN_CLUSTER.test(cluster) ? '' : `the cluster ${cluster}`,
     reads: generated?.reads ?? [],
   };
-  const sources = sourcesOf(spec);
+  const sources = sourcesOf(spec).map((source) => withBuildVariables(source, application.name, spec));
   return sources.flatMap((source) => sourceTargets(source, { name: application.name, sources, declared, reader }));
 }
 
@@ -95,6 +98,8 @@ function sourceTargets(source: ArgoSource, context: ApplicationContext): Target[
   if (origin.repository === '' || isRoot || isLocalSource(origin, source.path, reader)) {
     const target = [describeBranch(origin), declared.target].filter(Boolean).join(' in ');
     const reads = [...declared.reads, ...overrideFiles(local.folder, name)];
+    if (source.plugin !== undefined) reads.push(...reader.filesBelow(local.folder));
+    for (const { path } of source.helm?.fileParameters ?? []) reads.push(joined(local.folder, path));
     return [{ ...local, declared: { ...declared, target, reads } }];
   }
   // If it pins a tag of this repository, also plan the working tree, from which the next tag is made.
@@ -113,10 +118,16 @@ function sourcePointer(
   const { directory = {}, kustomize = {}, helm = {} } = typed(overrides.reduce(deepMerge, source), 'ArgoSource');
   const chart = {
     ...helmOptions(helm, name),
-    namespace: declared.namespace,
+    namespace: helm.namespace || declared.namespace,
     ...valueFiles(helm, sources, { root, folder, reader }),
   };
-  return { folder, applies: directoryFilter(directory), ...argoEdits(kustomize), chart, isRelease };
+  return {
+    folder,
+    applies: directoryFilter(directory),
+    ...argoEdits(withPresentComponents(kustomize, folder, reader)),
+    chart,
+    isRelease,
+  };
 }
 
 const IN_CLUSTER = /^(?:|in-cluster|https:\/\/kubernetes\.default\.svc\/?)$/;
@@ -179,6 +190,8 @@ function helmOptions(helm: ArgoHelm, applicationName: string): Omit<ChartOptions
     inline: inline === undefined ? [] : [inline],
     skipsSchema: helm.skipSchemaValidation ?? false,
     crds: helm.skipCrds ? undefined : 'objects',
+    kubeVersion: helm.kubeVersion,
+    apiVersions: helm.apiVersions,
     isOnlyRendered: true,
   };
 }
@@ -201,7 +214,25 @@ function resolveRefFile(file: string, sources: readonly ArgoSource[], reader: Re
 /** The files of the working tree from which a fetched chart gets values. */
 function localValueFiles({ helm }: ArgoSource, sources: readonly ArgoSource[], reader: Reader): string[] {
   const references = (helm?.valueFiles ?? []).filter((file) => file.startsWith('$'));
-  return references.flatMap((file) => resolveRefFile(file, sources, reader) ?? []);
+  const paths = references.flatMap((file) => resolveRefFile(file, sources, reader) ?? []);
+  return expandGlobs(paths, reader);
+}
+
+/**
+ * The matches of a pattern come in the order of their names. A file that is named by itself keeps its place
+ * (argo-cd, docs/user-guide/helm.md). A pattern without a match stays, as a missing file.
+ */
+function expandGlobs(paths: readonly string[], { exists, filesBelow }: Reader): string[] {
+  const taken = new Set(paths);
+  return paths.flatMap((path) => {
+    if (!/[*?[]/.test(path)) return [path];
+    const folder = globBase(path);
+    const matches = exists(folder) ? filesBelow(folder).filter(glob(path)) : [];
+    if (matches.length === 0) return [path];
+    const added = matches.filter((match) => !taken.has(match));
+    for (const match of added) taken.add(match);
+    return added;
+  });
 }
 
 /** `/path` starts at the root of the source. Files behind a URL, such as `secrets://`, are not read. */
@@ -215,13 +246,14 @@ function valueFiles(
     if (file.startsWith('$')) return resolveRefFile(file, sources, reader);
     return file.startsWith('/') ? pathInSource(root, file) : joined(folder, file);
   };
-  const values: string[] = [];
+  const paths: string[] = [];
   const unknown: string[] = [];
   for (const file of helm.valueFiles ?? []) {
     const path = pathOf(file);
     if (path === undefined) unknown.push(file);
-    else values.push(path);
+    else paths.push(path);
   }
+  const values = expandGlobs(paths, reader);
   for (const { path } of helm.fileParameters ?? []) unknown.push(path);
   return unknown.length === 0 ? { values } : { values, unknown };
 }

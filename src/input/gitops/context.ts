@@ -7,6 +7,10 @@ import { addressOf, type GitSource, isPinnedRevision } from '../fetch/source';
 import { joined } from '../units/paths';
 import type { Reader } from '../units/reader';
 import type { Declared, Pointer, Unit, UnknownUnit } from '../units/unit';
+import { isMissingEverywhere } from '../units/missing';
+import { typed } from '../../manifest/api/typed';
+import type { ArgoKustomize, FluxKustomizationSpec } from '../../manifest/api/types';
+import { isRemote } from '../kustomize/kustomization';
 
 /** The surroundings of a Kustomization, HelmRelease or Application. */
 export interface DeclarationContext {
@@ -37,6 +41,17 @@ export const unknownTarget = (declared: Declared, reason: string, advice: string
   reason,
   advice,
 });
+
+/** Adds the error of a tool that does not find its folder. Another branch may have it. */
+export function withMissingFolder(declared: Declared, folder: string, reader: Reader): Declared {
+  if (!isMissingEverywhere(folder, reader)) return declared;
+  // If the path of the parent leads to its folder, paths do start at this root.
+  const isCertain = declared.parent.declared !== undefined && declared.target === declared.parent.declared.target;
+  return {
+    ...declared,
+    refusal: { step: 'build', error: `there is no folder ${folder}`, needsOldVersion: !isCertain },
+  };
+}
 
 /** A path of Flux or Argo CD, which starts at the root of a source and cannot leave it. */
 export const pathInSource = (root: string, path: string): string => joined(root, `.${posix.normalize(`/${path}`)}`);
@@ -78,4 +93,15 @@ export const withoutEmpty = (fields: JsonObject): JsonObject =>
 export function editsOf(fields: JsonObject): Pick<Pointer, 'edits'> {
   const edits = withoutEmpty(fields);
   return Object.keys(edits).length === 0 ? {} : { edits };
+}
+
+/** Applies `ignoreMissingComponents`, which Flux and Argo CD both have. */
+export function withPresentComponents<T extends FluxKustomizationSpec | ArgoKustomize>(
+  options: T,
+  folder: string,
+  reader: Reader,
+): T {
+  if (!options.ignoreMissingComponents) return options;
+  const { components = [] } = typed(options, 'KustomizationFile');
+  return { ...options, components: components.filter((path) => isRemote(path) || reader.exists(joined(folder, path))) };
 }

@@ -10,10 +10,16 @@ import {
   pathInSource,
   pickFields,
   unknownTarget,
+  withPresentComponents,
 } from './context';
 import { decodedData, gitSource } from './flux-source';
 import { typed } from '../../manifest/api/typed';
-import type { FluxKustomizationSpec, FluxValuesReference, HelmKustomize } from '../../manifest/api/types';
+import type {
+  FluxKustomizationSpec,
+  FluxPostBuild,
+  FluxValuesReference,
+  HelmKustomize,
+} from '../../manifest/api/types';
 import type { JsonObject } from '../../manifest/json';
 import { metadataOf, sortedEntries } from '../../manifest/metadata';
 import { kindAndName, type WrittenObject } from '../../manifest/objects';
@@ -33,15 +39,19 @@ export function fluxTargets(kustomization: WrittenObject, { reader, parent, find
   // Without both, it is a patch for another Kustomization.
   if (spec.path === undefined && Object.keys(sourceRef).length === 0) return [];
   const { kind = 'GitRepository', name = OWN_SOURCE, namespace = kustomization.namespace } = sourceRef;
+  const sourceObject = find(kind, namespace, name);
   const declared: Declared = {
     applier: applierOf('Flux Kustomization', kustomization, parent.declared?.applier),
     id: declarationId(kustomization),
     parent,
     sources: [`${kind} ${name}`, ...configMapTitles(postBuild?.substituteFrom)],
+    sourceObjects: sourceObject && [sourceObject.raw],
   };
-  const pointerIn = (root: string): Pointer => ({ folder: pathInSource(root, path), ...buildOptions(spec) });
+  const pointerIn = (root: string): Pointer => {
+    const folder = pathInSource(root, path);
+    return { folder, ...buildOptions(withPresentComponents(spec, folder, reader)) };
+  };
   const local = pointerIn(reader.repository);
-  const sourceObject = find(kind, namespace, name);
   const source = sourceObject && kind === 'GitRepository' ? gitSource(sourceObject) : undefined;
 
   if (source !== undefined) {
@@ -77,7 +87,8 @@ function buildOptions(spec: FluxKustomizationSpec): Pick<Pointer, 'variables' | 
     ...olderPatches(spec),
   });
   if (Object.keys(postBuild).length === 0) return edits;
-  return { variables: Object.fromEntries(sortedEntries(postBuild.substitute)), ...edits };
+  const variables = sortedEntries(postBuild.substitute).map(([name, value]) => [name, value.replaceAll('\n', '')]);
+  return { variables: Object.fromEntries(variables), ...edits };
 }
 
 /** Flux takes these two fields as objects, and kustomize as text. */
@@ -89,15 +100,19 @@ export function olderPatches(spec: FluxKustomizationSpec | HelmKustomize): JsonO
   };
 }
 
-/** The entries of `substituteFrom` of the Kustomization that applies a unit. */
-export function variableSources(declared: Declared | undefined): readonly FluxValuesReference[] {
-  if (declared?.applier.tool !== 'Flux Kustomization') return [];
-  return typed(declared.applier.object.spec, 'FluxKustomizationSpec').postBuild?.substituteFrom ?? [];
+/** Empty unless a Kustomization applies the unit. */
+export function postBuildOf(declared: Declared | undefined): FluxPostBuild {
+  if (declared?.applier.tool !== 'Flux Kustomization') return {};
+  return typed(declared.applier.object.spec, 'FluxKustomizationSpec').postBuild ?? {};
 }
 
+export const variableSources = (declared: Declared | undefined): readonly FluxValuesReference[] =>
+  postBuildOf(declared).substituteFrom ?? [];
+
 /** Flux substitutes only if it has a variable. A source that is not optional is taken to have one. */
-export function substitutes(declared: Declared | undefined, variables: Variables | undefined): variables is Variables {
+export function substitutes(declared: Declared | undefined, variables: Variables | undefined): boolean {
   if (variables === undefined) return false;
+  if (postBuildOf(declared).substituteStrategy === 'Always') return true;
   return Object.keys(variables).length > 0 || variableSources(declared).some(({ optional }) => optional !== true);
 }
 

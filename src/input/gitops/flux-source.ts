@@ -27,6 +27,12 @@ export function ociChart({ raw }: Pick<WrittenObject, 'raw'>): ChartSource {
   };
 }
 
+/** helm resolves a range among all tags, so it could pull another version than Flux. */
+export function filtersTags({ raw }: Pick<WrittenObject, 'raw'>): boolean {
+  const { digest, semver, semverFilter } = typed(raw.spec, 'FluxSourceSpec').ref ?? {};
+  return !digest && Boolean(semver && semverFilter);
+}
+
 export function repositoryChart(
   { raw }: Pick<WrittenObject, 'raw'>,
   { chart = '', version }: HelmChartSpec,

@@ -6,7 +6,7 @@ import type { ArgoGitGenerator, ArgoListGenerator, ArgoMatrixGenerator } from '.
 import { unique } from '../../manifest/grouped';
 import { deepMerge, isObject, type Json, type JsonObject } from '../../manifest/json';
 import { selects } from '../../manifest/selector';
-import { glob } from '../units/glob';
+import { glob, globBase } from '../units/glob';
 import { foldersAbove, pathIn } from '../units/paths';
 import type { Reader } from '../units/reader';
 import { documentValues } from '../units/yaml-objects';
@@ -90,7 +90,7 @@ function selectedPaths(
   const isFiles = files.length > 0;
   const patterns = (isFiles ? files : directories).map(({ path, exclude }) => {
     const pattern = path.replace(/^\.?\//, '');
-    const start = posix.dirname(`${pattern.replace(/[*?{[].*/s, '')}x`);
+    const start = globBase(pattern);
     // Directories are matched by path.Match, and files by git, whose star also matches a slash.
     return { start, matches: glob(pattern, isFiles), exclude };
   });

@@ -10,10 +10,11 @@ import {
   pathInSource,
   pickFields,
   unknownTarget,
+  withMissingFolder,
   withoutEmpty,
 } from './context';
 import { configMapTitles, olderPatches } from './flux-kustomization';
-import { decodedData, gitSource, ociChart, repositoryChart } from './flux-source';
+import { decodedData, filtersTags, gitSource, ociChart, repositoryChart } from './flux-source';
 import { typed } from '../../manifest/api/typed';
 import type { FluxReference, HelmPostRenderer, HelmReleaseSpec } from '../../manifest/api/types';
 import type { Release } from '../../manifest/applier';
@@ -31,15 +32,17 @@ export function releaseTarget(manifest: WrittenObject, context: DeclarationConte
   const { reader, parent, find } = context;
   const spec = typed(manifest.raw.spec, 'HelmReleaseSpec');
   const release = releaseOf(manifest);
-  const { chart, ref, namespace, sources } = findChart(manifest, find);
+  const { chart, ref, namespace, sources, helmChart } = findChart(manifest, find);
   const { kind = '', name = '' } = ref;
   const applier = Object.assign(applierOf('Flux HelmRelease', manifest, parent.declared?.applier), { release });
+  const found = find(kind, namespace, name);
   const declared: Declared = {
     applier,
     id: declarationId(manifest),
     parent,
     namespace: release.namespace,
     sources: [...sources, ...configMapTitles(spec.valuesFrom)],
+    sourceObjects: [found?.raw, helmChart].filter((object) => object !== undefined),
   };
   const options = {
     ...collectValues(manifest, find),
@@ -65,11 +68,10 @@ export function releaseTarget(manifest: WrittenObject, context: DeclarationConte
     source,
     pointerIn,
   });
-  const found = find(kind, namespace, name);
   if (found !== undefined && kind === 'HelmRepository') {
     return remote(repositoryChart(found, chart), (folder) => pointerAt(folder, folder));
   }
-  if (found !== undefined && kind === 'OCIRepository') {
+  if (found !== undefined && kind === 'OCIRepository' && !filtersTags(found)) {
     // helm-controller, helmrelease_controller.go:mutateChartWithSourceRevision.
     return remote(ociChart(found), (folder, digest) =>
       pointerAt(folder, folder, digest?.slice('sha256:'.length).slice(0, 12)),
@@ -85,7 +87,8 @@ export function releaseTarget(manifest: WrittenObject, context: DeclarationConte
   }
   const [reason, advice] = whyUnknown({ kind, name }, found !== undefined, source && local.folder);
   const depends = [found?.raw.spec ?? null, [...(options.inline ?? [])], [...(options.set ?? [])]];
-  return { ...unknownTarget(declared, reason, advice), depends };
+  const failing = source === undefined ? declared : withMissingFolder(declared, local.folder, reader);
+  return { ...unknownTarget(failing, reason, advice), depends };
 }
 
 /** @param folder the folder of this repository in which the chart should be */
@@ -136,6 +139,7 @@ function findChart(release: WrittenObject, find: DeclarationContext['find']) {
     const chart = typed(helmChart.raw.spec, 'HelmChartSpec');
     const ref = chart.sourceRef ?? {};
     return {
+      helmChart: helmChart.raw,
       chart,
       ref,
       namespace: ref.namespace ?? helmChart.namespace,
@@ -158,7 +162,7 @@ function collectValues(
   const setString: string[] = [];
   const unknown = new Set<string>();
   const encrypted: string[] = [];
-  for (const { kind, name, targetPath, valuesKey = 'values.yaml', optional } of valuesFrom) {
+  for (const { kind, name, targetPath, valuesKey = 'values.yaml', optional, literal } of valuesFrom) {
     const config = find(kind, namespace, name);
     if (config && isEncrypted(config)) encrypted.push(JSON.stringify([config.raw.data, config.raw.stringData]));
     const data = config && decodedData(config);
@@ -169,6 +173,8 @@ function collectValues(
       if (targetPath) setString.push(`${targetPath}=unknown`);
     } else if (!targetPath) {
       inline.push(value);
+    } else if (literal) {
+      setString.push(`${targetPath}=${value.replace(/[\\,[\]{}=]/g, '\\$&')}`);
     } else if (/^(["']).*\1$/s.test(value)) {
       setString.push(`${targetPath}=${value.slice(1, -1)}`);
     } else {
@@ -186,10 +192,8 @@ function postRendererFields({ kustomize = {} }: HelmPostRenderer): JsonObject {
   return withoutEmpty({ images: kustomize.images ?? [], patches, ...olderPatches(kustomize) });
 }
 
-function renderOptions({ postRenderers = [], commonMetadata, upgrade }: HelmReleaseSpec): Omit<ChartOptions, 'values'> {
+function renderOptions({ postRenderers = [], upgrade }: HelmReleaseSpec): Omit<ChartOptions, 'values'> {
   const kustomizations = postRenderers.map(postRendererFields).filter((fields) => Object.keys(fields).length > 0);
-  // internal/postrender/common.go sets these on the objects, and not on their templates.
-  if (commonMetadata?.labels) kustomizations.push({ labels: [{ pairs: commonMetadata.labels }] });
   return {
     postRenderers: kustomizations,
     crds: 'apart',

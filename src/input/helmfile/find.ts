@@ -1,8 +1,9 @@
 /** Recognizes helmfiles, and guesses their inputs without a program: evaluating one takes up to seconds. */
 import { posix } from 'path';
-import { glob } from '../units/glob';
+import { glob, globBase } from '../units/glob';
 import { joined } from '../units/paths';
 import type { RepositoryFiles } from '../units/repository-files';
+import { unique } from '../../manifest/grouped';
 
 /** By its name, or by a list of releases with charts. */
 export function isHelmfile(path: string, text: string): boolean {
@@ -17,12 +18,12 @@ export function isHelmfile(path: string, text: string): boolean {
 const STATE = /^(?:releases|templates|environments|helmfiles|bases):/m;
 
 /** A template action can stand for any part of a name. */
-const withStars = (text: string): string => text.replace(/\{\{`.*?`\}\}|\{\{.*?\}\}/g, '*');
+export const withStars = (text: string): string => text.replace(/\{\{`.*?`\}\}|\{\{.*?\}\}/g, '*');
 
 /** The files that a path with stars can mean. */
 export function filesLike(pattern: string, { exists, filesBelow }: RepositoryFiles): readonly string[] {
   if (!pattern.includes('*')) return [pattern];
-  const folder = posix.dirname(`${pattern.slice(0, pattern.indexOf('*'))}x`);
+  const folder = globBase(pattern);
   return exists(folder) ? filesBelow(folder).filter(glob(pattern.replace(/\*+/g, '*'))) : [];
 }
 
@@ -33,18 +34,30 @@ export interface Mentioned {
   readonly charts: readonly { readonly folder: string; readonly chart: string }[];
 }
 
+/** The words of a template that can be paths, also those in its actions, as in `printf "%s.env"`. */
+function possiblePaths(template: string): string[] {
+  const actions = template.match(/\{\{.*?\}\}/g) ?? [];
+  const quoted = actions.flatMap((action) => action.match(/"[^"]*"/g) ?? []);
+  const text = [withStars(template), ...quoted].join(' ').replace(/%[svd]/g, '*');
+  const words = unique(text.match(/(?<![\w.*/-])[\w.*-][\w.*/-]*/g) ?? []);
+  return words.filter((word) => !word.includes('*') || /\w\/|[./]\w/.test(word));
+}
+
 export function mentionedIn(file: string, repository: RepositoryFiles): Mentioned {
   const files = new Set([file]);
   const charts: Mentioned['charts'][number][] = [];
-  for (const each of files) {
-    const text = withStars(repository.textAt(each) ?? '');
-    if (each !== file && !STATE.test(text)) continue;
+  // The loop also visits the files that it adds.
+  for (const current of files) {
+    const text = (repository.textAt(current) ?? '').replace(/^[ \t]*#[^{\n]*$/gm, '');
+    if (current !== file && !STATE.test(text) && !text.includes('readFile')) continue;
+    const names = possiblePaths(text);
+    const references = [...withStars(text).matchAll(/^[ -]+chart: *["']?([^\s"'#]+)/gm)];
     // Paths in a base start at the helmfile that uses it, and those in another helmfile at that one.
-    for (const folder of new Set([file, each].map((path) => posix.dirname(path)))) {
-      for (const name of new Set(text.match(/(?<![\w.*/-])[\w.*-][\w.*/-]*\.(?:ya?ml|json|gotmpl)(?![\w.])/g))) {
-        filesLike(joined(folder, name), repository).forEach((path) => files.add(path));
+    for (const folder of new Set([posix.dirname(file), posix.dirname(current)])) {
+      for (const path of names.flatMap((name) => filesLike(joined(folder, name), repository))) {
+        if (repository.bytesAt(path) !== undefined) files.add(path);
       }
-      for (const [, chart] of text.matchAll(/^[ -]+chart: *["']?([^\s"'#]+)/gm)) charts.push({ folder, chart });
+      for (const [, chart] of references) charts.push({ folder, chart });
     }
   }
   return { files: [...files], charts };

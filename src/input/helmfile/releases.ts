@@ -5,6 +5,7 @@ import {
   environmentsOf,
   evaluateState,
   type Evaluation,
+  hasSecretValues,
   loadValues,
   NotEvaluated,
   notRendered,
@@ -27,7 +28,9 @@ import type { Layout } from '../units/layout';
 import { notEvaluated } from '../units/left-out';
 import { joined } from '../units/paths';
 import type { Reader } from '../units/reader';
-import type { ChartOptions, Declared, HelmfileUnit, Target, UnitResult } from '../units/unit';
+import type { ChartOptions, Declared, HelmfileUnit, Refusal, Target, UnitResult } from '../units/unit';
+import { isMissingEverywhere } from '../units/missing';
+import { syntaxError } from '../units/yaml-objects';
 
 const COMPARE_OUTPUT = 'compare the output of helmfile template for both versions: plan OLD NEW';
 /** Fields of a release that change its objects, with programs or charts that are not run here. */
@@ -36,17 +39,32 @@ const NOT_RUN = ['transformers', 'dependencies', 'postRenderer'] as const;
 export function readHelmfile(unit: HelmfileUnit, reader: Reader, layout: Layout): UnitResult {
   const evaluation = { reader, reads: new Set<string>() };
   try {
-    const targets = environmentsOf(unit.file, evaluation)
-      .flatMap((environment) => statesOf(unit.file, environment, {}, evaluation, []))
-      .flatMap((state) =>
-        (state.fields.releases ?? []).flatMap((release) => targetOf(release, state, { unit, layout, ...evaluation })),
-      );
-    return { targets, reads: [...evaluation.reads] };
+    return { targets: findTargets({ unit, layout, ...evaluation }), reads: [...evaluation.reads] };
   } catch (error) {
     if (!(error instanceof NotEvaluated)) throw error;
-    const advice = error.isInstalled ? COMPARE_OUTPUT : 'install helmfile and helm';
-    return { leftOut: [notEvaluated(unit.file, error.message, advice)] };
+    const refusal = error.kind === 'mistake' && !hasSecretValues(evaluation) ? refusalFor(error.message) : undefined;
+    // Beside other environments, `default` is often unusable on purpose, so that nobody forgets to choose one.
+    if (unit.environment === 'default' && error.kind === 'mistake') return { refusal, reads: [] };
+    const advice = error.kind === 'not installed' ? 'install helmfile and helm' : COMPARE_OUTPUT;
+    const where = { file: unit.file, line: 1, column: 1 };
+    return { leftOut: [{ ...notEvaluated(unit.name, error.message, advice), where }], refusal };
   }
+}
+
+/** The owner can give helmfile further values and files. */
+const refusalFor = (error: string): Refusal => ({ step: 'build', error, needsOldVersion: true });
+
+/** The releases of the unit's environment, or a unit for each of several environments. */
+function findTargets(context: ReleaseContext): Target[] {
+  const { unit } = context;
+  const environments = unit.environment === undefined ? environmentsOf(unit.file, context) : [unit.environment];
+  if (environments.length > 1) {
+    return environments.map((environment) => ({ ...unit, name: `${unit.file} + ${environment}`, environment }));
+  }
+  const states = statesOf(unit.file, environments[0], {}, context, []);
+  return states.flatMap((state) =>
+    (state.fields.releases ?? []).flatMap((release) => targetOf(release, state, context)),
+  );
 }
 
 /** The state of a file, and those of its `helmfiles`. One that has other environments is left out, as helmfile does. */
@@ -57,7 +75,7 @@ function statesOf(
   evaluation: Evaluation,
   above: readonly string[],
 ): State[] {
-  if (above.includes(file)) throw new NotEvaluated(`${file} includes itself`);
+  if (above.includes(file)) throw new NotEvaluated(`${file} includes itself`, 'mistake');
   if (above.length > 0 && environment !== 'default' && !environmentsOf(file, evaluation).includes(environment)) {
     return [];
   }
@@ -82,7 +100,8 @@ function locateRelease(name: string, file: string, reader: Reader): Location {
   return { file, line: Math.max(1, index + 1), column: 1 };
 }
 
-function targetOf(entry: JsonObject, state: State, { unit, layout, reader }: ReleaseContext): Target[] {
+function targetOf(entry: JsonObject, state: State, context: ReleaseContext): Target[] {
+  const { unit, layout, reader } = context;
   const { release, data } = withTemplates(typed(withInherited(entry, state), 'HelmfileRelease'), state, reader);
   if (!isSwitchedOn(release, state)) return [];
   const { name = '', chart: reference = '', version = '' } = release;
@@ -94,11 +113,12 @@ function targetOf(entry: JsonObject, state: State, { unit, layout, reader }: Rel
     release: { name, namespace, storageNamespace: namespace, chart: '' },
   };
   const id = `release ${namespace}/${name}${state.environment === 'default' ? '' : ` in ${state.environment}`}`;
-  const reads: string[] = [];
-  const declared: Declared = { applier, id, parent: unit, namespace, reads };
-  if (release.installed === false) return [{ kind: 'plain', name: id, declared, files: [] }];
+  const identity = { applier, id, parent: unit, namespace };
+  if (release.installed === false) return [{ kind: 'plain', name: id, declared: identity, files: [] }];
 
-  const chart = { ...chartOptions(release, data, state, reader, reads), release: name, namespace };
+  const { options, reads, errors } = chartOptions(release, data, state, context);
+  const declared: Declared = { ...identity, reads, refusal: errors.map(refusalFor)[0] };
+  const chart = { ...options, release: name, namespace };
   const unknown = (reason: string, advice: string): Target[] => [
     { ...unknownTarget(declared, reason, advice), depends: [...(chart.inline ?? [])] },
   ];
@@ -209,40 +229,51 @@ function withTemplates(
 const isSwitchedOn = ({ condition }: HelmfileRelease, { values }: State): boolean =>
   !condition || fieldAt(values, condition.split('.')) === true;
 
-/** @param reads collects the files of values */
+/** `reads` has the files of values, and `errors` the reasons for which helmfile would refuse some. */
 function chartOptions(
   release: HelmfileRelease,
   data: JsonObject,
   state: State,
-  reader: Reader,
-  reads: string[],
-): ChartOptions {
+  evaluation: Evaluation,
+): { options: ChartOptions; reads: string[]; errors: string[] } {
+  const { reader } = evaluation;
   const folder = posix.dirname(state.file);
   const missing = (release.secrets ?? []).map((file) => joined(folder, file));
-  reads.push(...missing);
+  const reads = [...missing];
+  const errors: string[] = [];
   const handler = release.missingFileHandler ?? state.fields.missingFileHandler;
   const mayLack = handler !== undefined && handler !== 'Error';
+  const readValues = (path: string, isRequired: boolean): string[] => {
+    reads.push(path);
+    const text = reader.textAt(path);
+    if (text === undefined) {
+      if (isRequired) missing.push(path);
+      if (isRequired && isMissingEverywhere(path, reader)) errors.push(`its values file ${path} is not there`);
+      return [];
+    }
+    try {
+      const [content] = path.endsWith('.gotmpl') ? render([text], data, path, reader) : [text];
+      const error = reader.parser.objectsIn(content).length === 0 ? syntaxError(path, content) : undefined;
+      if (error !== undefined) errors.push(error);
+      return [content];
+    } catch (error) {
+      if (!(error instanceof NotEvaluated) || error.kind === 'not installed') throw error;
+      if (error.kind === 'mistake' && !hasSecretValues(evaluation)) errors.push(error.message);
+      missing.push(path);
+      return [];
+    }
+  };
   const contentsOf = (entries: readonly Json[] = []): string[] =>
     entries.flatMap((entry) => {
       if (typeof entry !== 'string') return [JSON.stringify(entry)];
-      return filesLike(joined(folder, entry), reader).flatMap((path) => {
-        reads.push(path);
-        const content = reader.textAt(path);
-        if (content === undefined && (!mayLack || posix.isAbsolute(entry))) missing.push(path);
-        if (content === undefined || !path.endsWith('.gotmpl')) return content ?? [];
-        try {
-          return render([content], data, path, reader);
-        } catch (error) {
-          if (!(error instanceof NotEvaluated) || !error.isInstalled) throw error;
-          missing.push(path);
-          return [];
-        }
-      });
+      const isRequired = !mayLack || posix.isAbsolute(entry);
+      return filesLike(joined(folder, entry), reader).flatMap((path) => readValues(path, isRequired));
     });
   const setArguments = (entries: readonly HelmfileValue[] = []): string[] =>
     entries.flatMap(({ name, value, values, file }) => {
       if (file !== undefined) {
         missing.push(joined(folder, file));
+        reads.push(joined(folder, file));
         return [];
       }
       return values === undefined ? `${name}=${escapeCommas(String(value ?? ''))}` : `${name}={${values.join()}}`;
@@ -252,7 +283,7 @@ function chartOptions(
     .flatMap(reader.parser.objectsIn)
     .map(({ target, patch }) => ({ target, patch: JSON.stringify(patch) }));
   const patches = [...mergePatches, ...jsonPatches];
-  return {
+  const options: ChartOptions = {
     values: [],
     inline: contentsOf(release.values),
     set: setArguments(release.set),
@@ -262,4 +293,5 @@ function chartOptions(
     skipsSchema: release.skipSchemaValidation ?? false,
     ...(missing.length > 0 && { unknown: missing }),
   };
+  return { options, reads, errors };
 }

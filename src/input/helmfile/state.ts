@@ -11,12 +11,14 @@ import { renderTemplates } from '../gitops/go-templates';
 import type { ProgramFailure } from '../render/run-program';
 import { joined } from '../units/paths';
 import type { Reader } from '../units/reader';
+import { syntaxError } from '../units/yaml-objects';
 
 /** A template that fails, or a part that is missing or no YAML. */
 export class NotEvaluated extends Error {
   constructor(
     message: string,
-    readonly isInstalled = true,
+    /** With a `mistake`, the user's helmfile fails too. */
+    readonly kind: 'mistake' | 'not installed' | 'not available',
   ) {
     super(message);
   }
@@ -69,7 +71,7 @@ export function evaluateState(
   const load = (path: string, depth: number): void => {
     const text = reader.textAt(path);
     if (text === undefined || depth > MAX_DEPTH) {
-      throw new NotEvaluated(`its base ${path} is not in this repository, or includes itself`);
+      throw new NotEvaluated(`its base ${path} is not in this repository, or includes itself`, 'not available');
     }
     reads.add(path);
     for (const part of text.split(/^---\r?\n/m).filter((candidate) => MATTERS.test(candidate))) {
@@ -77,7 +79,7 @@ export function evaluateState(
       // A part has several documents if a comment or a space follows `---`.
       const documents = reader.parser.objectsIn(rendered);
       if (documents.length === 0 && /^(?!---)[^#\s]/m.test(rendered)) {
-        throw new NotEvaluated(`${path} is not valid YAML`);
+        throw new NotEvaluated(syntaxError(path, rendered) ?? `${path} has no fields`, 'mistake');
       }
       for (const document of documents) {
         const fields = typed(document, 'Helmfile');
@@ -115,7 +117,10 @@ export function loadValues(entries: readonly Json[], state: State, { reader, rea
     const [content] = entry.endsWith('.gotmpl')
       ? render([text], templateData({ ...state, values }), entry, reader)
       : [text];
-    return deepMerge(values, reader.parser.objectsIn(content)[0] ?? {});
+    const [added] = reader.parser.objectsIn(content);
+    const error = added === undefined ? syntaxError(entry, content) : undefined;
+    if (error !== undefined) throw new NotEvaluated(error, 'mistake');
+    return deepMerge(values, added ?? {});
   }, state.values);
 }
 
@@ -142,5 +147,19 @@ export function render(
   throw notRendered(file, rendered);
 }
 
-export const notRendered = (file: string, { reason, cause }: ProgramFailure): NotEvaluated =>
-  new NotEvaluated(`a template in ${posix.basename(file)} cannot be rendered: ${reason}`, cause !== 'not installed');
+/** Errors of Go's templates that do not come from a function, such as `requiredEnv` or `exec`. */
+const TEMPLATE_MISTAKE =
+  /map has no entry for key|nil pointer evaluating|error calling fail:|^(?:unexpected|unclosed|undefined variable) /;
+
+export function notRendered(file: string, { reason, cause }: ProgramFailure): NotEvaluated {
+  const message = `a template in ${posix.basename(file)} cannot be rendered: ${reason}`;
+  if (cause === 'not installed') return new NotEvaluated(message, cause);
+  return new NotEvaluated(message, TEMPLATE_MISTAKE.test(reason) ? 'mistake' : 'not available');
+}
+
+/** Whether the environments have values that cannot be read here. A template may then miss only those. */
+export const hasSecretValues = ({ reader, reads }: Evaluation): boolean =>
+  [...reads].some((path) => {
+    const text = reader.textAt(path);
+    return text === undefined || /^environments:.*(?:\r?\n(?:[ #{].*)?)*?\n +secrets:/m.test(text);
+  });

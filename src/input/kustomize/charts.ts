@@ -15,6 +15,8 @@ import type { ChartOptions } from '../units/unit';
 import { typed } from '../../manifest/api/typed';
 import type { KustomizeChart, KustomizeOldChart } from '../../manifest/api/types';
 import type { ChartSource, NotFetched } from '../fetch/source';
+import { isMissingEverywhere } from '../units/missing';
+import { syntaxError } from '../units/yaml-objects';
 
 const GENERATOR = 'HelmChartInflationGenerator';
 
@@ -87,9 +89,13 @@ export function withCharts(kustomization: Kustomization, reader: Reader, charts:
       return failed(`there is no chart in ${entryFolder(entry, kustomization)}`, 'add it, or name its repo');
     }
     if (opened.failure !== undefined) return gap(opened.failure);
-    const missing = entryValues(entry, kustomization).find((file) => reader.textAt(file) === undefined);
-    if (missing !== undefined) {
-      return failed(`its values file ${missing} is not in this repository`, 'add it, or correct its name');
+    for (const file of entryValues(entry, kustomization)) {
+      const text = reader.textAt(file);
+      const error = text === undefined ? `its values file ${file} is not in this repository` : syntaxError(file, text);
+      if (error === undefined) continue;
+      const isRefused = text !== undefined || isMissingEverywhere(file, reader);
+      if (isRefused) charts.outputs.push({ reason: error, refusal: { step: 'build', error } });
+      return failed(error, text === undefined ? 'add it, or correct its name' : 'correct that file');
     }
     const chart = wholeChart(opened.folder, reader);
     const rendered = chartOutput(opened.folder, chartOptions(entry, kustomization, reader), chart, reader, true);
@@ -142,6 +148,8 @@ function chartOptions(entry: KustomizeChart, kustomization: Kustomization, { tex
     namespace: entry.namespace ?? kustomization.fields.namespace,
     crds: entry.includeCRDs ? 'objects' : undefined,
     skipsHooks: entry.skipHooks ?? false,
+    kubeVersion: entry.kubeVersion,
+    apiVersions: entry.apiVersions,
     isOnlyRendered: true,
   };
 }

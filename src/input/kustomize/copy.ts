@@ -38,7 +38,7 @@ export function copyOf(kustomizations: readonly Kustomization[], files: Reposito
 }
 
 /** The files that the built-in plugins of a kustomization read. */
-export const filesOfPlugins = (kustomization: Kustomization, files: RepositoryFiles): string[] =>
+const filesOfPlugins = (kustomization: Kustomization, files: RepositoryFiles): string[] =>
   FIELDS.plugins
     .flatMap((field) => kustomization.fields[field] ?? [])
     .flatMap((reference) => documentsOf(reference, kustomization, files))

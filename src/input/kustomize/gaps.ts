@@ -2,7 +2,7 @@
 import { generatorFiles, isInline, isRemote, type Kustomization, kustomizationOf, type Reach } from './kustomization';
 import { FIELDS, respelled } from './fields';
 import { same } from '../../manifest/compare';
-import { isObject, type Json, type JsonObject } from '../../manifest/json';
+import { allStrings, isObject, type Json, type JsonObject } from '../../manifest/json';
 import { joined } from '../units/paths';
 import type { Reader } from '../units/reader';
 import type { Gap, RepositoryFiles } from '../units/repository-files';
@@ -29,10 +29,23 @@ export function gapsIn(kustomization: Kustomization, files: Reader): Gap[] {
   for (const field of FIELDS.plugins) {
     const role = field === 'transformers' ? 'changes' : 'objects';
     for (const reference of fields[field] ?? []) {
-      if (!hasLocalBuiltins(reference, kustomization, files)) gaps.push({ reference, file, cause: 'plugin', role });
+      if (hasLocalBuiltins(reference, kustomization, files)) continue;
+      const plugins = documentsOf(reference, kustomization, files);
+      const decrypts =
+        plugins.length > 0 && plugins.every(({ kind }) => kind === 'ksops' || kind === 'SopsSecretGenerator');
+      const secretFiles = decrypts ? [joined(folder, reference), ...pluginInputs(kustomization, files)] : undefined;
+      gaps.push({ reference, file, cause: 'plugin', role, secretFiles });
     }
   }
   return gaps;
+}
+
+/** The files that the plugins of a kustomization may read. Any text in their settings can be `[KEY=]FILE`. */
+export function pluginInputs(kustomization: Kustomization, files: RepositoryFiles): string[] {
+  const references = FIELDS.plugins.flatMap((field) => kustomization.fields[field] ?? []);
+  const texts = allStrings(references.flatMap((reference) => documentsOf(reference, kustomization, files)));
+  const paths = texts.map((text) => joined(kustomization.folder, text.slice(text.indexOf('=') + 1)));
+  return paths.filter((path) => files.bytesAt(path) !== undefined);
 }
 
 /** The files that a built-in plugin reads, such as the patch of a PatchTransformer. */

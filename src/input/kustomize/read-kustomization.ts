@@ -18,12 +18,14 @@ import { kustomizeLocator } from '../units/origin';
 import { readRendered } from '../units/read-rendered';
 import { cached, type Reader } from '../units/reader';
 import type { Gap } from '../units/repository-files';
-import type { KustomizationUnit, UnitResult } from '../units/unit';
+import type { KustomizationUnit, Refusal, UnitResult } from '../units/unit';
 import { mistakeIn } from '../units/yaml-objects';
 import type { WrittenObject } from '../../manifest/objects';
 import { withSuccessors } from '../../manifest/successors';
 import type { NotFetched } from '../fetch/source';
-import type { ProgramFailure } from '../render/run-program';
+import type { ProgramFailure, ProgramResult } from '../render/run-program';
+import { isMissingEverywhere } from '../units/missing';
+import { joined } from '../units/paths';
 
 /**
  * Renders a kustomization, and reads the objects.
@@ -65,7 +67,10 @@ export function readKustomization(unit: KustomizationUnit, reader: Reader, isAsk
       isInPlace,
     });
   const where = { file, line: 1, column: 1 };
-  const { refusal } = charts.outputs.find((output) => output.refusal !== undefined) ?? {};
+  const refusal =
+    charts.outputs.find((output) => output.refusal !== undefined)?.refusal ??
+    missingFileRefusal(unit, gaps, reader) ??
+    (unreadable.length === 0 ? buildRefusal(rendered, gaps) : undefined);
   const about = {
     gaps,
     ...(refusal && { refusal }),
@@ -97,6 +102,28 @@ export function readKustomization(unit: KustomizationUnit, reader: Reader, isAsk
       locatorFor: () => kustomizeLocator(sourceObjects, where),
     }),
   };
+}
+
+function missingFileRefusal(
+  { declared }: KustomizationUnit,
+  gaps: readonly Gap[],
+  reader: Reader,
+): Refusal | undefined {
+  const missing = gaps.find(({ cause, role, file, reference }) => {
+    // A pipeline that runs kustomize itself often writes the files of Secrets first.
+    if (cause !== 'missing' || (role === 'contents' && declared === undefined)) return false;
+    return isMissingEverywhere(joined(posix.dirname(file), reference), reader);
+  });
+  return missing && { step: 'build', error: `${missing.file} names ${missing.reference}, which is not there` };
+}
+
+/** Undefined if kustomize may fail only for the lack of a part that cannot be had. */
+function buildRefusal(result: ProgramResult, gaps: readonly Gap[]): Refusal | undefined {
+  if (result.reason === undefined || result.cause !== undefined) return undefined;
+  const isWhole = gaps.every(({ secretFiles }) => secretFiles !== undefined);
+  if (!isWhole && !/MalformedYAMLError|already registered id|invalid Kustomization/.test(result.reason))
+    return undefined;
+  return { step: 'build', error: result.reason };
 }
 
 /** kustomize does not get a file that cannot be parsed here: it might find addresses in it. */

@@ -1,16 +1,20 @@
 /** Reads both versions of a touched unit, and decides whether they can be compared. */
 import { declaredOf, type Group, relativeName } from './groups';
 import { groupsIn, type UnitPair } from './pairs';
+import { withPreservedValues } from './preserved-values';
+import { refusedUnit } from './refused';
+import { mayRenderOtherwise, unreadFieldFindings } from './unread-fields';
 import type { Applier } from '../../manifest/applier';
 import type { Diagnostic } from '../../manifest/diagnostic';
-import { isUnreadable, LEFT_OUT, NOT_RENDERED } from '../../manifest/findings';
-import { emptyLists, mapLists } from '../../manifest/objects';
+import { isUnreadable, LEFT_OUT, NOT_RENDERED, REMOVED_API } from '../../manifest/findings';
+import { allObjects, emptyLists, kindAndName, mapLists } from '../../manifest/objects';
 import { readManifests } from '../../manifest/read';
 import type { UnitVersion } from '../../plan/units/unit';
 import { asNote, notEvaluated } from '../units/left-out';
 import { readSingleUnit } from '../units/read-plain';
 import { inNamespace, manifestsAt } from '../units/read-unit';
 import type { Regenerated, Unit, UnitResult } from '../units/unit';
+import { lineageOf } from '../gitops/lookup';
 
 export interface Compared {
   readonly pair: UnitPair;
@@ -39,16 +43,14 @@ export function compareUnit(pair: UnitPair, options: CompareOptions): Compared {
   if (moved !== undefined) return { pair, leftOut: [moved] };
   // The old version comes first: the addresses that it asks for are allowed to the new one.
   const before = pair.before && readGroup(pair.before, options);
-  const after = pair.after && readGroup(pair.after, options);
-  const leftOut = [...(after?.leftOut ?? []), ...(before?.leftOut ?? [])];
-  const isWhole = before === undefined || (before.input !== undefined && before.refusal === undefined);
-  if (after?.refusal !== undefined && isWhole && declaredOf(pair.after!) !== undefined) {
+  const after = pair.after && readGroup(withPreservedValues(pair.before, pair.after), options);
+  if (after !== undefined && breaksRendering(pair.after!, before, after)) {
     const kept: UnitVersion = before?.input ?? readManifests([]);
-    const applier = applierIn(pair.after!, after, () => false);
-    const refused = { applier, error: after.refusal };
-    const unchanged = { ...kept, diagnostics: [], applier: kept.applier ?? applier, refused };
-    return { pair, before: kept, after: unchanged, leftOut: [] };
+    const applier = kept.applier ?? (declaredOf(pair.after!) && applierIn(pair.after!, after, () => false));
+    const refused = refusedUnit(pair.after!, after.refusal!);
+    return { pair, before: kept, after: { ...kept, diagnostics: [], applier, refused }, leftOut: [] };
   }
+  const leftOut = [...leftOutOfBoth(before, after), ...unreadFieldFindings(pair)];
   if ([before, after].some((groupResult) => groupResult !== undefined && groupResult.input === undefined))
     return { pair, leftOut };
   const lacking = lackingInOne(pair, before, after);
@@ -60,7 +62,7 @@ export function compareUnit(pair: UnitPair, options: CompareOptions): Compared {
   const diagnostics = isChanged && after !== undefined ? regeneratedIn(pair.after!, after.regenerated) : [];
   return {
     pair,
-    before: before?.input,
+    before: before && withoutUnread(before.input!, after?.input),
     after: after && { ...after.input!, diagnostics: [...after.input!.diagnostics, ...diagnostics] },
     leftOut,
     ...(groupsIn(pair).every(({ units }) => units.every(({ kind }) => kind !== 'plain')) && {
@@ -69,20 +71,63 @@ export function compareUnit(pair: UnitPair, options: CompareOptions): Compared {
   };
 }
 
+/** Whether the new version has an error that the old one has not. */
+function breaksRendering(group: Group, before: GroupResult | undefined, { refusal }: GroupResult): boolean {
+  if (refusal === undefined || mayRenderOtherwise(group)) return false;
+  if (before === undefined) return declaredOf(group) !== undefined && !refusal.needsOldVersion;
+  // An unset variable does not stop every version of Flux, so the old version may well be applied.
+  const wasApplied =
+    before.refusal === undefined || (before.refusal.step === 'substitution' && refusal.step !== 'substitution');
+  return before.isRendered && wasApplied;
+}
+
+function leftOutOfBoth(before: GroupResult | undefined, after: GroupResult | undefined): Diagnostic[] {
+  const isRepaired = before?.refusal !== undefined && !before.isRendered && after?.refusal === undefined;
+  const ofBefore = isRepaired ? before.leftOut.map(inOldVersion) : (before?.leftOut ?? []);
+  const sameSecrets = new Set(before?.unchangedSecrets.filter((name) => after?.unchangedSecrets.includes(name)));
+  return [...(after?.leftOut ?? []), ...ofBefore].filter(
+    ({ internal }) => !sameSecrets.has(internal?.notProved.name ?? ''),
+  );
+}
+
+function inOldVersion(finding: Diagnostic): Diagnostic {
+  if (finding.internal === undefined) return finding;
+  const { name, because } = finding.internal.notProved;
+  const notProved = { name, because: `in the old version ${because}` };
+  return { ...finding, internal: { notProved }, advice: 'compare with the last commit that was applied: plan COMMIT' };
+}
+
+/** Leaves out the old objects that a document with a typing error may still define. They would look removed. */
+function withoutUnread(before: UnitVersion, after: UnitVersion | undefined): UnitVersion {
+  if (!after?.diagnostics.some((diagnostic) => isUnreadable(diagnostic) && diagnostic.rule !== REMOVED_API))
+    return before;
+  const read = new Set(allObjects(after.manifests).map(kindAndName));
+  const manifests = mapLists(before.manifests, (objects) => objects.filter((object) => read.has(kindAndName(object))));
+  return { ...before, manifests };
+}
+
 /** After a typing error in a declaration, or in the unit that lists it, a release would look removed with its data. */
 export function withoutDoubtfulRemovals(all: readonly Compared[]): readonly Compared[] {
   const hasUnreadable = all.some((unit) => unit.after?.diagnostics.some(isUnreadable));
-  const unjudged = new Set(all.filter((unit) => !isJudged(unit)).flatMap(({ pair }) => pair.before?.units ?? []));
-  const isInDoubt = (unit: Unit | undefined): boolean =>
-    hasUnreadable || (unit !== undefined && (unjudged.has(unit) || isInDoubt(unit.declared?.parent)));
+  const oldUnits = (some: readonly Compared[]) =>
+    new Set(some.flatMap(({ pair }) => pair.before?.units.map(identityOf) ?? []));
+  const unjudged = oldUnits(all.filter((unit) => !isJudged(unit) && unit.leftOut.length > 0));
+  const refused = oldUnits(all.filter((unit) => unit.after?.refused !== undefined));
   return all.map((compared) => {
     const { pair } = compared;
     const declared = pair.after === undefined ? declaredOf(pair.before!) : undefined;
-    if (declared === undefined || !isInDoubt(declared.parent)) return compared;
+    if (declared === undefined) return compared;
+    const ancestors = lineageOf(declared.parent).map(identityOf);
+    // A parent that cannot be rendered prunes nothing.
+    if (ancestors.some((unit) => refused.has(unit))) return { pair, leftOut: [] };
+    if (!hasUnreadable && !ancestors.some((unit) => unjudged.has(unit))) return compared;
     const finding = notEvaluated(declared.id, 'input that is not read may still declare it', 'correct that input');
     return { pair, leftOut: [asNote({ ...finding, where: declared.applier.where })] };
   });
 }
+
+/** The search for declarations makes other objects for the same units. */
+const identityOf = (unit: Unit) => unit.declared ?? unit.name;
 
 interface GroupResult
   extends
@@ -90,6 +135,10 @@ interface GroupResult
     Required<Pick<UnitResult, 'leftOut' | 'gaps' | 'regenerated'>> {
   /** Absent if a unit of the group cannot be read. */
   readonly input?: UnitVersion;
+  /** Also true for a helmfile, which has releases and no objects. */
+  readonly isRendered: boolean;
+  /** The plugins that only decrypt files which do not change. */
+  readonly unchangedSecrets: readonly string[];
 }
 
 function readGroup(group: Group, { isRemoved, isNamed, isCommit }: CompareOptions): GroupResult {
@@ -107,11 +156,17 @@ function readGroup(group: Group, { isRemoved, isNamed, isCommit }: CompareOption
   const found = reads.flatMap(({ diagnostics }) => diagnostics).filter(isOwn);
   const isLeftOut = ({ rule, internal }: Diagnostic): boolean =>
     rule === LEFT_OUT || (rule === NOT_RENDERED && internal !== undefined);
+  const gaps = results.flatMap((result) => result.gaps ?? []);
+  const unchangedSecrets = gaps.filter(({ secretFiles }) => secretFiles && !secretFiles.some(side.isChanged));
   const result = {
+    isRendered: results.every(({ read, targets }) => read !== undefined || targets !== undefined),
+    unchangedSecrets: unchangedSecrets.map(({ reference }) => reference),
     leftOut: [...results.flatMap(({ leftOut = [] }) => leftOut).filter(isOwn), ...found.filter(isLeftOut)],
-    gaps: results.flatMap(({ gaps = [] }) => gaps),
+    gaps,
     regenerated: results.flatMap(({ regenerated = [] }) => regenerated),
-    refusal: results.find(({ refusal }) => refusal !== undefined)?.refusal,
+    refusal:
+      results.find(({ refusal }) => refusal !== undefined)?.refusal ??
+      (units[0].declared && side.units.substitutionErrorOf(units[0])),
     chart: results[0].chart,
     output: results.map(({ output }) => output).join(),
   };

@@ -1,7 +1,7 @@
 /**
  * Leaves out touched units that no cluster gets in this form: a released chart's own values, and files of Terraform.
  */
-import { isGuess, type RepositoryVersion } from './groups';
+import { isGuess, isLoose, type RepositoryVersion } from './groups';
 import { groupsIn, type UnitPair } from './pairs';
 import { relativePath } from './versions';
 import { foldersAbove, isBelow, joined } from '../units/paths';
@@ -37,8 +37,7 @@ function isCoveredByRelease(pair: UnitPair, releasedCharts: ReadonlySet<string>)
 
 /** In a repository of Flux or Argo CD, a manifest that neither applies may be input of Terraform. */
 function isAppliedByTerraform(pair: UnitPair, version: RepositoryVersion): boolean {
-  const isLoose = groupsIn(pair).every(({ units: [unit] }) => unit.kind === 'plain' && unit.declared === undefined);
-  if (!isLoose || pair.files.length === 0) return false;
+  if (!groupsIn(pair).every(isLoose) || pair.files.length === 0) return false;
   const usesGitOps = version.units.all.some(({ declared }) => declared !== undefined);
   return usesGitOps && pair.files.every((file) => isInTerraformModule(file, version));
 }

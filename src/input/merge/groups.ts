@@ -40,6 +40,9 @@ export const objectTitle = (raw: JsonObject): string => kindAndName(identify(raw
 /** Whether it is a chart that nothing is known to apply, with its own values or with those of one file. */
 export const isGuess = ({ units: [unit] }: Group): boolean => unit.kind === 'chart' && unit.declared === undefined;
 
+/** Whether it has manifests that nothing is known to apply. */
+export const isLoose = ({ units: [unit] }: Group): boolean => unit.kind === 'plain' && unit.declared === undefined;
+
 export function groupsOf(units: readonly Unit[], side: RepositoryVersion): Group[] {
   const groups = [...groupedBy<Unit, Applier | Unit>(units, (unit) => unit.declared?.applier ?? unit).values()].map(
     (each): Group => ({ key: unitKey(side, each[0]), units: each, side }),

@@ -9,6 +9,7 @@ import {
   declaredOf,
   type Group,
   groupsOf,
+  isLoose,
   relativeInputs,
   type RepositoryVersion,
   rootName,
@@ -65,7 +66,12 @@ function pairVersions(before: RepositoryVersion, after: RepositoryVersion): Omit
 
 /** Leaves out unchanged files that Flux or Argo CD applied only in the old version. They would be planned as new. */
 function withoutOrphans(after: RepositoryVersion, oldGroups: readonly Group[]): Unit[] {
-  const appliedBefore = once(() => new Set(oldGroups.filter(declaredOf).flatMap(relativeInputs)));
+  const appliedBefore = once(() => {
+    const applied = new Set(oldGroups.filter(declaredOf).flatMap(relativeInputs));
+    // A manifest beside a Chart.yaml is an input of the chart, and a loose manifest in both versions.
+    for (const file of oldGroups.filter(isLoose).flatMap(relativeInputs)) applied.delete(file);
+    return applied;
+  });
   return after.units.all.flatMap((unit): Unit[] => {
     if (unit.kind !== 'plain' || unit.declared !== undefined) return [unit];
     const files = unit.files.filter((path) => after.isChanged(path) || !appliedBefore().has(relativePath(after, path)));

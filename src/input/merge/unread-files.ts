@@ -8,9 +8,15 @@ import { SETTINGS_FILE } from '../files';
 import { isBesideChart } from '../charts/files';
 import { holdsObject, isYttTemplate } from '../units/file-content';
 import { foldersAbove, joined, pathIn } from '../units/paths';
+import { allStrings } from '../../manifest/json';
+import { perObject } from '../../manifest/per-object';
+import { withStars } from '../helmfile/find';
+import { glob } from '../units/glob';
+import type { UnknownUnit } from '../units/unit';
 
 /** Files from which programs make manifests or values. */
-const MAY_DEPLOY = /\.(?:ya?ml|gotmpl|tpl|j2|(?:j|lib)sonnet|cue|k|nix|tf(?:vars|tpl)?|tofu|hcl)$|values[^/]*\.json$/;
+const MAY_DEPLOY =
+  /\.(?:ya?ml|gotmpl|tpl|j2|(?:j|lib)sonnet|cue|k|nix|tf(?:vars|tpl)?|tofu|hcl|env)$|values[^/]*\.json$/;
 /** Settings of programs that deploy nothing. */
 const OTHER_TOOLS_FILES =
   /^(?:(?:mkdocs|taskfile|(?:docker-)?compose|pnpm-\w+|codecov|lefthook|catalog-info|cdk8s)\b.*|.*\.lock\.hcl)$/i;
@@ -38,6 +44,13 @@ export function unreadFile(
   const names = name.split('/');
   if (names.includes('node_modules') || posix.basename(file) === SETTINGS_FILE) return undefined;
   if ([file, ...foldersAbove(file)].some(isIgnored)) return undefined;
+  if (posix.basename(file) === '.sourceignore') {
+    return entry('Flux prunes the objects of the files that it excludes', 'see that it excludes no manifest in use');
+  }
+  const possibleReader = /\.md$/i.test(file) ? undefined : findPossibleReader(file, side);
+  if (possibleReader !== undefined) {
+    return entry(`${possibleReader.name} may read it, and ${possibleReader.reason}`, possibleReader.advice);
+  }
   if (names.some((candidate) => candidate.startsWith('.') && candidate !== '.')) {
     // Settings of other programs have at most one of the two fields.
     const isObject = /\.ya?ml$/.test(file) && reader.objectsAt(file).some((object) => object.apiVersion && object.kind);
@@ -61,12 +74,29 @@ export function unreadFile(
   if (!isManifest && (!MAY_DEPLOY.test(file) || OTHER_TOOLS_FILES.test(posix.basename(file)))) return undefined;
   if (isManifest || !/\.ya?ml$/.test(file) || isYttTemplate(text)) {
     return entry(
-      'no unit reads it',
+      'no unit is known to read it',
       'if manifests are made from it, make those of both versions, and compare them: plan OLD NEW',
     );
   }
   return entry(
-    'no unit reads it',
+    'no unit is known to read it',
     `if it has values of a chart, name it under units in ${SETTINGS_FILE}; if not, under ignore`,
   );
+}
+
+/** For each unit that cannot be read, the texts of its declaration that look like paths, as patterns. */
+const unknownReaders = perObject(({ units }: RepositoryVersion) =>
+  units.all
+    .filter((unit) => unit.kind === 'unknown')
+    .map((unit) => {
+      const texts = allStrings(unit.declared.applier.object.spec).map(withStars);
+      const paths = texts.filter((text) => /^\S{1,200}$/.test(text) && /\w\/|[./]\w/.test(text));
+      return { unit, patterns: paths.map((path) => glob(path.replace(/^(?:\.|\$\w+)?\//, ''), true)) };
+    }),
+);
+
+function findPossibleReader(file: string, side: RepositoryVersion): UnknownUnit | undefined {
+  const path = posix.relative(side.units.reader.repository, file);
+  const candidates = [path, ...foldersAbove(path)];
+  return unknownReaders(side).find(({ patterns }) => patterns.some((matches) => candidates.some(matches)))?.unit;
 }

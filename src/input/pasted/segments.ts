@@ -55,7 +55,12 @@ function withoutIndent(lines: readonly string[]): readonly string[] {
 
 /** Without colours, and without the indentation that all lines have, as in a ticket. */
 export const splitLines = (text: string): readonly string[] =>
-  withoutIndent(text.replace(COLOURS, '').replaceAll('\u00a0', ' ').split(/\r?\n/));
+  withoutIndent(
+    text
+      .replace(COLOURS, '')
+      .replaceAll('\u00a0', ' ')
+      .split(/\r{0,2}\n|\r/),
+  );
 
 export const isQuoted = (line: string): boolean => QUOTATION.test(line);
 

@@ -34,6 +34,8 @@ export interface HelmJob extends JobFiles {
   readonly includesCrds?: boolean;
   readonly skipsHooks?: boolean;
   readonly checksSchema?: boolean;
+  /** @default - the version of the cluster */
+  readonly kubeVersion?: string;
   /** Versions of the API that the cluster serves beside its own. */
   readonly apiVersions?: readonly string[];
   /** Asks for a second rendering, in which random values differ. In the next second, times differ too. */
@@ -124,7 +126,7 @@ export function runKustomize(path: string, programs: Programs, options: RunOptio
  */
 function helmArgs(job: HelmJob, copied: (path: string) => string, kubernetes: string): string[] {
   const { apiVersions = [], values = [], set = [], setString = [] } = job;
-  const args = ['template', '--skip-tests', `--kube-version=${kubernetes}`];
+  const args = ['template', '--skip-tests', `--kube-version=${job.kubeVersion || kubernetes}`];
   args.push(`--api-versions=${[...SERVED, ...apiVersions].join()}`);
   if (!job.checksSchema) args.push('--skip-schema-validation');
   if (job.includesCrds) args.push('--include-crds');

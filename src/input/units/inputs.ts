@@ -4,9 +4,8 @@ import { wholeChart } from '../charts/copy';
 import { CHART_FILE, isBesideChart } from '../charts/files';
 import { type Kustomization, namedPaths, reachOf } from '../kustomize/kustomization';
 import { chartEntries, entryFolder, entryValues } from '../kustomize/charts';
-import { filesOfPlugins } from '../kustomize/copy';
+import { pluginInputs } from '../kustomize/gaps';
 import type { Layout } from './layout';
-import { joined } from './paths';
 import { rootOf } from '../kustomize/read-kustomization';
 import { cached, type Reader } from './reader';
 import type { Unit } from './unit';
@@ -25,7 +24,7 @@ export function inputsIn(reader: Reader, layout: Layout): (unit: Unit) => readon
   const ofKustomization = perObject((kustomization: Kustomization): string[] => [
     kustomization.file,
     ...namedPaths(kustomization),
-    ...filesOfPlugins(kustomization, reader).map((reference) => joined(kustomization.folder, reference)),
+    ...pluginInputs(kustomization, reader),
     ...chartEntries(kustomization, reader).flatMap((entry) => [
       ...entryValues(entry, kustomization),
       ...ofChart(entryFolder(entry, kustomization)),

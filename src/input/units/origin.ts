@@ -126,10 +126,15 @@ export function locateOutputLine(output: string, line: number, templates: Templa
  * The first template that an error of helm names, as in `execution error at (db/templates/set.yaml:12:3)`. The line in
  * `YAML parse error on db/templates/set.yaml: ... line 7` is one of the output, and is not taken.
  */
+export function failedTemplate(error: string): { readonly source: string; readonly line?: number } {
+  const { source = '', line } = /(?<source>[^\s("]+\/templates\/[^\s:)"]+)(?::(?<line>\d+))?/.exec(error)?.groups ?? {};
+  return line === undefined ? { source } : { source, line: Number(line) };
+}
+
 export function locateError(error: string, templates: Templates): Location {
-  const [, source = '', line = '1'] = /([^\s("]+\/templates\/[^\s:)"]+)(?::(\d+))?/.exec(error) ?? [];
+  const { source, line = 1 } = failedTemplate(error);
   const { file, lines } = templates(source);
-  return { file, line: Math.max(1, Math.min(Number(line), lines.length)), column: 1 };
+  return { file, line: Math.max(1, Math.min(line, lines.length)), column: 1 };
 }
 
 /** Looks for the fields of the path one after the other, from the line with the object's kind on. */

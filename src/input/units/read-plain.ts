@@ -57,22 +57,18 @@ export function readPlain(
   const ofSets = new Set(files.filter(matter).map(({ path }) => path));
   if (ofSets.size === 0 && !isAsked) return {};
   const { filled, missing } = fillFiles(files, variables);
-  if (filled.length === 0 && missing.length > 0) return { leftOut: missing };
+  const unsubstituted = substitutes(declared, variables) ? files.map(({ bytes }) => textOf(bytes)) : undefined;
+  if (filled.length === 0 && missing.length > 0) return { leftOut: missing, unsubstituted };
   const read = readOf(filled, files, parsed);
   const harmless = harmlessRepetitions(read, (path) => path);
   const matters = (diagnostic: Diagnostic): boolean =>
     diagnostic.where !== undefined && ofSets.has(diagnostic.where.file) && !harmless.has(diagnostic);
   const diagnostics = read.diagnostics.filter(matters).map(withoutTemplates);
-  const manifests = substitutes(declared, variables)
-    ? markDamagedScripts(
-        read.manifests,
-        files.map(({ bytes }) => textOf(bytes)),
-        variables,
-      )
-    : read.manifests;
+  const manifests = unsubstituted ? markDamagedScripts(read.manifests, unsubstituted, variables!) : read.manifests;
   return {
     read: { unit: name, needsOthers: declared !== undefined, files: files.length, ...read, manifests, diagnostics },
     leftOut: missing,
+    unsubstituted,
   };
 }
 

@@ -29,9 +29,10 @@ export function readRendered(
 ): UnitResult {
   const { file, files, variables, without, locatorFor, locateLine } = origin;
   const { text, missing } = fillIn(output, variables);
-  if (missing.length > 0) return { leftOut: [variableWithoutValue(missing[0], file)] };
+  const unsubstituted = substitutes(declared, variables) ? [output] : undefined;
+  if (missing.length > 0) return { leftOut: [variableWithoutValue(missing[0], file)], unsubstituted };
   const { manifests, diagnostics, removed, ...rest } = parser.manifestsIn(file, text);
-  const marked = substitutes(declared, variables) ? markDamagedScripts(manifests, [output], variables) : manifests;
+  const marked = unsubstituted ? markDamagedScripts(manifests, unsubstituted, variables!) : manifests;
   const locatorOf = locatorFor(text);
   const located = diagnostics.map((diagnostic) => ({
     ...diagnostic,
@@ -48,5 +49,6 @@ export function readRendered(
       diagnostics: [...without, ...located],
     },
     output: text,
+    unsubstituted,
   };
 }

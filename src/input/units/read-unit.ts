@@ -16,6 +16,8 @@ import { readChart } from '../charts/read-chart';
 import { readHelmfile } from '../helmfile/releases';
 import { isKustomizationFile } from '../kustomize/kustomization';
 import { readKustomization } from '../kustomize/read-kustomization';
+import { typed } from '../../manifest/api/typed';
+import type { Applier } from '../../manifest/applier';
 
 export interface ReadContext {
   readonly reader: Reader;
@@ -26,7 +28,24 @@ export interface ReadContext {
   readonly variables: Variables;
 }
 
-export function readUnit(given: Unit, context: ReadContext): UnitResult {
+export function readUnit(unit: Unit, context: ReadContext): UnitResult {
+  const result = readByKind(unit, context);
+  if (unit.declared === undefined) return result;
+  const { applier, refusal = result.refusal } = unit.declared;
+  return { ...result, refusal, read: result.read && withCommonMetadata(result.read, applier) };
+}
+
+/** A Kustomization and a HelmRelease set these on their objects, and not on the templates in them. */
+function withCommonMetadata(read: ReadUnit, applier: Applier): ReadUnit {
+  const { labels, annotations } = typed(applier.object, 'FluxKustomization').spec?.commonMetadata ?? {};
+  if (labels === undefined && annotations === undefined) return read;
+  const metadata = { ...(labels && { labels }), ...(annotations && { annotations }) };
+  const marked = (object: WrittenObject) =>
+    withFields(object, { source: undefined, raw: deepMerge(object.raw, { metadata }) });
+  return { ...read, manifests: mapLists(read.manifests, (objects) => objects.map(marked)) };
+}
+
+function readByKind(given: Unit, context: ReadContext): UnitResult {
   const { reader, layout, isAsked, variables } = context;
   const unit = withVariables(given, variables);
   switch (unit.kind) {
@@ -64,21 +83,17 @@ function readRemote(unit: RemoteUnit, context: ReadContext): UnitResult {
   if (opened.failure !== undefined) return { leftOut: [notFetched(unit, opened.failure)] };
   const pointer = { ...unit.pointerIn(opened.folder, opened.digest), declared };
   if (!reader.exists(pointer.folder)) {
+    const reason = 'its path is not in its source';
     return {
-      leftOut: [
-        notFetched(unit, {
-          cause: 'failed',
-          reason: 'its path is not in its source',
-          advice: 'correct the path or the revision',
-        }),
-      ],
+      leftOut: [notFetched(unit, { cause: 'failed', reason, advice: 'correct the path or the revision' })],
+      refusal: { step: 'build', error: reason, needsOldVersion: true },
     };
   }
   const files = pointer.isRelease
     ? []
     : reader.filesBelow(pointer.folder).filter((path) => /\.ya?ml$/.test(path) || isKustomizationFile(path));
   const layout = layoutOf(files, reader);
-  const { read, leftOut, ...rest } = readUnit({ ...unitAt(pointer, layout), name }, { ...context, layout });
+  const { read, leftOut, ...rest } = readByKind({ ...unitAt(pointer, layout), name }, { ...context, layout });
   // The user has no fetched file, so findings are at the object that names it.
   const located = (found: Diagnostic): Diagnostic =>
     found.where !== undefined && reader.isAdded(found.where.file) ? { ...found, where: declared.applier.where } : found;

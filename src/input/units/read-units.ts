@@ -109,7 +109,7 @@ function readReleases({ all, reader, layout, inputsOf, read, childrenOf }: Repos
   const found = new Set<Unit>(fetches ? all.filter(({ kind }) => kind === 'remote' || kind === 'unknown') : []);
   for (const parent of parents) {
     for (const child of childrenOf(parent).filter(({ kind }) => fetches || (kind !== 'remote' && kind !== 'unknown'))) {
-      found.add(child);
+      if (child.kind !== 'helmfile') found.add(child);
       if (mayRelease(child)) parents.push(child);
     }
   }

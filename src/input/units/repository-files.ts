@@ -25,6 +25,8 @@ export interface Gap {
   readonly cause: 'remote' | 'missing' | 'plugin' | 'chart' | 'dependency';
   /** The role of the part: it adds objects, changes those of others, or fills a ConfigMap or a Secret. */
   readonly role: 'objects' | 'changes' | 'contents';
+  /** For a plugin that only decrypts Secrets: its settings and the encrypted files. */
+  readonly secretFiles?: readonly string[];
   /** For a part from elsewhere: why it was not fetched, or not rendered. */
   readonly failure?: NotFetched;
 }

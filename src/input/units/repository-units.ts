@@ -8,18 +8,28 @@ import { plainUnits } from './plain';
 import { manifestsAt, readUnit } from './read-unit';
 import { type Reader, readerOf, type RepositoryAccess } from './reader';
 import { namedAsTests, testDataIn } from './test-data';
-import { isPointer, type Plain, type ReadUnit, type Target, type Unit, type UnitResult, type Variables } from './unit';
+import {
+  isPointer,
+  type Plain,
+  type ReadUnit,
+  type Refusal,
+  type Target,
+  type Unit,
+  type UnitResult,
+  type Variables,
+} from './unit';
 import { groupedByAll } from '../../manifest/grouped';
 import type { WrittenObject } from '../../manifest/objects';
 import { once } from '../../manifest/once';
 import { perObject } from '../../manifest/per-object';
 import type { ManifestFile } from '../../manifest/read';
-import { unknownTarget } from '../gitops/context';
+import { unknownTarget, withMissingFolder } from '../gitops/context';
 import { declaredTargets, mayDeclare, targetsOf } from '../gitops/declarations';
 import { variablesFrom } from '../gitops/flux-kustomization';
 import { isHelmRelease, releaseTarget } from '../gitops/helm-release';
 import { type Lookup, lookupIn } from '../gitops/lookup';
 import { mentionedIn } from '../helmfile/find';
+import { findSubstitutionError } from '../gitops/substitution-error';
 
 export interface RepositoryUnits extends Pick<Units, 'rendered' | 'pointed'> {
   readonly reader: Reader;
@@ -40,6 +50,8 @@ export interface RepositoryUnits extends Pick<Units, 'rendered' | 'pointed'> {
   readonly read: (unit: Unit, isAsked?: boolean) => UnitResult;
   /** The variables that it gets from `substituteFrom`. */
   readonly variablesOf: (unit: Unit) => Variables;
+  /** The error with which Flux fails to fill in its variables. Reads the unit. */
+  readonly substitutionErrorOf: (unit: Unit) => Refusal | undefined;
   /** The releases of a unit, and the other units that only its objects show. Reads the unit. */
   readonly childrenOf: (unit: Unit) => readonly Unit[];
 }
@@ -131,6 +143,7 @@ export function repositoryUnits(
     inputsOf,
     read,
     variablesOf,
+    substitutionErrorOf: (unit) => findSubstitutionError(unit, read(unit), lookup),
     childrenOf,
   };
 }
@@ -161,7 +174,8 @@ function readingOf(
 }
 
 /** A folder that is missing or is not read must not look empty: the tool would seem to prune all its objects. */
-function withinReach(target: Target, { named, exists }: Reader): Target[] {
+function withinReach(target: Target, reader: Reader): Target[] {
+  const { named, exists } = reader;
   if (!isPointer(target)) return [target];
   const { folder, declared } = target;
   const isRead = named.some((path) => path === folder || isBelow(path, folder) || isBelow(folder, path));
@@ -171,7 +185,7 @@ function withinReach(target: Target, { named, exists }: Reader): Target[] {
     return [unknownTarget(declared, `its folder ${folder} is not among what is read`, 'name a folder that has both')];
   }
   const reason = `there is no folder ${folder}, so its tool fails and changes nothing`;
-  return [unknownTarget(declared, reason, 'add it, or correct the path')];
+  return [unknownTarget(withMissingFolder(declared, folder, reader), reason, 'add it, or correct the path')];
 }
 
 /** The helmfiles that no other one includes. */

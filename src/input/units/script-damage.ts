@@ -4,13 +4,12 @@
  */
 import { withFields } from './origin';
 import type { Variables } from './unit';
-import { fillIn } from './variables';
+import { fillIn, isExempt } from './variables';
 import { allStrings, isObject, type JsonObject } from '../../manifest/json';
-import { annotationOf, identify, labelOf } from '../../manifest/metadata';
+import { identify } from '../../manifest/metadata';
 import { mapLists, type ScriptDamage, type WrittenManifests } from '../../manifest/objects';
 import { yamlValue } from '../../manifest/yaml';
 
-const SUBSTITUTE = 'kustomize.toolkit.fluxcd.io/substitute';
 const MAY_HAVE_SCRIPTS = /kind"?: *["']?(?:ConfigMap|StatefulSet|Deployment|Job|CronJob)\b/;
 
 /** An escape, or an expression up to its first closing brace. */
@@ -53,9 +52,8 @@ function parseObject(document: string): JsonObject {
 
 function findInDocument(document: string, variables: Variables): ScriptDamage | undefined {
   if (!/\$[${]/.test(document) || !MAY_HAVE_SCRIPTS.test(document)) return undefined;
-  const raw = parseObject(document);
-  if (labelOf(raw, SUBSTITUTE) === 'disabled' || annotationOf(raw, SUBSTITUTE) === 'disabled') return undefined;
-  return allStrings(raw)
+  if (isExempt(document)) return undefined;
+  return allStrings(parseObject(document))
     .map((script) => findDamage(script, variables))
     .find((damage) => damage !== undefined);
 }

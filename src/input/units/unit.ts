@@ -6,6 +6,7 @@ import type { WrittenObject } from '../../manifest/objects';
 import type { ReadResult } from '../../manifest/read';
 import type { UnitInput } from '../../prove';
 import type { Source } from '../fetch/source';
+import type { RefusedUnit } from '../../plan/units/unit';
 
 /** Objects that are applied together, before they are read. */
 export type Unit = Plain | Rendered | RemoteUnit | HelmfileUnit | UnknownUnit;
@@ -28,6 +29,16 @@ export interface Declared {
   readonly sources?: readonly string[];
   /** Files that the declaration was made from, beside those of the parent. */
   readonly reads?: readonly string[];
+  /** The source objects of Flux that it refers to, such as its OCIRepository. */
+  readonly sourceObjects?: readonly JsonObject[];
+  /** Present if the declaration names a file or folder that its tool cannot read. */
+  readonly refusal?: Refusal;
+}
+
+/** An error in rendering that the user's own tool would have, too. */
+export interface Refusal extends Pick<RefusedUnit, 'step' | 'error'> {
+  /** Whether the tool may have more input than the repository. Then it counts only if the old version renders. */
+  readonly needsOldVersion?: boolean;
 }
 
 interface Named {
@@ -66,6 +77,9 @@ export interface ChartOptions {
   readonly encrypted?: readonly string[];
   readonly release?: string;
   readonly namespace?: string;
+  /** The capabilities that the declaration states in place of those of the cluster. */
+  readonly kubeVersion?: string;
+  readonly apiVersions?: readonly string[];
   /** Flux adds the digest of an OCIRepository to the version of its chart. */
   readonly build?: string;
   /** The fields of kustomizations that change the output, one after the other. */
@@ -107,6 +121,8 @@ export interface RemoteUnit extends Named {
 export interface HelmfileUnit extends Named {
   readonly kind: 'helmfile';
   readonly file: string;
+  /** A helmfile with several environments declares a unit for each, so that one can fail alone. */
+  readonly environment?: string;
 }
 
 /** A unit whose objects cannot be found from the repository. */
@@ -163,8 +179,10 @@ export interface UnitResult {
   readonly leftOut?: readonly Diagnostic[];
   /** The parts that it was read without. */
   readonly gaps?: readonly Gap[];
-  /** The error of a chart that refuses its values. With a schema, `read` has the objects without that check. */
-  readonly refusal?: Sentence;
+  /** `read` can still have objects: those without a missing file, or without the check of a chart's schema. */
+  readonly refusal?: Refusal;
+  /** If Flux fills in variables: the manifests before it does. */
+  readonly unsubstituted?: readonly string[];
   /** For a helmfile: its releases, and the files that declare them. */
   readonly targets?: readonly Target[];
   readonly reads?: readonly string[];

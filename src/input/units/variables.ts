@@ -1,9 +1,7 @@
 import type { Variables } from './unit';
-
-/**
- * `$${NAME}`, `${NAME}`, `${NAME:=default}` and `${NAME:-default}` (https://github.com/fluxcd/pkg/tree/main/envsubst).
- */
-const VARIABLE = /\$(\$?)\{([A-Za-z_]\w*)(?::?[-=]([^{}\n]*))?\}/g;
+import { envsubst } from '../gitops/envsubst';
+import { annotationOf, labelOf } from '../../manifest/metadata';
+import { objectsIn } from './yaml-objects';
 
 /**
  * A variable that is the whole value of a field: its indentation and field, a quote, its name and its default, or its
@@ -12,8 +10,24 @@ const VARIABLE = /\$(\$?)\{([A-Za-z_]\w*)(?::?[-=]([^{}\n]*))?\}/g;
 const WHOLE_VALUE =
   /^([ \t]*(?:- +)*([\w./-]+):[ \t]+)(["']?)\$(?:\{([A-Za-z_]\w*)(?::?[-=]([^{}\n]*))?\}|([A-Za-z_]\w*))\3(?=[ \t\r]*(?:#.*)?$)/gm;
 
-/** As a label or an annotation (fluxcd/pkg, kustomize/kustomize_varsub.go). */
-const NOT_SUBSTITUTED = /^ {4}kustomize\.toolkit\.fluxcd\.io\/substitute: *["']?disabled/m;
+const SUBSTITUTE = 'kustomize.toolkit.fluxcd.io/substitute';
+
+/** Whether a label or an annotation keeps Flux from substituting (fluxcd/pkg, kustomize/kustomize_varsub.go). */
+export function isExempt(document: string): boolean {
+  if (!document.includes(SUBSTITUTE)) return false;
+  const [raw] = objectsIn(document);
+  return labelOf(raw, SUBSTITUTE) === 'disabled' || annotationOf(raw, SUBSTITUTE) === 'disabled';
+}
+
+/** A block of text, or a field whose whole value is a variable in quotes. */
+const QUOTED_VARIABLE =
+  /^( *)\S.*[|>][-+]?\r?(?:\n(?:\1 .*|)\r?$)*|^([ -]*[\w./-]+: +)(["'])(\$\{[\w:=.-]+\})\3(?=[ \r]*$)/gm;
+
+/** Flux writes each object anew before it substitutes, without needless quotes. So `"${PORT}"` becomes a number. */
+const withoutQuotes = (document: string): string =>
+  document.replace(QUOTED_VARIABLE, (whole, _indent, field?: string, _quote?: string, variable?: string) =>
+    field === undefined ? whole : field + variable,
+  );
 
 /** The value of an environment variable: `$NAME` in it is for the container, not for envsubst. */
 const ENVIRONMENT_VALUE = 'value';
@@ -44,14 +58,8 @@ export function fillIn(text: string, variables: Variables | undefined): Filled {
 
 function fillInDocument(document: string, variables: Variables | undefined): Filled {
   const missing: string[] = [];
-  const known =
-    variables === undefined || NOT_SUBSTITUTED.test(document)
-      ? document
-      : document.replace(VARIABLE, (whole, escaped: string, name: string, otherwise?: string) => {
-          if (escaped !== '') return whole.slice(1);
-          if (Object.hasOwn(variables, name)) return variables[name];
-          return otherwise ?? whole;
-        });
+  const isSubstituted = variables !== undefined && !isExempt(document);
+  const known = isSubstituted ? envsubst(withoutQuotes(document), variables).text : document;
   const text = known.replace(
     WHOLE_VALUE,
     (whole, before: string, field: string, quote: string, braced?: string, otherwise?: string, bare = '') => {

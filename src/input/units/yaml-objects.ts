@@ -14,3 +14,9 @@ export const mistakeIn = (text: string): string | undefined =>
 
 /** The documents that are mappings. */
 export const objectsIn = (text: string): JsonObject[] => documentValues(text).filter(isObject);
+
+/** The same mistake, in a sentence that names the file. */
+export function syntaxError(file: string, text: string): string | undefined {
+  const mistake = mistakeIn(text);
+  return mistake && `${file} is not valid YAML: ${mistake}`;
+}

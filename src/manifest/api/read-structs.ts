@@ -13,6 +13,7 @@ const ANY_KIND = `
   AnyStatus phase?:string reason?:string message?:string status?:string conditions?:[]AnyCondition
   AnyCondition type?:string status?:string reason?:string message?:string lastTransitionTime?:time
     lastHeartbeatTime?:time
+  ConfigKeys data?:object stringData?:object
   KubernetesList ${HEAD} items?:[]object
   Workload ${HEAD} spec?:WorkloadSpec status?:WorkloadStatus
   WorkloadSpec replicas?:int32 selector?:LabelSelector template?:PodTemplateSpec jobTemplate?:JobTemplateSpec
@@ -92,24 +93,27 @@ const FLUX = `
   FluxKustomizationSpec path?:string sourceRef?:FluxReference targetNamespace?:string postBuild?:FluxPostBuild
     namePrefix?:any nameSuffix?:any patches?:any images?:any components?:any patchesStrategicMerge?:[]object
     patchesJson6902?:[]FluxPatch suspend?:bool prune?:bool force?:bool deletionPolicy?:string
-  FluxPostBuild substitute?:map[]string substituteFrom?:[]FluxValuesReference
-  FluxValuesReference kind:string name:string optional?:bool valuesKey?:string targetPath?:string
+    commonMetadata?:FluxCommonMetadata ignoreMissingComponents?:bool
+  FluxCommonMetadata labels?:object annotations?:object
+  FluxPostBuild substitute?:map[]string substituteFrom?:[]FluxValuesReference substituteStrategy?:string
+  FluxValuesReference kind:string name:string optional?:bool valuesKey?:string targetPath?:string literal?:bool
   FluxPatch patch?:any target?:any options?:any
   FluxSource ${HEAD} spec?:FluxSourceSpec
   FluxSourceSpec url?:string ref?:FluxRevision insecure?:bool
   FluxRevision branch?:string tag?:version semver?:version name?:string commit?:string digest?:string
+    semverFilter?:string
   HelmChart ${HEAD} spec?:HelmChartSpec
   HelmChartSpec chart?:string version?:version sourceRef?:FluxReference valuesFiles?:[]string
     ignoreMissingValuesFiles?:bool
   HelmRelease ${HEAD} spec?:HelmReleaseSpec
   HelmReleaseSpec chart?:HelmChart chartRef?:FluxReference releaseName?:string targetNamespace?:string
     storageNamespace?:string values?:object valuesFrom?:[]FluxValuesReference postRenderers?:[]HelmPostRenderer
-    commonMetadata?:HelmCommonMetadata install?:HelmAction upgrade?:HelmAction suspend?:bool
-  HelmCommonMetadata labels?:object
+    install?:HelmAction upgrade?:HelmAction suspend?:bool
   HelmPostRenderer kustomize?:HelmKustomize
   HelmKustomize images?:any patches?:[]FluxPatch patchesStrategicMerge?:[]object patchesJson6902?:[]FluxPatch
   HelmAction disableHooks?:bool disableSchemaValidation?:bool disableWait?:bool chartNameChangeStrategy?:string
     crds?:string skipCRDs?:bool disableTakeOwnership?:bool strategy?:HelmStrategy remediation?:HelmRemediation
+    preserveValues?:bool
   HelmStrategy name?:string
   HelmRemediation retries?:intOrString remediateLastFailure?:bool strategy?:string
 `;
@@ -117,18 +121,21 @@ const FLUX = `
 const ARGO_CD = `
   Application ${HEAD} spec?:ApplicationSpec
   ApplicationSpec source?:ArgoSource sources?:[]ArgoSource destination?:ArgoDestination syncPolicy?:ArgoSyncPolicy
+    project?:string sourceHydrator?:ArgoHydrator
+  ArgoHydrator drySource?:ArgoSource
   ArgoDestination name?:string server?:string namespace?:string
   ArgoSyncPolicy automated?:ArgoAutomatedSync syncOptions?:[]string
   ArgoAutomatedSync enabled?:bool prune?:bool
   ArgoSource repoURL?:string targetRevision?:version path?:string chart?:string ref?:string directory?:ArgoDirectory
-    kustomize?:ArgoKustomize helm?:ArgoHelm
+    kustomize?:ArgoKustomize helm?:ArgoHelm plugin?:object
   ArgoDirectory recurse?:bool include?:string exclude?:string
   ArgoKustomize namePrefix?:any nameSuffix?:any namespace?:any patches?:any components?:any commonAnnotations?:any
     commonLabels?:object labelWithoutSelector?:bool labelIncludeTemplates?:bool images?:[]string
-    replicas?:[]ArgoReplicas
+    replicas?:[]ArgoReplicas ignoreMissingComponents?:bool
   ArgoReplicas name:string count?:any
   ArgoHelm releaseName?:string values?:string valuesObject?:object valueFiles?:[]string ignoreMissingValueFiles?:bool
     parameters?:[]ArgoHelmParameter fileParameters?:[]ArgoFileParameter skipCrds?:bool skipSchemaValidation?:bool
+    namespace?:string kubeVersion?:version apiVersions?:[]string
   ArgoHelmParameter name:string value?:any forceString?:bool
   ArgoFileParameter path:string
   ApplicationSet ${HEAD} spec?:ApplicationSetSpec
@@ -161,7 +168,7 @@ const RENDERERS = `
   KustomizePlugin path?:string paths?:[]string targetFilePath?:string replacements?:[]KustomizeReplacement
   KustomizeChart name?:string version?:version repo?:string chartHome?:string releaseName?:string namespace?:string
     valuesFile?:string additionalValuesFiles?:[]string valuesInline?:object valuesMerge?:string includeCRDs?:bool
-    skipHooks?:bool
+    skipHooks?:bool kubeVersion?:version apiVersions?:[]string
   KustomizeOldChart chartName?:string chartVersion?:version chartRepoUrl?:string releaseNamespace?:string
     values?:string valuesLocal?:object
   ChartFile name?:string version?:version type?:string dependencies?:[]ChartDependency

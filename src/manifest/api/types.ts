@@ -2006,6 +2006,11 @@ export type AnyCondition = Checked & {
   readonly lastHeartbeatTime?: string;
 };
 
+export type ConfigKeys = Checked & {
+  readonly data?: JsonObject;
+  readonly stringData?: JsonObject;
+};
+
 export type KubernetesList = Checked & {
   readonly apiVersion?: string;
   readonly kind?: string;
@@ -2367,11 +2372,19 @@ export type FluxKustomizationSpec = Checked & {
   readonly prune?: boolean;
   readonly force?: boolean;
   readonly deletionPolicy?: string;
+  readonly commonMetadata?: FluxCommonMetadata;
+  readonly ignoreMissingComponents?: boolean;
+};
+
+export type FluxCommonMetadata = Checked & {
+  readonly labels?: JsonObject;
+  readonly annotations?: JsonObject;
 };
 
 export type FluxPostBuild = Checked & {
   readonly substitute?: StringMap;
   readonly substituteFrom?: FluxValuesReference[];
+  readonly substituteStrategy?: string;
 };
 
 export type FluxValuesReference = Checked & {
@@ -2380,6 +2393,7 @@ export type FluxValuesReference = Checked & {
   readonly optional?: boolean;
   readonly valuesKey?: string;
   readonly targetPath?: string;
+  readonly literal?: boolean;
 };
 
 export type FluxPatch = Checked & {
@@ -2408,6 +2422,7 @@ export type FluxRevision = Checked & {
   readonly name?: string;
   readonly commit?: string;
   readonly digest?: string;
+  readonly semverFilter?: string;
 };
 
 export type HelmChart = Checked & {
@@ -2441,14 +2456,9 @@ export type HelmReleaseSpec = Checked & {
   readonly values?: JsonObject;
   readonly valuesFrom?: FluxValuesReference[];
   readonly postRenderers?: HelmPostRenderer[];
-  readonly commonMetadata?: HelmCommonMetadata;
   readonly install?: HelmAction;
   readonly upgrade?: HelmAction;
   readonly suspend?: boolean;
-};
-
-export type HelmCommonMetadata = Checked & {
-  readonly labels?: JsonObject;
 };
 
 export type HelmPostRenderer = Checked & {
@@ -2472,6 +2482,7 @@ export type HelmAction = Checked & {
   readonly disableTakeOwnership?: boolean;
   readonly strategy?: HelmStrategy;
   readonly remediation?: HelmRemediation;
+  readonly preserveValues?: boolean;
 };
 
 export type HelmStrategy = Checked & {
@@ -2496,6 +2507,12 @@ export type ApplicationSpec = Checked & {
   readonly sources?: ArgoSource[];
   readonly destination?: ArgoDestination;
   readonly syncPolicy?: ArgoSyncPolicy;
+  readonly project?: string;
+  readonly sourceHydrator?: ArgoHydrator;
+};
+
+export type ArgoHydrator = Checked & {
+  readonly drySource?: ArgoSource;
 };
 
 export type ArgoDestination = Checked & {
@@ -2523,6 +2540,7 @@ export type ArgoSource = Checked & {
   readonly directory?: ArgoDirectory;
   readonly kustomize?: ArgoKustomize;
   readonly helm?: ArgoHelm;
+  readonly plugin?: JsonObject;
 };
 
 export type ArgoDirectory = Checked & {
@@ -2543,6 +2561,7 @@ export type ArgoKustomize = Checked & {
   readonly labelIncludeTemplates?: boolean;
   readonly images?: string[];
   readonly replicas?: ArgoReplicas[];
+  readonly ignoreMissingComponents?: boolean;
 };
 
 export type ArgoReplicas = Checked & {
@@ -2560,6 +2579,9 @@ export type ArgoHelm = Checked & {
   readonly fileParameters?: ArgoFileParameter[];
   readonly skipCrds?: boolean;
   readonly skipSchemaValidation?: boolean;
+  readonly namespace?: string;
+  readonly kubeVersion?: string;
+  readonly apiVersions?: string[];
 };
 
 export type ArgoHelmParameter = Checked & {
@@ -2705,6 +2727,8 @@ export type KustomizeChart = Checked & {
   readonly valuesMerge?: string;
   readonly includeCRDs?: boolean;
   readonly skipHooks?: boolean;
+  readonly kubeVersion?: string;
+  readonly apiVersions?: string[];
 };
 
 export type KustomizeOldChart = Checked & {
@@ -3088,6 +3112,7 @@ export interface Structs {
   KubernetesObject: KubernetesObject;
   AnyStatus: AnyStatus;
   AnyCondition: AnyCondition;
+  ConfigKeys: ConfigKeys;
   KubernetesList: KubernetesList;
   Workload: Workload;
   WorkloadSpec: WorkloadSpec;
@@ -3144,6 +3169,7 @@ export interface Structs {
   FluxReference: FluxReference;
   FluxKustomization: FluxKustomization;
   FluxKustomizationSpec: FluxKustomizationSpec;
+  FluxCommonMetadata: FluxCommonMetadata;
   FluxPostBuild: FluxPostBuild;
   FluxValuesReference: FluxValuesReference;
   FluxPatch: FluxPatch;
@@ -3154,7 +3180,6 @@ export interface Structs {
   HelmChartSpec: HelmChartSpec;
   HelmRelease: HelmRelease;
   HelmReleaseSpec: HelmReleaseSpec;
-  HelmCommonMetadata: HelmCommonMetadata;
   HelmPostRenderer: HelmPostRenderer;
   HelmKustomize: HelmKustomize;
   HelmAction: HelmAction;
@@ -3162,6 +3187,7 @@ export interface Structs {
   HelmRemediation: HelmRemediation;
   Application: Application;
   ApplicationSpec: ApplicationSpec;
+  ArgoHydrator: ArgoHydrator;
   ArgoDestination: ArgoDestination;
   ArgoSyncPolicy: ArgoSyncPolicy;
   ArgoAutomatedSync: ArgoAutomatedSync;

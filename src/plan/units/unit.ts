@@ -14,8 +14,15 @@ export interface UnitVersion {
   readonly crds?: readonly WrittenObject[];
   /** Absent if the tool is not known, and on the side that lacks the unit. */
   readonly applier?: Applier;
-  /** Present if the chart of the new version refuses its values. The manifests are then those that stay. */
-  readonly refused?: { readonly applier: Applier; readonly error: Sentence };
+  /** Present if the new version cannot be rendered. The manifests are then those that stay. */
+  readonly refused?: RefusedUnit;
+}
+
+/** The name and place are those of the Kustomization, release or Application, or else of the folder. */
+export interface RefusedUnit extends Required<Pick<ObjectPlan, 'kind' | 'name' | 'namespace' | 'where'>> {
+  /** The step that fails: a chart with its values, the substitution of Flux, or any other. */
+  readonly step: 'chart' | 'substitution' | 'build';
+  readonly error: Sentence;
 }
 
 /** Objects that are applied together, such as one folder, before and after the change. */

@@ -38,11 +38,11 @@ describe('every changed file is accounted for', () => {
       'values/prod.yaml': 'not checked',
     });
     expect(rows).toEqual(['ROLLS blog']);
-    expect(text).toContain('Not checked: values/prod.yaml, because no unit reads it');
+    expect(text).toContain('Not checked: values/prod.yaml, because no unit is known to read it');
     expect(last).toMatch(/^Exit 0: in the 2 objects checked, /);
   });
 
-  test.each(['values.yaml', 'env/prod.jsonnet', 'helm/main.tf', 'values.yaml.gotmpl'])(
+  test.each(['values.yaml', 'env/prod.jsonnet', 'helm/main.tf', 'values.yaml.gotmpl', 'prod.env', '.sourceignore'])(
     '%s alone is not "nothing changes"',
     (file) => {
       merge(FLUX, { [file]: 'size: 70Gi' });
@@ -73,7 +73,7 @@ describe('every changed file is accounted for', () => {
     merge(FLUX, { 'clusters/prod/apps.yaml': FLUX['clusters/prod/apps.yaml'].replace('kind', '\tkind: [') });
     expect(plan()).toMatchObject({
       exitCode: 2,
-      rows: ['REMOVED blog'],
+      rows: [],
       notChecked: [{ name: expect.stringContaining('blog') }],
     });
   });
@@ -172,9 +172,9 @@ describe('Flux', () => {
   test('a folder that is gone is not taken for pruned: Flux fails', () => {
     merge(FLUX, { 'apps/blog/app.yaml': undefined });
     expect(plan()).toMatchObject({
-      exitCode: 0,
-      rows: [],
-      text: expect.stringContaining('because there is no folder apps/blog'),
+      exitCode: 1,
+      rows: ['REJECTED blog'],
+      text: expect.stringContaining('there is no folder apps/blog'),
     });
   });
 
@@ -270,6 +270,18 @@ describe('Argo CD', () => {
       statuses: { 'config/blog.json': 'judged' },
       rows: expect.arrayContaining(['DATA LOSS blog']),
     });
+  });
+
+  test('a file that an unknown generator names is not "no input"', () => {
+    const generator = { merge: { generators: [{ git: { repoURL: OWN, files: [{ path: 'config/*.json' }] } }] } };
+    merge({ ...ROOT, 'argocd/set.yaml': set([generator], 'apps/blog') }, { 'config/blog.json': '{}', 'a.json': '{}' });
+    expect(plan().statuses).toEqual({ 'config/blog.json': 'not checked', 'a.json': 'no input' });
+  });
+
+  test.each(['APPLICATION', 'Aplication'])('the kind %s is a mistake, and no removal', (kind) => {
+    const blog = application('blog', { source: { repoURL: OWN, path: 'apps/blog' } });
+    merge({ ...ROOT, 'argocd/blog.yaml': yaml(blog) }, { 'argocd/blog.yaml': yaml({ ...blog, kind }) });
+    expect(plan()).toMatchObject({ exitCode: 2, rows: [], text: expect.stringContaining('kind: Application') });
   });
 
   test('another generator is named as not checked', () => {

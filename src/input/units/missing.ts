@@ -1,0 +1,13 @@
+import { posix } from 'path';
+import { isBelow, joined } from './paths';
+import type { Reader } from './reader';
+
+/** Whether every clone lacks a path: it is not in a submodule or outside of the repository, and is no URL or template. */
+export function isMissingEverywhere(path: string, { repository, exists, textAt, isAdded }: Reader): boolean {
+  if (exists(path) || isAdded(path) || /[${:]/.test(path)) return false;
+  const fromRoot = posix.relative(repository, path);
+  if (fromRoot.startsWith('..')) return false;
+  const settings = textAt(joined(repository, '.gitmodules')) ?? '';
+  const submodules = [...settings.matchAll(/^[ \t]*path *= *(.*\S)/gm)].map(([, folder]) => folder);
+  return !submodules.some((folder) => folder === fromRoot || isBelow(folder, fromRoot));
+}

@@ -1,0 +1,146 @@
+/** A merge after which a unit cannot be rendered fails. Only a part that cannot be had leaves the plan inconclusive. */
+import {
+  application,
+  change,
+  claim,
+  deployment,
+  type Files,
+  kustomization,
+  merge,
+  OWN,
+  plan,
+  resource,
+  yaml,
+} from './merge/repository';
+import { inScratchRepository } from '../cli/scratch-repository';
+
+inScratchRepository();
+
+const BLOG = yaml(deployment('blog', 'blog:1', 'posts'), claim('posts'));
+const FLUX = { 'cluster/blog.yaml': yaml(kustomization('blog', './blog')) };
+const BUILT = { 'blog/kustomization.yaml': 'resources: [app.yaml]', 'blog/app.yaml': BLOG };
+const CHART = {
+  'blog/Chart.yaml': 'apiVersion: v2\nname: blog\nversion: 1.0.0',
+  'blog/values.yaml': 'tag: 1',
+  'blog/values-prod.yaml': 'tag: 2',
+  'blog/templates/app.yaml': BLOG.replace('blog:1', 'blog:{{ .Values.tag }}'),
+};
+const ARGO = {
+  ...CHART,
+  'argo.yaml': yaml(
+    application('blog', { source: { repoURL: OWN, path: 'blog', helm: { valueFiles: ['values-prod.yaml'] } } }),
+  ),
+};
+const release = (spec: object = {}): Files => ({
+  'release.yaml': yaml(
+    resource('helm.toolkit.fluxcd.io/v2', 'HelmRelease', 'blog', {
+      spec: { chart: { spec: { chart: './blog', sourceRef: { kind: 'GitRepository', name: 'own' } } }, ...spec },
+    }),
+  ),
+});
+const HELMFILE = {
+  ...CHART,
+  'helmfile.yaml': 'releases:\n- {name: blog, chart: ./blog, values: [own.yaml]}',
+  'own.yaml': 'tag: 3',
+};
+const environments = (file: string): Files => ({
+  ...CHART,
+  'helmfile.yaml.gotmpl': `environments:\n  default: {}\n  prod:\n    values:\n    - ${file}\n---
+releases:\n- name: blog\n  chart: ./blog\n  values:\n  - tag: {{ .Values.blog.tag }}\n`,
+  'stages/prod.vars': 'blog: {tag: 3}',
+});
+const BAD_PATCH = { target: { kind: 'Deployment' }, patch: '[{"op": "remove", "path": "/spec/absent"}]' };
+
+test.each<[string, Files, Files, string]>([
+  ['a removed resource', { ...FLUX, ...BUILT }, { 'blog/app.yaml': undefined }, 'app.yaml'],
+  ['the same without a tool', BUILT, { 'blog/app.yaml': undefined }, 'app.yaml'],
+  ['a tab in a resource', { ...FLUX, ...BUILT }, { 'blog/app.yaml': 'kind: A\n\tb: c' }, 'app.yaml'],
+  ['a tab in a kustomization', BUILT, { 'blog/kustomization.yaml': 'resources:\n\t- app.yaml' }, 'kustomization.yaml'],
+  [
+    'a wrong patch',
+    BUILT,
+    { 'blog/kustomization.yaml': yaml({ resources: ['app.yaml'], patches: [BAD_PATCH] }) },
+    'absent',
+  ],
+  [
+    'a removed declaration that its parent still lists',
+    { ...FLUX, ...BUILT, 'cluster/kustomization.yaml': 'resources: [blog.yaml]' },
+    { 'cluster/blog.yaml': undefined },
+    'blog.yaml',
+  ],
+  ['broken values of a chart that nothing points at', CHART, { 'blog/values-prod.yaml': 'a: [' }, 'values-prod.yaml'],
+  ['removed values of an Application', ARGO, { 'blog/values-prod.yaml': undefined }, 'values-prod.yaml'],
+  [
+    'a wrong post-renderer',
+    { ...CHART, ...release() },
+    release({ postRenderers: [{ kustomize: { patches: [BAD_PATCH] } }] }),
+    'absent',
+  ],
+  ['broken values of a helmfile', HELMFILE, { 'own.yaml': 'a: [' }, 'own.yaml'],
+  ['removed values of a helmfile', HELMFILE, { 'own.yaml': undefined }, 'own.yaml'],
+  ['a tab in a helmfile', HELMFILE, { 'helmfile.yaml': 'releases:\n\t- name: blog' }, 'tab'],
+  [
+    'a removed value of an environment',
+    environments('stages/prod.vars'),
+    { 'stages/prod.vars': 'a: b' },
+    'no entry for key',
+  ],
+])('%s is REJECTED, and nothing looks removed', (_name, before, after, words) => {
+  merge(before, after);
+  const { exitCode, rows, objects } = plan();
+  expect({ exitCode, rows }).toEqual({ exitCode: 1, rows: [expect.stringMatching(/^REJECTED/)] });
+  expect(objects.flatMap(({ errors }) => errors)[0].message).toContain(words);
+  expect(plan(['--accept', `${rows[0].split(' ')[1]}/rejected=known`]).exitCode).toBe(0);
+});
+
+test('the repair of such a merge does not fail, and blames the old version', () => {
+  merge({ ...FLUX, ...BUILT, 'blog/app.yaml': 'kind: A\n\tb: c' }, BUILT);
+  expect(plan()).toMatchObject({ exitCode: 3, rows: [], text: expect.stringContaining('in the old version') });
+});
+
+test('a file in a submodule cannot be had', () => {
+  merge(
+    { ...FLUX, ...BUILT, '.gitmodules': '[submodule "vendor"]\n\tpath = vendor\n' },
+    { 'blog/kustomization.yaml': 'resources: [app.yaml, ../vendor/base]' },
+  );
+  expect(plan()).toMatchObject({ exitCode: 3, rows: [] });
+});
+
+test.each([
+  ['{{ fail "no" }}', 1],
+  ['{{ $live := include "live" . }}{{ if $live }}{{ end }}\n{{ if .Values.tag }}\n{{ fail "no" }}{{ end }}', 1],
+  ['{{ $live := include "live" . }}\n{{ if not $live }}\n{{ fail "no" }}{{ end }}', 3],
+  [
+    '{{ $ok := false }}{{ if include "live" . }}{{ $ok = true }}{{ end }}\n{{ if not $ok }}\n{{ fail "no" }}{{ end }}',
+    3,
+  ],
+  ['{{ required "no" (include "outer" .) }}', 3],
+])('in a chart with lookup, %j gives exit %i', (template, exitCode) => {
+  const helpers = `{{ define "outer" }}{{ include "live" . }}{{ end }}
+{{ define "live" }}{{ with lookup "v1" "Secret" "a" "b" }}yes{{ end }}{{ end }}`;
+  merge({ ...CHART, ...release(), 'blog/templates/_helpers.tpl': helpers }, { 'blog/templates/NOTES.txt': template });
+  expect(plan().exitCode).toBe(exitCode);
+});
+
+test.each([
+  'stages/prod.vars',
+  'stages/{{ .Environment.Name }}.vars',
+  '{{ printf "stages/%s.vars" .Environment.Name }}',
+])('the values %s of a helmfile are read, beside an unusable default environment', (file) => {
+  merge(environments(file), { 'stages/prod.vars': 'blog: {tag: 4}' });
+  expect(plan()).toMatchObject({ exitCode: 0, rows: ['ROLLS blog'], statuses: { 'stages/prod.vars': 'judged' } });
+});
+
+test('a generator of encrypted Secrets is named only if its files change', () => {
+  const encrypted = {
+    'blog/kustomization.yaml': 'resources: [app.yaml]\ngenerators: [ksops.yaml]',
+    'blog/ksops.yaml': yaml(
+      resource('viaduct.ai/v1', 'ksops', 'secrets', { secretFrom: [{ files: ['key=login.enc'] }] }),
+    ),
+    'blog/login.enc': 'a',
+  };
+  merge({ ...BUILT, ...encrypted }, { 'blog/app.yaml': BLOG.replace('blog:1', 'blog:2') });
+  expect(plan().notChecked).toBeUndefined();
+  change({ 'blog/login.enc': 'b' });
+  expect(plan().notChecked).toMatchObject([{ name: 'ksops.yaml' }]);
+});
