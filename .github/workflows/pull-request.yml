@@ -119,7 +119,7 @@ jobs:
       - run: .ci/run releases
   input:
     runs-on: ubuntu-24.04
-    timeout-minutes: 27
+    timeout-minutes: 36
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
@@ -129,6 +129,10 @@ jobs:
           persist-credentials: false
           fetch-depth: 0
       - run: git config --global --add safe.directory '*'
+      - uses: actions/setup-go@v5
+        with:
+          go-version: "1.26"
+          cache: false
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
