@@ -162,6 +162,8 @@ const FORMS: { readonly [name: string]: (version: string) => Files } = {
     ),
   }),
   'an Application': (targetRevision) => argo({ source: { repoURL: http(), chart: 'blog', targetRevision } }),
+  'a range of git tags': (version) =>
+    argo({ source: { repoURL: gitUrl(), path: 'deploy', targetRevision: `${version[0]}.*` } }),
   'an Application with a registry': (targetRevision) =>
     argo({ source: { repoURL: `${server.host}/charts`, chart: 'blog', targetRevision } }),
   'an ApplicationSet with functions': (version) => ({
@@ -604,6 +606,22 @@ test.each([
 ])('a chart that is %s makes the plan inconclusive', (_name, version, words) => {
   merge(release('strict', '1.0.0'), release('strict', version));
   expect(fetching()).toMatchObject({ exitCode: 3, text: expect.stringContaining(words) });
+});
+
+test('an index is loaded once for all charts and versions', () => {
+  merge(release('strict', '1.0.0'), release('blog', '2.0.0'));
+  expect(fetching().exitCode).toBe(1);
+  expect(server.requests().filter(({ path }) => path.endsWith('index.yaml'))).toHaveLength(1);
+});
+
+test('a range with a filter is not checked, because helm would pull another version', () => {
+  const pulled = (ref: object) =>
+    flux(
+      source('OCIRepository', { url: `${oci()}/blog`, ref }),
+      helmRelease({ chartRef: { kind: 'OCIRepository', name: 'vendor' } }),
+    );
+  merge(pulled({ tag: '1.0.0' }), pulled({ semver: '*', semverFilter: '^1' }));
+  expect(fetching()).toMatchObject({ rows: [], text: expect.stringContaining('Not checked: spec.ref.semverFilter') });
 });
 
 test('a terminal shows what is fetched and rendered', () => {

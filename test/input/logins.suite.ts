@@ -7,10 +7,11 @@ import { tmpdir } from 'os';
 import { join } from 'path';
 import { type ChartServer, startChartServer } from './merge/chart-server';
 import { createFetcher } from '../../src/input/fetch';
+import type { Source } from '../../src/input/fetch/source';
+import { programsOutside } from '../../src/input/render/program';
 
 const folder = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-'));
 const certificate = join(folder, 'tls.crt');
-const helm = execFileSync('which', ['helm'], { encoding: 'utf8' }).trim();
 const login = 'bot:s3cret';
 const environment = process.env;
 let secure: ChartServer;
@@ -63,8 +64,12 @@ afterAll(async () => {
 /** `fetched`, or the reason why the chart is not. */
 function pull(origin: string, kind: string, path = 'charts'): string {
   const repository = `${kind === 'registry' ? origin.replace(/^https?/, 'oci') : origin}/${path}`;
-  const fetch = createFetcher(() => helm, { logins: [{ origin, user: 'bot', password: 's3cret' }] });
-  return fetch({ kind: 'chart', repository, name: 'blog', version: '1.x' }).failure?.reason ?? 'fetched';
+  return fetchWith([origin], { kind: 'chart', repository, name: 'blog', version: '1.x' }).failure?.reason ?? 'fetched';
+}
+
+function fetchWith(origins: readonly string[], source: Source) {
+  const logins = origins.map((origin) => ({ origin, user: 'bot', password: 's3cret' }));
+  return createFetcher(programsOutside([]), { logins })(source);
 }
 
 const loginsAt = (server: ChartServer) => [...new Set(server.requests().map(({ authorization }) => authorization))];
@@ -130,6 +135,36 @@ test('a token service without TLS gets no login of a registry with TLS', () => {
   secure.mode({ realm: `http://${other.host}/token` });
   pull(behindProxy(), 'registry');
   expect(loginsAt(other).filter(Boolean)).toEqual([]);
+});
+
+test('a registry that an index names gets its own login, and is blamed without one', () => {
+  const blog = [{ name: 'blog', version: '1.0.0', apiVersion: 'v2', urls: [`oci://${secure.host}/charts/blog:1.0.0`] }];
+  plain.serve({ 'pointing/index.yaml': JSON.stringify({ apiVersion: 'v1', entries: { blog } }) });
+  secure.mode({ login });
+  const source = { kind: 'chart', repository: `http://${plain.host}/pointing`, name: 'blog', version: '1.x' } as const;
+  expect(fetchWith([], source).failure?.reason).toContain(`${secure.host} answers 401`);
+  expect(fetchWith([`https://${secure.host}`], source).failure).toBeUndefined();
+  expect(loginsAt(plain)).toEqual([undefined]);
+});
+
+test('git trusts SSL_CERT_FILE, and finds NAME.git with a login', () => {
+  secure.tag('blog', 'v1.0.0', { 'app.yaml': '' });
+  secure.mode({ login });
+  const source = { kind: 'git', repository: `https://${secure.host}/org/blog`, revision: 'v1.0.0' } as const;
+  expect(fetchWith([`https://${secure.host}`], source).failure).toBeUndefined();
+});
+
+test.each([
+  ['2.0.0', 'stable'],
+  ['2.0.1+up1', '2.0.1_up1'],
+])('version %s is pulled by the tag %s, with a token for anybody', (version, tag) => {
+  plain.publish('tagged', version, {}, tag);
+  plain.mode({ realm: `http://${other.host}/token` });
+  const repository = `oci://${plain.host}/charts`;
+  expect(
+    fetchWith([], { kind: 'chart', repository, name: 'tagged', version: tag, isTag: true }).failure,
+  ).toBeUndefined();
+  expect(loginsAt(other)).toEqual([undefined]);
 });
 
 describe('through a SOCKS proxy', () => {

@@ -2,38 +2,46 @@
 import { join } from 'path';
 import { type Login, loginFor } from './credentials';
 import { BOUNDS, type DownloadContext, type Downloaded, MAX_BYTES, networkEnvironment, TOO_LARGE } from './download';
+import { isRange, newestTag } from './newest-tag';
 import type { GitSource } from './source';
 import { isChartFile } from '../charts/files';
 import { type CommitFile, readBlobs, listCommit } from '../git/commit';
 import { isKustomizationFile } from '../kustomize/kustomization';
-import { runProgram } from '../render/run-program';
+import { type ProgramFailure, runProgram } from '../render/run-program';
 import { folderOf, isInFolders } from '../units/paths';
 
 /** A kustomization or a chart reads files other than YAML only to fill a ConfigMap or a Secret. */
 const MAX_CONFIG_MAP_BYTES = 1024 * 1024;
 
-export function cloneRepository({ revision }: GitSource, context: DownloadContext): Downloaded {
+export function cloneRepository(source: GitSource, context: DownloadContext): Downloaded {
+  const cloned = cloneFrom(source, context);
+  // With a login, git follows no redirect. The usual one, as of GitLab, leads to NAME.git.
+  const isMoved = /returned error: 30\d/.test(cloned.reason ?? '') && !context.address.endsWith('.git');
+  return isMoved ? cloneFrom(source, { ...context, address: `${context.address}.git` }) : cloned;
+}
+
+function cloneFrom({ revision }: GitSource, context: DownloadContext): Downloaded {
   const { address, folder, programs, logins } = context;
   const git = programs('git');
   if (git === undefined) return { cause: 'not installed', reason: 'there is no git on this machine' };
-  if (!/^(?:\w[\w./+@-]*)?$/.test(revision)) return { reason: `${revision} is not a branch, a tag or a commit` };
-  const environment = gitEnvironment(folder, loginFor(address, logins));
-  const runGit = (...args: string[]) => runProgram(git, args, { bounds: BOUNDS, environment });
-
+  const options = { bounds: BOUNDS, environment: gitEnvironment(folder, loginFor(address, logins)) };
   const repository = join(folder, 'repository');
-  const created = runGit('init', '--quiet', '--template=', repository);
+  const created = runProgram(git, ['init', '--quiet', '--template=', repository], options);
   if (created.reason !== undefined) return created;
-  const fetched = runGit(
-    '-C',
-    repository,
-    'fetch',
-    '--quiet',
-    '--depth=1',
-    '--no-tags',
-    '--',
-    address,
-    revision || 'HEAD',
-  );
+  const runGit = (...args: string[]) => runProgram(git, ['-C', repository, ...args], options);
+
+  const resolveRange = (): string | ProgramFailure => {
+    const listed = runGit('ls-remote', '--tags', '--refs', '--', address);
+    if (listed.reason !== undefined) return listed;
+    const tags = Buffer.from(listed.output)
+      .toString()
+      .match(/(?<=\trefs\/tags\/).+/g);
+    return newestTag(revision, tags ?? [], context);
+  };
+  const ref = isRange(revision) ? resolveRange() : revision || 'HEAD';
+  if (typeof ref !== 'string') return ref;
+  if (!/^\w[\w./+@-]*$/.test(ref)) return { reason: `${ref} is not a branch, a tag or a commit` };
+  const fetched = runGit('fetch', '--quiet', '--depth=1', '--no-tags', '--', address, ref);
   if (fetched.reason !== undefined) return fetched;
 
   const files = selectInputs(listCommit('FETCH_HEAD', repository));
@@ -44,6 +52,7 @@ export function cloneRepository({ revision }: GitSource, context: DownloadContex
 
 function gitEnvironment(home: string, login: Login | undefined): NodeJS.ProcessEnv {
   const environment = {
+    GIT_SSL_CAINFO: process.env.SSL_CERT_FILE || undefined,
     ...networkEnvironment(home),
     GIT_CONFIG_NOSYSTEM: '1',
     GIT_TERMINAL_PROMPT: '0',

@@ -16,9 +16,16 @@ export interface DownloadContext {
   readonly folder: string;
   readonly programs: Programs;
   readonly logins: readonly Login[];
+  /** The indexes of chart repositories that this run has loaded, by their addresses. */
+  readonly indexes: Map<string, string | ProgramFailure>;
 }
 
-export type Downloaded = (Content & { readonly reason?: undefined }) | ProgramFailure;
+export interface DownloadFailure extends ProgramFailure {
+  /** Present if the source has led to another server, and that has failed. */
+  readonly address?: string;
+}
+
+export type Downloaded = (Content & { readonly reason?: undefined }) | DownloadFailure;
 
 /** The variables for proxies and for certificate authorities. */
 const NETWORK_VARIABLES = /^(?:(?:https?|no|all)_proxy|SSL_CERT_(?:FILE|DIR)|GIT_SSL_CAINFO)$/i;

@@ -33,6 +33,7 @@ function download(source: Source, context: DownloadContext): Downloaded {
 /** Fetches each source once. */
 export function createFetcher(programs: Programs, { logins, store, progress }: FetchOptions): Fetch {
   const known = new Map<string, Fetched>();
+  const indexes: DownloadContext['indexes'] = new Map();
   const fetch = (source: Source): Fetched => {
     const address = addressOf(source);
     if (address === undefined) {
@@ -43,9 +44,12 @@ export function createFetcher(programs: Programs, { logins, store, progress }: F
     const stored = store && readStored(source, store);
     if (stored !== undefined) return stored;
     progress?.(`fetching ${sourceName(source)}`);
-    const downloaded = inScratchFolder((folder) => download(source, { address, folder, programs, logins }));
+    const downloaded: Downloaded = inScratchFolder((folder) =>
+      download(source, { address, folder, programs, logins, indexes }),
+    );
     progress?.('');
-    if (downloaded.reason !== undefined) return { failure: explainFailure(source, address, downloaded) };
+    if (downloaded.reason !== undefined)
+      return { failure: explainFailure(source, downloaded.address ?? address, downloaded) };
     if (store !== undefined) writeStored(source, downloaded, store);
     return downloaded;
   };

@@ -172,6 +172,8 @@ const RENDERERS = `
   KustomizeOldChart chartName?:string chartVersion?:version chartRepoUrl?:string releaseNamespace?:string
     values?:string valuesLocal?:object
   ChartFile name?:string version?:version type?:string dependencies?:[]ChartDependency
+  ChartIndex entries?:object
+  ChartIndexEntry version?:version urls?:[]string
   ChartDependency name:string version?:version repository?:string alias?:string
   Helmfile namespace?:string bases?:[]string helmfiles?:[]any values?:[]any environments?:map[]HelmfileEnvironment
     templates?:map[]object helmDefaults?:object releases?:[]object repositories?:[]HelmfileRepository

@@ -2747,6 +2747,15 @@ export type ChartFile = Checked & {
   readonly dependencies?: ChartDependency[];
 };
 
+export type ChartIndex = Checked & {
+  readonly entries?: JsonObject;
+};
+
+export type ChartIndexEntry = Checked & {
+  readonly version?: string;
+  readonly urls?: string[];
+};
+
 export type ChartDependency = Checked & {
   readonly name: string;
   readonly version?: string;
@@ -3216,6 +3225,8 @@ export interface Structs {
   KustomizeChart: KustomizeChart;
   KustomizeOldChart: KustomizeOldChart;
   ChartFile: ChartFile;
+  ChartIndex: ChartIndex;
+  ChartIndexEntry: ChartIndexEntry;
   ChartDependency: ChartDependency;
   Helmfile: Helmfile;
   HelmfileEnvironment: HelmfileEnvironment;

@@ -23,6 +23,7 @@ const server = require(tls ? 'https' : 'http').createServer({ ...tls }, (request
   if (realm && authorization !== 'Bearer granted') return response.writeHead(401, { 'www-authenticate': 'Bearer realm="' + realm + '",service="charts"' }).end();
   if (login && authorization !== 'Basic ' + btoa(login)) return response.writeHead(401, { 'www-authenticate': 'Basic realm="charts"' }).end();
   if (redirect && !request.url.endsWith('?moved')) return response.writeHead(307, { location: redirect + path + '?moved' }).end();
+  if (/(?<!\\.git)\\/info\\/refs$/.test(path)) return response.writeHead(301, { location: request.url.replace('/info/', '.git/info/') }).end();
   if (path.includes('.git/')) {
     const env = { GIT_PROJECT_ROOT: folder + '/served', GIT_HTTP_EXPORT_ALL: '1', PATH_INFO: path, REQUEST_METHOD: request.method };
     const backend = spawn('git', ['http-backend'], {
@@ -64,7 +65,7 @@ export function writeAll(folder: string, files: Contents): void {
 export interface ChartServer {
   readonly host: string;
   /** Packages a chart, and serves it at `http://HOST/charts` and at `oci://HOST/charts`. */
-  readonly publish: (name: string, version: string, files: Contents) => void;
+  readonly publish: (name: string, version: string, files: Contents, tag?: string) => void;
   /** Commits files to the repository `http://HOST/org/NAME.git`, with a tag. */
   readonly tag: (name: string, tag: string, files: Contents) => void;
   readonly serve: (files: Contents) => void;
@@ -89,7 +90,7 @@ export async function startChartServer(tls?: { readonly key: string; readonly ce
   const host = `127.0.0.1:${port}`;
   return {
     host,
-    publish: (name, version, files) => {
+    publish: (name, version, files, tag = version) => {
       const chart = join(folder, 'source', version, name);
       writeAll(chart, { 'Chart.yaml': `apiVersion: v2\nname: ${name}\nversion: ${version}\n`, ...files });
       execFileSync('helm', ['package', chart, '--destination', join(served, 'charts')]);
@@ -118,7 +119,7 @@ export async function startChartServer(tls?: { readonly key: string; readonly ce
         }),
       );
       stored('manifests', '', manifest);
-      writeAll(base, { [`manifests/${version}`]: manifest });
+      writeAll(base, { [`manifests/${tag}`]: manifest });
       writeAll(base, {
         'tags/list': JSON.stringify({
           tags: readdirSync(join(base, 'manifests')).filter((tag) => !tag.startsWith('sha256')),

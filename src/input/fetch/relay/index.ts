@@ -5,7 +5,7 @@
 import { randomUUID } from 'crypto';
 import { MessageChannel, receiveMessageOnPort, Worker } from 'worker_threads';
 import { readNetwork } from './network';
-import { Relay, type RelayOptions } from './relay';
+import { Relay, type RelayOptions, type Upstream } from './relay';
 import { Socks } from './socks';
 import { Transport } from './transport';
 import type { ProgramResult } from '../../render/run-program';
@@ -24,13 +24,14 @@ const threadCode = (): string => `
   new (${Relay})(new (${Transport})(modules, network), options).listen(modules.http);`;
 
 /** @param run gets the relay's origin, and a login for it that keeps other users of the machine out */
-export function withRelay(login: Login, isRegistry: boolean, run: (relay: Login) => ProgramResult): ProgramResult {
+export function withRelay(upstream: Upstream, run: (relay: Login) => ProgramResult): ProgramResult {
   const { port1: received, port2: errors } = new MessageChannel();
   const port = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
   const client = { user: 'helm', password: randomUUID() };
   // The name of Docker Hub is not its address.
-  const origin = isRegistry && login.origin === 'https://docker.io' ? 'https://registry-1.docker.io' : login.origin;
-  const options: RelayOptions = { login: { ...login, origin }, isRegistry, client, port, errors };
+  const isDockerHub = upstream.isRegistry && upstream.origin === 'https://docker.io';
+  const origin = isDockerHub ? 'https://registry-1.docker.io' : upstream.origin;
+  const options: RelayOptions = { ...upstream, origin, client, port, errors };
   const workerData = { network: readNetwork(process.env), options };
   const worker = new Worker(threadCode(), { eval: true, workerData, transferList: [errors], execArgv: [] });
   try {

@@ -6,9 +6,15 @@ import type { Login } from '../credentials';
 
 type Credentials = Pick<Login, 'user' | 'password'>;
 
-export interface RelayOptions {
-  readonly login: Login;
+export interface Upstream {
+  readonly origin: string;
+  readonly login?: Credentials;
   readonly isRegistry: boolean;
+  /** A tag of the registry, and the name by which helm asks for it. */
+  readonly alias?: { readonly name: string; readonly tag: string };
+}
+
+export interface RelayOptions extends Upstream {
   /** The login of helm at the relay. */
   readonly client: Credentials;
   /** Shared memory, to which the relay writes its port. */
@@ -29,7 +35,7 @@ interface Request {
  */
 export class Relay {
   private readonly maxRedirects = 10;
-  private readonly maxTextBytes = 256 * 1024 * 1024;
+  private readonly maxTextBytes = 1024 * 1024;
   /** For a registry, it is known after its first challenge. */
   private authorization?: string;
 
@@ -37,7 +43,7 @@ export class Relay {
     private readonly transport: Transport,
     private readonly options: RelayOptions,
   ) {
-    if (!options.isRegistry) this.authorization = this.basic(options.login);
+    if (!options.isRegistry && options.login) this.authorization = this.basic(options.login);
   }
 
   public listen({ createServer }: typeof http): void {
@@ -55,8 +61,7 @@ export class Relay {
   }
 
   private async serve(request: http.IncomingMessage, response: http.ServerResponse): Promise<void> {
-    const { client } = this.options;
-    const { origin } = this.options.login;
+    const { client, origin, alias } = this.options;
     const { method = 'GET', url: path = '' } = request;
     const { authorization, accept = '*/*', host } = request.headers;
     if (authorization !== this.basic(client) || !path.startsWith('/')) {
@@ -64,16 +69,12 @@ export class Relay {
       return;
     }
     const url = new URL(origin + path);
+    if (alias) url.pathname = url.pathname.replace(`/manifests/${alias.name}`, `/manifests/${alias.tag}`);
     const headers = { accept, 'user-agent': request.headers['user-agent'] ?? 'Helm' };
     const answer = await this.sendWithLogin({ url, method, headers });
     response.statusCode = answer.statusCode!;
-    // The addresses in an index, and that of the next page of tags, have to lead to the relay too.
+    // The address of the next page of tags has to lead to the relay too.
     const toRelay = (text: string): string => text.replaceAll(`${origin}/`, `http://${host}/`);
-    const isEncoded = answer.headers['content-encoding'] !== undefined;
-    if (url.pathname.endsWith('/index.yaml') && !isEncoded) {
-      response.end(toRelay(await this.readText(answer)));
-      return;
-    }
     for (const name of ['content-type', 'content-length', 'content-encoding', 'docker-content-digest', 'link']) {
       const value = answer.headers[name];
       if (value !== undefined) response.setHeader(name, toRelay(String(value)));
@@ -107,8 +108,8 @@ export class Relay {
   }
 
   /** https://distribution.github.io/distribution/spec/auth/token/ */
-  private async answerChallenge(challenge: string, request: Request): Promise<string> {
-    const basic = this.basic(this.options.login);
+  private async answerChallenge(challenge: string, request: Request): Promise<string | undefined> {
+    const basic = this.options.login && this.basic(this.options.login);
     if (!/^bearer /i.test(challenge)) return basic;
     const url = this.tokenAddress(challenge, request.url);
     if (url.protocol !== 'https:' && request.url.protocol === 'https:') {
