@@ -143,6 +143,19 @@ test("a command of pnpm finds its package in pnpm's store", () => {
   expect(setsOf()).toEqual(['db configured image server:1.0 -> 1.1']);
 });
 
+test('a change that breaks the synthesis fails', () => {
+  write({ 'main.js': 'const a = ;' });
+  const errors = [{ message: expect.stringContaining("SyntaxError: Unexpected token ';'") }];
+  expect(plan().plan).toMatchObject({ exitCode: 1, sets: [], objects: [{ outcome: 'refused', errors }] });
+});
+
+test('an old version that needs its types is synthesized with them', () => {
+  write({ 'main.js': `if (process.env.TS_NODE_TRANSPILE_ONLY) throw new Error('const enum');${app()}` });
+  commit();
+  write({ 'main.js': app('db', '"server:1.1"') });
+  expect(setsOf()).toEqual(['db configured image server:1.0 -> 1.1']);
+});
+
 const finding = (...args: readonly string[]): string => {
   const {
     exitCode,
@@ -165,8 +178,9 @@ describe('without a comparison the plan is inconclusive, and says why and what h
     expect(finding()).toMatch(/and its packages are not installed: install them: npm ci$/);
   });
 
-  test('a mistake in the present files', () => {
+  test('a mistake in both versions', () => {
     write({ 'main.js': 'const a = ;' });
+    commit();
     expect(finding()).toMatch(
       /and node main\.js fails in the present files: SyntaxError: Unexpected token ';': correct it, and see that this works: node main\.js$/,
     );

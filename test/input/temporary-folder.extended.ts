@@ -2,7 +2,7 @@ import { spawn } from 'child_process';
 import { existsSync, mkdirSync, readFileSync } from 'fs';
 import { dirname, join } from 'path';
 import { setTimeout } from 'timers/promises';
-import { runCommand } from '../../src/input/cdk8s/run-command';
+import { runCommands } from '../../src/input/cdk8s/run-command';
 import { temporaryFolder } from '../cli/fake';
 
 const folder = temporaryFolder();
@@ -28,10 +28,10 @@ test('Ctrl-C while an app runs ends the app and removes the temporary folder', a
   const script = `
     const { mkdirSync } = require('fs');
     const { inTemporaryFolder } = require('${SRC}/temporary-folder');
-    const { runCommand } = require('${SRC}/cdk8s/run-command');
+    const { runCommands } = require('${SRC}/cdk8s/run-command');
     inTemporaryFolder((temporary) => {
       mkdirSync(temporary + '/new');
-      runCommand('sleep 600 & echo "$! $PWD" > ${pidFile}; wait', { tree: temporary + '/new', folder: '.', env: {} });
+      runCommands([{ command: 'sleep 600 & echo "$! $PWD" > ${pidFile}; wait', tree: temporary + '/new', folder: '.', env: {} }]);
     });`;
   const child = spawn(process.execPath, ['-r', 'ts-node/register/transpile-only', '-e', script], {
     cwd: SRC,
@@ -51,8 +51,8 @@ test('Ctrl-C while an app runs ends the app and removes the temporary folder', a
 test('at the time limit an app ends with all that it has started', async () => {
   const tree = join(folder(), 'new');
   mkdirSync(tree);
-  expect(runCommand('sleep 600 & echo $! > pid; wait', { tree, folder: '.', env: {} }, 1)).toBe(
-    'it took more than 1 s',
+  expect(runCommands([{ command: 'sleep 600 & echo $! > pid; wait', tree, folder: '.', env: {} }], 3)[0]?.reason).toBe(
+    'it took more than 3 s',
   );
   await until(() => !isRunning(Number(readFileSync(join(tree, 'pid'), 'utf8'))));
 });
@@ -68,5 +68,14 @@ test.each([
 ])('the reason of: %s', (command, reason) => {
   const tree = join(folder(), 'new');
   mkdirSync(tree);
-  expect(runCommand(command, { tree, folder: '.', env: {} })).toBe(reason);
+  expect(runCommands([{ command, tree, folder: '.', env: {} }])[0]?.reason).toBe(reason);
+});
+
+test('commands run at the same time', () => {
+  const meeting = (own: string, other: string) => {
+    const tree = join(folder(), own);
+    mkdirSync(tree);
+    return { command: `touch here; until [ -e ../${other}/here ]; do sleep 0.1; done`, tree, folder: '.', env: {} };
+  };
+  expect(runCommands([meeting('old', 'new'), meeting('new', 'old')], 50)).toEqual([undefined, undefined]);
 });

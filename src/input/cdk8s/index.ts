@@ -8,7 +8,7 @@ import { type App, appsIn, hasManifests, isConcerned, PACKAGE, type Version } fr
 import { checkOut, copyFiles, versionOf } from './checkout';
 import { differentLock } from './locked';
 import { linkPackages } from './packages';
-import { commandInFolder, refusalToRun, removeOutput, synthesize } from './synthesize';
+import { commandInFolder, type Failure, refusalToRun, removeOutput, synthesize } from './synthesize';
 import type { Diagnostic, Sentence } from '../../manifest/diagnostic';
 import { NOT_RENDERED } from '../../manifest/findings';
 import type { Base } from '../git/git';
@@ -17,12 +17,15 @@ import type { Progress } from '../progress';
 import { realPath } from '../real-path';
 import { inTemporaryFolder } from '../temporary-folder';
 import { withSlashes } from '../units/paths';
+import type { RefusedUnit } from '../../plan/units/unit';
 
 /** Copies of both versions of the repository, with the manifests that are synthesized in them. */
 export interface Synthesized {
   readonly trees: { readonly old: string; readonly new: string };
   /** Findings about apps that are not compared, or not in full. */
   readonly notCompared: readonly Diagnostic[];
+  /** The apps that only the old version can synthesize. */
+  readonly refused: readonly RefusedUnit[];
 }
 
 export interface VersionOptions {
@@ -56,8 +59,9 @@ export function withSynthesized<T>(
     const apps = pairs.map((pair) => latest(pair).folder);
     linkPackages(base.root, trees.old, { packages: packagesIn(before), apps });
     linkPackages(base.root, trees.new, { packages: packagesIn(after), apps });
-    const notCompared = pairs.flatMap((pair) => synthesizeBoth(pair, { base, trees, mayRun, isFirst, terminal }));
-    return read({ trees, notCompared });
+    const results = pairs.flatMap((pair) => synthesizeBoth(pair, { base, trees, mayRun, isFirst, terminal }));
+    const notCompared = results.filter((result) => 'rule' in result);
+    return read({ trees, notCompared, refused: results.filter((result) => 'step' in result) });
   });
 }
 
@@ -104,20 +108,23 @@ interface SynthesisContext {
 function synthesizeBoth(
   pair: AppPair,
   { base: { root, commit }, trees, mayRun, isFirst, terminal }: SynthesisContext,
-): Diagnostic[] {
+): (Diagnostic | RefusedUnit)[] {
   const app = latest(pair);
   const name = app.folder === '.' ? 'this app' : app.folder;
   const revision = commit.slice(0, 10);
+  const file = posix.relative(withSlashes(relative(realPath(root), realPath('.'))), app.file);
+  const where = { file, line: 1, column: 1 };
+  // Without this, all objects of the other version would look created or removed.
+  const removeOutputs = () => Object.values(trees).forEach((tree) => removeOutput(app, tree));
   const finding = (message: Sentence, advice: Sentence): Diagnostic => ({
     rule: NOT_RENDERED,
     severity: 'question',
     message,
     advice,
-    where: { file: posix.relative(withSlashes(relative(realPath(root), realPath('.'))), app.file), line: 1, column: 1 },
+    where,
   });
   const leftOut = (reason: Sentence, advice = byHand(app)): Diagnostic[] => {
-    // Otherwise all objects of the other version would look created or removed.
-    Object.values(trees).forEach((tree) => removeOutput(app, tree));
+    removeOutputs();
     return [finding(`${name} is not compared, because its manifests are not in git, and ${reason}`, advice)];
   };
   if (isFirst) {
@@ -126,22 +133,25 @@ function synthesizeBoth(
   }
   const refusal = refusalToRun(app, root, mayRun);
   if (refusal !== undefined) return leftOut(refusal.reason, refusal.advice);
-  for (const [version, title] of [
-    ['new', 'in the present files'],
-    ['old', `at ${revision}`],
-  ] as const) {
-    const appVersion = pair[version];
-    if (appVersion === undefined) continue;
-    terminal.progress?.(`synthesizing ${name} ${title}`);
-    const failure = synthesize(appVersion, trees[version]);
-    terminal.progress?.('');
-    if (failure === undefined) continue;
-    const reason = `${failure.command} fails ${title}: ${failure.reason}`;
-    if (version === 'old') return leftOut(reason);
-    return leftOut(reason, `correct it, and see that this works: ${commandInFolder(failure.folder, failure.command)}`);
-  }
-  terminal.error(`Synthesized ${name} with "${app.command}", at ${revision} and in the present files.\n`);
+
+  terminal.progress?.(`synthesizing ${name} at ${revision} and in the present files`);
+  const failures = synthesizePair(pair, trees);
+  terminal.progress?.('');
   const lock = pair.old === undefined || pair.new === undefined ? undefined : differentLock(app, trees.old, trees.new);
+  if (failures.new !== undefined) {
+    const { command, folder, reason, isKilled } = failures.new;
+    const error = `${command} fails in the present files: ${reason}`;
+    const workedBefore = pair.old !== undefined && failures.old === undefined && lock === undefined;
+    if (!workedBefore || isKilled || NOT_AVAILABLE.test(reason)) {
+      return leftOut(error, `correct it, and see that this works: ${commandInFolder(folder, command)}`);
+    }
+    removeOutputs();
+    const appName = app.folder === '.' ? 'app' : posix.basename(app.folder);
+    return [{ kind: 'cdk8s', name: appName, namespace: 'default', where, step: 'build', error }];
+  }
+  if (failures.old !== undefined)
+    return leftOut(`${failures.old.command} fails at ${revision}: ${failures.old.reason}`);
+  terminal.error(`Synthesized ${name} with "${app.command}", at ${revision} and in the present files.\n`);
   if (lock === undefined) return [];
   return [
     finding(
@@ -150,6 +160,17 @@ function synthesizeBoth(
       byHand(app),
     ),
   ];
+}
+
+/** The copy lacks the files that git ignores, a new package may not be installed, and output can go elsewhere. */
+const NOT_AVAILABLE = /cannot find (?:module|package)|not ?found|ENOENT|ECONN|EAI_AGAIN|dial tcp|writes no manifests/i;
+
+function synthesizePair(pair: AppPair, trees: Synthesized['trees']): Partial<Record<keyof AppPair, Failure>> {
+  const present = (['old', 'new'] as const).filter((version) => pair[version] !== undefined);
+  const failures = synthesize(
+    present.map((version) => ({ app: pair[version]!, tree: trees[version], isMerged: version === 'old' })),
+  );
+  return Object.fromEntries(present.map((version, index) => [version, failures[index]]));
 }
 
 const byHand = ({ output }: App): Sentence =>

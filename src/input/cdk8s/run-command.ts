@@ -1,14 +1,16 @@
 import { spawnSync } from 'child_process';
 import { readFileSync, rmSync } from 'fs';
 import { dirname, join } from 'path';
-import { LIMITS } from '../../manifest/limits';
+import { diskFrom } from '../disk';
 import { CREDENTIALS } from '../fetch/credentials';
 import { GROUP_FILE } from '../temporary-folder';
 
 /** A large TypeScript app takes a minute on a slow machine. */
 const SECONDS = 300;
 
-export interface CommandContext {
+export interface Command {
+  /** For a shell. */
+  readonly command: string;
   /** A copy of the repository in a temporary folder. */
   readonly tree: string;
   /** Relative to the copy. */
@@ -18,40 +20,75 @@ export interface CommandContext {
 }
 
 /** The variables that npm sets for its scripts. The npm of another folder would take them for its own. */
-const OF_NPM = /^(?:INIT_CWD|npm_(?:package|lifecycle)_.*|npm_config_local_prefix)$/i;
+const NPM_VARIABLES = /^(?:INIT_CWD|npm_(?:package|lifecycle)_.*|npm_config_local_prefix)$/i;
+
+export interface CommandFailure {
+  readonly reason: string;
+  /** Whether it was ended from outside, as at the time limit. */
+  readonly isKilled: boolean;
+}
 
 /**
- * Runs a shell command, and returns why it has failed, if it has. The shell and all programs that it starts are a group
- * of their own, so that none of them outlives the time limit.
+ * Starts the commands side by side, and prints a line as each one ends. It is a process of its own, because the checker
+ * is synchronous.
  */
-export function runCommand(
-  command: string,
-  { tree, folder, env }: CommandContext,
-  seconds = SECONDS,
-): string | undefined {
+const RUNNER = `
+const { openSync, readFileSync, writeFileSync, writeSync } = require('fs');
+const { groupFile, jobs } = JSON.parse(readFileSync(0, 'utf8'));
+writeFileSync(groupFile, String(process.pid));
+jobs.forEach(({ command, cwd, env, log }, index) => {
+  const output = openSync(log, 'w');
+  const report = (end) => writeSync(1, JSON.stringify({ index, ...end }) + '\\n');
+  require('child_process')
+    .spawn(command, { cwd, env, shell: true, stdio: ['ignore', output, output], windowsHide: true })
+    .on('error', ({ message }) => report({ signal: message }))
+    .on('exit', (status, signal) => report({ status, signal }));
+});`;
+
+interface CommandEnd {
+  readonly index: number;
+  readonly status?: number | null;
+  readonly signal: string | null;
+}
+
+/**
+ * Runs commands at the same time, each in another copy within one temporary folder, and returns why each has failed, if
+ * it has. All their programs are one process group, so that none of them outlives the time limit.
+ */
+export function runCommands(commands: readonly Command[], seconds = SECONDS): (CommandFailure | undefined)[] {
   const isPosix = process.platform !== 'win32';
-  const groupFile = join(dirname(tree), GROUP_FILE);
-  const inherited = Object.entries(process.env).filter(([name]) => !OF_NPM.test(name) && name !== CREDENTIALS);
-  const { status, signal, error, stdout, stderr } = spawnSync(
-    isPosix ? `echo $$ > "$CDK8S_STATEFUL_GROUP"\n${command}` : command,
-    {
-      cwd: join(tree, folder),
-      shell: true,
-      // An option of the asynchronous `spawn` that this one takes, too.
-      ...{ detached: isPosix },
-      env: { ...Object.fromEntries(inherited), CDK8S_STATEFUL_GROUP: groupFile, ...env },
-      stdio: ['ignore', 'pipe', 'pipe'],
-      timeout: seconds * 1000,
-      killSignal: 'SIGKILL',
-      maxBuffer: LIMITS.totalBytes,
-      windowsHide: true,
-    },
-  );
+  const groupFile = join(dirname(commands[0].tree), GROUP_FILE);
+  const inherited = Object.entries(process.env).filter(([name]) => !NPM_VARIABLES.test(name) && name !== CREDENTIALS);
+  const jobs = commands.map(({ command, tree, folder, env }) => ({
+    command,
+    cwd: join(tree, folder),
+    env: { ...Object.fromEntries(inherited), ...env },
+    log: `${tree}.log`,
+  }));
+  const { error, stdout } = spawnSync(process.execPath, ['-e', RUNNER], {
+    input: JSON.stringify({ groupFile, jobs }),
+    env: { ...Object.fromEntries(inherited), NODE_OPTIONS: undefined },
+    // An option of the asynchronous `spawn` that this one takes, too.
+    ...{ detached: isPosix },
+    timeout: seconds * 1000,
+    killSignal: 'SIGKILL',
+    windowsHide: true,
+  });
   if (isPosix) endGroup(groupFile);
-  if ((error as NodeJS.ErrnoException | undefined)?.code === 'ETIMEDOUT') return `it took more than ${seconds} s`;
-  if (error !== undefined) return error.message;
-  if (status === 0) return undefined;
-  return errorIn(`${stdout}\n${stderr}`, tree) ?? `it ended with ${signal ?? `exit code ${status}`}`;
+  const isLate = (error as NodeJS.ErrnoException | undefined)?.code === 'ETIMEDOUT';
+  const lines = String(stdout).match(/^\{.*\}$/gm) ?? [];
+  const ends = lines.map((line): CommandEnd => JSON.parse(line));
+  return commands.map(({ tree }, index) => {
+    const end = ends.find((candidate) => candidate.index === index);
+    if (end === undefined) {
+      return { reason: isLate ? `it took more than ${seconds} s` : (error?.message ?? 'it was ended'), isKilled: true };
+    }
+    if (end.status === 0) return undefined;
+    const output = Buffer.from(diskFrom().bytesAt(jobs[index].log) ?? []).toString();
+    const reason = errorIn(output, tree) ?? `it ended with ${end.signal ?? `exit code ${end.status}`}`;
+    // A shell reports the signal of its program as 128 and its number.
+    return { reason, isKilled: end.signal !== null || Number(end.status) > 128 };
+  });
 }
 
 /** Ends what the command has left behind. */

@@ -3,7 +3,7 @@ import { join } from 'path';
 import { type App, hasManifests, PACKAGE } from './apps';
 import { compilationsFor } from './compile';
 import { upwardsFrom } from './locked';
-import { runCommand } from './run-command';
+import { type Command, type CommandFailure, runCommands } from './run-command';
 import type { Sentence } from '../../manifest/diagnostic';
 import { diskFrom, filesOn } from '../disk';
 import { isBelow } from '../units/paths';
@@ -38,25 +38,50 @@ export function refusalToRun({ folder }: App, root: string, mayRun: boolean): Re
   return { reason: 'its packages are not installed', advice: `install them: ${commandInFolder(folder, 'npm ci')}` };
 }
 
-export interface Failure {
-  /** The folder in which the command ran. */
-  readonly folder: string;
-  readonly command: string;
-  readonly reason: Sentence;
+export interface Failure extends CommandFailure, Pick<Command, 'folder' | 'command'> {}
+
+/** One version of an app, in its copy of the repository. */
+export interface Synthesis {
+  readonly app: App;
+  readonly tree: string;
+  /** Whether its types were checked when it was merged. ts-node spends most of its time on them. */
+  readonly isMerged: boolean;
 }
 
-/** Synthesizes an app in a copy of the repository. Returns why that has failed, if it has. */
-export function synthesize(app: App, tree: string): Failure | undefined {
-  removeOutput(app, tree);
-  const commands = [...compilationsFor(app, tree), app];
-  for (const { folder, command } of commands) {
-    const env = { ...ENVIRONMENT, CDK8S_OUTDIR: join(tree, app.output) };
-    const reason = runCommand(command, { tree, folder, env });
-    if (reason !== undefined) return { folder, command, reason };
+/** Synthesizes the versions at the same time. Returns why each has failed, if it has. */
+export function synthesize(versions: readonly Synthesis[]): (Failure | undefined)[] {
+  return synthesizeTogether(versions).map((failure, index) => {
+    if (failure === undefined || failure.isKilled) return failure;
+    // The versions may compete for a lock or a port, and an imported `const enum` needs the types.
+    return synthesizeTogether([{ ...versions[index], isMerged: false }])[0];
+  });
+}
+
+function synthesizeTogether(versions: readonly Synthesis[]): (Failure | undefined)[] {
+  for (const { app, tree } of versions) removeOutput(app, tree);
+  const queues = versions.map(commandsFor);
+  const failures = new Map<string, Failure>();
+  const nextCommands = () => queues.flatMap((queue) => queue.shift() ?? []).filter(({ tree }) => !failures.has(tree));
+  for (let commands = nextCommands(); commands.length > 0; commands = nextCommands()) {
+    for (const [index, failure] of runCommands(commands).entries()) {
+      const { tree, folder, command } = commands[index];
+      if (failure !== undefined) failures.set(tree, { ...failure, folder, command });
+    }
   }
+  return versions.map((version) => failures.get(version.tree) ?? checkOutput(version));
+}
+
+function commandsFor({ app, tree, isMerged }: Synthesis): Command[] {
+  const env: NodeJS.ProcessEnv = { ...ENVIRONMENT, CDK8S_OUTDIR: join(tree, app.output) };
+  if (isMerged) env.TS_NODE_TRANSPILE_ONLY = 'true';
+  return [...compilationsFor(app, tree), app].map(({ folder, command }) => ({ command, tree, folder, env }));
+}
+
+function checkOutput({ app, tree }: Synthesis): Failure | undefined {
   const { filesBelow } = filesOn(diskFrom(tree), '.');
   const names = [app.output, app.folder].flatMap(filesBelow);
-  return hasManifests(app, names) ? undefined : { ...app, reason: `it writes no manifests into ${app.output}` };
+  if (hasManifests(app, names)) return undefined;
+  return { ...app, reason: `it writes no manifests into ${app.output}`, isKilled: false };
 }
 
 /** As `cdk8s synth` does, so that the manifests of a chart that is gone do not stay. */

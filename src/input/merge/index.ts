@@ -12,10 +12,9 @@ import { touchedUnits } from './touched';
 import { untouchedIn } from './untouched';
 import type { Versions } from './versions';
 import type { Applier } from '../../manifest/applier';
-import type { Diagnostic } from '../../manifest/diagnostic';
 import { readManifests } from '../../manifest/read';
 import type { RepositoryPlanOptions } from '../../plan';
-import type { PlanUnit } from '../../plan/units/unit';
+import type { PlanUnit, UnitVersion } from '../../plan/units/unit';
 import { isBelow } from '../units/paths';
 import { cached } from '../units/reader';
 
@@ -48,14 +47,15 @@ export function readMerge(versions: Versions, options: MergeOptions): Merge {
   const compared = withoutDoubtfulRemovals(own.map((pair) => compareUnit(pair, compareOptions)));
   const read = { versions, sides: [after, before], pairs, compared, foreign };
   const { account, diagnostics } = fileCoverage(read, options.isIgnored);
-  const units = planUnits(compared, clusterOf);
+  const refusedApps = (versions.refused ?? []).map((refused) => unitOfFindings({ refused }));
+  const units = [...planUnits(compared, clusterOf), ...refusedApps];
   // The tool decides whether the folder `crds` of a chart is applied.
   const charts = compared.flatMap(({ pair, after: input }) => (input?.crds === undefined ? [] : pair.after!.units));
   const isOfComparedChart = (path: string): boolean =>
     charts.some((unit) => unit.kind === 'chart' && isBelow(unit.folder, path));
 
   return {
-    units: diagnostics.length > 0 ? [...units, unitOfFindings(diagnostics)] : withoutNeedlessName(units, isOne),
+    units: diagnostics.length > 0 ? [...units, unitOfFindings({ diagnostics })] : withoutNeedlessName(units, isOne),
     paths: [before, after].flatMap(({ files, units: { rendered } }) => [
       ...files.map(({ path }) => path),
       ...rendered.flatMap((unit) => (unit.kind === 'chart' ? unit.values : [])),
@@ -96,9 +96,9 @@ function removedAmong(pairs: readonly UnitPair[]): (applier: Applier) => boolean
 }
 
 /** Carries the findings that belong to no unit into the plan. */
-function unitOfFindings(diagnostics: readonly Diagnostic[]): PlanUnit {
+function unitOfFindings(findings: Partial<UnitVersion>): PlanUnit {
   const nothing = readManifests([]);
-  return { before: nothing, after: { ...nothing, diagnostics } };
+  return { before: nothing, after: { ...nothing, ...findings } };
 }
 
 /** The only unit of a repository needs no name. */

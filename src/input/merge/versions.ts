@@ -14,6 +14,7 @@ import { mayHoldSet } from '../units/file-content';
 import { ignoredFiles, notRead } from '../units/left-out';
 import { isBelow, joined, withSlashes } from '../units/paths';
 import { textOf } from '../units/reader';
+import type { RefusedUnit } from '../../plan/units/unit';
 
 export interface Version {
   /** The file or folder that is compared. */
@@ -38,6 +39,8 @@ export interface Versions {
   readonly isCommit: boolean;
   /** Whether the manifests were synthesized for this run. */
   readonly isSynthesized?: boolean;
+  /** The cdk8s apps that the change keeps from being synthesized. */
+  readonly refused?: readonly RefusedUnit[];
   /** Findings about files that cannot be compared. */
   readonly diagnostics: readonly Diagnostic[];
 }
@@ -94,11 +97,12 @@ export function withCommit<T>(
       mkdirSync(here, { recursive: true });
       return { path, ...inFolder(here, () => readFilesIfAny(path, search)), disk: diskFrom(here), isOnDisk: false };
     });
-    if (sides.every(({ nothing }) => nothing !== undefined)) throw sides[1].nothing;
+    if (synthesized.refused.length === 0 && sides.every(({ nothing }) => nothing !== undefined)) throw sides[1].nothing;
     const versions = compareContents(sides[0], sides[1], true);
     return use({
       ...versions,
       isSynthesized: true,
+      refused: synthesized.refused,
       diagnostics: [...synthesized.notCompared, ...versions.diagnostics],
     });
   });
