@@ -353,6 +353,17 @@ test('the governing Service can have another name, and leave out pods that are n
   expect(objects(chart, 'StatefulSet')[0].spec.serviceName).toBe('nginx');
 });
 
+test('unnamed ports with the same number get names of their own', () => {
+  const chart = Testing.chart();
+  const ports = [{ number: 53, protocol: kplus.Protocol.UDP }, { number: 53 }];
+  withWeb(chart, {}).addContainer({ name: 'dns', image: 'dns:1.0', ports });
+  expect(objects(chart, 'Service')[0].spec.ports).toMatchObject([
+    { name: 'web' },
+    { name: 'port-53-udp' },
+    { name: 'port-53-tcp' },
+  ]);
+});
+
 test('accepted findings are written to an annotation, one per line', () => {
   const chart = Testing.chart();
   const workload = withWeb(chart);

@@ -116,9 +116,14 @@ export function metricsService(scope: Construct, workload: kplus.Workload, port:
 
 function servicePorts(ports: kplus.ContainerPort[]): kplus.k8s.ServicePort[] | undefined {
   if (ports.length === 0) return undefined;
+  const unnamed = ports.filter(({ name }) => name === undefined);
+  const defaultName = ({ number, protocol }: kplus.ContainerPort): string => {
+    const isShared = unnamed.filter((other) => other.number === number).length > 1;
+    return isShared ? `port-${number}-${(protocol ?? 'TCP').toLowerCase()}` : `port-${number}`;
+  };
   return ports.map((port) => ({
     // A Service with several ports has to name each of them.
-    name: port.name ?? (ports.length > 1 ? `port-${port.number}` : undefined),
+    name: port.name ?? (ports.length > 1 ? defaultName(port) : undefined),
     port: port.number,
     protocol: port.protocol,
   }));
