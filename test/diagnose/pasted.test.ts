@@ -335,3 +335,19 @@ test('long lines and many empty ones', () => {
 test('a mistake in the YAML beside a prompt is still reported', () => {
   expect(diagnosisOfText('$ kubectl get sts -o yaml\napiVersion: apps/v1\nkind: [StatefulSet\n').exitCode).toBe(2);
 });
+
+const STARTED = `Events:
+  Type     Reason            Age   From               Message
+  Warning  FailedScheduling  3m    default-scheduler  0/3 nodes are available: 3 Insufficient memory.
+  Normal   Scheduled         2m    default-scheduler  Successfully assigned shop/db-0 to node-1
+  Normal   Started           1m    kubelet            Started container db
+`;
+
+test('the events of a pod that has got past its warning ask for the pod', () => {
+  expect(answerTo(STARTED)).toMatch(/^UNDECIDED .*db-0.*FailedScheduling[^]*kubectl get /);
+});
+
+test('a bare CR ends a line', () => {
+  const events = `${STARTED}  Warning  BackOff  5s  kubelet  Back-off restarting failed container\n`;
+  expect(answerTo(events.replaceAll('\n', '\r'))).toMatch(/^STUCK .*keeps crashing/);
+});

@@ -54,7 +54,7 @@ export function unexplained(
       keyOfQuotation,
     ).values(),
   ].map(([one]) => one);
-  if (distinct.length === 0) return [];
+  if (distinct.length === 0) return diagnosed.length + shown.length === 0 ? pastWarning(live) : [];
   const count = distinct.length === 1 ? 'a warning or error' : `${distinct.length} warnings or errors`;
   const more = distinct.length - MAX_QUOTATIONS;
   return [
@@ -72,6 +72,17 @@ export function unexplained(
       })),
       steps: [],
     },
+  ];
+}
+
+/** For an input of nothing but events, in which later ones show that each warning is over. */
+function pastWarning(live: LiveObjects): WorkloadDiagnosis[] {
+  const source = live.ofKind('Event').find((object) => eventOf(object).isWarning);
+  if (source === undefined) return [];
+  const event = eventOf(source);
+  const what = `has got past ${event.reason}, and events do not show whether it is ready`;
+  return [
+    { ...event.about, where: source.at(), state: 'UNDECIDED', what, why: [], evidence: [quoted(event)], steps: [] },
   ];
 }
 
