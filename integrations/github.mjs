@@ -20,7 +20,7 @@ const use =
 /** Marks the comment, so that later runs find and update it. */
 const MARKER = `<!-- cdk8s-stateful${use} -->`;
 
-const ENDINGS = { github: 'log', markdown: 'md', sarif: 'sarif', html: 'html' };
+const ENDINGS = { github: 'log', markdown: 'md', sarif: 'sarif', html: 'html', json: 'json' };
 const fileOf = (name, format) => join(env.RUNNER_TEMP, `cdk8s-stateful${use}.${name}.${ENDINGS[format]}`);
 const textOf = (name, format) => (existsSync(fileOf(name, format)) ? readFileSync(fileOf(name, format), 'utf8') : '');
 
@@ -73,14 +73,21 @@ async function api(method, path, body) {
   return response.json();
 }
 
-/** Updates the comment of an earlier run, or adds one. */
+/** Whether the change touches nothing that runs, as that of a README. */
+function isPlanEmpty() {
+  const { exitCode, sets, objects, diagnostics, notChecked = [] } = JSON.parse(textOf('plan', 'json'));
+  const isAffected = ({ consequences = [], unchecked }) => consequences.length > 0 || unchecked;
+  return exitCode === 0 && diagnostics.length + notChecked.length === 0 && ![...sets, ...objects].some(isAffected);
+}
+
+/** Updates the comment of an earlier run, or adds one if there is something to say. */
 async function comment(number, text) {
   const body = { body: `${MARKER}\n${text}\n[The whole log](${log})\n` };
   for (let page = 1; ; page++) {
     const comments = await api('GET', `issues/${number}/comments?per_page=100&page=${page}`);
     const known = comments.find((each) => each.body?.startsWith(MARKER));
     if (known) return api('PATCH', `issues/comments/${known.id}`, body);
-    if (comments.length < 100) return api('POST', `issues/${number}/comments`, body);
+    if (comments.length < 100) return isPlanEmpty() ? undefined : api('POST', `issues/${number}/comments`, body);
   }
 }
 
@@ -88,11 +95,13 @@ const codes = check({
   base: request && baseCommit(request),
   temporary: env.RUNNER_TEMP,
   outputsOf: (name) =>
-    Object.keys(ENDINGS).map((format) => {
-      // A command that ends with an error writes nothing, and a file of an earlier step must not pass for its report.
-      rmSync(fileOf(name, format), { force: true });
-      return `${format}=${fileOf(name, format)}`;
-    }),
+    Object.keys(ENDINGS)
+      .filter((format) => name === 'plan' || format !== 'json')
+      .map((format) => {
+        // A command that ends with an error writes nothing, and a file of an earlier step must not pass for its report.
+        rmSync(fileOf(name, format), { force: true });
+        return `${format}=${fileOf(name, format)}`;
+      }),
 });
 const names = Object.keys(codes);
 const { exitCode, notices } = outcomeOf(codes);

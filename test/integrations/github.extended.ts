@@ -81,6 +81,8 @@ async function runStep(
 test('a pull request gets one comment, which later runs update', async () => {
   for (let i = 0; i < 100; i++) comments.push({ id: i + 1, body: `remark ${i}` });
   git('switch', '-qc', 'update');
+  await runStep();
+  expect(comments).toHaveLength(100);
   writeFileSync(join(repository, 'apps/db.yaml'), changed(SET, '10Gi', '20Gi'));
   git('commit', '-qam', 'Grow the volumes');
   const { jobs } = load(snippet('how-to/review-a-change', '.github/workflows/stateful.yml')) as any;
@@ -100,7 +102,7 @@ test('a pull request gets one comment, which later runs update', async () => {
   git('commit', '-qam', 'Update the server instead');
   await runStep();
   expect(comments).toHaveLength(101);
-  expect(comments[100].body).toContain('**ROLLS**');
+  expect(comments[100].body).toContain('**No problem found.** db restarts');
 });
 
 test('with report-only, findings and a read-only token do not fail the job', async () => {
@@ -143,6 +145,7 @@ test('a pull request does not fail for the changes of others, although base.sha 
 test('two uses in one workflow keep their own comment, SARIF file and analysis', async () => {
   refuses = false;
   comments.length = 0;
+  writeFileSync(join(repository, 'apps/db.yaml'), changed(SET, '10Gi', '30Gi'));
   const outputs = [];
   for (const path of ['.', 'apps', '.', 'apps']) outputs.push((await runStep({ path })).output);
   const [all, apps] = outputs.map((output) => /^sarif=(.*)$/m.exec(output)![1]);

@@ -2,6 +2,7 @@ import { SET, changed, planOf } from './manifests';
 import { planView } from '../../src/report/html/plan-view';
 import { planMarkdown } from '../../src/report/plan/markdown';
 import { planText } from '../../src/report/plan/text';
+import type { Consequence, Headline, Plan } from '../../src/plan/report';
 
 const HOSTILE = 'x](http://evil) <img src=x> | @team `rm` \u001b[31m ::error::';
 
@@ -28,4 +29,47 @@ test('a comment and a page name what could not be compared', () => {
     expect(text).toContain(message);
     expect(text).toContain(advice);
   }
+});
+
+const BUMP = planOf(SET, changed(SET, 'server:1.0', 'server:1.0.1'));
+
+/** A plan with one set for each headline, each in its own unit. */
+function planWith(...headlines: Headline[]): Plan {
+  const sets = headlines.map((headline, index) => {
+    const details = [{ label: 'why', lines: [`cause of ${headline}`], commands: [`kubectl get sts db${index}`] }];
+    const consequence: Consequence = {
+      rule: 'stuck',
+      headline,
+      fails: !['ROLLS', 'WARNING'].includes(headline),
+      details,
+    };
+    return { ...BUMP.sets[0], name: `db${index}`, unit: `unit${index}`, consequences: [consequence] };
+  });
+  return { ...BUMP, sets, exitCode: sets.some(({ consequences }) => consequences[0].fails) ? 1 : 0 };
+}
+
+test('a routine bump gets one line, with both versions', () => {
+  expect(planMarkdown(BUMP)).toMatch(/^\*\*No problem found\.\*\* db restarts: .*1\.0 .* 1\.0\.1.*\n$/);
+});
+
+test('the verdict is the heading, and the worst comes first', () => {
+  const markdown = planMarkdown(planWith('ROLLS', 'WARNING', 'BREAKS', 'REJECTED', 'DATA LOSS'));
+  expect(markdown).toMatch(/^### Do not merge yet: db4 loses data, and 2 more objects fail\n/);
+  expect(markdown.match(/(?<=^\| \*\*)[A-Z ]+/gm)).toEqual(['DATA LOSS', 'REJECTED', 'BREAKS', 'WARNING', 'ROLLS']);
+});
+
+test('a warning is not folded', () => {
+  const unfolded = planMarkdown(planWith('ROLLS', 'WARNING')).replace(/<details>[^]*?<\/details>/g, '');
+  expect(unfolded).toMatch(/^### Check before you merge: a warning for db1\n[^]*cause of WARNING/);
+  expect(unfolded).not.toContain('cause of ROLLS');
+});
+
+test('each object that fails has its row and its commands', () => {
+  const markdown = planMarkdown(planWith(...Array<Headline>(15).fill('REJECTED')));
+  expect([markdown.match(/^\| \*\*REJECTED/gm)?.length, markdown.match(/^kubectl/gm)?.length]).toEqual([15, 15]);
+});
+
+test('a change that was not checked is not called free of problems', () => {
+  const notChecked = [{ name: 'a.cue', reason: 'it is CUE', advice: 'export it', where: BUMP.sets[0].where }];
+  expect(planMarkdown({ ...BUMP, sets: [], notChecked })).toMatch(/^\*\*No verdict.*a\.cue/);
 });

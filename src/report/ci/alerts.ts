@@ -6,7 +6,7 @@ import type { Location, Sentence } from '../../manifest/diagnostic';
 import { LEFT_OUT } from '../../manifest/findings';
 import { groupedBy } from '../../manifest/grouped';
 import type { Affected, Plan } from '../../plan/report';
-import { affectedBy } from '../../plan/report';
+import { affectedBy, failsRun } from '../../plan/report';
 import type { Counterexample, Report } from '../../prove/report';
 import { harmless } from '../format/safe';
 import type { TextOptions } from '../format/text-options';
@@ -16,6 +16,7 @@ import { fails, type Finding, findingOf } from '../prove/findings';
 import { sameSets, wordsOf } from '../prove/same-sets';
 import { nameOf, undecidedOf } from '../prove/set-text';
 import { changes } from '../timeline/changes';
+import { isSerious } from '../plan/verdict';
 
 export interface Alert {
   /** Such as `storage/kept`. */
@@ -121,21 +122,19 @@ export function alertsOfPlan(plan: Plan): Alerts {
 }
 
 function alertsOfObject(affected: Affected): Alert[] {
-  return affected.consequences
-    .filter((consequence) => consequence.fails)
-    .map((consequence) => ({
-      rule: `plan/${consequence.rule}`,
-      level: consequence.accepted === undefined ? 'error' : 'warning',
-      set: titleOf(affected),
-      message: headlineOf(consequence, affected),
-      reason: detailsOf([{ ...consequence, accepted: undefined }])
-        .map(({ label, lines }) => `${label}: ${lines.join('; ')}`)
-        .join('. '),
-      where: affected.where,
-      steps: [],
-      ...(consequence.accepted === undefined ? {} : { accepted: consequence.accepted }),
-      ...(consequence.acceptedAt === undefined ? {} : { acceptedAt: consequence.acceptedAt }),
-    }));
+  return affected.consequences.filter(isSerious).map((consequence) => ({
+    rule: `plan/${consequence.rule}`,
+    level: failsRun(consequence) ? 'error' : 'warning',
+    set: titleOf(affected),
+    message: headlineOf(consequence, affected),
+    reason: detailsOf([{ ...consequence, accepted: undefined }])
+      .map(({ label, lines }) => `${label}: ${lines.join('; ')}`)
+      .join('. '),
+    where: affected.where,
+    steps: [],
+    ...(consequence.accepted === undefined ? {} : { accepted: consequence.accepted }),
+    ...(consequence.acceptedAt === undefined ? {} : { acceptedAt: consequence.acceptedAt }),
+  }));
 }
 
 const LEVELS: readonly Alert['level'][] = ['error', 'warning', 'note'];

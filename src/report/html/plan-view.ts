@@ -12,6 +12,8 @@ import { keyOf, rowsOf } from '../plan/rows';
 import { planSummary } from '../plan/summary';
 import { changesText, detailsOf, titleOf } from '../plan/text';
 import { inWords } from '../prove/finding';
+import { EXIT } from '../../manifest/exit-code';
+import { worstFirst } from '../plan/verdict';
 
 export interface PlanViewOptions {
   /** Events that a set handles differently after the change. @default - none are shown */
@@ -25,12 +27,12 @@ export function planView(plan: Plan, { behaviours = () => [] }: PlanViewOptions 
   const indexes = new Map(shown.sets.map((set, index) => [keyOf(set), index]));
   const indexOf = (each: Affected): number =>
     each.kind === undefined && !each.consequences[0].afterSteps ? (indexes.get(keyOf(each)) ?? -1) : -1;
-  const rows = rowsOf(affectedBy(shown));
+  const rows = rowsOf(worstFirst(affectedBy(shown)));
   const summary = planSummary(shown, PLAIN);
   let compared = 0;
   return {
     title: 'What merging this does',
-    tone: plan.exitCode === 0 ? 'good' : plan.exitCode === 3 ? 'doubtful' : 'bad',
+    tone: planTone(plan),
     result: summary.at(-1)!,
     sections: rows.map((each) => {
       const index = indexOf(each);
@@ -43,21 +45,32 @@ export function planView(plan: Plan, { behaviours = () => [] }: PlanViewOptions 
   };
 }
 
+function objectTone({ consequences }: Affected): Section['tone'] {
+  if (consequences.some(failsRun)) return 'bad';
+  return consequences.some(({ headline }) => headline === 'WARNING') ? 'doubtful' : 'plain';
+}
+
+function planTone(plan: Plan): View['tone'] {
+  if (plan.exitCode === EXIT.inconclusive) return 'doubtful';
+  if (plan.exitCode !== EXIT.passed) return 'bad';
+  return affectedBy(plan).map(objectTone).includes('doubtful') ? 'doubtful' : 'good';
+}
+
 function sectionOf(affected: Affected, makeId: MakeId, cards: readonly Card[] = []): Section {
   const { changes, consequences, where } = affected;
-  const isBad = consequences.some(failsRun);
+  const tone = objectTone(affected);
   const details = detailsOf(consequences);
   const title = titleOf(affected);
   return {
     title,
-    tone: isBad ? 'bad' : 'plain',
+    tone,
     status: consequences[0].headline,
     what: '',
     place: `${where.file}:${where.line}`,
     cards: [
       {
         id: makeId(title),
-        tone: isBad ? 'bad' : 'plain',
+        tone,
         title: changesText(changes),
         rows: details.flatMap(({ label, lines }) =>
           row(label, lines.length === 1 ? lines : lines.map((line, index) => `${index + 1}. ${line}`)),

@@ -1,42 +1,101 @@
-import { isLater, rowsOf } from './rows';
-import { planSummary } from './summary';
+/** The plan as a comment on a pull request: the verdict, a row for each object with the worst first, and the details. */
+import { notCheckedLines } from './not-checked';
+import { momentsOf, rowsOf } from './rows';
+import { exitLine, planNotes } from './summary';
 import { changesText, detailsOf, titleOf } from './text';
-import { affectedBy, failsRun } from '../../plan/report';
-import type { Affected, Detail, Plan } from '../../plan/report';
+import { isSerious, verdictOf, worstFirst, worstOf } from './verdict';
+import { EXIT } from '../../manifest/exit-code';
+import { type Affected, affectedBy, type Detail, type Plan } from '../../plan/report';
 import { comment, fenced, folded, plainText } from '../format/markdown';
-import { PLAIN } from '../format/palette';
-import { harmless } from '../format/safe';
+import { harmless, inert } from '../format/safe';
 import { inWords } from '../prove/finding';
 
-/** The plan as a comment on a pull request. Objects that fail are open, the others are folded. */
-export function planMarkdown(plan: Plan): string {
-  const shown = harmless(plan);
-  const affected = rowsOf(affectedBy(shown));
+/** The most restarts and unchecked parts that one line names. */
+const MAX_IN_ONE_LINE = 3;
+/** Further objects that fail by the same rule are folded. */
+const MAX_OPEN_ALIKE = 2;
+
+export function planMarkdown(unescaped: Plan): string {
+  const plan = harmless(unescaped);
+  const affected = worstFirst(affectedBy(plan));
+  // Each of these needs its own commands. The same routine change in several overlays has one row.
+  const serious = affected.filter(({ consequences }) => consequences.some(isSerious));
+  const routine = rowsOf(affected.filter(({ consequences }) => !consequences.some(isSerious)));
+  const isBump = routine.length + notCheckedLines(plan).length <= MAX_IN_ONE_LINE && routine.every(onlyRestarts);
+  if (plan.exitCode === EXIT.passed && serious.length + plan.diagnostics.length === 0 && isBump)
+    return oneLine(plan, routine);
+
+  const notes = planNotes(plan).map((note) => `- ${plainText(note)}\n`);
   return comment({
-    title: 'What merging this does',
-    heading: ['', 'object', 'change'],
-    rows: affected.map((each) => [
-      `**${each.consequences[0].headline}**`,
-      plainText(titleOf(each)),
-      plainText(changesText(each.changes)),
+    title: plainText(verdictOf(plan)),
+    heading: ['result', 'object', 'change'],
+    rows: [...serious, ...routine].map((object) => [
+      resultCell(object),
+      plainText(titleOf(object)),
+      changeCell(object),
     ]),
     sections: [
-      ...shown.diagnostics.map((diagnostic) => `- ${plainText(inWords(diagnostic))}\n`),
-      ...affected.map(section),
+      ...seriousSections(serious),
+      ...plan.diagnostics.map((diagnostic) => `- ${plainText(inWords(diagnostic))}\n`),
+      ...routine.map((object) => section(object, false)),
+      notes.join(''),
     ],
-    end: planSummary(shown, PLAIN).map(plainText).join(' '),
+    end: plainText(exitLine(plan)),
   });
 }
 
-function section(affected: Affected): string {
-  const { consequences } = affected;
-  const details = detailsOf(consequences);
-  const commands = details.flatMap((detail) => detail.commands ?? []);
-  return folded(
-    `${titleOf(affected)}${isLater(affected) ? ', after these steps' : ''}`,
-    [...details.flatMap(detailText), ...(commands.length === 0 ? [] : ['', ...fenced(commands, 'sh')])],
-    consequences.some(failsRun),
+const onlyRestarts = ({ consequences }: Affected): boolean =>
+  consequences.every(({ headline }) => headline === 'ROLLS');
+
+function oneLine(plan: Plan, restarted: readonly Affected[]): string {
+  const restarts = restarted.map(
+    ({ kind, name, changes }) => `${titleOf({ kind, name })} restarts: ${changesText(changes)}.`,
   );
+  const sentences = [...restarts, ...notCheckedLines(plan)];
+  const rows = [...plan.sets, ...plan.objects];
+  const unknown: string[] = [];
+  if (rows.some(({ start }) => start === 'not known')) unknown.push('whether the new pods start');
+  if (rows.some(({ unknownForData }) => unknownForData)) unknown.push('the effect on the data');
+  if (unknown.length > 0) sentences.push(`Not known: ${unknown.join(', and ')}.`);
+  if (sentences.length === 0) sentences.push(exitLine(plan));
+  return inert(`**${verdictOf(plan)}.** ${plainText(sentences.join(' '))}\n`);
+}
+
+/** Such as `REJECTED, then DATA LOSS`, if the steps that replace a refused change lose data. */
+function resultCell(object: Affected): string {
+  const moments = momentsOf([object]).map(worstOf);
+  return moments.map(({ headline, accepted }) => `**${headline}**${accepted ? ' (accepted)' : ''}`).join(', then ');
+}
+
+/** An object can be affected without a change of its own. */
+function changeCell(object: Affected): string {
+  const [cause] = worstOf(object).details;
+  return plainText(changesText(object.changes) || (cause?.lines[0] ?? ''));
+}
+
+function seriousSections(objects: readonly Affected[]): string[] {
+  const counts = new Map<string, number>();
+  return objects.map((object) => {
+    const { rule, accepted } = worstOf(object);
+    const count = (counts.get(rule) ?? 0) + 1;
+    counts.set(rule, count);
+    const hasWarning = object.consequences.some(({ headline }) => headline === 'WARNING');
+    return section(object, hasWarning || (accepted === undefined && count <= MAX_OPEN_ALIKE));
+  });
+}
+
+function section(object: Affected, isOpen: boolean): string {
+  const [now, afterSteps] = momentsOf([object]);
+  const lines = detailsWithCommands(now);
+  if (afterSteps !== undefined) lines.push('', 'After these steps:', '', ...detailsWithCommands(afterSteps));
+  return folded(`${worstOf(object).headline}: ${titleOf(object)}`, lines, isOpen);
+}
+
+function detailsWithCommands({ consequences }: Affected): string[] {
+  const details = detailsOf(consequences);
+  const lines = details.flatMap(detailText);
+  const commands = details.flatMap((detail) => detail.commands ?? []);
+  return commands.length === 0 ? lines : [...lines, '', ...fenced(commands, 'sh')];
 }
 
 function detailText({ label, lines }: Detail): string[] {

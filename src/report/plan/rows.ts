@@ -33,7 +33,7 @@ export function rowsOf(affected: readonly Affected[]): Affected[] {
   ];
 }
 
-export const isLater = ({ consequences: [first] }: Affected): boolean => first.afterSteps === true;
+const isLater = ({ consequences: [first] }: Affected): boolean => first.afterSteps === true;
 
 /** The same for all rows of an object. */
 export const keyOf = ({

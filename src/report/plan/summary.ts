@@ -18,11 +18,11 @@ const MEANING: { readonly [exitCode: number]: string } = {
 export function planSummary(plan: Plan, palette: Palette): string[] {
   const { exitCode } = plan;
   const counts = countsText(plan);
-  const end = `Exit ${exitCode}: ${meaningOf(plan)}.`;
+  const end = exitLine(plan);
   const paint = exitColour(exitCode, palette);
   const isLong = counts.length + end.length + 2 > presentWidth();
   return [
-    ...[...checkedText(plan), ...notCheckedLines(plan), ...unknownDataText(plan)]
+    ...planNotes(plan)
       .flatMap((line) => wrap(line, ''))
       .map(palette.faint),
     ...(counts === '' || isLong
@@ -30,6 +30,15 @@ export function planSummary(plan: Plan, palette: Palette): string[] {
       : [`${counts}  ${paint(end)}`]),
   ];
 }
+
+/** The sentences about what was checked, and what was not. */
+export const planNotes = (plan: Plan): string[] => [
+  ...checkedText(plan),
+  ...notCheckedLines(plan),
+  ...unknownDataText(plan),
+];
+
+export const exitLine = (plan: Plan): string => `Exit ${plan.exitCode}: ${meaningOf(plan)}.`;
 
 const meaningOf = (plan: Plan): string =>
   plan.exitCode === EXIT.passed ? passedText(plan) : (MEANING[plan.exitCode] ?? nextStep(plan));

@@ -1,0 +1,65 @@
+/** The result of a plan in a few words, for the heading of a comment. */
+import { notCheckedLines } from './not-checked';
+import { titleOf } from './text';
+import { EXIT } from '../../manifest/exit-code';
+import {
+  type Affected,
+  affectedBy,
+  type Consequence,
+  failsRun,
+  type Headline,
+  HEADLINES,
+  type Plan,
+} from '../../plan/report';
+import { counted } from '../format/layout';
+
+/** Whether a reviewer has to read it: it fails, would fail if it were not accepted, or is a warning. */
+export const isSerious = ({ fails, headline }: Consequence): boolean => fails || headline === 'WARNING';
+
+/** Lower is worse. A loss of data comes before a refusal, which a revert can undo. */
+function rank(consequence: Consequence): number {
+  const order =
+    consequence.headline === 'DATA LOSS' && !consequence.afterSteps ? -1 : HEADLINES.indexOf(consequence.headline);
+  if (failsRun(consequence)) return order;
+  if (consequence.headline === 'WARNING') return HEADLINES.length;
+  return (consequence.fails ? 2 : 4) * HEADLINES.length + order;
+}
+
+export const worstOf = ({ consequences }: Affected): Consequence =>
+  [...consequences].sort((a, b) => rank(a) - rank(b))[0];
+
+export const worstFirst = (affected: readonly Affected[]): Affected[] =>
+  [...affected].sort((a, b) => rank(worstOf(a)) - rank(worstOf(b)));
+
+const PREDICATES: { readonly [headline in Headline]?: string } = {
+  'DATA LOSS': 'loses data',
+  'REJECTED': 'is rejected',
+  'STUCK': 'gets stuck',
+  'QUORUM': 'risks its quorum',
+  'RENAMED': 'is renamed',
+  'REMOVED': 'is removed',
+};
+
+const shortTitle = ({ kind, name }: Affected): string => titleOf({ kind, name });
+
+export function verdictOf(plan: Plan): string {
+  if (plan.exitCode === EXIT.unreadable) return 'Do not merge yet: a file cannot be read';
+  const affected = worstFirst(affectedBy(plan));
+  const [failing, ...alsoFailing] = affected.filter(({ consequences }) => consequences.some(failsRun));
+  if (failing !== undefined) {
+    const more =
+      alsoFailing.length === 0 ? '' : `, and ${counted(alsoFailing.length, 'more object fails', 'more objects fail')}`;
+    return `Do not merge yet: ${shortTitle(failing)} ${PREDICATES[worstOf(failing).headline] ?? 'breaks'}${more}`;
+  }
+  const warned = affected.filter((object) => worstOf(object).headline === 'WARNING');
+  if (warned.length === 1) return `Check before you merge: a warning for ${shortTitle(warned[0])}`;
+  if (warned.length > 1) return `Check before you merge: warnings for ${counted(warned.length, 'object')}`;
+  if (plan.exitCode === EXIT.inconclusive) return 'No verdict: a part of this change could not be checked';
+  if (affected.some((object) => worstOf(object).fails)) return 'Every problem of this change is accepted';
+  if (plan.diagnostics.length > 0)
+    return `Check before you merge: ${counted(plan.diagnostics.length, 'warning')} about the files`;
+  if (notCheckedLines(plan).length === 0) return 'No problem found';
+  return affected.length === 0
+    ? 'No verdict: review this change yourself'
+    : 'No problem found in the part that was checked';
+}
