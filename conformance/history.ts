@@ -42,12 +42,7 @@ function updatesIn(repository: string, version: string): Compared[] {
   const seen = new Set<string>();
   return [...changesIn(repository)].flatMap(({ commit, path, old, new: written }) => {
     const { unserved, ...sides } = resolveApiVersions(read(old), read(written));
-    const results = applyManifests(
-      sides.before as WrittenManifests,
-      sides.after,
-      { ...kubernetes, unserved },
-      (_, kept) => kept,
-    );
+    const results = applyManifests(sides.before as WrittenManifests, sides.after, { ...kubernetes, unserved }).results;
     return results.flatMap((ours): Compared[] => {
       if (ours.before === undefined || ours.after === undefined || ours.storedBefore === undefined) return [];
       const key = JSON.stringify([ours.before.raw, ours.after.raw]);

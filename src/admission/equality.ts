@@ -9,13 +9,14 @@ import { quantityOf } from '../manifest/quantity';
 
 /** @param type the Go type of both values, such as `PodSpec`, as admitted-structs.ts writes it */
 export function isEqual(a: Json | undefined, b: Json | undefined, type: string): boolean {
-  if (same(a, b)) return true;
-  if (type.startsWith('*')) return isEqual(a, b, type.slice(1));
+  if (a === b) return true;
+  // A pointer to an empty struct, as from `securityContext: {}`, differs from none.
+  if (type.startsWith('*')) return isObject(a) === isObject(b) && isEqual(a, b, type.slice(1));
   if (type === 'quantity') return a !== undefined && b !== undefined && quantityOf(a).nanos === quantityOf(b).nanos;
   if (Array.isArray(a) && Array.isArray(b) && type.startsWith('[]')) {
     return a.length === b.length && a.every((item: Json, index) => isEqual(item, b[index] as Json, type.slice(2)));
   }
-  if (!isObject(a) || !isObject(b)) return false;
+  if (!isObject(a) || !isObject(b)) return same(a, b);
   const names = [...new Set([...Object.keys(a), ...Object.keys(b)])];
   if (type.startsWith('map[')) {
     return names.every((name) => isEqual(a[name], b[name], type.slice(type.indexOf(']') + 1)));

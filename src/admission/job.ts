@@ -162,10 +162,12 @@ function withScheduling(old: JsonObject, template: JsonObject): JsonObject {
   }
   const { nodeAffinity: _, ...others } = object(object(old, 'spec'), 'affinity');
   const nodeAffinity = fieldOf(object(written, 'affinity'), 'nodeAffinity');
+  const affinity = { ...others, ...(nodeAffinity !== undefined && { nodeAffinity }) };
+  const hasAffinity = written.affinity !== undefined || Object.keys(affinity).length > 0;
   return {
     ...old,
     metadata: { ...object(old, 'metadata'), labels: metadata.labels, annotations: metadata.annotations },
-    spec: { ...pod, affinity: { ...others, ...(nodeAffinity !== undefined && { nodeAffinity }) } },
+    spec: { ...pod, affinity: hasAffinity ? affinity : undefined },
   };
 }
 

@@ -11,6 +11,7 @@ import {
   Taint,
   ZONE,
 } from './profile';
+import type { JsonObject } from '../manifest/json';
 import { provisionerOf } from './provisioners';
 import { typed } from '../manifest/api/typed';
 import type { NodeSelector, NodeSelectorTerm } from '../manifest/api/types';
@@ -170,6 +171,9 @@ const DEFAULT_CLASS = [
   'storageclass.beta.kubernetes.io/is-default-class',
 ];
 
+export const isDefaultClass = (storageClass: JsonObject): boolean =>
+  DEFAULT_CLASS.some((key) => annotationOf(storageClass, key) === 'true');
+
 /** `fsType` of the drivers in the tree, and `csi.storage.k8s.io/fstype`. */
 const FILE_SYSTEM = /(?:^|\/)fstype$/i;
 
@@ -193,12 +197,12 @@ function provisionerFacts(name: string | undefined): ProvisionerFacts {
 }
 
 function readStorageClass({ name, raw, object }: ManifestObject<StorageClassObject>): StorageClass {
-  const { provisioner, volumeBindingMode, reclaimPolicy, metadata } = object;
+  const { provisioner, volumeBindingMode, reclaimPolicy } = object;
   const { parameters, allowVolumeExpansion, allowedTopologies = [] } = typed(raw, 'StorageClass');
   const facts = provisionerFacts(provisioner);
   return {
     name,
-    default: DEFAULT_CLASS.some((key) => metadata.annotations?.[key] === 'true'),
+    default: isDefaultClass(raw),
     provisioner,
     volumeBindingMode: BINDING_MODES.find((mode) => mode === volumeBindingMode) ?? 'Immediate',
     reclaimPolicy: RECLAIM_POLICIES.find((policy) => policy === reclaimPolicy) ?? 'Delete',

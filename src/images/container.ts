@@ -30,3 +30,12 @@ export function startOf({ command = [], args = [] }: Container, engine: Engine |
   const isOther = SCRIPT.test(first) || (engine?.programs !== undefined && !/^-|\.conf$/.test(first));
   return isServer || !isOther ? 'entry point' : 'script';
 }
+
+export const PROBES = ['startupProbe', 'livenessProbe', 'readinessProbe'] as const;
+
+/** The probes that run a command. */
+export const probeCommands = (container: Container): { readonly field: string; readonly line: string }[] =>
+  PROBES.flatMap((field) => {
+    const command = container[field]?.exec?.command;
+    return command === undefined ? [] : { field, line: command.join(' ') };
+  });

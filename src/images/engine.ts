@@ -97,6 +97,8 @@ interface Data {
    */
   readonly needsOwner?: Condition;
   readonly upgrades?: UpgradeRule;
+  /** A related server whose data this one cannot read, from a release of that server on. */
+  readonly refusesDataOf?: Fact & { readonly engine: string; readonly since: string; readonly why: string };
   /** Indexes are in the order of the image's C library. `unless` matches settings that choose another order. */
   readonly sortsByCLibrary?: Fact & { readonly why: string; readonly mend: string; readonly unless: RegExp };
   /** Settings that a standby must not have lower than its primary: it does not start, or stops. */
@@ -117,6 +119,24 @@ interface Data {
 
 /** The server's requirements of its container and its node. */
 interface Needs {
+  readonly preconditions?: readonly Precondition[];
+  /** Numbers of copies that need as many members. Each names its property first, and then its variables. */
+  readonly copies?: readonly (Fact & {
+    readonly settings: SettingNames;
+    readonly unset?: Condition & { readonly value: number };
+    readonly why: string;
+  })[];
+  /** A list of the commands that the server answers. */
+  readonly allowedCommands?: Fact & {
+    readonly setting: string;
+    /** Captures the list among the settings. */
+    readonly list: RegExp;
+    readonly unset: readonly { readonly image: RegExp; readonly value: string }[];
+    /** The command that is allowed with any list. */
+    readonly always: string;
+    /** Captures the command of a probe that checks the answer. */
+    readonly askedBy: RegExp;
+  };
   /** Settings for memory that it takes and keeps. `-Xmx` is read for every image, and needs no row. */
   readonly memory?: readonly MemorySetting[];
   /** The Java heap if no `-Xmx` is given, and the variable for it. */
@@ -162,6 +182,15 @@ export interface ProbeRow {
   readonly image?: RegExp;
   /** The row counts only if the probe checks the answer: `echo srvr | nc` succeeds whatever the server answers. */
   readonly checksAnswer?: true;
+}
+
+/** A default that does not work in a pod. The condition matches containers that keep it. */
+export interface Precondition extends Fact, Condition {
+  /** Completes "the server". */
+  readonly effect: string;
+  readonly why: string;
+  readonly instead: string;
+  readonly isSetByEntryPoint?: true;
 }
 
 export interface MemberId extends Fact, Condition {
@@ -267,6 +296,8 @@ export interface UpgradeRule extends Fact {
     readonly from?: SinceRelease<string>;
     /** The effect on pods of any other upgrade. */
     readonly otherwise: string;
+    /** Matches settings with which the server converts the data. */
+    readonly unless?: RegExp;
     /** For upgrades without a release in between that helps. */
     readonly instead?: string;
   };

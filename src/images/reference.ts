@@ -58,7 +58,7 @@ export function correctedReference(image: string): string | undefined {
 }
 
 /** `zookeeper` for `localhost:5000/bitnami/zookeeper:3.9@sha256:...`. */
-const lastPartOf = (image: string): string => image.split('@')[0].split('/').at(-1)!.split(':')[0];
+export const lastPartOf = (image: string): string => image.split('@')[0].split('/').at(-1)!.split(':')[0];
 
 /**
  * Whether an image has one of these names, possibly with a prefix, such as `our-etcd` or `docker-elasticsearch`. A

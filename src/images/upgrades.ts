@@ -41,12 +41,12 @@ function stepOf(from: string, to: string): Step | undefined {
 }
 
 /** Why a server of image `to` cannot use the data that a server of image `from` wrote, and what to do instead. */
-export function upgradeProblem(from: string, to: string): UpgradeProblem | undefined {
+export function upgradeProblem(from: string, to: string, settings = ''): UpgradeProblem | undefined {
   const step = stepOf(from, to);
   if (step === undefined) return undefined;
   const { up, down, end } = step.rule;
   if (!step.isUpgrade) return down === undefined ? undefined : { why: down, instead: RESTORE };
-  if (up === undefined) return undefined;
+  if (up === undefined || up.unless?.test(settings)) return undefined;
   if (up.from === undefined) return { why: up.otherwise, instead: up.instead ?? RESTORE };
   const steps = stepsBetween(step.from, step.to, up.from);
   if (steps.length === 0) return undefined;

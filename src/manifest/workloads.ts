@@ -2,6 +2,8 @@
 import { typed } from './api/typed';
 import type {
   Container,
+  DeploymentStrategy,
+  NumberOrString,
   PersistentVolumeClaim,
   PodSpec,
   PodTemplateSpec,
@@ -75,3 +77,15 @@ export const containersInStartOrder = ({ initContainers = [], containers }: PodS
   ...initContainers,
   ...containers,
 ];
+
+/**
+ * Whether a rolling update keeps an old pod until a new one is ready
+ * (deployment/util/deployment_util.go:ResolveFenceposts).
+ */
+export function startsFirst({ rollingUpdate = {} }: DeploymentStrategy, replicas: number): boolean {
+  const inPods = (amount: NumberOrString = 0) =>
+    typeof amount === 'number' ? amount : (Number.parseInt(amount, 10) * replicas) / 100;
+  const unavailable = Math.floor(inPods(rollingUpdate.maxUnavailable));
+  const surge = Math.ceil(inPods(rollingUpdate.maxSurge));
+  return (unavailable === 0 && surge === 0 ? 1 : unavailable) < replicas;
+}

@@ -1,15 +1,16 @@
 /**
- * Predicts what merging a change does to a running cluster, in four steps: the answers of the API server (apply/), the
- * deletions and retries of the tool that applies (tools/), the actions of the StatefulSet controller (controller/), and
- * the consequences for data and clients (rules/).
+ * Predicts what merging a change does to a running cluster, in five steps: the answers of the API server (apply/), the
+ * deletions and retries of the tool that applies (tools/), the cluster that all units leave (live/), the actions of the
+ * StatefulSet controller (controller/), and the consequences for data and clients (rules/).
  */
 import { type Acceptance, applyAcceptances } from './acceptance';
 import { definedGroup, type Definitions, definitionsIn, type Schemas, schemasIn } from './apply/custom';
+import { buildLiveCluster } from './live';
 import { chartDefinitions } from './units/chart-definitions';
-import { otherUnitsIn } from './units/other-units';
+import { otherUnitsIn, type Untouched } from './units/other-units';
 import { refusedRelease } from './units/refused-release';
 import { affectedBy, failsRun, type ObjectPlan, type Plan, type SetPlan } from './report';
-import { planUnit } from './units/plan-unit';
+import { applyUnit, planUnit } from './units/plan-unit';
 import { type PlanUnit, type UnitVersion, withUnitName } from './units/unit';
 import { TOOL_VERSION } from '../base/version';
 import { type ClusterOptions, whereOf } from '../environment/options';
@@ -40,7 +41,7 @@ export interface RepositoryPlanOptions extends PlanOptions {
    *
    * @default - there are no other objects than those of the units
    */
-  readonly untouched?: (kind: string) => readonly WrittenObject[];
+  readonly untouched?: Untouched;
   /** @default - the units are all that has changed */
   readonly account?: FileCoverage;
 }
@@ -63,11 +64,14 @@ export function planOfUnits(
   const { kubernetes, profile, diagnostics } = whereOf(options);
   const { files = [], notChecked = [], isFollowed } = options.account ?? {};
   const explorations = explorationsBy(explorer, () => undefined);
-  const otherUnitsOf = otherUnitsIn(units, options.untouched);
+  const { untouched = () => [] } = options;
+  const otherUnitsOf = otherUnitsIn(units, untouched);
   const { schemas, releaseRows } = planReleases(units, options.definitions);
-  const unitPlans = units.map((unit) =>
-    planUnit(unit, { kubernetes, schemas, profile, explorations, otherUnits: otherUnitsOf(unit) }),
+  const appliedUnits = units.map((unit) =>
+    applyUnit(unit, { kubernetes, schemas, profile, explorations, otherUnits: otherUnitsOf(unit) }),
   );
+  const liveClusterOf = buildLiveCluster(appliedUnits, untouched);
+  const unitPlans = appliedUnits.map((applied) => planUnit(applied, liveClusterOf(applied.unit)));
 
   const setRows = unitPlans.flatMap((unit) => unit.sets);
   const objectRows = unitPlans

@@ -125,6 +125,8 @@ export const PLAN_RULES = [
   'migration',
   'losses',
   'malformed',
+  'start',
+  'finding',
 ] as const;
 
 /** One consequence of a change for a set. */
@@ -140,8 +142,13 @@ export interface Consequence {
   /** The reason for which the user accepts it, and the place in the settings file if it comes from there. */
   readonly accepted?: string;
   readonly acceptedAt?: Location;
-  /** For texts only. `isKnown`: the scripts of a StatefulDatabase apply the changed files, and keep the data. */
-  readonly internal?: { readonly isKnown: true };
+  /** In no JSON output. */
+  readonly internal?: {
+    /** The scripts of a StatefulDatabase apply the changed files, and keep the data. */
+    readonly isKnown?: true;
+    /** The claims that it names as left behind. */
+    readonly claims?: readonly string[];
+  };
 }
 
 export const failsRun = ({ fails, accepted }: Consequence): boolean => fails && accepted === undefined;

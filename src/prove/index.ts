@@ -11,6 +11,7 @@
  *     replay/          one run without faults, or the run of a token
  *     certificate/     evidence for the separate checker in src/verify
  */
+import { checkDeployedDatabases, type DeployedFinding, withoutAccepted } from './verdict/deployed-databases';
 import { type RunQuery } from './question';
 import { clusterOf } from '../environment';
 import type { Subject } from '../subject';
@@ -139,6 +140,7 @@ function queryOf(options: RunOptions): RunQuery {
 interface Admission {
   readonly accepted: readonly AcceptedSet[];
   readonly refused: readonly RefusedSet[];
+  readonly deployed: readonly DeployedFinding[];
   readonly diagnostics: readonly Diagnostic[];
 }
 
@@ -164,6 +166,7 @@ function admitUnits({ manifests, units }: ProveInput, where: Where): Admission {
   return {
     accepted: admissions.flatMap(({ accepted }) => accepted),
     refused: admissions.flatMap(({ refused }) => refused),
+    deployed: admissions.flatMap(({ deployed }) => deployed),
     diagnostics: admissions.flatMap(({ diagnostics }) => diagnostics),
   };
 }
@@ -175,10 +178,12 @@ function admitUnit(
   const { manifests, refusals } = admitted(written, kubernetes);
   const unit = name === undefined ? {} : { unit: name, ...(aside && { aside }) };
   const isSet = ({ object }: Refusal) => written.statefulSets.includes(object);
-  const subjects = subjectsOf(manifests, kubernetes, clusterOf(profile, manifests));
+  const cluster = clusterOf(profile, manifests);
+  const subjects = subjectsOf(manifests, kubernetes, cluster);
   return {
     accepted: subjects.map((subject) => ({ subject, manifests, unit, hasChartDefaults: hasChartDefaults === true })),
     refused: refusals.filter(isSet).map((refusal) => ({ refusal, unit })),
+    deployed: aside === undefined ? checkDeployedDatabases(manifests, kubernetes, cluster) : [],
     diagnostics:
       aside !== undefined
         ? []
@@ -247,22 +252,24 @@ const claimsOf = ({ manifest, replicas }: Subject): number =>
 function reportOn(
   input: ProveInput,
   { kubernetes, notes, diagnostics: contradictions }: Where,
-  { accepted, refused: allRefused, diagnostics: refusals }: Admission,
+  { accepted, refused: allRefused, deployed, diagnostics: refusals }: Admission,
   { places, shapes, reports, refused, questions, needed }: ProvedShard,
-  { accept, shard, failOn = 'avoidable' }: RunOptions,
+  { accept, guarantees, shard, failOn = 'avoidable' }: RunOptions,
 ): Report {
   const total = accepted.length + allRefused.length;
   const version = kubernetesText(kubernetes.version, kubernetes.changed);
   const sets = [...reports, ...refused.map(({ refusal, unit }) => ({ ...refusedSet(refusal, version), ...unit }))];
+  const ofDeployments = withoutAccepted(deployed, accept, guarantees);
   const unused = unusedAcceptances(
     accept,
-    needed,
+    [...needed, ...ofDeployments.needed],
     refused.map(({ refusal }) => refusal.object),
   );
   const diagnostics = [
     ...contradictions,
     ...input.diagnostics,
     ...refusals,
+    ...ofDeployments.findings,
     // `merge` knows which acceptances no shard needed.
     ...(shard === undefined ? unused : []),
   ];

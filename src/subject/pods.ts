@@ -1,5 +1,5 @@
-/** The pods and volumes of a StatefulSet or a Deployment: all that the rules about a server and its data read. */
-import { defaulted } from '../admission/admit';
+/** The pods and volumes of a workload of any kind: all that the rules about a server and its data read. */
+import { defaulted, isAdmittedKind } from '../admission/admit';
 import type { Cluster } from '../environment';
 import type { Kubernetes } from '../environment/kubernetes';
 import { admitPod, findNodes, type NodeRoom } from '../environment/placement';
@@ -8,7 +8,7 @@ import { metadataOf } from '../manifest/metadata';
 import type { ManifestObject, WrittenObject } from '../manifest/objects';
 import { podSpec, podTemplate } from '../manifest/workloads';
 
-/** The part that both kinds have in common, with the API server's defaults. */
+/** The part that all kinds have in common, with the API server's defaults. */
 export interface PodOwner {
   readonly metadata: ObjectMeta;
   readonly spec: { readonly template: { readonly metadata?: ObjectMeta; readonly spec: PodSpec } };
@@ -18,19 +18,19 @@ export interface Pods extends NodeRoom {
   readonly manifest: ManifestObject<PodOwner>;
   readonly name: string;
   readonly namespace: string;
-  /** The first ordinal, or 0 for a Deployment. */
+  /** The first ordinal, or 0 for other kinds than StatefulSet. */
   readonly start: number;
-  /** Empty for a Deployment. */
+  /** Empty for other kinds than StatefulSet. */
   readonly claims: readonly ClaimTemplate[];
   readonly cluster: Cluster;
 }
 
-export function deploymentPods(deployment: WrittenObject, kubernetes: Kubernetes, cluster: Cluster): Pods {
-  const { name, namespace } = deployment;
+export function workloadPods(workload: WrittenObject, kubernetes: Kubernetes, cluster: Cluster): Pods {
+  const { kind, name, namespace } = workload;
   const { version, gates } = kubernetes;
-  const raw = defaulted(version, 'Deployment', deployment.raw, { gates });
+  const raw = isAdmittedKind(kind) ? defaulted(version, kind, workload.raw, { gates }) : workload.raw;
   const template = { ...podTemplate(raw), spec: podSpec(raw) };
-  const manifest = { ...deployment, raw, object: { metadata: metadataOf(raw), spec: { template } }, warnings: [] };
+  const manifest = { ...workload, raw, object: { metadata: metadataOf(raw), spec: { template } }, warnings: [] };
   const pod = { ...template, metadata: { ...template.metadata, name } };
   const own = admitPod(pod, namespace, [], kubernetes);
   const { nodes, eligible, room } = findNodes(own, cluster, 1, []);

@@ -60,7 +60,7 @@ export class Volumes {
   }
 }
 
-function volumeFor({ metadata: { name, namespace, uid }, spec }: ApiObject): object {
+export function volumeFor({ metadata: { name, namespace, uid }, spec }: ApiObject): object {
   const volume = `pvc-${uid}`;
   return {
     apiVersion: 'v1',

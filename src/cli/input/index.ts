@@ -28,6 +28,7 @@ import { groupedBy } from '../../manifest/grouped';
 import { emptyLists, mapLists, type WrittenManifests } from '../../manifest/objects';
 import { withSuccessors } from '../../manifest/successors';
 import type { ProveInput } from '../../prove';
+import { deployedDatabases } from '../../prove/verdict/deployed-databases';
 import { counted } from '../../report/format/layout';
 import { fetchOptions } from '../flags/fetch';
 import type { Terminal } from '../output/terminal';
@@ -120,7 +121,8 @@ export function parseFiles(
   const input = combined({ ...read, units, leftOut }, files.length, unread, named);
   // Most repositories have no set. In a file, a pipe or a folder of rendered manifests, one is expected.
   const isRepositoryPart = named.some((path) => isFolder(path) && [...foldersUpFrom(path)].some(isRepository));
-  if (!mayLackSets && !isRepositoryPart && !mayBeRendered(files) && leftOut.length === 0) refuseWithoutSet(input);
+  const expectsSet = !mayLackSets && !isRepositoryPart && !mayBeRendered(files) && leftOut.length === 0;
+  if (expectsSet && deployedDatabases(input.manifests).length === 0) refuseWithoutSet(input);
   const constructed = metadata.reduce((known, file) => withConstructsIn(file, known), input);
   const paths = [...pathsOf({ files, profile }), ...chosen.flatMap(({ values }) => values)];
   const dependent = units.flatMap(({ unit: name, needsOthers }) => (needsOthers && name !== undefined ? name : []));

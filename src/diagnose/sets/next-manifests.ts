@@ -35,7 +35,7 @@ export function applyNextManifests(
 ): AppliedManifests {
   const { before: old, after: wanted, unserved } = resolveApiVersions({ manifests: live, diagnostics: [] }, next);
   const placed = inNamespaces(wanted, live);
-  const results = applyManifests(old, placed, { ...kubernetes, unserved }, (_, kept) => kept).filter(
+  const results = applyManifests(old, placed, { ...kubernetes, unserved }).results.filter(
     (result) => result.after !== undefined,
   );
   const wasThere = new Set(results.map((result) => result.before));

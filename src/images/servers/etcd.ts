@@ -49,6 +49,16 @@ export const ETCD: Engine = {
     why: 'each takes itself for the same member of the list, and no cluster forms',
     source: 'github.com/etcd-io/etcd, server/config/config.go: VerifyBootstrap',
   },
+  preconditions: [
+    {
+      if: /advertise.client.urls=(?!\S*(?:localhost|127\.0\.0\.1))/i,
+      unless: /listen.client.urls|config.file|^\S*bitnami/i,
+      effect: 'listens for clients on localhost only',
+      why: 'that is the default of --listen-client-urls, so no other pod reaches the address that it advertises',
+      instead: 'add --listen-client-urls=http://0.0.0.0:2379',
+      source: 'etcd --help',
+    },
+  ],
   keepsData: true,
   leave: 'etcdctl member remove, one by one',
   leaveCommand: /etcdctl\b[^;&|]*\bmember remove/,

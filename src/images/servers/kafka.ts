@@ -12,6 +12,12 @@ const IN_FILES = ['log.dirs', 'log.dir'];
 
 export const CONFLUENT_ON_ARM: Amd64Only = { before: '7.0', source: `${CONFLUENT}, pull request 153` };
 
+/** A property, with its variables in the images of Apache and Confluent, and in that of Bitnami. */
+function namesOf(property: string): string[] {
+  const variable = property.toUpperCase().replaceAll('.', '_');
+  return [property, `KAFKA_${variable}`, `KAFKA_CFG_${variable}`];
+}
+
 export const KAFKA: Engine = {
   name: 'kafka',
   imageNames: ['kafka', 'kafka-native', 'cp-kafka'],
@@ -50,6 +56,17 @@ export const KAFKA: Engine = {
       source: `${CONFLUENT}, kafka/include/etc/confluent/docker/configure; helm/charts#5089`,
     },
   ],
+  copies: [
+    {
+      settings: namesOf('offsets.topic.replication.factor'),
+      // The file that comes with Kafka says 1. These images write their own from the variables.
+      unset: { value: 3, if: /^\S*(?:apache\/kafka|\/cp-)[^]*\nKAFKA_(?:PROCESS_ROLES=.*broker|ZOOKEEPER_CONNECT=)/ },
+      why: 'the topic of the offsets cannot be created, so no consumer group works',
+    },
+    { settings: namesOf('transaction.state.log.replication.factor'), why: 'no transaction can begin' },
+    { settings: namesOf('default.replication.factor'), why: 'no topic can be created with the default' },
+    { settings: namesOf('min.insync.replicas'), why: 'writes with acks=all can be refused' },
+  ].map((row) => ({ ...row, source: 'the descriptions of these properties of a broker; bitnami/charts#19522' })),
   keepsData: true,
   lastingSettings: [
     {

@@ -48,6 +48,16 @@ export const MONGODB: Engine = {
     otherwise: 'it is killed in the middle of its last checkpoint, and replays its journal at the next start',
     source: 'a member steps down and writes a checkpoint when it stops',
   },
+  preconditions: [
+    {
+      unless: /bind_?ip|--config\b| -f |^\S*:(?:2|3\.[0-4])\b/i,
+      isSetByEntryPoint: true,
+      effect: 'listens on localhost only',
+      why: 'the command skips the entry point of the image, which adds --bind_ip_all, so no other pod reaches it',
+      instead: 'add --bind_ip_all',
+      source: 'mongod --help: bind_ip is localhost by default',
+    },
+  ],
   keepsData: true,
   withoutData: /^\S+ (?:\S*\/)?mongos\b|^MONGODB_(?:REPLICA_SET|SHARDING)_MODE=(?:arbiter|mongos)$/m,
   oneWriter: true,

@@ -89,6 +89,12 @@ export const MYSQL: Engine = {
   name: 'mysql',
   imageNames: ['mysql', 'mysql-server', 'percona', 'percona-server'],
   ...SINGLE_PRIMARY,
+  refusesDataOf: {
+    engine: 'mariadb',
+    since: '10.2',
+    why: 'MySQL cannot read the files of MariaDB',
+    source: 'MariaDB has a redo log of its own from 10.2 on',
+  },
   failsInRecovery: /^tcp |^exec [^]*\b(?:mysqladmin|mysql)\s/,
   upgrades: {
     // Error MY-013171: up to 8.0.34 also between patch releases.
@@ -144,6 +150,12 @@ export const MARIADB: Engine = {
   name: 'mariadb',
   needsOwner: { if: /wsrep[_-](?:provider|cluster[_-]address)/ },
   imageNames: ['mariadb'],
+  refusesDataOf: {
+    engine: 'mysql',
+    since: '8.0',
+    why: 'MariaDB cannot read the files of MySQL 8 or later',
+    source: 'MySQL 8 keeps its tables in a data dictionary, which MariaDB lacks',
+  },
   ...SINGLE_PRIMARY,
   failsInRecovery: /^tcp |^exec [^]*(?:\b(?:mysqladmin|mysql|mariadb-admin|mariadb)\s|\bhealthcheck\.sh\b)/,
   upgrades: {

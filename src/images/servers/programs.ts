@@ -184,6 +184,20 @@ export const PROGRAMS: readonly Engine[] = [
     ],
   },
   {
+    name: 'meilisearch',
+    imageNames: ['meilisearch'],
+    upgrades: {
+      formatParts: { 0: 2 },
+      up: {
+        otherwise: 'the new server refuses the database of another minor version as incompatible',
+        unless: /(?:dumpless.upgrade|upgrade.db)=(?!false)/i,
+        instead: 'import a dump into an empty volume; or take a snapshot, and tell the server to upgrade its database',
+      },
+      down: 'the older server refuses the database as incompatible',
+      source: 'the error of the server, "Your database version is incompatible with your current engine version"',
+    },
+  },
+  {
     name: 'memcached',
     imageNames: ['memcached'],
     clientPorts: { client: 11211 },
@@ -408,6 +422,17 @@ export const PROGRAMS: readonly Engine[] = [
       source: 'developer.hashicorp.com/vault/docs/concepts/seal; hashicorp/vault-helm#854',
     },
     startsLocked: true,
+    lastingSettings: [
+      {
+        what: 'the storage backend',
+        name: /^storage$/,
+        compares: /\w+/,
+        ifChanged: 'refused',
+        why: 'one backend does not read the data of another, so the server starts empty and not initialized',
+        instead: 'stop the server, and copy the data with operator migrate first',
+        source: 'the help of vault operator migrate',
+      },
+    ],
     memberId: {
       settings: ['VAULT_RAFT_NODE_ID', 'node_id'],
       from: 'name',

@@ -47,6 +47,16 @@ export const RABBITMQ: Engine = {
     why: 'nodes find each other by their names, so they never form a cluster',
     source: 'rabbitmq.com/docs/clustering: Node Names',
   },
+  preconditions: [
+    {
+      if: /^RABBITMQ_NODENAME=.*@.*\./m,
+      unless: /USE_LONGNAME/,
+      effect: 'has a node name with a domain, and expects a short one',
+      why: 'Erlang refuses a host name with dots unless the node uses long names',
+      instead: 'write env: [{name: RABBITMQ_USE_LONGNAME, value: "true"}]',
+      source: 'the error of Erlang, "System NOT running to use fully qualified hostnames"',
+    },
+  ],
   keepsData: true,
   leave: 'rabbitmqctl forget_cluster_node once each is stopped, and shrink their quorum queues',
   leaveCommand: /rabbitmqctl\b[^;&|]*\b(?:forget_cluster_node|reset|force_reset)/,

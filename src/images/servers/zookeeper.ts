@@ -46,6 +46,17 @@ export const ZOOKEEPER: Engine = {
     why: 'each takes itself for the same server of the list, and no leader is elected',
     source: `${DOCKER}, docker-entrypoint.sh: it writes the file myid`,
   },
+  allowedCommands: {
+    setting: '4lw.commands.whitelist (ZOO_4LW_COMMANDS_WHITELIST)',
+    list: /4lw[._]commands[._]whitelist *= *(.*)/i,
+    unset: [
+      { image: /^(?:docker\.io\/)?(?:library\/)?zookeeper:3\.[5-9]|\/cp-zookeeper:(?:5\.[45]|[67])/, value: 'srvr' },
+      { image: /bitnami\w*\/zookeeper:/, value: 'srvr, mntr' },
+    ],
+    always: 'srvr',
+    askedBy: /\b(?:echo|printf)(?: -\w+)* +["']?(ruok|stat|mntr|conf|cons|envi)\b[^]*(?:\bgrep\b|imok)/,
+    source: 'FourLetterCommands.java: isEnabled; confluentinc/cp-helm-charts#405',
+  },
   keepsData: true,
   leave: 'take them out of the server list of the others (zkCli.sh reconfig -remove), one by one',
   lastingSettings: [

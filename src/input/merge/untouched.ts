@@ -1,4 +1,7 @@
-import { inputsOf } from './groups';
+import { groupedBy, unique } from '../../manifest/grouped';
+import { once } from '../../manifest/once';
+import { perObject } from '../../manifest/per-object';
+import { type Group, inputsOf } from './groups';
 import { type ClusterOf, groupsIn, type UnitPair } from './pairs';
 import { allObjects, type WrittenObject } from '../../manifest/objects';
 import { inNamespace } from '../units/read-unit';
@@ -11,23 +14,37 @@ export function untouchedIn(
   all: readonly UnitPair[],
   touched: readonly UnitPair[],
   clusterOf: ClusterOf,
-): (kind: string) => readonly WrittenObject[] {
+): (kind: string, word?: string) => readonly WrittenObject[] {
   const planned = new Set(touched.flatMap(groupsIn));
   const clusters = new Set([...planned].flatMap((group) => clusterOf(group) ?? []));
-  return cached((kind) => {
-    const mentions = new RegExp(`\\bkind["']?: *["']?${kind.replace(/\W/g, '')}\\b`);
-    return all
+  const groups = once(() =>
+    all
       .flatMap(({ after: group }) => (group === undefined || planned.has(group) ? [] : [group]))
-      .filter((group) => clusters.size === 0 || clusterOf(group) === undefined || clusters.has(clusterOf(group)!))
-      .filter((group) => inputsOf(group).some((path) => mentions.test(group.side.units.reader.textAt(path) ?? '')))
-      .flatMap(({ units, side }) =>
-        units
-          .filter((unit) => unit.kind !== 'remote')
-          .flatMap((unit) => {
-            const { read } = side.units.read(unit);
-            return read === undefined ? [] : allObjects(inNamespace(read, unit.declared?.namespace).manifests);
-          }),
-      )
-      .filter((object) => object.kind === kind);
+      .filter((group) => clusters.size === 0 || clusterOf(group) === undefined || clusters.has(clusterOf(group)!)),
+  );
+  const filesWithKind = cached((kind) => {
+    const declares = new RegExp(`\\bkind["']?: *["']?${kind.replace(/\W/g, '')}\\b`);
+    return groups().flatMap((group) =>
+      textsOf(group)
+        .filter((text) => declares.test(text))
+        .map((text) => ({ group, text })),
+    );
   });
+  const wordsIn = cached((text) => new Set(text.match(/[\w.-]+/g)));
+  return (kind, word = '') => {
+    const files = filesWithKind(kind).filter(({ text }) => word === '' || wordsIn(text).has(word));
+    return unique(files.map(({ group }) => group)).flatMap((group) => objectsByKind(group).get(kind) ?? []);
+  };
 }
+
+const textsOf = perObject((group: Group) => inputsOf(group).map((path) => group.side.units.reader.textAt(path) ?? ''));
+
+const objectsByKind = perObject(({ units, side }: Group) => {
+  const objects = units
+    .filter((unit) => unit.kind !== 'remote')
+    .flatMap((unit) => {
+      const { read } = side.units.read(unit);
+      return read === undefined ? [] : allObjects(inNamespace(read, unit.declared?.namespace).manifests);
+    });
+  return groupedBy(objects, ({ kind }) => kind);
+});

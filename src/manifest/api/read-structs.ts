@@ -113,7 +113,7 @@ const FLUX = `
   HelmKustomize images?:any patches?:[]FluxPatch patchesStrategicMerge?:[]object patchesJson6902?:[]FluxPatch
   HelmAction disableHooks?:bool disableSchemaValidation?:bool disableWait?:bool chartNameChangeStrategy?:string
     crds?:string skipCRDs?:bool disableTakeOwnership?:bool strategy?:HelmStrategy remediation?:HelmRemediation
-    preserveValues?:bool
+    preserveValues?:bool force?:bool serverSideApply?:any
   HelmStrategy name?:string
   HelmRemediation retries?:intOrString remediateLastFailure?:bool strategy?:string
 `;

@@ -2483,6 +2483,8 @@ export type HelmAction = Checked & {
   readonly strategy?: HelmStrategy;
   readonly remediation?: HelmRemediation;
   readonly preserveValues?: boolean;
+  readonly force?: boolean;
+  readonly serverSideApply?: Json;
 };
 
 export type HelmStrategy = Checked & {

@@ -1,3 +1,4 @@
+import type { Sending } from '../tools/methods';
 import type { Pin } from './bound-claims';
 import { isAdmittedKind, isClusterScoped } from '../../admission/admit';
 import type { Sentence } from '../../manifest/diagnostic';
@@ -7,6 +8,12 @@ import { apiGroup, isKind } from '../../manifest/registered';
 import type { Outcome, PlanError } from '../report';
 
 /** The API server's answer for one object. */
+
+/** A refusal that a client-side apply does not get. */
+export interface MethodRefusal {
+  readonly sending: Sending;
+  readonly errors: readonly PlanError[];
+}
 
 /** One object before and after. */
 export interface Applied {
@@ -22,6 +29,8 @@ export interface Applied {
   readonly errors: readonly PlanError[];
   /** Present if all errors are about changes of immutable fields, so that a new object could have these values. */
   readonly changesImmutable?: true;
+  /** With another outcome than `refused`, the repository does not show whether the tool uses this method. */
+  readonly methodRefusal?: MethodRefusal;
   /** Present for a custom resource whose definition is among the manifests. */
   readonly hasSchema?: true;
   /** Present for a claim that gets the name of the volume that it has, or may have. */

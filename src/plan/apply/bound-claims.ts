@@ -82,18 +82,24 @@ export function withoutBinding(claim: JsonObject, before: JsonObject): JsonObjec
   };
 }
 
+/** Without a name, the default class. Undefined if the manifests have none, or several that differ. */
+export type FindClass = (name: string | undefined) => WrittenObject | undefined;
+
+/** Undefined if the manifests do not have the class of the claim. */
+export function allowsGrowth(claim: JsonObject, findClass: FindClass): boolean | undefined {
+  const className = classNameOf(claim);
+  if (className === '') return false;
+  const storageClass = findClass(className);
+  return storageClass && typed(storageClass.raw, 'StorageClass').allowVolumeExpansion === true;
+}
+
 /**
  * The admission plugin PersistentVolumeClaimResize (plugin/pkg/admission/storage/persistentvolume/resize/admission.go).
  * A class that the manifests do not have is taken to allow growth.
  */
-export function resizeError(
-  claim: JsonObject,
-  before: JsonObject,
-  storageClasses: readonly WrittenObject[],
-): PlanError | undefined {
+export function resizeError(claim: JsonObject, before: JsonObject, findClass: FindClass): PlanError | undefined {
   if (sizeChange(before, claim) <= 0n) return undefined;
-  const storageClass = storageClasses.find(({ name }) => name === classNameOf(claim));
-  if (storageClass === undefined || typed(storageClass.raw, 'StorageClass').allowVolumeExpansion) return undefined;
+  if (allowsGrowth(claim, findClass) !== false) return undefined;
   const name = objectName(claim);
   const why =
     'only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize';

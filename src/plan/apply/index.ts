@@ -1,15 +1,27 @@
 /**
- * Client-side `kubectl apply` of the new manifests to a cluster with the objects of the old ones. Returns the API
- * server's answer for each object, and the object that it stores. A refused object does not stop the others.
+ * Applies the new manifests to a cluster with the objects of the old ones, by the method of the unit's tool. Returns
+ * the API server's answer for each object, and the object that it stores. A refused object does not stop the others.
  */
-import type { Applied } from './applied';
-import { bindClaim, pinOf, resetsClass, resizeError, withDefaultClass, withoutBinding } from './bound-claims';
+import type { Applier } from '../../manifest/applier';
+import { syncOptionsOf } from '../tools/conditions';
+import { type ApplyMethod, applyMethods, CLIENT_SIDE, type Methods } from '../tools/methods';
+import { type Applied, latestOf } from './applied';
+import {
+  bindClaim,
+  type FindClass,
+  pinOf,
+  resetsClass,
+  resizeError,
+  withDefaultClass,
+  withoutBinding,
+} from './bound-claims';
 import { customErrors, type Schemas } from './custom';
 import { lastAppliedManifest, liveObject } from './live-object';
 import { isEncrypted, otherErrors } from './other-kinds';
 import { partnersOf } from './partners';
 import { createPatch, isEmptyPatch, NoMergeKey } from './patch';
 import { applyPatch } from './patched';
+import { DUPLICATE_KEY, duplicateErrors, mergeOnServer } from './server-side';
 import { takenClaim } from './taken-claims';
 import { type Sender, sizeError } from './too-large';
 import { webhookErrors } from './webhooks';
@@ -30,11 +42,18 @@ export interface Server extends ApiServer, Sender {
   readonly unserved: ReadonlyMap<WrittenObject, PlanError>;
   /** @default - custom resources are not validated */
   readonly schemas?: Schemas;
+  /** The applier of the old manifests. */
+  readonly formerApplier?: Applier;
+  /** @default - no class is known */
+  readonly findClass?: FindClass;
+  /** @default - the cluster is as the old manifests say */
+  readonly drift?: Drift;
 }
 
 interface ApplyContext extends Server {
-  /** They decide which claims may grow. */
-  readonly storageClasses: readonly WrittenObject[];
+  readonly method: ApplyMethod;
+  readonly findClass: FindClass;
+  readonly drift: Drift;
   /** The sets of the old manifests, which have created claims. */
   readonly runningSets: readonly WrittenObject[];
   readonly volumesBefore: readonly WrittenObject[];
@@ -44,15 +63,22 @@ interface ApplyContext extends Server {
 const persistentVolumes = ({ others }: WrittenManifests) =>
   others.filter((object) => isKind(object, 'PersistentVolume'));
 
+export interface AppliedManifests {
+  readonly results: readonly Applied[];
+  /** The answer to another new manifest of one object, such as the one that a piece of advice leads to. */
+  readonly tryManifest: (applied: Applied, raw: JsonObject) => Applied;
+}
+
 export function applyManifests(
   oldManifests: WrittenManifests,
   newManifests: WrittenManifests,
   server: Server,
-  drift: Drift,
-): Applied[] {
+): AppliedManifests {
   const context: ApplyContext = {
+    findClass: () => undefined,
+    drift: (_, stored) => stored,
     ...server,
-    storageClasses: newManifests.storageClasses,
+    method: 'client-side',
     runningSets: oldManifests.statefulSets,
     volumesBefore: persistentVolumes(oldManifests),
     volumesAfter: persistentVolumes(newManifests),
@@ -60,20 +86,53 @@ export function applyManifests(
   const oldObjects = allObjects(oldManifests);
   const newObjects = allObjects(newManifests);
   const partners = partnersOf(oldObjects, newObjects);
-  const results = newObjects.map((after): Applied => {
-    const before = partners.get(after);
-    const answer = answerTo(after, before, context, drift);
-    return { before, after, ...refuseIfTooLarge(answer, after, before, server) };
-  });
+  const results = newObjects.map((after) => applyObject(after, partners.get(after), context));
   const paired = new Set(partners.values());
   for (const before of oldObjects) {
     if (paired.has(before)) continue;
     const kind = admittedKindOf(before);
     const live = kind && isAlwaysRead(kind) ? liveObject(before, kind, server) : undefined;
-    const stored = live && drift(before, live);
+    const stored = live && context.drift(before, live);
     results.push({ before, storedBefore: stored, storedAfter: stored, outcome: 'left', errors: [], warnings: [] });
   }
-  return results;
+  const tryManifest = (applied: Applied, raw: JsonObject) =>
+    applyObject({ ...latestOf(applied), raw, source: undefined }, applied.before, context);
+  return { results, tryManifest };
+}
+
+/** The client-side answer comes first, to tell a fault of the manifest from one of the method. */
+function applyObject(after: WrittenObject, before: WrittenObject | undefined, context: ApplyContext): Applied {
+  const answerBy = (method: ApplyMethod): Applied => {
+    const answer = answerTo(after, before, { ...context, method });
+    return { before, after, ...refuseIfTooLarge(answer, after, before, context) };
+  };
+  const clientSide = answerBy('client-side');
+  const isUnchanged = before !== undefined && clientSide.outcome === 'unchanged' && isSameObject(after, before);
+  if (admittedKindOf(after) === undefined || (isUnchanged && after.kind !== 'PersistentVolumeClaim')) return clientSide;
+
+  const { assumed, possible } = methodsFor(clientSide, context);
+  const answer = assumed.method === 'client-side' ? clientSide : answerBy(assumed.method);
+  if (clientSide.outcome === 'refused') return answer;
+  if (answer.outcome === 'refused') {
+    const methodRefusal = { sending: assumed, errors: answer.errors };
+    const fitsNewObject = answer.errors.every(({ reason }) => reason !== DUPLICATE_KEY);
+    return { ...answer, methodRefusal, requested: clientSide.requested, changesImmutable: fitsNewObject || undefined };
+  }
+  if (isUnchanged && possible === undefined) return clientSide;
+  const errors = possible === undefined ? [] : answerBy(possible.method).errors;
+  return possible && errors.length > 0 ? { ...answer, methodRefusal: { sending: possible, errors } } : answer;
+}
+
+/**
+ * A tool that replaces objects also sends unchanged claims. If its setting is older than this change, earlier syncs
+ * have got past them, so only a changed object is taken to be sent.
+ */
+function methodsFor({ before, after, outcome }: Applied, { applier, formerApplier }: Server): Methods {
+  const methods = applyMethods({ live: before?.raw, wanted: after?.raw, applier });
+  const former = applyMethods({ live: before?.raw, applier: formerApplier });
+  if (former.possible?.method === 'replace' && methods.possible?.method === 'replace') return { assumed: CLIENT_SIDE };
+  const isSkipped = former.assumed.method === 'replace' || syncOptionsOf(applier).includes('ApplyOutOfSyncOnly=true');
+  return outcome === 'unchanged' && isSkipped ? { assumed: CLIENT_SIDE } : methods;
 }
 
 /** @param stored the object in the cluster, which stays as it is */
@@ -119,16 +178,19 @@ type ServerAnswer = Omit<Applied, 'before' | 'after'>;
 /** Adds known differences between the cluster and the old manifests, such as replicas that an autoscaler has set. */
 export type Drift = (manifest: WrittenObject, stored: JsonObject) => JsonObject;
 
-function answerTo(
-  after: WrittenObject,
-  before: WrittenObject | undefined,
-  context: ApplyContext,
-  drift: Drift,
-): ServerAnswer {
+function answerTo(after: WrittenObject, before: WrittenObject | undefined, context: ApplyContext): ServerAnswer {
   const kind = admittedKindOf(after);
   const notServed = context.unserved.get(after);
   if (notServed !== undefined) return refusal([notServed], before && kind && liveObject(before, kind, context));
   if (kind === undefined) return answerToOther(after, before, context);
+  if (context.method === 'server-side') {
+    // If the old manifest has duplicates too, it was not applied in this way.
+    if (duplicateErrors(before?.raw, kind).length > 0) {
+      return answerTo(after, before, { ...context, method: 'client-side' });
+    }
+    const duplicates = duplicateErrors(after.raw, kind);
+    if (duplicates.length > 0) return refusal(duplicates, before && liveObject(before, kind, context));
+  }
   if (before === undefined) {
     if (kind === 'PersistentVolumeClaim') return answerToNewClaim(after, context);
     return answerToRequest(after.raw, kind, context);
@@ -137,7 +199,7 @@ function answerTo(
   const live = liveObject(before, kind, context);
   if (live === undefined) return answerToRequest(after.raw, kind, context);
   if (kind === 'PersistentVolumeClaim') return answerToClaim(after, before, live, context);
-  return answerToUpdate(after, before, drift(before, live), kind, context);
+  return answerToUpdate(after, before, context.drift(before, live), kind, context);
 }
 
 /** A claim that has a volume may only grow. */
@@ -162,7 +224,7 @@ function answerToClaim(
     requested: withoutBinding(requested, live),
   };
   if (answer.outcome === 'refused') return answer;
-  const error = resizeError(storedAfter, bound, context.storageClasses);
+  const error = resizeError(storedAfter, bound, context.findClass);
   if (error !== undefined) return { ...answer, storedAfter: live, outcome: 'refused', errors: [error] };
   return pins === undefined ? answer : { ...answer, outcome: 'configured', pins };
 }
@@ -180,13 +242,19 @@ function answerToUpdate(
   before: WrittenObject,
   live: JsonObject,
   kind: AdmittedKind,
-  server: ApiServer,
+  server: ApplyContext,
 ): ServerAnswer {
   const lastApplied = withoutToleratedFields(lastAppliedManifest(before.raw), before.raw, kind, server);
   const manifest = withoutToleratedFields(after.raw, before.raw, kind, server);
+  const unchanged = { ...UNCHANGED, storedBefore: live, storedAfter: live, requested: live };
+  if (server.method !== 'client-side') {
+    const request = server.method === 'replace' ? manifest : mergeOnServer(live, lastApplied, manifest, kind);
+    const answer = answerToRequest(request, kind, server, live);
+    return answer.outcome === 'configured' && isExactlyEqual(answer.storedAfter, live) ? unchanged : answer;
+  }
   try {
     const patch = createPatch(lastApplied, manifest, live, kind);
-    if (isEmptyPatch(patch)) return { ...UNCHANGED, storedBefore: live, storedAfter: live, requested: live };
+    if (isEmptyPatch(patch)) return unchanged;
     return answerToRequest(applyPatch(live, patch), kind, server, live);
   } catch (error) {
     if (!(error instanceof NoMergeKey)) throw error;

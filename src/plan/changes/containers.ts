@@ -14,16 +14,18 @@ export interface ContainerPair {
   readonly settingsAfter: () => Settings;
 }
 
-/** Each container that stays. If it is renamed, it is recognized by its server. */
+/** Each container that stays. If it is renamed, it is recognized by its server, or as the only one. */
 export function pairedContainers(change: ServerChange): ContainerPair[] {
   const { surroundings } = change;
   const oldContainers = podOf(change.before).containers;
+  const hasOneContainer = oldContainers.length === 1 && podOf(change.after).containers.length === 1;
   const pairs: ContainerPair[] = [];
   for (const after of podOf(change.after).containers) {
     const engine = engineOf(after);
     const before =
       oldContainers.find(({ name }) => name === after.name) ??
-      oldContainers.find((container) => engine !== undefined && engineOf(container) === engine);
+      oldContainers.find((container) => engine !== undefined && engineOf(container) === engine) ??
+      (hasOneContainer ? oldContainers[0] : undefined);
     if (before === undefined) continue;
     pairs.push({
       before,

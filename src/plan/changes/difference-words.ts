@@ -1,6 +1,6 @@
-import { type Difference, isInPodTemplate, isVersionLabel } from './differences';
+import { type Difference, differencesOf, isInPodTemplate, isVersionLabel } from './differences';
 import { START_ANNOTATION } from '../../manifest/annotations';
-import { isObject, type Json } from '../../manifest/json';
+import { isObject, type Json, objectOrEmpty } from '../../manifest/json';
 
 /** Describes the differences of two objects in words, such as `replicas 3 -> 5`. */
 
@@ -63,6 +63,7 @@ const WORDS: readonly Words[] = [
     words: ([when], difference) => `${when} ${fromTo(difference)}`,
   },
   { path: new RegExp(`^${CONTAINER}\\.env\\.(.+?)(?:\\.value(?:From\\..*)?)?$`), words: ([, name]) => `env ${name}` },
+  { path: /\.securityContext(?:\.|$)/, words: (_, difference) => fieldsWithValues(difference) },
   { path: new RegExp(`^${CONTAINER}\\.env$`), words: () => 'env' },
   {
     path: new RegExp(`^${CONTAINER}\\.resources\\.(request|limit)s\\.([^.]+)$`),
@@ -79,6 +80,10 @@ const WORDS: readonly Words[] = [
   },
   { path: /^spec\.template\.metadata\.annotations\.(.+)$/, words: ([name]) => `pod annotation ${name}` },
   { path: /^spec\.template\.(?:spec|metadata)\.([^.]+)/, words: ([field]) => field },
+  {
+    path: /^spec\.(?:accessModes|storageClassName|volumeMode|strategy|type|clusterIP|capacity|nfs|hostPath|local|csi)\b/,
+    words: (_, difference) => fieldsWithValues(difference),
+  },
   { path: /^metadata\.(labels|annotations)/, words: ([kind]) => `its own ${kind}` },
   { path: /^(?:spec\.)?([^.]+)/, words: ([field]) => field },
 ];
@@ -116,6 +121,19 @@ const valueText = (value: Json | undefined): string =>
   typeof value === 'object' ? JSON.stringify(value) : String(value ?? '') || 'none';
 
 const fromTo = ({ before, after }: Difference): string => `${valueText(before)} -> ${valueText(after)}`;
+
+/** Such as `runAsUser 0 -> 1000`, for each field in a difference. Only for fields that hold no secrets. */
+function fieldsWithValues(difference: Difference): string {
+  const { path, before, after } = difference;
+  if (!isObject(before) && !isObject(after)) {
+    const name = path.at(-1) === 'type' && path.length > 2 ? path.at(-2) : path.at(-1);
+    const plain = (value: Json | undefined) => (Array.isArray(value) ? value.map(valueText).join('+') : value);
+    return `${name} ${fromTo({ path, before: plain(before), after: plain(after) })}`;
+  }
+  const inner = differencesOf(objectOrEmpty(before), objectOrEmpty(after)).filter((field) => field.path.length > 0);
+  const fields = inner.map((field) => fieldsWithValues({ ...field, path: [...path, ...field.path] }));
+  return fields.join(', ') || path.at(-1)!;
+}
 
 const addedOrRemoved = ({ before }: Difference): string => (before === undefined ? 'added' : 'removed');
 

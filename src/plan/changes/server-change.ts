@@ -1,12 +1,12 @@
 /** The change of a workload that can run a known server, such as a database. */
+import { CONFIG_KINDS } from '../live/borrowed';
 import type { Surroundings } from './surroundings';
 import { engineOf } from '../../images';
 import type { Container, PodSpec } from '../../manifest/api/types';
 import { perObject } from '../../manifest/per-object';
 import { isKind } from '../../manifest/registered';
 import { podSpec } from '../../manifest/workloads';
-import { deploymentPods, type Pods } from '../../subject/pods';
-import { isAnyChanged } from '../apply/neighbours';
+import { workloadPods, type Pods } from '../../subject/pods';
 import type { ObjectChange } from './object-change';
 import type { UnchangedSet, UpdatedSet } from './set-change';
 
@@ -29,17 +29,17 @@ const isServer = ({ name, image, command = [] }: Container): boolean =>
 export const deploymentServers = perObject(
   ({ applied, storage, surroundings }: ObjectChange): ServerChange | undefined => {
     const { before, after, outcome } = applied;
-    const { results, kubernetes, cluster } = surroundings;
+    const { live, kubernetes, cluster } = surroundings;
     if (before === undefined || after === undefined || !isKind(after, 'Deployment')) return undefined;
     // The refusal of an invalid object is all that can be said.
     if (outcome === 'refused' && !applied.changesImmutable) return undefined;
-    if (outcome === 'unchanged' && !isAnyChanged(results, after.namespace, ['ConfigMap', 'Secret'])) return undefined;
+    if (outcome === 'unchanged' && !live.changesAny(CONFIG_KINDS, after.namespace)) return undefined;
     if (!podSpec(before.raw).containers.some(isServer)) return undefined;
     // The rule `emptied` reports another volume in the place of a claim.
     if (storage.dataOf(applied)?.replaced.length) return undefined;
     return {
-      before: deploymentPods(before, kubernetes, cluster),
-      after: deploymentPods(after, kubernetes, cluster),
+      before: workloadPods(before, kubernetes, cluster),
+      after: workloadPods(after, kubernetes, cluster),
       surroundings,
     };
   },

@@ -203,8 +203,9 @@ const runOf = (change: ControllerInput): MaybeRun => (fitsModel(change) ? { run:
  * The two versions between which guarantees are proved. Undefined if the change affects no pods or claims, or if it
  * moves the first ordinal, which the model cannot express.
  */
-function sidesOf({ outcome, changesImmutable }: Applied, before: Subject, after: Subject): Sides | undefined {
-  const isRefused = changesImmutable === true;
+function sidesOf(applied: Applied, before: Subject, after: Subject): Sides | undefined {
+  const { outcome, changesImmutable, methodRefusal } = applied;
+  const isRefused = changesImmutable === true && methodRefusal === undefined;
   if ((outcome !== 'configured' && !isRefused) || before.start !== after.start) return undefined;
   if (isRefused && !isRecipeModelled(before, after)) return undefined;
   const rolls = templateData(before) !== templateData(after);

@@ -1,7 +1,11 @@
 import type { Cluster } from '../../environment';
 import type { Kubernetes } from '../../environment/kubernetes';
 import type { Manifests } from '../../manifest/objects';
+import type { Explorations } from '../../prove/verdict/explorations';
+import type { AppliedManifests } from '../apply';
 import type { Applied } from '../apply/applied';
+import type { LiveCluster } from '../live';
+import type { Storage } from '../storage';
 import type { OtherUnits } from '../units/other-units';
 import type { Pruned } from '../storage/pruning';
 import type { Sync } from '../tools';
@@ -16,4 +20,8 @@ export interface Surroundings {
   readonly pruned: Pruned;
   readonly sync: Sync;
   readonly otherUnits: OtherUnits;
+  readonly live: LiveCluster;
+  readonly storage: Storage;
+  readonly tryManifest: AppliedManifests['tryManifest'];
+  readonly explorations: Explorations;
 }

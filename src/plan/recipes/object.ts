@@ -21,7 +21,7 @@ import type { SetChange } from '../changes/set-change';
 export function stepsForObject(refused: Applied, sets: readonly SetChange[], surroundings: Surroundings): Stages {
   const { kubernetes: server, sync } = surroundings;
   const { before, after, outcome, errors } = refused;
-  if (outcome !== 'refused' || after === undefined) return [];
+  if (outcome !== 'refused' || after === undefined || refused.methodRefusal) return [];
   // To delete the Job would run the migration, but beside the new pods.
   if (lateMigration(refused, surroundings.results) !== undefined) return [];
   const { kind, name } = after;

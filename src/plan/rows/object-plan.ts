@@ -1,5 +1,6 @@
 /** The row of an object other than a StatefulSet in a plan. */
 import { isChecked } from './coverage';
+import { startOfPods } from './start';
 import { unknownForData } from './unknown-for-data';
 import { wordsOf } from '../../advice/step';
 import { latestOf } from '../apply/applied';
@@ -32,7 +33,7 @@ export function planObject(change: ObjectChange, clash: Consequence | undefined)
     row.unchecked = true;
     if (hasSchema) row.hasSchema = true;
   }
-  return { ...row, ...unknownForData(applied, consequences) };
+  return { ...row, ...unknownForData(applied, consequences), ...startOfPods(change, consequences) };
 }
 
 function describeObjectChanges(change: ObjectChange): string[] {

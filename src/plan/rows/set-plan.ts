@@ -1,3 +1,4 @@
+import { startOfPods } from './start';
 import { unknownForData } from './unknown-for-data';
 import { revisionName } from '../../admission/revision-name';
 import { unique } from '../../manifest/grouped';
@@ -49,6 +50,7 @@ export function planSet(change: SetChange, clash: Consequence | undefined): SetP
     changes: describeChanges(differences, surroundings.results),
     consequences,
     ...unknownForData(applied, consequences),
+    ...startOfPods(change, consequences),
     verdicts: 'verdicts' in change ? change.verdicts : [],
   };
 }

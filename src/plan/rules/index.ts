@@ -1,6 +1,15 @@
 /** The one list of rules, for StatefulSets and all other objects, and the order of their consequences. */
+import { leftClaims } from './claims/left-claims';
+import { secondUser } from './claims/second-user';
 import { accountsDeployment } from './database/accounts-deployment';
 import { malformedBefore } from './lifecycle/malformed';
+import { withoutRestart } from './pods/changed-configuration';
+import { newFindings } from './pods/new-findings';
+import { stillNeeded } from './pods/still-needed';
+import { erasedData } from './programs/erased-data';
+import { otherUser } from './programs/other-user';
+import { otherVersion } from './programs/other-version';
+import { storageSettings } from './programs/storage-settings';
 import { bitnamiImage } from './servers/bitnami-image';
 import { brokenGuarantees } from './pods/broken-guarantees';
 import { certificates } from './database/certificates';
@@ -21,7 +30,7 @@ import { members } from './servers/members';
 import { createdSet, removedSet, renamedSet, withoutNamespace } from './lifecycle/new-and-removed-sets';
 import { ownMembers } from './database/own-members';
 import { damagedScripts, databasePods, lostClients } from './database/platform';
-import { isForced, refusedCreation, refusedObject, refusedUpdate } from './lifecycle/refusal';
+import { isForced, refusedCreation, refusedMethod, refusedObject, refusedUpdate } from './lifecycle/refusal';
 import { pendingPods, setRollout, stuckSet } from './pods/set-rollout';
 import { type Change, objectRule, type Rule } from './rule';
 import { setScaling } from './pods/set-scaling';
@@ -36,7 +45,7 @@ import { grownClaim } from './claims/grown-claim';
 import { cronJob, newJob } from './pods/jobs';
 import { newWorkload } from './lifecycle/new-workload';
 import { pinnedVolume } from './claims/pinned-volume';
-import { recreatedObject, replacedClaim } from './lifecycle/recreated';
+import { recreatedObject } from './lifecycle/recreated';
 import { releasedVolume } from './claims/released-volume';
 import { keptClaim, removedClaim, removedWorkload } from './lifecycle/removed';
 import { autoscaler, budget, workloadScaling } from './pods/replicas';
@@ -55,6 +64,7 @@ import type { SetChange } from '../changes/set-change';
  * These judge the request itself. If it is refused, the other rules describe the time after the steps that replace it.
  */
 const REQUEST_RULES: readonly Rule[] = [
+  refusedMethod,
   refusedCreation,
   refusedUpdate,
   objectRule(refusedObject),
@@ -70,11 +80,11 @@ const RULES: readonly Rule[] = [
   ...REQUEST_RULES,
 
   // Claims and their data.
-  objectRule(replacedClaim),
   objectRule(lostClaims),
   objectRule(removedWithContents),
   objectRule(emptied),
   dataLoss,
+  erasedData,
 
   // Servers.
   dataPlace,
@@ -93,7 +103,9 @@ const RULES: readonly Rule[] = [
   objectRule(lostPods),
   objectRule(lostBackends),
   objectRule(missingClaims),
+  objectRule(stillNeeded),
   objectRule(contendedClaim),
+  secondUser,
   stuckSet,
   pendingPods,
   podSecurity,
@@ -152,6 +164,17 @@ const RULES: readonly Rule[] = [
 const applyRules = (rules: readonly Rule[], change: Change): Consequence[] =>
   rules.flatMap((rule) => rule(change) ?? []);
 
+/** These come last, and add what no rule above has said more exactly. */
+const GENERAL_RULES = [leftClaims, otherUser, otherVersion, storageSettings, newFindings];
+
+function withGeneralRules(rules: readonly Rule[], change: Change): Consequence[] {
+  const found = applyRules(rules, change);
+  for (const rule of GENERAL_RULES) found.push(...rule(change, found));
+  // The command that restarts the pods would bring the harm about.
+  const harmsAtRestart = found.some(({ rule, fails }) => fails && ['engine-setting', 'start'].includes(rule));
+  return harmsAtRestart ? found.map(withoutRestart) : found;
+}
+
 const byHeadline = (a: Consequence, b: Consequence): number =>
   HEADLINES.indexOf(a.headline) - HEADLINES.indexOf(b.headline);
 
@@ -160,10 +183,10 @@ const markAfterSteps = (consequence: Consequence): Consequence => ({ ...conseque
 /** The worst first. A refusal comes before those that follow the steps that replace it. */
 export function objectConsequences(change: ObjectChange): Consequence[] {
   if (change.applied.outcome === 'refused' && !isForced(change)) {
-    const later = applyRules(RULES.slice(REQUEST_RULES.length), change).sort(byHeadline);
+    const later = withGeneralRules(RULES.slice(REQUEST_RULES.length), change).sort(byHeadline);
     return withPreparations([...applyRules(REQUEST_RULES, change), ...later.map(markAfterSteps)]);
   }
-  const found = applyRules(RULES, change).sort(byHeadline);
+  const found = withGeneralRules(RULES, change).sort(byHeadline);
   if (found.length > 0) return found;
   // That a workload is new is said only if nothing else is.
   const created = newWorkload(change);
@@ -192,7 +215,7 @@ export function setConsequences(change: SetChange): Consequence[] {
 }
 
 function findSetConsequences(change: SetChange): Consequence[] {
-  const found = applyRules(RULES, change).sort((a, b) => setRank(a) - setRank(b));
+  const found = withGeneralRules(RULES, change).sort((a, b) => setRank(a) - setRank(b));
   // Its pods are deleted with it, and not one at a time.
   return found.some(({ rule }) => rule === 'recreated') ? found.filter(({ rule }) => rule !== 'rollout') : found;
 }

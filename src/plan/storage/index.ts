@@ -2,7 +2,7 @@
  * The fate of the data of each claim. Claims of claim templates are followed by the StatefulSet controller instead
  * (controller/run.ts).
  */
-import { type Pruned, prunedIn } from './pruning';
+import { type Pruned } from './pruning';
 import { dataOfClaim, isDeletedWithClaim, type StorageObjects } from './volumes';
 import { type Claim, followData, type WorkloadData } from './workload-data';
 import { type Mount, mountsOf } from './mounts';
@@ -33,14 +33,15 @@ export interface Storage {
 
 function storageObjects(
   results: readonly Applied[],
+  borrowed: StorageObjects,
   pick: (applied: Applied) => WrittenObject | undefined,
 ): StorageObjects {
   const ofKind = (kind: string) =>
     results.filter((applied) => isKind(latestOf(applied), kind)).flatMap((applied) => pick(applied) ?? []);
   return {
-    claims: ofKind('PersistentVolumeClaim'),
-    persistentVolumes: ofKind('PersistentVolume'),
-    storageClasses: ofKind('StorageClass'),
+    claims: [...ofKind('PersistentVolumeClaim'), ...borrowed.claims],
+    persistentVolumes: [...ofKind('PersistentVolume'), ...borrowed.persistentVolumes],
+    storageClasses: [...ofKind('StorageClass'), ...borrowed.storageClasses],
   };
 }
 
@@ -77,11 +78,11 @@ function affectedWorkloads(workloads: readonly Applied[], claims: readonly Claim
   );
 }
 
-export function storageOf(sync: Sync): Storage {
+/** @param borrowed the objects of other units that this one names */
+export function storageOf(sync: Sync, pruned: Pruned, borrowed: Pick<Storage, 'before' | 'after'>): Storage {
   const { results } = sync;
-  const pruned = prunedIn(sync);
-  const before = storageObjects(results, (applied) => applied.before);
-  const after = storageObjects(results, (applied) => manifestAfter(applied, pruned));
+  const before = storageObjects(results, borrowed.before, (applied) => applied.before);
+  const after = storageObjects(results, borrowed.after, (applied) => manifestAfter(applied, pruned));
   const claims = oldClaims(results, pruned, withNewPolicies(before, after));
   const byManifest = new Map(claims.map((claim) => [claim.manifest, claim]));
   const claimOf = (applied: Applied) => applied.before && byManifest.get(applied.before);
@@ -96,7 +97,7 @@ export function storageOf(sync: Sync): Storage {
   const workloads = affectedWorkloads(allWorkloads, claims).map((workload) =>
     followData(workload, allWorkloads, context),
   );
-  const byWorkload = new Map(workloads.map((data) => [data.workload, data]));
+  const byWorkload = new Map(workloads.map((data) => [data.workload.before, data]));
   const users = groupedByAll(workloads, ({ used }) => used);
   const replaced = new Set(workloads.flatMap((data) => data.replaced).map(({ claim }) => claim));
   const left = new Set(workloads.flatMap((data) => data.left));
@@ -118,7 +119,7 @@ export function storageOf(sync: Sync): Storage {
     before,
     after,
     claimOf,
-    dataOf: (workload) => byWorkload.get(workload),
+    dataOf: (workload) => byWorkload.get(workload.before),
     usersOf: (claim) => users.get(claim) ?? [],
     outcomeOf,
   };

@@ -1,4 +1,5 @@
 /** The volumes that the containers of a workload mount, and the data behind them. */
+import { SYSTEM_FOLDERS } from '../../prove/rules/data-fate';
 import { type DataKey, dataOfClaim, dataOfSource, type StorageObjects } from './volumes';
 import type { Volume } from '../../manifest/api/types';
 import { objectName } from '../../manifest/metadata';
@@ -9,6 +10,7 @@ import { allContainers, claimTemplates, podSpec } from '../../manifest/workloads
 export interface Mount {
   readonly container: string;
   readonly path: string;
+  readonly isReadOnly: boolean;
   /** The folder of the volume that is mounted. Empty for the whole volume. */
   readonly folder: string;
   /** The name of the claim in the pod, if the volume has one. */
@@ -57,8 +59,15 @@ export function mountsOf(workload: WrittenObject, storage: StorageObjects, pod =
       container,
       path: `/${withoutSlashes(mount.mountPath)}`,
       folder: withoutSlashes(mount.subPath || mount.subPathExpr || ''),
+      isReadOnly: mount.readOnly === true,
       isGenerated: false,
       ...sources.get(mount.name),
     })),
   );
 }
+
+export const isOfClaim = ({ claim, prefix }: Mount): boolean => claim !== undefined || prefix !== undefined;
+
+/** Whether the container can write data there that outlive the pod. A node's sockets and devices are no data. */
+export const holdsData = ({ data, isReadOnly }: Mount): boolean =>
+  data !== undefined && !isReadOnly && !SYSTEM_FOLDERS.test(data.replace(/^folder /, ''));

@@ -1,16 +1,17 @@
 /** Pods that wait for a volume which another pod uses on another node. */
+import { namesAsked } from '../../environment/placement/topology';
 import { type StorageObjects, volumeOf } from './volumes';
 import { claimNamed, mountsOf } from './mounts';
-import type { Cluster } from '../../environment';
+import { type Cluster, isDefaultClass } from '../../environment';
 import { classOf } from '../../environment/placement/refused-claim';
 import { HOSTNAME } from '../../environment/profile';
 import { provisionerOf } from '../../environment/provisioners';
 import { typed } from '../../manifest/api/typed';
-import type { DeploymentStrategy, NumberOrString, PodSpec } from '../../manifest/api/types';
-import { claimSpec, volumeSpec } from '../../manifest/claims';
+import type { PodSpec } from '../../manifest/api/types';
+import { claimSpec, classNameOf, volumeSpec } from '../../manifest/claims';
 import type { JsonObject } from '../../manifest/json';
 import type { WrittenObject } from '../../manifest/objects';
-import { podSpec } from '../../manifest/workloads';
+import { podSpec, startsFirst } from '../../manifest/workloads';
 
 /** A claim that at most one node or one pod can use, and the situation in which more of them need it. */
 export interface Contention {
@@ -31,13 +32,42 @@ function isAttached(claim: WrittenObject, storage: StorageObjects, cluster: Clus
   const source = volume && volumeSpec(volume.raw);
   if (source !== undefined && NOT_ATTACHED.some((name) => source[name])) return false;
   const driver = source && (source.csi?.driver ?? '');
-  const known = provisionerOf(driver ?? classOf({ cluster }, claim.raw)?.provisioner);
-  return known && known.attachRequired && !known.topologyKeys.includes(HOSTNAME);
+  const className = classNameOf(claim.raw);
+  const storageClass = storage.storageClasses.find(({ name, raw }) =>
+    className === undefined ? isDefaultClass(raw) : name === className,
+  );
+  const provisioner =
+    classOf({ cluster }, claim.raw)?.provisioner ?? typed(storageClass?.raw, 'StorageClass').provisioner;
+  const known = provisionerOf(driver ?? provisioner);
+  if (known !== undefined) return known.attachRequired && !known.topologyKeys.includes(HOSTNAME);
+  return NOT_ATTACHED_CLASS.test(className ?? '') ? false : undefined;
 }
 
-/** Whether all pods of the template run on one node anyway. */
-const isOnOneNode = ({ nodeName, nodeSelector }: PodSpec): boolean =>
-  Boolean(nodeName) || nodeSelector?.[HOSTNAME] !== undefined;
+/** The usual names of classes for folders and shares. Distributions and charts bring them, so no manifest has them. */
+const NOT_ATTACHED_CLASS = /local-path|hostpath|(?:^|-)nfs(?:-|$)/;
+
+/** Whether the pods run on one node anyway, or on that of other pods. */
+export function isOnOneNode(pod: PodSpec): boolean {
+  const together = pod.affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
+  if (together.some(({ topologyKey }) => topologyKey === HOSTNAME)) return true;
+  return Boolean(pod.nodeName) || namesAsked(pod, [HOSTNAME]).length === 1;
+}
+
+export type Exclusive = Omit<Contention, 'between'>;
+
+/** Undefined if pods on several nodes can use the claim, or if its volume draws them all to one node. */
+export function exclusiveAccess(
+  claim: WrittenObject,
+  storage: StorageObjects,
+  cluster: Cluster,
+): Exclusive | undefined {
+  const modes = claimSpec(claim.raw).accessModes ?? [];
+  if (modes.includes('ReadWriteOncePod')) return { claim: claim.name, mode: 'ReadWriteOncePod', isKnown: true };
+  if (cluster.nodes?.length === 1 || modes.length === 0 || modes.some((mode) => mode !== 'ReadWriteOnce'))
+    return undefined;
+  const attached = isAttached(claim, storage, cluster);
+  return attached === false ? undefined : { claim: claim.name, mode: 'ReadWriteOnce', isKnown: attached === true };
+}
 
 /** @param workload a Deployment with the API server's defaults */
 export function contentionOf(
@@ -51,30 +81,12 @@ export function contentionOf(
   if (replicas === 0) return undefined;
   const overlaps = strategy?.type === 'RollingUpdate' && startsFirst(strategy, replicas);
   if (replicas === 1 && !overlaps) return undefined;
-  const isPinned = cluster.nodes?.length === 1 || isOnOneNode(podSpec(workload));
+  const isPinned = isOnOneNode(podSpec(workload));
   for (const { claim: name } of mountsOf(manifest, storage, podSpec(workload))) {
     const claim = claimNamed(storage.claims, manifest.namespace, name);
-    if (claim === undefined) continue;
-    const modes = claimSpec(claim.raw).accessModes ?? [];
-    const between = replicas > 1 ? 'replicas' : 'old and new';
-    if (modes.includes('ReadWriteOncePod')) {
-      return { claim: claim.name, mode: 'ReadWriteOncePod', between, isKnown: true };
-    }
-    if (isPinned || modes.length === 0 || modes.some((mode) => mode !== 'ReadWriteOnce')) continue;
-    const attached = isAttached(claim, storage, cluster);
-    if (attached !== false) return { claim: claim.name, mode: 'ReadWriteOnce', between, isKnown: attached === true };
+    const access = claim && exclusiveAccess(claim, storage, cluster);
+    if (access === undefined || (isPinned && access.mode === 'ReadWriteOnce')) continue;
+    return { ...access, between: replicas > 1 ? 'replicas' : 'old and new' };
   }
   return undefined;
-}
-
-/**
- * Whether a rolling update keeps an old pod until a new one is ready
- * (deployment/util/deployment_util.go:ResolveFenceposts).
- */
-function startsFirst({ rollingUpdate = {} }: DeploymentStrategy, replicas: number): boolean {
-  const inPods = (amount: NumberOrString = 0) =>
-    typeof amount === 'number' ? amount : (Number.parseInt(amount, 10) * replicas) / 100;
-  const unavailable = Math.floor(inPods(rollingUpdate.maxUnavailable));
-  const surge = Math.ceil(inPods(rollingUpdate.maxSurge));
-  return (unavailable === 0 && surge === 0 ? 1 : unavailable) < replicas;
 }

@@ -1,7 +1,7 @@
 import type { Pruned } from './pruning';
 import { successorOf } from './successor';
 import { isBlank, type StorageObjects } from './volumes';
-import { claimNamed, type Mount, mountsOf } from './mounts';
+import { claimNamed, isOfClaim, type Mount, mountsOf } from './mounts';
 import { claimSpec } from '../../manifest/claims';
 import type { WrittenObject } from '../../manifest/objects';
 import { type Applied, latestOf } from '../apply/applied';
@@ -19,7 +19,7 @@ export interface Claim {
   readonly losesData: boolean;
 }
 
-/** A claim gives way to something else at the same path. */
+/** A claim gives way to something else. */
 export interface Replacement {
   /** Absent if the old manifests only name it. */
   readonly claim?: Claim;
@@ -60,11 +60,11 @@ export function followData(workload: Applied, workloads: readonly Applied[], con
   const mountsAfter = successor?.after === undefined ? [] : mountsOf(successor.after, context.after);
   const used = new Set<Claim>();
   const replaced: Replacement[] = [];
-  for (const before of mountsOf(workload.before!, context.before)) {
+  const mountsBefore = mountsOf(workload.before!, context.before);
+  for (const before of mountsBefore) {
     const claim = context.byManifest.get(claimIn(context.before, workload, before));
     if (claim !== undefined) used.add(claim);
-    const atPath = mountsAfter.filter(({ path }) => path === before.path);
-    const after = atPath.find(({ container }) => container === before.container) ?? atPath.at(0);
+    const after = mountInPlaceOf(before, mountsBefore, mountsAfter);
     const replacement = successor && after && findReplacement({ claim, before, after }, successor, context);
     if (replacement !== undefined) replaced.push(replacement);
   }
@@ -79,6 +79,24 @@ export function followData(workload: Applied, workloads: readonly Applied[], con
     left: [...used].filter((claim) => !isReplaced(claim) && (claim.losesData || !context.isMounted(claim))),
     missing: [...used].filter((claim) => claim.isGone && isStillNamed(claim)),
   };
+}
+
+/** The mount at the same path. Or else, if a container gives up its only claim and gets one other, that one. */
+function mountInPlaceOf(mount: Mount, before: readonly Mount[], after: readonly Mount[]): Mount | undefined {
+  const atPath = after.filter(({ path }) => path === mount.path);
+  if (atPath.length > 0) return atPath.find(({ container }) => container === mount.container) ?? atPath[0];
+  const claimsOf = (mounts: readonly Mount[]) =>
+    mounts.filter((other) => other.container === mount.container && isOfClaim(other) && !other.isReadOnly);
+  const isSwap = !mount.isReadOnly && claimsOf(before).length === 1 && claimsOf(after).length === 1;
+  return isSwap && !after.some(({ data }) => data === mount.data) ? claimsOf(after)[0] : undefined;
+}
+
+/** Whether the new mount has the volume of the old one, under any name, or a clone of it. */
+export function continuesData(before: Mount, after: Mount, namespace: string, storage: StorageObjects): boolean {
+  if (before.data === after.data || (before.claim !== undefined && before.claim === after.claim)) return true;
+  if (isOfTemplate(after.claim, before.prefix) || isOfTemplate(before.claim, after.prefix)) return true;
+  const claim = claimNamed(storage.claims, namespace, after.claim);
+  return claim !== undefined && isCopy(claim, before.claim);
 }
 
 /** The workload itself, or the one in its place: a new workload lacks the data also if the old one runs on. */

@@ -34,8 +34,6 @@ export interface Sync {
   readonly recreationOf: (applied: Applied) => Recreation | undefined;
   /** Present if the tool does not apply the change. */
   readonly skipOf: (applied: Applied) => Mark | undefined;
-  /** Present if the tool sends the whole object, as `kubectl replace` does. */
-  readonly replacementOf: (applied: Applied) => Mark | undefined;
   /** Present if the tool itself refuses the object, and for one of its objects if it refuses the whole unit. */
   readonly conflictOf: (applied: Applied) => Decision<'reconfigured' | 'synced'> | undefined;
   /** The effect of a refused object on the others. Undefined if the tool is not known. */
@@ -50,7 +48,7 @@ export interface Repository {
 
 const isChanged = ({ outcome }: Applied): boolean => outcome === 'configured' || outcome === 'refused';
 
-/** @param answers those to `kubectl apply` */
+/** @param answers those of the API server, if the tool sent every object */
 export function syncOf(appliers: Appliers, answers: readonly Applied[], repository: Repository): Sync {
   const { before, after } = appliers;
   const applier = after ?? before;
@@ -107,7 +105,6 @@ export function syncOf(appliers: Appliers, answers: readonly Applied[], reposito
     }),
     skipOf: (applied) =>
       isChanged(applied) ? (suspensionOf(applier) ?? markFor('skips', applied, applier)) : undefined,
-    replacementOf: (applied) => (isChanged(applied) ? markFor('replaces', applied, applier) : undefined),
     conflictOf: (applied) => {
       if (applied === shared) return conflict;
       return isChanged(applied) ? failureOf(applied, applier) : undefined;
@@ -146,7 +143,7 @@ function fateOfLeft(
 }
 
 /** For an update that the tool never sends: it skips the object, or creates it anew. */
-function asAccepted({ changesImmutable: _, ...refused }: Applied): Applied {
+function asAccepted({ changesImmutable: _immutable, methodRefusal: _method, ...refused }: Applied): Applied {
   return { ...refused, outcome: 'configured', storedAfter: refused.requested, errors: [] };
 }
 

@@ -385,7 +385,7 @@ const UNINSTALLED: readonly Row<'uninstalled'>[] = [
 
 const ARGO_FORCE = argoMark('Force=true', 'wanted', 'live');
 const ARGO_REPLACE = either(argoMark('Replace=true', 'wanted', 'live'), argoOption('Replace=true'));
-const ARGO_SERVER_SIDE = either(
+export const ARGO_SERVER_SIDE = either(
   argoMark('ServerSideApply=true', 'wanted'),
   argoOption('ServerSideApply=true', 'wanted'),
 );

@@ -1,21 +1,32 @@
 /** The rest of the repository, as one unit sees it. */
+import { isDefaultClass } from '../../environment';
+import { same } from '../../manifest/compare';
 import { identify } from '../../manifest/metadata';
 import { identityOf } from '../apply/applied';
+import type { FindClass } from '../apply/bound-claims';
 import { latestIn, type Repository } from '../tools';
 import type { PlanUnit } from './unit';
 import { groupedBy, groupedByAll } from '../../manifest/grouped';
 import { allObjects, kindAndName, type WrittenObject } from '../../manifest/objects';
 import { once } from '../../manifest/once';
 
+/**
+ * Finds the objects of a kind in the units that the change does not touch. With a word, such as a name, it may skip
+ * units whose files lack it.
+ */
+export type Untouched = (kind: string, word?: string) => readonly WrittenObject[];
+
 export interface OtherUnits extends Repository {
   /** Their objects of one kind before the change, and after it. */
   readonly before: (kind: string) => readonly WrittenObject[];
   readonly after: (kind: string) => readonly WrittenObject[];
+  /** Finds a class among the new manifests of the unit itself, or else of the others. */
+  readonly findClass: FindClass;
   /** Whether the objects of this HelmRelease, Kustomization, Application or ApplicationSet are in the plan. */
   readonly hasUnit: (applier: WrittenObject) => boolean;
 }
 
-const mayShareCluster = (one: PlanUnit, other: PlanUnit): boolean =>
+export const mayShareCluster = (one: PlanUnit, other: PlanUnit): boolean =>
   one !== other && (one.cluster === undefined || other.cluster === undefined || one.cluster === other.cluster);
 
 /** The identities of the objects that only the new version of a unit has. */
@@ -39,11 +50,13 @@ function applierTitles(units: readonly PlanUnit[]): ReadonlySet<string> {
   );
 }
 
-/** @param untouched finds the objects of the units that the change does not touch */
-export function otherUnitsIn(
-  units: readonly PlanUnit[],
-  untouched: (kind: string) => readonly WrittenObject[] = () => [],
-): (unit: PlanUnit) => OtherUnits {
+/** Namesakes that differ belong to several clusters, such as two overlays, so none of them is certain. */
+export function onlyVersion(namesakes: readonly WrittenObject[]): WrittenObject | undefined {
+  const [first, ...others] = namesakes;
+  return others.every(({ raw }) => same(raw, first.raw)) ? first : undefined;
+}
+
+export function otherUnitsIn(units: readonly PlanUnit[], untouched: Untouched): (unit: PlanUnit) => OtherUnits {
   const latest = latestIn(units.map(({ before, after }) => ({ before: before.applier, after: after.applier })));
   const unitsByAddedObject = once(() => groupedByAll(units, addedObjects));
   const byKind = { before: once(() => indexByKind(units, 'before')), after: once(() => indexByKind(units, 'after')) };
@@ -63,6 +76,12 @@ export function otherUnitsIn(
     },
     before: (kind) => objectsBeside(unit, 'before', kind),
     after: (kind) => objectsBeside(unit, 'after', kind),
+    findClass(name) {
+      const isMeant = (object: WrittenObject) =>
+        name === undefined ? isDefaultClass(object.raw) : object.name === name;
+      const own = unit.after.manifests.storageClasses.find(isMeant);
+      return own ?? onlyVersion(objectsBeside(unit, 'after', 'StorageClass').filter(isMeant));
+    },
     hasUnit: (applier) => appliers().has(kindAndName(applier)),
   });
 }

@@ -1,5 +1,8 @@
 /** Plans the change of one unit: the objects that are applied together, such as a folder or a release. */
-import { resolveApiVersions, type Served } from './api-versions';
+import type { LiveCluster, SyncedUnit } from '../live';
+import { borrowObjects, withConfigs } from '../live/borrowed';
+import { prunedIn } from '../storage/pruning';
+import { resolveApiVersions } from './api-versions';
 import { nameClash } from './namesakes';
 import type { OtherUnits } from './other-units';
 import { type PlanUnit, withUnitName } from './unit';
@@ -15,7 +18,7 @@ import { isKind } from '../../manifest/registered';
 import { scales } from '../../manifest/scale-target';
 import { declaredReplicas, hasReplicasField } from '../../manifest/workloads';
 import type { Explorations } from '../../prove/verdict/explorations';
-import { applyManifests, type Drift } from '../apply';
+import { type AppliedManifests, applyManifests, type Drift } from '../apply';
 import { isSet } from '../apply/applied';
 import type { Schemas } from '../apply/custom';
 import { manifestsAfter, manifestsBefore } from '../apply/state';
@@ -27,7 +30,7 @@ import type { Plan } from '../report';
 import { planObject } from '../rows/object-plan';
 import { planSet } from '../rows/set-plan';
 import { storageOf } from '../storage';
-import { type Sync, syncOf } from '../tools';
+import { syncOf } from '../tools';
 
 interface UnitContext {
   readonly kubernetes: Kubernetes;
@@ -42,16 +45,56 @@ interface UnitPlan extends Pick<Plan, 'sets' | 'objects' | 'diagnostics'> {
   readonly isWhole: boolean;
 }
 
-export function planUnit(unit: PlanUnit, context: UnitContext): UnitPlan {
-  const { kubernetes, profile, explorations, otherUnits } = context;
-  const served = resolveApiVersions(unit.before, unit.after);
-  const sync = syncUnit(unit, served, context);
+/** A unit with the answers of the API server, and the reactions of its tool. */
+export interface AppliedUnit extends SyncedUnit, Pick<AppliedManifests, 'tryManifest'> {
+  readonly context: UnitContext;
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+export function applyUnit(unit: PlanUnit, context: UnitContext): AppliedUnit {
+  const { kubernetes, schemas, otherUnits } = context;
+  const { before, after, unserved, diagnostics } = resolveApiVersions(unit.before, unit.after);
+  const appliers = { before: unit.before.applier, after: unit.after.applier };
+  const { results, tryManifest } = applyManifests(before, after, {
+    ...kubernetes,
+    unserved,
+    schemas,
+    applier: appliers.after,
+    formerApplier: appliers.before,
+    applicationSets: () => otherUnits.after('ApplicationSet'),
+    findClass: otherUnits.findClass,
+    drift: autoscalerDrift(before, kubernetes),
+  });
+  const sync = syncOf(appliers, results, otherUnits);
+  return { unit, context, sync, pruned: prunedIn(sync), tryManifest, diagnostics };
+}
+
+export function planUnit(appliedUnit: AppliedUnit, live: LiveCluster): UnitPlan {
+  const { unit, sync, pruned, tryManifest, diagnostics } = appliedUnit;
+  const { kubernetes, profile, explorations, otherUnits } = appliedUnit.context;
   const { results } = sync;
-  const before = manifestsBefore(results, kubernetes);
-  const after = manifestsAfter(results, kubernetes);
+  const borrowed = {
+    before: borrowObjects(results, live, 'before', otherUnits.findClass),
+    after: borrowObjects(results, live, 'after', otherUnits.findClass),
+  };
+  const before = withConfigs(manifestsBefore(results, kubernetes), borrowed.before);
+  const after = withConfigs(manifestsAfter(results, kubernetes), borrowed.after);
   const cluster = clusterOf(profile, after);
-  const storage = storageOf(sync);
-  const surroundings = { kubernetes, cluster, before, after, results, pruned: storage.pruned, sync, otherUnits };
+  const storage = storageOf(sync, pruned, borrowed);
+  const surroundings = {
+    kubernetes,
+    cluster,
+    before,
+    after,
+    results,
+    pruned,
+    sync,
+    otherUnits,
+    live,
+    storage,
+    tryManifest,
+    explorations,
+  };
 
   const oversized: Diagnostic[] = [];
   const sets: SetChange[] = [];
@@ -69,22 +112,9 @@ export function planUnit(unit: PlanUnit, context: UnitContext): UnitPlan {
   return {
     sets: sets.map((change) => withUnitName(planSet(change, nameClash(change.applied, unit)), unit)),
     objects: objects.map((change) => withUnitName(planObject(change, nameClash(change.applied, unit)), unit)),
-    diagnostics: [...served.diagnostics, ...oversized],
+    diagnostics: [...diagnostics, ...oversized],
     isWhole: oversized.length === 0 && sets.every((change) => change.kind === 'absent' || change.run !== undefined),
   };
-}
-
-/** The answers of the API server, and the reactions of the tool that applies the unit. */
-function syncUnit(
-  unit: PlanUnit,
-  { before, after, unserved }: Served,
-  { kubernetes, schemas, otherUnits }: UnitContext,
-): Sync {
-  const appliers = { before: unit.before.applier, after: unit.after.applier };
-  const applicationSets = () => otherUnits.after('ApplicationSet');
-  const server = { ...kubernetes, unserved, schemas, applier: appliers.after, applicationSets };
-  const answers = applyManifests(before, after, server, autoscalerDrift(before, kubernetes));
-  return syncOf(appliers, answers, otherUnits);
 }
 
 /** If the manifest leaves `replicas` to an autoscaler, the set runs at least the autoscaler's minimum. */

@@ -1,11 +1,11 @@
-import { containersOf, found, podOf } from './pods';
-import type { StaticRule } from './rule';
+import type { Pods } from '../../subject/pods';
+import { containersOf, found, podOf, workloadTitle } from './pods';
 import { nodesWithRoom } from '../../environment/placement';
 import { matchesTerms, nodeTermsOf } from '../../environment/placement/node-selection';
 import { amd64OnlyOf } from '../../images/processors';
 import type { PodSpec } from '../../manifest/api/types';
 import { sortedEntries } from '../../manifest/metadata';
-import type { Subject } from '../../subject';
+import type { WorkloadRule } from './rule';
 
 const id = 'hygiene/architecture';
 
@@ -13,7 +13,7 @@ const ARCH = 'kubernetes.io/arch';
 const LABELS = [ARCH, 'beta.kubernetes.io/arch'];
 
 /** The scheduler does not look at images: it puts a pod on a node that cannot run it. */
-export const architecture: StaticRule = {
+export const architecture: WorkloadRule = {
   id,
   title: 'every image is built for the processors of its nodes',
   aboutStart: true,
@@ -30,7 +30,7 @@ export const architecture: StaticRule = {
           severity: isCertain ? 'error' : 'warning',
           message:
             `${container.image} is built for amd64 only,` +
-            ` and the pods of StatefulSet ${subject.name} ${onArm === 'all' ? 'go' : 'may go'} to arm64 nodes`,
+            ` and the pods of ${workloadTitle(subject)} ${onArm === 'all' ? 'go' : 'may go'} to arm64 nodes`,
           reason: 'the pull finds no image for the platform, or the container ends with "exec format error"',
           advice: `write nodeSelector: {${ARCH}: amd64}, or choose ${release}, which has arm64 too`,
         }),
@@ -39,7 +39,7 @@ export const architecture: StaticRule = {
 };
 
 /** Undefined if nothing shows that a pod can get an arm64 node. */
-function armNodes(subject: Subject): 'all' | 'some' | undefined {
+function armNodes(subject: Pods): 'all' | 'some' | undefined {
   const pod = podOf(subject);
   if (allows(pod, 'arm64') && !allows(pod, 'amd64')) return 'all';
   const isArm = nodesWithRoom(subject).map(({ labels }) => LABELS.some((label) => labels[label] === 'arm64'));

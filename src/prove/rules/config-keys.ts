@@ -1,13 +1,13 @@
+import type { Pods } from '../../subject/pods';
 import { refusedConfigs } from './config-values';
 import { keysMadeBy, makersOfSecret } from './made-secrets';
-import { POD, containersOf, found, podOf } from './pods';
+import { containersOf, found, POD, podOf, workloadTitle } from './pods';
 import type { Path } from './pods';
-import type { StaticRule } from './rule';
 import type { SecretKeySelector, SecretProjection } from '../../manifest/api/types';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import type { Manifests } from '../../manifest/objects';
-import type { Subject } from '../../subject';
 import { type ConfigKind, configNamed, keysOf } from '../../subject/names/configs';
+import type { WorkloadRule } from './rule';
 
 const id = 'hygiene/config-keys';
 
@@ -19,7 +19,7 @@ interface RequiredKey {
   readonly path: Path;
 }
 
-function keysOfVariables(subject: Subject): RequiredKey[] {
+function keysOfVariables(subject: Pods): RequiredKey[] {
   const keys: RequiredKey[] = [];
   const add = (kind: ConfigKind, reference: SecretKeySelector | undefined, path: Path): void => {
     if (!reference?.name || reference.optional) return;
@@ -40,7 +40,7 @@ function keysOfItems(kind: ConfigKind, source: SecretProjection | undefined, pat
   return items.map(({ key }, index) => ({ kind, name, key, path: [...path, 'items', index, 'key'] }));
 }
 
-function keysOfVolumes(subject: Subject): RequiredKey[] {
+function keysOfVolumes(subject: Pods): RequiredKey[] {
   const { volumes = [] } = podOf(subject);
   return volumes.flatMap(({ secret, configMap }, index) => [
     ...keysOfItems('Secret', { ...secret, name: secret?.secretName }, [...POD, 'volumes', index, 'secret']),
@@ -48,7 +48,7 @@ function keysOfVolumes(subject: Subject): RequiredKey[] {
   ]);
 }
 
-function keysOfProjections(subject: Subject): RequiredKey[] {
+function keysOfProjections(subject: Pods): RequiredKey[] {
   const keys: RequiredKey[] = [];
   podOf(subject).volumes?.forEach(({ projected }, volumeIndex) => {
     projected?.sources.forEach(({ secret, configMap }, index) => {
@@ -64,7 +64,7 @@ function keysOfProjections(subject: Subject): RequiredKey[] {
  * Checks only objects whose keys are in the files, or in the SealedSecret or ExternalSecret that makes them. An empty
  * one is filled by another tool, such as an operator.
  */
-function missing(subject: Subject, manifests: Manifests, { kind, name, key, path }: RequiredKey): Diagnostic[] {
+function missing(subject: Pods, manifests: Manifests, { kind, name, key, path }: RequiredKey): Diagnostic[] {
   const config = configNamed(manifests, subject.namespace, kind, name);
   const makers = kind === 'Secret' ? makersOfSecret(manifests, subject.namespace, name) : [];
   const lists = [config ? keysOf(config) : [], ...makers.map(keysMadeBy)];
@@ -74,7 +74,7 @@ function missing(subject: Subject, manifests: Manifests, { kind, name, key, path
   return [
     found(id, subject, path, {
       severity: 'error',
-      message: `no pod of StatefulSet ${subject.name} starts: ${kind} ${name} has no key ${key}`,
+      message: `no pod of ${workloadTitle(subject)} starts: ${kind} ${name} has no key ${key}`,
       reason: path.includes('env')
         ? 'the container waits with CreateContainerConfigError until the key is there'
         : 'the pod stays in ContainerCreating until the key is there',
@@ -83,7 +83,7 @@ function missing(subject: Subject, manifests: Manifests, { kind, name, key, path
   ];
 }
 
-export const configKeys: StaticRule = {
+export const configKeys: WorkloadRule = {
   id,
   title: 'the ConfigMaps and Secrets have the keys that the pods read',
   check: (subject, manifests) => [

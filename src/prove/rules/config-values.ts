@@ -1,14 +1,14 @@
-import { podOf } from './pods';
+import type { Pods } from '../../subject/pods';
+import { podOf, workloadTitle } from './pods';
 import type { SecretEnvSource } from '../../manifest/api/types';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { type Json, objectOrEmpty } from '../../manifest/json';
 import type { Manifests, WrittenObject } from '../../manifest/objects';
 import { allContainers } from '../../manifest/workloads';
-import type { Subject } from '../../subject';
 import { type ConfigKind, configNamed, type ConfigName } from '../../subject/names/configs';
 
 /** The ConfigMaps and Secrets that a pod needs to start. */
-export function configsNamedBy(subject: Subject): ConfigName[] {
+export function configsNamedBy(subject: Pods): ConfigName[] {
   const pod = podOf(subject);
   const configs = new Map<string, ConfigName>();
   const add = (kind: ConfigKind, { name, optional }: SecretEnvSource = {}): void => {
@@ -31,7 +31,7 @@ export function configsNamedBy(subject: Subject): ConfigName[] {
   return [...configs.values()];
 }
 
-const givenConfigs = (subject: Subject, manifests: Manifests): WrittenObject[] =>
+const givenConfigs = (subject: Pods, manifests: Manifests): WrittenObject[] =>
   configsNamedBy(subject).flatMap(({ kind, name }) => configNamed(manifests, subject.namespace, kind, name) ?? []);
 
 /** Go decodes bytes in JSON from base64, which may span several lines. */
@@ -57,7 +57,7 @@ function mistakeIn(kind: string, field: string, key: string, value: Json | undef
  * The API server refuses a ConfigMap with a value that is not a string, such as `8080` or `on` in YAML, and a Secret
  * whose data are not in base64. Only the first mistake of each object is reported.
  */
-export function refusedConfigs(subject: Subject, manifests: Manifests, rule: string): Diagnostic[] {
+export function refusedConfigs(subject: Pods, manifests: Manifests, rule: string): Diagnostic[] {
   return givenConfigs(subject, manifests).flatMap(({ kind, name, raw, at }) => {
     const mistakes = ['data', 'stringData'].flatMap((field) =>
       Object.entries(objectOrEmpty(raw[field])).flatMap(([key, value]) => {
@@ -69,7 +69,7 @@ export function refusedConfigs(subject: Subject, manifests: Manifests, rule: str
       rule,
       severity: 'error',
       message:
-        `no pod of StatefulSet ${subject.name} starts: the API server refuses ${kind} ${name},` +
+        `no pod of ${workloadTitle(subject)} starts: the API server refuses ${kind} ${name},` +
         ` because ${key} is ${is}`,
       reason: `the pods wait until there is a ${kind} ${name}`,
       advice,

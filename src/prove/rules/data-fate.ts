@@ -42,7 +42,7 @@ function isDatabase(subject: Pods, server: Server): boolean {
 }
 
 /** Folders of a node that pods mount for other purposes than their data, such as /etc/localtime. */
-const SYSTEM_FOLDERS = /^\/(?:etc|sys|proc|dev|run|var\/run|var\/log|usr\/share)(?:\/|$)/;
+export const SYSTEM_FOLDERS = /^\/(?:etc|sys|proc|dev|run|var\/run|var\/log|usr\/share)(?:\/|$)/;
 
 /** The folder of the node behind a volume, if it is a hostPath volume. */
 export const nodeFolderOf = (subject: Pods, volume: string): string | undefined =>

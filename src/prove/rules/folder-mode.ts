@@ -1,7 +1,7 @@
 import { foldersOf, fsGroupOf, isClaim, mountOf, namedClaims } from './data-mounts';
 import { podText } from './pod-text';
-import { found, POD, podOf } from './pods';
-import type { StaticRule } from './rule';
+import { found, POD, podOf, workloadTitle } from './pods';
+import type { WorkloadRule } from './rule';
 import { type Server, serversOf } from './servers';
 import { isSamePath } from '../../images/data-folders';
 import type { Manifests } from '../../manifest/objects';
@@ -34,7 +34,7 @@ export const folderMode = {
         found(id, subject, [...POD, 'securityContext', 'fsGroup'], {
           severity: start === 'script' ? 'warning' : 'error',
           message:
-            `${engine.name} in StatefulSet ${subject.name} does not start a second time:` +
+            `${engine.name} in ${workloadTitle(subject)} does not start a second time:` +
             ` fsGroup makes ${folder.path} writable for the group, and the server refuses that mode`,
           reason:
             'the command skips the entry point of the image, which resets the mode, and the server ends with:' +
@@ -46,7 +46,7 @@ export const folderMode = {
         }),
       ];
     }),
-} satisfies StaticRule;
+} satisfies WorkloadRule;
 
 const skipsEntryPoint = ({ start, settings: { text } }: Server, startedBy: RegExp): boolean =>
   start === 'server' || (start === 'script' && startedBy.test(text) && !/entrypoint/.test(text));

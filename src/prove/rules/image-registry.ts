@@ -1,11 +1,11 @@
-import { containersOf, found } from './pods';
-import type { StaticRule } from './rule';
+import { containersOf, found, workloadTitle } from './pods';
 import { withdrawalOf } from '../../images/registries';
+import type { WorkloadRule } from './rule';
 
 const id = 'hygiene/image-registry';
 
 /** A warning, because a mirror or the cache of a node may still have the image. */
-export const imageRegistry: StaticRule = {
+export const imageRegistry: WorkloadRule = {
   id,
   title: 'the registry still has every image',
   aboutStart: true,
@@ -17,7 +17,7 @@ export const imageRegistry: StaticRule = {
       return [
         found(id, subject, [...path, 'image'], {
           severity: 'warning',
-          message: `the image ${image} of StatefulSet ${subject.name} is no longer in its registry`,
+          message: `the image ${image} of ${workloadTitle(subject)} is no longer in its registry`,
           reason: `${gone.why}: a pod on a node that has no copy ends in ImagePullBackOff`,
           advice: `write image: ${gone.instead}${gone.then === undefined ? '' : `; ${gone.then}`}`,
         }),

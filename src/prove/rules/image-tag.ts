@@ -1,10 +1,10 @@
-import { containersOf, found, runningContainers } from './pods';
+import type { Pods } from '../../subject/pods';
+import { containersOf, found, runningContainers, workloadTitle } from './pods';
 import type { LocatedContainer } from './pods';
-import type { StaticRule } from './rule';
 import { imageFactsOf } from '../../images/data-folders';
 import { correctedReference, isValidReference, tagOf } from '../../images/reference';
 import type { Diagnostic } from '../../manifest/diagnostic';
-import type { Subject } from '../../subject';
+import type { WorkloadRule } from './rule';
 
 const id = 'hygiene/image-tag';
 
@@ -12,14 +12,14 @@ const id = 'hygiene/image-tag';
  * Versions are checked only for containers that keep running: an init container writes nothing that another version
  * could not read.
  */
-export const imageTag: StaticRule = {
+export const imageTag: WorkloadRule = {
   id,
   title: 'every image names its version',
   aboutService: true,
-  check: (subject) => [...invalid(subject), ...unversioned(subject), ...withoutDebianRelease(subject)],
+  check: (subject) => [...invalidImages(subject), ...unversioned(subject), ...withoutDebianRelease(subject)],
 };
 
-function invalid(subject: Subject): Diagnostic[] {
+export function invalidImages(subject: Pods): Diagnostic[] {
   return containersOf(subject).flatMap(({ container: { name, image = '' }, path }) => {
     if (isPlaceholder(image) || isValidReference(image)) return [];
     const corrected = correctedReference(image);
@@ -27,7 +27,7 @@ function invalid(subject: Subject): Diagnostic[] {
       found(id, subject, [...path, 'image'], {
         severity: 'error',
         message:
-          `no pod of StatefulSet ${subject.name} starts: container ${name} has ${JSON.stringify(image)},` +
+          `no pod of ${workloadTitle(subject)} starts: container ${name} has ${JSON.stringify(image)},` +
           ' which is not a valid image name',
         reason: 'the kubelet answers InvalidImageName: a name is lowercase, has no spaces, and at most one tag',
         advice:
@@ -39,7 +39,7 @@ function invalid(subject: Subject): Diagnostic[] {
   });
 }
 
-function unversioned(subject: Subject): Diagnostic[] {
+function unversioned(subject: Pods): Diagnostic[] {
   return containersByImage(
     subject,
     (image) => isValidReference(image) && !image.includes('@') && ['', 'latest'].includes(tagOf(image)),
@@ -52,7 +52,7 @@ function unversioned(subject: Subject): Diagnostic[] {
     ] = placed;
     return found(id, subject, [...path, 'image'], {
       severity: 'warning',
-      message: `the image ${image} of StatefulSet ${subject.name} names no version: ${namesOf(placed)}`,
+      message: `the image ${image} of ${workloadTitle(subject)} names no version: ${namesOf(placed)}`,
       reason:
         'pods of one revision may run different versions; a pod that moves to another node may be updated,' +
         ' and no rollback undoes that',
@@ -66,7 +66,7 @@ function movingTagOf(image: string) {
   return tag?.matches.test(image) ? tag : undefined;
 }
 
-function withoutDebianRelease(subject: Subject): Diagnostic[] {
+function withoutDebianRelease(subject: Pods): Diagnostic[] {
   return containersByImage(subject, (image) => movingTagOf(image) !== undefined).map((placed) => {
     const [
       {
@@ -77,7 +77,7 @@ function withoutDebianRelease(subject: Subject): Diagnostic[] {
     const { why, suffix } = movingTagOf(image)!;
     return found(id, subject, [...path, 'image'], {
       severity: 'warning',
-      message: `the image ${image} of StatefulSet ${subject.name} names no release of Debian: ${namesOf(placed)}`,
+      message: `the image ${image} of ${workloadTitle(subject)} names no release of Debian: ${namesOf(placed)}`,
       reason: why,
       advice: `write the release that the data was created with, such as image: ${image}-${suffix}`,
     });
@@ -85,7 +85,7 @@ function withoutDebianRelease(subject: Subject): Diagnostic[] {
 }
 
 /** The running containers whose images match, grouped by image. */
-function containersByImage(subject: Subject, matches: (image: string) => boolean): LocatedContainer[][] {
+function containersByImage(subject: Pods, matches: (image: string) => boolean): LocatedContainer[][] {
   const groups = new Map<string, LocatedContainer[]>();
   for (const placed of runningContainers(subject)) {
     const { image = '' } = placed.container;

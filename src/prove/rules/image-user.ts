@@ -1,3 +1,4 @@
+import type { Pods } from '../../subject/pods';
 import { OPENSEARCH_USER, needsImageUser, writeInDatabase } from './database-advice';
 import { foundInPods, placedContainers, podRule } from './pod-rule';
 import { imageFactsOf, userOf } from '../../images/data-folders';
@@ -6,10 +7,10 @@ import type { Container } from '../../manifest/api/types';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import type { Subject } from '../../subject';
 import { type PodGroup, SERVERS, isDatabase, serverPods } from '../../subject/pod-groups';
+import { containersOf, found, podOf, workloadTitle } from './pods';
 
 const id = 'hygiene/image-user';
 
-/** A warning, because an admission controller may add the user, as OpenShift does. */
 export const imageUser = podRule({
   id,
   title: 'with runAsNonRoot, an image that starts as root is given a user',
@@ -19,23 +20,46 @@ export const imageUser = podRule({
     if (unreadable !== undefined) return [unreadable];
     if (subject.cluster.isOpenShift) return [];
     if (isDatabase(subject)) return [...checkDatabase(pods, subject), ...checkUserName(pods, subject)];
-    const refused = placedContainers(pods).filter(({ container }) => lacksUser(container, pods) && isRoot(container));
-    return refused.map(({ container, path }) =>
-      foundInPods(id, pods, path, {
-        severity: 'warning',
-        message: `container ${container.name} of ${pods.title} has runAsNonRoot, and ${container.image} starts as root`,
-        reason: 'the kubelet does not start it: "container has runAsNonRoot and image will run as root"',
-        advice:
-          `write securityContext: {runAsUser: ${userOf(container)}, fsGroup:` +
-          ` ${userOf(container)}} in the pod template`,
-      }),
-    );
+    return [...rootImages(subject), ...rootUsers(subject)];
   },
 });
 
+/** OpenShift gives each pod a user. */
+export function rootImages(workload: Pods): Diagnostic[] {
+  if (workload.cluster.isOpenShift) return [];
+  const spec = podOf(workload);
+  const refused = containersOf(workload).filter(({ container }) => lacksUser(container, { spec }) && isRoot(container));
+  return refused.map(({ container, path }) =>
+    found(id, workload, path, {
+      severity: 'error',
+      message:
+        `container ${container.name} of ${workloadTitle(workload)} has runAsNonRoot,` +
+        ` and ${container.image} starts as root`,
+      reason: 'the kubelet does not start it: "container has runAsNonRoot and image will run as root"',
+      advice:
+        `write securityContext: {runAsUser: ${userOf(container)}, fsGroup:` +
+        ` ${userOf(container)}} in the pod template`,
+    }),
+  );
+}
+
+/** kubelet, kuberuntime/security_context_others.go:verifyRunAsNonRoot. */
+export function rootUsers(workload: Pods): Diagnostic[] {
+  return containersOf(workload).flatMap(({ container, path }) => {
+    const { runAsNonRoot, runAsUser } = { ...podOf(workload).securityContext, ...container.securityContext };
+    if (runAsNonRoot !== true || runAsUser !== 0) return [];
+    return found(id, workload, path, {
+      severity: 'error',
+      message: `container ${container.name} of ${workloadTitle(workload)} has runAsNonRoot, and runs as root (user 0)`,
+      reason: 'the kubelet does not start it: "container\'s runAsUser breaks non-root policy"',
+      advice: 'write runAsNonRoot: false in the securityContext of that container',
+    });
+  });
+}
+
 const isRoot = (container: Container): boolean => imageFactsOf(container)?.startsAsRoot === true;
 
-function lacksUser(container: Container, { spec }: PodGroup): boolean {
+function lacksUser(container: Container, { spec }: Pick<PodGroup, 'spec'>): boolean {
   const { runAsNonRoot, runAsUser } = { ...spec.securityContext, ...container.securityContext };
   return runAsNonRoot === true && runAsUser === undefined;
 }

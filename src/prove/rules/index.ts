@@ -16,6 +16,7 @@ import { databaseTraffic } from './database-traffic';
 import { disruptionBudget } from './disruption-budget';
 import { dnsPolicy } from './dns-policy';
 import { droppedFields } from './dropped-fields';
+import { droppedOptions } from './dropped-options';
 import { failover } from './failover';
 import { fileShare } from './file-share';
 import { folderMode } from './folder-mode';
@@ -62,6 +63,7 @@ import { rewrittenFiles } from './rewritten-files';
 import type { StaticRule } from './rule';
 import { secretValues } from './secret-values';
 import { selectorLabels } from './selector-labels';
+import { serverDefaults } from './server-defaults';
 import { serviceLinks } from './service-links';
 import { sharedClaim } from './shared-claim';
 import { sharedMemory } from './shared-memory';
@@ -119,6 +121,8 @@ export const STATIC_RULES: readonly StaticRule[] = [
   architecture,
   imageUser,
   requiredVariables,
+  droppedOptions,
+  serverDefaults,
   secretValues,
   keyFiles,
   folderMode,

@@ -1,7 +1,7 @@
 import { flow } from './flow';
 import { podText } from './pod-text';
-import { found } from './pods';
-import type { StaticRule } from './rule';
+import { found, workloadTitle } from './pods';
+import type { WorkloadRule } from './rule';
 import { serversOf } from './servers';
 import { holds } from '../../images/fact';
 import type { Manifests } from '../../manifest/objects';
@@ -19,7 +19,7 @@ const isSetOnNodes = perObject(({ others }: Manifests) =>
 );
 
 /** A warning, because some nodes have a higher value. `securityContext.sysctls` cannot set it: it is not namespaced. */
-export const kernelSettings: StaticRule = {
+export const kernelSettings: WorkloadRule = {
   id,
   title: 'the node has the vm.max_map_count that the server asks for',
   aboutStart: true,
@@ -33,7 +33,7 @@ export const kernelSettings: StaticRule = {
         found(id, subject, path, {
           severity: 'warning',
           message:
-            `${engine.name} in StatefulSet ${subject.name} does not start unless its node has a vm.${NAME} of` +
+            `${engine.name} in ${workloadTitle(subject)} does not start unless its node has a vm.${NAME} of` +
             ` ${fact.least}, and nothing in the files sets that`,
           reason: 'the default of Linux is 65530, and only some distributions and clouds raise it',
           advice:

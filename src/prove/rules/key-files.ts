@@ -1,6 +1,6 @@
 import { configIn, type ConfigSource, fsGroupOf, mountOf, nonRootUserOf, type Mount } from './data-mounts';
-import { found } from './pods';
-import type { StaticRule } from './rule';
+import { found, workloadTitle } from './pods';
+import type { WorkloadRule } from './rule';
 import { serversOf } from './servers';
 import { userOf } from '../../images/data-folders';
 import { holds } from '../../images/fact';
@@ -13,7 +13,7 @@ const DEFAULT_MODE = 0o644;
 /** With an fsGroup, the kubelet adds these bits in a read-only volume (pkg/volume/volume_linux.go: roMask). */
 const FS_GROUP_BITS = 0o440;
 
-export const keyFiles: StaticRule = {
+export const keyFiles: WorkloadRule = {
   id,
   title: 'a private key is mounted with a mode that the server accepts',
   aboutStart: true,
@@ -37,7 +37,7 @@ export const keyFiles: StaticRule = {
         found(id, subject, [...server.path, 'volumeMounts'], {
           severity: server.start === 'script' || isOfGroup ? 'warning' : 'error',
           message:
-            `${name} in StatefulSet ${subject.name} refuses its ${file.what}:` +
+            `${name} in ${workloadTitle(subject)} refuses its ${file.what}:` +
             ` ${path} has the mode 0${mode.toString(8)}` +
             `${isOfGroup ? ', because fsGroup makes it readable by the group' : ''}`,
           reason: `it ends with: ${file.error}`,

@@ -1,29 +1,84 @@
 /** Secrets that are not among the files, because a controller makes them from an object that is. */
 import { typed } from '../../manifest/api/typed';
 import type { ExternalSecret, SealedSecret } from '../../manifest/api/types';
-import { groupedBy } from '../../manifest/grouped';
-import type { JsonObject } from '../../manifest/json';
-import { annotationsOf, metadataOf } from '../../manifest/metadata';
+import { groupedByAll } from '../../manifest/grouped';
+import { annotationOf, annotationsOf } from '../../manifest/metadata';
 import { nearby } from '../../manifest/nearby';
 import type { Manifests, WrittenObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
+import { apiGroup } from '../../manifest/registered';
 
-/** By API group and kind, the name of the Secret. Without one, the Secret has the name of the object. */
-const NAMED_BY: { readonly [type: string]: (raw: JsonObject) => string | undefined } = {
-  'cert-manager.io Certificate': (raw) => typed(raw, 'Certificate').spec?.secretName,
-  'external-secrets.io ExternalSecret': (raw) => typed(raw, 'ExternalSecret').spec?.target?.name,
-  'bitnami.com SealedSecret': (raw) => metadataOf(raw).name,
-  'secrets.hashicorp.com VaultStaticSecret': (raw) => typed(raw, 'VaultStaticSecret').spec?.destination?.name,
-};
+interface Maker {
+  readonly group: string;
+  readonly secrets: (object: WrittenObject) => readonly string[];
+  /** Whether the Secret stays when the object is deleted. @default - the object owns it, so it is deleted too */
+  readonly leavesSecret?: (object: WrittenObject) => boolean;
+}
 
-const typeOf = ({ apiVersion, kind }: WrittenObject): string => `${apiVersion.split('/')[0]} ${kind}`;
+const externalTarget = ({ raw }: WrittenObject) => typed(raw, 'ExternalSecret').spec?.target ?? {};
 
-const makers = perObject(({ others }: Manifests) =>
-  groupedBy(
-    others.filter((other) => Object.hasOwn(NAMED_BY, typeOf(other))),
-    (maker) => NAMED_BY[typeOf(maker)](maker.raw) ?? maker.name,
-  ),
-);
+/** By kind. */
+const MAKERS = new Map<string, Maker>([
+  [
+    'Certificate',
+    {
+      group: 'cert-manager.io',
+      secrets: ({ raw, name }) => [typed(raw, 'Certificate').spec?.secretName ?? name],
+      // Unless cert-manager runs with --enable-certificate-owner-ref.
+      leavesSecret: () => true,
+    },
+  ],
+  [
+    'ExternalSecret',
+    {
+      group: 'external-secrets.io',
+      secrets: (object) => [externalTarget(object).name ?? object.name],
+      leavesSecret: (object) => (externalTarget(object).creationPolicy ?? 'Owner') !== 'Owner',
+    },
+  ],
+  [
+    'SealedSecret',
+    {
+      group: 'bitnami.com',
+      secrets: ({ name }) => [name],
+      leavesSecret: ({ raw }) =>
+        annotationOf(
+          typed(raw, 'SealedSecret').spec?.template,
+          'sealedsecrets.bitnami.com/skip-set-owner-references',
+        ) === 'true',
+    },
+  ],
+  [
+    'VaultStaticSecret',
+    {
+      group: 'secrets.hashicorp.com',
+      secrets: ({ raw, name }) => [typed(raw, 'VaultStaticSecret').spec?.destination?.name ?? name],
+    },
+  ],
+  ['OnePasswordItem', { group: 'onepassword.com', secrets: ({ name }) => [name] }],
+  ['ObjectBucketClaim', { group: 'objectbucket.io', secrets: ({ name }) => [name] }],
+  [
+    'Cluster',
+    {
+      group: 'postgresql.cnpg.io',
+      secrets: ({ name }) => ['app', 'superuser', 'ca'].map((suffix) => `${name}-${suffix}`),
+    },
+  ],
+]);
+
+export const SECRET_MAKERS: readonly string[] = [...MAKERS.keys()];
+
+/** Empty for an object of another kind. */
+export function secretsMadeBy(object: WrittenObject): readonly string[] {
+  const maker = MAKERS.get(object.kind);
+  return maker?.group === apiGroup(object) ? maker.secrets(object) : [];
+}
+
+/** The Secrets that are deleted with an object. */
+export const secretsOwnedBy = (object: WrittenObject): readonly string[] =>
+  MAKERS.get(object.kind)?.leavesSecret?.(object) ? [] : secretsMadeBy(object);
+
+const makers = perObject(({ others }: Manifests) => groupedByAll(others, secretsMadeBy));
 
 export const makersOfSecret = (manifests: Manifests, namespace: string, name: string): readonly WrittenObject[] =>
   makers(nearby(manifests, namespace)).get(name) ?? [];

@@ -43,6 +43,12 @@ export function lastListed(subject: Subject): number | undefined {
     ?.reduce((most, ordinal) => Math.max(most, ordinal));
 }
 
+/** The number of members in a fixed list, if they vote. Otherwise 0. */
+export function listedVoters(subject: Subject): number {
+  const last = subject.quorum === undefined ? undefined : lastListed(subject);
+  return last === undefined ? 0 : last - subject.start + 1;
+}
+
 function listedIn(subject: Subject, placed: LocatedContainer): number[] {
   const rule = engineOf(placed.container)?.members;
   return rule === undefined ? [] : ordinalsIn(subject, listIn(placed, rule.names));

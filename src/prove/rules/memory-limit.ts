@@ -1,11 +1,11 @@
 import { settingsIn } from './data-mounts';
-import { found, runningContainers } from './pods';
-import type { StaticRule } from './rule';
+import { found, runningContainers, workloadTitle } from './pods';
 import { inProse } from '../../base/format';
 import { engineOf } from '../../images';
 import { imageFactsOf } from '../../images/data-folders';
 import { allocationsOf } from '../../images/memory';
 import { bytesIn } from '../../manifest/quantity';
+import type { WorkloadRule } from './rule';
 
 const id = 'hygiene/memory-limit';
 
@@ -18,7 +18,7 @@ const MIB = 1024 ** 2;
 const BESIDE_HEAP = { share: 0.2, enough: 2048 * MIB, advised: 2 };
 const BESIDE_BUFFERS = { share: 0.1, enough: 1024 * MIB, advised: 1.5 };
 
-export const memoryLimit: StaticRule = {
+export const memoryLimit: WorkloadRule = {
   id,
   title: 'heap and buffers leave room below the memory limit',
   aboutStart: true,
@@ -41,7 +41,7 @@ export const memoryLimit: StaticRule = {
         found(id, subject, [...path, 'resources', 'limits', 'memory'], {
           severity: 'warning',
           message:
-            `the ${hasHeap ? 'heap' : 'buffers'} of container ${container.name} of StatefulSet ${subject.name}` +
+            `the ${hasHeap ? 'heap' : 'buffers'} of container ${container.name} of ${workloadTitle(subject)}` +
             ` (${names}) may take ${Math.round((100 * taken) / limit)}% of its memory limit, ${written}`,
           reason: 'the process needs memory beside that, so the kernel kills it once the memory is in use: OOMKilled',
           // A percentage grows with the limit.

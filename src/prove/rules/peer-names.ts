@@ -1,3 +1,4 @@
+import { listedVoters } from './members';
 import type { Finding } from './pods';
 import type { StaticRule } from './rule';
 import { READY_ORDINAL_0 } from '../../cluster/problem';
@@ -31,7 +32,8 @@ const WORDS: {
     reason: 'a name with a namespace is looked up there and nowhere else',
     advice: `write ${instead} for ${written}, and so on`,
   }),
-  'no ordinal': ({ instead, set, isBelow, isPeer }, names, { name, problem }) => {
+  'no ordinal': ({ instead, set, isBelow, isPeer }, names, subject) => {
+    const { name, problem } = subject;
     if (isBelow) {
       return {
         // If all others wait for this pod, they never start. Otherwise it counts as one lost member.
@@ -43,12 +45,23 @@ const WORDS: {
     }
     return {
       severity: 'warning',
-      message: `StatefulSet ${name} looks for ${names}, and the last pod of ${set} is ${instead.split('.')[0]}`,
+      message:
+        `StatefulSet ${name} looks for ${names}, and the last pod of ${set} is ${instead.split('.')[0]}` +
+        (isPeer ? effectOnMajority(subject) : ''),
       reason: 'a member that is listed and never comes counts as lost where members vote, and each lookup of it fails',
       advice: 'list the pods that there are, or write replicas for all that are listed',
     };
   },
 };
+
+/** Members that are listed have a vote, also if they never run. Empty if a majority has a pod to spare. */
+function effectOnMajority(subject: Subject): string {
+  const voters = listedVoters(subject);
+  const spare = subject.replicas - (Math.floor(voters / 2) + 1);
+  if (voters <= subject.replicas || spare > 0) return '';
+  const effect = spare < 0 ? 'there is never a majority' : 'the majority is gone with any one pod, as in each update';
+  return `, so ${voters} members vote, ${subject.replicas} run, and ${effect}`;
+}
 
 /** Names in the pods, compared with the Services, namespaces and replicas among the files (subject/names). */
 export const peerNames: StaticRule = {

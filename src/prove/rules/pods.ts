@@ -4,7 +4,7 @@ import { ENGINES } from '../../images';
 import type { Container, PodSpec } from '../../manifest/api/types';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { nearby } from '../../manifest/nearby';
-import type { ManifestObject, Manifests, Service } from '../../manifest/objects';
+import { kindAndName, type ManifestObject, type Manifests, type Service } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 import { serviceSelector } from '../../manifest/selector';
 import { selectorIndex } from '../../manifest/selector-index';
@@ -31,6 +31,9 @@ export const found = (rule: string, subject: Pods, path: Path, finding: Finding)
   ...finding,
   where: subject.manifest.at(...path),
 });
+
+/** Such as `Deployment notes`. */
+export const workloadTitle = ({ manifest }: Pods): string => kindAndName(manifest);
 
 export const podOf = (subject: Pods): PodSpec => subject.manifest.object.spec.template.spec;
 

@@ -1,12 +1,11 @@
+import { PROBES } from '../../images/container';
 import { settingsIn } from './data-mounts';
-import { found, runningContainers } from './pods';
-import type { StaticRule } from './rule';
+import { found, runningContainers, workloadTitle } from './pods';
 import { inProse } from '../../base/format';
 import { ENGINES } from '../../images';
+import type { WorkloadRule } from './rule';
 
 const id = 'hygiene/probe-timeout';
-
-const PROBES = ['startupProbe', 'livenessProbe', 'readinessProbe'] as const;
 
 /** The runtime that each command starts. A command keeps its name in the images of other makers. */
 const SLOW = new Map([
@@ -15,7 +14,7 @@ const SLOW = new Map([
 ]);
 
 /** The kubelet enforces the timeout of commands since 1.20 (feature gate ExecProbeTimeout). Its default is 1 second. */
-export const probeTimeout: StaticRule = {
+export const probeTimeout: WorkloadRule = {
   id,
   title: 'a probe that starts a slow program has more than one second',
   aboutStart: true,
@@ -36,7 +35,7 @@ export const probeTimeout: StaticRule = {
         found(id, subject, [...path, field], {
           severity: 'warning',
           message:
-            `the ${fields} of container ${container.name} of StatefulSet ${subject.name} ` +
+            `the ${fields} of container ${container.name} of ${workloadTitle(subject)} ` +
             `${hasty.length === 1 ? 'has' : 'have'} one second for ${command}`,
           reason:
             `it starts ${SLOW.get(command)}, which often takes longer: the probe fails,` +

@@ -1,18 +1,18 @@
+import type { Pods } from '../../subject/pods';
 import { foldersOf, isClaim, mountOf } from './data-mounts';
 import { podText } from './pod-text';
-import { found } from './pods';
-import type { StaticRule } from './rule';
+import { found, workloadTitle } from './pods';
+import type { WorkloadRule } from './rule';
 import { type Server, serversOf, writtenFolders } from './servers';
 import { inProse } from '../../base/format';
 import type { WrittenFolder } from '../../images/image';
 import type { Manifests } from '../../manifest/objects';
-import type { Subject } from '../../subject';
 
 const id = 'hygiene/read-only-root';
 
 type Folder = Omit<WrittenFolder, 'source'>;
 
-export const readOnlyRoot: StaticRule = {
+export const readOnlyRoot: WorkloadRule = {
   id,
   title: 'with a read-only root, the folders that the server writes to are volumes',
   aboutStart: true,
@@ -31,7 +31,7 @@ export const readOnlyRoot: StaticRule = {
         found(id, subject, [...path, 'securityContext', 'readOnlyRootFilesystem'], {
           severity: 'warning',
           message:
-            `${container.image} in StatefulSet ${subject.name} has a read-only root,` +
+            `${container.image} in ${workloadTitle(subject)} has a read-only root,` +
             ` and cannot write ${inProse(missing.map((folder) => `${folder.what} to ${folder.path}`))}`,
           reason: 'it ends with "Read-only file system"',
           advice:
@@ -43,7 +43,7 @@ export const readOnlyRoot: StaticRule = {
 };
 
 /** With a claim in the wrong place, hygiene/data-path reports the data. */
-const dataWithoutClaim = (subject: Subject, manifests: Manifests, { container, engine }: Server): Folder[] => {
+const dataWithoutClaim = (subject: Pods, manifests: Manifests, { container, engine }: Server): Folder[] => {
   if (engine.keepsData !== true || (container.volumeMounts ?? []).some(({ name }) => isClaim(subject, name))) {
     return [];
   }

@@ -1,4 +1,5 @@
-import { POD, exampleProbe, found, maxReplicas, podOf, runningContainers } from './pods';
+import type { Pods } from '../../subject/pods';
+import { exampleProbe, found, maxReplicas, POD, podOf, runningContainers, workloadTitle } from './pods';
 import type { StaticRule } from './rule';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { meant } from '../../manifest/nearest';
@@ -22,7 +23,7 @@ export const readinessProbe: StaticRule = {
  * The kubelet throws away the result of a probe whose port it cannot find, and a container begins as not ready
  * (kubelet, prober/worker.go:doProbe; probe/util.go:ResolveContainerPort).
  */
-const unknownPorts = (subject: Subject): Diagnostic[] =>
+export const unknownPorts = (subject: Pods): Diagnostic[] =>
   runningContainers(subject).flatMap(({ container, path }) =>
     (['startupProbe', 'readinessProbe'] as const).flatMap((which) => {
       const { httpGet, tcpSocket } = container[which] ?? {};
@@ -33,7 +34,7 @@ const unknownPorts = (subject: Subject): Diagnostic[] =>
         found(id, subject, [...path, which], {
           severity: 'error',
           message:
-            `no pod of StatefulSet ${subject.name} becomes ready:` +
+            `no pod of ${workloadTitle(subject)} becomes ready:` +
             ` the ${which} of container ${container.name} asks port ${port},` +
             ' and the container has no port of that name',
           reason: 'the kubelet cannot run the probe, and without a result the container is not ready',

@@ -1,6 +1,6 @@
 import { isPrepared } from './data-mounts';
-import { found } from './pods';
-import type { StaticRule } from './rule';
+import { found, workloadTitle } from './pods';
+import type { WorkloadRule } from './rule';
 import { type Server, serversOf } from './servers';
 import { holds } from '../../images/fact';
 import type { RequiredVariable } from '../../images/image';
@@ -8,7 +8,7 @@ import type { RequiredVariable } from '../../images/image';
 const id = 'hygiene/required-variables';
 
 /** A warning, because a volume that has data needs no password, and a webhook may add variables. */
-export const requiredVariables: StaticRule = {
+export const requiredVariables: WorkloadRule = {
   id,
   title: 'the image has the variables that it needs on an empty volume',
   aboutStart: true,
@@ -27,8 +27,7 @@ export const requiredVariables: StaticRule = {
           return found(id, subject, [...path, 'env'], {
             severity: 'warning',
             message:
-              `${container.image} in StatefulSet ${subject.name} does not start on an empty` +
-              ` volume without ${name}`,
+              `${container.image} in ${workloadTitle(subject)} does not start on an empty` + ` volume without ${name}`,
             reason: `it ends with: ${error}`,
             advice: `write env: [{name: ${name}, ${source}}]`,
           });

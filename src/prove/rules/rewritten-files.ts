@@ -1,15 +1,15 @@
+import type { Pods } from '../../subject/pods';
 import { type Mount, configIn, mountOf } from './data-mounts';
 import { podText } from './pod-text';
-import { type Finding, found } from './pods';
-import type { StaticRule } from './rule';
+import { type Finding, found, workloadTitle } from './pods';
+import type { WorkloadRule } from './rule';
 import { type Server, serversOf, writtenFolders } from './servers';
 import { isIn } from '../../images/data-folders';
-import type { Subject } from '../../subject';
 
 const id = 'hygiene/rewritten-files';
 
 /** The kubelet mounts ConfigMaps and Secrets read-only, whatever the mount says (kubernetes#58720). */
-export const rewrittenFiles: StaticRule = {
+export const rewrittenFiles: WorkloadRule = {
   id,
   title: 'no file that the server rewrites is mounted from a ConfigMap or Secret',
   aboutStart: true,
@@ -26,7 +26,7 @@ const adviceFor = (folder: string, { name }: Mount): string =>
   `mount an emptyDir at ${folder}, and copy the files of volume ${name} into it in an init container`;
 
 /** Files that the command line names. */
-const namedFiles = (subject: Subject, { container, engine, start, settings }: Server): Finding[] =>
+const namedFiles = (subject: Pods, { container, engine, start, settings }: Server): Finding[] =>
   (engine.rewrites ?? []).flatMap(({ path: pattern, why }) => {
     const path = pattern.exec(settings.command)?.[0];
     const mount = path === undefined ? undefined : mountOf(container.volumeMounts ?? [], path);
@@ -35,7 +35,7 @@ const namedFiles = (subject: Subject, { container, engine, start, settings }: Se
       {
         severity: start === 'script' ? 'warning' : 'error',
         message:
-          `${engine.name} in StatefulSet ${subject.name} rewrites ${path}, and volume ${mount.name} is read-only,` +
+          `${engine.name} in ${workloadTitle(subject)} rewrites ${path}, and volume ${mount.name} is read-only,` +
           ' as all ConfigMaps and Secrets are',
         reason: why,
         advice: adviceFor(path.slice(0, path.lastIndexOf('/')), mount),
@@ -44,7 +44,7 @@ const namedFiles = (subject: Subject, { container, engine, start, settings }: Se
   });
 
 /** Folders in which the entry point changes files. */
-const folders = (subject: Subject, server: Server): Finding[] =>
+const folders = (subject: Pods, server: Server): Finding[] =>
   writtenFolders(server).flatMap(({ path, what, hasFiles, changesAll }) => {
     const mounts = server.container.volumeMounts ?? [];
     const below = changesAll ? mounts.filter(({ mountPath }) => isIn(mountPath, path)) : [];
@@ -54,7 +54,7 @@ const folders = (subject: Subject, server: Server): Finding[] =>
       {
         severity: 'warning',
         message:
-          `${server.container.image} in StatefulSet ${subject.name} writes ${what} to ${path},` +
+          `${server.container.image} in ${workloadTitle(subject)} writes ${what} to ${path},` +
           ` and volume ${mount.name} is read-only, as all ConfigMaps and Secrets are`,
         reason: 'it ends with "Read-only file system"',
         advice: `${adviceFor(path, mount)}${hasFiles ? ', after those of the image' : ''}`,

@@ -1,6 +1,7 @@
 import type { Diagnostic } from '../../manifest/diagnostic';
 import type { Manifests } from '../../manifest/objects';
 import type { Subject } from '../../subject';
+import type { Pods } from '../../subject/pods';
 
 /**
  * A rule that is decided by reading the manifests. Each finding has a location, the reason why it matters, and what to
@@ -16,4 +17,9 @@ export interface StaticRule {
   /** Whether it is about what a program needs to start, which no exploration sees. */
   readonly aboutStart?: true;
   readonly check: (subject: Subject, manifests: Manifests) => readonly Diagnostic[];
+}
+
+/** A rule that reads only the pods, so that it judges workloads of every kind. */
+export interface WorkloadRule extends StaticRule {
+  readonly check: (workload: Pods, manifests: Manifests) => readonly Diagnostic[];
 }

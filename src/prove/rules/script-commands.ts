@@ -59,11 +59,7 @@ const ASSIGNMENT = /^(export\s+|local\s+)?(\w+)=("[^"]*"|'[^']*'|\S*)$/;
  * Exported variables count as part of them. Empty if there is no such command.
  */
 export function activeCommands(commandLine: string): string[] {
-  const script = commandLine.replace(SHELL, '').replace(HERE_DOCUMENT, '$2').replace(COMMENT, '');
-  const inner = [...script.matchAll(SUBSTITUTION)].map(([, modern, old]) => modern ?? old);
-  const commands = [script.replace(SUBSTITUTION, ''), ...inner]
-    .flatMap((text) => text.match(COMMAND) ?? [])
-    .map((command) => command.trim().replace(KEYWORDS, ''));
+  const commands = splitCommands(commandLine);
   const assignments = commands.map((command) => ASSIGNMENT.exec(command)).filter((found) => found !== null);
   const values = new Map(assignments.map(([, , name, value]) => [name, value]));
   const active = commands
@@ -74,4 +70,13 @@ export function activeCommands(commandLine: string): string[] {
     .map((command) => command.replace(/\$\{?(\w+)\}?/g, (written, name: string) => values.get(name) ?? written));
   const exported = assignments.filter(([, keyword]) => keyword?.startsWith('export')).map(([whole]) => whole);
   return active.length === 0 ? [] : [...active, ...exported];
+}
+
+/** The simple commands of a command line, also those in a script after `sh -c`. */
+export function splitCommands(commandLine: string): string[] {
+  const script = commandLine.replace(SHELL, '').replace(HERE_DOCUMENT, '$2').replace(COMMENT, '');
+  const inner = [...script.matchAll(SUBSTITUTION)].map(([, modern, old]) => modern ?? old);
+  return [script.replace(SUBSTITUTION, ''), ...inner]
+    .flatMap((text) => text.match(COMMAND) ?? [])
+    .map((command) => command.trim().replace(KEYWORDS, ''));
 }

@@ -1,9 +1,9 @@
-import { containersOf } from './pods';
-import type { StaticRule } from './rule';
+import { containersOf, workloadTitle } from './pods';
 import { typed } from '../../manifest/api/typed';
 import { groupedBy } from '../../manifest/grouped';
 import { configNamed } from '../../subject/names/configs';
 import { variablesFromSecrets } from '../../subject/settings';
+import type { WorkloadRule } from './rule';
 
 const id = 'hygiene/secret-values';
 
@@ -11,7 +11,7 @@ const id = 'hygiene/secret-values';
 const ENDS_WITH_BREAK = /^[^\n{[][^\n]*\n$/;
 
 /** Only variables: programs that read a password from a file usually remove the line break. */
-export const secretValues: StaticRule = {
+export const secretValues: WorkloadRule = {
   id,
   title: 'no variable from a Secret ends with a line break',
   aboutStart: true,
@@ -25,7 +25,7 @@ export const secretValues: StaticRule = {
       return {
         rule: id,
         severity: 'warning',
-        message: `${name} of StatefulSet ${subject.name} ends with a line break, from key ${key} of Secret ${secret}`,
+        message: `${name} of ${workloadTitle(subject)} ends with a line break, from key ${key} of Secret ${secret}`,
         reason: 'some programs keep it as a part of the value and others drop it, so that a login fails',
         advice:
           'if a server has stored it, change it there too; ' +

@@ -1,11 +1,11 @@
-import { POD, containersOf, found, podOf } from './pods';
-import type { StaticRule } from './rule';
+import { containersOf, found, POD, podOf, workloadTitle } from './pods';
 import { engineOf } from '../../images';
 import type { Container } from '../../manifest/api/types';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { nearby } from '../../manifest/nearby';
 import type { Manifests, Service } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
+import type { WorkloadRule } from './rule';
 
 const id = 'hygiene/service-links';
 
@@ -34,7 +34,7 @@ const portVariablesIn = ({ command = [], args = [] }: Container): string[] =>
  * For each Service of the namespace, a pod gets a variable such as KAFKA_PORT=tcp://10.0.0.1:9092, unless the container
  * sets a variable of that name.
  */
-export const serviceLinks: StaticRule = {
+export const serviceLinks: WorkloadRule = {
   id,
   title: 'no Service adds a variable that a container reads as a setting',
   check: (subject, manifests) => {
@@ -55,7 +55,7 @@ export const serviceLinks: StaticRule = {
           found(id, subject, [...POD, 'enableServiceLinks'], {
             severity: why === undefined ? 'warning' : 'error',
             message:
-              `the Service ${service} gives the pods of StatefulSet ${subject.name} the variable` +
+              `the Service ${service} gives the pods of ${workloadTitle(subject)} the variable` +
               ` ${variable}=tcp://..., which ${container.name} ${does}`,
             reason: why ?? 'every Service with a cluster IP adds such variables to the pods of its namespace',
             advice: 'write enableServiceLinks: false in the pod, or rename the Service',

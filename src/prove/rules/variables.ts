@@ -1,13 +1,13 @@
-import { containersOf, found } from './pods';
-import type { StaticRule } from './rule';
+import { containersOf, found, workloadTitle } from './pods';
 import { environmentOf } from '../../subject/names/environment';
+import type { WorkloadRule } from './rule';
 
 const id = 'hygiene/variables';
 
 /** Fields of the downward API from which host names and addresses are built. */
 const MAKES_NAMES = /^(?:metadata\.(?:name|namespace)|status\.(?:podIPs?|hostIPs?)|spec\.nodeName)$/;
 
-export const variables: StaticRule = {
+export const variables: WorkloadRule = {
   id,
   title: 'every $(VARIABLE) is defined before it is used',
   check: (subject, manifests) =>
@@ -20,7 +20,7 @@ export const variables: StaticRule = {
         return found(id, subject, [...path, 'env', index, 'value'], {
           severity: isName ? 'error' : 'warning',
           message:
-            `$(${used}) is not replaced in ${env[index].name} of StatefulSet ${subject.name}:` +
+            `$(${used}) is not replaced in ${env[index].name} of ${workloadTitle(subject)}:` +
             ` ${definedAt === undefined ? 'no variable has that name' : 'it is defined further down'}`,
           reason: 'the kubelet replaces a variable only if it is defined above the place where it is used',
           advice:

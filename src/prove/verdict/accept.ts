@@ -1,7 +1,7 @@
 import { ACCEPT_ANNOTATION } from '../../manifest/annotations';
 import type { Diagnostic, Location, Severity } from '../../manifest/diagnostic';
 import { isNamed } from '../../manifest/named';
-import type { Subject } from '../../subject';
+import type { Pods } from '../../subject/pods';
 import type { Accepted, Cell } from '../report';
 
 /** A finding that is accepted outside of the manifests. */
@@ -22,7 +22,7 @@ export interface Judgement {
 
 /** The accepted rules of a set with their reasons, and notes on unreadable lines of the annotation. */
 export function acceptedBy(
-  subject: Subject,
+  subject: Pods,
   acceptances: readonly Acceptance[],
 ): {
   readonly reasons: ReadonlyMap<string, Accepted>;

@@ -1,4 +1,5 @@
 import { neverStarts } from '.';
+import { judgeStart, knownServers } from './pod-start';
 import { type Acceptance, acceptedBy, judged, judgedCell, type Judgement } from './accept';
 import { type Answer, renderCell } from './decision';
 import type { Kinds } from './kinds';
@@ -30,7 +31,6 @@ import {
 } from '../report';
 import { OBSTACLES, STATIC_RULES } from '../rules';
 import { dataFateOf } from '../rules/data-fate';
-import { serversOf } from '../rules/servers';
 
 /** The report of one set, with its evidence. */
 export interface ProvedSet {
@@ -103,9 +103,9 @@ const FOR_TRIAL = 'fewer suggestions, because a name, a label or the path says d
 /** No exploration sees whether a program starts. Rules do, as far as its image is known. */
 function preconditions(subject: Subject, manifests: Manifests, { guarantees }: RunQuery, { diagnostics }: Findings) {
   const rules = STATIC_RULES.filter(({ aboutStart }) => aboutStart).map(({ id }) => id);
-  if (diagnostics.some(({ rule }) => rules.includes(rule))) return { mayNotStart: true as const };
+  if (judgeStart(subject, manifests, diagnostics).findings.length > 0) return { mayNotStart: true as const };
   if (!rules.every((rule) => guarantees.includes(rule))) return {};
-  const known = serversOf(subject, manifests).filter(({ facts, start }) => facts !== undefined && start !== 'script');
+  const known = knownServers(subject, manifests);
   const started = startedServerOf(subject, manifests);
   return { preconditionsMet: [...new Set(known.map(({ engine }) => engine.name))], ...(started && { started }) };
 }

@@ -6,7 +6,7 @@ import { counted } from '../format/layout';
 /** Further names are only counted. JSON has all. */
 const MOST_NAMES = 6;
 
-function listed(names: readonly string[]): string {
+export function listed(names: readonly string[]): string {
   const more = names.length - MOST_NAMES;
   return more <= 1 ? names.join(', ') : `${names.slice(0, MOST_NAMES).join(', ')} and ${more} more`;
 }

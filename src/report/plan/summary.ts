@@ -1,5 +1,6 @@
 /** The last lines of a plan: what was checked, what was not, and the exit code. */
-import { notCheckedLines } from './not-checked';
+import { unique } from '../../manifest/grouped';
+import { listed, notCheckedLines } from './not-checked';
 import { momentsOf } from './rows';
 import { thousands } from '../../base/format';
 import { EXIT } from '../../manifest/exit-code';
@@ -35,6 +36,7 @@ export function planSummary(plan: Plan, palette: Palette): string[] {
 export const planNotes = (plan: Plan): string[] => [
   ...checkedText(plan),
   ...notCheckedLines(plan),
+  ...unknownStartText(plan),
   ...unknownDataText(plan),
 ];
 
@@ -65,8 +67,14 @@ function passedText(plan: Plan): string {
   // The manifests do not show what is on another volume, what else is in a Namespace, or who prunes.
   const isOpen =
     consequences.some(({ rule }) => rule === 'new-volume' || rule === 'data-loss') || withUnknownData(plan).length > 0;
-  const mayStick = consequences.some(({ rule }) => rule === 'stuck' || rule === 'platform');
-  const effects = ['is refused', ...(mayStick ? [] : ['gets stuck']), ...(isOpen ? [] : ['loses data'])];
+  const mayStick =
+    consequences.some(({ rule }) => rule === 'stuck') ||
+    [...sets, ...objects].some(({ start }) => start === 'not known');
+  const effects: string[] = [];
+  if (!consequences.some(({ rule }) => rule === 'rejected')) effects.push('is refused');
+  if (!mayStick) effects.push('gets stuck');
+  if (!isOpen) effects.push('loses data');
+  if (effects.length === 0) effects.push('is known to fail');
   const result = `nothing ${[effects.slice(0, -1).join(', '), effects.at(-1)]
     .filter((part) => part !== '')
     .join(' or ')}`;
@@ -161,4 +169,14 @@ function unknownDataText(plan: Plan): string[] {
   const more = all.length > MOST_NAMES ? ` and ${counted(all.length - MOST_NAMES, 'other')}` : '';
   if (all.length === 0) return [];
   return [`Not known: the effect on the data of ${all.slice(0, MOST_NAMES).join(', ')}${more}.`];
+}
+
+/** Without workloads whose row says more. */
+function unknownStartText({ sets, objects }: Plan): string[] {
+  const rows = [...sets, ...objects].filter(
+    ({ start, consequences = [] }) =>
+      start === 'not known' && !consequences.some(({ fails, headline }) => fails || headline === 'WARNING'),
+  );
+  const names = unique(rows.map(({ name }) => name));
+  return names.length === 0 ? [] : [`Not known: whether the new pods of ${listed(names)} start.`];
 }

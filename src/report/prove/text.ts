@@ -1,3 +1,4 @@
+import { isHygiene } from '../../prove/verdict/static-cells';
 import { asideText } from './aside';
 import { type Earlier, type EarlierOf, failure } from './failure';
 import { fails, findingOf, type Finding, isAboutLostData, worstRule } from './findings';
@@ -140,6 +141,14 @@ function meaningOf({ exitCode, diagnostics }: Report, sets: Report['sets'], fail
       ? []
       : sets.filter((set) => set.internal?.data === 'lost' && outcomeOf(set, failOn).suggestions.some(isAboutLostData));
   const names = [...new Set(losing.map(({ name }) => name))];
+  if (exitCode === EXIT.passed && names.length === 0 && diagnostics.some(({ rule }) => isHygiene(rule))) {
+    return 'no set fails, but a database in a Deployment may not work';
+  }
+  const doubtful = sets.filter((set) => set.internal?.mayNotStart && set.diagnostics.length > 0);
+  if (exitCode === EXIT.passed && names.length === 0 && doubtful.length > 0) {
+    const which = doubtful.length > 1 ? counted(doubtful.length, 'set') : doubtful[0].name;
+    return `nothing fails, but the pods of ${which} may not work`;
+  }
   if (names.length === 0) return MEANING[exitCode] ?? 'unknown';
   return (
     `nothing fails, but the data of ${names.length > 1 ? counted(names.length, 'set') : names[0]} can be` +
@@ -159,6 +168,8 @@ export function summary(report: Report, failOn: FailOn, palette: Palette): strin
   const of = shard === undefined ? '' : `shard ${shard.number}/${shard.of}, ${sets.length} of `;
   const proved = `${of}${counted(shard?.sets ?? sets.length, 'StatefulSet')} in ${counted(files, 'file')}`;
   const kubernetes = kubernetesText(report.kubernetes, report.featureGates);
+  const ofDeployments = report.diagnostics.filter(({ rule }) => isHygiene(rule)).length;
+  if (ofDeployments > 0) counts.push(`${counted(ofDeployments, 'warning')} about Deployments`);
   const result = counts.length === 0 ? 'nothing to prove' : counts.join(', ');
   const lines: string[] = [
     ...asideText(report.sets, failOn),

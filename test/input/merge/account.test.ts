@@ -25,7 +25,7 @@ const release = (version: string) =>
 describe('every changed file is accounted for', () => {
   test('as judged, as no input, or as not checked', () => {
     merge(FLUX, {
-      'apps/blog/app.yaml': BLOG.replace('blog:1', 'blog:2'),
+      'apps/blog/app.yaml': BLOG.replace('blog:1', 'blog:1.1'),
       'README.md': 'text',
       '.github/ci.yaml': 'on: push',
       'values/prod.yaml': 'size: 70Gi',
@@ -135,7 +135,7 @@ describe('every changed file is accounted for', () => {
 test('a unit that the merge does not touch is not read, and cannot make the plan inconclusive', () => {
   merge(
     { ...FLUX, 'charts/db/Chart.yaml': 'name: db', 'charts/db/templates/set.yaml': 'kind: StatefulSet' },
-    { 'apps/blog/app.yaml': BLOG.replace('blog:1', 'blog:2') },
+    { 'apps/blog/app.yaml': BLOG.replace('blog:1', 'blog:1.1') },
   );
   const { exitCode, objects } = plan(['--no-render']);
   expect([exitCode, [...new Set(objects.map(({ unit }) => unit))]]).toEqual([0, ['apps/blog']]);

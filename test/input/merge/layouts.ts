@@ -64,7 +64,7 @@ export const RENDERED_LAYOUTS: Record<string, Layout> = {
 };
 
 const manifestsOf = (name: string, tag: number, claimName = name): string =>
-  yaml(deployment(name, `${name}:${tag}`, claimName), claim(claimName));
+  yaml(deployment(name, `${name}:1.${tag}`, claimName), claim(claimName));
 
 /** An application in each layout, with manifests beside and below it that its tool may not apply. */
 function bystanders(): Files {

@@ -10,7 +10,7 @@ const said = saidBy('hygiene/image-user');
 const NON_ROOT = 'securityContext: {runAsNonRoot: true}';
 
 it('reports runAsNonRoot of the pod or the container', () => {
-  expect(said('postgres:17', { pod: NON_ROOT })).toEqual(one('warning', 'postgres:17 starts as root'));
+  expect(said('postgres:17', { pod: NON_ROOT })).toEqual(one('error', 'postgres:17 starts as root'));
   expect(said('redis:7.4', { container: NON_ROOT })).toHaveLength(1);
 });
 

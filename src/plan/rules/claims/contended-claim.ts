@@ -1,22 +1,23 @@
 import type { ObjectChange } from '../../changes/object-change';
+import { stopOldPodFirst } from '../../recipes/edits';
 import { restartsOf } from '../pods/workload-rollout';
 import type { Consequence, Detail } from '../../report';
 import { type Contention, contentionOf } from '../../storage/one-node';
 import { mountsOf } from '../../storage/mounts';
-import { detail } from '../details';
+import { detail, warning } from '../details';
 
 /** Pods of a Deployment that wait for a claim which only one node, or one pod, can use. */
 
 export function contendedClaim(change: ObjectChange): Consequence | undefined {
   const contention = newContention(change);
   if (contention === undefined) return mayWait(change);
-  return { rule: 'stuck', headline: 'STUCK', fails: true, details: describeContention(contention) };
+  return { rule: 'stuck', headline: 'STUCK', fails: true, details: describeContention(contention, change) };
 }
 
-function describeContention(contention: Contention): Detail[] {
+function describeContention(contention: Contention, { applied, surroundings }: ObjectChange): Detail[] {
   const { claim, mode, between } = contention;
   if (between === 'old and new') {
-    return [detail('stuck', waitingFor(contention)), detail('instead', 'write strategy: {type: Recreate}')];
+    return [detail('stuck', waitingFor(contention)), ...stopOldPodFirst(applied, surroundings)];
   }
   const why =
     mode === 'ReadWriteOncePod'
@@ -60,6 +61,6 @@ function mayWait(change: ObjectChange): Consequence | undefined {
   const contention = contentionAfter(change);
   if (contention?.between !== 'old and new' || !isHeld(change, contention)) return undefined;
   const unless = contention.isKnown ? '' : ' (unless its storage lets several nodes mount it)';
-  const details = [detail('may wait', `${waitingFor(contention)}${unless}; strategy: {type: Recreate} avoids that`)];
-  return { rule: 'stuck', headline: 'WAITS', fails: false, details };
+  const advice = stopOldPodFirst(change.applied, change.surroundings);
+  return warning('stuck', [detail('may wait', waitingFor(contention) + unless), ...advice]);
 }

@@ -34,7 +34,12 @@ export function emptied({ applied, storage }: ObjectChange): Consequence | undef
   const own = (reportedBy(storage).get(applied) ?? []).filter((data) => !isOfSets(data));
   const all = own.flatMap((data) => data.replaced);
   const replaced = all.filter(({ mayBeCopy }) => !mayBeCopy);
-  if (replaced.length === 0) return all.length === 0 ? undefined : otherVolume(all.map(replacementText));
+  if (all.length === 0) return undefined;
+  if (replaced.length === 0)
+    return otherVolume(
+      all.map(replacementText),
+      all.flatMap((replacement) => replacement.before.claim ?? []),
+    );
   const [{ before, after }] = replaced;
   const claims = [...new Set(replaced.flatMap(({ claim }) => claim ?? []))];
   const lost = claims.filter(({ losesData }) => losesData);
@@ -48,8 +53,9 @@ export function emptied({ applied, storage }: ObjectChange): Consequence | undef
   const advice = isMoved ? 'move the data there, or keep the old subPath' : 'copy the data, or keep the old claim';
   details.push(detail('first', advice));
   if (deletion?.cause) details.push(...waysToKeep(deletion, manifestsOf(lost)));
-  if (lost.length > 0) return { rule: 'data-loss', headline: 'DATA LOSS', fails: true, details };
-  return { rule: 'new-volume', headline: 'BREAKS', fails: true, details };
+  const internal = { claims: replaced.flatMap((replacement) => replacement.before.claim ?? []) };
+  if (lost.length > 0) return { rule: 'data-loss', headline: 'DATA LOSS', fails: true, details, internal };
+  return { rule: 'new-volume', headline: 'BREAKS', fails: true, details, internal };
 }
 
 /** Both are StatefulSets, for which `newVolume` reports the replacement. */
@@ -62,7 +68,7 @@ function replacementText({ before, after, mayBeCopy, isExisting }: Replacement):
     const part = ({ folder }: Mount) => (folder === '' ? 'the whole volume' : `folder ${folder}`);
     return `${before.path} shows ${part(after)} of ${name}, not ${part(before)} any more`;
   }
-  return `${before.path} shows ${sourceText(after, mayBeCopy || isExisting)}, not the data of ${name}`;
+  return `${after.path} shows ${sourceText(after, mayBeCopy || isExisting)}, not the data of ${name}`;
 }
 
 function sourceText({ claim, data, prefix }: Mount, exists: boolean): string {

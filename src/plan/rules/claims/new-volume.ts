@@ -1,4 +1,5 @@
 /** Pods that lose sight of their data, because an empty volume is mounted in the place of their claim. */
+import { isSamePath } from '../../../images/data-folders';
 import { ruleFor } from '../rule';
 import type { PersistentVolumeClaim } from '../../../manifest/api/types';
 import { unique } from '../../../manifest/grouped';
@@ -51,9 +52,10 @@ function isNew({ volume, claims }: Mount, { after, namespace, surroundings }: Up
 }
 
 /** Another volume is mounted, and the manifests do not say what is on it. */
-export const otherVolume = (mounts: readonly string[]): Consequence => ({
+export const otherVolume = (mounts: readonly string[], claims: readonly string[]): Consequence => ({
+  internal: { claims },
   rule: 'new-volume',
-  headline: 'CHANGES',
+  headline: 'WARNING',
   fails: false,
   details: [...new Set(mounts)].map((words) =>
     detail('data', `${words}; whether the data were copied was not checked`),
@@ -63,26 +65,36 @@ export const otherVolume = (mounts: readonly string[]): Consequence => ({
 export const newVolume = ruleFor(['updated'], (change) => {
   const pods = podNames(change.before);
   const newMounts = mountsOf(change.after, pods);
-  const mountsAt = (path: string) => newMounts.filter((mount) => mount.path === path);
+  const { replaced: replacements = [] } = change.surroundings.storage.dataOf(change.applied) ?? {};
+  // The volume in the place of a claim may be mounted at another path.
+  const newPath = (path: string) =>
+    replacements.find(({ before }) => isSamePath(before.path, path))?.after.path ?? path;
+  const mountsAt = (path: string) => newMounts.filter((mount) => isSamePath(mount.path, newPath(path)));
   const stillUsed = new Set(newMounts.flatMap(({ claims }) => claims));
   const abandoned = mountsOf(change.before, pods).filter(
     ({ claims }) => claims.length > 0 && !claims.some((claim) => stillUsed.has(claim)),
   );
   const emptied = abandoned.filter(({ path }) => mountsAt(path).some((mount) => isNew(mount, change)));
-  if (emptied.length > 0) return emptyVolume(emptied, newMounts, change.after);
+  if (emptied.length > 0)
+    return emptyVolume(
+      emptied,
+      emptied.flatMap(({ path }) => mountsAt(path)),
+      change.after,
+    );
 
   const replaced = abandoned.filter(({ path }) => mountsAt(path).some(({ claims }) => claims.length > 0));
   if (replaced.length === 0) return undefined;
   return otherVolume(
     replaced.map(({ path, claims }) => `${path} shows ${listed(mountsAt(path)[0].claims)}, not ${listed(claims)}`),
+    replaced.flatMap(({ claims }) => claims),
   );
 });
 
 function emptyVolume(emptied: readonly Mount[], newMounts: readonly Mount[], after: Subject): Consequence {
-  const paths = unique(emptied.map(({ path }) => path));
+  const paths = unique(newMounts.map(({ path }) => path));
   const oldClaims = unique(emptied.flatMap(({ claims }) => claims));
   // The controller uses a claim of the expected name if there is one.
-  const fromTemplates = newMounts.filter(({ path, volume }) => paths.includes(path) && claimTemplate(after, volume));
+  const fromTemplates = newMounts.filter(({ volume }) => claimTemplate(after, volume));
   const newClaims = unique(fromTemplates.flatMap(({ claims }) => claims));
   const advice =
     newClaims.length === 0
@@ -92,5 +104,5 @@ function emptyVolume(emptied: readonly Mount[], newMounts: readonly Mount[], aft
     detail('data', `pods restart with nothing in ${listed(paths)}: ${claimsStay(oldClaims)} behind`),
     detail('first', advice),
   ];
-  return { rule: 'new-volume', headline: 'BREAKS', fails: true, details };
+  return { rule: 'new-volume', headline: 'BREAKS', fails: true, details, internal: { claims: oldClaims } };
 }

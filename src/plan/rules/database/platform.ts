@@ -1,9 +1,9 @@
 /** Pods of a database that cannot work after the change, and clients that lose their way to a set. */
+import { afterPruning } from '../../changes/pod-change';
 import { ruleFor } from '../rule';
 import type { Diagnostic } from '../../../manifest/diagnostic';
 import { groupedBy } from '../../../manifest/grouped';
 import type { Manifests } from '../../../manifest/objects';
-import { perObject } from '../../../manifest/per-object';
 import { type Client, findClients } from '../../../prove/rules/clients';
 import { adviseClient, checkOwnTraffic } from '../../../prove/rules/database-traffic';
 import { helperNodes } from '../../../prove/rules/helper-nodes';
@@ -18,19 +18,14 @@ import { substitution } from '../../../prove/rules/substitution';
 import type { Subject } from '../../../subject';
 import { SERVERS, helperPods, isDatabase, podGroups } from '../../../subject/pod-groups';
 import { canBlockTraffic } from '../../../subject/traffic';
-import type { Surroundings } from '../../changes/surroundings';
 import type { Consequence, Detail } from '../../report';
-import { detail } from '../details';
+import { detail, warning } from '../details';
 
 /** Pod Security is judged with each workload (needs.ts). */
 const POD_RULES = [quota, limitRange, openshiftUser, imageUser, helperNodes, imageMirror, meshInit];
 
-const afterPruning = perObject(({ after, results, pruned }: Surroundings): Manifests => {
-  const gone = new Set(
-    results.filter((applied) => applied.outcome === 'left' && pruned.isPruned(applied)).map(({ before }) => before),
-  );
-  return gone.size === 0 ? after : { ...after, others: after.others.filter((object) => !gone.has(object)) };
-});
+export const isAboutPlatform = ({ rule }: Diagnostic): boolean =>
+  [...POD_RULES, networkPolicy].some(({ id }) => id === rule);
 
 /** By role and rule, because the name of a Job changes with its pod. */
 function podFindings(set: Subject, manifests: Manifests): Map<string, readonly Diagnostic[]> {
@@ -74,7 +69,7 @@ export const databasePods = ruleFor(['created', 'updated', 'unchanged'], (change
   const errors = added.filter(({ severity }) => severity === 'error');
   if (errors.length > 0)
     return { rule: 'platform', headline: 'STUCK', fails: true, details: describe('stuck', errors) };
-  return { rule: 'platform', headline: 'CHANGES', fails: false, details: describe('may fail', added) };
+  return warning('platform', describe('may fail', added));
 });
 
 export const damagedScripts = ruleFor(['created', 'updated', 'unchanged'], (change): Consequence | undefined => {

@@ -1,6 +1,5 @@
 /** Objects that a tool applies in another way than `kubectl apply` (tools/table.ts). */
 import type { ObjectChange } from '../../changes/object-change';
-import { claimSpec } from '../../../manifest/claims';
 import type { WrittenObject } from '../../../manifest/objects';
 import { isKind } from '../../../manifest/registered';
 import { isWorkload } from '../../../manifest/workloads';
@@ -60,23 +59,5 @@ export function recreatedObject(change: ObjectChange): Consequence | undefined {
     headline: harm.loses ? 'DATA LOSS' : 'BREAKS',
     fails: true,
     details: [...errors, cause, detail('data', harm.text), ...againstRecreation(recreation, after)],
-  };
-}
-
-/** A replacement sends the claim without the name of its volume, which cannot be removed. */
-export function replacedClaim({ applied, surroundings: { sync } }: ObjectChange): Consequence | undefined {
-  const { after: claim, outcome } = applied;
-  if (outcome !== 'configured' || !isClaim(claim!) || sync.recreationOf(applied) !== undefined) return undefined;
-  const mark = sync.replacementOf(applied);
-  if (mark === undefined || claimSpec(claim!.raw).volumeName) return undefined;
-  const refusal = 'which the API server refuses once it is bound: spec is immutable';
-  return {
-    rule: 'rejected',
-    headline: 'REJECTED',
-    fails: true,
-    details: [
-      detail('sync', `${mark.actor} replaces the claim (${mark.reason}), ${refusal}`),
-      detail('instead', `remove ${mark.reason}`),
-    ],
   };
 }

@@ -32,10 +32,10 @@ export function changedConfiguration(readers: Readers, { results }: Surroundings
   if (changed.length === 0) return undefined;
   const isLive = changed.every((config) => config.isLive);
   const automatic = automaticEffect(readers, isLive);
-  const withoutRestart = changed.some(({ isStale }) => isStale)
+  const untilRestart = changed.some(({ isStale }) => isStale)
     ? 'running pods keep the old values until they restart'
     : 'files follow in running pods within a minute or so, if the program reads them again';
-  const details = [detail('config', `${listed(changed.map(({ title }) => title))}: ${automatic ?? withoutRestart}`)];
+  const details = [detail('config', `${listed(changed.map(({ title }) => title))}: ${automatic ?? untilRestart}`)];
   if (automatic === undefined && readers.restart.length > 0) details.push(recipe('to apply', readers.restart));
   const consequence: Consequence = { rule: 'configuration', headline: 'CHANGES', fails: false, details };
   if (isLive && ENGINE_ANNOTATION in readers.annotations) return { ...consequence, internal: { isKnown: true } };
@@ -77,3 +77,6 @@ function automaticEffect({ rolls, annotations }: Readers, isLive: boolean): stri
   const isReloaded = Object.entries(annotations).some(([name, value]) => RELOADER.test(name) && value !== 'false');
   return isReloaded ? 'an annotation asks Reloader to restart the pods' : undefined;
 }
+
+export const withoutRestart = (consequence: Consequence): Consequence =>
+  consequence.rule === 'configuration' ? { ...consequence, details: consequence.details.slice(0, 1) } : consequence;

@@ -4,6 +4,7 @@ import type { PodSpec, PodTemplateSpec } from '../../../manifest/api/types';
 import type { WrittenObject } from '../../../manifest/objects';
 import { claimNames } from '../../../manifest/workloads';
 import { valuesOf } from '../../../subject/names/configs';
+import { type Applied, latestOf } from '../../apply/applied';
 import { CUSTOM, findResult, resultsOfKinds } from '../../apply/neighbours';
 import { configReferences, type Reference } from '../../changes/configs';
 import type { Surroundings } from '../../changes/surroundings';
@@ -26,7 +27,7 @@ export const templateSpec = (template: PodTemplateSpec | undefined): PodSpec => 
 const referencesOf = (template: PodTemplateSpec | undefined): Reference[] => configReferences(templateSpec(template));
 
 /** The objects without which no pod starts. A controller makes the default ServiceAccount. */
-function neededBy(template: PodTemplateSpec): Pick<WrittenObject, 'kind' | 'name'>[] {
+export function neededBy(template: PodTemplateSpec): Pick<WrittenObject, 'kind' | 'name'>[] {
   const configs = referencesOf(template).filter(({ isOptional }) => !isOptional);
   const account = template.spec?.serviceAccountName || template.spec?.serviceAccount || 'default';
   return account === 'default' ? configs : [...configs, { kind: 'ServiceAccount', name: account }];
@@ -53,16 +54,19 @@ export function missingConfiguration(templates: Templates, surroundings: Surroun
   };
 }
 
-function isGone({ results, pruned }: Surroundings, kind: string, namespace: string, name: string): boolean {
+function isGone({ results, pruned, live }: Surroundings, kind: string, namespace: string, name: string): boolean {
   const found = findResult(results, kind, namespace, name);
   if (found?.outcome !== 'left' || !pruned.isPruned(found)) return false;
-  return (
-    kind !== 'Secret' ||
-    !resultsOfKinds(results, namespace, [CUSTOM]).some(
-      (applied) => applied.after !== undefined && secretOf(applied.after) === name,
-    )
-  );
+  if (kind !== 'Secret') return true;
+  const isMade = live.after.sourcesOf(kind, namespace, name).some((source) => source.kind !== kind);
+  return !isMade && !hasNewMaker(results, namespace, name);
 }
+
+/** A new custom resource of an unknown kind is taken to make the Secret of its name. */
+export const hasNewMaker = (results: readonly Applied[], namespace: string, secret: string): boolean =>
+  resultsOfKinds(results, namespace, [CUSTOM]).some(
+    (applied) => applied.outcome === 'created' && secretOf(latestOf(applied)) === secret,
+  );
 
 /**
  * The Secret that a custom resource makes if it makes one, as an ExternalSecret, a SealedSecret or a Certificate does.

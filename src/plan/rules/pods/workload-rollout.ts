@@ -8,7 +8,7 @@ import { allContainers, podSpec, rawPodTemplate } from '../../../manifest/worklo
 import { type Applied, latestOf } from '../../apply/applied';
 import { afterMigrations } from '../database/migrations';
 import type { Consequence, ObjectPlan } from '../../report';
-import { claimsStay, detail, detailIf } from '../details';
+import { detail } from '../details';
 
 const hasEqualTemplates = ({ storedBefore, storedAfter }: Applied): boolean =>
   isEqual(rawPodTemplate(storedBefore), rawPodTemplate(storedAfter), 'PodTemplateSpec');
@@ -40,9 +40,6 @@ export function workloadRollout(change: ObjectChange): Consequence | undefined {
     return { rule: 'waiting', headline: 'WAITS', fails: false, details: [detail('restarts', why)] };
   }
   const { kind } = change.applied.after!;
-  const left = (change.storage.dataOf(change.applied)?.left ?? [])
-    .filter(({ isGone }) => !isGone)
-    .map(({ manifest }) => manifest.name);
   return {
     rule: 'rollout',
     headline: 'ROLLS',
@@ -50,11 +47,6 @@ export function workloadRollout(change: ObjectChange): Consequence | undefined {
     details: [
       ...afterMigrations(change.applied, change.surroundings.results),
       detail('restarts', HOW[kind === 'DaemonSet' ? kind : restarts]),
-      ...detailIf(
-        left.length > 0,
-        'claims',
-        `${claimsStay(left)}, and no pod mounts ${left.length > 1 ? 'them' : 'it'} any more`,
-      ),
     ],
   };
 }

@@ -14,6 +14,7 @@ import { type ContainerPair, pairedContainers } from '../../changes/containers';
 import { differencesOf, isOnlyFormatting } from '../../changes/differences';
 import type { Consequence, Detail } from '../../report';
 import { claimsStay, detail, detailIf, listed, podNames } from '../details';
+import { foreignData } from './engine-upgrade';
 
 /** A new volume at an old path explains a lost place best. */
 export const dataPlace: Rule = (change) => {
@@ -65,8 +66,11 @@ const movedData = serverRule(['updated'], (change) => {
   for (const pair of pairedContainers(change)) {
     // `engineUpgrade` judges whether another version can use the data.
     if (upgradeProblem(pair.before.image ?? '', pair.after.image ?? '') !== undefined) continue;
+    if (foreignData(pair.before, pair.after) !== undefined) continue;
     const details = describeMoves(change, pair);
-    if (details.length > 0) return { rule: 'new-volume', headline: 'BREAKS', fails: true, details };
+    if (details.length === 0) continue;
+    const claims = (pair.before.volumeMounts ?? []).flatMap(({ name }) => oldClaims(change, name));
+    return { rule: 'new-volume', headline: 'BREAKS', fails: true, details, internal: { claims } };
   }
   return undefined;
 });

@@ -1,5 +1,7 @@
 import { kubectl } from '../../../advice/kubectl';
+import { engineOf } from '../../../images';
 import { imageFactsOf } from '../../../images/data-folders';
+import { isAtLeast } from '../../../images/dropped';
 import type { RemovedSetting } from '../../../images/engine';
 import { versionOf } from '../../../images/reference';
 import { lastUpgradeEnd, removedSettings, upgradeProblem, type UpgradeProblem } from '../../../images/upgrades';
@@ -10,7 +12,7 @@ import { type Edit, ownEngineOf, upgradesDataOf } from '../../changes/own-databa
 import type { ServerChange } from '../../changes/server-change';
 import { recipe } from '../../recipes/steps';
 import type { Consequence, Detail } from '../../report';
-import { detail } from '../details';
+import { detail, warning } from '../details';
 import { serverRule } from '../rule';
 
 /** The new version of a server cannot use the data that the old one wrote, or only after a last step there. */
@@ -33,7 +35,7 @@ export const engineUpgrade = serverRule(['updated'], (change) => {
   const [lastStep] = images.flatMap(({ before, after }) => lastUpgradeEnd(before, after) ?? []);
   if (lastStep === undefined) return undefined;
   const first = `${lastStep}, unless it was run after the last upgrade: without it, the new server does not start`;
-  return { rule: 'engine-version', headline: 'CHANGES', fails: false, details: [detail('first', first)] };
+  return warning('engine-version', [detail('first', first)]);
 });
 
 const inPlaceUpgrade = (primary: string): Consequence => ({
@@ -70,14 +72,22 @@ function findProblem({ before, after, settingsBefore, settingsAfter }: Container
   const isUsed = ({ name }: RemovedSetting): boolean =>
     [...settingsBefore().values.keys(), ...settingsAfter().values.keys()].some((key) => name.test(key));
   return (
-    upgradeProblem(oldImage, newImage) ?? foreignData(before, after) ?? removedSettings(oldImage, newImage).find(isUsed)
+    upgradeProblem(oldImage, newImage, settingsAfter().everything) ??
+    foreignData(before, after) ??
+    removedSettings(oldImage, newImage).find(isUsed)
   );
 }
 
-/** The new image is of another maker, and does not start on the data of the old one. */
-function foreignData(before: Container, after: Container): UpgradeProblem | undefined {
+const DUMP = 'dump the data, and restore them into a new set';
+
+/** The new image has another server, or is of another maker, and does not start on the data of the old one. */
+export function foreignData(before: Container, after: Container): UpgradeProblem | undefined {
+  const refused = engineOf(after)?.refusesDataOf;
+  if (refused && refused.engine === engineOf(before)?.name && isAtLeast(before.image ?? '', refused.since)) {
+    return { why: refused.why, instead: DUMP };
+  }
   const from = imageFactsOf(before);
   const to = imageFactsOf(after);
   if (from?.onlyItsOwn === undefined || to === undefined || from.repository === to.repository) return undefined;
-  return { why: from.onlyItsOwn, instead: 'dump the data, and restore them into a new set' };
+  return { why: from.onlyItsOwn, instead: DUMP };
 }

@@ -27,7 +27,7 @@ export function withoutIgnored(set: Subject): PodSpec {
 }
 
 interface ChangedSetting {
-  /** As the manifest writes it. */
+  /** As the manifest writes it, with both values if they are no secrets. */
   readonly name: string;
   readonly setting: LastingSetting;
   /** Nobody can give the server a random value before its clients get it. */
@@ -71,7 +71,10 @@ function findChangedSettings(change: ServerChange): ChangedSetting[] {
       if (setting.switchesEncryption && switchesCertificates(change)) continue;
       if (setting.ifChanged === 'splits' && !hasMembers) continue;
       for (const name of changedNames(setting, settingsBefore(), settingsAfter())) {
-        changed.push({ name, setting, isRandom: isRandomValue(settingsAfter().values.get(name)) });
+        const values = [settingsBefore(), settingsAfter()].map((settings) => comparedValue(setting, name, settings));
+        // The other settings can be passwords.
+        const title = setting.ifChanged === 'refused' ? `${name} ${values.join(' -> ')}` : name;
+        changed.push({ name: title, setting, isRandom: isRandomValue(settingsAfter().values.get(name)) });
       }
     }
   }

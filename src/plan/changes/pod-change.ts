@@ -1,0 +1,167 @@
+/** The pods of a workload of any kind before and after a change, and the findings of `prove` that the change brings. */
+import { same } from '../../manifest/compare';
+import { podOf } from '../../prove/rules/pods';
+import { type Subject, subjectOf } from '../../subject';
+import { type Diagnostic, failsOn } from '../../manifest/diagnostic';
+import type { Manifests, WrittenObject } from '../../manifest/objects';
+import { perObject } from '../../manifest/per-object';
+import { isWorkload, podSpec } from '../../manifest/workloads';
+import type { RunQuery } from '../../prove/question';
+import { GUARANTEES } from '../../prove/question/guarantees';
+import { STATIC_RULES } from '../../prove/rules';
+import { checkWorkload } from '../../prove/verdict/pod-start';
+import { acceptedBy } from '../../prove/verdict/accept';
+import { renderCell } from '../../prove/verdict/decision';
+import { kindsOf } from '../../prove/verdict/kinds';
+import { isDatabase } from '../../subject/pod-groups';
+import { type Pods, workloadPods } from '../../subject/pods';
+import { identityOf, latestOf } from '../apply/applied';
+import type { ClusterState } from '../live';
+import { CONFIG_KINDS } from '../live/borrowed';
+import type { Change } from '../rules/rule';
+import { configReferences } from './configs';
+import type { ObjectChange } from './object-change';
+import type { Surroundings } from './surroundings';
+
+export interface PodChange {
+  /** Absent for a new workload. */
+  readonly before?: Pods;
+  readonly after: Pods;
+  /** The findings that the old version does not have. If it has one too, something outside of the files mends it. */
+  readonly newFindings: readonly Diagnostic[];
+}
+
+/** Undefined if the object creates no more pods, or if nothing changes for them. */
+export const podChangeOf = perObject((change: Change): PodChange | undefined => {
+  if (change.kind === 'other') return workloadChange(change);
+  if (change.kind === 'absent' || change.kind === 'removed' || change.kind === 'refused') return undefined;
+  const { after, surroundings, manifest } = change;
+  if (change.kind === 'unchanged' && !isSetAffected(after, surroundings)) return undefined;
+  const accepted = acceptedBy(after, []).reasons;
+  const isOpen = ({ rule }: Diagnostic) => !accepted.has(rule);
+  const newSet = asProved(after, manifest, afterPruning(surroundings));
+  const findings = checkSet(newSet).filter(isOpen);
+  if (change.kind === 'created') return { after, newFindings: findings };
+  const oldSet = asProved(change.before, change.applied.before ?? manifest, surroundings.before);
+  const added = findings.length === 0 ? [] : addedFindings(checkSet(oldSet), findings);
+  const refuted = newlyRefuted(oldSet.subject, newSet.subject, surroundings).filter(isOpen);
+  return { before: change.before, after, newFindings: [...added, ...refuted] };
+});
+
+/** Whether the unit changes an object that can matter to any set, such as a Service, a budget or a quota. */
+const changesSharedObjects = perObject(({ results }: Surroundings) =>
+  results.some((applied) => {
+    const object = latestOf(applied);
+    if (applied.outcome === 'unchanged') return false;
+    return applied.outcome !== 'configured' || !['StatefulSet', ...CONFIG_KINDS].includes(object.kind);
+  }),
+);
+
+const isSetAffected = (set: Subject, surroundings: Surroundings): boolean =>
+  changesSharedObjects(surroundings) || readsChangedConfig(set.manifest, surroundings);
+
+function readsChangedConfig(workload: WrittenObject, { live }: Surroundings): boolean {
+  const { namespace } = workload;
+  if (!live.changesAny(CONFIG_KINDS, namespace)) return false;
+  return configReferences(podSpec(workload.raw)).some(({ kind, name }) => {
+    const sourcesIn = (state: ClusterState) => state.sourcesOf(kind, namespace, name).map(({ raw }) => raw);
+    return !same(sourcesIn(live.before), sourcesIn(live.after));
+  });
+}
+
+interface ProvedSet {
+  readonly subject: Subject;
+  readonly manifests: Manifests;
+}
+
+/** The set as `prove` gets it: as it is written, and as one of the manifests. */
+function asProved({ manifest, kubernetes, cluster }: Subject, written: WrittenObject, unit: Manifests): ProvedSet {
+  const known = unit.statefulSets.find(({ object }) => object === manifest.object);
+  if (known !== undefined) return { subject: subjectOf(known, kubernetes, unit, cluster), manifests: unit };
+  // The unit has the old version of a refused set.
+  const set = { ...manifest, raw: written.raw };
+  const others = unit.statefulSets.filter((other) => identityOf(other) !== identityOf(set));
+  const manifests = { ...unit, statefulSets: [...others, set] };
+  return { subject: subjectOf(set, kubernetes, manifests, cluster), manifests };
+}
+
+export const afterPruning = perObject(({ after, results, pruned }: Surroundings): Manifests => {
+  const removed = results.filter((applied) => applied.outcome === 'left' && pruned.isPruned(applied));
+  const gone = new Set(removed.map(latestOf).map(identityOf));
+  if (gone.size === 0) return after;
+  const stays = (object: WrittenObject) => !gone.has(identityOf(object));
+  return {
+    ...after,
+    statefulSets: after.statefulSets.filter(stays),
+    disruptionBudgets: after.disruptionBudgets.filter(stays),
+    autoscalers: after.autoscalers.filter(stays),
+    others: after.others.filter(stays),
+  };
+});
+
+const checkSet = ({ subject, manifests }: ProvedSet): Diagnostic[] =>
+  STATIC_RULES.flatMap(({ check }) => check(subject, manifests));
+
+function workloadChange({ applied, surroundings }: ObjectChange): PodChange | undefined {
+  const { kubernetes, cluster } = surroundings;
+  const { after: manifest, outcome } = applied;
+  if (manifest === undefined || !isWorkload(manifest)) return undefined;
+  // Such as a hook for a deletion, which no upgrade runs.
+  if (manifest.kind === 'Job' && surroundings.sync.skipOf(applied)) return undefined;
+  // The refusal of an invalid object is all that can be said.
+  if (outcome === 'refused' && !applied.changesImmutable) return undefined;
+  if (outcome === 'unchanged') {
+    const startsAgain = !['Job', 'Pod'].includes(manifest.kind);
+    if (!startsAgain || !readsChangedConfig(manifest, surroundings)) return undefined;
+  }
+  const before = applied.before && workloadPods(applied.before, kubernetes, cluster);
+  const after = workloadPods(manifest, kubernetes, cluster);
+  const findings = checkWorkload(after, afterPruning(surroundings));
+  const oldFindings = before && findings.length > 0 ? checkWorkload(before, surroundings.before) : [];
+  return { before, after, newFindings: addedFindings(oldFindings, findings) };
+}
+
+/** Findings are counted by rule, because their words change with an image's tag. A milder one is no new finding. */
+function addedFindings(before: readonly Diagnostic[], after: readonly Diagnostic[]): Diagnostic[] {
+  const count = (findings: readonly Diagnostic[], { rule, severity }: Diagnostic) =>
+    findings.filter((other) => other.rule === rule && [severity, 'error'].includes(other.severity)).length;
+  const oldMessages = new Set(before.map(({ message }) => message));
+  return after.filter((finding) => count(after, finding) > count(before, finding) && !oldMessages.has(finding.message));
+}
+
+/** Without faults, to keep a plan fast. */
+const QUERY: RunQuery = {
+  scenarios: ['placement', 'bootstrap', 'restart-all', 'roll-image', 'rescale-during-termination', 'drain-each-node'],
+  guarantees: GUARANTEES.map(({ id }) => id),
+  faults: 0,
+  maxStates: 50_000,
+  reduces: true,
+};
+
+/** Everything that decides the explored guarantees, without the exact size of a set with several pods. */
+function behaviourOf(set: Subject): string {
+  const { problem, replicas, quorum, budgets } = set;
+  const { nodeName, nodeSelector, affinity, topologySpreadConstraints } = podOf(set);
+  return JSON.stringify([
+    { ...problem, slots: 0, replicas: 0, peers: 0, partition: 0 },
+    [nodeName, nodeSelector, affinity, topologySpreadConstraints, set.claims.map(({ storageClass }) => storageClass)],
+    // A budget can fit one size and not another.
+    budgets.length > 0 && !isDatabase(set) ? replicas : replicas > 1,
+    quorum !== undefined,
+  ]);
+}
+
+/** The explored guarantees that the new version breaks by a fault of its manifest, and the old one does not. */
+function newlyRefuted(before: Subject, after: Subject, { explorations }: Surroundings): Diagnostic[] {
+  if (before.replicas === 0 || after.replicas === 0 || behaviourOf(before) === behaviourOf(after)) return [];
+  const kinds = kindsOf(QUERY, explorations);
+  const refuted = (set: Subject): Diagnostic[] =>
+    kinds
+      .decisions(set)
+      .decisions.filter(({ cell }) => cell.verdict === 'REFUTED')
+      .flatMap((decision) => renderCell(set, decision, QUERY).diagnostic ?? [])
+      .filter((finding) => failsOn('avoidable', finding));
+  const byRule = new Map(refuted(after).map((finding) => [finding.rule, finding]));
+  if (byRule.size > 0) for (const { rule } of refuted(before)) byRule.delete(rule);
+  return [...byRule.values()];
+}

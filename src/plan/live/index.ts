@@ -1,0 +1,104 @@
+/**
+ * The cluster of a plan, before and after the merge: the objects of all units once their tools have applied and
+ * pruned, those of the units that the change does not touch, and the Secrets that operators make of them.
+ */
+import { groupedBy } from '../../manifest/grouped';
+import type { WrittenObject } from '../../manifest/objects';
+import { SECRET_MAKERS, secretsMadeBy } from '../../prove/rules/made-secrets';
+import { type Applied, hasNamespace, inEffect, latestOf } from '../apply/applied';
+import type { Pruned } from '../storage/pruning';
+import type { Sync } from '../tools';
+import { mayShareCluster, onlyVersion, type Untouched } from '../units/other-units';
+import type { PlanUnit } from '../units/unit';
+
+/** The objects at one moment, as one unit sees them. The namespace is ignored for kinds without one. */
+export interface ClusterState {
+  /** The object of the unit itself, or else the one that the other units agree on. */
+  readonly find: (kind: string, namespace: string, name: string) => WrittenObject | undefined;
+  /** The objects of that name in all units. For a Secret, also those of which an operator makes it. */
+  readonly sourcesOf: (kind: string, namespace: string, name: string) => WrittenObject[];
+  /** The objects of these kinds in a namespace, at least those that have the word in their manifest. */
+  readonly mentioning: (kinds: readonly string[], namespace: string, word: string) => WrittenObject[];
+}
+
+export interface LiveCluster {
+  readonly before: ClusterState;
+  readonly after: ClusterState;
+  /** Whether any unit creates, changes or removes an object of these kinds. */
+  readonly changesAny: (kinds: readonly string[], namespace: string) => boolean;
+  /** Whether the unit itself has this manifest. */
+  readonly isInUnit: (object: WrittenObject) => boolean;
+}
+
+export interface SyncedUnit {
+  readonly unit: PlanUnit;
+  readonly sync: Sync;
+  readonly pruned: Pruned;
+}
+
+interface Entry extends SyncedUnit {
+  readonly applied: Applied;
+}
+
+const scopeKey = (kind: string, namespace: string): string => (hasNamespace(kind) ? `${kind} ${namespace}` : kind);
+
+/** A refused object stays as it was. A new one counts all the same, so that its refusal is reported only once. */
+function manifestAfter({ applied, pruned, sync }: Entry): WrittenObject | undefined {
+  if (applied.after !== undefined) return inEffect(applied) ?? applied.after;
+  const fate = sync.fateOf(applied);
+  const isMoved = fate?.isDeleted === false && fate.isMoved;
+  return isMoved || pruned.isPruned(applied) ? undefined : applied.before;
+}
+
+export function buildLiveCluster(units: readonly SyncedUnit[], untouched: Untouched): (unit: PlanUnit) => LiveCluster {
+  const entries = units.flatMap((synced) => synced.sync.results.map((applied): Entry => ({ ...synced, applied })));
+  const scopeOf = ({ applied }: Entry) => scopeKey(latestOf(applied).kind, latestOf(applied).namespace);
+  const byScope = groupedBy(entries, scopeOf);
+  const byName = groupedBy(entries, (entry) => `${scopeOf(entry)} ${latestOf(entry.applied).name}`);
+  const changedEntries = entries.filter(({ applied }) => applied.outcome !== 'unchanged');
+  const changedByScope = groupedBy(changedEntries, scopeOf);
+  const untouchedIn = (kind: string, namespace: string, word: string) =>
+    untouched(kind, word).filter((object) => scopeKey(kind, object.namespace) === scopeKey(kind, namespace));
+
+  return (unit) => {
+    const isVisible = (entry: Entry) => entry.unit === unit || mayShareCluster(entry.unit, unit);
+    const entriesNamed = (kind: string, namespace: string, name: string) =>
+      byName.get(`${scopeKey(kind, namespace)} ${name}`) ?? [];
+
+    function stateOf(manifestOf: (entry: Entry) => WrittenObject | undefined): ClusterState {
+      const objectsOf = (found: readonly Entry[] = []) =>
+        found.filter(isVisible).flatMap((entry) => manifestOf(entry) ?? []);
+      const named: ClusterState['sourcesOf'] = (kind, namespace, name) => [
+        ...objectsOf(entriesNamed(kind, namespace, name)),
+        ...untouchedIn(kind, namespace, name).filter((object) => object.name === name),
+      ];
+      const mentioning: ClusterState['mentioning'] = (kinds, namespace, word) =>
+        kinds.flatMap((kind) => [
+          ...objectsOf(byScope.get(scopeKey(kind, namespace))),
+          ...untouchedIn(kind, namespace, word),
+        ]);
+      return {
+        mentioning,
+        find(kind, namespace, name) {
+          const own = entriesNamed(kind, namespace, name).find((entry) => entry.unit === unit);
+          return own === undefined ? onlyVersion(named(kind, namespace, name)) : manifestOf(own);
+        },
+        sourcesOf(kind, namespace, name) {
+          const makers = kind === 'Secret' ? mentioning(SECRET_MAKERS, namespace, name) : [];
+          return [...named(kind, namespace, name), ...makers.filter((maker) => secretsMadeBy(maker).includes(name))];
+        },
+      };
+    }
+
+    return {
+      before: stateOf(({ applied }) => applied.before),
+      after: stateOf(manifestAfter),
+      changesAny: (kinds, namespace) =>
+        kinds.some((kind) => changedByScope.get(scopeKey(kind, namespace))?.some(isVisible)),
+      isInUnit: (object) =>
+        entriesNamed(object.kind, object.namespace, object.name).some(
+          (entry) => entry.unit === unit && [entry.applied.before, entry.applied.after].includes(object),
+        ),
+    };
+  };
+}

@@ -1,0 +1,36 @@
+/** Accounts for each claim that the old pods of any workload write to: the new pods mount it, or it is named. */
+import { groupedBy } from '../../../manifest/grouped';
+import { podChangeOf } from '../../changes/pod-change';
+import type { Consequence, Detail } from '../../report';
+import { isOfClaim, type Mount, mountsOf } from '../../storage/mounts';
+import { continuesData } from '../../storage/workload-data';
+import { claimsStay, detail, podNames, warning } from '../details';
+import type { Change } from '../rule';
+
+export function leftClaims(change: Change, others: readonly Consequence[]): Consequence[] {
+  const { before, after } = podChangeOf(change) ?? {};
+  if (before === undefined || after === undefined) return [];
+  const { storage } = change.surroundings;
+  const newMounts = mountsOf(after.manifest, storage.after);
+  const oldMounts = mountsOf(before.manifest, storage.before);
+  const isLeft = (mount: Mount) =>
+    isOfClaim(mount) &&
+    !mount.isReadOnly &&
+    !newMounts.some((next) => continuesData(mount, next, after.namespace, storage.after));
+  const deleted = storage.dataOf(change.applied)?.used.filter(({ losesData }) => losesData) ?? [];
+  const named = new Set([
+    ...others.flatMap(({ internal }) => internal?.claims ?? []),
+    ...deleted.map(({ manifest }) => manifest.name),
+  ]);
+  const pods = 'before' in change ? podNames(change.before) : [];
+  const details: Detail[] = [];
+  for (const [{ claim, prefix, path }] of groupedBy(oldMounts.filter(isLeft), ({ data }) => data).values()) {
+    const claims = claim === undefined ? pods.map((pod) => prefix + pod.slice(before.name.length + 1)) : [claim];
+    if (claims.every((name) => named.has(name))) continue;
+    details.push(
+      detail('claims', `the new pods lack the data that the old ones wrote to ${path}: ${claimsStay(claims)} behind`),
+    );
+  }
+  if (details.length === 0) return [];
+  return [warning('new-volume', [...details, detail('first', 'copy the data, unless the program does not need them')])];
+}
