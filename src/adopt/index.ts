@@ -9,6 +9,7 @@ import type { Program, Statement } from './program/code';
 import { evaluate, type Library } from './program/evaluate';
 import { printProgram } from './program/typescript';
 import { type Choice, findRelease } from './release/find-release';
+import { noteRemainingImages } from './release/images';
 import { type Entry, titleOf } from './release/ledger';
 import { foreignLeftovers, type Leftover, leftoverOf, reportMissingObjects, divideRelease } from './release/leftovers';
 import { type Owner, ownerTitle } from './release/owner';
@@ -137,6 +138,7 @@ export function adopt(objects: readonly WrittenObject[], library: Library, optio
   if (release.bitnami) noteBackupVolumes(release, sets);
   noteLostMetadata(release, translation.taken, newObjects);
   noteAutoscalers(release, sets);
+  noteRemainingImages(release, parts.rest);
   const back = rollbackObjects(release, old);
   const inNamespace = ({ raw, namespace: own }: WrittenObject): JsonObject => withMetadata(raw, { namespace: own });
   const staying = needed.map(inNamespace);

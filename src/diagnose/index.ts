@@ -4,11 +4,14 @@
  * (obstacles.ts). The explorer follows the other steps, first without help (future.ts), then after each edit of the
  * user (repair.ts).
  */
+import { groupedBy } from '../manifest/grouped';
+import { type OtherOutputs, withDisagreement } from './gaps/disagreement';
 import type { Diagnosed } from './gaps/missing';
 import { missingFor, missingForText } from './gaps/missing';
 import { unexplained, unreadIn } from './gaps/unexplained';
 import type { Clock } from './live/clock';
 import { hasTemplate, withCompleteSets } from './live/complete';
+import { objectKey } from './live/events';
 import type { LiveObjects } from './live/objects';
 import { liveObjectsOf } from './live/objects';
 import { liveSetOf } from './live/set';
@@ -35,7 +38,7 @@ import type { UnitVersion } from '../plan/units/unit';
 
 export type { Diagnosis, SetDiagnosis } from './report';
 
-export interface DiagnoseInput extends Pick<ReadResult, 'manifests' | 'diagnostics'> {
+export interface DiagnoseInput extends Pick<ReadResult, 'manifests' | 'diagnostics' | 'repeated'> {
   /** Errors of helm and kubectl. */
   readonly lines?: readonly PastedLine[];
   /** Pasted lines that mean nothing to the reader. */
@@ -56,7 +59,8 @@ export function diagnose(input: DiagnoseInput, { then, clock, ...options }: Diag
   const given = withCompleteSets(withSketches(input.manifests), kubernetes);
   const changed = then && applyNextManifests(given, then, kubernetes);
   const live = liveObjectsOf(changed?.manifests ?? given, { clock, takenAt: input.takenAt, applied: changed?.applied });
-  const diagnosed = diagnoseAll(live, kubernetes);
+  const otherOutputs = groupedBy(input.repeated ?? [], ({ first }) => objectKey(first));
+  const diagnosed = diagnoseAll(live, kubernetes, otherOutputs);
   const all = diagnosed.map(({ workload, found: { steps, ...found } }) => {
     const { kind, name, namespace, where } = workload;
     const change = changed?.changeOf(workload);
@@ -104,7 +108,7 @@ export function diagnose(input: DiagnoseInput, { then, clock, ...options }: Diag
   };
 }
 
-function diagnoseAll(live: LiveObjects, kubernetes: Kubernetes): Diagnosed[] {
+function diagnoseAll(live: LiveObjects, kubernetes: Kubernetes, otherOutputs: OtherOutputs): Diagnosed[] {
   const sets = live.manifests.statefulSets
     .filter(({ raw }) => hasTemplate(raw))
     .map((set) => liveSetOf(set, live, kubernetes));
@@ -117,7 +121,11 @@ function diagnoseAll(live: LiveObjects, kubernetes: Kubernetes): Diagnosed[] {
     ...otherWorkloads(live, modelled).map((workload) => ({ workload, found: workloadDiagnosis(live, workload) })),
   ].map(({ workload, found }) => ({
     workload,
-    found: withDataLoss(live, workload, withRefusals(live, workload, found)),
+    found: withDataLoss(
+      live,
+      workload,
+      withRefusals(live, workload, withDisagreement(live, workload, found, otherOutputs)),
+    ),
   }));
 }
 

@@ -44,6 +44,7 @@ export function readLive({ files, unread }: InputFiles, pipedAt?: number): Diagn
   }
   return {
     manifests,
+    repeated: read.repeated,
     ...pasted,
     diagnostics: [...unread.map(notRead), ...read.diagnostics.filter(({ rule }) => !EXPECTED.includes(rule))],
   };

@@ -349,3 +349,14 @@ test('a set that the API server refuses is not adopted', () => {
     /no cluster runs StatefulSet web as it is written.*restartPolicy/,
   );
 });
+
+test('a withdrawn image is named that stays with the old owner', () => {
+  const metadata = (name: string) => ({ name, namespace: 'shop', labels: { 'app.kubernetes.io/instance': 'shop' } });
+  const openWith = (image: string) => {
+    const spec = { template: { spec: { containers: [{ name: 'front', image }] } } };
+    const front = { apiVersion: 'apps/v1', kind: 'Deployment', metadata: metadata('front'), spec };
+    return fieldsOf(adopted([{ ...set(), metadata: metadata('web') }, front]), 'open');
+  };
+  expect(openWith('bitnami/nginx:1.27.0')).toContain('containers[front].image');
+  expect(openWith('bitnamilegacy/nginx:1.27.0')).not.toContain('containers[front].image');
+});

@@ -8,7 +8,7 @@ import { typed } from '../../manifest/api/typed';
 import type { Path } from '../../manifest/fields';
 import { isObject, type Json, type JsonObject } from '../../manifest/json';
 import type { WrittenObject } from '../../manifest/objects';
-import { podSpec, rawPodTemplate } from '../../manifest/workloads';
+import { isWorkload, podSpec, rawPodTemplate } from '../../manifest/workloads';
 
 /** The same image where a registry has it. A lost one keeps its name, under which nodes may have a copy. */
 function pullable(image: string): string {
@@ -79,6 +79,24 @@ export function noteWithdrawnImages({ sets, ledger }: Release): void {
         path,
         'open',
         `the steps restart no pod, but the image cannot be pulled for the next one: ${remedy}`,
+      );
+    });
+  }
+}
+
+/** For the workloads that stay with the old owner, whose next upgrade or sync can replace their pods. */
+export function noteRemainingImages({ ledger }: Release, remaining: readonly WrittenObject[]): void {
+  for (const workload of remaining.filter(isWorkload)) {
+    eachImage(workload, (image, path, field) => {
+      const withdrawal = withdrawalOf(image);
+      if (withdrawal === undefined) return;
+      const remedy = isMissingInLegacy(image) ? `${LOST}. ${PUSH}` : `Before the steps, write ${pullable(image)}`;
+      ledger.note(
+        workload,
+        field,
+        'open',
+        `it stays with the old owner, and cannot be pulled: ${withdrawal.why}. ${remedy}`,
+        path,
       );
     });
   }

@@ -1,4 +1,9 @@
 /** Containers that cannot be created, that crash, or that do not end. */
+import { whereOf } from '../../environment/options';
+import { checkWorkload } from '../../prove/verdict/pod-start';
+import { workloadPods } from '../../subject/pods';
+import { ANY_CLUSTER } from '../live/set';
+import { FATAL_LINES, WRONG_SETTING } from '../messages/server-logs';
 import { missingReferenceCause, parseMissingReference } from './absent';
 import { containerPatch, logStep, readOnlyStep, manualRemedy, templateChange, templatePatch } from './advice';
 import type { CauseRule, ExistingPod, Explained } from './cause';
@@ -260,19 +265,6 @@ const fullVolume: Explanation = ({ claims, pod }, container) => {
   };
 };
 
-/** The words of PostgreSQL, MySQL and MariaDB, Valkey, MongoDB, the search engines, Kafka and etcd. */
-const WRONG_SETTING = new RegExp(
-  [
-    '(?:invalid value for|unrecognized configuration|outside the valid range for) parameter',
-    'unknown variable',
-    'FATAL CONFIG FILE ERROR',
-    'unrecognised option',
-    'unknown setting',
-    'ConfigException',
-    'flag provided but not defined',
-  ].join('|'),
-);
-
 const wrongSetting: Explanation = ({ workload, name }, container) => {
   if (!isServerSet(workload) || !WRONG_SETTING.test(terminationMessage(container))) return undefined;
   return {
@@ -332,6 +324,32 @@ const wrongCommand: Explanation = (context, container) => {
   return undefined;
 };
 
+const fatalLine: Explanation = (context, container) => {
+  const line = FATAL_LINES.find(({ pattern }) => pattern.test(terminationMessage(container)));
+  if (line === undefined) return undefined;
+  return {
+    which: `whose server ${line.cause}`,
+    remedy: manualRemedy(line.remedy),
+    ...(!hasReadyTwin(context) && { prefersUndo: true }),
+  };
+};
+
+/** The errors that `prove` and `plan` would report for the pod. A description shows too little of its spec. */
+function startErrors({ live, workload, name, pod }: ExistingPod): string[] {
+  if (uidOf(pod) === '') return [];
+  const manifest = {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    name,
+    namespace: workload.namespace,
+    raw: pod,
+    at: () => workload.where,
+  };
+  const pods = workloadPods(manifest, whereOf({}).kubernetes, ANY_CLUSTER);
+  const errors = checkWorkload(pods, live.manifests).filter(({ severity }) => severity === 'error');
+  return errors.map(({ message, advice }) => `${message}: ${advice}`);
+}
+
 const EXPLANATIONS: readonly Explanation[] = [
   fullVolume,
   wrongSetting,
@@ -340,6 +358,7 @@ const EXPLANATIONS: readonly Explanation[] = [
   otherArchitecture,
   wrongCommand,
   otherVersion,
+  fatalLine,
 ];
 
 /** Likely reasons that only the log can confirm. */
@@ -369,7 +388,9 @@ function unknownCrash(context: ExistingPod, container: LiveContainer): Explained
     which: `whose ${containerText(container)} ${describeEnd(context, container)}`,
     why: [
       terminationMessage(container) === '' ? 'only the log knows why' : 'its last words follow, and the log has more',
-      ...(isAlone ? ['another pod is ready with this template, so look at its data and its node'] : []),
+      ...(isAlone
+        ? ['another pod is ready with this template, so look at its data and its node']
+        : startErrors(context)),
       ...suspicions(context, container),
     ].join('; '),
     remedy: {

@@ -46,7 +46,7 @@ export interface LiveSet {
 export const claimNameOf = (template: string, pod: string): string => `${template}-${pod}`;
 
 /** A cluster with any number of nodes: whether a pod fits on one is read from the scheduler's events. */
-const ANY_CLUSTER = clusterOf(undefined, NO_OBJECTS);
+export const ANY_CLUSTER = clusterOf(undefined, NO_OBJECTS);
 
 /** Pods by their namespace and their name without its ordinal. */
 const members = perObject((live: LiveObjects) =>

@@ -1,14 +1,15 @@
 /** Pods and claims that the input shows only through events or as rows of a table, as far as these show them. */
+import { selects } from '../../manifest/selector';
 import type { LiveEvent, Named } from './events';
 import { UNNAMED_POD, eventOf } from './events';
-import { ownersOf } from './metadata';
+import { isMemberName, ownersOf } from './metadata';
 import { hasEnded, isReady, liveContainers } from './pod';
 import { podStatus } from './status';
 import { groupedBy } from '../../manifest/grouped';
 import type { JsonObject } from '../../manifest/json';
 import { metadataOf } from '../../manifest/metadata';
 import type { WrittenManifests, WrittenObject } from '../../manifest/objects';
-import { podSpec } from '../../manifest/workloads';
+import { podSpec, setSpec } from '../../manifest/workloads';
 
 /** Events that name no pod are about the one pod of the input that is not ready, if there is just one. */
 function withNamedEvents(manifests: WrittenManifests): WrittenManifests {
@@ -63,8 +64,8 @@ export function withSketches(given: WrittenManifests): WrittenManifests {
     const own = claimsByPod.get(`${pod.namespace} ${pod.name}`) ?? [];
     const volumes = own.map(({ name }) => ({ persistentVolumeClaim: { claimName: name } }));
     const fromEvents = podStatusFromEvents(events.get(`Pod ${pod.namespace} ${pod.name}`) ?? []);
-    const metadata =
-      ownersOf(pod.raw).length > 0 ? metadataOf(pod.raw) : { ...metadataOf(pod.raw), ...ownedByName(pod.name) };
+    const needsOwner = ownersOf(pod.raw).length === 0 && !isUnselected(pod, manifests);
+    const metadata = { ...metadataOf(pod.raw), ...(needsOwner && ownedByName(pod.name)) };
     return {
       ...pod,
       raw: { ...pod.raw, metadata, spec: { volumes, ...podSpec(pod.raw) }, status: combineStatus(pod.raw, fromEvents) },
@@ -72,6 +73,15 @@ export function withSketches(given: WrittenManifests): WrittenManifests {
   };
   const others = [...manifests.others, ...(pods.length === 0 ? sketched('Pod', podStatusFromEvents) : [])];
   return { ...manifests, claims, others: others.map((other) => (isRow(other) ? filled(other) : other)) };
+}
+
+/** Whether the row of a pod has labels, and the set of its name asks for others. That set cannot own it. */
+function isUnselected({ name, namespace, raw }: WrittenObject, { statefulSets }: WrittenManifests): boolean {
+  const { labels } = metadataOf(raw);
+  if (labels === undefined) return false;
+  const set = statefulSets.find((candidate) => candidate.namespace === namespace && isMemberName(candidate.name, name));
+  const { selector } = setSpec(set?.raw);
+  return selector !== undefined && !selects(selector, labels);
 }
 
 /** The names that the pod of a claim may have: a set calls the claim TEMPLATE-POD. */

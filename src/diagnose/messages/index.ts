@@ -7,6 +7,7 @@ import { groupedBy } from '../../manifest/grouped';
 import { readRefusal, REFUSAL_START } from '../../refusals/read';
 import type { Findings, State, WorkloadDiagnosis } from '../report';
 import { TROUBLED, repairSteps } from '../report';
+import { FATAL_LINES } from './server-logs';
 
 /** A line of the input that is no part of an object. */
 export interface PastedLine {
@@ -52,6 +53,15 @@ const MESSAGES: readonly Message[] = [
       steps: [{ words: 'raise spec.resources.requests.storage of its claim; delete no files of a database by hand' }],
     }),
   },
+  ...FATAL_LINES.map(({ pattern, cause, remedy }): Message => ({
+    pattern,
+    answer: () => ({
+      name: 'the log',
+      state: 'STUCK',
+      what: `is that of a server which ${cause}`,
+      steps: [{ words: remedy }],
+    }),
+  })),
   {
     pattern: /StatefulSet(?:\.apps)? \\?"([^"\\]+)\\?" is invalid: .*updates to statefulset spec for fields other than/,
     answer: ([, name], namespace) => ({ kind: 'StatefulSet', name, ...refusedSet(name, namespace) }),

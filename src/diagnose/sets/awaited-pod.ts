@@ -107,21 +107,23 @@ export function describeStuck(set: LiveSet, situation: Situation, row: Int32Arra
 }
 
 function describeWithoutCause(
-  { subject: { readiness }, live }: LiveSet,
+  { subject: { readiness, claims }, live, pods }: LiveSet,
   value: Fields,
   slot: number,
   pod: string,
 ): Description {
   if (value(f.phase(slot)) === f.ABSENT && value(f.QUEUED) === 0) {
-    return {
-      what: `waits for ${pod}, which is not created`,
-      why: [
-        ...(live.ofKind('Event').length === 0
-          ? ['if the API server refuses it, only the events of the set say why']
-          : []),
-        'if its old claim blocked it, the controller waits up to 24 hours: no deletion of a claim wakes it',
-      ],
-    };
+    const why: string[] = [];
+    if (live.ofKind('Event').length === 0) why.push('if the API server refuses it, only the events of the set say why');
+    if (claims.length > 0) {
+      why.push('if its old claim blocked it, the controller waits up to 24 hours: no deletion of a claim wakes it');
+    }
+    if (pods.length === 0 || claims.length === 0) {
+      why.push(
+        'if the set has no event either, its controller has not acted: see whether kube-controller-manager runs',
+      );
+    }
+    return { what: `waits for ${pod}, which is not created`, why };
   }
   if (value(f.phase(slot)) === f.RUNNING && value(f.deleting(slot)) === 0 && value(f.ready(slot)) === 0) {
     return {

@@ -1,4 +1,7 @@
 /** The causes of a set's pods, each with the steps of the model that it blocks. */
+import { labelsOf } from '../../manifest/metadata';
+import { selects } from '../../manifest/selector';
+import { POD_NAME_LABEL } from '../../subject/surroundings';
 import type { BlockedSteps } from './blocked-steps';
 import type { Model } from './model';
 import { NEW_TEMPLATE } from './model';
@@ -17,10 +20,10 @@ import type { PodSpec } from '../../manifest/api/types';
 import { podSpec } from '../../manifest/workloads';
 import { refusedPods } from '../../prove/rules/refused-pods';
 import { causeOf, contextOf } from '../causes';
-import type { Cause, PodContext, Stage } from '../causes/cause';
+import type { Cause, PodContext, Remedy, Stage } from '../causes/cause';
 import { quoted } from '../causes/cause';
 import { eventsAbout } from '../live/events';
-import { controllerIn, uidOf } from '../live/metadata';
+import { controllerIn, type LivePod, uidOf } from '../live/metadata';
 import type { LiveSet } from '../live/set';
 import { claimNameOf, isOurs } from '../live/set';
 import type { Evidence } from '../report';
@@ -135,6 +138,18 @@ function takenName(set: LiveSet, name: string): Cause | undefined {
         message: owner === undefined ? JSON.stringify(pod.labels) : `${owner.kind}/${owner.name}`,
       },
     ],
-    remedy: { steps: [step], changes: 'pod' },
+    remedy: (owner === undefined && adoptionRemedy(set, pod)) || { steps: [step], changes: 'pod' },
   };
+}
+
+/** For a pod of an earlier set of this name, which stays when a set is created again with another selector. */
+function adoptionRemedy({ subject, podObjects }: LiveSet, { name }: LivePod): Remedy | undefined {
+  const labels = labelsOf(podObjects.get(name));
+  const { selector } = subject.manifest.object.spec;
+  const { matchLabels = {} } = selector;
+  if (labels[POD_NAME_LABEL] !== name || !selects(selector, { ...labels, ...matchLabels })) return undefined;
+  const missing = Object.entries(matchLabels).filter(([key, value]) => labels[key] !== value);
+  const command = kubectl(subject, ['label', 'pod', name, ...missing.map((label) => label.join('=')), '--overwrite']);
+  const cost = 'the set adopts the pod, and replaces it if its template differs';
+  return { steps: [{ commands: [command], cost }], changes: 'pod' };
 }

@@ -73,7 +73,11 @@ function parseStatefulSet(fields: Fields): JsonObject {
       updateStrategy: { type: type || 'RollingUpdate', ...(printed !== '' && { rollingUpdate: { partition } }) },
       volumeClaimTemplates: parseClaimTemplates(subfields(fields, 'Volume Claims')),
     },
-    status: { replicas: replicaCount(fields, 'total') },
+    // A pod that runs may not be ready, so only a count of none is certain.
+    status: {
+      replicas: replicaCount(fields, 'total'),
+      ...(fieldValue(fields, 'Pods Status').startsWith('0 Running') && { readyReplicas: 0 }),
+    },
   };
 }
 

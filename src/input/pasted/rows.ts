@@ -22,11 +22,12 @@ const NAMESPACE = `(?:(?<namespace>${NAME}) )?`;
 const LAST_SEEN = `(?<age>${AGE})(?: \\(x\\d+ over \\S+\\))?`;
 const row = (pattern: string): RegExp => new RegExp(`^${pattern}`);
 
-function rowMetadata({ name, namespace, age, status }: Cells, context: LineContext): ObjectMeta {
+function rowMetadata({ name, namespace, age, status, labels }: Cells, context: LineContext): ObjectMeta {
   return {
     name,
     namespace: namespace ?? context.namespace,
     ...(age !== undefined && { creationTimestamp: toTimestamp(context.now - parseAge(age)) }),
+    ...(labels !== undefined && { labels: Object.fromEntries(labels.split(',').map((label) => label.split('='))) }),
     // A table does not say since when.
     ...(status === 'Terminating' && { deletionTimestamp: '' }),
   };
@@ -64,7 +65,8 @@ function podStatus({ status = '', ready, all, restarts, restarted, age }: Cells,
 const pod: Row = [
   row(
     `${NAMESPACE}(?:pod/)?(?<name>${NAME}) (?<ready>\\d+)/(?<all>\\d+) (?<status>[A-Z][\\w:/]+) (?<restarts>\\d+)` +
-      `(?: \\((?:(?<restarted>${AGE})|\\S+) ago\\))? (?<age>${AGE})(?: \\S+ (?<node>${NAME}))?`,
+      `(?: \\((?:(?<restarted>${AGE})|\\S+) ago\\))? (?<age>${AGE})(?: \\S+ (?<node>${NAME}))?` +
+      '(?:.* (?<labels>[\\w./-]+=[\\w./=,-]*)$)?',
   ),
   (cells, context) => ({
     apiVersion: 'v1',

@@ -1,0 +1,85 @@
+/** Lines with which known servers end at their start. They count in a pasted log, and in the status of a container. */
+import { anyOf } from '../../base/patterns';
+import { ENGINES } from '../../images/servers';
+import type { Sentence } from '../../manifest/diagnostic';
+
+/** The words of PostgreSQL, MySQL and MariaDB, Valkey, MongoDB, the search engines, Kafka and etcd. */
+export const WRONG_SETTING = new RegExp(
+  [
+    '(?:invalid value for|unrecognized configuration|outside the valid range for) parameter',
+    'unknown variable',
+    'FATAL CONFIG FILE ERROR',
+    'unrecognised option',
+    'unknown setting',
+    'ConfigException',
+    'flag provided but not defined',
+  ].join('|'),
+);
+
+export interface FatalLine {
+  readonly pattern: RegExp;
+  /** Completes "the server". */
+  readonly cause: Sentence;
+  readonly remedy: Sentence;
+}
+
+/** The errors that the tables of images quote for a missing variable. */
+const MISSING_VARIABLE = ENGINES.flatMap(({ images = [] }) => images)
+  .flatMap((image) => [image, ...Object.values(image.since ?? {})])
+  .flatMap(({ requires = [] }) => requires)
+  .map(({ error }) => new RegExp(error.replace(/[^\w ]/g, '.')));
+
+export const FATAL_LINES: readonly FatalLine[] = [
+  {
+    pattern: /Upgrade after a crash is not supported|Upgrade is not supported after a crash/,
+    cause: 'cannot recover the log that an older version has left',
+    remedy: 'start the old version again, stop it cleanly, and then upgrade; do not delete the log',
+  },
+  {
+    pattern: anyOf(
+      /database files are incompatible with server/,
+      /Unsupported redo log format|Invalid MySQL server (?:down|up)grade/,
+      /Wrong mongod version|[Ii]nvalid featureCompatibilityVersion/,
+      /Can't handle RDB format version|cluster cannot be downgraded/,
+      /cannot (?:down|up)grade a node from version/,
+      /is incompatible with your current engine version/,
+    ),
+    cause: 'cannot read the data of another version',
+    remedy: 'go back to the version that wrote the data; then upgrade in the steps that it supports, or by a dump',
+  },
+  {
+    pattern: /Saved cluster name .{1,200} != configured name|InconsistentClusterIdException|Invalid cluster\.id/,
+    cause: 'has the data of a cluster with another name or id',
+    remedy: 'write the name or id that the data have',
+  },
+  {
+    pattern: /data directory \S+ has (?:wrong ownership|invalid permissions|group or world access)/,
+    cause: 'refuses the owner or the mode of its data folder',
+    remedy: 'write the runAsUser that owns the folder, and give it the mode 0700 in an init container',
+  },
+  {
+    pattern: /It contains a lost\+found directory|--initialize specified but the data directory has files/,
+    cause: 'does not create a database in a folder that is not empty',
+    remedy: 'if the volume is new, put the data into a folder below the mount, for example with subPath',
+  },
+  {
+    pattern: /vm\.max_map_count \[\d+\] is too low/,
+    cause: 'needs a higher vm.max_map_count than its node has',
+    remedy: 'run sysctl -w vm.max_map_count=262144 on the node, or in a privileged init container',
+  },
+  {
+    pattern: anyOf(...MISSING_VARIABLE),
+    cause: 'lacks a variable for its first start, such as a password',
+    remedy: 'if it had data, look for their volume first; otherwise add the variable that the log names',
+  },
+  {
+    // The other words of WRONG_SETTING also come from clients and sessions, which do not end the server.
+    pattern: anyOf(
+      /\[ERROR\].{0,80}unknown (?:variable|option) '/,
+      /FATAL CONFIG FILE ERROR/,
+      /FATAL: +configuration file \S+ contains errors/,
+    ),
+    cause: 'refuses a setting',
+    remedy: 'remove or correct the setting that the log names: this release may have dropped it',
+  },
+];
