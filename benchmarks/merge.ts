@@ -8,7 +8,7 @@ import { median, table } from './table';
 
 /**
  * `npm run bench -- merge [RELEASES]`: `plan --fetch` of this compiled clone, on a merge that bumps one release of a Flux
- * repository (default: of 500). With flux-local and flux on the PATH, also `flux-local diff hr` on the same merge. Needs helm
+ * repository (default: of 500). With flate on the PATH, also `flate diff hr` on the same merge. Needs helm
  * and kustomize. Both programs run once before they are measured, so their caches are warm.
  */
 
@@ -114,26 +114,12 @@ function measure(folder: string, url: string): string[][] {
     'HEAD',
     '--fetch',
   );
-  const diffs =
-    versionOf('flux-local', '--help') === undefined
-      ? undefined
-      : run(
-          1,
-          'flux-local',
-          'diff',
-          'hr',
-          'app0',
-          '--namespace',
-          'apps',
-          '--path',
-          'cluster',
-          '--path-orig',
-          join(old, 'cluster'),
-        );
+  const flate = ['flate', 'diff', 'hr', '--path', 'cluster', '--path-orig', join(old, 'cluster')];
+  const diffs = versionOf('flate', '--help') === undefined ? undefined : run(ROUNDS, ...flate);
   return [
     ['plan --fetch, without helm, kustomize and git', median(plans.map(({ own }) => own)).toFixed(2)],
     ['plan --fetch, in all', median(plans.map(({ seconds }) => seconds)).toFixed(2)],
-    ['flux-local diff hr, in all', diffs?.[0].seconds.toFixed(2) ?? 'not installed'],
+    ['flate diff hr, in all', diffs ? median(diffs.map(({ seconds }) => seconds)).toFixed(2) : 'not installed'],
   ];
 }
 

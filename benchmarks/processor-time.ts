@@ -4,6 +4,8 @@ import { spawnSync } from 'child_process';
 export interface Run {
   /** Processor time: user and system. */
   readonly seconds: number;
+  /** The time that the user waits. */
+  readonly elapsed: number;
   readonly output: string;
 }
 
@@ -13,7 +15,7 @@ export interface Run {
  * @throws Error if the program fails
  */
 export function timed(folder: string, program: string, ...args: string[]): Run {
-  const script = 'TIMEFORMAT="%3U %3S"; time "$@"';
+  const script = 'TIMEFORMAT="%3U %3S %3R"; time "$@"';
   const { error, status, stdout, stderr } = spawnSync('bash', ['-c', script, 'bash', program, ...args], {
     cwd: folder,
     encoding: 'utf8',
@@ -22,8 +24,8 @@ export function timed(folder: string, program: string, ...args: string[]): Run {
   });
   if (error !== undefined) throw error;
   if (status !== 0) throw new Error(`${program} ${args.join(' ')} ended with ${status}: ${stdout}${stderr}`);
-  const [user, system] = stderr.trimEnd().split('\n').at(-1)!.split(' ').map(Number);
-  return { seconds: user + system, output: stdout };
+  const [user, system, elapsed] = stderr.trimEnd().split('\n').at(-1)!.split(' ').map(Number);
+  return { seconds: user + system, elapsed, output: stdout };
 }
 
 /** The version that a program reports, or undefined if it is not installed. */
