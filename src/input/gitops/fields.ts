@@ -13,8 +13,8 @@ export type FieldUse =
   | 'irrelevant'
   /** Not checked: with it, the tool can render other objects. */
   | 'rendering'
-  /** Not checked: with it, the tool can apply the same objects in another way. */
-  | 'applying'
+  /** Not checked if it changes, or a field that it names: the tool leaves those as they are in the cluster. */
+  | 'ignoring'
   /** Not checked if it changes: it decides whether and where the tool works, as its rights, keys and dependencies do. */
   | 'access';
 
@@ -28,7 +28,7 @@ const KUSTOMIZATION: FieldTable = {
     images components ignoreMissingComponents commonMetadata.{labels,annotations} prune force suspend deletionPolicy
     postBuild.{substitute,substituteStrategy} postBuild.substituteFrom.{kind,name,optional}`,
   irrelevant: 'interval retryInterval timeout wait healthChecks healthCheckExprs buildMetadata validation',
-  applying: 'ignore',
+  ignoring: 'ignore',
   access: 'kubeConfig serviceAccountName decryption dependsOn',
 };
 
@@ -45,7 +45,7 @@ const HELM_ACTION: FieldTable = {
   read: `crds disableHooks disableSchemaValidation disableTakeOwnership disableWait serverSideApply strategy.name
     remediation.{retries,remediateLastFailure,strategy}`,
   irrelevant: 'timeout disableWaitForJobs strategy.retryInterval remediation.ignoreTestFailures',
-  applying: 'disableOpenAPIValidation',
+  access: 'disableOpenAPIValidation',
 };
 
 const HELM_RELEASE: FieldTable = {
@@ -87,7 +87,7 @@ const APPLICATION: FieldTable = {
     syncPolicy.syncOptions.{Prune,Delete,Replace,Force,ServerSideApply,RespectIgnoreDifferences}`,
   irrelevant: `info revisionHistoryLimit syncPolicy.retry syncPolicy.automated.selfHeal
     syncPolicy.syncOptions.{CreateNamespace,ApplyOutOfSyncOnly,PruneLast,SkipDryRunOnMissingResource}`,
-  applying: 'ignoreDifferences',
+  ignoring: 'ignoreDifferences',
   access: `project sourceHydrator.{syncSource,hydrateTo} syncPolicy.{managedNamespaceMetadata,automated.allowEmpty}
     syncPolicy.syncOptions.{Validate,FailOnSharedResource,PrunePropagationPolicy,ClientSideApplyMigration}`,
 };
@@ -104,7 +104,7 @@ const APPLICATION_SET: FieldTable = {
   read: `template templatePatch goTemplate syncPolicy.{applicationsSync,preserveResourcesOnDeletion}
     generators.matrix.{template,generators.matrix}`,
   irrelevant: 'strategy',
-  applying: 'ignoreApplicationDifferences',
+  ignoring: 'ignoreApplicationDifferences',
   access: 'goTemplateOptions applyNestedSelectors preservedFields',
 };
 

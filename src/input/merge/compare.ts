@@ -1,5 +1,6 @@
 /** Reads both versions of a touched unit, and decides whether they can be compared. */
-import { declaredOf, type Group, relativeName } from './groups';
+import { excuseOtherProgram } from './foreign';
+import { declaredOf, type Group, isLoose, relativeName } from './groups';
 import { groupsIn, type UnitPair } from './pairs';
 import { withPreservedValues } from './preserved-values';
 import { refusedUnit } from './refused';
@@ -50,7 +51,7 @@ export function compareUnit(pair: UnitPair, options: CompareOptions): Compared {
     const refused = refusedUnit(pair.after!, after.refusal!);
     return { pair, before: kept, after: { ...kept, diagnostics: [], applier, refused }, leftOut: [] };
   }
-  const leftOut = [...leftOutOfBoth(before, after), ...unreadFieldFindings(pair)];
+  const leftOut = [...leftOutOfBoth(before, after), ...unreadFieldFindings(pair, before?.input, after?.input)];
   if ([before, after].some((groupResult) => groupResult !== undefined && groupResult.input === undefined))
     return { pair, leftOut };
   const lacking = lackingInOne(pair, before, after);
@@ -153,7 +154,9 @@ function readGroup(group: Group, { isRemoved, isNamed, isCommit }: CompareOption
   );
   const isOwn = ({ where }: Diagnostic): boolean =>
     !isCommit || units[0].kind !== 'plain' || where === undefined || side.isChanged(where.file);
-  const found = reads.flatMap(({ diagnostics }) => diagnostics).filter(isOwn);
+  const own = reads.flatMap(({ diagnostics }) => diagnostics).filter(isOwn);
+  const mayBeForeign = isCommit && !isNamed && isLoose(group);
+  const found = mayBeForeign ? own.map((diagnostic) => excuseOtherProgram(diagnostic, side)) : own;
   const isLeftOut = ({ rule, internal }: Diagnostic): boolean =>
     rule === LEFT_OUT || (rule === NOT_RENDERED && internal !== undefined);
   const gaps = results.flatMap((result) => result.gaps ?? []);

@@ -5,6 +5,9 @@ import { isGuess, isLoose, type RepositoryVersion } from './groups';
 import { groupsIn, type UnitPair } from './pairs';
 import { relativePath } from './versions';
 import { foldersAbove, isBelow, joined } from '../units/paths';
+import type { Diagnostic } from '../../manifest/diagnostic';
+import { SETTINGS_FILE } from '../files';
+import { asNote, notEvaluated } from '../units/left-out';
 
 /** `foreign` has the changed files of modules of Terraform. */
 export function withoutForeign(
@@ -45,4 +48,13 @@ function isAppliedByTerraform(pair: UnitPair, version: RepositoryVersion): boole
 function isInTerraformModule(file: string, { disk, path }: RepositoryVersion): boolean {
   const folders = foldersAbove(joined(path, file)).filter((folder) => folder !== path && isBelow(path, folder));
   return folders.some((folder) => disk.namesIn(folder).some((name) => /\.(?:tf|tofu)$/.test(name)));
+}
+
+/** Settings of other programs have a `kind` too, such as those of Omni or Drone. They must not fail every change. */
+export function excuseOtherProgram(diagnostic: Diagnostic, { units }: RepositoryVersion): Diagnostic {
+  if (diagnostic.rule !== 'manifest/not-an-object' || diagnostic.where === undefined) return diagnostic;
+  const { file } = diagnostic.where;
+  if (units.reader.objectsAt(file).some(({ apiVersion, metadata }) => apiVersion ?? metadata)) return diagnostic;
+  const advice = `if it is no manifest, name it under ignore in ${SETTINGS_FILE}`;
+  return asNote(notEvaluated(file, 'it has neither apiVersion nor metadata', advice));
 }

@@ -123,6 +123,8 @@ const ARGO_CD = `
   ApplicationSpec source?:ArgoSource sources?:[]ArgoSource destination?:ArgoDestination syncPolicy?:ArgoSyncPolicy
     project?:string sourceHydrator?:ArgoHydrator
   ArgoHydrator drySource?:ArgoSource
+  IgnoreRule kind?:string target?:KustomizeTarget paths?:[]string jsonPointers?:[]string jqPathExpressions?:[]string
+    managedFieldsManagers?:[]string
   ArgoDestination name?:string server?:string namespace?:string
   ArgoSyncPolicy automated?:ArgoAutomatedSync syncOptions?:[]string
   ArgoAutomatedSync enabled?:bool prune?:bool

@@ -2517,6 +2517,15 @@ export type ArgoHydrator = Checked & {
   readonly drySource?: ArgoSource;
 };
 
+export type IgnoreRule = Checked & {
+  readonly kind?: string;
+  readonly target?: KustomizeTarget;
+  readonly paths?: string[];
+  readonly jsonPointers?: string[];
+  readonly jqPathExpressions?: string[];
+  readonly managedFieldsManagers?: string[];
+};
+
 export type ArgoDestination = Checked & {
   readonly name?: string;
   readonly server?: string;
@@ -3199,6 +3208,7 @@ export interface Structs {
   Application: Application;
   ApplicationSpec: ApplicationSpec;
   ArgoHydrator: ArgoHydrator;
+  IgnoreRule: IgnoreRule;
   ArgoDestination: ArgoDestination;
   ArgoSyncPolicy: ArgoSyncPolicy;
   ArgoAutomatedSync: ArgoAutomatedSync;

@@ -78,6 +78,11 @@ describe('every changed file is accounted for', () => {
     });
   });
 
+  test('the settings of another program, which have a kind, do not fail the run', () => {
+    merge(FLUX, { 'machines/cluster.yaml': 'kind: Workers\nname: large' });
+    expect(plan()).toMatchObject({ exitCode: 0, statuses: { 'machines/cluster.yaml': 'not checked' } });
+  });
+
   test('the remedy for such a file works', () => {
     merge({ ...FLUX, 'cdk8s-stateful.yaml': 'ignore: [values.yaml]' }, { 'values.yaml': 'size: 70Gi' });
     expect(plan()).toMatchObject({

@@ -25,12 +25,24 @@ const argo = (source: object, spec = {}): Files => ({
 const blog = (object: object): Files => ({ 'blog/app.yaml': yaml(object) });
 const notChecked = () => (plan().notChecked ?? []).map(({ name }) => name);
 const IGNORED = { ignoreDifferences: [{ kind: 'Deployment', jsonPointers: ['/spec'] }] };
+const ignoring = (expression: string) =>
+  argo(
+    {},
+    {
+      ignoreDifferences: [{ kind: '*', jqPathExpressions: [expression] }],
+      syncPolicy: { syncOptions: ['RespectIgnoreDifferences=true'] },
+    },
+  );
 
 test.each<[Files, string[]]>([
   [flux({ interval: '1h', serviceAccountName: 'blog' }), []],
   [flux({ postBuild: { future: false } }), ['spec.postBuild.future of Kustomization blog']],
   [argo({ plugin: {} }), ['spec.source.plugin of Application blog']],
   [argo({}, IGNORED), []],
+  [ignoring('.spec.template.spec.containers[]?.resources'), []],
+  [ignoring('.spec.template.spec.containers[] | .image'), ['spec.ignoreDifferences of Application blog']],
+  [flux({ ignore: [{ paths: ['/spec/replicas'] }] }), []],
+  [flux({ ignore: [{ paths: ['/spec/template/spec/containers/0'] }] }), ['spec.ignore of Kustomization blog']],
   [
     argo({}, { ...IGNORED, syncPolicy: { syncOptions: ['RespectIgnoreDifferences=true'] } }),
     ['spec.ignoreDifferences of Application blog'],
