@@ -15,7 +15,7 @@ function output(program: string, ...args: readonly string[]): string {
 }
 
 function mysql(name: string, since: string): string {
-  const args = ['--no-defaults', '--validate-config', '--user=root', `--${name}=1`];
+  const args = ['--no-defaults', '--validate-config', '--user=root', '--secure-file-priv=NULL', `--${name}=1`];
   if (since.startsWith('8')) return output(join(installed('mysql-8.4'), 'programs/bin/mysqld'), ...args);
   return output('chroot', installed('sid'), '/usr/sbin/mysqld', ...args);
 }
@@ -33,7 +33,7 @@ const SERVERS: { readonly [engine: string]: readonly [control: string, ask: type
   etcd: ['--enable-pprof', (name) => output(join(installed('etcd'), 'etcd'), `${name}=true`, '--version')],
   postgresql: [
     'fsync',
-    (name) => output(join(installed('postgresql-17.10'), 'programs/bin/postgres'), '-C', 'port', '-c', `${name}=1`),
+    (name) => output(join(installed('postgresql-on-host'), 'programs/bin/postgres'), '-C', 'port', '-c', `${name}=1`),
   ],
 };
 

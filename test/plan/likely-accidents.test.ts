@@ -125,6 +125,14 @@ describe.each([
     expect(planText(planOf(before, edited([])))).toMatch(/^WARNING[^]*uploads\s+stays\s+behind/);
   });
 
+  test('the value of a Secret is not shown', () => {
+    const withValue = (value: string) => `${edited([field('envFrom: [{ secretRef: { name: a } }]')])}---
+{ apiVersion: v1, kind: Secret, metadata: { name: a }, stringData: { DB_PATH: ${value} } }`;
+    const text = planText(planOf(withValue('hidden-1'), withValue('hidden-2')));
+    expect(text).toMatch(/^WARNING[^]*DB_PATH/);
+    expect(text).not.toContain('hidden');
+  });
+
   test('another backend of Vault fails, and no restart is advised', () => {
     const vault = (backend: string) => `${edited([image('openbao:2.1.0'), ...withVolume('configMap: { name: a }')])}---
 apiVersion: v1

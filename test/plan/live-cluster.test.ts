@@ -120,6 +120,13 @@ describe('claims and classes of other units', () => {
     expect(answer([grown(ofClass('block'))], [`${BLOCK}allowVolumeExpansion: true`])).toMatch(/nothing is refused/);
   });
 
+  test('the steps for a set grow no claim that its class forbids to', () => {
+    const set = changed(SET, 'spec: { accessModes', 'spec: { storageClassName: block, accessModes');
+    const larger = unit([set], [changed(set, '10Gi', '20Gi')]);
+    expect(answer([larger])).toContain('patch pvc');
+    expect(answer([larger], [BLOCK])).not.toContain('patch pvc');
+  });
+
   test('a new claim of another unit is empty', () => {
     const moved = unit([DEPLOYMENT], [changed(DEPLOYMENT, 'claimName: notes', 'claimName: fast')]);
     expect(answer([moved, unit([CLAIM], [CLAIM, changed(CLAIM, 'notes', 'fast')])])).toMatch(/^BREAKS.*new claim fast/);
@@ -154,6 +161,15 @@ spec: { values: { existingSecret: login } }
     ['is needed in another unit', [unit([secret], [])], [user], /^BREAKS.*no pod of Deployment notes/],
     ['is named by a release that is not rendered', [unit([external()], [])], [release], /^WARNING.*HelmRelease notes/],
     ['loses a key in another unit', [unit([user], [user]), unit([external()], [external('{}', 'b')])], [], /no key a/],
+    [
+      'loses a key that an untouched unit names',
+      [unit([secret], [changed(secret, '{ a:', '{ c:')])],
+      [user],
+      /^BREAKS.*a: no pod/,
+    ],
+    ['gets a further key', [unit([secret], [changed(secret, '{ a:', '{ c: d, a:')])], [user], CALM],
+    ['is misspelt', [unit([user], [changed(user, 'login', 'logn')])], [secret], /^WARNING.*Secret logn/],
+    ['is made by hand, as the old one was', [unit([user], [changed(user, 'login', 'other')])], [], CALM],
     ['gets another name', [unit([external()], [external('{ name: other }')])], [user], /^BREAKS/],
     ['has no owner', [unit([external('{ creationPolicy: Orphan }')], [])], [user], CALM],
     ['gets another source', [unit([external()], [secret])], [user], CALM],

@@ -1,4 +1,5 @@
 /** The containers of a workload before and after a change. */
+import { variablesFromSecrets } from '../../subject/settings';
 import type { ServerChange } from './server-change';
 import { engineOf } from '../../images';
 import type { Settings } from '../../images/settings';
@@ -40,3 +41,18 @@ export function pairedContainers(change: ServerChange): ContainerPair[] {
 /** Whether a container has a volume that outlives its pod. */
 export const keepsData = (set: Pods, { volumeMounts = [] }: Container): boolean =>
   volumeMounts.some(({ name }) => isLasting(set, name));
+
+/** Such as `storage file -> raft`. Only the name if a value comes from a Secret, or is more than words or a path. */
+export function settingWithValues(
+  change: ServerChange,
+  pair: ContainerPair,
+  name: string,
+  values: readonly (string | undefined)[],
+): string {
+  const isSecretIn = (version: 'before' | 'after') => {
+    const context = { set: change[version].manifest, manifests: change.surroundings[version] };
+    return variablesFromSecrets(pair[version], context).some((variable) => variable.name === name);
+  };
+  const isPlain = /^[\w ./-]*$/.test(values.join('')) && !isSecretIn('before') && !isSecretIn('after');
+  return isPlain ? `${name} ${values.map((value) => value || 'none').join(' -> ')}` : name;
+}

@@ -26,6 +26,8 @@ export interface LiveCluster {
   readonly after: ClusterState;
   /** Whether any unit creates, changes or removes an object of these kinds. */
   readonly changesAny: (kinds: readonly string[], namespace: string) => boolean;
+  /** Whether this manifest is in a unit that the change touches, so that it has a row of its own. */
+  readonly isPlanned: (object: WrittenObject) => boolean;
   /** Whether the unit itself has this manifest. */
   readonly isInUnit: (object: WrittenObject) => boolean;
 }
@@ -65,6 +67,11 @@ export function buildLiveCluster(units: readonly SyncedUnit[], untouched: Untouc
     const entriesNamed = (kind: string, namespace: string, name: string) =>
       byName.get(`${scopeKey(kind, namespace)} ${name}`) ?? [];
 
+    const entriesWith = (object: WrittenObject) =>
+      entriesNamed(object.kind, object.namespace, object.name).filter(
+        ({ applied }) => applied.before === object || applied.after === object,
+      );
+
     function stateOf(manifestOf: (entry: Entry) => WrittenObject | undefined): ClusterState {
       const objectsOf = (found: readonly Entry[] = []) =>
         found.filter(isVisible).flatMap((entry) => manifestOf(entry) ?? []);
@@ -95,10 +102,8 @@ export function buildLiveCluster(units: readonly SyncedUnit[], untouched: Untouc
       after: stateOf(manifestAfter),
       changesAny: (kinds, namespace) =>
         kinds.some((kind) => changedByScope.get(scopeKey(kind, namespace))?.some(isVisible)),
-      isInUnit: (object) =>
-        entriesNamed(object.kind, object.namespace, object.name).some(
-          (entry) => entry.unit === unit && [entry.applied.before, entry.applied.after].includes(object),
-        ),
+      isPlanned: (object) => entriesWith(object).length > 0,
+      isInUnit: (object) => entriesWith(object).some((entry) => entry.unit === unit),
     };
   };
 }

@@ -1,4 +1,5 @@
 /** Steps for a change of the immutable fields of a StatefulSet: a new set adopts the pods of the old one. */
+import { allowsGrowth } from '../apply/bound-claims';
 import { aroundMerge, orphanPods, recipes, replaceInTurn, restart, stopAll } from './steps';
 import { kubectl } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
@@ -37,7 +38,7 @@ export function stepsForSet({ differences }: RefusedSet, later: UpdatedSet): Det
   const failover = failoverChange(before, after);
   if (failover === 'removed') return [];
   const stops = failover === 'added';
-  const growing = changes.larger.filter((template) => classOf(before, template.before)?.expands !== false);
+  const growing = changes.larger.filter((template) => canGrow(later, template));
   const waiting = growing.filter((template) => growsOnlyAfterMerge(later, template));
   const afterMerge = waiting.flatMap((template) => grow(before, template));
   const atOnce = growing
@@ -85,6 +86,10 @@ const sizeCode = (size: string): string =>
 const claimsOf = (set: Subject, { name }: KeptTemplate): string[] =>
   ordinalsOf(set).map((ordinal) => `${name}-${set.name}-${ordinal}`);
 
+/** The class may be described in the profile of the cluster, or be in any unit. An unknown one is taken to allow it. */
+const canGrow = ({ before, surroundings }: UpdatedSet, template: KeptTemplate): boolean =>
+  classOf(before, template.before)?.expands ?? allowsGrowth(template.before, surroundings.otherUnits.findClass) ?? true;
+
 /** Whether it is this change that sets `allowVolumeExpansion` in the class. */
 function growsOnlyAfterMerge({ before, surroundings }: UpdatedSet, template: KeptTemplate): boolean {
   const className = classOf(before, template.before)?.name;
@@ -107,7 +112,9 @@ function grow(set: Subject, template: KeptTemplate): Step[] {
 
 function keepSize(set: Subject, template: KeptTemplate): Detail[] {
   const claims = claimsOf(set, template);
-  const why = `storage class ${classOf(set, template.before)!.name} lets no claim grow (allowVolumeExpansion)`;
+  const className = classOf(set, template.before)?.name ?? classNameOf(template.before);
+  const storageClass = className === undefined ? 'the default storage class' : `storage class ${className || '""'}`;
+  const why = `${storageClass} lets no claim grow (allowVolumeExpansion)`;
   return detailIf(claims.length > 0, 'claims', `${claimsStay(claims)} at ${requestedSize(template.before)}: ${why}`);
 }
 

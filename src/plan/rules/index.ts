@@ -5,7 +5,7 @@ import { accountsDeployment } from './database/accounts-deployment';
 import { malformedBefore } from './lifecycle/malformed';
 import { withoutRestart } from './pods/changed-configuration';
 import { newFindings } from './pods/new-findings';
-import { stillNeeded } from './pods/still-needed';
+import { lostKeys, stillNeeded } from './pods/still-needed';
 import { erasedData } from './programs/erased-data';
 import { otherUser } from './programs/other-user';
 import { otherVersion } from './programs/other-version';
@@ -57,7 +57,7 @@ import { createdResource, keptResource, removedResource } from './operators/new-
 import { withPreparations } from '../recipes/steps';
 import { type Consequence, HEADLINES } from '../report';
 import { contendedClaim } from './claims/contended-claim';
-import { configuration, podSecurity, syncOrder } from './pods/dependencies';
+import { configuration, newNeeds, podSecurity, syncOrder } from './pods/dependencies';
 import type { SetChange } from '../changes/set-change';
 
 /**
@@ -104,6 +104,8 @@ const RULES: readonly Rule[] = [
   objectRule(lostBackends),
   objectRule(missingClaims),
   objectRule(stillNeeded),
+  objectRule(lostKeys),
+  newNeeds,
   objectRule(contendedClaim),
   secondUser,
   stuckSet,

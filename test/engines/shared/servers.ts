@@ -211,6 +211,7 @@ const STEPS = {
   /** The release that most charts have installed. */
   'mysql-8.0': () => conda('/opt/mysql', 'mysql-server=8.0.33', 'mysql-client=8.0.33'),
   /** The previous long-term release. */
+  'postgresql-on-host': () => conda(join(CACHE, 'postgresql-on-host/programs'), 'postgresql=17.10'),
   'mysql-8.4': () => conda('/opt/mysql', 'mysql-server=8.4.2', 'mysql-client=8.4.2'),
   'rabbitmq': () => debian('sid', 'rabbitmq-server', 'curl', 'python3'),
   /** Its data is below /var, as in https://github.com/docker-library/rabbitmq */

@@ -1,16 +1,17 @@
 /** The rules about what the pods of any workload depend on: configuration, their Namespace, and earlier sync waves. */
+import { ENGINE_ANNOTATION } from '../../../manifest/annotations';
 import { changedConfiguration, type Readers } from './changed-configuration';
 import { refusedByNamespace } from './namespace-policy';
 import { kubectl } from '../../../advice/kubectl';
 import { typed } from '../../../manifest/api/typed';
-import { annotationsOf } from '../../../manifest/metadata';
+import { annotationOf, annotationsOf } from '../../../manifest/metadata';
 import { perObject } from '../../../manifest/per-object';
 import { declaredReplicas, isWorkload, podSpec, podTemplate } from '../../../manifest/workloads';
 import type { Subject } from '../../../subject';
 import { latestOf } from '../../apply/applied';
 import { withoutIgnored } from '../servers/lasting-settings';
 import type { Change, Rule } from '../rule';
-import { laterWave, missingConfiguration, type Templates } from './needs';
+import { laterWave, missingConfiguration, type Templates, unknownObjects } from './needs';
 import { findResult, isAnyChanged } from '../../apply/neighbours';
 import type { ObjectChange } from '../../changes/object-change';
 import { restartsOf } from './workload-rollout';
@@ -26,6 +27,14 @@ export const configuration: Rule = (change) => {
   if (missing !== undefined) return missing;
   const readers = change.kind === 'other' ? workloadReaders(change) : setReaders(change);
   return readers && changedConfiguration(readers, change.surroundings);
+};
+
+export const newNeeds: Rule = (change) => {
+  if (change.applied.outcome !== 'configured' || !isWorkload(latestOf(change.applied))) return undefined;
+  // A StatefulDatabase generates Secrets, and names those of its user.
+  if (annotationOf(latestOf(change.applied).raw, ENGINE_ANNOTATION) !== undefined) return undefined;
+  const templates = templatesOf(change);
+  return templates && unknownObjects(templates, change.surroundings);
 };
 
 export const podSecurity: Rule = (change) => {

@@ -1,7 +1,9 @@
 /** Objects and keys that the pods of any workload need, and that are missing or come too late. */
+import { isPlaceholder } from '../../../admission/placeholder';
 import { typed } from '../../../manifest/api/typed';
 import type { PodSpec, PodTemplateSpec } from '../../../manifest/api/types';
-import type { WrittenObject } from '../../../manifest/objects';
+import { groupedBy, unique } from '../../../manifest/grouped';
+import { kindAndName, type WrittenObject } from '../../../manifest/objects';
 import { claimNames } from '../../../manifest/workloads';
 import { valuesOf } from '../../../subject/names/configs';
 import { type Applied, latestOf } from '../../apply/applied';
@@ -10,7 +12,7 @@ import { configReferences, type Reference } from '../../changes/configs';
 import type { Surroundings } from '../../changes/surroundings';
 import type { Consequence } from '../../report';
 import { waitOf } from '../../tools/order';
-import { detail, detailIf, listed } from '../details';
+import { detail, detailIf, listed, warning } from '../details';
 
 /** The pod templates of a workload. */
 export interface Templates {
@@ -27,10 +29,41 @@ export const templateSpec = (template: PodTemplateSpec | undefined): PodSpec => 
 const referencesOf = (template: PodTemplateSpec | undefined): Reference[] => configReferences(templateSpec(template));
 
 /** The objects without which no pod starts. A controller makes the default ServiceAccount. */
-export function neededBy(template: PodTemplateSpec): Pick<WrittenObject, 'kind' | 'name'>[] {
+function neededBy(template: PodTemplateSpec): Pick<WrittenObject, 'kind' | 'name'>[] {
   const configs = referencesOf(template).filter(({ isOptional }) => !isOptional);
   const account = template.spec?.serviceAccountName || template.spec?.serviceAccount || 'default';
   return account === 'default' ? configs : [...configs, { kind: 'ServiceAccount', name: account }];
+}
+
+export function neededWithClaims(template: PodTemplateSpec): Pick<WrittenObject, 'kind' | 'name'>[] {
+  const claims = claimNames(templateSpec(template)).map((name) => ({ kind: 'PersistentVolumeClaim', name }));
+  return [...neededBy(template), ...claims];
+}
+
+/**
+ * New pods name an object that no unit has, although the manifests have all objects of that kind that the old pods
+ * name. It is a wrong name, a forgotten file, or an object that somebody has created by hand.
+ */
+export function unknownObjects(
+  { namespace, before, after }: Templates,
+  { live, results }: Surroundings,
+): Consequence | undefined {
+  if (before === undefined) return undefined;
+  const oldNeeds = groupedBy(neededWithClaims(before), ({ kind }) => kind);
+  const unknown = neededWithClaims(after).filter(({ kind, name }) => {
+    const oldNames = (oldNeeds.get(kind) ?? []).map((object) => object.name);
+    if (oldNames.length === 0 || oldNames.includes(name) || isPlaceholder(name)) return false;
+    if (live.after.sourcesOf(kind, namespace, name).length > 0 || hasNewMaker(results, namespace, name)) return false;
+    return oldNames.every((oldName) => live.before.sourcesOf(kind, namespace, oldName).length > 0);
+  });
+  if (unknown.length === 0) return undefined;
+  return warning('missing-configuration', [
+    detail(
+      'missing',
+      `the new pods need ${listed(unique(unknown.map(kindAndName)))}, which no manifest that was read has`,
+    ),
+    detail('first', 'check the name, and that the cluster has it'),
+  ]);
 }
 
 /** Objects and keys without which no pod starts, and that the change removes or newly asks for. */
@@ -103,8 +136,7 @@ export function laterWave(
   { results, sync }: Surroundings,
 ): Consequence | undefined {
   if (!templates.starts) return undefined;
-  const claims = claimNames(templateSpec(templates.after)).map((name) => ({ kind: 'PersistentVolumeClaim', name }));
-  const late = [...neededBy(templates.after), ...claims].flatMap(({ kind, name }) => {
+  const late = neededWithClaims(templates.after).flatMap(({ kind, name }) => {
     const found = findResult(results, kind, templates.namespace, name);
     const wait = found?.outcome === 'created' ? waitOf(workload, found.after!, sync.appliers) : undefined;
     return wait === undefined ? [] : [{ ...wait, title: `${kind} ${name}` }];

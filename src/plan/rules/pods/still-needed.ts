@@ -6,13 +6,16 @@ import { unique } from '../../../manifest/grouped';
 import { isObject, type Json } from '../../../manifest/json';
 import { kindAndName, type WrittenObject } from '../../../manifest/objects';
 import { isKind } from '../../../manifest/registered';
-import { claimNames, podSpec, podTemplate } from '../../../manifest/workloads';
-import { secretsOwnedBy } from '../../../prove/rules/made-secrets';
+import { podSpec, podTemplate } from '../../../manifest/workloads';
+import { keysMadeBy, secretsMadeBy, secretsOwnedBy } from '../../../prove/rules/made-secrets';
+import { keysOf } from '../../../subject/names/configs';
 import { latestOf } from '../../apply/applied';
+import { configReferences } from '../../changes/configs';
 import type { ObjectChange } from '../../changes/object-change';
-import type { Consequence } from '../../report';
+import { CONFIG_KINDS } from '../../live/borrowed';
+import type { Consequence, Detail } from '../../report';
 import { detail, listed, warning } from '../details';
-import { hasNewMaker, neededBy } from './needs';
+import { hasNewMaker, neededWithClaims } from './needs';
 
 type Needed = Pick<WrittenObject, 'kind' | 'name'>;
 
@@ -23,6 +26,30 @@ const RESTARTING = ['Deployment', 'StatefulSet', 'DaemonSet', 'CronJob'];
 
 export function stillNeeded(change: ObjectChange): Consequence[] {
   return deletedObjects(change).flatMap((object) => describeNeed(object, change) ?? []);
+}
+
+/** A ConfigMap or Secret loses a key that pods in an untouched unit name. */
+export function lostKeys({ applied, surroundings: { live } }: ObjectChange): Consequence | undefined {
+  const { before, after, outcome } = applied;
+  if (outcome !== 'configured' || !before || !after || !CONFIG_KINDS.includes(after.kind)) return undefined;
+  const [madeSecret] = secretsMadeBy(after);
+  const { kind, name } = madeSecret === undefined ? after : { kind: 'Secret', name: madeSecret };
+  const keysIn = madeSecret === undefined ? keysOf : keysMadeBy;
+  const lost = (keysIn(before) ?? []).filter((key) => keysIn(after)?.includes(key) === false);
+  if (lost.length === 0 || live.after.sourcesOf(kind, after.namespace, name).length > 1) return undefined;
+
+  const details: Detail[] = [];
+  for (const workload of live.after.mentioning(RESTARTING, after.namespace, name)) {
+    if (live.isPlanned(workload)) continue;
+    const keys = configReferences(podSpec(workload.raw))
+      .filter((reference) => reference.kind === kind && reference.name === name && !reference.isOptional)
+      .flatMap(({ required = [] }) => required.filter((key) => lost.includes(key)));
+    if (keys.length === 0) continue;
+    details.push(
+      detail('missing', `${listed(unique(keys))}: no pod of ${kindAndName(workload)} starts without this key`),
+    );
+  }
+  return details.length === 0 ? undefined : { rule: 'missing-configuration', headline: 'BREAKS', fails: true, details };
 }
 
 /** The object itself, or the Secrets that it owned. */
@@ -73,8 +100,7 @@ function describeNeed(needed: Needed, { applied, surroundings }: ObjectChange): 
 }
 
 function needs({ raw }: WrittenObject, { kind, name }: Needed): boolean {
-  if (kind === 'PersistentVolumeClaim') return claimNames(podSpec(raw)).includes(name);
-  return neededBy(podTemplate(raw)).some((object) => object.kind === kind && object.name === name);
+  return neededWithClaims(podTemplate(raw)).some((object) => object.kind === kind && object.name === name);
 }
 
 /** Whether values have the name at or just below a key for that kind, such as `existingSecret` or `secretRef.name`. */

@@ -1,6 +1,7 @@
 /** A program is told to keep its data in another way or place, or gets its volume at another path. */
 import { unique } from '../../../manifest/grouped';
 import { foldersOf } from '../../../prove/rules/data-mounts';
+import { settingWithValues } from '../../changes/containers';
 import { type Writer, writersOf } from '../../changes/writers';
 import type { Consequence } from '../../report';
 import { mountsOf } from '../../storage/mounts';
@@ -42,14 +43,10 @@ function describeChange(writer: Writer): string[] {
     const newValue = after.values.has(name) ? after.values.get(name) : 'none';
     if (oldValue === undefined || newValue === undefined || oldValue === newValue) continue;
     const followsMount = moves.some(({ from, to }) => oldValue.replace(from, to) === newValue);
-    if (!followsMount) causes.push(describeSetting(name, oldValue, newValue));
+    if (!followsMount) causes.push(settingWithValues(writer.pods, writer, name, [oldValue, newValue]));
   }
   return causes;
 }
-
-/** Only words and paths are shown, because a URL can have a password. */
-const describeSetting = (name: string, before: string, after: string): string =>
-  /^[\w./-]*$/.test(before + after) ? `${name} ${before} -> ${after}` : `${name} changes`;
 
 function movedMounts({ pods, before, mounts }: Writer): { readonly from: string; readonly to: string }[] {
   const oldMounts = mountsOf(pods.before.manifest, pods.surroundings.storage.before);

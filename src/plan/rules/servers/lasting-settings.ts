@@ -9,7 +9,7 @@ import { isRandomValue } from '../../../manifest/random-value';
 import { podOf } from '../../../prove/rules/pods';
 import type { Subject } from '../../../subject';
 import type { ServerChange } from '../../changes/server-change';
-import { keepsData, pairedContainers } from '../../changes/containers';
+import { keepsData, pairedContainers, settingWithValues } from '../../changes/containers';
 import { switchesCertificates } from '../../changes/own-database';
 import type { Detail } from '../../report';
 import { detail, listed } from '../details';
@@ -63,7 +63,8 @@ function findChangedSettings(change: ServerChange): ChangedSetting[] {
   const { set } = change;
   const hasMembers = set !== undefined && Math.min(set.before.replicas, set.after.replicas) > 1;
   const changed: ChangedSetting[] = [];
-  for (const { before, after, settingsBefore, settingsAfter } of pairedContainers(change)) {
+  for (const pair of pairedContainers(change)) {
+    const { before, after, settingsBefore, settingsAfter } = pair;
     const engine = engineOf(after);
     if (engine !== engineOf(before) || !keepsData(change.before, before)) continue;
     for (const setting of engine?.lastingSettings ?? []) {
@@ -73,7 +74,7 @@ function findChangedSettings(change: ServerChange): ChangedSetting[] {
       for (const name of changedNames(setting, settingsBefore(), settingsAfter())) {
         const values = [settingsBefore(), settingsAfter()].map((settings) => comparedValue(setting, name, settings));
         // The other settings can be passwords.
-        const title = setting.ifChanged === 'refused' ? `${name} ${values.join(' -> ')}` : name;
+        const title = setting.ifChanged === 'refused' ? settingWithValues(change, pair, name, values) : name;
         changed.push({ name: title, setting, isRandom: isRandomValue(settingsAfter().values.get(name)) });
       }
     }
