@@ -9,6 +9,7 @@ import { buildLiveCluster } from './live';
 import { chartDefinitions } from './units/chart-definitions';
 import { otherUnitsIn, type Untouched } from './units/other-units';
 import { refusedRelease } from './units/refused-release';
+import { waitingUnits } from './units/waiting-units';
 import { affectedBy, failsRun, type ObjectPlan, type Plan, type SetPlan } from './report';
 import { applyUnit, planUnit } from './units/plan-unit';
 import { type PlanUnit, type UnitVersion, withUnitName } from './units/unit';
@@ -119,7 +120,8 @@ function planReleases(
   for (const unit of units) {
     const { inCluster, rows } = chartDefinitions(unit, isInManifests);
     chartCrds.push(...inCluster);
-    for (const row of [...refusedRelease(unit.after), ...rows]) releaseRows.push(withUnitName(row, unit));
+    for (const row of [...refusedRelease(unit.after), ...waitingUnits(unit.after), ...rows])
+      releaseRows.push(withUnitName(row, unit));
   }
   return { schemas: schemasIn(definitionsIn(chartCrds, definitions)), releaseRows };
 }

@@ -156,6 +156,13 @@ test('an old version that needs its types is synthesized with them', () => {
   expect(setsOf()).toEqual(['db configured image server:1.0 -> 1.1']);
 });
 
+test('an app that cannot run is not named for a change of other manifests', () => {
+  write({ 'trial/cdk8s.yaml': 'app: exit 1', 'apps/web.yaml': changed(SET, 'name: db }', 'name: web }') });
+  commit();
+  rmSync('apps/web.yaml');
+  expect(plan().plan.diagnostics).toEqual([]);
+});
+
 const finding = (...args: readonly string[]): string => {
   const {
     exitCode,

@@ -16,7 +16,7 @@ import type { Listings } from '../git/listings';
 import type { Progress } from '../progress';
 import { realPath } from '../real-path';
 import { inTemporaryFolder } from '../temporary-folder';
-import { withSlashes } from '../units/paths';
+import { isBelow, withSlashes } from '../units/paths';
 import type { RefusedUnit } from '../../plan/units/unit';
 
 /** Copies of both versions of the repository, with the manifests that are synthesized in them. */
@@ -59,10 +59,19 @@ export function withSynthesized<T>(
     const apps = pairs.map((pair) => latest(pair).folder);
     linkPackages(base.root, trees.old, { packages: packagesIn(before), apps });
     linkPackages(base.root, trees.new, { packages: packagesIn(after), apps });
-    const results = pairs.flatMap((pair) => synthesizeBoth(pair, { base, trees, mayRun, isFirst, terminal }));
+    const results = pairs.flatMap((pair) => {
+      const found = synthesizeBoth(pair, { base, trees, mayRun, isFirst, terminal });
+      return isBystander(latest(pair), listings) ? found.filter((result) => 'step' in result) : found;
+    });
     const notCompared = results.filter((result) => 'rule' in result);
     return read({ trees, notCompared, refused: results.filter((result) => 'step' in result) });
   });
+}
+
+/** Whether the change is only about manifests or pages outside of the app. Then it is no gap if the app cannot run. */
+function isBystander({ folder }: App, { changed }: Listings): boolean {
+  const isOther = (name: string) => !isBelow(folder, name) && /(?<!lock)\.(?:ya?ml|md)$/.test(name);
+  return changed.size > 0 && [...changed].every(isOther);
 }
 
 /** The versions of an app. A change can add or remove it. */

@@ -26,10 +26,10 @@ const REFERENCE = '{apiVersion,kind,name,namespace}';
 const KUSTOMIZATION: FieldTable = {
   read: `path sourceRef.${REFERENCE} targetNamespace namePrefix nameSuffix patches patchesStrategicMerge patchesJson6902
     images components ignoreMissingComponents commonMetadata.{labels,annotations} prune force suspend deletionPolicy
-    postBuild.{substitute,substituteStrategy} postBuild.substituteFrom.{kind,name,optional}`,
+    postBuild.{substitute,substituteStrategy} postBuild.substituteFrom.{kind,name,optional} dependsOn.{name,namespace}`,
   irrelevant: 'interval retryInterval timeout wait healthChecks healthCheckExprs buildMetadata validation',
   ignoring: 'ignore',
-  access: 'kubeConfig serviceAccountName decryption dependsOn',
+  access: 'kubeConfig serviceAccountName decryption dependsOn.readyExpr',
 };
 
 const SOURCE_ACCESS = 'secretRef certSecretRef proxySecretRef serviceAccountName provider verify accessFrom suspend';

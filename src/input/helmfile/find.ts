@@ -49,8 +49,10 @@ export function mentionedIn(file: string, repository: RepositoryFiles): Mentione
   // The loop also visits the files that it adds.
   for (const current of files) {
     const text = (repository.textAt(current) ?? '').replace(/^[ \t]*#[^{\n]*$/gm, '');
-    if (current !== file && !STATE.test(text) && !text.includes('readFile')) continue;
-    const names = possiblePaths(text);
+    const isState = current === file || STATE.test(text);
+    if (!isState && !text.includes('readFile')) continue;
+    // A helmfile that bootstraps Flux reads `apps/%s/helmrelease.yaml`, which must not stand for every release.
+    const names = possiblePaths(text).filter((name) => isState || !/\*.*\.ya?ml$/.test(name));
     const references = [...withStars(text).matchAll(/^[ -]+chart: *["']?([^\s"'#]+)/gm)];
     // Paths in a base start at the helmfile that uses it, and those in another helmfile at that one.
     for (const folder of new Set([posix.dirname(file), posix.dirname(current)])) {

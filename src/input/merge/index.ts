@@ -2,11 +2,12 @@
  * Turns two versions of a repository into the input of `plan`: the units that the change touches, and an account of it.
  */
 import { fileCoverage } from './account';
-import { compareUnit, withoutDoubtfulRemovals } from './compare';
+import { type Compared, compareUnit, withoutDoubtfulRemovals } from './compare';
 import { withoutForeign } from './foreign';
 import { declaredOf, inputsOf, objectTitle } from './groups';
 import type { UnitPair } from './pairs';
 import { planUnits } from './plan-units';
+import { findWaitingUnits } from './references';
 import { type SideOptions, sidesOf } from './sides';
 import { touchedUnits } from './touched';
 import { untouchedIn } from './untouched';
@@ -17,6 +18,7 @@ import type { RepositoryPlanOptions } from '../../plan';
 import type { PlanUnit, UnitVersion } from '../../plan/units/unit';
 import { isBelow } from '../units/paths';
 import { cached } from '../units/reader';
+import { isUnreadable } from '../../manifest/findings';
 
 export interface MergeOptions extends SideOptions {
   /** Whether the settings leave out a file or folder. */
@@ -49,6 +51,9 @@ export function readMerge(versions: Versions, options: MergeOptions): Merge {
   const { account, diagnostics } = fileCoverage(read, options.isIgnored);
   const refusedApps = (versions.refused ?? []).map((refused) => unitOfFindings({ refused }));
   const units = [...planUnits(compared, clusterOf), ...refusedApps];
+  // The Kustomizations below one that cannot be rendered, or in a file with a mistake, would look missing.
+  const waiting = compared.some(hidesDeclarations) ? [] : findWaitingUnits(known);
+  if (waiting.length > 0) units.push(unitOfFindings({ waiting }));
   // The tool decides whether the folder `crds` of a chart is applied.
   const charts = compared.flatMap(({ pair, after: input }) => (input?.crds === undefined ? [] : pair.after!.units));
   const isOfComparedChart = (path: string): boolean =>
@@ -71,6 +76,11 @@ export function readMerge(versions: Versions, options: MergeOptions): Merge {
     untouched: untouchedIn(known, pairs, clusterOf),
     account,
   };
+}
+
+function hidesDeclarations({ pair, after }: Compared): boolean {
+  if (after === undefined) return pair.after?.units[0].kind === 'kustomization';
+  return after.refused !== undefined || after.diagnostics.some(isUnreadable);
 }
 
 /** Tests whether the new version lacks an applier of the old one. */

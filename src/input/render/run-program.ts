@@ -86,7 +86,7 @@ function extractError(errors: string): string | undefined {
   const all = errors.split(/\r?\n/).map((line) => line.trim().replace(LOG_PREFIX, ''));
   const lines = all.filter((line) => line !== '').map(withoutLogger);
   const at = lines.findIndex((line) => /^error:/i.test(line));
-  if (at < 0) return lines.at(-1);
+  if (lines.length === 0) return undefined;
   const error = lines.slice(at).join(' ');
   return shortenError(error.replace(/^error:\s*/i, ''));
 }

@@ -93,7 +93,7 @@ const FLUX = `
   FluxKustomizationSpec path?:string sourceRef?:FluxReference targetNamespace?:string postBuild?:FluxPostBuild
     namePrefix?:any nameSuffix?:any patches?:any images?:any components?:any patchesStrategicMerge?:[]object
     patchesJson6902?:[]FluxPatch suspend?:bool prune?:bool force?:bool deletionPolicy?:string
-    commonMetadata?:FluxCommonMetadata ignoreMissingComponents?:bool
+    commonMetadata?:FluxCommonMetadata ignoreMissingComponents?:bool dependsOn?:[]FluxReference
   FluxCommonMetadata labels?:object annotations?:object
   FluxPostBuild substitute?:map[]string substituteFrom?:[]FluxValuesReference substituteStrategy?:string
   FluxValuesReference kind:string name:string optional?:bool valuesKey?:string targetPath?:string literal?:bool

@@ -2374,6 +2374,7 @@ export type FluxKustomizationSpec = Checked & {
   readonly deletionPolicy?: string;
   readonly commonMetadata?: FluxCommonMetadata;
   readonly ignoreMissingComponents?: boolean;
+  readonly dependsOn?: FluxReference[];
 };
 
 export type FluxCommonMetadata = Checked & {

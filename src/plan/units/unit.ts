@@ -16,6 +16,7 @@ export interface UnitVersion {
   readonly applier?: Applier;
   /** Present if the new version cannot be rendered. The manifests are then those that stay. */
   readonly refused?: RefusedUnit;
+  readonly waiting?: readonly WaitingUnit[];
 }
 
 /** The name and place are those of the Kustomization, release or Application, or else of the folder. */
@@ -23,6 +24,13 @@ export interface RefusedUnit extends Required<Pick<ObjectPlan, 'kind' | 'name' |
   /** The step that fails: a chart with its values, the substitution of Flux, or any other. */
   readonly step: 'chart' | 'substitution' | 'build';
   readonly error: Sentence;
+}
+
+/** A Kustomization of Flux that names an object which no unit has. */
+export interface WaitingUnit extends Omit<RefusedUnit, 'step' | 'error'> {
+  readonly field: 'dependsOn' | 'substituteFrom';
+  /** Such as `Secret flux-system/settings`. */
+  readonly missing: string;
 }
 
 /** Objects that are applied together, such as one folder, before and after the change. */

@@ -123,3 +123,24 @@ describe('postBuild', () => {
     expect(plan().exitCode).toBe(0);
   });
 });
+
+describe('a Kustomization gets a warning for a missing object:', () => {
+  const CLUSTER = {
+    'cluster/root.yaml': yaml(kustomization('flux-system', './cluster')),
+    'cluster/storage.yaml': yaml(kustomization('storage', './storage')),
+    'storage/settings.yaml': yaml(resource('v1', 'ConfigMap', 'sizes', {}, { namespace: 'shop' })),
+    ...blog(claim('posts')),
+    ...flux({ dependsOn: [{ name: 'storage' }, { name: 'of-another-repository' }] }),
+  };
+
+  test.each<[string, Files]>([
+    ['Kustomization shop/storage', flux({ dependsOn: [{ name: 'storage', namespace: 'shop' }] })],
+    ['Kustomization flux-system/storage', { 'cluster/storage.yaml': undefined }],
+    ['ConfigMap flux-system/sizes', flux({ postBuild: { substituteFrom: [{ kind: 'ConfigMap', name: 'sizes' }] } })],
+  ])('%s', (missing, edit) => {
+    merge(CLUSTER, edit);
+    expect(plan()).toMatchObject({ exitCode: 0, text: expect.stringMatching(`WARNING .* names ${missing}`) });
+    change(flux({ dependsOn: [{ name: 'of-another-repository' }] }));
+    expect(plan().rows).not.toContain('WARNING blog');
+  });
+});
