@@ -20,6 +20,8 @@ const OLD_OPTION = field('args: [--default-authentication-plugin=mysql_native_pa
 const OLD_PROBE = field('readinessProbe: { exec: { command: [sh, -c, "mysqladmin ping"] } }');
 const BOTH_PROBES = field('readinessProbe: { exec: { command: [sh, -c, "mariadb-admin ping || mysqladmin ping"] } }');
 const ON_MISMATCH = 'fsGroup: 5, fsGroupChangePolicy: OnRootMismatch';
+const READ_ONLY = field('env: []\n          securityContext: { readOnlyRootFilesystem: true }');
+const NO_CAPABILITIES = field('securityContext: { capabilities: { drop: [ALL] } }');
 const AS_ROOT = 'securityContext: { runAsUser: 0 },';
 
 const CASES: readonly (readonly [title: string, before: Edit[], after: Edit[], result: string])[] = [
@@ -49,8 +51,19 @@ const CASES: readonly (readonly [title: string, before: Edit[], after: Edit[], r
   ['root under runAsNonRoot', [], [ids('runAsNonRoot: true'), init('true', AS_ROOT)], 'BREAKS start'],
   [
     'root with an exception',
-    [],
+    [ids('runAsNonRoot: true')],
     [ids('runAsNonRoot: true'), init('true', AS_ROOT.replace('0', '0, runAsNonRoot: false'))],
+    '',
+  ],
+  ['runAsNonRoot for an unknown image', [], [ids('runAsNonRoot: true')], 'WARNING start'],
+  ['runAsNonRoot with a user', [], [ids('runAsNonRoot: true, runAsUser: 7, fsGroup: 7')], ''],
+  ['a home on a read-only root', [], [READ_ONLY, variable('HOME', '/tmp')], 'WARNING start'],
+  ['a home on a volume', [], [READ_ONLY, variable('HOME', '/data/home')], ''],
+  ['root without capabilities', mysql('mysql:8.4.2'), mysql('mysql:8.4.2', NO_CAPABILITIES), 'WARNING start'],
+  [
+    'its own user without capabilities',
+    mysql('mysql:8.4.2'),
+    mysql('mysql:8.4.2', NO_CAPABILITIES, ids('runAsUser: 999')),
     '',
   ],
   ['another user', [ids('runAsUser: 0')], [ids('runAsUser: 7')], 'BREAKS file-owner'],
@@ -123,6 +136,11 @@ describe.each([
   test('a second claim that is not mounted any more is named, also if no manifest has it', () => {
     const before = edited(withVolume('persistentVolumeClaim: { claimName: uploads }'));
     expect(planText(planOf(before, edited([])))).toMatch(/^WARNING[^]*uploads\s+stays\s+behind/);
+  });
+
+  test('a new volume needs an fsGroup for a user other than root', () => {
+    expect(worst('', edited([ids('runAsUser: 7')]))).toBe('WARNING file-owner');
+    expect(worst('', edited([ids('runAsUser: 7, fsGroup: 7')]))).toBe('');
   });
 
   test('the value of a Secret is not shown', () => {

@@ -145,6 +145,11 @@ kind: ExternalSecret
 metadata: { name: login }
 spec: { target: ${target}, data: [{ secretKey: ${key} }] }
 `;
+  const role = `apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: { name: maker }
+rules: [{ apiGroups: [""], resources: [secrets], verbs: [patch], resourceNames: [made] }]
+`;
   const release = `apiVersion: helm.toolkit.fluxcd.io/v2
 kind: HelmRelease
 metadata: { name: notes }
@@ -169,6 +174,7 @@ spec: { values: { existingSecret: login } }
     ],
     ['gets a further key', [unit([secret], [changed(secret, '{ a:', '{ c: d, a:')])], [user], CALM],
     ['is misspelt', [unit([user], [changed(user, 'login', 'logn')])], [secret], /^WARNING.*Secret logn/],
+    ['is named by a Role', [unit([user], [changed(user, 'login', 'made'), role])], [secret], CALM],
     ['is made by hand, as the old one was', [unit([user], [changed(user, 'login', 'other')])], [], CALM],
     ['gets another name', [unit([external()], [external('{ name: other }')])], [user], /^BREAKS/],
     ['has no owner', [unit([external('{ creationPolicy: Orphan }')], [])], [user], CALM],

@@ -44,6 +44,7 @@ const OWN_WORDS: { readonly [id: string]: RegExp | undefined } = {
   'network/governing-service': /selects no new pod/,
   'hygiene/pod-security': /violates PodSecurity/,
   'hygiene/config-keys': /no pod starts without this key/,
+  'hygiene/named-objects': /need ServiceAccount ring/,
   'hygiene/folder-mode': /invalid permissions/,
   'hygiene/claim-mounts': /no lasting volume/,
   'hygiene/data-path': /starts without its data/,

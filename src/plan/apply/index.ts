@@ -3,6 +3,7 @@
  * the API server's answer for each object, and the object that it stores. A refused object does not stop the others.
  */
 import type { Applier } from '../../manifest/applier';
+import { perObject } from '../../manifest/per-object';
 import { syncOptionsOf } from '../tools/conditions';
 import { type ApplyMethod, applyMethods, CLIENT_SIDE, type Methods } from '../tools/methods';
 import { type Applied, latestOf } from './applied';
@@ -54,6 +55,8 @@ interface ApplyContext extends Server {
   readonly method: ApplyMethod;
   readonly findClass: FindClass;
   readonly drift: Drift;
+  /** Computed once, although several methods and pieces of advice are tried on it. */
+  readonly liveObjectOf: (before: WrittenObject) => JsonObject | undefined;
   /** The sets of the old manifests, which have created claims. */
   readonly runningSets: readonly WrittenObject[];
   readonly volumesBefore: readonly WrittenObject[];
@@ -79,6 +82,10 @@ export function applyManifests(
     drift: (_, stored) => stored,
     ...server,
     method: 'client-side',
+    liveObjectOf: perObject((before: WrittenObject) => {
+      const kind = admittedKindOf(before);
+      return kind && liveObject(before, kind, server);
+    }),
     runningSets: oldManifests.statefulSets,
     volumesBefore: persistentVolumes(oldManifests),
     volumesAfter: persistentVolumes(newManifests),
@@ -181,7 +188,7 @@ export type Drift = (manifest: WrittenObject, stored: JsonObject) => JsonObject;
 function answerTo(after: WrittenObject, before: WrittenObject | undefined, context: ApplyContext): ServerAnswer {
   const kind = admittedKindOf(after);
   const notServed = context.unserved.get(after);
-  if (notServed !== undefined) return refusal([notServed], before && kind && liveObject(before, kind, context));
+  if (notServed !== undefined) return refusal([notServed], before && context.liveObjectOf(before));
   if (kind === undefined) return answerToOther(after, before, context);
   if (context.method === 'server-side') {
     // If the old manifest has duplicates too, it was not applied in this way.
@@ -189,14 +196,14 @@ function answerTo(after: WrittenObject, before: WrittenObject | undefined, conte
       return answerTo(after, before, { ...context, method: 'client-side' });
     }
     const duplicates = duplicateErrors(after.raw, kind);
-    if (duplicates.length > 0) return refusal(duplicates, before && liveObject(before, kind, context));
+    if (duplicates.length > 0) return refusal(duplicates, before && context.liveObjectOf(before));
   }
   if (before === undefined) {
     if (kind === 'PersistentVolumeClaim') return answerToNewClaim(after, context);
     return answerToRequest(after.raw, kind, context);
   }
   if (!isAlwaysRead(kind) && isSameObject(after, before)) return UNCHANGED;
-  const live = liveObject(before, kind, context);
+  const live = context.liveObjectOf(before);
   if (live === undefined) return answerToRequest(after.raw, kind, context);
   if (kind === 'PersistentVolumeClaim') return answerToClaim(after, before, live, context);
   return answerToUpdate(after, before, context.drift(before, live), kind, context);

@@ -14,6 +14,8 @@ const CONTAINER = 'spec\\.template\\.spec\\.(?:c|initC)ontainers\\.([^.]+)';
 
 const CLAIM = 'spec\\.volumeClaimTemplates\\.([^.]+)';
 
+const WITH_VALUES = 'accessModes|storageClassName|volumeMode|strategy|type|clusterIP|capacity|nfs|hostPath|local|csi';
+
 /** The most important first. */
 const WORDS: readonly Words[] = [
   { path: /^spec\.replicas$/, words: (_, difference) => `replicas ${fromTo(difference)}` },
@@ -81,7 +83,7 @@ const WORDS: readonly Words[] = [
   { path: /^spec\.template\.metadata\.annotations\.(.+)$/, words: ([name]) => `pod annotation ${name}` },
   { path: /^spec\.template\.(?:spec|metadata)\.([^.]+)/, words: ([field]) => field },
   {
-    path: /^spec\.(?:accessModes|storageClassName|volumeMode|strategy|type|clusterIP|capacity|nfs|hostPath|local|csi)\b/,
+    path: new RegExp(`^spec\\.(?:${WITH_VALUES})\\b`),
     words: (_, difference) => fieldsWithValues(difference),
   },
   { path: /^metadata\.(labels|annotations)/, words: ([kind]) => `its own ${kind}` },

@@ -69,15 +69,23 @@ function readsChangedConfig(workload: WrittenObject, { live }: Surroundings): bo
   });
 }
 
-interface ProvedSet {
+interface SetInUnit {
   readonly subject: Subject;
   readonly manifests: Manifests;
 }
 
+const setsByObject = perObject(({ statefulSets }: Manifests) => new Map(statefulSets.map((set) => [set.object, set])));
+
 /** The set as `prove` gets it: as it is written, and as one of the manifests. */
-function asProved({ manifest, kubernetes, cluster }: Subject, written: WrittenObject, unit: Manifests): ProvedSet {
-  const known = unit.statefulSets.find(({ object }) => object === manifest.object);
-  if (known !== undefined) return { subject: subjectOf(known, kubernetes, unit, cluster), manifests: unit };
+function asProved(planned: Subject, written: WrittenObject, unit: Manifests): SetInUnit {
+  const { manifest, kubernetes, cluster, budgets, autoscaler } = planned;
+  const known = setsByObject(unit).get(manifest.object);
+  if (known !== undefined) {
+    // Budgets and autoscalers may have been pruned, and decide the traits of the set.
+    const isAsPlanned = autoscaler === undefined && budgets.length === 0;
+    const subject = isAsPlanned ? { ...planned, manifest: known } : subjectOf(known, kubernetes, unit, cluster);
+    return { subject, manifests: unit };
+  }
   // The unit has the old version of a refused set.
   const set = { ...manifest, raw: written.raw };
   const others = unit.statefulSets.filter((other) => identityOf(other) !== identityOf(set));
@@ -99,7 +107,7 @@ export const afterPruning = perObject(({ after, results, pruned }: Surroundings)
   };
 });
 
-const checkSet = ({ subject, manifests }: ProvedSet): Diagnostic[] =>
+const checkSet = ({ subject, manifests }: SetInUnit): Diagnostic[] =>
   STATIC_RULES.flatMap(({ check }) => check(subject, manifests));
 
 function workloadChange({ applied, surroundings }: ObjectChange): PodChange | undefined {

@@ -7,8 +7,9 @@ import { withoutRestart } from './pods/changed-configuration';
 import { newFindings } from './pods/new-findings';
 import { lostKeys, stillNeeded } from './pods/still-needed';
 import { erasedData } from './programs/erased-data';
-import { otherUser } from './programs/other-user';
+import { otherUser, volumeOfRoot } from './programs/other-user';
 import { otherVersion } from './programs/other-version';
+import { newRestrictions } from './programs/restrictions';
 import { storageSettings } from './programs/storage-settings';
 import { bitnamiImage } from './servers/bitnami-image';
 import { brokenGuarantees } from './pods/broken-guarantees';
@@ -96,6 +97,7 @@ const RULES: readonly Rule[] = [
   logins,
   ownMembers,
   fileOwner,
+  volumeOfRoot,
   failover,
 
   // Pods that do not start, or that nobody reaches.
@@ -167,7 +169,7 @@ const applyRules = (rules: readonly Rule[], change: Change): Consequence[] =>
   rules.flatMap((rule) => rule(change) ?? []);
 
 /** These come last, and add what no rule above has said more exactly. */
-const GENERAL_RULES = [leftClaims, otherUser, otherVersion, storageSettings, newFindings];
+const GENERAL_RULES = [leftClaims, otherUser, otherVersion, storageSettings, newFindings, newRestrictions];
 
 function withGeneralRules(rules: readonly Rule[], change: Change): Consequence[] {
   const found = applyRules(rules, change);

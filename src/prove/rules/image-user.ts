@@ -7,7 +7,7 @@ import type { Container } from '../../manifest/api/types';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import type { Subject } from '../../subject';
 import { type PodGroup, SERVERS, isDatabase, serverPods } from '../../subject/pod-groups';
-import { containersOf, found, podOf, workloadTitle } from './pods';
+import { containersOf, found, podOf, securityOf, workloadTitle } from './pods';
 
 const id = 'hygiene/image-user';
 
@@ -46,7 +46,7 @@ export function rootImages(workload: Pods): Diagnostic[] {
 /** kubelet, kuberuntime/security_context_others.go:verifyRunAsNonRoot. */
 export function rootUsers(workload: Pods): Diagnostic[] {
   return containersOf(workload).flatMap(({ container, path }) => {
-    const { runAsNonRoot, runAsUser } = { ...podOf(workload).securityContext, ...container.securityContext };
+    const { runAsNonRoot, runAsUser } = securityOf(workload, container);
     if (runAsNonRoot !== true || runAsUser !== 0) return [];
     return found(id, workload, path, {
       severity: 'error',

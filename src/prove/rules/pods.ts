@@ -1,7 +1,7 @@
 import { nodesWithRoom } from '../../environment/placement';
 import { HOSTNAME } from '../../environment/profile';
 import { ENGINES } from '../../images';
-import type { Container, PodSpec } from '../../manifest/api/types';
+import type { Container, PodSecurityContext, PodSpec, SecurityContext } from '../../manifest/api/types';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { nearby } from '../../manifest/nearby';
 import { kindAndName, type ManifestObject, type Manifests, type Service } from '../../manifest/objects';
@@ -36,6 +36,12 @@ export const found = (rule: string, subject: Pods, path: Path, finding: Finding)
 export const workloadTitle = ({ manifest }: Pods): string => kindAndName(manifest);
 
 export const podOf = (subject: Pods): PodSpec => subject.manifest.object.spec.template.spec;
+
+/** The fields of the container win over those of the pod. */
+export const securityOf = (workload: Pods, container: Container): PodSecurityContext & SecurityContext => ({
+  ...podOf(workload).securityContext,
+  ...container.securityContext,
+});
 
 export const podLabels = (subject: Subject): Labels => subject.manifest.object.spec.template.metadata?.labels ?? {};
 

@@ -96,7 +96,9 @@ function forbiddenWords(workload: Pods, { container, engine, settings }: Server)
     return [
       {
         severity: 'error',
-        message: `the ${field} of ${workloadTitle(workload)} asks ${word}, which is not in the whitelist of ${engine.name}`,
+        message:
+          `the ${field} of ${workloadTitle(workload)} asks ${word},` +
+          ` which is not in the whitelist of ${engine.name}`,
         reason: `the server answers only ${inProse(allowed)}, so the probe never succeeds`,
         advice: `add ${word} to ${fact.setting}`,
       },

@@ -2,7 +2,8 @@
 import { isPlaceholder } from '../../../admission/placeholder';
 import { typed } from '../../../manifest/api/typed';
 import type { PodSpec, PodTemplateSpec } from '../../../manifest/api/types';
-import { groupedBy, unique } from '../../../manifest/grouped';
+import { unique } from '../../../manifest/grouped';
+import { allStrings } from '../../../manifest/json';
 import { kindAndName, type WrittenObject } from '../../../manifest/objects';
 import { claimNames } from '../../../manifest/workloads';
 import { valuesOf } from '../../../subject/names/configs';
@@ -41,20 +42,20 @@ export function neededWithClaims(template: PodTemplateSpec): Pick<WrittenObject,
 }
 
 /**
- * New pods name an object that no unit has, although the manifests have all objects of that kind that the old pods
- * name. It is a wrong name, a forgotten file, or an object that somebody has created by hand.
+ * New pods name an object that no unit has, although the manifests have others that the old pods name. It is a wrong
+ * name, a forgotten file, or an object that somebody has created by hand.
  */
 export function unknownObjects(
   { namespace, before, after }: Templates,
   { live, results }: Surroundings,
 ): Consequence | undefined {
   if (before === undefined) return undefined;
-  const oldNeeds = groupedBy(neededWithClaims(before), ({ kind }) => kind);
+  const oldNeeds = neededWithClaims(before);
+  const oldTitles = new Set(oldNeeds.map(kindAndName));
   const unknown = neededWithClaims(after).filter(({ kind, name }) => {
-    const oldNames = (oldNeeds.get(kind) ?? []).map((object) => object.name);
-    if (oldNames.length === 0 || oldNames.includes(name) || isPlaceholder(name)) return false;
-    if (live.after.sourcesOf(kind, namespace, name).length > 0 || hasNewMaker(results, namespace, name)) return false;
-    return oldNames.every((oldName) => live.before.sourcesOf(kind, namespace, oldName).length > 0);
+    if (oldTitles.has(kindAndName({ kind, name })) || isPlaceholder(name)) return false;
+    if (live.after.sourcesOf(kind, namespace, name).length > 0 || mayBeCreated(results, namespace, name)) return false;
+    return oldNeeds.some((need) => need.kind === kind && live.before.sourcesOf(kind, namespace, need.name).length > 0);
   });
   if (unknown.length === 0) return undefined;
   return warning('missing-configuration', [
@@ -65,6 +66,10 @@ export function unknownObjects(
     detail('first', 'check the name, and that the cluster has it'),
   ]);
 }
+
+/** An operator may create what its resource names, and a pod what its Role names, as for a generated password. */
+const mayBeCreated = (results: readonly Applied[], namespace: string, name: string): boolean =>
+  resultsOfKinds(results, namespace, [CUSTOM, 'Role']).some(({ after }) => allStrings(after?.raw).includes(name));
 
 /** Objects and keys without which no pod starts, and that the change removes or newly asks for. */
 export function missingConfiguration(templates: Templates, surroundings: Surroundings): Consequence | undefined {

@@ -1,17 +1,20 @@
-/** Any program gets another user than the one who wrote its files. */
+/** Any program gets another user than the one who wrote its files, or a new volume that belongs to root. */
 import { commandLine } from '../../../images/container';
 import { imageFactsOf, userOf } from '../../../images/data-folders';
 import type { Container } from '../../../manifest/api/types';
 import { claimSpec } from '../../../manifest/claims';
-import { fsGroupOf } from '../../../prove/rules/data-mounts';
-import { podOf } from '../../../prove/rules/pods';
+import { fsGroupOf, nonRootUserOf } from '../../../prove/rules/data-mounts';
+import { podOf, securityOf } from '../../../prove/rules/pods';
 import type { Pods } from '../../../subject/pods';
 import { keepsData } from '../../changes/containers';
+import { podChangeOf } from '../../changes/pod-change';
 import { type Writer, writersOf } from '../../changes/writers';
 import type { Consequence } from '../../report';
-import { claimNamed, isOfClaim, type Mount } from '../../storage/mounts';
+import { claimNamed, holdsData, isOfClaim, type Mount, mountsOf } from '../../storage/mounts';
+import { exclusiveAccess } from '../../storage/one-node';
+import { isBlank } from '../../storage/volumes';
 import { detail, warning } from '../details';
-import type { Change } from '../rule';
+import type { Change, Rule } from '../rule';
 
 export function otherUser(change: Change, others: readonly Consequence[]): Consequence[] {
   // OpenShift chooses the user and the group of a pod.
@@ -21,11 +24,9 @@ export function otherUser(change: Change, others: readonly Consequence[]): Conse
     .slice(0, 1);
 }
 
-const idsOf = (pods: Pods, container: Container) => ({ ...podOf(pods).securityContext, ...container.securityContext });
-
 /** Undefined for the user of an unknown image. The entry point of a known one changes from root to its own user. */
 function effectiveUser(pods: Pods, container: Container): number | undefined {
-  const { runAsUser } = idsOf(pods, container);
+  const { runAsUser } = securityOf(pods, container);
   const leavesRoot = runAsUser === 0 && imageFactsOf(container)?.startsAsRoot;
   return runAsUser === undefined || leavesRoot ? userOf(container) : runAsUser;
 }
@@ -36,7 +37,7 @@ function judgeUser(writer: Writer): Consequence | undefined {
   const { pods, before, after, mounts } = writer;
   const owner = effectiveUser(pods.before, before);
   const user = effectiveUser(pods.after, after);
-  const { runAsUser, fsGroup } = idsOf(pods.after, after);
+  const { runAsUser, fsGroup } = securityOf(pods.after, after);
   const startsAsRoot = runAsUser === 0 || (runAsUser === undefined && imageFactsOf(after)?.startsAsRoot);
   if (owner === user || startsAsRoot || changesOwner(pods.after)) return undefined;
 
@@ -69,7 +70,7 @@ function judgeUser(writer: Writer): Consequence | undefined {
 /** The script of an init container that runs as root may be in its image. */
 const changesOwner = (pods: Pods): boolean =>
   (podOf(pods).initContainers ?? []).some((container) => {
-    const isRootOnVolume = idsOf(pods, container).runAsUser === 0 && keepsData(pods, container);
+    const isRootOnVolume = securityOf(pods, container).runAsUser === 0 && keepsData(pods, container);
     return isRootOnVolume || /\bch(?:own|mod)\b/.test(commandLine(container));
   });
 
@@ -84,3 +85,23 @@ function getsFsGroup(mount: Mount, { pods }: Writer): boolean {
 const skipsOwnership = ({ pods }: Writer): boolean =>
   podOf(pods.after).securityContext?.fsGroupChangePolicy === 'OnRootMismatch' &&
   fsGroupOf(pods.before) === fsGroupOf(pods.after);
+
+/** For claims that are objects of their own. `hygiene/new-volume` judges the claim templates of a set. */
+export const volumeOfRoot: Rule = (change) => {
+  const pods = podChangeOf(change)?.after;
+  const { storage, cluster } = change.surroundings;
+  if (pods === undefined || cluster.isOpenShift || fsGroupOf(pods) !== undefined || changesOwner(pods))
+    return undefined;
+  for (const { container: name, claim: claimName, path } of mountsOf(pods.manifest, storage.after).filter(holdsData)) {
+    const claim = claimNamed(storage.after.claims, pods.namespace, claimName);
+    if (!claim || !isBlank(claim.raw) || claimNamed(storage.before.claims, pods.namespace, claimName)) continue;
+    const container = podOf(pods).containers.find((candidate) => candidate.name === name);
+    const user = container && nonRootUserOf(pods, container);
+    if (user === undefined || exclusiveAccess(claim, storage.after, cluster) === undefined) continue;
+    return warning('file-owner', [
+      detail('files', `user ${user} may be unable to write to ${path}: a new disk for ${claim.name} belongs to root`),
+      detail('instead', `write fsGroup: ${user} for the pod`),
+    ]);
+  }
+  return undefined;
+};

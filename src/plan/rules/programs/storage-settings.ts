@@ -1,4 +1,5 @@
 /** A program is told to keep its data in another way or place, or gets its volume at another path. */
+import { anyOf } from '../../../base/patterns';
 import { unique } from '../../../manifest/grouped';
 import { foldersOf } from '../../../prove/rules/data-mounts';
 import { settingWithValues } from '../../changes/containers';
@@ -9,8 +10,11 @@ import { detail, warning } from '../details';
 import type { Change } from '../rule';
 
 /** Ends of names such as `DB_TYPE`, `storage.backend` and `--data-dir`, in lower case and without separators. */
-const STORAGE_SETTING =
-  /(?:storage|store|database|db|persistence)(?:type|backend|engine|driver|path|dir|file)$|data(?:dir|directory|path|folder)$|^storage$/;
+const STORAGE_SETTING = anyOf(
+  /(?:storage|store|database|db|persistence)(?:type|backend|engine|driver|path|dir|file)$/,
+  /data(?:dir|directory|path|folder)$/,
+  /^storage$/,
+);
 
 const isStorageSetting = (name: string): boolean =>
   STORAGE_SETTING.test(name.toLowerCase().replace(/[^a-z]/g, '')) && !/(?:key|trust).?store|cache/i.test(name);
