@@ -55,7 +55,13 @@ test('a routine bump gets one line, with both versions', () => {
 test('the verdict is the heading, and the worst comes first', () => {
   const markdown = planMarkdown(planWith('ROLLS', 'WARNING', 'BREAKS', 'REJECTED', 'DATA LOSS'));
   expect(markdown).toMatch(/^### Do not merge yet: db4 loses data, and 2 more objects fail\n/);
-  expect(markdown.match(/(?<=^\| \*\*)[A-Z ]+/gm)).toEqual(['DATA LOSS', 'REJECTED', 'BREAKS', 'WARNING', 'ROLLS']);
+  expect(markdown.match(/(?<=^(?:\| )?\*\*)[A-Z ]+/gm)).toEqual([
+    'DATA LOSS',
+    'REJECTED',
+    'BREAKS',
+    'WARNING',
+    'ROLLS',
+  ]);
 });
 
 test('a warning is not folded', () => {

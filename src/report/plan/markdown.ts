@@ -6,6 +6,7 @@ import { changesText, detailsOf, titleOf } from './text';
 import { isSerious, verdictOf, worstFirst, worstOf } from './verdict';
 import { EXIT } from '../../manifest/exit-code';
 import { type Affected, affectedBy, type Detail, type Plan } from '../../plan/report';
+import { counted } from '../format/layout';
 import { comment, fenced, folded, plainText } from '../format/markdown';
 import { harmless, inert } from '../format/safe';
 import { inWords } from '../prove/finding';
@@ -25,20 +26,17 @@ export function planMarkdown(unescaped: Plan): string {
   if (plan.exitCode === EXIT.passed && serious.length + plan.diagnostics.length === 0 && isBump)
     return oneLine(plan, routine);
 
-  const notes = planNotes(plan).map((note) => `- ${plainText(note)}\n`);
+  const notes = [...plan.diagnostics.map(inWords), ...planNotes(plan)].map((note) => `- ${plainText(note)}`);
+  // Routine rows would push the causes of the serious ones out of sight.
+  const inTable = serious.length > 0 ? serious : routine;
   return comment({
     title: plainText(verdictOf(plan)),
     heading: ['result', 'object', 'change'],
-    rows: [...serious, ...routine].map((object) => [
-      resultCell(object),
-      plainText(titleOf(object)),
-      changeCell(object),
-    ]),
+    rows: inTable.map((object) => [resultCell(object), plainText(titleOf(object)), changeCell(object)]),
     sections: [
       ...seriousSections(serious),
-      ...plan.diagnostics.map((diagnostic) => `- ${plainText(inWords(diagnostic))}\n`),
-      ...routine.map((object) => section(object, false)),
-      notes.join(''),
+      ...(notes.length === 0 ? [] : ['#### Scope of this check\n', ...notes, '']),
+      routineSection(routine),
     ],
     end: plainText(exitLine(plan)),
   });
@@ -70,7 +68,7 @@ function resultCell(object: Affected): string {
 /** An object can be affected without a change of its own. */
 function changeCell(object: Affected): string {
   const [cause] = worstOf(object).details;
-  return plainText(changesText(object.changes) || (cause?.lines[0] ?? ''));
+  return plainText(changesText(object.changes) || (cause ? `${cause.label}: ${cause.lines[0]}` : ''));
 }
 
 function seriousSections(objects: readonly Affected[]): string[] {
@@ -82,6 +80,15 @@ function seriousSections(objects: readonly Affected[]): string[] {
     const hasWarning = object.consequences.some(({ headline }) => headline === 'WARNING');
     return section(object, hasWarning || (accepted === undefined && count <= MAX_OPEN_ALIKE));
   });
+}
+
+function routineSection(objects: readonly Affected[]): string {
+  if (objects.length === 0) return '';
+  const lines = objects.flatMap((object) => {
+    const title = [titleOf(object), changesText(object.changes)].filter(Boolean).join(': ');
+    return [`${resultCell(object)} ${plainText(title)}`, '', ...detailsWithCommands(object), ''];
+  });
+  return folded(`${counted(objects.length, 'change')} without a finding`, lines, false);
 }
 
 function section(object: Affected, isOpen: boolean): string {

@@ -54,6 +54,7 @@ function passedText(plan: Plan): string {
   const warnings = consequences.filter(({ headline }) => headline === 'WARNING').length;
   if (warnings > 0) return `${counted(warnings, 'warning')} to settle before the merge`;
   if (checked === 0 && isWhole) {
+    if (files.some(({ status }) => status === 'judged')) return 'nothing changes';
     return files.length === 0
       ? 'there is nothing to check'
       : `no unit reads the ${counted(files.length, 'changed file')}`;
