@@ -47,7 +47,7 @@ const environments = (file: string): Files => ({
   ...CHART,
   'helmfile.yaml.gotmpl': `environments:\n  default: {}\n  prod:\n    values:\n    - ${file}\n---
 releases:\n- name: blog\n  chart: ./blog\n  values:\n  - tag: {{ .Values.blog.tag }}\n`,
-  'stages/prod.vars': 'blog: {tag: 3}',
+  'stages/prod.vars': 'blog: {tag: 3.0.0}',
 });
 const BAD_PATCH = { target: { kind: 'Deployment' }, patch: '[{"op": "remove", "path": "/spec/absent"}]' };
 
@@ -98,6 +98,16 @@ test('the repair of such a merge does not fail, and blames the old version', () 
   expect(plan()).toMatchObject({ exitCode: 3, rows: [], text: expect.stringContaining('in the old version') });
 });
 
+test('Flux takes a kustomization without resources, which kustomize refuses, and prunes', () => {
+  merge({ ...FLUX, ...BUILT }, { 'blog/kustomization.yaml': 'resources:\n# - app.yaml' });
+  expect(plan().rows).toContain('DATA LOSS blog');
+});
+
+test('a helmfile whose releases stay as they are does not count as unread', () => {
+  merge(HELMFILE, { 'helmfile.yaml': `# All releases\n${HELMFILE['helmfile.yaml']}` });
+  expect(plan().last).toBe('Exit 0: nothing changes.');
+});
+
 test('a file in a submodule cannot be had', () => {
   merge(
     { ...FLUX, ...BUILT, '.gitmodules': '[submodule "vendor"]\n\tpath = vendor\n' },
@@ -127,7 +137,7 @@ test.each([
   'stages/{{ .Environment.Name }}.vars',
   '{{ printf "stages/%s.vars" .Environment.Name }}',
 ])('the values %s of a helmfile are read, beside an unusable default environment', (file) => {
-  merge(environments(file), { 'stages/prod.vars': 'blog: {tag: 4}' });
+  merge(environments(file), { 'stages/prod.vars': 'blog: {tag: 3.0.1}' });
   expect(plan()).toMatchObject({ exitCode: 0, rows: ['ROLLS blog'], statuses: { 'stages/prod.vars': 'judged' } });
 });
 

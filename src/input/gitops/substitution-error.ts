@@ -22,16 +22,17 @@ export function findSubstitutionError(
 
   const documents = unsubstituted.flatMap((text) => text.split(/^---.*/m));
   const withVariables = documents.filter((document) => document.includes('${') && !isExempt(document));
+  if (withVariables.length === 0) return undefined;
   const names = variableNames(declared, lookup);
+  let error: string | undefined;
   for (const raw of withVariables.flatMap(objectsIn)) {
     const { unset, unparsable } = envsubst(allStrings(raw).join('\n'), {});
     const title = kindAndName(identify(raw));
     if (unparsable !== undefined) return { step: 'substitution', error: `Flux cannot parse ${unparsable} in ${title}` };
     const name = names && unset.find((candidate) => !names.has(candidate));
-    if (name !== undefined)
-      return { step: 'substitution', error: `${title} has the variable ${name}, which is not set` };
+    if (name !== undefined) error ??= `${title} has the variable ${name}, which is not set`;
   }
-  return undefined;
+  return error === undefined ? undefined : { step: 'substitution', error, needsStrictMode: true };
 }
 
 /** Undefined if only the cluster has one of the sources. SOPS leaves the keys of a Secret readable. */

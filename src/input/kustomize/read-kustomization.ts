@@ -134,11 +134,18 @@ function unparsed({ kustomizations }: Reach, { textAt }: Reader): ProgramFailure
 }
 
 /** The kustomization of the folder, as Flux or Argo CD builds it. */
-export function rootOf({ folder, resources, edits }: KustomizationUnit, { kustomizationAt }: Reader): Kustomization {
+export function rootOf(
+  { folder, resources, edits, declared }: KustomizationUnit,
+  { kustomizationAt }: Reader,
+): Kustomization {
   const own =
     resources === undefined
       ? kustomizationAt(folder)!
       : kustomizationOf(posix.join(folder, KUSTOMIZATION_FILES[0]), { resources: [...resources] });
+  // kustomize refuses a file whose fields are all empty. Flux adds one (fluxcd/pkg, kustomize/kustomize_generator.go).
+  const isEmptied = own.parts.length === 0 && Object.keys(own.raw).length > 0;
+  if (isEmptied && declared?.applier.tool === 'Flux Kustomization')
+    return applyEdits(own, { ...edits, buildMetadata: [] });
   return edits === undefined ? own : applyEdits(own, edits);
 }
 

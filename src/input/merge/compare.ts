@@ -1,21 +1,15 @@
 /** Reads both versions of a touched unit, and decides whether they can be compared. */
-import { excuseOtherProgram } from './foreign';
-import { declaredOf, type Group, isLoose, relativeName } from './groups';
+import { declaredOf, type Group, relativeName } from './groups';
 import { groupsIn, type UnitPair } from './pairs';
 import { withPreservedValues } from './preserved-values';
+import { applierIn, type CompareOptions, type GroupResult, readGroup } from './read-group';
 import { refusedUnit } from './refused';
 import { mayRenderOtherwise, unreadFieldFindings } from './unread-fields';
-import type { Applier } from '../../manifest/applier';
 import type { Diagnostic } from '../../manifest/diagnostic';
-import { isUnreadable, LEFT_OUT, NOT_RENDERED, REMOVED_API } from '../../manifest/findings';
-import { allObjects, emptyLists, kindAndName, mapLists } from '../../manifest/objects';
 import { readManifests } from '../../manifest/read';
 import type { UnitVersion } from '../../plan/units/unit';
 import { asNote, notEvaluated } from '../units/left-out';
-import { readSingleUnit } from '../units/read-plain';
-import { inNamespace, manifestsAt } from '../units/read-unit';
-import type { Regenerated, Unit, UnitResult } from '../units/unit';
-import { lineageOf } from '../gitops/lookup';
+import type { Refusal, Regenerated } from '../units/unit';
 
 export interface Compared {
   readonly pair: UnitPair;
@@ -30,15 +24,6 @@ export interface Compared {
 
 export const isJudged = (compared: Compared): boolean => (compared.before ?? compared.after) !== undefined;
 
-export interface CompareOptions {
-  /** Whether the new version lacks an applier of the old one. */
-  readonly isRemoved: (applier: Applier) => boolean;
-  /** Whether the user has named the only unit, so that all mistakes in it are reported. */
-  readonly isNamed: boolean;
-  /** Whether mistakes in unchanged files are somebody else's matter. */
-  readonly isCommit: boolean;
-}
-
 export function compareUnit(pair: UnitPair, options: CompareOptions): Compared {
   const moved = otherTarget(pair);
   if (moved !== undefined) return { pair, leftOut: [moved] };
@@ -52,6 +37,7 @@ export function compareUnit(pair: UnitPair, options: CompareOptions): Compared {
     return { pair, before: kept, after: { ...kept, diagnostics: [], applier, refused }, leftOut: [] };
   }
   const leftOut = [...leftOutOfBoth(before, after), ...unreadFieldFindings(pair, before?.input, after?.input)];
+  if (after?.refusal?.step === 'substitution') leftOut.push(lastingSubstitutionError(pair.after!, after.refusal));
   if ([before, after].some((groupResult) => groupResult !== undefined && groupResult.input === undefined))
     return { pair, leftOut };
   const lacking = lackingInOne(pair, before, after);
@@ -63,7 +49,7 @@ export function compareUnit(pair: UnitPair, options: CompareOptions): Compared {
   const diagnostics = isChanged && after !== undefined ? regeneratedIn(pair.after!, after.regenerated) : [];
   return {
     pair,
-    before: before && withoutUnread(before.input!, after?.input),
+    before: before?.input,
     after: after && { ...after.input!, diagnostics: [...after.input!.diagnostics, ...diagnostics] },
     leftOut,
     ...(groupsIn(pair).every(({ units }) => units.every(({ kind }) => kind !== 'plain')) && {
@@ -76,10 +62,16 @@ export function compareUnit(pair: UnitPair, options: CompareOptions): Compared {
 function breaksRendering(group: Group, before: GroupResult | undefined, { refusal }: GroupResult): boolean {
   if (refusal === undefined || mayRenderOtherwise(group)) return false;
   if (before === undefined) return declaredOf(group) !== undefined && !refusal.needsOldVersion;
-  // An unset variable does not stop every version of Flux, so the old version may well be applied.
   const wasApplied =
-    before.refusal === undefined || (before.refusal.step === 'substitution' && refusal.step !== 'substitution');
+    before.refusal === undefined || (before.refusal.needsStrictMode === true && !refusal.needsStrictMode);
   return before.isRendered && wasApplied;
+}
+
+/** The change is not to blame, but Flux may apply none of it. */
+function lastingSubstitutionError(group: Group, { error }: Refusal): Diagnostic {
+  const { id, applier } = declaredOf(group)!;
+  const finding = notEvaluated(`whether Flux applies ${id}`, error, 'set the variable in postBuild, or write $${');
+  return asNote({ ...finding, where: applier.where });
 }
 
 function leftOutOfBoth(before: GroupResult | undefined, after: GroupResult | undefined): Diagnostic[] {
@@ -96,110 +88,6 @@ function inOldVersion(finding: Diagnostic): Diagnostic {
   const { name, because } = finding.internal.notProved;
   const notProved = { name, because: `in the old version ${because}` };
   return { ...finding, internal: { notProved }, advice: 'compare with the last commit that was applied: plan COMMIT' };
-}
-
-/** Leaves out the old objects that a document with a typing error may still define. They would look removed. */
-function withoutUnread(before: UnitVersion, after: UnitVersion | undefined): UnitVersion {
-  if (!after?.diagnostics.some((diagnostic) => isUnreadable(diagnostic) && diagnostic.rule !== REMOVED_API))
-    return before;
-  const read = new Set(allObjects(after.manifests).map(kindAndName));
-  const manifests = mapLists(before.manifests, (objects) => objects.filter((object) => read.has(kindAndName(object))));
-  return { ...before, manifests };
-}
-
-/** After a typing error in a declaration, or in the unit that lists it, a release would look removed with its data. */
-export function withoutDoubtfulRemovals(all: readonly Compared[]): readonly Compared[] {
-  const hasUnreadable = all.some((unit) => unit.after?.diagnostics.some(isUnreadable));
-  const oldUnits = (some: readonly Compared[]) =>
-    new Set(some.flatMap(({ pair }) => pair.before?.units.map(identityOf) ?? []));
-  const unjudged = oldUnits(all.filter((unit) => !isJudged(unit) && unit.leftOut.length > 0));
-  const refused = oldUnits(all.filter((unit) => unit.after?.refused !== undefined));
-  return all.map((compared) => {
-    const { pair } = compared;
-    const declared = pair.after === undefined ? declaredOf(pair.before!) : undefined;
-    if (declared === undefined) return compared;
-    const ancestors = lineageOf(declared.parent).map(identityOf);
-    // A parent that cannot be rendered prunes nothing.
-    if (ancestors.some((unit) => refused.has(unit))) return { pair, leftOut: [] };
-    if (!hasUnreadable && !ancestors.some((unit) => unjudged.has(unit))) return compared;
-    const finding = notEvaluated(declared.id, 'input that is not read may still declare it', 'correct that input');
-    return { pair, leftOut: [asNote({ ...finding, where: declared.applier.where })] };
-  });
-}
-
-/** The search for declarations makes other objects for the same units. */
-const identityOf = (unit: Unit) => unit.declared ?? unit.name;
-
-interface GroupResult
-  extends
-    Pick<UnitResult, 'refusal' | 'output' | 'chart'>,
-    Required<Pick<UnitResult, 'leftOut' | 'gaps' | 'regenerated'>> {
-  /** Absent if a unit of the group cannot be read. */
-  readonly input?: UnitVersion;
-  /** Also true for a helmfile, which has releases and no objects. */
-  readonly isRendered: boolean;
-  /** The plugins that only decrypt files which do not change. */
-  readonly unchangedSecrets: readonly string[];
-}
-
-function readGroup(group: Group, { isRemoved, isNamed, isCommit }: CompareOptions): GroupResult {
-  const { units, side } = group;
-  const { reader, layout } = side.units;
-  const results = units.map((unit) => {
-    if (isNamed && unit.kind === 'plain') return readSingleUnit(manifestsAt(unit.files, reader, layout), unit.parsed);
-    return side.units.read(unit);
-  });
-  const reads = results.flatMap(({ read }, at) =>
-    read === undefined ? [] : [inNamespace(read, units[at].declared?.namespace)],
-  );
-  const isOwn = ({ where }: Diagnostic): boolean =>
-    !isCommit || units[0].kind !== 'plain' || where === undefined || side.isChanged(where.file);
-  const own = reads.flatMap(({ diagnostics }) => diagnostics).filter(isOwn);
-  const mayBeForeign = isCommit && !isNamed && isLoose(group);
-  const found = mayBeForeign ? own.map((diagnostic) => excuseOtherProgram(diagnostic, side)) : own;
-  const isLeftOut = ({ rule, internal }: Diagnostic): boolean =>
-    rule === LEFT_OUT || (rule === NOT_RENDERED && internal !== undefined);
-  const gaps = results.flatMap((result) => result.gaps ?? []);
-  const unchangedSecrets = gaps.filter(({ secretFiles }) => secretFiles && !secretFiles.some(side.isChanged));
-  const result = {
-    isRendered: results.every(({ read, targets }) => read !== undefined || targets !== undefined),
-    unchangedSecrets: unchangedSecrets.map(({ reference }) => reference),
-    leftOut: [...results.flatMap(({ leftOut = [] }) => leftOut).filter(isOwn), ...found.filter(isLeftOut)],
-    gaps,
-    regenerated: results.flatMap(({ regenerated = [] }) => regenerated),
-    refusal:
-      results.find(({ refusal }) => refusal !== undefined)?.refusal ??
-      (units[0].declared && side.units.substitutionErrorOf(units[0])),
-    chart: results[0].chart,
-    output: results.map(({ output }) => output).join(),
-  };
-  if (reads.length < units.length) return result;
-  const input = {
-    manifests:
-      reads.length === 1
-        ? reads[0].manifests
-        : mapLists(emptyLists(), (_, list) => reads.flatMap(({ manifests }) => manifests[list])),
-    diagnostics: found.filter((diagnostic) => !isLeftOut(diagnostic)),
-    removed: reads.flatMap(({ removed = [] }) => removed),
-    repeated: reads.flatMap(({ repeated = [] }) => repeated),
-    ...(results.some(({ crds }) => crds) && { crds: results.flatMap(({ crds = [] }) => crds) }),
-    ...(declaredOf(group) && { applier: applierIn(group, result, isRemoved) }),
-  };
-  return { ...result, input };
-}
-
-function applierIn(
-  group: Group,
-  { chart = '' }: Pick<UnitResult, 'chart'>,
-  isRemoved: CompareOptions['isRemoved'],
-): Applier {
-  const marked = (applier: Applier): Applier => ({
-    ...applier,
-    ...(applier.parent && { parent: marked(applier.parent) }),
-    ...(isRemoved(applier) && { isRemoved: true }),
-  });
-  const applier = marked(declaredOf(group)!.applier);
-  return applier.release === undefined ? applier : { ...applier, release: { ...applier.release, chart } };
 }
 
 /** Another branch has other files, and another cluster other objects. */

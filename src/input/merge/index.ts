@@ -2,7 +2,8 @@
  * Turns two versions of a repository into the input of `plan`: the units that the change touches, and an account of it.
  */
 import { fileCoverage } from './account';
-import { type Compared, compareUnit, withoutDoubtfulRemovals } from './compare';
+import { type Compared, compareUnit } from './compare';
+import { withoutDoubtfulRemovals } from './doubtful-removals';
 import { withoutForeign } from './foreign';
 import { declaredOf, inputsOf, objectTitle } from './groups';
 import type { UnitPair } from './pairs';

@@ -39,6 +39,8 @@ export interface Declared {
 export interface Refusal extends Pick<RefusedUnit, 'step' | 'error'> {
   /** Whether the tool may have more input than the repository. Then it counts only if the old version renders. */
   readonly needsOldVersion?: boolean;
+  /** Whether only the strict mode of Flux has the error. An old version with it may well have been applied. */
+  readonly needsStrictMode?: boolean;
 }
 
 interface Named {

@@ -100,6 +100,13 @@ describe('postBuild', () => {
     expect(plan().exitCode).toBe(0);
   });
 
+  test('only names a variable that was not set before either, and still fails for a new mistake', () => {
+    merge({ ...variables({ APP: 'blog' }), ...script('cd ${FOLDER}') }, script('cd ${FOLDER}/bin'));
+    expect(plan()).toMatchObject({ exitCode: 0, text: expect.stringContaining('FOLDER, which is not set') });
+    change(script('cd ${FOLDER}/${all[0]}'));
+    expect(plan().rows).toEqual(['REJECTED blog']);
+  });
+
   test('knows the keys of an encrypted Secret', () => {
     const secret = resource(
       'v1',
