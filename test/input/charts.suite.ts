@@ -309,7 +309,7 @@ describe('odd input', () => {
         'blog/prod.yaml': 'tag: "1"\n',
         'blog/templates/app.yaml': APP,
       },
-      { 'blog/prod.yaml': 'tag: "2"\n' },
+      { 'blog/prod.yaml': 'tag: "1.1"\n' },
     );
     for (const file of ['blog/Chart.yaml', 'blog/prod.yaml']) writeFileSync(file, encoded(readFileSync(file, 'utf8')));
     expect(fetching().rows).toEqual(['ROLLS blog']);
