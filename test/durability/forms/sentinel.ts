@@ -207,6 +207,10 @@ export const SENTINEL: Form = {
   needsJudgement: ({ servers }) =>
     servers.some(({ refusal }) => refusal) && servers.filter(({ data }) => !data).length > 1,
   mutants: {
+    'no Sentinel counts twice': {
+      edit: ['is_its_sentinel "$each" || continue', ''],
+      faults: ['db-0 loses its pod', 'all others lose', 'db-0 gets a pod with the address that DNS has for db-2'],
+    },
     'data of an earlier history win no election': {
       edit: ['[ "$first_epoch" != "$former_epoch" ]', 'false'],
       faults: ['db-0 loses its volume', 'left alone', 'db-0 loses its volume'],

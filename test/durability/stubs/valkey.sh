@@ -25,7 +25,7 @@ stub_valkey_cli() {
     '6379 config get appendonly') printf '%s\n' "$3" yes ;;
     '6379 config get appendfilename') printf '%s\n' "$3" model-data ;;
     '6379 config set '* | '6379 replicaof '*) effect "$pod $*"; echo OK ;;
-    '6379 config get replica-announce-ip') answer "$pod.name" ;;
+    '6379 config get replica-announce-ip' | '26379 sentinel config get announce-ip') answer "$pod.name" ;;
     '26380 config get replica-announce-ip') answer "$pod.waits" ;;
     '26379 sentinel master db') answer "$pod.view" ;;
     *) unknown "$port $*" ;;

@@ -17,12 +17,19 @@ saved_view() {
     END { print epoch, host, "saved" }' "$DATA/sentinel.conf"
 }
 
+# DNS may lead to another pod, whose answer would then count twice.
+is_itself() { send_command "$1" 6379 config get replica-announce-ip | grep -qxF -e "$1"; }
+is_its_sentinel() {
+  [ "$1" = 127.0.0.1 ] || send_command "$1" 26379 sentinel config get announce-ip | grep -qxF -e "$1"
+}
+
 # Prints EPOCH PRIMARY FLAGS SENDER from the Sentinel of each other server and of each argument, highest epoch first.
 # The flag `silent` is added if the primary has not answered that Sentinel in the last two seconds. Sentinels of an
 # earlier history are left out.
 sentinel_views() {
   for each in "$@" $(other_hosts); do
     if [ "$each" = saved ]; then saved_view; continue; fi
+    is_its_sentinel "$each" || continue
     send_command "$each" 26379 sentinel master "$primary_name" | awk -v sender="$each" '
       NR % 2 { name = $0; next }
       { values[name] = $0 }
@@ -36,9 +43,6 @@ newest_primary() { head -n 1 | cut -d ' ' -f 2; }
 
 is_primary() { send_command "$1" 6379 info replication | grep -qx role:master; }
 
-# DNS may lead to another pod.
-is_itself() { send_command "$1" 6379 config get replica-announce-ip | grep -qxF -e "$1"; }
-
 all_are_new() {
   for each in $(other_hosts); do is_waiting "$each" || return 1; done
 }
@@ -49,7 +53,7 @@ override=$memory/join
 has_heard_enough() {
   silent=
   for each in $(other_hosts); do
-    if echo "$known" | grep -q " $each\$" && is_itself "$each"; then continue; fi
+    if echo "$known" | grep -q " $each\$"; then continue; fi
     if is_waiting "$each"; then continue; fi
     silent="${silent:+$silent }${each%%.*}"
   done
@@ -101,7 +105,14 @@ has_no_successor() {
 # one epoch can differ: a Sentinel that cannot resolve the new primary takes only the epoch
 # (sentinelProcessHelloMessage in sentinel.c).
 successor() {
-  awk -v me="$me" -v own="$own_epoch" 'NR == 1 { last = $1 } $1 == last && $1 + 0 > own + 0 && $2 != me' | newest_primary
+  awk -v me="$me" -v own="$own_epoch" 'NR == 1 { last = $1 } $1 == last && $1 + 0 > own + 0 && $2 != me' |
+    newest_primary
+}
+
+# Succeeds if a majority of the views in `known` has this server as a healthy primary, and none shows a failover.
+is_confirmed() {
+  if echo "$known" | grep -qE 'o_down|failover_in_progress'; then return 1; fi
+  [ "$(echo "$known" | grep -c " $me master ")" -gt "$((replicas / 2))" ]
 }
 
 # For a former primary: resumes as the primary, or follows its successor. A failover may be under way before other
@@ -119,7 +130,7 @@ rejoin() {
     healthy_rounds=$((healthy_rounds + 1))
     # After 25 seconds as a replica, this server stays down for Sentinel: sentinelCheckSubjectivelyDown in sentinel.c.
     if has_no_successor; then continue; fi
-    if echo "$known" | grep -qE 'o_down|failover_in_progress' || [ "$(echo "$known" | grep -c " $me master ")" -le "$((replicas / 2))" ]; then healthy_rounds=0; fi
+    is_confirmed || healthy_rounds=0
   done
   clear_refusal
   enter_history
