@@ -54,6 +54,21 @@ async function cutOff(member: string, addresses: readonly string[], until: () =>
   orders.pod(member).setUnreachable([]);
 }
 
+async function fillVolume(primary: string, freeMebibytes: number): Promise<void> {
+  const filler = '/var/lib/postgresql/data/filler';
+  await orders.exec(primary, ['sh', '-c', `cat /dev/zero > ${filler}; truncate -s -${freeMebibytes}M ${filler}`]);
+  try {
+    // The log needs a new segment.
+    await orders.until('the server has stopped', async () =>
+      (await orders.execute(primary, 'SELECT txid_current(); SELECT pg_switch_wal()')).stderr.includes('connection'),
+    );
+    await orders.replaced(primary);
+    await orders.isWritten();
+  } finally {
+    await orders.until('there is room again', async () => (await orders.exec(primary, ['rm', filler])).status === 0);
+  }
+}
+
 const EVENTS: [string, (primary: string) => Promise<unknown>][] = [
   ['the node of the primary is lost', losePrimary],
   [
@@ -163,20 +178,9 @@ const EVENTS: [string, (primary: string) => Promise<unknown>][] = [
       await orders.replaced(primary);
     },
   ],
-  [
-    'the volume of the primary is full',
-    async (primary) => {
-      const filler = '/var/lib/postgresql/data/filler';
-      await orders.exec(primary, ['sh', '-c', `cat /dev/zero > ${filler}`]);
-      // The log needs a new segment.
-      await orders.until('the server has stopped', async () =>
-        (await orders.execute(primary, 'SELECT txid_current(); SELECT pg_switch_wal()')).stderr.includes('connection'),
-      );
-      await orders.replaced(primary);
-      await orders.isWritten();
-      await orders.until('there is room again', async () => (await orders.exec(primary, ['rm', filler])).status === 0);
-    },
-  ],
+  ['the volume of the primary is full', (primary) => fillVolume(primary, 0)],
+  // Patroni can then still write its files, and start the server as a standby.
+  ['the volume of the primary has no room for WAL', (primary) => fillVolume(primary, 4)],
   [
     'two primaries are lost, one after the other',
     async (primary) => {

@@ -194,6 +194,12 @@ def unlabel():
         if pod['metadata']['labels'].get(label) == 'primary' and stored('leader', 'leader') == POD:
             api(f"pods/{pod['metadata']['name']}", {'metadata': {'labels': {label: None}}})
 
+def record_release():
+    identifiers = query('SELECT system_identifier FROM pg_control_system()')
+    if not identifiers:
+        sys.exit('The server does not answer yet.')
+    store('config', {RELEASE + identifiers[0]: own_release()})
+
 # Only the synchronous standby can take over. If a scale-down deletes it with the primary, Patroni picks another.
 def await_successor():
     deadline = time.monotonic() + 60
@@ -214,7 +220,7 @@ def set_parameters(assignments):
 
 if sys.argv[1] == 'lead':
     unlabel()
-    store('config', {RELEASE + query('SELECT system_identifier FROM pg_control_system()')[0]: own_release()})
+    record_release()
 elif sys.argv[1] == 'leave':
     await_successor()
 elif sys.argv[1] == 'update':

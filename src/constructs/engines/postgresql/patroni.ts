@@ -162,6 +162,7 @@ export class Patroni extends Postgresql {
         ZONE_LABEL: ZONE_VALUES.zone_label,
       }),
       'patroni.sh': script('postgresql/patroni.sh'),
+      'may-promote.sh': script('postgresql/may-promote.sh'),
       'on-role.sh': script('postgresql/on-role.sh'),
       ...(this.options.archive && { 'fetch.sh': script('postgresql/fetch.sh') }),
     };
@@ -239,6 +240,7 @@ export class Patroni extends Postgresql {
         use_pg_rewind: true,
         remove_data_directory_on_rewind_failure: true,
         basebackup: { checkpoint: 'fast' },
+        pre_promote: `sh ${PINNED}/may-promote.sh`,
         callbacks: { on_start: onRole, on_role_change: onRole },
         ...(archive ? { recovery_conf: { restore_command: `sh ${PINNED}/fetch.sh %f %p` } } : {}),
         parameters: Object.fromEntries(all.filter(([name]) => !(name in shared))),
