@@ -1,7 +1,8 @@
 /**
  * Valkey with Sentinel, for writes that `WAIT 1` confirms. Assumptions: a Sentinel takes the view with the higher epoch,
  * and then points its server there. A majority that misses the primary promotes the eligible replica with the most data,
- * and points the others there at once. A restarted one has forgotten how much it has. A primary with replicas refuses writes when none is connected.
+ * and points the others there at once. A restarted one has forgotten how much it has. A replaced primary is eligible
+ * until it is made a replica, and reports no data either. A primary with replicas refuses writes when none is connected.
  *
  * `link` is the server that a replica follows, and then `up`, `eligible` (it was up), or `stale` (eligible by the script).
  */
@@ -123,7 +124,7 @@ function elect(candidate: Server): void {
   const voters = world.servers.filter((each) => runs(each) && candidate.reaches(each));
   const isMissed = !candidate.reaches(primary) || primary.phase !== 'primary';
   if (!isMissed || voters.length < 2 || voters.some((each) => viewOf(each).epoch !== epoch)) return;
-  const eligible = voters.filter(({ link }) => /eligible|stale/.test(link));
+  const eligible = voters.filter(({ phase, link }) => phase === 'primary' || /eligible|stale/.test(link));
   const ranked = eligible.filter(({ link }) => link.endsWith('eligible'));
   if (!eligible.includes(candidate) || ranked.some(({ data }) => data.length > candidate.data.length)) return;
   // The manual names the limit: the election cannot count a replica that is away, or has restarted.
@@ -164,8 +165,9 @@ function steps(server: Server): Step[] {
   const hears: Step = { label: 'hears the other Sentinels', act: gossip };
   if (server.phase === 'rejoins')
     return [{ label: 'asks whether it is still the primary', act: rejoin }, hears, TURN_LATE];
-  if (server.phase === 'primary') return [{ label: 'takes a write', act: write }, hears];
-  return [{ label: 'calls its primary', act: replicate }, { label: 'is elected', act: elect }, hears, GIVE_UP_WAITING];
+  const wins: Step = { label: 'is elected', act: elect };
+  if (server.phase === 'primary') return [{ label: 'takes a write', act: write }, wins, hears];
+  return [{ label: 'calls its primary', act: replicate }, wins, hears, GIVE_UP_WAITING];
 }
 
 function settle({ servers }: World): void {

@@ -107,3 +107,16 @@ test.concurrent('Sentinel: an emptied server joins no primary while the third is
     await servers.cluster.type(commands.at(-1)!);
     await servers.write('without', [0, 1]);
   }));
+
+test.concurrent('Sentinel: a server that still takes itself for a primary can be elected', () =>
+  endedAfter(new Servers(valkey(true)), async (servers) => {
+    const { cluster } = servers;
+    await servers.deploy(3);
+    await servers.write('first', ALL);
+    await ask(cluster, 'db-1', '[ "$(grep -c known- /data/sentinel.conf)" = 4 ]', 2);
+    const cli = 'REDISCLI_AUTH=secret valkey-cli -e';
+    await ask(cluster, 'db-2', `${cli} config set replica-priority 0`);
+    await ask(cluster, 'db-1', `${cli} replicaof no one`);
+    await servers.stop(0);
+    await servers.write('last', [1, 2]);
+  }));
