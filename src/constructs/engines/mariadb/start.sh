@@ -150,7 +150,7 @@ has_table() { [ -e "$data/mysql/wsrep_allowlist.frm" ]; }
 if [ "$has_allowlist" = yes ]; then
   touch /var/lib/mysql/guarded
   allowed=$(addresses)
-  echo "wsrep_allowlist=$allowed" >> /tmp/server.cnf
+  printf '[mariadbd]\nwsrep_allowlist=%s\n' "$allowed" >> /tmp/server.cnf
   if has_table; then allowlist_sql "$allowed" | offline_sql; fi
 elif [ -e /var/lib/mysql/guarded ]; then
   if has_table; then echo 'DELETE FROM mysql.wsrep_allowlist;' | offline_sql; fi
