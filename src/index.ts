@@ -4,6 +4,7 @@ export { Credentials } from './constructs/accounts/credentials';
 export type { ExternalSecretOptions } from './constructs/accounts/credentials';
 export { DatabaseRole } from './constructs/accounts/database-role';
 export * from './constructs/accounts/logical-database';
+export * from './constructs/accounts/role-attribute';
 export * from './constructs/workload/anti-affinity';
 export * from './constructs/proof/assertions';
 export * from './constructs/backup/backup';

@@ -26,7 +26,13 @@ export function overridePatching<T>(object: ApiObject, apply: (json: T, patches:
 /** Changes a rendered object in place. */
 type Edit = (json: any) => void;
 
-const EDITED = new WeakMap<ApiObject, { readonly render: () => any; readonly edits: Edit[] }>();
+interface Edited {
+  readonly render: () => any;
+  readonly edits: Edit[];
+  readonly lastEdits: Edit[];
+}
+
+const EDITED = new WeakMap<ApiObject, Edited>();
 
 /**
  * Edits an object each time that it is rendered, after its JSON patches. A JSON patch cannot do this: it cannot look
@@ -34,21 +40,28 @@ const EDITED = new WeakMap<ApiObject, { readonly render: () => any; readonly edi
  * The rendered form is also the only one that all releases of cdk8s-plus, ApiObjects and included files share.
  */
 export function editRendered(object: ApiObject, edit: Edit): void {
+  editsOf(object).edits.push(edit);
+}
+
+/** The same for an edit that has to see the result of all others, also of those that are added later. */
+export function editRenderedLast(object: ApiObject, edit: Edit): void {
+  editsOf(object).lastEdits.push(edit);
+}
+
+function editsOf(object: ApiObject): Edited {
   const earlier = EDITED.get(object);
-  if (earlier) {
-    earlier.edits.push(edit);
-    return;
-  }
+  if (earlier) return earlier;
   const render = object.toJson.bind(object);
-  const edits = [edit];
-  EDITED.set(object, { render, edits });
+  const edited: Edited = { render, edits: [], lastEdits: [] };
+  EDITED.set(object, edited);
   object.toJson = () => {
     // A copy, because the result may share values with the object's patches.
     const json = JSON.parse(JSON.stringify(render()));
-    for (const each of edits) each(json);
+    for (const edit of [...edited.edits, ...edited.lastEdits]) edit(json);
     // Fields that an edit has set to undefined are left out.
     return JSON.parse(JSON.stringify(json));
   };
+  return edited;
 }
 
 /** The object as its author wrote it. Edits may call this for any object, without a cycle. */

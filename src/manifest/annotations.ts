@@ -80,3 +80,6 @@ export const JOINING_ANNOTATION = 'cdk8s-stateful/joining';
  * stop. `minority`: the others remove them afterwards, for which they need a majority.
  */
 export const LEAVING_ANNOTATION = 'cdk8s-stateful/leaving';
+
+/** The variable of a migration that the kubelet can set only while the Job is one of the applied manifests. */
+export const CURRENT_MIGRATION_VARIABLE = 'CDK8S_STATEFUL_CURRENT';

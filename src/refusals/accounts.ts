@@ -1,6 +1,6 @@
 import type { Refusal } from './refusal';
 
-/** Refusals of the pod that hands the passwords to the servers. */
+/** Refusals of the pod that hands the passwords to the servers, and of migrations. */
 export const ACCOUNT_REFUSALS: readonly Refusal[] = [
   {
     id: 'secret-not-read',
@@ -16,6 +16,16 @@ export const ACCOUNT_REFUSALS: readonly Refusal[] = [
     id: 'secret-name-taken',
     problem: 'The Secret $secret belongs to somebody else, and would get the passwords of all roles.',
     steps: [{ text: 'Give that Secret another name.' }],
+  },
+  {
+    id: 'connection-secret-taken',
+    problem: 'The Secret $secret belongs to somebody else, and stays as it is.',
+    steps: [{ text: 'Write another name in `addConnectionSecret`, or delete that Secret.' }],
+  },
+  {
+    id: 'migration-not-current',
+    problem: 'The applied manifests do not have the Job $JOB. It runs only if its commit is applied again.',
+    steps: [{ text: 'If it was reverted or replaced, delete it:', command: 'kubectl delete job $JOB' }],
   },
   {
     id: 'secret-not-written',

@@ -13,6 +13,9 @@ export interface AccountSupport {
   /** The levels that the engine can grant. */
   readonly access: readonly Access[];
   readonly hasExtensions?: boolean;
+  readonly hasAttributes?: boolean;
+  /** Whether a database is a prefix of keys, unless it has the whole server. */
+  readonly hasPrefixes?: boolean;
   /** Further files in /accounts. They are there only while databases are declared, and change in running pods. */
   readonly files?: { readonly [name: string]: string };
   /** Runs `check_logins` of engines/shared/check-logins.sh. It gets no password of the administrator. */

@@ -2,8 +2,16 @@ import { ApiObject, ApiObjectMetadataDefinition, Duration, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
 import { AccountSupport } from './account-support';
 import { ACCOUNTS } from './accounts-volume';
-import { copiesSecretName, Declarations, declared, loginsOf, sources, userPasswords } from './declarations';
-import { ACCOUNTS_ROLE, accountsName, poolerSecretName } from './names';
+import {
+  connectionSecrets,
+  copiesSecretName,
+  Declarations,
+  declared,
+  loginsOf,
+  sources,
+  userPasswords,
+} from './declarations';
+import { ACCOUNTS_ROLE, accountsName, currentJobKey, poolerSecretName } from './names';
 import { addRights, Right, TOKEN_SOURCES } from '../connections/api-access';
 import { StatefulDatabaseProps } from '../database/stateful-database-props';
 import { requireFreeNames } from '../database/taken-names';
@@ -17,6 +25,7 @@ import { plainObject } from '../plain-object';
 import { pullSecretNames } from '../pods/pull-secrets';
 import { projectedVolume } from '../storage/projected-volume';
 import { taskLabels } from '../tasks/task';
+import { refuse } from '../validation/refuse';
 import { checksumOfFiles } from '../workload/configuration-files';
 import { withoutStatelessDefaults } from '../workload/container-defaults';
 import { pullSecrets } from '../workload/pod-spec';
@@ -50,7 +59,7 @@ export class AccountsDeployment extends kplus.AbstractPod {
     const selector = taskLabels(workload, ACCOUNTS_ROLE);
     const labels = { ...props.labels, ...selector };
     const metadata = { name, namespace: workload.metadata.namespace, labels };
-    const data = Lazy.any({ produce: () => this.files() });
+    const data = Lazy.any({ produce: () => ({ ...this.files(), ...this.currentJobs() }) });
     const files = new ApiObject(this, 'ConfigMap', { apiVersion: 'v1', kind: 'ConfigMap', metadata, data });
     this.accountName = props.serviceAccount?.name === name ? `${name}-passwords` : name;
     const rights = addRights(this, metadata, () => this.rights(), this.accountName);
@@ -124,7 +133,17 @@ export class AccountsDeployment extends kplus.AbstractPod {
   }
 
   private files(): { [name: string]: string } {
-    return { ...this.filesOfEngine, declared: declared(this.accounts), sources: sources(this.accounts) };
+    const { accounts } = this;
+    const files = { ...this.filesOfEngine, declared: declared(accounts), sources: sources(accounts) };
+    if (accounts.connections.secrets.length === 0) return files;
+    return { ...files, 'connection-secrets': connectionSecrets(accounts) };
+  }
+
+  /** Each apply replaces these keys, also with a tool that prunes no Job. See engines/shared/await-turn.sh. */
+  private currentJobs(): { [key: string]: string } {
+    const checksum = checksumOfFiles(this.files());
+    const keys = this.accounts.currentJobs.map((job) => currentJobKey(job.toJson().metadata.name));
+    return Object.fromEntries(keys.map((key) => [key, checksum]));
   }
 
   /** With the checksum, the rollout of the Deployment ends when the new declarations are in force. */
@@ -149,12 +168,19 @@ export class AccountsDeployment extends kplus.AbstractPod {
 
   /** Each right is limited to names. For `create`, that works only with server-side apply, which the script uses. */
   private rights(): Right[] {
-    const { credentials, hasPooler, setName } = this.accounts;
+    const { connections, credentials, hasPooler, setName } = this.accounts;
     const logins = loginsOf(this.accounts);
     const generated = credentials?.isGenerated ? [credentials.secretName] : [];
     const written = [copiesSecretName(this.accounts), ...generated, ...logins.map(({ secretName }) => secretName)];
     if (hasPooler) written.push(poolerSecretName(setName));
     const read = [...new Set(logins.flatMap(({ source }) => source?.secretName ?? []))];
+    for (const { name } of connections.secrets) {
+      if ([...written, ...read, credentials?.secretName].includes(name)) {
+        const why = 'the database has another Secret of this name, whose password would be replaced';
+        refuse(this.accounts, `a connection Secret is called '${name}'`, why, 'Write another name');
+      }
+      written.push(name);
+    }
     const rights = [{ resources: ['secrets'], verbs: ['get', 'watch', 'create', 'patch'], resourceNames: written }];
     // An empty list of names would allow all.
     if (read.length > 0) rights.push({ resources: ['secrets'], verbs: ['get', 'watch'], resourceNames: read });

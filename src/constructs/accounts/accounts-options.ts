@@ -1,5 +1,6 @@
 import { Access } from './access';
 import { Credentials } from './credentials';
+import { RoleAttribute } from './role-attribute';
 import { TaskScheduling } from '../backup/backup';
 
 /** The password of a role. */
@@ -42,17 +43,49 @@ export interface LogicalDatabaseOptions extends PasswordOptions {
 
   /**
    * Extensions of PostgreSQL, such as `vector`. The image of the servers must have them. They are created with those
-   * that they require, and never updated or dropped.
+   * that they require, and never dropped. `addExtension` can also update one.
    *
    * @default - none
    */
   readonly extensions?: string[];
+
+  /**
+   * Attributes of the owner in PostgreSQL. They outlive a rotation, and one that you remove here is revoked.
+   *
+   * @default - none
+   */
+  readonly attributes?: RoleAttribute[];
+
+  /**
+   * For Valkey and Redis: whether the database has all keys and channels, as libraries expect. It then has to be the
+   * only one. Otherwise it has those that begin with its name and a colon.
+   *
+   * @default - true from `Defaults.V1_3` on
+   */
+  readonly wholeServer?: boolean;
+}
+
+/** Options of `LogicalDatabase.addExtension`. */
+export interface ExtensionOptions {
+  /**
+   * The servers update an earlier version of the extension to this one. A later version stays.
+   *
+   * @default - the version stays as it is
+   */
+  readonly minimumVersion?: string;
 }
 
 /** Options of `LogicalDatabase.addRole`. */
 export interface DatabaseRoleOptions extends PasswordOptions {
   /** What the role may do in the database. */
   readonly access: Access;
+
+  /**
+   * Attributes of the role in PostgreSQL. They outlive a rotation, and one that you remove here is revoked.
+   *
+   * @default - none
+   */
+  readonly attributes?: RoleAttribute[];
 }
 
 /** Options of the Deployment `<name>-accounts`, which hands the passwords to the servers and tries each login. */

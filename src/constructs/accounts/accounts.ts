@@ -7,11 +7,14 @@ import { LogicalDatabaseOptions, PasswordOptions } from './accounts-options';
 import { BoundSecret, Credentials } from './credentials';
 import { DatabaseRole } from './database-role';
 import { copiesSecretName, Declarations, declared, DeclaredDatabase, loginsOf, userPasswords } from './declarations';
+import { requireAttribute, requireExtension, requireLevel, requireSoleUse } from './engine-features';
 import { ACCOUNTS_ROLE, accountsName } from './names';
+import { RoleAttribute } from './role-attribute';
 import { CREDENTIALS_ANNOTATION, DATABASES_ANNOTATION } from '../../manifest/annotations';
 import { AppIndex } from '../connections/app-index';
 import { DatabaseConnections } from '../connections/database-connections';
 import { differ } from '../connections/workloads';
+import { Defaults, hasDefaults } from '../database/defaults';
 import { StatefulDatabaseProps } from '../database/stateful-database-props';
 import { DatabaseRequest } from '../engines/database-request';
 import {
@@ -39,6 +42,8 @@ export class Accounts extends Construct implements Declarations {
   public readonly credentials?: BoundSecret;
   public readonly credentialKeys = new Set<string>();
   public readonly hasRestore: boolean;
+  public readonly hasOwnerDefaults: boolean;
+  public readonly currentJobs: ApiObject[] = [];
   public hasPooler = false;
   /** The StatefulDatabase sets this before any role is declared. */
   public connections!: DatabaseConnections;
@@ -58,6 +63,7 @@ export class Accounts extends Construct implements Declarations {
     super(servers, 'Accounts');
     this.setName = workload.name;
     this.hasRestore = props.restore !== undefined;
+    this.hasOwnerDefaults = hasDefaults(props, Defaults.V1_3);
     const credentials = credentialsOf(servers, props);
     this.credentials = credentials && this.bind(credentials, 'credentials', this.credentialKeys);
     workload._accountSources = () => this.sourcesOfServers();
@@ -117,7 +123,8 @@ export class Accounts extends Construct implements Declarations {
   }
 
   public addDatabase(name: string, options: LogicalDatabaseOptions, isOfEngine = false): DeclaredDatabase {
-    const { naming } = this.requireSupport();
+    const support = this.requireSupport();
+    const { naming, hasPrefixes } = support;
     requireAccountName(this.servers, 'database', name, naming.engine, naming.databases);
     if (this.databases.some((each) => each.name === name)) {
       refuse(
@@ -127,10 +134,14 @@ export class Accounts extends Construct implements Declarations {
         `Give one of them another name, or get the first one with database('${name}')`,
       );
     }
-    const database = { name, owner: this.ownerFor(name, options), extensions: new Set<string>(), isOfEngine };
-    database.owner._grants.set(name, Access.OWNER);
+    const owner = this.ownerFor(name, options);
+    const isWholeServer = options.wholeServer ?? (hasPrefixes && this.hasOwnerDefaults && !isOfEngine);
+    const database: DeclaredDatabase = { name, owner, extensions: new Map(), isOfEngine, isWholeServer };
+    owner._grants.set(name, Access.OWNER);
+    this.addAttributes(owner, options.attributes);
     for (const extension of options.extensions ?? []) this.addExtension(database, extension);
     this.databases.push(database);
+    requireSoleUse(this.servers, support, this.databases);
     this.annotateDatabases();
     if (!isOfEngine) this.deploy();
     return database;
@@ -171,24 +182,19 @@ export class Accounts extends Construct implements Declarations {
   }
 
   public requireAccess(access: Access): void {
-    const { access: levels, naming } = this.requireSupport();
-    if (levels.includes(access)) return;
-    refuse(
-      this.servers,
-      `a role has the access ${access}`,
-      `${naming.engine} has no such level`,
-      `Write one of ${levels.map((each) => `Access.${each.toUpperCase().replace('-', '_')}`).join(', ')}`,
-    );
+    requireLevel(this.servers, this.requireSupport(), access);
   }
 
-  public addExtension(database: DeclaredDatabase, name: string): void {
-    const { hasExtensions, naming } = this.requireSupport();
-    if (!hasExtensions) {
-      const why = `${naming.engine} has no extensions`;
-      refuse(this.servers, `a database has the extension '${name}'`, why, 'Leave extensions out');
+  public addExtension({ extensions }: DeclaredDatabase, name: string, version = extensions.get(name)): void {
+    requireExtension(this.servers, this.requireSupport(), name, version);
+    extensions.set(name, version);
+  }
+
+  public addAttributes(role: DatabaseRole, attributes: readonly RoleAttribute[] = []): void {
+    for (const attribute of attributes) {
+      requireAttribute(this.servers, this.requireSupport(), attribute);
+      role._attributes.add(attribute);
     }
-    requireAccountName(this.servers, 'extension', name, naming.engine, { maxLength: naming.databases.maxLength });
-    database.extensions.add(name);
   }
 
   /**
@@ -202,7 +208,7 @@ export class Accounts extends Construct implements Declarations {
     const credentials = Credentials.fromSecretName(entry.credentialsSecretName);
     const owner = this.role(user) ?? DatabaseRole._create(this, name, user, { credentials });
     if (!this.roles.includes(owner)) this.roles.push(owner);
-    const database = { name, owner, extensions: new Set<string>(), isOfEngine: true };
+    const database: DeclaredDatabase = { name, owner, extensions: new Map(), isOfEngine: true };
     this.databases.push(database);
     this.deploy();
     return database;

@@ -4,8 +4,9 @@ import { PasswordOptions } from './accounts-options';
 import { BoundSecret, Credentials } from './credentials';
 import { Login, SecretKey } from './login';
 import { slugOf } from './names';
+import { RoleAttribute } from './role-attribute';
 import { DatabaseConnections } from '../connections/database-connections';
-import { ConnectOptions } from '../connections/options';
+import { ConnectionSecretOptions, ConnectOptions } from '../connections/options';
 import { refuse } from '../validation/refuse';
 import { requireWhole } from '../validation/require';
 
@@ -73,6 +74,9 @@ export class DatabaseRole extends Construct {
    */
   public readonly _grants = new Map<string, Access>();
 
+  /** @internal */
+  public readonly _attributes = new Set<RoleAttribute>();
+
   private readonly accounts: RoleScope;
 
   private constructor(accounts: RoleScope, database: string, name: string, options: PasswordOptions) {
@@ -110,6 +114,19 @@ export class DatabaseRole extends Construct {
   public connect(workload: IConstruct, options: ConnectOptions = {}): void {
     const { databaseName: database, user, secretName } = this;
     this.accounts.connections.connect({ database, user, secretName }, workload, options);
+  }
+
+  /**
+   * Declares a Secret for a chart or another program, with the keys `host`, `port`, `dbname`, `username`, `password`
+   * and `uri`. It is written in the cluster once the login works, and keeps its name after a rotation.
+   *
+   * @param name the name of the Secret, in the namespace of the servers
+   * @param options the form of the URL
+   * @throws if the engine has no URLs
+   */
+  public addConnectionSecret(name: string, options: ConnectionSecretOptions = {}): void {
+    const { databaseName: database, user, secretName } = this;
+    this.accounts.connections.addSecret({ database, user, secretName }, name, options);
   }
 }
 

@@ -1,14 +1,19 @@
 /** The declared accounts, as files for pods. Each line has fields with tabs between them, and none is empty. */
+import { ApiObject } from 'cdk8s';
 import { BoundSecret } from './credentials';
 import { DatabaseRole } from './database-role';
 import { Login } from './login';
 import { accountsName } from './names';
+import { ConnectionSecret } from '../connections/connection-secret';
 import * as kplus from '../kplus';
 
 export interface DeclaredDatabase {
   readonly name: string;
   readonly owner: DatabaseRole;
-  readonly extensions: Set<string>;
+  /** The lowest version of each extension, if one is declared. */
+  readonly extensions: Map<string, string | undefined>;
+  /** Whether it has all keys of a Valkey, and not only those with its prefix. */
+  readonly isWholeServer?: boolean;
   /** Whether it is an entry of the engine's option `databases`. */
   readonly isOfEngine: boolean;
 }
@@ -22,6 +27,11 @@ export interface Declarations {
   readonly credentials?: BoundSecret;
   readonly hasPooler: boolean;
   readonly hasRestore: boolean;
+  /** Whether the servers apply the rights of `Defaults.V1_3`. */
+  readonly hasOwnerDefaults: boolean;
+  readonly connections: { readonly secrets: readonly ConnectionSecret[] };
+  /** The Jobs of migrations that run only while the manifests have them. */
+  readonly currentJobs: readonly ApiObject[];
   /** The keys of that Secret that the engine requires. */
   readonly credentialKeys: ReadonlySet<string>;
 }
@@ -29,21 +39,37 @@ export interface Declarations {
 const lines = (rows: readonly (readonly string[])[]): string => rows.map((row) => `${row.join('\t')}\n`).join('');
 
 /** The file that the servers apply. engines/shared/accounts.sh describes it. */
-export function declared({ databases, roles, hasRestore }: Declarations): string {
-  return lines([
-    ...(hasRestore ? [['restore', 'yes']] : []),
-    ...databases.flatMap(({ name, owner, extensions }) => [
-      ['database', name, owner.name],
-      ...[...extensions].map((extension) => ['extension', name, extension]),
-    ]),
-    ...roles.flatMap(({ name, _logins, _grants, _revoked }) => [
-      ..._logins.flatMap(({ user, key }) => [
-        ['login', user, name, key],
-        ...[..._grants].map(([database, access]) => ['grant', user, database, access]),
-      ]),
-      ..._revoked.map((user) => ['revoked', user]),
-    ]),
-  ]);
+export function declared({ databases, roles, hasRestore, hasOwnerDefaults }: Declarations): string {
+  const rows = [];
+  if (hasRestore) rows.push(['restore', 'yes']);
+  if (hasOwnerDefaults) rows.push(['defaults', '1.3']);
+  return lines([...rows, ...databases.flatMap(rowsOfDatabase), ...roles.flatMap(rowsOfRole)]);
+}
+
+function rowsOfDatabase({ name, owner, extensions, isWholeServer }: DeclaredDatabase): string[][] {
+  const rows = [['database', name, owner.name]];
+  if (isWholeServer) rows.push(['all-keys', name]);
+  for (const [extension, version] of extensions) {
+    rows.push(['extension', name, extension]);
+    if (version !== undefined) rows.push(['version', name, extension, version]);
+  }
+  return rows;
+}
+
+function rowsOfRole({ name, _logins, _grants, _revoked, _attributes }: DatabaseRole): string[][] {
+  const rows = [];
+  for (const { user, key } of _logins) {
+    rows.push(['login', user, name, key]);
+    for (const [database, access] of _grants) rows.push(['grant', user, database, access]);
+  }
+  for (const user of _revoked) rows.push(['revoked', user]);
+  for (const attribute of _attributes) rows.push(['attribute', name, attribute]);
+  return rows;
+}
+
+/** The file with the connection Secrets. engines/shared/copy-passwords.sh describes it. */
+export function connectionSecrets({ connections }: Declarations): string {
+  return lines(connections.secrets.map((secret) => secret.fields()));
 }
 
 /** The file that says where each password comes from. engines/shared/copy-passwords.sh describes it. */

@@ -2,11 +2,11 @@ import { ApiObject } from 'cdk8s';
 import { Construct, IConstruct } from 'constructs';
 import { Access } from './access';
 import { Accounts } from './accounts';
-import { DatabaseRoleOptions, PasswordOptions } from './accounts-options';
+import { DatabaseRoleOptions, ExtensionOptions, PasswordOptions } from './accounts-options';
 import { DatabaseRole } from './database-role';
 import { DeclaredDatabase } from './declarations';
 import { slugOf } from './names';
-import { ConnectOptions, MigrationOptions } from '../connections/options';
+import { ConnectionSecretOptions, ConnectOptions, MigrationOptions } from '../connections/options';
 import { refuse } from '../validation/refuse';
 
 /**
@@ -56,6 +56,19 @@ export class LogicalDatabase extends Construct {
   }
 
   /**
+   * Declares a Secret for a chart or another program, with the keys `host`, `port`, `dbname`, `username`, `password`
+   * and `uri` of the owner. It is written in the cluster once the login works, and keeps its name after a rotation.
+   *
+   * @param name the name of the Secret, in the namespace of the servers
+   * @param options the form of the URL
+   * @throws if the engine has no URLs
+   */
+  public addConnectionSecret(name: string, options: ConnectionSecretOptions = {}): void {
+    const { user, secretName } = this.owner;
+    this.accounts.connections.addSecret({ database: this.name, user, secretName }, name, options);
+  }
+
+  /**
    * Adds a Job that runs once for each image, with a role of its own that has the rights of the owner.
    *
    * @param options the program, and the workloads whose new pods wait for it
@@ -73,10 +86,11 @@ export class LogicalDatabase extends Construct {
    * Declares an extension of PostgreSQL. The image of the servers must have it.
    *
    * @param name such as `vector`
+   * @param options the version to update it to
    * @throws if the engine has no extensions
    */
-  public addExtension(name: string): void {
-    this.accounts.addExtension(this.declared, name);
+  public addExtension(name: string, options: ExtensionOptions = {}): void {
+    this.accounts.addExtension(this.declared, name, options.minimumVersion);
   }
 
   /**
@@ -89,6 +103,7 @@ export class LogicalDatabase extends Construct {
   public addRole(name: string, options: DatabaseRoleOptions): DatabaseRole {
     this.accounts.requireAccess(options.access);
     const role = this.accounts.addRole(this.name, name, options);
+    this.accounts.addAttributes(role, options.attributes);
     this.grant(role, options.access);
     return role;
   }

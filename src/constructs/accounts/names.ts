@@ -21,3 +21,9 @@ export function slugOf(name: string): string {
     .match(/[a-z0-9]+/g) ?? ['x'];
   return `${words.join('-')}--${createHash('sha256').update(name).digest('hex').slice(0, 8)}`;
 }
+
+/**
+ * The key by which the ConfigMap of the accounts says that a migration's Job is current, from the checksum in its name.
+ * The dot hides it from the servers, which apply their accounts again whenever another file changes.
+ */
+export const currentJobKey = (job: string): string => `.job${job.slice(job.lastIndexOf('-'))}`;

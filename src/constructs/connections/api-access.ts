@@ -3,6 +3,7 @@ import { ApiObject, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
 import { Servers } from './servers';
 import { variable } from './variables';
+import { Container } from './workloads';
 import { CURL_IMAGE } from '../engines/shared/curl-image';
 import * as kplus from '../kplus';
 import { leavesUserToCluster } from '../pods/user';
@@ -21,7 +22,8 @@ export interface Right {
   /** Default: the core group. */
   readonly apiGroups?: string[];
   readonly resources: string[];
-  readonly resourceNames: string[];
+  /** Default: all. */
+  readonly resourceNames?: string[];
   readonly verbs: string[];
 }
 
@@ -56,7 +58,7 @@ export function curlContainer(
   name: string,
   text: string,
   variables: { [name: string]: string },
-): object {
+): Container {
   const { user = NOBODY } = props.securityContext ?? props.engine.securityContext;
   return {
     name,

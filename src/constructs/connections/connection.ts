@@ -1,14 +1,23 @@
 import { ApiObject } from 'cdk8s';
-import { ClientSettings, Login } from './login';
+import { clientSettingsOf, requireDriver, requirePlainAddress } from './client-settings';
+import { Client, ClientSettings, Login } from './login';
 import { labelFrom, shortHash } from './names';
-import { ConnectOptions } from './options';
+import { AuthorityMount, CA_BUNDLE, trustInNode } from './node-trust';
+import { ConnectOptions, Driver } from './options';
 import { certificateFile, Servers } from './servers';
-import { addVariables, driverVariables, urlVariables } from './variables';
-import { Container, containersOf, differ, Pod, podSelectorOf, requirePod, Variable } from './workloads';
+import {
+  addDefaults,
+  addVariables,
+  namedVariables,
+  requireVariableNames,
+  uniqueVariables,
+  urlVariables,
+  variablesFrom,
+} from './variables';
+import { Container, containersOf, differ, Pod, podSelectorOf, replaceByName, requirePod, Variable } from './workloads';
 import { dnsSubdomain } from '../../admission/names';
 import { SecretKey } from '../accounts/login';
 import { LOGIN_KEYS } from '../accounts/names';
-import { SharedEngine } from '../engines/shared/shared-engine';
 import { editRendered } from '../overrides';
 import { refuse } from '../validation/refuse';
 import { requireName } from '../validation/require';
@@ -16,12 +25,14 @@ import { requireName } from '../validation/require';
 /** For pods without labels, which a NetworkPolicy could not select. */
 const CLIENT_LABEL = 'cdk8s-stateful/client';
 
+/** The variables in which a container gets the settings. An empty form stands for those of the engine. */
+export type Form = Pick<ConnectOptions, 'url' | 'variables' | 'driver'>;
+
 /** The choices that are only known when the workload is rendered. */
 export interface Route {
   /** The Service to use in place of the engine's. */
   readonly service: () => string | undefined;
-  /** The names of variables for URLs. `undefined` stands for the variables of the engine. */
-  readonly forms: () => (string | undefined)[];
+  readonly forms: () => Form[];
 }
 
 /** One workload that uses one login. It edits the workload whenever that is rendered. */
@@ -40,9 +51,11 @@ export class Connection {
     const { url, secretName } = options;
     const authority = certificateFile(servers, 'ca.crt');
     this.authority = authority && (secretName ? { secretName, key: 'ca.crt' } : authority);
-    const { url: parts, port } = this.settings();
-    this.requireService(port);
-    if (url !== undefined && !parts) {
+    const settings = this.settings();
+    this.requireService(settings.port);
+    const needsServer = options.variables?.host !== undefined || (url !== undefined && options.driver !== undefined);
+    if (needsServer && options.service === undefined) requirePlainAddress(object, settings);
+    if (url !== undefined && !settings.url) {
       refuse(
         object,
         `${servers.engine.applicationName} has no URL with a password`,
@@ -53,47 +66,57 @@ export class Connection {
     editRendered(object, (json) => this.edit(json));
   }
 
-  public settings(): ClientSettings {
-    const { engine, workload, request } = this.servers;
-    if (!(engine instanceof SharedEngine)) {
-      refuse(
-        this.servers.scope,
-        `the engine ${engine.applicationName} cannot declare databases for applications`,
-        'the database would not exist',
-        'Use clientHost for the address, and a Secret of your own',
-      );
-    }
+  public settings(driver?: Driver): ClientSettings {
+    return clientSettingsOf(this.servers, this.client(driver));
+  }
+
+  private client(driver: Driver | undefined): Client {
+    const { workload } = this.servers;
     // Without a namespace of its own, the workload may be applied to any. The long name resolves in all.
     const { namespace } = workload.metadata;
     const domain = namespace === undefined || namespace === this.object.metadata.namespace ? '' : `.${namespace}.svc`;
-    return engine.clientSettings(workload, request, {
+    return {
       database: this.login.database,
       user: this.login.user,
       password: this.secretKey(LOGIN_KEYS.password),
       host: (service) => `${workload.name}-${this.route.service() ?? service}${domain}`,
       authority: this.authority && `${this.authorityFolder()}/ca.crt`,
-    });
+      driver,
+      service: this.options.service,
+    };
   }
 
   private edit(json: any): void {
+    const forms = this.route.forms();
+    if (forms.length === 0) return;
     const pod = requirePod(this.object, json);
-    const containers = this.chosenContainers(pod);
-    for (const container of containers) addVariables(this.object, container, this.variables());
-    if (this.authority) this.mountAuthority(pod, containers, this.authority);
+    const variables = uniqueVariables(forms.flatMap((form) => this.variables(form)));
+    const defaults = forms.flatMap((form) => this.driverDefaults(form));
+    const isNode = forms.some(({ driver }) => driver === Driver.NODE || driver === Driver.PRISMA);
+    for (const container of this.chosenContainers(pod)) {
+      addVariables(this.object, container, variables);
+      addDefaults(container, defaults);
+      if (!this.authority) continue;
+      const mount = this.mountAuthority(pod, container, this.authority);
+      if (isNode) trustInNode(this.servers, { object: this.object, pod, container }, mount);
+    }
     if (!podSelectorOf(json)) {
       pod.metadata = { ...pod.metadata, labels: { [CLIENT_LABEL]: shortHash([json.kind, json.metadata.name]) } };
     }
   }
 
-  private variables(): Variable[] {
-    const settings = this.settings();
-    return this.route
-      .forms()
-      .flatMap((url) =>
-        url === undefined
-          ? driverVariables(settings)
-          : urlVariables(url, this.login.user, this.secretKey(LOGIN_KEYS.urlPassword), settings),
-      );
+  private variables({ url, variables: names, driver }: Form): Variable[] {
+    const settings = this.settings(driver);
+    if (url === undefined && !names) return variablesFrom(settings.variables);
+    const named = namedVariables(names ?? {}, this.client(driver), settings);
+    if (url === undefined) return named;
+    return [...urlVariables(url, this.login.user, this.secretKey(LOGIN_KEYS.urlPassword), settings), ...named];
+  }
+
+  /** A URL has these settings itself. */
+  private driverDefaults({ url, variables, driver }: Form): Variable[] {
+    if (url !== undefined && !variables) return [];
+    return variablesFrom(this.settings(driver).driverDefaults ?? {});
   }
 
   private secretKey(key: string): SecretKey {
@@ -101,7 +124,7 @@ export class Connection {
   }
 
   private chosenContainers(pod: Pod): Container[] {
-    const all = containersOf(pod);
+    const all = containersOf(pod).filter(({ name }) => name !== CA_BUNDLE);
     const names = [...new Set(this.options.containers)];
     return names.length === 0
       ? all
@@ -118,17 +141,14 @@ export class Connection {
   }
 
   /** Mounts only the certificate: the Secret also has the private key of the servers. */
-  private mountAuthority(pod: Pod, containers: readonly Container[], { secretName, key }: SecretKey): void {
+  private mountAuthority(pod: Pod, container: Container, { secretName, key }: SecretKey): AuthorityMount {
     const name = this.authorityVolume();
     const volume = { name, secret: { secretName, items: [{ key, path: 'ca.crt' }] } };
     const mount = { name, mountPath: this.authorityFolder(), readOnly: true };
     // A workload may have several logins to the same servers.
-    const replacing = <T extends { name: string }>(list: T[] = [], entry: T): T[] => [
-      ...list.filter((each) => each.name !== name),
-      entry,
-    ];
-    pod.spec.volumes = replacing(pod.spec.volumes, volume);
-    for (const container of containers) container.volumeMounts = replacing(container.volumeMounts, mount);
+    pod.spec.volumes = replaceByName(pod.spec.volumes, volume);
+    container.volumeMounts = replaceByName(container.volumeMounts, mount);
+    return mount;
   }
 
   private authorityVolume(): string {
@@ -165,20 +185,14 @@ export class Connection {
     const {
       object,
       login,
-      options: { url, secretName },
+      options: { driver, secretName },
       servers: {
         workload,
         request: { tls },
       },
     } = this;
-    if (url !== undefined && !/^[A-Za-z_][\w.-]*$/.test(url)) {
-      refuse(
-        object,
-        `url is '${url}'`,
-        'it is the name of the variable that gets the URL',
-        "Write a name of letters, digits and underscores, such as url: 'DATABASE_URL'",
-      );
-    }
+    requireVariableNames(object, this.options);
+    requireDriver(object, this.servers, driver);
     if (secretName !== undefined) {
       requireName(object, 'secretName', secretName, dnsSubdomain);
     } else if (differ(workload.metadata.namespace, object.metadata.namespace)) {

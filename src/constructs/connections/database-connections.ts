@@ -1,23 +1,28 @@
 import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
-import { AppIndex } from './app-index';
+import { AppIndex, RenderedWorkload } from './app-index';
 import { addressesIn, HandedOut, usersOf } from './client-environment';
-import { Connection, Route } from './connection';
+import { Connection, Form, Route } from './connection';
+import { ConnectionSecret } from './connection-secret';
 import { Login } from './login';
-import { MIGRATE, Migrations } from './migrations';
-import { ConnectOptions, MigrationOptions, PoolerOptions } from './options';
+import { ConnectionSecretOptions, ConnectOptions, MigrationOptions, PoolerOptions } from './options';
 import { ingressRule, podsRule } from './peer';
 import { POOLER, Pooler } from './pooler';
 import { Servers } from './servers';
-import { workloadObject } from './workloads';
+import { differ, podOf, secretNamesOf, workloadObject } from './workloads';
 import { ACCOUNTS_ROLE, slugOf } from '../accounts/names';
 import * as kplus from '../kplus';
+import { forEachDerived } from '../migrations/derived-jobs';
+import { Migration } from '../migrations/migration';
+import { MIGRATE } from '../migrations/migration-pod';
+import { Migrations } from '../migrations/migrations';
 import { editRendered } from '../overrides';
 import { taskLabels } from '../tasks/task';
 import { refuse, warn } from '../validation/refuse';
 
 /** The workloads that use one StatefulDatabase. They may come in any order, so they are resolved when rendered. */
 export class DatabaseConnections {
+  public readonly secrets: ConnectionSecret[] = [];
   private readonly connections: Connection[] = [];
   private readonly handedOut: kplus.EnvValue[] = [];
   private pooler?: Pooler;
@@ -28,11 +33,26 @@ export class DatabaseConnections {
   /** Gives the pods of a workload the settings for a login, and lets them through the NetworkPolicy. */
   public connect(login: Login, workload: IConstruct, options: ConnectOptions = {}): void {
     const object = workloadObject(workload);
-    this.servers.pods.egress?.allowClient(object, () => this.targets());
-    this.add(login, object, options, {
-      service: () => options.service ?? (this.pooler && options.pooled !== false ? POOLER : undefined),
-      forms: () => [options.url],
+    const { egress } = this.servers.pods;
+    const service = (): string | undefined =>
+      options.service ?? (this.pooler && options.pooled !== false ? POOLER : undefined);
+    egress?.allowClient(object, () => this.targets());
+    this.add(login, object, options, { service, forms: () => [options] });
+
+    forEachDerived(object, (migration) => {
+      const { job, migrations } = migration;
+      if (migrations.servers === this.servers && migrations.database === login.database) return;
+      const forms = (): Form[] => (migration.inherits(options) ? [options] : []);
+      egress?.allowClient(job, () => this.targets());
+      this.add(login, job, { ...options, containers: [MIGRATE] }, { service, forms });
     });
+  }
+
+  public addSecret(login: Login, name: string, options: ConnectionSecretOptions): void {
+    const service = (): string | undefined => (this.pooler && options.pooled ? POOLER : undefined);
+    const secret = new ConnectionSecret(this.servers, name, login, options, service);
+    this.secrets.push(secret);
+    this.addCertificateNames([secret.settings().host]);
   }
 
   /** @returns the Job */
@@ -41,20 +61,14 @@ export class DatabaseConnections {
     const migrations =
       (this.servers.scope.node.tryFindChild(id) as Migrations | undefined) ??
       new Migrations(this.servers, id, login.database);
-    const before = [...new Set(options.before?.map(workloadObject))];
-    const urlsOfApplication = (): (string | undefined)[] =>
-      this.connections
-        .filter((each) => before.includes(each.object) && each.login.database === login.database)
-        .map((each) => each.options.url);
-    const route: Route = {
+    const { url } = options;
+    const connect = (migration: Migration): string => {
       // Tools for migrations hold locks for a session, which a pooler does not keep.
-      service: () => undefined,
-      forms: () => [...new Set([undefined, ...(options.url === undefined ? urlsOfApplication() : [options.url])])],
-    };
-    return migrations.add(options, before, (job) => {
-      const { host, port } = this.add(login, job, { url: options.url, containers: [MIGRATE] }, route).settings();
+      const route: Route = { service: () => undefined, forms: () => this.formsOf(migration, url) };
+      const { host, port } = this.add(login, migration.job, { url, containers: [MIGRATE] }, route).settings();
       return `${host}:${port}`;
-    });
+    };
+    return new Migration(migrations, options, connect).job;
   }
 
   /** @returns the Deployment */
@@ -67,7 +81,7 @@ export class DatabaseConnections {
     if (this.pooler) refuse(scope, 'there are two poolers', 'one serves all databases', 'Call addPooler once');
     this.pooler = new Pooler(this.servers, options);
     if (this.policy) this.pooler.closeLike(this.policy);
-    const hosts = this.connections.map((each) => each.settings().host);
+    const hosts = [...this.connections, ...this.secrets].map((each) => each.settings().host);
     this.addCertificateNames([`${this.servers.workload.name}-${POOLER}`, ...hosts]);
     return this.pooler.deployment;
   }
@@ -94,7 +108,8 @@ export class DatabaseConnections {
     const { workload, accounts } = this.servers;
     this.policy = policy;
     editRendered(policy, ({ spec }) => {
-      const found = [...usersOf(this.environments()), ...this.connections.map(({ object }) => object)];
+      const connected = this.connections.map(({ object }) => object);
+      const found = [...usersOf(this.environments()), ...connected, ...this.usersOfSecrets()];
       if (this.handedOut.length > 0 && found.length === 0 && listed.length === 0) this.warnOfUnusedEnvironment();
       const isListed = ({ node }: ApiObject): boolean =>
         listed.some((client) => client.node === node || client.node.defaultChild?.node === node);
@@ -112,6 +127,32 @@ export class DatabaseConnections {
     this.connections.push(connection);
     this.addCertificateNames([connection.settings().host]);
     return connection;
+  }
+
+  /** A migration gets its own login under the names by which its workloads know the database. */
+  private formsOf(migration: Migration, url: string | undefined): Form[] {
+    const { workloads, isDerived, migrations } = migration;
+    const ofWorkloads = this.connections.filter(
+      ({ object, login }) => workloads.includes(object) && login.database === migrations.database,
+    );
+    const inherited = ofWorkloads
+      .filter(({ object, options }) => !isDerived || (object === workloads[0] && migration.inherits(options)))
+      .map(({ options }): Form => options);
+    const driver = inherited.at(0)?.driver;
+    if (!isDerived) return [{ driver }, ...(url === undefined ? inherited : [{ url, driver }])];
+    return url === undefined && inherited.length > 0 ? inherited : [...inherited, { url, driver }];
+  }
+
+  /** The workloads of this app and namespace that name a connection Secret. */
+  private usersOfSecrets(): ApiObject[] {
+    if (this.secrets.length === 0) return [];
+    const { scope, workload } = this.servers;
+    const index = AppIndex.of(scope);
+    index.noteSynthesis(scope);
+    const usersOfSecret = ({ name }: ConnectionSecret): RenderedWorkload[] =>
+      index.workloadsWith(name).filter(({ json }) => secretNamesOf(podOf(json)).includes(name));
+    const users = this.secrets.flatMap(usersOfSecret).map(({ object }) => object);
+    return users.filter(({ metadata }) => !differ(metadata.namespace, workload.metadata.namespace));
   }
 
   /** The labels of the pods that clients connect to. */

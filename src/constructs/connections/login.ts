@@ -1,3 +1,4 @@
+import { Driver } from './options';
 import { SecretKey } from '../accounts/login';
 
 /** A role, and the database that it uses. */
@@ -17,6 +18,9 @@ export interface Client {
   readonly host: (service: string) => string;
   /** The path of the certificate of the servers' authority, if the pods mount it. */
   readonly authority?: string;
+  readonly driver?: Driver;
+  /** The Service that the user has chosen. */
+  readonly service?: string;
 }
 
 /** The parts of a connection URL. User and password are those of the login. */
@@ -32,6 +36,8 @@ export interface ClientSettings {
   readonly port: number;
   /** Environment variables. Those without a value are left out. A new order would restart users' applications. */
   readonly variables: { readonly [name: string]: string | SecretKey | undefined };
+  /** Variables that drivers also read beside those with the application's own names. A container's own value wins. */
+  readonly driverDefaults?: { readonly [name: string]: string | undefined };
   /** Undefined if the drivers of the engine take no URL with a password. */
   readonly url?: UrlParts;
 }

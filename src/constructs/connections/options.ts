@@ -1,6 +1,66 @@
 import { IConstruct } from 'constructs';
 import * as kplus from '../kplus';
 
+/** A family of drivers that need their own form of the URL, or of the settings for TLS. */
+export enum Driver {
+  /**
+   * node-postgres, postgres.js, mysql2, ioredis, node-redis, and the libraries that use them. With TLS, the container
+   * gets `NODE_EXTRA_CA_CERTS`, so the process trusts the CA of the servers for all hosts.
+   */
+  NODE = 'node',
+
+  /** Prisma's client and its command line. The container gets `NODE_EXTRA_CA_CERTS`, too. */
+  PRISMA = 'prisma',
+
+  /** The JDBC driver of PostgreSQL. */
+  JDBC = 'jdbc',
+}
+
+/** The names of the environment variables that an application reads. It gets only those that have a name. */
+export interface VariableNames {
+  /**
+   * The variable for the host name.
+   *
+   * @default - none
+   */
+  readonly host?: string;
+
+  /**
+   * The variable for the port.
+   *
+   * @default - none
+   */
+  readonly port?: string;
+
+  /**
+   * The variable for the name of the database.
+   *
+   * @default - none
+   */
+  readonly database?: string;
+
+  /**
+   * The variable for the user.
+   *
+   * @default - none
+   */
+  readonly user?: string;
+
+  /**
+   * The variable for the password.
+   *
+   * @default - none
+   */
+  readonly password?: string;
+
+  /**
+   * The variable for the path of the CA certificate. It is left out while the servers have no certificate.
+   *
+   * @default - none
+   */
+  readonly caFile?: string;
+}
+
 /** How a workload gets its connection settings. */
 export interface ConnectOptions {
   /**
@@ -10,6 +70,20 @@ export interface ConnectOptions {
    * @default - no URL, but the variables that the drivers of the engine read, such as `PGHOST` and `PGPASSWORD`
    */
   readonly url?: string;
+
+  /**
+   * The application's own names for the settings, such as `{ host: 'DB_HOST', password: 'DB_PASS' }`.
+   *
+   * @default - the names that the drivers of the engine read, unless there is a `url`
+   */
+  readonly variables?: VariableNames;
+
+  /**
+   * The family of the application's driver.
+   *
+   * @default - the forms that the engine's own clients read, as do psycopg, pgx and the drivers of MongoDB
+   */
+  readonly driver?: Driver;
 
   /**
    * The names of the containers and init containers that get the settings.
@@ -42,15 +116,52 @@ export interface ConnectOptions {
   readonly pooled?: boolean;
 }
 
+/** The address and the URL in a connection Secret. */
+export interface ConnectionSecretOptions {
+  /**
+   * The family of the driver that reads the URL.
+   *
+   * @default - the form that the engine's own clients read
+   */
+  readonly driver?: Driver;
+
+  /**
+   * The path at which the users of the Secret mount the CA certificate. It is required if the servers have TLS.
+   *
+   * @default - none
+   */
+  readonly caFile?: string;
+
+  /**
+   * Whether the address is that of the pooler, if `addPooler` adds one.
+   *
+   * @default false - a chart often runs its migrations with the same Secret
+   */
+  readonly pooled?: boolean;
+}
+
 /** A program that changes the tables of a database for a new release of an application. */
 export interface MigrationOptions {
-  /** The image. The migration runs once for each image, so use a new tag or a digest for each release. */
-  readonly image: string;
+  /**
+   * The image, if it is not that of the application. The migration runs once for each image, so use a new tag or a
+   * digest for each release.
+   *
+   * @default - the migration is derived from the first workload in `before` or `after`. It gets the image, command,
+   * variables, volumes, resources and connections of its `container`
+   */
+  readonly image?: string;
+
+  /**
+   * The name of the container from which the migration is derived.
+   *
+   * @default - the first container of the workload
+   */
+  readonly container?: string;
 
   /**
    * The command.
    *
-   * @default - the entry point of the image
+   * @default - that of the workload's container if the migration is derived, or else the entry point of the image
    */
   readonly command?: string[];
 
@@ -70,9 +181,17 @@ export interface MigrationOptions {
   readonly before?: IConstruct[];
 
   /**
-   * The name of a variable that gets a URL. The migration always gets the variables of the engine, such as `PGHOST`.
+   * The Deployments and StatefulSets whose old pods have to be gone first, for a migration that drops what they use.
    *
-   * @default - the names with which the workloads in `before` connect to this database
+   * @default - it waits for no rollout
+   */
+  readonly after?: IConstruct[];
+
+  /**
+   * The name of a variable that gets a URL. With an `image`, the migration also gets the engine's variables, such as
+   * `PGHOST`.
+   *
+   * @default - the names with which its workloads connect to this database
    */
   readonly url?: string;
 
@@ -86,7 +205,7 @@ export interface MigrationOptions {
   /**
    * Requests and limits of the migration.
    *
-   * @default - none
+   * @default - those of the workload's container if the migration is derived, or else none
    */
   readonly resources?: kplus.ContainerResources;
 

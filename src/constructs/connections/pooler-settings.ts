@@ -1,6 +1,7 @@
 import { IConstruct } from 'constructs';
 import { PoolerOptions, PoolMode } from './options';
 import { Servers } from './servers';
+import { Defaults, hasDefaults } from '../database/defaults';
 import { PORT } from '../engines/postgresql/paths';
 import { refuse } from '../validation/refuse';
 
@@ -25,6 +26,11 @@ const DEFAULTS = {
   ignore_startup_parameters: 'extra_float_digits',
   // After a restart or a failover of the primary, clients would otherwise be refused for 15 seconds.
   server_login_retry: '1',
+};
+
+/** node-postgres sends these limits when it connects, if the application sets them. PgBouncer cannot pass them on. */
+const IGNORED_LIMITS = {
+  ignore_startup_parameters: 'extra_float_digits,statement_timeout,lock_timeout,idle_in_transaction_session_timeout',
 };
 
 const ENCRYPTED = {
@@ -53,7 +59,8 @@ export function poolerSettings(where: IConstruct, { workload, request }: Servers
       refuse(where, `parameters has ${name}`, 'the pod and the Service of the pooler rely on it', 'Leave it out');
     }
   }
-  const settings = { ...FIXED, pool_mode: mode, ...DEFAULTS, ...(request.tls && ENCRYPTED), ...parameters };
+  const defaults = hasDefaults(request, Defaults.V1_3) ? { ...DEFAULTS, ...IGNORED_LIMITS } : DEFAULTS;
+  const settings = { ...FIXED, pool_mode: mode, ...defaults, ...(request.tls && ENCRYPTED), ...parameters };
   return [
     '[databases]',
     `* = host=${workload.name}-read-write port=${PORT}`,

@@ -1,3 +1,4 @@
+import { Container } from './workloads';
 import * as kplus from '../kplus';
 import { withoutStatelessDefaults } from '../workload/container-defaults';
 
@@ -7,7 +8,7 @@ type ContainerOptions = Pick<
 >;
 
 /** A container as the manifest has it, with only the fields that were written. */
-export function renderContainer(props: ContainerOptions): object {
+export function renderContainer(props: ContainerOptions): Container {
   const containers = [new kplus.Container(withoutStatelessDefaults(props, true))._toKube()];
   const [{ name, image, command, args, env, resources }] = kplus.k8s.KubePod.manifest({ spec: { containers } }).spec
     .containers;

@@ -1,3 +1,4 @@
+import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 import { SecretKey } from '../accounts/login';
 import { StatefulDatabaseProps } from '../database/stateful-database-props';
@@ -11,7 +12,11 @@ export interface Servers {
   /** The StatefulDatabase. */
   readonly scope: Construct;
   readonly props: StatefulDatabaseProps;
-  readonly accounts: { readonly isDeployed: boolean; servePooler(): void };
+  readonly accounts: {
+    readonly isDeployed: boolean;
+    readonly currentJobs: ApiObject[];
+    servePooler(): void;
+  };
   readonly pods: DatabasePods;
   readonly workload: StatefulWorkload;
   readonly engine: DatabaseEngine;

@@ -1,10 +1,15 @@
 import { ApiObject } from 'cdk8s';
-import { ClientSettings } from './login';
+import { Client, ClientSettings } from './login';
+import { ConnectOptions, VariableNames } from './options';
+import { urlAroundPassword } from './url';
 import { Container, Variable } from './workloads';
 import { SecretKey } from '../accounts/login';
 import { literal } from '../engines/shared/values';
 import * as kplus from '../kplus';
 import { refuse } from '../validation/refuse';
+
+const VARIABLE_NAME = /^[A-Za-z_][\w.-]*$/;
+const SETTING_NAMES = ['host', 'port', 'database', 'user', 'password', 'caFile'] as const;
 
 export function variable(name: string, source: string | SecretKey): Variable {
   return typeof source === 'string'
@@ -12,15 +17,26 @@ export function variable(name: string, source: string | SecretKey): Variable {
     : { name, valueFrom: { secretKeyRef: { key: source.key, name: source.secretName } } };
 }
 
-/** The variables that the drivers of the engine read. */
-export function driverVariables({ variables }: ClientSettings): Variable[] {
-  return Object.entries(variables).flatMap(([name, source]) => (source === undefined ? [] : variable(name, source)));
+/** The variables that have a value. */
+export function variablesFrom(sources: ClientSettings['variables']): Variable[] {
+  return Object.entries(sources).flatMap(([name, source]) => (source === undefined ? [] : variable(name, source)));
 }
 
-/** The same variables, for `envVariables` of cdk8s-plus. */
+/** The settings for which the application has a name. */
+export function namedVariables(names: VariableNames, client: Client, { host, port }: ClientSettings): Variable[] {
+  const { database, user, password, authority } = client;
+  const sources = { host, port: String(port), database, user, password, caFile: authority };
+  return SETTING_NAMES.flatMap((setting) => {
+    const name = names[setting];
+    const source = sources[setting];
+    return name === undefined || source === undefined ? [] : variable(name, source);
+  });
+}
+
+/** The variables of the engine, for `envVariables` of cdk8s-plus. */
 export function environmentOf(settings: ClientSettings): { [name: string]: kplus.EnvValue } {
   return Object.fromEntries(
-    driverVariables(settings).map(({ name, value, valueFrom }) => {
+    variablesFrom(settings.variables).map(({ name, value, valueFrom }) => {
       if (value !== undefined) return [name, kplus.EnvValue.fromValue(value)];
       const { name: secretName, key } = valueFrom!.secretKeyRef!;
       return [name, kplus.EnvValue.fromSecretValue({ secret: { name: secretName } as kplus.ISecret, key })];
@@ -34,23 +50,9 @@ export function environmentOf(settings: ClientSettings): { [name: string]: kplus
  * @param password percent-encoded, because the kubelet inserts it as it is
  */
 export function urlVariables(name: string, user: string, password: SecretKey, settings: ClientSettings): Variable[] {
-  const { host, port, url } = settings;
-  const { scheme, path = [], parameters = {} } = url!;
-  const segments = path.map((segment) => `/${encodeName(segment)}`).join('');
-  // A query may have slashes (RFC 3986, section 3.4), and some drivers do not decode the paths in it.
-  const query = Object.entries(parameters)
-    .filter(([, value]) => value !== undefined)
-    .map(([key, value]) => `${key}=${encodeURIComponent(value!).replaceAll('%2F', '/')}`)
-    .join('&');
-  const userInfo = `${encodeName(user)}:$(${name}_PASSWORD)`;
-  return [
-    variable(`${name}_PASSWORD`, password),
-    { name, value: `${scheme}://${userInfo}@${host}:${port}${segments}${query && `?${query}`}` },
-  ];
+  const [start, end] = urlAroundPassword(user, settings);
+  return [variable(`${name}_PASSWORD`, password), { name, value: `${start}$(${name}_PASSWORD)${end}` }];
 }
-
-/** Keeps a placeholder such as `${STAGE}`, which Flux fills in later. */
-const encodeName = (name: string): string => encodeURIComponent(name).replace(/%24%7B(\w+)%7D/g, '$${$1}');
 
 /**
  * Puts variables before those of a container, which can then refer to them as `$(PGHOST)`.
@@ -68,4 +70,41 @@ export function addVariables(object: ApiObject, container: Container, variables:
     );
   }
   container.env = [...variables, ...(container.env ?? [])];
+}
+
+/** The first variable of each name. */
+export function uniqueVariables(variables: readonly Variable[]): Variable[] {
+  return variables.filter(({ name }, index) => variables.findIndex((each) => each.name === name) === index);
+}
+
+/** Appends those variables that the container lacks. */
+export function addDefaults(container: Container, variables: readonly Variable[]): void {
+  const { env = [] } = container;
+  const missing = variables.filter(({ name }) => !env.some((each) => each.name === name));
+  container.env = [...env, ...uniqueVariables(missing)];
+}
+
+/** @throws unless each name is that of a variable, and stands for one setting */
+export function requireVariableNames(object: ApiObject, { url, variables = {} }: ConnectOptions): void {
+  if (url !== undefined && !VARIABLE_NAME.test(url)) {
+    refuse(
+      object,
+      `url is '${url}'`,
+      'it is the name of the variable that gets the URL',
+      "Write a name of letters, digits and underscores, such as url: 'DATABASE_URL'",
+    );
+  }
+  const taken = new Set(url === undefined ? [] : [url, `${url}_PASSWORD`]);
+  for (const [setting, name] of Object.entries(variables)) {
+    if (name === undefined) continue;
+    const wrong = `variables has ${setting}: '${name}'`;
+    if (!SETTING_NAMES.some((each) => each === setting)) {
+      refuse(object, wrong, 'there is no such setting', `Write any of ${SETTING_NAMES.join(', ')}`);
+    }
+    if (!VARIABLE_NAME.test(name) || taken.has(name)) {
+      const instead = 'Write a name of letters, digits and underscores that no other setting has';
+      refuse(object, wrong, 'it is the name of the variable that gets this setting', instead);
+    }
+    taken.add(name);
+  }
 }

@@ -18,11 +18,15 @@ export interface Container {
   readonly name: string;
   readonly image?: string;
   readonly imagePullPolicy?: string;
+  readonly command?: string[];
+  readonly args?: string[];
+  readonly workingDir?: string;
+  readonly envFrom?: kplus.k8s.EnvFromSource[];
   readonly securityContext?: object;
   resources?: { readonly [kind in 'limits' | 'requests']?: { [resource: string]: string } };
   terminationMessagePolicy?: string;
   env?: Variable[];
-  volumeMounts?: { readonly name: string }[];
+  volumeMounts?: kplus.k8s.VolumeMount[];
 }
 
 /** A rendered Pod, or the pod template of a rendered workload. */
@@ -30,8 +34,9 @@ export interface Pod {
   metadata?: { labels?: { [key: string]: string }; annotations?: { [key: string]: string } };
   readonly spec: {
     readonly containers: Container[];
-    readonly initContainers?: Container[];
-    volumes?: { readonly name: string }[];
+    initContainers?: Container[];
+    volumes?: kplus.k8s.Volume[];
+    readonly terminationGracePeriodSeconds?: number;
     imagePullSecrets?: kplus.k8s.LocalObjectReference[];
     affinity?: { readonly nodeAffinity?: object };
     readonly dnsConfig?: kplus.k8s.PodDnsConfig;
@@ -60,6 +65,25 @@ export function requirePod(object: ApiObject, json: any = renderedWithoutEdits(o
 }
 
 export const containersOf = ({ spec }: Pod): Container[] => [...(spec.initContainers ?? []), ...spec.containers];
+
+/** The Secrets from which a pod takes variables or files. */
+export function secretNamesOf(pod: Pod | undefined): (string | undefined)[] {
+  if (!pod) return [];
+  const containers = containersOf(pod);
+  const { volumes = [] } = pod.spec;
+  return [
+    ...containers.flatMap(({ env = [] }) => env).map(({ valueFrom }) => valueFrom?.secretKeyRef?.name),
+    ...containers.flatMap(({ envFrom = [] }) => envFrom).map(({ secretRef }) => secretRef?.name),
+    ...volumes.map(({ secret }) => secret?.secretName),
+    ...volumes.flatMap(({ projected }) => projected?.sources ?? []).map(({ secret }) => secret?.name),
+  ];
+}
+
+/** Appends an entry, and drops an earlier one of its name. */
+export function replaceByName<T extends { readonly name: string }>(list: readonly T[] | undefined, entry: T): T[] {
+  const others = list?.filter(({ name }) => name !== entry.name) ?? [];
+  return [...others, entry];
+}
 
 /** Whether an object can have pods: one of the built-in workloads, or a custom resource. */
 export function mayHavePods({ kind, apiGroup }: ApiObject): boolean {

@@ -14,7 +14,9 @@ export enum Defaults {
   /**
    * Servers request CPU and memory. The other pods of the database follow the servers' nodes, pull secrets, user and
    * kinds of limits. All pods ask Istio and Linkerd for native sidecars. A Job records that the database exists, so
-   * that it does not start empty after the loss of its volumes.
+   * that it does not start empty after the loss of its volumes. Migrations wait for their turn. Valkey has a plain
+   * address, and `addDatabase` gives all of its keys. Owners can do what applications expect, and no role of
+   * PostgreSQL enters a database without a grant.
    */
   V1_3 = '1.3',
 }

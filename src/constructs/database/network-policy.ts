@@ -34,7 +34,7 @@ export function addNetworkPolicy(servers: Servers, access: DatabaseAccess): void
  */
 function clientsOnlyPolicy({ scope, workload, props }: Servers, access: DatabaseAccess): void {
   const clients = props.clients ?? [];
-  const portNumbers = [...new Set(access.services.map((service) => service.port))];
+  const portNumbers = [...new Set(access.services.map(({ port, targetPort }) => targetPort ?? port))];
   const pods = (id: string, labels: { [key: string]: string }) => kplus.Pods.select(scope, id, { labels });
   const servers = pods('Servers', workload.matchLabels);
   const policy = new kplus.NetworkPolicy(scope, 'NetworkPolicy', {

@@ -7,8 +7,15 @@ export interface ClientService {
   /** Suffix of the Service name: `read-write` gives `orders-read-write`. At most 10 characters. */
   readonly name: string;
 
-  /** The port of the Service, and of the servers. */
+  /** The port of the Service. */
   readonly port: number;
+
+  /**
+   * The port of the pods.
+   *
+   * @default - the same as `port`
+   */
+  readonly targetPort?: number;
 
   /**
    * The name of the port.

@@ -86,11 +86,22 @@ export function namedService(
           selector: { ...workload.matchLabels, ...ordinal0, ...like?.roleLabels },
           ports: ports.map(({ targetPort, ...port }) => ({
             ...port,
-            targetPort: targetPort === undefined ? undefined : kplus.k8s.IntOrString.fromNumber(targetPort),
+            targetPort: targetPortOf(port.port, targetPort, like),
           })),
         },
       }).spec,
   );
+}
+
+/** A port for the servers leads where it does in the Service of the engine, which may be a proxy. */
+function targetPortOf(
+  port: number,
+  target: number | undefined,
+  like?: ClientService,
+): kplus.k8s.IntOrString | undefined {
+  const ofEngine = (target ?? port) === like?.port ? like.targetPort : undefined;
+  const number = ofEngine ?? target;
+  return number === undefined ? undefined : kplus.k8s.IntOrString.fromNumber(number);
 }
 
 /** A headless Service by which metrics collectors find every server, including servers that are not ready. */

@@ -10,6 +10,7 @@ import {
   probes,
   warnOfUbi,
   restoreScript,
+  storedPrograms,
   temporaryTables,
 } from './protocol';
 import { verifyTask } from './verify-task';
@@ -231,6 +232,7 @@ export class AsynchronousMysql extends SharedEngine {
       ...this.bufferPool(request),
       // MySQL 5.7 lacks the setting, and 8.0 overflows into memory-mapped files first.
       ...(this.applicationName === 'mysql' && isAtLeast(this.options.version, [8, 4]) ? temporaryTables(request) : {}),
+      ...storedPrograms(request),
       ...encryption(request),
       ...userSettings(workload, configuration),
     };

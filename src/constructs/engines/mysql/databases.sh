@@ -43,6 +43,20 @@ if password=$(cat /accounts/admin/replication-password 2> /dev/null); then
 fi
 
 query() { "$client" -NBr -e "$1"; }
+
+# The entry point of the official images does this, and does not run. It comes before the restore and the logins, which
+# may need the zones.
+load_time_zones() {
+  # All members of Galera run this script, and two loads would empty each other's tables.
+  if [ "$client" = mariadb ] && [ "${POD_NAME##*-}" != 0 ]; then return; fi
+  if [ "$(query "SELECT COUNT(*) FROM mysql.time_zone_name WHERE name = 'UTC'")" != 0 ]; then return; fi
+  converter=$(command -v mariadb-tzinfo-to-sql || command -v mysql_tzinfo_to_sql)
+  if [ -z "$converter" ] || [ ! -d /usr/share/zoneinfo ]; then echo 'The image has no time zones.' >&2; return; fi
+  "$converter" /usr/share/zoneinfo 2> /dev/null | "$client" mysql > /dev/null ||
+    fail 'The table of time zones' 'it cannot be loaded.'
+}
+if [ -n "$(declared defaults)" ]; then load_time_zones; fi
+
 #include restore-state.sh
 state=$(restore_state) || exit
 case $state,$(declared restore) in unfinished,* | empty,yes)

@@ -1,4 +1,5 @@
-import { Client, ClientSettings } from '../../connections/login';
+import { Client, ClientSettings, UrlParts } from '../../connections/login';
+import { Driver } from '../../connections/options';
 import { Naming } from '../shared/application-databases';
 
 const SYSTEM_DATABASES = /^(mysql|sys|information_schema|performance_schema)$/i;
@@ -29,10 +30,17 @@ export const mysqlSettings = (host: string, client: Client): ClientSettings => (
     MYSQL_PASSWORD: client.password,
     MYSQL_CA_FILE: client.authority,
   },
-  // https://dev.mysql.com/doc/refman/8.4/en/connecting-using-uri-or-key-value-pairs.html
-  url: {
-    scheme: 'mysql',
-    path: [client.database],
-    parameters: { 'ssl-mode': client.authority && 'VERIFY_IDENTITY', 'ssl-ca': client.authority },
-  },
+  url: { scheme: 'mysql', path: [client.database], parameters: urlParameters(client) },
 });
+
+function urlParameters({ driver, authority }: Client): UrlParts['parameters'] {
+  if (driver === Driver.PRISMA) {
+    // Its adapter uses the driver of MariaDB, which reads `ssl`. Without TLS, that needs the server's key to log in.
+    return authority ? { ssl: 'true', sslaccept: 'strict', sslcert: authority } : { allowPublicKeyRetrieval: 'true' };
+  }
+  if (!authority) return {};
+  // mysql2 reads values as JSON, and by default checks no host name (lib/connection_config.js).
+  if (driver === Driver.NODE) return { ssl: JSON.stringify({ verifyIdentity: true }) };
+  // https://dev.mysql.com/doc/refman/8.4/en/connecting-using-uri-or-key-value-pairs.html
+  return { 'ssl-mode': 'VERIFY_IDENTITY', 'ssl-ca': authority };
+}

@@ -9,6 +9,7 @@ import {
   mysqlAccounts,
   probes,
   restoreScript,
+  storedPrograms,
   temporaryTables,
 } from './protocol';
 import { verifyTask } from './verify-task';
@@ -27,6 +28,7 @@ import { ApplicationDatabase } from '../shared/application-databases';
 import { backupTask } from '../shared/backup-task';
 import { requireCredentials } from '../shared/credentials';
 import { SMALL } from '../shared/exporter';
+import { HAPROXY_IMAGE } from '../shared/haproxy-image';
 import { identityOf } from '../shared/identity';
 import { plannedMemory } from '../shared/memory';
 import { clientPorts, officialImage } from '../shared/official-image';
@@ -161,6 +163,7 @@ export class Mysql extends SharedEngine {
   }
 
   public addTo(workload: StatefulWorkload, request: DatabaseRequest): void {
+    requireGroupRelease(workload, this.options.version);
     requireRelease(workload, {
       engine: 'MySQL',
       version: this.options.version,
@@ -204,7 +207,7 @@ export class Mysql extends SharedEngine {
     workload
       .addContainer({
         name: 'proxy',
-        image: this.options.proxyImage ?? 'haproxy:3.2',
+        image: this.options.proxyImage ?? HAPROXY_IMAGE,
         command: ['haproxy', '-db', '-f', `${SCRIPTS}/haproxy.cfg`],
         ports: [{ number: PROXY_PORT, name: 'mysql' }],
         resources: SMALL,
@@ -258,6 +261,7 @@ export class Mysql extends SharedEngine {
       mysqlx: 'OFF',
       ...binaryLogs(request),
       ...group(workload),
+      ...storedPrograms(request),
       ...encryption(request),
       ...verification(request),
       ...caches(workload, request),
@@ -273,6 +277,16 @@ const credentialsOf = (workload: StatefulWorkload, request: DatabaseRequest): kp
 /** With `loose_`, the server ignores settings of plugins that are not loaded yet, while it creates the data folder. */
 const optional = (name: string): string =>
   /^(?:group_replication_|clone_|mysqlx)/.test(name) ? `loose_${name}` : name;
+
+function requireGroupRelease(workload: StatefulWorkload, version: string): void {
+  if (!/^(5\.7|8\.[0-3])\b/.test(version)) return;
+  refuse(
+    workload,
+    `the MySQL version is '${version}'`,
+    'a group needs 8.4 or later',
+    "Write asynchronous: true, which runs this release without failover, or a version such as '9.7'",
+  );
+}
 
 function requireGroupSize(workload: StatefulWorkload, { replicas }: DatabaseRequest): void {
   if (replicas <= MAX_MEMBERS) return;

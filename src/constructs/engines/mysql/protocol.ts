@@ -1,6 +1,7 @@
 import { Duration } from 'cdk8s';
 import { Access } from '../../accounts/access';
 import { AccountSupport } from '../../accounts/account-support';
+import { Defaults, hasDefaults } from '../../database/defaults';
 import * as kplus from '../../kplus';
 import { warn } from '../../validation/refuse';
 import { StatefulWorkload } from '../../workload/stateful-workload';
@@ -76,6 +77,14 @@ export function encryption({ tls }: DatabaseRequest): { [name: string]: string }
     ssl_key: `${CERTIFICATES}/tls.key`,
     require_secure_transport: 'ON',
   };
+}
+
+/**
+ * With a binary log, only an administrator may create triggers and functions. That protects replicas which repeat
+ * statements, and not those which get rows: https://dev.mysql.com/doc/refman/8.4/en/stored-programs-logging.html
+ */
+export function storedPrograms(request: DatabaseRequest): { [name: string]: string } {
+  return hasDefaults(request, Defaults.V1_3) ? { loose_log_bin_trust_function_creators: 'ON' } : {};
 }
 
 /**

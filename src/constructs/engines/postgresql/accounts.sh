@@ -23,11 +23,12 @@ sql() { psql -X -A -t -q -w "$@"; }
 #include slot-limit.sh
 
 # restore.sh creates the databases again, and marks its start and its end with a comment. The settings of databases
-# record their owners.
+# record their owners. Logins follow the settings and attributes of their roles.
 state() {
   cat $files
   sql -c "SELECT pg_is_in_recovery()::text, pg_postmaster_start_time(), ARRAY(SELECT oid FROM pg_database ORDER BY 1),
-    (SELECT sum(hashtext(setconfig::text)) FROM pg_db_role_setting WHERE setrole = 0), ${FURTHER_STATE:-0},
+    (SELECT sum(hashtext(setconfig::text)) FROM pg_db_role_setting), ${FURTHER_STATE:-0},
+    (SELECT sum(hashtext(concat(oid, rolreplication, rolconnlimit))) FROM pg_roles),
     shobj_description(oid, 'pg_database') FROM pg_database WHERE datname = 'postgres'"
 }
 

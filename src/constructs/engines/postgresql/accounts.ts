@@ -27,6 +27,7 @@ export function postgresqlAccounts(
     naming: POSTGRESQL_NAMING,
     access: Object.values(Access),
     hasExtensions: true,
+    hasAttributes: true,
     files: { 'roles.sql': script('postgresql/roles.sql'), 'grants.sql': script('postgresql/grants.sql') },
     check: {
       command: ['sh', '-c', script('postgresql/check.sh')],

@@ -13,6 +13,12 @@ log_in() {
 WITH lines AS (SELECT string_to_array(line, E'\t') AS f FROM regexp_split_to_table(:'lines', E'\n') AS line)
 SELECT 'The extension ' || f[3] || ' is missing.' FROM lines
 WHERE f[1:2] = ARRAY['extension', current_database()::text] AND f[3] NOT IN (SELECT extname FROM pg_extension)
+UNION ALL SELECT 'The extension ' || f[3] || ' is not updated.'
+FROM lines JOIN pg_extension ON f[1:3] = ARRAY['version', current_database()::text, extname::text]
+WHERE extversion <> f[4] AND NOT EXISTS (
+  SELECT FROM pg_extension_update_paths(extname) WHERE (source, target) = (f[4], extversion) AND path IS NOT NULL)
+UNION ALL SELECT rolname || ' lacks ' || f[3] || '.' FROM lines JOIN pg_roles ON f[1:2] = ARRAY['attribute', rolname::text]
+WHERE NOT (to_jsonb(pg_roles) ->> ('rol' || lower(f[3])))::boolean
 UNION ALL SELECT 'The owner ' || f[3] || ' is not applied.' FROM lines, pg_database
 WHERE f[1:2] = ARRAY['database', datname::text] AND datname = current_database()
 AND f[3] NOT IN (pg_get_userbyid(datdba), coalesce(current_setting('cdk8s_stateful.owner', true), ''))

@@ -52,10 +52,15 @@ DO $do$ DECLARE state record; BEGIN
   END LOOP;
 END $do$;
 
--- An extension is created in the first schema of the path.
-SELECT 'SET search_path = public', format('CREATE EXTENSION IF NOT EXISTS %I CASCADE', f[3]), 'RESET search_path'
-FROM lines WHERE f[1] = 'extension' AND f[2] = current_database()
-AND f[3] NOT IN (SELECT extname FROM pg_extension) \gexec
+#include extensions.sql
+
+-- By default, every role may enter every database. Roles that an administrator has created until now keep that right.
+\if :has_defaults
+SELECT format('GRANT CONNECT ON DATABASE %1$I TO %2$s; REVOKE CONNECT ON DATABASE %1$I FROM PUBLIC',
+  current_database(), string_agg(quote_ident(rolname), ', '))
+FROM pg_roles WHERE rolname IN (SELECT role FROM grants) OR rolcanlogin AND rolname NOT IN (SELECT login FROM logins)
+HAVING has_database_privilege('public', current_database(), 'CONNECT') \gexec
+\endif
 
 SELECT format('GRANT %I TO %I', owner, role),
   format('ALTER ROLE %I IN DATABASE %I SET role = %L', login, current_database(), owner)

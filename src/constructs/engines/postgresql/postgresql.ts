@@ -1,6 +1,7 @@
 import { Duration, Size } from 'cdk8s';
 import { accountsScript, CREDENTIAL_KEYS, postgresqlAccounts } from './accounts';
 import { hostBasedAuthentication, Logins, userNameMaps } from './authentication';
+import { postgresqlSettings } from './client-settings';
 import { PostgresqlDatabase } from './databases';
 import { PostgresqlFailover } from './failover';
 import {
@@ -332,23 +333,8 @@ export class Postgresql extends SharedEngine {
     };
   }
 
-  public clientSettings(_workload: StatefulWorkload, { tls }: DatabaseRequest, client: Client): ClientSettings {
-    const host = client.host('read-write');
-    const sslmode = tls && (client.authority ? 'verify-full' : 'require');
-    return {
-      host,
-      port: PORT,
-      variables: {
-        PGHOST: host,
-        PGPORT: String(PORT),
-        PGDATABASE: client.database,
-        PGUSER: client.user,
-        PGSSLMODE: sslmode,
-        PGSSLROOTCERT: client.authority,
-        PGPASSWORD: client.password,
-      },
-      url: { scheme: 'postgresql', path: [client.database], parameters: { sslmode, sslrootcert: client.authority } },
-    };
+  public clientSettings(_workload: StatefulWorkload, request: DatabaseRequest, client: Client): ClientSettings {
+    return postgresqlSettings(request, client);
   }
 
   /** @internal */

@@ -14,6 +14,9 @@ WHERE name NOT IN (SELECT rolname FROM pg_roles) \gexec
 SELECT format('GRANT %I TO %I', role, login), format('ALTER ROLE %I SET role = %L', login, role)
 FROM logins WHERE login <> role \gexec
 
+#include role-settings.sql
+#include role-attributes.sql
+
 -- The server reads the files itself, so no statement of a client has a password. The context of an error would.
 DO $do$ DECLARE each record; BEGIN
   FOR each IN SELECT * FROM logins, pg_read_binary_file('/accounts/' || key, 0, 1048576, true) AS password

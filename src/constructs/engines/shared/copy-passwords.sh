@@ -7,6 +7,9 @@
 # Without a source, the first of these counts: the target, the copy for the servers, a new password. So one lost Secret
 # is restored from the other. Neither ever loses a key.
 #
+# /accounts/connection-secrets has a line for each Secret that also gets an address, if there is one:
+# NAME USER HOST PORT DATABASE URL_START URL_END. The password stands between the last two.
+#
 # Passwords stay in base64, and never are arguments of a program, because arguments show in the process list.
 #
 # Variables: SECRET (that of the servers), POOLER_SECRET (empty without a pooler), LABELS (JSON), UNCHECKED (if nothing
@@ -89,6 +92,24 @@ url_encode() {
   } }'
 }
 
+text_field() { echo "$1 $(printf %s "$2" | encode)"; }
+
+# Writes the connection Secrets of `user`, whose login has the `fields`.
+write_connection_secrets() {
+  if [ ! -e /accounts/connection-secrets ]; then return 0; fi
+  while IFS=$tab read -r secret login server port database url_start url_end; do
+    if [ "$login" != "$user" ]; then continue; fi
+    data=$(read_secret "$secret")
+    if [ -n "$data" ] && ! grep -q "passwords-of\": *\"${SECRET%-accounts*}\"" /logins/answer; then
+      refuse connection-secret-taken
+      pending=yes is_refused=yes
+      continue
+    fi
+    write_secret "$secret" "$data" "$fields" "$(text_field host "$server")" "$(text_field port "$port")" \
+      "$(text_field dbname "$database")" "$(text_field uri "$url_start$(url_encode < "/logins/$key")$url_end")"
+  done < /accounts/connection-secrets
+}
+
 copy_passwords() {
   : > /logins/read
   copies=$(read_copies "$SECRET")
@@ -103,10 +124,10 @@ copy_passwords() {
     if [ -z "$value" ]; then value=$(value_of "$copies" "$key"); fi
     if [ -z "$value$source" ]; then value=$(random_password | encode); fi
     changes=$(printf '%s\n' "$changes" "$key $value")
-    if [ -n "$user" ]; then logins=$(printf '%s\n' "$logins" "$key $value" "user.$key $(printf %s "$user" | encode)"); fi
+    if [ -n "$user" ]; then logins=$(printf '%s\n' "$logins" "$key $value" "$(text_field "user.$key" "$user")"); fi
   done < /accounts/sources
   write_secret "$SECRET" "$copies" "$changes" "$copies"
-  lacks_password=$pending
+  is_refused=$pending
   # The pooler has to forget a revoked login, so its Secret keeps no other keys.
   if [ -n "${POOLER_SECRET:-}" ]; then
     data=$(read_copies "$POOLER_SECRET")
@@ -120,7 +141,7 @@ copy_passwords() {
       printf %s "$value" | base64 -d > /logins/new
       mv /logins/new "/logins/$key"
       if [ -z "${UNCHECKED:-}" ] && ! cmp -s "/logins/$key" "/logins/works/$key"; then pending=yes; continue; fi
-      fields=$(printf '%s\n' "$field $value" "username $(printf %s "$user" | encode)" \
+      fields=$(printf '%s\n' "$field $value" "$(text_field username "$user")" \
         "password-urlencoded $(url_encode < "/logins/$key" | encode)")
     else
       fields=$(printf '%s\n' "$changes" | sed -n 's/^admin\.//p')
@@ -131,8 +152,9 @@ copy_passwords() {
       case $(value_of "$data" "$field") in '' | "$value") ;; *) pending=yes; continue ;; esac
     fi
     write_secret "$target" "$data" "$fields" "$data"
+    write_connection_secrets
   done < /accounts/sources
-  if [ -z "$lacks_password" ]; then clear_refusal; fi
+  if [ -z "$is_refused" ]; then clear_refusal; fi
   [ -z "$pending" ]
 }
 

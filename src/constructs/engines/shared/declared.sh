@@ -1,10 +1,14 @@
 # Reads the declared accounts. /accounts/declared has these lines, with tabs between the fields:
 #
 #   database   NAME  OWNER
+#   all-keys   DATABASE             it has the whole server
 #   extension  DATABASE  NAME
+#   version    DATABASE  EXTENSION  LOWEST
 #   login      USER  ROLE  KEY      USER differs from ROLE from the second version of its password on
 #   grant      USER  DATABASE  owner|read-write|read-only
 #   revoked    USER                 a version of a password that must no longer work
+#   attribute  ROLE  KEYWORD
+#   defaults   1.3                  the rights of Defaults.V1_3 apply
 #   restore    yes                  the logins of an empty database wait for a restore
 #
 # The file is missing if nothing is declared. Read it with: declared login | while IFS=$tab read -r user role key

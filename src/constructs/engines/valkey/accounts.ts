@@ -37,6 +37,7 @@ export function valkeyAccounts(
   return {
     databases,
     naming: VALKEY_NAMING,
+    hasPrefixes: true,
     // Redis 6.2 has no rule for keys that a user may only read.
     access: Object.values(Access).filter((each) => each !== Access.READ_ONLY || isAtLeast(version, [7])),
     check: {

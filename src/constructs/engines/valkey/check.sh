@@ -17,9 +17,10 @@ ask() {
 log_in() {
   answer=$(ask "$SERVICE" ping) || true
   if [ "$answer" != PONG ]; then echo "$SERVICE: ${answer:-no answer}"; return 1; fi
-  has_server=
+  has_server='' own_key=$database:
+  if [ -n "$(declared all-keys)" ]; then own_key=any; fi
   for peer in $PEERS; do
-    case $peer in *:6379) answer=$(ask "$peer" exists "$database:") ;; *) answer=$(ask "$peer" ping) ;; esac || true
+    case $peer in *:6379) answer=$(ask "$peer" exists "$own_key") ;; *) answer=$(ask "$peer" ping) ;; esac || true
     case $answer in *WRONGPASS* | *NOAUTH* | *NOPERM*) echo "$peer: $answer"; return 1 ;; [01]) has_server=yes ;; esac
   done
   # A Sentinel also accepts a login that waits for a restore.

@@ -1,7 +1,10 @@
 #!/bin/sh
 # Starts the Sentinel of a server, once that server has joined.
+#
+# Variables: PRIMARY_FILE, if the pod has a proxy.
 
 . "$(dirname "$0")/library.sh"
+#include tell-primary.sh
 
 rights_of() {
   printf '%s ' allchannels +@connection -@dangerous +role +subscribe +psubscribe +unsubscribe +punsubscribe
@@ -79,6 +82,7 @@ primary=${primary:-$(cat "$DATA/primary")}
 rm -f "$DATA/joined-epoch"
 watch_accounts true apply_accounts &
 adjust_quorum &
+if [ -n "${PRIMARY_FILE:-}" ]; then tell_primary "$PRIMARY_FILE" & fi
 if [ -z "$CERTIFICATES" ]; then supervise "$server" "$file" --sentinel; fi
 
 # Sentinel has no command that loads a certificate. It starts again within the container, which takes a moment only.

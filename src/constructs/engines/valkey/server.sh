@@ -8,13 +8,16 @@
 # Functions are global, so applications may not use them. Redis 6.2 has none, and refuses the rule.
 case $("$server" --version) in *' v=6.'*) functions= ;; *) functions=-function ;; esac
 
-# A user has the keys and channels of its databases. Client libraries send ROLE and INFO when they connect.
+# A user has the keys and channels of its databases. Client libraries send ROLE and INFO when they connect. With the
+# whole server, it also has the commands that see or change all keys, and BullMQ finds its workers with CLIENT LIST.
 rights_of() {
   printf %s "resetchannels +@all -@admin -@dangerous $functions -script +script|load +script|exists +role +info"
-  declared grant | user=$1 awk -F '\t' '
+  declared grant | user=$1 whole=$(declared all-keys) awk -F '\t' '
     $1 "" != ENVIRON["user"] { next }
-    $3 == "read-only" { printf " %%R~%s:* (resetchannels &%s:* +subscribe +psubscribe)", $2, $2; next }
-    { printf " ~%s:* &%s:*", $2, $2; writes = 1 }
+    { keys = $2 ":*" }
+    ENVIRON["whole"] != "" { keys = "*"; printf " +keys +sort +restore +flushdb +flushall +swapdb +client|list" }
+    $3 == "read-only" { printf " %%R~%s (resetchannels &%s +subscribe +psubscribe)", keys, keys; next }
+    { printf " ~%s &%s", keys, keys; writes = 1 }
     END { if (!writes) printf " -@write" }'
   if awaits_restore; then printf ' off'; fi
 }

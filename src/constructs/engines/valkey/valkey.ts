@@ -1,8 +1,10 @@
 import { Duration } from 'cdk8s';
 import { valkeyAccounts } from './accounts';
 import { addMember, addStandalone, IMAGE, LINES_FILE, PORT, SENTINEL_PORT } from './containers';
+import { addProxy, PROXY_PORT } from './proxy';
 import { AccountSupport } from '../../accounts/account-support';
 import { Client, ClientSettings } from '../../connections/login';
+import { Defaults, hasDefaults } from '../../database/defaults';
 import * as kplus from '../../kplus';
 import { fillPlaceholders } from '../../validation/placeholders';
 import { refuse, warn } from '../../validation/refuse';
@@ -98,6 +100,13 @@ export interface ValkeyOptions {
   readonly authentication?: boolean;
 
   /**
+   * The image of HAProxy, which forwards clients to the primary. It runs with Sentinel, from `Defaults.V1_3` on.
+   *
+   * @default 'haproxy:3.2'
+   */
+  readonly proxyImage?: string;
+
+  /**
    * The image of the exporter, which runs if metrics are enabled. It needs a shell.
    *
    * @default 'oliver006/redis_exporter:v1.74.0-alpine'
@@ -141,14 +150,14 @@ export class Valkey extends SharedEngine {
     this.readinessModel = this.hasSentinel ? ReadinessModel.MAJORITY : ReadinessModel.ORDINAL_0;
   }
 
-  /** With Sentinel the primary can change, so clients ask for it. */
-  public clientServices(_request: DatabaseRequest): ClientService[] {
-    return [
-      this.hasSentinel
-        ? { name: 'sentinel', port: SENTINEL_PORT }
-        : { name: 'read-write', port: PORT, portName: this.applicationName, onlyOrdinal0: true },
-      { name: 'read-only', port: PORT, portName: this.applicationName },
-    ];
+  /** With Sentinel the primary can change, so clients ask for it, or go through the proxy. */
+  public clientServices(request: DatabaseRequest): ClientService[] {
+    const readWrite = { name: 'read-write', port: PORT, portName: this.applicationName };
+    const readOnly = { ...readWrite, name: 'read-only' };
+    if (!this.hasSentinel) return [{ ...readWrite, onlyOrdinal0: true }, readOnly];
+    const services: ClientService[] = [{ name: 'sentinel', port: SENTINEL_PORT }, readOnly];
+    if (this.hasProxy(request)) services.push({ ...readWrite, targetPort: PROXY_PORT });
+    return services;
   }
 
   public addTo(workload: StatefulWorkload, request: DatabaseRequest): void {
@@ -164,9 +173,13 @@ export class Valkey extends SharedEngine {
     checkNames(workload, this.options);
     const args = Object.entries(this.settings(request)).flatMap(([setting, value]) => [`--${setting}`, `${value}`]);
     const server = { ...this.options, name, args, hasSentinel, password: passwordOf(workload, request, this.options) };
-    if (!this.options.standalone) return addMember(workload, request, server);
-    requireAlone(workload, request, this.options);
-    return addStandalone(workload, request, server);
+    if (this.options.standalone) {
+      requireAlone(workload, request, this.options);
+      addStandalone(workload, request, server);
+      return;
+    }
+    addMember(workload, request, server);
+    if (this.hasProxy(request)) addProxy(workload, this.options.proxyImage);
   }
 
   /** @internal */
@@ -187,28 +200,29 @@ export class Valkey extends SharedEngine {
     return valkeyAccounts(workload, request, { databases, hasSentinel, version });
   }
 
-  public clientSettings({ name }: StatefulWorkload, { tls }: DatabaseRequest, client: Client): ClientSettings {
-    const {
-      hasSentinel,
-      options: { primaryName = name },
-    } = this;
-    const host = client.host(hasSentinel ? 'sentinel' : 'read-write');
-    const port = hasSentinel ? SENTINEL_PORT : PORT;
-    const scheme = tls ? 'rediss' : 'redis';
-    return {
-      host,
-      port,
-      variables: {
-        ...(hasSentinel
-          ? { REDIS_SENTINEL_HOST: host, REDIS_SENTINEL_PORT: String(port), REDIS_MASTER_NAME: primaryName }
-          : { REDIS_HOST: host, REDIS_PORT: String(port) }),
-        REDIS_PREFIX: `${client.database}:`,
-        REDIS_USERNAME: client.user,
-        REDIS_PASSWORD: client.password,
-        REDIS_CA_FILE: client.authority,
-      },
-      url: hasSentinel ? { scheme: `${scheme}+sentinel`, path: [primaryName, '0'] } : { scheme },
+  public clientSettings({ name }: StatefulWorkload, request: DatabaseRequest, client: Client): ClientSettings {
+    const { primaryName = name } = this.options;
+    const scheme = request.tls ? 'rediss' : 'redis';
+    const login = {
+      REDIS_PREFIX: `${client.database}:`,
+      REDIS_USERNAME: client.user,
+      REDIS_PASSWORD: client.password,
+      REDIS_CA_FILE: client.authority,
     };
+    const sentinel = {
+      REDIS_SENTINEL_HOST: client.host('sentinel'),
+      REDIS_SENTINEL_PORT: String(SENTINEL_PORT),
+      REDIS_MASTER_NAME: primaryName,
+    };
+    if (this.hasSentinel && (!this.hasProxy(request) || client.service === 'sentinel')) {
+      const url = { scheme: `${scheme}+sentinel`, path: [primaryName, '0'] };
+      return { host: sentinel.REDIS_SENTINEL_HOST, port: SENTINEL_PORT, variables: { ...sentinel, ...login }, url };
+    }
+    const host = client.host('read-write');
+    const address = { REDIS_HOST: host, REDIS_PORT: String(PORT) };
+    // An application that asks the Sentinels goes on doing so when the proxy is added.
+    const hasBoth = this.hasSentinel && client.service === undefined;
+    return { host, port: PORT, variables: { ...address, ...(hasBoth && sentinel), ...login }, url: { scheme } };
   }
 
   public addMetrics(workload: StatefulWorkload, request: DatabaseRequest): number {
@@ -239,6 +253,10 @@ export class Valkey extends SharedEngine {
   public _verify(): DatabaseTask {
     const environment = userValues(scratchVariables(this.options), []);
     return { command: ['sh', '-c', script('valkey/verify.sh')], environment };
+  }
+
+  private hasProxy(request: DatabaseRequest): boolean {
+    return this.hasSentinel && hasDefaults(request, Defaults.V1_3);
   }
 
   private task(workload: StatefulWorkload, request: DatabaseRequest, text: string, more: Variables = {}): DatabaseTask {

@@ -1,0 +1,50 @@
+/** The checks of declarations that only some engines support. */
+import { Construct } from 'constructs';
+import { Access } from './access';
+import { AccountSupport } from './account-support';
+import { DeclaredDatabase } from './declarations';
+import { RoleAttribute } from './role-attribute';
+import { requireAccountName } from '../engines/shared/application-databases';
+import { refuse } from '../validation/refuse';
+
+export function requireLevel(where: Construct, { access: levels, naming }: AccountSupport, access: Access): void {
+  if (levels.includes(access)) return;
+  refuse(
+    where,
+    `a role has the access ${access}`,
+    `${naming.engine} has no such level`,
+    `Write one of ${levels.map((each) => `Access.${each.toUpperCase().replace('-', '_')}`).join(', ')}`,
+  );
+}
+
+export function requireExtension(where: Construct, support: AccountSupport, name: string, version?: string): void {
+  const { engine, databases } = support.naming;
+  if (!support.hasExtensions) {
+    refuse(where, `a database has the extension '${name}'`, `${engine} has no extensions`, 'Leave extensions out');
+  }
+  requireAccountName(where, 'extension', name, engine, { maxLength: databases.maxLength });
+  if (version !== undefined) requireAccountName(where, 'version', version, engine, {});
+}
+
+export function requireAttribute(where: Construct, support: AccountSupport, attribute: RoleAttribute): void {
+  const known = Object.values(RoleAttribute);
+  const wrong = `a role has the attribute ${attribute}`;
+  if (!support.hasAttributes) refuse(where, wrong, `${support.naming.engine} has none`, 'Leave attributes out');
+  if (!known.includes(attribute)) refuse(where, wrong, 'it cannot be declared', `Write any of ${known.join(', ')}`);
+}
+
+/** @throws if a database has the whole server, and the engine or another database does not allow that */
+export function requireSoleUse(where: Construct, support: AccountSupport, all: readonly DeclaredDatabase[]): void {
+  const whole = all.find(({ isWholeServer }) => isWholeServer);
+  if (!whole) return;
+  const wrong = `the database '${whole.name}' has the whole server`;
+  if (!support.hasPrefixes) refuse(where, wrong, 'that is only for Valkey and Redis', 'Leave wholeServer out');
+  const other = all.find((each) => each !== whole);
+  if (!other) return;
+  refuse(
+    where,
+    wrong,
+    `it could read and delete the keys of '${other.name}'`,
+    "Give each its own servers. Or write wholeServer: false for each, and prefix an application's keys with 'NAME:'",
+  );
+}

@@ -1,0 +1,40 @@
+import { IConstruct } from 'constructs';
+import { Client, ClientSettings } from './login';
+import { Driver } from './options';
+import { Servers } from './servers';
+import { SharedEngine } from '../engines/shared/shared-engine';
+import { refuse } from '../validation/refuse';
+
+/** @throws if the engine has no logins for applications */
+export function clientSettingsOf({ scope, engine, workload, request }: Servers, client: Client): ClientSettings {
+  if (engine instanceof SharedEngine) return engine.clientSettings(workload, request, client);
+  return refuse(
+    scope,
+    `the engine ${engine.applicationName} cannot declare databases for applications`,
+    'the database would not exist',
+    'Use clientHost for the address, and a Secret of your own',
+  );
+}
+
+/** @throws if the engine has no settings for this family of drivers */
+export function requireDriver(where: IConstruct, { engine }: Servers, driver: Driver | undefined): void {
+  const known = Object.values(Driver).filter((each) => each !== Driver.JDBC || engine.applicationName === 'postgresql');
+  if (driver === undefined || known.includes(driver)) return;
+  refuse(
+    where,
+    `driver is '${driver}'`,
+    `${engine.applicationName} has no settings for such a family`,
+    `Leave it out, or write one of ${known.map((each) => `Driver.${each.toUpperCase()}`).join(', ')}`,
+  );
+}
+
+/** @throws if a client that expects the address of a server would get that of the Sentinels */
+export function requirePlainAddress(where: IConstruct, { url }: ClientSettings): void {
+  if (!url?.scheme.endsWith('+sentinel')) return;
+  refuse(
+    where,
+    'these servers have only the address of their Sentinels',
+    'the driver would take it for that of a server',
+    'Write defaults: Defaults.V1_3 for the database, which adds an address that leads to the primary',
+  );
+}

@@ -1,0 +1,97 @@
+#!/bin/sh
+# Ends when a migration may begin: its Job is one of the applied commit, the declarations of that commit are in force,
+# the rollouts before it have ended, and it has the lock of its database. It never fails, because a Job that has failed
+# would not run when its commit is applied again.
+#
+# The ConfigMap of the accounts has a key for each current Job, with the checksum of the declarations. The lock is an
+# annotation of the ConfigMap with the marks. It names a pod and its Job, and lasts until that pod has ended.
+#
+# Variables: ACCOUNTS (a Deployment and its ConfigMap), AFTER (RESOURCE/NAME...), GRACE (the seconds that their old pods
+# may take to stop), POD_NAME, JOB, and those of await-port.sh and record-migration.sh. Values: token_folder.
+
+set -u
+trap 'exit 143' TERM INT
+#include kubernetes-api.sh
+#include object-fields.sh
+#include refuse.sh
+
+lock=cdk8s-stateful/running
+# api begins with the path of the core group, and curl resolves the dots.
+apps=../../../../apis/apps/v1/namespaces/$(cat "$token_folder/namespace")
+
+# fetch PATH [OPTION...] reads an object for `field`.
+fetch() { answer=$(api "$@") && fields=$(printf %s "$answer" | object_fields); }
+field() { printf '%s\n' "$fields" | awk -v path="$1" '$1 == path { print $2 }'; }
+
+# read_checksum JOB sets `checksum`, which is empty unless the Job is current.
+read_checksum() { fetch "configmaps/$ACCOUNTS" && checksum=$(field "data..job-${1##*-}"); }
+
+# is_rolled_out RESOURCE/NAME PATH VALUE. The value shows that the workload is that of this commit.
+is_rolled_out() {
+  fetch "$apps/$1" && [ "$(field "$2")" = "$3" ] || return
+  [ "$(field status.observedGeneration)" = "$(field metadata.generation)" ] || return
+  for name in replicas updatedReplicas readyReplicas; do
+    count=$(field "status.$name")
+    [ "${count:-0}" = "$(field spec.replicas)" ] || return
+  done
+}
+
+# has_ended POD JOB. The kubelet does not start the migration of a Job that is no longer current.
+has_ended() {
+  fetch "pods/$1" --no-fail || return
+  case $(field reason)$(field status.phase) in NotFound | Succeeded | Failed) return 0 ;; esac
+  field status.initContainerStatuses.state.waiting.reason | grep -qE 'Image|ConfigError' || return
+  read_checksum "$2" && [ -z "$checksum" ]
+}
+
+patch_marks() { fetch "configmaps/$CONFIG_MAP$1" --request PATCH --header "Content-Type: application/$2" --data "$3"; }
+
+# Server-side apply creates the ConfigMap. With its resourceVersion, the API server lets only one of two pods go on.
+take_lock() {
+  labels='{"app.kubernetes.io/part-of":"'$SET'"}'
+  patch_marks '?fieldManager=cdk8s-stateful' apply-patch+yaml \
+    '{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"'"$CONFIG_MAP"'","labels":'"$labels"'}}' || return
+  holder=$(field "metadata.annotations.$lock") version=$(field metadata.resourceVersion)
+  if [ -n "$holder" ] && [ "$holder" != "$POD_NAME/$JOB" ]; then
+    awaited="the migration in the pod ${holder%/*}"
+    has_ended "${holder%/*}" "${holder#*/}" || return
+  fi
+  [ -n "$version" ] && patch_marks '' merge-patch+json \
+    '{"metadata":{"resourceVersion":"'"$version"'","annotations":{"'"$lock"'":"'"$POD_NAME/$JOB"'"}}}'
+}
+
+# Fails with the reason in `awaited`.
+is_due() {
+  awaited="the ConfigMap $ACCOUNTS"
+  read_checksum "$JOB" || return
+  if [ -z "$checksum" ]; then
+    refuse migration-not-current
+    return 1
+  fi
+  clear_refusal
+  awaited="the declared databases, roles and extensions: see the logs of the Deployment $ACCOUNTS"
+  is_rolled_out "deployments/$ACCOUNTS" spec.template.metadata.annotations.cdk8s-stateful/accounts "$checksum" || return
+  for workload in $AFTER; do
+    awaited="the rollout of $workload"
+    is_rolled_out "$workload" "metadata.annotations.cdk8s-stateful/$KEY" follows || return
+  done
+}
+
+may_begin() {
+  is_due || return
+  # The status of a Deployment does not count pods that are stopping.
+  if [ "$GRACE" != 0 ]; then
+    sleep "$GRACE" & wait "$!"
+    is_due || return
+  fi
+  awaited="the lock in the ConfigMap $CONFIG_MAP"
+  take_lock
+}
+
+reported=
+until may_begin; do
+  if [ "$awaited" != "$reported" ]; then echo "Waiting for $awaited."; fi
+  reported=$awaited
+  sleep 5 & wait "$!"
+done
+#include await-port.sh

@@ -1,0 +1,43 @@
+/** The init container that lets a migration begin: engines/shared/await-turn.sh. */
+import { ApiObject } from 'cdk8s';
+import { Migrations } from './migrations';
+import { accountsName } from '../accounts/names';
+import { curlContainer, TOKEN_FOLDER } from '../connections/api-access';
+import { Container, requirePod, Variable } from '../connections/workloads';
+import { script } from '../engines/shared/script';
+
+/** Kubernetes' default for terminationGracePeriodSeconds. */
+const DEFAULT_GRACE = 30;
+
+const resourceOf = ({ kind }: ApiObject): string => `${kind.toLowerCase()}s`;
+const fromField = (name: string, fieldPath: string): Variable => ({ name, valueFrom: { fieldRef: { fieldPath } } });
+
+/** @param after the workloads for whose rollouts it waits */
+export function allowGate(migrations: Migrations, after: readonly ApiObject[]): void {
+  const verbs = ['get'];
+  const accounts = [accountsName(migrations.servers.workload.name)];
+  migrations.allow({ resources: ['configmaps'], resourceNames: accounts, verbs });
+  migrations.allow({ apiGroups: ['apps'], resources: ['deployments'], resourceNames: accounts, verbs });
+  // The pod that has the lock has a random name.
+  migrations.allow({ resources: ['pods'], verbs });
+  for (const workload of after) {
+    migrations.allow({ apiGroups: ['apps'], resources: [resourceOf(workload)], resourceNames: [workload.name], verbs });
+  }
+}
+
+/** @param variables ADDRESS, and those of record-migration.sh */
+export function gateContainer(
+  { servers }: Migrations,
+  after: readonly ApiObject[],
+  variables: { readonly [name: string]: string },
+): Container {
+  const graces = after.map((workload) => requirePod(workload).spec.terminationGracePeriodSeconds ?? DEFAULT_GRACE);
+  const gate = curlContainer(servers, 'wait', script('shared/await-turn.sh', { token_folder: TOKEN_FOLDER }), {
+    ...variables,
+    ACCOUNTS: accountsName(servers.workload.name),
+    AFTER: after.map((workload) => `${resourceOf(workload)}/${workload.name}`).join(' '),
+    GRACE: String(Math.max(0, ...graces)),
+  });
+  const identity = [fromField('POD_NAME', 'metadata.name'), fromField('JOB', "metadata.labels['job-name']")];
+  return { ...gate, env: [...gate.env!, ...identity] };
+}

@@ -1,0 +1,174 @@
+import { ApiObject, Lazy } from 'cdk8s';
+import { registerDerived } from './derived-jobs';
+import { allowGate, gateContainer } from './gate';
+import { derivedPod, MIGRATE, MigrationPod, ownPod, sourceContainer } from './migration-pod';
+import { MIGRATION_ROLE, Migrations } from './migrations';
+import { requireMigration } from './require-migration';
+import { CURRENT_MIGRATION_VARIABLE, MIGRATED_VARIABLE, MIGRATION_ANNOTATION } from '../../manifest/annotations';
+import { accountsName, currentJobKey } from '../accounts/names';
+import { curlContainer, TOKEN_FOLDER, TOKEN_MOUNT, TOKEN_VOLUME } from '../connections/api-access';
+import { labelFrom, shortHash } from '../connections/names';
+import { ConnectOptions, MigrationOptions } from '../connections/options';
+import { addDefaults } from '../connections/variables';
+import { Container, containersOf, requirePod, workloadObject } from '../connections/workloads';
+import { Defaults, hasDefaults } from '../database/defaults';
+import { script } from '../engines/shared/script';
+import { editRendered, editRenderedLast } from '../overrides';
+import { refuse } from '../validation/refuse';
+
+/** The name of a Job is a label of its pods, and ends with a hyphen and a checksum. */
+const MAX_NAME = 63 - 9;
+
+/** The Job of one migration, and its marks on the workloads. */
+export class Migration {
+  public readonly job: ApiObject;
+  /** Those of `before`, and then those of `after`. The Job follows the first. */
+  public readonly workloads: readonly ApiObject[];
+  public readonly isDerived: boolean;
+  private readonly after: readonly ApiObject[];
+  /** The gate needs further rights, so programs of 1.2 do not get it. */
+  private readonly hasGate: boolean;
+  /** The application may have a volume `token` itself. */
+  private readonly tokenVolume: string;
+
+  /** @param connect gives the Job its login, and returns the address of the servers */
+  constructor(
+    public readonly migrations: Migrations,
+    private readonly options: MigrationOptions,
+    connect: (migration: Migration) => string,
+  ) {
+    const { props, pods, accounts } = migrations.servers;
+    const before = [...new Set(options.before?.map(workloadObject))];
+    this.after = [...new Set(options.after?.map(workloadObject))];
+    requireMigration(migrations, options, before, this.after);
+    this.workloads = [...before, ...this.after];
+    this.isDerived = options.image === undefined;
+    this.hasGate = this.isDerived || this.after.length > 0 || hasDefaults(props, Defaults.V1_3);
+    this.tokenVolume = this.isDerived ? 'migration-token' : TOKEN_VOLUME.name;
+
+    const job = this.createJob();
+    this.job = job;
+    const address = connect(this);
+    if (this.isDerived) registerDerived(this.workloads[0], this);
+    editRendered(job, (json) => requirePod(job, json).spec.initContainers!.unshift(this.waitContainer(address)));
+    pods.add(job, { role: MIGRATION_ROLE, destination: 'api-server', followsApplication: this.workloads.length > 0 });
+    // A Job is immutable, so a change of its pod has to change its name.
+    editRenderedLast(job, (json) => (json.metadata.name += `-${shortHash(json.spec)}`));
+
+    for (const workload of before) editRendered(workload, (json) => this.holdBack(workload, json));
+    for (const workload of this.after) editRendered(workload, (json) => this.markRelease(json));
+    if (!this.hasGate) return;
+    allowGate(migrations, this.after);
+    accounts.currentJobs.push(job);
+    editRenderedLast(job, (json) => this.requireCurrent(json));
+  }
+
+  /** Whether a connection of the workload from which this migration is derived reaches its container. */
+  public inherits({ containers = [] }: ConnectOptions): boolean {
+    return containers.length === 0 || containers.includes(sourceContainer(this.workloads[0], this.options).name);
+  }
+
+  private createJob(): ApiObject {
+    const { migrations } = this;
+    const { name: configMap, namespace, labels } = migrations.metadata;
+    const origin =
+      this.options.image ?? [this.workloads[0].node.path, this.options.container].filter(Boolean).join('/');
+    const id = this.keyOf(origin);
+    if (migrations.node.tryFindChild(id)) {
+      refuse(
+        migrations,
+        `the migration of ${origin} is added twice`,
+        'both Jobs would change the same tables at once',
+        'Add it once, with all of its workloads in before',
+      );
+    }
+    const name = labelFrom(`${migrations.servers.workload.name}-${migrations.database}`, MIGRATE, MAX_NAME);
+    const mark = Lazy.any({ produce: () => `${configMap}/${this.key()}` });
+    const job = new ApiObject(migrations, id, {
+      apiVersion: 'batch/v1',
+      kind: 'Job',
+      metadata: { name, namespace, labels, annotations: { [MIGRATION_ANNOTATION]: mark } },
+      spec: { template: { metadata: { labels }, spec: Lazy.any({ produce: () => this.podSpec() }) } },
+    });
+    job.addDependency(...migrations.prerequisites);
+    return job;
+  }
+
+  /** The key of its mark. The image of a workload is known only at synthesis. */
+  private key(): string {
+    return this.keyOf(this.options.image ?? sourceContainer(this.workloads[0], this.options).image);
+  }
+
+  private keyOf(image: string | undefined): string {
+    const identity = [image, this.options.command, this.options.args];
+    if (this.after.length > 0) identity.push('after');
+    return `migration-${shortHash(identity)}`;
+  }
+
+  private userPod(): MigrationPod {
+    const { options, workloads, migrations } = this;
+    if (options.image === undefined) return derivedPod(options, workloads[0]);
+    return ownPod(options.image, options, workloads.at(0), migrations.servers.props);
+  }
+
+  private podSpec(): object {
+    const { servers, metadata } = this.migrations;
+    const application = this.workloads.at(0);
+    const model = application && requirePod(application).spec;
+    const { container, volumes, podAffinity } = this.userPod();
+    const nodeAffinity = model?.affinity?.nodeAffinity;
+    const record = script('shared/record-migration.sh', { token_folder: TOKEN_FOLDER });
+    return {
+      restartPolicy: 'Never',
+      serviceAccountName: metadata.name,
+      automountServiceAccountToken: false,
+      enableServiceLinks: false,
+      securityContext: model?.securityContext,
+      imagePullSecrets: model?.imagePullSecrets ?? servers.props.imagePullSecretNames?.map((name) => ({ name })),
+      nodeSelector: model?.nodeSelector,
+      affinity: (nodeAffinity ?? podAffinity) && { nodeAffinity, podAffinity },
+      tolerations: model?.tolerations,
+      initContainers: [container],
+      containers: [this.withToken(curlContainer(servers, 'record', record, this.markVariables()))],
+      volumes: [{ ...TOKEN_VOLUME, name: this.tokenVolume }, ...volumes],
+    };
+  }
+
+  private waitContainer(address: string): Container {
+    const { migrations } = this;
+    if (!this.hasGate)
+      return curlContainer(migrations.servers, 'wait', script('shared/await-port.sh'), { ADDRESS: address });
+    return this.withToken(gateContainer(migrations, this.after, { ADDRESS: address, ...this.markVariables() }));
+  }
+
+  private markVariables(): { [name: string]: string } {
+    const { metadata, servers } = this.migrations;
+    return { CONFIG_MAP: metadata.name, KEY: this.key(), SET: servers.workload.name };
+  }
+
+  private withToken(container: Container): Container {
+    return { ...container, volumeMounts: [{ ...TOKEN_MOUNT, name: this.tokenVolume }] };
+  }
+
+  /** A pod can wait for its image long after the gate. The kubelet then does not start it if its Job was reverted. */
+  private requireCurrent(json: any): void {
+    const name = accountsName(this.migrations.servers.workload.name);
+    const valueFrom = { configMapKeyRef: { key: currentJobKey(json.metadata.name), name } };
+    const container = containersOf(requirePod(this.job, json)).find((each) => each.name === MIGRATE)!;
+    addDefaults(container, [{ name: CURRENT_MIGRATION_VARIABLE, valueFrom }]);
+  }
+
+  private holdBack(workload: ApiObject, json: any): void {
+    const valueFrom = { configMapKeyRef: { key: this.key(), name: this.migrations.metadata.name } };
+    for (const container of containersOf(requirePod(workload, json))) {
+      const { env = [] } = container;
+      const number = env.filter((each) => each.name.startsWith(MIGRATED_VARIABLE)).length + 1;
+      container.env = [...env, { name: MIGRATED_VARIABLE + number, valueFrom }];
+    }
+  }
+
+  /** Lets the gate tell the rollout of this release from the last one. */
+  private markRelease({ metadata }: any): void {
+    metadata.annotations = { ...metadata.annotations, [`cdk8s-stateful/${this.key()}`]: 'follows' };
+  }
+}

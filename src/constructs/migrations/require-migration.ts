@@ -1,0 +1,53 @@
+import { ApiObject } from 'cdk8s';
+import { Migrations } from './migrations';
+import { MigrationOptions } from '../connections/options';
+import { differ } from '../connections/workloads';
+import { refuse } from '../validation/refuse';
+
+/** @throws if the migration could not run, or if it or a workload would wait forever */
+export function requireMigration(
+  migrations: Migrations,
+  { image, command, args }: MigrationOptions,
+  before: readonly ApiObject[],
+  after: readonly ApiObject[],
+): void {
+  if (image !== undefined && !/^\S+$/.test(image)) {
+    refuse(migrations, `the image of a migration is '${image}'`, 'no pod could start', "Write one such as 'shop:42'");
+  }
+  if (image === undefined && before.length + after.length === 0) {
+    const instead = "Write before: [workload], or an image such as 'shop:42'";
+    refuse(migrations, 'a migration has neither a workload nor an image', 'no pod could start', instead);
+  }
+  if ((image ?? command ?? args) === undefined) {
+    const why = 'it would run the application, and never end';
+    refuse(migrations, 'a migration has neither command nor args', why, "Write them, such as args: ['migrate']");
+  }
+  const { namespace } = migrations.metadata;
+  for (const workload of before) requireWaiting(workload, namespace);
+  for (const workload of after) {
+    requireRollout(workload, namespace);
+    if (!before.includes(workload)) continue;
+    refuse(workload, 'it is in before and in after', 'each would wait for the other', 'Add two migrations');
+  }
+}
+
+function requireWaiting(workload: ApiObject, namespace: string | undefined): void {
+  if (!differ(namespace, workload.metadata.namespace)) return;
+  refuse(
+    workload,
+    `it is in the namespace '${workload.metadata.namespace}', and waits for a migration in '${namespace}'`,
+    'its pods could not see that the migration is complete, and would never start',
+    `Move it to '${namespace}', or leave it out of before`,
+  );
+}
+
+function requireRollout(workload: ApiObject, namespace: string | undefined): void {
+  const hasRollout = workload.apiGroup === 'apps' && ['Deployment', 'StatefulSet'].includes(workload.kind);
+  if (hasRollout && !differ(namespace, workload.metadata.namespace)) return;
+  refuse(
+    workload,
+    `a migration follows the ${workload.kind} '${workload.name}'`,
+    'it can see only the rollouts of Deployments and StatefulSets in its own namespace, and would never begin',
+    'Leave it out of after',
+  );
+}
