@@ -67,7 +67,7 @@ export const SUITES: readonly Suite[] = [
     commands: [
       'actionlint',
       'cd test/disasters/client && export CGO_ENABLED=0 && test -z "$(gofmt -l .)" && go vet -trimpath . && go test -trimpath .',
-      'test -z "$(gofmt -l test/tools/flux-ssa)"',
+      'test -z "$(gofmt -l test/application/drivers test/tools/flux-ssa)"',
     ],
   },
   {
@@ -247,6 +247,14 @@ export const SUITES: readonly Suite[] = [
     minutes: 25,
     needs: ['nodes', 'go'],
     files: ['drill/*.suite.ts'],
+  },
+  {
+    name: 'application',
+    checks: '[real drivers, owners and migrations](application/README.md), on real nodes',
+    when: 'nightly',
+    minutes: 20,
+    needs: ['nodes', 'go', 'java', 'python'],
+    files: ['application/*.suite.ts'],
   },
   {
     name: 'pages',

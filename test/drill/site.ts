@@ -45,10 +45,7 @@ export class Site {
 
   /** One `kubectl apply` of the database, its claims, two applications and a migration. */
   public apply(program: Program = {}): void {
-    const items = this.synthesize(program);
-    const images = [...JSON.stringify(items).matchAll(/"image":"([^"]+)"/g)].map(([, image]) => image);
-    this.cluster.load(...images);
-    this.cluster.kubectl(['apply', '--filename=-'], { apiVersion: 'v1', kind: 'List', items });
+    this.cluster.applyAsUser(this.synthesize(program));
   }
 
   public async rolledOut(): Promise<void> {
@@ -60,7 +57,7 @@ export class Site {
 
   /** The latest pod whose name begins like this. */
   public findPod(prefix: string): Pod | undefined {
-    return [...this.cluster.pods.values()].filter(({ name, stopping }) => name.startsWith(prefix) && !stopping).at(-1);
+    return this.cluster.podsNamed(prefix).at(-1);
   }
 
   public run(prefix: string, command: string): Promise<Result> {

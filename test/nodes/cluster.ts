@@ -101,6 +101,18 @@ export class Cluster {
     this.send(sent);
   }
 
+  /** A client-side `kubectl apply`, as in the README: Jobs start, and nothing is pruned. */
+  public applyAsUser(items: readonly any[]): void {
+    const images = [...JSON.stringify(items).matchAll(/"image":"([^"]+)"/g)].map(([, image]) => image);
+    this.load(...images);
+    this.kubectl(['apply', '--filename=-'], { apiVersion: 'v1', kind: 'List', items });
+  }
+
+  /** The pods whose names begin like this and that are not deleted, the latest last. */
+  public podsNamed(prefix: string): Pod[] {
+    return [...this.pods.values()].filter(({ name, stopping }) => name.startsWith(prefix) && !stopping);
+  }
+
   /** Deletes the objects that only the old manifests have. */
   public prune(old: readonly any[], present: readonly any[]): void {
     const kept = present.map(idOf);

@@ -38,12 +38,8 @@ function mysql57(): Image {
   };
 }
 
-/** https://github.com/docker-library/haproxy */
-const HAPROXY: Image = { users: { haproxy: 99 }, user: 99, stopSignal: 'SIGUSR1' };
-
 /** The stand-in for an image that the manifests name. */
 export function mysqlImage(name: string): Image {
-  if (name.includes('haproxy')) return { ...HAPROXY, system: installed('sid') };
   if (name.startsWith('prom/')) return exporter('mysqld_exporter');
   if (name === 'mysql:5.7') return mysql57();
   if (name === 'mysql:8.0') return earlier('mysql-8.0');

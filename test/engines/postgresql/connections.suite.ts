@@ -56,16 +56,13 @@ function apply(
   cluster.kubectl(['apply', '--filename=-'], { apiVersion: 'v1', kind: 'List', items: Testing.synth(chart) });
 }
 
-const podsOf = (prefix: string): Pod[] =>
-  [...cluster.pods.values()].filter(({ name, stopping }) => name.startsWith(prefix) && !stopping);
-
 /** Waits until there is one pod of the application, and it has written more rows. */
 async function writes(): Promise<Pod> {
   await cluster.type('kubectl rollout status deployment/api').catch((error) => {
     throw new Error(`${error.message}\n${cluster.describe()}`);
   });
-  await cluster.until('one pod is left', () => podsOf('api-').length === 1);
-  const [pod] = podsOf('api-');
+  await cluster.until('one pod is left', () => cluster.podsNamed('api-').length === 1);
+  const [pod] = cluster.podsNamed('api-');
   writers.add(pod);
   const before = pod.log('api').length;
   await cluster.until('it writes', () => pod.log('api').slice(before).includes('written'));
@@ -89,7 +86,7 @@ afterAll(() => cluster.end());
 test('one apply gives a migrated database, through the pooler and encrypted on both sides', async () => {
   apply(CREATE);
   const pod = await writes();
-  const [pooler] = podsOf('orders-pooler-');
+  const [pooler] = cluster.podsNamed('orders-pooler-');
   expect(await query(pod, 'SELECT ssl, host(inet_client_addr()) FROM pg_stat_ssl WHERE pid = pg_backend_pid()')).toBe(
     `t|${pooler.address}\n`,
   );
@@ -105,15 +102,15 @@ test('a pod that is not connected reaches neither the server nor the pooler', as
 });
 
 test('after a failed migration no new pod starts, and the old one goes on; a corrected one releases it', async () => {
-  const [old] = podsOf('api-');
+  const [old] = cluster.podsNamed('api-');
   const before = old.log('api').length;
   apply('SELECT 1 / 0');
   await cluster.until('the migration has failed', () =>
-    podsOf('orders-shop-migrate-').some(({ status }) => status.phase === 'Failed'),
+    cluster.podsNamed('orders-shop-migrate-').some(({ status }) => status.phase === 'Failed'),
   );
-  const waiting = () => podsOf('api-').find((pod) => pod !== old)?.statuses[0]?.state.waiting?.message ?? '';
+  const waiting = () => cluster.podsNamed('api-').find((pod) => pod !== old)?.statuses[0]?.state.waiting?.message ?? '';
   await cluster.until('the new pod waits', () => /couldn't find key migration-\w+ in ConfigMap/.test(waiting()));
-  expect(podsOf('api-').filter(({ ready }) => ready)).toEqual([old]);
+  expect(cluster.podsNamed('api-').filter(({ ready }) => ready)).toEqual([old]);
   // The command of `diagnose`.
   expect(
     await cluster.type(
@@ -126,15 +123,15 @@ test('after a failed migration no new pod starts, and the old one goes on; a cor
 });
 
 test('the password is rotated without a failed write, and without a new pod of the pooler', async () => {
-  const poolers = podsOf('orders-pooler-');
+  const poolers = cluster.podsNamed('orders-pooler-');
   apply('ALTER TABLE items ADD COLUMN IF NOT EXISTS price int', { passwordVersion: 2 });
   expect(await query(await writes(), 'SELECT session_user')).toBe('shop_v2\n');
-  expect(podsOf('orders-pooler-')).toEqual(poolers);
+  expect(cluster.podsNamed('orders-pooler-')).toEqual(poolers);
   expect(failures()).toEqual([]);
 });
 
 test('a pooler that stops lets a running transaction end', async () => {
-  const [[api], [pooler]] = [podsOf('api-'), podsOf('orders-pooler-')];
+  const [[api], [pooler]] = [cluster.podsNamed('api-'), cluster.podsNamed('orders-pooler-')];
   const answer = query(api, "SELECT 'done' FROM pg_advisory_xact_lock(1), pg_sleep(12)");
   await cluster.until(
     'the query runs',

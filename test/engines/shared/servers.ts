@@ -182,6 +182,7 @@ const STEPS = {
   'opensearch-2.19': () => opensearch('opensearch/pom-2.19.xml', '2.19.1', '21.0.8.2', 'Netty4Plugin'),
   'elasticsearch': () => elasticsearch('9.1.0'),
   'elasticsearch-8.19': () => elasticsearch('8.19.0'),
+  'node': () => conda('/opt/node', 'nodejs=24'),
   'java': () => conda('/opt/java', 'openjdk=24.0.2'),
   'debian-12': () => debian('bookworm'),
   'enterprise-linux-9': enterpriseLinux,
@@ -228,9 +229,11 @@ const STEPS = {
 };
 
 /** Returns the folder with a server. Installs it first if it is missing or its steps have changed. */
-export function installed(name: keyof typeof STEPS): string {
+export const installed = (name: keyof typeof STEPS): string => installedBy(name, STEPS[name]());
+
+/** @param steps shell commands that fill the current, empty folder */
+export function installedBy(name: string, steps: string): string {
   const folder = join(CACHE, name);
-  const steps = STEPS[name]();
   const isInstalled = (): boolean =>
     existsSync(join(folder, NOTE)) && readFileSync(join(folder, NOTE), 'utf8') === steps;
   if (isInstalled()) return folder;

@@ -16,9 +16,13 @@ export const withJava = (): Pick<Image, 'system' | 'packages'> => ({
   packages: ['openjdk-17-jre-headless', 'busybox', 'netcat-openbsd', 'python3', 'procps'],
 });
 
-/** The stand-in for the image of BusyBox, curl or rclone. Undefined for other images. */
+/** https://github.com/docker-library/haproxy */
+const HAPROXY: Image = { users: { haproxy: 99 }, user: 99, stopSignal: 'SIGUSR1' };
+
+/** The stand-in for the image of BusyBox, curl, HAProxy or rclone. Undefined for other images. */
 export function toolImage(name: string): Image | undefined {
   if (name.startsWith('busybox:')) return BUSYBOX;
+  if (name.includes('haproxy')) return { ...HAPROXY, system: installed('sid') };
   if (name.includes('/curl:'))
     return { ...BUSYBOX, packages: ['busybox', 'curl'], users: { curl_user: 100 }, user: 100, without: ['bash'] };
   if (!name.startsWith('rclone/rclone')) return undefined;

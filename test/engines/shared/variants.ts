@@ -1,7 +1,9 @@
 import { Chart, Cron, Size, Testing } from 'cdk8s';
 import { Descriptor, engineOf, Mode, secretsOf } from './descriptor';
 import { backupClaim } from './synthesized';
-import { Credentials, StatefulDatabase, StatefulDatabaseProps, Zones } from '../../../src';
+import { Credentials, Driver, Engine, StatefulDatabase, StatefulDatabaseProps, Zones } from '../../../src';
+import { addServers } from '../../application/charts';
+import { deployment } from '../../connections/clients';
 
 const STORE = { path: 'backups', secretName: 'store' };
 
@@ -24,8 +26,18 @@ function synthesize(props: StatefulDatabaseProps): any[] {
   if (props.metrics && props.engine.applicationName === 'postgresql') {
     database.addPooler();
     database.database('shop').addMigration({ image: 'shop:1' });
+    addNodeApplication(chart, database);
   }
   return Testing.synth(chart);
+}
+
+/** An application with a derived migration, and with a second database that has a certificate. */
+function addNodeApplication(chart: Chart, database: StatefulDatabase): void {
+  const api = deployment(chart);
+  const cache = addServers(chart, 'cache', Engine.valkey({ version: '9.1' }), { tlsSecretName: 'certificate' });
+  cache.addDatabase('shop').connect(api, { url: 'REDIS_URL', driver: Driver.NODE });
+  database.database('shop').connect(api, { url: 'DATABASE_URL', driver: Driver.NODE });
+  database.database('shop').addMigration({ args: ['migrate'], before: [api] });
 }
 
 const plain = (descriptor: Descriptor, { options, isOpen, replicas = 3 }: Mode): StatefulDatabaseProps => ({

@@ -1,0 +1,34 @@
+import { ApiObject, Chart, Size, Testing } from 'cdk8s';
+import { Credentials, DatabaseEngine, Defaults, StatefulDatabase, StatefulDatabaseProps } from '../../src';
+import { Cluster } from '../nodes/cluster';
+import { Pod } from '../nodes/pod';
+
+export const IDLE = ['sh', '-c', "trap 'exit 0' TERM; sleep 3600 & wait"];
+
+export const chartFor = ({ namespace }: Pick<Cluster, 'namespace'>): Chart =>
+  new Chart(Testing.app(), 'shop', { namespace });
+
+export function addServers(
+  chart: Chart,
+  name: string,
+  engine: DatabaseEngine,
+  props: Partial<StatefulDatabaseProps> = {},
+): StatefulDatabase {
+  const usual = { defaults: Defaults.V1_3, replicas: 1, storage: Size.gibibytes(1), clients: [] };
+  return new StatefulDatabase(chart, name, { ...usual, engine, credentials: Credentials.generated(), ...props });
+}
+
+export function addDeployment(chart: Chart, name: string, pod: object): ApiObject {
+  const labels = { app: name };
+  const spec = { selector: { matchLabels: labels }, template: { metadata: { labels }, spec: pod } };
+  return new ApiObject(chart, name, { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name }, spec });
+}
+
+/** Waits for the rollout of a Deployment, and returns its pod. */
+export async function rolledOut(cluster: Cluster, name: string): Promise<Pod> {
+  await cluster.type(`kubectl rollout status deployment/${name}`).catch((error) => {
+    throw new Error(`${error.message}\n${cluster.describe()}`);
+  });
+  await cluster.until(`one pod of ${name} is left`, () => cluster.podsNamed(`${name}-`).length === 1);
+  return cluster.podsNamed(`${name}-`)[0];
+}

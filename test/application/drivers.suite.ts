@@ -1,0 +1,126 @@
+/** Goal: real clients work with only what `connect` hands over, and refuse a server that they cannot verify. */
+import { Testing } from 'cdk8s';
+import { addDeployment, addServers, chartFor, IDLE, rolledOut } from './charts';
+import { driversImage, PROGRAMS, VERSIONS } from './drivers/image';
+import { DriverResult, recordDrivers } from './drivers/results';
+import { serverImage } from './images';
+import { ConnectOptions, Credentials, DatabaseEngine, Driver, Engine } from '../../src';
+import { authority } from '../engines/shared/authority';
+import { Cluster } from '../nodes/cluster';
+import { Pod } from '../nodes/pod';
+
+const IMAGE = 'drivers:1';
+const PASSWORD = 'it\'s "a\\b" $HOME %41:/@?#&+ z';
+const url = 'DATABASE_URL';
+
+/** Each is a container of the client's pod. */
+const FORMS: { readonly [name: string]: ConnectOptions } = {
+  url: { url },
+  node: { url, driver: Driver.NODE },
+  variables: { driver: Driver.NODE },
+  prisma: { url, driver: Driver.PRISMA },
+  jdbc: { url, driver: Driver.JDBC },
+};
+
+const ORMS = ['drizzle-orm', 'typeorm', 'knex'];
+const PG = ['pg', 'postgres', 'postgres-3'];
+const SERVERS: [string, DatabaseEngine, { readonly [form: string]: readonly string[] }][] = [
+  [
+    'postgresql',
+    Engine.postgresql({ version: '17' }),
+    { node: [...PG, ...ORMS], variables: PG, prisma: ['prisma'], url: ['psycopg', 'pgx'], jdbc: ['jdbc'] },
+  ],
+  ['valkey', Engine.valkey({ version: '9.1' }), { node: ['ioredis', 'redis', 'bullmq', 'keyv', 'socket.io'] }],
+  ['mysql', Engine.mysql({ version: '9.7', asynchronous: true }), { prisma: ['prisma'], node: ['mysql2', ...ORMS] }],
+  ['mongodb', Engine.mongodb({ version: '8.0' }), { url: ['mongoose'] }],
+];
+
+let cluster: Cluster;
+beforeEach(() => {
+  const secrets = { shop: { password: PASSWORD }, stranger: authority('DNS:stranger') };
+  cluster = new Cluster({ imageOf: (name) => (name === IMAGE ? driversImage() : serverImage(name)), secrets });
+});
+afterEach(() => cluster.end());
+
+/** A server with a client, once without a certificate and once with one. */
+function deploy(engine: DatabaseEngine, forms: readonly string[]): void {
+  const chart = chartFor(cluster);
+  for (const [name, tlsSecretName] of [['plain'], ['secure', 'certificate']]) {
+    const servers = addServers(chart, name, engine, { tlsSecretName });
+    const shop = servers.addDatabase('shop', { credentials: Credentials.fromSecretName('shop') });
+    const volumeMounts = [{ name: 'stranger', mountPath: '/etc/stranger' }];
+    const client = addDeployment(chart, `client-${name}`, {
+      containers: forms.map((form) => ({ name: form, image: IMAGE, command: IDLE, volumeMounts })),
+      volumes: [{ name: 'stranger', secret: { secretName: 'stranger' } }],
+    });
+    for (const form of forms) shop.connect(client, { ...FORMS[form], containers: [form] });
+    const names = servers.certificateNames.map((each) => `DNS:${each}`);
+    if (tlsSecretName) cluster.setSecret(tlsSecretName, authority(names.join()));
+  }
+  cluster.enforcesPolicies = true;
+  cluster.applyAsUser(Testing.synth(chart));
+}
+
+interface Group {
+  readonly engine: string;
+  readonly form: string;
+  readonly clients: readonly string[];
+}
+
+/** `works`, `hangs` or the error of each client, with this replacement in all variables. */
+async function attempt({ engine, form, clients }: Group, pod: Pod, from = /^$/, to = ''): Promise<string[]> {
+  const { stdout: environment } = await cluster.exec(pod.name, form, ['printenv']);
+  const variables = environment
+    .trim()
+    .split('\n')
+    .map((line) => line.replace(from, to));
+  const run = (command: readonly string[]) => cluster.exec(pod.name, form, ['env', ...variables, ...command], 150);
+  if (!PROGRAMS[clients[0]]) {
+    const { status, stdout, stderr } = await run(['node', 'node.js', engine, ...clients]);
+    if (status !== 0) throw new Error(stderr);
+    return JSON.parse(stdout.trim().split('\n').at(-1)!);
+  }
+  const results = await Promise.all(clients.map((client) => run(['timeout', '45', ...PROGRAMS[client]])));
+  return results.map(({ status, stderr }) => ({ 0: 'works', 124: 'hangs' })[status!] ?? stderr);
+}
+
+const HOST = /secure-(read-write|client)/;
+
+test.each(SERVERS)('the clients of %s', async (engine, server, clientsByForm) => {
+  deploy(server, Object.keys(clientsByForm));
+  const plain = await rolledOut(cluster, 'client-plain');
+  const secure = await rolledOut(cluster, 'client-secure');
+  secure.setUnreachable([plain.address]);
+  const groups = Object.entries(clientsByForm).map(([form, clients]) => ({ engine, form, clients }));
+  const unanswered = await Promise.all(groups.map((group) => attempt(group, secure, HOST, plain.address)));
+
+  const results: DriverResult[] = [];
+  const surprises: string[] = [];
+  for (const [position, group] of groups.entries()) {
+    const withoutTls = await attempt(group, plain);
+    const withTls = await attempt(group, secure);
+    const [otherAuthority, otherName] = await Promise.all([
+      attempt(group, secure, /secure-authority/g, 'stranger'),
+      attempt(group, secure, HOST, `$&.${cluster.namespace}`),
+    ]);
+    for (const [index, client] of group.clients.entries()) {
+      const matches = (outcomes: readonly string[], expected: RegExp): boolean => {
+        const isExpected = expected.test(outcomes[index]);
+        if (!isExpected) surprises.push(`${client} (${group.form}) is not ${expected}: ${outcomes[index]}`);
+        return isExpected;
+      };
+      results.push({
+        client: client.replace(/-\d$/, ''),
+        version: VERSIONS[client].replace(/.*@/, ''),
+        form: group.form,
+        plain: matches(withoutTls, /^works$/),
+        encrypted: matches(withTls, /^works$/),
+        checksAuthority: matches(otherAuthority, /certificat|PKIX/i),
+        checksName: matches(otherName, /altnames|host ?name|is valid for/i),
+        hasTimeLimit: /time(d )?out|ETIMEDOUT|deadline/i.test(unanswered[position][index]),
+      });
+    }
+  }
+  recordDrivers(engine, results);
+  expect(surprises).toEqual([]);
+});
