@@ -127,8 +127,8 @@ function elect(candidate: Server): void {
   const eligible = voters.filter(({ phase, link }) => phase === 'primary' || /eligible|stale/.test(link));
   const ranked = eligible.filter(({ link }) => link.endsWith('eligible'));
   if (!eligible.includes(candidate) || ranked.some(({ data }) => data.length > candidate.data.length)) return;
-  // The manual names the limit: the election cannot count a replica that is away, or has restarted.
-  world.keepOnly(eligible);
+  // The manual names the limit: the election cannot count a replica that is away or has restarted, or a former primary.
+  world.keepOnly(eligible.filter((each) => each === candidate || each.phase === 'replica'));
   world.serveOnly([candidate]);
   candidate.phase = 'primary';
   candidate.link = '';
