@@ -69,6 +69,10 @@ describe.each(RELEASES)('%s', (name) => {
   test('goes back to images that can be pulled', () => {
     expect(podIn(loadAll(files['back.yaml'])).containers[0].image).toMatch(/^docker\.io\/bitnamilegacy\//);
   });
+
+  test("goes back to the chart's exact pod, so that Helm starts no second one when it takes over", () => {
+    expect(podIn(loadAll(files['back.yaml'].replaceAll('/bitnamilegacy/', '/bitnami/')))).toEqual(podIn(objects));
+  });
 });
 
 test('names each field that it does not know', () => {

@@ -22,13 +22,14 @@ import type { Translation } from '../translate';
 export const yaml = (objects: readonly JsonObject[]): string =>
   objects.map((object) => dump(JSON.parse(JSON.stringify(object)), { lineWidth: -1, noRefs: true })).join('---\n');
 
-/** The old objects. A set whose pods have not restarted must not restart in a rollback either. */
+/** The old objects. Another spelling of a pod template would replace the pods, now or when the old owner returns. */
 export function rollbackObjects(release: Release, old: readonly WrittenObject[]): JsonObject[] {
   return old.map((object) => {
     const raw = withMetadata(object.raw, { namespace: release.namespace });
     if (!release.sets.includes(object)) return raw;
-    if (!release.bitnami) return { ...raw, spec: { ...objectOrEmpty(raw.spec), template: release.templateOf(object) } };
-    return withPullableImages(withMetadata(raw, { labels: { ...labelsOf(raw), ...selectorLabels(raw) } }));
+    const exact = { ...raw, spec: { ...objectOrEmpty(raw.spec), template: release.templateOf(object) } };
+    if (!release.bitnami) return exact;
+    return withPullableImages(withMetadata(exact, { labels: { ...labelsOf(raw), ...selectorLabels(raw) } }));
   });
 }
 
