@@ -15,7 +15,7 @@ import { pauseSteps, resumeSteps } from '../../plan/tools/pause';
 import { serviceSpec } from '../release/fields';
 import { instanceOf } from '../release/labels';
 import { titleOf } from '../release/ledger';
-import type { Parts } from '../release/leftovers';
+import type { Parts } from '../release/divide';
 import { isOfChart, isSameOwner, markedOwnerOf, type Owner, OWNER_MARKS, ownerTitle } from '../release/owner';
 import { LAST_APPLIED } from '../release/plain';
 import { distinct, isAmong, isSameObject, type Reference, resourceOf } from '../release/references';
