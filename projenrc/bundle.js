@@ -1,6 +1,5 @@
-// Replaces the compiled prover in lib/ by a few bundles, after jsii has compiled the package. Node.js takes longer to
-// load hundreds of modules than most commands take, and calls between functions of one scope are faster. The
-// constructs stay as jsii compiled them, for the other languages.
+// Replaces the compiled code in lib/ by a few bundles, after jsii has compiled the package. Node.js takes longer to
+// load hundreds of modules than most commands take, and calls between functions of one scope are faster.
 //
 //   node projenrc/bundle.js [FOLDER]      writes FOLDER/lib (default: that of the repository)
 const { createHash } = require('crypto');
@@ -48,6 +47,21 @@ const OPTIONS = {
   write: false,
 };
 
+/** jsii's compiler gives each exported class its name and version, by which the other languages know its objects. */
+const { name: PACKAGE, version: VERSION } = require('../package.json');
+const JSII_TYPES = `for (const [name, type] of Object.entries(module.exports)) {
+  if (typeof type !== 'function') continue;
+  Object.defineProperty(type, 'name', { value: name });
+  const value = { fqn: '${PACKAGE}.' + name, version: '${VERSION}' };
+  Object.defineProperty(type, Symbol.for('jsii.rtti'), { value, configurable: true, enumerable: true, writable: true });
+}`;
+
+/** The constructs load the prover on first use: src/constructs/proof/prover.ts. */
+const withoutProver = {
+  name: 'without the prover',
+  setup: (build) => build.onResolve({ filter: /^[./]+\/library$/ }, () => ({ path: './library', external: true })),
+};
+
 /** The files to write: their paths in the package, and their text. */
 async function bundles() {
   const results = await Promise.all([
@@ -61,6 +75,14 @@ async function bundles() {
       chunkNames: 'prover',
     }),
     esbuild.build({ ...OPTIONS, entryPoints: ['src/cli/index.ts'], format: 'cjs' }),
+    esbuild.build({
+      ...OPTIONS,
+      entryPoints: ['src/index.ts'],
+      format: 'cjs',
+      external: ['cdk8s', 'cdk8s-plus-28', 'constructs'],
+      plugins: [withoutProver],
+      footer: { js: JSII_TYPES },
+    }),
   ]);
   const files = results.flatMap(({ outputFiles, metafile }) =>
     outputFiles.map(({ path, text }) => {

@@ -5,6 +5,7 @@ import { tmpdir } from 'os';
 import { join } from 'path';
 import { compiledInto } from './compiled';
 import { runCli, STATEFUL_SET } from './fake';
+import * as constructs from '../../src';
 import { CORE } from '../../src/cli/core';
 
 // The package has the prover as bundles (projenrc/bundle.js). They are complete, and answer like the source.
@@ -13,7 +14,7 @@ const folder = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-'));
 const command = compiledInto(folder);
 const lib = join(folder, 'lib');
 const files = readdirSync(lib, { recursive: true, encoding: 'utf8' })
-  .filter((name) => name.endsWith('.js'))
+  .filter((name) => name.endsWith('.js') && name !== 'index.js')
   .sort();
 const texts = files.map((name) => readFileSync(join(lib, name), 'utf8'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -27,6 +28,15 @@ test('the prover is four files, which need nothing but Node.js and the cdk8s of 
   const loaded = texts.flatMap((text) => [...text.matchAll(/require\)?\("([^"]+)"\)/g)].map(([, name]) => name));
   const others = loaded.filter((name) => !builtinModules.includes(name.replace(/^node:/, '')));
   expect([...new Set(others)].sort()).toEqual(['../prover.js', 'cdk8s']);
+});
+
+test('the constructs are one file, which has the exports of the source with their types for jsii', () => {
+  const program = `const all = require(${JSON.stringify(lib)});
+    const loaded = Object.keys(require.cache).filter((path) => !path.includes('node_modules'));
+    console.log(JSON.stringify([Object.keys(all).sort(), all.Engine[Symbol.for('jsii.rtti')].fqn, loaded.length]))`;
+  const env = { NODE_PATH: join(TESTDATA, '../node_modules') };
+  const { stdout } = spawnSync(process.execPath, ['-e', program], { encoding: 'utf8', env });
+  expect(JSON.parse(stdout)).toEqual([Object.keys(constructs).sort(), 'cdk8s-stateful.Engine', 1]);
 });
 
 test('the modules of a file share one scope, because calls within a scope are faster', () => {
