@@ -141,6 +141,13 @@ export const GENERATORS: readonly (Generator | Rewriter)[] = [
         REWRITE: '1',
       }),
   },
+  // It runs real servers.
+  {
+    name: 'parameters',
+    isOnRequest: true,
+    rewrite: () =>
+      load<typeof import('../test/images/parameters/record')>('../test/images/parameters/record').recordParameters(),
+  },
   // Their bytes depend on the browser and the fonts.
   {
     name: 'pictures',

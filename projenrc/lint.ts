@@ -5,6 +5,7 @@ const IGNORED = [
   // Generated.
   'src/cache/known-results.ts',
   'src/cluster/kernel-code.ts',
+  'src/images/parameters/recorded.ts',
   'src/images/started.ts',
   'src/manifest/api/types.ts',
   'src/report/html/page-code.ts',

@@ -100,6 +100,8 @@ export const PLAN_RULES = [
   'lost-items',
   'defaults',
   'accounts-deployment',
+  'parameters',
+  'pooler',
   'service',
   'stuck',
   'quorum',

@@ -184,6 +184,7 @@ export const OPTIONS: {
       primaryName: { values: ['a', 'b'] },
       domain: { values: ['a.svc', 'b.svc'] },
       authentication: { values: [false], options: { sentinel: false }, along: { credentialsSecretName: undefined } },
+      proxyImage: { ...image('haproxy'), props: { defaults: Defaults.V1_3 } },
       exporterImage,
     },
   ],

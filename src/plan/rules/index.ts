@@ -24,6 +24,9 @@ import { failover } from './database/failover';
 import { fileOwner } from './servers/file-owner';
 import { firstPods } from './servers/first-pods';
 import { lastingSettings } from './servers/lasting-settings';
+import { fixedLayout } from './database/fixed-layout';
+import { pooledClient } from './database/pooler';
+import { changedParameters } from './servers/parameters';
 import { logins } from './database/logins';
 import { losses } from './database/losses';
 import { lostItems } from './pods/lost-items';
@@ -96,6 +99,7 @@ const RULES: readonly Rule[] = [
   collation,
   logins,
   ownMembers,
+  fixedLayout,
   fileOwner,
   volumeOfRoot,
   failover,
@@ -144,6 +148,8 @@ const RULES: readonly Rule[] = [
   losses,
   defaults,
   accountsDeployment,
+  changedParameters,
+  pooledClient,
   configuration,
   lostSelectors,
   bitnamiImage,

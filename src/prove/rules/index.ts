@@ -64,6 +64,7 @@ import type { StaticRule } from './rule';
 import { secretValues } from './secret-values';
 import { selectorLabels } from './selector-labels';
 import { serverDefaults } from './server-defaults';
+import { serverParameters } from './server-parameters';
 import { serviceLinks } from './service-links';
 import { sharedClaim } from './shared-claim';
 import { sharedMemory } from './shared-memory';
@@ -122,6 +123,7 @@ export const STATIC_RULES: readonly StaticRule[] = [
   imageUser,
   requiredVariables,
   droppedOptions,
+  serverParameters,
   serverDefaults,
   secretValues,
   keyFiles,

@@ -25,6 +25,7 @@ import { rewrittenFiles } from '../rules/rewritten-files';
 import type { WorkloadRule } from '../rules/rule';
 import { secretValues } from '../rules/secret-values';
 import { serverDefaults } from '../rules/server-defaults';
+import { serverParameters } from '../rules/server-parameters';
 import { type Server, serversOf } from '../rules/servers';
 import { serviceLinks } from '../rules/service-links';
 import { sharedClaim } from '../rules/shared-claim';
@@ -48,6 +49,7 @@ const WORKLOAD_CHECKS: readonly WorkloadRule['check'][] = [
   architecture.check,
   requiredVariables.check,
   droppedOptions.check,
+  serverParameters.check,
   serverDefaults.check,
   secretValues.check,
   keyFiles.check,

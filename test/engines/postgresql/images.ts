@@ -22,6 +22,12 @@ const EARLY_17 = (): Partial<Image> => ({
   folders: { '/usr/lib/postgresql/17': join(installed('postgresql-17.10'), 'programs') },
 });
 
+/** Only its parameters are recorded. */
+const RELEASE_16 = (): Partial<Image> => ({
+  packages: ['locales'],
+  folders: { '/usr/lib/postgresql/16': join(installed('postgresql-16'), 'programs') },
+});
+
 export const RELEASES = Object.keys(PROGRAMS);
 
 /** https://github.com/docker-library/postgres, without its entry point: the constructs name their own command. */
@@ -76,6 +82,7 @@ const PGBOUNCER: Image = {
 export function postgresqlImage(name: string): Image {
   if (name.includes('percona')) return percona();
   if (name.includes('pgbouncer')) return PGBOUNCER;
+  if (name === 'postgres:16') return official('16', RELEASE_16);
   const other = toolImage(name) ?? (name.includes('exporter') ? exporter('postgres_exporter') : undefined);
   if (other) return other;
   const plain = official(/:(?:pg)?(\d+)/.exec(name)![1], name.includes(':17.10-') ? EARLY_17 : undefined);

@@ -156,6 +156,7 @@ const STEPS = {
   'mongodb_exporter': () => go('github.com/percona/mongodb_exporter@v0.47.2'),
   'mysqld_exporter': () => go('github.com/prometheus/mysqld_exporter@v0.18.0'),
   'postgresql-11': () => conda('/opt/postgresql', 'postgresql=11'),
+  'postgresql-16': () => conda('/usr/lib/postgresql/16', 'postgresql=16'),
   'postgresql-17.10': () => conda('/usr/lib/postgresql/17', 'postgresql=17.10'),
   'postgresql-18.6': () => conda('/usr/lib/postgresql/18', 'postgresql=18.6'),
   'postgres_exporter': () => go('github.com/prometheus-community/postgres_exporter/cmd/postgres_exporter@v0.19.0'),

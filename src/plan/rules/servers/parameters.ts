@@ -1,0 +1,34 @@
+/** Names the parameters of a server that a merge changes. The judgement of its pods says whether it starts. */
+import { checkParameters } from '../../../images/parameters';
+import { isPublicValue, parametersOf } from '../../../images/parameters/table';
+import { type GivenParameters, givenParameters } from '../../../prove/rules/given-parameters';
+import type { Consequence, Detail } from '../../report';
+import { detail } from '../details';
+import { serverRule } from '../rule';
+
+export const changedParameters = serverRule(['updated', 'unchanged'], (change): Consequence | undefined => {
+  const earlier = givenParameters(change.before, change.surroundings.before);
+  const details = givenParameters(change.after, change.surroundings.after).flatMap((after) => {
+    const before = earlier.find(({ container }) => container.name === after.container.name);
+    return before === undefined ? [] : describeChange(before, after);
+  });
+  return details.length === 0 ? undefined : { rule: 'parameters', headline: 'CHANGES', fails: false, details };
+});
+
+function describeChange(before: GivenParameters, after: GivenParameters): Detail[] {
+  const names = new Set([...before.values.keys(), ...after.values.keys()]);
+  const changed = [...names].filter((name) => before.values.get(name) !== after.values.get(name));
+  if (changed.length === 0) return [];
+  const { image = '' } = after.container;
+  const parameters = parametersOf(after.product, image);
+  const describe = (name: string): string => {
+    if (!isPublicValue(parameters, name)) return name;
+    return `${name} ${before.values.get(name) ?? 'default'} -> ${after.values.get(name) ?? 'default'}`;
+  };
+  const settings = detail('settings', changed.map(describe).join(', '));
+  if (parameters === undefined) return [settings, detail('not known', `whether ${image} takes them`)];
+  const adjusted = checkParameters(after.product, image, after.values)
+    .filter(({ name, effect }) => effect === 'adjusted' && changed.includes(name))
+    .map(({ text, advice }) => detail('adjusted', `${text}, so the server takes the nearest value: ${advice}`));
+  return [settings, ...adjusted];
+}

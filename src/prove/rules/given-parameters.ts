@@ -1,0 +1,50 @@
+/** The parameters that the manifests give to the servers of a workload. */
+import { settingsIn } from './data-mounts';
+import { type LocatedContainer, podOf, runningContainers } from './pods';
+import { engineOf } from '../../images';
+import { startOf } from '../../images/container';
+import { DIALECTS } from '../../images/parameters';
+import { isProduct, type Product, productOf } from '../../images/parameters/table';
+import { ENGINE_ANNOTATION } from '../../manifest/annotations';
+import type { Container } from '../../manifest/api/types';
+import { isObject, type Json } from '../../manifest/json';
+import { annotationOf } from '../../manifest/metadata';
+import type { Manifests } from '../../manifest/objects';
+import { yamlValue } from '../../manifest/yaml';
+import type { Pods } from '../../subject/pods';
+
+export interface GivenParameters extends LocatedContainer {
+  readonly product: Product;
+  readonly values: ReadonlyMap<string, string>;
+}
+
+/** Without servers that a script of the user starts, which may give them anything. */
+export function givenParameters(workload: Pods, manifests: Manifests): GivenParameters[] {
+  const ownEngine = annotationOf(workload.manifest.raw, ENGINE_ANNOTATION);
+  return runningContainers(workload).flatMap(({ container, path }) => {
+    const { name, image = '', command = [], args = [] } = container;
+    const isOwn = isProduct(ownEngine) && name === ownEngine;
+    const product = isOwn ? ownEngine : productOf(image);
+    if (product === undefined) return [];
+    if (!isOwn && startOf(container, engineOf(container)) === 'script') return [];
+    const words = isOwn ? ownArguments(workload, container) : [...command, ...args];
+    const { files } = settingsIn(workload, manifests, container);
+    return { container, path, product, values: new Map(DIALECTS[product].read(words, files)) };
+  });
+}
+
+/** The scripts of a StatefulDatabase pass their arguments on. Those of Galera have no dashes, and Patroni has JSON. */
+function ownArguments(workload: Pods, { name, args = [] }: Container): readonly string[] {
+  if (name === 'mariadb') return args.map((word) => word.replace(/^(--)?/, '--'));
+  const variables = podOf(workload).initContainers?.flatMap(({ env = [] }) => env);
+  const patroni = variables?.find((variable) => variable.name === 'SETTINGS')?.value;
+  return patroni === undefined ? args : patroniArguments(yamlValue(patroni));
+}
+
+/** Finds each map `parameters`. An empty value stands for one with a variable. */
+function patroniArguments(settings: Json | undefined): string[] {
+  if (!isObject(settings)) return [];
+  if (!isObject(settings.parameters)) return Object.values(settings).flatMap(patroniArguments);
+  const entries = Object.entries(settings.parameters).filter(([, value]) => value !== '');
+  return entries.map(([name, value]) => `--${name}=${value}`);
+}

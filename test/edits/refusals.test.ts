@@ -1,0 +1,65 @@
+/** Goal: `plan` stops each edit that a script of a pod would refuse. The answers come from the scripts, and not from `plan`. */
+import { Yaml } from 'cdk8s';
+import { DatabaseEngine, Engine, StatefulDatabaseProps, Zones } from '../../src';
+import { REFUSALS } from '../../src/refusals';
+import { synthesized } from '../engines/shared/synthesized';
+import { planOf } from '../plan/manifests';
+
+type Props = Partial<StatefulDatabaseProps>;
+const postgresql = (options: object = {}): DatabaseEngine => Engine.postgresql({ version: '17', ...options });
+const cassandra = Engine.cassandra({ version: '5.0' });
+const kafka = { engine: Engine.kafka({ version: '4.3.1' }), credentialsSecretName: undefined };
+const zones = Zones.fromPodLabel();
+
+/** A refusal, a database, and the edit that leads to it. */
+const EDITS: [string, Props & { engine: DatabaseEngine }, Props][] = [
+  ['zookeeper-grown', { engine: Engine.zookeeper(), credentialsSecretName: undefined }, { replicas: 5 }],
+  ['kafka-controllers-changed', { ...kafka, replicas: 1 }, { replicas: 3 }],
+  ['kafka-controllers-changed', kafka, { replicas: 1 }],
+  ['cassandra-without-rack', { engine: cassandra, zones }, { zones: undefined, replicas: 4 }],
+  [
+    'etcd-empty-member',
+    { engine: Engine.etcd({ version: '3.6.6' }), credentialsSecretName: undefined },
+    { replicas: 5 },
+  ],
+  ['postgresql-other-release', { engine: postgresql() }, { engine: postgresql({ version: '18' }) }],
+  ['primary-without-patroni', { engine: postgresql() }, { engine: postgresql({ failover: {} }) }],
+];
+
+/** The other refusals, by their cause. No two versions of the manifests show it. */
+const CAUSES = {
+  'a lost, old or full volume, or a server that is away': `data-lost nobody-to-join primary-behind take-over-waits
+    replicas-differ replicas-silent other-history standby-too-far-behind members-silent empty-voter no-successor
+    sentinels-silent last-server-empty no-primary-to-copy cassandra-volume-full cassandra-rows-without-member
+    kafka-copies-away zookeeper-log-lost upgrade-without-room backup-claim-full archive-has-data`,
+  'an edit during a recovery':
+    'failover-during-recovery postgresql-not-standalone upgrade-before-primary backup-before-restore',
+  'an earlier merge': 'upgrade-taken-back failover-upgrade-taken-back migration-not-current',
+  'the data or the backups': `upgrade-failed failover-upgrade-failed restore-target-has-data backup-missing backup-damaged
+    backup-histories-differ backup-not-restorable archive-no-base-backup archive-histories-differ archive-incomplete`,
+  'the content of an image or a Secret':
+    'patroni-not-copied kafka-password password-missing secret-name-taken connection-secret-taken',
+  'the nodes or the API server': `pod-without-zone node-not-read node-without-zone record-not-written secret-not-read
+    secret-answer-unknown secret-not-written`,
+};
+
+function planFor(before: Props & { engine: DatabaseEngine }, edit: Props) {
+  const manifests = (props: Props) =>
+    Yaml.stringify(
+      ...synthesized({ name: 'db', replicas: 3, credentialsSecretName: 'passwords', ...before, ...props }),
+    );
+  return planOf(manifests({}), manifests(edit));
+}
+
+test('each refusal has an edit or another cause', () => {
+  const listed = [...new Set(EDITS.map(([id]) => id)), ...Object.values(CAUSES).flatMap((ids) => ids.split(/\s+/))];
+  expect(listed.sort()).toEqual(REFUSALS.map(({ id }) => id).sort());
+});
+
+test.each(EDITS)('plan stops the edit that leads to %s', (_, before, edit) => {
+  expect(planFor(before, edit).exitCode).toBe(1);
+});
+
+test('plan stops zones for a running Cassandra, whose servers would keep their one rack', () => {
+  expect(planFor({ engine: cassandra }, { zones }).exitCode).toBe(1);
+});
