@@ -8,6 +8,7 @@
  *     expect(chart).toUpgradeSafelyFrom(released);
  *     expect(chart).toChangeNothing(released);
  *     expect(timeline(chart, 'roll-image')).toMatchSnapshot();
+ *     expect(overview(chart)).toMatchSnapshot();
  *     expect(losses(chart).volume.writes).toBe('kept');
  *
  * `expect.addSnapshotSerializer(scriptSerializer)` shortens the scripts in snapshots of manifests to one line each.
@@ -19,6 +20,7 @@ import type { ProveOptions, TokenOptions } from '../prove';
 
 export {
   losses,
+  overview,
   type Provable,
   scriptSerializer,
   timeline,

@@ -58,5 +58,5 @@ test.each(PROGRAMS.filter(isTest))('the tests of $page pass', ({ text }) => {
     ),
   });
   expect(names).toHaveLength(4);
-  expect(snapshots).toEqual([expect.any(Array), expect.stringContaining('orders-2')]);
+  expect(snapshots).toEqual([expect.stringContaining('postgres:17'), expect.stringContaining('orders-2')]);
 });

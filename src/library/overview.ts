@@ -1,0 +1,18 @@
+import { type Provable, readProvable } from './charts';
+import { withInertErrors } from './messages';
+import type { ClusterOptions } from '../environment/options';
+import { overviewText } from '../report/overview';
+import { subjectsNamed } from '../subject/chosen';
+
+/**
+ * The choices in a chart that a reviewer decides on, as text for `toMatchSnapshot()`: pods, images, storage, settings,
+ * accounts, rights, network and losses. It has no scripts and no checksums, so most updates of the library leave it alone.
+ *
+ * @param options the cluster
+ */
+export function overview(provable: Provable, options: ClusterOptions = {}): string {
+  return withInertErrors(() => {
+    const { subjects, manifests } = subjectsNamed(readProvable(provable).input, options);
+    return overviewText(subjects, manifests);
+  });
+}
