@@ -1,5 +1,6 @@
 /** Goal: no code depends on a package that is installed only because another one needs it. */
 import { isBuiltin } from 'module';
+import { dirname } from 'path';
 import * as ts from 'typescript';
 import { read, repositoryFiles } from '../projenrc/files';
 
@@ -27,7 +28,16 @@ function importOf(node: ts.Node, source: ts.SourceFile): { module?: ts.Node; isT
 function isDeclared(module: string, isTypeOnly = false): boolean {
   if (module.startsWith('.') || isBuiltin(module)) return true;
   const declared = isTypeOnly ? [...INSTALLED, ...TOOLS] : INSTALLED;
-  return declared.some((each) => module === each || module.startsWith(`${each}/`));
+  return isOfPackages(module, declared);
+}
+
+const isOfPackages = (module: string, packages: readonly string[]): boolean =>
+  packages.some((each) => module === each || module.startsWith(`${each}/`));
+
+/** A program that runs in a pod has a package.json of its own. */
+function ownPackagesOf(path: string): string[] {
+  const file = FILES.find((each) => each.endsWith('/package.json') && path.startsWith(`${dirname(each)}/`));
+  return file && path.endsWith('.js') ? Object.keys(JSON.parse(read(file)).dependencies) : [];
 }
 
 function undeclaredIn(path: string, text: string): string[] {
@@ -46,7 +56,12 @@ function undeclaredIn(path: string, text: string): string[] {
 test('every imported package is declared; if not, add it to .projenrc.ts', () => {
   // The entry point for vitest uses the user's own vitest.
   const sources = FILES.filter((path) => /\.[cm]?[jt]sx?$/.test(path) && !path.startsWith('vitest/'));
-  expect(sources.flatMap((path) => undeclaredIn(path, read(path)).map((module) => `${path}: ${module}`))).toEqual([]);
+  const undeclared = sources.flatMap((path) =>
+    undeclaredIn(path, read(path))
+      .filter((module) => !isOfPackages(module, ownPackagesOf(path)))
+      .map((module) => `${path}: ${module}`),
+  );
+  expect(undeclared).toEqual([]);
 });
 
 test.each([

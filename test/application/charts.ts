@@ -1,5 +1,6 @@
 import { ApiObject, Chart, Size, Testing } from 'cdk8s';
 import { Credentials, DatabaseEngine, Defaults, StatefulDatabase, StatefulDatabaseProps } from '../../src';
+import { authority } from '../engines/shared/authority';
 import { Cluster } from '../nodes/cluster';
 import { Pod } from '../nodes/pod';
 
@@ -22,6 +23,12 @@ export function addDeployment(chart: Chart, name: string, pod: object): ApiObjec
   const labels = { app: name };
   const spec = { selector: { matchLabels: labels }, template: { metadata: { labels }, spec: pod } };
   return new ApiObject(chart, name, { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name }, spec });
+}
+
+/** The Secret that cert-manager would write for `addCertificate`, with the name of a later pooler. */
+export function certificateFor({ certificateNames, workload }: StatefulDatabase): { readonly [file: string]: string } {
+  const names = [...certificateNames, `${workload.name}-pooler`];
+  return authority(names.map((name) => `DNS:${name},DNS:${name}.${workload.metadata.namespace}.svc`).join());
 }
 
 /** Waits for the rollout of a Deployment, and returns its pod. */

@@ -1,8 +1,8 @@
 /** Goal: real clients work with only what `connect` hands over, and refuse a server that they cannot verify. */
 import { Testing } from 'cdk8s';
-import { addDeployment, addServers, chartFor, IDLE, rolledOut } from './charts';
+import { addDeployment, addServers, certificateFor, chartFor, IDLE, rolledOut } from './charts';
 import { driversImage, PROGRAMS, VERSIONS } from './drivers/image';
-import { DriverResult, recordDrivers } from './drivers/results';
+import { DriverResult, recordDrivers } from './drivers/record';
 import { serverImage } from './images';
 import { ConnectOptions, Credentials, DatabaseEngine, Driver, Engine } from '../../src';
 import { authority } from '../engines/shared/authority';
@@ -54,8 +54,7 @@ function deploy(engine: DatabaseEngine, forms: readonly string[]): void {
       volumes: [{ name: 'stranger', secret: { secretName: 'stranger' } }],
     });
     for (const form of forms) shop.connect(client, { ...FORMS[form], containers: [form] });
-    const names = servers.certificateNames.map((each) => `DNS:${each}`);
-    if (tlsSecretName) cluster.setSecret(tlsSecretName, authority(names.join()));
+    if (tlsSecretName) cluster.setSecret(tlsSecretName, certificateFor(servers));
   }
   cluster.enforcesPolicies = true;
   cluster.applyAsUser(Testing.synth(chart));

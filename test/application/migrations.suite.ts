@@ -6,6 +6,7 @@ import { Engine } from '../../src';
 import { ask } from '../engines/postgresql/sql';
 import { Cluster } from '../nodes/cluster';
 import { Pod } from '../nodes/pod';
+import { followDiagnosis } from '../refusals/advice';
 
 let cluster: Cluster;
 beforeAll(() => void (cluster = new Cluster({ imageOf: serverImage })));
@@ -43,6 +44,10 @@ const hasTable = async (name: string) => (await sql(`SELECT to_regclass('${name}
 const awaiting = (signal: number) =>
   `DO 'BEGIN WHILE ${signal} NOT IN (TABLE signals) LOOP PERFORM pg_sleep(0.5); END LOOP; END'`;
 
+const waitsFor = (text: string) => (pod: Pod) =>
+  pod.statuses.some(({ state }) => state.waiting?.message?.includes(text));
+const lacksItsKey = waitsFor("couldn't find key .job-");
+
 async function podOf(job: string, isWanted: (pod: Pod) => boolean): Promise<Pod> {
   await cluster.until(`a pod of ${job} has ${isWanted}`, () => cluster.podsNamed(job).some(isWanted));
   return cluster.podsNamed(job).find(isWanted)!;
@@ -66,7 +71,8 @@ test('a reverted migration does not run when its obstacle is gone, but when its 
   await podOf(job, ({ status }) => status.phase === 'Failed');
   apply({});
   await sql('SET ROLE shop; CREATE TABLE orders (); CREATE TABLE signals (id int)');
-  await podOf(job, (pod) => pod.log('wait').includes('migration-not-current'));
+  // The next attempt stops at its gate, or at the kubelet if it had passed that before the revert.
+  await podOf(job, (pod) => pod.log('wait').includes('migration-not-current') || lacksItsKey(pod));
   expect(await hasTable('orders')).toBe(true);
   apply(commit);
   await rolledOut(cluster, 'api');
@@ -88,15 +94,14 @@ test('a migration waits for one that still runs; a replaced one prints the comma
 });
 
 test('a migration that has the lock and cannot start neither blocks its successor nor starts later', async () => {
-  const waitsFor = (text: string) => (pod: Pod) =>
-    pod.statuses.some(({ state }) => state.waiting?.message?.includes(text));
   const [stuck] = apply({ before: 'CREATE TABLE stuck ()', secret: 'absent' });
   await podOf(stuck, waitsFor('"absent" not found'));
   apply({ before: 'CREATE TABLE successor ()' });
   await rolledOut(cluster, 'api');
   cluster.setSecret('absent', {});
-  await podOf(stuck, waitsFor("couldn't find key .job-"));
+  await podOf(stuck, lacksItsKey);
   expect([await hasTable('successor'), await hasTable('stuck')]).toEqual([true, false]);
+  await followDiagnosis(cluster, new RegExp(`delete job ${stuck}`));
 });
 
 test('a migration with `after` begins when the old pods have ended', async () => {

@@ -7,14 +7,17 @@ const GET = 'kubectl get all,pvc,pv,sc,volumeattachments,controllerrevisions,nod
 
 export const liveObjects = (cluster: Cluster): Promise<string> => cluster.type(GET);
 
+export async function advisedCommands(cluster: Cluster): Promise<string[]> {
+  const { sets, workloads } = diagnosisOfText(await liveObjects(cluster));
+  return [...sets, ...workloads].flatMap(({ steps }) => steps).flatMap(({ command }) => command ?? []);
+}
+
 /** Waits until `diagnose` advises such a command, takes the step that has to come `first`, and types it. */
 export async function followDiagnosis(cluster: Cluster, wanted: RegExp, first?: () => Promise<void>): Promise<void> {
   let command: string | undefined;
   await cluster.until(`diagnose advises ${wanted}`, async () => {
     await pause(3);
-    const { sets, workloads } = diagnosisOfText(await liveObjects(cluster));
-    const steps = [...sets, ...workloads].flatMap((each) => each.steps);
-    command = steps.find((step) => wanted.test(step.command ?? ''))?.command;
+    command = (await advisedCommands(cluster)).find((each) => wanted.test(each));
     return command !== undefined;
   });
   await first?.();

@@ -25,7 +25,7 @@ function prisma(provider, Adapter) {
 const CLIENTS = {
   postgresql: {
     'pg': () => new (require('pg').Pool)({ connectionString: url }).query(SELECT),
-    'postgres': () => require('postgres')(url).unsafe(SELECT),
+    'postgres': () => require('postgres').default(url).unsafe(SELECT),
     'postgres-3': () => require('postgres-3')(url).unsafe(SELECT),
     'drizzle-orm': () => require('drizzle-orm/node-postgres').drizzle(url).execute(SELECT),
     'typeorm': () => typeorm({ type: 'postgres' }),

@@ -1,0 +1,6 @@
+FROM node:24-slim
+WORKDIR /app
+COPY . .
+RUN npm install --ignore-scripts --legacy-peer-deps
+USER 1000
+CMD ["node", "server.js"]

@@ -1,0 +1,86 @@
+/** The cdk8s program of a life, and its edits. */
+import { ApiObject, Chart, Cron, Size } from 'cdk8s';
+import { Subject } from './subjects';
+import { Driver, Engine } from '../../src';
+import * as kplus from '../../src/constructs/kplus';
+import { addDeployment, addServers, chartFor } from '../application/charts';
+
+/** A rotation raises a version. Each other edit switches something on, and the next time off. */
+export const EDITS = [
+  'rotation',
+  'cache rotation',
+  'certificate',
+  'cache certificate',
+  'replicas',
+  'cache replicas',
+  'setting',
+  'cache setting',
+  'mistake',
+  'reader',
+  'pooler',
+  'extension',
+] as const;
+export type Edit = (typeof EDITS)[number];
+
+export interface Program {
+  readonly release: number;
+  /** All edits since the first commit. */
+  readonly edits: readonly Edit[];
+  readonly hasRestore?: boolean;
+}
+
+export function editsFor({ mistake, hasPoolerAndExtensions }: Subject): Edit[] {
+  const lacking: Edit[] = [];
+  if (!mistake) lacking.push('mistake');
+  if (!hasPoolerAndExtensions) lacking.push('pooler', 'extension');
+  return EDITS.filter((edit) => !lacking.includes(edit));
+}
+
+/** The life starts each backup itself. */
+const NEVER = Cron.schedule({ minute: '0', hour: '0', day: '29', month: '2' });
+
+export function chartOf(subject: Subject, namespace: string, { release, edits, hasRestore }: Program): Chart {
+  const count = (edit: Edit): number => edits.filter((each) => each === edit).length;
+  const isOn = (edit: Edit): boolean => count(edit) % 2 === 1;
+  const chart = chartFor({ namespace });
+  const api = addApi(chart, release);
+  const claim = new kplus.PersistentVolumeClaim(chart, 'backups', {
+    metadata: { name: 'backups' },
+    storage: Size.gibibytes(1),
+    accessModes: [kplus.PersistentVolumeAccessMode.READ_WRITE_MANY],
+  });
+
+  const settings = { ...(isOn('setting') && subject.setting), ...(isOn('mistake') && subject.mistake) };
+  const servers = addServers(chart, 'db', subject.engine(settings), {
+    replicas: subject.replicas[count('replicas') % 2],
+    tlsSecretName: isOn('certificate') ? 'db-tls' : undefined,
+    backup: { schedule: NEVER, claim },
+    restore: hasRestore ? { claim } : undefined,
+  });
+  const shop = servers.addDatabase('shop', { passwordVersion: 1 + count('rotation') });
+  shop.connect(api, { url: 'DATABASE_URL', driver: Driver.NODE });
+  shop.addMigration({ command: subject.migration, before: [api] });
+  if (isOn('reader')) shop.addReader('reports');
+  if (isOn('extension')) shop.addExtension('pg_trgm');
+  if (isOn('pooler')) servers.addPooler({ replicas: 1 });
+
+  const configuration = isOn('cache setting') ? { 'tcp-keepalive': '60' } : undefined;
+  const cache = addServers(chart, 'cache', Engine.valkey({ version: '9.1', configuration }), {
+    replicas: isOn('cache replicas') ? 1 : 3,
+    tlsSecretName: isOn('cache certificate') ? 'cache-tls' : undefined,
+  });
+  const keys = cache.addDatabase('shop', { passwordVersion: 1 + count('cache rotation') });
+  keys.connect(api, { url: 'REDIS_URL', driver: Driver.NODE });
+  return chart;
+}
+
+function addApi(chart: Chart, release: number): ApiObject {
+  const port = 8080;
+  const spec = { selector: { app: 'api' }, ports: [{ port }] };
+  new ApiObject(chart, 'service', { apiVersion: 'v1', kind: 'Service', metadata: { name: 'api' }, spec });
+  const readinessProbe = { tcpSocket: { port }, periodSeconds: 2 };
+  const resources = { requests: { cpu: '250m' } };
+  return addDeployment(chart, 'api', {
+    containers: [{ name: 'api', image: `shop:${release}`, readinessProbe, resources }],
+  });
+}

@@ -1,0 +1,50 @@
+/** The databases in which the application can keep its orders. */
+import { join } from 'node:path';
+import { DatabaseEngine, Engine } from '../../src';
+import { copyStep } from '../application/images';
+
+type Settings = { [name: string]: string };
+
+export interface Subject {
+  engine(settings: Settings): DatabaseEngine;
+  /** The first is that of a new life. */
+  readonly replicas: readonly [number, number];
+  readonly setting: Settings;
+  /** A setting with which no server starts. */
+  readonly mistake?: Settings;
+  readonly hasPoolerAndExtensions?: true;
+  readonly migration: string[];
+  /** Shell commands that port the application, in its folder. */
+  readonly port: string;
+}
+
+const TYPEORM = ['node', 'node_modules/typeorm/cli.js', 'migration:run', '--dataSource=data-source.js'];
+
+export const SUBJECTS = {
+  PostgreSQL: {
+    engine: (parameters) => Engine.postgresql({ version: '17', failover: {}, parameters }),
+    replicas: [2, 3],
+    setting: { max_connections: '150' },
+    mistake: { shared_buffers: '256Mi' },
+    hasPoolerAndExtensions: true,
+    migration: TYPEORM,
+    port: '',
+  },
+  MySQL: {
+    engine: (configuration) => Engine.mysql({ version: '9.7', configuration }),
+    replicas: [3, 1],
+    setting: { max_connections: '200' },
+    mistake: { max_conections: '200' },
+    migration: TYPEORM,
+    port: `sed -i "s/'postgres'/'mysql'/; s/extra: .*/extra: { uri: process.env.DATABASE_URL },/" data-source.js`,
+  },
+  MongoDB: {
+    engine: (configuration) => Engine.mongodb({ version: '8.0', configuration }),
+    replicas: [3, 1],
+    setting: { 'storage.oplogMinRetentionHours': '24' },
+    migration: ['node', 'orders.js'],
+    port: copyStep(join(__dirname, 'mongodb/orders.js')),
+  },
+} satisfies { readonly [name: string]: Subject };
+
+export type SubjectName = keyof typeof SUBJECTS;
