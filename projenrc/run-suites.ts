@@ -73,7 +73,7 @@ export function dataFolder(root: string, named: string | undefined): string | un
 }
 
 /** With one of these, a suite runs other cases than its own, or on another cluster. */
-const VARIATIONS = ['DISASTER_MINUTES', 'DISASTER_TLS', 'KUBECONFIG', 'REWRITE'];
+const VARIATIONS = ['DISASTER_MINUTES', 'DISASTER_TLS', 'KUBECONFIG', 'LIFE_MINUTES', 'REWRITE'];
 
 /** Why a run is no result of its suite, if it is none. The commits are those of `cleanCommit` at its start and its end. */
 export function whyNoResult(

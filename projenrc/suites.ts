@@ -1,4 +1,4 @@
-import { globsOfTestsWith } from './files';
+import { globsOfTestsWith, read } from './files';
 import type { NeedName } from './needs';
 
 /**
@@ -40,6 +40,8 @@ export interface Suite {
 /** The tools that install and run the servers of all engines. */
 const SERVERS: readonly NeedName[] = ['nodes', 'gcc', 'go', 'java', 'python'];
 
+const SLOW_TESTS: readonly string[] = JSON.parse(read('projenrc/slow-tests.json'));
+
 export const SUITES: readonly Suite[] = [
   {
     name: 'generated',
@@ -74,9 +76,17 @@ export const SUITES: readonly Suite[] = [
     name: 'readme',
     checks: 'the commands of the README: `npm start` and `npm test`',
     when: 'commit',
-    minutes: 10,
+    minutes: 4,
     needs: [],
     commands: ['npm start', 'npm test'],
+  },
+  {
+    name: 'slow',
+    checks: '[the slowest files](../projenrc/slow-tests.json) `*.test.ts`, which `npm test` leaves out',
+    when: 'commit',
+    minutes: 7,
+    needs: [],
+    commands: [`npm test -- --runTestsByPath ${SLOW_TESTS.map((path) => `test/${path}`).join(' ')}`],
   },
   {
     name: 'extended',
@@ -255,6 +265,15 @@ export const SUITES: readonly Suite[] = [
     minutes: 20,
     needs: ['nodes', 'go', 'java', 'python'],
     files: ['application/*.suite.ts'],
+  },
+  {
+    name: 'lives',
+    checks: '[a real application goes through lives that are drawn at random](lives/README.md), on real nodes',
+    when: 'nightly',
+    minutes: 240,
+    needs: ['nodes', 'go'],
+    files: ['lives/*.suite.ts'],
+    testMinutes: 120,
   },
   {
     name: 'pages',

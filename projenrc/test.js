@@ -31,8 +31,15 @@ function succeeds(args, env = {}) {
   return spawnSync(process.execPath, args, options).status === 0;
 }
 
+/** Without arguments, it leaves the slowest files to the suite `slow`. */
+function selection(args) {
+  if (args.length > 0) return args;
+  return require('./slow-tests.json').map((path) => `--testPathIgnorePatterns=/test/${path}`);
+}
+
 const folder = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-compiled-'));
 const isPassed =
-  succeeds([...TSC, '--outDir', folder]) && succeeds([...JEST, ...process.argv.slice(2)], { PRECOMPILED: folder });
+  succeeds([...TSC, '--outDir', folder]) &&
+  succeeds([...JEST, ...selection(process.argv.slice(2))], { PRECOMPILED: folder });
 rmSync(folder, { recursive: true, force: true });
 if (!isPassed) process.exitCode = 1;

@@ -23,6 +23,11 @@ describe('the table of suites', () => {
     expect(matching(['**/*.@(extended|suite|thorough).ts']).filter((path) => !listed.includes(path))).toEqual([]);
   });
 
+  test('names only slow files that exist', () => {
+    const slow: string[] = JSON.parse(read('projenrc/slow-tests.json'));
+    expect(slow.filter((path) => !FILES.includes(`test/${path}`))).toEqual([]);
+  });
+
   test('has no glob that matches nothing', () => {
     expect(SUITES.flatMap(({ files = [] }) => files).filter((glob) => matching([glob]).length === 0)).toEqual([]);
   });

@@ -63,7 +63,7 @@ jobs:
       - run: .ci/run lint
   readme:
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    timeout-minutes: 27
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
@@ -74,6 +74,19 @@ jobs:
           fetch-depth: 0
       - run: git config --global --add safe.directory '*'
       - run: .ci/run readme
+  slow:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 36
+    container:
+      image: node:20-bookworm
+      options: --privileged --init --volume /tmp --volume /dev:/dev
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+          fetch-depth: 0
+      - run: git config --global --add safe.directory '*'
+      - run: .ci/run slow
   extended:
     runs-on: ubuntu-24.04
     timeout-minutes: 21
