@@ -1,5 +1,6 @@
 /** The tables of the manual that are made from the code. */
 import { Command } from 'commander';
+import { DRIVER_COLUMNS, driverRows } from './driver-rows';
 import { FEATURE_NAMES, featureRows } from './engine-features';
 import { read } from './files';
 import type { Files } from './generators';
@@ -13,6 +14,7 @@ import { placeholderFor, type Refusal, VARIABLE } from '../src/refusals/refusal'
 type Row = readonly string[];
 
 const COMMAND_LINE = 'docs/reference/command-line.md';
+const CONNECT = 'docs/how-to/connect-an-application.md';
 const ENGINES = 'docs/reference/engines.md';
 const REFUSAL_PAGE = 'docs/reference/refusals.md';
 const RULES = 'docs/reference/guarantees/README.md';
@@ -104,13 +106,14 @@ const TABLES: Readonly<Record<string, () => string>> = {
   scenarios: scenariosTable,
   rules: rulesTable,
   refusals: () => REFUSALS.map(refusalSection).join('\n\n'),
+  drivers: () => table(DRIVER_COLUMNS, driverRows()),
   features: () => table(['engine', ...FEATURE_NAMES.map(code)], featureRows()),
 };
 
 /** The pages, with the present table between each `<!-- generated: NAME -->` and the next `<!-- end -->`. */
 export const manualPages = (): Files =>
   Object.fromEntries(
-    [COMMAND_LINE, ENGINES, REFUSAL_PAGE, RULES].map((path) => [
+    [COMMAND_LINE, CONNECT, ENGINES, REFUSAL_PAGE, RULES].map((path) => [
       path,
       read(path).replace(
         /(<!-- generated: (\w+) -->)[^]*?(<!-- end -->)/g,

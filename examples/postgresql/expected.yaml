@@ -97,8 +97,9 @@ data:
     state() {
       cat $files
       sql -c "SELECT pg_is_in_recovery()::text, pg_postmaster_start_time(), ARRAY(SELECT oid FROM pg_database ORDER BY 1),
-        (SELECT sum(hashtext(setconfig::text)) FROM pg_db_role_setting WHERE setrole = 0), $\
+        (SELECT sum(hashtext(setconfig::text)) FROM pg_db_role_setting), $\
     {FURTHER_STATE:-0},
+        (SELECT sum(hashtext(concat(oid, rolreplication, rolconnlimit))) FROM pg_roles),
         shobj_description(oid, 'pg_database') FROM pg_database WHERE datname = 'postgres'"
     }
 
@@ -828,7 +829,7 @@ metadata:
     cdk8s-stateful/local-superuser: postgres
     cdk8s-stateful/readiness: ordinal-0
     cdk8s-stateful/rolling-certificates: "true"
-    cdk8s-stateful/start: 6c7fdffc5f
+    cdk8s-stateful/start: 5f9b5c464c
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/name: postgresql
@@ -847,7 +848,7 @@ spec:
         sidecar.istio.io/nativeSidecar: "true"
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
         config.beta.linkerd.io/proxy-enable-native-sidecar: "true"
-        cdk8s-stateful/scripts: 13c9a050c3585c7c6f58ae233748b9641aa746c1b09fcea5cd115cc866f9adc4
+        cdk8s-stateful/scripts: 3a17ff66a47436665652f9d0bb30da6c7e3c8a390915add7d231b2b5d4f7eac7
       labels:
         app.kubernetes.io/instance: orders
         app.kubernetes.io/name: postgresql
@@ -1200,6 +1201,7 @@ metadata:
   name: orders-declared-accounts
 data:
   declared: |
+    defaults	1.3
     database	shop	shop
     login	shop	shop	login.shop
     grant	shop	shop	owner
@@ -1209,6 +1211,7 @@ data:
     CREATE TEMP TABLE lines AS
     SELECT string_to_array(line, E'\t') AS f FROM regexp_split_to_table(:'lines', E'\n') AS line;
     CREATE TEMP VIEW logins AS SELECT f[2] AS login, f[3] AS role, f[4] AS key FROM lines WHERE f[1] = 'login';
+    SELECT EXISTS (SELECT FROM lines WHERE f[1] = 'defaults') AS has_defaults \gset
 
     CREATE TEMP VIEW owners AS SELECT datname, f[3] AS declared, pg_get_userbyid(datdba)::text AS actual, (
       SELECT option_value FROM pg_db_role_setting, pg_options_to_table(setconfig)
@@ -1260,9 +1263,31 @@ data:
       END LOOP;
     END $do$;
 
-    SELECT 'SET search_path = public', format('CREATE EXTENSION IF NOT EXISTS %I CASCADE', f[3]), 'RESET search_path'
-    FROM lines WHERE f[1] = 'extension' AND f[2] = current_database()
-    AND f[3] NOT IN (SELECT extname FROM pg_extension) \gexec
+    CREATE TEMP VIEW extensions AS SELECT f[3] AS name FROM lines WHERE f[1] = 'extension' AND f[2] = current_database();
+
+    SELECT 'SET search_path = public', format('CREATE EXTENSION IF NOT EXISTS %I CASCADE', name), 'RESET search_path'
+    FROM extensions WHERE name NOT IN (SELECT extname FROM pg_extension) \gexec
+
+    SELECT format('ALTER EXTENSION %I UPDATE TO %L', extname, f[4])
+    FROM lines JOIN pg_extension ON f[1:3] = ARRAY['version', current_database()::text, extname::text]
+    WHERE extversion <> f[4] AND NOT EXISTS (
+      SELECT FROM pg_extension_update_paths(extname) WHERE (source, target) = (f[4], extversion) AND path IS NOT NULL
+    ) \gexec
+
+    \if :has_defaults
+    WITH handed AS (
+      UPDATE pg_extension SET extowner = datdba FROM pg_database
+      WHERE datname = current_database() AND datdba <> 10 AND extowner = 10 AND extname IN (SELECT name FROM extensions)
+      RETURNING pg_database.oid AS base, pg_extension.oid AS id, extowner
+    ) INSERT INTO pg_shdepend SELECT base, 'pg_extension'::regclass, id, 0, 'pg_authid'::regclass, extowner, 'o' FROM handed;
+    \endif
+
+    \if :has_defaults
+    SELECT format('GRANT CONNECT ON DATABASE %1$I TO %2$s; REVOKE CONNECT ON DATABASE %1$I FROM PUBLIC',
+      current_database(), string_agg(quote_ident(rolname), ', '))
+    FROM pg_roles WHERE rolname IN (SELECT role FROM grants) OR rolcanlogin AND rolname NOT IN (SELECT login FROM logins)
+    HAVING has_database_privilege('public', current_database(), 'CONNECT') \gexec
+    \endif
 
     SELECT format('GRANT %I TO %I', owner, role),
       format('ALTER ROLE %I IN DATABASE %I SET role = %L', login, current_database(), owner)
@@ -1300,6 +1325,7 @@ data:
     CREATE TEMP TABLE lines AS
     SELECT string_to_array(line, E'\t') AS f FROM regexp_split_to_table(:'lines', E'\n') AS line;
     CREATE TEMP VIEW logins AS SELECT f[2] AS login, f[3] AS role, f[4] AS key FROM lines WHERE f[1] = 'login';
+    SELECT EXISTS (SELECT FROM lines WHERE f[1] = 'defaults') AS has_defaults \gset
 
     CREATE TEMP VIEW owners AS SELECT datname, f[3] AS declared, pg_get_userbyid(datdba)::text AS actual, (
       SELECT option_value FROM pg_db_role_setting, pg_options_to_table(setconfig)
@@ -1314,6 +1340,52 @@ data:
 
     SELECT format('GRANT %I TO %I', role, login), format('ALTER ROLE %I SET role = %L', login, role)
     FROM logins WHERE login <> role \gexec
+
+    CREATE TEMP VIEW settings AS
+    SELECT rolname::text AS holder, setdatabase AS base, split_part(entry, '=', 1) AS name, entry, entry IN (
+      SELECT unnest(option_value::text[]) FROM pg_options_to_table(setconfig) WHERE option_name = 'cdk8s_stateful.copied'
+    ) AS is_copy FROM pg_db_role_setting JOIN pg_roles ON oid = setrole, unnest(setconfig) AS entry;
+    CREATE TEMP VIEW own AS SELECT * FROM settings WHERE NOT is_copy AND name <> 'cdk8s_stateful.copied';
+
+    CREATE TEMP VIEW inherited AS SELECT DISTINCT ON (login, base, name) login AS holder, base, entry FROM (
+      SELECT login, base, name, entry, 1 AS rank FROM logins JOIN own ON holder = role
+      UNION ALL SELECT login, oid, name, entry, CASE base WHEN 0 THEN 3 ELSE 2 END
+      FROM owners JOIN pg_database USING (datname) JOIN own ON holder = declared AND base IN (0, oid)
+      JOIN lines ON f = ARRAY['grant', f[2], datname::text, 'owner'] JOIN logins ON login = f[2] AND role <> declared
+      WHERE :'has_defaults' AND name NOT IN (SELECT name FROM own WHERE holder IN (login, role) AND base = 0)
+    ) AS offered WHERE name !~ '^(role$|cdk8s_stateful\.)' AND (login, base, name) NOT IN (SELECT holder, base, name FROM own)
+    ORDER BY login, base, name, rank;
+
+    DO $do$ DECLARE each record; kept text[]; copies text[]; BEGIN
+      FOR each IN SELECT DISTINCT holder, base FROM (
+        SELECT * FROM inherited UNION ALL SELECT holder, base, entry FROM settings JOIN logins ON login = holder AND is_copy
+      ) AS wanted_and_present GROUP BY holder, base, entry HAVING count(*) = 1 LOOP
+        kept := ARRAY(SELECT entry FROM own WHERE (holder, base) = (each.holder, each.base));
+        copies := ARRAY(SELECT entry FROM inherited WHERE (holder, base) = (each.holder, each.base));
+        EXECUTE format('ALTER ROLE %I %s SET cdk8s_stateful.copied = %L', each.holder,
+          (SELECT format('IN DATABASE %I', datname) FROM pg_database WHERE oid = each.base), copies);
+        UPDATE pg_db_role_setting SET setconfig = kept || copies || format('cdk8s_stateful.copied=%s', copies)
+        WHERE (pg_get_userbyid(setrole), setdatabase) = (each.holder, each.base);
+      END LOOP;
+    END $do$;
+    DO $do$ DECLARE each record; given text[]; wanted text[]; attribute text; BEGIN
+      FOR each IN SELECT DISTINCT name, role, name <> role AS is_login FROM logins, unnest(ARRAY[login, role]) AS name
+      ORDER BY is_login LOOP
+        given := ARRAY(SELECT unnest(split_part(entry, '=', 2)::text[]) FROM own
+          WHERE (holder, base, name) = (each.name, 0, 'cdk8s_stateful.attributes'));
+        wanted := ARRAY(SELECT f[3] FROM lines WHERE f[1:2] = ARRAY['attribute', each.name]
+          UNION SELECT 'REPLICATION' FROM pg_roles WHERE each.is_login AND rolname = each.role AND rolreplication
+          UNION SELECT 'CONNECTION LIMIT ' || rolconnlimit FROM pg_roles
+          WHERE each.is_login AND rolname = each.role AND rolconnlimit >= 0 ORDER BY 1);
+        CONTINUE WHEN given = wanted;
+        FOREACH attribute IN ARRAY given LOOP
+          EXECUTE format('ALTER ROLE %I %s', each.name,
+            CASE WHEN attribute ~ '^[A-Z]+$' THEN 'NO' || attribute ELSE 'CONNECTION LIMIT -1' END);
+        END LOOP;
+        EXECUTE format('ALTER ROLE %I %s', each.name, array_to_string(wanted, ' '));
+        EXECUTE format('ALTER ROLE %I SET cdk8s_stateful.attributes = %L', each.name, wanted);
+      END LOOP;
+    END $do$;
 
     DO $do$ DECLARE each record; BEGIN
       FOR each IN SELECT * FROM logins, pg_read_binary_file('/accounts/' || key, 0, 1048576, true) AS password

@@ -12,6 +12,8 @@ spec:
       port: 6379
     - name: sentinel
       port: 26379
+    - name: proxy
+      port: 6380
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/instance: sessions
@@ -240,6 +242,20 @@ data:
   sentinel.sh: |
     # From cdk8s-stateful, src/constructs/engines/valkey/sentinel.sh
     . "$(dirname "$0")/library.sh"
+    primary_address() {
+      printf '%s\n' 'info replication' 'client list type master' | send_command 127.0.0.1 6379 |
+        sed -n 's/^role:master$/127.0.0.1:6379/p; s/^id=[0-9]* addr=\([^ ]*\).*/\1/p; s/^master_link_status:down$/none/p'
+    }
+
+    tell_primary() {
+      told=
+      while sleep 1; do
+        address=$(primary_address)
+        if [ -z "$address" ] || [ "$address" = "$told" ]; then continue; fi
+        echo "$address" | sed '/none/d' | save "$1"
+        told=$address
+      done
+    }
 
     rights_of() {
       printf '%s ' allchannels +@connection -@dangerous +role +subscribe +psubscribe +unsubscribe +punsubscribe
@@ -310,6 +326,8 @@ data:
     rm -f "$DATA/joined-epoch"
     watch_accounts true apply_accounts &
     adjust_quorum &
+    if [ -n "$\
+    {PRIMARY_FILE:-}" ]; then tell_primary "$PRIMARY_FILE" & fi
     if [ -z "$CERTIFICATES" ]; then supervise "$server" "$file" --sentinel; fi
 
     reload_certificates() { touch /tmp/renewed && kill "$(cat /tmp/sentinel.pid)"; }
@@ -351,10 +369,12 @@ data:
 
     rights_of() {
       printf %s "resetchannels +@all -@admin -@dangerous $functions -script +script|load +script|exists +role +info"
-      declared grant | user=$1 awk -F '\t' '
+      declared grant | user=$1 whole=$(declared all-keys) awk -F '\t' '
         $1 "" != ENVIRON["user"] { next }
-        $3 == "read-only" { printf " %%R~%s:* (resetchannels &%s:* +subscribe +psubscribe)", $2, $2; next }
-        { printf " ~%s:* &%s:*", $2, $2; writes = 1 }
+        { keys = $2 ":*" }
+        ENVIRON["whole"] != "" { keys = "*"; printf " +keys +sort +restore +flushdb +flushall +swapdb +client|list" }
+        $3 == "read-only" { printf " %%R~%s (resetchannels &%s +subscribe +psubscribe)", keys, keys; next }
+        { printf " ~%s &%s", keys, keys; writes = 1 }
         END { if (!writes) printf " -@write" }'
       if awaits_restore; then printf ' off'; fi
     }
@@ -453,9 +473,15 @@ data:
         END { print epoch, host, "saved" }' "$DATA/sentinel.conf"
     }
 
+    is_itself() { send_command "$1" 6379 config get replica-announce-ip | grep -qxF -e "$1"; }
+    is_its_sentinel() {
+      [ "$1" = 127.0.0.1 ] || send_command "$1" 26379 sentinel config get announce-ip | grep -qxF -e "$1"
+    }
+
     sentinel_views() {
       for each in "$@" $(other_hosts); do
         if [ "$each" = saved ]; then saved_view; continue; fi
+        is_its_sentinel "$each" || continue
         send_command "$each" 26379 sentinel master "$primary_name" | awk -v sender="$each" '
           NR % 2 { name = $0; next }
           { values[name] = $0 }
@@ -469,8 +495,6 @@ data:
 
     is_primary() { send_command "$1" 6379 info replication | grep -qx role:master; }
 
-    is_itself() { send_command "$1" 6379 config get replica-announce-ip | grep -qxF -e "$1"; }
-
     all_are_new() {
       for each in $(other_hosts); do is_waiting "$each" || return 1; done
     }
@@ -479,7 +503,7 @@ data:
     has_heard_enough() {
       silent=
       for each in $(other_hosts); do
-        if echo "$known" | grep -q " $each\$" && is_itself "$each"; then continue; fi
+        if echo "$known" | grep -q " $each\$"; then continue; fi
         if is_waiting "$each"; then continue; fi
         silent="$\
     {silent:+$silent }$\
@@ -532,7 +556,13 @@ data:
     }
 
     successor() {
-      awk -v me="$me" -v own="$own_epoch" 'NR == 1 { last = $1 } $1 == last && $1 + 0 > own + 0 && $2 != me' | newest_primary
+      awk -v me="$me" -v own="$own_epoch" 'NR == 1 { last = $1 } $1 == last && $1 + 0 > own + 0 && $2 != me' |
+        newest_primary
+    }
+
+    is_confirmed() {
+      if echo "$known" | grep -qE 'o_down|failover_in_progress'; then return 1; fi
+      [ "$(echo "$known" | grep -c " $me master ")" -gt "$((replicas / 2))" ]
     }
 
     rejoin() {
@@ -547,7 +577,7 @@ data:
         primary=$me
         healthy_rounds=$((healthy_rounds + 1))
         if has_no_successor; then continue; fi
-        if echo "$known" | grep -qE 'o_down|failover_in_progress' || [ "$(echo "$known" | grep -c " $me master ")" -le "$((replicas / 2))" ]; then healthy_rounds=0; fi
+        is_confirmed || healthy_rounds=0
       done
       clear_refusal
       enter_history
@@ -693,7 +723,7 @@ metadata:
     cdk8s-stateful/leaving: minority
     cdk8s-stateful/quorum: majority
     cdk8s-stateful/readiness: majority
-    cdk8s-stateful/start: dc6b74dd6
+    cdk8s-stateful/start: 5f46dcc5cc
   labels:
     app.kubernetes.io/instance: sessions
     app.kubernetes.io/name: valkey
@@ -712,7 +742,7 @@ spec:
         sidecar.istio.io/nativeSidecar: "true"
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
         config.beta.linkerd.io/proxy-enable-native-sidecar: "true"
-        cdk8s-stateful/scripts: f3bf1f81fd63a34697911feb5a8964e42d3f35801bf657705cee26f8ede761a0
+        cdk8s-stateful/scripts: 00b02a9433a899b63942a674c72b3d155db3b36234566c678d37418e09b198b1
       labels:
         app.kubernetes.io/instance: sessions
         app.kubernetes.io/name: valkey
@@ -753,6 +783,8 @@ spec:
                 secretKeyRef:
                   key: password
                   name: sessions-password
+            - name: PRIMARY_FILE
+              value: /proxy/primary
             - name: FOUNDED_AT
               valueFrom:
                 configMapKeyRef:
@@ -871,6 +903,8 @@ spec:
                 secretKeyRef:
                   key: password
                   name: sessions-password
+            - name: PRIMARY_FILE
+              value: /proxy/primary
             - name: FOUNDED_AT
               valueFrom:
                 configMapKeyRef:
@@ -945,6 +979,81 @@ spec:
               name: configuration
               readOnly: true
               subPath: ready.sh
+            - mountPath: /proxy
+              name: proxy
+            - mountPath: /etc/founding
+              name: founding
+              readOnly: true
+          terminationMessagePolicy: FallbackToLogsOnError
+        - command:
+            - sh
+            - -c
+            - |
+              # From cdk8s-stateful, src/constructs/engines/valkey/proxy.sh
+              folder='/proxy'
+              port=6380
+              set -u
+              trap 'exit 0' TERM INT USR1
+
+              configuration() {
+                printf '%s\n' global 'maxconn 4000' 'nbthread 1' 'listen primary' 'mode tcp' 'option tcpka' 'timeout connect 2s' \
+                  'retries 0' 'timeout client 24d' 'timeout server 24d' "bind :::$port v4v6" "server primary $primary"
+              }
+              read_primary() { read -r latest 2> /dev/null < "$folder/primary" || latest=127.0.0.1:1; }
+
+              read_primary
+              while true; do
+                primary=$latest
+                echo "Forwarding to $primary."
+                configuration > "$folder/haproxy.cfg"
+                haproxy -db -f "$folder/haproxy.cfg" &
+                proxy=$!
+                while [ "$latest" = "$primary" ]; do
+                  kill -0 "$proxy" || exit 1
+                  sleep 0.5 & wait "$!"
+                  read_primary
+                done
+                kill "$proxy"
+                wait "$proxy"
+              done
+          env:
+            - name: FOUNDED_AT
+              valueFrom:
+                configMapKeyRef:
+                  key: founded
+                  name: sessions-record
+                  optional: true
+          image: haproxy:3.2
+          imagePullPolicy: IfNotPresent
+          name: proxy
+          ports:
+            - containerPort: 6380
+              name: proxy
+          readinessProbe:
+            exec:
+              command:
+                - test
+                - -s
+                - /proxy/primary
+            failureThreshold: 3
+            periodSeconds: 5
+            timeoutSeconds: 5
+          resources:
+            limits:
+              memory: 256Mi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            seccompProfile:
+              type: RuntimeDefault
+          volumeMounts:
+            - mountPath: /proxy
+              name: proxy
             - mountPath: /etc/founding
               name: founding
               readOnly: true
@@ -990,6 +1099,9 @@ spec:
                     - fieldRef:
                         fieldPath: metadata.annotations['cdk8s-stateful/start-empty']
                       path: start-empty
+        - emptyDir:
+            medium: Memory
+          name: proxy
   volumeClaimTemplates:
     - metadata:
         name: data
@@ -1324,6 +1436,23 @@ spec:
   type: ClusterIP
 ---
 apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/instance: sessions
+    app.kubernetes.io/name: valkey
+  name: sessions-read-write
+spec:
+  ports:
+    - name: valkey
+      port: 6379
+      targetPort: 6380
+  selector:
+    app.kubernetes.io/instance: sessions
+    app.kubernetes.io/name: valkey
+  type: ClusterIP
+---
+apiVersion: v1
 kind: ServiceAccount
 metadata:
   labels:
@@ -1545,6 +1674,8 @@ spec:
           protocol: TCP
         - port: 6379
           protocol: TCP
+        - port: 6380
+          protocol: TCP
     - from:
         - podSelector:
             matchLabels:
@@ -1555,6 +1686,8 @@ spec:
         - port: 26379
           protocol: TCP
         - port: 6379
+          protocol: TCP
+        - port: 6380
           protocol: TCP
   podSelector:
     matchLabels:

@@ -1,4 +1,4 @@
-import { ApiObject } from 'cdk8s';
+import { ApiObject, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
 import { Access } from './access';
 import { AccountSupport } from './account-support';
@@ -241,8 +241,13 @@ export class Accounts extends Construct implements Declarations {
   }
 
   private annotateDatabases(): void {
-    const names = new Set([...(this.props.engine._databases() ?? []), ...this.databases].map(({ name }) => name));
-    if (names.size > 0) this.workload.metadata.addAnnotation(DATABASES_ANNOTATION, [...names].sort().join('\n'));
+    const ofEngine = this.props.engine._databases() ?? [];
+    if (ofEngine.length + this.databases.length === 0) return;
+    const produce = (): string => {
+      const names = new Set([...ofEngine, ...this.databases].map(({ name }) => name));
+      return [...names].sort().join('\n');
+    };
+    this.workload.metadata.addAnnotation(DATABASES_ANNOTATION, Lazy.any({ produce }));
   }
 
   private deploy(): void {

@@ -123,6 +123,7 @@ export interface StatefulDatabaseProps {
    * The name of an existing Secret with the passwords: the same as `credentials: Credentials.fromSecretName(name)`.
    *
    * @default - see `credentials`
+   * @deprecated Write `credentials: Credentials.fromSecretName(name)`, which gives the same manifests.
    */
   readonly credentialsSecretName?: string;
 
@@ -130,6 +131,7 @@ export interface StatefulDatabaseProps {
    * The keys of that Secret, if they are not those that the engine expects: `{ password: 'postgres-password' }`.
    *
    * @default - the keys of the engine
+   * @deprecated Write `credentials: Credentials.fromSecretName(name, keys)`, which gives the same manifests.
    */
   readonly credentialsSecretKeys?: { [key: string]: string };
 

@@ -203,6 +203,7 @@ export class StatefulDatabase extends Construct {
    *
    * @param name the name of the database
    * @throws if the engine declares no such database
+   * @deprecated Write `database(name).connect(workload)`, which adds the Deployment `<name>-accounts`.
    */
   public clientEnvironment(name: string): { [name: string]: kplus.EnvValue } {
     return this.connections.environment(name);

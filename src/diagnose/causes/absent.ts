@@ -3,10 +3,11 @@ import { readOnlyStep, manualRemedy } from './advice';
 import type { Cause, ExistingPod, Remedy } from './cause';
 import { generatedSecret, looksGenerated } from './database';
 import { kubectl, patched } from '../../advice/kubectl';
-import { MIGRATED_VARIABLE } from '../../manifest/annotations';
+import { CURRENT_MIGRATION_VARIABLE, MIGRATED_VARIABLE } from '../../manifest/annotations';
 import { typed } from '../../manifest/api/typed';
 import type { PodSpec, SecretKeySelector, SecretVolumeSource } from '../../manifest/api/types';
 import type { JsonObject } from '../../manifest/json';
+import { labelsOf } from '../../manifest/metadata';
 import { containersInStartOrder, podSpec } from '../../manifest/workloads';
 import type { Evidence } from '../report';
 
@@ -82,7 +83,9 @@ export function missingReferenceCause(
   const holder = context.live.find(kind, name, context.workload.namespace);
   const lacking = holder === undefined ? reported.key : needed.find((each) => !hasKey(holder, each));
   if (holder !== undefined && lacking === undefined) return undefined;
-  if (isOfMigration(context.pod, reported)) return migrationCause(context, name, evidence);
+  if (feedsVariable(context.pod, reported, MIGRATED_VARIABLE)) return migrationCause(context, name, evidence);
+  if (feedsVariable(context.pod, reported, CURRENT_MIGRATION_VARIABLE))
+    return revertedMigrationCause(context, evidence);
   const generated = kind === 'Secret' ? generatedSecret(context, name, evidence) : undefined;
   if (generated !== undefined) return generated;
   const remedy =
@@ -102,14 +105,25 @@ export function missingReferenceCause(
   };
 }
 
-const isOfMigration = (pod: JsonObject, { kind, name }: Reference): boolean =>
+/** Whether a variable whose name begins like this comes from the ConfigMap. */
+const feedsVariable = (pod: JsonObject, { kind, name }: Reference, prefix: string): boolean =>
   kind === 'ConfigMap' &&
   containersInStartOrder(podSpec(pod))
     .flatMap((container) => container.env ?? [])
-    .some(
-      (variable) =>
-        variable.name.startsWith(MIGRATED_VARIABLE) && (variable.valueFrom?.configMapKeyRef?.name ?? '') === name,
-    );
+    .some((variable) => variable.name.startsWith(prefix) && variable.valueFrom?.configMapKeyRef?.name === name);
+
+/** Each apply replaces the keys of the current migrations. A key that is added by hand would run a reverted one. */
+function revertedMigrationCause({ workload, pod }: ExistingPod, evidence: readonly Evidence[]): Cause {
+  const command = kubectl(workload, ['delete', 'job', labelsOf(pod)['job-name'] ?? workload.name]);
+  return {
+    id: 'configuration',
+    stage: 'start',
+    which: 'whose migration was reverted or replaced',
+    why: 'it runs only if its commit is applied again',
+    evidence,
+    remedy: { steps: [{ commands: [command], cost: 'changes no data' }], changes: 'cause' },
+  };
+}
 
 /** The Job of `addMigration` writes the key. A key that is added by hand would start the pod on the old tables. */
 function migrationCause({ workload }: ExistingPod, configMap: string, evidence: readonly Evidence[]): Cause {

@@ -78,7 +78,7 @@ test.concurrent(
     await haveRelease(orders, 17);
     expect(await awaitUpgrade(orders)).toMatchObject({
       status: 1,
-      stderr: expect.stringContaining('kubectl logs orders-0 -c upgrade'),
+      stderr: expect.stringContaining(`kubectl -n ${cluster.namespace} logs orders-0 -c upgrade`),
     });
     expect(await cluster.type(snippet('reference/engines/postgresql', 'kubectl logs'))).toContain('public.odd.name');
 

@@ -19,6 +19,7 @@ import {
   probes,
   warnOfUbi,
   restoreScript,
+  storedPrograms,
 } from '../mysql/protocol';
 import { verifyTask } from '../mysql/verify-task';
 import { ApplicationDatabase } from '../shared/application-databases';
@@ -60,6 +61,7 @@ export interface MariadbOptions {
    * `database.addDatabase` with a Secret of your own. The running servers create them, and never delete them.
    *
    * @default - none: only `root` can log in
+   * @deprecated Write `addDatabase(name, { credentials })`, which adds the Deployment `<name>-accounts`.
    */
   readonly databases?: ApplicationDatabase[];
 
@@ -196,6 +198,7 @@ export class Mariadb extends SharedEngine {
       innodb_autoinc_lock_mode: '2',
       skip_name_resolve: 'ON',
       ...(memory ? { innodb_buffer_pool_size: `${Math.floor((memory * 2) / 3)}M` } : {}),
+      ...storedPrograms(request),
       ...encryption(request),
       ...userSettings(workload, this.options.configuration),
     };

@@ -52,6 +52,7 @@ export interface MongodbOptions {
    * them.
    *
    * @default - none: only `root` can log in
+   * @deprecated Write `addDatabase(name, { credentials })`, which adds the Deployment `<name>-accounts`.
    */
   readonly databases?: ApplicationDatabase[];
 

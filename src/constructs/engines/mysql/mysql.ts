@@ -100,6 +100,7 @@ export interface MysqlOptions {
    * `database.addDatabase` with a Secret of your own. The running servers create them, and never delete them.
    *
    * @default - none: only `root` can log in
+   * @deprecated Write `addDatabase(name, { credentials })`, which adds the Deployment `<name>-accounts`.
    */
   readonly databases?: ApplicationDatabase[];
 

@@ -80,7 +80,7 @@ export function encryption({ tls }: DatabaseRequest): { [name: string]: string }
 }
 
 /**
- * With a binary log, only an administrator may create triggers and functions. That protects replicas which repeat
+ * With a binary log or Galera, only root may create triggers and functions. That guards replicas that repeat
  * statements, and not those which get rows: https://dev.mysql.com/doc/refman/8.4/en/stored-programs-logging.html
  */
 export function storedPrograms(request: DatabaseRequest): { [name: string]: string } {

@@ -90,6 +90,8 @@ export interface PostgresqlOptions {
    * change the default of `superuserAccess`. A new entry restarts the servers, unless the database has `accounts: {}`.
    *
    * @default - none
+   * @deprecated Write `addDatabase(name, { credentials })`, which adds the Deployment `<name>-accounts`. Also write
+   * `superuserAccess: false`, unless the servers' passwords are generated.
    */
   readonly databases?: PostgresqlDatabase[];
 

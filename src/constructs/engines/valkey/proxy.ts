@@ -22,7 +22,7 @@ export function addProxy(workload: StatefulWorkload, image = HAPROXY_IMAGE): voi
     ports: [{ number: PROXY_PORT, name: 'proxy' }],
     resources: SMALL,
     // A probe of the port would reach the primary, which logs each one as a failed TLS handshake.
-    readiness: kplus.Probe.fromCommand(['sh', '-c', `test -s ${FOLDER}/primary`], {
+    readiness: kplus.Probe.fromCommand(['test', '-s', `${FOLDER}/primary`], {
       periodSeconds: Duration.seconds(5),
       timeoutSeconds: Duration.seconds(5),
     }),

@@ -38,6 +38,7 @@ export interface ValkeyOptions {
    * restarts no server. `database.addDatabase` does the same, and generates the password.
    *
    * @default - none: all clients log in with the password of the servers
+   * @deprecated Write `addDatabase(name, { credentials })`, which adds the Deployment `<name>-accounts`.
    */
   readonly databases?: ApplicationDatabase[];
 
