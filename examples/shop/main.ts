@@ -23,9 +23,8 @@ export class ShopChart extends Chart {
       clients: [],
     }).addDatabase('shop');
     orders.connect(api, { url: 'DATABASE_URL', driver: Driver.NODE });
-    orders.addMigration({
+    orders.migrate(api, {
       command: ['node', 'node_modules/typeorm/cli.js', 'migration:run', '--dataSource=data-source.js'],
-      before: [api],
     });
 
     const queue = new StatefulDatabase(this, 'queue', {

@@ -7,5 +7,5 @@ export const thousands = (count: number): string => String(count).replace(/\B(?=
 export const plural = (count: number, word: string): string => `${count} ${word}${count === 1 ? '' : 's'}`;
 
 /** `a`, `a and b`, or `a, b and c`. */
-export const inProse = (words: readonly string[], conjunction: 'and' | 'or' = 'and'): string =>
-  words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} ${conjunction} ${words.at(-1)}`;
+export const inProse = (words: readonly string[]): string =>
+  words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`;

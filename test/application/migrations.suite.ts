@@ -31,8 +31,8 @@ function apply({ before, after, extensions, secret }: Commit): string[] {
   const api = addDeployment(chart, 'api', { containers, terminationGracePeriodSeconds: 5 });
   shop.connect(api, { url: 'DATABASE_URL' });
   const command = ['psql', '$(OWN_URL)', '-c'];
-  if (before) shop.addMigration({ command, args: [before], before: [api] });
-  if (after) shop.addMigration({ command, args: [after], after: [api] });
+  if (before) shop.migrate(api, { command, args: [before] });
+  if (after) shop.migrate(api, { command, args: [after], afterRollout: true });
   const objects = Testing.synth(chart);
   cluster.applyAsUser(objects);
   return objects.map(({ metadata }) => metadata.name).filter((name) => name.startsWith('db-shop-migrate-'));

@@ -14,11 +14,11 @@ const secretValue = (name: string, key: string): string =>
   cluster.kubectl(['get', 'secret', name, `--template={{.data.${key} | base64decode}}`]);
 
 describe('PostgreSQL', () => {
-  function apply(options: LogicalDatabaseOptions, minimumVersion?: string): Promise<void> {
+  function apply(options: LogicalDatabaseOptions, version = '1.3'): Promise<void> {
     const chart = chartFor(cluster);
     const servers = addServers(chart, 'db', Engine.postgresql({ version: '17' }));
     const shop = servers.addDatabase('shop', options);
-    shop.addExtension('pg_trgm', { minimumVersion });
+    shop.updateExtension('pg_trgm', version);
     shop.addConnectionSecret('shop');
     shop.addRole('migrator', { access: Access.OWNER }).addConnectionSecret('migrator');
     shop

@@ -1,13 +1,13 @@
 import { Testing } from 'cdk8s';
 import { deployment, named, orders, podSpecOf, variablesOf } from './clients';
-import { Engine, MigrationOptions } from '../../src';
+import { Engine, MigrateOptions } from '../../src';
 import * as kplus from '../../src/constructs/kplus';
 import { addDeployment, addServers } from '../application/charts';
 import { refusals } from '../constructs/support';
 
 const args = ['migrate'];
 
-function release(image: string, options: MigrationOptions = {}, order = [0, 1, 2]): any[] {
+function release(image: string, options: MigrateOptions = {}, order = [0, 1, 2]): any[] {
   const chart = Testing.chart();
   const server = {
     name: 'server',
@@ -33,7 +33,7 @@ function release(image: string, options: MigrationOptions = {}, order = [0, 1, 2
   const calls = [
     () => shop.connect(api, { variables: { host: 'DB_HOST', user: 'DB_USER' } }),
     () => cache.connect(api, { variables: { host: 'CACHE_HOST' }, containers: ['server'] }),
-    () => shop.addMigration({ args, before: [api], ...options }),
+    () => shop.migrate(api, { args, ...options }),
   ];
   for (const index of order) calls[index]();
   return Testing.synth(chart);
@@ -93,11 +93,10 @@ test('refuses a migration that would never begin or end', () => {
   const shop = orders(chart).addDatabase('shop');
   const api = deployment(chart);
   const job = new kplus.Job(chart, 'job', { containers: [{ image: 'shop:1' }] });
-  expect(() => shop.addMigration({ args })).toThrow('neither a workload nor an image');
-  expect(() => shop.addMigration({ before: [api] })).toThrow('neither command nor args');
-  expect(() => shop.addMigration({ args, after: [job] })).toThrow('Leave it out of after');
-  expect(() => shop.addMigration({ args, before: [api], after: [api] })).toThrow('Add two migrations');
-  shop.addMigration({ args, before: [api] });
-  shop.addMigration({ args, after: [api] });
+  expect(() => shop.migrate(api, {})).toThrow('neither command nor args');
+  expect(() => shop.migrate(api, { args, afterRollout: true, otherWorkloads: [job] })).toThrow('would never begin');
+  expect(() => shop.addMigration({ image: 'api:1', before: [api], after: [api] })).toThrow('Add two migrations');
+  shop.migrate(api, { args, otherWorkloads: [job] });
+  shop.migrate(api, { args, afterRollout: true });
   expect(Testing.synth(chart).filter(({ metadata }) => metadata.name.includes('-migrate-'))).toHaveLength(2);
 });

@@ -9,7 +9,7 @@ function manifests(props: Partial<StatefulDatabaseProps> = {}): any[] {
   const api = deployment(chart);
   const shop = orders(chart, { defaults: Defaults.V1_3, ...props }).addDatabase('shop');
   shop.connect(api, { url: 'DATABASE_URL' });
-  shop.addMigration({ args: ['migrate'], before: [api] });
+  shop.migrate(api, { args: ['migrate'] });
   return Testing.synth(chart);
 }
 

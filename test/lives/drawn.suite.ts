@@ -2,11 +2,14 @@
 import { Life, report } from './life';
 import { editsFor } from './program';
 import { drawSteps, shorten, Step } from './steps';
-import { Subject, SUBJECTS } from './subjects';
+import { Subject, SubjectName, SUBJECTS } from './subjects';
 import { endedAfter } from '../engines/shared/drill';
 
 const SEED = Number(process.env.LIFE_SEED ?? 1);
 const MINUTES = Number(process.env.LIFE_MINUTES ?? 90);
+
+/** Lives that have failed, shortened. */
+const KEPT: { readonly subject: SubjectName; readonly steps: readonly Step[] }[] = [];
 
 /** Takes steps until the deadline. Returns the error and the steps up to it, if there is one. */
 async function failureOf(subject: Subject, steps: readonly Step[], deadline: number) {
@@ -37,5 +40,11 @@ test.each(Object.entries(SUBJECTS))(`a life with %s and Valkey, from the seed ${
   const fails = async (steps: readonly Step[]) =>
     Date.now() < deadline && (await failureOf(subject, steps, Infinity)) !== undefined;
   const shortest = await shorten(failure.taken, fails);
-  throw new Error(`Add this life to kept.suite.ts: ${JSON.stringify(shortest)}`, { cause: failure.error });
+  throw new Error(`Add this life to KEPT: ${JSON.stringify(shortest)}`, { cause: failure.error });
 });
+
+for (const { subject, steps } of KEPT) {
+  test(`${subject}: ${JSON.stringify(steps)}`, async () => {
+    expect(await failureOf(SUBJECTS[subject], steps, Infinity)).toBeUndefined();
+  });
+}

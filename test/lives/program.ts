@@ -59,7 +59,7 @@ export function chartOf(subject: Subject, namespace: string, { release, edits, h
   });
   const shop = servers.addDatabase('shop', { passwordVersion: 1 + count('rotation') });
   shop.connect(api, { url: 'DATABASE_URL', driver: Driver.NODE });
-  shop.addMigration({ command: subject.migration, before: [api] });
+  shop.migrate(api, { command: subject.migration });
   if (isOn('reader')) shop.addReader('reports');
   if (isOn('extension')) shop.addExtension('pg_trgm');
   if (isOn('pooler')) servers.addPooler({ replicas: 1 });

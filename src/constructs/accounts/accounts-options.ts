@@ -43,7 +43,7 @@ export interface LogicalDatabaseOptions extends PasswordOptions {
 
   /**
    * Extensions of PostgreSQL, such as `vector`. The image of the servers must have them. They are created with those
-   * that they require, and never dropped. `addExtension` can also update one.
+   * that they require, and never dropped. `updateExtension` updates one.
    *
    * @default - none
    */
@@ -63,16 +63,6 @@ export interface LogicalDatabaseOptions extends PasswordOptions {
    * @default - true from `Defaults.V1_3` on
    */
   readonly wholeServer?: boolean;
-}
-
-/** Options of `LogicalDatabase.addExtension`. */
-export interface ExtensionOptions {
-  /**
-   * The servers update an earlier version of the extension to this one. A later version stays.
-   *
-   * @default - the version stays as it is
-   */
-  readonly minimumVersion?: string;
 }
 
 /** Options of `LogicalDatabase.addRole`. */

@@ -2,11 +2,12 @@ import { ApiObject } from 'cdk8s';
 import { Construct, IConstruct } from 'constructs';
 import { Access } from './access';
 import { Accounts } from './accounts';
-import { DatabaseRoleOptions, ExtensionOptions, PasswordOptions } from './accounts-options';
+import { DatabaseRoleOptions, PasswordOptions } from './accounts-options';
 import { DatabaseRole } from './database-role';
 import { DeclaredDatabase } from './declarations';
 import { slugOf } from './names';
-import { ConnectionSecretOptions, ConnectOptions, MigrationOptions } from '../connections/options';
+import { ConnectionSecretOptions, ConnectOptions, MigrateOptions, MigrationOptions } from '../connections/options';
+import { MigrationRequest } from '../migrations/request';
 import { refuse } from '../validation/refuse';
 
 /**
@@ -69,28 +70,49 @@ export class LogicalDatabase extends Construct {
   }
 
   /**
-   * Adds a Job that runs once for each image, with a role of its own that has the rights of the owner.
+   * Adds a Job that runs once for each image of a workload, with its variables, volumes and other databases. It logs in
+   * with a role of its own that has the rights of the owner.
+   *
+   * @param workload the application. Its new pods wait for the migration, unless that runs `afterRollout`
+   * @param options the command of the migration
+   * @returns the Job, for JSON patches. In the manifest, its name ends with a checksum of its pod
+   */
+  public migrate(workload: IConstruct, options: MigrateOptions): ApiObject {
+    const { afterRollout, otherWorkloads = [], ...request } = options;
+    const workloads = [workload, ...otherWorkloads];
+    return this.addJob(afterRollout ? { ...request, after: workloads } : { ...request, before: workloads });
+  }
+
+  /**
+   * Adds a Job like that of `migrate`, for a tool that has an image of its own.
    *
    * @param options the program, and the workloads whose new pods wait for it
    * @returns the Job, for JSON patches. In the manifest, its name ends with a checksum of its pod
    */
   public addMigration(options: MigrationOptions): ApiObject {
-    const { user: name = `${this.name}_migration` } = options;
-    const role = this.migrators.get(name) ?? this.addRole(name, { access: Access.OWNER });
-    this.migrators.set(name, role);
-    const { user, secretName } = role;
-    return this.accounts.connections.addMigration({ database: this.name, user, secretName }, options);
+    // In a program without types, the image may be missing.
+    return this.addJob({ ...options, image: options.image ?? '' });
   }
 
   /**
    * Declares an extension of PostgreSQL. The image of the servers must have it.
    *
    * @param name such as `vector`
-   * @param options the version to update it to
    * @throws if the engine has no extensions
    */
-  public addExtension(name: string, options: ExtensionOptions = {}): void {
-    this.accounts.addExtension(this.declared, name, options.minimumVersion);
+  public addExtension(name: string): void {
+    this.accounts.addExtension(this.declared, name);
+  }
+
+  /**
+   * Declares an extension of PostgreSQL with a version. The servers update an earlier one, and leave a later one.
+   *
+   * @param name such as `vector`
+   * @param version such as `0.8.1`. The image of the servers must have it
+   * @throws if the engine has no extensions
+   */
+  public updateExtension(name: string, version: string): void {
+    this.accounts.addExtension(this.declared, name, version);
   }
 
   /**
@@ -145,5 +167,13 @@ export class LogicalDatabase extends Construct {
       );
     }
     role._grants.set(this.name, access);
+  }
+
+  private addJob(request: MigrationRequest): ApiObject {
+    const { user: name = `${this.name}_migration` } = request;
+    const role = this.migrators.get(name) ?? this.addRole(name, { access: Access.OWNER });
+    this.migrators.set(name, role);
+    const { user, secretName } = role;
+    return this.accounts.connections.addMigration({ database: this.name, user, secretName }, request);
   }
 }

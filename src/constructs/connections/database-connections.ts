@@ -5,17 +5,18 @@ import { addressesIn, HandedOut, usersOf } from './client-environment';
 import { Connection, Form, Route } from './connection';
 import { ConnectionSecret } from './connection-secret';
 import { Login } from './login';
-import { ConnectionSecretOptions, ConnectOptions, MigrationOptions, PoolerOptions } from './options';
+import { ConnectionSecretOptions, ConnectOptions, PoolerOptions } from './options';
 import { ingressRule, podsRule } from './peer';
 import { POOLER, Pooler } from './pooler';
 import { Servers } from './servers';
 import { differ, podOf, secretNamesOf, workloadObject } from './workloads';
 import { ACCOUNTS_ROLE, slugOf } from '../accounts/names';
 import * as kplus from '../kplus';
-import { forEachDerived } from '../migrations/derived-jobs';
+import { forEachDerived, registerDerived } from '../migrations/derived-jobs';
 import { Migration } from '../migrations/migration';
 import { MIGRATE } from '../migrations/migration-pod';
 import { Migrations } from '../migrations/migrations';
+import { MigrationRequest } from '../migrations/request';
 import { editRendered } from '../overrides';
 import { taskLabels } from '../tasks/task';
 import { refuse, warn } from '../validation/refuse';
@@ -56,19 +57,21 @@ export class DatabaseConnections {
   }
 
   /** @returns the Job */
-  public addMigration(login: Login, options: MigrationOptions): ApiObject {
+  public addMigration(login: Login, options: MigrationRequest): ApiObject {
     const id = `Migrations-${slugOf(login.database)}`;
     const migrations =
       (this.servers.scope.node.tryFindChild(id) as Migrations | undefined) ??
       new Migrations(this.servers, id, login.database);
     const { url } = options;
-    const connect = (migration: Migration): string => {
+    const connect = (added: Migration): string => {
       // Tools for migrations hold locks for a session, which a pooler does not keep.
-      const route: Route = { service: () => undefined, forms: () => this.formsOf(migration, url) };
-      const { host, port } = this.add(login, migration.job, { url, containers: [MIGRATE] }, route).settings();
+      const route: Route = { service: () => undefined, forms: () => this.formsOf(added, url) };
+      const { host, port } = this.add(login, added.job, { url, containers: [MIGRATE] }, route).settings();
       return `${host}:${port}`;
     };
-    return new Migration(migrations, options, connect).job;
+    const migration = new Migration(migrations, options, connect);
+    if (migration.isDerived) registerDerived(migration.workloads[0], migration);
+    return migration.job;
   }
 
   /** @returns the Deployment */
@@ -140,7 +143,7 @@ export class DatabaseConnections {
       .map(({ options }): Form => options);
     const driver = inherited.at(0)?.driver;
     if (!isDerived) return [{ driver }, ...(url === undefined ? inherited : [{ url, driver }])];
-    return url === undefined && inherited.length > 0 ? inherited : [...inherited, { url, driver }];
+    return inherited.length > 0 ? inherited : [{}];
   }
 
   /** The workloads of this app and namespace that name a connection Secret. */

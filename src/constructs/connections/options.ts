@@ -140,28 +140,74 @@ export interface ConnectionSecretOptions {
   readonly pooled?: boolean;
 }
 
-/** A program that changes the tables of a database for a new release of an application. */
-export interface MigrationOptions {
+/** The ways in which a migration differs from the workload that it is derived from. */
+export interface MigrateOptions {
   /**
-   * The image, if it is not that of the application. The migration runs once for each image, so use a new tag or a
-   * digest for each release.
+   * The command.
    *
-   * @default - the migration is derived from the first workload in `before` or `after`. It gets the image, command,
-   * variables, volumes, resources and connections of its `container`
+   * @default - that of the workload's container
    */
-  readonly image?: string;
+  readonly command?: string[];
+
+  /**
+   * The arguments of the command, in place of those of the workload. Write these, or a `command`.
+   *
+   * @default - none
+   */
+  readonly args?: string[];
 
   /**
    * The name of the container from which the migration is derived.
    *
-   * @default - the first container of the workload
+   * @default - the first container
    */
   readonly container?: string;
 
   /**
+   * Whether it runs when the old pods are gone, so that it can drop what they used. For Deployments and StatefulSets.
+   *
+   * @default false - it runs before the new pods start
+   */
+  readonly afterRollout?: boolean;
+
+  /**
+   * Further workloads of the release, such as a worker. The migration runs before or after their rollouts, too.
+   *
+   * @default - none
+   */
+  readonly otherWorkloads?: IConstruct[];
+
+  /**
+   * Further environment variables. They replace those of the workload.
+   *
+   * @default - none
+   */
+  readonly envVariables?: { [name: string]: kplus.EnvValue };
+
+  /**
+   * Requests and limits of the migration.
+   *
+   * @default - those of the workload's container
+   */
+  readonly resources?: kplus.ContainerResources;
+
+  /**
+   * The name of the role that the migration logs in with.
+   *
+   * @default - `<database>_migration`
+   */
+  readonly user?: string;
+}
+
+/** A migration with an image of its own. */
+export interface MigrationOptions {
+  /** The image. The migration runs once for each image, so use a new tag or a digest for each release. */
+  readonly image: string;
+
+  /**
    * The command.
    *
-   * @default - that of the workload's container if the migration is derived, or else the entry point of the image
+   * @default - the entry point of the image
    */
   readonly command?: string[];
 
@@ -188,8 +234,7 @@ export interface MigrationOptions {
   readonly after?: IConstruct[];
 
   /**
-   * The name of a variable that gets a URL. With an `image`, the migration also gets the engine's variables, such as
-   * `PGHOST`.
+   * The name of a variable that gets a URL. The migration always gets the variables of the engine, such as `PGHOST`.
    *
    * @default - the names with which its workloads connect to this database
    */
@@ -205,7 +250,7 @@ export interface MigrationOptions {
   /**
    * Requests and limits of the migration.
    *
-   * @default - those of the workload's container if the migration is derived, or else none
+   * @default - none
    */
   readonly resources?: kplus.ContainerResources;
 

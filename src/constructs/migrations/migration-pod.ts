@@ -1,7 +1,7 @@
 /** The part of a migration's pod that comes from its options and from the application. */
 import { ApiObject } from 'cdk8s';
+import { MigrationRequest } from './request';
 import { RESTRICTED } from '../connections/api-access';
-import { MigrationOptions } from '../connections/options';
 import { renderContainer } from '../connections/render-container';
 import { Container, Pod, podSelectorOf, requirePod } from '../connections/workloads';
 import { Defaults, hasDefaults } from '../database/defaults';
@@ -22,7 +22,7 @@ export interface MigrationPod {
 /** A migration with an image of its own has only the security context of the application. */
 export function ownPod(
   image: string,
-  { command, args, envVariables, resources }: MigrationOptions,
+  { command, args, envVariables, resources }: MigrationRequest,
   application: ApiObject | undefined,
   props: StatefulDatabaseProps,
 ): MigrationPod {
@@ -41,7 +41,7 @@ export function ownPod(
 }
 
 /** The application's container with other arguments, and without ports, probes and hooks. */
-export function derivedPod(options: MigrationOptions, application: ApiObject): MigrationPod {
+export function derivedPod(options: MigrationRequest, application: ApiObject): MigrationPod {
   const json = renderedWithoutEdits(application);
   const pod = requirePod(application, json);
   const source = sourceContainer(application, options, pod);
@@ -67,7 +67,7 @@ export function derivedPod(options: MigrationOptions, application: ApiObject): M
 /** @throws if the application has no container of the name in the options */
 export function sourceContainer(
   application: ApiObject,
-  { container: name }: MigrationOptions,
+  { container: name }: MigrationRequest,
   { spec: { containers } }: Pod = requirePod(application),
 ): Container {
   const found = containers.find((each) => name === undefined || each.name === name);
@@ -95,6 +95,6 @@ function warnOfOtherTag(application: ApiObject, containers: readonly Container[]
     application,
     `it runs ${other.image}, and its migration ${image}`,
     'it may start on tables of another release',
-    'Leave image out of addMigration, which then takes that of the workload',
+    'In place of addMigration, write migrate(workload, { args }), which takes the image of the workload',
   );
 }

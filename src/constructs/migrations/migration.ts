@@ -1,14 +1,14 @@
 import { ApiObject, Lazy } from 'cdk8s';
-import { registerDerived } from './derived-jobs';
 import { allowGate, gateContainer } from './gate';
 import { derivedPod, MIGRATE, MigrationPod, ownPod, sourceContainer } from './migration-pod';
 import { MIGRATION_ROLE, Migrations } from './migrations';
+import { MigrationRequest } from './request';
 import { requireMigration } from './require-migration';
 import { CURRENT_MIGRATION_VARIABLE, MIGRATED_VARIABLE, MIGRATION_ANNOTATION } from '../../manifest/annotations';
 import { accountsName, currentJobKey } from '../accounts/names';
 import { curlContainer, TOKEN_FOLDER, TOKEN_MOUNT, TOKEN_VOLUME } from '../connections/api-access';
 import { labelFrom, shortHash } from '../connections/names';
-import { ConnectOptions, MigrationOptions } from '../connections/options';
+import { ConnectOptions } from '../connections/options';
 import { addDefaults } from '../connections/variables';
 import { Container, containersOf, requirePod, workloadObject } from '../connections/workloads';
 import { Defaults, hasDefaults } from '../database/defaults';
@@ -34,7 +34,7 @@ export class Migration {
   /** @param connect gives the Job its login, and returns the address of the servers */
   constructor(
     public readonly migrations: Migrations,
-    private readonly options: MigrationOptions,
+    private readonly options: MigrationRequest,
     connect: (migration: Migration) => string,
   ) {
     const { props, pods, accounts } = migrations.servers;
@@ -49,7 +49,6 @@ export class Migration {
     const job = this.createJob();
     this.job = job;
     const address = connect(this);
-    if (this.isDerived) registerDerived(this.workloads[0], this);
     editRendered(job, (json) => requirePod(job, json).spec.initContainers!.unshift(this.waitContainer(address)));
     pods.add(job, { role: MIGRATION_ROLE, destination: 'api-server', followsApplication: this.workloads.length > 0 });
     // A Job is immutable, so a change of its pod has to change its name.

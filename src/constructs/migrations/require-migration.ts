@@ -1,22 +1,23 @@
 import { ApiObject } from 'cdk8s';
 import { Migrations } from './migrations';
-import { MigrationOptions } from '../connections/options';
+import { MigrationRequest } from './request';
 import { differ } from '../connections/workloads';
 import { refuse } from '../validation/refuse';
 
 /** @throws if the migration could not run, or if it or a workload would wait forever */
 export function requireMigration(
   migrations: Migrations,
-  { image, command, args }: MigrationOptions,
+  { image, command, args }: MigrationRequest,
   before: readonly ApiObject[],
   after: readonly ApiObject[],
 ): void {
   if (image !== undefined && !/^\S+$/.test(image)) {
-    refuse(migrations, `the image of a migration is '${image}'`, 'no pod could start', "Write one such as 'shop:42'");
-  }
-  if (image === undefined && before.length + after.length === 0) {
-    const instead = "Write before: [workload], or an image such as 'shop:42'";
-    refuse(migrations, 'a migration has neither a workload nor an image', 'no pod could start', instead);
+    refuse(
+      migrations,
+      `the image of a migration is '${image}'`,
+      'no pod could start',
+      "Write one such as 'shop:42', or use migrate(workload, { args })",
+    );
   }
   if ((image ?? command ?? args) === undefined) {
     const why = 'it would run the application, and never end';
@@ -48,6 +49,6 @@ function requireRollout(workload: ApiObject, namespace: string | undefined): voi
     workload,
     `a migration follows the ${workload.kind} '${workload.name}'`,
     'it can see only the rollouts of Deployments and StatefulSets in its own namespace, and would never begin',
-    'Leave it out of after',
+    'Let the migration follow other workloads, or run before the rollout',
   );
 }

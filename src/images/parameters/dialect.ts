@@ -1,5 +1,4 @@
 import type { Parameter, Parameters } from './table';
-import { inProse } from '../../base/format';
 import type { SinceRelease } from '../fact';
 import type { Settings } from '../settings';
 
@@ -35,7 +34,7 @@ export interface Dialect {
 
 export const notOneOf = (values: readonly string[]): Objection => ({
   problem: 'which is none of its values',
-  advice: `write ${inProse(values, 'or')}`,
+  advice: `write one of ${values.join(', ')}`,
 });
 
 export function checkRange(number: number, { min, max, unit }: Parameter): Objection | undefined {

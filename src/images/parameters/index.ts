@@ -4,7 +4,6 @@ import { MARIADB, MYSQL } from './mysql';
 import { POSTGRESQL } from './postgresql';
 import { type Parameters, parametersOf, type Product, releasesWith } from './table';
 import { VALKEY } from './valkey';
-import { inProse } from '../../base/format';
 import { edits } from '../../manifest/nearest';
 import { versionOf } from '../reference';
 import { valueSince } from '../versions';
@@ -79,7 +78,7 @@ function unknownName(product: Product, parameters: Parameters, name: string): Pa
   const text = `this release has no parameter ${name}`;
   const releases = releasesWith(product, name);
   if (releases.length > 0)
-    return { name, text, advice: `remove it: it belongs to ${inProse(releases)}`, effect: 'refused' };
+    return { name, text, advice: `remove it: it belongs to ${releases.join(', ')}`, effect: 'refused' };
   const candidates = [...parameters.keys()].filter(({ length }) => Math.abs(length - name.length) <= MAX_TYPOS);
   const dashed = name.replaceAll('_', '-');
   const meant = parameters.has(dashed) ? dashed : candidates.find((each) => edits(name, each) <= MAX_TYPOS);

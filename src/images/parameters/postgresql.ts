@@ -11,7 +11,6 @@ import {
   withUnderscores,
 } from './dialect';
 import type { Parameter } from './table';
-import { inProse } from '../../base/format';
 import type { Settings } from '../settings';
 
 const BYTES = new Map(Object.entries({ B: 1, kB: 2 ** 10, MB: 2 ** 20, GB: 2 ** 30, TB: 2 ** 40 }));
@@ -56,7 +55,7 @@ function checkNumber(value: string, parameter: Parameter): Objection | undefined
   if (!Number.isNaN(number)) return checkRange(parameter.type === 'integer' ? Math.round(number) : number, parameter);
   if (parameter.unit === undefined) return { problem: 'which is no number', advice: 'write a number without a unit' };
   const units = [...unitsLike(parameter.unit).keys()];
-  return { problem: 'which has no valid unit', advice: `write a number with ${inProse(units, 'or')}` };
+  return { problem: 'which has no valid unit', advice: `write a number with one of ${units.join(', ')}` };
 }
 
 const unitsLike = (unit: string): ReadonlyMap<string, number> => (unit.endsWith('B') ? BYTES : MICROSECONDS);

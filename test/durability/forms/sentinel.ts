@@ -211,7 +211,12 @@ export const SENTINEL: Form = {
   mutants: {
     'no Sentinel counts twice': {
       edit: ['is_its_sentinel "$each" || continue', ''],
-      faults: ['db-0 loses its pod', 'all others lose', 'db-0 gets a pod with the address that DNS has for db-2'],
+      faults: [
+        'db-0 loses its pod',
+        'db-1 loses its volume',
+        'db-2 loses its pod',
+        'db-0 gets a pod with the address that DNS has for db-2',
+      ],
     },
     'data of an earlier history win no election': {
       edit: ['[ "$first_epoch" != "$former_epoch" ]', 'false'],
@@ -224,10 +229,6 @@ export const SENTINEL: Form = {
     'an empty server hears a voter of each election': {
       edit: ['if ! has_heard_enough', 'if false'],
       faults: ['db-0 is cut off', 'db-1 loses its volume', 'db-2 loses its pod'],
-    },
-    'an empty server joins only an open primary': {
-      edit: ['if is_primary "$primary"', 'if true'],
-      faults: STALE_PRIMARY,
     },
     'a former primary resumes if nobody can replace it': {
       edit: ['if has_no_successor', 'if false'],

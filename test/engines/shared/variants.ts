@@ -37,7 +37,7 @@ function addNodeApplication(chart: Chart, database: StatefulDatabase): void {
   const cache = addServers(chart, 'cache', Engine.valkey({ version: '9.1' }), { tlsSecretName: 'certificate' });
   cache.addDatabase('shop').connect(api, { url: 'REDIS_URL', driver: Driver.NODE });
   database.database('shop').connect(api, { url: 'DATABASE_URL', driver: Driver.NODE });
-  database.database('shop').addMigration({ args: ['migrate'], before: [api] });
+  database.database('shop').migrate(api, { args: ['migrate'] });
 }
 
 const plain = (descriptor: Descriptor, { options, isOpen, replicas = 3 }: Mode): StatefulDatabaseProps => ({

@@ -15,6 +15,7 @@ const NOT_RULES = [
   'connections',
   'data-mounts',
   'flow',
+  'given-parameters',
   'index',
   'made-secrets',
   'pods',

@@ -2,22 +2,31 @@
 import { checkParameters } from '../../../images/parameters';
 import { isPublicValue, parametersOf } from '../../../images/parameters/table';
 import { type GivenParameters, givenParameters } from '../../../prove/rules/given-parameters';
+import { switchesCertificates } from '../../changes/own-database';
 import type { Consequence, Detail } from '../../report';
 import { detail } from '../details';
 import { serverRule } from '../rule';
 
+const OF_CERTIFICATES = /ssl|^(hba_file|primary_conninfo|require_secure_transport|wsrep_provider_options)$/;
+
 export const changedParameters = serverRule(['updated', 'unchanged'], (change): Consequence | undefined => {
+  // The rule `certificates` says more than the names of its settings do.
+  const isReported = (name: string): boolean => switchesCertificates(change) && OF_CERTIFICATES.test(name);
   const earlier = givenParameters(change.before, change.surroundings.before);
   const details = givenParameters(change.after, change.surroundings.after).flatMap((after) => {
     const before = earlier.find(({ container }) => container.name === after.container.name);
-    return before === undefined ? [] : describeChange(before, after);
+    return before === undefined ? [] : describeChange(before, after, isReported);
   });
   return details.length === 0 ? undefined : { rule: 'parameters', headline: 'CHANGES', fails: false, details };
 });
 
-function describeChange(before: GivenParameters, after: GivenParameters): Detail[] {
+function describeChange(
+  before: GivenParameters,
+  after: GivenParameters,
+  isReported: (name: string) => boolean,
+): Detail[] {
   const names = new Set([...before.values.keys(), ...after.values.keys()]);
-  const changed = [...names].filter((name) => before.values.get(name) !== after.values.get(name));
+  const changed = [...names].filter((name) => before.values.get(name) !== after.values.get(name) && !isReported(name));
   if (changed.length === 0) return [];
   const { image = '' } = after.container;
   const parameters = parametersOf(after.product, image);
