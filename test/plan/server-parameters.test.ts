@@ -60,3 +60,16 @@ test.each<[boolean, PoolerOptions, ConnectOptions]>([
   const text = answer(manifests(engine, undefined, options), manifests(engine, pooler, options));
   expect([text.slice(0, 6), text.includes('advisory locks')]).toEqual(['exit 0', isWarned]);
 });
+
+test.each([
+  ['exit 0', 'pg_trgm', undefined],
+  ['exit 1', 'vector', undefined],
+  ['exit 0', 'vector', 'pgvector/pgvector:pg17-trixie'],
+])('%s for the new extension %s with the image %s', (expected, extension, image) => {
+  const declaring = (extensions: string[], props = {}): string => {
+    const chart = Testing.chart();
+    orders(chart, { replicas: 1, ...props }).addDatabase('shop', { extensions });
+    return Yaml.stringify(...Testing.synth(chart));
+  };
+  expect(answer(declaring([]), declaring([extension], { image })).slice(0, 6)).toBe(expected);
+});

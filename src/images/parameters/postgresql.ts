@@ -55,7 +55,11 @@ function checkNumber(value: string, parameter: Parameter): Objection | undefined
   if (!Number.isNaN(number)) return checkRange(parameter.type === 'integer' ? Math.round(number) : number, parameter);
   if (parameter.unit === undefined) return { problem: 'which is no number', advice: 'write a number without a unit' };
   const units = [...unitsLike(parameter.unit).keys()];
-  return { problem: 'which has no valid unit', advice: `write a number with one of ${units.join(', ')}` };
+  const problem = 'which has no valid unit';
+  const [, digits, prefix] = /^(\d+)([kmgt])i?b?$/i.exec(value) ?? [];
+  const meant = units.find((unit) => unit.toLowerCase() === `${prefix}b`.toLowerCase());
+  if (meant !== undefined) return { problem, advice: `write ${digits}${meant} in the place of ${value}` };
+  return { problem, advice: `write a number with one of ${units.join(', ')}` };
 }
 
 const unitsLike = (unit: string): ReadonlyMap<string, number> => (unit.endsWith('B') ? BYTES : MICROSECONDS);

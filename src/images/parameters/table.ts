@@ -66,7 +66,8 @@ export function releasesWith(product: Product, name: string): string[] {
 /** A line is `NAME enum VALUE,VALUE`, or `NAME TYPE [MIN MAX [UNIT]]`. */
 function parseLine(line: string): [string, Parameter] {
   const [name, type, ...rest] = line.split(' ');
-  if (type === 'enum') return [name, { type, min: -Infinity, max: Infinity, values: rest.join(' ').split(',') }];
+  if (type === 'enum')
+    return [name, { type, min: -Infinity, max: Infinity, values: rest.join(' ').toLowerCase().split(',') }];
   const [min = -Infinity, max = Infinity, unit] = rest;
   return [name, { type, min: Number(min), max: Number(max), unit, values: [] }];
 }

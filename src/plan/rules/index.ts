@@ -24,6 +24,7 @@ import { failover } from './database/failover';
 import { fileOwner } from './servers/file-owner';
 import { firstPods } from './servers/first-pods';
 import { lastingSettings } from './servers/lasting-settings';
+import { missingExtensions } from './database/extensions';
 import { fixedLayout } from './database/fixed-layout';
 import { pooledClient } from './database/pooler';
 import { changedParameters } from './servers/parameters';
@@ -100,6 +101,7 @@ const RULES: readonly Rule[] = [
   logins,
   ownMembers,
   fixedLayout,
+  missingExtensions,
   fileOwner,
   volumeOfRoot,
   failover,

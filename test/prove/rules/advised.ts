@@ -121,7 +121,7 @@ const FIELDS: { readonly [field: string]: (parts: Parts, value: any) => void } =
 /** Advice that is more than a field and a value. */
 const SPECIAL_ADVICE: readonly (readonly [advice: RegExp, does: (parts: Parts, found: RegExpExecArray) => void])[] = [
   [
-    /^call (\S+) in the place of (\S+)/,
+    /^(?:call|write) (\w\S*) in the place of (\S+)/,
     ({ spec }, [, successor, program]) => {
       spec.template = renamed(spec.template, program, successor);
     },
