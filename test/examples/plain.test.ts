@@ -15,11 +15,10 @@ function synthesized(chart: new (scope: App, id: string) => Chart, id = 'postgre
 
 test('PostgreSQL: the prover finds in first-try.ts what the README says', () => {
   const { sets } = proofOf([{ path: 'first-try.yaml', text: synthesized(FirstTryChart) }]);
-  expect(refutedRules(sets, 'error')).toEqual(['hygiene/shared-claim']);
+  expect(refutedRules(sets, 'error')).toEqual(['hygiene/image-user', 'hygiene/shared-claim']);
   expect(refutedRules(sets, 'warning').sort()).toEqual([
     'hygiene/anti-affinity',
     'hygiene/disruption-budget',
-    'hygiene/image-user',
     'hygiene/read-only-root',
   ]);
 });

@@ -114,6 +114,17 @@ describe('claims and classes of other units', () => {
     expect(answer([unit([DEPLOYMENT], [exporter])], others.slice(1))).toMatch(CALM);
   });
 
+  test('a CronJob waits for the claim that a new Deployment takes', () => {
+    const cronJob = `apiVersion: batch/v1
+kind: CronJob
+metadata: { name: import }
+spec: { jobTemplate: { spec: { template: { spec: { volumes: [{ persistentVolumeClaim: { claimName: notes } }] } } } } }
+`;
+    expect(answer([unit([], [DEPLOYMENT])], [cronJob, ofClass('block'), BLOCK])).toMatch(
+      /^WARNING.*give import a required/,
+    );
+  });
+
   test('a claim grows only if its class allows it', () => {
     expect(answer([grown(ofClass(''))])).toMatch(/^REJECTED/);
     expect(answer([grown(ofClass('block'))], [BLOCK])).toMatch(/^REJECTED/);

@@ -35,8 +35,10 @@ function findHolder(workload: WrittenObject, { claim, mode }: Exclusive, live: L
   if (mode === 'ReadWriteOnce' && isOnOneNode(podSpec(workload.raw))) return undefined;
   // If several units have the claim, each of them is for another cluster.
   const isOneCluster = live.after.sourcesOf('PersistentVolumeClaim', namespace, claim).length === 1;
+  // The pods of two Jobs take turns. A CronJob waits for ever beside a pod that never ends.
+  const kinds = LONG_RUNNING.includes(workload.kind) ? [...LONG_RUNNING, 'CronJob'] : LONG_RUNNING;
   return live.after
-    .mentioning(LONG_RUNNING, namespace, claim)
+    .mentioning(kinds, namespace, claim)
     .filter((other) => identityOf(other) !== identityOf(workload) && (isOneCluster || live.isInUnit(other)))
     .filter((other) => mode === 'ReadWriteOncePod' || podSpec(other.raw).affinity?.podAffinity === undefined)
     .find((other) => usedClaims(other).includes(claim));
@@ -50,10 +52,12 @@ function describeWait(
   const isForOnePod = mode === 'ReadWriteOncePod';
   const wait = isForOnePod ? 'a second pod waits' : 'a pod on another node waits (Multi-Attach error)';
   const cause = `${kindAndName(holder)} mounts ${claim} (${mode}) too: ${wait}`;
-  const together = isForOnePod ? '' : `require a podAffinity to ${holder.name} with topologyKey ${HOSTNAME}, or `;
+  const [follower, leader] = holder.kind === 'CronJob' ? [holder, workload] : [workload, holder];
+  const affinity = `give ${follower.name} a required podAffinity to ${leader.name} with topologyKey ${HOSTNAME}`;
+  const together = isForOnePod ? '' : `${affinity}, or `;
   const advice = detail('instead', `${together}use another claim`);
   if (!isKnown) return warning('stuck', [detail('may wait', cause), advice]);
   const details = [detail('stuck', cause), advice];
-  if (!LONG_RUNNING.includes(workload.kind)) return warning('stuck', details);
+  if (![workload, holder].every(({ kind }) => LONG_RUNNING.includes(kind))) return warning('stuck', details);
   return { rule: 'stuck', headline: 'STUCK', fails: true, details };
 }
