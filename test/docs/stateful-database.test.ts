@@ -13,7 +13,8 @@ function properties(path: string, name: string): string[] {
   const found = source.statements.find(
     (each): each is ts.InterfaceDeclaration => ts.isInterfaceDeclaration(each) && each.name.text === name,
   )!;
-  return found.members.map((member) => (member.name as ts.Identifier).text);
+  const current = found.members.filter((member) => !member.getFullText(source).includes('@deprecated'));
+  return current.map((member) => (member.name as ts.Identifier).text);
 }
 
 test.each(

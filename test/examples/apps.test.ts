@@ -23,9 +23,9 @@ test.each(APPS)('$name is proved without warnings, and has only the expected lim
   expect(refutedRules(own, 'warning')).toEqual([]);
 });
 
-test('APPS lists every example folder that has an app', () => {
+test('APPS lists every example folder that has an app, but the one of shop.test.ts', () => {
   const folders = readdirSync(join(__dirname, '..', '..', 'examples'), { withFileTypes: true }).filter(
-    (entry) => entry.isDirectory() && !['changes', 'refuted'].includes(entry.name),
+    (entry) => entry.isDirectory() && !['changes', 'refuted', 'shop'].includes(entry.name),
   );
   expect(folders.map(({ name }) => name).sort()).toEqual(APPS.map(({ name }) => name).sort());
 });

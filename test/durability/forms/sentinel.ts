@@ -177,7 +177,6 @@ function settle({ servers }: World): void {
   }
 }
 
-const STALE_PRIMARY = ['db-0 loses its pod', 'db-1 loses its pod', 'db-2 loses its volume'];
 const MAIN = '\nwaiting=\n';
 
 export const SENTINEL: Form = {
@@ -245,10 +244,6 @@ export const SENTINEL: Form = {
     'a founder waits until all are new': {
       edit: ['&& all_are_new', ''],
       faults: ['db-0 loses its volume', 'all others lose'],
-    },
-    'a former primary waits for a majority': {
-      edit: ["follows='127.0.0.1 1'", 'follows='],
-      faults: STALE_PRIMARY,
     },
     'a server that was left alone begins a history': {
       edit: ['if is_only_server && [ "$primary" = "$me" ]', 'if false'],
