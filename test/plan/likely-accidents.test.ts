@@ -138,6 +138,12 @@ describe.each([
     expect(planText(planOf(before, edited([])))).toMatch(/^WARNING[^]*uploads\s+stays\s+behind/);
   });
 
+  test('a known server that looks in its other claim lacks its data', () => {
+    const more = withVolume('persistentVolumeClaim: { claimName: uploads }');
+    const postgres = (folder: string) => edited([image('postgres:17.2'), variable('PGDATA', folder), ...more]);
+    expect(worst(postgres('/data/a'), postgres('/more/a'))).toBe('BREAKS new-volume');
+  });
+
   test('a new volume needs an fsGroup for a user other than root', () => {
     expect(worst('', edited([ids('runAsUser: 7')]))).toBe('WARNING file-owner');
     expect(worst('', edited([ids('runAsUser: 7, fsGroup: 7')]))).toBe('');

@@ -67,6 +67,20 @@ describe('the kind of apply', () => {
     expect(text).not.toContain('orphan');
   });
 
+  test('a hook that the tool creates again counts in its new version', () => {
+    const service =
+      'apiVersion: v1\nkind: Service\nmetadata: { name: db }\nspec: { clusterIP: None, selector: { app: db } }\n';
+    const hook = (script: string) => `apiVersion: batch/v1
+kind: Job
+metadata: { name: setup, annotations: { argocd.argoproj.io/hook: PreSync } }
+spec: { template: { spec: { restartPolicy: Never, containers: [{ name: a, image: a, command: [sh, -c, "${script}"] }] } } }
+`;
+    const waiting = hook('until nc -z db-0.db 80; do sleep 1; done');
+    expect(answer([unit([SET, service, hook('true')], [SET, service, waiting], by('Argo CD'))])).toMatch(
+      /^WARNING.*waits for/,
+    );
+  });
+
   test('a variable may not be there twice on the server side', () => {
     const twice = changed(DEPLOYMENT, 'env: []', 'env: [{ name: A }, { name: A }]');
     expect(answer([unit([DEPLOYMENT], [twice])])).toMatch(/^REJECTED.*duplicate entries for key \[name="A"\]/);

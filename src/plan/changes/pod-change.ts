@@ -93,17 +93,20 @@ function asProved(planned: Subject, written: WrittenObject, unit: Manifests): Se
   return { subject: subjectOf(set, kubernetes, manifests, cluster), manifests };
 }
 
-export const afterPruning = perObject(({ after, results, pruned }: Surroundings): Manifests => {
+/** The unit once its tool has pruned, and has created again what the API server refuses to update, such as a hook. */
+export const afterPruning = perObject(({ after, results, pruned, sync }: Surroundings): Manifests => {
   const removed = results.filter((applied) => applied.outcome === 'left' && pruned.isPruned(applied));
   const gone = new Set(removed.map(latestOf).map(identityOf));
-  if (gone.size === 0) return after;
+  const recreated = results.filter((applied) => applied.changesImmutable && sync.recreationOf(applied));
+  const successors = new Map(recreated.map((applied) => [applied.before, applied.after]));
+  if (gone.size + successors.size === 0) return after;
   const stays = (object: WrittenObject) => !gone.has(identityOf(object));
   return {
     ...after,
     statefulSets: after.statefulSets.filter(stays),
     disruptionBudgets: after.disruptionBudgets.filter(stays),
     autoscalers: after.autoscalers.filter(stays),
-    others: after.others.filter(stays),
+    others: after.others.filter(stays).map((object) => successors.get(object) ?? object),
   };
 });
 

@@ -46,6 +46,7 @@ const scopeKey = (kind: string, namespace: string): string => (hasNamespace(kind
 
 /** A refused object stays as it was. A new one counts all the same, so that its refusal is reported only once. */
 function manifestAfter({ applied, pruned, sync }: Entry): WrittenObject | undefined {
+  if (applied.changesImmutable && sync.recreationOf(applied)) return applied.after;
   if (applied.after !== undefined) return inEffect(applied) ?? applied.after;
   const fate = sync.fateOf(applied);
   const isMoved = fate?.isDeleted === false && fate.isMoved;

@@ -1,10 +1,11 @@
 /** Accounts for each claim that the old pods of any workload write to: the new pods mount it, or it is named. */
 import { groupedBy } from '../../../manifest/grouped';
 import { podChangeOf } from '../../changes/pod-change';
+import { ordinalsOf } from '../../controller/run';
 import type { Consequence, Detail } from '../../report';
 import { isOfClaim, type Mount, mountsOf } from '../../storage/mounts';
 import { continuesData } from '../../storage/workload-data';
-import { claimsStay, detail, podNames, warning } from '../details';
+import { claimsStay, detail, warning } from '../details';
 import type { Change } from '../rule';
 
 export function leftClaims(change: Change, others: readonly Consequence[]): Consequence[] {
@@ -22,10 +23,10 @@ export function leftClaims(change: Change, others: readonly Consequence[]): Cons
     ...others.flatMap(({ internal }) => internal?.claims ?? []),
     ...deleted.map(({ manifest }) => manifest.name),
   ]);
-  const pods = 'before' in change ? podNames(change.before) : [];
+  const ordinals = 'before' in change ? ordinalsOf(change.before) : [];
   const details: Detail[] = [];
   for (const [{ claim, prefix, path }] of groupedBy(oldMounts.filter(isLeft), ({ data }) => data).values()) {
-    const claims = claim === undefined ? pods.map((pod) => prefix + pod.slice(before.name.length + 1)) : [claim];
+    const claims = claim === undefined ? ordinals.map((ordinal) => `${prefix}${ordinal}`) : [claim];
     if (claims.every((name) => named.has(name))) continue;
     details.push(
       detail('claims', `the new pods lack the data that the old ones wrote to ${path}: ${claimsStay(claims)} behind`),

@@ -1,5 +1,6 @@
 /** Pods that lose sight of their data, because an empty volume is mounted in the place of their claim. */
 import { isSamePath } from '../../../images/data-folders';
+import { claimNamed } from '../../storage/mounts';
 import { ruleFor } from '../rule';
 import type { PersistentVolumeClaim } from '../../../manifest/api/types';
 import { unique } from '../../../manifest/grouped';
@@ -7,8 +8,6 @@ import { claimTemplates } from '../../../manifest/workloads';
 import { volumeOf } from '../../../prove/rules/data-mounts';
 import type { Subject } from '../../../subject';
 import type { Pods } from '../../../subject/pods';
-import { latestOf } from '../../apply/applied';
-import { findResult } from '../../apply/neighbours';
 import type { Consequence } from '../../report';
 import { claimsStay, detail, listed, podNames } from '../details';
 import type { UpdatedSet } from '../../changes/set-change';
@@ -41,14 +40,13 @@ export function claimsBehind(workload: Pods, volume: string, pods: readonly stri
 
 /** Whether the change creates the volume, so that it is empty. */
 function isNew({ volume, claims }: Mount, { after, namespace, surroundings }: UpdatedSet): boolean {
-  const given = claims.flatMap(
-    (name) => findResult(surroundings.results, 'PersistentVolumeClaim', namespace, name) ?? [],
-  );
+  const { storage } = surroundings;
+  const given = claims.flatMap((name) => claimNamed(storage.after.claims, namespace, name) ?? []);
   const template = claimTemplate(after, volume);
   if (template !== undefined) return isBlank(template) && given.length === 0;
   const source = volumeOf(after, volume);
   if (source?.emptyDir || source?.ephemeral) return true;
-  return given.some((claim) => claim.outcome === 'created' && isBlank(latestOf(claim).raw));
+  return given.some(({ name, raw }) => isBlank(raw) && !claimNamed(storage.before.claims, namespace, name));
 }
 
 /** Another volume is mounted, and the manifests do not say what is on it. */
@@ -75,13 +73,8 @@ export const newVolume = ruleFor(['updated'], (change) => {
     ({ claims }) => claims.length > 0 && !claims.some((claim) => stillUsed.has(claim)),
   );
   const emptied = abandoned.filter(({ path }) => mountsAt(path).some((mount) => isNew(mount, change)));
-  if (emptied.length > 0)
-    return emptyVolume(
-      emptied,
-      emptied.flatMap(({ path }) => mountsAt(path)),
-      change.after,
-    );
-
+  const emptyMounts = emptied.flatMap(({ path }) => mountsAt(path));
+  if (emptied.length > 0) return emptyVolume(emptied, emptyMounts, change.after);
   const replaced = abandoned.filter(({ path }) => mountsAt(path).some(({ claims }) => claims.length > 0));
   if (replaced.length === 0) return undefined;
   return otherVolume(

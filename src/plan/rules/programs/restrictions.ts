@@ -1,4 +1,4 @@
-/** Restrictions of a security context that many programs do not start under. Only those that the change brings count. */
+/** Restrictions of a security context that many programs do not start under. Only new ones count. */
 import { engineOf } from '../../../images';
 import { startOf } from '../../../images/container';
 import { imageFactsOf, isIn, userOf } from '../../../images/data-folders';

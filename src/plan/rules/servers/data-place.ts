@@ -125,7 +125,17 @@ function describeMove(change: ServerChange, { after }: ContainerPair, from: Data
       detail('instead', `mount the volume so that it holds ${to.path}`),
     ];
   }
-  const isSame = from.kept.volume === to.kept.volume;
+  const { volume } = from.kept;
+  const isSame = volume === to.kept.volume;
+  // Other rules report a claim that is not mounted any more.
+  const isStillMounted = after.volumeMounts?.some(({ name }) => name === volume);
+  const isOtherClaim = claims.length > 0 && !claimsBehind(change.after, to.kept.volume, []).includes(claims[0]);
+  if (!isSame && isStillMounted && isOtherClaim) {
+    return [
+      detail('data', `the server looks in volume ${to.kept.volume}; its data stay in volume ${volume}`),
+      detail('first', 'copy the data there, or keep the old folder'),
+    ];
+  }
   if (!isSame || from.kept.folder === to.kept.folder || from.kept.volume === '') return [];
   return [
     detail(
