@@ -68,6 +68,12 @@ test.each<[string, Files, Files, string]>([
     { 'cluster/blog.yaml': undefined },
     'blog.yaml',
   ],
+  [
+    'a tab in an Application that lies in its chart',
+    { ...CHART, 'blog/argo.yaml': ARGO['argo.yaml'], 'cluster/kustomization.yaml': 'resources: [../blog/argo.yaml]' },
+    { 'blog/argo.yaml': 'kind: A\n\tb: c' },
+    'argo.yaml',
+  ],
   ['broken values of a chart that nothing points at', CHART, { 'blog/values-prod.yaml': 'a: [' }, 'values-prod.yaml'],
   ['removed values of an Application', ARGO, { 'blog/values-prod.yaml': undefined }, 'values-prod.yaml'],
   [

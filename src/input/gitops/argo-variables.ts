@@ -1,4 +1,4 @@
-/** The variables that Argo CD fills into values files and parameters (argo-cd, docs/user-guide/build-environment.md). */
+/** The variables that Argo CD fills into values files and parameters (docs/user-guide/build-environment.md). */
 import type { ApplicationSpec, ArgoSource } from '../../manifest/api/types';
 
 /** Stands for the commit, and is the same in both versions. */

@@ -1,6 +1,6 @@
 /**
- * The use that the plan makes of each field in the `spec` of Flux's and Argo CD's objects. test/input/fields.suite.ts compares
- * these tables with the tools' schemas.
+ * The use that the plan makes of each field in the `spec` of Flux's and Argo CD's objects.
+ * test/input/fields.suite.ts compares these tables with the tools' schemas.
  */
 import { typed } from '../../manifest/api/typed';
 import { deepMerge, isObject, type Json, type JsonObject, objectOrEmpty } from '../../manifest/json';
@@ -15,7 +15,7 @@ export type FieldUse =
   | 'rendering'
   /** Not checked if it changes, or a field that it names: the tool leaves those as they are in the cluster. */
   | 'ignoring'
-  /** Not checked if it changes: it decides whether and where the tool works, as its rights, keys and dependencies do. */
+  /** Not checked if it changes: it decides whether and where the tool works, as its rights and keys do. */
   | 'access';
 
 /** Paths, separated by white space. A path stands for all fields below it, and `a.{b,c}` for `a.b a.c`. */

@@ -112,7 +112,15 @@ function withoutUnreadableParents(pairs: readonly UnitPair[]): readonly UnitPair
     if (isChanged && !(isReadable(before) && isReadable(after))) unreadable.add(before.key);
   }
   if (unreadable.size === 0) return pairs;
-  return pairs.filter((pair) => !ancestorKeys(pair).some((key) => unreadable.has(key)));
+  const below = new Set(pairs.filter((pair) => ancestorKeys(pair).some((key) => unreadable.has(key))));
+  // Without its declaration, the folder of such a unit is found as another one that nothing applies.
+  const theirFiles = new Set([...below].flatMap(groupsIn).flatMap(relativeInputs));
+  const isUndeclaredTwin = (pair: UnitPair): boolean => {
+    const [group, other] = groupsIn(pair);
+    if (other !== undefined || declaredOf(group) !== undefined) return false;
+    return relativeInputs(group).every((file) => theirFiles.has(file));
+  };
+  return pairs.filter((pair) => !below.has(pair) && !isUndeclaredTwin(pair));
 }
 
 function isTouched(pair: UnitPair): boolean {

@@ -2,7 +2,7 @@ import { posix } from 'path';
 import { isBelow, joined } from './paths';
 import type { Reader } from './reader';
 
-/** Whether every clone lacks a path: it is not in a submodule or outside of the repository, and is no URL or template. */
+/** Whether every clone lacks a path: it is in the repository, in no submodule, and no URL or template. */
 export function isMissingEverywhere(path: string, { repository, exists, textAt, isAdded }: Reader): boolean {
   if (exists(path) || isAdded(path) || /[${:]/.test(path)) return false;
   const fromRoot = posix.relative(repository, path);

@@ -1,4 +1,4 @@
-/** The plan as a comment on a pull request: the verdict, a row for each object with the worst first, and the details. */
+/** The plan as a comment on a pull request: the verdict, the objects with the worst first, and the details. */
 import { notCheckedLines } from './not-checked';
 import { momentsOf, rowsOf } from './rows';
 import { exitLine, planNotes } from './summary';
