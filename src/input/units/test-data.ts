@@ -12,6 +12,12 @@ const FILE = /(?:^|[._-])golden[._-]|_test\.\w+$/i;
 const ENVIRONMENTS = /^(?:overlays?|envs?|environments?|clusters?|stages?|namespaces?)$/i;
 const OTHER_ENVIRONMENT = /^(?:prod(?:uction)?|prd|live|stag(?:e|ing)|dev(?:elopment)?|qa|uat)$/i;
 
+/** `apps` for `apps/prod/db.yaml`. */
+function parentsOfEnvironments(path: string): string[] {
+  const names = posix.dirname(path).split('/');
+  return names.flatMap((name, at) => (OTHER_ENVIRONMENT.test(name) ? names.slice(0, at).join('/') : []));
+}
+
 /**
  * Tests whether a file is input or expected output of tests, by its path. Only the part below the named folders counts:
  * `prove test/` is about these files.
@@ -19,22 +25,12 @@ const OTHER_ENVIRONMENT = /^(?:prod(?:uction)?|prd|live|stag(?:e|ing)|dev(?:elop
  * @param paths all files, which show whether a folder `test` is one of several environments
  */
 function testDataAmong(paths: readonly string[], named: readonly string[]): (path: string) => boolean {
-  const withEnvironments = once(
-    () =>
-      new Set(
-        paths.flatMap((path) => {
-          const names = posix.dirname(path).split('/');
-          return names.flatMap((name, at) => (OTHER_ENVIRONMENT.test(name) ? [names.slice(0, at).join('/')] : []));
-        }),
-      ),
-  );
+  const withEnvironments = once(() => new Set(paths.flatMap(parentsOfEnvironments)));
   const files = new Set(named);
   const folders = [...named].sort((a, b) => b.length - a.length);
   return (path) => {
-    const folder =
-      files.has(path) || !/test|e2e|fixture|golden|snapshot/i.test(path)
-        ? undefined
-        : folders.find((candidate) => isBelow(candidate, path));
+    if (files.has(path) || !/test|e2e|fixture|golden|snapshot/i.test(path)) return false;
+    const folder = folders.find((candidate) => isBelow(candidate, path));
     if (folder === undefined) return false;
     const names = posix.dirname(path).split('/');
     const first = folder === '.' ? 0 : folder.split('/').length;

@@ -2,6 +2,9 @@
  * Predicts the actions of the StatefulSet controller after a change: the pods that it deletes and creates, in their
  * order, and the claims. It starts with all pods of the old set ready, and runs the same reconciler as the explorer, on
  * the ordinary schedule, with kubelets that make every pod ready that finds a node.
+ *
+ * In the model, a state of the cluster is a packed `row`, whose fields are named by `f`. Each pod has a `slot`, and
+ * each step a `label`, which names its actor and its object. Template 0 is the old one, and template 1 the new.
  */
 import { removeClaim, removePod } from '../../cluster/apiserver';
 import * as f from '../../cluster/fields';
@@ -68,6 +71,10 @@ export interface BadRun {
   readonly afterRevert: readonly number[];
 }
 
+/** Sets of templates, with a bit for each. */
+const NO_TEMPLATE = 0b00;
+const NEW_TEMPLATE = 0b10;
+
 /** More steps than any run needs: each pod takes about ten. */
 const MAX_STEPS = 100 * f.MAX_SLOTS;
 
@@ -102,7 +109,7 @@ interface Simulation extends Model {
 }
 
 export function run(change: ControllerInput): Run {
-  const model = startOf(change, editsOf(change), 0);
+  const model = startOf(change, editsOf(change), NO_TEMPLATE);
   const start = model.row;
   const { deleted, created } = settle(model, change);
   const { row, slots } = model;
@@ -125,7 +132,7 @@ export function run(change: ControllerInput): Run {
 
 export function badRun(change: ControllerInput): BadRun {
   const revert: Edit = { kind: EDIT_TEMPLATE, argument: 0 };
-  const model = startOf(change, [...editsOf(change), revert], 0b10);
+  const model = startOf(change, [...editsOf(change), revert], NEW_TEMPLATE);
   settle(model, { isRefused: false });
   const running = change.before === undefined ? [] : ordinalsOf(change.before);
   // A deleted pod is down also if the controller does not create it again.
