@@ -1279,7 +1279,8 @@ data:
       UPDATE pg_extension SET extowner = datdba FROM pg_database
       WHERE datname = current_database() AND datdba <> 10 AND extowner = 10 AND extname IN (SELECT name FROM extensions)
       RETURNING pg_database.oid AS base, pg_extension.oid AS id, extowner
-    ) INSERT INTO pg_shdepend SELECT base, 'pg_extension'::regclass, id, 0, 'pg_authid'::regclass, extowner, 'o' FROM handed;
+    ) INSERT INTO pg_shdepend
+    SELECT base, 'pg_extension'::regclass, id, 0, 'pg_authid'::regclass, extowner, 'o' FROM handed;
     \endif
 
     \if :has_defaults
@@ -1353,7 +1354,8 @@ data:
       FROM owners JOIN pg_database USING (datname) JOIN own ON holder = declared AND base IN (0, oid)
       JOIN lines ON f = ARRAY['grant', f[2], datname::text, 'owner'] JOIN logins ON login = f[2] AND role <> declared
       WHERE :'has_defaults' AND name NOT IN (SELECT name FROM own WHERE holder IN (login, role) AND base = 0)
-    ) AS offered WHERE name !~ '^(role$|cdk8s_stateful\.)' AND (login, base, name) NOT IN (SELECT holder, base, name FROM own)
+    ) AS offered WHERE name !~ '^(role$|cdk8s_stateful\.)'
+    AND (login, base, name) NOT IN (SELECT holder, base, name FROM own)
     ORDER BY login, base, name, rank;
 
     DO $do$ DECLARE each record; kept text[]; copies text[]; BEGIN

@@ -122,7 +122,7 @@ export async function startChartServer(tls?: { readonly key: string; readonly ce
       writeAll(base, { [`manifests/${tag}`]: manifest });
       writeAll(base, {
         'tags/list': JSON.stringify({
-          tags: readdirSync(join(base, 'manifests')).filter((tag) => !tag.startsWith('sha256')),
+          tags: readdirSync(join(base, 'manifests')).filter((each) => !each.startsWith('sha256')),
         }),
       });
     },

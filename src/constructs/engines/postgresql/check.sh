@@ -17,7 +17,8 @@ UNION ALL SELECT 'The extension ' || f[3] || ' is not updated.'
 FROM lines JOIN pg_extension ON f[1:3] = ARRAY['version', current_database()::text, extname::text]
 WHERE extversion <> f[4] AND NOT EXISTS (
   SELECT FROM pg_extension_update_paths(extname) WHERE (source, target) = (f[4], extversion) AND path IS NOT NULL)
-UNION ALL SELECT rolname || ' lacks ' || f[3] || '.' FROM lines JOIN pg_roles ON f[1:2] = ARRAY['attribute', rolname::text]
+UNION ALL SELECT rolname || ' lacks ' || f[3] || '.'
+FROM lines JOIN pg_roles ON f[1:2] = ARRAY['attribute', rolname::text]
 WHERE NOT (to_jsonb(pg_roles) ->> ('rol' || lower(f[3])))::boolean
 UNION ALL SELECT 'The owner ' || f[3] || ' is not applied.' FROM lines, pg_database
 WHERE f[1:2] = ARRAY['database', datname::text] AND datname = current_database()

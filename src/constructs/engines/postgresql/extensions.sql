@@ -19,5 +19,6 @@ WITH handed AS (
   UPDATE pg_extension SET extowner = datdba FROM pg_database
   WHERE datname = current_database() AND datdba <> 10 AND extowner = 10 AND extname IN (SELECT name FROM extensions)
   RETURNING pg_database.oid AS base, pg_extension.oid AS id, extowner
-) INSERT INTO pg_shdepend SELECT base, 'pg_extension'::regclass, id, 0, 'pg_authid'::regclass, extowner, 'o' FROM handed;
+) INSERT INTO pg_shdepend
+SELECT base, 'pg_extension'::regclass, id, 0, 'pg_authid'::regclass, extowner, 'o' FROM handed;
 \endif

@@ -15,7 +15,8 @@ CREATE TEMP VIEW inherited AS SELECT DISTINCT ON (login, base, name) login AS ho
   FROM owners JOIN pg_database USING (datname) JOIN own ON holder = declared AND base IN (0, oid)
   JOIN lines ON f = ARRAY['grant', f[2], datname::text, 'owner'] JOIN logins ON login = f[2] AND role <> declared
   WHERE :'has_defaults' AND name NOT IN (SELECT name FROM own WHERE holder IN (login, role) AND base = 0)
-) AS offered WHERE name !~ '^(role$|cdk8s_stateful\.)' AND (login, base, name) NOT IN (SELECT holder, base, name FROM own)
+) AS offered WHERE name !~ '^(role$|cdk8s_stateful\.)'
+AND (login, base, name) NOT IN (SELECT holder, base, name FROM own)
 ORDER BY login, base, name, rank;
 
 -- ALTER ROLE only creates the row. It would quote a list such as search_path a second time.
