@@ -148,10 +148,10 @@ function synthesizeBoth(
   terminal.progress?.('');
   const lock = pair.old === undefined || pair.new === undefined ? undefined : differentLock(app, trees.old, trees.new);
   if (failures.new !== undefined) {
-    const { command, folder, reason, isKilled } = failures.new;
+    const { command, folder, reason, isKilled, lacksOutput } = failures.new;
     const error = `${command} fails in the present files: ${reason}`;
     const workedBefore = pair.old !== undefined && failures.old === undefined && lock === undefined;
-    if (!workedBefore || isKilled || NOT_AVAILABLE.test(reason)) {
+    if (!workedBefore || isKilled || lacksOutput || NOT_AVAILABLE.test(reason)) {
       return leftOut(error, `correct it, and see that this works: ${commandInFolder(folder, command)}`);
     }
     removeOutputs();
@@ -171,8 +171,8 @@ function synthesizeBoth(
   ];
 }
 
-/** The copy lacks the files that git ignores, a new package may not be installed, and output can go elsewhere. */
-const NOT_AVAILABLE = /cannot find (?:module|package)|not ?found|ENOENT|ECONN|EAI_AGAIN|dial tcp|writes no manifests/i;
+/** The copy lacks the files that git ignores, a new package may not be installed, and a download can fail. */
+const NOT_AVAILABLE = /cannot find (?:module|package)|not ?found|ENOENT|ECONN|EAI_AGAIN|dial tcp/i;
 
 function synthesizePair(pair: AppPair, trees: Synthesized['trees']): Partial<Record<keyof AppPair, Failure>> {
   const present = (['old', 'new'] as const).filter((version) => pair[version] !== undefined);

@@ -38,7 +38,10 @@ export function refusalToRun({ folder }: App, root: string, mayRun: boolean): Re
   return { reason: 'its packages are not installed', advice: `install them: ${commandInFolder(folder, 'npm ci')}` };
 }
 
-export interface Failure extends CommandFailure, Pick<Command, 'folder' | 'command'> {}
+export interface Failure extends CommandFailure, Pick<Command, 'folder' | 'command'> {
+  /** Whether the command has succeeded, and may have written its manifests elsewhere. */
+  readonly lacksOutput?: boolean;
+}
 
 /** One version of an app, in its copy of the repository. */
 export interface Synthesis {
@@ -81,7 +84,7 @@ function checkOutput({ app, tree }: Synthesis): Failure | undefined {
   const { filesBelow } = filesOn(diskFrom(tree), '.');
   const names = [app.output, app.folder].flatMap(filesBelow);
   if (hasManifests(app, names)) return undefined;
-  return { ...app, reason: `it writes no manifests into ${app.output}`, isKilled: false };
+  return { ...app, reason: `it writes no manifests into ${app.output}`, isKilled: false, lacksOutput: true };
 }
 
 /** As `cdk8s synth` does, so that the manifests of a chart that is gone do not stay. */
