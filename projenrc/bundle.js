@@ -75,6 +75,8 @@ async function bundles() {
       chunkNames: 'prover',
     }),
     esbuild.build({ ...OPTIONS, entryPoints: ['src/cli/index.ts'], format: 'cjs' }),
+    // For adopt: src/cli/constructs.ts.
+    esbuild.build({ ...OPTIONS, entryPoints: ['src/constructs/kplus.ts'], format: 'cjs', packages: 'external' }),
     esbuild.build({
       ...OPTIONS,
       entryPoints: ['src/index.ts'],
@@ -125,7 +127,15 @@ function removeUnused(folder) {
     }
   };
   const lib = join(folder, 'lib');
-  for (const entry of ['index', 'jest/index', 'plugin/index', 'library/index', 'cli/index', 'cli/command-line'])
+  for (const entry of [
+    'index',
+    'jest/index',
+    'plugin/index',
+    'library/index',
+    'cli/index',
+    'cli/command-line',
+    'constructs/kplus',
+  ])
     visit(join(lib, `${entry}.js`));
   for (const entry of ['index', 'jest/index', 'plugin/index']) visit(join(lib, `${entry}.d.ts`));
   for (const name of readdirSync(lib, { recursive: true })) {
