@@ -71,6 +71,8 @@ function fromSource(name: string, source: string): Program {
 const FILES = [
   ...readdirSync(join(ROOT, 'examples'), { recursive: true, encoding: 'utf8' })
     .filter((path) => /^[\w-]+\/(main|first-try)\.ts$/.test(path))
+    // The shop needs Defaults.V1_3, which no release has.
+    .filter((path) => path !== 'shop/main.ts')
     .map((path) => `examples/${path}`),
   'test/released/0.0.0/program/main.cts',
   'test/released/1.1.0/adopted/main.ts.txt',
