@@ -1287,11 +1287,11 @@ binlog_stmt_cache_size integer 4096 18446744073709551615
 bootstrap string
 bulk_insert_buffer_size integer 0 18446744073709551615
 character_set_client_handshake string
-character_set_filesystem enum
-character_set_server enum
+character_set_filesystem string
+character_set_server string
 character_sets_dir string
 chroot string
-collation_server enum
+collation_server string
 column_compression_threshold integer 0 4294967295
 column_compression_zlib_level integer 0 9
 column_compression_zlib_strategy enum default_strategy,filtered,huffman_only,rle,fixed
@@ -1552,9 +1552,9 @@ key_cache_file_hash_size integer 128 16384
 key_cache_segments integer 0 64
 language string
 large_pages string
-lc_messages enum
+lc_messages string
 lc_messages_dir string
-lc_time_names enum
+lc_time_names string
 local_infile string
 lock_wait_timeout integer 0 31536000
 log_basename string

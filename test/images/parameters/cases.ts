@@ -39,6 +39,7 @@ export const CASES = {
     'gtid_mode=ON',
     'gtid_mode=ON & enforce_gtid_consistency=ON',
     'binlog_format=row & transaction-isolation=1',
+    'character-set-server=UTF8 & collation-server=utf8_general_ci & lc_messages=en_US',
   ],
   valkey: [
     ...['256mb', '256M', '256Mi', '1.5gb', '-1', '0'].map((value) => `maxmemory=${value}`),

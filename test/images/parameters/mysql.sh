@@ -13,13 +13,14 @@ stop() { kill -KILL "$!"; wait; }
 starts() { start "$@" && stop; }
 
 # MySQL does not list the values of an enum, and gives no usable range for a signed number.
+# MariaDB calls a character set an enum, and lists no values for it.
 print_types() {
   if [[ $server = *mariadbd ]]; then
     mariadb-install-db --no-defaults "--datadir=$PWD/data" --auth-root-authentication-method=normal > log 2>&1
     start
     sql "SELECT LOWER(CONCAT_WS(' ', variable_name, IF(variable_type = 'ENUM', 'enum', 'integer'),
       numeric_min_value, numeric_max_value, enum_value_list)) FROM information_schema.system_variables
-      WHERE variable_type RLIKE 'INT|ENUM'"
+      WHERE variable_type RLIKE 'INT' OR (variable_type = 'ENUM' AND enum_value_list != '')"
   else
     "$server" "${options[@]}" --initialize-insecure > log 2>&1
     start

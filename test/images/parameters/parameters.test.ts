@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { CASES } from './cases';
 import { checkParameters, DIALECTS } from '../../../src/images/parameters';
-import { productOf } from '../../../src/images/parameters/table';
+import { parametersOf, productOf } from '../../../src/images/parameters/table';
 
 const REFUSED: { [image: string]: string[] } = JSON.parse(readFileSync(join(__dirname, 'refused.json'), 'utf8'));
 
@@ -15,6 +15,14 @@ test.each(Object.entries(REFUSED))('%s', (image, refused) => {
     return checkParameters(product, image, given).some(({ effect }) => effect !== 'adjusted');
   };
   expect(CASES[product === 'mariadb' ? 'mysql' : product].filter(isRefused)).toEqual(refused);
+});
+
+test.each(Object.keys(REFUSED))('%s has no parameter for which each value would be refused', (image) => {
+  const parameters = [...parametersOf(productOf(image)!, image)!];
+  const impossible = parameters.filter(([, { type, values, min, max }]) =>
+    type === 'enum' ? values.join('') === '' : min > max,
+  );
+  expect(impossible).toEqual([]);
 });
 
 test.each([
