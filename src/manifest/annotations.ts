@@ -83,3 +83,6 @@ export const LEAVING_ANNOTATION = 'cdk8s-stateful/leaving';
 
 /** The variable of a migration that the kubelet can set only while the Job is one of the applied manifests. */
 export const CURRENT_MIGRATION_VARIABLE = 'CDK8S_STATEFUL_CURRENT';
+
+/** The key of the accounts' ConfigMap from which that variable comes. The pods that mount the ConfigMap ignore it. */
+export const CURRENT_MIGRATION_KEY = /^\.job-[0-9a-f]{8}$/;

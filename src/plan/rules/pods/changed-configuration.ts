@@ -1,5 +1,5 @@
 import type { Step } from '../../../advice/step';
-import { APPLIED_LIVE_ANNOTATION, ENGINE_ANNOTATION } from '../../../manifest/annotations';
+import { APPLIED_LIVE_ANNOTATION, CURRENT_MIGRATION_KEY, ENGINE_ANNOTATION } from '../../../manifest/annotations';
 import type { PodSpec, StringMap } from '../../../manifest/api/types';
 import { kindAndName } from '../../../manifest/objects';
 import type { Applied } from '../../apply/applied';
@@ -59,7 +59,7 @@ function findChangedConfigs({ namespace, pod, annotations }: Readers, results: r
   for (const { before, after, outcome } of new Set(configs)) {
     if (outcome !== 'configured' || before === undefined || after === undefined) continue;
     const reads = references.filter(({ kind, name }) => kind === before.kind && name === before.name);
-    const keys = changedKeys(before, after).filter((key) => isKeyRead(key, reads));
+    const keys = changedKeys(before, after).filter((key) => isKeyRead(key, reads) && !CURRENT_MIGRATION_KEY.test(key));
     if (keys.length === 0) continue;
     const variables = reads.filter((reference) => reference.as === 'variables');
     const isStale = keys.some((key) => isKeyRead(key, variables));
