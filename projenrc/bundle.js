@@ -89,17 +89,18 @@ async function bundles() {
   const files = results.flatMap(({ outputFiles, metafile }) =>
     outputFiles.map(({ path, text }) => {
       const name = relative(ROOT, path).replaceAll('\\', '/');
-      const { code } = esbuild.transformSync(text, {
-        format: 'cjs',
-        platform: 'node',
-        target: OPTIONS.target,
-        banner: BOUND_GLOBALS,
-      });
+      // A second pass over CommonJS drops the list of exports, which Node.js needs for `import { Engine } from`.
+      const code = name === 'lib/index.js' ? text : toCommonJs(text);
       return { name, text: code + notices(Object.keys(metafile.outputs[name].inputs)) };
     }),
   );
   const digest = createHash('sha256').update(JSON.stringify(files)).digest('hex');
   return files.map(({ name, text }) => ({ name, text: text.replaceAll(DIGEST, digest) }));
+}
+
+function toCommonJs(text) {
+  const options = { format: 'cjs', platform: 'node', target: OPTIONS.target, banner: BOUND_GLOBALS };
+  return esbuild.transformSync(text, options).code;
 }
 
 /** The licences of the dependencies in a bundle, which require their text in every copy. */

@@ -14,7 +14,7 @@ const folder = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-'));
 const command = compiledInto(folder);
 const lib = join(folder, 'lib');
 const files = readdirSync(lib, { recursive: true, encoding: 'utf8' })
-  .filter((name) => name.endsWith('.js') && name !== 'index.js')
+  .filter((name) => name.endsWith('.js') && name !== 'index.js' && !name.startsWith('constructs'))
   .sort();
 const texts = files.map((name) => readFileSync(join(lib, name), 'utf8'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -37,6 +37,14 @@ test('the constructs are one file, which has the exports of the source with thei
   const env = { NODE_PATH: join(TESTDATA, '../node_modules') };
   const { stdout } = spawnSync(process.execPath, ['-e', program], { encoding: 'utf8', env });
   expect(JSON.parse(stdout)).toEqual([Object.keys(constructs).sort(), 'cdk8s-stateful.Engine', 1]);
+});
+
+test('an ES module can import each export of the constructs by its name', () => {
+  const program = `const url = require('url').pathToFileURL(${JSON.stringify(join(lib, 'index.js'))});
+    import(url).then((all) => console.log(JSON.stringify(Object.keys(all))))`;
+  const env = { NODE_PATH: join(TESTDATA, '../node_modules') };
+  const { stdout } = spawnSync(process.execPath, ['-e', program], { encoding: 'utf8', env });
+  expect(JSON.parse(stdout)).toEqual(expect.arrayContaining(Object.keys(constructs)));
 });
 
 test('the modules of a file share one scope, because calls within a scope are faster', () => {
