@@ -20,20 +20,21 @@ async function failureOf(subject: Subject, steps: readonly Step[], deadline: num
       for (const step of steps) {
         if (Date.now() > deadline) break;
         taken.push(step);
-        report(`${taken.length}. ${JSON.stringify(step)}`);
+        report(subject, `${taken.length}. ${JSON.stringify(step)}`);
         await life.take(step);
       }
     });
   } catch (error) {
-    report(String(error));
+    report(subject, String(error));
     return { error, taken };
   }
-  report(`Passed ${taken.length} of ${steps.length} steps.`);
+  report(subject, `Passed ${taken.length} of ${steps.length} steps.`);
   expect(taken).not.toEqual([]);
   return undefined;
 }
 
-test.each(Object.entries(SUBJECTS))(`a life with %s and Valkey, from the seed ${SEED}`, async (_, subject) => {
+// A life mostly waits, so the three share the nodes.
+test.concurrent.each(Object.entries(SUBJECTS))(`a life with %s and Valkey, from the seed ${SEED}`, async (_, subject) => {
   const deadline = Date.now() + MINUTES * 60_000;
   const failure = await failureOf(subject, drawSteps(SEED, editsFor(subject)), deadline);
   if (!failure) return;

@@ -23,7 +23,10 @@ kubectl delete deployments,statefulsets,jobs,cronjobs --all
 kubectl delete pods --field-selector=metadata.name!=customer --grace-period=1
 kubectl delete pvc,secrets,configmaps --field-selector=${['backups', 'db-tls', 'cache-tls', 'kube-root-ca.crt'].map((name) => `metadata.name!=${name}`).join()}`;
 
-export const report = (text: string): void => void process.stdout.write(`${text}\n`);
+export function report({ id }: Subject, text: string): void {
+  const time = new Date().toISOString().slice(11, 19);
+  process.stdout.write(`${time} ${id}: ${text}\n`);
+}
 
 /** The application of examples/shop on real nodes, under a team that follows `plan` and `diagnose`. */
 export class Life {
@@ -37,7 +40,7 @@ export class Life {
 
   constructor(private readonly subject: Subject) {
     const imageOf = (name: string) =>
-      name.startsWith('shop:') ? shopImage(subject, Number(name.slice(5))) : serverImage(name);
+      name.startsWith('shop-') ? shopImage(subject, Number(name.split(':')[1])) : serverImage(name);
     this.cluster = new Cluster({ imageOf });
     this.customer = new Customer(this.cluster);
   }
@@ -102,7 +105,7 @@ export class Life {
     const { sets, objects } = planOf(Yaml.stringify(...before), Yaml.stringify(...after));
     const stops = [...sets, ...objects].flatMap(({ consequences = [] }) => consequences).filter(({ fails }) => fails);
     const remedies = stops.map(({ details }) => details.flatMap(({ commands = [] }) => commands));
-    for (const { rule, details } of stops) report(`  plan stops it: ${rule}, ${details[0].lines[0]}`);
+    for (const { rule, details } of stops) report(this.subject, `plan stops it: ${rule}, ${details[0].lines[0]}`);
     if (remedies.some((commands) => commands.length === 0)) return;
     this.commit(program, after);
     this.cluster.prune(before, after);
@@ -118,7 +121,7 @@ export class Life {
   private async kill(victim: string, seconds: number): Promise<void> {
     await pause(seconds);
     const pod = this.cluster.podsNamed(victim).at(-1);
-    if (!pod?.spec.nodeName || pod.hasEnded) return report(`  ${victim} does not run`);
+    if (!pod?.spec.nodeName || pod.hasEnded) return report(this.subject, `${victim} does not run`);
     const { length } = this.customer.acknowledged;
     await this.cluster.delete(pod.name, 0);
     const set = SETS.find((each) => each === pod.metadata.ownerReferences[0].name);
@@ -153,7 +156,7 @@ export class Life {
   private async repair(failure: Error): Promise<void> {
     const commands = await advisedCommands(this.cluster);
     if (commands.length === 0) throw failure;
-    report(`  diagnose advises: ${commands[0]}`);
+    report(this.subject, `diagnose advises: ${commands[0]}`);
     await this.cluster.type(commands[0]);
     await this.works();
   }

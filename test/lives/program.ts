@@ -43,7 +43,7 @@ export function chartOf(subject: Subject, namespace: string, { release, edits, h
   const count = (edit: Edit): number => edits.filter((each) => each === edit).length;
   const isOn = (edit: Edit): boolean => count(edit) % 2 === 1;
   const chart = chartFor({ namespace });
-  const api = addApi(chart, release);
+  const api = addApi(chart, `shop-${subject.id}:${release}`);
   const claim = new kplus.PersistentVolumeClaim(chart, 'backups', {
     metadata: { name: 'backups' },
     storage: Size.gibibytes(1),
@@ -74,13 +74,13 @@ export function chartOf(subject: Subject, namespace: string, { release, edits, h
   return chart;
 }
 
-function addApi(chart: Chart, release: number): ApiObject {
+function addApi(chart: Chart, image: string): ApiObject {
   const port = 8080;
   const spec = { selector: { app: 'api' }, ports: [{ port }] };
   new ApiObject(chart, 'service', { apiVersion: 'v1', kind: 'Service', metadata: { name: 'api' }, spec });
   const readinessProbe = { tcpSocket: { port }, periodSeconds: 2 };
   const resources = { requests: { cpu: '250m' } };
   return addDeployment(chart, 'api', {
-    containers: [{ name: 'api', image: `shop:${release}`, readinessProbe, resources }],
+    containers: [{ name: 'api', image, readinessProbe, resources }],
   });
 }

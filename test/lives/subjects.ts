@@ -6,6 +6,8 @@ import { copyStep } from '../application/images';
 type Settings = { [name: string]: string };
 
 export interface Subject {
+  /** Names the images of the application, which all lives put on the same nodes, and the lines of the output. */
+  readonly id: string;
   engine(settings: Settings): DatabaseEngine;
   /** The first is that of a new life. */
   readonly replicas: readonly [number, number];
@@ -22,6 +24,7 @@ const TYPEORM = ['node', 'node_modules/typeorm/cli.js', 'migration:run', '--data
 
 export const SUBJECTS = {
   PostgreSQL: {
+    id: 'postgresql',
     engine: (parameters) => Engine.postgresql({ version: '17', failover: {}, parameters }),
     replicas: [2, 3],
     setting: { max_connections: '150' },
@@ -31,6 +34,7 @@ export const SUBJECTS = {
     port: '',
   },
   MySQL: {
+    id: 'mysql',
     engine: (configuration) => Engine.mysql({ version: '9.7', configuration }),
     replicas: [3, 1],
     setting: { max_connections: '200' },
@@ -39,6 +43,7 @@ export const SUBJECTS = {
     port: `sed -i "s/'postgres'/'mysql'/; s/extra: .*/extra: { uri: process.env.DATABASE_URL },/" data-source.js`,
   },
   MongoDB: {
+    id: 'mongodb',
     engine: (configuration) => Engine.mongodb({ version: '8.0', configuration }),
     replicas: [3, 1],
     setting: { 'storage.oplogMinRetentionHours': '24' },
