@@ -29,10 +29,11 @@ export interface Program {
   readonly hasRestore?: boolean;
 }
 
-export function editsFor({ mistake, hasPoolerAndExtensions }: Subject): Edit[] {
+export function editsFor({ mistake, hasPoolerAndExtensions, hasSentinel }: Subject): Edit[] {
   const lacking: Edit[] = [];
   if (!mistake) lacking.push('mistake');
   if (!hasPoolerAndExtensions) lacking.push('pooler', 'extension');
+  if (!hasSentinel) lacking.push(...EDITS.filter((edit) => edit.startsWith('cache')));
   return EDITS.filter((edit) => !lacking.includes(edit));
 }
 
@@ -66,7 +67,7 @@ export function chartOf(subject: Subject, namespace: string, { release, edits, h
 
   const configuration = isOn('cache setting') ? { 'tcp-keepalive': '60' } : undefined;
   const cache = addServers(chart, 'cache', Engine.valkey({ version: '9.1', configuration }), {
-    replicas: isOn('cache replicas') ? 1 : 3,
+    replicas: subject.hasSentinel && !isOn('cache replicas') ? 3 : 1,
     tlsSecretName: isOn('cache certificate') ? 'cache-tls' : undefined,
   });
   const keys = cache.addDatabase('shop', { passwordVersion: 1 + count('cache rotation') });

@@ -15,6 +15,8 @@ export interface Subject {
   /** A setting with which no server starts. */
   readonly mistake?: Settings;
   readonly hasPoolerAndExtensions?: true;
+  /** Three Valkey servers, with edits of their own. Else one, so that the life spends its time on the database. */
+  readonly hasSentinel?: true;
   readonly migration: string[];
   /** Shell commands that port the application, in its folder. */
   readonly port: string;
@@ -30,6 +32,7 @@ export const SUBJECTS = {
     setting: { max_connections: '150' },
     mistake: { shared_buffers: '256Mi' },
     hasPoolerAndExtensions: true,
+    hasSentinel: true,
     migration: TYPEORM,
     port: '',
   },
