@@ -33,8 +33,7 @@ async function failureOf(subject: Subject, steps: readonly Step[], deadline: num
   return undefined;
 }
 
-// A life mostly waits, so the three share the nodes.
-test.concurrent.each(Object.entries(SUBJECTS))(`a life with %s and Valkey, from the seed ${SEED}`, async (_, subject) => {
+test.each(Object.entries(SUBJECTS))(`a life with %s and Valkey, from the seed ${SEED}`, async (_, subject) => {
   const deadline = Date.now() + MINUTES * 60_000;
   const failure = await failureOf(subject, drawSteps(SEED, editsFor(subject)), deadline);
   if (!failure) return;
