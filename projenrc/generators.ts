@@ -112,10 +112,10 @@ export const GENERATORS: readonly (Generator | Rewriter)[] = [
   },
   {
     name: 'edits',
-    isSlow: true,
-    files: () => ({
-      'docs/reference/edits.md': load<typeof import('../test/edits/page')>('../test/edits/page').editsPage(),
-    }),
+    files: () => {
+      const page = 'docs/reference/edits.md';
+      return { [page]: load<typeof import('./record-tables')>('./record-tables').recordPages()[page] };
+    },
   },
   {
     name: 'surface',
@@ -127,8 +127,7 @@ export const GENERATORS: readonly (Generator | Rewriter)[] = [
     name: 'record',
     files: () => {
       const { recordPages, startedCode } = load<typeof import('./record-tables')>('./record-tables');
-      const { PAGE, answersOn, editsPage } = load<typeof import('../test/edits/page')>('../test/edits/page');
-      return { ...recordPages(), [PAGE]: editsPage(answersOn), 'src/images/started.ts': startedCode() };
+      return { ...recordPages(), 'src/images/started.ts': startedCode() };
     },
   },
   { name: 'manual', files: () => load<typeof import('./manual')>('./manual').manualPages() },

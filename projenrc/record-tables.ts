@@ -1,196 +1,192 @@
-import { existsSync, readdirSync } from 'fs';
-import { join } from 'path';
-import { read, ROOT } from './files';
+/** The tables that show the runs of the present manifests. */
+import { editsTable } from './edits-table';
+import { read } from './files';
 import type { Files } from './generators';
-import { digestOf } from '../test/disasters/manifests';
+import { type Cells, markdownTable } from './markdown-table';
+import { presentRuns, TARGETS } from './present-runs';
+import { groupedBy } from '../src/manifest/grouped';
 import { appliesTo, DISASTERS } from '../test/disasters/suite';
-import type { Target } from '../test/disasters/target';
+import { ENGINES } from '../test/engines';
+import { isServerOf } from '../test/engines/shared/digest';
 import { recordedRuns, type Run } from '../test/nodes/record';
 
-/** The whole record, and its summary in the manual. */
-const PAGES = ['test/engines/README.md', 'docs/reference/engines.md'];
+type Runs = readonly Run[];
 
-const NOT_RUN = 'not run';
+const PAGES = ['test/engines/README.md', 'docs/reference/engines.md', 'docs/reference/edits.md'];
+const NO_RUNS = 'The present manifests have no such run.';
 const RESTARTS = ['rolling restart', 'kill -9 of the leader', 'kill -9 of all'];
+const WRITES = ['writes acknowledged', 'lost'];
 
-const table = (head: readonly string[], rows: readonly (readonly (string | number)[])[]): string =>
-  rows.length === 0
-    ? 'None has run on real nodes.'
-    : [
-        `| ${head.join(' | ')} |`,
-        `|${'---|'.repeat(head.length)}`,
-        ...rows.map((row) => `| ${row.join(' | ')} |`),
-      ].join('\n');
-
+const listed = (names: readonly string[]): string => new Intl.ListFormat('en-GB').format(names);
 const distinct = (values: readonly string[]): string[] => [...new Set(values)];
-const sum = (runs: readonly Run[], key: 'calls' | 'answered' | 'lost'): number =>
+const hasPassed = ({ error }: Run): boolean => error === undefined;
+const inTables = (runs: Runs, ...tables: Run['table'][]): Runs => runs.filter(({ table }) => tables.includes(table));
+const withEvent = (runs: Runs, name: string): Runs => runs.filter(({ event }) => event === name);
+const withServer = (runs: Runs, name: string): Runs => runs.filter(({ server }) => server === name);
+const byEvent = (runs: Runs) => [...groupedBy(runs, ({ event }) => event)];
+const byServer = (runs: Runs) =>
+  [...groupedBy(runs, ({ server }) => server)].sort(([a], [b]) => a.localeCompare(b, 'en'));
+const sum = (runs: Runs, key: 'calls' | 'answered' | 'lost'): number =>
   runs.reduce((total, run) => total + (run[key] ?? 0), 0);
 
-/**
- * How many runs passed, and the pause in the latest of them.
- *
- * @param digest of the present manifests
- */
-export function cellOf(runs: readonly Run[], digest?: string): string {
-  if (runs.length === 0) return NOT_RUN;
-  const passed = runs.filter(({ error }) => error === undefined);
-  const count = `${passed.length} of ${runs.length}`;
-  const { pause, isByHand } = passed.at(-1) ?? {};
-  const isOutdated = digest !== undefined && passed.length > 0 && !passed.some(({ manifests }) => manifests === digest);
-  const facts = [
-    pause !== undefined && `${pause.toFixed(0)} s`,
-    isByHand && 'by hand',
-    isOutdated && 'outdated',
-  ].filter(Boolean);
-  return [passed.length < runs.length ? `**${count}**` : count, ...facts].join(', ');
+function writeCells(runs: Runs): Cells {
+  const isJudged = runs.some(({ lost }) => lost !== undefined);
+  return [sum(runs, 'answered'), isJudged ? sum(runs, 'lost') : 'not judged'];
 }
 
-function targets(): Target[] {
-  const files = readdirSync(join(ROOT, 'test/engines'))
-    .map((folder) => join(ROOT, 'test/engines', folder, 'target.ts'))
-    .filter(existsSync);
-  return files.flatMap((file) =>
-    Object.values<Target>(module.require(file)).filter(({ server }) => server !== undefined),
+function countPassed(runs: Runs): string {
+  if (runs.length === 0) return 'not run';
+  const count = `${runs.filter(hasPassed).length} of ${runs.length}`;
+  return runs.every(hasPassed) ? count : `**${count}**`;
+}
+
+/** How many runs passed, and the pause in the latest of them. */
+export function cellOf(runs: Runs): string {
+  const facts = [countPassed(runs)];
+  const latest = runs.filter(hasPassed).at(-1);
+  if (latest?.pause !== undefined) facts.push(`${latest.pause.toFixed(0)} s`);
+  if (latest?.isByHand) facts.push('by hand');
+  return facts.join(', ');
+}
+
+const runsTable = (head: Cells, rows: readonly Cells[]): string =>
+  rows.length === 0 ? NO_RUNS : markdownTable(head, rows);
+
+/** A table of servers, and the engines that it lacks. */
+function serversTable(runs: Runs, head: Cells, rows: readonly Cells[]): string {
+  if (runs.length === 0) return NO_RUNS;
+  const table = markdownTable(head, rows);
+  const missing = ENGINES.filter((engine) => !runs.some(({ server }) => isServerOf(engine, server)));
+  if (missing.length === 0) return table;
+  return `${table}\n\nThe present manifests of ${listed(missing.map(({ title }) => title))} have no such run.`;
+}
+
+function countTriedDisasters(server: string, runs: Runs): string {
+  const target = TARGETS.find((candidate) => candidate.server === server);
+  if (target === undefined) return 'none';
+  const disasters = DISASTERS.filter((disaster) => appliesTo(target, disaster));
+  const tried = disasters.filter(({ name }) => withEvent(inTables(runs, 'disasters'), name).length > 0);
+  return `${tried.length} of ${disasters.length}`;
+}
+
+function summaryTable(runs: Runs): string {
+  const rows = byServer(runs).map(([server, own]) => [
+    server,
+    countTriedDisasters(server, own),
+    countPassed(own),
+    ...writeCells(own),
+  ]);
+  return serversTable(runs, ['server', 'kinds of disaster tried', 'runs that passed', ...WRITES], rows);
+}
+
+function restartsTable(runs: Runs): string {
+  const rows = byServer(runs).map(([server, own]) => {
+    const restarts = RESTARTS.map((event) => cellOf(withEvent(own, event)));
+    const others = own.filter(({ event }) => !RESTARTS.includes(event));
+    return [server, ...restarts, countPassed(others), ...writeCells(own)];
+  });
+  return serversTable(runs, ['server', ...RESTARTS, 'other events', ...WRITES], rows);
+}
+
+function disastersTable(runs: Runs): string {
+  const targets = TARGETS.filter(({ server }) => withServer(runs, server).length > 0);
+  const rows = DISASTERS.map((disaster) => {
+    const own = withEvent(runs, disaster.name);
+    const cells = targets.map((target) => (appliesTo(target, disaster) ? cellOf(withServer(own, target.server)) : ''));
+    return [disaster.name, ...cells];
+  });
+  return serversTable(runs, ['disaster', ...targets.map(({ server }) => server)], rows);
+}
+
+function historiesTable(runs: Runs): string {
+  const rows = byServer(runs).map(([server, own]) => [
+    server,
+    own.length,
+    own.filter(({ calls }) => calls === undefined).length,
+    sum(own, 'calls'),
+    ...writeCells(own),
+    own.filter(({ swaps }) => swaps === 'Illegal').length,
+    own.filter(({ reads }) => reads === 'Illegal').length,
+  ]);
+  return runsTable(
+    ['server', 'histories', 'not judged', 'calls', ...WRITES, 'swaps not linearizable', 'with stale reads'],
+    rows,
   );
 }
 
-function tablesOf(runs: readonly Run[]): { readonly [name: string]: string } {
-  const of = (name: Run['table'], server?: string, event?: string): Run[] =>
-    runs.filter(
-      (run) => run.table === name && run.server === (server ?? run.server) && run.event === (event ?? run.event),
-    );
-  const events = (name: Run['table']): string[] => distinct(of(name).map(({ event }) => event));
-  const servers = (name: Run['table']): string[] => distinct(of(name).map(({ server }) => server)).sort();
-  const [tried, untried] = [true, false].map((hasRun) =>
-    targets().filter(({ server }) => of('disasters', server).length > 0 === hasRun),
-  );
-  const digests = tried.map((target) => digestOf(target));
-  const disasters = table(
-    ['disaster', ...tried.map(({ server }) => server)],
-    tried.length === 0
-      ? []
-      : DISASTERS.map((disaster) => [
-          disaster.name,
-          ...tried.map((target, at) =>
-            appliesTo(target, disaster) ? cellOf(of('disasters', target.server, disaster.name), digests[at]) : '',
-          ),
-        ]),
-  );
-  const illegal = (some: readonly Run[], key: 'swaps' | 'reads'): number =>
-    some.filter((run) => run[key] === 'Illegal').length;
-  // The runs of `anomalies` are meant to lose writes.
-  const judged = runs.filter((run) => run.table !== 'anomalies');
-  return {
-    summary: table(
-      ['server', 'runs that passed', 'writes acknowledged', 'lost'],
-      distinct(judged.map(({ server }) => server))
-        .sort()
-        .map((server) => {
-          const own = judged.filter((run) => run.server === server);
-          return [
-            server,
-            `${own.filter(({ error }) => error === undefined).length} of ${own.length}`,
-            sum(own, 'answered'),
-            sum(own, 'lost'),
-          ];
-        }),
-    ),
-    restarts: table(
-      ['server', ...RESTARTS, 'other events', 'writes acknowledged', 'lost'],
-      servers('restarts').map((server) => {
-        const own = of('restarts', server);
-        const others = cellOf(
-          own.filter(({ event }) => !RESTARTS.includes(event)).map((run) => ({ ...run, pause: undefined })),
-        );
-        return [
-          server,
-          ...RESTARTS.map((event) => cellOf(of('restarts', server, event))),
-          others,
-          sum(own, 'answered'),
-          sum(own, 'lost'),
-        ];
-      }),
-    ),
-    disasters: [
-      disasters,
-      ...(untried.length > 0 ? [`Not run on real nodes: ${untried.map(({ server }) => server).join(', ')}.`] : []),
-    ].join('\n\n'),
-    histories: table(
-      [
-        'server',
-        'histories',
-        'not judged',
-        'calls',
-        'writes acknowledged',
-        'lost',
-        'swaps not linearizable',
-        'with stale reads',
-      ],
-      servers('disasters').map((server) => {
-        const own = of('disasters', server);
-        const unjudged = own.filter(({ calls }) => calls === undefined).length;
-        return [
-          server,
-          own.length,
-          unjudged,
-          sum(own, 'calls'),
-          sum(own, 'answered'),
-          sum(own, 'lost'),
-          illegal(own, 'swaps'),
-          illegal(own, 'reads'),
-        ];
-      }),
-    ),
-    anomalies: table(
-      ['test', 'lost', 'swaps', 'with the reads'],
-      events('anomalies').map((event) => {
-        const { lost, swaps, reads } = of('anomalies', undefined, event).at(-1)!;
-        return [event, lost ?? 'not judged', swaps ?? '', reads ?? ''];
-      }),
-    ),
-    failover: table(
-      ['event', 'runs that passed, pause', 'writes acknowledged', 'lost'],
-      events('failover').map((event) => {
-        const own = of('failover', undefined, event);
-        return [event, cellOf(own), sum(own, 'answered'), sum(own, 'lost')];
-      }),
-    ),
-    failures: runs.every(({ error }) => error === undefined)
-      ? 'No run has failed.'
-      : table(
-          ['server', 'event', 'commit', 'load', 'error'],
-          runs.flatMap(({ server, event, commit, load, error }) =>
-            error === undefined
-              ? []
-              : [[server, event, commit, load, `\`${error.replaceAll('`', "'").replaceAll('|', '\\|')}\``]],
-          ),
-        ),
-    conditions: runs.length === 0 ? 'The record is empty.' : conditionsOf(runs),
-  };
+function anomaliesTable(runs: Runs): string {
+  const rows = byEvent(runs).map(([event, own]) => {
+    const { lost = 'not judged', swaps = '', reads = '' } = own.at(-1)!;
+    return [event, lost, swaps, reads];
+  });
+  return runsTable(['test', 'lost', 'swaps', 'with the reads'], rows);
 }
 
-function conditionsOf(runs: readonly Run[]): string {
+function failoverTable(runs: Runs): string {
+  const rows = byEvent(runs).map(([event, own]) => [event, cellOf(own), ...writeCells(own)]);
+  return runsTable(['event', 'runs that passed, pause', ...WRITES], rows);
+}
+
+function mergesTable(runs: Runs): string {
+  const named = runs.map((run) =>
+    run.event.startsWith('failover') ? { ...run, server: `${run.server} with failover` } : run,
+  );
+  const rows = byServer(named).map(([server, own]) => {
+    const pauses = own.flatMap(({ pause }) => pause ?? []);
+    const longest = pauses.length === 0 ? 'not measured' : `${Math.max(...pauses).toFixed(0)} s`;
+    return [server, countPassed(own), longest, ...writeCells(own)];
+  });
+  return serversTable(runs, ['server', 'runs that passed', 'longest pause', ...WRITES], rows);
+}
+
+function failuresTable(runs: Runs): string {
+  const rows: Cells[] = [];
+  for (const { server, event, date, load, error } of runs) {
+    if (error === undefined) continue;
+    const escaped = error.replaceAll('`', "'").replaceAll('|', '\\|');
+    rows.push([server, event, date, load, `\`${escaped}\``]);
+  }
+  return runsTable(['server', 'event', 'date', 'load', 'error'], rows);
+}
+
+function describeConditions(runs: Runs): string {
+  if (runs.length === 0) return '**The present manifests have no recorded run.**';
   const loads = runs.map(({ load }) => load).sort((a, b) => a - b);
-  const listed = (key: 'kubernetes' | 'cores'): string =>
-    distinct(runs.flatMap((run) => run[key]?.toString() ?? [])).join(' and ');
+  const versions = distinct(runs.flatMap(({ kubernetes }) => kubernetes ?? []));
+  const cores = distinct(runs.map((run) => String(run.cores)));
   return (
-    `The record has ${runs.length} runs, on Kubernetes ${listed('kubernetes')} with ${listed('cores')} cores. The load average was ` +
+    `The runs were on Kubernetes ${listed(versions)}, with ${listed(cores)} cores. The load average was ` +
     `${loads[0]} to ${loads.at(-1)}, and ${loads[Math.floor(loads.length / 2)]} in the median.`
   );
 }
 
+/** The text of each block, by its name. */
+export function recordBlocks(record: Runs): { readonly [name: string]: string } {
+  const runs = presentRuns(record);
+  return {
+    // The edits have their own page, and the anomalies are meant to lose writes.
+    summary: summaryTable(inTables(runs, 'disasters', 'restarts', 'failover')),
+    restarts: restartsTable(inTables(runs, 'restarts')),
+    disasters: disastersTable(inTables(runs, 'disasters')),
+    histories: historiesTable(inTables(runs, 'disasters')),
+    anomalies: anomaliesTable(inTables(runs, 'anomalies')),
+    failover: failoverTable(inTables(runs, 'failover')),
+    merges: mergesTable(inTables(runs, 'edits')),
+    edits: editsTable(runs),
+    failures: failuresTable(runs),
+    conditions: describeConditions(runs),
+  };
+}
+
 /** The pages, with the text between each `<!-- record: NAME -->` and the next `<!-- end -->` made from the record. */
 export function recordPages(): Files {
-  const tables = tablesOf(recordedRuns());
-  return Object.fromEntries(
-    PAGES.map((path) => [
-      path,
-      read(path).replace(
-        /(<!-- record: (\w+) -->)[^]*?(<!-- end -->)/g,
-        (_, start, name, end) => `${start}\n${tables[name]}\n${end}`,
-      ),
-    ]),
-  );
+  const blocks = recordBlocks(recordedRuns());
+  const fill = (page: string): string =>
+    page.replace(
+      /(<!-- record: (\w+) -->)[^]*?(<!-- end -->)/g,
+      (_, start, name, end) => `${start}\n${blocks[name]}\n${end}`,
+    );
+  return Object.fromEntries(PAGES.map((path) => [path, fill(read(path))]));
 }
 
 /** src/images/started.ts */

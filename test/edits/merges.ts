@@ -1,6 +1,6 @@
 /** The merges that make the cells of the table. Cells with the same answer share one. */
 import { Edit, EditedDatabase, Program, Subject } from './edited-database';
-import { answersOn, COLUMNS } from './page';
+import { COLUMNS, findExpectation } from './expected';
 import { OPTIONS, PROPERTIES, Row, rowOf } from './rows';
 import { engineOf } from '../engines/shared/descriptor';
 import { endedAfter } from '../engines/shared/drill';
@@ -21,7 +21,7 @@ export interface Merge extends Edit {
 const entryOf = ({ descriptor }: Subject, name: string): Entry => ({
   name,
   row: rowOf(descriptor, name),
-  answers: answersOn(descriptor, name),
+  answers: findExpectation(descriptor, name).answers,
 });
 
 /** With the first or the second value of each row. */

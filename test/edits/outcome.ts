@@ -1,9 +1,11 @@
 /** The answer of synthesis and `plan` to one edit, in the words of the page. */
 import { Chart, Size, Testing } from 'cdk8s';
-import { PROPERTIES, Row, rowOf } from './rows';
+import { LIBRARY_ROWS, PROPERTIES, Row, rowOf } from './rows';
 import { StatefulDatabase } from '../../src';
 import { Descriptor, engineOf, secretsOf } from '../engines/shared/descriptor';
+import { samplesOf } from '../engines/shared/releases';
 import { planOf } from '../plan/manifests';
+import { frozenText } from '../released/frozen';
 
 interface Edited {
   readonly engine: Descriptor;
@@ -60,4 +62,12 @@ export function versionsOf(engine: Descriptor, name: string): [string | undefine
     [first, second],
     [first, without],
   ];
+}
+
+/** The answers of `plan` in one row. */
+export function planRow(engine: Descriptor, name: string): string[] {
+  const release = LIBRARY_ROWS.get(name);
+  if (release === undefined) return versionsOf(engine, name).map(([before, after]) => outcome(before, after));
+  const [sample] = samplesOf(engine, release);
+  return ['-', outcome(frozenText(sample.file), sample.synthesize()), '-'];
 }

@@ -1,6 +1,7 @@
 /** Goal: the API server refuses each edit that the table calls `rejected`. No server has to run for that. */
+import { COLUMNS, findExpectation } from './expected';
 import { outcome, versionsOf } from './outcome';
-import { answersOn, COLUMNS, namesOf } from './page';
+import { rowNames } from './rows';
 import { SUBJECTS } from './subjects';
 import { withCluster } from '../engines/shared/drill';
 import { recorded } from '../nodes/record';
@@ -16,8 +17,8 @@ function setAmong(manifests: string): string {
 
 test.each(SUBJECTS.filter(({ mode }) => !mode))('$name', ({ descriptor, target: { server, imageOf } }) =>
   withCluster({ imageOf }, (cluster) => {
-    const edits = namesOf(descriptor).flatMap((name) =>
-      answersOn(descriptor, name).flatMap((answer, index) =>
+    const edits = rowNames(descriptor).flatMap((name) =>
+      findExpectation(descriptor, name).answers.flatMap((answer, index) =>
         answer === '`rejected`'
           ? [{ cell: `${name} ${COLUMNS[index]}`, versions: versionsOf(descriptor, name)[index] }]
           : [],

@@ -257,3 +257,14 @@ export const OPTIONS: {
 /** The row of a property, or of an option of the engine. */
 export const rowOf = (engine: Descriptor, name: string): Row =>
   PROPERTIES[name as keyof typeof PROPERTIES] ?? OPTIONS[engine.name]![1][name];
+
+/** The rows for an update of this library, each with the release that it starts from. */
+export const LIBRARY_ROWS = new Map(
+  ['1.0.0', '1.1.0', '1.2.0'].map((release) => [`cdk8s-stateful@${release}`, release]),
+);
+
+export const rowNames = ({ name }: Descriptor): string[] => [
+  ...Object.keys(PROPERTIES),
+  ...Object.keys(OPTIONS[name]![1]),
+  ...LIBRARY_ROWS.keys(),
+];

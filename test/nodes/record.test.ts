@@ -1,5 +1,9 @@
 import { Run } from './record';
-import { cellOf } from '../../projenrc/record-tables';
+import { cellOf, recordBlocks } from '../../projenrc/record-tables';
+import { digestOf } from '../disasters/manifests';
+import { ENGINES } from '../engines';
+import { ETCD } from '../engines/etcd/target';
+import { engineDigest } from '../engines/shared/digest';
 
 const run = (more: Partial<Run>): Run => ({
   date: '',
@@ -19,10 +23,40 @@ test.each<[string, Partial<Run>[]]>([
   ['**0 of 1**', [{ error: 'not within 900 seconds' }]],
 ])('a cell counts failed runs: %s', (cell, runs) => expect(cellOf(runs.map(run))).toBe(cell));
 
-test.each<[string, Partial<Run>[]]>([
-  ['2 of 2', [{ manifests: 'earlier' }, { manifests: 'present' }]],
-  ['1 of 1, outdated', [{ manifests: 'earlier' }]],
-  ['**1 of 2**, outdated', [{ manifests: 'earlier' }, { manifests: 'present', error: 'lost' }]],
-])('a cell is outdated unless a run has passed with the present manifests: %s', (cell, runs) =>
-  expect(cellOf(runs.map(run), 'present')).toBe(cell),
-);
+const { server } = ETCD;
+const disaster = run({ server, event: 'all lose power', manifests: digestOf(ETCD), answered: 10, lost: 0 });
+const edit: Run = { ...disaster, table: 'edits', manifests: engineDigest(server), cells: ['replicas removed'] };
+
+test.each(ENGINES)('the digest of $title is the same each time', ({ title }) => {
+  expect(engineDigest(`${title} 1`)).toBe(engineDigest(`${title} 2`));
+});
+
+test.each(['earlier', undefined])('no page shows a run whose manifests are %s', (manifests) => {
+  expect(
+    recordBlocks([
+      { ...disaster, manifests },
+      { ...edit, manifests },
+    ]),
+  ).toEqual(recordBlocks([]));
+});
+
+test('a failed run of the present manifests stays after a run that passed', () => {
+  const { summary, failures } = recordBlocks([{ ...disaster, lost: 3, error: 'writes are lost' }, disaster]);
+  expect(summary).toContain('| **1 of 2** | 20 | 3 |');
+  expect(failures).toContain('writes are lost');
+});
+
+test('the summary names the engines without a run', () => {
+  expect(recordBlocks([disaster]).summary).toMatch(/Elasticsearch, Kafka, .* ZooKeeper have no such run/);
+});
+
+test('an edit counts only on the page of edits', () => {
+  const { summary, merges, edits } = recordBlocks([edit]);
+  expect(summary).not.toContain(server);
+  expect(merges).toContain(`| ${server} | 1 of 1 |`);
+  expect(edits).toContain('| `replicas` | etcd | `stuck` | - | **live** |');
+});
+
+test('an answer with a failed run is not bold', () => {
+  expect(recordBlocks([{ ...edit, error: 'stuck' }, edit]).edits).toContain('| - | live (a run failed) |');
+});

@@ -3,6 +3,7 @@ import { appendFileSync, readFileSync } from 'node:fs';
 import { availableParallelism, loadavg } from 'node:os';
 import { join } from 'node:path';
 import { Cluster } from './cluster';
+import { engineDigest } from '../engines/shared/digest';
 
 export const RECORD = 'test/engines/record.jsonl';
 
@@ -26,7 +27,7 @@ export interface Event {
   /** The engine with the version that runs: 'etcd 3.7.1'. */
   readonly server: string;
   readonly event: string;
-  /** Of a disaster: `digestOf` in test/disasters/manifests.ts. */
+  /** The pages show a run while the library writes manifests with this digest. By default, `engineDigest`. */
   readonly manifests?: string;
   /** The cells of the table of edits that it made, such as `labels added`. */
   readonly cells?: readonly string[];
@@ -35,7 +36,7 @@ export interface Event {
 /** One line of the record. */
 export interface Run extends Event, Measurement {
   readonly date: string;
-  /** It ends with `-dirty` if `src` or `test` had other changes than the record. */
+  /** It ends with `-dirty` if `src` or `test` had other changes than the record. A rebase replaces it in the history. */
   readonly commit: string;
   /** Of the last minute. */
   readonly load: number;
@@ -71,6 +72,7 @@ export async function recorded(
   const commit =
     git('rev-parse', '--short', 'HEAD') +
     (git('status', '--porcelain', 'src', 'test', `:!${RECORD}`) === '' ? '' : '-dirty');
+  const manifests = event.manifests ?? engineDigest(event.server);
   let facts: Measurement & { error?: string } = {};
   try {
     await run((more) => {
@@ -89,6 +91,7 @@ export async function recorded(
       date: new Date().toISOString().slice(0, 16),
       commit,
       ...event,
+      manifests,
       ...facts,
       load: Math.round(loadavg()[0]),
       cores: availableParallelism(),

@@ -1,0 +1,42 @@
+/** The table of docs/reference/edits.md. It shows the expected answers, and never asks `plan`. */
+import { type Cells, markdownTable } from './markdown-table';
+import { groupedBy } from '../src/manifest/grouped';
+import { COLUMNS, type Expectation, EXPECTATIONS, findExpectation } from '../test/edits/expected';
+import { rowNames } from '../test/edits/rows';
+import { ENGINES } from '../test/engines';
+import type { Descriptor } from '../test/engines/shared/descriptor';
+import { isServerOf } from '../test/engines/shared/digest';
+import type { Run } from '../test/nodes/record';
+
+function describeEngines(engines: readonly Descriptor[]): string {
+  if (engines.length === ENGINES.length) return 'all';
+  if (engines.length <= ENGINES.length / 2) return engines.map(({ title }) => title).join(', ');
+  const others = ENGINES.filter((engine) => !engines.includes(engine));
+  return `all but ${describeEngines(others)}`;
+}
+
+/** The engines that an expectation is about, and its answers for one property. */
+function answerCells(expectation: Expectation, name: string, runs: readonly Run[]): string[] {
+  const candidates = ENGINES.filter((engine) => rowNames(engine).includes(name));
+  const engines = candidates.filter((engine) => findExpectation(engine, name) === expectation);
+  const ownRuns = runs.filter(({ server }) => engines.some((engine) => isServerOf(engine, server)));
+  const answers = expectation.answers.map((answer, index) => {
+    const tried = ownRuns.filter(({ cells }) => cells?.includes(`${name} ${COLUMNS[index]}`));
+    if (answer === '-' || tried.length === 0) return answer;
+    return tried.every(({ error }) => error === undefined) ? `**${answer}**` : `${answer} (a run failed)`;
+  });
+  return [describeEngines(engines), ...answers];
+}
+
+export function editsTable(runs: readonly Run[]): string {
+  const rows: Cells[] = [];
+  for (const expectation of EXPECTATIONS.filter(({ isDeprecated }) => !isDeprecated)) {
+    const note = expectation.hasNeedlessRestart ? ' `plan` suggests a restart, which is not needed.' : '';
+    const groups = groupedBy(expectation.names, (name) => answerCells(expectation, name, runs).join(' | '));
+    for (const [cells, names] of groups) {
+      rows.push([names.map((name) => `\`${name}\``).join(', '), cells, expectation.reason + note]);
+    }
+  }
+  rows.sort(([a], [b]) => String(a).localeCompare(String(b), 'en'));
+  return markdownTable(['property, or option of the engine', 'engines', ...COLUMNS, 'why'], rows);
+}
