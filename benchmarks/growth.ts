@@ -1,7 +1,7 @@
 /**
  * Measures how the time and memory of `prove` grow with the size of the input, for ordinary files and for 10 and 100 times as many objects.
  *
- *   npx ts-node -T -P benchmarks/tsconfig.json benchmarks/growth.ts [KIND...]
+ *   npm run bench -- growth [KIND...]
  */
 import { spawnSync } from 'child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'fs';

@@ -1,7 +1,7 @@
 /**
  * Measures how fast a folder of manifests is read.
  *
- *   npx ts-node -T -P benchmarks/tsconfig.json benchmarks/reading.ts FOLDER
+ *   npm run bench -- reading FOLDER
  */
 import { readFiles } from '../src/input/files';
 import { readManifests } from '../src/manifest/read';

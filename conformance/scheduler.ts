@@ -2,7 +2,7 @@
  * Compares the nodes that the model allows for a pod, and the volumes for a claim, with the recorded answers of the real
  * scheduler (scheduler/*.go records them).
  *
- *   npx ts-node -T -P conformance/tsconfig.json conformance/scheduler.ts
+ *   npm run -s conformance -- scheduler
  */
 import { BadInput, concluded, recordedLines, runComparison } from './recordings';
 import * as f from '../src/cluster/fields';

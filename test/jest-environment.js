@@ -1,7 +1,7 @@
 // Jest's environment for Node, with two savings. Jest gives each test file a new context, in which it loads all modules
 // again.
 const vm = require('vm');
-const { TestEnvironment } = require('jest-environment-node');
+const OutdirEnvironment = require('./outdir-environment');
 
 /** Compiled modules of this process, by file. A script keeps its bytecode when it runs in another context. */
 const scripts = new Map();
@@ -45,7 +45,7 @@ const BUILT_INS = [
   'WeakMap',
 ];
 
-module.exports = class extends TestEnvironment {
+module.exports = class extends OutdirEnvironment {
   constructor(...args) {
     super(...args);
     // Many tests synthesize programs that get a warning. Those about the warnings spy on this function.
