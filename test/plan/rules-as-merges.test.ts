@@ -46,7 +46,7 @@ const OWN_WORDS: { readonly [id: string]: RegExp | undefined } = {
   'hygiene/config-keys': /no pod starts without this key/,
   'hygiene/named-objects': /need ServiceAccount ring/,
   'hygiene/folder-mode': /invalid permissions/,
-  'hygiene/claim-mounts': /no lasting volume/,
+  'hygiene/claim-mounts': /no persistent volume/,
   'hygiene/data-path': /starts without its data/,
   'hygiene/data-volume': /restart with nothing/,
   // These pages change the provisioner of a class, which no merge can do.

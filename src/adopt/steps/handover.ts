@@ -130,7 +130,7 @@ export function ownerCheck({ release: { owner }, isAlone }: Handover): Step {
   const objects = isAlone ? 'of its objects' : 'objects that are named after them';
   const holds =
     owner === undefined
-      ? 'no tool has marked the sets as its own'
+      ? 'the sets have the labels and annotations of no deployment tool'
       : `${ownerTitle(owner)} deploys the sets, that the input has all ${objects}`;
   return { words: `Check that ${holds}, and that all objects exist that have to stay.`, commands: [run('check')] };
 }
@@ -165,7 +165,7 @@ function markSteps({ release: { owner, sets }, marks, marked, moved }: Handover)
   return [
     {
       words:
-        'Mark the objects that have to stay,' +
+        'Annotate the objects that have to stay,' +
         ` so that ${owner ? ownerTitle(owner) : 'Argo CD'} does not delete them.`,
       commands: [...changeCommands('annotate --overwrite', marked, annotations), ...untracking],
     },
@@ -191,14 +191,14 @@ function addresses({ release, marked }: Handover): string {
   return ` If the application then needs values for an external database, it finds that as before: ${inProse(all)}.`;
 }
 
-const ALL_KEPT = 'all marked objects are still there';
+const ALL_KEPT = 'all annotated objects are still there';
 
 function removeOwnerSteps(handover: Handover, owner: Owner): Step[] {
   const forget = {
     words:
       `Make Helm forget the release ${owner.release}, which has nothing else. This deletes its history and no ` +
       `other object, and saves its values in ${OLD_VALUES}, which may have passwords. Never run \`helm uninstall\` ` +
-      'or `helm rollback` before: they ignore the marks, and delete or overwrite the new set.',
+      'or `helm rollback` before: they ignore the annotations, and delete or overwrite the new set.',
     commands: [...stillPaused(handover), run('forget')],
   };
   if (owner.tool === 'Helm') return [forget];
@@ -301,7 +301,7 @@ export function returnSteps(handover: Handover, hasOtherImages: boolean): Step[]
     unmarked,
     Object.keys(marks).map((key) => `${key}-`),
   );
-  const unmarking = commands.length === 0 ? [] : [{ words: 'Remove the marks, if they were set.', commands }];
+  const unmarking = commands.length === 0 ? [] : [{ words: 'Remove the annotations, if they were set.', commands }];
   if (owner === undefined) return [...forgetLastApplySteps(handover), ...unmarking];
   const images = hasOtherImages ? ', and name the images of back.yaml there' : '';
   if (owner.tool === 'Helm') {

@@ -170,7 +170,8 @@ function rollingSteps(migration: Migration, file: string, sets: readonly JsonObj
   if (!migration.hasTrial) {
     const templates = (command: string): string => `$(${command} -o 'jsonpath={..spec.template}')`;
     const live = templates(kubectlIn(migration, `get -f ${file} --ignore-not-found`));
-    const restarts = 'The pods would restart: their template is not that of the input, or the program has changed it.';
+    const restarts =
+      'The pods would restart: their template is not that of the input, or the cdk8s app has changed it.';
     return [
       {
         words: 'Apply the objects. No pod restarts: the step ends at once if a pod template would change.',

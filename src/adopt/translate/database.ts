@@ -110,7 +110,7 @@ function noteStorage({ ledger, set }: ChartWorkload, { spec, claims: [claim], is
       set,
       `claim ${claim}`,
       'open',
-      'the input lacks it, so the size of the claim in the program is a ' +
+      'the input lacks it, so the size of the claim in the cdk8s app is a ' +
         `guess. Correct storage, or add the output of kubectl get pvc ${claim} -o yaml to the input`,
     );
   } else if (isForOnePod) {

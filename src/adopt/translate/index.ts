@@ -139,7 +139,7 @@ function translateUnchanged(release: Release, synthesize: Synthesize, version: s
             set,
             [...POD, field, index, 'env', at],
             'open',
-            'its value is written in the program and its manifests: after the steps, and before you commit them, ' +
+            'its value is written in the cdk8s app and its manifests: after the steps, and before you commit them, ' +
               'move it to a Secret',
           );
         });

@@ -134,7 +134,7 @@ function addAdopt(root: Command, { terminal, end }: Invocation): void {
         '[path...]',
         'output of helm get manifest or kubectl get, manifests, or a chart (default: standard input)',
       )
-      .option('--out <folder>', 'the folder for the program and the files of the steps (default: adopt-NAME)')
+      .option('--out <folder>', 'the folder for the cdk8s app and the files of the steps (default: adopt-NAME)')
       .option('--yaml', 'write only manifests, and no TypeScript')
       .option('--set <name>', 'the StatefulSet, as name or namespace/name (default: those of the only release)')
       .option('--release <name>', 'for a chart: the name of its release')

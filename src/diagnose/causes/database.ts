@@ -121,7 +121,7 @@ export function generatedSecret(
   // No live object shows whether the user has given a Secret of their own this name.
   const why =
     secret === `${set}-credentials`
-      ? `with Credentials.generated(), ${writer}; create it only if the program names it as yours`
+      ? `with Credentials.generated(), ${writer}; create it only if the cdk8s app names it as yours`
       : `${writer}, and that of a login once the servers accept it; do not create it by hand`;
   const which = `whose Secret ${secret} is not written yet`;
   const cause: Cause = { id: 'configuration', stage: 'start', which, why, evidence };

@@ -52,7 +52,7 @@ export const KAFKA: Engine = {
     {
       image: /\/cp-kafka(?::|@|$)/,
       name: 'KAFKA_PORT',
-      why: 'the image takes it for a setting of old versions, says "port is deprecated" and ends',
+      why: 'the image takes it for a setting of old versions, says "port is deprecated" and exits',
       source: `${CONFLUENT}, kafka/include/etc/confluent/docker/configure; helm/charts#5089`,
     },
   ],

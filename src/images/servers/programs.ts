@@ -287,7 +287,7 @@ export const PROGRAMS: readonly Engine[] = [
       {
         image: /^(?:docker\.io\/)?(?:library\/)?neo4j(?::(?![1-4](?:[.-]|$|@))|$)/,
         name: 'NEO4J_PORT',
-        why: 'the image takes it for a setting called PORT, which there is not, and the server ends',
+        why: 'the image takes it for a setting called PORT, which there is not, and the server exits',
         unless: 'NEO4J_server_config_strict__validation_enabled',
         source: 'github.com/neo4j/docker-neo4j, docker-image-src/5/coredb/docker-entrypoint.sh',
       },

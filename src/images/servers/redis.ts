@@ -53,13 +53,13 @@ const COMMON = {
       what: 'the configuration of Sentinel',
       // `redis-sentinel FILE`, `--sentinel FILE`, or `FILE --sentinel`.
       path: /(?<=-sentinel ["']?)\/[^\s"';]+|(?<![^\s"'])\/[^\s"';]+\.conf(?=["']? --sentinel)/,
-      why: 'Sentinel saves its state there, and ends: "Sentinel config file is not writable"',
+      why: 'Sentinel saves its state there, and exits: "Sentinel config file is not writable"',
       source: 'github.com/redis/redis, src/sentinel.c: sentinelCheckConfigFile',
     },
     {
       what: 'the list of members of a cluster',
       path: /(?<=--cluster-config-file[= ]["']?)\/[^\s"';]+/,
-      why: 'a member of a cluster saves the other members there, and ends if it cannot lock the file',
+      why: 'a member of a cluster saves the other members there, and exits if it cannot lock the file',
       source: 'github.com/redis/redis, src/cluster_legacy.c: clusterLockConfig',
     },
   ],

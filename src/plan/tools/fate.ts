@@ -63,7 +63,7 @@ function fateUnderAnyTool(live: JsonObject): Fate {
   );
   const because = keepers.map((decision) => stayBy(decision).because).join('; ');
   if (others.length === 0)
-    return { isDeleted: false, because, unless: 'kubectl apply --prune reads no mark, and would delete it' };
+    return { isDeleted: false, because, unless: 'kubectl apply --prune ignores such annotations, and would delete it' };
   const unless = `${others.join(' and ')} ${others.length > 1 ? 'do' : 'does'} not read that, and would delete it`;
   return { isDeleted: false, because, unless };
 }

@@ -104,7 +104,7 @@ const fluxDeletion = <E extends 'dropped' | 'uninstalled'>(event: E): Row<E>[] =
         id: 'not-reconciled',
         when: [either(fluxMark('reconcile', 'disabled', 'live'), fluxMark('ssa', 'Ignore', 'live'))],
         effect: 'keeps',
-        unless: 'Flux does not apply this mark itself: if the live object lacks it, Flux deletes it',
+        unless: 'Flux does not apply this annotation itself: if the live object lacks it, Flux deletes it',
       },
       {
         id: 'deletes',

@@ -31,7 +31,7 @@ export const architecture: WorkloadRule = {
           message:
             `${container.image} is built for amd64 only,` +
             ` and the pods of ${workloadTitle(subject)} ${onArm === 'all' ? 'go' : 'may go'} to arm64 nodes`,
-          reason: 'the pull finds no image for the platform, or the container ends with "exec format error"',
+          reason: 'the pull finds no image for the platform, or the container exits with "exec format error"',
           advice: `write nodeSelector: {${ARCH}: amd64}, or choose ${release}, which has arm64 too`,
         }),
       ];

@@ -33,7 +33,7 @@ function unknownOptions(workload: Pods, { container, path, engine, facts, start,
       // A script may give the option to another program, or edit the file.
       severity: start === 'script' ? 'warning' : 'error',
       message: `${image} in ${workloadTitle(workload)} does not start: this release has no option ${name}`,
-      reason: 'the server ends at an option that it does not know',
+      reason: 'the server exits at an option that it does not know',
       advice: successor === undefined ? `remove the option ${name}` : `use ${successor} in the place of ${name}`,
     });
   });
@@ -50,7 +50,7 @@ function missingPrograms(workload: Pods, { container, path }: LocatedContainer):
     return found(id, workload, [...path, callers[0].field], {
       severity: 'error',
       message: `${image} has no program ${program}, which ${workloadTitle(workload)} calls in its ${fields}`,
-      reason: 'the call fails with "not found", so the container ends, or never becomes ready',
+      reason: 'the call fails with "not found", so the container exits, or never becomes ready',
       advice: `call ${successor} in the place of ${program}`,
     });
   });

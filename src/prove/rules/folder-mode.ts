@@ -37,7 +37,7 @@ export const folderMode = {
             `${engine.name} in ${workloadTitle(subject)} does not start a second time:` +
             ` fsGroup makes ${folder.path} writable for the group, and the server refuses that mode`,
           reason:
-            'the command skips the entry point of the image, which resets the mode, and the server ends with:' +
+            'the command skips the entry point of the image, which resets the mode, and the server exits with:' +
             ` ${refusal.error}`,
           advice:
             start === 'script'

@@ -40,7 +40,7 @@ export const keyFiles: WorkloadRule = {
             `${name} in ${workloadTitle(subject)} refuses its ${file.what}:` +
             ` ${path} has the mode 0${mode.toString(8)}` +
             `${isOfGroup ? ', because fsGroup makes it readable by the group' : ''}`,
-          reason: `it ends with: ${file.error}`,
+          reason: `it exits with: ${file.error}`,
           advice: file.allowsGroup
             ? `write defaultMode: 0640 in volume ${mount.name}${group}`
             : `copy it from volume ${mount.name} to an emptyDir in an init container,` +

@@ -33,7 +33,7 @@ export const readOnlyRoot: WorkloadRule = {
           message:
             `${container.image} in ${workloadTitle(subject)} has a read-only root,` +
             ` and cannot write ${inProse(missing.map((folder) => `${folder.what} to ${folder.path}`))}`,
-          reason: 'it ends with "Read-only file system"',
+          reason: 'it exits with "Read-only file system"',
           advice:
             `mount an emptyDir at ${inProse(missing.map((folder) => folder.path))}` +
             `${toFill.length === 0 ? '' : `, and copy the image's ${inProse(toFill)} into it in an init container`}`,

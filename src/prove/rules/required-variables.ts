@@ -28,7 +28,7 @@ export const requiredVariables: WorkloadRule = {
             severity: 'warning',
             message:
               `${container.image} in ${workloadTitle(subject)} does not start on an empty` + ` volume without ${name}`,
-            reason: `it ends with: ${error}`,
+            reason: `it exits with: ${error}`,
             advice: `write env: [{name: ${name}, ${source}}]`,
           });
         });

@@ -56,7 +56,7 @@ const folders = (subject: Pods, server: Server): Finding[] =>
         message:
           `${server.container.image} in ${workloadTitle(subject)} writes ${what} to ${path},` +
           ` and volume ${mount.name} is read-only, as all ConfigMaps and Secrets are`,
-        reason: 'it ends with "Read-only file system"',
+        reason: 'it exits with "Read-only file system"',
         advice: `${adviceFor(path, mount)}${hasFiles ? ', after those of the image' : ''}`,
       },
     ];

@@ -21,7 +21,7 @@ export const serverParameters: WorkloadRule = {
         return found(id, workload, [...server.path, 'args'], {
           severity: isCertain ? 'error' : 'warning',
           message: `${subject} ${isCertain ? 'does' : 'may'} not start: ${text}`,
-          reason: 'the server ends at a parameter that it cannot read',
+          reason: 'the server exits at a parameter that it cannot read',
           advice,
         });
       }),

@@ -158,7 +158,7 @@ function unmounted(change: ServerChange, { before, after }: ContainerPair): Deta
     detail(
       'data',
       `the server starts without what is in ${listed(lasting.map(({ mountPath }) => mountPath))}:` +
-        ' it has no lasting volume any more',
+        ' it has no persistent volume any more',
     ),
     ...detailIf(claims.length > 0, 'claims', `${claimsStay(claims)} behind`),
     detail('instead', 'keep the mount, or copy the data first'),
