@@ -21,10 +21,10 @@ test('the Python program in the documentation synthesizes the same manifest as t
 });
 
 test('a missing property is reported by name', () => {
-  writeFileSync(join(folder, 'mistaken.py'), PROGRAM.replace(/^ *credentials_secret_name=.*\n/m, ''));
+  writeFileSync(join(folder, 'mistaken.py'), PROGRAM.replace(/^ *credentials=.*\n/m, ''));
   const { status, stderr } = run(inside('python'), ['mistaken.py'], folder, QUIET);
   expect(status).toBe(1);
-  expect(stderr).toContain('credentialsSecretName');
+  expect(stderr).toContain('Credentials.generated()');
 });
 
 test('Proof.in_synth accepts a correct chart and fails the synthesis of a broken one', () => {
