@@ -8,7 +8,7 @@ import { dirname, join } from 'path';
 import { ROOT } from './files';
 import { run, runMain } from './shell';
 
-type ToolSet = 'browser' | 'cdk8s' | 'check' | 'jsii' | 'kernel';
+type ToolSet = 'browser' | 'cdk8s' | 'check' | 'jsii' | 'kernel' | 'pictures';
 
 const FILES = ['package.json', 'package-lock.json'];
 

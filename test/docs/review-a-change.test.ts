@@ -12,7 +12,7 @@ const folder = temporaryFolder();
 const before = process.cwd();
 afterEach(() => process.chdir(before));
 
-test('every command of the guide prints what the guide shows', () => {
+beforeEach(() => {
   process.chdir(folder());
   initGit('.');
   mkdirSync('apps');
@@ -20,7 +20,15 @@ test('every command of the guide prints what the guide shows', () => {
   writeFileSync('apps/db.yaml', manifest);
   for (const { text } of snippets('how-to/review-a-change', 'console', 'git ')) execSync(text, { stdio: 'ignore' });
   writeFileSync('apps/db.yaml', changed(manifest, snippet('how-to/review-a-change', '-        image')));
+});
 
+test('the comment is that of the picture: after a change of its words, run `npm run generate -- pictures`', () => {
+  const { out } = runCli(['plan', 'main', '--output', 'markdown'], CORE);
+  const [, heading] = /alt="A comment: ([^.]+)\./.exec(textOf(PAGE))!;
+  expect(out).toContain(heading);
+});
+
+test('every command of the guide prints what the guide shows', () => {
   for (const { text, output } of snippets('how-to/review-a-change', 'console', 'npx cdk8s-stateful ')) {
     const { out } = runCli(wordsOf(text).slice(2), CORE);
     if (shows(output, out)) continue;
