@@ -3,6 +3,7 @@
  * from the pages through manual.ts. suites.test.ts checks that each file of tests is part of a suite.
  */
 import { isCalled, pageNames, type Snippet, snippetsOf, textOf } from './manual';
+import { blocksOf } from './page';
 import { read, repositoryFiles } from '../../projenrc/files';
 import { SUITES } from '../../projenrc/suites';
 
@@ -62,6 +63,8 @@ test('each test finds its snippet, also those of the suites', () => {
   ).toEqual([]);
 });
 
-test('no block is indented, which would hide it from these tests', () => {
-  expect(pageNames().filter((page) => /^ +```/m.test(textOf(page)))).toEqual([]);
+test('each fence belongs to a block that these tests see', () => {
+  const countFences = (text: string): number => text.match(/```/g)?.length ?? 0;
+  const hidesBlock = (text: string): boolean => countFences(text) !== 2 * blocksOf(text).length;
+  expect(pageNames().filter((page) => hidesBlock(textOf(page)))).toEqual([]);
 });

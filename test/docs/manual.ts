@@ -4,7 +4,7 @@
  */
 import { readdirSync, readFileSync } from 'fs';
 import { join } from 'path';
-import { blocksOf, commandsOf } from './page';
+import { type Block, blocksOf, commandsOf } from './page';
 
 export interface Snippet {
   /** The path below `docs`, without `.md`; or `README`. */
@@ -45,7 +45,6 @@ const NO_COMMANDS = [
   'if bad',
   'may wait',
   'database space exceeded',
-  'would lead',
   'inconsistent with current leader',
   'ambiguous selector',
   'server auth',
@@ -53,6 +52,7 @@ const NO_COMMANDS = [
   'shard is not in primary mode',
   // Names of commands and options, which lack the arguments to run.
   'npx cdk8s-stateful',
+  'kubectl exec POD --',
   'ulimit -v',
   'delete -f',
   'apply --prune',
@@ -72,19 +72,25 @@ function inlineCommandsOf(page: string): string[] {
   // These pages quote the commands of users' manifests and the effects of commands. They give no steps.
   if (isRulePage(page)) return [];
   const prose = textOf(page)
-    .replace(/^```[^]*?^```$/gm, '')
+    .replace(/^ *```[^]*?^ *```$/gm, '')
     .replace(/<!-- generated[^]*?<!-- end -->|<!--.*-->/g, '');
   return [...prose.matchAll(/`([^`]+)`/g)]
     .map(([, code]) => code.replace(/\s+/g, ' ').replaceAll('\\|', '|'))
     .filter((code) => COMMAND.test(code) && !NO_COMMANDS.includes(code));
 }
 
+function snippetsOfBlock({ language: kind, name, text, isInStep }: Block): Omit<Snippet, 'page'>[] {
+  if (kind === 'console') {
+    const commands = commandsOf(`\`\`\`console\n${text}\`\`\``);
+    return commands.map(({ command, output }) => ({ kind, name, text: command, output }));
+  }
+  // Tests append arguments to the command of a step, as to one in a sentence.
+  const isCommand = isInStep && kind === 'sh';
+  return [{ kind, name, text: isCommand ? text.trimEnd() : text, output: '' }];
+}
+
 export function snippetsOf(page: string): Snippet[] {
-  const blocks = blocksOf(textOf(page)).flatMap(({ language: kind, name, text }) =>
-    kind === 'console'
-      ? commandsOf(`\`\`\`console\n${text}\`\`\``).map(({ command, output }) => ({ kind, name, text: command, output }))
-      : [{ kind, name, text, output: '' }],
-  );
+  const blocks = blocksOf(textOf(page)).flatMap(snippetsOfBlock);
   const inline = [...new Set(inlineCommandsOf(page))].map((text) => ({ kind: 'inline', name: '', text, output: '' }));
   return [...blocks, ...inline].map((each) => ({ page, ...each }));
 }

@@ -110,13 +110,12 @@ test.concurrent(
     await sql(cluster, 'orders-0', 'CREATE TABLE items AS SELECT 7 AS id');
     const has = (pod: string) => async () => (await sql(cluster, pod, 'SELECT id FROM items').catch(() => '')) === '7';
     await cluster.until('the standby has the row', has('orders-1'));
-    await cluster.type(snippet('how-to/recover-a-database', 'kubectl delete pvc'));
-    await cluster.type(snippet('how-to/recover-a-database', 'kubectl delete pod'));
+    await cluster.type(snippet('how-to/recover-a-database', 'replace-claim'));
     await cluster.until(
       'the primary is closed',
       () => cluster.pods.get('orders-0')?.log('postgresql').includes('(primary-behind)') ?? false,
     );
-    await cluster.type(snippet('how-to/recover-a-database', 'kubectl exec orders-0 -c postgresql -- sh'));
+    await cluster.type(snippet('how-to/recover-a-database', 'take-over-postgresql'));
     await cluster.until('the primary has the row', has('orders-0'));
   }),
 );

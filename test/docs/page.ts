@@ -4,6 +4,8 @@ export interface Block {
   readonly name: string;
   readonly args: readonly string[];
   readonly text: string;
+  /** Whether it is indented as part of a numbered step. `text` lacks that indentation. */
+  readonly isInStep: boolean;
 }
 
 /** A command in a console block, such as `$ npx cdk8s-stateful ...`, with its output. A line `...` stands for omitted lines. */
@@ -13,9 +15,10 @@ export interface Shown {
 }
 
 export function blocksOf(page: string): Block[] {
-  return [...page.matchAll(/^```([^\n]*)\n([^]*?)^```$/gm)].map(([, info, text]) => {
+  return [...page.matchAll(/^( *)```([^\n]*)\n([^]*?)^\1```$/gm)].map(([, indentation, info, body]) => {
     const [language, name = '', ...args] = info.trim().split(/\s+/);
-    return { language, name, args, text };
+    const text = body.replace(new RegExp(`^${indentation}`, 'gm'), '');
+    return { language, name, args, text, isInStep: indentation !== '' };
   });
 }
 

@@ -5,6 +5,7 @@ import * as cdk8s from 'cdk8s';
 import { programsOf, snippet, snippets } from './manual';
 import { changed } from './page';
 import { runProgram, synthesized } from './program';
+import { losses } from '../../src/jest';
 import { temporaryFolder } from '../cli/fake';
 import { refusals } from '../constructs/support';
 import { planOf } from '../plan/manifests';
@@ -44,6 +45,22 @@ test.each([
   const [old, next] = [text, changed(text, diff)].map((program) => cdk8s.Yaml.stringify(...synthesized(program)));
   expect(next).toMatch(written);
   expect(planOf(old, next).exitCode).toBe(0);
+});
+
+test.each(['replicas: 1', 'replicas: 3, antiAffinity: AntiAffinity.PREFERRED'])(
+  'the database for production can be written for a laptop: %s',
+  (servers) => {
+    const program = snippet('how-to/run-a-database', 'const backups', {
+      'replicas: 3': `${servers}, mayStartEmpty: true`,
+    });
+    const withoutCrds = program.replace(/^(orders\.add| +tlsSecretName).*\n/gm, '');
+    expect(refusals('1.34', synthesized(withoutCrds))).toEqual([]);
+  },
+);
+
+test('PostgreSQL with failover keeps the writes that the README says it keeps', () => {
+  const { pod, node, volume } = losses(synthesized(snippet('how-to/run-a-database', 'const backups')));
+  expect([pod.writes, node.writes, volume.writes]).toEqual(['kept', 'kept', 'kept']);
 });
 
 test.each(PROGRAMS.filter(isTest))('the tests of $page pass', ({ text }) => {

@@ -50,14 +50,14 @@ test.concurrent.each([
     'MariaDB',
     Engine.mariadb({ version: '11.8' }),
     mariadbImage,
-    snippet('reference/engines/mariadb', 'kubectl exec'),
+    snippet('reference/engines/mariadb', 'kubectl exec -it'),
     SQL,
   ],
   [
     'MongoDB',
     Engine.mongodb({ version: '8.0' }),
     mongodbImage,
-    snippet('reference/engines/mongodb', 'kubectl exec'),
+    snippet('reference/engines/mongodb', 'kubectl exec -it'),
     'secret\n4710 + db.adminCommand({ listDatabases: 1 }).ok\n',
   ],
 ])('%s', async (_, engine, imageOf, command, input) => {

@@ -58,7 +58,7 @@ test.concurrent(
     const [advice] = detailsOf(planFrom(orders.objects(UPGRADE, TWO), orders.objects({}, TWO))).filter(
       ({ label }) => label === 'first',
     );
-    expect(advice.commands).toContain(snippet('reference/engines/postgresql', 'kubectl exec orders-0').trim());
+    expect(advice.commands).toContain(snippet('reference/engines/postgresql', 'rollback'));
     await orders.cluster.type(advice.commands!.join('\n'));
     await haveRelease(orders, 17);
     merge(orders, orders.objects({}, TWO));
