@@ -30,7 +30,7 @@ test('a missing property is reported by name', () => {
 test('Proof.in_synth accepts a correct chart and fails the synthesis of a broken one', () => {
   const proved = (edit: string) =>
     PROGRAM.replace('import App,', 'import ApiObject, App, JsonPatch,')
-      .replace('import Engine,', 'import Engine, Proof,')
+      .replace('from cdk8s_stateful import', '$& Proof,')
       .replace('app.synth()', `${edit}\nProof.in_synth(chart, scenarios=["bootstrap"])\napp.synth()`);
   writeFileSync(join(folder, 'proved.py'), proved(''));
   expect(run(inside('python'), ['proved.py'], folder, QUIET)).toEqual({ status: 0, stdout: '', stderr: '' });

@@ -19,7 +19,8 @@ function written(name: string, page: Iterable<string> | string): string {
   return pathToFileURL(path).href;
 }
 
-const QUORUM = changed(SET, 'example.com/server:1.0', 'quay.io/coreos/etcd:v3.6.4').replace(
+const ETCD = changed(SET, 'example.com/server:1.0', 'quay.io/coreos/etcd:v3.6.4');
+const QUORUM = changed(ETCD, 'mountPath: /data', 'mountPath: /var/lib/etcd').replace(
   '          env:',
   '          readinessProbe: {httpGet: {path: /readyz, port: 2379}}\n          env:',
 );
