@@ -1,7 +1,13 @@
-/** `npm start`: synthesizes and proves every example. */
+/** `npm start` checks all examples, and `npm start -- NAME` shows one with its commands and their output. */
+import { runDemo } from './demos';
 import { tour } from './tour';
 import { processStreams, terminalOn } from '../src/cli/output/terminal';
 
-const { out, palette } = terminalOn(processStreams());
-const unexpected = tour((line) => out(`${line}\n`), palette);
-process.exitCode = unexpected.length === 0 ? 0 : 1;
+const terminal = terminalOn(processStreams());
+const name = process.argv.slice(2).join(' ');
+if (name === '') {
+  const unexpected = tour((line) => terminal.out(`${line}\n`), terminal.palette);
+  process.exitCode = unexpected.length === 0 ? 0 : 1;
+} else {
+  process.exitCode = runDemo(name, terminal);
+}

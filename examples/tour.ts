@@ -1,10 +1,14 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'fs';
 import { join, relative } from 'path';
 import { pathToFileURL } from 'url';
+import type { Chart } from 'cdk8s';
 import { APPS, Example } from './apps';
+import { ACCIDENTS, runDemo } from './demos';
 import { File, proofOf, refutedRules, statesOf } from './proof';
 import { REFUTED, Refuted } from './refuted';
+import { app as shop } from './shop/main';
 import { thousands } from '../src/base/format';
+import { terminalOn } from '../src/cli/output/terminal';
 import type { Report, SetReport } from '../src/prove/report';
 import { counted } from '../src/report/format/layout';
 import type { Palette } from '../src/report/format/palette';
@@ -17,6 +21,9 @@ const NAME_WIDTH = Math.max(...[...APPS, ...REFUTED].map(({ name }) => name.leng
 const LABEL_WIDTH = 'REFUTED'.length;
 const DESCRIPTION_WIDTH = Math.max(...APPS.map(({ description }) => description.length));
 
+/** In the shop, Valkey with Sentinel has the first of these limits, and PostgreSQL with failover the others. */
+const FAILOVER_LIMITS = ['availability/quorum', 'rollout/converges', 'rollout/recovers'];
+
 type Expected = Pick<Refuted, 'errors' | 'limits'>;
 type Say = (line: string) => void;
 
@@ -25,7 +32,16 @@ type Say = (line: string) => void;
  * from the expected one.
  */
 export function tour(say: Say, palette: Palette): string[] {
-  say(palette.strong('Examples written with constructs:'));
+  say(palette.strong('A shop with PostgreSQL, Valkey and a migration, in three stages (examples/shop):'));
+  const stages = proofOf(synthesize({ app: shop }));
+  const unexpectedStages = shop.charts.filter((chart) => !showStage(chart, stages, say, palette));
+
+  say('');
+  say(palette.strong('Merges that `plan` stops, and a rollout that `diagnose` explains:'));
+  const unexpectedAccidents = ACCIDENTS.filter((accident) => !showAccident(accident, say, palette));
+
+  say('');
+  say(palette.strong('More examples written with constructs:'));
   const apps = proofOf(APPS.flatMap(synthesize));
   const unexpectedApps = APPS.filter(
     (example) => !showApp(example, within(apps.sets, example.app.outdir), say, palette),
@@ -33,7 +49,7 @@ export function tour(say: Say, palette: Palette): string[] {
 
   say(
     palette.faint(
-      'Some limits remain that no such manifest can avoid; `prove` names them. etcd and valkey have one more, because their pods start in parallel.',
+      'Some limits remain that no such manifest can avoid; `prove` names them. etcd, Valkey and PostgreSQL with failover have further ones.',
     ),
   );
 
@@ -46,9 +62,10 @@ export function tour(say: Say, palette: Palette): string[] {
     return !showRefuted(each, within(broken.sets, folder), within(fixed.sets, folder), say, palette);
   });
 
-  const proofs = [apps, broken, fixed];
+  const proofs = [stages, apps, broken, fixed];
   const total = (count: (report: Report) => number) => proofs.reduce((sum, report) => sum + count(report), 0);
-  const unexpected = [...unexpectedApps, ...unexpectedRefuted].map(({ name }) => name);
+  const unexpected = [...unexpectedAccidents, ...unexpectedApps, ...unexpectedRefuted].map(({ name }) => name);
+  if (unexpectedStages.length > 0) unexpected.unshift('shop');
   say('');
   say(
     `${counted(
@@ -74,9 +91,7 @@ export function tour(say: Say, palette: Palette): string[] {
   say(`  ${writePage(broken)}`);
   say('');
   say(palette.strong('Try next:'));
-  say(`  ${CLI} prove examples/refuted/quorum-ordered/broken.yaml`);
-  say(`  ${CLI} prove examples/refuted/rescale-deletes/broken.yaml`);
-  say(`  ${CLI} replay examples/mysql-stateful/dist --scenario roll-image`);
+  for (const name of ['shop', 'flux', 'stuck-rollout']) say(`  npm start -- ${name}`);
   say(`  ${CLI} prove path/to/your/manifests`);
   return unexpected;
 }
@@ -96,6 +111,20 @@ function writePage(report: Report): string {
     ),
   );
   return pathToFileURL(page).href;
+}
+
+function showStage(chart: Chart, report: Report, say: Say, palette: Palette): boolean {
+  const sets = report.sets.filter(({ namespace }) => namespace === chart.namespace);
+  const description = sets.map(({ name, replicas }) => `${name} on ${counted(replicas, 'server')}`).join(', ');
+  const limits = sets.some(({ replicas }) => replicas > 1) ? FAILOVER_LIMITS : [];
+  return showApp({ name: chart.node.id, description, limits, app: shop }, sets, say, palette);
+}
+
+function showAccident({ name, verdict, story }: (typeof ACCIDENTS)[number], say: Say, palette: Palette): boolean {
+  const isFound = runDemo(name, { ...terminalOn({ colours: false }), out: () => undefined }) === 0;
+  const label = isFound ? palette.doubtful(verdict.padEnd(LABEL_WIDTH)) : palette.bad('UNEXPECTED');
+  say(`  ${label}  ${name.padEnd(NAME_WIDTH)}  ${story}`);
+  return isFound;
 }
 
 function showApp(
@@ -180,7 +209,7 @@ function linesAdded(name: string): string {
 }
 
 /** Proves the files that `synth` writes, as a user would. */
-function synthesize({ app }: Example): File[] {
+function synthesize({ app }: Pick<Example, 'app'>): File[] {
   app.synth();
   return readdirSync(app.outdir)
     .filter((file) => file.endsWith('.yaml'))

@@ -821,7 +821,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    cdk8s-stateful/applied-live: orders-declared-accounts,orders-shop,orders-configuration/pg_hba.conf,orders-configuration/replicas,orders-configuration/sizes.conf
+    cdk8s-stateful/applied-live: orders-accounts,orders-configuration/pg_hba.conf,orders-configuration/replicas,orders-configuration/sizes.conf
     cdk8s-stateful/credentials: orders-passwords
     cdk8s-stateful/databases: shop
     cdk8s-stateful/defaults: "1.3"
@@ -1137,12 +1137,10 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: orders-declared-accounts
+                  name: orders-accounts
+                  optional: true
               - secret:
-                  items:
-                    - key: password
-                      path: login.shop
-                  name: orders-shop
+                  name: orders-accounts
                   optional: true
               - secret:
                   items:
@@ -1196,9 +1194,10 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   labels:
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/name: postgresql
-  name: orders-declared-accounts
+    app.kubernetes.io/instance: orders-accounts
+    app.kubernetes.io/name: accounts
+    app.kubernetes.io/part-of: orders
+  name: orders-accounts
 data:
   declared: |
     defaults	1.3
@@ -1402,6 +1401,503 @@ data:
 
     SELECT format('CREATE DATABASE %I OWNER %I', f[2], f[3])
     FROM lines WHERE f[1] = 'database' AND f[2] NOT IN (SELECT datname FROM pg_database) \gexec
+  sources: |
+    login.shop	orders-login-shop	password	shop	orders-shop	password
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders-accounts
+    app.kubernetes.io/name: accounts
+    app.kubernetes.io/part-of: orders
+  name: orders-accounts
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders-accounts
+    app.kubernetes.io/name: accounts
+    app.kubernetes.io/part-of: orders
+  name: orders-accounts
+rules:
+  - apiGroups:
+      - ""
+    resourceNames:
+      - orders-accounts
+      - orders-login-shop
+    resources:
+      - secrets
+    verbs:
+      - get
+      - watch
+      - create
+      - patch
+  - apiGroups:
+      - ""
+    resourceNames:
+      - orders-shop
+    resources:
+      - secrets
+    verbs:
+      - get
+      - watch
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders-accounts
+    app.kubernetes.io/name: accounts
+    app.kubernetes.io/part-of: orders
+  name: orders-accounts
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: orders-accounts
+subjects:
+  - kind: ServiceAccount
+    name: orders-accounts
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders-accounts
+    app.kubernetes.io/name: accounts
+    app.kubernetes.io/part-of: orders
+  name: orders-accounts
+spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: orders-accounts
+      app.kubernetes.io/name: accounts
+      app.kubernetes.io/part-of: orders
+  strategy:
+    type: Recreate
+  template:
+    metadata:
+      annotations:
+        sidecar.istio.io/nativeSidecar: "true"
+        config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
+        config.beta.linkerd.io/proxy-enable-native-sidecar: "true"
+        cdk8s-stateful/accounts: 8cd065a8d573045d621e2372a6e52e752ab91b5e9dd0c29124fc4895a8d9783c
+      labels:
+        app.kubernetes.io/instance: orders-accounts
+        app.kubernetes.io/name: accounts
+        app.kubernetes.io/part-of: orders
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - sh
+            - -c
+            - |
+              # From cdk8s-stateful, src/constructs/engines/shared/copy-passwords.sh
+              token_folder='/var/run/secrets/kubernetes.io/serviceaccount'
+              set -eu
+              export LC_ALL=C
+              trap 'exit 143' TERM INT
+              tab=$(printf '\t')
+              api() {
+                host=$KUBERNETES_SERVICE_HOST
+                case $host in *:*) host="[$host]" ;; esac
+                address="https://$host:$KUBERNETES_SERVICE_PORT/api/v1/namespaces/$(cat "$token_folder/namespace")/$1"
+                shift
+                printf 'Authorization: Bearer %s' "$(cat "$token_folder/token")" | curl --silent --show-error --fail --max-time 20 \
+                  --noproxy '*' --cacert "$token_folder/ca.crt" --header @- "$@" "$address"
+              }
+              object_data() {
+                { sed 's/\\./?/g'; echo; } | awk -v wanted="$1" '
+                  BEGIN { RS = "\"" }
+                  NR % 2 == 1 {
+                    is_value = $0 ~ /^[ \t\r\n]*:[ \t\r\n]*$/
+                    depth += gsub(/[[{]/, "") - gsub(/[]}]/, "")
+                    next
+                  }
+                  !is_value { key[depth] = $0; next }
+                  depth == 1 && key[1] == "kind" { kind = $0 }
+                  key[1] == "data" {
+                    if (depth != 2 || $0 !~ "^[A-Za-z0-9+/=]*$") is_odd = 1
+                    else if ($0 != "") print key[2], $0
+                  }
+                  END { exit is_odd || depth != 0 || kind != wanted }'
+              }
+
+              value_of() { printf '%s\n' "$1" | awk -v key="$2" '$1 == key { print $2 }'; }
+              refuse() {
+                if [ "$1" = "$\
+              {last_refusal:-}" ]; then return 0; fi
+                last_refusal=$1
+                refusal=$(sed -n 's/^search \([a-z0-9-]*\)\.svc\..*/-n \1 /p' /etc/resolv.conf 2> /dev/null) || true
+                refusal=$(printf '%s\n' "$1" | sed "/^    /s/kubectl /&$refusal/g")
+                printf '%s\n' "$refusal" >&2
+                if [ -w /dev/termination-log ]; then printf '%s\n' "$refusal" > /dev/termination-log || true; fi
+              }
+              clear_refusal() { last_refusal=; if [ -w /dev/termination-log ]; then true > /dev/termination-log; fi; }
+              print_refusal() { [ -s /dev/termination-log ] && cat /dev/termination-log >&2; }
+
+              request() {
+                path=secrets/$1
+                shift
+                : > /logins/answer
+                api "$path" --no-fail --output /logins/answer --write-out '%{http_code}' "$@"
+              }
+
+              read_secret() {
+                status=$(request "$1") || true
+                case $status in 200) kind=Secret ;; 404) kind=Status ;; *) kind=none ;; esac
+                if object_data "$kind" < /logins/answer; then echo "$1" >> /logins/read; return 0; fi
+                secret=$1
+                if [ "$kind" = none ]; then
+                  refuse "Refused (secret-not-read): Cannot read the Secret $secret (status $status).
+              - Apply the Role of this Deployment, and let its pod reach the API server."
+                else
+                  refuse "Refused (secret-answer-unknown): Cannot read the Secret $secret: the answer is not one of the API server. No password changes.
+              - Look for a proxy between this pod and the API server."
+                fi
+                return 1
+              }
+
+              read_source() {
+                if read_secret "$1" 2> /logins/error; then return 0; fi
+                if [ "$status" = 403 ] && [ -e "$token_folder/$3" ]; then echo "$2 $(encode < "$token_folder/$3")"; return 0; fi
+                cat /logins/error >&2
+                return 1
+              }
+
+              read_copies() {
+                found=$(read_secret "$1") || return 1
+                if printf %s "$found" | grep -qvE '^(admin|login|user)\.' && ! grep -q 'cdk8s-stateful/passwords-of' /logins/answer; then
+                  secret=$1
+                  refuse "Refused (secret-name-taken): The Secret $secret belongs to somebody else, and would get the passwords of all roles.
+              - Give that Secret another name."
+                  return 1
+                fi
+                printf '%s\n' "$found"
+              }
+
+              write_secret() {
+                merged=$(shift 2; printf '%s\n' "$@" | awk 'NF == 2 && !seen[$1]++' | sort)
+                if [ "$merged" = "$(printf '%s\n' "$2" | sort)" ]; then return 0; fi
+                printf '{"apiVersion":"v1","kind":"Secret","metadata":{"name":"%s","labels":%s},"data":{%s}}' "$1" "$LABELS" \
+                  "$(printf '%s\n' "$merged" | sed 's/\(.*\) \(.*\)/"\1":"\2"/; $!s/$/,/')" > /logins/request
+                case $(request "$1?fieldManager=cdk8s-stateful&force=true" --request PATCH \
+                  --header 'Content-Type: application/apply-patch+yaml' --data-binary @/logins/request) in
+                  200 | 201) echo "Wrote the Secret $1." ;;
+                  *)
+                    secret=$1 reason=$(sed -n 's/.*"message": *"\(.*\)",.*/\1/p' /logins/answer)
+                    refuse "Refused (secret-not-written): Cannot write the Secret $secret: $reason
+              - Remove that obstacle, such as a quota. The pod tries again."
+                    false
+                    ;;
+                esac
+              }
+
+              encode() { base64 | tr -d '\n'; }
+              random_password() { head -c 1024 /dev/urandom | tr -dc A-Za-z0-9 | cut -c 1-32 | tr -d '\n'; }
+              url_encode() {
+                od -An -v -tu1 | awk '{ for (i = 1; i <= NF; i++) {
+                  plain = $i > 32 && $i < 127 && sprintf("%c", $i + 0) ~ /[A-Za-z0-9._~-]/
+                  printf plain ? "%c" : "%%%02X", $i + 0
+                } }'
+              }
+
+              text_field() { echo "$1 $(printf %s "$2" | encode)"; }
+
+              write_connection_secrets() {
+                if [ ! -e /accounts/connection-secrets ]; then return 0; fi
+                while IFS=$tab read -r secret login server port database url_start url_end; do
+                  if [ "$login" != "$user" ]; then continue; fi
+                  data=$(read_secret "$secret")
+                  if [ -n "$data" ] && ! grep -q "passwords-of\": *\"$\
+              {SECRET%-accounts*}\"" /logins/answer; then
+                    refuse "Refused (connection-secret-taken): The Secret $secret belongs to somebody else, and stays as it is.
+              - Write another name in \`addConnectionSecret\`, or delete that Secret."
+                    pending=yes is_refused=yes
+                    continue
+                  fi
+                  write_secret "$secret" "$data" "$fields" "$(text_field host "$server")" "$(text_field port "$port")" \
+                    "$(text_field dbname "$database")" "$(text_field uri "$url_start$(url_encode < "/logins/$key")$url_end")"
+                done < /accounts/connection-secrets
+              }
+
+              copy_passwords() {
+                : > /logins/read
+                copies=$(read_copies "$SECRET")
+                changes='' logins='' pending=''
+                while IFS=$tab read -r key target field user source source_field; do
+                  if [ -n "$source" ]; then data=$(read_source "$source" "$source_field" "$key"); else data=$(read_secret "$target"); fi
+                  value=$(value_of "$data" "$\
+              {source_field:-$field}")
+                  if [ -z "$value" ] && [ -n "$source" ]; then
+                    refuse "Refused (password-missing): The role $user needs the key $source_field in the Secret $source.
+              - The program names that Secret as yours: create it, or add the key."
+                    pending=yes
+                  fi
+                  if [ -z "$value" ]; then value=$(value_of "$copies" "$key"); fi
+                  if [ -z "$value$source" ]; then value=$(random_password | encode); fi
+                  changes=$(printf '%s\n' "$changes" "$key $value")
+                  if [ -n "$user" ]; then logins=$(printf '%s\n' "$logins" "$key $value" "$(text_field "user.$key" "$user")"); fi
+                done < /accounts/sources
+                write_secret "$SECRET" "$copies" "$changes" "$copies"
+                is_refused=$pending
+                if [ -n "$\
+              {POOLER_SECRET:-}" ]; then
+                  data=$(read_copies "$POOLER_SECRET")
+                  write_secret "$POOLER_SECRET" "$data" "$logins"
+                fi
+
+                while IFS=$tab read -r key target field user source _; do
+                  value=$(value_of "$changes" "$key")
+                  if [ -z "$value" ]; then continue; fi
+                  if [ -n "$user" ]; then
+                    printf %s "$value" | base64 -d > /logins/new
+                    mv /logins/new "/logins/$key"
+                    if [ -z "$\
+              {UNCHECKED:-}" ] && ! cmp -s "/logins/$key" "/logins/works/$key"; then pending=yes; continue; fi
+                    fields=$(printf '%s\n' "$field $value" "$(text_field username "$user")" \
+                      "password-urlencoded $(url_encode < "/logins/$key" | encode)")
+                  else
+                    fields=$(printf '%s\n' "$changes" | sed -n 's/^admin\.//p')
+                  fi
+                  data=$(read_secret "$target")
+                  if [ -z "$source" ]; then
+                    case $(value_of "$data" "$field") in '' | "$value") ;; *) pending=yes; continue ;; esac
+                  fi
+                  write_secret "$target" "$data" "$fields" "$data"
+                  write_connection_secrets
+                done < /accounts/sources
+                if [ -z "$is_refused" ]; then clear_refusal; fi
+                [ -z "$pending" ]
+              }
+
+              watch_secrets() {
+                if [ "$(echo "$1" | tr , '\n' | wc -l)" -le 300 ]; then
+                  api "secrets?watch=true&resourceVersion=0&timeoutSeconds=600&fieldSelector=metadata.name%3D{$1}" \
+                    --parallel --parallel-max 300 --fail-early --no-buffer --no-progress-meter --max-time 620 --keepalive-time 2 \
+                    --write-out '%{stderr}\nended\n' || true
+                fi
+                printf '\nended\n'
+              }
+
+              copied='' names='' watched='' age=15
+              while true; do
+                if [ -n "$names" ] && [ "$age" -ge 15 ] && { [ "$names" != "$watched" ] || grep -qsx ended /logins/events; }; then
+                  rm -f /logins/events
+                  watch_secrets "$names" >> /logins/events 2>&1 &
+                  copied='' watched=$names age=0
+                fi
+                present=$(cat /logins/events /accounts/sources "$token_folder"/login.* 2> /dev/null | cksum)
+                if [ "$present" != "$copied" ]; then
+                  copy_passwords &
+                  if wait "$!"; then
+                    touch /logins/ready
+                    copied=$present names=$(sort -u /logins/read | paste -s -d , -)
+                  else
+                    rm -f /logins/ready
+                    copied=''
+                  fi
+                fi
+                sleep 3 & wait "$!"
+                age=$((age + 3))
+              done
+          env:
+            - name: SECRET
+              value: orders-accounts
+            - name: LABELS
+              value: '{"cdk8s-stateful/passwords-of":"orders"}'
+            - name: POOLER_SECRET
+              value: ""
+          image: curlimages/curl:8.16.0
+          imagePullPolicy: IfNotPresent
+          name: passwords
+          readinessProbe:
+            exec:
+              command:
+                - sh
+                - -c
+                - |
+                  # From cdk8s-stateful, src/constructs/engines/shared/passwords-ready.sh
+                  print_refusal() { [ -s /dev/termination-log ] && cat /dev/termination-log >&2; }
+                  [ -e /logins/ready ] || { print_refusal; exit 1; }
+            failureThreshold: 1
+            periodSeconds: 5
+            timeoutSeconds: 5
+          resources:
+            limits:
+              memory: 256Mi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            privileged: false
+            readOnlyRootFilesystem: false
+            runAsNonRoot: true
+            seccompProfile:
+              type: RuntimeDefault
+          volumeMounts:
+            - mountPath: /accounts
+              name: accounts
+            - mountPath: /logins
+              name: logins
+            - mountPath: /var/run/secrets/kubernetes.io/serviceaccount
+              name: token
+              readOnly: true
+          terminationMessagePolicy: FallbackToLogsOnError
+        - command:
+            - sh
+            - -c
+            - |
+              # From cdk8s-stateful, src/constructs/engines/postgresql/check.sh
+              set -eu
+              tab=$(printf '\t')
+              declared() { if [ -e /accounts/declared ]; then sed -n "s/^$1$tab//p" /accounts/declared; fi; }
+
+              check_login() {
+                password=$(cat "/logins/$key" && echo .)
+                password=$\
+              {password%.}
+                if [ "$(cat "/logins/works/$key" 2> /dev/null && echo .)" = "$password." ]; then return 0; fi
+                problem=$(declared grant | while IFS=$tab read -r grantee database _; do
+                  if [ "$grantee" = "$user" ] && ! reason=$(log_in 2>&1 < /dev/null); then echo "$database: $reason"; fi
+                done)
+                if [ -z "$problem" ]; then
+                  printf %s "$password" > "/logins/works/$key"
+                  rm -f "/logins/problems/$key"
+                  echo "The login $user works."
+                elif [ "$problem" != "$(cat "/logins/problems/$key" 2> /dev/null)" ]; then
+                  printf '%s\n' "$problem" > "/logins/problems/$key"
+                  printf 'The login %s does not work yet. If this lasts two minutes, see the log of the servers. %s\n' \
+                    "$user" "$problem" >&2
+                fi
+              }
+
+              check_logins() {
+                trap 'exit 143' TERM INT
+                mkdir -p /logins/works /logins/problems
+                while true; do
+                  declared login | while IFS=$tab read -r user _ key; do
+                    if [ -e "/logins/$key" ]; then check_login; fi
+                  done &
+                  wait "$!" || true
+                  sleep 3 & wait "$!"
+                done
+              }
+
+              log_in() {
+                lacks=$(PGUSER=$user PGDATABASE=$database PGPASSWORD=$password psql -X -A -t -q -w -v ON_ERROR_STOP=1 <<'SQL'
+              \set lines `cat /accounts/declared`
+              WITH lines AS (SELECT string_to_array(line, E'\t') AS f FROM regexp_split_to_table(:'lines', E'\n') AS line)
+              SELECT 'The extension ' || f[3] || ' is missing.' FROM lines
+              WHERE f[1:2] = ARRAY['extension', current_database()::text] AND f[3] NOT IN (SELECT extname FROM pg_extension)
+              UNION ALL SELECT 'The extension ' || f[3] || ' is not updated.'
+              FROM lines JOIN pg_extension ON f[1:3] = ARRAY['version', current_database()::text, extname::text]
+              WHERE extversion <> f[4] AND NOT EXISTS (
+                SELECT FROM pg_extension_update_paths(extname) WHERE (source, target) = (f[4], extversion) AND path IS NOT NULL)
+              UNION ALL SELECT rolname || ' lacks ' || f[3] || '.'
+              FROM lines JOIN pg_roles ON f[1:2] = ARRAY['attribute', rolname::text]
+              WHERE NOT (to_jsonb(pg_roles) ->> ('rol' || lower(f[3])))::boolean
+              UNION ALL SELECT 'The owner ' || f[3] || ' is not applied.' FROM lines, pg_database
+              WHERE f[1:2] = ARRAY['database', datname::text] AND datname = current_database()
+              AND f[3] NOT IN (pg_get_userbyid(datdba), coalesce(current_setting('cdk8s_stateful.owner', true), ''))
+              UNION ALL SELECT 'The access is not ' || given.f[4] || '.'
+              FROM lines AS given, lines AS base JOIN pg_roles AS owner ON rolname = base.f[3]
+              WHERE given.f[1:3] = ARRAY['grant', session_user::text, current_database()::text]
+              AND base.f[1:2] = ARRAY['database', current_database()::text] AND given.f[4] IS DISTINCT FROM (
+                SELECT CASE WHEN pg_has_role(session_user, owner.oid, 'USAGE') THEN 'owner'
+                  WHEN bool_or(privilege_type = 'INSERT') THEN 'read-write' WHEN count(*) > 0 THEN 'read-only' END
+                FROM pg_default_acl, aclexplode(defaclacl) WHERE defaclrole = owner.oid AND pg_get_userbyid(grantee) = current_user)
+              UNION ALL SELECT rolname || ' is not revoked.' FROM lines, pg_roles
+              WHERE f = ARRAY['revoked', rolname::text] AND rolcanlogin;
+              SQL
+                ) || return 1
+                echo "$lacks"
+                [ -z "$lacks" ]
+              }
+              check_logins
+          env:
+            - name: PGHOST
+              value: orders-read-write
+            - name: PGPORT
+              value: "5432"
+            - name: PGCONNECT_TIMEOUT
+              value: "5"
+            - name: PGCLIENTENCODING
+              value: UTF8
+          image: postgres:17-trixie
+          imagePullPolicy: IfNotPresent
+          name: check
+          resources:
+            limits:
+              memory: 256Mi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            privileged: false
+            readOnlyRootFilesystem: false
+            runAsNonRoot: true
+            seccompProfile:
+              type: RuntimeDefault
+          volumeMounts:
+            - mountPath: /accounts
+              name: accounts
+            - mountPath: /logins
+              name: logins
+          terminationMessagePolicy: FallbackToLogsOnError
+      dnsPolicy: ClusterFirst
+      enableServiceLinks: false
+      hostNetwork: false
+      restartPolicy: Always
+      securityContext:
+        fsGroup: 999
+        fsGroupChangePolicy: Always
+        runAsGroup: 999
+        runAsNonRoot: true
+        runAsUser: 999
+      serviceAccountName: orders-accounts
+      setHostnameAsFQDN: false
+      terminationGracePeriodSeconds: 30
+      volumes:
+        - configMap:
+            name: orders-accounts
+          name: accounts
+        - emptyDir:
+            medium: Memory
+          name: logins
+        - name: token
+          projected:
+            sources:
+              - serviceAccountToken:
+                  expirationSeconds: 3600
+                  path: token
+              - configMap:
+                  items:
+                    - key: ca.crt
+                      path: ca.crt
+                  name: kube-root-ca.crt
+              - downwardAPI:
+                  items:
+                    - fieldRef:
+                        fieldPath: metadata.namespace
+                      path: namespace
+              - secret:
+                  items:
+                    - key: password
+                      path: login.shop
+                  name: orders-shop
+                  optional: true
 ---
 apiVersion: v1
 kind: Service

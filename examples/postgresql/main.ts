@@ -3,27 +3,25 @@ import { App, Chart, Size } from 'cdk8s';
 import { Cpu } from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
 // In your own project, import this from 'cdk8s-stateful'.
-import { Defaults, Engine, StatefulDatabase } from '../../src';
+import { Credentials, Defaults, Engine, StatefulDatabase } from '../../src';
 
 /** PostgreSQL: a primary with two standbys that replicate from it by streaming. */
 export class PostgresqlChart extends Chart {
   constructor(scope: Construct, id: string) {
     super(scope, id);
 
-    new StatefulDatabase(this, 'orders', {
+    const orders = new StatefulDatabase(this, 'orders', {
       defaults: Defaults.V1_3,
-      engine: Engine.postgresql({
-        version: '17-trixie',
-        databases: [{ name: 'shop', credentialsSecretName: 'orders-shop' }],
-      }),
+      engine: Engine.postgresql({ version: '17-trixie', superuserAccess: false }),
       replicas: 3,
       storage: Size.gibibytes(10),
-      credentialsSecretName: 'orders-passwords',
+      credentials: Credentials.fromSecretName('orders-passwords'),
       resources: {
         cpu: { request: Cpu.millis(500) },
         memory: { request: Size.gibibytes(1), limit: Size.gibibytes(1) },
       },
     });
+    orders.addDatabase('shop', { credentials: Credentials.fromSecretName('orders-shop') });
   }
 }
 

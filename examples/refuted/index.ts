@@ -2,6 +2,8 @@
 export interface Refuted {
   /** Name of the folder, which has `broken.yaml`, `fixed.yaml` and a README. */
   readonly name: string;
+  /** For a limit of Kubernetes that fails `prove` only if its scenario is named. */
+  readonly scenario?: string;
   readonly story: string;
   /** The refuted rules. The first is the one that the example demonstrates. */
   readonly errors: readonly string[];
@@ -35,6 +37,7 @@ export const REFUTED: readonly Refuted[] = [
   },
   {
     name: 'bad-image-ordered',
+    scenario: 'bad-roll-then-fix',
     story: 'after an image that cannot be pulled is corrected, web-2 still has the wrong one',
     errors: [],
     limits: ['rollout/recovers'],

@@ -3,7 +3,7 @@ import { App, Chart, Cron, Size } from 'cdk8s';
 import { Cpu, PersistentVolumeClaim, Pods } from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
 // In your own project, import this from 'cdk8s-stateful'.
-import { Defaults, Engine, StatefulDatabase } from '../../src';
+import { Credentials, Defaults, Engine, StatefulDatabase } from '../../src';
 
 /** Valkey: a primary with two replicas. If the primary fails, Sentinel promotes a replica. */
 export class ValkeyChart extends Chart {
@@ -15,7 +15,7 @@ export class ValkeyChart extends Chart {
       engine: Engine.valkey({ version: '9.1' }),
       replicas: 3,
       storage: Size.gibibytes(5),
-      credentialsSecretName: 'sessions-password',
+      credentials: Credentials.fromSecretName('sessions-password'),
       backup: { schedule: Cron.daily(), claim: PersistentVolumeClaim.fromClaimName(this, 'backups', 'backups') },
       clients: [Pods.select(this, 'applications', { labels: { app: 'shop' } })],
       resources: {

@@ -1,5 +1,5 @@
 import { readdirSync } from 'fs';
-import { dirname, join } from 'path';
+import { basename, dirname, join } from 'path';
 import { file } from './files';
 import { APPS } from '../../examples/apps';
 import { proofOf, refutedRules } from '../../examples/proof';
@@ -24,8 +24,7 @@ test.each(APPS)('$name is proved without warnings, and has only the expected lim
 });
 
 test('APPS lists every example folder that has an app, but the one of shop.test.ts', () => {
-  const folders = readdirSync(join(__dirname, '..', '..', 'examples'), { withFileTypes: true }).filter(
-    (entry) => entry.isDirectory() && !['changes', 'refuted', 'shop'].includes(entry.name),
-  );
-  expect(folders.map(({ name }) => name).sort()).toEqual(APPS.map(({ name }) => name).sort());
+  const paths = readdirSync(join(__dirname, '../../examples'), { recursive: true, encoding: 'utf8' });
+  const folders = paths.filter((path) => basename(path) === 'main.ts').map(dirname);
+  expect(folders.filter((name) => name !== 'shop').sort()).toEqual(APPS.map(({ name }) => name).sort());
 });

@@ -77,6 +77,8 @@ const FILES = [
   'test/released/0.0.0/program/main.cts',
   'test/released/1.1.0/adopted/main.ts.txt',
   'test/released/1.2.0/application/program.js.txt',
+  'test/released/1.2.0/examples/postgresql.ts.txt',
+  'test/released/1.2.0/examples/valkey.ts.txt',
 ];
 
 export const PROGRAMS: readonly Program[] = [

@@ -1,0 +1,67 @@
+import { Chart, Cron, Size } from 'cdk8s';
+import { Deployment, PersistentVolumeAccessMode, PersistentVolumeClaim, Probe } from 'cdk8s-plus-28';
+import { Construct } from 'constructs';
+// In your own project, import this from 'cdk8s-stateful'.
+import { BackupOptions, Credentials, Defaults, Driver, Engine, StatefulDatabase } from '../../src';
+
+/** All that differs between the stages. */
+export interface ShopProps {
+  readonly image: string;
+  /** The size of each volume of PostgreSQL. */
+  readonly storage: Size;
+  /** Whether each database has three servers with failover, and PostgreSQL a pooler. */
+  readonly isHighlyAvailable?: boolean;
+  /** The size of the volume for daily backups. Without it, there are none. */
+  readonly backupStorage?: Size;
+}
+
+/** The application in the folder `app`, with PostgreSQL for its orders, and Valkey for its queue and its cache. */
+export class ShopChart extends Chart {
+  constructor(scope: Construct, stage: string, { image, storage, isHighlyAvailable, backupStorage }: ShopProps) {
+    super(scope, stage, { namespace: `shop-${stage}`, disableResourceNameHashes: true });
+    const servers = isHighlyAvailable ? 3 : 1;
+
+    const api = new Deployment(this, 'api', {
+      metadata: { name: 'api' },
+      replicas: isHighlyAvailable ? 2 : 1,
+      containers: [{ image, portNumber: 8080, readiness: Probe.fromTcpSocket() }],
+    });
+    api.exposeViaService({ name: 'api' });
+
+    const orders = new StatefulDatabase(this, 'orders', {
+      defaults: Defaults.V1_3,
+      engine: Engine.postgresql({ version: '17', failover: isHighlyAvailable ? {} : undefined }),
+      replicas: servers,
+      storage,
+      credentials: Credentials.generated(),
+      backup: backupStorage && this.dailyBackup(backupStorage),
+      clients: [], // Only connected workloads can reach the servers.
+    });
+    if (isHighlyAvailable) orders.addPooler();
+
+    const shop = orders.addDatabase('shop');
+    shop.connect(api, { url: 'DATABASE_URL', driver: Driver.NODE });
+    shop.migrate(api, {
+      command: ['node', 'node_modules/typeorm/cli.js', 'migration:run', '--dataSource=data-source.js'],
+    });
+
+    const queue = new StatefulDatabase(this, 'queue', {
+      defaults: Defaults.V1_3,
+      engine: Engine.valkey({ version: '9.1', standalone: !isHighlyAvailable }),
+      replicas: servers,
+      storage: Size.gibibytes(1),
+      credentials: Credentials.generated(),
+      clients: [],
+    });
+    queue.addDatabase('shop').connect(api, { url: 'REDIS_URL', driver: Driver.NODE });
+  }
+
+  private dailyBackup(storage: Size): BackupOptions {
+    const claim = new PersistentVolumeClaim(this, 'backups', {
+      metadata: { name: 'orders-backups' },
+      accessModes: [PersistentVolumeAccessMode.READ_WRITE_ONCE],
+      storage,
+    });
+    return { schedule: Cron.daily(), claim };
+  }
+}
