@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'fs';
 import { join, relative } from 'path';
 import { pathToFileURL } from 'url';
 import type { Chart } from 'cdk8s';
@@ -33,7 +33,7 @@ type Say = (line: string) => void;
  */
 export function tour(say: Say, palette: Palette): string[] {
   say(palette.strong('A shop with PostgreSQL, Valkey and a migration, in three stages (examples/shop):'));
-  const stages = proofOf(synthesize({ app: shop }));
+  const stages = proofOf([synthesize({ app: shop })]);
   const unexpectedStages = shop.charts.filter((chart) => !showStage(chart, stages, say, palette));
 
   say('');
@@ -42,7 +42,7 @@ export function tour(say: Say, palette: Palette): string[] {
 
   say('');
   say(palette.strong('More examples written with constructs:'));
-  const apps = proofOf(APPS.flatMap(synthesize));
+  const apps = proofOf(APPS.map(synthesize));
   const unexpectedApps = APPS.filter(
     (example) => !showApp(example, within(apps.sets, example.app.outdir), say, palette),
   );
@@ -208,12 +208,9 @@ function linesAdded(name: string): string {
     .join(', ');
 }
 
-/** Proves the files that `synth` writes, as a user would. */
-function synthesize({ app }: Pick<Example, 'app'>): File[] {
-  app.synth();
-  return readdirSync(app.outdir)
-    .filter((file) => file.endsWith('.yaml'))
-    .map((file) => read(join(app.outdir, file)));
+/** It writes no file, so that it cannot disturb an example that runs at the same time. */
+function synthesize({ app }: Pick<Example, 'app'>): File {
+  return { path: relative(ROOT, join(app.outdir, 'app.k8s.yaml')), text: app.synthYaml() };
 }
 
 const folderOf = (name: string): string => join(__dirname, 'refuted', name);
