@@ -1,0 +1,30 @@
+/** Goal: the README and the docs teach no deprecated spelling. Only API.md and the changelog name them. */
+import { basename } from 'path';
+import { pageNames, textOf } from './manual';
+import { read, repositoryFiles } from '../../projenrc/files';
+
+const DEPRECATED_MEMBER = /@deprecated[^]*?\*\/\s*(?:(?:public|static|readonly|get) )*(?<name>\w+)/g;
+
+const DEPRECATED: { name: string; file: string }[] = [];
+for (const path of repositoryFiles()) {
+  if (!/^src\/.*\.ts$/.test(path)) continue;
+  for (const { groups } of read(path).matchAll(DEPRECATED_MEMBER)) {
+    DEPRECATED.push({ name: groups!.name, file: basename(path, '.ts') });
+  }
+}
+
+/** The entries of `databases` have a `credentialsSecretName` of their own, which is current. */
+const withoutEntries = (text: string): string => text.replace(/databases: \[.*?\]/g, '');
+
+test.each(DEPRECATED.filter(({ name }) => name !== 'databases'))('no page has $name, in any language', ({ name }) => {
+  const spelling = new RegExp(name.replace(/[A-Z]/g, '_?$&'), 'i');
+  expect(pageNames().filter((page) => spelling.test(withoutEntries(textOf(page))))).toEqual([]);
+});
+
+// The option is current for the engines without `addDatabase`.
+test.each(DEPRECATED.filter(({ name }) => name === 'databases'))('no page has `databases` for $file', ({ file }) => {
+  const engines = file === 'valkey' ? 'valkey|redis' : file;
+  const call = new RegExp(`Engine[._](${engines})\\([^)]*\\bdatabases\\b`, 'i');
+  expect(pageNames().filter((page) => call.test(textOf(page)))).toEqual([]);
+  expect(textOf(`reference/engines/${file}`)).not.toContain('`databases');
+});
