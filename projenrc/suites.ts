@@ -285,7 +285,6 @@ export const SUITES: readonly Suite[] = [
     commands: [
       'npm run playground',
       'npm run package:python',
-      'npm run generate -- edits',
       'npm run bench -- first-answer',
     ],
     files: ['docs/commands.suite.ts'],

@@ -49,13 +49,15 @@ function tourOfPairs(next: Next): Kind[] {
 function drawStep(kind: Kind, all: readonly Edit[], next: Next): Step {
   const pick = <T>(list: readonly T[]): T => list[next(list.length)];
   const drawEdits = (length: number): Edit[] => [...new Set(Array.from({ length }, () => pick(all)))];
+  // A life that does not edit the cache has one server of it, and leaves that alone.
+  const victims = all.includes('cache replicas') ? VICTIMS : VICTIMS.filter((name) => name.startsWith('db-'));
   switch (kind) {
     case 'edit':
       return { kind, edits: drawEdits(1 + next(3)) };
     case 'release':
       return { kind, edits: drawEdits(next(3)) };
     case 'fault':
-      return { kind, edits: drawEdits(1 + next(2)), victim: pick(VICTIMS), seconds: next(20) };
+      return { kind, edits: drawEdits(1 + next(2)), victim: pick(victims), seconds: next(20) };
     case 'by hand':
       return { kind, command: pick(BY_HAND) };
     default:
