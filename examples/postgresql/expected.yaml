@@ -183,24 +183,42 @@ data:
     {FOUNDED_AT:-}" ] || grep -qsx true /etc/founding/start-empty; then return 0; fi
       if [ -s /etc/founding/restore ]; then return 0; fi
       server_labels=$(cat /etc/founding/labels)
-      refuse "Refused (data-lost): This database has existed since $FOUNDED_AT, but the volume is empty. The server stays closed.
-    - Bring the volume back, or apply the program with \`restore\` (if it has that already, first delete its Jobs \`restore\` and \`record\`). Then:
+      if "$\
+    {check_archive:-true}"; then refuse "Refused (data-lost): This database has existed since $FOUNDED_AT, but the volume is empty. The server stays closed.
+    - Bring the volume back, or add \`restore\` to the database and apply (if it has that already, first delete its Jobs \`restore\` and \`record\`). Then:
+        kubectl delete pod -l $server_labels
+    - Or give up the data. An empty database starts within five minutes:
+        kubectl annotate pod -l $server_labels cdk8s-stateful/start-empty=true"; fi
+      return 1
+    }
+    has_archived_database() {
+      if [ -z "$\
+    {ARCHIVE:-}" ] || ! ls -d "$ARCHIVE"/*/base-* > /dev/null 2>&1; then return 1; fi
+      source_name=$\
+    {ARCHIVE##*/}
+    }
+
+    may_ignore_archive() {
+      if ! has_archived_database; then return 0; fi
+      if [ -e "$\
+    {replicas_file%/*}/may-start-empty" ] || grep -qsx true /etc/founding/start-empty; then return 0; fi
+      refuse "Refused (archive-has-data): The volume is empty, but the archive has an earlier database $source_name. The server stays closed.
+    - Replay the WAL archive (not with failover):
+        kubectl exec $POD_NAME -c postgresql -- sh /etc/postgresql-configuration/recover.sh $source_name
+    - Or add \`restore\` to the database, and apply. To give up the data, add \`mayStartEmpty: true\`."
+      return 1
+    }
+
+    check_archive=offer_archive
+    offer_archive() {
+      if ! has_archived_database; then return 0; fi
+      refuse "Refused (data-only-in-archive): This database has existed since $FOUNDED_AT, but the volume is empty. The server stays closed. Its WAL archive has the writes since the last backup, which \`restore\` recovers only with \`pointInTime\`.
+    - Replay the WAL archive (not with failover):
+        kubectl exec $POD_NAME -c postgresql -- sh /etc/postgresql-configuration/recover.sh $source_name
+    - Bring the volume back, or add \`restore\` to the database and apply (if it has that already, first delete its Jobs \`restore\` and \`record\`). Then:
         kubectl delete pod -l $server_labels
     - Or give up the data. An empty database starts within five minutes:
         kubectl annotate pod -l $server_labels cdk8s-stateful/start-empty=true"
-      return 1
-    }
-    may_ignore_archive() {
-      if [ -z "$\
-    {ARCHIVE:-}" ] || ! ls -d "$ARCHIVE"/*/base-* > /dev/null 2>&1; then return 0; fi
-      if [ -e "$\
-    {replicas_file%/*}/may-start-empty" ] || grep -qsx true /etc/founding/start-empty; then return 0; fi
-      source_name=$\
-    {ARCHIVE##*/}
-      refuse "Refused (archive-has-data): The volume is empty, but the archive has an earlier database $source_name. The server stays closed.
-    - Replay the archive (not with failover):
-        kubectl exec $POD_NAME -c postgresql -- sh /etc/postgresql-configuration/recover.sh $source_name
-    - Or apply the program with restore. To give up the data, apply it with mayStartEmpty: true."
       return 1
     }
     release_in() { cat "$1/PG_VERSION" 2> /dev/null || true; }
@@ -829,7 +847,7 @@ metadata:
     cdk8s-stateful/local-superuser: postgres
     cdk8s-stateful/readiness: ordinal-0
     cdk8s-stateful/rolling-certificates: "true"
-    cdk8s-stateful/start: 5f9b5c464c
+    cdk8s-stateful/start: 5b7dc5f9f7
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/name: postgresql
@@ -848,7 +866,7 @@ spec:
         sidecar.istio.io/nativeSidecar: "true"
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
         config.beta.linkerd.io/proxy-enable-native-sidecar: "true"
-        cdk8s-stateful/scripts: 3a17ff66a47436665652f9d0bb30da6c7e3c8a390915add7d231b2b5d4f7eac7
+        cdk8s-stateful/scripts: 0e5c082d3e62e8540c39654c6a4eb6faaabcab1749640750ced98a9d91863813
       labels:
         app.kubernetes.io/instance: orders
         app.kubernetes.io/name: postgresql
@@ -1634,7 +1652,7 @@ spec:
               {source_field:-$field}")
                   if [ -z "$value" ] && [ -n "$source" ]; then
                     refuse "Refused (password-missing): The role $user needs the key $source_field in the Secret $source.
-              - The program names that Secret as yours: create it, or add the key."
+              - That Secret is not generated: create it, or add the key."
                     pending=yes
                   fi
                   if [ -z "$value" ]; then value=$(value_of "$copies" "$key"); fi

@@ -428,11 +428,12 @@ data:
     {FOUNDED_AT:-}" ] || grep -qsx true /etc/founding/start-empty; then return 0; fi
       if [ -s /etc/founding/restore ]; then return 0; fi
       server_labels=$(cat /etc/founding/labels)
-      refuse "Refused (data-lost): This database has existed since $FOUNDED_AT, but the volume is empty. The server stays closed.
-    - Bring the volume back, or apply the program with \`restore\` (if it has that already, first delete its Jobs \`restore\` and \`record\`). Then:
+      if "$\
+    {check_archive:-true}"; then refuse "Refused (data-lost): This database has existed since $FOUNDED_AT, but the volume is empty. The server stays closed.
+    - Bring the volume back, or add \`restore\` to the database and apply (if it has that already, first delete its Jobs \`restore\` and \`record\`). Then:
         kubectl delete pod -l $server_labels
     - Or give up the data. An empty database starts within five minutes:
-        kubectl annotate pod -l $server_labels cdk8s-stateful/start-empty=true"
+        kubectl annotate pod -l $server_labels cdk8s-stateful/start-empty=true"; fi
       return 1
     }
 
@@ -723,7 +724,7 @@ metadata:
     cdk8s-stateful/leaving: minority
     cdk8s-stateful/quorum: majority
     cdk8s-stateful/readiness: majority
-    cdk8s-stateful/start: 5f46dcc5cc
+    cdk8s-stateful/start: 66d79fc4cc
   labels:
     app.kubernetes.io/instance: sessions
     app.kubernetes.io/name: valkey
@@ -742,7 +743,7 @@ spec:
         sidecar.istio.io/nativeSidecar: "true"
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
         config.beta.linkerd.io/proxy-enable-native-sidecar: "true"
-        cdk8s-stateful/scripts: 00b02a9433a899b63942a674c72b3d155db3b36234566c678d37418e09b198b1
+        cdk8s-stateful/scripts: 24da152c907e368feab93d516fa6478d191b190fbc89cf4c2bb6870a9fedbbe9
       labels:
         app.kubernetes.io/instance: sessions
         app.kubernetes.io/name: valkey

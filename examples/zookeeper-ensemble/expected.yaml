@@ -118,11 +118,12 @@ data:
     {FOUNDED_AT:-}" ] || grep -qsx true /etc/founding/start-empty; then return 0; fi
       if [ -s /etc/founding/restore ]; then return 0; fi
       server_labels=$(cat /etc/founding/labels)
-      refuse "Refused (data-lost): This database has existed since $FOUNDED_AT, but the volume is empty. The server stays closed.
-    - Bring the volume back, or apply the program with \`restore\` (if it has that already, first delete its Jobs \`restore\` and \`record\`). Then:
+      if "$\
+    {check_archive:-true}"; then refuse "Refused (data-lost): This database has existed since $FOUNDED_AT, but the volume is empty. The server stays closed.
+    - Bring the volume back, or add \`restore\` to the database and apply (if it has that already, first delete its Jobs \`restore\` and \`record\`). Then:
         kubectl delete pod -l $server_labels
     - Or give up the data. An empty database starts within five minutes:
-        kubectl annotate pod -l $server_labels cdk8s-stateful/start-empty=true"
+        kubectl annotate pod -l $server_labels cdk8s-stateful/start-empty=true"; fi
       return 1
     }
     begin_wait() { wait_began=$(date +%s); }
@@ -302,7 +303,7 @@ metadata:
     cdk8s-stateful/engine: zookeeper
     cdk8s-stateful/quorum: majority
     cdk8s-stateful/readiness: self
-    cdk8s-stateful/start: 7d8b78484d
+    cdk8s-stateful/start: 5fcfc4f6c
   labels:
     app.kubernetes.io/instance: coordination
     app.kubernetes.io/name: zookeeper
@@ -321,7 +322,7 @@ spec:
         sidecar.istio.io/nativeSidecar: "true"
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
         config.beta.linkerd.io/proxy-enable-native-sidecar: "true"
-        cdk8s-stateful/scripts: 8ef1153084fda255c33fa1f6bc0d46c70dd1fa40fdc00c5eeb2f50069162eb57
+        cdk8s-stateful/scripts: d8d54b55dac3c01c41025e2954f61bde1ac253e684618c9955e694a583965464
       labels:
         app.kubernetes.io/instance: coordination
         app.kubernetes.io/name: zookeeper

@@ -1,4 +1,9 @@
-import type { Refusal } from './refusal';
+import type { Refusal, RefusalStep } from './refusal';
+
+export const REPLAY_ARCHIVE: RefusalStep = {
+  text: 'Replay the WAL archive (not with failover):',
+  command: 'kubectl exec $POD_NAME -c postgresql -- sh /etc/postgresql-configuration/recover.sh $source_name',
+};
 
 /** Refusals of backups, archives and restores. */
 export const BACKUP_REFUSALS: readonly Refusal[] = [
@@ -30,7 +35,7 @@ export const BACKUP_REFUSALS: readonly Refusal[] = [
   },
   {
     id: 'backup-damaged',
-    problem: '$FILE is not whole. It is damaged, or is not a backup that this server can read.',
+    problem: '$FILE is incomplete or damaged, or is not a backup that this server can read.',
     steps: [{ text: 'To restore, write an earlier backup in restore.file.' }],
   },
   {
@@ -60,11 +65,8 @@ export const BACKUP_REFUSALS: readonly Refusal[] = [
     id: 'archive-has-data',
     problem: 'The volume is empty, but the archive has an earlier database $source_name. The server stays closed.',
     steps: [
-      {
-        text: 'Replay the archive (not with failover):',
-        command: 'kubectl exec $POD_NAME -c postgresql -- sh /etc/postgresql-configuration/recover.sh $source_name',
-      },
-      { text: 'Or apply the program with restore. To give up the data, apply it with mayStartEmpty: true.' },
+      REPLAY_ARCHIVE,
+      { text: 'Or add `restore` to the database, and apply. To give up the data, add `mayStartEmpty: true`.' },
     ],
   },
   {

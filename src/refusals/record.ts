@@ -1,8 +1,9 @@
+import { REPLAY_ARCHIVE } from './backups';
 import type { Refusal, RefusalStep } from './refusal';
 
 const RESTORE: RefusalStep = {
   text:
-    'Bring the volume back, or apply the program with `restore` (if it has that already, first delete its Jobs ' +
+    'Bring the volume back, or add `restore` to the database and apply (if it has that already, first delete its Jobs ' +
     '`restore` and `record`). Then:',
   command: 'kubectl delete pod -l $server_labels',
 };
@@ -18,6 +19,13 @@ export const RECORD_REFUSALS: readonly Refusal[] = [
     id: 'data-lost',
     problem: 'This database has existed since $FOUNDED_AT, but the volume is empty. The server stays closed.',
     steps: [RESTORE, START_EMPTY],
+  },
+  {
+    id: 'data-only-in-archive',
+    problem:
+      'This database has existed since $FOUNDED_AT, but the volume is empty. The server stays closed. Its WAL archive ' +
+      'has the writes since the last backup, which `restore` recovers only with `pointInTime`.',
+    steps: [REPLAY_ARCHIVE, RESTORE, START_EMPTY],
   },
   {
     id: 'nobody-to-join',

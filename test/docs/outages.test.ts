@@ -121,6 +121,7 @@ test.each([
   ['replicas-silent', 'orders-0', snippet('reference/engines/postgresql', 'replicas-silent')],
   ['other-history', 'orders-2', snippet('how-to/recover-a-database', 'other-history')],
   ['archive-has-data', 'orders-0', snippet('how-to/recover-a-database', 'archive-has-data')],
+  ['data-only-in-archive', 'orders-0', snippet('how-to/recover-a-database', 'archive-has-data')],
   ['data-lost', 'orders-0', snippet('how-to/recover-a-database', 'restart-servers')],
   ['data-lost', 'orders-0', snippet('how-to/recover-a-database', 'start-empty')],
 ])('PostgreSQL: %s', (id, POD_NAME, shown) => {

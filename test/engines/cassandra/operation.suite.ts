@@ -189,7 +189,7 @@ describe('two servers with certificates, in two zones', () => {
       join(cluster.claim('backups'), 'cut.tar'),
       readFileSync(join(cluster.claim('backups'), file)).subarray(0, 20480),
     );
-    expect(await runTask(cluster, restoring('orders', 'cut.tar'), 'restore')).toMatch(/^1: .*cut.tar is not whole/);
+    expect(await runTask(cluster, restoring('orders', 'cut.tar'), 'restore')).toMatch(/^1: .*cut.tar is incomplete/);
     cluster.loseClaim('backups');
     expect(await runTask(cluster, restoring('orders'), 'restore')).toMatch(/^1: .*orders has data/s);
     await stop(cluster, objects);

@@ -221,7 +221,7 @@ test('a backup includes writes during the backup, and is restored to a new repli
     status: 1,
     stderr: expect.stringContaining('There is no backup none.archive.gz'),
   });
-  expect(await restore(half)).toMatchObject({ status: 1, stderr: expect.stringContaining(`${half} is not whole.`) });
+  expect(await restore(half)).toMatchObject({ status: 1, stderr: expect.stringContaining(`${half} is incomplete`) });
 
   const cut = restore();
   await cluster.until('a part is restored', () => /restoring old\./.test(cluster.pod('again-restore').log('restore')));

@@ -158,7 +158,7 @@ export function testSearchOperation({ engine, imageOf, login, hasDataStreams }: 
       join(cluster.claim('backups'), 'cut.tar'),
       readFileSync(join(cluster.claim('backups'), file)).subarray(0, 20480),
     );
-    expect(await runTask(cluster, restoring('search', 'cut.tar'), 'restore')).toMatch(/^1: .*cut.tar is not whole/s);
+    expect(await runTask(cluster, restoring('search', 'cut.tar'), 'restore')).toMatch(/^1: .*cut.tar is incomplete/s);
     expect(await runTask(cluster, restoring('search'), 'restore')).toMatch(/^1: .*search has data/s);
     await stop(cluster, objects);
     cluster.loseClaim('backups');
