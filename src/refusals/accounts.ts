@@ -35,6 +35,6 @@ export const ACCOUNT_REFUSALS: readonly Refusal[] = [
   {
     id: 'password-missing',
     problem: 'The role $user needs the key $source_field in the Secret $source.',
-    steps: [{ text: 'The program names that Secret as yours: create it, or add the key.' }],
+    steps: [{ text: 'That Secret is not generated: create it, or add the key.' }],
   },
 ];

@@ -155,7 +155,33 @@ export const PEER_REFUSALS: readonly Refusal[] = [
   },
   {
     id: 'etcd-empty-member',
-    problem: '$POD_NAME has no data, and does not start: $why.',
-    steps: [{ text: '$remedy.' }],
+    problem: '$POD_NAME has no data, and does not start: the other servers have no leader, and are not all new.',
+    steps: [
+      { text: 'Bring the other servers back.' },
+      { text: 'If more than half of the volumes are lost, restore a backup.' },
+    ],
+  },
+  {
+    id: 'etcd-members-not-listed',
+    problem: '$POD_NAME has no data, and cannot list the members: $reason',
+    steps: [{ text: 'If the cluster has users, write `rootSecretName`.' }],
+  },
+  {
+    id: 'etcd-cluster-exists',
+    problem: '$POD_NAME has no data, and would found a cluster, but the cluster exists.',
+    steps: [{ text: 'Write `isFormed: true`, and apply. Then:', command: 'kubectl delete pod $POD_NAME' }],
+  },
+  {
+    id: 'etcd-replacement-waits',
+    problem: '$POD_NAME has lost its volume, and replaces itself only while all other servers run.',
+    steps: [
+      { text: 'Bring the other servers back.' },
+      { text: 'Or run `etcdctl member remove`, then `member add --learner`, then `member promote`.' },
+    ],
+  },
+  {
+    id: 'etcd-not-a-member',
+    problem: '$POD_NAME has no data, and is not a member of the cluster.',
+    steps: [{ text: 'In a member, run `etcdctl member add $POD_NAME --learner --peer-urls=$URL`.' }],
   },
 ];

@@ -108,7 +108,8 @@ export const SERVER_REFUSALS: readonly Refusal[] = [
   },
   {
     id: 'kafka-password',
-    problem: 'The password has a comma, a line end, or a sign that is not in ASCII, and Kafka would read another one.',
+    problem:
+      'The password has a comma, a line end, or a character that is not in ASCII, and Kafka would read another one.',
     steps: [{ text: 'Write a new one into the Secret. Then:', command: DELETE_POD }],
   },
   {

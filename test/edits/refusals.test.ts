@@ -18,8 +18,13 @@ const EDITS: [string, Props & { engine: DatabaseEngine }, Props][] = [
   ['kafka-controllers-changed', kafka, { replicas: 1 }],
   ['cassandra-without-rack', { engine: cassandra, zones }, { zones: undefined, replicas: 4 }],
   [
-    'etcd-empty-member',
+    'etcd-cluster-exists',
     { engine: Engine.etcd({ version: '3.6.6' }), credentialsSecretName: undefined },
+    { replicas: 5 },
+  ],
+  [
+    'etcd-not-a-member',
+    { engine: Engine.etcd({ version: '3.6.6', isFormed: true }), credentialsSecretName: undefined },
     { replicas: 5 },
   ],
   ['postgresql-other-release', { engine: postgresql() }, { engine: postgresql({ version: '18' }) }],
@@ -31,7 +36,8 @@ const CAUSES = {
   'a lost, old or full volume, or a server that is away': `data-lost nobody-to-join primary-behind take-over-waits
     replicas-differ replicas-silent other-history standby-too-far-behind members-silent empty-voter no-successor
     sentinels-silent last-server-empty no-primary-to-copy cassandra-volume-full cassandra-rows-without-member
-    kafka-copies-away zookeeper-log-lost upgrade-without-room backup-claim-full archive-has-data`,
+    kafka-copies-away zookeeper-log-lost upgrade-without-room backup-claim-full archive-has-data
+    data-only-in-archive etcd-empty-member etcd-members-not-listed etcd-replacement-waits`,
   'an edit during a recovery':
     'failover-during-recovery postgresql-not-standalone upgrade-before-primary backup-before-restore',
   'an earlier merge': 'upgrade-taken-back failover-upgrade-taken-back migration-not-current',

@@ -47,8 +47,8 @@ function start(server: Server): void {
 const VOTING = voting(start, { '/var/lib/etcd/data/member/wal/0.wal': '' });
 /** The label is a part of the refusal. */
 const REMEDIES: readonly Step[] = [
-  { label: 'Write isFormed: true', act: ({ world }) => (world.store = `${world.store.slice(0, 3)}!`) },
-  { label: 'Run etcdctl member add', act: (server) => setSign(server, 'a') },
+  { label: 'Write `isFormed: true`', act: ({ world }) => (world.store = `${world.store.slice(0, 3)}!`) },
+  { label: 'run `etcdctl member add', act: (server) => setSign(server, 'a') },
 ];
 
 export const ETCD: Form = {

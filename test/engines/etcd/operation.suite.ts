@@ -89,7 +89,7 @@ test.each([
         join(cluster.claim('backups'), 'cut.db'),
         readFileSync(join(cluster.claim('backups'), file)).subarray(0, 2000000),
       );
-      expect(await runTask(cluster, restoring('again', 'cut.db'), 'restore')).toMatch(/^1: .*cut.db is not whole/);
+      expect(await runTask(cluster, restoring('again', 'cut.db'), 'restore')).toMatch(/^1: .*cut.db is incomplete/);
       if (objectStore) cluster.loseClaim('backups');
       await deploy(cluster, restoring('locks'));
       expect(await runTask(cluster, restoring('locks'), 'restore')).toMatch(/^1: .*locks has data/s);
@@ -159,7 +159,7 @@ test('a cluster of release 1.0.0 keeps its id and keys, and two emptied servers 
       cluster.bringBack(...pods);
     };
     await lose('locks-2');
-    await logs(cluster, 'locks-2', 'join', 'Write isFormed: true, and delete this pod');
+    await logs(cluster, 'locks-2', 'join', 'Refused (etcd-cluster-exists)');
     cluster.apply(synthesize({}, { isFormed: true }));
     await cluster.delete('locks-2');
     await cluster.settled('locks');
@@ -167,8 +167,7 @@ test('a cluster of release 1.0.0 keeps its id and keys, and two emptied servers 
 
     cluster.apply(synthesize());
     await lose('locks-1', 'locks-2');
-    for (const pod of ['locks-1', 'locks-2'])
-      await logs(cluster, pod, 'join', 'the others have no leader, and are not all new');
+    for (const pod of ['locks-1', 'locks-2']) await logs(cluster, pod, 'join', 'Refused (etcd-empty-member)');
   }));
 
 test.each([true, false])('an emptied server does not elect one that is behind (isFormed: %s)', (isFormed) =>

@@ -59,17 +59,16 @@ have_same_members() {
 }
 
 may_start() {
-  why='the others have no leader, and are not all new'
-  remedy='Bring the other servers back. If more than half of the volumes are lost, restore a backup'
+  obstacle=no-leader
   members=
   for peer in $others; do
     if ! fetch "$peer" readyz > /dev/null; then continue; fi
     if members=$(etcdctl_at "$peer" member list 2> /tmp/error); then break; fi
-    why="it cannot list the members: $(tail -n 1 /tmp/error)" remedy='If the cluster has users, write rootSecretName'
+    obstacle=not-listed reason=$(tail -n 1 /tmp/error)
   done
   if [ -z "$members" ]; then
     [ "$STATE" = new ] && are_all_new || return 1
-    why=
+    obstacle=
     may_found
     return
   fi
@@ -78,11 +77,10 @@ may_start() {
   own=$(echo "$members" | grep -F ", $URL, " | tr -d ' ')
   id=$(echo "$own" | cut -d , -f 1) has_run=$(echo "$own" | cut -d , -f 5)
   if [ "$STATE" = new ]; then
-    why='the cluster exists' remedy='Write isFormed: true, and delete this pod'
+    obstacle=cluster-exists
     [ -z "$has_run" ] && [ "$id" = "$(founding_id "$URL")" ]
   elif [ -n "$has_run" ]; then
-    why='it has lost its volume, and replaces itself only while all others run'
-    remedy='Bring them back, or run etcdctl member remove, then member add --learner, then member promote'
+    obstacle=lost-volume
     [ "$(echo "$members" | wc -l)" = "$(echo "$urls" | wc -l)" ] && have_same_members || return 1
     echo 'This server has lost its volume. It leaves the cluster, and joins it as a new member.'
     touch replacing
@@ -90,19 +88,29 @@ may_start() {
     etcdctl_at "$peer" member remove "$id"
     return 1
   elif [ -z "$own" ]; then
-    why='it is not a member' remedy="Run etcdctl member add $POD_NAME --learner --peer-urls=$URL"
+    obstacle=no-member
     if [ -e replacing ]; then etcdctl_at "$peer" member add "$POD_NAME" --peer-urls="$URL" > /dev/null; fi
     return 1
   fi
 }
 
+report_obstacle() {
+  case $obstacle in
+    no-leader) refuse etcd-empty-member ;;
+    not-listed) refuse etcd-members-not-listed ;;
+    cluster-exists) refuse etcd-cluster-exists ;;
+    lost-volume) refuse etcd-replacement-waits ;;
+    no-member) refuse etcd-not-a-member ;;
+  esac
+}
+
 until may_start; do
-  if has_waited 15 && [ -n "$why" ]; then refuse etcd-empty-member; fi
+  if has_waited 15; then report_obstacle; fi
   # An init container has no probe, so only its end brings the refusal to the pod's status. Founders have to stay,
   # because they all need the answers of the others at the same time.
   if has_waited 300 && { [ "$STATE" != new ] || [ -n "$members" ]; }; then exit 1; fi
-  # Without a reason, the record has refused, and nobody founds.
-  if has_waited 15 && [ -z "$why" ]; then exit 1; fi
+  # Without an obstacle, the record has refused, and nobody founds.
+  if has_waited 15 && [ -z "$obstacle" ]; then exit 1; fi
   sleep 1
 done
 rm -f replacing
