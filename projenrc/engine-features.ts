@@ -16,10 +16,14 @@ const databaseOf = (engine: Descriptor, chart: Chart, props: Partial<StatefulDat
     ...props,
   });
 
+/** The ways to declare a database for an application, the recommended one first. */
+const DECLARATIONS: Readonly<Record<string, Use>> = {
+  '`addDatabase`': (engine, chart) => databaseOf(engine, chart).addDatabase('stock'),
+  'the option `databases`': (engine, chart) => databaseOf(engine, chart).clientEnvironment('shop'),
+};
+
 /** A use of each feature, which an engine without it refuses. */
 const FEATURES: Readonly<Record<string, Use>> = {
-  addDatabase: (engine, chart) => databaseOf(engine, chart).addDatabase('stock'),
-  databases: (engine, chart) => databaseOf(engine, chart).clientEnvironment('shop'),
   backup: (engine, chart) =>
     databaseOf(engine, chart, {
       backup: { schedule: Cron.daily(), claim: PersistentVolumeClaim.fromClaimName(chart, 'Backups', 'backups') },
@@ -39,11 +43,15 @@ function has(engine: Descriptor, use: Use): boolean {
   }
 }
 
-export const FEATURE_NAMES: readonly string[] = Object.keys(FEATURES);
+export const FEATURE_HEADINGS: readonly string[] = [
+  'databases for applications',
+  ...Object.keys(FEATURES).map((name) => `\`${name}\``),
+];
 
-/** For each engine a link to its page, and "yes" or "no" for each feature. */
+/** For each engine a link to its page, its way to declare a database, and "yes" or "no" for each feature. */
 export const featureRows = (): string[][] =>
   ENGINES.map((engine) => [
     `[\`Engine.${engine.name}\`](engines/${engine.name === 'elasticsearch' ? 'opensearch' : engine.name}.md)`,
+    Object.keys(DECLARATIONS).find((way) => has(engine, DECLARATIONS[way])) ?? 'no',
     ...Object.values(FEATURES).map((use) => (has(engine, use) ? 'yes' : 'no')),
   ]);

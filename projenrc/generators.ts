@@ -111,13 +111,6 @@ export const GENERATORS: readonly (Generator | Rewriter)[] = [
       ),
   },
   {
-    name: 'edits',
-    files: () => {
-      const page = 'docs/reference/edits.md';
-      return { [page]: load<typeof import('./record-tables')>('./record-tables').recordPages()[page] };
-    },
-  },
-  {
     name: 'surface',
     files: () => ({
       'test/package/surface.txt': `${load<typeof import('../test/package/surface')>('../test/package/surface').surface().join('\n')}\n`,

@@ -1,7 +1,7 @@
 /** The tables of the manual that are made from the code. */
 import { Command } from 'commander';
 import { DRIVER_COLUMNS, driverRows } from './driver-rows';
-import { FEATURE_NAMES, featureRows } from './engine-features';
+import { FEATURE_HEADINGS, featureRows } from './engine-features';
 import { read } from './files';
 import type { Files } from './generators';
 import { COMMANDS, type Invocation } from '../src/cli/commands';
@@ -107,7 +107,7 @@ const TABLES: Readonly<Record<string, () => string>> = {
   rules: rulesTable,
   refusals: () => REFUSALS.map(refusalSection).join('\n\n'),
   drivers: () => table(DRIVER_COLUMNS, driverRows()),
-  features: () => table(['engine', ...FEATURE_NAMES.map(code)], featureRows()),
+  features: () => table(['engine', ...FEATURE_HEADINGS], featureRows()),
 };
 
 /** The pages, with the present table between each `<!-- generated: NAME -->` and the next `<!-- end -->`. */

@@ -282,11 +282,7 @@ export const SUITES: readonly Suite[] = [
     minutes: 15,
     needs: ['cvc5', 'gcc', 'helm', 'java', 'python', 'spin', 'z3'],
     isCompiled: true,
-    commands: [
-      'npm run playground',
-      'npm run package:python',
-      'npm run bench -- first-answer',
-    ],
+    commands: ['npm run playground', 'npm run package:python', 'npm run bench -- first-answer'],
     files: ['docs/commands.suite.ts'],
   },
   {

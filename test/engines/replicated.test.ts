@@ -51,7 +51,10 @@ describe.each(CASES)('$name', ({ engine, accepted, refused, setting: [name, valu
   test('a missing Secret is refused if the engine needs one, and metrics have their port', () => {
     const withoutSecret = () => synthesize(engine({ version }), { credentialsSecretName: undefined });
     if (keys === undefined) expect(withoutSecret).not.toThrow();
-    else expect(withoutSecret).toThrow(`Create a Secret with the ${keys} and give its name in credentialsSecretName`);
+    else
+      expect(withoutSecret).toThrow(
+        `Create a Secret with the ${keys} and write credentials: Credentials.fromSecretName(name)`,
+      );
     const measured = () =>
       synthesize(engine({ version }), { metrics: true }).find(({ metadata }) => metadata.name === 'db-metrics').spec
         .ports;

@@ -231,7 +231,7 @@ export interface StatefulDatabaseProps {
    * The time that a server has to answer a probe, in whole seconds. Raise it if busy servers are restarted or leave
    * their Services.
    *
-   * @default - depends on the engine: 1 to 10 seconds
+   * @default - depends on the engine and the probe: see `timeoutSeconds` in the manifests
    */
   readonly probeTimeout?: Duration;
 

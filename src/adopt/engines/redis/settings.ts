@@ -90,7 +90,7 @@ export function settingsOf(server: ChartWorkload, product: string, hasModules: b
     }
   }
   const users = server.file(`/opt/bitnami/${product}/mounted-etc/users.acl`);
-  if (users?.text?.trim()) users.note('all lines', 'open', 'declare the users with `databases` of the engine');
+  if (users?.text?.trim()) users.note('all lines', 'open', 'declare the users with `addDatabase`');
   // The charts put these commands between the last argument and the start of the server.
   if (
     script

@@ -39,7 +39,7 @@ export interface CassandraOptions {
 
   /**
    * Keyspaces for applications, each with a role that has all rights in it, and none elsewhere. They are created when
-   * servers start, and never deleted. `database.clientEnvironment(name)` has the connection settings for an
+   * servers start, and never deleted. `database(name).connect(workload)` gives the login to an
    * application.
    *
    * @default - none: only `cassandra` can log in

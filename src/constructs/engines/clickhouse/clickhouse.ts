@@ -41,7 +41,7 @@ export interface ClickhouseOptions {
 
   /**
    * Databases for applications, each with a user that has all rights in it, and none elsewhere. They are created when
-   * servers start, and never deleted. `database.clientEnvironment(name)` has the connection settings for an
+   * servers start, and never deleted. `database(name).connect(workload)` gives the login to an
    * application.
    *
    * @default - none: only `default` can log in

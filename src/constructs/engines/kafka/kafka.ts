@@ -52,8 +52,8 @@ export interface KafkaOptions {
 
   /**
    * Applications, each with a user of its own. With the name `shop`, the user can use the topics, groups and
-   * transactions whose names begin with `shop.`, and no others. `database.clientEnvironment(name)` has the connection
-   * settings for an application.
+   * transactions whose names begin with `shop.`, and no others. `database(name).connect(workload)` gives the
+   * login to an application.
    *
    * @default - none: clients log in as `admin`, or as users that `admin` creates, and have all rights
    */

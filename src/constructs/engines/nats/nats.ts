@@ -41,7 +41,7 @@ export interface NatsOptions {
 
   /**
    * Accounts for applications, each with a user and with JetStream. An account cannot see the subjects and streams of
-   * others. `database.clientEnvironment(name)` has the connection settings for an application.
+   * others. `database(name).connect(workload)` gives the login to an application.
    *
    * @default - none: all clients log in as `application`, and share one account
    */

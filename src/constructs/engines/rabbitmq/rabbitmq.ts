@@ -38,7 +38,7 @@ export interface RabbitmqOptions {
 
   /**
    * Virtual hosts for applications, each with a user that has all rights in it, and none elsewhere. They are created
-   * when servers start, and never deleted. `database.clientEnvironment(name)` has the connection settings for an
+   * when servers start, and never deleted. `database(name).connect(workload)` gives the login to an
    * application.
    *
    * @default - none: only `admin` can log in

@@ -44,8 +44,8 @@ export interface SearchOptions {
 
   /**
    * Applications, each with a user of its own. With the name `shop`, the user has all rights in the index `shop` and in
-   * indices whose names begin with `shop-`, and none elsewhere. `database.clientEnvironment(name)` has the connection
-   * settings for an application.
+   * indices whose names begin with `shop-`, and none elsewhere. `database(name).connect(workload)` gives the
+   * login to an application.
    *
    * @default - none: only the administrator can log in
    */
@@ -318,7 +318,7 @@ export class Search extends SharedEngine {
         workload,
         `${name} is given a Secret, and '${setting}' is ${value}`,
         'nobody would be asked for the password, and nothing would be encrypted',
-        'Leave that setting out, or credentialsSecretName, tlsSecretName and databases',
+        'Leave that setting out, or credentials, tlsSecretName and databases',
       );
     }
     if (isOpen) return undefined;
@@ -327,7 +327,7 @@ export class Search extends SharedEngine {
       workload,
       `${name} has no ${credentials ? 'certificate' : 'credentials'}`,
       'it asks for passwords only where connections are encrypted',
-      `Create a Secret with the key 'password' and give its name in credentialsSecretName, and that of one with certificates in tlsSecretName. Or let everybody who reaches it read and change everything: configuration: { '${setting}': '${value}' }`,
+      `Create a Secret with the key 'password' and write credentials: Credentials.fromSecretName(name), and give the name of one with certificates in tlsSecretName. Or let everybody who reaches it read and change everything: configuration: { '${setting}': '${value}' }`,
     );
   }
 }

@@ -17,8 +17,8 @@ export function requireCredentials(
       workload,
       `${engine} has no credentials`,
       'everybody who can reach it could read and change everything',
-      `Create a Secret with the key${keys.length > 1 ? 's' : ''} ${quoted.join(' and ')} and give its name in ` +
-        'credentialsSecretName, or write credentials: Credentials.generated()',
+      `Create a Secret with the key${keys.length > 1 ? 's' : ''} ${quoted.join(' and ')} and write ` +
+        'credentials: Credentials.fromSecretName(name), or write credentials: Credentials.generated()',
     )
   );
 }

@@ -34,7 +34,7 @@ export interface ValkeyOptions {
 
   /**
    * Applications, each with a user of its own. With the name `shop`, the user can use keys and channels that begin with
-   * `shop:`, and no others. `database.clientEnvironment(name)` has the connection settings for an application. A change
+   * `shop:`, and no others. `database(name).connect(workload)` gives the login to an application. A change
    * restarts no server. `database.addDatabase` does the same, and generates the password.
    *
    * @default - none: all clients log in with the password of the servers
@@ -349,7 +349,7 @@ function passwordOf(workload: StatefulWorkload, request: DatabaseRequest, option
       workload,
       'authentication is false, and the database has Sentinels, a Secret, users or a backup to restore',
       'each of them needs a password',
-      'Leave authentication out, or write sentinel: false and leave out credentialsSecretName, databases and restore',
+      'Leave authentication out, or write sentinel: false and leave out credentials, databases and restore',
     );
   }
   return kplus.EnvValue.fromValue('');
