@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { etcdImage } from './images';
 import { Engine, EtcdOptions, StatefulDatabaseProps } from '../../../src';
 import { Cluster } from '../../nodes/cluster';
+import { pause } from '../../nodes/processes';
 import { frozenObjects } from '../../released/frozen';
 import { withRenewal } from '../shared/authority';
 import {
@@ -190,13 +191,12 @@ test.each([true, false])('an emptied server does not elect one that is behind (i
     cluster.bringBack('locks-1');
     await cluster.until(
       'the emptied server waits or starts',
-      () => hasBegun() || (cluster.pods.get('locks-1')?.log('join') ?? '').includes('waits'),
+      () => hasBegun() || (cluster.pods.get('locks-1')?.log('join') ?? '').includes('Refused (etcd-empty-member)'),
     );
     cluster.bringBack('locks-2');
-    await cluster.until(
-      'it has seen the other, or starts',
-      () => hasBegun() || cluster.pod('locks-1').log('join').split('waits').length > 2,
-    );
+    await cluster.until('the other runs', () => cluster.pods.get('locks-2')?.hasStarted('etcd') ?? false);
+    // DNS caches a missing name for 30 seconds. Then the emptied server sees the other.
+    await pause(45);
     expect(hasBegun()).toBe(false);
 
     cluster.apply(objects(true));
