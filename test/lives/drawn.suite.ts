@@ -9,7 +9,16 @@ const SEED = Number(process.env.LIFE_SEED ?? 1);
 const MINUTES = Number(process.env.LIFE_MINUTES ?? 90);
 
 /** Lives that have failed, shortened. */
-const KEPT: { readonly subject: SubjectName; readonly steps: readonly Step[] }[] = [];
+const KEPT: { readonly subject: SubjectName; readonly steps: readonly Step[] }[] = [
+  // Two new servers with a certificate cannot join one without it.
+  {
+    subject: 'MySQL',
+    steps: [
+      { kind: 'edit', edits: ['replicas'] },
+      { kind: 'edit', edits: ['replicas', 'certificate'] },
+    ],
+  },
+];
 
 /** Takes steps until the deadline. Returns the error and the steps up to it, if there is one. */
 async function failureOf(subject: Subject, steps: readonly Step[], deadline: number) {

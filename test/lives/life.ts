@@ -98,7 +98,7 @@ export class Life {
     return { ...this.program, release, edits: [...this.program.edits, ...edits] };
   }
 
-  /** A merge that `plan` stops is made with its commands, or dropped if it has none. */
+  /** A merge that `plan` stops is made with its commands, or in two merges if it says so. Otherwise it is dropped. */
   private async merge(program: Program): Promise<void> {
     const before = Testing.synth(this.chart(this.program));
     const after = Testing.synth(this.chart(program));
@@ -106,10 +106,22 @@ export class Life {
     const stops = [...sets, ...objects].flatMap(({ consequences = [] }) => consequences).filter(({ fails }) => fails);
     const remedies = stops.map(({ details }) => details.flatMap(({ commands = [] }) => commands));
     for (const { rule, details } of stops) report(this.subject, `plan stops it: ${rule}, ${details[0].lines[0]}`);
+    const advice = stops.flatMap(({ details }) => details).flatMap(({ lines }) => lines);
+    if (advice.some((line) => line.startsWith('merge the rest first'))) return this.mergeReplicasLast(program);
     if (remedies.some((commands) => commands.length === 0)) return;
     this.commit(program, after);
     this.cluster.prune(before, after);
     for (const commands of remedies) await this.cluster.type(['set -e', ...commands].join('\n'));
+  }
+
+  private async mergeReplicasLast(program: Program): Promise<void> {
+    const isScaling = (edit: Edit): boolean => edit.endsWith('replicas');
+    const edits = [...program.edits.filter((edit) => !isScaling(edit)), ...this.program.edits.filter(isScaling)];
+    const rest = { ...program, edits };
+    await this.merge(rest);
+    if (this.program !== rest) return;
+    await this.works();
+    await this.merge(program);
   }
 
   private commit(program: Program, objects: readonly object[]): void {

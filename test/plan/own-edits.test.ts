@@ -45,6 +45,8 @@ function rowsOf(old: string, written: string): string[] {
 const passes = (old: string, written: string): boolean =>
   !rowsOf(old, written).some((row) => /^(REJECTED|DATA LOSS|BREAKS|STUCK|QUORUM|RENAMED)/.test(row));
 
+const RAISE_LATER = /^BREAKS db instead: merge the rest first, and raise replicas/;
+
 describe('a larger storage', () => {
   const GROWN = { storage: Size.gibibytes(20), initialStorage: Size.gibibytes(10) };
   const grows = (from: string, to: string) =>
@@ -138,6 +140,24 @@ describe('a certificate', () => {
     for (const rows of switches({ engine: Engine.mongodb({ version: '8.0' }) })) {
       expect(rows.filter((row) => row.includes(' instead: '))).toEqual([expect.stringContaining('at once')]);
     }
+  });
+
+  // A StatefulSet replaces no old pod until the new ones are ready, and those need the old server.
+  test.each(withTls.filter(({ name }) => name !== 'etcd'))(
+    'stops the plan if one $name server becomes three with it',
+    (descriptor) => {
+      const props = { engine: engineOf(descriptor), ...secretsOf(descriptor) };
+      const single = database({ ...props, replicas: 1 });
+      expect(rowsOf(single, database({ ...props, tlsSecretName: 'a' }))).toContainEqual(
+        expect.stringMatching(RAISE_LATER),
+      );
+      expect(passes(single, database({ ...props, replicas: 1, tlsSecretName: 'a' }))).toBe(true);
+    },
+  );
+
+  test('stops the plan if PostgreSQL gets a further standby with it, which could not copy the primary', () => {
+    const rows = rowsOf(database({ replicas: 2 }), database({ tlsSecretName: 'a' }));
+    expect(rows).toContainEqual(expect.stringMatching(RAISE_LATER));
   });
 
   test('only restarts a single server, or one that has another', () => {
@@ -278,6 +298,7 @@ test('Valkey gets or loses its password only if all servers restart at once', ()
       expect.stringMatching(/^BREAKS db instead: .*delete db-0.* db-1 at once/),
     );
     expect(passes(valkey(from, 1), valkey(!from, 1))).toBe(true);
+    expect(rowsOf(valkey(from, 1), valkey(!from, 2))).toContainEqual(expect.stringMatching(RAISE_LATER));
   }
 });
 

@@ -247,3 +247,7 @@ function claimedOrdinals({ name, claims: [template] }: Subject, { claims }: Mani
   const ordinals = claims.flatMap((claim) => (claim.name.startsWith(start) ? [claim.name.slice(start.length)] : []));
   return ordinals.filter((ordinal) => /^(?:0|[1-9]\d{0,8})$/.test(ordinal)).map(Number);
 }
+
+/** Whether pods of the old and the new template run side by side. Added pods start before an old one is replaced. */
+export const mixesRevisions = ({ before, after }: UpdatedSet | UnchangedSet): boolean =>
+  before.replicas > 0 && after.replicas > 1;

@@ -1,6 +1,7 @@
 /** `tlsSecretName` of a StatefulDatabase is added or removed. Its servers then encrypt all connections, or none. */
-import { allAtOnce } from './own-members';
+import { addsServers, stepsWithoutMixing } from './own-members';
 import { databaseFacts, hasCertificate, switchesCertificates } from '../../changes/own-database';
+import { mixesRevisions } from '../../changes/set-change';
 import type { Consequence } from '../../report';
 import { detail } from '../details';
 import { ruleFor } from '../rule';
@@ -22,22 +23,22 @@ const FOR_CLIENTS: Consequence = {
 };
 
 export const certificates = ruleFor(['updated'], (change) => {
-  const { before, after } = change;
   if (!switchesCertificates(change)) return undefined;
   // etcd keeps the scheme of its peers in its data, so a restart of all pods is not enough there.
-  if (Math.min(before.replicas, after.replicas) < 2 || lastingSettings(change)?.fails) return undefined;
+  if (!mixesRevisions(change) || lastingSettings(change)?.fails) return undefined;
   const facts = databaseFacts(change);
   const rolls = facts.after.rollingCertificates;
-  if (rolls !== undefined && !hasCertificate(after)) return undefined;
+  if (rolls !== undefined && !hasCertificate(change.after)) return undefined;
   if (rolls === 'streaming' && facts.before.rollingCertificates === 'streaming') return FOR_CLIENTS;
-  if (rolls === 'true') return UNTIL_THE_PRIMARY;
+  // A new standby demands the certificate for its first copy, and the rollout waits for that standby.
+  if (rolls === 'true' && !addsServers(change)) return UNTIL_THE_PRIMARY;
   return {
     rule: 'certificates',
     headline: 'BREAKS',
     fails: true,
     details: [
       detail('members', 'servers with and without a certificate refuse each other: the rollout stops, or splits them'),
-      allAtOnce(change),
+      stepsWithoutMixing(change),
     ],
   };
 });

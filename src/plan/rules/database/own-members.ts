@@ -2,15 +2,20 @@
 import { ruleFor } from '../rule';
 import { kubectl } from '../../../advice/kubectl';
 import { databaseFacts, type Edit } from '../../changes/own-database';
+import { mixesRevisions } from '../../changes/set-change';
 import { recipe } from '../../recipes/steps';
 import type { Consequence, Detail } from '../../report';
 import { detail, listed, podNames } from '../details';
 
-const addsServers = ({ before, after }: Edit): boolean => before.replicas > 0 && after.replicas > before.replicas;
+export const addsServers = ({ before, after }: Edit): boolean =>
+  before.replicas > 0 && after.replicas > before.replicas;
 
 /** The steps for an edit after which old and new servers cannot run side by side. */
-export function allAtOnce({ before, after }: Edit): Detail {
-  const pods = podNames(before);
+export function stepsWithoutMixing(change: Edit): Detail {
+  if (addsServers(change))
+    return detail('instead', 'merge the rest first, and raise replicas when all servers are ready with it');
+  const { after } = change;
+  const pods = podNames(after);
   return recipe('instead', [
     { words: 'merge, and wait until it is applied' },
     {
@@ -24,14 +29,14 @@ function switchedPassword(change: Edit): Consequence | undefined {
   const before = databaseFacts(change).before.authentication;
   const after = databaseFacts(change).after.authentication;
   const isSwitched = before !== undefined && after !== undefined && before !== after;
-  if (!isSwitched || Math.min(change.before.replicas, change.after.replicas) < 2) return undefined;
+  if (!isSwitched || !mixesRevisions(change)) return undefined;
   return {
     rule: 'accounts',
     headline: 'BREAKS',
     fails: true,
     details: [
       detail('members', 'servers with and without a password refuse each other: the rollout stops'),
-      allAtOnce(change),
+      stepsWithoutMixing(change),
     ],
   };
 }

@@ -11,6 +11,7 @@ import type { Subject } from '../../../subject';
 import type { ServerChange } from '../../changes/server-change';
 import { keepsData, pairedContainers, settingWithValues } from '../../changes/containers';
 import { switchesCertificates } from '../../changes/own-database';
+import { mixesRevisions } from '../../changes/set-change';
 import type { Detail } from '../../report';
 import { detail, listed } from '../details';
 
@@ -61,7 +62,7 @@ function changedNames(setting: LastingSetting, oldSettings: Settings, newSetting
 
 function findChangedSettings(change: ServerChange): ChangedSetting[] {
   const { set } = change;
-  const hasMembers = set !== undefined && Math.min(set.before.replicas, set.after.replicas) > 1;
+  const hasMembers = set !== undefined && mixesRevisions(set);
   const changed: ChangedSetting[] = [];
   for (const pair of pairedContainers(change)) {
     const { before, after, settingsBefore, settingsAfter } = pair;
