@@ -1,3 +1,4 @@
+import type { Step } from '../advice/step';
 import type { Gates } from '../kubernetes/gates';
 import type { Diagnostic, Location, Sentence } from '../manifest/diagnostic';
 import type { ReportExitCode } from '../manifest/exit-code';
@@ -84,7 +85,15 @@ export interface Detail {
   readonly lines: readonly Sentence[];
   /** The steps as lines for a shell. Steps without a command, such as the merge, are comments. */
   readonly commands?: readonly string[];
+  /** In no JSON output. */
+  readonly internal?: {
+    /** One for each line, with its own commands. */
+    readonly steps?: readonly Step[];
+  };
 }
+
+export const stepsOf = ({ lines, internal }: Detail): readonly Step[] =>
+  internal?.steps ?? lines.map((words) => ({ words }));
 
 /** The ids of all consequences. Users accept them by these names, also in the settings file. */
 export const PLAN_RULES = [

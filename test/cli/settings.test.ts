@@ -241,7 +241,7 @@ describe('an accepted finding', () => {
     expect(out).toMatch(
       /accepted: no container of StatefulSet web requests cpu or memory,\s+because the nodes are large/,
     );
-    expect(readFileSync('out.markdown', 'utf8')).toMatch(/\*\*accepted\*\* .*because the nodes are large/);
+    expect(readFileSync('out.markdown', 'utf8')).toMatch(/\*\*accepted:\*\* .*because the nodes are large/);
     expect(readFileSync('out.junit', 'utf8')).toContain('<skipped message="accepted: the nodes are large"/>');
     const {
       runs: [{ results }],

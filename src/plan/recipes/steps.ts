@@ -2,7 +2,7 @@
 import { type InNamespace, kubectl } from '../../advice/kubectl';
 import { type Step, wordsOf } from '../../advice/step';
 import type { Subject } from '../../subject';
-import type { Consequence, Detail } from '../report';
+import { type Consequence, type Detail, stepsOf } from '../report';
 import { listed, podNames } from '../rules/details';
 import { ordinalsOf } from '../controller/run';
 import type { Appliers } from '../tools';
@@ -13,16 +13,20 @@ export const command = (line: string): Step => ({ commands: [line] });
 /** Manifests can put line breaks into words, and these would end the comment. */
 const comment = (words: string): string => `# ${words.replace(/\s+/g, ' ')}`;
 
-/** A step without commands becomes a comment among the commands of the others. */
-export const recipe = (label: string, steps: readonly Step[]): Detail => ({
-  label,
-  lines: steps.map(wordsOf),
-  ...(steps.some(({ commands }) => commands !== undefined) && {
-    commands: steps.flatMap((step) => step.commands ?? [comment(wordsOf(step))]),
-  }),
+const withoutComments = (step: Step): Step => ({
+  ...step,
+  commands: step.commands?.filter((line) => !line.startsWith('#')),
 });
 
-/** Steps in blocks that can each be pasted at once. A person acts between two blocks. */
+/** In `commands`, a step that a person takes becomes a comment. */
+export function recipe(label: string, steps: readonly Step[]): Detail {
+  const lines = steps.map(wordsOf);
+  if (steps.every((step) => step.commands === undefined)) return { label, lines };
+  const commands = steps.flatMap((step) => step.commands ?? [comment(wordsOf(step))]);
+  return { label, lines, commands, internal: { steps: steps.map(withoutComments) } };
+}
+
+/** Steps in groups, such as those up to the merge and those after it. */
 export type Stages = readonly (readonly Step[])[];
 
 export const recipes = (label: string, stages: Stages): Detail[] =>
@@ -59,7 +63,7 @@ export const orphanPods = (set: Subject): Step =>
   command(kubectl(set, `delete statefulset ${set.name} --cascade=orphan`));
 
 /**
- * The merge of a deleted object. Its command waits for the new object, so that all commands can be pasted at once.
+ * The merge of a deleted object. Its command waits for the new object, which the later steps need.
  *
  * @param resource such as `statefulset db`
  */
@@ -117,14 +121,14 @@ export function withPreparations(all: readonly Consequence[]): Consequence[] {
   if (refusal === undefined || steps === undefined) return [...all];
   const isUnprepared = ({ fails, afterSteps, details }: Consequence): boolean =>
     fails && afterSteps === true && !details.some(isFirst);
-  const first = [
-    ...(all.some(isUnprepared) ? ['first settle what comes "after these steps", below'] : []),
-    ...all.flatMap(({ details }) => details.filter(isFirst)).flatMap(({ lines }) => lines),
-  ];
-  const prepared = {
+  const preparations = all.flatMap(({ details }) => details.filter(isFirst)).flatMap(stepsOf);
+  if (all.some(isUnprepared)) preparations.unshift({ words: 'first settle what comes "after these steps", below' });
+  const first = preparations.map(wordsOf);
+  const prepared: Detail = {
     ...steps,
     lines: [...first, ...steps.lines],
     commands: [...first.map(comment), ...steps.commands!],
+    internal: { steps: [...preparations, ...stepsOf(steps)] },
   };
   return all.map((consequence) => {
     const details = consequence.details

@@ -41,11 +41,11 @@ function section(set: Entry): string {
     ...(then === undefined
       ? []
       : [
-          ...then.changes.map((change) => `- **new** ${plainText(change)}`),
-          ...then.refused.map((message) => `- **refused** ${plainText(message)}`),
+          ...then.changes.map((change) => `- **new:** ${plainText(change)}`),
+          ...then.refused.map((message) => `- **refused:** ${plainText(message)}`),
         ]),
-    ...why.map((line) => `- **why** ${plainText(line)}`),
-    ...evidence.map((each) => `- **saw** ${plainText(evidenceText(each))}`),
+    ...why.map((line) => `- **why:** ${plainText(line)}`),
+    ...evidence.map((each) => `- **saw:** ${plainText(evidenceText(each))}`),
     ...repairLines(steps).flatMap(({ text, isCommand, cost }) =>
       isCommand ? ['', ...fenced([text, ...(cost === undefined ? [] : [`# ${cost}`])], 'sh')] : ['', plainText(text)],
     ),

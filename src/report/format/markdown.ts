@@ -62,9 +62,20 @@ export const folded = (summary: string, lines: readonly string[], isOpen: boolea
 export const plainText = (text: string): string =>
   text.replace(/[\\`*_{}[\]<>()#+!|~@&]/g, (character) => `&#${character.charCodeAt(0)};`).replace(/:\/\//g, '&#58;//');
 
+function mostBackticks(text: string): number {
+  const runs = text.match(/`+/g) ?? [];
+  return Math.max(0, ...runs.map((run) => run.length));
+}
+
+/** Code within a line, which no backtick of the text can end. Not for the cells of a table. */
+export function inlineCode(text: string): string {
+  const ticks = '`'.repeat(mostBackticks(text) + 1);
+  const padding = ticks.length > 1 ? ' ' : '';
+  return `${ticks}${padding}${text}${padding}${ticks}`;
+}
+
 /** A code block whose fence is longer than any run of backticks in the text. */
 export function fenced(lines: readonly string[], language = ''): string[] {
-  const ticks = lines.flatMap((line) => [...line.matchAll(/`+/g)].map(([run]) => run.length));
-  const fence = '`'.repeat(Math.max(2, ...ticks) + 1);
+  const fence = '`'.repeat(Math.max(2, ...lines.map(mostBackticks)) + 1);
   return [`${fence}${language}`, ...lines, fence];
 }

@@ -1,6 +1,6 @@
 import { cardIds, code, type IfItFits, type MakeId, row, runsThatFit } from './cards';
 import { runView } from './run-view';
-import type { Card, RunView, Section, View } from './view';
+import type { Card, CardRow, RunView, Section, View } from './view';
 import type { Behaviour } from '../../plan/behaviours';
 import { affectedBy, failsRun } from '../../plan/report';
 import type { Affected, Plan, SetPlan } from '../../plan/report';
@@ -9,8 +9,9 @@ import { SHOWN_IN_FULL } from '../format/first-few';
 import { PLAIN } from '../format/palette';
 import { harmless } from '../format/safe';
 import { keyOf, rowsOf } from '../plan/rows';
+import { type LabelledSteps, labelledSteps } from '../plan/steps';
 import { planSummary } from '../plan/summary';
-import { changesText, detailsOf, titleOf } from '../plan/text';
+import { changesText, titleOf } from '../plan/text';
 import { inWords } from '../prove/finding';
 import { EXIT } from '../../manifest/exit-code';
 import { worstFirst } from '../plan/verdict';
@@ -59,7 +60,6 @@ function planTone(plan: Plan): View['tone'] {
 function sectionOf(affected: Affected, makeId: MakeId, cards: readonly Card[] = []): Section {
   const { changes, consequences, where } = affected;
   const tone = objectTone(affected);
-  const details = detailsOf(consequences);
   const title = titleOf(affected);
   return {
     title,
@@ -72,19 +72,25 @@ function sectionOf(affected: Affected, makeId: MakeId, cards: readonly Card[] = 
         id: makeId(title),
         tone,
         title: changesText(changes),
-        rows: details.flatMap(({ label, lines }) =>
-          row(label, lines.length === 1 ? lines : lines.map((line, index) => `${index + 1}. ${line}`)),
-        ),
+        rows: labelledSteps(consequences).flatMap(stepRows),
         runs: [],
-        more: code(
-          'run',
-          details.flatMap(({ commands = [] }) => commands),
-        ),
+        more: [],
       },
       ...cards,
     ],
     remarks: [],
   };
+}
+
+function stepRows({ label, steps }: LabelledSteps): CardRow[] {
+  const lines = steps.map(({ words = 'run this command' }, index) =>
+    steps.length === 1 ? words : `${index + 1}. ${words}`,
+  );
+  if (steps.every(({ commands }) => commands === undefined)) return row(label, lines);
+  return steps.flatMap(({ commands = [] }, index) => [
+    ...row(index === 0 ? label : 'then', lines[index]),
+    ...code('run', commands),
+  ]);
 }
 
 /** The ways in which the change breaks a guarantee, and runs that differ after it. */

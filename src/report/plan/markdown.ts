@@ -1,13 +1,15 @@
 /** The plan as a comment on a pull request: the verdict, the objects with the worst first, and the details. */
 import { notCheckedLines } from './not-checked';
 import { momentsOf, rowsOf } from './rows';
+import { type LabelledSteps, labelledSteps } from './steps';
 import { exitLine, planNotes } from './summary';
-import { changesText, detailsOf, titleOf } from './text';
+import { changesText, titleOf } from './text';
 import { isSerious, verdictOf, worstFirst, worstOf } from './verdict';
+import type { Step } from '../../advice/step';
 import { EXIT } from '../../manifest/exit-code';
-import { type Affected, affectedBy, type Detail, type Plan } from '../../plan/report';
+import { type Affected, affectedBy, type Plan } from '../../plan/report';
 import { counted } from '../format/layout';
-import { comment, fenced, folded, plainText } from '../format/markdown';
+import { comment, fenced, folded, inlineCode, plainText } from '../format/markdown';
 import { harmless, inert } from '../format/safe';
 import { inWords } from '../prove/finding';
 
@@ -38,7 +40,7 @@ export function planMarkdown(unescaped: Plan): string {
       ...(notes.length === 0 ? [] : ['#### Scope of this check\n', ...notes, '']),
       routineSection(routine),
     ],
-    end: plainText(exitLine(plan)),
+    end: exitLine(plan, inlineCode),
   });
 }
 
@@ -86,7 +88,8 @@ function routineSection(objects: readonly Affected[]): string {
   if (objects.length === 0) return '';
   const lines = objects.flatMap((object) => {
     const title = [titleOf(object), changesText(object.changes)].filter(Boolean).join(': ');
-    return [`${resultCell(object)} ${plainText(title)}`, '', ...detailsWithCommands(object), ''];
+    const details = detailsWithCommands(object).map((line) => `> ${line}`.trimEnd());
+    return [`${resultCell(object)} ${plainText(title)}`, '', ...details, ''];
   });
   return folded(`${counted(objects.length, 'change')} without a finding`, lines, false);
 }
@@ -98,14 +101,23 @@ function section(object: Affected, isOpen: boolean): string {
   return folded(`${worstOf(object).headline}: ${titleOf(object)}`, lines, isOpen);
 }
 
+/** Paragraphs, and not items: GitHub gives a list within a list Roman numerals. */
 function detailsWithCommands({ consequences }: Affected): string[] {
-  const details = detailsOf(consequences);
-  const lines = details.flatMap(detailText);
-  const commands = details.flatMap((detail) => detail.commands ?? []);
-  return commands.length === 0 ? lines : [...lines, '', ...fenced(commands, 'sh')];
+  const paragraphs = labelledSteps(consequences).map(detailLines);
+  return paragraphs.flatMap((lines, index) => (index === 0 ? lines : ['', ...lines]));
 }
 
-function detailText({ label, lines }: Detail): string[] {
-  if (lines.length === 1) return [`- **${label}** ${plainText(lines[0])}`];
-  return [`- **${label}**`, ...lines.map((line, index) => `  ${index + 1}. ${plainText(line)}`)];
+function detailLines({ label, steps }: LabelledSteps): string[] {
+  const lead = `**${plainText(label)}:**`;
+  if (steps.length === 1) return stepLines(steps[0], `${lead} `, '');
+  const items = steps.flatMap((step, index) => {
+    const number = `${index + 1}. `;
+    return stepLines(step, number, ' '.repeat(number.length));
+  });
+  return [lead, '', ...items];
+}
+
+function stepLines({ words = 'run', commands = [] }: Step, lead: string, indent: string): string[] {
+  const block = commands.length === 0 ? [] : fenced(commands, 'sh');
+  return [`${lead}${plainText(words)}`, ...block.map((line) => `${indent}${line}`)];
 }

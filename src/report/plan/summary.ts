@@ -40,10 +40,14 @@ export const planNotes = (plan: Plan): string[] => [
   ...unknownDataText(plan),
 ];
 
-export const exitLine = (plan: Plan): string => `Exit ${plan.exitCode}: ${meaningOf(plan)}.`;
+type AsCode = (text: string) => string;
 
-const meaningOf = (plan: Plan): string =>
-  plan.exitCode === EXIT.passed ? passedText(plan) : (MEANING[plan.exitCode] ?? nextStep(plan));
+/** @param asCode formats the parts that the user types. No other part has text from the manifests. */
+export const exitLine = (plan: Plan, asCode: AsCode = (text) => text): string =>
+  `Exit ${plan.exitCode}: ${meaningOf(plan, asCode)}.`;
+
+const meaningOf = (plan: Plan, asCode: AsCode): string =>
+  plan.exitCode === EXIT.passed ? passedText(plan) : (MEANING[plan.exitCode] ?? nextStep(plan, asCode));
 
 function passedText(plan: Plan): string {
   const { sets, objects, files = [], notChecked = [] } = plan;
@@ -85,7 +89,7 @@ function passedText(plan: Plan): string {
 }
 
 /** Each consequence that fails is accepted on its own. */
-function nextStep(plan: Plan): string {
+function nextStep(plan: Plan, asCode: AsCode): string {
   const names = [
     ...new Set(
       affectedBy(plan).flatMap(({ name, consequences }) =>
@@ -94,12 +98,11 @@ function nextStep(plan: Plan): string {
     ),
   ];
   if (names.length === 0) return 'change the manifests';
-  if (names.length === 1) return `change the manifests, or accept it: --accept ${names[0]}=REASON`;
+  const option = asCode(`--accept ${names.length === 1 ? names[0] : 'NAME'}=REASON`);
+  if (names.length === 1) return `change the manifests, or accept it: ${option}`;
+  const shown = names.slice(0, MOST_NAMES).map(asCode);
   const more = names.length > MOST_NAMES ? ', ...' : '';
-  return (
-    'change the manifests, or accept each with --accept NAME=REASON:' +
-    ` ${names.slice(0, MOST_NAMES).join(', ')}${more}`
-  );
+  return `change the manifests, or accept each with ${option}: ${shown.join(', ')}${more}`;
 }
 
 const MOST_NAMES = 4;

@@ -52,13 +52,13 @@ function section({ set, outcome, units }: SameSet): string[] {
     ...(units.length === 0 ? [] : [`in ${plainText(units.join(', '))}`, '']),
     ...failing.flatMap(([finding]) => findingText(finding)),
     ...worstLosses(set.losses).map((sentence) => `- ${plainText(sentence)}`),
-    ...undecidedOf(open).map(({ names, why }) => `- **undecided** ${plainText(`${names.join(', ')}: ${why}`)}`),
+    ...undecidedOf(open).map(({ names, why }) => `- **undecided:** ${plainText(`${names.join(', ')}: ${why}`)}`),
     ...suggestions.map(
       ({ diagnostic: { message, advice } }) =>
         `- ${plainText(advice === undefined ? message : `${message}: ${advice}`)}`,
     ),
     ...accepted.map(
-      (finding) => `- **accepted** ${plainText(`${finding.diagnostic.message}, because ${finding.accepted}`)}`,
+      (finding) => `- **accepted:** ${plainText(`${finding.diagnostic.message}, because ${finding.accepted}`)}`,
     ),
   ];
   return lines.length === 0 ? [] : [folded(nameOf(set), lines, status !== 'PASSED')];
@@ -67,10 +67,10 @@ function section({ set, outcome, units }: SameSet): string[] {
 function findingText({ diagnostic: { rule, message, advice, reason, where }, cell }: Finding): string[] {
   const run = cell?.counterexample;
   const lines: string[] = [`- **${plainText(message)}**`];
-  if (advice !== undefined) lines.push(`  - **instead** ${plainText(advice)}`);
-  if (where !== undefined) lines.push(`  - **at** ${plainText(`${where.file}:${where.line}`)}`);
-  if (reason !== undefined) lines.push(`  - **why** ${plainText(reason)}`);
-  lines.push(`  - **rule** ${plainText(rule)}`);
+  if (advice !== undefined) lines.push(`  - **instead:** ${plainText(advice)}`);
+  if (where !== undefined) lines.push(`  - **at:** ${plainText(`${where.file}:${where.line}`)}`);
+  if (reason !== undefined) lines.push(`  - **why:** ${plainText(reason)}`);
+  lines.push(`  - **rule:** ${plainText(rule)}`);
   if (run !== undefined) lines.push('', ...fenced(steps(run.timeline, PLAIN)).map((line) => `  ${line}`), '');
   return lines;
 }

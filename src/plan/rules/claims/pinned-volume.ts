@@ -1,6 +1,7 @@
 /** A claim that gets a `volumeName`, where the manifests do not show which volume it has. */
 import type { ObjectChange } from '../../changes/object-change';
 import { kubectl, shellWord } from '../../../advice/kubectl';
+import { command, recipe } from '../../recipes/steps';
 import type { Consequence } from '../../report';
 import { detail } from '../details';
 
@@ -13,7 +14,7 @@ export function pinnedVolume({ applied: { after: claim, pins } }: ObjectChange):
     fails: false,
     details: [
       detail('not known', `whether it is bound to ${pins.volume}: then nothing changes, and otherwise it is refused`),
-      { ...detail('check', check), commands: [check] },
+      recipe('check', [command(check)]),
     ],
   };
 }
