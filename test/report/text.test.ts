@@ -201,7 +201,7 @@ test('a failure is printed in full even if it was a suggestion for an earlier se
   );
 });
 
-test('sets of the same name in several folders share their findings', () => {
+test('sets of the same name in several folders explain a shared finding once', () => {
   const found = (severity: 'error' | 'warning'): Diagnostic => ({
     rule: `hygiene/${severity}`,
     severity,
@@ -216,7 +216,7 @@ test('sets of the same name in several folders share their findings', () => {
     }),
   );
   expect(text(report({ sets, exitCode: 1 }))).toMatch(
-    /^prod\/db: FAILED.*\n  in a.yaml\n  with a difference in b.yaml: only 1\n  ! one error\n(?![^]*one error)/,
+    /^prod\/db: FAILED.* a.yaml[^]*only 0.*\n\nprod\/db: FAILED.* b.yaml.*\n  ! hygiene\/error, as above\n.*\n  - only 1/,
   );
 });
 

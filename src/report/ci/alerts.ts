@@ -4,7 +4,7 @@
  */
 import type { Location, Sentence } from '../../manifest/diagnostic';
 import { LEFT_OUT } from '../../manifest/findings';
-import { groupedBy } from '../../manifest/grouped';
+import { groupedBy, unique } from '../../manifest/grouped';
 import type { Affected, Plan } from '../../plan/report';
 import { affectedBy, failsRun } from '../../plan/report';
 import type { Counterexample, Report } from '../../prove/report';
@@ -62,6 +62,9 @@ export function alertsOf(report: Report, { failOn = 'avoidable' }: Pick<TextOpti
   const atPlaces = groupedBy(ofSets, ({ set, finding, isFailure }) =>
     JSON.stringify([finding.diagnostic.where ?? set.where, wordsOf(set, finding), isFailure, finding.accepted]),
   );
+  const undecided = answers.flatMap(({ set, outcome }) =>
+    undecidedOf(outcome.open).map(({ names, why }) => `${nameOf(set)}: ${names.join(', ')}: ${why}`),
+  );
   return {
     command: 'prove',
     version: shown.tool.version,
@@ -73,9 +76,7 @@ export function alertsOf(report: Report, { failOn = 'avoidable' }: Pick<TextOpti
         set: nameOf(set),
       })),
     ]),
-    undecided: answers.flatMap(({ set, outcome }) =>
-      undecidedOf(outcome.open).map(({ names, why }) => `${nameOf(set)}: ${names.join(', ')}: ${why}`),
-    ),
+    undecided: unique(undecided),
   };
 }
 

@@ -12,7 +12,7 @@ import type { TextOptions } from '../format/text-options';
 import { detailsOf, headlineOf, titleOf } from '../plan/text';
 import { failure } from '../prove/failure';
 import { fails, type Finding, findingOf } from '../prove/findings';
-import { type SameSet, sameSets } from '../prove/same-sets';
+import { failureOf, type SameSet, sameSets } from '../prove/same-sets';
 import { nameOf, undecidedOf } from '../prove/set-text';
 
 export interface Case {
@@ -33,11 +33,11 @@ export interface Suite {
 export function junit(report: Report, { failOn = 'avoidable', source = () => undefined }: TextOptions = {}): string {
   const shown = harmless(report);
   const besides = shown.diagnostics.map(findingOf).filter((finding) => fails(finding, failOn));
+  const members = sameSets(shown.sets, failOn).flatMap((answer) => answer.members);
+  const suites = groupedBy(members, (member) => `${nameOf(member.set)} ${failureOf(member)}`);
   return xml([
     ...(besides.length === 0 ? [] : [{ name: 'manifests', cases: failuresOf(besides, source) }]),
-    ...sameSets(shown.sets, failOn)
-      .flatMap(({ members }) => [...groupedBy(members, ({ set }) => nameOf(set))])
-      .map(([name, [first]]) => ({ name, cases: casesOf(first, source) })),
+    ...[...suites.values()].map(([first]) => ({ name: nameOf(first.set), cases: casesOf(first, source) })),
   ]);
 }
 

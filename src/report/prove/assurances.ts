@@ -1,5 +1,7 @@
 /** The sentences about sets that pass. Each is built from facts of the report, and is left out without them. */
+import { titlesOf } from './titles';
 import { inProse } from '../../base/format';
+import { unique } from '../../manifest/grouped';
 import type { SetReport } from '../../prove/report';
 
 type Sets = readonly SetReport[];
@@ -8,7 +10,7 @@ type Sets = readonly SetReport[];
 export function assurances(sets: Sets): string {
   const open = sets.filter(({ internal }) => internal?.notDecided !== undefined);
   return [
-    ...(open.length === 0 ? aboutStart(sets) : [aboutPlacement(open)]),
+    ...(open.length === 0 ? aboutStart(sets) : [aboutPlacement(open, sets)]),
     ...aboutVolumes(sets),
     ...(areProved(sets, 'availability/quorum') ? ['Updates and drains leave a majority running.'] : []),
     ...(open.length === 0 && areProved(sets, 'availability/drainable') ? [aboutDrains(sets)] : []),
@@ -24,20 +26,23 @@ const areProved = (sets: Sets, ...guarantees: readonly string[]): boolean =>
     }),
   );
 
-const named = (sets: Sets): string =>
-  `${sets[0].name}${sets.some(({ name }) => name !== sets[0].name) ? ' and others' : ''}`;
+function named(sets: Sets, all: Sets): string {
+  const [first, ...others] = unique(titlesOf(sets, all));
+  return others.length === 0 ? first : `${first} and others`;
+}
 
-const aboutPlacement = (sets: Sets): string =>
-  `The proofs of scheduling and drains of ${named(sets)} leave out` +
+const aboutPlacement = (sets: Sets, all: Sets): string =>
+  `The proofs of scheduling and drains of ${named(sets, all)} leave out` +
   ` ${sets.length > 1 ? 'fields, such as ' : ''}${sets[0].internal!.notDecided!.join('; ')}.`;
 
 function aboutDrains(sets: Sets): string {
   const stopping = sets.filter(({ internal }) => internal?.needsFirstServer);
   if (stopping.length === 0) return 'Every node can be drained.';
   const [{ name }] = stopping;
-  const others = stopping.some((set) => set.name !== name) ? ', and likewise others' : '';
+  const titles = unique(titlesOf(stopping, sets));
+  const others = titles.length > 1 ? ', and likewise others' : '';
   const pause = `it takes no writes until a drained ${name}-0 runs again`;
-  return `Every node can be drained, but ${name} has no failover: ${pause}${others}.`;
+  return `Every node can be drained, but ${titles[0]} has no failover: ${pause}${others}.`;
 }
 
 const keepData = (sets: Sets): boolean =>
@@ -54,13 +59,13 @@ function aboutStart(sets: Sets): string[] {
   const tested =
     `${inProse(started)} ${started.length > 1 ? 'have' : 'has'} started from this construct in the tests` +
     ' of cdk8s-stateful: on real nodes, with a stand-in for the image, and without your options.';
-  return [proved, ...(started.length > 0 ? [tested] : []), ...aboutPrograms(others, started.length > 0)];
+  return [proved, ...(started.length > 0 ? [tested] : []), ...aboutPrograms(others, sets)];
 }
 
-function aboutPrograms(sets: Sets, areOthers: boolean): string[] {
+function aboutPrograms(sets: Sets, all: Sets): string[] {
   const met = sets.map(({ internal }) => internal!.preconditionsMet!);
   if (met.some((names) => names.length === 0)) {
-    return [`Whether the programs in ${areOthers ? named(sets) : 'them'} start is not known.`];
+    return [`Whether the programs in ${sets.length < all.length ? named(sets, all) : 'them'} start is not known.`];
   }
   if (sets.length === 0 || !keepData(sets)) return [];
   return [`The known preconditions of ${inProse([...new Set(met.flat())])} are met.`];
@@ -70,7 +75,7 @@ function aboutPrograms(sets: Sets, areOthers: boolean): string[] {
 function aboutVolumes(sets: Sets): string[] {
   const unknown = sets.filter(({ internal }) => internal?.data === 'not known');
   if (unknown.length > 0) {
-    return [`Whether the data of ${named(unknown)} are on a volume that outlives the pod` + ' is not known.'];
+    return [`Whether the data of ${named(unknown, sets)} are on a volume that outlives the pod` + ' is not known.'];
   }
   if (!keepData(sets) || !areProved(sets, 'storage/sticky', 'storage/kept')) return [];
   const isOpen = sets.some(({ internal }) => internal?.data === 'unknown program');

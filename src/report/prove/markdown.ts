@@ -7,6 +7,7 @@ import { type SameSet, sameSets } from './same-sets';
 import { actionOf, nameOf, undecidedOf } from './set-text';
 import { summary } from './text';
 import { EXIT } from '../../manifest/exit-code';
+import { groupedBy } from '../../manifest/grouped';
 import type { Report } from '../../prove/report';
 import { comment, fenced, folded, plainText } from '../format/markdown';
 import { PLAIN } from '../format/palette';
@@ -19,6 +20,7 @@ export function proveMarkdown(report: Report, options: Pick<TextOptions, 'failOn
   const { failOn = 'avoidable' } = options;
   const shown = harmless(report);
   const answers = sameSets(shown.sets, failOn);
+  const titles = distinctTitles(answers);
   const withoutSet = shown.diagnostics.map(findingOf).filter((finding) => fails(finding, failOn));
   const advice = options.runbook ? runbook(shown.sets) : [];
   const notes = shown.diagnostics
@@ -27,14 +29,14 @@ export function proveMarkdown(report: Report, options: Pick<TextOptions, 'failOn
   return comment({
     title: 'What these StatefulSets guarantee',
     heading: ['', 'set', ''],
-    rows: answers.map(({ set, outcome }) => [
+    rows: answers.map(({ outcome }, index) => [
       `**${outcome.status}**`,
-      plainText(nameOf(set)),
+      plainText(titles[index]),
       plainText(actionOf(outcome)),
     ]),
     sections: [
       ...withoutSet.map((finding) => [...findingText(finding), ''].join('\n')),
-      ...answers.flatMap(section),
+      ...answers.flatMap((answer, index) => section(answer, titles[index])),
       ...(notes.length === 0
         ? []
         : [folded('Not proved, and other findings', notes, shown.exitCode === EXIT.inconclusive)]),
@@ -46,10 +48,25 @@ export function proveMarkdown(report: Report, options: Pick<TextOptions, 'failOn
   });
 }
 
-function section({ set, outcome, units }: SameSet): string[] {
+/** Several answers for one name get the place of their first set. */
+function distinctTitles(answers: readonly SameSet[]): string[] {
+  const byName = groupedBy(answers, ({ set }) => nameOf(set));
+  return answers.map(({ set, members }) => {
+    const name = nameOf(set);
+    if (byName.get(name)!.length === 1) return name;
+    const more = members.length > 1 ? ` and ${members.length - 1} more` : '';
+    return `${name} in ${set.unit ?? set.where.file}${more}`;
+  });
+}
+
+function section({ set, outcome, units, others }: SameSet, title: string): string[] {
   const { status, failing, suggestions, accepted, open } = outcome;
   const lines = [
     ...(units.length === 0 ? [] : [`in ${plainText(units.join(', '))}`, '']),
+    ...others.flatMap((other) => [
+      plainText(`with a difference in ${other.units.join(', ')}: ${other.difference}`),
+      '',
+    ]),
     ...failing.flatMap(([finding]) => findingText(finding)),
     ...worstLosses(set.losses).map((sentence) => `- ${plainText(sentence)}`),
     ...undecidedOf(open).map(({ names, why }) => `- **undecided:** ${plainText(`${names.join(', ')}: ${why}`)}`),
@@ -61,7 +78,7 @@ function section({ set, outcome, units }: SameSet): string[] {
       (finding) => `- **accepted:** ${plainText(`${finding.diagnostic.message}, because ${finding.accepted}`)}`,
     ),
   ];
-  return lines.length === 0 ? [] : [folded(nameOf(set), lines, status !== 'PASSED')];
+  return lines.length === 0 ? [] : [folded(title, lines, status !== 'PASSED')];
 }
 
 function findingText({ diagnostic: { rule, message, advice, reason, where }, cell }: Finding): string[] {

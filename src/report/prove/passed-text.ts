@@ -3,8 +3,8 @@ import { assurances } from './assurances';
 import { type Finding, isAboutLostData, isFormal } from './findings';
 import { worstLosses } from './losses';
 import type { SameSet } from './same-sets';
-import { nameOf } from './set-text';
-import { groupedBy } from '../../manifest/grouped';
+import { titlesOf } from './titles';
+import { groupedBy, groupedByAll } from '../../manifest/grouped';
 import type { SetReport } from '../../prove/report';
 import { counted, wrap } from '../format/layout';
 import type { Palette } from '../format/palette';
@@ -19,47 +19,40 @@ function listed(names: readonly string[], most = NAMED): string {
 
 interface OfSet {
   readonly finding: Finding;
-  readonly set: string;
+  readonly set: SetReport;
 }
 
 /** Names the sets, states one suggestion of each serious rule, and names or states the formal rules. */
 export function passedText(
   answers: readonly SameSet[],
   palette: Palette,
-  { statesFormal }: { readonly statesFormal: boolean },
+  { statesFormal, notPassed }: { readonly statesFormal: boolean; readonly notPassed: readonly SetReport[] },
 ): string[] {
   const all = answers.flatMap(({ members }) => members);
-  const suggestions = all.flatMap(({ set, outcome }) =>
-    outcome.suggestions.map((finding) => ({ finding, set: set.name })),
-  );
+  const sets = all.map(({ set }) => set);
+  const suggestions = all.flatMap(({ set, outcome }) => outcome.suggestions.map((finding) => ({ finding, set })));
   const rules = [...groupedBy(suggestions, ({ finding }) => finding.diagnostic.rule)];
   const formal = rules.filter(([, found]) => !statesFormal && found.every(({ finding }) => isFormal(finding)));
   const aboutData = rules.filter(([, found]) => found.some(({ finding }) => isAboutLostData(finding)));
   const accepted = all.flatMap(({ outcome }) =>
     outcome.accepted.map((finding) => `accepted: ${finding.diagnostic.message}, because ${finding.accepted}`),
   );
-  const remarks = groupedBy(
-    all.flatMap(({ set }) => (set.remarks ?? []).map((text) => ({ text, set }))),
-    ({ text }) => text,
-  );
-  const common = assurances(all.map(({ set }) => set));
-  const [head, ...names] = wrap(listed(answers.map(({ set }) => set.name)), 'PASSED: ', '  ');
+  const common = assurances(sets);
+  const headings = new Set(answers.map(({ set }) => set.name));
+  const named = sets.filter(({ name }) => headings.has(name));
+  const [head, ...names] = wrap(listed(titlesOf(named, notPassed)), 'PASSED: ', '  ');
   return [
     head.replace('PASSED', palette.good),
     ...names,
-    ...aboutData.flatMap(([, found]) => wrap(suggestionText(found), '  - ', '    ')),
+    ...aboutData.flatMap(([, found]) => wrap(suggestionText(found, sets), '  - ', '    ')),
     ...(common === '' ? [] : wrap(common, '  ')),
-    ...lossesText(all.map(({ set }) => set)),
+    ...lossesText(sets),
     ...[
-      ...rules.filter((rule) => ![...formal, ...aboutData].includes(rule)).map(([, found]) => suggestionText(found)),
+      ...rules
+        .filter((rule) => ![...formal, ...aboutData].includes(rule))
+        .map(([, found]) => suggestionText(found, sets)),
       ...new Set(accepted),
-      ...[...remarks].map(
-        ([text, found]) =>
-          `${listed(
-            found.map(({ set }) => nameOf(set)),
-            2,
-          )}: ${text}`,
-      ),
+      ...remarksText(sets),
       ...(formal.length === 0 ? [] : [`smaller suggestions, in --verbose: ${formal.map(([rule]) => rule).join(', ')}`]),
     ].flatMap((line) => wrap(line, '  - ', '    ')),
     '',
@@ -69,17 +62,27 @@ export function passedText(
 /** The worst loss of each database, once for all that have it. */
 function lossesText(sets: readonly SetReport[]): string[] {
   const databases = sets.filter(({ losses }) => losses !== undefined);
-  const titleOf = (set: SetReport): string => (set.unit === undefined ? nameOf(set) : `${set.name} in ${set.unit}`);
   const groups = groupedBy(databases, ({ losses }) => worstLosses(losses)[0]);
-  return [...groups].flatMap(([sentence, same]) => wrap(`${listed(same.map(titleOf), 2)}: ${sentence}`, '  ', '    '));
+  return [...groups].flatMap(([sentence, same]) => wrap(aboutSome(sentence, same, sets), '  ', '    '));
 }
 
-function suggestionText(found: readonly OfSet[]): string {
+function remarksText(sets: readonly SetReport[]): string[] {
+  const groups = groupedByAll(sets, ({ remarks = [] }) => remarks);
+  return [...groups].map(([remark, same]) => aboutSome(remark, same, sets));
+}
+
+const aboutSome = (sentence: string, meant: readonly SetReport[], all: readonly SetReport[]): string =>
+  `${listed(titlesOf(meant, all), 2)}: ${sentence}`;
+
+function suggestionText(found: readonly OfSet[], all: readonly SetReport[]): string {
   const first = found.find(({ finding }) => !isFormal(finding)) ?? found[0];
   const { message, advice, where } = first.finding.diagnostic;
-  const others = found.map(({ set }) => set).filter((set) => set !== first.set);
+  const meant = found.map(({ set }) => set);
+  const titles = titlesOf(meant, all);
+  const title = titles[found.indexOf(first)];
+  const others = titles.filter((other) => other !== title);
   return [
-    message,
+    title === first.set.name ? message : `${title}: ${message}`,
     advice === undefined ? '' : `: ${advice}`,
     where === undefined ? '' : ` (${where.file}:${where.line})`,
     others.length === 0 ? '' : `; the same rule for ${listed(others, isAboutLostData(first.finding) ? Infinity : 2)}`,

@@ -1,7 +1,7 @@
+import { assurances } from './assurances';
 import { place } from './finding';
 import type { Finding } from './findings';
-import { worstLosses } from './losses';
-import { nameOf, outcomeOf, type SetOutcome } from './set-text';
+import { nameOf, outcomeOf, type SetOutcome, undecidedOf } from './set-text';
 import type { FailOn } from '../../manifest/diagnostic';
 import { groupedBy } from '../../manifest/grouped';
 import type { SetReport } from '../../prove/report';
@@ -13,7 +13,7 @@ export interface SameSet extends Judged {
   readonly members: readonly Judged[];
   /** The environments with exactly this answer. Empty where the input is a single unit with one such set. */
   readonly units: readonly string[];
-  /** The environments whose answer differs only in suggestions or replicas, with the difference. */
+  /** The environments whose answer differs only in replicas, with the difference. */
   readonly others: readonly { readonly units: readonly string[]; readonly difference: string }[];
 }
 
@@ -24,7 +24,7 @@ interface Judged {
 
 /**
  * Merges the reports on sets of the same name, which several overlays, environments or namespaces have. A set is
- * reported again only where it has another status or other failures. Sets that nothing applies are left out.
+ * reported again wherever any statement about it differs. Sets that nothing applies are left out.
  */
 export function sameSets(sets: readonly SetReport[], failOn: FailOn): SameSet[] {
   const judged = sets
@@ -46,12 +46,10 @@ const sharesStem = (a: string, b: string): boolean => a.split('-').some((part) =
 
 function answersOf(alike: readonly Judged[]): SameSet[] {
   const suggestionCount = ([{ outcome }]: readonly Judged[]): number => outcome.suggestions.length;
-  const answers = [
-    ...groupedBy(alike, (judged) =>
-      JSON.stringify([judged.set.replicas, failureOf(judged), suggestionsOf(judged), worstLosses(judged.set.losses)]),
-    ).values(),
-  ].sort((a, b) => suggestionCount(b) - suggestionCount(a) || b.length - a.length);
-  return [...groupedBy(answers, ([first]) => failureOf(first)).values()].map(([first, ...rest]) => {
+  const answers = [...groupedBy(alike, (judged) => `${judged.set.replicas} ${statementsOf(judged)}`).values()].sort(
+    (a, b) => suggestionCount(b) - suggestionCount(a) || b.length - a.length,
+  );
+  return [...groupedBy(answers, ([first]) => statementsOf(first)).values()].map(([first, ...rest]) => {
     const members = [first, ...rest].flat();
     const isAlone = members.length === 1 && first[0].set.unit === undefined;
     const hasOneName = members.every(({ set }) => nameOf(set) === nameOf(first[0].set));
@@ -66,7 +64,7 @@ function answersOf(alike: readonly Judged[]): SameSet[] {
       ...first[0],
       members,
       units: isAlone ? [] : unitsOf(first),
-      others: rest.map((each) => ({ units: unitsOf(each), difference: differenceOf(each[0], first[0]) })),
+      others: rest.map((each) => ({ units: unitsOf(each), difference: counted(each[0].set.replicas, 'replica') })),
     };
   });
 }
@@ -81,24 +79,23 @@ const withoutNames = ({ name, namespace }: SetReport, words: string): string =>
     .map((word) => (word === namespace ? '\0' : word.replaceAll(name, '\0')))
     .join('');
 
-const failureOf = ({ set, outcome: { status, failing, accepted } }: Judged): string =>
+/** Equal for sets with the same status, failures and acceptances. */
+export const failureOf = ({ set, outcome: { status, failing, accepted } }: Judged): string =>
   JSON.stringify([status, [...failing, accepted].map((same) => same.map((finding) => wordsOf(set, finding)))]);
 
-const suggestionsOf = ({ set, outcome }: Judged): string[] =>
-  outcome.suggestions.map((finding) => wordsOf(set, finding));
-
-/** The findings about one set that the other, which has more suggestions, does not have. */
-function differenceOf(judged: Judged, other: Judged): string {
-  const known = suggestionsOf(other);
-  const losses = worstLosses(judged.set.losses).join(' ');
-  const own = [
-    ...(judged.set.replicas === other.set.replicas ? [] : [counted(judged.set.replicas, 'replica')]),
-    ...judged.outcome.suggestions
-      .filter((finding) => !known.includes(wordsOf(judged.set, finding)))
-      .map(({ diagnostic }) => diagnostic.message),
-    ...(losses === worstLosses(other.set.losses).join(' ') || losses === '' ? [] : [losses]),
-  ];
-  return own.length > 0 ? own.join('; ') : 'fewer suggestions';
+/** Everything that an output says about a set, without its name and its places. */
+function statementsOf(judged: Judged): string {
+  const { set, outcome } = judged;
+  const findings = [...outcome.failing.flat(), ...outcome.suggestions, ...outcome.accepted];
+  const texts = findings.flatMap(({ diagnostic: { message, advice, reason }, accepted }) => [
+    message,
+    advice,
+    reason,
+    accepted,
+  ]);
+  const sentences = [...texts, ...(set.remarks ?? [])].map((text = '') => withoutNames(set, text));
+  const assured = outcome.status === 'PASSED' ? assurances([{ ...set, name: '' }]) : '';
+  return JSON.stringify([failureOf(judged), sentences, assured, set.losses, undecidedOf(outcome.open)]);
 }
 
 /** How many units are named before the others are only counted. */

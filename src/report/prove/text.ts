@@ -42,6 +42,8 @@ export function text(report: Report, options: TextOptions = {}): string {
   );
   const answers = worstFirst(sameSets(shown.sets, failOn));
   const passed = answers.filter(({ outcome }) => outcome.status === 'PASSED');
+  const judged = answers.flatMap(({ members }) => members);
+  const notPassed = judged.filter(({ outcome }) => outcome.status !== 'PASSED').map(({ set }) => set);
   const hasUnits = options.isRepository || (answers.length > 1 && shown.sets.some(({ unit }) => unit !== undefined));
   const isBrief = passed.length > (hasUnits ? 0 : ONE_BY_ONE);
   const listed = onlyFailures || isBrief ? answers.filter(({ outcome }) => outcome.status !== 'PASSED') : answers;
@@ -58,7 +60,7 @@ export function text(report: Report, options: TextOptions = {}): string {
         return [head, ...unitLines(answer), ...same];
       }),
     ),
-    ...(isBrief && !onlyFailures ? passedText(passed, palette, { statesFormal: !hasUnits }) : []),
+    ...(isBrief && !onlyFailures ? passedText(passed, palette, { statesFormal: !hasUnits, notPassed }) : []),
     ...notes('Not proved:', oneForEachReason(ofRule(NOT_RENDERED))),
     ...(onlyFailures
       ? []
