@@ -89,6 +89,8 @@ export interface Detail {
   readonly internal?: {
     /** One for each line, with its own commands. */
     readonly steps?: readonly Step[];
+    /** For a detail that says that something stays: its lines if the Namespace goes, such as `data-db-0 is deleted`. */
+    readonly ifDeleted?: readonly Sentence[];
   };
 }
 

@@ -249,3 +249,35 @@ describe('pause and resume', () => {
     ]);
   });
 });
+
+describe('nothing is said to stay in a Namespace that is deleted', () => {
+  const namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'shop' } };
+  const reinstalled = (objects: Manifest[]): PlanUnit =>
+    unit(objects, objects, { ...flux(), isRemoved: true }, by('Flux Kustomization'));
+  const changes: [string, PlanUnit][] = [
+    ['a set is installed again', reinstalled([set()])],
+    ['a set is removed', unit([set()], [], flux())],
+    ['a set is left running', unit([set()], [], flux({ prune: false }))],
+    ['a set is scaled down', unit([set()], [set({ replicas: 1 })], flux())],
+    ['a claim is kept', unit([claim(KEEP)], [], by('Flux HelmRelease'))],
+  ];
+  const STAYS = /\bstays?\b|runs on/;
+
+  test('with the unit of the set', () => {
+    const text = answer([reinstalled([namespace, set()])]);
+    expect(text).toContain('data-db-0, data-db-1 are deleted with Namespace shop');
+    expect(text).not.toMatch(STAYS);
+  });
+
+  test.each(changes)('by another unit, while %s', (_, change) => {
+    for (const deletion of [unit([namespace], [], flux()), reinstalled([namespace])]) {
+      const text = answer([change, deletion]);
+      expect(text).toContain('deleted with Namespace shop');
+      expect(text).not.toMatch(STAYS);
+    }
+  });
+
+  test.each(changes)('unless that may be in another cluster, while %s', (_, change) => {
+    expect(answer([change, unit([namespace], [], flux())], [namespace])).toMatch(STAYS);
+  });
+});

@@ -26,6 +26,8 @@ export interface LiveCluster {
   readonly after: ClusterState;
   /** Whether any unit creates, changes or removes an object of these kinds. */
   readonly changesAny: (kinds: readonly string[], namespace: string) => boolean;
+  /** Whether any unit deletes this Namespace, also if it is then created again. */
+  readonly deletesNamespace: (name: string) => boolean;
   /** Whether this manifest is in a unit that the change touches, so that it has a row of its own. */
   readonly isPlanned: (object: WrittenObject) => boolean;
   /** Whether the unit itself has this manifest. */
@@ -52,6 +54,9 @@ function manifestAfter({ applied, pruned, sync }: Entry): WrittenObject | undefi
   const isMoved = fate?.isDeleted === false && fate.isMoved;
   return isMoved || pruned.isPruned(applied) ? undefined : applied.before;
 }
+
+const isDeleted = ({ applied, sync }: Entry): boolean =>
+  sync.fateOf(applied)?.isDeleted === true || sync.recreationOf(applied) !== undefined;
 
 export function buildLiveCluster(units: readonly SyncedUnit[], untouched: Untouched): (unit: PlanUnit) => LiveCluster {
   const entries = units.flatMap((synced) => synced.sync.results.map((applied): Entry => ({ ...synced, applied })));
@@ -98,7 +103,17 @@ export function buildLiveCluster(units: readonly SyncedUnit[], untouched: Untouc
       };
     }
 
+    function deletesNamespace(name: string): boolean {
+      const declared = entriesNamed('Namespace', '', name).filter((entry) => isVisible(entry) && entry.applied.before);
+      const own = declared.find((entry) => entry.unit === unit);
+      if (own !== undefined) return isDeleted(own);
+      // If several units declare it, they may be for different clusters.
+      if (declared.length !== 1 || !isDeleted(declared[0])) return false;
+      return untouched('Namespace', name).every((namespace) => namespace.name !== name);
+    }
+
     return {
+      deletesNamespace,
       before: stateOf(({ applied }) => applied.before),
       after: stateOf(manifestAfter),
       changesAny: (kinds, namespace) =>

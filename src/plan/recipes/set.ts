@@ -13,7 +13,7 @@ import { type KeptTemplate, templateChanges, type TemplateChanges } from '../cha
 import { failoverChange } from '../changes/failover';
 import { ownEngineOf } from '../changes/own-database';
 import type { Detail } from '../report';
-import { claimsStay, detail, detailIf, listed, podNames } from '../rules/details';
+import { claimsStay, detail, listed, podNames } from '../rules/details';
 import { hasOrdinal, ordinalsOf } from '../controller/run';
 import type { RefusedSet, UpdatedSet } from '../changes/set-change';
 
@@ -115,7 +115,7 @@ function keepSize(set: Subject, template: KeptTemplate): Detail[] {
   const className = classOf(set, template.before)?.name ?? classNameOf(template.before);
   const storageClass = className === undefined ? 'the default storage class' : `storage class ${className || '""'}`;
   const why = `${storageClass} lets no claim grow (allowVolumeExpansion)`;
-  return detailIf(claims.length > 0, 'claims', `${claimsStay(claims)} at ${requestedSize(template.before)}: ${why}`);
+  return claimsStay(claims, { suffix: ` at ${requestedSize(template.before)}: ${why}` });
 }
 
 function keepSpec(set: Subject, template: KeptTemplate): Detail[] {
@@ -127,7 +127,7 @@ function keepSpec(set: Subject, template: KeptTemplate): Detail[] {
       ? 'unchanged: only later claims follow the new template'
       : `in ${from ? `class ${from}` : 'the old class'}:` +
         ' only later claims get the new one. To move the data, copy them to new volumes';
-  return detailIf(claims.length > 0, 'claims', `${claimsStay(claims)} ${effect}`);
+  return claimsStay(claims, { suffix: ` ${effect}` });
 }
 
 /** The new set adopts only pods that its selector matches. The labels of its own template do. */

@@ -23,9 +23,20 @@ export const listPods = (name: string, ordinals: readonly number[]): string =>
 export const podNames = (set: Subject, ordinals: readonly number[] = ordinalsOf(set)): string[] =>
   ordinals.map((ordinal) => `${set.name}-${ordinal}`);
 
-/** `data-db-0, data-db-1 stay` */
-export const claimsStay = (claims: readonly string[]): string =>
-  `${listed(claims)} ${claims.length === 1 ? 'stays' : 'stay'}`;
+/** Marks a detail that holds only while the Namespace exists (lifecycle/deleted-namespace.ts). */
+export const unlessDeleted = (kept: Detail, ...ifDeleted: readonly string[]): Detail => ({
+  ...kept,
+  internal: { ifDeleted },
+});
+
+/** `data-db-0, data-db-1 stay`, between a prefix and a suffix. Empty without claims. */
+export function claimsStay(claims: readonly string[], { label = 'claims', prefix = '', suffix = '' } = {}): Detail[] {
+  if (claims.length === 0) return [];
+  const subject = `${prefix}${listed(claims)}`;
+  const [stay, are] = claims.length === 1 ? ['stays', 'is'] : ['stay', 'are'];
+  const kept = detail(label, `${subject} ${stay}${suffix}`);
+  return [unlessDeleted(kept, `${subject} ${are} deleted`)];
+}
 
 /** The names of all claims of these ordinals. */
 export const ordinalClaims = (

@@ -2,6 +2,7 @@
 import { leftClaims } from './claims/left-claims';
 import { secondUser } from './claims/second-user';
 import { accountsDeployment } from './database/accounts-deployment';
+import { withNamespaceFate } from './lifecycle/deleted-namespace';
 import { malformedBefore } from './lifecycle/malformed';
 import { withoutRestart } from './pods/changed-configuration';
 import { newFindings } from './pods/new-findings';
@@ -184,7 +185,8 @@ function withGeneralRules(rules: readonly Rule[], change: Change): Consequence[]
   for (const rule of GENERAL_RULES) found.push(...rule(change, found));
   // The command that restarts the pods would bring the harm about.
   const harmsAtRestart = found.some(({ rule, fails }) => fails && ['engine-setting', 'start'].includes(rule));
-  return harmsAtRestart ? found.map(withoutRestart) : found;
+  const consequences = harmsAtRestart ? found.map(withoutRestart) : found;
+  return consequences.map((consequence) => withNamespaceFate(consequence, change));
 }
 
 const byHeadline = (a: Consequence, b: Consequence): number =>

@@ -28,9 +28,8 @@ export function leftClaims(change: Change, others: readonly Consequence[]): Cons
   for (const [{ claim, prefix, path }] of groupedBy(oldMounts.filter(isLeft), ({ data }) => data).values()) {
     const claims = claim === undefined ? ordinals.map((ordinal) => `${prefix}${ordinal}`) : [claim];
     if (claims.every((name) => named.has(name))) continue;
-    details.push(
-      detail('claims', `the new pods lack the data that the old ones wrote to ${path}: ${claimsStay(claims)} behind`),
-    );
+    const lack = `the new pods lack the data that the old ones wrote to ${path}: `;
+    details.push(...claimsStay(claims, { prefix: lack, suffix: ' behind' }));
   }
   if (details.length === 0) return [];
   return [warning('new-volume', [...details, detail('first', 'copy the data, unless the program does not need them')])];

@@ -49,7 +49,7 @@ export function emptied({ applied, storage }: ObjectChange): Consequence | undef
 
   const details = [detail('data', ...unique(replaced.map(replacementText)))];
   if (deletion) details.push(detail('deleted', lossBy(deletion, deletedText(lost))), ...deletionCause(deletion));
-  if (kept.length > 0 && !isMoved) details.push(detail('claims', `${claimsStay(namesOf(kept))} behind`));
+  if (!isMoved) details.push(...claimsStay(namesOf(kept), { suffix: ' behind' }));
   const advice = isMoved ? 'move the data there, or keep the old subPath' : 'copy the data, or keep the old claim';
   details.push(detail('first', advice));
   if (deletion?.cause) details.push(...waysToKeep(deletion, manifestsOf(lost)));

@@ -94,7 +94,11 @@ function emptyVolume(emptied: readonly Mount[], newMounts: readonly Mount[], aft
       ? 'copy the data to the new volumes, or keep the old ones'
       : `copy the data to new claims ${listed(newClaims)}, which the set will use; or keep the old ones`;
   const details = [
-    detail('data', `pods restart with nothing in ${listed(paths)}: ${claimsStay(oldClaims)} behind`),
+    ...claimsStay(oldClaims, {
+      label: 'data',
+      prefix: `pods restart with nothing in ${listed(paths)}: `,
+      suffix: ' behind',
+    }),
     detail('first', advice),
   ];
   return { rule: 'new-volume', headline: 'BREAKS', fails: true, details, internal: { claims: oldClaims } };

@@ -6,7 +6,7 @@ import { isOwn } from '../../../manifest/registered';
 import { type Applied, hasNamespace } from '../../apply/applied';
 import { recipe } from '../../recipes/steps';
 import type { Consequence, Detail } from '../../report';
-import { detail, detailIf } from '../details';
+import { detail, detailIf, unlessDeleted } from '../details';
 import type { Recreation } from '../../tools';
 import type { Deletion, Stay } from '../../tools/fate';
 
@@ -45,7 +45,10 @@ export const keptObject = ({ because, unless }: Stay, { effect, hasData }: KeptO
   rule: unless !== undefined && hasData ? 'data-loss' : 'removed',
   headline: 'REMOVED',
   fails: false,
-  details: [detail('effect', `${effect}: ${because}`), ...detailIf(unless !== undefined, 'but', unless!)],
+  details: [
+    unlessDeleted(detail('effect', `${effect}: ${because}`), 'it is deleted'),
+    ...(unless === undefined ? [] : [unlessDeleted(detail('but', unless))]),
+  ],
 });
 
 function annotateCommand(object: WrittenObject, mark: string): string {

@@ -106,7 +106,7 @@ export const removedSet = ruleFor(['removed'], (change) => {
     if (retainsVolumes(manifest, surroundings)) return removal(detail('claims', deleted + RETAINED));
     return loss(detail('claims', deleted), ...waysToKeepNamespace(fate, namespace));
   }
-  if (!whenDeletedDelete) return removal(detail('claims', claimsStay(claims)));
+  if (!whenDeletedDelete) return removal(...claimsStay(claims));
   return loss(
     detail('claims', `deleted with it (whenDeleted: Delete): ${listed(claims)}`),
     detail('instead', 'merge whenDeleted: Retain first; then remove the set'),

@@ -8,7 +8,7 @@ import type { ObjectChange } from '../../changes/object-change';
 import type { Consequence } from '../../report';
 import type { Storage } from '../../storage';
 import { isDeletedWithClaim } from '../../storage/volumes';
-import { claimsStay, detail } from '../details';
+import { claimsStay } from '../details';
 import { deletionDetails, keptObject } from './deletion';
 
 /** A removed Deployment, DaemonSet, CronJob or Pod. */
@@ -34,7 +34,7 @@ export function removedWorkload({ applied, storage, surroundings }: ObjectChange
 
   const details = deletionDetails(removal, { suffix: ' with its pods', isRunning: true });
   const claimNames = unusedClaims.map((claim) => claim.manifest.name);
-  if (claimNames.length > 0) details.push(detail('data', claimsStay(claimNames)));
+  details.push(...claimsStay(claimNames, { label: 'data' }));
   return { rule: 'removed', headline: 'REMOVED', fails: false, details };
 }
 

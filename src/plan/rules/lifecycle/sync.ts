@@ -7,7 +7,7 @@ import { HELM_HOOK } from '../../../manifest/sync-step';
 import { type Applied, isSet, latestOf } from '../../apply/applied';
 import { templateChanges } from '../../changes/claim-templates';
 import type { Consequence } from '../../report';
-import { claimsStay, detail, detailIf, listed, ordinalClaims, rejected } from '../details';
+import { claimsStay, detail, listed, ordinalClaims, rejected } from '../details';
 import { ordinalsOf } from '../../controller/run';
 import type { Sync } from '../../tools';
 
@@ -29,11 +29,9 @@ export const recreatedSet = ruleFor(['updated', 'refused', 'unchanged'], (change
         'sync',
         recreationText(recreation, `deletes the set with all its pods at once, and ${creationText(applied)}`),
       ),
-      ...detailIf(
-        claims.length > 0,
-        'claims',
-        loses ? `deleted with it (whenDeleted: Delete): ${listed(claims)}` : `${claimsStay(claims)}${size}`,
-      ),
+      ...(loses
+        ? [detail('claims', `deleted with it (whenDeleted: Delete): ${listed(claims)}`)]
+        : claimsStay(claims, { suffix: size })),
       ...againstRecreation(recreation, manifest),
     ],
   };

@@ -12,7 +12,7 @@ import { imageFromTo } from '../../changes/difference-words';
 import { isDescriptive } from '../../changes/descriptive-metadata';
 import type { ObjectChange } from '../../changes/object-change';
 import type { Consequence, Detail } from '../../report';
-import { detail, detailIf } from '../details';
+import { detail, detailIf, unlessDeleted } from '../details';
 
 interface Update extends Changes {
   readonly resource: Rows;
@@ -133,6 +133,7 @@ export function claimDetails(resource: Rows, { lost, released, kept, loss }: Own
   const deleted = isLoss ? released : [...lost, ...released];
   const said = (names: readonly string[], one: string, several: string): string =>
     `${claimsText(resource, names)} ${names.length > 1 ? several : one}`;
+  const staying = detailIf(kept.length > 0, 'claims', said(kept, 'stays', 'stay'));
   return [
     ...(isLoss && loss !== undefined ? [detail('data', loss)] : []),
     ...detailIf(
@@ -140,6 +141,6 @@ export function claimDetails(resource: Rows, { lost, released, kept, loss }: Own
       'claims',
       `${said(deleted, 'goes', 'go')}${isLoss ? '; the storage class retains the volumes' : ''}`,
     ),
-    ...detailIf(kept.length > 0, 'claims', said(kept, 'stays', 'stay')),
+    ...staying.map((line) => unlessDeleted(line, said(kept, 'is deleted', 'are deleted'))),
   ];
 }

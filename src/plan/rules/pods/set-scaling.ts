@@ -29,7 +29,7 @@ export const setScaling = ruleForRun(EXISTING, (change) => {
       ...detailIf(removed.length > 0, 'stops', listPods(name, removed)),
       ...detailIf(leave, 'members', 'they hand over and leave by themselves, if all servers are ready at the merge'),
       ...detailIf(reused.length > 0, 'data', `the pods start with what is on ${listed(reused)} from before`),
-      ...detailIf(left.length > 0, 'claims', claimsStay(left) + forClaims),
+      ...claimsStay(left, { suffix: forClaims }),
       ...removedReplicas(change),
     ],
   };

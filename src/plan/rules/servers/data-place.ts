@@ -13,7 +13,7 @@ import { deploymentServers, type ServerChange } from '../../changes/server-chang
 import { type ContainerPair, pairedContainers } from '../../changes/containers';
 import { differencesOf, isOnlyFormatting } from '../../changes/differences';
 import type { Consequence, Detail } from '../../report';
-import { claimsStay, detail, detailIf, listed, podNames } from '../details';
+import { claimsStay, detail, listed, podNames } from '../details';
 import { foreignData } from './engine-upgrade';
 
 /** A new volume at an old path explains a lost place best. */
@@ -121,7 +121,7 @@ function describeMove(change: ServerChange, { after }: ContainerPair, from: Data
         'data',
         `the server starts without its data: it looks in ${to.path}, which is in no volume that outlives the pod`,
       ),
-      ...detailIf(claims.length > 0, 'claims', `${claimsStay(claims)} behind`),
+      ...claimsStay(claims, { suffix: ' behind' }),
       detail('instead', `mount the volume so that it holds ${to.path}`),
     ];
   }
@@ -160,7 +160,7 @@ function unmounted(change: ServerChange, { before, after }: ContainerPair): Deta
       `the server starts without what is in ${listed(lasting.map(({ mountPath }) => mountPath))}:` +
         ' it has no persistent volume any more',
     ),
-    ...detailIf(claims.length > 0, 'claims', `${claimsStay(claims)} behind`),
+    ...claimsStay(claims, { suffix: ' behind' }),
     detail('instead', 'keep the mount, or copy the data first'),
   ];
 }

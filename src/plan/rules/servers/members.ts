@@ -5,7 +5,7 @@ import { lastListed } from '../../../prove/rules/members';
 import type { Subject } from '../../../subject';
 import { shrinksTo } from '../../changes/own-database';
 import type { Consequence, Detail } from '../../report';
-import { claimsStay, detail, detailIf, listPods, ordinalClaims } from '../details';
+import { claimsStay, detail, listPods, ordinalClaims } from '../details';
 
 /** The number of voters, if some of them are removed. With `majority-of-first-3`, db-3 and later pods do not vote. */
 const votersIfRemoved = ({ quorum }: Subject, { replicas }: Subject): number | undefined =>
@@ -60,7 +60,7 @@ export const members = ruleForRun(EXISTING, (change) => {
       detail('stops', `${listPods(name, removed)}${removed.length > 1 ? order : ''}`),
       voters === undefined ? detail('data', 'data that no other member has is lost') : votes(voters, after),
       detail('first', first),
-      ...detailIf(claims.length > 0, 'claims', `${claimsStay(claims)}; ${forClaims}`),
+      ...claimsStay(claims, { suffix: `; ${forClaims}` }),
     ],
   };
 });
