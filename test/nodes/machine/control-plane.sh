@@ -2,6 +2,7 @@
 # control-plane.sh FOLDER ADDRESS PORT ETCD_PORT ETCD_PEER_PORT [FLAG...]
 # Runs etcd, the API server, the controller manager and the scheduler of the PATH, until one of them ends. The last three
 # get the flags. FOLDER/pki/kubeconfig is that of an administrator, and the logs are in FOLDER/log.
+# NODE_GRACE is the time after which a silent node counts as lost.
 set -euo pipefail
 folder=$1 address=$2 port=$3 store=http://127.0.0.1:$4 peers=http://127.0.0.1:$5
 shift 5
@@ -45,6 +46,7 @@ until kubectl get --raw /readyz >/dev/null 2>&1; do
 done
 start kube-controller-manager --kubeconfig="$KUBECONFIG" --leader-elect=false --secure-port=0 \
   --service-account-private-key-file="$pki/tls.key" --root-ca-file="$pki/tls.crt" \
-  --kube-api-qps=200 --kube-api-burst=400 --pvclaimbinder-sync-period=2s "$@"
+  --kube-api-qps=200 --kube-api-burst=400 --pvclaimbinder-sync-period=2s \
+  --node-monitor-grace-period="${NODE_GRACE:-50s}" "$@"
 start kube-scheduler --kubeconfig="$KUBECONFIG" --leader-elect=false --secure-port=0 "$@"
 wait -n
