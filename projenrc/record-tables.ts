@@ -4,7 +4,8 @@ import { read } from './files';
 import type { Files } from './generators';
 import { type Cells, markdownTable } from './markdown-table';
 import { presentRuns, TARGETS } from './present-runs';
-import { groupedBy } from '../src/manifest/grouped';
+import { inProse } from '../src/base/format';
+import { groupedBy, unique } from '../src/manifest/grouped';
 import { appliesTo, DISASTERS } from '../test/disasters/suite';
 import { ENGINES } from '../test/engines';
 import { isServerOf } from '../test/engines/shared/digest';
@@ -17,8 +18,6 @@ const NO_RUNS = 'The present manifests have no such run.';
 const RESTARTS = ['rolling restart', 'kill -9 of the leader', 'kill -9 of all'];
 const WRITES = ['writes acknowledged', 'lost'];
 
-const listed = (names: readonly string[]): string => new Intl.ListFormat('en-GB').format(names);
-const distinct = (values: readonly string[]): string[] => [...new Set(values)];
 const hasPassed = ({ error }: Run): boolean => error === undefined;
 const inTables = (runs: Runs, ...tables: Run['table'][]): Runs => runs.filter(({ table }) => tables.includes(table));
 const withEvent = (runs: Runs, name: string): Runs => runs.filter(({ event }) => event === name);
@@ -58,7 +57,7 @@ function serversTable(runs: Runs, head: Cells, rows: readonly Cells[]): string {
   const table = markdownTable(head, rows);
   const missing = ENGINES.filter((engine) => !runs.some(({ server }) => isServerOf(engine, server)));
   if (missing.length === 0) return table;
-  return `${table}\n\nThe present manifests of ${listed(missing.map(({ title }) => title))} have no such run.`;
+  return `${table}\n\nThe present manifests of ${inProse(missing.map(({ title }) => title))} have no such run.`;
 }
 
 function countTriedDisasters(server: string, runs: Runs): string {
@@ -152,10 +151,10 @@ function failuresTable(runs: Runs): string {
 function describeConditions(runs: Runs): string {
   if (runs.length === 0) return '**The present manifests have no recorded run.**';
   const loads = runs.map(({ load }) => load).sort((a, b) => a - b);
-  const versions = distinct(runs.flatMap(({ kubernetes }) => kubernetes ?? []));
-  const cores = distinct(runs.map((run) => String(run.cores)));
+  const versions = unique(runs.flatMap(({ kubernetes }) => kubernetes ?? []));
+  const cores = unique(runs.map((run) => String(run.cores)));
   return (
-    `The runs were on Kubernetes ${listed(versions)}, with ${listed(cores)} cores. The load average was ` +
+    `The runs were on Kubernetes ${inProse(versions)}, with ${inProse(cores)} cores. The load average was ` +
     `${loads[0]} to ${loads.at(-1)}, and ${loads[Math.floor(loads.length / 2)]} in the median.`
   );
 }
@@ -191,7 +190,7 @@ export function recordPages(): Files {
 
 /** src/images/started.ts */
 export function startedCode(): string {
-  const servers = distinct(
+  const servers = unique(
     recordedRuns()
       .filter(({ error }) => error === undefined)
       .map(({ server }) => server),
