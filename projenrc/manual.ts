@@ -3,6 +3,7 @@ import { Command } from 'commander';
 import { DRIVER_COLUMNS, driverRows } from './driver-rows';
 import { FEATURE_HEADINGS, featureRows } from './engine-features';
 import { read } from './files';
+import { markdownTable } from './markdown-table';
 import type { Files } from './generators';
 import { COMMANDS, type Invocation } from '../src/cli/commands';
 import { GUARANTEES } from '../src/prove';
@@ -20,11 +21,6 @@ const REFUSAL_PAGE = 'docs/reference/refusals.md';
 const RULES = 'docs/reference/guarantees/README.md';
 
 const code = (text: string): string => `\`${text}\``;
-const table = (head: Row, rows: readonly Row[]): string =>
-  [`| ${head.join(' | ')} |`, `|${'---|'.repeat(head.length)}`, ...rows.map((row) => `| ${row.join(' | ')} |`)].join(
-    '\n',
-  );
-
 function commands(): readonly Command[] {
   const root = new Command();
   // A command uses its invocation only when it runs.
@@ -37,7 +33,7 @@ function commandsTable(): string {
     code(`${command.name()} ${command.usage().replace('[options] ', '')}`),
     command.description(),
   ]);
-  return table(['command', 'what it does'], rows);
+  return markdownTable(['command', 'what it does'], rows);
 }
 
 /** One table for the options that several commands share, and one for those of each command alone. */
@@ -53,12 +49,14 @@ function optionsTables(): string {
   });
   const shared = [...new Map(rows.filter(([, names]) => names.includes(',')).map((row) => [row.join(), row])).values()];
   const own = [...new Set(all.map(({ name }) => name))].map((name) =>
-    table(
+    markdownTable(
       [`option of ${code(name)}`, 'meaning'],
       rows.filter(([, names]) => names === name).map(([flags, , description]) => [flags, description]),
     ),
   );
-  return [table(['option', 'commands', 'meaning'], shared), ...own.filter((text) => text.includes('`--'))].join('\n\n');
+  return [markdownTable(['option', 'commands', 'meaning'], shared), ...own.filter((text) => text.includes('`--'))].join(
+    '\n\n',
+  );
 }
 
 function settingsTable(): string {
@@ -68,11 +66,14 @@ function settingsTable(): string {
       ...(field.description === undefined ? [] : [[code(prefix + name), field.description.replaceAll('*', '\\*')]]),
       ...rowsOf(field.items?.properties ?? {}, `${name}[].`),
     ]);
-  return table(['field', 'meaning'], rowsOf(JSON.parse(read('docs/reference/settings.schema.json')).properties, ''));
+  return markdownTable(
+    ['field', 'meaning'],
+    rowsOf(JSON.parse(read('docs/reference/settings.schema.json')).properties, ''),
+  );
 }
 
 const scenariosTable = (): string =>
-  table(
+  markdownTable(
     ['scenario', 'what happens'],
     SCENARIOS.map(({ name, title }) => [code(name), title]),
   );
@@ -82,7 +83,7 @@ function rulesTable(): string {
   const present = read(RULES)
     .split('\n')
     .map((line) => line.split(' | '));
-  return table(
+  return markdownTable(
     ['id', 'holds when', 'severity', 'decided'],
     GUARANTEES.map(({ id, title }) => {
       const explored = EXPLORED.find((each) => each.id === id);
@@ -106,8 +107,8 @@ const TABLES: Readonly<Record<string, () => string>> = {
   scenarios: scenariosTable,
   rules: rulesTable,
   refusals: () => REFUSALS.map(refusalSection).join('\n\n'),
-  drivers: () => table(DRIVER_COLUMNS, driverRows()),
-  features: () => table(['engine', ...FEATURE_HEADINGS], featureRows()),
+  drivers: () => markdownTable(DRIVER_COLUMNS, driverRows()),
+  features: () => markdownTable(['engine', ...FEATURE_HEADINGS], featureRows()),
 };
 
 /** The pages, with the present table between each `<!-- generated: NAME -->` and the next `<!-- end -->`. */
