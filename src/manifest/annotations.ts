@@ -84,5 +84,8 @@ export const LEAVING_ANNOTATION = 'cdk8s-stateful/leaving';
 /** The variable of a migration that the kubelet can set only while the Job is one of the applied manifests. */
 export const CURRENT_MIGRATION_VARIABLE = 'CDK8S_STATEFUL_CURRENT';
 
-/** The key of the accounts' ConfigMap from which that variable comes. The pods that mount the ConfigMap ignore it. */
+/** The variable of a migration that the kubelet can set only while the Job has the lock of its database. */
+export const MIGRATION_LOCK_VARIABLE = 'CDK8S_STATEFUL_LOCK';
+
+/** The key of the accounts' ConfigMap from which CURRENT_MIGRATION_VARIABLE comes. Pods that mount it ignore it. */
 export const CURRENT_MIGRATION_KEY = /^\.job-[0-9a-f]{8}$/;

@@ -104,6 +104,23 @@ test('a migration that has the lock and cannot start neither blocks its successo
   await followDiagnosis(cluster, new RegExp(`delete job ${stuck}`));
 });
 
+test('a migration that has lost the lock does not start beside its successor when its commit returns', async () => {
+  const commit = { before: 'CREATE TABLE returned ()', secret: 'late' };
+  const [job] = apply(commit);
+  const overtaken = await podOf(job, waitsFor('"late" not found'));
+  const [successor] = apply({ before: awaiting(3) });
+  const running = await podOf(successor, (pod) => pod.hasStarted('migrate'));
+  apply(commit);
+  cluster.setSecret('late', {});
+  await podOf(job, (pod) => pod.hasStarted('migrate') || waitsFor("couldn't find key .lock-")(pod));
+  expect(overtaken.hasStarted('migrate')).toBe(false);
+  await followDiagnosis(cluster, new RegExp(`delete pod ${overtaken.name}`));
+  await podOf(job, (pod) => pod.log('wait').includes(running.name));
+  await sql('INSERT INTO signals VALUES (3)');
+  await rolledOut(cluster, 'api');
+  expect(await hasTable('returned')).toBe(true);
+});
+
 test('a migration with `after` begins when the old pods have ended', async () => {
   const [old] = cluster.podsNamed('api-');
   const [, job] = apply({ before: awaiting(2), after: 'DROP TABLE purchases' });

@@ -63,6 +63,7 @@ test.each([[[0, 1, 2]], [[2, 1, 0]]])(
       CACHE_HOST: 'cache-read-write',
       MODE: 'web',
       CDK8S_STATEFUL_CURRENT: `orders-accounts/${key}`,
+      CDK8S_STATEFUL_LOCK: `orders-shop-migrations/.lock-${job.metadata.name.slice(-8)}`,
     });
     expect(objects.filter(({ data }) => data?.[key]).map(({ metadata }) => metadata.name)).toEqual(['orders-accounts']);
     expect(volumes.map(({ name }: any) => name)).toEqual(['migration-token', 'token']);

@@ -46,6 +46,14 @@ const ofOperator: Change = (find) => {
   find('StatefulSet').metadata.ownerReferences = [{ apiVersion: 'example.com/v1', kind: 'Database', name: 'orders' }];
 };
 
+const lacksKey =
+  (variable: string, key: string): Change =>
+  (find) => {
+    const { spec, status } = find('Pod');
+    spec.containers[0].env = [{ name: variable, valueFrom: { configMapKeyRef: { name: 'db-shop-migrations', key } } }];
+    status.containerStatuses[0].state.waiting.message = `couldn't find key ${key} in ConfigMap shop/db-shop-migrations`;
+  };
+
 test.each<[string, RegExp, Change]>([
   [
     'image-of-update',
@@ -60,17 +68,7 @@ test.each<[string, RegExp, Change]>([
   [
     'secret-without-key',
     /whose migration has not succeeded yet .* kubectl logs .*name=migration/,
-    (find) => {
-      const { spec, status } = find('Pod');
-      spec.containers[0].env = [
-        {
-          name: 'MIGRATED_1',
-          valueFrom: { configMapKeyRef: { name: 'db-shop-migrations', key: 'migration-5e6f7a8b' } },
-        },
-      ];
-      status.containerStatuses[0].state.waiting.message =
-        "couldn't find key migration-5e6f7a8b in ConfigMap shop/db-shop-migrations";
-    },
+    lacksKey('MIGRATED_1', 'migration-5e6f7a8b'),
   ],
   [
     'node-without-addresses',
@@ -177,6 +175,12 @@ test('an update is taken back only after a look at the log, if the new version m
   });
   expect(answer).toMatch(/kubectl logs db-2 .* has not converted its data.* kubectl rollout undo/);
   expect(answer).not.toContain('Proved');
+});
+
+test('the pod of a migration that has lost the lock is replaced, and gets no key by hand', () => {
+  const answer = answerTo('secret-without-key', lacksKey('CDK8S_STATEFUL_LOCK', '.lock-5e6f7a8b'));
+  expect(answer).toMatch(/whose migration lost the lock .* kubectl delete pod db-0/);
+  expect(answer).not.toContain('kubectl patch');
 });
 
 test('a failed Job counts until a later run of its CronJob exists', () => {

@@ -1,7 +1,8 @@
 /** The init container that lets a migration begin: engines/shared/await-turn.sh. */
 import { ApiObject } from 'cdk8s';
 import { Migrations } from './migrations';
-import { accountsName } from '../accounts/names';
+import { CURRENT_MIGRATION_VARIABLE, MIGRATION_LOCK_VARIABLE } from '../../manifest/annotations';
+import { accountsName, currentJobKey } from '../accounts/names';
 import { curlContainer, TOKEN_FOLDER } from '../connections/api-access';
 import { Container, requirePod, Variable } from '../connections/workloads';
 import { script } from '../engines/shared/script';
@@ -11,6 +12,13 @@ const DEFAULT_GRACE = 30;
 
 const resourceOf = ({ kind }: ApiObject): string => `${kind.toLowerCase()}s`;
 const fromField = (name: string, fieldPath: string): Variable => ({ name, valueFrom: { fieldRef: { fieldPath } } });
+const fromKey = (name: string, configMap: string, key: string): Variable => ({
+  name,
+  valueFrom: { configMapKeyRef: { key, name: configMap } },
+});
+
+/** The key that await-turn.sh writes for the Job that takes the lock, from the checksum in its name. */
+const lockKey = (job: string): string => `.lock${job.slice(job.lastIndexOf('-'))}`;
 
 /** @param after the workloads for whose rollouts it waits */
 export function allowGate(migrations: Migrations, after: readonly ApiObject[]): void {
@@ -40,4 +48,15 @@ export function gateContainer(
   });
   const identity = [fromField('POD_NAME', 'metadata.name'), fromField('JOB', "metadata.labels['job-name']")];
   return { ...gate, env: [...gate.env!, ...identity] };
+}
+
+/**
+ * A pod can wait for its image long after the gate. With these variables, the kubelet then does not start the migration
+ * if its Job was reverted, or if another one has taken the lock.
+ */
+export function turnVariables({ servers, metadata }: Migrations, job: string): Variable[] {
+  return [
+    fromKey(CURRENT_MIGRATION_VARIABLE, accountsName(servers.workload.name), currentJobKey(job)),
+    fromKey(MIGRATION_LOCK_VARIABLE, metadata.name, lockKey(job)),
+  ];
 }

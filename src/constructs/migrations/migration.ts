@@ -1,11 +1,10 @@
 import { ApiObject, Lazy } from 'cdk8s';
-import { allowGate, gateContainer } from './gate';
+import { allowGate, gateContainer, turnVariables } from './gate';
 import { derivedPod, MIGRATE, MigrationPod, ownPod, sourceContainer } from './migration-pod';
 import { MIGRATION_ROLE, Migrations } from './migrations';
 import { MigrationRequest } from './request';
 import { requireMigration } from './require-migration';
-import { CURRENT_MIGRATION_VARIABLE, MIGRATED_VARIABLE, MIGRATION_ANNOTATION } from '../../manifest/annotations';
-import { accountsName, currentJobKey } from '../accounts/names';
+import { MIGRATED_VARIABLE, MIGRATION_ANNOTATION } from '../../manifest/annotations';
 import { curlContainer, TOKEN_FOLDER, TOKEN_MOUNT, TOKEN_VOLUME } from '../connections/api-access';
 import { labelFrom, shortHash } from '../connections/names';
 import { ConnectOptions } from '../connections/options';
@@ -59,7 +58,7 @@ export class Migration {
     if (!this.hasGate) return;
     allowGate(migrations, this.after);
     accounts.currentJobs.push(job);
-    editRenderedLast(job, (json) => this.requireCurrent(json));
+    editRenderedLast(job, (json) => this.requireTurn(json));
   }
 
   /** Whether a connection of the workload from which this migration is derived reaches its container. */
@@ -149,12 +148,9 @@ export class Migration {
     return { ...container, volumeMounts: [{ ...TOKEN_MOUNT, name: this.tokenVolume }] };
   }
 
-  /** A pod can wait for its image long after the gate. The kubelet then does not start it if its Job was reverted. */
-  private requireCurrent(json: any): void {
-    const name = accountsName(this.migrations.servers.workload.name);
-    const valueFrom = { configMapKeyRef: { key: currentJobKey(json.metadata.name), name } };
+  private requireTurn(json: any): void {
     const container = containersOf(requirePod(this.job, json)).find((each) => each.name === MIGRATE)!;
-    addDefaults(container, [{ name: CURRENT_MIGRATION_VARIABLE, valueFrom }]);
+    addDefaults(container, turnVariables(this.migrations, json.metadata.name));
   }
 
   private holdBack(workload: ApiObject, json: any): void {

@@ -1,13 +1,12 @@
 /** Secrets and ConfigMaps that the kubelet does not find, or that lack a key. */
-import { readOnlyStep, manualRemedy } from './advice';
+import { manualRemedy } from './advice';
 import type { Cause, ExistingPod, Remedy } from './cause';
 import { generatedSecret, looksGenerated } from './database';
+import { migrationCause } from './migration';
 import { kubectl, patched } from '../../advice/kubectl';
-import { CURRENT_MIGRATION_VARIABLE, MIGRATED_VARIABLE } from '../../manifest/annotations';
 import { typed } from '../../manifest/api/typed';
 import type { PodSpec, SecretKeySelector, SecretVolumeSource } from '../../manifest/api/types';
 import type { JsonObject } from '../../manifest/json';
-import { labelsOf } from '../../manifest/metadata';
 import { containersInStartOrder, podSpec } from '../../manifest/workloads';
 import type { Evidence } from '../report';
 
@@ -83,9 +82,8 @@ export function missingReferenceCause(
   const holder = context.live.find(kind, name, context.workload.namespace);
   const lacking = holder === undefined ? reported.key : needed.find((each) => !hasKey(holder, each));
   if (holder !== undefined && lacking === undefined) return undefined;
-  if (feedsVariable(context.pod, reported, MIGRATED_VARIABLE)) return migrationCause(context, name, evidence);
-  if (feedsVariable(context.pod, reported, CURRENT_MIGRATION_VARIABLE))
-    return revertedMigrationCause(context, evidence);
+  const migration = kind === 'ConfigMap' ? migrationCause(context, name, evidence) : undefined;
+  if (migration !== undefined) return migration;
   const generated = kind === 'Secret' ? generatedSecret(context, name, evidence) : undefined;
   if (generated !== undefined) return generated;
   const remedy =
@@ -102,39 +100,6 @@ export function missingReferenceCause(
       requiredReferences(template).some(
         (reference) => isSame(reference) && (lacking === undefined || reference.key === lacking),
       ),
-  };
-}
-
-/** Whether a variable whose name begins like this comes from the ConfigMap. */
-const feedsVariable = (pod: JsonObject, { kind, name }: Reference, prefix: string): boolean =>
-  kind === 'ConfigMap' &&
-  containersInStartOrder(podSpec(pod))
-    .flatMap((container) => container.env ?? [])
-    .some((variable) => variable.name.startsWith(prefix) && variable.valueFrom?.configMapKeyRef?.name === name);
-
-/** Each apply replaces the keys of the current migrations. A key that is added by hand would run a reverted one. */
-function revertedMigrationCause({ workload, pod }: ExistingPod, evidence: readonly Evidence[]): Cause {
-  const command = kubectl(workload, ['delete', 'job', labelsOf(pod)['job-name'] ?? workload.name]);
-  return {
-    id: 'configuration',
-    stage: 'start',
-    which: 'whose migration was reverted or replaced',
-    why: 'it runs only if its commit is applied again',
-    evidence,
-    remedy: { steps: [{ commands: [command], cost: 'changes no data' }], changes: 'cause' },
-  };
-}
-
-/** The Job of `addMigration` writes the key. A key that is added by hand would start the pod on the old tables. */
-function migrationCause({ workload }: ExistingPod, configMap: string, evidence: readonly Evidence[]): Cause {
-  const pods = '--selector=app.kubernetes.io/name=migration';
-  return {
-    id: 'configuration',
-    stage: 'start',
-    which: 'whose migration has not succeeded yet',
-    why: `its Job then writes a key of the ConfigMap ${configMap}; do not add that by hand`,
-    evidence,
-    look: readOnlyStep(kubectl(workload, ['logs', pods, '--container=migrate', '--prefix', '--ignore-errors'])),
   };
 }
 

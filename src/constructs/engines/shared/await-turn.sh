@@ -4,7 +4,8 @@
 # would not run when its commit is applied again.
 #
 # The ConfigMap of the accounts has a key for each current Job, with the checksum of the declarations. The lock is an
-# annotation of the ConfigMap with the marks. It names a pod and its Job, and lasts until that pod has ended.
+# annotation of the ConfigMap with the marks. It names a pod and its Job, and lasts until that pod has ended. That
+# ConfigMap also has a key for the Job with the lock, without which the kubelet does not start its migration.
 #
 # Variables: ACCOUNTS (a Deployment and its ConfigMap), AFTER (RESOURCE/NAME...), GRACE (the seconds that their old pods
 # may take to stop), POD_NAME, JOB, and those of await-port.sh and record-migration.sh. Values: token_folder.
@@ -36,8 +37,8 @@ is_rolled_out() {
   done
 }
 
-# has_ended POD JOB. The kubelet does not start the migration of a Job that is no longer current.
-has_ended() {
+# may_follow POD JOB: that pod has ended, or its migration cannot start and its Job is no longer current.
+may_follow() {
   fetch "pods/$1" --no-fail || return
   case $(field reason)$(field status.phase) in NotFound | Succeeded | Failed) return 0 ;; esac
   field status.initContainerStatuses.state.waiting.reason | grep -qE 'Image|ConfigError' || return
@@ -54,10 +55,13 @@ take_lock() {
   holder=$(field "metadata.annotations.$lock") version=$(field metadata.resourceVersion)
   if [ -n "$holder" ] && [ "$holder" != "$POD_NAME/$JOB" ]; then
     awaited="the migration in the pod ${holder%/*}"
-    has_ended "${holder%/*}" "${holder#*/}" || return
+    may_follow "${holder%/*}" "${holder#*/}" || return
   fi
-  [ -n "$version" ] && patch_marks '' merge-patch+json \
-    '{"metadata":{"resourceVersion":"'"$version"'","annotations":{"'"$lock"'":"'"$POD_NAME/$JOB"'"}}}'
+  [ -n "$version" ] || return
+  keys='".lock-'${JOB##*-}'":"'$POD_NAME'"'
+  if [ -n "$holder" ] && [ "${holder#*/}" != "$JOB" ]; then keys=$keys',".lock-'${holder##*-}'":null'; fi
+  metadata='{"resourceVersion":"'$version'","annotations":{"'$lock'":"'$POD_NAME/$JOB'"}}'
+  patch_marks '' merge-patch+json '{"metadata":'"$metadata"',"data":{'"$keys"'}}'
 }
 
 # Fails with the reason in `awaited`.
