@@ -274,6 +274,7 @@ export const SUITES: readonly Suite[] = [
     needs: ['nodes', 'go'],
     files: ['lives/*.suite.ts'],
     testMinutes: 120,
+    jobs: 3,
   },
   {
     name: 'pages',

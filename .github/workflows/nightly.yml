@@ -218,10 +218,17 @@ jobs:
       - run: .ci/run application
   lives:
     runs-on: ubuntu-24.04
-    timeout-minutes: 360
+    timeout-minutes: 255
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
+    strategy:
+      fail-fast: false
+      matrix:
+        shard:
+          - 1
+          - 2
+          - 3
     steps:
       - uses: actions/checkout@v5
         with:
@@ -236,7 +243,7 @@ jobs:
         with:
           init-shell: none
           post-cleanup: none
-      - run: .ci/run lives
+      - run: .ci/run lives --shard=${{ matrix.shard }}/3
   pages:
     runs-on: ubuntu-24.04
     timeout-minutes: 60

@@ -1,0 +1,3 @@
+import { defineLives } from './define-lives';
+
+defineLives('PostgreSQL');
