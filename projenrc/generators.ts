@@ -42,10 +42,7 @@ function inTemporaryFolder(make: (folder: string) => Files): Files {
 const suitesPage = (): string => withSuitesTable(read('test/README.md'), committedResults(ROOT));
 
 function rewriteResults(): void {
-  collectResults(
-    ROOT,
-    SUITES.map(({ name }) => name),
-  );
+  collectResults(ROOT, SUITES);
   writeFileSync(join(ROOT, 'test/README.md'), suitesPage());
 }
 

@@ -7,57 +7,40 @@ import { tmpdir } from 'os';
 import { join, resolve } from 'path';
 import { ROOT, testMatch } from './files';
 import { provide } from './install';
+import { fileResults, type JestResults, requireRun, toMinutes } from './jest-results';
 import { DATA_VARIABLE } from './needs';
 import { Failure, run, runMain } from './shell';
 import { cleanCommit, recordResult } from './suite-results';
 import { type Suite, SUITES } from './suites';
 
-/** The part of jest's `--json` that tells which tests ran. */
-export interface JestResults {
-  readonly testResults: readonly {
-    readonly name: string;
-    readonly assertionResults: readonly { readonly status: string }[];
-  }[];
-}
-
-/** Jest passes if it skips every test. Throws then, and, unless the caller chose tests, if it skipped a whole file. */
-export function requireRun({ testResults }: JestResults, isChosen: boolean): void {
-  const idle = testResults.filter(
-    ({ assertionResults }) => !assertionResults.some(({ status }) => status === 'passed'),
-  );
-  if (idle.length === testResults.length) throw new Failure('No test ran.');
-  if (idle.length > 0 && !isChosen) throw new Failure(`No test ran in ${idle.map(({ name }) => name).join(', ')}.`);
-}
-
 const OFFLINE = ['unshare', '--net', 'sh', '-c', 'ip link set lo up && exec "$@"', 'sh'];
 
-function runJest(suite: Suite, args: readonly string[], env: Readonly<Record<string, string>>): void {
-  const folder = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-suite-'));
-  const results = join(folder, 'results.json');
+/** @param report the file for jest's results */
+function runJest(suite: Suite, args: readonly string[], env: Readonly<Record<string, string>>, report: string): void {
   const choosesTests = args.some((arg) => /^(-t|--testNamePattern)/.test(arg));
   const [program, ...command] = [...(suite.isOffline ? OFFLINE : []), 'jest'];
-  try {
-    run(
-      program,
-      [
-        ...command,
-        ...testMatch(suite.files!),
-        '--ci',
-        '--forceExit',
-        `--testTimeout=${(suite.testMinutes ?? 30) * 60_000}`,
-        '--json',
-        `--outputFile=${results}`,
-        ...(suite.isParallel ? [] : ['--runInBand']),
-        ...(suite.only === undefined || choosesTests ? [] : [`--testNamePattern=${suite.only}`]),
-        ...args,
-      ],
-      env,
-    );
-    requireRun(JSON.parse(readFileSync(results, 'utf8')), choosesTests);
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
+  run(
+    program,
+    [
+      ...command,
+      ...testMatch(suite.files!),
+      '--ci',
+      '--forceExit',
+      `--testTimeout=${(suite.testMinutes ?? 30) * 60_000}`,
+      '--json',
+      `--outputFile=${report}`,
+      ...(suite.isParallel ? [] : ['--runInBand']),
+      ...(suite.only === undefined || choosesTests ? [] : [`--testNamePattern=${suite.only}`]),
+      ...args,
+    ],
+    env,
+  );
+  requireRun(readReport(report), choosesTests);
 }
+
+/** There is no report if jest has not started, or was killed. */
+const readReport = (report: string): JestResults =>
+  existsSync(report) ? JSON.parse(readFileSync(report, 'utf8')) : { testResults: [] };
 
 /** The folder of the outside data: the one that is named, or else `shared` beside the clone if it has them. */
 export function dataFolder(root: string, named: string | undefined): string | undefined {
@@ -82,7 +65,8 @@ export function whyNoResult(
   before?: string,
   after?: string,
 ): string | undefined {
-  if (args.length > 0) return 'it had arguments';
+  const option = args.find((arg) => arg.startsWith('-') && !arg.startsWith('--shard='));
+  if (option !== undefined) return `it had the option ${option}`;
   const variation = VARIATIONS.find((name) => env[name]);
   if (variation !== undefined) return `${variation} is set`;
   if (before === undefined) return 'the tree has uncommitted changes';
@@ -91,11 +75,11 @@ export function whyNoResult(
 }
 
 /** Runs a suite. Returns the message of its failure, if it fails. */
-function failureOf(suite: Suite, args: readonly string[]): string | undefined {
+function failureOf(suite: Suite, args: readonly string[], report: string): string | undefined {
   const env = { ...suite.env, ...(suite.isCompiled && { IS_COMPILED: 'true' }), PATH: provide(suite.needs, false) };
   try {
     for (const command of suite.commands ?? []) run('sh', ['-c', command], env);
-    if (suite.files !== undefined) runJest(suite, args, env);
+    if (suite.files !== undefined) runJest(suite, args, env, report);
     return undefined;
   } catch (error) {
     if (!(error instanceof Failure)) throw error;
@@ -109,15 +93,22 @@ interface Outcome {
   readonly line: string;
 }
 
+/** With arguments, only some files have run, and each gets a result of its own. */
 function runAndRecord(suite: Suite, args: readonly string[], commit: string | undefined): Outcome {
   console.log(`\n=== ${suite.name}`);
+  const folder = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-suite-'));
+  const report = join(folder, 'results.json');
   const start = Date.now();
-  const failure = failureOf(suite, args);
-  const minutes = Number(((Date.now() - start) / 60_000).toFixed(1));
+  const failure = failureOf(suite, args, report);
+  const minutes = toMinutes(Date.now() - start);
   const result = failure === undefined ? 'passed' : 'failed';
+  const whole = { date: new Date().toISOString(), result, minutes } as const;
+  const runs = args.length === 0 ? [whole] : fileResults(readReport(report));
+  rmSync(folder, { recursive: true, force: true });
   const reason = whyNoResult(args, process.env, commit, cleanCommit(ROOT));
-  if (reason === undefined)
-    recordResult(ROOT, { suite: suite.name, commit: commit!, date: new Date().toISOString(), result, minutes });
+  if (reason === undefined) {
+    for (const facts of runs) recordResult(ROOT, { suite: suite.name, commit: commit!, ...facts });
+  }
   const note = reason === undefined ? '' : `; not recorded, because ${reason}`;
   const title = `${suite.name} (${minutes} min${note})`;
   return { result, line: failure === undefined ? `passed  ${title}` : `FAILED  ${title}: ${failure}` };

@@ -5,12 +5,16 @@
 import { spawnSync } from 'child_process';
 import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'fs';
 import { dirname, join } from 'path';
+import { suiteFiles } from './suite-files';
+import type { Suite } from './suites';
 
 const COMMITTED = 'test/suite-results.jsonl';
 const LOCAL = '.cache/suite-results.jsonl';
 
 export interface SuiteResult {
   readonly suite: string;
+  /** A path below `test`, if only some files of the suite ran. */
+  readonly file?: string;
   readonly commit: string;
   /** The end of the run, in ISO 8601. */
   readonly date: string;
@@ -47,12 +51,21 @@ export function recordResult(root: string, result: SuiteResult): void {
   appendFileSync(file, lineOf(result));
 }
 
-/** Copies the latest result of each of these suites into the repository. Commits of other branches do not count. */
-export function collectResults(root: string, suites: readonly string[]): void {
+/** The last whole run, and the last run of each file that has run since. `results` has the newest first. */
+function latestOf(suite: Suite, results: readonly SuiteResult[]): SuiteResult[] {
+  const own = results.filter((result) => result.suite === suite.name);
+  const whole = own.find(({ file }) => file === undefined);
+  const later = own.filter(({ date }) => whole === undefined || date > whole.date);
+  const parts = suiteFiles(suite).flatMap((path) => later.find(({ file }) => file === path) ?? []);
+  return whole === undefined ? parts : [whole, ...parts];
+}
+
+/** Copies the latest results of these suites into the repository. Commits of other branches do not count. */
+export function collectResults(root: string, suites: readonly Suite[]): void {
   const isInHistory = ({ commit }: SuiteResult): boolean =>
     git(root, 'merge-base', '--is-ancestor', commit, 'HEAD') !== undefined;
   const results = [...committedResults(root), ...resultsIn(join(root, LOCAL)).filter(isInHistory)];
   results.sort((a, b) => b.date.localeCompare(a.date));
-  const latest = suites.flatMap((name) => results.find(({ suite }) => suite === name) ?? []);
+  const latest = suites.flatMap((suite) => latestOf(suite, results));
   writeFileSync(join(root, COMMITTED), latest.map(lineOf).join(''));
 }

@@ -3,9 +3,10 @@ import { mkdirSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { globsToMatcher } from 'jest-util';
 import { temporaryFolder } from './cli/fake';
-import { read, repositoryFiles } from '../projenrc/files';
+import { read, repositoryFiles, ROOT } from '../projenrc/files';
 import { provide } from '../projenrc/install';
-import { dataFolder, requireRun, summaryOf, whyNoResult } from '../projenrc/run-suites';
+import { fileResults, requireRun } from '../projenrc/jest-results';
+import { dataFolder, summaryOf, whyNoResult } from '../projenrc/run-suites';
 import { cleanCommit, collectResults, committedResults, recordResult } from '../projenrc/suite-results';
 import { type Suite, SUITES } from '../projenrc/suites';
 import { withSuitesTable } from '../projenrc/suites-table';
@@ -46,12 +47,15 @@ describe('the table of suites', () => {
   });
 });
 
-describe('a suite fails', () => {
-  const file = (name: string, ...statuses: string[]) => ({
-    name,
-    assertionResults: statuses.map((status) => ({ status })),
-  });
+const file = (name: string, ...statuses: string[]) => ({
+  name,
+  status: statuses.includes('failed') ? 'failed' : 'passed',
+  startTime: 0,
+  endTime: 90_000,
+  assertionResults: statuses.map((status) => ({ status })),
+});
 
+describe('a suite fails', () => {
   test('if a program is missing, and names its package', () => {
     expect(() => provide(['spin', 'z3'], false, folder())).toThrow(
       'missing: spin, z3. On Debian 12: apt-get install spin z3',
@@ -105,6 +109,15 @@ describe('results of suites', () => {
     execFileSync('git', [...SETTINGS, ...args], { cwd: folder(), encoding: 'utf8', stdio: 'pipe' });
   let commit: string;
 
+  function cellOf(name: string): string {
+    collectResults(
+      folder(),
+      SUITES.filter((suite) => suite.name === name),
+    );
+    const rows = withSuitesTable('| suite | when |\n', committedResults(folder())).split('\n');
+    return rows.find((row) => row.startsWith(`| \`${name}\``))!.split(' | ')[3];
+  }
+
   beforeEach(() => {
     mkdirSync(join(folder(), 'test/engines'), { recursive: true });
     writeFileSync(join(folder(), 'test/engines/record.jsonl'), '');
@@ -115,9 +128,10 @@ describe('results of suites', () => {
     commit = git('rev-parse', 'HEAD').slice(0, 8);
   });
 
-  test('come only from whole runs of one commit', () => {
+  test('come only from whole files of one commit', () => {
     expect(whyNoResult([], {}, commit, commit)).toBeUndefined();
-    expect(whyNoResult(['valkey'], {}, commit, commit)).toBe('it had arguments');
+    expect(whyNoResult(['valkey', '--shard=1/2'], {}, commit, commit)).toBeUndefined();
+    expect(whyNoResult(['valkey', '-t', 'rolling'], {}, commit, commit)).toBe('it had the option -t');
     expect(whyNoResult([], { DISASTER_MINUTES: '1' }, commit, commit)).toBe('DISASTER_MINUTES is set');
     expect(whyNoResult([], {}, commit, undefined)).toBe('the tree changed during the run');
     writeFileSync(join(folder(), 'test/engines/record.jsonl'), '{}\n');
@@ -133,14 +147,36 @@ describe('results of suites', () => {
     const elsewhere = git('commit-tree', '-m', 'Other', 'HEAD^{tree}').trim();
     recordResult(folder(), { suite: 'tla', commit: elsewhere, date: '2026-01-04T10:00', result: 'passed', minutes: 9 });
     expect(git('status', '--porcelain')).toBe('');
-    collectResults(folder(), ['spin', 'smt', 'tla']);
-    const rows = withSuitesTable('| suite | when |\n', committedResults(folder())).split('\n');
-    const cellOf = (name: string): string => rows.find((row) => row.startsWith(`| \`${name}\``))!.split(' | ')[3];
     expect(['spin', 'smt', 'tla'].map(cellOf)).toEqual([
       `**failed**, 2026-01-02, ${commit}, 1.5 min`,
       `passed, 2026-01-03, ${commit}, 3 min`,
-      'never',
+      'none',
     ]);
+  });
+
+  test('of single files add up, until a whole run replaces them', () => {
+    const [promela, benchmark] = ['export/promela.suite.ts', 'prove/benchmark.suite.ts'];
+    const record = (day: number, result: 'passed' | 'failed', path?: string) =>
+      recordResult(folder(), { suite: 'spin', file: path, commit, date: `2026-01-0${day}T10:00`, result, minutes: 1 });
+    record(1, 'failed', promela);
+    record(1, 'passed', 'export/deleted.suite.ts');
+    expect(cellOf('spin')).toBe(`0 of 2 files passed since 2026-01-01, **${promela} failed**`);
+    record(2, 'passed', benchmark);
+    record(3, 'passed', promela);
+    expect(cellOf('spin')).toBe('2 of 2 files passed since 2026-01-02');
+    record(4, 'failed');
+    expect(cellOf('spin')).toBe(`**failed**, 2026-01-04, ${commit}, 1 min`);
+    record(5, 'passed', promela);
+    expect(cellOf('spin')).toBe(`**failed**, 2026-01-04, ${commit}, 1 min; 1 of 2 files passed since 2026-01-05`);
+  });
+
+  test('count a file as passed only if a test ran in it, and none failed', () => {
+    const path = join(ROOT, 'test/a.suite.ts');
+    const testResults = [file(path, 'passed', 'pending'), file(path, 'passed', 'failed'), file(path, 'pending')];
+    const common = { file: 'a.suite.ts', date: '1970-01-01T00:01:30.000Z', minutes: 1.5 };
+    expect(fileResults({ testResults })).toEqual(
+      ['passed', 'failed', 'failed'].map((result) => ({ ...common, result })),
+    );
   });
 });
 

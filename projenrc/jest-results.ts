@@ -1,0 +1,43 @@
+/** Reads what jest's `--json` says of each file. */
+import { join, relative } from 'path';
+import { ROOT } from './files';
+import { Failure } from './shell';
+import type { SuiteResult } from './suite-results';
+
+interface JestFile {
+  /** The absolute path. */
+  readonly name: string;
+  readonly status: string;
+  /** In milliseconds since 1970. */
+  readonly startTime: number;
+  readonly endTime: number;
+  readonly assertionResults: readonly { readonly status: string }[];
+}
+
+export interface JestResults {
+  readonly testResults: readonly JestFile[];
+}
+
+export type FileResult = Omit<SuiteResult, 'suite' | 'commit'>;
+
+export const toMinutes = (milliseconds: number): number => Number((milliseconds / 60_000).toFixed(1));
+
+const hasPassedTest = ({ assertionResults }: JestFile): boolean =>
+  assertionResults.some(({ status }) => status === 'passed');
+
+/** Jest passes if it skips every test. Throws then, and, unless the caller chose tests, if it skipped a whole file. */
+export function requireRun({ testResults }: JestResults, isChosen: boolean): void {
+  const idle = testResults.filter((file) => !hasPassedTest(file));
+  if (idle.length === testResults.length) throw new Failure('No test ran.');
+  if (idle.length > 0 && !isChosen) throw new Failure(`No test ran in ${idle.map(({ name }) => name).join(', ')}.`);
+}
+
+/** A file whose tests were all skipped has failed. */
+export function fileResults({ testResults }: JestResults): FileResult[] {
+  return testResults.map((file) => ({
+    file: relative(join(ROOT, 'test'), file.name),
+    date: new Date(file.endTime).toISOString(),
+    result: file.status !== 'failed' && hasPassedTest(file) ? 'passed' : 'failed',
+    minutes: toMinutes(file.endTime - file.startTime),
+  }));
+}
