@@ -46,7 +46,8 @@ test.each([
 });
 
 test.each([
-  ['mongodb', 'rs.remove()'],
+  ['mongodb', 'exec db-0 -c mongodb -- bash /pinned-scripts/shrink.sh 1'],
+  ['valkey', 'wait until all servers are ready'],
   ['etcd', 'etcdctl member remove'],
 ])('%s needs a step if no majority stays', (name, step) => {
   expect(stops(manifests(name, 3), manifests(name, 1))).toEqual([expect.stringContaining(step)]);
@@ -58,6 +59,17 @@ test.each(['postgresql', 'mariadb', 'etcd'])('%s takes two merges if the other s
     expect.stringContaining('merge the rest first'),
   ]);
   expect(stops(manifests(name, 5), manifests(name, 5, { labels }))).toEqual([]);
+});
+
+test.each(['mongodb', 'valkey'])('%s also takes two merges if the last server restarts', (name) => {
+  expect(stops(manifests(name, 3), manifests(name, 1, { labels: { team: 'shop' } }))).toEqual([
+    expect.stringContaining('merge the rest first'),
+  ]);
+});
+
+test('servers of MongoDB that lack the script get the commands of mongosh', () => {
+  const [three, one] = [3, 1].map((replicas) => manifests('mongodb', replicas).replaceAll('shrink.sh', 'other.sh'));
+  expect(stops(three, one)).toEqual([expect.stringContaining('rs.remove()')]);
 });
 
 test('more servers of etcd have to be added as members', () => {

@@ -1,11 +1,12 @@
 import { Chart, Testing, Yaml } from 'cdk8s';
 import { Customer } from './customer';
 import { shopImage } from './image';
-import { chartOf, Edit, Program } from './program';
+import { chartOf, Edit, hasMistake, Program } from './program';
 import { Step } from './steps';
 import { Subject } from './subjects';
 import { StatefulDatabase } from '../../src';
 import { losses } from '../../src/library';
+import { Detail } from '../../src/plan/report';
 import { certificateFor, rolledOut } from '../application/charts';
 import { serverImage } from '../application/images';
 import { Cluster } from '../nodes/cluster';
@@ -98,20 +99,26 @@ export class Life {
     return { ...this.program, release, edits: [...this.program.edits, ...edits] };
   }
 
-  /** A merge that `plan` stops is made with its commands, or in two merges if it says so. Otherwise it is dropped. */
+  /** A merge that `plan` stops is made by its steps. Only one with a mistaken setting has none, and is dropped. */
   private async merge(program: Program): Promise<void> {
     const before = Testing.synth(this.chart(this.program));
     const after = Testing.synth(this.chart(program));
     const { sets, objects } = planOf(Yaml.stringify(...before), Yaml.stringify(...after));
     const stops = [...sets, ...objects].flatMap(({ consequences = [] }) => consequences).filter(({ fails }) => fails);
-    const remedies = stops.map(({ details }) => details.flatMap(({ commands = [] }) => commands));
     for (const { rule, details } of stops) report(this.subject, `plan stops it: ${rule}, ${details[0].lines[0]}`);
-    const advice = stops.flatMap(({ details }) => details).flatMap(({ lines }) => lines);
-    if (advice.some((line) => line.startsWith('merge the rest first'))) return this.mergeReplicasLast(program);
-    if (remedies.some((commands) => commands.length === 0)) return;
+    if (hasMistake(program)) return expect(stops.map(({ rule }) => rule)).toContain('start');
+    const advice = stops.flatMap(({ details }) => details);
+    const needsTwoMerges = advice.some(({ lines }) => lines[0].startsWith('merge the rest first'));
+    if (needsTwoMerges) return this.mergeReplicasLast(program);
+    expect(stops.filter(({ details }) => !details.some(({ commands }) => commands))).toEqual([]);
+    await this.follow(advice.filter(({ label }) => label === 'first'));
     this.commit(program, after);
     this.cluster.prune(before, after);
-    for (const commands of remedies) await this.cluster.type(['set -e', ...commands].join('\n'));
+    await this.follow(advice.filter(({ label }) => label !== 'first'));
+  }
+
+  private async follow(advice: readonly Detail[]): Promise<void> {
+    for (const { commands } of advice) if (commands) await this.cluster.type(['set -e', ...commands].join('\n'));
   }
 
   private async mergeReplicasLast(program: Program): Promise<void> {
@@ -119,7 +126,6 @@ export class Life {
     const edits = [...program.edits.filter((edit) => !isScaling(edit)), ...this.program.edits.filter(isScaling)];
     const rest = { ...program, edits };
     await this.merge(rest);
-    if (this.program !== rest) return;
     await this.works();
     await this.merge(program);
   }

@@ -37,6 +37,8 @@ export function editsFor({ mistake, hasPoolerAndExtensions, hasSentinel }: Subje
   return EDITS.filter((edit) => !lacking.includes(edit));
 }
 
+export const hasMistake = ({ edits }: Program): boolean => edits.includes('mistake');
+
 /** The life starts each backup itself. */
 const NEVER = Cron.schedule({ minute: '0', hour: '0', day: '29', month: '2' });
 

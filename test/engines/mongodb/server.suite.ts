@@ -101,19 +101,12 @@ test('servers can be added with the steps in the documentation, without a restar
 
 test('servers can be removed by hand, with the steps in the documentation', async () => {
   await trial.survives('5 to 3 servers', async () => {
-    for (const ordinal of [4, 3]) {
-      const remove = snippet('reference/engines/mongodb', 'rs.remove', {
-        'shop-2': `shop-${ordinal}`,
-        'NAMESPACE': trial.cluster.namespace,
-        "'": '"',
-      });
-      await trial.ask(
-        0,
-        mongosh(
-          `if (db.hello().primary === "${host(ordinal)}") ${snippet('reference/engines/mongodb', 'rs.stepDown')}; ${remove}`,
-        ),
-      );
-    }
+    const shrink = (replicas: string) =>
+      trial.cluster.type(snippet('reference/engines/mongodb', 'kubectl exec shop-0 -c', { 'sh 1': `sh ${replicas}` }));
+    await expect(shrink('0')).rejects.toThrow('No member was removed');
+    await trial.ask(4, mongosh('if (!db.hello().isWritablePrimary) db.adminCommand({ replSetStepUp: 1 })', ALONE));
+    expect(await shrink('3')).toContain(`${host(4)} has stepped down`);
+    expect(await trial.ask(0, mongosh('print(rs.conf().members.length)'))).toBe('3');
     await trial.deploy();
     for (const ordinal of [4, 3]) trial.cluster.loseClaim(`data-shop-${ordinal}`);
   });

@@ -97,12 +97,11 @@ test('Redis 6.2 has no readers', () => {
   expect(addReader('7.2')).not.toThrow();
 });
 
-test('for a scale-down, plan advises a failover, and does not advise to delete the claims', () => {
+test('for a scale-down, plan advises neither a failover that loses writes, nor to delete the claims', () => {
   const [three, one] = [3, 1].map((replicas) => Yaml.stringify(...database({}, { replicas })));
   const details = planOf(three, one).sets[0].consequences.find(({ rule }) => rule === 'quorum')!.details;
-  expect(JSON.stringify(details)).toMatch(
-    /SENTINEL FAILOVER until the primary is a pod that stays.*one may have the last writes/,
-  );
+  expect(JSON.stringify(details)).toMatch(/the primary hands over as it stops.*one may have the last writes/);
+  expect(JSON.stringify(details)).not.toContain('SENTINEL FAILOVER');
 });
 
 describe('a standalone server', () => {

@@ -147,6 +147,8 @@ export class Mongodb extends SharedEngine {
         }),
         'join.js': script('mongodb/join.js'),
         'remove-members.js': script('mongodb/remove-members.js'),
+        'shrink.sh': script('mongodb/shrink.sh'),
+        'shrink.js': script('mongodb/shrink.js'),
         'accounts.js': script('mongodb/accounts.js'),
         'certificates.js': script('mongodb/certificates.js'),
         'exporter.js': script('mongodb/exporter.js'),

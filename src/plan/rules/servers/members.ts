@@ -1,10 +1,13 @@
 import { EXISTING, ruleForRun } from '../rule';
+import type { Step } from '../../../advice/step';
 import { type Engine, engineOf } from '../../../images';
 import { commandLine } from '../../../images/container';
 import { lastListed } from '../../../prove/rules/members';
 import type { Subject } from '../../../subject';
 import { shrinksTo } from '../../changes/own-database';
+import { recipe } from '../../recipes/steps';
 import type { Consequence, Detail } from '../../report';
+import { stepBeforeScaleDown } from '../database/own-scale-down';
 import { claimsStay, detail, listPods, ordinalClaims } from '../details';
 
 /** The number of voters, if some of them are removed. With `majority-of-first-3`, db-3 and later pods do not vote. */
@@ -12,9 +15,10 @@ const votersIfRemoved = ({ quorum }: Subject, { replicas }: Subject): number | u
   quorum !== undefined && replicas < quorum ? quorum : undefined;
 
 /** The step before members are removed. Undefined if none is known to be necessary. */
-function firstStep(set: Subject, voters: number | undefined): string | undefined {
+function firstStep(set: Subject, voters: number | undefined): Step | undefined {
   const engine = engineIn(set);
-  return voters === undefined ? engine?.moveData : (engine?.leave ?? 'remove them as members, one by one');
+  const words = voters === undefined ? engine?.moveData : (engine?.leave ?? 'remove them as members, one by one');
+  return words === undefined ? undefined : { words };
 }
 
 /** The first known engine among the containers of a pod. */
@@ -40,13 +44,14 @@ const IN_TWO_MERGES: Consequence = {
 export const members = ruleForRun(EXISTING, (change) => {
   const { name, before, after, run } = change;
   if (after.replicas === 0 || after.replicas >= before.replicas) return undefined;
+  const restarts = run.deleted.some((ordinal) => ordinal < after.start + after.replicas);
   if (shrinksTo(after, before.replicas, after.replicas)) {
-    const restarts = run.deleted.some((ordinal) => ordinal < after.start + after.replicas);
     return restarts || !shrinksTo(before, before.replicas, after.replicas) ? IN_TWO_MERGES : undefined;
   }
+  if (restarts && stepBeforeScaleDown(after, after.replicas) !== undefined) return IN_TWO_MERGES;
   if ((lastListed(before) ?? Infinity) < after.start + after.replicas) return undefined;
   const voters = votersIfRemoved(before, after);
-  const first = firstStep(before, voters);
+  const first = stepBeforeScaleDown(before, after.replicas) ?? firstStep(before, voters);
   if (first === undefined) return undefined;
   const removed = run.deleted.filter((ordinal) => ordinal >= after.start + after.replicas);
   const order = after.parallel && removed.length > 1 ? ' together (Parallel)' : ', one at a time';
@@ -59,7 +64,7 @@ export const members = ruleForRun(EXISTING, (change) => {
     details: [
       detail('stops', `${listPods(name, removed)}${removed.length > 1 ? order : ''}`),
       voters === undefined ? detail('data', 'data that no other member has is lost') : votes(voters, after),
-      detail('first', first),
+      recipe('first', [first]),
       ...claimsStay(claims, { suffix: `; ${forClaims}` }),
     ],
   };

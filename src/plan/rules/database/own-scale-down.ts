@@ -1,0 +1,37 @@
+/** The steps by which a StatefulDatabase goes to fewer servers than a majority of its members. */
+import { kubectl, kubectlIn } from '../../../advice/kubectl';
+import type { Step } from '../../../advice/step';
+import { LEAVING_ANNOTATION } from '../../../manifest/annotations';
+import { annotationOf } from '../../../manifest/metadata';
+import { podOf } from '../../../prove/rules/pods';
+import type { Subject } from '../../../subject';
+import { ownEngineOf } from '../../changes/own-database';
+
+const SHRINK_SCRIPT = '/pinned-scripts/shrink.sh';
+
+/** The step before the merge. Undefined for other sets, and for servers of a release that lacks the scripts for it. */
+export function stepBeforeScaleDown(running: Subject, replicas: number): Step | undefined {
+  if (annotationOf(running.manifest.raw, LEAVING_ANNOTATION) === undefined) return undefined;
+  const engine = ownEngineOf(running);
+  return engine === 'valkey' || engine === 'redis' ? awaitHandover(running) : removeMembers(running, replicas);
+}
+
+/** `SENTINEL FAILOVER` would lose the writes that the primary still accepts. Its preStop hook refuses them first. */
+function awaitHandover(set: Subject): Step {
+  return {
+    words: 'wait until all servers are ready: the primary hands over as it stops, and writes resume within two minutes',
+    commands: [kubectl(set, `rollout status statefulset ${set.name}`)],
+  };
+}
+
+function removeMembers(set: Subject, replicas: number): Step | undefined {
+  const { containers = [] } = podOf(set);
+  const server = containers.find(({ volumeMounts }) =>
+    volumeMounts?.some(({ mountPath }) => mountPath === SHRINK_SCRIPT),
+  );
+  if (server === undefined) return undefined;
+  const pod = `${set.name}-${set.start}`;
+  return {
+    commands: [kubectlIn(set, ['exec', pod, '-c', server.name, '--', 'bash', SHRINK_SCRIPT, String(replicas)])],
+  };
+}
