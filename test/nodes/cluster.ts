@@ -398,7 +398,8 @@ export class Cluster {
     const killed = grace === 0 && this.own.isLocal ? pods.filter(({ spec }) => spec.nodeName) : [];
     // A stopped process cannot act on the signal of the kubelet.
     for (const pod of killed) pod.setFrozen(true);
-    this.kubectl(['delete', 'pod', ...pods.map(({ name }) => name), '--wait=false', ...period]);
+    // During a rollout, a controller may have deleted a pod a moment ago.
+    this.kubectl(['delete', 'pod', ...pods.map(({ name }) => name), '--ignore-not-found', '--wait=false', ...period]);
     for (const pod of killed) pod.kill();
     await this.until(`${pods.map(({ name }) => name).join(', ')} ended`, () =>
       pods.every((pod) => pod.stopping && pod.hasEnded),
