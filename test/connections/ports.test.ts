@@ -146,8 +146,8 @@ function chartOf(port: (chart: Chart) => void): Chart {
 }
 
 /** The Secrets from which the containers take single variables. */
-function secretsOf(workload: any): string[] {
-  const { initContainers = [], containers } = podSpecOf(workload);
+function secretsOf(deployment: any): string[] {
+  const { initContainers = [], containers } = podSpecOf(deployment);
   const variables = [...initContainers, ...containers].flatMap(({ env = [] }) => env);
   return [...new Set(variables.flatMap(({ valueFrom }) => valueFrom?.secretKeyRef?.name ?? []))].sort();
 }
