@@ -110,6 +110,25 @@ describe('a tag that is set after synthesis', () => {
   });
 });
 
+describe('a new image for only the workload of a migration', () => {
+  const textOf = (after: string): string => planText(planOf(SHOP, after)).replace(/\s+/g, ' ');
+  const withImage = (kind: string): string =>
+    SHOP.split(/^(?=---)/m)
+      .map((text) => (text.includes(`"kind":"${kind}"`) ? text.replaceAll('shop:42', 'shop:43') : text))
+      .join('');
+
+  test('gets a warning that names the image of the Job', () => {
+    expect(textOf(withImage('Deployment'))).toMatch(/WARNING Deployment api .*still has shop:42.* migrate\(workload/);
+    expect(failures(SHOP, withImage('Deployment'))).toBe('');
+  });
+
+  test('gets none if the migration has another image anyway', () => {
+    expect(planText(planOf(withImage('Job'), withImage('Job').replaceAll('shop:42', 'shop:44')))).not.toContain(
+      'WARNING',
+    );
+  });
+});
+
 describe('a variable that several containers have', () => {
   const variable = (key: string, name = 'passwords') =>
     `env: [{name: PASSWORD, valueFrom: {secretKeyRef: {name: ${name}, key: ${key}}}}]`;

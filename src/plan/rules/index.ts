@@ -42,7 +42,7 @@ import { type Change, objectRule, type Rule } from './rule';
 import { setScaling } from './pods/set-scaling';
 import { lostSelectors } from './pods/set-selectors';
 import { notApplied, recreatedSet } from './lifecycle/sync';
-import { lateMigration } from './database/migrations';
+import { lateMigration, staleMigration } from './database/migrations';
 import { removedApplier, removedWithContents } from './lifecycle/contents';
 import type { ObjectChange } from '../changes/object-change';
 import { emptied, lostClaims, missingClaims } from './claims/lost-claims';
@@ -153,6 +153,7 @@ const RULES: readonly Rule[] = [
   accountsDeployment,
   changedParameters,
   pooledClient,
+  objectRule(({ applied, surroundings }) => staleMigration(applied, surroundings.results)),
   configuration,
   lostSelectors,
   bitnamiImage,

@@ -3,11 +3,11 @@ import { type Applied, latestOf } from '../../apply/applied';
 import { configReferences } from '../../changes/configs';
 import { resultsOfKinds } from '../../apply/neighbours';
 import type { Consequence, Detail } from '../../report';
-import { detail, listed } from '../details';
+import { detail, listed, warning } from '../details';
 import { MIGRATION_ANNOTATION } from '../../../manifest/annotations';
 import { annotationOf } from '../../../manifest/metadata';
 import { kindAndName, type WrittenObject } from '../../../manifest/objects';
-import { podSpec, WORKLOAD_KINDS } from '../../../manifest/workloads';
+import { isWorkload, podSpec, WORKLOAD_KINDS } from '../../../manifest/workloads';
 
 const keyWrittenBy = (job: WrittenObject | undefined): string => annotationOf(job?.raw, MIGRATION_ANNOTATION) ?? '';
 
@@ -43,10 +43,16 @@ export function afterMigrations(workload: Applied, results: readonly Applied[]):
   return [detail('after', `${titlesOf(jobs)}: until it succeeds, no new pod starts`)];
 }
 
-/** Without the registry: the same tag from another one has the same migrations. */
+/** The same tag from another registry has the same migrations. */
+const withoutRegistry = (image = ''): string => image.slice(image.lastIndexOf('/') + 1);
+
 function migrationImage({ raw }: WrittenObject): string {
-  const image = podSpec(raw).initContainers?.find(({ name }) => name === 'migrate')?.image ?? '';
-  return image.slice(image.lastIndexOf('/') + 1);
+  return withoutRegistry(podSpec(raw).initContainers?.find(({ name }) => name === 'migrate')?.image);
+}
+
+function runsImage({ raw }: WrittenObject, image: string): boolean {
+  const { containers = [] } = podSpec(raw);
+  return containers.some((container) => withoutRegistry(container.image) === image);
 }
 
 /** Synthesis derives the key from the image. So another tag under the old key was set later, as kustomize does. */
@@ -80,4 +86,23 @@ export function lateMigration(job: Applied, results: readonly Applied[]): Conseq
       detail('instead', 'write the tag in the cdk8s app, for the workloads and for addMigration, and synthesize again'),
     ],
   };
+}
+
+/** With `addMigration`, a program names the image twice, and can change only that of the workload. */
+export function staleMigration({ before, after }: Applied, results: readonly Applied[]): Consequence | undefined {
+  if (before === undefined || after === undefined || !isWorkload(after)) return undefined;
+  for (const { after: job } of resultsOfKinds(results, after.namespace, ['Job'])) {
+    const key = keyWrittenBy(job);
+    if (job === undefined || key === '' || !needsKey(after, key)) continue;
+    const image = migrationImage(job);
+    if (!runsImage(before, image) || runsImage(after, image)) continue;
+    return warning('migration', [
+      detail('order', `${kindAndName(job)} still has ${image}, so the new pods start without their migration`),
+      detail(
+        'instead',
+        'write migrate(workload, { args }) in place of addMigration: it takes the image of the workload',
+      ),
+    ]);
+  }
+  return undefined;
 }
