@@ -10,7 +10,6 @@ import { Detail } from '../../src/plan/report';
 import { certificateFor, rolledOut } from '../application/charts';
 import { serverImage } from '../application/images';
 import { Cluster } from '../nodes/cluster';
-import { pause } from '../nodes/processes';
 import { planOf } from '../plan/manifests';
 import { advisedCommands } from '../refusals/advice';
 
@@ -137,9 +136,12 @@ export class Life {
   }
 
   private async kill(victim: string, seconds: number): Promise<void> {
-    await pause(seconds);
-    const pod = this.cluster.podsNamed(victim).at(-1);
-    if (!pod?.spec.nodeName || pod.hasEnded) return report(this.subject, `${victim} does not run`);
+    const running = () => this.cluster.podsNamed(victim).find(({ spec, hasEnded }) => spec.nodeName && !hasEnded);
+    const time = Date.now() + seconds * 1000;
+    // A migration takes only a moment, and would be over by then.
+    await this.cluster.until('the fault is due', () => Date.now() > time || running()?.hasStarted('migrate') === true);
+    const pod = running();
+    if (!pod) return report(this.subject, `${victim} does not run`);
     const { length } = this.customer.acknowledged;
     await this.cluster.delete(pod.name, 0);
     const set = SETS.find((each) => each === pod.metadata.ownerReferences[0].name);
