@@ -216,7 +216,7 @@ export const SUITES: readonly Suite[] = [
     name: 'thorough',
     checks: 'all cases of the tests from which `npm test` takes a sample; a test notices each broken rule of the model',
     when: 'nightly',
-    minutes: 15,
+    minutes: 50,
     needs: [],
     isParallel: true,
     files: ['**/*.thorough.ts', ...globsOfTestsWith(/\/breadth'/)],

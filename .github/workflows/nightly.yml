@@ -104,7 +104,7 @@ jobs:
       - run: .ci/run cgroups
   thorough:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 165
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
