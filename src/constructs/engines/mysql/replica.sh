@@ -30,6 +30,9 @@ witness() {
   remote_sql "${closed_primary[@]}" -e "DO GET_LOCK('$POD_NAME', 5); DO SLEEP(50)" 2> /dev/null || true
 }
 
+# These tables have no transactions in MariaDB, so a dump during their load has rows that the binary log repeats.
+count_time_zones() { remote_sql "$primary" -NBe 'SELECT COUNT(*) FROM mysql.time_zone_name'; }
+
 copy() {
   # The address of the Service stays when the primary restarts. DNS would cache that of its previous pod.
   primary=$DATABASE-read-write
@@ -42,7 +45,12 @@ copy() {
   # Set the source before the dump, because a new host resets the position.
   echo "SET sql_mode = ''; $change ${source}_HOST = '$primary', ${source}_USER = '$replication_user',"
   echo "${source}_PASSWORD = $(replication_password)$encrypted;"
+  zones=$(count_time_zones)
   remote_dump "$primary" "$position_option"
+  if [ "$(count_time_zones)" != "$zones" ]; then
+    echo 'The primary has loaded its time zones during the copy. This replica restarts, and copies it again.' >&2
+    return 1
+  fi
 }
 
 follow() {
