@@ -7,6 +7,7 @@ import { read, repositoryFiles, ROOT } from '../projenrc/files';
 import { provide } from '../projenrc/install';
 import { fileResults, requireRun } from '../projenrc/jest-results';
 import { dataFolder, summaryOf, whyNoResult } from '../projenrc/run-suites';
+import { suiteFiles } from '../projenrc/suite-files';
 import { cleanCommit, collectResults, committedResults, recordResult } from '../projenrc/suite-results';
 import { type Suite, SUITES } from '../projenrc/suites';
 import { withSuitesTable } from '../projenrc/suites-table';
@@ -15,7 +16,7 @@ import { withSuitesTable } from '../projenrc/suites-table';
 const FILES = repositoryFiles();
 const matching = (globs: readonly string[]): string[] =>
   FILES.filter(globsToMatcher(globs.map((glob) => `test/${glob}`)));
-const filesOf = (suites: readonly Suite[]): string[] => suites.flatMap(({ files = [] }) => matching(files));
+const filesOf = (suites: readonly Suite[]): string[] => suites.flatMap(suiteFiles).map((path) => `test/${path}`);
 const folder = temporaryFolder();
 
 describe('the table of suites', () => {
