@@ -5,12 +5,13 @@
 # Variables: those of shrink.js, and CERTIFICATES (empty without encryption).
 
 set -eu
+#include tls-options.sh
 case ${1:-} in '' | 0* | *[!0-9]*)
   echo "No member was removed. Name the number of servers that stay, such as: $0 1" >&2
   exit 2
   ;;
 esac
-export REPLICAS=$1 OPTIONS=${CERTIFICATES:+"&tls=true&tlsCAFile=$CERTIFICATES/ca.crt"}
+export REPLICAS=$1
 
 for _ in $(seq 20); do
   if timeout 120 mongosh --quiet --nodb "$(dirname "$0")/shrink.js"; then

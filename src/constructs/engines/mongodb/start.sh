@@ -16,9 +16,10 @@ umask 077
 #include ../shared/supervise.sh
 #include ../shared/is-open.sh
 #include hello.sh
+#include tls-options.sh
 here=$(dirname "$0")
 REPLICAS=$(cat "$replicas_file")
-export REPLICAS OPTIONS=${CERTIFICATES:+"&tls=true&tlsCAFile=$CERTIFICATES/ca.crt"}
+export REPLICAS
 export LOCAL="mongodb://127.0.0.1/admin?directConnection=true&tlsAllowInvalidHostnames=true$OPTIONS"
 # The limit is for a peer that accepts a connection and then never answers.
 shell() { timeout 120 mongosh --quiet "$@"; }

@@ -1,0 +1,3 @@
+# Sets OPTIONS, which ends the connection strings of a server to its peers. It is empty without encryption.
+
+export OPTIONS=${CERTIFICATES:+"&tls=true&tlsCAFile=$CERTIFICATES/ca.crt"}
