@@ -22,8 +22,13 @@ export function slugOf(name: string): string {
   return `${words.join('-')}--${createHash('sha256').update(name).digest('hex').slice(0, 8)}`;
 }
 
+const checksumOf = (job: string): string => job.slice(job.lastIndexOf('-') + 1);
+
 /**
- * The key by which the ConfigMap of the accounts says that a migration's Job is current, from the checksum in its name.
+ * The key by which the ConfigMap of the accounts says that a migration's Job is current.
  * The dot hides it from the servers, which apply their accounts again whenever another file changes.
  */
-export const currentJobKey = (job: string): string => `.job${job.slice(job.lastIndexOf('-'))}`;
+export const currentJobKey = (job: string): string => `.job-${checksumOf(job)}`;
+
+/** The key that await-turn.sh writes to the ConfigMap of the migrations for the Job that takes the lock. */
+export const lockKey = (job: string): string => `.lock-${checksumOf(job)}`;

@@ -2,7 +2,7 @@
 import { ApiObject } from 'cdk8s';
 import { Migrations } from './migrations';
 import { CURRENT_MIGRATION_VARIABLE, MIGRATION_LOCK_VARIABLE } from '../../manifest/annotations';
-import { accountsName, currentJobKey } from '../accounts/names';
+import { accountsName, currentJobKey, lockKey } from '../accounts/names';
 import { curlContainer, TOKEN_FOLDER } from '../connections/api-access';
 import { Container, requirePod, Variable } from '../connections/workloads';
 import { script } from '../engines/shared/script';
@@ -16,9 +16,6 @@ const fromKey = (name: string, configMap: string, key: string): Variable => ({
   name,
   valueFrom: { configMapKeyRef: { key, name: configMap } },
 });
-
-/** The key that await-turn.sh writes for the Job that takes the lock, from the checksum in its name. */
-const lockKey = (job: string): string => `.lock${job.slice(job.lastIndexOf('-'))}`;
 
 /** @param after the workloads for whose rollouts it waits */
 export function allowGate(migrations: Migrations, after: readonly ApiObject[]): void {
