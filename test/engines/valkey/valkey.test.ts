@@ -102,6 +102,7 @@ test('for a scale-down, plan advises neither a failover that loses writes, nor t
   const details = planOf(three, one).sets[0].consequences.find(({ rule }) => rule === 'quorum')!.details;
   expect(JSON.stringify(details)).toMatch(/the primary hands over as it stops.*one may have the last writes/);
   expect(JSON.stringify(details)).not.toContain('SENTINEL FAILOVER');
+  expect(JSON.stringify(details)).toContain('running 1: writes pause');
 });
 
 describe('a standalone server', () => {

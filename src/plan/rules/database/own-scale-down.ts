@@ -9,11 +9,27 @@ import { ownEngineOf } from '../../changes/own-database';
 
 const SHRINK_SCRIPT = '/pinned-scripts/shrink.sh';
 
+/** Whether the primary hands over as it stops, so that writes resume although the Sentinels have lost their majority. */
+export function handsOver(set: Subject): boolean {
+  const engine = ownEngineOf(set);
+  if (engine !== 'valkey' && engine !== 'redis') return false;
+  return annotationOf(set.manifest.raw, LEAVING_ANNOTATION) !== undefined;
+}
+
+/** The name of the container with the script that removes members. */
+function shrinkingContainer(set: Subject): string | undefined {
+  if (annotationOf(set.manifest.raw, LEAVING_ANNOTATION) === undefined) return undefined;
+  const { containers = [] } = podOf(set);
+  return containers.find(({ volumeMounts }) => volumeMounts?.some(({ mountPath }) => mountPath === SHRINK_SCRIPT))
+    ?.name;
+}
+
+/** Whether the servers that leave depend on those that stay, which then must not restart at the same time. */
+export const hasOwnScaleDown = (set: Subject): boolean => handsOver(set) || shrinkingContainer(set) !== undefined;
+
 /** The step before the merge. Undefined for other sets, and for servers of a release that lacks the scripts for it. */
 export function stepBeforeScaleDown(running: Subject, replicas: number): Step | undefined {
-  if (annotationOf(running.manifest.raw, LEAVING_ANNOTATION) === undefined) return undefined;
-  const engine = ownEngineOf(running);
-  return engine === 'valkey' || engine === 'redis' ? awaitHandover(running) : removeMembers(running, replicas);
+  return handsOver(running) ? awaitHandover(running) : removeMembers(running, replicas);
 }
 
 /** `SENTINEL FAILOVER` would lose the writes that the primary still accepts. Its preStop hook refuses them first. */
@@ -25,13 +41,8 @@ function awaitHandover(set: Subject): Step {
 }
 
 function removeMembers(set: Subject, replicas: number): Step | undefined {
-  const { containers = [] } = podOf(set);
-  const server = containers.find(({ volumeMounts }) =>
-    volumeMounts?.some(({ mountPath }) => mountPath === SHRINK_SCRIPT),
-  );
-  if (server === undefined) return undefined;
+  const container = shrinkingContainer(set);
+  if (container === undefined) return undefined;
   const pod = `${set.name}-${set.start}`;
-  return {
-    commands: [kubectlIn(set, ['exec', pod, '-c', server.name, '--', 'bash', SHRINK_SCRIPT, String(replicas)])],
-  };
+  return { commands: [kubectlIn(set, ['exec', pod, '-c', container, '--', 'bash', SHRINK_SCRIPT, String(replicas)])] };
 }

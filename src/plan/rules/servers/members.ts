@@ -7,7 +7,7 @@ import type { Subject } from '../../../subject';
 import { shrinksTo } from '../../changes/own-database';
 import { recipe } from '../../recipes/steps';
 import type { Consequence, Detail } from '../../report';
-import { stepBeforeScaleDown } from '../database/own-scale-down';
+import { handsOver, hasOwnScaleDown, stepBeforeScaleDown } from '../database/own-scale-down';
 import { claimsStay, detail, listPods, ordinalClaims } from '../details';
 
 /** The number of voters, if some of them are removed. With `majority-of-first-3`, db-3 and later pods do not vote. */
@@ -48,7 +48,7 @@ export const members = ruleForRun(EXISTING, (change) => {
   if (shrinksTo(after, before.replicas, after.replicas)) {
     return restarts || !shrinksTo(before, before.replicas, after.replicas) ? IN_TWO_MERGES : undefined;
   }
-  if (restarts && stepBeforeScaleDown(after, after.replicas) !== undefined) return IN_TWO_MERGES;
+  if (restarts && hasOwnScaleDown(after)) return IN_TWO_MERGES;
   if ((lastListed(before) ?? Infinity) < after.start + after.replicas) return undefined;
   const voters = votersIfRemoved(before, after);
   const first = stepBeforeScaleDown(before, after.replicas) ?? firstStep(before, voters);
@@ -63,7 +63,7 @@ export const members = ruleForRun(EXISTING, (change) => {
     fails: true,
     details: [
       detail('stops', `${listPods(name, removed)}${removed.length > 1 ? order : ''}`),
-      voters === undefined ? detail('data', 'data that no other member has is lost') : votes(voters, after),
+      voters === undefined ? detail('data', 'data that no other member has is lost') : votes(voters, change),
       recipe('first', [first]),
       ...claimsStay(claims, { suffix: `; ${forClaims}` }),
     ],
@@ -71,11 +71,12 @@ export const members = ruleForRun(EXISTING, (change) => {
 });
 
 /** Until they are removed from the cluster, stopped members still count towards the majority. */
-function votes(voters: number, { replicas }: Subject): Detail {
+function votes(voters: number, { before, after }: { before: Subject; after: Subject }): Detail {
+  const { replicas } = after;
   const majority = Math.floor(voters / 2) + 1;
   const spare = replicas - majority;
   const counts = `still ${voters} members, majority ${majority}, running ${replicas}`;
-  if (spare < 0) return detail('votes', `${counts}: writes stop`);
+  if (spare < 0) return detail('votes', `${counts}: writes ${handsOver(before) ? 'pause' : 'stop'}`);
   if (spare === 0) return detail('votes', `${counts}: one more restart stops writes`);
   return detail('votes', `${counts}: ${spare} more may stop`);
 }
