@@ -674,6 +674,7 @@ data:
         if has_waited 45; then refuse "Refused (replicas-silent): The primary stays closed: it may lack the data of servers that do not answer: $silent.
     - Bring those servers back. Their events say why they do not run:
         kubectl describe pod $silent
+    - If they are Pending because each server needs a node of its own, add nodes. Or write antiAffinity: AntiAffinity.PREFERRED, apply, and delete the pods of all servers.
     - If the database is new, or they are lost, open without them:
         kubectl exec $POD_NAME -- rm $closed"; fi
         return 1
@@ -847,7 +848,7 @@ metadata:
     cdk8s-stateful/local-superuser: postgres
     cdk8s-stateful/readiness: ordinal-0
     cdk8s-stateful/rolling-certificates: "true"
-    cdk8s-stateful/start: 5b7dc5f9f7
+    cdk8s-stateful/start: 668649d7d7
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/name: postgresql
@@ -866,7 +867,7 @@ spec:
         sidecar.istio.io/nativeSidecar: "true"
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
         config.beta.linkerd.io/proxy-enable-native-sidecar: "true"
-        cdk8s-stateful/scripts: 0e5c082d3e62e8540c39654c6a4eb6faaabcab1749640750ced98a9d91863813
+        cdk8s-stateful/scripts: ff6d7209f1213dc627002497aa17233757602aa66c55a8b9c116984506bd990b
       labels:
         app.kubernetes.io/instance: orders
         app.kubernetes.io/name: postgresql

@@ -45,6 +45,11 @@ export const PEER_REFUSALS: readonly Refusal[] = [
     problem: 'The primary stays closed: it may lack the data of servers that do not answer: $silent.',
     steps: [
       START_SILENT,
+      {
+        text:
+          'If they are Pending because each server needs a node of its own, add nodes. ' +
+          'Or write antiAffinity: AntiAffinity.PREFERRED, apply, and delete the pods of all servers.',
+      },
       { text: 'If the database is new, or they are lost, open without them:', command: `${EXEC} rm $closed` },
     ],
   },

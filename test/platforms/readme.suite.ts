@@ -117,7 +117,8 @@ test('three servers on one node say why they are closed, and open after the step
   synthesize(PROGRAM.replace('replicas: 1', 'replicas: 3'));
   await apply();
   await cluster.until('db-0 exists', () => cluster.pods.has('db-0'));
-  await cluster.until('db-0 has the event', async () => (await describePod()).includes(remedy));
+  await cluster.until('db-0 has the event', async () => (await describePod()).includes('Refused (replicas-silent)'));
+  expect(await describePod()).toContain('antiAffinity: AntiAffinity.PREFERRED');
   expect(cluster.pod('db-0').ready).toBe(true);
 
   synthesize(
