@@ -34,6 +34,6 @@ export const VALKEY: DrillSubject = {
       until [ "$(cli exists shop:orders)" = 1 ]; do sleep 0.1; done; cli client pause 2000 write`,
     logIn: 'valkey-cli -e --user auditor --pass secret ping',
   },
-  described: ['ü€😀1000', '4000000000', 'readers', '200000', 'it is five', '%R~shop:*'],
+  described: ['ü€😀1000', '4000000000', 'readers', '200000', 'it is five', '%R~*'],
   verified: '200004 keys',
 };
