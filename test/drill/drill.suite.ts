@@ -12,10 +12,18 @@ import { mysqlImage } from '../engines/mysql/images';
 import { backupsIn, endedAfter } from '../engines/shared/drill';
 import { Cluster } from '../nodes/cluster';
 
+/** Clients reach any of them, so each has to have the same data. */
+const GALERA_SERVERS = [0, 1, 2].map((ordinal) => `db-${ordinal}.db-headless`);
+
 const SUBJECTS: { readonly [name: string]: DrillSubject } = {
   PostgreSQL: POSTGRESQL,
   MySQL: { descriptor: mysql, imageOf: mysqlImage, replicas: 3, ...mysqlCommands('mysql', 'db-read-write') },
-  MariaDB: { descriptor: mariadb, imageOf: mariadbImage, replicas: 3, ...mysqlCommands('mariadb', 'db-client') },
+  MariaDB: {
+    descriptor: mariadb,
+    imageOf: mariadbImage,
+    replicas: 3,
+    ...mysqlCommands('mariadb', 'db-client', GALERA_SERVERS),
+  },
   MongoDB: MONGODB,
   Valkey: VALKEY,
 };

@@ -30,20 +30,28 @@ ALTER TABLE changes DROP gone;`;
 
 const DESCRIBE = `
 SELECT * FROM orders; SELECT COUNT(*), five() FROM changes; SELECT COUNT(*) FROM slow; SELECT * FROM latest;
+SELECT 'newest', MAX(id) FROM orders;
+SELECT table_name, view_definition FROM information_schema.views WHERE table_schema = 'shop';
 SELECT trigger_name, definer FROM information_schema.triggers WHERE trigger_schema = 'shop';
 SHOW GRANTS FOR clerk; SHOW GRANTS FOR reading; SHOW CREATE USER former;
 SELECT * FROM information_schema.schema_privileges;
 SELECT * FROM information_schema.column_privileges WHERE column_name <> 'gone';`;
 
-/** @param host the Service for writes */
+/**
+ * @param host the Service for writes
+ * @param readers the hosts whose data are described
+ */
 export function mysqlCommands(
   program: 'mysql' | 'mariadb',
   host: string,
+  readers = [host],
 ): Pick<DrillSubject, 'client' | 'server' | 'described' | 'verified'> {
-  const login = (user: string, password: string) =>
-    `MYSQL_PWD="${password}" ${program} --no-defaults -h ${host} -u "${user}" --default-character-set=utf8mb4 -NB shop`;
+  const login = (user: string, password: string, server = host) =>
+    `MYSQL_PWD="${password}" ${program} --no-defaults -h ${server} -u "${user}" --default-character-set=utf8mb4 -NB shop`;
   const client = login('$MYSQL_USER', '$MYSQL_PASSWORD');
   const root = login('root', '$PASSWORD');
+  const describeAt = (server: string) =>
+    `{ ${withInput(login('root', '$PASSWORD', server), DESCRIBE)} } | sort | sed 's/^/${server}: /'`;
   return {
     client: {
       migrate: `${client} -e 'CREATE TABLE IF NOT EXISTS orders (id int PRIMARY KEY, item text)'`,
@@ -52,7 +60,7 @@ export function mysqlCommands(
     },
     server: {
       age: withInput(root, age(program)),
-      describe: `{ ${withInput(root, DESCRIBE)} } | sort`,
+      describe: readers.map(describeAt).join('\n'),
       awaitPart: `until ${root} -e ''; do sleep 0.2; done`,
       logIn: `${login('auditor', 'secret')} -e ''`,
     },
