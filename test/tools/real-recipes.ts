@@ -159,6 +159,8 @@ const isPaused = (live: Manifest | undefined): boolean =>
 
 /** Seconds in which a tool that is not paused undoes a deletion. */
 const HEALING = 10;
+/** Seconds between two commands. A person takes that long, and the tools act in between. */
+const TYPING = 3;
 
 export const RECIPES = Object.keys(SETUPS).flatMap((setup) =>
   (['set', 'deployment'] as const)
@@ -174,7 +176,7 @@ export async function followRecipe(tools: Tools, { setup, change }: (typeof RECI
   const [instead, then] = ['instead', 'then'].map((label) =>
     detailsOf(plan)
       .find((each) => each.label === label)!
-      .commands!.join('\n'),
+      .commands!.join(`\nsleep ${TYPING}\n`),
   );
   await tools.createNamespace(name);
   await push(0);
