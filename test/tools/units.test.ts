@@ -236,6 +236,16 @@ describe('pause and resume', () => {
     ]);
   });
 
+  test('refresh each Application before the first is resumed, because a parent resumes its child', () => {
+    const child = applier('Argo CD', application('shop', ''), { parent: applier('Argo CD', application('root', '')) });
+    expect(commandsOf(resumeSteps(child))).toEqual([
+      expect.stringMatching(/annotate application.argoproj.io root .*refresh/),
+      expect.stringMatching(/annotate application.argoproj.io shop .*refresh/),
+      expect.stringMatching(/patch application.argoproj.io root /),
+      expect.stringMatching(/patch application.argoproj.io shop /),
+    ]);
+  });
+
   test('leave an Application alone that is synced by hand', () => {
     const manual = applier('Argo CD', merged(application('shop', ''), { spec: { syncPolicy: null } }));
     expect(commandsOf([...pauseSteps(manual), ...resumeSteps(manual)])).toEqual([

@@ -1,6 +1,7 @@
 /**
  * The commands that pause and resume an applier, which would otherwise create a deleted object again from the old
- * manifests. Parents come first in both: a parent resumes its child, and it brings the child's new version.
+ * manifests. Parents come first in both: a parent resumes its child, and it brings the child's new version. For the
+ * same reason, all Applications are refreshed before the first is resumed.
  */
 import { automatedSyncOf } from './conditions';
 import { applierChain, titleOf } from './names';
@@ -90,7 +91,7 @@ function untilSynced(application: Applier): string {
  *
  * @param isChanged whether its parent applies a new version of it
  */
-function resumeCommands(applier: Applier, isChanged: boolean, child: Applier | undefined): string[] {
+function resumeCommands(applier: Applier, isChanged: boolean): string[] {
   const { parent } = applier;
   switch (controllerOf(applier)) {
     case 'Flux Kustomization':
@@ -99,12 +100,10 @@ function resumeCommands(applier: Applier, isChanged: boolean, child: Applier | u
     case 'Argo CD':
       // The parent ends the pause when it applies the Application.
       if (isChanged || (parent && controllerOf(parent) === 'ApplicationSet')) return [];
-      return [refresh(applier), automate(applier, automatedSyncOf(applier)!)];
+      return [automate(applier, automatedSyncOf(applier)!)];
     case 'ApplicationSet': {
-      const commands: string[] = [];
-      if (isChanged && parent?.tool === 'Argo CD') commands.push(untilSynced(parent));
-      if (child !== undefined) commands.push(refresh(child));
-      return [...commands, ignoreDifferences(applier, [])];
+      const waits = isChanged && parent?.tool === 'Argo CD' ? [untilSynced(parent)] : [];
+      return [...waits, ignoreDifferences(applier, [])];
     }
     default:
       return [];
@@ -126,10 +125,12 @@ function syncByHand(applier: Applier): Step[] {
 export function resumeSteps(paused: Applier, merged: Applier = paused): Step[] {
   if (!isAutomatic(paused)) return syncByHand(merged);
   const before = applierChain(paused);
-  const chain = applierChain(merged);
-  return chain.flatMap((applier, at): Step[] => {
+  const applications = before.filter((applier) => controllerOf(applier) === 'Argo CD' && isAutomatic(applier));
+  const refreshes = applications.map((application) => ({ commands: [refresh(application)] }));
+  const resumes = applierChain(merged).flatMap((applier, at): Step[] => {
     if (!isAutomatic(applier)) return syncByHand(applier);
     const isChanged = applier.parent !== undefined && !same(applier.object.spec, before[at]?.object.spec);
-    return resumeCommands(applier, isChanged, chain[at + 1]).map((command) => ({ commands: [command] }));
+    return resumeCommands(applier, isChanged).map((command) => ({ commands: [command] }));
   });
+  return [...refreshes, ...resumes];
 }
