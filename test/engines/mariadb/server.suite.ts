@@ -128,11 +128,12 @@ test('if one server does not return after all stopped, a user can choose the ser
   objects.find(({ kind }) => kind === 'StatefulSet').spec.replicas = 2;
   trial.apply(objects);
   await Promise.all([0, 1, 2].map((ordinal) => trial.cluster.delete(`shop-${ordinal}`, 0)));
-  const advice = (): RegExpExecArray | null =>
-    /goes: shop-0 (\d+), shop-1 (\d+)\. .* touch (\S+)/.exec(trial.cluster.pods.get('shop-1')?.log('mariadb') ?? '');
-  await trial.cluster.until('the log names a command', () => advice() !== null);
-  const [, first, second, file] = advice()!;
-  await trial.ask(Number(first) >= Number(second) ? 0 : 1, `touch ${file}`);
+  const findRefusal = () =>
+    ['shop-0', 'shop-1']
+      .map((pod) => lastRefusal(trial.cluster.pods.get(pod)?.log('mariadb') ?? ''))
+      .find((refusal) => refusal?.id === 'members-silent');
+  await trial.cluster.until('the log names a command', () => findRefusal() !== undefined);
+  await trial.cluster.type(findRefusal()!.commands.at(-1)!);
   await trial.deploy();
   // Writes that only the lost server had are lost, so check only the first ones.
   for (const ordinal of [0, 1, 2])
