@@ -88,7 +88,7 @@ describe.each(RELEASES)('PostgreSQL %s', (release) => {
     await orders.ask(0, 'CHECKPOINT');
     orders.apply({ parameters: { wal_keep_size: '32MB' } });
     await cluster.settled('orders');
-    expect(cluster.pod('orders-2').log('postgresql')).toContain('no longer has the log that this standby needs');
+    expect(cluster.pod('orders-2').log('postgresql')).toContain('This standby cannot catch up with orders-0');
     await orders.deploy();
     await orders.answers(2, 'SELECT count(*) FROM orders', '3');
     await orders.ask(0, 'DELETE FROM orders WHERE id = 3');
