@@ -7,6 +7,7 @@ stub_mariadb() { case $* in *wsrep_cluster_status*) answer status ;; *wsrep_allo
 stub_mariadbd() {
   all=$*
   case $all in
+    *--help*) echo BF_ABORT_MARIABACKUP ;;
     *--wsrep-recover*) echo "Recovered position: $(answer position)" > /tmp/recovery.err ;;
     *--bootstrap*) /bin/cat > /dev/null ;;
     *--wsrep-new-cluster*--wsrep-start-position*) decide "founds ${all##*=}" ;;

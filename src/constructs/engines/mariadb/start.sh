@@ -31,14 +31,22 @@ if [[ $POD_IP = *:* ]]; then
   set -- wsrep_provider_options= "$@"
 fi
 
+# A donor applies the DDL of other servers while mariadb-backup copies its files, so that the joiner silently lacks
+# changes of views. With this mode, the DDL waits or the copy fails. Releases without the mode pause the donor.
+# https://github.com/MariaDB/server/pull/2177
+donor_mode=$(mariadbd --no-defaults --datadir=/tmp --help --verbose 2>&1 | grep -om 1 BF_ABORT_MARIABACKUP) || true
+
 # The settings go into a file, because mariadb-backup, which copies the data to a new server, refuses some as arguments.
 {
   echo '[mariadbd]'
+  if [ -n "$donor_mode" ]; then echo "wsrep_mode=$donor_mode"; fi
   for setting in "datadir=$data" "socket=/run/mysqld/mysqld.sock" "wsrep_node_name=$POD_NAME" \
     "wsrep_node_address=$node_address" "wsrep_cluster_address=gcomm://$(echo $hosts | tr ' ' ,)" "$@"; do
     case ${setting//-/_} in
       *gmcast.listen_addr*) ;;
       wsrep_provider_options=*) setting="wsrep_provider_options=$provider_options${setting#*=}" ;;
+      # Only a list of names can take another one, and not `ALL` or a number.
+      wsrep_mode=*_*) setting="$setting${donor_mode:+,$donor_mode}" ;;
       wsrep_sst_auth=mysql:) setting="wsrep_sst_auth=$system_user:" ;;
     esac
     value=$(printf %s "${setting#*=}" | sed -z 's/[\\"]/\\&/g; s/\n/\\n/g')
