@@ -33,10 +33,22 @@ export class Database {
     this.cluster = new Cluster({ imageOf, secrets: SECRETS });
   }
 
-  /** Applies the database and waits until it is rolled out. */
+  /** Applies the database and waits until it is rolled out, and its primary is open or says why it is not. */
   public async deploy(options: Options = {}, props: Props = {}): Promise<void> {
+    const { name = 'orders', replicas } = props;
     this.apply(options, props);
-    await this.cluster.settled(props.name ?? 'orders');
+    await this.cluster.settled(name);
+    if (replicas === 0) return;
+    const hasRefused = () => this.cluster.pod(`${name}-0`).log('postgresql').includes('Refused (');
+    await this.cluster.until(`${name} is open`, async () => hasRefused() || (await this.isOpen(name)));
+  }
+
+  /** A primary is ready while it is still closed, and the Service follows its readiness a moment later. */
+  private async isOpen(name: string): Promise<boolean> {
+    const { status } = this.cluster.pods.has('client')
+      ? await this.cluster.exec('client', 'client', ['pg_isready', '-h', `${name}-read-write`])
+      : await this.execute(0, 'SELECT 1', undefined, name);
+    return status === 0;
   }
 
   public apply(options: Options = {}, props: Props = {}): void {
@@ -96,6 +108,11 @@ export class Database {
   public client(sql: string, changes: { readonly [variable: string]: string } = {}): Promise<Result> {
     const variables = Object.entries(changes).map(([name, value]) => `${name}=${value}`);
     return this.cluster.exec('client', 'client', ['env', ...variables, ...PSQL, '-c', sql]);
+  }
+
+  /** Runs SQL as an application, which has to succeed. */
+  public async write(sql: string): Promise<void> {
+    expect(await this.client(sql)).toMatchObject({ status: 0, stderr: '' });
   }
 
   /** Waits until a server returns the expected answer. */

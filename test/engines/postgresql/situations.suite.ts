@@ -124,7 +124,7 @@ test.each([
   start(from);
   await database.deploy({}, ALONE);
   const { cluster } = database;
-  await database.client(
+  await database.write(
     "CREATE TABLE notes (text text); INSERT INTO notes VALUES ('CREATE ROLE postgres;'), (E'two\\nlines'); SELECT lo_from_bytea(4711, 'large')",
   );
   for (const sql of [
@@ -253,14 +253,14 @@ test('with an archive, a new database can start from any moment of an old one', 
   const { cluster } = database;
   const archive = database.backups();
   await database.deploy({ archive }, ALONE);
-  await database.client('CREATE TABLE t (id int); INSERT INTO t VALUES (1)');
+  await database.write('CREATE TABLE t (id int); INSERT INTO t VALUES (1)');
   expect(await cluster.run('orders-backup')).toMatchObject({
     status: 0,
     stdout: expect.stringMatching(/Copied the files to base-/),
   });
-  await database.client('INSERT INTO t VALUES (2)');
+  await database.write('INSERT INTO t VALUES (2)');
   const moment = await database.ask(0, 'SELECT pg_sleep(1); SELECT now()').then((answer) => answer.split('\n').at(-1)!);
-  await database.client('DELETE FROM t');
+  await database.write('DELETE FROM t');
   await database.ask(0, 'SELECT pg_sleep(1); SELECT pg_switch_wal()');
   await database.answers(0, 'SELECT archived_count > 2 FROM pg_stat_archiver', 't');
 
@@ -297,9 +297,9 @@ test.each([
   const { cluster } = database;
   const archive = database.backups();
   await database.deploy({ archive }, ALONE);
-  await database.client('CREATE TABLE t (id int); INSERT INTO t VALUES (1)');
+  await database.write('CREATE TABLE t (id int); INSERT INTO t VALUES (1)');
   expect(await cluster.run('orders-backup')).toMatchObject({ status: 0 });
-  await database.client('INSERT INTO t VALUES (2)');
+  await database.write('INSERT INTO t VALUES (2)');
   const segment = await database.ask(0, 'SELECT pg_walfile_name(pg_switch_wal())');
   await database.answers(0, `SELECT last_archived_wal >= '${segment}' FROM pg_stat_archiver`, 't');
   await cluster.powerOff('orders-0');
