@@ -41,3 +41,9 @@ export function fileResults({ testResults }: JestResults): FileResult[] {
     minutes: toMinutes(file.endTime - file.startTime),
   }));
 }
+
+/** The results of a whole run. If only some files failed, each has its own, so that the others need not run again. */
+export function resultsOfWhole(whole: FileResult, files: readonly FileResult[]): readonly FileResult[] {
+  const isMixed = new Set(files.map(({ result }) => result)).size > 1;
+  return isMixed ? files : [whole];
+}

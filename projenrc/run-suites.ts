@@ -7,7 +7,7 @@ import { tmpdir } from 'os';
 import { join, resolve } from 'path';
 import { ROOT, testMatch } from './files';
 import { provide } from './install';
-import { fileResults, type JestResults, requireRun, toMinutes } from './jest-results';
+import { fileResults, type JestResults, requireRun, resultsOfWhole, toMinutes } from './jest-results';
 import { DATA_VARIABLE } from './needs';
 import { Failure, run, runMain } from './shell';
 import { cleanCommit, recordResult } from './suite-results';
@@ -103,7 +103,8 @@ function runAndRecord(suite: Suite, args: readonly string[], commit: string | un
   const minutes = toMinutes(Date.now() - start);
   const result = failure === undefined ? 'passed' : 'failed';
   const whole = { date: new Date().toISOString(), result, minutes } as const;
-  const runs = args.length === 0 ? [whole] : fileResults(readReport(report));
+  const files = fileResults(readReport(report));
+  const runs = args.length === 0 ? resultsOfWhole(whole, files) : files;
   rmSync(folder, { recursive: true, force: true });
   const reason = whyNoResult(args, process.env, commit, cleanCommit(ROOT));
   if (reason === undefined) {

@@ -5,7 +5,7 @@ import { globsToMatcher } from 'jest-util';
 import { temporaryFolder } from './cli/fake';
 import { read, repositoryFiles, ROOT } from '../projenrc/files';
 import { provide } from '../projenrc/install';
-import { fileResults, requireRun } from '../projenrc/jest-results';
+import { fileResults, requireRun, resultsOfWhole } from '../projenrc/jest-results';
 import { dataFolder, summaryOf, whyNoResult } from '../projenrc/run-suites';
 import { suiteFiles } from '../projenrc/suite-files';
 import { cleanCommit, collectResults, committedResults, recordResult } from '../projenrc/suite-results';
@@ -178,6 +178,14 @@ describe('results of suites', () => {
     expect(fileResults({ testResults })).toEqual(
       ['passed', 'failed', 'failed'].map((result) => ({ ...common, result })),
     );
+  });
+
+  test('a whole run keeps the result of each file only if some passed and others failed', () => {
+    const resultOf = (result: 'passed' | 'failed', file?: string) => ({ file, result, date: '2026-01-02', minutes: 1 });
+    const [passed, failed] = [resultOf('passed', 'a.suite.ts'), resultOf('failed', 'b.suite.ts')];
+    expect(resultsOfWhole(resultOf('failed'), [passed, failed])).toEqual([passed, failed]);
+    expect(resultsOfWhole(resultOf('failed'), [])).toEqual([resultOf('failed')]);
+    expect(resultsOfWhole(resultOf('passed'), [passed])).toEqual([resultOf('passed')]);
   });
 });
 
