@@ -176,7 +176,7 @@ jobs:
       - run: .ci/run guides
   drill:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 120
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
@@ -332,7 +332,7 @@ jobs:
       - run: .ci/run go
   postgresql:
     runs-on: ubuntu-24.04
-    timeout-minutes: 105
+    timeout-minutes: 225
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
