@@ -181,7 +181,8 @@ describe('results of suites', () => {
   });
 
   test('a whole run keeps the result of each file only if some passed and others failed', () => {
-    const resultOf = (result: 'passed' | 'failed', file?: string) => ({ file, result, date: '2026-01-02', minutes: 1 });
+    const facts = { date: '2026-01-02', minutes: 1 };
+    const resultOf = (result: 'passed' | 'failed', path?: string) => ({ file: path, result, ...facts });
     const [passed, failed] = [resultOf('passed', 'a.suite.ts'), resultOf('failed', 'b.suite.ts')];
     expect(resultsOfWhole(resultOf('failed'), [passed, failed])).toEqual([passed, failed]);
     expect(resultsOfWhole(resultOf('failed'), [])).toEqual([resultOf('failed')]);
