@@ -10,6 +10,7 @@ export const STARTED: readonly string[] = [
   'MySQL 9.7.4',
   'NATS 2.14.2',
   'OpenSearch 3.4.0',
+  'PostgreSQL 15.18',
   'PostgreSQL 17.10',
   'PostgreSQL 17.12',
   'RabbitMQ 4.3.6',
