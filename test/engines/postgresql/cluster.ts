@@ -3,6 +3,7 @@ import { postgresqlImage } from './images';
 import { ask, CREDENTIALS, execute, PSQL } from './sql';
 import { Engine, PostgresqlOptions, StatefulDatabase, StatefulDatabaseProps } from '../../../src';
 import * as kplus from '../../../src/constructs/kplus';
+import { lastRefusal } from '../../durability/printed';
 import { Cluster } from '../../nodes/cluster';
 import { Image } from '../../nodes/image';
 import { Result } from '../../nodes/processes';
@@ -39,7 +40,7 @@ export class Database {
     this.apply(options, props);
     await this.cluster.settled(name);
     if (replicas === 0) return;
-    const hasRefused = () => this.cluster.pod(`${name}-0`).log('postgresql').includes('Refused (');
+    const hasRefused = () => lastRefusal(this.cluster.pod(`${name}-0`).log('postgresql')) !== undefined;
     await this.cluster.until(`${name} is open`, async () => hasRefused() || (await this.isOpen(name)));
   }
 
