@@ -1,25 +1,34 @@
-/** The runs that the search finds for sets whose primary is ordinal 0, if a guard is missing. Each test goes on from the last. */
+/** The runs that the search finds for sets whose primary is ordinal 0, if a guard is missing. Each step goes on from the last. */
 import { mysql, postgresql, valkey } from './clients';
 import { Servers } from './servers';
 import { snippet } from '../../docs/manual';
+import { endedAfter } from '../../engines/shared/drill';
 import { pause } from '../../nodes/processes';
 
 const ALL = [0, 1, 2];
 
-describe.each([
+/** Names the step in its error. */
+async function step(title: string, run: () => Promise<void>): Promise<void> {
+  try {
+    await run();
+  } catch (cause) {
+    throw new Error(`This step failed: ${title}`, { cause });
+  }
+}
+
+test.concurrent.each([
   { name: 'PostgreSQL', client: postgresql({ parameters: { synchronous_standby_names: 'ANY 1 (*)' } }) },
   { name: 'Valkey', client: valkey(false) },
   { name: 'MariaDB', client: mysql('mariadb', true) },
   { name: 'MySQL', client: mysql('mysql', true) },
-])('$name', ({ name, client }) => {
-  let servers: Servers;
+])('$name: a primary that is behind stays closed, and the printed commands open it', ({ name, client }) =>
+  endedAfter(new Servers(client), (servers) => loseVolumes(name, servers)),
+);
+
+async function loseVolumes(name: string, servers: Servers): Promise<void> {
   let takeOvers = 0;
-  beforeAll(async () => {
-    servers = new Servers(client);
-    await servers.deploy(3);
-    await servers.write('first', ALL);
-  });
-  afterAll(() => servers.end());
+  await servers.deploy(3);
+  await servers.write('first', ALL);
 
   /** Types the first command in the log of db-0. Afterwards, all servers have this word and get a new one. */
   async function takeOver(word: string): Promise<void> {
@@ -31,7 +40,7 @@ describe.each([
     await servers.cluster.settled('db');
   }
 
-  test('all pods stop, and the primary loses its volume', async () => {
+  await step('all pods stop, and the primary loses its volume', async () => {
     await servers.stop(...ALL);
     servers.cluster.loseClaim('data-db-0');
     servers.start(...ALL);
@@ -39,7 +48,7 @@ describe.each([
   });
 
   if (name.startsWith('M')) {
-    test('the chosen replica loses its volume before its dump is loaded', async () => {
+    await step('the chosen replica loses its volume before its dump is loaded', async () => {
       await servers.stop(0);
       servers.cluster.loseClaim('data-db-0');
       servers.start(0);
@@ -53,7 +62,7 @@ describe.each([
     });
   }
 
-  test('the primary returns from an older snapshot', async () => {
+  await step('the primary returns from an older snapshot', async () => {
     await servers.stop(0);
     servers.cluster.copyClaim('data-db-0', 'snapshot');
     servers.start(0);
@@ -67,7 +76,7 @@ describe.each([
     await takeOver('newer');
   });
 
-  test('two servers lose their volumes while the third is away', async () => {
+  await step('two servers lose their volumes while the third is away', async () => {
     await servers.stop(...ALL);
     servers.cluster.loseClaim('data-db-0');
     servers.cluster.loseClaim('data-db-1');
@@ -79,7 +88,7 @@ describe.each([
     await takeOver('newer');
   });
 
-  test('the replica with the last write is away, and keeps it if the others go on without it', async () => {
+  await step('the replica with the last write is away, and keeps it if the others go on without it', async () => {
     await servers.stop(1);
     await servers.write('last', [0, 2]);
     await servers.stop(0, 2);
@@ -104,7 +113,7 @@ describe.each([
     await servers.expectWord('without', [2]);
   });
 
-  test('a take-over prefers the history of an opened snapshot to a longer one that was given up', async () => {
+  await step('a take-over prefers the history of an opened snapshot to a longer one that was given up', async () => {
     const { cluster } = servers;
     await servers.stop(0);
     cluster.copyClaim('data-db-0', 'second-snapshot');
@@ -137,22 +146,25 @@ describe.each([
     await servers.expectWord('chosen', ALL);
   });
 
-  test('all pods restart, and the primary opens by itself', async () => {
+  await step('all pods restart, and the primary opens by itself', async () => {
     await servers.stop(...ALL);
     servers.start(...ALL);
     await servers.write('restarted', ALL);
   });
 
-  test('an administrator starts empty, and the replicas keep their data until their claims are deleted', async () => {
-    await servers.stop(...ALL);
-    servers.cluster.loseClaim('data-db-0');
-    servers.start(...ALL);
-    await servers.cluster.type((await servers.staysClosed(0, 'primary-behind')).at(-1)!);
-    for (const ordinal of [1, 2]) {
-      await servers.refusal(ordinal, 'other-history');
-      await servers.expectWord('first', [ordinal]);
-      await servers.giveUp(ordinal);
-    }
-    await servers.write('anew', ALL);
-  });
-});
+  await step(
+    'an administrator starts empty, and the replicas keep their data until their claims are deleted',
+    async () => {
+      await servers.stop(...ALL);
+      servers.cluster.loseClaim('data-db-0');
+      servers.start(...ALL);
+      await servers.cluster.type((await servers.staysClosed(0, 'primary-behind')).at(-1)!);
+      for (const ordinal of [1, 2]) {
+        await servers.refusal(ordinal, 'other-history');
+        await servers.expectWord('first', [ordinal]);
+        await servers.giveUp(ordinal);
+      }
+      await servers.write('anew', ALL);
+    },
+  );
+}

@@ -68,8 +68,10 @@ export class Servers {
     await this.cluster.until(`${podName(ordinal)} refuses with ${id}`, async () => {
       await pause(2);
       const { status, stderr } = await this.run(ordinal, this.client.read!);
-      if (status === 0 || /(does not|doesn't) exist|Unknown database/.test(stderr)) {
-        throw new Error(`${podName(ordinal)} is open.\n${this.cluster.describe()}`);
+      // Without a status, the error is that of kubectl, such as "pod does not exist".
+      const lacksTable = status !== null && /(does not|doesn't) exist|Unknown database/.test(stderr);
+      if (status === 0 || lacksTable) {
+        throw new Error(`${podName(ordinal)} is open. ${stderr}\n${this.cluster.describe()}`);
       }
       return this.lastRefusal(ordinal)?.id === id;
     });
