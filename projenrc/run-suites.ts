@@ -14,6 +14,7 @@ import { cleanCommit, recordResult } from './suite-results';
 import { type Suite, SUITES } from './suites';
 
 const OFFLINE = ['unshare', '--net', 'sh', '-c', 'ip link set lo up && exec "$@"', 'sh'];
+const PROGRESS = ['--reporters=default', '--reporters=<rootDir>/test/progress-reporter.js'];
 
 /** @param report the file for jest's results */
 function runJest(suite: Suite, args: readonly string[], env: Readonly<Record<string, string>>, report: string): void {
@@ -24,6 +25,7 @@ function runJest(suite: Suite, args: readonly string[], env: Readonly<Record<str
     [
       ...command,
       ...testMatch(suite.files!),
+      ...(suite.needs.includes('nodes') ? PROGRESS : []),
       '--ci',
       '--forceExit',
       `--testTimeout=${(suite.testMinutes ?? 30) * 60_000}`,
