@@ -56,8 +56,9 @@ export class Servers {
     let refusal: PrintedRefusal | undefined;
     await this.cluster.until(`${podName(ordinal)} refuses with ${id}`, async () => {
       await pause(1);
-      // The refusal of a probe is in no log.
-      refusal = this.lastRefusal(ordinal) ?? lastRefusal((await this.run(ordinal, 'cat /dev/termination-log')).stdout);
+      // The log arrives line by line, and lacks the refusal of a probe. Only it has that of a container that has ended.
+      const present = await this.run(ordinal, 'cat /dev/termination-log');
+      refusal = lastRefusal(present.stdout) ?? this.lastRefusal(ordinal);
       return refusal?.id === id;
     });
     return refusal!.commands;
