@@ -45,7 +45,8 @@ function stepOf(command: string, refusal: PrintedRefusal, server: Server): Omit<
     // The script sees the override within a second.
     world.form.steps(next)[0].act(next);
   };
-  return { act, kind: 'last resort' };
+  // A silent server still has its volume, so the set has to recover without giving it up.
+  return { act, kind: silent.length > 0 ? 'fault' : 'last resort' };
 }
 
 /** The administrator reads a log that is up to date, and keeps to the condition in the step. */
