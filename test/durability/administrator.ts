@@ -45,8 +45,9 @@ function stepOf(command: string, refusal: PrintedRefusal, server: Server): Omit<
     // The script sees the override within a second.
     world.form.steps(next)[0].act(next);
   };
-  // A silent server still has its volume, so the set has to recover without giving it up.
-  return { act, kind: silent.length > 0 ? 'fault' : 'last resort' };
+  // A silent server can return, so the set has to recover without giving it up. A lost majority of volumes cannot.
+  const givesUpServer = silent.length > 0 && refusal.id !== 'empty-voter';
+  return { act, kind: givesUpServer ? 'fault' : 'last resort' };
 }
 
 /** The administrator reads a log that is up to date, and keeps to the condition in the step. */
