@@ -9,6 +9,8 @@ import { withRenewal } from '../shared/authority';
 const PGVECTOR = 'pgvector/pgvector:pg17-trixie';
 const ZONE = 'topology.kubernetes.io/zone';
 const SYNCHRONOUS = "SELECT application_name FROM pg_stat_replication WHERE sync_state = 'sync'";
+const LOGICAL = { ...FAILOVER, parameters: { wal_level: 'logical' } };
+const READ = "SELECT data FROM pg_logical_slot_get_changes('changes', NULL, NULL) WHERE data LIKE '%.news:%'";
 
 let cluster: Cluster;
 let orders: Database;
@@ -20,6 +22,19 @@ beforeAll(async () => {
   await orders.startWriters();
 });
 afterAll(() => cluster?.end());
+
+const onPrimary = async (sql: string) => orders.ask(await orders.primary(), sql, 'shop');
+
+/** Reads from the slot until each standby has a copy that outlasts a restart. */
+async function copySlot(primary: string): Promise<void> {
+  const isCopied = "SELECT synced AND NOT temporary FROM pg_replication_slots WHERE slot_name = 'changes'";
+  for (const standby of orders.members.filter((member) => member !== primary)) {
+    await orders.until(`${standby} has the slot`, async () => {
+      await onPrimary(`SELECT pg_log_standby_snapshot(); ${READ}`);
+      return (await orders.ask(standby, isCopied)) === 't';
+    });
+  }
+}
 
 test('from an image with Patroni to that of pgvector, which has no Python, and back', async () => {
   await orders.trial('failover.image is removed', () => orders.deploy(FAILOVER, { image: PGVECTOR }));
@@ -61,20 +76,12 @@ test('the synchronous standby is in another zone than the primary', async () => 
 });
 
 test('a logical slot follows the primary, and its reader misses no change', async () => {
-  await orders.deploy({ ...FAILOVER, parameters: { wal_level: 'logical' } });
-  const onPrimary = async (sql: string) => orders.ask(await orders.primary(), sql, 'shop');
+  await orders.deploy(LOGICAL);
   await onPrimary('CREATE TABLE news (id int)');
   await onPrimary("SELECT pg_create_logical_replication_slot('changes', 'test_decoding', failover => true)");
-  const read = "SELECT data FROM pg_logical_slot_get_changes('changes', NULL, NULL) WHERE data LIKE '%.news:%'";
-  const isCopied = "SELECT synced AND NOT temporary FROM pg_replication_slots WHERE slot_name = 'changes'";
   for (const round of [1, 2, 3]) {
     const primary = await orders.primary();
-    for (const standby of orders.members.filter((member) => member !== primary)) {
-      await orders.until(`${standby} has the slot`, async () => {
-        await onPrimary(`SELECT pg_log_standby_snapshot(); ${read}`);
-        return (await orders.ask(standby, isCopied)) === 't';
-      });
-    }
+    await copySlot(primary);
     await orders.answer(
       [primary],
       `SELECT replace((${SYNCHRONOUS}), '-', '_') = current_setting('synchronized_standby_slots')`,
@@ -84,9 +91,20 @@ test('a logical slot follows the primary, and its reader misses no change', asyn
     await cluster.type(`kubectl delete pod ${primary}`);
     await orders.replaced(primary);
     await orders.settled();
-    expect(await onPrimary(read)).toContain(`id[integer]:${round}`);
+    expect(await onPrimary(READ)).toContain(`id[integer]:${round}`);
   }
+});
+
+test('without wal_level, a server with a slot does not start, and the steps of the manual remove the slot', async () => {
+  await copySlot(await orders.primary());
+  await orders.trial('wal_level is removed before the slots', async () => {
+    await cluster.type('kubectl apply -f -', orders.manifests());
+    const log = () => cluster.pods.get('orders-2')?.log('postgresql') ?? '';
+    await orders.until('the server says why', () => log().includes('exists, but "wal_level" < "logical"'));
+    await cluster.type('kubectl apply -f - && kubectl delete pod orders-2', orders.manifests(LOGICAL));
+  });
   await onPrimary("SELECT pg_drop_replication_slot('changes')");
+  await orders.answer(orders.members, "SELECT count(*) FROM pg_replication_slots WHERE slot_type = 'logical'", '0');
 });
 
 test('a certificate is added, and renewed without a restart', async () => {
