@@ -13,6 +13,7 @@ export const STARTED: readonly string[] = [
   'PostgreSQL 15.18',
   'PostgreSQL 17.10',
   'PostgreSQL 17.12',
+  'PostgreSQL 18.6',
   'RabbitMQ 4.3.6',
   'Valkey 9.1.2',
   'ZooKeeper 3.9.3',
