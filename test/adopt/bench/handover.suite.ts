@@ -1,6 +1,6 @@
 /**
  * Goal: nothing is lost when the old owner lets go. Each takeover goes to its very end, with the upgrade, the uninstall
- * or the prune and a restart of all pods, and then back. They often wait, so two run at a time.
+ * or the prune and a restart of all pods, and then back.
  */
 import { mongodbClient } from './mongodb-client';
 import * as mongodb from './mongodb-images';
@@ -75,11 +75,4 @@ const RELEASES: readonly Release[] = [
   { ...postgresql, name: 'release-of-another-chart', objects: otherChart(), keepsPods: true },
 ];
 
-const running = new Set<Promise<void>>();
-
-test.concurrent.each(RELEASES)('$name', async (release) => {
-  while (running.size === 2) await Promise.race(running).catch(String);
-  const own: Promise<void> = takeOver(release, false).finally(() => running.delete(own));
-  running.add(own);
-  await own;
-});
+test.concurrent.each(RELEASES)('$name', (release) => takeOver(release, false));

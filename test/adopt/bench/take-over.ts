@@ -26,19 +26,29 @@ const CLIENTS = ['client', 'writer'];
  * writes: all of them, then the rollback, and then each step twice.
  */
 export function testTakeOvers(...releases: readonly Release[]): void {
-  test.each(releases)('$name is taken over and given back without a loss', (release) => takeOver(release, true));
+  test.concurrent.each(releases)('$name is taken over and given back without a loss', (release) =>
+    takeOver(release, true),
+  );
 }
+
+/** Takeovers mostly wait, so this many run at a time. */
+const MAX_RUNNING = 3;
+const running = new Set<Promise<void>>();
 
 /** @param isThorough whether to compile the program, and to type the steps a second time, each twice */
 export async function takeOver(release: Release, isThorough: boolean): Promise<void> {
+  while (running.size === MAX_RUNNING) await Promise.race(running).catch(String);
+  const own: Promise<void> = runTrial(release, isThorough).finally(() => running.delete(own));
+  running.add(own);
+  await own;
+}
+
+async function runTrial(release: Release, isThorough: boolean): Promise<void> {
   const trial = new TakeOver(release);
   try {
     await Promise.race([trial.run(isThorough), trial.crashLoop()]);
   } catch (error) {
-    const message = `${(error as Error).message}\n${trial.cluster.describe()}`;
-    // jest shows a failure only when all takeovers have ended.
-    if (process.env.VERBOSE) trial.note(`failed: ${message}`);
-    throw new Error(message);
+    throw new Error(`${(error as Error).message}\n${trial.cluster.describe()}`);
   } finally {
     await trial.end();
   }
@@ -100,9 +110,9 @@ class TakeOver implements Adopted {
     if (release.keepsPods) expect(await this.uids('pod')).toEqual(pods);
     await this.survives('the end of the old owner, and a restart', () => this.finish());
     const back = await this.survives('the rollback', async () => {
-      const running = await this.uids('pod');
+      const podsBefore = await this.uids('pod');
       await this.typeAll(way.back);
-      if (release.keepsPods) expect(await this.uids('pod')).toEqual(running);
+      if (release.keepsPods) expect(await this.uids('pod')).toEqual(podsBefore);
       if (release.backLoses) this.givenUp = this.writer.answered.slice(before);
     });
     if (!release.keepsPods) expect(this.images().filter((image) => !isBitnami(image))).toEqual([]);
