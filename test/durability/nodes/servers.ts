@@ -56,7 +56,7 @@ export class Servers {
     let refusal: PrintedRefusal | undefined;
     await this.cluster.until(`${podName(ordinal)} refuses with ${id}`, async () => {
       await pause(1);
-      // The log arrives line by line, and lacks the refusal of a probe. Only it has that of a container that has ended.
+      // The file has a whole refusal, also that of a probe. Once the container has ended, only the log can be read.
       const present = await this.run(ordinal, 'cat /dev/termination-log');
       refusal = lastRefusal(present.stdout) ?? this.lastRefusal(ordinal);
       return refusal?.id === id;
