@@ -7,7 +7,16 @@ const password = 'default-pass';
 const primary = `$(REDISCLI_AUTH=${password} timeout 3 redis-cli --raw -h shop-redis -p 26379 sentinel get-master-addr-by-name mymaster | head -n 1)`;
 
 testTakeOvers(
-  { name: 'redis-default', imageOf, client: client({ hosts: ['shop-redis-master', 'shop-redis-replicas'], password }) },
+  {
+    name: 'redis-default',
+    imageOf,
+    client: client({ hosts: ['shop-redis-master', 'shop-redis-replicas'], password }),
+    // The second takeover has found the replica's files of the first.
+    afterwards: async (database) => {
+      const setAside = await database.type('kubectl exec shop-redis-master-1 -- ls -R /data/set-aside');
+      expect(setAside).toContain('appendonly.aof.manifest');
+    },
+  },
   { name: 'redis-sentinel', imageOf, client: client({ hosts: [primary, 'shop-redis'], password }) },
   {
     name: 'redis-tls-metrics',

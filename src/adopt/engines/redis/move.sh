@@ -1,7 +1,8 @@
 #!/bin/sh
 # Checks that the new server loads all keys of the first claim, names the primary, and gives the files to the new user.
 # Runs as root, with the claim at /volume.
-# Values: settings, the lines that decide which files the server loads; primary_host; owner, as USER:GROUP.
+# Values: settings, the lines that decide which files the server loads; primary_host; has_sentinel; owner, as
+# USER:GROUP.
 # Variables: ORDINAL, that of the claim.
 set -eu
 #include count-keys.sh
@@ -25,5 +26,11 @@ elif [ "$ORDINAL" = 0 ]; then
 fi
 #include remove-state.sh
 echo "$primary_host" > primary
+if [ "$has_sentinel" = false ]; then
+  # Replicas may have claims from before a rollback. With this note, the primary counts as newer, and they set their
+  # files aside and follow it. See constructs/engines/valkey/history.sh.
+  now=$(date +%s)
+  echo "0 $now 1-$now" > history
+fi
 chown -R "$owner" .
 sync -f .

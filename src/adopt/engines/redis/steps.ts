@@ -45,7 +45,12 @@ export function redisSteps(
         words:
           'Prove that the new server loads as many keys as the old one had, and give the files to the user of ' +
           'the official image.',
-        script: inlineScript('engines/redis/move.sh', { settings, primary_host: host, owner: NEW_OWNER }),
+        script: inlineScript('engines/redis/move.sh', {
+          settings,
+          primary_host: host,
+          has_sentinel: old.sentinel !== undefined,
+          owner: NEW_OWNER,
+        }),
         owner: NEW_OWNER,
       },
     },
