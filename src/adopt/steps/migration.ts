@@ -292,7 +292,9 @@ function replaceSteps(
 }
 
 function startSteps(migration: Migration, { afterStart }: Hooks, sets: readonly JsonObject[], file: string): Step[] {
-  const words = 'Start the servers on the same claims. Clients can write as soon as the first is ready.';
+  const isSingle = sets.flatMap(podNames).length === 1;
+  const resumption = isSingle ? 'can write when the server is ready' : 'may have to wait until all of them run';
+  const words = `Start the servers on the same claims. Clients ${resumption}.`;
   const apply = kubectlIn(migration, `apply -f ${file}`);
   const waits = sets.map((set) => waitCommand(migration, set));
   if (afterStart === undefined) return [{ words, writes: 'resume', commands: [apply, ...waits] }];
