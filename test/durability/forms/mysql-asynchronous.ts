@@ -139,6 +139,10 @@ export const MYSQL_ASYNCHRONOUS: Form = {
       edit: ['$(($(date +%s) - 1600000000))', '1'],
       faults: ['left alone', 'db-0 loses its volume'],
     },
+    'a stopped replica lets the next one start': {
+      edit: ['blocks() {', 'blocks() { return 1;'],
+      faults: ['db-0 returns from a snapshot', 'left alone', 'db-0 returns from a snapshot'],
+    },
     'only an equal replica goes on in the new log': {
       edit: ['!= "$donor_position" ]; then continue', '= none ]; then continue'],
       faults: ['db-0 loses its volume'],

@@ -134,6 +134,16 @@ async function loseVolumes(name: string, servers: Servers): Promise<void> {
     cluster.copyClaim('second-snapshot', 'data-db-0');
     servers.start(0);
     await cluster.type((await servers.staysClosed(0, 'primary-behind')).at(-1)!);
+    if (name.startsWith('M')) {
+      // The primary needs an answer of db-2, which the controller starts only after db-1 is ready.
+      await servers.refusal(1, 'other-history');
+      await cluster.until('db-1 is not ready', () => !cluster.areReady('db-1'));
+      await servers.stop(0, 2);
+      cluster.loseClaim('data-db-0');
+      cluster.copyClaim('second-snapshot', 'data-db-0');
+      servers.start(0, 2);
+      await cluster.type((await servers.staysClosed(0, 'primary-behind')).at(-1)!);
+    }
     // Valkey's replicas set their data aside, and follow.
     if (name !== 'Valkey') await servers.giveUp(1);
     await servers.write('chosen', [0, 1]);

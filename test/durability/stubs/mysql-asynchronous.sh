@@ -32,6 +32,7 @@ stub_mariadb() {
     '-e ') [ -e /tmp/closed ] && [ -e /tmp/running ] ;;
     *'-h db-read-write') /bin/cat > /dev/null; answer is-open ;;
     *'-P 3307 -e ') answer db-0.is-closed || { rm -f /tmp/local/witness; decide waits; } ;;
+    *'-P 3307 -e DO 0') answer db-0.is-closed ;;
     *time_zone_name) echo 0 ;;
     *GET_LOCK*) decide witnesses ;;
     *IS_USED_LOCK*) lock=${all#*\'}; answer "${lock%%\'*}.lock" ;;

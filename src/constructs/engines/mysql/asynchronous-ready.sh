@@ -1,7 +1,7 @@
 #!/bin/sh
 # A replica is ready unless an error has stopped its replication. It stays ready while the primary is away.
 #
-# Values: admin, client, replica.
+# Values: admin, client, replica; pinned, the folder of replica.sh.
 
 export MYSQL_HOME=/tmp/local
 memory=/tmp/local
@@ -12,6 +12,8 @@ case $POD_NAME in *-0) exec "$admin" ping ;; esac
 if [ -e "$memory/witness" ]; then exit 0; fi
 status=$("$client" -E -e "SHOW $replica STATUS")
 if [ "$(echo "$status" | grep -cE '_Running: (Yes|Connecting|Preparing)')" = 2 ]; then clear_refusal; exit 0; fi
+# The controller starts the next replica only after this one is ready, and a closed primary waits for all of them.
+if [ -n "$status" ] && bash "$pinned/replica.sh" blocks; then exit 0; fi
 # The primary's log lacks the position of this replica.
 case $status in *'fatal error 1236'*) refuse other-history ;; esac
 exit 1

@@ -142,6 +142,7 @@ export class AsynchronousMysql extends SharedEngine {
     const { client } = dialect;
     const replica = this.product.replica(version);
     const alive = script('mysql/asynchronous-alive.sh', { admin });
+    const ready = script('mysql/asynchronous-ready.sh', { admin, client, replica: replica.replica, pinned: PINNED });
     const hasReplicas = request.replicas > 1;
     const server = addServer(workload, request, {
       name: this.applicationName,
@@ -162,11 +163,7 @@ export class AsynchronousMysql extends SharedEngine {
       files: { 'my.cnf': CLIENT_CONFIGURATION, ...(hasReplicas && { replicas: String(request.replicas) }) },
       filesPath: SCRIPTS,
       // A new replica answers only after it has copied the primary. If it is killed earlier, the copy begins again.
-      ...probes(
-        alive,
-        hasReplicas ? script('mysql/asynchronous-ready.sh', { admin, client, replica: replica.replica }) : alive,
-        Duration.days(7),
-      ),
+      ...probes(alive, hasReplicas ? ready : alive, Duration.days(7)),
     });
     server.mount(ACCOUNTS, accountsVolume(workload, request, keys, ['replicas']), { readOnly: true });
   }

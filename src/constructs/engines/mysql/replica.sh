@@ -4,6 +4,7 @@
 #   replica.sh admit    creates the account of the replicas on the primary
 #   replica.sh copy     prints the statements that fill an empty server with a dump of the primary
 #   replica.sh follow   gives the running replica the present password and the time limits of its connection
+#   replica.sh blocks   succeeds if the primary is closed, and needs answers of replicas that start after this one
 #
 # Variables: DATABASE (prefix of the names of pods and Services), PASSWORD, REPLICATION_PASSWORD. Values:
 # replication_user, replicas_file, closed_port, and those of `ReplicaDialect` in dialects.ts.
@@ -20,13 +21,16 @@ account_sql() {
 }
 admit() { account_sql | "$client" 2>&1 | errors_only; }
 
+closed_primary=("$DATABASE-0.$SERVICE" -P "$closed_port")
+has_successor() { [ "${POD_NAME##*-}" -lt "$(($(cat "$replicas_file") - 1))" ]; }
+blocks() { has_successor && remote_sql "${closed_primary[@]}" -e 'DO 0' 2> /dev/null; }
+
 # A closed primary opens when each replica has shown that it is empty, by a lock with its name. The probes pass
 # meanwhile, or the controller would not start the next replica.
 witness() {
-  closed_primary=("$DATABASE-0.$SERVICE" -P "$closed_port")
   if ! remote_sql "${closed_primary[@]}" -e '' 2> /dev/null; then rm -f /tmp/local/witness; sleep 2; return; fi
   touch /tmp/local/waits
-  if [ "${POD_NAME##*-}" -lt "$(($(cat "$replicas_file") - 1))" ]; then touch /tmp/local/witness; fi
+  if has_successor; then touch /tmp/local/witness; fi
   remote_sql "${closed_primary[@]}" -e "DO GET_LOCK('$POD_NAME', 5); DO SLEEP(50)" 2> /dev/null || true
 }
 
