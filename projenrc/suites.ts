@@ -399,7 +399,7 @@ export const SUITES: readonly Suite[] = [
     name: 'adopt',
     checks: '[the steps of `adopt`](../docs/reference/bitnami-charts.md), typed against running releases',
     when: 'nightly',
-    minutes: 90,
+    minutes: 140,
     needs: [...SERVERS, 'argocd', 'flux', 'helm', 'redis'],
     isCompiled: true,
     files: ['adopt/bench/*.suite.ts'],

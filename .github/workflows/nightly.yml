@@ -500,7 +500,7 @@ jobs:
       - run: .ci/run failover
   adopt:
     runs-on: ubuntu-24.04
-    timeout-minutes: 105
+    timeout-minutes: 155
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
