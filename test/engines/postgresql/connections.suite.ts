@@ -86,11 +86,13 @@ afterAll(() => cluster.end());
 test('one apply gives a migrated database, through the pooler and encrypted on both sides', async () => {
   apply(CREATE);
   const pod = await writes();
-  const [pooler] = cluster.podsNamed('orders-pooler-');
-  expect(await query(pod, 'SELECT ssl, host(inet_client_addr()) FROM pg_stat_ssl WHERE pid = pg_backend_pid()')).toBe(
-    `t|${pooler.address}\n`,
+  const session = await query(
+    pod,
+    'SELECT ssl, host(inet_client_addr()) FROM pg_stat_ssl WHERE pid = pg_backend_pid()',
   );
-  expect(pooler.log('pgbouncer')).toMatch(/login attempt: db=shop user=shop tls=TLS/);
+  const pooler = cluster.podsNamed('orders-pooler-').find(({ address }) => session.endsWith(`|${address}\n`));
+  expect(session).toBe(`t|${pooler?.address}\n`);
+  expect(pooler?.log('pgbouncer')).toMatch(/login attempt: db=shop user=shop tls=TLS/);
 });
 
 test('a pod that is not connected reaches neither the server nor the pooler', async () => {
@@ -131,13 +133,14 @@ test('the password is rotated without a failed write, and without a new pod of t
 });
 
 test('a pooler that stops lets a running transaction end', async () => {
-  const [[api], [pooler]] = [cluster.podsNamed('api-'), cluster.podsNamed('orders-pooler-')];
+  const [api] = cluster.podsNamed('api-');
   const answer = query(api, "SELECT 'done' FROM pg_advisory_xact_lock(1), pg_sleep(12)");
   await cluster.until(
     'the query runs',
     async () => (await query(api, "SELECT count(*) FROM pg_locks WHERE locktype = 'advisory'")) === '1\n',
   );
-  await cluster.delete(pooler.name);
+  // The Service chooses the pod that has the transaction, so all are deleted.
+  await Promise.all(cluster.podsNamed('orders-pooler-').map(({ name }) => cluster.delete(name)));
   expect(await answer).toBe('done\n');
 });
 
