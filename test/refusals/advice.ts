@@ -1,4 +1,6 @@
+import { findRefusal } from '../../src/refusals';
 import { diagnosisOfText } from '../diagnose/live';
+import { lastRefusal } from '../durability/printed';
 import { Cluster } from '../nodes/cluster';
 import { pause } from '../nodes/processes';
 
@@ -22,6 +24,17 @@ export async function followDiagnosis(cluster: Cluster, wanted: RegExp, first?: 
   });
   await first?.();
   await cluster.type(command!);
+}
+
+/** Waits until the log of any pod, which arrives line by line, has all commands of this refusal, and returns them. */
+export async function commandsOfRefusal(cluster: Cluster, id: string): Promise<readonly string[]> {
+  const stepsWithCommand = findRefusal(id)!.steps.filter(({ command }) => command);
+  const findWhole = () =>
+    [...cluster.pods.values()]
+      .map((pod) => lastRefusal(pod.log(pod.spec.containers[0].name)))
+      .find((refusal) => refusal?.id === id && refusal.commands.length === stepsWithCommand.length);
+  await cluster.until(`a pod refuses with ${id}`, () => findWhole() !== undefined);
+  return findWhole()!.commands;
 }
 
 /** Like `kubectl apply`: unlike `Cluster.apply`, it also starts the Jobs. */

@@ -1,8 +1,8 @@
 import { Size } from 'cdk8s';
 import { mariadbImage } from './images';
 import { Engine, MariadbOptions, StatefulDatabaseProps } from '../../../src';
-import { lastRefusal } from '../../durability/printed';
 import { snippet } from '../../docs/manual';
+import { commandsOfRefusal } from '../../refusals/advice';
 import {
   checkApplicationAccess,
   checkBackupAndRestore,
@@ -128,12 +128,8 @@ test('if one server does not return after all stopped, a user can choose the ser
   objects.find(({ kind }) => kind === 'StatefulSet').spec.replicas = 2;
   trial.apply(objects);
   await Promise.all([0, 1, 2].map((ordinal) => trial.cluster.delete(`shop-${ordinal}`, 0)));
-  const findRefusal = () =>
-    ['shop-0', 'shop-1']
-      .map((pod) => lastRefusal(trial.cluster.pods.get(pod)?.log('mariadb') ?? ''))
-      .find((refusal) => refusal?.id === 'members-silent');
-  await trial.cluster.until('the log names a command', () => findRefusal() !== undefined);
-  await trial.cluster.type(findRefusal()!.commands.at(-1)!);
+  const [, giveUp] = await commandsOfRefusal(trial.cluster, 'members-silent');
+  await trial.cluster.type(giveUp);
   await trial.deploy();
   // Writes that only the lost server had are lost, so check only the first ones.
   for (const ordinal of [0, 1, 2])
@@ -266,9 +262,9 @@ test.each([
     await other.ask(0, insert(...written));
     if (isCold) await cluster.powerOff('shop-0', 'shop-1');
     cluster.bringBack(...PODS);
-    const refusal = () => lastRefusal(cluster.pods.get('shop-2')?.log('mariadb') ?? '');
-    await cluster.until('shop-2 keeps its rows', () => refusal()?.id === 'other-history');
-    await cluster.type(refusal()!.commands[0]);
+    const [deleteData] = await commandsOfRefusal(cluster, 'other-history');
+    expect(deleteData).toContain('delete pvc data-shop-2');
+    await cluster.type(deleteData);
     await expectRows(other, 1, ...written);
   }),
 );

@@ -1,9 +1,9 @@
 /** Goal: with failover, one merge upgrades the database, and no fault strands it. Each test goes on from the last. */
 import { Database, FAILOVER, startCluster } from './failover';
 import { detailsOf } from '../../cluster-bench/trial';
-import { lastRefusal } from '../../durability/printed';
 import { Cluster } from '../../nodes/cluster';
 import { planOf } from '../../plan/manifests';
+import { commandsOfRefusal } from '../../refusals/advice';
 
 const OLD = { ...FAILOVER, version: '17.10-trixie' };
 /** Release 17 has neither this setting nor this library. */
@@ -28,23 +28,13 @@ async function haveRelease(release: number): Promise<void> {
   await orders.settled();
 }
 
-/** The commands of a refusal in the log of any pod. */
-async function commandsOf(id: string): Promise<readonly string[]> {
-  const find = () =>
-    [...cluster.pods.values()]
-      .map((pod) => lastRefusal(pod.log(pod.spec.containers[0].name)))
-      .find((refusal) => refusal?.id === id);
-  await orders.until(`a pod refuses with ${id}`, () => find() !== undefined);
-  return find()!.commands;
-}
-
 test('after a failed check, the old release goes on', () =>
   orders.trial('an upgrade fails its check', async (primary) => {
     const { consequences } = planOf(orders.manifests(OLD), orders.manifests(UPGRADE)).sets[0];
     expect(consequences.filter(({ fails }) => fails)).toEqual([]);
     await orders.ask(primary, 'CREATE TABLE odd (name regproc); CREATE TABLE kept AS SELECT 42', 'shop');
     await cluster.type('kubectl apply -f -', orders.manifests(UPGRADE));
-    const [readLog] = await commandsOf('failover-upgrade-failed');
+    const [readLog] = await commandsOfRefusal(cluster, 'failover-upgrade-failed');
     expect(await cluster.type(readLog)).toContain('public.odd.name');
     await haveRelease(17);
   }));
@@ -52,7 +42,7 @@ test('after a failed check, the old release goes on', () =>
 test('if the node that upgrades is lost, the old release goes on', () =>
   orders.trial('the node of the primary is lost during an upgrade', async (primary) => {
     await orders.ask(primary, 'DROP TABLE odd', 'shop');
-    const [, tryAgain] = await commandsOf('failover-upgrade-failed');
+    const [, tryAgain] = await commandsOfRefusal(cluster, 'failover-upgrade-failed');
     await cluster.type(tryAgain);
     const find = () =>
       orders.members.find((name) => cluster.pods.get(name)?.log('postgresql').includes('Upgrading from'));
@@ -97,7 +87,7 @@ test('the command of `plan` goes back', async () => {
 });
 
 test('a standby that has missed the upgrade copies the primary, and keeps its old data', async () => {
-  const [tryAgain] = await commandsOf('failover-upgrade-taken-back');
+  const [tryAgain] = await commandsOfRefusal(cluster, 'failover-upgrade-taken-back');
   await orders.deploy(UPGRADE, { replicas: 2 });
   await cluster.type(tryAgain);
   await haveRelease(18);
