@@ -11,9 +11,9 @@ import { repeatWrites } from '../shared/writer';
 const LOGIN = 'MYSQL_PWD="$(printf %s "$PASSWORD")"';
 
 describe.each([
-  { client: 'mariadb', version: '11.8', imageOf: mariadbImage },
-  { client: 'mysql', version: '8.4', imageOf: mysqlImage },
-] as const)('$client', ({ client, version, imageOf }) => {
+  { title: 'MariaDB', client: 'mariadb', version: '11.8', imageOf: mariadbImage },
+  { title: 'MySQL', client: 'mysql', version: '8.4', imageOf: mysqlImage },
+] as const)('$client', ({ title, client, version, imageOf }) => {
   const synthesize = (replicas: number, props: Partial<StatefulDatabaseProps> = {}): any[] =>
     synthesized(
       {
@@ -32,7 +32,7 @@ describe.each([
   let trial: Trial;
   beforeAll(() => {
     trial = new Trial({
-      server: `${client} ${version}, asynchronous`,
+      server: `${title} ${version}, asynchronous`,
       set: 'shop',
       imageOf,
       secrets: {
@@ -61,7 +61,7 @@ describe.each([
     await trial.bootstrap();
     expect(await trial.ask(1, sql('SELECT @@read_only'))).toBe('1');
     await trial.survives('rolling restart', () => checkApplicationAccess(trial, client));
-    await trial.survives('kill -9 of the primary', () => trial.kill('shop-0'));
+    await trial.survives('kill -9 of the leader', () => trial.kill('shop-0'));
   });
 
   test('a replica that loses its volume copies the primary while a client writes', async () => {

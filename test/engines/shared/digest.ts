@@ -4,7 +4,7 @@ import { Descriptor, engineOf, Mode, secretsOf } from './descriptor';
 import { ENGINES } from '..';
 import { StatefulDatabase } from '../../../src';
 
-/** @param server as the record names it, such as `etcd 3.7.1` or `mysql 8.4, asynchronous` */
+/** @param server as the record names it, such as `etcd 3.7.1` or `MySQL 8.4, asynchronous` */
 export const isServerOf = ({ name }: Descriptor, server: string): boolean =>
   server.toLowerCase().startsWith(`${name} `);
 
