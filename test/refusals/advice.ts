@@ -26,14 +26,15 @@ export async function followDiagnosis(cluster: Cluster, wanted: RegExp, first?: 
   await cluster.type(command!);
 }
 
-/** Waits until the log of any pod, which arrives line by line, has all commands of this refusal, and returns them. */
-export async function commandsOfRefusal(cluster: Cluster, id: string): Promise<readonly string[]> {
+/** Waits until the log of the named pod, or of any, has all commands of this refusal. A log arrives line by line. */
+export async function commandsOfRefusal(cluster: Cluster, id: string, podName?: string): Promise<readonly string[]> {
   const stepsWithCommand = findRefusal(id)!.steps.filter(({ command }) => command);
   const findWhole = () =>
     [...cluster.pods.values()]
+      .filter(({ name }) => podName === undefined || name === podName)
       .map((pod) => lastRefusal(pod.log(pod.spec.containers[0].name)))
       .find((refusal) => refusal?.id === id && refusal.commands.length === stepsWithCommand.length);
-  await cluster.until(`a pod refuses with ${id}`, () => findWhole() !== undefined);
+  await cluster.until(`${podName ?? 'a pod'} refuses with ${id}`, () => findWhole() !== undefined);
   return findWhole()!.commands;
 }
 

@@ -2,6 +2,7 @@ import { Size } from 'cdk8s';
 import { kafkaImage } from './images';
 import { ApplicationDatabase, Engine, KafkaOptions, StatefulDatabaseProps } from '../../../src';
 import { snippet } from '../../docs/manual';
+import { commandsOfRefusal } from '../../refusals/advice';
 import { recordingArguments } from '../shared/arguments';
 import { authority, withRenewal } from '../shared/authority';
 import { metrics } from '../shared/exporter';
@@ -197,7 +198,7 @@ test('a controller that lost its volume does not help to elect one that was behi
     cluster.bringBack('events-1', 'events-2');
     await cluster.until(
       'events-1 waits or serves',
-      () => logOf(other, 'events-1').includes('It waits for') || cluster.areReady('events-1'),
+      () => logOf(other, 'events-1').includes('Refused (empty-voter)') || cluster.areReady('events-1'),
     );
     expect(cluster.areReady('events-1')).toBe(false);
     cluster.bringBack('events-0');
@@ -229,9 +230,8 @@ test('after the loss of two of three volumes, the command in the log continues w
     await cluster.powerOff('events-0', 'events-1', 'events-2');
     for (const claim of ['data-events-0', 'data-events-1']) cluster.loseClaim(claim);
     cluster.bringBack('events-0', 'events-1', 'events-2');
-    const command = (): string | undefined => /kubectl exec \S+ -- (.*)/.exec(logOf(other, `events-${chosen}`))?.[1];
-    await cluster.until('the log names a command', () => command() !== undefined);
-    await other.ask(chosen, command()!);
+    const [, vote] = await commandsOfRefusal(cluster, 'empty-voter', `events-${chosen}`);
+    await cluster.type(vote);
     await cluster.settled('events');
     expect(await other.ask(1, `${at(1, 'topics')} --list`)).toBe('orders');
   }));
@@ -339,7 +339,8 @@ test('an emptied last leader waits for all other copies, has the latest elected,
 test('if a copy never comes back, the command in the log elects another', () =>
   withNewTrial(SUBJECT, plain(4), async (other) => {
     await loseLastLeader(other);
-    await other.ask(3, /kubectl exec events-3 -- (.*)/.exec(logOf(other, 'events-3'))![1]);
+    const [elect] = await commandsOfRefusal(other.cluster, 'kafka-copies-away');
+    await other.cluster.type(elect);
     await other.cluster.until('it is ready', () => other.cluster.areReady('events-3'));
     expect(await other.ask(2, `${at(2, 'get-offsets')} | grep orders:0:`)).toBe('orders:0:300');
   }));

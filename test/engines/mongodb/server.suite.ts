@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { mongodbImage } from './images';
 import { Engine, MongodbOptions, StatefulDatabaseProps } from '../../../src';
 import { snippet } from '../../docs/manual';
+import { commandsOfRefusal } from '../../refusals/advice';
 import { authority } from '../shared/authority';
 import { metrics } from '../shared/exporter';
 import { backedUp, backupClaim, synthesized } from '../shared/synthesized';
@@ -133,9 +134,7 @@ test('ordinal 0 does not create a new replica set if it returns first and withou
     await trial.cluster.settled('shop');
     trial.cluster.loseClaim('data-shop-0');
     scale(1);
-    await trial.cluster.until('it waits for the others', () =>
-      (trial.cluster.pods.get('shop-0')?.log('mongodb') ?? '').includes('This server has no data'),
-    );
+    await commandsOfRefusal(trial.cluster, 'empty-voter');
     await trial.deploy();
   });
 });
@@ -312,11 +311,8 @@ test('if a majority loses its volumes, the remaining server gives the others its
       trial.cluster.loseClaim(`data-shop-${ordinal}`);
     }),
   );
-  await trial.cluster.until(
-    'the log has the command',
-    () => trial.cluster.pods.get('shop-0')?.log('mongodb').includes('touch /tmp/vote') ?? false,
-  );
-  await trial.ask(0, 'touch /tmp/vote');
+  const [, vote] = await commandsOfRefusal(trial.cluster, 'empty-voter', 'shop-0');
+  await trial.cluster.type(vote);
   await trial.cluster.settled('shop');
   // It may have missed the latest acknowledged writes, so check only the first ones.
   expect((await SUBJECT.read(trial, 0)).slice(0, 3)).toEqual(['1', '2', '3']);

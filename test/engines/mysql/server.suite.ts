@@ -4,6 +4,7 @@ import { mysqlImage } from './images';
 import { Engine, MysqlOptions, StatefulDatabaseProps } from '../../../src';
 import { PodManagementPolicy } from '../../../src/constructs/kplus';
 import { snippet } from '../../docs/manual';
+import { commandsOfRefusal } from '../../refusals/advice';
 import { authority } from '../shared/authority';
 import { metrics } from '../shared/exporter';
 import { backedUp, synthesized } from '../shared/synthesized';
@@ -152,16 +153,8 @@ test('if one server does not return after all stopped, a user can choose the ser
   objects.find(({ kind }) => kind === 'StatefulSet').spec.replicas = 2;
   trial.apply(objects);
   await Promise.all([0, 1, 2].map((ordinal) => trial.cluster.delete(`shop-${ordinal}`, 0)));
-  const advice = (): string[] =>
-    [0, 1].flatMap(
-      (ordinal) =>
-        /2 of 3 answer.* kubectl exec shop-\d -- (touch \S+)/
-          .exec(trial.cluster.pods.get(`shop-${ordinal}`)?.log('mysql') ?? '')
-          ?.slice(0, 2) ?? [],
-    );
-  await trial.cluster.until('the log names a command', () => advice().length > 0);
-  const [line, command] = advice();
-  await trial.ask(line.includes('exec shop-0') ? 0 : 1, command);
+  const [, giveUp] = await commandsOfRefusal(trial.cluster, 'members-silent');
+  await trial.cluster.type(giveUp);
   await trial.deploy();
   // Writes that only the lost server had are lost, so check only the first ones.
   for (const ordinal of [0, 1, 2])

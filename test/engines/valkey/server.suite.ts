@@ -4,6 +4,7 @@ import { Cron, Testing } from 'cdk8s';
 import { valkeyImage } from './images';
 import { Engine, StatefulDatabaseProps, ValkeyOptions } from '../../../src';
 import * as kplus from '../../../src/constructs/kplus';
+import { commandsOfRefusal } from '../../refusals/advice';
 import { recordingArguments } from '../shared/arguments';
 import { authority } from '../shared/authority';
 import { metrics } from '../shared/exporter';
@@ -211,10 +212,8 @@ test('without a majority, a user can promote another server with the command in 
         lost.every((pod) => trial.cluster.pods.get(pod)?.stopping ?? true),
       );
       await trial.cluster.delete(old, 0);
-      const command = (): RegExpExecArray | null =>
-        /exec POD -c sentinel -- (sh \S+)/.exec(trial.cluster.pods.get(old)?.log('valkey') ?? '');
-      await trial.cluster.until('the log names a command', () => command() !== null);
-      await trial.cluster.exec(kept, 'sentinel', command()![1].split(' '));
+      const [promote] = await commandsOfRefusal(trial.cluster, 'no-successor', old);
+      await trial.cluster.type(promote.replace('POD', kept));
       await trial.cluster.until('another has taken over', async () => (await ask(kept, 'role')).startsWith('master'));
       await recreated;
       await trial.cluster.settled('sessions');

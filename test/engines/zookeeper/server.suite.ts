@@ -1,6 +1,7 @@
 import { zookeeperImage } from './images';
 import { Engine, StatefulDatabaseProps, ZookeeperOptions } from '../../../src';
 import { pause } from '../../nodes/processes';
+import { commandsOfRefusal } from '../../refusals/advice';
 import { authority, withRenewal } from '../shared/authority';
 import { renew } from '../shared/renewal';
 import { runRestore, storeBackup, toStore } from '../shared/stored-backup';
@@ -115,7 +116,7 @@ test('a server that lost its volumes does not help to elect one that was behind'
     await cluster.until('both run', () => cluster.areReady('zk-0', 'zk-1'));
     await cluster.until(
       'zk-0 waits or serves',
-      async () => cluster.pod('zk-0').log('zookeeper').includes('It waits for') || serves(other, 'zk-0'),
+      async () => cluster.pod('zk-0').log('zookeeper').includes('Refused (empty-voter)') || serves(other, 'zk-0'),
     );
     expect(await serves(other, 'zk-1')).toBe(false);
     cluster.bringBack('zk-2');
@@ -130,15 +131,13 @@ test('after the loss of two of three volumes, the command in the log continues w
     for (const pod of ['zk-0', 'zk-1']) loseVolumes(other, pod);
     cluster.bringBack('zk-0', 'zk-1', 'zk-2');
     await cluster.settled('zk');
-    const command = (): string | undefined =>
-      /kubectl exec zk-0 -- (.*)/.exec(cluster.pod('zk-0').log('zookeeper'))?.[1];
-    await cluster.until('the log names a command', () => command() !== undefined);
+    const [, vote] = await commandsOfRefusal(cluster, 'empty-voter', 'zk-0');
     // A server leaves these files if its leader goes away before it has the data.
     await other.ask(
       0,
       'mkdir -p "$ZOO_DATA_DIR/version-2" && cd "$ZOO_DATA_DIR/version-2" && printf %s -1 | tee currentEpoch acceptedEpoch',
     );
-    await other.ask(0, command()!);
+    await cluster.type(vote);
     await expectNode(other, 'kept');
   }));
 
