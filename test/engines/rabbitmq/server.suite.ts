@@ -328,6 +328,8 @@ test('definitions are restored from an object store, only to an empty cluster, a
   });
 });
 
+const awaitsVoters = (other: Trial, pod: string): boolean => logOf(other, pod).includes('Refused (empty-voter)');
+
 test('a server that lost its volume does not help to elect one that was behind', () =>
   withNewTrial(SUBJECT, synthesize(3), async (other) => {
     const { cluster } = other;
@@ -341,7 +343,7 @@ test('a server that lost its volume does not help to elect one that was behind',
     const end = Date.now() + 120_000;
     await cluster.until(
       'work-1 waits or serves',
-      () => logOf(other, 'work-1').includes('It waits for') || cluster.areReady('work-1', 'work-2') || Date.now() > end,
+      () => awaitsVoters(other, 'work-1') || cluster.areReady('work-1', 'work-2') || Date.now() > end,
     );
     cluster.bringBack('work-0');
     await cluster.settled('work');
@@ -356,7 +358,7 @@ test('two servers that lost their volumes do not found a second cluster while th
     for (const claim of ['data-work-0', 'data-work-1']) cluster.loseClaim(claim);
     cluster.bringBack('work-0', 'work-1');
     await cluster.until('they wait or serve', () =>
-      ['work-0', 'work-1'].every((pod) => logOf(other, pod).includes('It waits for') || cluster.areReady(pod)),
+      ['work-0', 'work-1'].every((pod) => awaitsVoters(other, pod) || cluster.areReady(pod)),
     );
     expect([cluster.areReady('work-0'), cluster.areReady('work-1')]).toEqual([false, false]);
   }));
