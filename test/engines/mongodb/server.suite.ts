@@ -217,8 +217,8 @@ test('a backup includes writes during the backup, and is restored to a new repli
 
   const cut = restore();
   await cluster.until('a part is restored', () => /restoring old\./.test(cluster.pod('again-restore').log('restore')));
-  await cluster.delete('again-restore', 0);
-  await cut;
+  cluster.pod('again-restore').container('restore').signal('SIGKILL');
+  expect(await cut).toMatchObject({ status: 137 });
   expect(await restore()).toMatchObject({
     status: 0,
     stdout: expect.stringContaining(`Restored ${file}.`),
