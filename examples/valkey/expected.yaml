@@ -615,6 +615,27 @@ data:
       done
     }
 
+    is_left_alone() {
+      if [ "$(cat "$replicas_file")" != 1 ] || is_serving; then return 1; fi
+      followed=$(send_command 127.0.0.1 6379 info replication | sed -n "s/^master_host:\($DATABASE-[0-9]*\)\..*/\1/p")
+      [ -n "$followed" ] && [ -z "$(send_command "$followed.$SERVICE" 6379 ping)" ]
+    }
+    report_left_alone() {
+      begin_wait
+      while sleep 5; do
+        if is_left_alone; then
+          if has_waited 20; then refuse "Refused (primary-scaled-away): $POD_NAME is the only server, and accepts no writes: it follows $followed, which was scaled away without handing over.
+    - Raise \`replicas\` to its former value. When all servers are ready, lower it again.
+    - Or let this server take over, and give up the writes that only the others have:
+        kubectl delete pod $POD_NAME"; fi
+        else
+          begin_wait
+          if [ -n "$\
+    {last_refusal:-}" ]; then clear_refusal; fi
+        fi
+      done
+    }
+
     waiting=
     if [ ! -e "$DATA/primary" ]; then
       touch "$DATA/empty"
@@ -697,6 +718,7 @@ data:
       *) priority='replica-priority 0'; allow_election & ;;
     esac
     watch_history &
+    if [ "$POD_NAME" = "$DATABASE-0" ]; then report_left_alone & fi
     required=0
     if [ "$replicas" -gt 1 ]; then required=1; fi
     case " $* " in *' --min-replicas-to-write '*) ;; *) adjust_required_replicas & ;; esac
@@ -724,7 +746,7 @@ metadata:
     cdk8s-stateful/leaving: minority
     cdk8s-stateful/quorum: majority
     cdk8s-stateful/readiness: majority
-    cdk8s-stateful/start: 66d79fc4cc
+    cdk8s-stateful/start: 85b7458cb9
   labels:
     app.kubernetes.io/instance: sessions
     app.kubernetes.io/name: valkey
@@ -743,7 +765,7 @@ spec:
         sidecar.istio.io/nativeSidecar: "true"
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
         config.beta.linkerd.io/proxy-enable-native-sidecar: "true"
-        cdk8s-stateful/scripts: 24da152c907e368feab93d516fa6478d191b190fbc89cf4c2bb6870a9fedbbe9
+        cdk8s-stateful/scripts: cb666acbdc4e667a211a9964df5841a8ee0af5cfd9b386eb3c5a081525fedcf7
       labels:
         app.kubernetes.io/instance: sessions
         app.kubernetes.io/name: valkey

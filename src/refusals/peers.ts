@@ -123,6 +123,19 @@ export const PEER_REFUSALS: readonly Refusal[] = [
     ],
   },
   {
+    id: 'primary-scaled-away',
+    problem:
+      '$POD_NAME is the only server, and accepts no writes: it follows $followed, ' +
+      'which was scaled away without handing over.',
+    steps: [
+      { text: 'Raise `replicas` to its former value. When all servers are ready, lower it again.' },
+      {
+        text: 'Or let this server take over, and give up the writes that only the others have:',
+        command: 'kubectl delete pod $POD_NAME',
+      },
+    ],
+  },
+  {
     id: 'last-server-empty',
     problem: '$POD_NAME is the only server, and it never got the data of $primary.',
     steps: [

@@ -420,31 +420,54 @@ describe('with DNS that caches old addresses', () => {
     );
   });
 
-  test('from three servers to one, a primary that leaves hands over to the one that stays', async () => {
-    while ((await primary()) === 'sessions-0') {
+  /** Replaces the pod sessions-0, until it is one of two replicas that follow the primary. */
+  async function makeFirstAReplica(): Promise<void> {
+    do {
       await trial.cluster.delete('sessions-0');
       await trial.cluster.settled('sessions');
-    }
+    } while ((await primary()) === 'sessions-0');
+    // A replica that has missed a failover is ready, but follows the former primary until a Sentinel corrects it.
+    await trial.cluster.until('both replicas follow the primary', async () =>
+      (await ask(await primary(), 'info replication')).includes('connected_slaves:2'),
+    );
+  }
+
+  /** Scales to one server while the two others have no power, and returns the command of the refusal. */
+  async function scaleDownWithoutHandover(): Promise<string> {
+    await trial.cluster.powerOff('sessions-1', 'sessions-2');
+    trial.apply(trial.subject.synthesize(1));
+    trial.cluster.bringBack('sessions-1', 'sessions-2');
+    const [takeOver] = await commandsOfRefusal(trial.cluster, 'primary-scaled-away');
+    return takeOver;
+  }
+
+  test('from three servers to one, a primary that leaves hands over to the one that stays', async () => {
+    await makeFirstAReplica();
     await trial.survives('3 servers to 1', () => trial.deploy(1), 1);
     expect(await primary()).toBe('sessions-0');
     await trial.survives('restart of the only server', () => trial.restart(1), 1);
   });
 
-  test('the old claims join again, and the last server takes over from a primary that was killed', async () => {
+  test('the old claims join again, and a replica that was left alone serves when the others are back', async () => {
     await trial.survives('1 server to 3', () => trial.deploy(3));
-    await trial.cluster.delete('sessions-0');
-    await trial.cluster.settled('sessions');
-    expect(await primary()).not.toBe('sessions-0');
+    await makeFirstAReplica();
+    await trial.survives('3 servers to 1 without a handover, and back', async () => {
+      await scaleDownWithoutHandover();
+      await trial.deploy();
+    });
+    await trial.ask(0, 'test ! -s /dev/termination-log');
+  });
+
+  test('a replica that was left alone takes over after the command in its log', async () => {
+    await makeFirstAReplica();
     await trial.survives(
       '3 servers to 1 without a handover',
       async () => {
-        await trial.cluster.powerOff('sessions-1', 'sessions-2');
-        const deployed = trial.restart(1);
-        trial.cluster.bringBack('sessions-1', 'sessions-2');
-        await deployed;
+        await trial.cluster.type(await scaleDownWithoutHandover());
+        await trial.cluster.settled('sessions');
       },
       1,
     );
-    expect(trial.cluster.pod('sessions-0').log('valkey')).toContain('was scaled away without handing over');
+    expect(trial.cluster.pod('sessions-0').log('valkey')).toContain('so this server takes over');
   });
 });

@@ -173,6 +173,26 @@ adjust_required_replicas() {
   done
 }
 
+# Succeeds if this is the only server, and the one that it follows is gone. Sets `followed`.
+is_left_alone() {
+  if [ "$(cat "$replicas_file")" != 1 ] || is_serving; then return 1; fi
+  followed=$(send_command 127.0.0.1 6379 info replication | sed -n "s/^master_host:\($DATABASE-[0-9]*\)\..*/\1/p")
+  [ -n "$followed" ] && [ -z "$(send_command "$followed.$SERVICE" 6379 ping)" ]
+}
+# One Sentinel is no majority, so nothing elects a replica that a scale-down has left alone. It may lack writes, and
+# takes over only when it is restarted.
+report_left_alone() {
+  begin_wait
+  while sleep 5; do
+    if is_left_alone; then
+      if has_waited 20; then refuse primary-scaled-away; fi
+    else
+      begin_wait
+      if [ -n "${last_refusal:-}" ]; then clear_refusal; fi
+    fi
+  done
+}
+
 waiting=
 if [ ! -e "$DATA/primary" ]; then
   touch "$DATA/empty"
@@ -252,6 +272,7 @@ case " $* " in
   *) priority='replica-priority 0'; allow_election & ;;
 esac
 watch_history &
+if [ "$POD_NAME" = "$DATABASE-0" ]; then report_left_alone & fi
 # A primary without replicas may have been replaced, so it refuses writes.
 required=0
 if [ "$replicas" -gt 1 ]; then required=1; fi
