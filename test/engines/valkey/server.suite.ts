@@ -131,6 +131,8 @@ async function checkApplicationAccess(given: Trial): Promise<void> {
   const { cluster } = given;
   const run = (command: string): Promise<string> => asApplication(given, command);
   const refused = (subject: string): RegExp => new RegExp(`NOPERM .*${subject}`);
+  // kube-proxy refuses connections to a Service until it has learned of the ready pods.
+  await cluster.until('the Service of the Sentinels answers', async () => (await run('sentinel ping')) === 'PONG');
   expect(await run('primary set "${REDIS_PREFIX}1" kept')).toBe('OK');
   expect(await run('primary set stock:1 3')).toBe('OK');
   expect(await run('primary publish "${REDIS_PREFIX}new" 1')).toBe('0');
