@@ -470,6 +470,8 @@ describe('with DNS that caches old addresses', () => {
       },
       1,
     );
-    expect(trial.cluster.pod('sessions-0').log('valkey')).toContain('so this server takes over');
+    expect(trial.cluster.pod('sessions-0').log('valkey')).toContain(
+      'was scaled away without handing over, so this server takes over',
+    );
   });
 });
