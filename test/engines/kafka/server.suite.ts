@@ -309,6 +309,26 @@ test('after a renewal the servers restart one by one, also for a new authority, 
   });
 });
 
+test('after a change of ca.crt alone, the command in the log restarts the server', () => {
+  const objects = synthesize(1, {}, { metrics: false, tlsSecretName: 'certificate', credentialsSecretName: 'events' });
+  return withNewTrial(SUBJECT, objects, async (other) => {
+    const { cluster } = other;
+    const restart = `kubectl -n ${cluster.namespace} rollout restart statefulset/events`;
+    const added = authority(NAMES)['ca.crt'];
+    cluster.setSecret('certificate', { ...CERTIFICATE, 'ca.crt': CERTIFICATE['ca.crt'] + added });
+    await cluster.until('the log has the command', () => logOf(other, 'events-0').includes(restart));
+    expect(cluster.pod('events-0').restarts).toBe(0);
+
+    const before = cluster.pod('events-0').metadata.uid;
+    await cluster.type(restart);
+    await cluster.settled('events');
+    expect(cluster.pod('events-0').metadata.uid).not.toBe(before);
+    expect(
+      await other.ask(0, `${tool('topics')} --command-config /tmp/admin.properties --create --topic orders`),
+    ).toContain('Created');
+  });
+});
+
 /** Server 3 leads, and loses its volume. Server 0 has the first 300 records, and lacks the last 500. */
 async function loseLastLeader(other: Trial): Promise<void> {
   const { cluster } = other;

@@ -275,7 +275,7 @@ test.each(['4.0', '4.3'])(
         await other.ask(0, publish('orders'));
         await other.deploy(3, sealed(3));
         await expectWhole();
-        expect(logOf(other, 'work-0')).toContain('kubectl scale statefulset/work --replicas=0');
+        expect(logOf(other, 'work-0')).toContain(`kubectl -n ${cluster.namespace} scale statefulset/work --replicas=0`);
 
         await cluster.type(`set -e\n${snippet('reference/engines/rabbitmq', 'kubectl scale')}`);
         await expectWhole();

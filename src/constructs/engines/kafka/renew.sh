@@ -9,11 +9,12 @@
 # Variables: POD_HOST, CONTROLLERS, CERTIFICATES, SERVER (its process id).
 
 #include tools.sh
+#include ../shared/namespace-flag.sh
 server=$POD_HOST controllers=$*
 first_certificate() { sed -n '/BEGIN CERTIFICATE/,$p' | sed '/END CERTIFICATE/q' | tr -d ' \r\n'; }
 wanted=$(first_certificate < "$CERTIFICATES/tls.crt")
 if [ "$(first_certificate < /tmp/server.pem)" = "$wanted" ]; then
-  echo "The certificate is the same. For a changed ca.crt, run: kubectl rollout restart statefulset/${POD_NAME%-*}"
+  echo "The certificate is the same. For a changed ca.crt, run: kubectl $(namespace_flag)rollout restart statefulset/${POD_NAME%-*}"
   exit 0
 fi
 

@@ -11,6 +11,7 @@ set -euo pipefail
 #include ../shared/empty-voter.sh
 
 #include ../shared/json-string.sh
+#include ../shared/namespace-flag.sh
 
 #include ../shared/is-open.sh
 others=$(sed "s/.*@//; /^$POD_NAME\./d" "$RABBITMQ_CONFIG_FILES/members.conf")
@@ -103,7 +104,11 @@ if [ -z "${CERTIFICATES:-}" ]; then
 elif [ ! -e "$encrypted" ] && ! certificate_fits; then
   echo "The traffic between the servers is not encrypted. That takes a certificate of the authority in ca.crt, for the name *.${POD_HOST#*.}, that is not limited to the usage server auth." >&2
 elif [ ! -e "$encrypted" ] && others_are_unencrypted; then
-  echo "The traffic between the servers is not encrypted, because the others do not encrypt it yet. To change that, stop all servers at once: kubectl scale statefulset/${POD_NAME%-*} --replicas=0, wait until the pods are gone, and scale it back. Check first that its claims are retained when it is scaled." >&2
+  printf '%s\n' >&2 \
+    'The traffic between the servers is not encrypted, because the others do not encrypt it yet. To change that:' \
+    '1. Remove any whenScaled policy that deletes claims. With one, the next step deletes the data.' \
+    "2. Stop all servers at once: kubectl $(namespace_flag)scale statefulset/${POD_NAME%-*} --replicas=0" \
+    '3. Wait until the pods are gone, and scale the StatefulSet back.'
 else
   both="{cacertfile, \"$CERTIFICATES/ca.crt\"}, {certfile, \"$CERTIFICATES/tls.crt\"}, {keyfile, \"$CERTIFICATES/tls.key\"}, {verify, verify_peer}"
   wildcards='{customize_hostname_check, [{match_fun, public_key:pkix_verify_hostname_match_fun(https)}]}'
