@@ -2,6 +2,7 @@ import { Size } from 'cdk8s';
 import { kafkaImage } from './images';
 import { ApplicationDatabase, Engine, KafkaOptions, StatefulDatabaseProps } from '../../../src';
 import { snippet } from '../../docs/manual';
+import { pause } from '../../nodes/processes';
 import { commandsOfRefusal } from '../../refusals/advice';
 import { recordingArguments } from '../shared/arguments';
 import { authority, withRenewal } from '../shared/authority';
@@ -186,6 +187,19 @@ const plain = (replicas: number): any[] => synthesize(replicas, {}, { metrics: f
 const logOf = ({ cluster }: Trial, pod: string): string => cluster.pods.get(pod)?.log('kafka') ?? '';
 const at = (ordinal: number, name: string): string =>
   tool(name).replace('events-client', `events-${ordinal}.events-headless`);
+
+test('a controller without a majority keeps running, and elects a leader with the next one that returns', () =>
+  withNewTrial(SUBJECT, plain(3), async (other) => {
+    const { cluster } = other;
+    await cluster.powerOff('events-0', 'events-1', 'events-2');
+    cluster.bringBack('events-0');
+    await cluster.until('it starts', () => logOf(other, 'events-0').includes('ControllerRegistrationManager'));
+    // By default, Kafka exits after 60 seconds.
+    await pause(90);
+    expect(cluster.pod('events-0').restarts).toBe(0);
+    cluster.bringBack('events-1');
+    await cluster.until('both are ready', () => cluster.areReady('events-0', 'events-1'));
+  }));
 
 test('a controller that lost its volume does not help to elect one that was behind', () =>
   withNewTrial(SUBJECT, plain(3), async (other) => {

@@ -33,6 +33,8 @@ const DATA = '/var/lib/kafka/data';
 
 /** The number of copies of each record. */
 const COPIES = 3;
+/** The largest `int` of Java, about 25 days. */
+const LONGEST_TIMEOUT_MS = 2 ** 31 - 1;
 
 /** Writes all messages to the log of the container. The levels are those of the distribution. */
 const KAFKA_LOGGING = `appender.console.type=Console
@@ -201,6 +203,9 @@ export class Kafka extends SharedEngine {
       'log.dirs': `${DATA}/log`,
       'controller.quorum.voters': controllers.join(),
       'controller.listener.names': 'CONTROLLER',
+      // By default, a server exits after a minute without a majority, and its controller with it. Two such servers can
+      // miss each other in their back-offs: RegistrationTimeoutEvent in Kafka's BrokerLifecycleManager.
+      'initial.broker.registration.timeout.ms': String(LONGEST_TIMEOUT_MS),
       'inter.broker.listener.name': 'CLIENT',
       'advertised.listeners': `CLIENT://$(POD_HOST):${CLIENT_PORT}`,
       'listener.security.protocol.map': `CLIENT:${request.credentials ? 'SASL_SSL' : protocol},CONTROLLER:${protocol}`,
