@@ -343,7 +343,7 @@ export const SUITES: readonly Suite[] = [
     name: 'engines',
     checks: '[the other engines](../docs/reference/engines.md), on real nodes',
     when: 'nightly',
-    minutes: 300,
+    minutes: 600,
     needs: [...SERVERS, 'argocd', 'redis'],
     files: ['engines/*.suite.ts', 'engines/!(postgresql)/!(disasters).suite.ts'],
     jobs: 8,

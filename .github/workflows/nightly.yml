@@ -353,7 +353,7 @@ jobs:
       - run: .ci/run postgresql
   engines:
     runs-on: ubuntu-24.04
-    timeout-minutes: 128
+    timeout-minutes: 240
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
