@@ -184,6 +184,8 @@ test('an application can use only topics with its prefix, and only with its pass
 });
 
 const plain = (replicas: number): any[] => synthesize(replicas, {}, { metrics: false });
+const sealed = (replicas: number): any[] =>
+  synthesize(replicas, {}, { metrics: false, tlsSecretName: 'certificate', credentialsSecretName: 'events' });
 const logOf = ({ cluster }: Trial, pod: string): string => cluster.pods.get(pod)?.log('kafka') ?? '';
 const at = (ordinal: number, name: string): string =>
   tool(name).replace('events-client', `events-${ordinal}.events-headless`);
@@ -281,7 +283,7 @@ test('a restarted server is not ready while its copies are behind', () =>
 
 test('the messages of the controller are in the log of the container, and the password is in no arguments', () => {
   const recording = recordingArguments(kafkaImage('apache/kafka:4.3.1'), 'java', '/var/lib/kafka/data/arguments');
-  const objects = synthesize(1, {}, { metrics: false, tlsSecretName: 'certificate', credentialsSecretName: 'events' });
+  const objects = sealed(1);
   return withNewTrial({ ...SUBJECT, imageOf: () => recording }, objects, async (other) => {
     expect(await other.ask(0, 'cat /var/lib/kafka/data/arguments')).not.toContain('of $HOME');
     expect(logOf(other, 'events-0')).toMatch(/ INFO .*\(org\.apache\.kafka\.controller\./);
@@ -295,7 +297,7 @@ test('the messages of the controller are in the log of the container, and the pa
 const PODS = ['events-0', 'events-1', 'events-2'];
 
 test('after a renewal the servers restart one by one, also for a new authority, and a broken certificate stops only the first', () => {
-  const objects = synthesize(3, {}, { metrics: false, tlsSecretName: 'certificate', credentialsSecretName: 'events' });
+  const objects = sealed(3);
   return withNewTrial(SUBJECT, objects, async (other) => {
     const { cluster } = other;
     const admin = (name: string): string => `${at(1, name)} --command-config /tmp/admin.properties`;
@@ -324,7 +326,7 @@ test('after a renewal the servers restart one by one, also for a new authority, 
 });
 
 test('after a change of ca.crt alone, the command in the log restarts the server', () => {
-  const objects = synthesize(1, {}, { metrics: false, tlsSecretName: 'certificate', credentialsSecretName: 'events' });
+  const objects = sealed(1);
   return withNewTrial(SUBJECT, objects, async (other) => {
     const { cluster } = other;
     const restart = `kubectl -n ${cluster.namespace} rollout restart statefulset/events`;
