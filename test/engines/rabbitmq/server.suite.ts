@@ -275,8 +275,10 @@ test.each(['4.0', '4.3'])(
         await other.ask(0, publish('orders'));
         await other.deploy(3, sealed(3));
         await expectWhole();
-        expect(logOf(other, 'work-0')).toContain(`kubectl -n ${cluster.namespace} scale statefulset/work --replicas=0`);
+        const stop = `kubectl -n ${cluster.namespace} scale statefulset/work --replicas=0`;
+        expect(logOf(other, 'work-0')).toContain(stop);
 
+        expect(await cluster.type(stop)).toContain('statefulset.apps/work scaled');
         await cluster.type(`set -e\n${snippet('reference/engines/rabbitmq', 'kubectl scale')}`);
         await expectWhole();
         for (const pod of PODS) expect(await shownAt(cluster, pod, 25672)).toBe(certificate['tls.crt']);
