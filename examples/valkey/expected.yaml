@@ -342,6 +342,17 @@ data:
     # From cdk8s-stateful, src/constructs/engines/valkey/start.sh
     lines_file='/scripts/more.conf'
     . "$(dirname "$0")/library.sh"
+    last_write=$(
+      stat -c '%Y %y' "$DATA"/appendonlydir/*.incr.aof "$DATA/appendonly.aof" 2> /dev/null |
+        sed 's/ [^.]*\.\(...\).*/\1/' | sort -n | tail -n 1
+    )
+    last_write=$\
+    {last_write:-0}
+
+    last_write_setting() {
+      if [ -e "$DATA/empty" ]; then echo "syslog-ident $me@0"; else echo "syslog-ident $me@$last_write"; fi
+    }
+    last_write_of() { send_command "$1" 6379 config get syslog-ident | sed -n "s/^$1@//p"; }
     image_modules() {
       named=$(cat)
       for module in /usr/local/lib/redis/modules/*.so; do
@@ -464,6 +475,51 @@ data:
     begin_wait() { wait_began=$(date +%s); }
     has_waited() { [ "$(($(date +%s) - wait_began))" -ge "$1" ]; }
     begin_wait
+    primary_timeout=300
+
+    is_primary_lost() {
+      if is_scaled_away "$primary" && has_waited 10; then return 0; fi
+      has_waited "$primary_timeout" || is_waiting "$primary"
+    }
+
+    may_be_behind() {
+      for each in $(other_hosts); do
+        if [ "$each" = "$primary" ] || is_waiting "$each"; then continue; fi
+        their_write=$(last_write_of "$each")
+        if [ -z "$their_write" ] && ! has_waited 60; then
+          log_once "This server waits for $\
+    {each%%.*}, which does not answer and may have later writes."
+          return 0
+        elif [ "$\
+    {their_write:-0}" -gt "$last_write" ] && ! has_waited "$((primary_timeout + 120))"; then
+          log_once "This server waits for the election of $\
+    {each%%.*}, which has later writes."
+          return 0
+        fi
+      done
+      return 1
+    }
+
+    give_way() {
+      begin_wait
+      while ! is_serving && may_be_behind; do
+        if ! sentinel ckquorum | grep -q '^OK'; then begin_wait; fi
+        pause
+      done
+    }
+
+    allow_election() {
+      begin_wait
+      until is_serving; do
+        if [ ! -e "$DATA/empty" ] && is_primary_lost; then
+          if set_aside "$(date +%s)"; then give_way; fi
+          break
+        fi
+        pause
+      done
+      rm -f "$DATA/empty"
+      configure replica-priority 100
+    }
 
     first_epoch=$(cat "$DATA/first-epoch" 2> /dev/null || echo 0)
     epochs_per_history=1000000
@@ -586,23 +642,6 @@ data:
       until [ "$(send_command 127.0.0.1 6379 replicaof "$@")" = OK ]; do pause; done
     }
 
-    primary_timeout=300
-
-    allow_election() {
-      waited=0
-      if is_scaled_away "$primary"; then waited=$((primary_timeout - 10)); fi
-      until is_serving; do
-        waited=$((waited + 1))
-        if [ ! -e "$DATA/empty" ] && { [ "$waited" -gt "$primary_timeout" ] || is_waiting "$primary"; }; then
-          set_aside "$(date +%s)" || true
-          break
-        fi
-        pause
-      done
-      rm -f "$DATA/empty"
-      configure replica-priority 100
-    }
-
     has_replica() { send_command 127.0.0.1 6379 info replication | grep -q state=online; }
     adjust_required_replicas() {
       while sleep 5; do
@@ -722,8 +761,11 @@ data:
     required=0
     if [ "$replicas" -gt 1 ]; then required=1; fi
     case " $* " in *' --min-replicas-to-write '*) ;; *) adjust_required_replicas & ;; esac
-    run_member "$(printf '%s\n' "$priority" "min-replicas-to-write $required" "$\
-    {follows:+replicaof $follows}")" "$@"
+    run_member "$(
+      last_write_setting
+      printf '%s\n' "$priority" "min-replicas-to-write $required" "$\
+    {follows:+replicaof $follows}"
+    )" "$@"
   take-over.sh: |
     # From cdk8s-stateful, src/constructs/engines/valkey/take-over.sh
     . "$(dirname "$0")/library.sh"
@@ -746,7 +788,7 @@ metadata:
     cdk8s-stateful/leaving: minority
     cdk8s-stateful/quorum: majority
     cdk8s-stateful/readiness: majority
-    cdk8s-stateful/start: 85b7458cb9
+    cdk8s-stateful/start: 78889b4fb9
   labels:
     app.kubernetes.io/instance: sessions
     app.kubernetes.io/name: valkey
@@ -765,7 +807,7 @@ spec:
         sidecar.istio.io/nativeSidecar: "true"
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
         config.beta.linkerd.io/proxy-enable-native-sidecar: "true"
-        cdk8s-stateful/scripts: cb666acbdc4e667a211a9964df5841a8ee0af5cfd9b386eb3c5a081525fedcf7
+        cdk8s-stateful/scripts: 48c21d03e72c5a98f749c777e2452c80b919ad07b814e8e4bf0a08068f0d6091
       labels:
         app.kubernetes.io/instance: sessions
         app.kubernetes.io/name: valkey

@@ -26,6 +26,8 @@ stub_valkey_cli() {
     '6379 config get appendfilename') printf '%s\n' "$3" model-data ;;
     '6379 config set '* | '6379 replicaof '*) effect "$pod $*"; echo OK ;;
     '6379 config get replica-announce-ip' | '26379 sentinel config get announce-ip') answer "$pod.name" ;;
+    # The model has no clocks, so no restarted replica gives way, and each can win.
+    '6379 config get syslog-ident') echo "$pod.db-headless@0" ;;
     '26380 config get replica-announce-ip') answer "$pod.waits" ;;
     '26379 sentinel master db') answer "$pod.view" ;;
     *) unknown "$port $*" ;;

@@ -32,7 +32,7 @@ export interface Subject {
 /** A cluster with one database. Tests cause failures and changes while a client writes. */
 export class Trial {
   public readonly cluster: Cluster;
-  private readonly writer: Writer;
+  public readonly writer: Writer;
   private updates = 0;
 
   constructor(public readonly subject: Subject) {

@@ -4,6 +4,7 @@ import { Cron, Testing } from 'cdk8s';
 import { valkeyImage } from './images';
 import { Engine, StatefulDatabaseProps, ValkeyOptions } from '../../../src';
 import * as kplus from '../../../src/constructs/kplus';
+import { pause } from '../../nodes/processes';
 import { commandsOfRefusal } from '../../refusals/advice';
 import { recordingArguments } from '../shared/arguments';
 import { authority } from '../shared/authority';
@@ -256,6 +257,48 @@ test('no acknowledged writes are lost if all servers and the volume of the prima
     await trial.cluster.settled('sessions');
   });
 });
+
+/** Stops one replica, and after more writes the other. */
+async function stopReplicasInTurn(): Promise<{ leader: string; behind: string; ahead: string }> {
+  const leader = await primary();
+  const [behind, ahead] = ['sessions-0', 'sessions-1', 'sessions-2'].filter((pod) => pod !== leader);
+  await trial.cluster.powerOff(behind);
+  await trial.writer.moreWrites();
+  await trial.cluster.powerOff(ahead);
+  return { leader, behind, ahead };
+}
+
+test('if the primary returns empty, a restarted replica that is behind waits for the other one', () =>
+  trial.survives('a lost primary volume while both replicas are down', async () => {
+    const { cluster } = trial;
+    const { leader, behind, ahead } = await stopReplicasInTurn();
+    await cluster.powerOff(leader);
+    cluster.loseClaim(`data-${leader}`);
+    cluster.bringBack(leader, behind);
+    await cluster.until(
+      'it has saved its files',
+      () => !!cluster.pods.get(behind)?.log('valkey').includes('set-aside'),
+    );
+    // Much longer than it takes to set the priority.
+    await pause(5);
+    const priority = await ask(behind, 'config get replica-priority');
+    cluster.bringBack(ahead);
+    await cluster.settled('sessions');
+    expect(priority).toBe('replica-priority\n0');
+    expect(await primary()).toBe(ahead);
+  }));
+
+test('if the primary stays unreachable, the restarted replica with the last writes takes over', () =>
+  trial.survives('an unreachable primary while both replicas are down', async () => {
+    const { cluster } = trial;
+    const { leader, behind, ahead } = await stopReplicasInTurn();
+    cluster.pod(leader).setCutOff(true);
+    cluster.bringBack(behind, ahead);
+    await trial.writer.moreWrites();
+    cluster.pod(leader).setCutOff(false);
+    await cluster.settled('sessions');
+    expect(await primary()).toBe(ahead);
+  }));
 
 test('servers that are all replaced at once find each other, with another password', async () => {
   trial.cluster.setSecret('sessions', { password: 'another' });

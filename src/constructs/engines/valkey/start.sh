@@ -2,8 +2,10 @@
 # Starts the server, as primary or replica. Arguments: settings of the server.
 
 . "$(dirname "$0")/library.sh"
+#include last-write.sh
 #include member.sh
 #include ../shared/has-waited.sh
+#include allow-election.sh
 
 # A server that goes on alone begins a history: its Sentinel gets an epoch that no former peer can have reached, a
 # million times the present time. The file `first-epoch` has the first epoch of the history of this server's data.
@@ -138,28 +140,6 @@ rejoin() {
   until [ "$(send_command 127.0.0.1 6379 replicaof "$@")" = OK ]; do pause; done
 }
 
-# Seconds that a restarted replica waits for the primary to return.
-primary_timeout=300
-
-# A restarted replica has lost its replication offset, so Sentinel could elect it although it is hours behind. It
-# becomes eligible once it has caught up, or when the primary has lost its data, stays away, or was scaled away.
-allow_election() {
-  waited=0
-  if is_scaled_away "$primary"; then waited=$((primary_timeout - 10)); fi
-  until is_serving; do
-    waited=$((waited + 1))
-    if [ ! -e "$DATA/empty" ] && { [ "$waited" -gt "$primary_timeout" ] || is_waiting "$primary"; }; then
-      # The replica that is elected may have less than this one. If the files cannot be kept, only an election of this
-      # one saves them.
-      set_aside "$(date +%s)" || true
-      break
-    fi
-    pause
-  done
-  rm -f "$DATA/empty"
-  configure replica-priority 100
-}
-
 has_replica() { send_command 127.0.0.1 6379 info replication | grep -q state=online; }
 # A single server has no replicas to wait for. The kubelet updates the file within a minute or two.
 adjust_required_replicas() {
@@ -277,4 +257,7 @@ if [ "$POD_NAME" = "$DATABASE-0" ]; then report_left_alone & fi
 required=0
 if [ "$replicas" -gt 1 ]; then required=1; fi
 case " $* " in *' --min-replicas-to-write '*) ;; *) adjust_required_replicas & ;; esac
-run_member "$(printf '%s\n' "$priority" "min-replicas-to-write $required" "${follows:+replicaof $follows}")" "$@"
+run_member "$(
+  last_write_setting
+  printf '%s\n' "$priority" "min-replicas-to-write $required" "${follows:+replicaof $follows}"
+)" "$@"
