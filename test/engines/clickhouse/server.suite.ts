@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Size } from 'cdk8s';
 import { Engine, StatefulDatabaseProps } from '../../../src';
+import { expand } from '../../../src/subject/names/expand';
 import { authority } from '../shared/authority';
 import { installed } from '../shared/servers';
 import { synthesized } from '../shared/synthesized';
@@ -81,12 +82,13 @@ function ask(objects: any[], name: string, password: string, ...queries: string[
     shop: { 'password': password, 'interserver-password': 'a "b\\c\'', ...moreKeys },
     clerk: { password },
   };
-  const environment = Object.fromEntries<string>(
-    container.env.map(({ name: variable, value, valueFrom: { secretKeyRef: from } = {} as any }: any) => [
-      variable,
-      from ? secrets[from.name][from.key] : (value?.replace('$(POD_NAME)', name) ?? name),
-    ]),
-  );
+  const environment: { [variable: string]: string } = {};
+  for (const { name: variable, value, valueFrom } of container.env) {
+    const key = valueFrom?.secretKeyRef;
+    // As for the kubelet, a value can refer only to the variables before it.
+    if (value !== undefined) environment[variable] = expand(value, (other) => environment[other]);
+    else environment[variable] = key ? secrets[key.name][key.key] : name;
+  }
   const output = execFileSync('python3', ['-c', PROGRAM, folder, ...queries], {
     env: { PATH: process.env.PATH, PYTHONPATH: installed('chdb'), ...environment, MEMBER: here(environment.MEMBER) },
     encoding: 'utf8',
