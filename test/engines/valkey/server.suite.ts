@@ -40,6 +40,8 @@ const synthesize = (
     'orders',
   );
 
+const PODS = ['sessions-0', 'sessions-1', 'sessions-2'];
+
 const AUTHENTICATED = 'export REDISCLI_AUTH="$(printf %s "$PASSWORD")"';
 
 /** Runs a command of the client in a pod, and returns the answer. */
@@ -163,7 +165,7 @@ async function checkApplicationAccess(given: Trial): Promise<void> {
   await back;
   await cluster.settled('sessions');
 
-  for (const pod of ['sessions-0', 'sessions-1', 'sessions-2']) {
+  for (const pod of PODS) {
     expect((await cluster.exec(pod, 'valkey', ['grep', '-r', 'cucumber', '/data'])).stdout).toBe('');
     expect(cluster.pod(pod).log('valkey') + cluster.pod(pod).log('sentinel')).not.toContain('cucumber');
   }
@@ -249,7 +251,7 @@ test('no acknowledged writes are lost if all servers and the volume of the prima
   await trial.survives('a loss of all and of the volume of the primary', async () => {
     const lost = await primary();
     await Promise.all(
-      ['sessions-0', 'sessions-1', 'sessions-2'].map(async (pod) => {
+      PODS.map(async (pod) => {
         await trial.cluster.delete(pod, 0);
         if (pod === lost) trial.cluster.loseClaim(`data-${lost}`);
       }),
@@ -261,7 +263,7 @@ test('no acknowledged writes are lost if all servers and the volume of the prima
 /** Stops one replica, and after more writes the other. */
 async function stopReplicasInTurn(): Promise<{ leader: string; behind: string; ahead: string }> {
   const leader = await primary();
-  const [behind, ahead] = ['sessions-0', 'sessions-1', 'sessions-2'].filter((pod) => pod !== leader);
+  const [behind, ahead] = PODS.filter((pod) => pod !== leader);
   await trial.cluster.powerOff(behind);
   await trial.writer.moreWrites();
   await trial.cluster.powerOff(ahead);
@@ -302,7 +304,7 @@ test('if the primary stays unreachable, the restarted replica with the last writ
 
 test('servers that are all replaced at once find each other, with another password', async () => {
   trial.cluster.setSecret('sessions', { password: 'another' });
-  await Promise.all(['sessions-0', 'sessions-1', 'sessions-2'].map((pod) => trial.cluster.delete(pod)));
+  await Promise.all(PODS.map((pod) => trial.cluster.delete(pod)));
   await trial.cluster.settled('sessions');
   expect(await put('set key value')).toBe('OK\n2');
   expect(await ask('sessions-0', '-a wrong --no-auth-warning get key')).toContain('NOAUTH');
@@ -426,7 +428,7 @@ describe('with DNS that caches old addresses', () => {
 
   test('a replica gives up the address of a deleted pod, and then has its usual time limit again', async () => {
     const leader = await primary();
-    const [gone, replica] = [0, 1, 2].map((ordinal) => `sessions-${ordinal}`).filter((pod) => pod !== leader);
+    const [gone, replica] = PODS.filter((pod) => pod !== leader);
     const { address } = trial.cluster.pod(gone);
     await trial.cluster.delete(gone);
     await ask(replica, `replicaof ${address} 6379`);
