@@ -3,6 +3,7 @@ import * as fs from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Files, TERMINATION_LOG, Texts } from './files';
 import { DatabaseEngine } from '../../src';
+import { expand } from '../../src/subject/names/expand';
 import { joinLines } from '../engines/shared/scripts';
 import { synthesized } from '../engines/shared/synthesized';
 
@@ -203,7 +204,7 @@ function environmentOf(container: any, ordinal: number, configuration: Texts): N
     ZOO_DATA_DIR: '/data',
   };
   for (const { name, value, valueFrom } of container.env) {
-    const expanded = value?.replace(/\$\((\w+)\)/g, (_: string, other: string) => environment[other]);
+    const expanded = value && expand(value, (other) => environment[other]);
     environment[name] =
       expanded ?? fields[valueFrom.fieldRef?.fieldPath] ?? configuration[valueFrom.configMapKeyRef?.key] ?? 'secret';
   }

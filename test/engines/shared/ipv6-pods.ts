@@ -7,6 +7,7 @@ import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync 
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { authority } from './authority';
+import { expand } from '../../../src/subject/names/expand';
 import { Image } from '../../nodes/image';
 import { layersOf } from '../../nodes/layers';
 
@@ -95,15 +96,14 @@ function containerScript({ command, args = [], env }: any, image: Image, ordinal
     HOME: '/',
     ...image.environment,
   };
-  const expand = (text: string): string =>
-    text.replace(/\$\((\w+)\)/g, (reference, name) => variables[name] ?? reference);
+  const expanded = (text: string): string => expand(text, (name) => variables[name]);
   for (const { name, value = '', valueFrom } of env) {
-    variables[name] = valueFrom ? (fields[valueFrom.fieldRef?.fieldPath] ?? SECRET) : expand(value);
+    variables[name] = valueFrom ? (fields[valueFrom.fieldRef?.fieldPath] ?? SECRET) : expanded(value);
   }
   const environment = Object.entries(variables)
     .map(([name, value]) => quoted(`${name}=${value}`))
     .join(' ');
-  return `env -i ${environment} ${[...command, ...args].map(expand).map(quoted).join(' ')} &
+  return `env -i ${environment} ${[...command, ...args].map(expanded).map(quoted).join(' ')} &
     until env -i ${environment} timeout 60 bash -c ${quoted(check)} > /dev/null 2>&1; do sleep 5; done
     touch /tmp/passed
     wait`;
