@@ -5,7 +5,7 @@ import { Claims, claimsOf } from './claims';
 import { Image } from './image';
 import { Namespace, newNamespaceName } from './namespace';
 import { exec, Pod } from './pod';
-import { pause, Result } from './processes';
+import { COMMAND_NOT_FOUND, pause, Result } from './processes';
 
 /** Seconds until a wait fails. This leaves time for a busy machine: set NODES_TIMEOUT to see a failure sooner. */
 const TIMEOUT = Number(process.env.NODES_TIMEOUT ?? 900);
@@ -189,12 +189,16 @@ export class Cluster {
     }
   }
 
-  /** Repeats a command until it succeeds, with `seconds` more between the attempts, and returns its output. */
+  /**
+   * Repeats a command until it succeeds, with `seconds` more between the attempts, and returns its output. A program that
+   * the image lacks ends the wait at once.
+   */
   public async untilSucceeds(description: string, attempt: () => Promise<Result>, seconds = 0.5): Promise<string> {
     let last: Result | undefined;
     await this.until(description, async () => {
       if (last) await pause(seconds);
       last = await attempt();
+      if (last.status === COMMAND_NOT_FOUND) throw new Error(`a program is missing: ${description}`);
       return last.status === 0;
     }).catch((error) => {
       throw new Error(`${last?.stdout}${last?.stderr}\n${error.message}`);

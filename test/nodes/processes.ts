@@ -7,6 +7,9 @@ export interface Result {
   readonly stderr: string;
 }
 
+/** The status of a shell that does not find a program. */
+export const COMMAND_NOT_FOUND = 127;
+
 export const pause = (seconds: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, seconds * 1000));
 
 /** Starts a process that is killed when this one ends for any reason. */

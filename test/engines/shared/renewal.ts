@@ -1,5 +1,5 @@
 import { Cluster } from '../../nodes/cluster';
-import { pause } from '../../nodes/processes';
+import { COMMAND_NOT_FOUND, pause } from '../../nodes/processes';
 
 /** The certificate that a port of a pod shows, in PEM. The container needs `openssl`. */
 export async function shownAt(cluster: Cluster, pod: string, port: number): Promise<string> {
@@ -10,7 +10,9 @@ export async function shownAt(cluster: Cluster, pod: string, port: number): Prom
     '-c',
     `openssl s_client -connect ${found.address}:${port} < /dev/null 2> /dev/null | openssl x509`,
   ];
-  return (await cluster.exec(pod, found.spec.containers[0].name, command, 20)).stdout;
+  const { status, stdout } = await cluster.exec(pod, found.spec.containers[0].name, command, 20);
+  if (status === COMMAND_NOT_FOUND) throw new Error(`the stand-in of ${pod} has no openssl: add it to its packages`);
+  return stdout;
 }
 
 /** Changes the Secret `certificate`, as cert-manager does, and waits until these ports of these pods show the new one. */
