@@ -118,13 +118,9 @@ describe('two servers with certificates, in two zones', () => {
 
   test('the agent refuses a request without the password', async () => {
     for (const path of ['snapshot', 'restored']) {
-      expect(
-        await ask(
-          cluster,
-          'orders-0',
-          `curl -ks -o /dev/null -w '%{http_code}' -H 'Authorization: guessed' "https://$POD_IP:7010/${path}"`,
-        ),
-      ).toBe('401');
+      const request = `GET /${path} HTTP/1.0\\r\\nAuthorization: guessed\\r\\n\\r\\n`;
+      const command = `printf '${request}' | openssl s_client -quiet -connect "$POD_IP:7010" | grep '^HTTP/'`;
+      expect(await ask(cluster, 'orders-0', command)).toMatch(/^HTTP\/1\.\d 401 /);
     }
   });
 

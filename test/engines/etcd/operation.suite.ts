@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { etcdImage } from './images';
 import { Engine, EtcdOptions, StatefulDatabaseProps } from '../../../src';
 import { Cluster } from '../../nodes/cluster';
+import { Image } from '../../nodes/image';
 import { pause } from '../../nodes/processes';
 import { frozenObjects } from '../../released/frozen';
 import { withRenewal } from '../shared/authority';
@@ -19,6 +20,7 @@ import {
 } from '../shared/drill';
 import { renew } from '../shared/renewal';
 import { backedUp, backupClaim, synthesized } from '../shared/synthesized';
+import { toolImage } from '../shared/tool-images';
 
 const [FIRST, RENEWED] = withRenewal(
   'DNS:*.locks-headless, DNS:locks-client, DNS:*.again-headless, DNS:again-client, DNS:localhost',
@@ -207,8 +209,10 @@ test.each([true, false])('an emptied server does not elect one that is behind (i
   }),
 );
 
+const withOpenssl = (name: string): Image => toolImage(name) ?? { ...etcdImage(name), packages: ['openssl'] };
+
 test('servers take a renewed certificate without a restart', () =>
-  withCluster(PROPS, async (cluster) => {
+  withCluster({ ...PROPS, imageOf: withOpenssl }, async (cluster) => {
     await deploy(cluster, synthesize({ tlsSecretName: 'certificate' }));
     await renew(cluster, RENEWED, PODS, [2379, 2380]);
     expect(PODS.map((pod) => cluster.pod(pod).restarts)).toEqual([0, 0, 0]);

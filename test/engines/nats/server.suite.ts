@@ -6,7 +6,7 @@ import { Engine, NatsOptions, StatefulDatabaseProps } from '../../../src';
 import { snippet } from '../../docs/manual';
 import { authority } from '../shared/authority';
 import { expectKnownHistory } from '../shared/drill';
-import { metrics } from '../shared/exporter';
+import { httpGet, metrics } from '../shared/exporter';
 import { backedUp, backupClaim, synthesized } from '../shared/synthesized';
 import { Subject, testCommonFailures, Trial, withEmptyCluster, withNewTrial } from '../shared/trial';
 import { repeatWrites } from '../shared/writer';
@@ -164,8 +164,11 @@ test('with certificates, connections must be encrypted, also between servers', (
     expect(await sealed.ask(0, metrics(7777))).toMatch(/^gnatsd_varz_jetstream_stats_storage\b/m);
   }));
 
-const monitored = async (other: Trial, ordinal: number, page: string): Promise<any> =>
-  JSON.parse(await other.ask(ordinal, `curl -sf http://127.0.0.1:8222/${page}`));
+async function monitored(other: Trial, ordinal: number, page: string): Promise<any> {
+  const response = await other.ask(ordinal, httpGet(8222, page));
+  const [, body] = response.split('\r\n\r\n');
+  return JSON.parse(body);
+}
 
 test('a server without a password of the cluster is refused at the cluster port', () =>
   withNewTrial(SUBJECT, synthesize(3), async (other) => {
