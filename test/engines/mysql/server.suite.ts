@@ -174,7 +174,8 @@ test('with certificates, connections must be encrypted, and the exporter works',
 test('binary logs stay within a fifth of the storage, and a server that needs a deleted log catches up', () =>
   withEmptyCluster(SUBJECT, async (other) => {
     const { cluster } = other;
-    await other.deploy(3, synthesize(3, {}, { storage: Size.mebibytes(200) }));
+    // A server without data already takes about 200 MiB.
+    await other.deploy(3, synthesize(3, {}, { storage: Size.mebibytes(600) }));
     const primary = Number((await SUBJECT.leader(other)).slice(-1));
     const away = (primary + 1) % 3;
     await other.ask(
@@ -183,14 +184,14 @@ test('binary logs stay within a fifth of the storage, and a server that needs a 
     );
     cluster.absent.add(`shop-${away}`);
     await cluster.delete(`shop-${away}`);
-    // Each update logs the row twice.
-    await other.ask(primary, 'yes "UPDATE shop.t SET b = b + 1;" | head -n 60 | mysql');
+    // Each update logs the row twice, which makes 180 MB.
+    await other.ask(primary, 'yes "UPDATE shop.t SET b = b + 1;" | head -n 90 | mysql');
     const logged = async (): Promise<number> =>
       Number(await other.ask(primary, 'cat /var/lib/mysql/data/binlog.0* | wc -c'));
-    await cluster.until('the logs fit', async () => (await logged()) <= 40 * 2 ** 20);
+    await cluster.until('the logs fit', async () => (await logged()) <= 120 * 2 ** 20);
     cluster.bringBack(`shop-${away}`);
     await cluster.settled('shop');
-    expect(await other.ask(away, 'mysql -NBe "SELECT b FROM shop.t"')).toBe('60');
+    expect(await other.ask(away, 'mysql -NBe "SELECT b FROM shop.t"')).toBe('90');
   }));
 
 test('only the ports of the manifest are open to other pods', () =>
