@@ -208,7 +208,9 @@ test('streams on volumes that are more than half full work after a restart', () 
     for (const ordinal of [0, 1, 2]) {
       const { storage, config } = await monitored(other, ordinal, 'jsz');
       expect(storage).toBeGreaterThan(100 * 2 ** 20);
-      expect(config.max_storage).toBe(180 * 2 ** 20);
+      // The file system is smaller than the volume: ext4 takes a part for its journal and its inodes.
+      const size = Number(await other.ask(ordinal, "echo $(($(stat -f -c '%b * %S' /data)))"));
+      expect(config.max_storage / size).toBeCloseTo(0.9, 3);
     }
     expect(await other.ask(0, `${request('application', 'written.1', '.')} | grep '"seq"'`)).toContain(
       '"stream":"WRITTEN"',
