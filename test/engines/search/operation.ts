@@ -89,9 +89,12 @@ export function testSearchOperation({ engine, imageOf, login, hasDataStreams }: 
         `${metrics(9114)} > /tmp/metrics && grep '^elasticsearch_cluster_health_number_of_nodes.* 2$' /tmp/metrics && grep ^elasticsearch_jvm_memory_used_bytes /tmp/metrics`,
       );
     }
-    const read =
-      'curl -ks -o /dev/null -w "%{http_code}" -u "$ES_USERNAME:$ES_PASSWORD" https://localhost:9200/secrets/_doc/1';
-    expect((await cluster.exec('search-0', 'metrics', ['sh', '-c', read])).stdout).toBe('403');
+    // The exporter's image has no curl, so the server's container tries its login.
+    const exporter = await cluster.exec('search-0', 'metrics', ['sh', '-c', 'printf %s "$ES_USERNAME:$ES_PASSWORD"']);
+    const server = cluster.pod('search-0').spec.containers[0].name;
+    const curl = ['curl', '-ks', '-o', '/dev/null', '-w', '%{http_code}', '-u', exporter.stdout];
+    const read = await cluster.exec('search-0', server, [...curl, 'https://localhost:9200/secrets/_doc/1']);
+    expect(read.stdout).toBe('403');
   });
 
   test('servers take a renewed certificate without a restart', async () => {
