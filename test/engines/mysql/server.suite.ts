@@ -174,7 +174,7 @@ test('with certificates, connections must be encrypted, and the exporter works',
 test('binary logs stay within a fifth of the storage, and a server that needs a deleted log catches up', () =>
   withEmptyCluster(SUBJECT, async (other) => {
     const { cluster } = other;
-    // A server without data already takes about 200 MiB.
+    // A volume of 200 MiB is full before MySQL has initialized it.
     await other.deploy(3, synthesize(3, {}, { storage: Size.mebibytes(600) }));
     const primary = Number((await SUBJECT.leader(other)).slice(-1));
     const away = (primary + 1) % 3;
