@@ -245,7 +245,7 @@ export function testSearchEngine(product: Product): (login: string) => Promise<s
     ).toMatchObject({ snapshot: { state: 'SUCCESS' } });
     await withNewTrial(subject, synthesize(product, 3, {}, true), async (other) => {
       const ask = (...given: Request) => curl('', given);
-      expect(await other.ask(0, ask('PUT', 'shop/_doc/1', {}))).toContain('"result":"created"');
+      expect(await other.ask(0, ask('PUT', 'anonymous/_doc/1', {}))).toContain('"result":"created"');
       expect(await other.ask(0, metrics(9114))).toMatch(NODES);
       const [from, to] = [trial, other].map(({ cluster }) => cluster.claim(SNAPSHOTS));
       execFileSync('cp', ['-a', `${from}/.`, to]);
