@@ -17,7 +17,7 @@ fi
 restored=$(restored_file)
 repositories=$(http_request GET _snapshot)
 if [ -n "$restored" ]; then origin=restored; elif [[ $repositories = *'"restore":'* ]]; then require_restored empty; fi
-history=$(http_request GET '' | sed -n 's/.*"cluster_uuid" *: *"\([^"]*\)".*/\1/p')
+history=$(http_request GET '_cluster/state/version?filter_path=cluster_uuid' | cut -d '"' -f 4)
 
 http_request DELETE _snapshot/scheduled-backup > /dev/null
 rm -rf "$snapshots"/backup-*
