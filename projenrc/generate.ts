@@ -26,13 +26,14 @@ function main(given: readonly string[]): void {
   const chosen = usable.filter((each) => (name === undefined ? isDefault(each) : each.name === name));
   if (chosen.length === 0)
     throw new Failure(`Name one of these, or none for all: ${usable.map((each) => each.name).join(', ')}.`);
+  if (args.length > 0 && !('takesArguments' in chosen[0]))
+    throw new Failure(`Nothing ran, because ${name} takes no arguments. Run the command once for each name.`);
   const stale: string[] = [];
   for (const generator of chosen) {
     if ('rewrite' in generator) {
       generator.rewrite(args);
       continue;
     }
-    if (args.length > 0) throw new Failure(`${name} takes no arguments.`);
     for (const [path, text] of Object.entries(generator.files())) {
       if (existsSync(join(ROOT, path)) && read(path) === text) continue;
       if (isCheck) stale.push(`${path} is out of date: npm run generate -- ${generator.name}`);

@@ -23,6 +23,7 @@ interface Generator {
 interface Rewriter {
   readonly name: string;
   readonly rewrite: (args: readonly string[]) => void;
+  readonly takesArguments?: true;
   /** Whether it runs only if it is named. */
   readonly isOnRequest?: boolean;
 }
@@ -125,6 +126,7 @@ export const GENERATORS: readonly (Generator | Rewriter)[] = [
   // Expected outputs in test data and pages. `npm test` compares them.
   {
     name: 'answers',
+    takesArguments: true,
     rewrite: (args) =>
       run('jest', [...testMatch(globsOfTestsWith(/process\.env\.REWRITE|\/answer'/)), '--ci', ...args], {
         REWRITE: '1',
