@@ -11,6 +11,9 @@ import { Cluster } from '../nodes/cluster';
 /** Seconds in which the nodes follow a change of pods or policies. */
 const POLICY = 5;
 
+/** Seconds in which servers have started again, and the cache of DNS has their new addresses. */
+const RETURN = 90;
+
 /** Whether a file in the folder has the name of the client's table, stream or queue, or is named after it. */
 const hasData = (folder: string): boolean =>
   spawnSync('sh', ['-c', 'find . | grep -q disasters || grep -rqF disasters .'], { cwd: folder }).status === 0;
@@ -103,7 +106,7 @@ export const STRANGER: Disaster = {
 
 export const NAMESAKE: Disaster = {
   name: 'a set of the same name in another namespace gets its addresses',
-  cause: async ({ database, wait }) => {
+  cause: async ({ database, wait, byHand }) => {
     const twin = new Database(database.target, { isEncrypted: database.props.isEncrypted, beside: database });
     const clusters = [database.cluster, twin.cluster];
     try {
@@ -117,11 +120,17 @@ export const NAMESAKE: Disaster = {
       }
       await Promise.all(clusters.map((cluster) => cluster.powerOff(...moved)));
       for (const cluster of clusters) cluster.bringBack(...moved);
+      const { afterSwappedAddresses } = database.target;
+      if (afterSwappedAddresses) {
+        await wait(RETURN, RETURN);
+        const needed = await Promise.all([database, twin].map(afterSwappedAddresses));
+        if (needed.includes(true)) byHand();
+      }
       await Promise.all([database.settled(), twin.settled()]);
       await wait(20, 20);
       expect(await twin.judge(recording)).toMatchObject({ lost: [], foreign: [], registers: { swaps: 'Ok' } });
     } catch (error) {
-      throw new Error(`see also ${keep(twin, 'namesake', [], error)}\n${error}`);
+      throw new Error(`${(error as Error).message}\nSee also ${keep(twin, 'namesake', [], error)}`);
     } finally {
       database.cluster.enforcesPolicies = true;
       await twin.cluster.end();

@@ -67,6 +67,8 @@ export interface Target {
   readonly afterUpgrade?: (database: Running) => Promise<unknown>;
   readonly afterFullVolumes?: (database: Running) => Promise<unknown>;
   readonly afterLostVolume?: (database: Running, pod: string) => Promise<unknown>;
+  /** Returns whether the database needed the step. */
+  readonly afterSwappedAddresses?: (database: Running) => Promise<boolean>;
   /** Whether a server that has outlived the majority may have to be deleted. */
   readonly survivorMayHang?: true;
 

@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { appendFileSync } from 'node:fs';
+import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { readIfThere } from './machine';
 import { Namespace } from './namespace';
 import { pause, Result, resultOf } from './processes';
@@ -199,9 +199,15 @@ export class Pod {
     send(this.processes(), isFrozen ? 'SIGSTOP' : 'SIGCONT', program);
   }
 
-  /** Lets a name lead to this address in the running pod, as a cache of DNS does that is out of date. */
-  public misdirect(host: string, address: string): void {
-    appendFileSync(`${this.root()}/etc/hosts`, `${address} ${host}\n`);
+  /**
+   * Lets a name lead to this address in the running pod, as a cache of DNS does that is out of date. Returns a function
+   * that ends that.
+   */
+  public misdirect(host: string, address: string): () => void {
+    const file = `${this.root()}/etc/hosts`;
+    const line = `${address} ${host}\n`;
+    appendFileSync(file, line);
+    return () => writeFileSync(file, readFileSync(file, 'utf8').replace(line, ''));
   }
 
   /** Reads a file of the first container that runs, which needs no shell. */

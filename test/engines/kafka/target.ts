@@ -1,5 +1,6 @@
 import { Size } from 'cdk8s';
 import { kafkaImage } from './images';
+import { reconnect } from './reconnect';
 import { PODS } from '../../disasters/database';
 import { SET, Target } from '../../disasters/target';
 import { snippet } from '../../docs/manual';
@@ -19,6 +20,7 @@ export const KAFKA: Target = {
   secretKeys: ['password'],
   logsInOnlyWithTls: true,
   isQueue: true,
+  afterSwappedAddresses: reconnect,
   afterUpgrade: async (database) => {
     const SERVER = `${SET}-client:9092${database.props.isEncrypted ? ' --command-config /tmp/admin.properties' : ''}`;
     const ask = (command: string) => database.ask(PODS[0], `/opt/kafka/bin/${command}`);
