@@ -17,6 +17,13 @@ async function outlast({ recording, wait }: Scene): Promise<void> {
   await wait(5, 20);
 }
 
+/** Deletes the pod that has outlived the majority, if that is a step of the engine's page and writes do not return. */
+export async function replaceHungSurvivor({ database, recording, byHand }: Scene, survivor: string): Promise<void> {
+  if (!database.target.survivorMayHang || (await database.recovers(recording))) return;
+  byHand();
+  await database.cluster.delete(survivor);
+}
+
 /** Under cgroup v2, the kernel kills all processes of a container that exceeds its limit. Signals do that under v1, too. */
 async function runOutOfMemory({ database: { cluster } }: Scene, name: string): Promise<void> {
   const pod = cluster.pod(name);
@@ -47,12 +54,9 @@ export const FAULTS: readonly Disaster[] = [
   {
     name: 'two of three lose power',
     cause: async (scene) => {
-      const { database, recording, byHand } = scene;
-      const [leader, follower, survivor] = await database.roles();
+      const [leader, follower, survivor] = await scene.database.roles();
       await cutPower(scene, leader, follower);
-      if (!database.target.survivorMayHang || (await database.recovers(recording))) return;
-      byHand();
-      await database.cluster.delete(survivor);
+      await replaceHungSurvivor(scene, survivor);
     },
   },
   {
@@ -63,12 +67,13 @@ export const FAULTS: readonly Disaster[] = [
         database: { cluster },
         recording,
       } = scene;
-      const [leader, follower] = await database.roles();
+      const [leader, follower, survivor] = await database.roles();
       cluster.absent.add(follower);
       await cluster.delete(follower);
       await recording.moreWrites(10);
       await cutPower(scene, leader);
       cluster.bringBack(follower);
+      await replaceHungSurvivor(scene, survivor);
     },
   },
   {

@@ -1,8 +1,9 @@
 import { spawnSync } from 'node:child_process';
 import { CLIENT, Client } from './client';
 import { Database, hostOf, PODS, secretsOf } from './database';
-import { Disaster } from './disaster';
+import { Disaster, Scene } from './disaster';
 import { keep } from './failure';
+import { replaceHungSurvivor } from './faults';
 import { SET } from './target';
 import { authority } from '../engines/shared/authority';
 import { inNamespace } from '../engines/shared/drill';
@@ -104,29 +105,38 @@ export const STRANGER: Disaster = {
   },
 };
 
+/** Takes the steps of the engine's page where they are needed, and waits until all servers are ready. */
+async function recoverFromSwap(scene: Scene, survivor: string): Promise<void> {
+  const { database, wait, byHand } = scene;
+  const { afterSwappedAddresses } = database.target;
+  if (afterSwappedAddresses) {
+    await wait(RETURN, RETURN);
+    const wasNeeded = await afterSwappedAddresses(database);
+    if (wasNeeded) byHand();
+  }
+  await replaceHungSurvivor(scene, survivor);
+  await database.settled();
+}
+
 export const NAMESAKE: Disaster = {
   name: 'a set of the same name in another namespace gets its addresses',
-  cause: async ({ database, wait, byHand }) => {
+  cause: async (scene) => {
+    const { database, wait } = scene;
     const twin = new Database(database.target, { isEncrypted: database.props.isEncrypted, beside: database });
     const clusters = [database.cluster, twin.cluster];
     try {
       await twin.start();
       const recording = await twin.record();
       // The servers that stay keep calling the addresses that they know.
-      const moved = PODS.slice(1);
+      const [survivor, ...moved] = PODS;
       for (const [index, cluster] of clusters.entries()) {
         cluster.enforcesPolicies = false;
         for (const pod of moved) cluster.chooseAddress(pod, clusters[1 - index].pod(pod).address);
       }
       await Promise.all(clusters.map((cluster) => cluster.powerOff(...moved)));
       for (const cluster of clusters) cluster.bringBack(...moved);
-      const { afterSwappedAddresses } = database.target;
-      if (afterSwappedAddresses) {
-        await wait(RETURN, RETURN);
-        const needed = await Promise.all([database, twin].map(afterSwappedAddresses));
-        if (needed.includes(true)) byHand();
-      }
-      await Promise.all([database.settled(), twin.settled()]);
+      const scenes = [scene, { ...scene, database: twin, recording }];
+      await Promise.all(scenes.map((each) => recoverFromSwap(each, survivor)));
       await wait(20, 20);
       expect(await twin.judge(recording)).toMatchObject({ lost: [], foreign: [], registers: { swaps: 'Ok' } });
     } catch (error) {
