@@ -20,7 +20,7 @@ export interface Disaster {
   readonly startsWith?: 'present' | 'earliest';
   /** The release of this library from which it needs a new database. */
   readonly release?: (typeof VERSIONS)[number];
-  /** Whether its database has no certificates. */
+  /** Whether its database has no certificates, unless the engine needs them. */
   readonly isUnencrypted?: true;
   readonly workers?: Partial<ClientConfig>;
 }

@@ -10,7 +10,7 @@ import { CRASHING_CONSUMER, DELETION, QUIET, RENEWAL, RESTART, UPGRADE } from '.
 import { PASSWORDS, startWatched } from './passwords';
 import { releasedLibrary } from './released-library';
 import { Target } from './target';
-import { UPDATE_FROM_RELEASE_1, UPDATES } from './updates';
+import { UPDATES } from './updates';
 import { pause } from '../nodes/processes';
 import { recorded } from '../nodes/record';
 
@@ -42,7 +42,6 @@ export function appliesTo(target: Target, disaster: Disaster): boolean {
   if (target.without?.[disaster.name]) return false;
   if (disaster === CRASHING_CONSUMER) return target.isQueue === true;
   if (disaster === PASSWORDS) return target.secretKeys.length > 0;
-  if (disaster === UPDATE_FROM_RELEASE_1) return target.fromRelease1 !== undefined;
   return true;
 }
 
@@ -63,7 +62,7 @@ export function testDisasters(target: Target): void {
   }
 
   async function databaseFor({ startsWith, release, isUnencrypted }: Disaster): Promise<Database> {
-    const isEncrypted = IS_ENCRYPTED && !isUnencrypted;
+    const isEncrypted = IS_ENCRYPTED && (target.needsTls ?? !isUnencrypted);
     if (startsWith || release || running?.props.isEncrypted !== isEncrypted) await end();
     if (running) return running;
     const version = startsWith === 'earliest' ? target.versions[0] : undefined;

@@ -48,6 +48,8 @@ export interface Target {
   readonly secretKeys: readonly string[];
   /** Whether it has passwords only together with certificates. */
   readonly logsInOnlyWithTls?: true;
+  /** Whether the library refuses it without certificates. */
+  readonly needsTls?: true;
 
   /**
    * What Porcupine has to find linearizable during faults. Without a fault, that is always `all`. Undefined if the engine
@@ -72,8 +74,8 @@ export interface Target {
   /** Whether a server that has outlived the majority may have to be deleted. */
   readonly survivorMayHang?: true;
 
-  /** What runs with a database of release 1.0.0 of the library. */
-  readonly fromRelease1?: 'update' | 'update and revert';
+  /** Whether the update from release 1.0.0 of the library is also reverted. */
+  readonly revertsToRelease1?: true;
   /** Why a disaster is left out, by its name. */
   readonly without?: { readonly [disaster: string]: string };
 }

@@ -28,22 +28,15 @@ async function update({ database }: Scene): Promise<void> {
 async function updateAndRevert(scene: Scene): Promise<void> {
   const { database, recording } = scene;
   await update(scene);
-  if (database.target.fromRelease1 !== 'update and revert') return;
+  if (!database.target.revertsToRelease1) return;
   await recording.moreWrites(10);
   await database.prepareRevert();
   database.library = releasedLibrary('1.0.0');
   await database.deploy();
 }
 
-export const UPDATE_FROM_RELEASE_1: Disaster = {
-  name: 'the library is updated from 1.0.0',
-  release: '1.0.0',
-  isUnencrypted: true,
-  cause: updateAndRevert,
-};
-
 export const UPDATES: readonly Disaster[] = [
-  UPDATE_FROM_RELEASE_1,
+  { name: 'the library is updated from 1.0.0', release: '1.0.0', isUnencrypted: true, cause: updateAndRevert },
   { name: 'the library is updated from 1.1.0', release: '1.1.0', cause: update },
   { name: 'the library is updated from 1.2.0', release: '1.2.0', cause: update },
 ];

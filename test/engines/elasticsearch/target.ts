@@ -13,5 +13,6 @@ export const ELASTICSEARCH: Target = {
   port: 9200,
   user: 'elastic',
   secretKeys: ['password'],
+  needsTls: true,
   linearizable: 'swaps',
 };

@@ -7,7 +7,6 @@ export const ETCD: Target = {
   versions: ['3.6.0', '3.7.1'],
   engine: ({ Engine, ...options }) => Engine.etcd(options),
   imageOf: etcdImage,
-  fromRelease1: 'update',
   service: 'client',
   port: 2379,
   secretKeys: [],

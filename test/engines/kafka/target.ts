@@ -13,7 +13,7 @@ export const KAFKA: Target = {
   engine: ({ Engine, version }) => Engine.kafka({ version, configuration: { 'log.flush.interval.messages': '1' } }),
   props: { resources: { memory: { limit: Size.mebibytes(512) } } },
   imageOf: kafkaImage,
-  fromRelease1: 'update and revert',
+  revertsToRelease1: true,
   service: 'client',
   port: 9092,
   user: 'admin',

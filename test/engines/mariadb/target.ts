@@ -16,7 +16,7 @@ export const MARIADB: Target = {
     }),
   props: { resources: { memory: { limit: Size.mebibytes(512) } } },
   imageOf: mariadbImage,
-  fromRelease1: 'update and revert',
+  revertsToRelease1: true,
   service: 'client',
   port: 3306,
   user: 'root',

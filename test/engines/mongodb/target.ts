@@ -12,7 +12,6 @@ export const MONGODB: Target = {
   engine: ({ Engine, version }) =>
     Engine.mongodb({ version, databases: [{ name: 'orders', credentialsSecretName: 'application' }] }),
   imageOf: mongodbImage,
-  fromRelease1: 'update',
   service: 'client',
   port: 27017,
   user: 'root',

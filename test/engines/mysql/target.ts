@@ -10,7 +10,7 @@ export const MYSQL: Target = {
     Engine.mysql({ version, databases: [{ name: 'orders', credentialsSecretName: 'application' }] }),
   props: { resources: { memory: { limit: Size.mebibytes(1024) } } },
   imageOf: mysqlImage,
-  fromRelease1: 'update and revert',
+  revertsToRelease1: true,
   service: 'read-write',
   port: 3306,
   user: 'root',

@@ -8,7 +8,7 @@ export const NATS: Target = {
   engine: ({ Engine, version }) =>
     Engine.nats({ version, databases: [{ name: 'orders', credentialsSecretName: 'application' }] }),
   imageOf: natsImage,
-  fromRelease1: 'update and revert',
+  revertsToRelease1: true,
   service: 'client',
   port: 4222,
   user: 'application',

@@ -13,6 +13,7 @@ export const OPENSEARCH: Target = {
   port: 9200,
   user: 'admin',
   secretKeys: ['password'],
+  needsTls: true,
   linearizable: 'swaps',
   // https://github.com/opensearch-project/OpenSearch/issues/19150
   survivorMayHang: true,

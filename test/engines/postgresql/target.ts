@@ -8,7 +8,6 @@ export const POSTGRESQL: Target = {
   engine: ({ Engine, version }) =>
     Engine.postgresql({ version, databases: [{ name: 'orders', credentialsSecretName: 'application' }] }),
   imageOf: postgresqlImage,
-  fromRelease1: 'update',
   service: 'read-write',
   port: 5432,
   user: 'orders',

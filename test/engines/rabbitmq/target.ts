@@ -11,7 +11,7 @@ export const RABBITMQ: Target = {
   engine: ({ Engine, version }) => Engine.rabbitmq({ version }),
   props: { resources: { memory: { limit: Size.mebibytes(1024) } } },
   imageOf: rabbitmqImage,
-  fromRelease1: 'update and revert',
+  revertsToRelease1: true,
   service: 'client',
   port: 5672,
   tlsPort: 5671,

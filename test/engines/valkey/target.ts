@@ -13,7 +13,6 @@ export const VALKEY: Target = {
       databases: [{ name: 'orders', credentialsSecretName: 'application' }],
     }),
   imageOf: valkeyImage,
-  fromRelease1: 'update',
   service: 'sentinel',
   port: 26379,
   user: 'default',

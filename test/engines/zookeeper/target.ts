@@ -7,7 +7,7 @@ export const ZOOKEEPER: Target = {
   versions: ['3.8.4', '3.9.3'],
   engine: ({ Engine, version }) => Engine.zookeeper({ version }),
   imageOf: zookeeperImage,
-  fromRelease1: 'update and revert',
+  revertsToRelease1: true,
   service: 'client',
   port: 2181,
   tlsPort: 2281,
