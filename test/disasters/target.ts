@@ -48,7 +48,7 @@ export interface Target {
   readonly secretKeys: readonly string[];
   /** Whether it has passwords only together with certificates. */
   readonly logsInOnlyWithTls?: true;
-  /** Whether the library refuses it without certificates. */
+  /** Whether the library refuses it without certificates, unless its security is turned off. */
   readonly needsTls?: true;
 
   /**
