@@ -67,13 +67,12 @@ export const FAULTS: readonly Disaster[] = [
         database: { cluster },
         recording,
       } = scene;
-      const [leader, follower, survivor] = await database.roles();
+      const [leader, follower] = await database.roles();
       cluster.absent.add(follower);
       await cluster.delete(follower);
       await recording.moreWrites(10);
       await cutPower(scene, leader);
       cluster.bringBack(follower);
-      await replaceHungSurvivor(scene, survivor);
     },
   },
   {
