@@ -17,11 +17,16 @@ async function outlast({ recording, wait }: Scene): Promise<void> {
   await wait(5, 20);
 }
 
-/** Deletes the pod that has outlived the majority, if that is a step of the engine's page and writes do not return. */
-export async function replaceHungSurvivor({ database, recording, byHand }: Scene, survivor: string): Promise<void> {
-  if (!database.target.survivorMayHang || (await database.recovers(recording))) return;
-  byHand();
-  await database.cluster.delete(survivor);
+/** Takes the steps of the engine's page at most once, if it has any and the database does not recover by itself. */
+export async function recoverMajority({ database, recording, byHand }: Scene): Promise<void> {
+  const { afterLostMajority } = database.target;
+  if (!afterLostMajority) return;
+  await database.cluster.until('the database recovers, or the steps of its page apply', async () => {
+    if (await database.recovers(recording)) return true;
+    const wasNeeded = await afterLostMajority(database);
+    if (wasNeeded) byHand();
+    return wasNeeded;
+  });
 }
 
 /** Under cgroup v2, the kernel kills all processes of a container that exceeds its limit. Signals do that under v1, too. */
@@ -54,9 +59,9 @@ export const FAULTS: readonly Disaster[] = [
   {
     name: 'two of three lose power',
     cause: async (scene) => {
-      const [leader, follower, survivor] = await scene.database.roles();
+      const [leader, follower] = await scene.database.roles();
       await cutPower(scene, leader, follower);
-      await replaceHungSurvivor(scene, survivor);
+      await recoverMajority(scene);
     },
   },
   {

@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process';
 import { CLIENT, Client } from './client';
 import { Database, hostOf, PODS, secretsOf } from './database';
-import { Disaster, Scene } from './disaster';
+import { Disaster } from './disaster';
 import { keep } from './failure';
-import { replaceHungSurvivor } from './faults';
+import { recoverMajority } from './faults';
 import { SET } from './target';
 import { authority } from '../engines/shared/authority';
 import { inNamespace } from '../engines/shared/drill';
@@ -11,9 +11,6 @@ import { Cluster } from '../nodes/cluster';
 
 /** Seconds in which the nodes follow a change of pods or policies. */
 const POLICY = 5;
-
-/** Seconds in which servers have started again, and the cache of DNS has their new addresses. */
-const RETURN = 90;
 
 /** Whether a file in the folder has the name of the client's table, stream or queue, or is named after it. */
 const hasData = (folder: string): boolean =>
@@ -105,19 +102,6 @@ export const STRANGER: Disaster = {
   },
 };
 
-/** Takes the steps of the engine's page where they are needed, and waits until all servers are ready. */
-async function recoverFromSwap(scene: Scene, survivor: string): Promise<void> {
-  const { database, wait, byHand } = scene;
-  const { afterSwappedAddresses } = database.target;
-  if (afterSwappedAddresses) {
-    await wait(RETURN, RETURN);
-    const wasNeeded = await afterSwappedAddresses(database);
-    if (wasNeeded) byHand();
-  }
-  await replaceHungSurvivor(scene, survivor);
-  await database.settled();
-}
-
 export const NAMESAKE: Disaster = {
   name: 'a set of the same name in another namespace gets its addresses',
   cause: async (scene) => {
@@ -128,7 +112,7 @@ export const NAMESAKE: Disaster = {
       await twin.start();
       const recording = await twin.record();
       // The servers that stay keep calling the addresses that they know.
-      const [survivor, ...moved] = PODS;
+      const moved = PODS.slice(1);
       for (const [index, cluster] of clusters.entries()) {
         cluster.enforcesPolicies = false;
         for (const pod of moved) cluster.chooseAddress(pod, clusters[1 - index].pod(pod).address);
@@ -136,7 +120,8 @@ export const NAMESAKE: Disaster = {
       await Promise.all(clusters.map((cluster) => cluster.powerOff(...moved)));
       for (const cluster of clusters) cluster.bringBack(...moved);
       const scenes = [scene, { ...scene, database: twin, recording }];
-      await Promise.all(scenes.map((each) => recoverFromSwap(each, survivor)));
+      await Promise.all(scenes.map(recoverMajority));
+      await Promise.all([database.settled(), twin.settled()]);
       await wait(20, 20);
       expect(await twin.judge(recording)).toMatchObject({ lost: [], foreign: [], registers: { swaps: 'Ok' } });
     } catch (error) {

@@ -69,10 +69,8 @@ export interface Target {
   readonly afterUpgrade?: (database: Running) => Promise<unknown>;
   readonly afterFullVolumes?: (database: Running) => Promise<unknown>;
   readonly afterLostVolume?: (database: Running, pod: string) => Promise<unknown>;
-  /** Returns whether the database needed the step. */
-  readonly afterSwappedAddresses?: (database: Running) => Promise<boolean>;
-  /** Whether a server that has outlived the majority may have to be deleted. */
-  readonly survivorMayHang?: true;
+  /** Returns whether the servers had the symptom that the steps are for. */
+  readonly afterLostMajority?: (database: Running) => Promise<boolean>;
 
   /** Whether the update from release 1.0.0 of the library is also reverted. */
   readonly revertsToRelease1?: true;

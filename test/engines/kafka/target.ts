@@ -20,7 +20,7 @@ export const KAFKA: Target = {
   secretKeys: ['password'],
   logsInOnlyWithTls: true,
   isQueue: true,
-  afterSwappedAddresses: reconnect,
+  afterLostMajority: reconnect,
   afterUpgrade: async (database) => {
     const SERVER = `${SET}-client:9092${database.props.isEncrypted ? ' --command-config /tmp/admin.properties' : ''}`;
     const ask = (command: string) => database.ask(PODS[0], `/opt/kafka/bin/${command}`);

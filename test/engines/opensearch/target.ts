@@ -1,5 +1,6 @@
 import { Size } from 'cdk8s';
 import { opensearchImage } from './images';
+import { replaceStuckPrimary } from './stuck-primary';
 import { Target } from '../../disasters/target';
 
 export const OPENSEARCH: Target = {
@@ -16,5 +17,5 @@ export const OPENSEARCH: Target = {
   needsTls: true,
   linearizable: 'swaps',
   // https://github.com/opensearch-project/OpenSearch/issues/19150
-  survivorMayHang: true,
+  afterLostMajority: replaceStuckPrimary,
 };

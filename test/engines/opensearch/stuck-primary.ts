@@ -1,0 +1,32 @@
+/** The steps of OpenSearch's page for a primary shard that refuses writes. */
+import { PODS } from '../../disasters/database';
+import { Running } from '../../disasters/target';
+import { snippet } from '../../docs/manual';
+
+async function haveAllJoined({ cluster }: Running): Promise<boolean> {
+  const command = snippet('reference/engines/opensearch', 'kubectl exec', { 'search-0': PODS[0] });
+  // The command fails while the server starts.
+  const answer = await cluster.type(`${command} || true`);
+  const members = answer.split('\n');
+  return PODS.every((pod) => members.includes(pod));
+}
+
+async function findStuckServer({ cluster }: Running): Promise<string | undefined> {
+  for (const pod of PODS) {
+    const command = snippet('reference/engines/opensearch', 'kubectl logs', { 'search-0': pod });
+    // grep fails if the log lacks the error.
+    const errors = await cluster.type(`${command} || true`);
+    const named = PODS.find((each) => errors.includes(`RemoteTransportException: [${each}]`));
+    if (named) return named;
+  }
+  return undefined;
+}
+
+/** Returns whether a pod had to be deleted. */
+export async function replaceStuckPrimary(database: Running): Promise<boolean> {
+  if (!(await haveAllJoined(database))) return false;
+  const pod = await findStuckServer(database);
+  if (!pod) return false;
+  await database.cluster.type(snippet('reference/engines/opensearch', 'kubectl delete pod', { 'search-2': pod }));
+  return true;
+}
