@@ -20,6 +20,9 @@ func openCassandra(_ context.Context, config Config) (Store, error) {
 	cluster.Authenticator = gocql.PasswordAuthenticator{Username: config.User, Password: config.Password}
 	// One server coordinates all calls of a connection.
 	cluster.HostFilter, cluster.DisableInitialHostLookup = gocql.WhiteListHostFilter(addresses[0]), true
+	// To fill this cache, a new session waits up to 10 seconds for schema agreement (refreshSchemas in the driver).
+	// Servers of two major versions do not agree, and a worker gives up sooner.
+	cluster.Metadata.CacheMode = gocql.Disabled
 	session, err := cluster.CreateSession()
 	return cassandra{session}, err
 }
