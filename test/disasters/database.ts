@@ -1,5 +1,5 @@
 import { Client, CLIENT, ClientConfig, clientImage, Recording } from './client';
-import { Call, checkRegisters, checkSet, Judgement, WORKERS_OF_SERVICE } from './history';
+import { answersEachKind, Call, checkRegisters, checkSet, Judgement, WORKERS_OF_SERVICE } from './history';
 import { manifestsOf } from './manifests';
 import { SET, Target } from './target';
 import * as present from '../../src';
@@ -202,7 +202,10 @@ export class Database {
   /** Whether all servers become ready and answer writes, before a person would step in. */
   public async recovers(recording: Recording): Promise<boolean> {
     for (const end = Date.now() + PATIENCE * 1000; Date.now() < end; await pause(1)) {
-      if (this.cluster.areReady(...PODS) && (await recording.hasMoreWrites(3, 5))) return true;
+      const start = recording.calls.length;
+      const isWritable = this.cluster.areReady(...PODS) && (await recording.hasMoreWrites(3, 5));
+      // Elements and registers can be in different shards, of which only one works.
+      if (isWritable && answersEachKind(recording.calls, start)) return true;
     }
     return false;
   }

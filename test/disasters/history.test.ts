@@ -1,4 +1,4 @@
-import { Call, checkSet, longestPause, ofReplacedPrimaries, WORKERS_OF_SERVICE } from './history';
+import { answersEachKind, Call, checkSet, longestPause, ofReplacedPrimaries, WORKERS_OF_SERVICE } from './history';
 
 const add = (value: number, begin: number, end: number, term = 1, outcome: Call['outcome'] = 'answered'): Call => ({
   worker: 0,
@@ -24,6 +24,13 @@ test.each<[string, Call[], number[], object]>([
     ...checkSet(calls, elements),
     ofTwoPrimaries: ofReplacedPrimaries(calls).map(({ value }) => value),
   }).toEqual({ ...NONE, ...anomalies });
+});
+
+test('answered swaps do not hide that adds still fail', () => {
+  const swap: Call = { ...add(3, 4, 5), kind: 'swap' };
+  const calls = [add(1, 0, 1), add(2, 2, 3, 1, 'unknown'), swap];
+  expect(answersEachKind(calls, 1)).toBe(false);
+  expect(answersEachKind([...calls, add(4, 6, 7)], 1)).toBe(true);
 });
 
 test('the longest pause is between two answers of the Service', () => {

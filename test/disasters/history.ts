@@ -41,6 +41,13 @@ export const isAnsweredWrite = ({ kind, outcome }: Call): boolean => kind !== 'r
 export const writesThroughService = (calls: readonly Call[]): Call[] =>
   calls.filter((call) => call.worker < WORKERS_OF_SERVICE && isAnsweredWrite(call));
 
+/** Whether each kind of write that the Service has ever answered is also answered from the call at `start` on. */
+export function answersEachKind(calls: readonly Call[], start: number): boolean {
+  const later = writesThroughService(calls.slice(start));
+  const kinds = new Set(later.map(({ kind }) => kind));
+  return writesThroughService(calls).every(({ kind }) => kinds.has(kind));
+}
+
 /** The longest time in seconds in which the Service answered no write. */
 export function longestPause(calls: readonly Call[]): number {
   const ends = writesThroughService(calls).map(({ end }) => end);
