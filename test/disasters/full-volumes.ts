@@ -2,7 +2,7 @@ import { Database, PODS } from './database';
 import { Disaster } from './disaster';
 
 /** Fills each volume until this share of it is free. Returns a function that frees the space. */
-function fill(database: Database, free: number): () => void {
+export function fill(database: Database, free: number): () => void {
   const growths = PODS.flatMap((pod) => database.claimsOf(pod)).map((claim) => database.cluster.fillClaim(claim, free));
   return () => growths.forEach((grow) => grow());
 }

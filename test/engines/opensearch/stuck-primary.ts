@@ -27,6 +27,7 @@ export async function replaceStuckPrimary(database: Running): Promise<boolean> {
   if (!(await haveAllJoined(database))) return false;
   const pod = await findStuckServer(database);
   if (!pod) return false;
-  await database.cluster.type(snippet('reference/engines/opensearch', 'kubectl delete pod', { 'search-2': pod }));
+  const command = snippet('reference/engines/opensearch', 'kubectl delete pod search-2', { 'search-2': pod });
+  await database.cluster.type(command);
   return true;
 }
