@@ -1,6 +1,7 @@
 /** Goal: the cells of docs/reference/edits.md are what happens on real nodes. The tests of an engine share a database. */
 import { Size } from 'cdk8s';
 import { EditedDatabase, Subject } from './edited-database';
+import { COLUMNS, findExpectation } from './expected';
 import { plainMergesOf } from './merges';
 import { psql, SUBJECTS } from './subjects';
 
@@ -32,9 +33,9 @@ describe.each(SUBJECTS.filter(({ name }) => name !== 'etcd'))('$name', (listed) 
   test.each([
     ['added', 'certificate'],
     ['removed', undefined],
-  ])('certificates are %s', (column, tlsSecretName) => {
-    const answer =
-      listed.name === 'postgresql' || (listed.name === 'patroni' && column === 'removed') ? 'rolls' : '`certificates`';
+  ] as const)('certificates are %s', (column, tlsSecretName) => {
+    const { answers } = findExpectation(subject.descriptor, 'tlsSecretName');
+    const answer = answers[COLUMNS.indexOf(column)];
     const event = `tlsSecretName ${column}`;
     return database.edit(database.synthesize({ props: { tlsSecretName } }), {
       event,
