@@ -6,6 +6,7 @@ import { ELASTICSEARCH } from './target';
 import { Database, PODS } from '../../disasters/database';
 import { fill } from '../../disasters/full-volumes';
 import { snippet } from '../../docs/manual';
+import { endedAfter } from '../shared/drill';
 
 const CURL = 'curl -ksSf -u "elastic:$ELASTIC_PASSWORD" -H "Content-Type: application/json"';
 
@@ -27,8 +28,7 @@ async function isDeadlocked(database: Database): Promise<boolean> {
 
 test('after a merge has run out of space, its shard refuses writes until the pods are deleted', async () => {
   const database = new Database(ELASTICSEARCH, { isEncrypted: true });
-  const { cluster } = database;
-  try {
+  await endedAfter(database.cluster, async (cluster) => {
     await database.start();
     await addSegment(database);
     await addSegment(database);
@@ -51,7 +51,5 @@ test('after a merge has run out of space, its shard refuses writes until the pod
     await database.settled();
     expect(await database.recovers(recording)).toBe(true);
     expect(await database.judge(recording)).toMatchObject({ lost: [], foreign: [], registers: { swaps: 'Ok' } });
-  } finally {
-    await cluster.end();
-  }
+  });
 });
