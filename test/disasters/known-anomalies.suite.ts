@@ -1,7 +1,6 @@
 import { execFileSync } from 'node:child_process';
-import { ClientConfig } from './client';
+import { judged } from './anomaly';
 import { Database, PODS } from './database';
-import { Judgement, measurementOf } from './history';
 import { Target } from './target';
 import { Engine } from '../../src';
 import { KAFKA } from '../engines/kafka/target';
@@ -9,34 +8,8 @@ import { MARIADB } from '../engines/mariadb/target';
 import { NATS } from '../engines/nats/target';
 import { VALKEY } from '../engines/valkey/target';
 import { pause } from '../nodes/processes';
-import { recorded } from '../nodes/record';
 
 // A harness that finds nothing proves nothing. These tests undo one precaution each, and have to find the anomaly.
-
-async function judged(
-  target: Target,
-  workers: Partial<ClientConfig>,
-  cause: (database: Database) => Promise<void>,
-): Promise<Judgement> {
-  const database = new Database(target, { isEncrypted: true });
-  let judgement!: Judgement;
-  try {
-    await recorded(
-      { table: 'anomalies', server: target.server, event: expect.getState().currentTestName! },
-      () => database.cluster,
-      async (measured) => {
-        await database.start();
-        const recording = await database.record(workers);
-        await cause(database);
-        judgement = await database.judge(recording);
-        measured(measurementOf(judgement));
-      },
-    );
-    return judgement;
-  } finally {
-    await database.cluster.end();
-  }
-}
 
 /** Only the writes of the last seconds are not on the disks. */
 async function cutAllPower({ cluster }: Database): Promise<void> {

@@ -3,14 +3,9 @@
  * After a restart of all pods, it is chance whether an election falls into that time. Here, one is forced.
  */
 import { VALKEY } from './target';
-import { Database } from '../../disasters/database';
-import { measurementOf } from '../../disasters/history';
-import { SET } from '../../disasters/target';
+import { judged } from '../../disasters/anomaly';
+import { Database, hostOf } from '../../disasters/database';
 import { valkeyShell } from '../../edits/subjects';
-import { recorded } from '../../nodes/record';
-import { endedAfter } from '../shared/drill';
-
-const EVENT = 'Valkey loses answered writes if Sentinel replaces a primary that still serves, even with WAITAOF';
 
 /** Replaces a pod, and returns the address that it had. */
 async function oldAddressOf(database: Database, pod: string): Promise<string> {
@@ -24,27 +19,14 @@ async function electBesideThePrimary(database: Database): Promise<void> {
   const { cluster } = database;
   const [primary, ...replicas] = await database.roles();
   const address = await oldAddressOf(database, replicas[0]);
-  const corrections = replicas.map((pod) => cluster.pod(pod).misdirect(`${primary}.${SET}-headless`, address));
+  const corrections = replicas.map((pod) => cluster.pod(pod).misdirect(hostOf(primary), address));
   // The Sentinels resolve the name again, while the replicas keep their connections.
   await database.ask(primary, valkeyShell('send_command 127.0.0.1 6379 client kill type normal'));
   await cluster.until('the primary is replaced', () => cluster.pod(primary).log('sentinel').includes('+switch-master'));
   for (const correct of corrections) correct();
 }
 
-test(EVENT, async () => {
-  const database = new Database(VALKEY, { isEncrypted: true });
-  await endedAfter(database.cluster, (cluster) =>
-    recorded(
-      { table: 'anomalies', server: VALKEY.server, event: EVENT },
-      () => cluster,
-      async (measured) => {
-        await database.start();
-        const recording = await database.record({ pause: 10 });
-        await electBesideThePrimary(database);
-        const judgement = await database.judge(recording);
-        measured(measurementOf(judgement));
-        expect(judgement.lost.length).toBeGreaterThan(0);
-      },
-    ),
-  );
+test('Valkey loses answered writes if Sentinel replaces a primary that still serves, even with WAITAOF', async () => {
+  const { lost } = await judged(VALKEY, { pause: 10 }, electBesideThePrimary);
+  expect(lost.length).toBeGreaterThan(0);
 });
