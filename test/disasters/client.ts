@@ -1,6 +1,6 @@
 import { dirname } from 'node:path';
 import { clientProgram } from './client-program';
-import { Call, writesThroughService } from './history';
+import { answersEachKind, Call, writesThroughService } from './history';
 import { Cluster } from '../nodes/cluster';
 import { Image } from '../nodes/image';
 import { Pod } from '../nodes/pod';
@@ -122,6 +122,12 @@ export class Recording {
       if (writesThroughService(this.calls).length >= before + count) return true;
     }
     return false;
+  }
+
+  /** Waits until the Service has answered each kind of write again. A search index can be stuck while another works. */
+  public async eachKindOfWrite(): Promise<void> {
+    const start = this.calls.length;
+    await this.cluster.until('each kind of write is answered', () => answersEachKind(this.calls, start));
   }
 
   /** Waits until a register has been read. The registers can be lost while the elements are not. */

@@ -221,6 +221,7 @@ export class Database {
   public async judge(recording: Recording): Promise<Judgement> {
     await this.settled();
     await recording.moreWrites(20);
+    await recording.eachKindOfWrite();
     if (this.target.linearizable) await recording.anotherRead();
     const calls = await this.stop(recording);
     const [lost, foreign] = [new Set<number>(), new Set<number>()];
