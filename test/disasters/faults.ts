@@ -78,6 +78,7 @@ export const FAULTS: readonly Disaster[] = [
       await recording.moreWrites(10);
       await cutPower(scene, leader);
       cluster.bringBack(follower);
+      await recoverMajority(scene);
     },
   },
   {
