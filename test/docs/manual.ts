@@ -98,6 +98,14 @@ export function snippetsOf(page: string): Snippet[] {
 /** Whether a snippet has this name, or begins with this text. */
 export const isCalled = ({ name, text }: Snippet, start: string): boolean => name === start || text.startsWith(start);
 
+/** Replaces the words in their order, but none within a value: the path of a clone can contain "main". */
+function replaceWords(text: string, replacements: readonly [word: string, value: string | number][]): string {
+  if (replacements.length === 0) return text;
+  const [[word, value], ...later] = replacements;
+  const parts = text.split(word).map((part) => replaceWords(part, later));
+  return parts.join(String(value));
+}
+
 /** The only block or command of a page that has this name, or begins with this text. `values` replace its words. */
 export function snippet(page: string, start: string, values: Readonly<Record<string, string | number>> = {}): string {
   const found = [
@@ -108,10 +116,10 @@ export function snippet(page: string, start: string, values: Readonly<Record<str
     ),
   ];
   if (found.length !== 1) throw new Error(`${page} has ${found.length} blocks or commands for "${start}", not 1`);
-  return Object.entries(values).reduce((text, [word, value]) => {
-    if (!text.includes(word)) throw new Error(`${page}: "${text}" lacks "${word}"`);
-    return text.replaceAll(word, () => String(value));
-  }, found[0]);
+  const [text] = found;
+  const missing = Object.keys(values).find((word) => !text.includes(word));
+  if (missing !== undefined) throw new Error(`${page}: "${text}" lacks "${missing}"`);
+  return replaceWords(text, Object.entries(values));
 }
 
 /** All snippets of a kind that begin with this text, in the pages whose names begin with `pages`. */
