@@ -2,6 +2,7 @@ import { ClientConfig } from './client';
 import { Database } from './database';
 import { Judgement, measurementOf } from './history';
 import { Target } from './target';
+import { endedAfter } from '../engines/shared/drill';
 import { recorded } from '../nodes/record';
 
 /** Causes an anomaly in a new database while clients write, and records the judgement under the name of the test. */
@@ -12,10 +13,10 @@ export async function judged(
 ): Promise<Judgement> {
   const database = new Database(target, { isEncrypted: true });
   let judgement!: Judgement;
-  try {
-    await recorded(
+  await endedAfter(database.cluster, (cluster) =>
+    recorded(
       { table: 'anomalies', server: target.server, event: expect.getState().currentTestName! },
-      () => database.cluster,
+      () => cluster,
       async (measured) => {
         await database.start();
         const recording = await database.record(workers);
@@ -23,9 +24,7 @@ export async function judged(
         judgement = await database.judge(recording);
         measured(measurementOf(judgement));
       },
-    );
-    return judgement;
-  } finally {
-    await database.cluster.end();
-  }
+    ),
+  );
+  return judgement;
 }
