@@ -1,6 +1,7 @@
 import { ApiObject, Size } from 'cdk8s';
 import { Task } from './task';
 import { TaskPlan } from './task-plan';
+import { keepTransferVariables } from './transfer-variables';
 import { planBackups, planRestore } from '../backup/backup-plans';
 import { Servers } from '../connections/servers';
 import { Defaults, hasDefaults } from '../database/defaults';
@@ -51,6 +52,7 @@ export function createTasks(servers: Servers): TaskAccess[] {
       isCheck,
     };
     const created = new Task(workload, pod, schedule);
+    if (plan.upload ?? plan.download) keepTransferVariables(created);
     pods.add(ApiObject.of(created), { role, destination: (plan.upload ?? plan.download) && 'object-store' });
     if (!schedule && hasDefaults(props, Defaults.V1_3)) created.nameAfterRenderedPod();
     if (task && !isCheck) clients.push({ role, ports: task.ports ?? [] });

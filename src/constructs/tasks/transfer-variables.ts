@@ -1,0 +1,31 @@
+import { ApiObject } from 'cdk8s';
+import { Task } from './task';
+import * as kplus from '../kplus';
+import { editRendered } from '../overrides';
+
+interface RenderedContainer {
+  readonly name: string;
+  env?: kplus.k8s.EnvVar[];
+}
+
+/**
+ * Gives the containers that run rclone their variables back, if a JSON patch has overwritten the list. They had none
+ * up to 1.2.0, so a patch for those releases has to create the list to add a variable.
+ */
+export function keepTransferVariables(task: Task): void {
+  editRendered(ApiObject.of(task), ({ spec }) => {
+    const pod = (spec.jobTemplate?.spec ?? spec).template.spec;
+    const rendered: RenderedContainer[] = [...(pod.initContainers ?? []), ...pod.containers];
+    for (const container of [...task.initContainers, ...task.containers]) {
+      const own = container.env._toKube().variables ?? [];
+      const patched = rendered.find(({ name }) => name === container.name);
+      if (!patched?.env || !namesStore(own) || namesStore(patched.env)) continue;
+      const taken = new Set(patched.env.map(({ name }) => name));
+      patched.env.push(...own.filter(({ name }) => !taken.has(name)));
+    }
+  });
+}
+
+function namesStore(variables: readonly kplus.k8s.EnvVar[]): boolean {
+  return variables.some(({ name }) => name === 'STORE');
+}
