@@ -1,5 +1,5 @@
 import { ApiObject, Chart, Cron, Duration, JsonPatch, Size, Testing } from 'cdk8s';
-import { Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
+import { Defaults, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 import * as kplus from '../../src/constructs/kplus';
 
 /** Tests the properties that fit a database into a cluster: registries, accounts, nodes, Services, probes and firewall. */
@@ -76,6 +76,46 @@ test('a failed upload is repeated without another backup, and only rclone gets t
     ]),
   );
   expect([backup.initContainers[0].envFrom, restore.containers[0].envFrom]).toEqual([undefined, undefined]);
+});
+
+describe.each([
+  ['CronJob', '/spec/jobTemplate/spec/template/spec', 'containers'],
+  ['Job', '/spec/template/spec', 'initContainers'],
+])('a patch of the variables of rclone in the %s', (kind, pod, list) => {
+  const objectStore = { path: 'bucket/folder', secretName: 'store' };
+  const props = { backup: { ...TASKS.backup, objectStore }, restore: { ...TASKS.restore, objectStore } };
+  const path = `${pod}/${list}/0/env`;
+  const proxy = { name: 'HTTPS_PROXY', value: 'http://proxy:3128' };
+
+  function variablesAfter(...patches: JsonPatch[]): object[] {
+    const objects = synthesize(props, (database) => {
+      const all = database.node.findAll().filter(ApiObject.isApiObject);
+      all.find((object) => object.kind === kind)!.addJsonPatch(...patches);
+    });
+    return podOf(objects, kind)[list][0].env;
+  }
+
+  test('may create the list, which 1.2.0 did not have', () => {
+    expect(variablesAfter(JsonPatch.add(path, [proxy]))).toEqual([proxy, ...variablesAfter()]);
+  });
+
+  test('may append to the list', () => {
+    expect(variablesAfter(JsonPatch.add(`${path}/-`, proxy))).toEqual([...variablesAfter(), proxy]);
+  });
+
+  test('may replace the list with one that names the store', () => {
+    const own = [{ name: 'STORE', value: 'other' }];
+    expect(variablesAfter(JsonPatch.replace(path, own))).toEqual(own);
+  });
+});
+
+test.each([
+  [undefined, undefined, undefined],
+  [undefined, Duration.days(3), 259_200],
+  [Defaults.V1_3, undefined, 82_800],
+])('the deadline of a backup with the defaults %s and the timeout %p is %s', (defaults, timeout, seconds) => {
+  const objects = synthesize({ defaults, backup: { claim, schedule: Cron.weekly(), timeout } });
+  expect(specOf(objects, 'CronJob').jobTemplate.spec.activeDeadlineSeconds).toBe(seconds);
 });
 
 test('type and annotations apply to the Services for clients only', () => {

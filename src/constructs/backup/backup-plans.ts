@@ -21,11 +21,12 @@ const TIMEOUT = Duration.hours(23);
 /** The backup, its verification, and the upload of the archive between two backups. */
 export function planBackups(servers: Servers, backup: BackupOptions, suspend: boolean): TaskPlan[] {
   const { scope, workload, props, request } = servers;
-  const { claim, keep = 7, objectStore, resources, scheduling, schedule, timeout = TIMEOUT, verify } = backup;
+  const { claim, keep = 7, objectStore, resources, scheduling, schedule, verify } = backup;
+  const timeout = backup.timeout ?? (hasDefaults(props, Defaults.V1_3) ? TIMEOUT : undefined);
   const task = props.engine.backup(workload, request);
   requireWhole(scope, 'backup.keep', keep, 1);
   requireSeconds(scope, 'backup.timeout', timeout);
-  requireWhole(scope, 'backup.timeout', timeout.toSeconds(), 1);
+  if (timeout) requireWhole(scope, 'backup.timeout', timeout.toSeconds(), 1);
   const variables: { [name: string]: string } = { KEEP: String(keep), FOLDER: BACKUPS, NAME: workload.name };
   if (props.restore) variables.HAS_RESTORE = 'yes';
   const mounts = [mountBackups(scope, 'backup', claim)];
@@ -51,7 +52,7 @@ export function planBackups(servers: Servers, backup: BackupOptions, suspend: bo
   ];
   if (verify) {
     const plan = planVerification(servers, backup, verify);
-    plans.push({ ...plan, scheduling, timeout, schedule: { cron: verify.schedule, suspend } });
+    plans.push({ ...plan, scheduling, timeout: timeout ?? TIMEOUT, schedule: { cron: verify.schedule, suspend } });
   }
   if (archive && hasDefaults(props, Defaults.V1_3)) {
     plans.push({

@@ -94,7 +94,7 @@ export interface BackupOptions {
   /**
    * The time after which a backup or a verification fails, with all of its attempts. Until then, no later one starts.
    *
-   * @default Duration.hours(23)
+   * @default - 23 hours. Before `Defaults.V1_3`, a backup has no limit
    */
   readonly timeout?: Duration;
 

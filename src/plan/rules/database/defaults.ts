@@ -13,6 +13,7 @@ const ADDED: { readonly [version: string]: readonly string[] } = {
   1.3: [
     'requests of CPU and memory for each container without them',
     "the servers' kinds of limits, nodes, pull secrets and ids for the database's other pods",
+    'a timeout of 23 hours for backups without backup.timeout',
     "a CronJob that uploads PostgreSQL's archive, if there is one and an object store",
     'for migrations, the right to read pods, with which they wait for their turn',
     "for PostgreSQL, a time limit for clients, no entry without a grant, and the owner's settings for migrations",
