@@ -4,7 +4,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type * as present from '../../src';
 
-const COMMITS = { '0.0.0': '9517e39', '1.0.0': '2aa383c', '1.1.0': 'eabe30e4', '1.2.0': 'a29c1f21' };
+const COMMITS = {
+  '0.0.0': '9517e39',
+  '1.0.0': '2aa383c',
+  '1.1.0': 'eabe30e4',
+  '1.2.0': 'a29c1f21',
+  '1.3.0': '51bdb540',
+};
 const ROOT = join(__dirname, '../..');
 
 export const VERSIONS = Object.keys(COMMITS) as (keyof typeof COMMITS)[];

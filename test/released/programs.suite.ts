@@ -44,18 +44,25 @@ afterAll(() => {
   jest.restoreAllMocks();
 });
 
+const RUNS: readonly { readonly variation: Variation; readonly defaults?: library.Defaults }[] = [
+  ...VARIATIONS.map((variation) => ({ variation })),
+  { variation: 'as written', defaults: library.Defaults.V1_3 },
+  { variation: 'patches', defaults: library.Defaults.V1_3 },
+];
+
 test.each(PROGRAMS)('$name', (program) => {
   const found: string[] = [];
-  for (const variation of VARIATIONS) {
-    const after = synthesize(program, PRESENT, variation);
+  for (const { variation, defaults } of RUNS) {
+    if (program.needsDefaults && defaults === undefined) continue;
+    const after = synthesize(program, PRESENT, variation, defaults);
     // Otherwise a program that no release can run would pass.
-    if (variation === 'as written' && after instanceof Error) throw after;
+    const mustRun = variation === 'as written' && (defaults === undefined || program.needsDefaults);
+    if (mustRun && after instanceof Error) throw after;
+    const run = defaults === undefined ? variation : `${variation}, defaults ${defaults}`;
     for (const release of RELEASES) {
-      const before = synthesize(program, release, variation);
+      const before = synthesize(program, release, variation, defaults);
       if (before instanceof Error) continue;
-      found.push(
-        ...findRegressions(before, after).map((regression) => `${release.version} ${regression} (${variation})`),
-      );
+      found.push(...findRegressions(before, after).map((regression) => `${release.version} ${regression} (${run})`));
     }
   }
   expect(found.filter((line) => !ACCEPTED.some(({ pattern }) => pattern.test(line)))).toEqual([]);
@@ -87,4 +94,13 @@ test.each<[string, Variation, RegExp]>([
   const before = withRelease('1.1.0');
   if (before instanceof Error) throw before;
   expect(findRegressions(before, withRelease('1.2.0'))).toContainEqual(expect.stringMatching(expected));
+});
+
+test('the comparison gives `defaults` to 1.3.0, and finds the pod that they add', () => {
+  const program = PROGRAMS.find(({ name }) => name === 'postgresql, default, plain')!;
+  const release = RELEASES.find(({ version }) => version === '1.3.0')!;
+  const before = synthesize(program, release, 'as written');
+  if (before instanceof Error) throw before;
+  const after = synthesize(program, release, 'as written', library.Defaults.V1_3);
+  expect(findRegressions(before, after)).toContainEqual(expect.stringMatching(/^pod: Job db-record/));
 });

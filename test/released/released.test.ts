@@ -1,13 +1,12 @@
 import { readFileSync, readdirSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { Yaml } from 'cdk8s';
-import { format } from 'pretty-format';
 import { ModuleKind, ScriptTarget, transpileModule } from 'typescript';
-import { frozenObjects, frozenText } from './frozen';
+import { frozenText } from './frozen';
 import { TOOL_VERSION } from '../../src/base/version';
 import { CORE } from '../../src/cli/core';
 import { inputFrom } from '../../src/input';
-import { scriptSerializer, timeline } from '../../src/jest';
+import { timeline } from '../../src/jest';
 import { prove, replayToken } from '../../src/prove';
 import type { ProveInput, ProveOptions } from '../../src/prove';
 import { runCli, temporaryFolder } from '../cli/fake';
@@ -116,40 +115,6 @@ describe('release 1.1.0', () => {
       replaced.restore();
     }
     expect(Yaml.load(join(folder(), 'web.k8s.yaml'))).toEqual(Yaml.load(join(__dirname, '1.1.0/adopted/web.k8s.yaml')));
-  });
-});
-
-describe('release 1.2.0', () => {
-  const path = (name: string): string => join(__dirname, '1.2.0/application', name);
-  const stored = (name: string): string => frozenText(path(`${name}.gz`));
-  const released = frozenObjects(path('manifests.yaml.gz'));
-  const present = { objects: [] };
-  const find = (objects: any[], kind: string, name: string): any =>
-    objects.find((object) => object.kind === kind && object.metadata.name.startsWith(name));
-
-  beforeAll(() => {
-    const load = (name: string) => jest.requireActual(name === 'cdk8s-stateful' ? '../../src' : name);
-    new Function('require', 'exports', readFileSync(path('program.js.txt'), 'utf8'))(load, present);
-  });
-
-  test('scriptSerializer prints the released manifests as it did', () => {
-    expect(format(released, { plugins: [scriptSerializer] })).toBe(stored('objects.snap.txt'));
-    expect(format(stored('manifests.yaml'), { plugins: [scriptSerializer] })).toBe(stored('yaml.snap.txt'));
-  });
-
-  test.each<[string, (objects: any[]) => unknown]>([
-    [
-      'the names and keys of generated Secrets',
-      (objects) => find(objects, 'ConfigMap', 'orders-accounts').data.sources,
-    ],
-    [
-      'the keys that the application reads',
-      (objects) => find(objects, 'Deployment', 'api').spec.template.spec.containers[0].env,
-    ],
-    ['the marks of migrations', (objects) => find(objects, 'Job', 'orders-shop').metadata.annotations],
-  ])('%s stay', (_, read) => {
-    expect(read(released)).toBeDefined();
-    expect(read(present.objects)).toEqual(read(released));
   });
 });
 

@@ -68,10 +68,12 @@ function fromSource(name: string, source: string): Program {
   };
 }
 
+const fromFile = (path: string): Program => fromSource(path, readFileSync(join(ROOT, path), 'utf8'));
+
 const FILES = [
   ...readdirSync(join(ROOT, 'examples'), { recursive: true, encoding: 'utf8' })
     .filter((path) => /^[\w-]+\/(main|first-try)\.ts$/.test(path))
-    // The shop needs Defaults.V1_3, which no release has.
+    // The shop imports the present library in a second file. The program of 1.3.0 has the same databases.
     .filter((path) => path !== 'shop/main.ts')
     .map((path) => `examples/${path}`),
   'test/released/0.0.0/program/main.cts',
@@ -90,6 +92,7 @@ export const PROGRAMS: readonly Program[] = [
   ...programsOf(snippets('', 'typescript')).map(({ page, text }, index) =>
     fromSource(`${page}, program ${index}`, text),
   ),
-  ...FILES.map((path) => fromSource(path, readFileSync(join(ROOT, path), 'utf8'))),
+  ...FILES.map(fromFile),
+  { ...fromFile('test/released/1.3.0/application/program.js.txt'), needsDefaults: true },
   ...AWKWARD_PROGRAMS,
 ];

@@ -27,6 +27,8 @@ export interface Stage {
 
 export interface Program {
   readonly name: string;
+  /** Whether it uses something that only `Defaults.V1_3` and later provide. */
+  readonly needsDefaults?: boolean;
   readonly run: (stage: Stage) => unknown;
 }
 
@@ -37,9 +39,14 @@ export type Variation = (typeof VARIATIONS)[number];
 export const UNHASHED_SECRET = /generator-[a-z0-9.-]+-end(?!-)/g;
 
 /** Returns the objects of the last stage, or the error. Each stage is for a cluster of its own. */
-export function synthesize(program: Program, release: Release, variation: Variation): any[] | Error {
+export function synthesize(
+  program: Program,
+  release: Release,
+  variation: Variation,
+  defaults?: present.Defaults,
+): any[] | Error {
   const app = new App();
-  const library = varied(release, variation);
+  const library = varied(release, variation, defaults);
   const stages = variation === 'two stages' ? ['staging', 'production'] : ['production'];
   let objects: any[];
   try {
@@ -66,10 +73,11 @@ function createStage(app: App, name: string, library: Library, variation: Variat
   return { library, chart, App: new Proxy(App, { construct: () => app }), Chart: StageChart };
 }
 
-/** The library of a release, whose databases get the variation, and no `defaults`. */
-function varied({ library, surface }: Release, variation: Variation): Library {
+/** The library of a release, whose databases get the variation, and these `defaults` in place of their own. */
+function varied({ library, surface }: Release, variation: Variation, defaults?: present.Defaults): Library {
   class StatefulDatabase extends library.StatefulDatabase {
-    constructor(scope: Construct, id: string, { defaults: _, ...props }: present.StatefulDatabaseProps) {
+    constructor(scope: Construct, id: string, written: present.StatefulDatabaseProps) {
+      const props = { ...written, defaults };
       requireKnown(surface, 'StatefulDatabaseProps', props);
       requireKnown(surface, 'BackupOptions', props.backup);
       requireKnown(surface, 'RestoreOptions', props.restore);

@@ -1,0 +1,78 @@
+/** Goal: what an application's databases have stored in a cluster, and in its snapshots, keeps its meaning. */
+import { spawnSync } from 'child_process';
+import { readFileSync, writeFileSync } from 'fs';
+import { join } from 'path';
+import { format } from 'pretty-format';
+import { frozenObjects, frozenText } from './frozen';
+import { overview, scriptSerializer } from '../../src/jest';
+import { temporaryFolder } from '../cli/fake';
+
+const folder = temporaryFolder();
+const pathOf = (release: string, name: string): string => join(__dirname, release, 'application', name);
+const releasedObjects = (release: string): any[] => frozenObjects(pathOf(release, 'manifests.yaml.gz'));
+const find = (objects: any[], kind: string, name: string): any =>
+  objects.find((object) => object.kind === kind && object.metadata.name.startsWith(name));
+
+/** Runs the program of a release with the present code. */
+function presentObjects(release: string): any[] {
+  const exported = { objects: [] };
+  const load = (name: string): unknown => jest.requireActual(name === 'cdk8s-stateful' ? '../../src' : name);
+  new Function('require', 'exports', readFileSync(pathOf(release, 'program.js.txt'), 'utf8'))(load, exported);
+  return exported.objects;
+}
+
+describe.each(['1.2.0', '1.3.0'])('release %s', (release) => {
+  const stored = (name: string): string => frozenText(pathOf(release, `${name}.gz`));
+  const released = releasedObjects(release);
+  const present = presentObjects(release);
+
+  test('scriptSerializer prints the released manifests as it did', () => {
+    expect(format(released, { plugins: [scriptSerializer] })).toBe(stored('objects.snap.txt'));
+    expect(format(stored('manifests.yaml'), { plugins: [scriptSerializer] })).toBe(stored('yaml.snap.txt'));
+  });
+
+  test.each<[string, (objects: any[]) => unknown]>([
+    [
+      'the names and keys of generated Secrets',
+      (objects) => find(objects, 'ConfigMap', 'orders-accounts').data.sources,
+    ],
+    [
+      'the keys that the application reads',
+      (objects) => find(objects, 'Deployment', 'api').spec.template.spec.containers[0].env,
+    ],
+    ['the marks of migrations', (objects) => find(objects, 'Job', 'orders-shop').metadata.annotations],
+  ])('%s stay', (_, read) => {
+    expect(read(released)).toBeDefined();
+    expect(read(present)).toEqual(read(released));
+  });
+});
+
+test('`overview` prints the manifests of 1.3.0 as it did', () => {
+  expect(overview(releasedObjects('1.3.0'))).toBe(readFileSync(pathOf('1.3.0', 'overview.txt'), 'utf8'));
+});
+
+describe('the record that 1.3.0 wrote of a database', () => {
+  const { metadata, data } = JSON.parse(readFileSync(pathOf('1.3.0', 'record.json'), 'utf8'));
+  const present = presentObjects('1.3.0');
+
+  test('keeps its owner, without which it would be garbage-collected', () => {
+    const [{ kind, name }] = metadata.ownerReferences;
+    expect(find(present, kind, name).metadata.name).toBe(name);
+  });
+
+  test('stops a present server from bootstrapping an empty database', () => {
+    const { containers, volumes } = find(present, 'StatefulSet', 'orders').spec.template.spec;
+    const variable = containers[0].env.find((each: any) => each.valueFrom?.configMapKeyRef?.name === metadata.name);
+    const volume = volumes.find((each: any) => each.projected?.sources[0].configMap?.name === metadata.name);
+    const { mountPath } = containers[0].volumeMounts.find((each: any) => each.name === volume.name);
+    for (const [key, value] of Object.entries<string>(data)) writeFileSync(join(folder(), key), value);
+
+    const guard = readFileSync(join(__dirname, '../../src/constructs/engines/shared/may-found.sh'), 'utf8');
+    const script = `refuse() { echo "$1 $server_labels"; }\n${guard.replaceAll(mountPath, folder())}\nmay_found`;
+    const env = { PATH: process.env.PATH, [variable.name]: data[variable.valueFrom.configMapKeyRef.key] };
+    expect(spawnSync('sh', ['-c', script], { env, encoding: 'utf8' })).toMatchObject({
+      status: 1,
+      stdout: 'data-lost app.kubernetes.io/name=postgresql,app.kubernetes.io/instance=orders\n',
+    });
+  });
+});
