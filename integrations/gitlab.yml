@@ -1,4 +1,4 @@
-# include: {remote: 'https://raw.githubusercontent.com/cdk8s-stateful/cdk8s-stateful/main/integrations/gitlab.yml'}
+# docs/how-to/review-a-change.md says how to include this job.
 # If the image has kustomize or helm, overlays and charts are rendered too: see the Dockerfile.
 stateful-sets:
   image: node:22

@@ -2,18 +2,26 @@
 const { execFileSync } = require('child_process');
 const { readFileSync, writeFileSync } = require('fs');
 
-const NOT_ON_NPM = /^The name `cdk8s-stateful` is not on npm yet.*\n\n/m;
-const FROM_GIT = 'npm install github:cdk8s-stateful/cdk8s-stateful';
-const PACKED_FROM_GIT = '"./$(npm pack --silent github:cdk8s-stateful/cdk8s-stateful)"';
-const ACTION = 'uses: cdk8s-stateful/cdk8s-stateful@';
 const [major] = require('../package.json').version.split('.');
+const REPOSITORY = 'cdk8s-stateful/cdk8s-stateful';
+
+/** What the pages say for a clone, and what they say instead. */
+const REPLACEMENTS = [
+  [/^The package is not published yet(?:.+\n)+\n/gm, ''],
+  [/mkdir \.\.\/shop && npm pack .*/g, 'mkdir shop && cd shop'],
+  ['./cdk8s-stateful-*.tgz', 'cdk8s-stateful'],
+  ['YOUR_ORG/cdk8s-stateful@main', `${REPOSITORY}@v${major}`],
+  ['YOUR_ORG/cdk8s-stateful', REPOSITORY],
+  [
+    /^include: \{project: \S+\/cdk8s-stateful,.*/gm,
+    `include: {remote: 'https://raw.githubusercontent.com/${REPOSITORY}/main/integrations/gitlab.yml'}`,
+  ],
+  [/^ +STATEFUL_REPOSITORY: .*\n/gm, ''],
+];
 
 for (const page of execFileSync('git', ['ls-files', '-z', '*.md'], { encoding: 'utf8' }).split('\0').slice(0, -1)) {
   const text = readFileSync(page, 'utf8');
-  const published = text
-    .replace(NOT_ON_NPM, '')
-    .replaceAll(FROM_GIT, 'npm install cdk8s-stateful')
-    .replaceAll(PACKED_FROM_GIT, 'cdk8s-stateful')
-    .replaceAll(`${ACTION}main`, `${ACTION}v${major}`);
+  let published = text;
+  for (const [before, after] of REPLACEMENTS) published = published.replaceAll(before, after);
   if (published !== text) writeFileSync(page, published);
 }

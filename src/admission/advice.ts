@@ -32,7 +32,7 @@ function onHidden({ raw, path }: RefusedField): string | undefined {
 /** A value with a shell variable: the file is a template for envsubst or a script. */
 const onVariable = ({ value }: RefusedField): string | undefined =>
   typeof value === 'string' && /\$\{?[A-Za-z_]/.test(value)
-    ? 'fill in the variables first: envsubst < FILE | npx cdk8s-stateful prove -'
+    ? 'fill in the variables first: envsubst < FILE | npx --no cdk8s-stateful prove -'
     : undefined;
 
 function onMistake({ kind, raw, path, value, mistake }: RefusedField): string | undefined {

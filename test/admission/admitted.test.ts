@@ -69,7 +69,7 @@ describe('wrong types', () => {
   it.each(['$APP-db', '${APP}-db'])('a value with a variable, %s: it has to be filled in', (label) => {
     const { diagnostics } = admit(STATEFUL_SET.replace('metadata:\n', `metadata:\n  labels: {app: "${label}"}\n`));
     expect(diagnostics.map((each) => each.advice)).toEqual([
-      'fill in the variables first: envsubst < FILE | npx cdk8s-stateful prove -',
+      'fill in the variables first: envsubst < FILE | npx --no cdk8s-stateful prove -',
     ]);
   });
 

@@ -26,7 +26,11 @@ test.each([
   ['containers: []', 'leave it out', ''],
   ['podManagementPolicy: parallel', 'write Parallel', 'podManagementPolicy: Parallel'],
   ['updateStrategy: {type: rollingUpdate}', 'write RollingUpdate', 'updateStrategy: {type: RollingUpdate}'],
-  ['replicas: $REPLICAS', 'fill in the variables first: envsubst < FILE | npx cdk8s-stateful prove -', 'replicas: 3'],
+  [
+    'replicas: $REPLICAS',
+    'fill in the variables first: envsubst < FILE | npx --no cdk8s-stateful prove -',
+    'replicas: 3',
+  ],
   [
     'volumeClaimTemplates: [{metadata: {name: My_Data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]',
     'write my-data',

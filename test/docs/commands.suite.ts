@@ -14,7 +14,7 @@ const built = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-'));
 const folder = temporaryFolder();
 
 function type(command: string, cwd: string): { status: number | null; stdout: string } {
-  const line = command.replace('npx cdk8s-stateful', `node ${built}/lib/cli/index.js`);
+  const line = command.replace(/npx (?:--no )?cdk8s-stateful/, `node ${built}/lib/cli/index.js`);
   const { status, stdout } = spawnSync('bash', ['-c', `exec 2>&1; ${line}`], { cwd, encoding: 'utf8' });
   return { status, stdout };
 }
@@ -36,9 +36,9 @@ test('a proof is checked by `verify`, TLC, SPIN, z3 and cvc5', () => {
 
 test('the reports of two shards are merged', () => {
   symlinkSync(join(ROOT, 'examples'), join(folder(), 'examples'));
-  const shards = snippets('how-to/prove-a-repository', 'console', 'npx cdk8s-stateful prove examples');
+  const shards = snippets('how-to/prove-a-repository', 'console', 'npx --no cdk8s-stateful prove examples');
   for (const { text } of shards) expect(type(text, folder()).status).toBeLessThan(2);
-  expect(type(snippet('how-to/prove-a-repository', 'npx cdk8s-stateful merge'), folder()).status).toBeLessThan(2);
+  expect(type(snippet('how-to/prove-a-repository', 'npx --no cdk8s-stateful merge'), folder()).status).toBeLessThan(2);
   const count = (name: string): number => JSON.parse(readFileSync(join(folder(), `${name}.json`), 'utf8')).sets.length;
   expect(count('report')).toBe(count('shard-1') + count('shard-2'));
 });
@@ -55,13 +55,10 @@ test.each([
 
 test('pre-commit runs the hook of the last commit', () => {
   const repository = sampleRepository(folder());
-  const source = {
-    'https://github.com/cdk8s-stateful/cdk8s-stateful': ROOT,
-    'main': type('git rev-parse HEAD', ROOT).stdout.trim(),
-  };
+  const main = type('git rev-parse HEAD', ROOT).stdout.trim();
   writeFileSync(
     join(repository, '.pre-commit-config.yaml'),
-    snippet('how-to/review-a-change', '.pre-commit-config.yaml', source),
+    snippet('how-to/review-a-change', '.pre-commit-config.yaml', { main }).replace(/https:\S+/, ROOT),
   );
   expect(type('python3 -m venv ../python && ../python/bin/pip install --quiet pre-commit', repository)).toMatchObject({
     status: 0,
@@ -89,7 +86,7 @@ test.each([
   for (const [path, text] of Object.entries(files)) writeFileSync(join(folder(), path), text);
   process.chdir(folder());
   try {
-    const args = command.split('npx cdk8s-stateful ')[1].split(' ');
+    const args = command.split(' cdk8s-stateful ')[1].split(' ');
     expect(runCli(args, CORE, { stdin: () => Buffer.from(release) })).toMatchObject({
       error: '',
       exitCode: 0,

@@ -52,6 +52,7 @@ const NO_COMMANDS = [
   'shard is not in primary mode',
   // Names of commands and options, which lack the arguments to run.
   'npx cdk8s-stateful',
+  'npx --no cdk8s-stateful',
   'kubectl exec POD --',
   'ulimit -v',
   'delete -f',

@@ -47,7 +47,7 @@ export class Tutorial {
 
   private typeHere(command: string): string | undefined {
     const [program, ...args] = command.split(' ');
-    if (program === 'npm') return undefined;
+    if (program === 'npm' || program === 'mkdir') return undefined;
     const before = process.cwd();
     process.chdir(this.folder);
     try {

@@ -11,7 +11,7 @@ import { SITUATIONS } from '../diagnose/situations';
 
 const PAGE = join(__dirname, '../../docs/how-to/unstick-a-rollout.md');
 const page = readFileSync(PAGE, 'utf8');
-const PIPED = 'npx cdk8s-stateful diagnose';
+const PIPED = 'npx --no cdk8s-stateful diagnose';
 const shown = snippets('how-to/unstick-a-rollout', 'console').map(({ name, text: command, output }) => ({
   name,
   text: `${command}\n${output}`,

@@ -71,10 +71,13 @@ test('something that is not judged is a notice, unless the job is strict', async
 
 test('the job of the guide lets plan fetch', async () => {
   const {
-    'include': { remote },
     'stateful-sets': { variables },
   } = load(snippet('how-to/review-a-change', '.gitlab-ci.yml')) as any;
-  expect(remote).toMatch(/\/integrations\/gitlab\.yml$/);
-  const { log } = await runJob({ ...variables, STATEFUL_COMMAND: 'echo', CI_MERGE_REQUEST_TARGET_BRANCH_SHA: 'main' });
+  const { log } = await runJob({
+    ...variables,
+    STATEFUL_REPOSITORY: tool,
+    STATEFUL_COMMAND: 'echo',
+    CI_MERGE_REQUEST_TARGET_BRANCH_SHA: 'main',
+  });
   expect(log).toMatch(/^plan main \. --fetch --output .*\nprove \. --output /m);
 });

@@ -5,14 +5,9 @@ import { compileDependentLibrary } from './dependent-library';
 import { peers, project, ROOT } from './packed';
 import { COMMON_JS, expectedManifest, SYNTHESIZED } from './programs';
 import { succeed } from './shell';
-import { snippet } from '../docs/manual';
 
 // Installs the package from its git repository, as npm clones and builds it. npm uses the last commit, not the work tree.
-const source = { 'github:cdk8s-stateful/cdk8s-stateful': `git+${pathToFileURL(ROOT).href}` };
-const folder = project([
-  ...snippet('how-to/install', 'npm install github:', source).split(' ').slice(2),
-  ...peers('lowest'),
-]);
+const folder = project([`git+${pathToFileURL(ROOT).href}`, ...peers('lowest')]);
 
 test('the package installed from git synthesizes the expected manifest and runs `prove`', () => {
   writeFileSync(join(folder, 'main.cjs'), COMMON_JS);

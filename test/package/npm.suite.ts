@@ -212,11 +212,15 @@ describe.each<PeerVersions>(['lowest', 'highest'])('with the %s peers', (version
   });
 });
 
-test('the packed file can be installed globally', () => {
+test('the packed file can be installed globally, and in a project', () => {
   const [folder, prefix] = [emptyFolder(), emptyFolder()];
   succeed('bash', ['-c', snippet('how-to/install', 'npm pack')], ROOT, { npm_config_pack_destination: folder });
   succeed('bash', ['-c', snippet('how-to/install', 'npm install --global')], folder, { npm_config_prefix: prefix });
   expect(succeed(join(prefix, 'bin/cdk8s-stateful'), ['explain', 'storage/kept'], folder)).toContain('# storage/kept');
+  writeFileSync(join(folder, 'package.json'), '{}');
+  succeed('bash', ['-c', snippet('how-to/install', 'npm install ./')], folder);
+  const piped = `cat ${ROOT}/examples/web/expected.yaml | npx --no cdk8s-stateful prove - --scenario bootstrap --output json`;
+  expect(JSON.parse(succeed('bash', ['-c', piped], folder)).sets).toHaveLength(1);
 });
 
 describe('the tarball', () => {

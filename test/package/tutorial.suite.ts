@@ -1,7 +1,8 @@
-import { existsSync, readFileSync, writeFileSync } from 'fs';
-import { join } from 'path';
+import { copyFileSync, existsSync, readFileSync, writeFileSync } from 'fs';
+import { basename, join } from 'path';
 import { emptyFolder, pack, ROOT } from './packed';
 import { run } from './shell';
+import { snippet } from '../docs/manual';
 
 /** One step of a tutorial. */
 type Step =
@@ -28,15 +29,17 @@ function steps(document: string): Step[] {
   });
 }
 
-/** Performs a step in a folder, and installs a packed file in place of the repository. */
+/** Performs a step in a folder. */
 function perform(step: Step, folder: string, packed: string): void {
   if (step.kind === 'write') return writeFileSync(join(folder, step.file), step.text);
   if (step.kind === 'edit')
     return writeFileSync(join(folder, 'main.ts'), applied(step.diff, readFileSync(join(folder, 'main.ts'), 'utf8')));
-  const command = /\binstall\b/.test(step.command)
-    ? step.command.replace(/ (github:cdk8s-stateful\/)?cdk8s-stateful/, ` ${packed}`)
-    : step.command;
-  const { stdout, stderr } = run('bash', ['-c', command], folder);
+  if (step.command.startsWith('mkdir')) {
+    // test/platforms/readme.suite.ts types this line in a fresh clone.
+    expect(step.command).toBe(snippet('README', 'mkdir'));
+    return copyFileSync(packed, join(folder, basename(packed)));
+  }
+  const { stdout, stderr } = run('bash', ['-c', step.command], folder);
   // Ignore the warnings of npm about its own settings.
   expectShown(step, `${stdout}${stderr}`.replace(/^npm warn .*\n/gm, ''));
 }

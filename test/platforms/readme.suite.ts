@@ -1,7 +1,6 @@
-/** Goal: the example of the README, typed in an empty folder, gives its application a row on real nodes. */
+/** Goal: the example of the README, typed in a fresh clone, gives its application a row on real nodes. */
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { Yaml } from 'cdk8s';
 import { substituted } from './flux';
 import { applyAsItIs, DEFAULT_DENY, QUOTA, RANDOM_USER, withRandomUser } from './namespaces';
@@ -15,9 +14,7 @@ import { emptyFolder, project, ROOT } from '../package/packed';
 import { run, succeed } from '../package/shell';
 
 const PROGRAM = snippet('README', 'import ');
-/** npm installs the last commit, not the work tree. */
-const SOURCE = { 'github:cdk8s-stateful/cdk8s-stateful': `git+${pathToFileURL(ROOT).href}` };
-const INSTALL = { npm: snippet('README', 'npm install', SOURCE), pnpm: snippet('README', 'pnpm add', SOURCE) };
+const INSTALL = { npm: snippet('README', 'npm install'), pnpm: snippet('README', 'pnpm add') };
 const ENV = {
   PATH: `${project(['pnpm@10'])}/node_modules/.bin:${process.env.PATH}`,
   GIT_AUTHOR_NAME: 'test',
@@ -35,6 +32,10 @@ function imageOf(name: string): Image {
   if (name !== 'shop:42') return postgresqlImage(name);
   return { ...postgresqlImage('postgres:17'), user: 1000, entrypoint: ['sh', '-c', APPLICATION], command: ['serve'] };
 }
+
+/** It has the last commit, not the work tree, and no installed packages. */
+const clone = join(emptyFolder(), 'cdk8s-stateful');
+succeed('git', ['clone', '--quiet', ROOT, clone], ROOT);
 
 let cluster: Cluster;
 let folder: string;
@@ -70,7 +71,9 @@ afterEach(async () => {
 
 describe.each(Object.entries(INSTALL))('with %s', (_manager, install) => {
   beforeAll(() => {
-    folder = emptyFolder();
+    rmSync(join(clone, '../shop'), { recursive: true, force: true });
+    const printed = succeed('bash', ['-c', `${snippet('README', 'mkdir')} && pwd`], clone, ENV);
+    folder = printed.trim().split('\n').at(-1)!;
     type(snippet('README', 'npm init'));
     type(install);
   });

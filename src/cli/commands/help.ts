@@ -47,13 +47,13 @@ export const VERIFY_EXIT_CODES = exitCodes({
 });
 
 /** The command that pipes live objects into `diagnose`. */
-export const DIAGNOSE_PIPE = `kubectl get ${LIVE_KINDS.join(',')} -o yaml | npx cdk8s-stateful diagnose`;
+export const DIAGNOSE_PIPE = `kubectl get ${LIVE_KINDS.join(',')} -o yaml | npx --no cdk8s-stateful diagnose`;
 
 export const DIAGNOSE_EXAMPLE = `Example:
   ${DIAGNOSE_PIPE}
 `;
 
-export const ADOPT_PIPE = 'helm get manifest RELEASE | npx cdk8s-stateful adopt';
+export const ADOPT_PIPE = 'helm get manifest RELEASE | npx --no cdk8s-stateful adopt';
 
 export const ADOPT_EXAMPLE = `Example:
   ${ADOPT_PIPE}

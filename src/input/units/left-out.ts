@@ -35,7 +35,7 @@ function renderCommand(unit: Rendered): string {
 }
 
 const proveByHand = (unit: Rendered, options = ''): string =>
-  `prove what comes out: ${renderCommand(unit)}${options} | npx cdk8s-stateful prove -`;
+  `prove what comes out: ${renderCommand(unit)}${options} | npx --no cdk8s-stateful prove -`;
 
 /** @param where the place of the error, or the file that makes the folder a unit */
 export const notRendered = (unit: Rendered, failure: ProgramFailure, where: Location): Diagnostic => ({
@@ -158,7 +158,7 @@ export const yttTemplate = (file: string): Diagnostic =>
     leftOut(
       { name: file, because: 'it is a template of ytt' },
       file,
-      'prove what comes out: ytt -f FOLDER | npx cdk8s-stateful prove -',
+      'prove what comes out: ytt -f FOLDER | npx --no cdk8s-stateful prove -',
     ),
   );
 
@@ -166,7 +166,7 @@ export const variableWithoutValue = (variable: string, file: string): Diagnostic
   leftOut(
     { name: file, because: `the variable ${variable} has no value in these files` },
     file,
-    `write a default, such as \${${variable}:=3}, or fill it in first: envsubst < FILE | npx cdk8s-stateful prove -`,
+    `write a default, such as \${${variable}:=3}, or fill it in first: envsubst < FILE | npx --no cdk8s-stateful prove -`,
   );
 
 /**

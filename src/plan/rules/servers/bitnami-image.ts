@@ -21,7 +21,7 @@ export const bitnamiImage = ruleForRun(['updated'], (change) => {
     ({ before, after }) => isBitnami(before) && !isBitnami(after) && engineOf(after)?.keepsData === true,
   );
   if (gone === undefined && !leaves) return undefined;
-  const adopt = 'give the old manifests to `npx cdk8s-stateful adopt`';
+  const adopt = 'give the old manifests to `npx --no cdk8s-stateful adopt`';
   const text =
     gone === undefined
       ? `the images of Bitnami have their own users, folders and settings: ${adopt}`
