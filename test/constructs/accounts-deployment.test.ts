@@ -1,7 +1,7 @@
 /** Goal: only a program that asks for it gets the Deployment of the accounts, and that has no more rights than it needs. */
 import { ApiObject, Chart, Cron, JsonPatch, Size, Testing } from 'cdk8s';
 import { ServiceAccount, Volume } from 'cdk8s-plus-28';
-import { Credentials, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
+import { Credentials, Defaults, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 import { deployment, named, podSpecOf, variablesOf } from '../connections/clients';
 import { backupClaim } from '../engines/shared/synthesized';
 
@@ -146,6 +146,14 @@ describe('the Deployment', () => {
         'ledger',
       ),
     ).toBeDefined();
+  });
+
+  test.each([
+    [undefined, false],
+    [Defaults.V1_3, true],
+  ])('with the defaults %s, may watch Secrets: %s', (defaults, mayWatch) => {
+    const { rules } = find(synthesize({ accounts: {}, defaults }), 'Role', 'orders-accounts');
+    expect(rules.map(({ verbs }: any) => verbs.includes('watch'))).toEqual([mayWatch, mayWatch]);
   });
 
   test('writes a Secret for the pooler, which may read nothing else', () => {

@@ -99,8 +99,8 @@ test('roles, grants and versions are declared, and the rights name each Secret',
     'grant reports old owner',
   ]);
   expect(find(objects, 'Role').rules.map(({ verbs, resourceNames }: any) => `${verbs}: ${resourceNames}`)).toEqual([
-    'get,watch,create,patch: orders-accounts,orders-credentials,orders-login-shop.v2,orders-login-shop.v3,orders-login-reports',
-    'get,watch: own',
+    'get,create,patch: orders-accounts,orders-credentials,orders-login-shop.v2,orders-login-shop.v3,orders-login-reports',
+    'get: own',
   ]);
 });
 

@@ -163,3 +163,12 @@ test('at rest it makes no request, and it copies a new password, also after its 
   api.set('own', { word: 'third' });
   await until(() => api.get('db-login-reports').password === 'third');
 });
+
+test('without the right to watch, it polls for a new password', async () => {
+  api.allowsWatches = false;
+  await start();
+  await sleeps(60);
+  api.set('own', { word: 'second' });
+  await until(() => api.get('db-login-reports').password === 'second');
+  expect(isReady()).toBe(true);
+});

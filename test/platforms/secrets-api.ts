@@ -14,6 +14,7 @@ export class SecretsApi {
   /** Each request so far, such as `get orders-accounts`. */
   public readonly requests: string[] = [];
   public readonly forbidden = new Set<string>();
+  public allowsWatches = true;
   /** The status and the body with which an existing Secret is sent. */
   public answer = (secret: object): [number, string] => [200, JSON.stringify(secret, undefined, 2)];
   private readonly secrets = new Map<string, any>();
@@ -62,7 +63,7 @@ export class SecretsApi {
     const refuse = (code: number) => response.writeHead(code).end(JSON.stringify({ kind: 'Status', code }));
     const object = this.secrets.get(name);
     this.requests.push(`${verb} ${name}`);
-    if (this.forbidden.has(name)) {
+    if (this.forbidden.has(name) || (verb === 'watch' && !this.allowsWatches)) {
       refuse(403);
     } else if (verb === 'watch') {
       this.watches.push({ name, response });

@@ -13,6 +13,7 @@ import {
 } from './declarations';
 import { ACCOUNTS_ROLE, accountsName, currentJobKey, poolerSecretName } from './names';
 import { addRights, Right, TOKEN_SOURCES } from '../connections/api-access';
+import { Defaults, hasDefaults } from '../database/defaults';
 import { StatefulDatabaseProps } from '../database/stateful-database-props';
 import { requireFreeNames } from '../database/taken-names';
 import { CURL_IMAGE } from '../engines/shared/curl-image';
@@ -181,9 +182,11 @@ export class AccountsDeployment extends kplus.AbstractPod {
       }
       written.push(name);
     }
-    const rights = [{ resources: ['secrets'], verbs: ['get', 'watch', 'create', 'patch'], resourceNames: written }];
+    // Without the right to watch, the script polls.
+    const reading = hasDefaults(this.props, Defaults.V1_3) ? ['get', 'watch'] : ['get'];
+    const rights = [{ resources: ['secrets'], verbs: [...reading, 'create', 'patch'], resourceNames: written }];
     // An empty list of names would allow all.
-    if (read.length > 0) rights.push({ resources: ['secrets'], verbs: ['get', 'watch'], resourceNames: read });
+    if (read.length > 0) rights.push({ resources: ['secrets'], verbs: reading, resourceNames: read });
     return rights;
   }
 }

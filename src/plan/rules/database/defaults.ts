@@ -15,6 +15,7 @@ const ADDED: { readonly [version: string]: readonly string[] } = {
     "the servers' kinds of limits, nodes, pull secrets and ids for the database's other pods",
     'a timeout of 23 hours for backups without backup.timeout',
     "a CronJob that uploads PostgreSQL's archive, if there is one and an object store",
+    'for the accounts Deployment, the right to watch the Secrets that it may read',
     'for migrations, the right to read pods, with which they wait for their turn',
     "for PostgreSQL, a time limit for clients, no entry without a grant, and the owner's settings for migrations",
     'for MySQL and MariaDB, time zones, and triggers and functions for owners',
