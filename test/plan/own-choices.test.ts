@@ -67,3 +67,14 @@ test("a Deployment that leaves the user's ServiceAccount names imagePullSecretNa
     planned('accounts-deployment', before, manifests({ accounts: {}, imagePullSecretNames: ['registry'] })).text,
   ).toBe('');
 });
+
+test.each([
+  ['WARNING', { metadata: { name: 'other' } }],
+  ['WARNING', { metadata: { name: 'application' }, imagePullSecrets: [{ name: 'registry' }] }],
+  ['CHANGES', { metadata: { name: 'application' } }],
+])('that is reported as %s beside the ServiceAccount %j', (headline, fields) => {
+  const account = JSON.stringify({ apiVersion: 'v1', kind: 'ServiceAccount', ...fields });
+  const after = `${manifests({ accounts: {} })}---\n${account}`;
+  const before = after.replace('serviceAccountName: orders-accounts', 'serviceAccountName: application');
+  expect(planOf(before, after).sets[0].consequences).toMatchObject([{ rule: 'accounts-deployment', headline }]);
+});

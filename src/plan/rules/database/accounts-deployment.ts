@@ -1,5 +1,6 @@
 /** The consequences of having or losing the Deployment NAME-accounts, and the property that chooses. */
 import { ruleFor } from '../rule';
+import { typed } from '../../../manifest/api/typed';
 import { kindAndName, type WrittenObject } from '../../../manifest/objects';
 import { podSpec, WORKLOAD_KINDS } from '../../../manifest/workloads';
 import { valuesOf } from '../../../subject/names/configs';
@@ -7,7 +8,7 @@ import { configReferences } from '../../changes/configs';
 import { findResult, resultsOfKinds } from '../../apply/neighbours';
 import { databaseFacts, type Edit, ownEngineOf } from '../../changes/own-database';
 import type { Consequence, Detail } from '../../report';
-import { detail, listed } from '../details';
+import { detail, listed, warning } from '../details';
 
 const KEEP = 'add accounts: {} to the database';
 
@@ -64,17 +65,22 @@ function lostDeployment({ name, namespace, surroundings: { results } }: Edit, so
 }
 
 /** In release 1.2.0, the Deployment ran with the user's ServiceAccount. */
-function lostPullSecrets({ name, namespace, surroundings: { results } }: Edit): Consequence | undefined {
+function lostPullSecrets({ name, namespace, surroundings: { results, live } }: Edit): Consequence | undefined {
   const deployment = findResult(results, 'Deployment', namespace, `${name}-accounts`);
   if (deployment?.before === undefined || deployment.after === undefined) return undefined;
   const oldAccount = podSpec(deployment.before.raw).serviceAccountName ?? '';
   const { serviceAccountName = '', imagePullSecrets = [] } = podSpec(deployment.after.raw);
   if (serviceAccountName === oldAccount || imagePullSecrets.length > 0) return undefined;
-  return note(
-    detail(
-      'accounts',
-      `the Deployment ${name}-accounts no longer has the ServiceAccount ${oldAccount}, or its pull secrets`,
-    ),
-    detail('to keep', 'if its images need a login, add imagePullSecretNames to the database'),
+  const loss = detail(
+    'accounts',
+    `the Deployment ${name}-accounts no longer has the ServiceAccount ${oldAccount}, or its pull secrets`,
   );
+  const remedy = detail('to keep', 'if its images need a login, add imagePullSecretNames to the database');
+  const account = live.before.find('ServiceAccount', namespace, oldAccount);
+  if (account && !typed(account.raw, 'ServiceAccount').imagePullSecrets?.length) return note(loss, remedy);
+  const harm = detail(
+    'may fail',
+    'its old pod stops first: if the new one cannot pull, no password or new login arrives',
+  );
+  return warning('accounts-deployment', [loss, harm, remedy]);
 }

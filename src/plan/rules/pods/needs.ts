@@ -29,9 +29,13 @@ export const templateSpec = (template: PodTemplateSpec | undefined): PodSpec => 
 
 const referencesOf = (template: PodTemplateSpec | undefined): Reference[] => configReferences(templateSpec(template));
 
+/** Kubernetes and OpenShift publish these ConfigMaps in each namespace. */
+const isPublished = ({ kind, name }: Reference): boolean =>
+  kind === 'ConfigMap' && ['kube-root-ca.crt', 'openshift-service-ca.crt'].includes(name);
+
 /** The objects without which no pod starts. A controller makes the default ServiceAccount. */
 function neededBy(template: PodTemplateSpec): Pick<WrittenObject, 'kind' | 'name'>[] {
-  const configs = referencesOf(template).filter(({ isOptional }) => !isOptional);
+  const configs = referencesOf(template).filter((reference) => !reference.isOptional && !isPublished(reference));
   const account = template.spec?.serviceAccountName || template.spec?.serviceAccount || 'default';
   return account === 'default' ? configs : [...configs, { kind: 'ServiceAccount', name: account }];
 }
