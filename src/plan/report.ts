@@ -132,6 +132,8 @@ export const PLAN_RULES = [
   'certificates',
   'collation',
   'accounts',
+  'rotation',
+  'backup-path',
   'platform',
   'network-policy',
   'substitution',

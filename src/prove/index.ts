@@ -44,6 +44,7 @@ import { isInShard } from './verdict/shards';
 import { admitted, type Refusal } from '../admission/admitted';
 import type { Diagnostic, FailOn } from '../manifest/diagnostic';
 import { EXIT } from '../manifest/exit-code';
+import { unique } from '../manifest/grouped';
 import type { Manifests } from '../manifest/objects';
 
 export type { ProveInput, Progress, UnitInput };
@@ -220,10 +221,12 @@ function proveShard({ accepted, refused }: Admission, query: RunQuery, options: 
   const isHere = shard === undefined ? () => true : isInShard(shard, [...shapes, ...refused.map(() => [])]);
   explorer.expect?.([...new Set(shapes.filter((_, place) => isHere(place)))].flat());
 
+  const applied = unique(accepted.filter(({ unit }) => unit.aside === undefined).map(({ manifests }) => manifests));
   const proved = accepted
     .filter((_, place) => isHere(place))
     .map(({ subject, manifests, unit, hasChartDefaults }) => {
-      const { report, ...evidence } = proveSet(subject, manifests, query, kinds, options);
+      const units = unit.aside === undefined ? applied : [manifests];
+      const { report, ...evidence } = proveSet(subject, manifests, query, kinds, options, units);
       return { subject, report: { ...(hasChartDefaults ? withoutAmounts(report) : report), ...unit }, ...evidence };
     });
   return {

@@ -8,20 +8,27 @@ import { inNamespace } from '../units/read-unit';
 import { cached } from '../units/reader';
 
 /**
- * Finds the objects of a kind in the other units of the clusters that the change touches. No chart is fetched for it.
+ * Finds the objects of a kind in the other units of the clusters that the change touches, or of all clusters. No
+ * chart is fetched for it.
  */
 export function untouchedIn(
   all: readonly UnitPair[],
   touched: readonly UnitPair[],
   clusterOf: ClusterOf,
-): (kind: string, word?: string) => readonly WrittenObject[] {
+): (kind: string, word?: string, inAllClusters?: boolean) => readonly WrittenObject[] {
   const planned = new Set(touched.flatMap(groupsIn));
   const clusters = new Set([...planned].flatMap((group) => clusterOf(group) ?? []));
   const groups = once(() =>
-    all
-      .flatMap(({ after: group }) => (group === undefined || planned.has(group) ? [] : [group]))
-      .filter((group) => clusters.size === 0 || clusterOf(group) === undefined || clusters.has(clusterOf(group)!)),
+    all.flatMap(({ after: group }) => (group === undefined || planned.has(group) ? [] : [group])),
   );
+  const isNear = (group: Group): boolean =>
+    clusters.size === 0 || clusterOf(group) === undefined || clusters.has(clusterOf(group)!);
+  const findAnywhere = searchIn(groups);
+  const findNear = searchIn(once(() => groups().filter(isNear)));
+  return (kind, word, inAllClusters) => (inAllClusters ? findAnywhere : findNear)(kind, word);
+}
+
+function searchIn(groups: () => readonly Group[]): (kind: string, word?: string) => readonly WrittenObject[] {
   const filesWithKind = cached((kind) => {
     const declares = new RegExp(`\\bkind["']?: *["']?${kind.replace(/\W/g, '')}\\b`);
     return groups().flatMap((group) =>

@@ -30,6 +30,8 @@ import { fixedLayout } from './database/fixed-layout';
 import { pooledClient } from './database/pooler';
 import { changedParameters } from './servers/parameters';
 import { logins } from './database/logins';
+import { rotations } from './database/rotations';
+import { secondWriter } from './database/second-writer';
 import { losses } from './database/losses';
 import { lostItems } from './pods/lost-items';
 import { members } from './servers/members';
@@ -91,6 +93,7 @@ const RULES: readonly Rule[] = [
   objectRule(emptied),
   dataLoss,
   erasedData,
+  secondWriter,
 
   // Servers.
   dataPlace,
@@ -100,6 +103,7 @@ const RULES: readonly Rule[] = [
   certificates,
   collation,
   logins,
+  rotations,
   ownMembers,
   fixedLayout,
   missingExtensions,

@@ -9,12 +9,13 @@ import type { PlanUnit } from './unit';
 import { groupedBy, groupedByAll } from '../../manifest/grouped';
 import { allObjects, kindAndName, type WrittenObject } from '../../manifest/objects';
 import { once } from '../../manifest/once';
+import { readUpload, STORE_PREFIX, type Upload, uploadsIn } from '../../prove/rules/uploads';
 
 /**
  * Finds the objects of a kind in the units that the change does not touch. With a word, such as a name, it may skip
- * units whose files lack it.
+ * units whose files lack it. It skips the units of other clusters, unless `inAllClusters` is set.
  */
-export type Untouched = (kind: string, word?: string) => readonly WrittenObject[];
+export type Untouched = (kind: string, word?: string, inAllClusters?: boolean) => readonly WrittenObject[];
 
 export interface OtherUnits extends Repository {
   /** Their objects of one kind before the change, and after it. */
@@ -24,6 +25,8 @@ export interface OtherUnits extends Repository {
   readonly findClass: FindClass;
   /** Whether the objects of this HelmRelease, Kustomization, Application or ApplicationSet are in the plan. */
   readonly hasUnit: (applier: WrittenObject) => boolean;
+  /** Their uploads of backups, also from other clusters: these can share an object store. */
+  readonly uploads: (version: 'before' | 'after') => readonly Upload[];
 }
 
 export const mayShareCluster = (one: PlanUnit, other: PlanUnit): boolean =>
@@ -56,11 +59,20 @@ export function onlyVersion(namesakes: readonly WrittenObject[]): WrittenObject 
   return others.every(({ raw }) => same(raw, first.raw)) ? first : undefined;
 }
 
+function readUntouchedUploads(untouched: Untouched): Upload[] {
+  const findSecret = (namespace: string, name: string): WrittenObject | undefined =>
+    onlyVersion(
+      untouched('Secret', name, true).filter((secret) => secret.namespace === namespace && secret.name === name),
+    );
+  return untouched('CronJob', STORE_PREFIX, true).flatMap((cronJob) => readUpload(cronJob, findSecret) ?? []);
+}
+
 export function otherUnitsIn(units: readonly PlanUnit[], untouched: Untouched): (unit: PlanUnit) => OtherUnits {
   const latest = latestIn(units.map(({ before, after }) => ({ before: before.applier, after: after.applier })));
   const unitsByAddedObject = once(() => groupedByAll(units, addedObjects));
   const byKind = { before: once(() => indexByKind(units, 'before')), after: once(() => indexByKind(units, 'after')) };
   const appliers = once(() => applierTitles(units));
+  const untouchedUploads = once(() => readUntouchedUploads(untouched));
 
   function objectsBeside(unit: PlanUnit, version: 'before' | 'after', kind: string): WrittenObject[] {
     const entries = byKind[version]().get(kind) ?? [];
@@ -83,5 +95,9 @@ export function otherUnitsIn(units: readonly PlanUnit[], untouched: Untouched): 
       return own ?? onlyVersion(objectsBeside(unit, 'after', 'StorageClass').filter(isMeant));
     },
     hasUnit: (applier) => appliers().has(kindAndName(applier)),
+    uploads(version) {
+      const planned = units.filter((other) => other !== unit).flatMap((other) => uploadsIn(other[version].manifests));
+      return [...planned, ...untouchedUploads()];
+    },
   });
 }

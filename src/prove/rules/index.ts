@@ -5,6 +5,7 @@
 import { admitted } from './admitted';
 import { antiAffinity } from './anti-affinity';
 import { architecture } from './architecture';
+import { backupPath } from './backup-path';
 import { byHand } from './by-hand';
 import { claimLabels } from './claim-labels';
 import { claimMounts } from './claim-mounts';
@@ -61,6 +62,7 @@ import { requiredVariables } from './required-variables';
 import { resources } from './resources';
 import { rewrittenFiles } from './rewritten-files';
 import type { StaticRule } from './rule';
+import { scriptVariables } from './script-variables';
 import { secretValues } from './secret-values';
 import { selectorLabels } from './selector-labels';
 import { serverDefaults } from './server-defaults';
@@ -115,6 +117,7 @@ export const STATIC_RULES: readonly StaticRule[] = [
   serviceLinks,
   syncOrder,
   substitution,
+  scriptVariables,
   meshInit,
   helperNodes,
   imageRegistry,
@@ -156,6 +159,7 @@ export const STATIC_RULES: readonly StaticRule[] = [
   volumeOwnership,
   storageClass,
   volumeReach,
+  backupPath,
   replication,
   failover,
   members,

@@ -16,7 +16,8 @@ export interface StaticRule {
   readonly aboutService?: true;
   /** Whether it is about what a program needs to start, which no exploration sees. */
   readonly aboutStart?: true;
-  readonly check: (subject: Subject, manifests: Manifests) => readonly Diagnostic[];
+  /** `units` has the manifests of all units of the run, for a rule about something that they share. */
+  readonly check: (subject: Subject, manifests: Manifests, units?: readonly Manifests[]) => readonly Diagnostic[];
 }
 
 /** A rule that reads only the pods, so that it judges workloads of every kind. */

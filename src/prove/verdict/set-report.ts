@@ -49,9 +49,10 @@ export function proveSet(
   query: RunQuery,
   kinds: Kinds,
   { accept = [], severities = {} }: Judgement,
+  units: readonly Manifests[],
 ): ProvedSet {
   const { reasons, notes } = acceptedBy(subject, accept);
-  const read = readManifests(subject, manifests, query, severities);
+  const read = readManifests(subject, manifests, query, severities, units);
   const obstacle = read.obstacles.find(({ rule, severity }) => severity === 'error' && !reasons.has(rule));
   const explored = obstacle === undefined ? exploreScenarios(subject, query, kinds) : notExplored(obstacle);
   const hasPeers = subject.replicas > 1 || subject.autoscaler !== undefined;
@@ -126,9 +127,10 @@ function readManifests(
   manifests: Manifests,
   query: RunQuery,
   severities: Judgement['severities'] & object,
+  units: readonly Manifests[],
 ): Findings {
   // Cached, because most obstacles are also static rules of the report.
-  const check: Check = perObject((rule) => rule.check(subject, manifests));
+  const check: Check = perObject((rule) => rule.check(subject, manifests, units));
   const { cells, diagnostics, isShortened } = staticCells(subject, check, query);
   const warnings = query.guarantees.includes(ADMITTED) ? subject.manifest.warnings : [];
   return {

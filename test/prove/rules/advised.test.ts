@@ -26,10 +26,12 @@ const found = (text: string, kubernetes: string) =>
 const WITHOUT_ADVICE = [
   'rollout/admitted',
   'identity/stable',
+  'hygiene/backup-path',
   'hygiene/by-hand',
   'hygiene/database-traffic',
   'hygiene/helper-nodes',
   'hygiene/image-mirror',
+  'hygiene/script-variables',
   'hygiene/substitution',
 ];
 

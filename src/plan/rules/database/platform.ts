@@ -14,6 +14,7 @@ import { meshInit } from '../../../prove/rules/mesh-init';
 import { networkPolicy } from '../../../prove/rules/network-policy';
 import { openshiftUser } from '../../../prove/rules/openshift-user';
 import { quota } from '../../../prove/rules/quota';
+import { scriptVariables } from '../../../prove/rules/script-variables';
 import { substitution } from '../../../prove/rules/substitution';
 import type { Subject } from '../../../subject';
 import { SERVERS, helperPods, isDatabase, podGroups } from '../../../subject/pod-groups';
@@ -22,7 +23,7 @@ import type { Consequence, Detail } from '../../report';
 import { detail, warning } from '../details';
 
 /** Pod Security is judged with each workload (needs.ts). */
-const POD_RULES = [quota, limitRange, openshiftUser, imageUser, helperNodes, imageMirror, meshInit];
+const POD_RULES = [quota, limitRange, openshiftUser, imageUser, helperNodes, imageMirror, meshInit, scriptVariables];
 
 export const isAboutPlatform = ({ rule }: Diagnostic): boolean =>
   [...POD_RULES, networkPolicy].some(({ id }) => id === rule);

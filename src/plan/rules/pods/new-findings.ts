@@ -16,6 +16,7 @@ const SAID_BY: { readonly [id: string]: readonly PlanRule[] | undefined } = {
   'rollout/admitted': ['stuck'],
   'placement/schedulable': ['stuck'],
   'network/governing-service': ['service'],
+  'hygiene/backup-path': ['backup-path'],
   'hygiene/claim-mounts': ['new-volume'],
   'hygiene/config-keys': ['missing-configuration'],
   'hygiene/data-path': ['new-volume', 'engine-version'],

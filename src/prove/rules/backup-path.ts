@@ -1,0 +1,53 @@
+import type { StaticRule } from './rule';
+import { type Upload, uploadsIn } from './uploads';
+import type { Diagnostic } from '../../manifest/diagnostic';
+import type { Manifests } from '../../manifest/objects';
+import type { Subject } from '../../subject';
+import { helperPods } from '../../subject/pod-groups';
+
+const id = 'hygiene/backup-path';
+
+export const backupPath: StaticRule = {
+  id,
+  title: 'no other database uploads backups of the same name to the same path',
+  check: (subject, manifests, units = [manifests]) => {
+    const own = uploadOf(subject, manifests);
+    const finding = own && findSecondWriter(own, units.flatMap(uploadsIn));
+    return finding ? [finding] : [];
+  },
+};
+
+export function uploadOf(subject: Subject, manifests: Manifests): Upload | undefined {
+  const backup = helperPods(subject, manifests).find(
+    ({ role, written }) => role === 'backup' && written.kind === 'CronJob',
+  );
+  return backup && uploadsIn(manifests).find(({ cronJob }) => cronJob === backup.written);
+}
+
+/** Secrets of one name that cannot be read count as copies: the stages of a program rarely differ only in them. */
+function compareStores(one: Upload, other: Upload): 'same' | 'different' | 'unknown' {
+  if (one.address !== undefined && other.address !== undefined) {
+    return one.address === other.address ? 'same' : 'different';
+  }
+  return one.secretName === other.secretName ? 'same' : 'unknown';
+}
+
+export function findSecondWriter(own: Upload, all: readonly Upload[]): Diagnostic | undefined {
+  const { cronJob, name, path } = own;
+  const namesakes = all.filter((upload) => upload !== own && upload.name === name && upload.path === path);
+  const certain = namesakes.find((upload) => compareStores(own, upload) === 'same');
+  const other = certain ?? namesakes.find((upload) => compareStores(own, upload) === 'unknown');
+  if (other === undefined) return undefined;
+  const isSameNamespace = other.cronJob.namespace === cronJob.namespace;
+  const place = isSameNamespace ? 'another stage' : `the namespace ${other.cronJob.namespace}`;
+  return {
+    rule: id,
+    severity: certain ? 'error' : 'warning',
+    message: `the database ${name} in the namespace ${cronJob.namespace} uploads to ${path}, and so does ${name} in ${place}`,
+    reason: "their backups have the same names, so a restore refuses to choose, or brings the other database's data",
+    advice:
+      `give the newer of the two its own backup.objectStore.path, such as '${path}/${isSameNamespace ? 'STAGE' : cronJob.namespace}';` +
+      ' restore can keep the old path. If the Secrets name different stores, accept this',
+    where: cronJob.at(),
+  };
+}

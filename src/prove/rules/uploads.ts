@@ -1,0 +1,72 @@
+/** The places to which the backups of each `StatefulDatabase` are uploaded. */
+import { isPlaceholder } from '../../admission/placeholder';
+import { typed } from '../../manifest/api/typed';
+import type { Container } from '../../manifest/api/types';
+import type { WrittenManifests, WrittenObject } from '../../manifest/objects';
+import { perObject } from '../../manifest/per-object';
+import { podSpec } from '../../manifest/workloads';
+import { valuesOf } from '../../subject/names/configs';
+
+/** rclone reads the settings of the store from the variables with this prefix. */
+export const STORE_PREFIX = 'RCLONE_CONFIG_STORE_';
+
+/** The settings that choose a store: https://rclone.org/overview/. Two logins may lead to the same one. */
+const ADDRESS_KEYS = ['TYPE', 'ENDPOINT', 'ACCOUNT', 'HOST', 'URL', 'REMOTE'];
+
+export interface Upload {
+  readonly cronJob: WrittenObject;
+  /** The name of the database, with which the names of its files begin. */
+  readonly name: string;
+  readonly path: string;
+  readonly secretName: string;
+  /** Undefined unless the manifests have the Secret in plain text. */
+  readonly address?: string;
+}
+
+type FindSecret = (namespace: string, name: string) => WrittenObject | undefined;
+
+const valueOf = ({ env = [] }: Container, variable: string): string | undefined =>
+  env.filter(({ name }) => name === variable).pop()?.value;
+
+/** Undefined for the upload of PostgreSQL's archive, which follows that of the backups. */
+function readTarget(container: Container): { readonly name?: string; readonly path?: string } | undefined {
+  // Releases up to 1.2.0 pass arguments, the last of which is a pattern of file names.
+  const [direction, , path, pattern = ''] = container.command?.slice(4) ?? [];
+  if (direction === 'upload') return { name: /^\/(.+?)-\[0-9\]/.exec(pattern)?.[1], path };
+  if (valueOf(container, 'FOLDER') === undefined) return undefined;
+  return { name: valueOf(container, 'NAME'), path: valueOf(container, 'STORE') };
+}
+
+function readAddress(container: Container, secret: WrittenObject): string | undefined {
+  const parts: string[] = [];
+  for (const key of ADDRESS_KEYS) {
+    const value = valueOf(container, STORE_PREFIX + key) ?? valuesOf(secret).get(key) ?? '';
+    if (isPlaceholder(value) || (key === 'TYPE' && value === '')) return undefined;
+    const part = value.trim().replace(/^https?:\/\/|\/$/g, '');
+    // A host without a dot is a Service of the namespace.
+    const isLocal = ['ENDPOINT', 'HOST', 'URL'].includes(key) && /^[\w-]+(?:[:/]|$)/.test(part);
+    parts.push(isLocal ? `${secret.namespace}/${part}` : part);
+  }
+  return parts.join(' ');
+}
+
+/** Undefined if the CronJob uploads no backups, or if another tool fills in the place. */
+export function readUpload(cronJob: WrittenObject, findSecret: FindSecret): Upload | undefined {
+  if (typed(cronJob.raw, 'CronJob').spec?.suspend === true) return undefined;
+  const container = podSpec(cronJob.raw).containers.find(({ name }) => name === 'upload');
+  const secretName = container?.envFrom?.find(({ prefix }) => prefix === STORE_PREFIX)?.secretRef?.name;
+  if (container === undefined || secretName === undefined) return undefined;
+  const { name, path } = readTarget(container) ?? {};
+  if (name === undefined || path === undefined || isPlaceholder(name) || isPlaceholder(path)) return undefined;
+  const secret = findSecret(cronJob.namespace, secretName);
+  const address = secret && readAddress(container, secret);
+  return { cronJob, name, path: path.split('/').filter(Boolean).join('/'), secretName, address };
+}
+
+/** The uploads of one unit. */
+export const uploadsIn = perObject(({ others }: WrittenManifests): Upload[] => {
+  const secrets = others.filter(({ kind }) => kind === 'Secret');
+  const findSecret: FindSecret = (namespace, name) =>
+    secrets.find((secret) => secret.namespace === namespace && secret.name === name);
+  return others.filter(({ kind }) => kind === 'CronJob').flatMap((cronJob) => readUpload(cronJob, findSecret) ?? []);
+});
