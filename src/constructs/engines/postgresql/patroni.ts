@@ -51,11 +51,20 @@ const OWN_PARAMETERS = ['synchronous_standby_names', 'primary_conninfo', 'listen
 const SHARED_SETTINGS = {
   // Not `quorum`: with it, a primary whose Patroni hangs commits with the answer of a standby that is not promoted.
   synchronous_mode: true,
+  // The synchronous standby has every acknowledged commit, however far it lags behind an open transaction. With
+  // Patroni's default of 1 MiB, nobody is promoted during an import: is_lagging in patroni/ha.py.
+  maximum_lag_on_failover: Number.MAX_SAFE_INTEGER,
   // Without the API server, the primary goes on as long as it reaches all members.
   failsafe_mode: true,
   // A primary that does not start again, such as one with a full volume, is replaced after this many seconds.
   primary_start_timeout: 30,
 };
+
+/**
+ * A rollout waits for a standby that still has much WAL to receive. The lag of its replay does not count, because each
+ * long query holds that up: https://patroni.readthedocs.io/en/latest/rest_api.html#health-check-endpoints
+ */
+const READINESS = '/readiness?mode=write&lag=1GB';
 
 /** Patroni's shortest lock: with its default of 30 seconds, a lost node pauses writes for up to 40. */
 const SHORT_LOCK = { ttl: 20, loop_wait: 4, retry_timeout: 8 };
@@ -259,7 +268,7 @@ function probes({ tls }: DatabaseRequest): kplus.ContainerOpts {
       failureThreshold,
     });
   // Patroni answers also while its server recovers or is copied.
-  return { startup: ask('/liveness', 60), liveness: ask('/liveness', 3), readiness: ask('/readiness', 3) };
+  return { startup: ask('/liveness', 60), liveness: ask('/liveness', 3), readiness: ask(READINESS, 3) };
 }
 
 function requireOwnImage(workload: StatefulWorkload, image: string, { patroniImage }: PostgresqlFailover): void {
