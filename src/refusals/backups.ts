@@ -47,6 +47,20 @@ export const BACKUP_REFUSALS: readonly Refusal[] = [
     ],
   },
   {
+    id: 'backup-owners-differ',
+    problem: 'Databases called $NAME in several namespaces have backups here. The log has the newest of each.',
+    steps: [
+      { text: 'Write the namespace that you want in restore.fromNamespace. For recover.sh, add it after the time.' },
+      { text: 'Backups from before 1.4.0 have no namespace: write one of them in restore.file.' },
+      { text: 'Then give each database a path of its own.' },
+    ],
+  },
+  {
+    id: 'backup-writers-alternate',
+    problem: 'Two databases called $NAME have written backups here in turns. Their newest are $newest and $other.',
+    steps: [{ text: 'Write the one that you want in restore.file. Then give each database a path of its own.' }],
+  },
+  {
     id: 'backup-not-restorable',
     problem: '$FILE failed its verification in a scratch server. The log has the reason.',
     steps: [
@@ -80,11 +94,20 @@ export const BACKUP_REFUSALS: readonly Refusal[] = [
     steps: [{ text: 'Add a time at which the database had your data. For the newest history, that is: now' }],
   },
   {
+    id: 'archive-writers-alternate',
+    problem: 'Two databases called $NAME have written to this archive, so $base may lead to the data of the other.',
+    steps: [
+      { text: 'If the other database has a directory of its own in the archive, move that elsewhere.' },
+      { text: 'Otherwise write a dump in restore.file.' },
+    ],
+  },
+  {
     id: 'archive-incomplete',
     problem: 'The archive of $NAME cannot be replayed up to $POINT_IN_TIME. The log has the last transaction.',
     steps: [
-      { text: 'For a time after the last transaction, write latest in restore.pointInTime.' },
-      { text: 'If a segment is missing or damaged, write a time before that transaction.' },
+      { text: 'If the source still runs, wait until it has archived its WAL. Put back a missing or damaged segment.' },
+      { text: 'To give up all later writes, name the exact time of that transaction.' },
+      { text: 'To replay a whole archive, write latest in place of the time.' },
     ],
   },
 ];

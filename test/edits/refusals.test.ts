@@ -42,7 +42,8 @@ const CAUSES = {
     'failover-during-recovery postgresql-not-standalone upgrade-before-primary backup-before-restore',
   'an earlier merge': 'upgrade-taken-back failover-upgrade-taken-back migration-not-current',
   'the data or the backups': `upgrade-failed failover-upgrade-failed restore-target-has-data backup-missing backup-damaged
-    backup-histories-differ backup-not-restorable archive-no-base-backup archive-histories-differ archive-incomplete`,
+    backup-histories-differ backup-not-restorable archive-no-base-backup archive-histories-differ archive-incomplete
+    backup-owners-differ backup-writers-alternate archive-writers-alternate`,
   'the content of an image or a Secret':
     'patroni-not-copied kafka-password password-missing secret-name-taken connection-secret-taken',
   'the nodes or the API server': `pod-without-zone node-not-read node-without-zone record-not-written secret-not-read

@@ -1,6 +1,6 @@
 /**
- * Goal: rotation and the choice of the newest backup, which all engines share, respect histories. The synthesized
- * scripts of RabbitMQ run with a fake curl. test/drill has real servers.
+ * Goal: rotation and the choice of the newest backup, which all engines share, respect histories and owners. The
+ * synthesized scripts of RabbitMQ run with a fake curl. test/drill has real servers.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
@@ -36,28 +36,40 @@ afterEach(() => [claim, programs].forEach((folder) => rmSync(folder, { recursive
 
 function run(role: string, variables = {}): string {
   const { program, args, env } = taskContainer(OBJECTS, role);
-  const own = { FOLDER: claim, PATH: `${programs}:${process.env.PATH}`, MARKS: 'a', STATUS: '0', ...variables };
+  const own = {
+    FOLDER: claim,
+    PATH: `${programs}:${process.env.PATH}`,
+    MARKS: 'a',
+    STATUS: '0',
+    POD_NAMESPACE: 'production',
+    ...variables,
+  };
   const { status, stdout, stderr } = spawnSync(program, args, { env: { ...env, ...own }, encoding: 'utf8' });
   return `${status}: ${stdout}${stderr}`;
 }
 
-/** The size of a file, and its record. */
-type Backup = [size: number, record?: string];
+/** The size of a file, its record, and its owners. */
+type Backup = [size: number, record?: string, ...owners: string[]];
 const A: Backup = [9, '9 new a'];
 const B: Backup = [9, '9 new b'];
+const PRODUCTION: Backup = [9, '9 new a', 'production'];
+const STAGING: Backup = [9, '9 restored b', 'staging'];
+const COPY: Backup = [9, '9 restored b'];
 const fileOfDay = (day: number): string => `db-2020010${day}T000000Z.json`;
 
 function store(backups: Backup[]): void {
-  backups.forEach(([size, record], index) => {
+  backups.forEach(([size, record, ...owners], index) => {
     const file = fileOfDay(index + 1);
     writeFileSync(join(claim, file), 'x'.repeat(size));
     if (record) writeFileSync(join(claim, `.${file}.history`), `${record}\n`);
+    for (const owner of owners) writeFileSync(join(claim, `.${file}.owner-${owner}`), `${owner}\n`);
   });
 }
 
 test.each<[string, Backup[], object, number[]]>([
   ['deletes the oldest of its history', [A, A, A], {}, [3]],
   ['keeps another history', [B, B, B, A, A], {}, [1, 2, 3, 5]],
+  ['keeps those of a clone in another namespace', [[9, '9 new a', 'staging'], PRODUCTION, A], {}, [1, 3]],
   ['follows marks that change over time', [B, [9, '9 new b a'], A], {}, [3]],
   ['keeps all recorded ones if its own history is unknown', [A, A, A], { MARKS: '' }, [1, 2, 3]],
   ['keeps the largest and the newest without a record', [[5], [50], [5], [5], A], {}, [2, 4, 5]],
@@ -94,4 +106,39 @@ test.each<[string, Backup[], RegExp]>([
 ])('the newest of the backups of %s', (_, backups, expected) => {
   store(backups);
   expect(run('restore')).toMatch(expected);
+});
+
+test('a backup names its owner, and rotation leaves no such file behind', () => {
+  store([PRODUCTION]);
+  const [, file] = /Wrote (\S+)\./.exec(run('backup', { KEEP: '1' }))!;
+  expect(readdirSync(claim)).toEqual([`.${file}.history`, `.${file}.owner-production`, file]);
+});
+
+const FROM_PRODUCTION = { FROM_NAMESPACE: 'production' };
+const IN_STAGING = { POD_NAMESPACE: 'staging' };
+const OF_BOTH: Backup = [9, '9 new a', 'production', 'staging'];
+
+test.each<[string, Backup[], object, number | string]>([
+  ['staging has written last', [PRODUCTION, STAGING], {}, 'backup-owners-differ'],
+  ['both write in turns', [PRODUCTION, STAGING, PRODUCTION], {}, 'backup-owners-differ'],
+  ['only staging has this release', [A, STAGING], {}, 'backup-owners-differ'],
+  ['only production has this release', [PRODUCTION, COPY], {}, 'backup-owners-differ'],
+  ['production has no records', [[9], STAGING], {}, 'backup-owners-differ'],
+  ['the copy has the marks of production', [A, [9, '9 restored a', 'staging']], {}, 'backup-owners-differ'],
+  ['both have written the only file', [OF_BOTH], {}, 'backup-owners-differ'],
+  ['neither has this release', [A, COPY, A, COPY], {}, 'backup-writers-alternate'],
+  ['the user names the namespace', [PRODUCTION, STAGING, COPY, PRODUCTION, STAGING], FROM_PRODUCTION, 4],
+  ['the user names a file', [A, COPY, A, STAGING], { FILE: fileOfDay(3) }, 3],
+  ['the newest of that namespace may be overwritten', [PRODUCTION, OF_BOTH], FROM_PRODUCTION, 1],
+  ['that namespace has started empty', [B, PRODUCTION, STAGING], FROM_PRODUCTION, 'backup-histories-differ'],
+  ['that namespace has no backup', [A, STAGING], FROM_PRODUCTION, 'backup-missing'],
+  ['staging copies the only owner, which has been updated', [[9], A, PRODUCTION], IN_STAGING, 3],
+  ['the database has moved to this namespace', [PRODUCTION, STAGING], IN_STAGING, 2],
+  ['it has moved, and started empty', [PRODUCTION, [9, '9 new b', 'staging']], IN_STAGING, 'backup-histories-differ'],
+  ['a verification looks for its own', [PRODUCTION, STAGING], { ANY_HISTORY: 'yes' }, 1],
+])('the choice among owners if %s', (_, backups, variables, dayOrRefusal) => {
+  store(backups);
+  const output = run('restore', variables);
+  if (typeof dayOrRefusal === 'number') expect(output).toContain(`Restoring ${fileOfDay(dayOrRefusal)}`);
+  else expect(output).toMatch(new RegExp(`^1:(?!.*Restoring).*${dayOrRefusal}`, 's'));
 });

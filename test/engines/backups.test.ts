@@ -72,6 +72,8 @@ describe('the options of backups and restores', () => {
     ['keeps no archive', { engine, restore: { claim, objectStore, pointInTime: 'latest' } }],
     ['and no objectStore', { restore: { claim, pointInTime: 'latest' } }],
     ['and a file', { restore: { claim, objectStore, pointInTime: 'latest', file: 'a' } }],
+    ['a file and fromNamespace', { restore: { claim, file: 'a', fromNamespace: 'production' } }],
+    ['no namespace can have that name', { restore: { claim, fromNamespace: 'production/orders' } }],
     ['needs a time in UTC', { restore: { claim, objectStore, pointInTime: '2026-01-02 03:04:05' } }],
   ])('are refused: %s', (message, props) => {
     expect(() => postgresql(props)).toThrow(message);

@@ -3,6 +3,7 @@ import { Cron, Duration } from 'cdk8s';
 import { Construct } from 'constructs';
 import { BackupOptions, RestoreOptions, VerifyOptions } from './backup';
 import { transfer } from './object-store';
+import { ownerVariable, sourceVariables } from './owner';
 import { Servers } from '../connections/servers';
 import { Defaults, hasDefaults } from '../database/defaults';
 import { script } from '../engines/shared/script';
@@ -42,6 +43,7 @@ export function planBackups(servers: Servers, backup: BackupOptions, suspend: bo
       role: 'backup',
       task,
       variables,
+      ownership: props.engine._isBuiltIn ? ownerVariable() : undefined,
       mounts,
       upload,
       resources,
@@ -87,6 +89,7 @@ function planVerification(servers: Servers, { claim, objectStore }: BackupOption
     role: 'verify',
     task,
     variables: { NAME: workload.name, FOLDER: objectStore ? SCRATCH : BACKUPS, SCRATCH, ANY_HISTORY: 'yes' },
+    ownership: ownerVariable(),
     mounts,
     download: objectStore && transfer(scope, 'verify', objectStore, script('shared/download.sh')),
     resources: verify.resources ?? request.resources,
@@ -97,7 +100,8 @@ function planVerification(servers: Servers, { claim, objectStore }: BackupOption
 export function planRestore(servers: Servers, restore: RestoreOptions): TaskPlan {
   const { scope, workload, props, request } = servers;
   const { claim, file, objectStore, pointInTime, resources, scheduling } = restore;
-  const common = { role: 'restore', mounts: [mountBackups(scope, 'restore', claim)], resources, scheduling };
+  const mounts = [mountBackups(scope, 'restore', claim)];
+  const common = { role: 'restore', mounts, ownership: sourceVariables(scope, restore), resources, scheduling };
   if (pointInTime !== undefined) return { ...common, ...planRecovery(servers, restore, pointInTime) };
   const task = props.engine.restore(workload, request);
   requireFile(servers, file);

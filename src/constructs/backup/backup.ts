@@ -134,9 +134,17 @@ export interface RestoreOptions {
    * The name of the backup file, such as `orders-20260102T030000Z.sql.gz`.
    *
    * @default - the newest backup of a database with this name. The restore fails if that may be of a server that had
-   * started empty
+   * started empty, or if databases in several namespaces have written backups under this name
    */
   readonly file?: string;
+
+  /**
+   * The namespace of the database whose backups are restored, if several databases with this name have written to the
+   * claim or the path. Not with `file`. Backups name their namespace from 1.4.0 on.
+   *
+   * @default - the only one. With several, the restore fails and lists them
+   */
+  readonly fromNamespace?: string;
 
   /**
    * For PostgreSQL, in place of a file: replays the `archive` of a database with this name from `objectStore`, up to a

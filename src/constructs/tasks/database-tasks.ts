@@ -79,13 +79,17 @@ function containersOf(plan: TaskPlan, image: string): kplus.ContainerProps[] {
     envVariables: step.environment,
     volumeMounts: step.mounts,
   });
+  const withOwnership = (container: kplus.ContainerProps): kplus.ContainerProps => ({
+    ...container,
+    envVariables: { ...container.envVariables, ...plan.ownership },
+  });
   const containers: kplus.ContainerProps[] = [];
-  if (download) containers.push({ ...download, name: 'download' });
+  if (download) containers.push(withOwnership({ ...download, name: 'download' }));
   if (task) {
     containers.push(
       ...preparations(task).map((step, index) => ({ ...containerOf(step), name: `prepare-${index + 1}` })),
     );
-    containers.push({ ...containerOf(task), resources });
+    containers.push(withOwnership({ ...containerOf(task), resources }));
   }
   if (upload) containers.push({ ...upload, name: 'upload' });
   return containers.map(complete);

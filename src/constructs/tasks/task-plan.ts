@@ -11,6 +11,8 @@ export interface TaskPlan extends Pick<TaskProps, 'role' | 'scheduling' | 'timeo
   readonly variables?: { [name: string]: string };
   /** For all containers. The claim with the backups comes first. */
   readonly mounts?: kplus.VolumeMount[];
+  /** For the task and the download: the variables that say whose backups they write or read. */
+  readonly ownership?: { [name: string]: kplus.EnvValue };
   readonly download?: Transfer;
   readonly upload?: Transfer;
   readonly resources?: kplus.ContainerResources;

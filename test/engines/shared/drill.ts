@@ -60,6 +60,7 @@ export const backupsIn = (cluster: Cluster): string[] =>
 /** A script that cannot read the marks of its database still writes the backup, so only the record shows that. */
 export function expectKnownHistory(cluster: Cluster, file: string): void {
   expect(readFileSync(join(cluster.claim('backups'), `.${file}.history`), 'utf8')).toMatch(/^\d+ new \S{16}/);
+  expect(readdirSync(cluster.claim('backups'))).toContain(`.${file}.owner-${cluster.namespace}`);
 }
 
 /** Runs the Job or CronJob of these manifests whose pod has this role. Returns its exit status and all of its output. */

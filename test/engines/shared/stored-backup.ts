@@ -15,7 +15,7 @@ export async function storeBackup(cluster: Cluster, set: string): Promise<Restor
   const { status, stdout, stderr } = await cluster.run(`${set}-backup`);
   if (status !== 0) throw new Error(`the backup failed: ${stdout}${stderr}`);
   const [file, ...others] = readdirSync(cluster.claim('backups')).filter(
-    (name) => !/^lost\+found$|\.history$/.test(name),
+    (name) => !/^lost\+found$|\.history$|\.owner-/.test(name),
   );
   expect(others).toEqual([]);
   expectKnownHistory(cluster, file);

@@ -1,6 +1,6 @@
 # The base backups in the archive, for backup.sh. Each history has a folder, named after its system identifier.
 
-#include base-backups.sh
+#include first-segment.sh
 
 # Prints the base backups of this history, with the newest first.
 list_bases() { find "$ARCHIVE/$identifier" -maxdepth 1 -name 'base-*' | LC_ALL=C sort -r; }
@@ -33,6 +33,7 @@ add_base_backup() {
     --format=tar --gzip --wal-method=stream --checkpoint=fast --no-clean
   tar -xzOf "$unfinished/base.tar.gz" backup_label > "$unfinished/label"
   sync "$unfinished/label"
+  write_owner "$unfinished/"
   base="base-$(date -u +%Y%m%dT%H%M%SZ)"
   mv "$unfinished" "$ARCHIVE/$identifier/$base"
   trap - EXIT

@@ -29,6 +29,7 @@ import { PostgresqlUpgrade } from './upgrade-options';
 import { LOCAL_SUPERUSER_ANNOTATION, ROLLING_CERTIFICATES_ANNOTATION } from '../../../manifest/annotations';
 import { AccountSupport } from '../../accounts/account-support';
 import { ACCOUNTS, accountsVolume } from '../../accounts/accounts-volume';
+import { ownerVariable } from '../../backup/owner';
 import { Client, ClientSettings } from '../../connections/login';
 import * as kplus from '../../kplus';
 import { hasPlaceholder } from '../../validation/placeholders';
@@ -383,7 +384,7 @@ export class Postgresql extends SharedEngine {
         args,
         name: 'postgresql',
         command: this.startCommand(workload, request),
-        envVariables: environment,
+        envVariables: { ...environment, ...(this.options.archive && ownerVariable()) },
         ports: [{ number: PORT, name: 'postgresql' }],
         ...probes(),
       }),

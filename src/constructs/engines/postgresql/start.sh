@@ -60,7 +60,8 @@ if [ -e "$PGDATA/standby.signal" ] || [ -e "$PGDATA/recovery.signal" ]; then
 fi
 
 #include restore-command.sh
-# After take-over.sh, replay only the local WAL. After recover.sh, replay the archive up to the target time.
+# After take-over.sh, replay only the local WAL. The file .moment is from a recover.sh before 1.4.0, whose replay an
+# update of the library has interrupted.
 if [ -e "$PGDATA/recovery.signal" ]; then
   if [ -e "$PGDATA.moment" ]; then
     set -- "$@" -c "restore_command=$(restore_command "$(head -n 1 "$PGDATA.moment")" 255)"

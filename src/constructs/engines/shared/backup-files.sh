@@ -1,8 +1,8 @@
 # Names and rotates backups. Databases with different names can share a folder.
 #
-# Variables: NAME (prefix of file names), KEEP (number of files to keep), FOLDER. Before `begin_backup`, the engine sets
-# `history` to the marks of the database, `origin`, and if it knows that, `began` to a time at which the database
-# existed already, as YYYYMMDDHHMMSS.
+# Variables: NAME (prefix of file names), KEEP (number of files to keep), FOLDER, POD_NAMESPACE. Before `begin_backup`,
+# the engine sets `history` to the marks of the database, `origin`, and if it knows that, `began` to a time at which the
+# database existed already, as YYYYMMDDHHMMSS.
 
 #include backup-history.sh
 history='' origin=new began='' new=''
@@ -15,6 +15,12 @@ report_if_full() {
   if [ "$(free_kilobytes "$full")" -lt 2048 ]; then refuse backup-claim-full; fi
 }
 
+# record_fields FOLDER FILE FIELDS prints nothing if there is no record.
+record_fields() { if [ -e "$1/.$2.history" ]; then cut -d ' ' -f "$3" "$1/.$2.history"; fi; }
+
+# write_owner PREFIX. The file has content, because some stores keep no empty files.
+write_owner() { if [ -n "${POD_NAMESPACE:-}" ]; then echo "$POD_NAMESPACE" > "$1owner-$POD_NAMESPACE"; fi; }
+
 # is_intact FILE SIZE
 is_intact() {
   recorded=$(record_fields "$FOLDER" "$1" 1)
@@ -22,10 +28,11 @@ is_intact() {
   case $1 in *.gz) gzip -t "$FOLDER/$1" ;; esac
 }
 
-# Prints FILE SIZE KIND for each backup that is not of another history. KIND is `own` or `unknown`.
+# Prints FILE SIZE KIND for each backup that is not of another owner or history. KIND is `own` or `unknown`.
 list_own_backups() {
   later_marks=
   list_backups "$FOLDER" | while read -r old size; do
+    case $(list_owners "$FOLDER" "$old") in '' | "${POD_NAMESPACE:-}") ;; *) continue ;; esac
     marks=$(record_fields "$FOLDER" "$old" 3-) || continue
     if [ -z "$marks" ] && [ -n "$began" ]; then
       marks=$history
@@ -55,7 +62,7 @@ rotate_backups() {
     if [ -z "$has_intact" ]; then
       if is_intact "$old" "$size"; then has_intact=yes; fi
     elif [ "$count" -gt "$KEEP" ] && ! share_mark "$old" "$spared"; then
-      rm -f "$FOLDER/$old" "$FOLDER/.$old.history"
+      rm -f "$FOLDER/$old" "$FOLDER/.$old".*
       echo "Deleted $old."
     fi
   done
@@ -89,6 +96,7 @@ begin_backup() {
 finish_backup() {
   echo $(($(wc -c < "$new"))) "$origin" $history > "$new.history"
   sync "$new" "$new.history"
+  write_owner "$FOLDER/.$file."
   mv "$new.history" "$FOLDER/.$file.history"
   mv "$new" "$FOLDER/$file"
   new=

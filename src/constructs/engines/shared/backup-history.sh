@@ -4,6 +4,9 @@
 # database has, such as its system identifier. Two backups are of one history if they share a mark. ORIGIN is `restored`
 # if the database began with a restore, and otherwise `new`. Releases before 1.3.0 wrote no records.
 #
+# From 1.4.0 on, a file .FILE.owner-NAMESPACE names the owner. It is no field of the record, where 1.3.0 would take it
+# for a mark, and where one owner would overwrite the other if both begin a backup in the same second.
+#
 # Variables: NAME.
 
 #include refuse.sh
@@ -20,8 +23,12 @@ list_backups() {
     while read -r _ _ _ _ bytes rest; do echo "${rest##* } $bytes"; done | filter_backups
 }
 
-# record_fields FOLDER FILE FIELDS prints nothing if there is no record.
-record_fields() { if [ -e "$1/.$2.history" ]; then cut -d ' ' -f "$3" "$1/.$2.history"; fi; }
+# list_owners FOLDER [FILE] prints the namespaces that own any backup, or this one.
+list_owners() {
+  for each in "$1"/.${2:-$NAME-$time_pattern.*}.owner-*; do
+    if [ -e "$each" ]; then echo "${each##*.owner-}"; fi
+  done | sort -u
+}
 
 # share_mark MARKS MARKS
 share_mark() {

@@ -1,12 +1,15 @@
 #!/bin/sh
 # Copies a backup from the store, with its record.
 #
-# Variables: NAME, FOLDER, FILE (empty for the newest), and those of store.sh.
+# Variables: NAME, FOLDER, FILE (empty for the newest), and those of store.sh and select-owner.sh.
 
 #include store.sh
 #include newest-in-store.sh
 
-if [ -z "${FILE:-}" ]; then FILE=$(newest_in_store); fi
+if [ -z "${FILE:-}" ]; then
+  FILE=$(newest_in_store)
+  if [ -n "$FILE" ]; then copy "--include=/.$FILE.owner-*" "$store" "$FOLDER"; fi
+fi
 if [ -n "$FILE" ]; then
   # With a list of names, rclone needs no right to list the bucket. It succeeds for a file that is missing.
   names=$(mktemp)
@@ -14,7 +17,7 @@ if [ -n "$FILE" ]; then
   copy --no-traverse "--files-from-raw=$names" "$store" "$FOLDER"
   if [ -s "$FOLDER/$FILE" ]; then exit 0; fi
 fi
-wanted=${FILE:-of $NAME} place="the store at $STORE"
+wanted=${FILE:-of $NAME}${FROM_NAMESPACE:+ from $FROM_NAMESPACE} place="the store at $STORE"
 refuse backup-missing
 rclone --config= lsf --files-only '--exclude=.*' "$store" >&2
 exit 1

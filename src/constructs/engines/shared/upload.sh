@@ -17,7 +17,7 @@ if [ -d "${ARCHIVE:-}" ]; then
   copy --ignore-existing --check-first --order-by=name --transfers=1 '--include=/*/[0-9A-F]*' \
     "$ARCHIVE" "$store/$NAME-archive"
   # Base backups are left to the Job that writes them: they would hold up the segments. The label marks a whole copy.
-  for files in ${FOLDER:+'*.tar.gz' label}; do
+  for files in ${FOLDER:+'*.tar.gz' 'owner-*' label}; do
     copy --ignore-existing "--include=/*/base-*/$files" "$ARCHIVE" "$store/$NAME-archive"
   done
 fi
