@@ -243,12 +243,20 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'guides',
-    checks:
-      'the commands of the guides to passwords, backups and recovery, and the shells of the engines, on real nodes',
+    checks: 'the commands of the guides to passwords and diagnosis, and the shells of the engines, on real nodes',
     when: 'nightly',
     minutes: 10,
     needs: ['nodes', 'go'],
     files: ['docs/@(operation|shells).suite.ts'],
+  },
+  {
+    name: 'runbooks',
+    checks:
+      "each runbook of PostgreSQL, from [the production example](../docs/how-to/run-a-database.md) to the application's next write, on real nodes",
+    when: 'nightly',
+    minutes: 45,
+    needs: ['nodes', 'go'],
+    files: ['runbooks/*.suite.ts'],
   },
   {
     name: 'drill',

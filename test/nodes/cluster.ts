@@ -273,6 +273,11 @@ export class Cluster {
     for (const name of names) this.absent.delete(name);
   }
 
+  /** Stops the kubelet of a node, or lets it go on. Unlike `Pod.setKubeletFrozen`, this outlasts the node's pods. */
+  public setKubeletFrozen(node: string, isFrozen: boolean): void {
+    this.own.machine.setKubeletFrozen(node, isFrozen);
+  }
+
   /** Gives the next pod of this name the address of a pod that is gone by then. */
   public chooseAddress(pod: string, address: string): void {
     this.own.machine.chooseAddress(this.namespace, pod, address);

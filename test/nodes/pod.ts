@@ -181,6 +181,13 @@ export class Pod {
     this.filter();
   }
 
+  /** Limits the rate at which the pod receives, such as to `80mbit`. Without a rate, it ends the limit. */
+  public throttle(rate?: string): void {
+    const queue = rate ? `tbf rate ${rate} burst 256kb latency 50ms` : 'pfifo';
+    const link = `$(ip route show ${this.address} | cut -d ' ' -f 3)`;
+    this.namespace.machine.onNode(this.spec.nodeName, `tc qdisc replace dev ${link} root ${queue}`);
+  }
+
   /** Stops the kubelet of the pod's node, with its probes, or lets it go on. */
   public setKubeletFrozen(isFrozen: boolean): void {
     this.namespace.machine.setKubeletFrozen(this.spec.nodeName, isFrozen);

@@ -1,0 +1,221 @@
+/**
+ * Goal: each runbook about servers leads from the production example to the application's next write. The tests of a
+ * group go on with one database.
+ */
+import { application, edited, EXAMPLE, Production, WITH_ARCHIVE } from './production';
+import { snippet } from '../docs/manual';
+import { changed } from '../docs/page';
+import { execute } from '../engines/postgresql/sql';
+
+let site: Production;
+const type = (command: string): Promise<string> => site.cluster.type(command);
+const ALL_NODES = '--selector=kubernetes.io/hostname';
+
+function startWith(program?: string): void {
+  beforeAll(async () => {
+    site = new Production();
+    if (program === undefined) return;
+    await site.deploy(program);
+    await site.expectNextWrite();
+  });
+  afterEach(() => site.expectNextWrite());
+  afterAll(() => site?.end());
+}
+
+describe('with failover', () => {
+  const program = EXAMPLE + application();
+  startWith(program);
+
+  test('Renew a certificate', async () => {
+    await type(snippet('how-to/run-a-database', 'kubectl rollout restart'));
+    await site.roles();
+  });
+
+  test('a switchover, and a standby that is rebuilt', async () => {
+    const { primary, synchronous, other } = await site.roles();
+    await type(`kubectl exec ${primary} -- ${snippet('reference/engines/postgresql', 'patronictl switchover')}`);
+    await site.untilAnswer(synchronous, 'SELECT pg_is_in_recovery()', 'f');
+    await site.roles();
+    const reinit = snippet('reference/engines/postgresql', 'patronictl reinit', { 'orders-2': other });
+    await type(`kubectl exec ${primary} -- ${reinit}`);
+    await site.untilLogged(other, 'postgresql', 'replica has been created');
+  });
+
+  test("the primary's volume is lost", async () => {
+    const { primary } = await site.roles();
+    await type(snippet('how-to/recover-a-database', 'replace-claim', { 'orders-0': primary }));
+    expect(await site.roles()).not.toMatchObject({ primary });
+  });
+
+  test('Free a full volume', async () => {
+    const { primary, synchronous, other } = await site.roles();
+    // The storage of these nodes cannot grow a volume. The removal of the ballast stands in for that.
+    const growers = [primary, synchronous, other].map((pod) => site.cluster.fillClaim(`data-${pod}`, 0));
+    await site.cluster.until('the primary has crashed', async () => {
+      const { stderr } = await execute(site.cluster, primary, 'SELECT txid_current(); SELECT pg_switch_wal()');
+      return stderr.includes('connection');
+    });
+    const usage = await type(snippet('how-to/recover-a-database', 'kubectl exec orders-0 -c postgresql -- df'));
+    expect(usage).toContain('100% /var/lib/postgresql');
+    for (const grow of growers) grow();
+    await site.roles();
+  });
+
+  test('A node is lost', async () => {
+    const { primary } = await site.roles();
+    const node = site.cluster.pod(primary).spec.nodeName;
+    const pods = [...site.cluster.pods.values()].filter(({ spec, hasEnded }) => spec.nodeName === node && !hasEnded);
+    const taint = snippet('how-to/unstick-a-rollout', 'kubectl taint', { NODE: node });
+    site.cluster.ensureNodes(4);
+    site.cluster.setKubeletFrozen(node, true);
+    try {
+      for (const pod of pods) pod.kill();
+      await type(taint);
+      await site.cluster.until('its pods are gone', () => pods.every(({ hasEnded }) => hasEnded));
+      expect(await site.roles()).not.toMatchObject({ primary });
+      await site.expectNextWrite();
+    } finally {
+      site.cluster.setKubeletFrozen(node, false);
+      await type(`${taint}-`);
+    }
+  });
+
+  test('The primary is lost, and no standby is synchronous', async () => {
+    const { primary, synchronous, other } = await site.roles();
+    const standbys = [synchronous, other].map((name) => site.cluster.pod(name));
+    for (const standby of standbys) standby.setCutOff(true);
+    await site.untilAnswer(primary, "SELECT current_setting('synchronous_standby_names') = ''", 't');
+    await type(`kubectl cordon ${ALL_NODES}`);
+    await site.cluster.delete(primary, 0);
+    for (const standby of standbys) standby.setCutOff(false);
+    const list = `kubectl exec ${other} -- ${snippet('reference/engines/postgresql', 'patronictl list')}`;
+    const leader = "kubectl get configmap orders-sync -o jsonpath='{.metadata.annotations.sync_standby}'";
+    expect(await type(leader)).toBe('');
+    expect(await type(list)).not.toMatch(/Leader|Sync Standby/);
+    const failover = snippet('reference/engines/postgresql', 'patronictl failover', { 'orders-1': synchronous });
+    await type(`kubectl exec ${other} -- ${failover}`);
+    await site.expectNextWrite();
+    await type(`kubectl uncordon ${ALL_NODES}`);
+    expect(await site.roles()).toMatchObject({ primary: synchronous });
+  });
+
+  test("Patroni's ConfigMaps are lost with the pods", async () => {
+    const { cluster } = site;
+    const { primary, synchronous, other } = await site.roles();
+    await cluster.powerOff(primary, synchronous, other);
+    await type('kubectl delete configmap --selector=cdk8s-stateful/cluster=orders');
+    cluster.bringBack(primary, synchronous);
+    await site.untilLogged('orders-', 'prepare', 'Refused (members-silent)');
+    const { name } = cluster.podsNamed('orders-').find((pod) => pod.log('prepare').includes('(members-silent)'))!;
+    await type(snippet('reference/engines/postgresql', 'kubectl describe', { 'orders-2': other }));
+    await type(snippet('reference/engines/postgresql', 'members-silent', { 'orders-0': name }));
+    await site.expectNextWrite();
+    cluster.bringBack(other);
+    await site.roles();
+  });
+
+  test('Logical slots: wal_level is removed', async () => {
+    await site.deploy(edited(program, 'failover: {}', "$&, parameters: { wal_level: 'logical' }"));
+    const { primary, synchronous, other } = await site.roles();
+    const slots = "SELECT count(*) FROM pg_replication_slots WHERE slot_type = 'logical'";
+    await site.sql(primary, "SELECT pg_create_logical_replication_slot('changes', 'pgoutput', failover => true)");
+    await site.untilAnswer(synchronous, slots, '1');
+    await site.sql(primary, "SELECT pg_drop_replication_slot('changes')");
+    for (const standby of [synchronous, other]) await site.untilAnswer(standby, slots, '0');
+    await site.deploy(program);
+    await site.untilAnswer((await site.roles()).primary, 'SHOW wal_level', 'replica');
+  });
+
+  test('Change a password', async () => {
+    await site.deploy(changed(program, snippet('how-to/declare-databases-and-roles', '-const shop')));
+    expect(await site.asApplication('SELECT session_user')).toBe('shop_v2');
+  });
+});
+
+describe('Upgrade to the next major version', () => {
+  // See EARLY_17 in the stand-ins.
+  const before = edited(EXAMPLE, "version: '17'", "version: '17.10-trixie'") + application();
+  const [, options] = /^\+.*?\{ (.*) \}\)/m.exec(snippet('reference/engines/postgresql', '-  engine'))!;
+  const after = edited(EXAMPLE, "version: '17'", options) + application();
+  startWith(before);
+
+  async function untilRelease(release: string): Promise<void> {
+    const sql = "SELECT current_setting('server_version_num')::int / 10000";
+    for (const ordinal of [0, 1, 2]) await site.untilAnswer(`orders-${ordinal}`, sql, release);
+    await site.roles();
+  }
+
+  test('with a rollback', async () => {
+    const { rows } = site;
+    await site.backUp();
+    site.apply(after);
+    await untilRelease('18');
+    await site.awaitJob('initialize');
+    await site.expectNextWrite();
+
+    await type(snippet('reference/engines/postgresql', 'rollback'));
+    site.rows = rows;
+    site.apply(before);
+    await untilRelease('17');
+    await type(snippet('reference/engines/postgresql', 'failover-upgrade-taken-back'));
+  });
+});
+
+describe('without failover, which these runbooks require', () => {
+  const program = edited(WITH_ARCHIVE, /^ *failover: \{\},\n/m, '') + application();
+  const untilReplicated = async () => {
+    await site.cluster.settled('orders');
+    for (const pod of ['orders-1', 'orders-2']) {
+      await site.untilAnswer(pod, 'SELECT count(*) FROM items', String(site.rows.length));
+    }
+  };
+  startWith();
+
+  test('A new database does not accept clients', async () => {
+    const claim = {
+      storageClassName: 'missing',
+      accessModes: ['ReadWriteOnce'],
+      resources: { requests: { storage: 1 } },
+    };
+    site.cluster.apply([{ kind: 'PersistentVolumeClaim', metadata: { name: 'data-orders-2' }, spec: claim }]);
+    site.apply(program);
+    await site.untilLogged('orders-0', 'postgresql', 'Refused (replicas-silent)');
+    expect(await type(snippet('reference/engines/postgresql', 'kubectl describe'))).toContain('Pending');
+    await type(snippet('reference/engines/postgresql', 'replicas-silent'));
+    await site.expectNextWrite();
+    await type('kubectl delete pvc/data-orders-2 pod/orders-2');
+  });
+
+  test('Replace a lost primary, and Rejoin a server that has diverged', async () => {
+    const { cluster } = site;
+    await untilReplicated();
+    await cluster.powerOff('orders-1');
+    await site.asApplication('CREATE TABLE given_up AS SELECT 1');
+    await site.untilAnswer('orders-2', 'TABLE given_up', '1');
+    cluster.pod('orders-2').setCutOff(true);
+    await cluster.delete('orders-0', 0);
+    cluster.loseClaim('data-orders-0');
+    await type(snippet('how-to/recover-a-database', 'replace-claim'));
+    cluster.bringBack('orders-1');
+    await site.untilLogged('orders-0', 'postgresql', 'Refused (take-over-waits)');
+    await type(`${snippet('how-to/recover-a-database', 'take-over-postgresql')} without orders-2`);
+    await site.expectNextWrite();
+
+    cluster.pod('orders-2').setCutOff(false);
+    const isRefused = async () => (await type('kubectl describe pod orders-2')).includes('(other-history)');
+    await cluster.until('the standby keeps its data', isRefused);
+    await type(snippet('how-to/recover-a-database', 'other-history'));
+    await untilReplicated();
+  });
+
+  test('All volumes are lost: replay the archive, twice', async () => {
+    await site.backUp();
+    for (let loss = 0; loss < 2; loss++) {
+      await site.expectNextWrite();
+      await type('kubectl delete pvc,pod --selector=app.kubernetes.io/instance=orders');
+      await site.untilLogged('orders-0', 'postgresql', 'Refused (data-only-in-archive)');
+      await type(snippet('how-to/recover-a-database', 'archive-has-data'));
+      await untilReplicated();
+    }
+  });
+});
