@@ -2,7 +2,7 @@ import { flow } from './flow';
 import { podText } from './pod-text';
 import { found, workloadTitle } from './pods';
 import type { WorkloadRule } from './rule';
-import { serversOf } from './servers';
+import { namesServer, serversOf } from './servers';
 import { holds } from '../../images/fact';
 import type { Manifests } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
@@ -24,7 +24,10 @@ export const kernelSettings: WorkloadRule = {
   title: 'the node has the vm.max_map_count that the server asks for',
   aboutStart: true,
   check: (subject, manifests) =>
-    serversOf(subject, manifests).flatMap(({ path, engine, settings }) => {
+    serversOf(subject, manifests).flatMap((server) => {
+      const { path, engine, settings, start } = server;
+      // A backup or a restore uses the image as a client.
+      if (subject.manifest.kind.endsWith('Job') && start === 'script' && !namesServer(server)) return [];
       const { mapCount: fact } = engine;
       if (fact === undefined || !holds(fact, settings.everything)) return [];
       const { text, isWhole } = podText(subject, manifests);
