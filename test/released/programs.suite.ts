@@ -1,19 +1,38 @@
 /** Goal: a program that a release synthesized still does, gets nothing that it did not ask for, and loses no client. */
+import { Chart, Cron, Size, Testing, Yaml } from 'cdk8s';
+import { findObjections } from './comparison/objections';
 import { PROGRAMS } from './comparison/programs';
 import { findRegressions } from './comparison/regressions';
 import { Release, synthesize, Variation, VARIATIONS } from './comparison/synthesis';
 import * as library from '../../src';
+import { prove } from '../../src/prove';
 import { releasedLibrary, releasedSurface, VERSIONS } from '../disasters/released-library';
+import { backupClaim } from '../engines/shared/synthesized';
+import { read } from '../plan/manifests';
 
 const RELEASES: Release[] = VERSIONS.map((version) => ({
   version,
   library: releasedLibrary(version),
   surface: releasedSurface(version),
 }));
+/** A plan takes longer than the comparison. test/engines/updates.test.ts plans the samples of all releases. */
+const PLANNED = RELEASES.slice(-2);
 const PRESENT: Release = { version: 'present', library };
 
 /** Differences that stay. Each pattern is for a line that begins with the release. */
 const ACCEPTED: readonly { readonly pattern: RegExp; readonly reason: string }[] = [
+  {
+    pattern: /^1\.0\.0 list: volumeMounts of metrics /,
+    reason: "Since 1.1.0, MySQL's exporter logs in at the socket, which it mounts.",
+  },
+  {
+    pattern: /^1\.2\.0 plan: db-accounts\/rejected: spec\.selector: .*production-web/,
+    reason: "In 1.2.0, the library's Deployment took the place of the user's own db-accounts, which now comes back.",
+  },
+  {
+    pattern: /^1\.[012]\.0 list: env of (upload|download) /,
+    reason: 'These containers keep their variables under a patch that creates the list: database-operation.test.ts.',
+  },
   {
     pattern: /^0\.0\.0 image: (postgres:\d+-trixie|\S+postgres-exporter:v0\.19\.0) /,
     reason: 'Databases run with these since 1.0.0. A tag without its system could change the collation under them.',
@@ -62,7 +81,12 @@ test.each(PROGRAMS)('$name', (program) => {
     for (const release of RELEASES) {
       const before = synthesize(program, release, variation, defaults);
       if (before instanceof Error) continue;
-      found.push(...findRegressions(before, after).map((regression) => `${release.version} ${regression} (${run})`));
+      const regressions = findRegressions(before, after);
+      const isPlanned = variation === 'as written' && !program.isPartial && PLANNED.includes(release);
+      if (isPlanned && !(after instanceof Error)) {
+        regressions.push(...findObjections(before, after));
+      }
+      found.push(...regressions.map((regression) => `${release.version} ${regression} (${run})`));
     }
   }
   expect(found.filter((line) => !ACCEPTED.some(({ pattern }) => pattern.test(line)))).toEqual([]);
@@ -103,4 +127,22 @@ test('the comparison gives `defaults` to 1.3.0, and finds the pod that they add'
   if (before instanceof Error) throw before;
   const after = synthesize(program, release, 'as written', library.Defaults.V1_3);
   expect(findRegressions(before, after)).toContainEqual(expect.stringMatching(/^pod: Job db-record/));
+});
+
+test.each(PLANNED)('prove sees two writers of one path in the manifests of $version', (release) => {
+  const objects = ['production', 'staging'].flatMap((namespace) => {
+    const chart = new Chart(Testing.app(), 'chart', { namespace });
+    new release.library.StatefulDatabase(chart, 'db', {
+      engine: release.library.Engine.postgresql({ version: '17' }),
+      replicas: 1,
+      storage: Size.gibibytes(1),
+      credentialsSecretName: 'passwords',
+      backup: { schedule: Cron.daily(), claim: backupClaim(), objectStore: { path: 'backups', secretName: 'store' } },
+    });
+    return Testing.synth(chart);
+  });
+  const guarantees = ['hygiene/backup-path', 'hygiene/script-variables'];
+  const { sets } = prove({ ...read(Yaml.stringify(...objects)), files: 1 }, { guarantees });
+  const finding = { rule: 'hygiene/backup-path', severity: 'error' };
+  expect(sets.map(({ diagnostics }) => diagnostics)).toMatchObject([[finding], [finding]]);
 });

@@ -17,6 +17,7 @@ const LEVELS = ['plain', 'with an application', 'with backups', 'with a restore 
 function enginePrograms(descriptor: Descriptor, name: string, { options, isOpen, replicas = 3 }: Mode): Program[] {
   return LEVELS.map((title, level) => ({
     name: `${descriptor.name}, ${name}, ${title}`,
+    isPartial: level < LEVELS.length - 1,
     run: ({ library, chart }) => {
       const hasDatabases =
         level >= 1 && !isOpen && (descriptor.applications !== undefined || descriptor.name === 'postgresql');

@@ -27,10 +27,15 @@ export function findRegressions(before: any[], after: any[] | Error): string[] {
       ...added(listRights),
       ...added(listUnfollowedSecrets),
       ...movedContainers(before, after),
+      ...added(listDeadlines),
+      ...newLists(before, after),
       ...lostClients(before, after),
     ]),
   ];
 }
+
+/** The name of a Job ends with a checksum of its pod. */
+const withoutChecksum = (name: string): string => name.replace(/-[0-9a-f]{6,}$/, '');
 
 function listPods(objects: any[]): Pod[] {
   // Of two objects with one name, the later one replaces the other.
@@ -39,8 +44,7 @@ function listPods(objects: any[]): Pod[] {
     const { kind, metadata, spec } = object;
     const template = kind === 'Pod' ? object : (spec?.jobTemplate?.spec ?? spec)?.template;
     if (!template?.spec?.containers) continue;
-    // The name of a Job ends with a checksum of its pod.
-    const name = kind === 'Job' ? metadata.name.replace(/-[0-9a-f]{6,}$/, '') : metadata.name;
+    const name = kind === 'Job' ? withoutChecksum(metadata.name) : metadata.name;
     const id = `${kind} ${name}`;
     pods.set(`${metadata.namespace}/${id}`, {
       id,
@@ -62,6 +66,29 @@ function listImages(objects: any[]): string[] {
     .map(({ image }) => `image: ${image}`);
 }
 
+function listDeadlines(objects: any[]): string[] {
+  return objects
+    .filter(({ spec }) => spec?.jobTemplate?.spec.activeDeadlineSeconds !== undefined)
+    .map(
+      ({ metadata, spec }) => `deadline: ${metadata.name} ends after ${spec.jobTemplate.spec.activeDeadlineSeconds} s`,
+    );
+}
+
+/** A patch has to create a list that is missing, and then replaces the entries that a later release puts there. */
+function newLists(before: any[], after: any[]): string[] {
+  const containersOf = (pod?: Pod): any[] => [...(pod?.spec.initContainers ?? []), ...(pod?.spec.containers ?? [])];
+  const lists: string[] = [];
+  for (const pod of listPods(before)) {
+    for (const container of containersOf(pod)) {
+      const successor = containersOf(findPod(after, pod)).find(({ name }) => name === container.name);
+      for (const field of ['env', 'envFrom', 'volumeMounts']) {
+        if (!container[field] && successor?.[field]) lists.push(`list: ${field} of ${container.name} in ${pod.id}`);
+      }
+    }
+  }
+  return lists;
+}
+
 function listRights(objects: any[]): string[] {
   const rights: string[] = [];
   for (const { roleRef, subjects } of objects.filter(({ kind }) => kind.endsWith('RoleBinding'))) {
@@ -72,13 +99,12 @@ function listRights(objects: any[]): string[] {
   return rights;
 }
 
-/** `watch` counts as `get`: for an object that the rule names, it shows the same. */
 function listActions({ verbs, resources, resourceNames = [] }: Record<string, string[]>): string[] {
-  const isNamed = resourceNames.length > 0;
+  const names = resourceNames.length > 0 ? resourceNames : ['*'];
   const targets = resources.flatMap((resource) =>
-    (isNamed ? resourceNames : ['*']).map((name) => `${resource}/${name}`),
+    names.map((name) => `${resource}/${resource === 'jobs' ? withoutChecksum(name) : name}`),
   );
-  return verbs.flatMap((verb) => targets.map((target) => `${isNamed && verb === 'watch' ? 'get' : verb} ${target}`));
+  return verbs.flatMap((verb) => targets.map((target) => `${verb} ${target}`));
 }
 
 /** No pod finds its Secret by an annotation. */

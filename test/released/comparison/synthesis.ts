@@ -29,6 +29,8 @@ export interface Program {
   readonly name: string;
   /** Whether it uses something that only `Defaults.V1_3` and later provide. */
   readonly needsDefaults?: boolean;
+  /** Whether another program has all of its features, so that its update need not be planned. */
+  readonly isPartial?: boolean;
   readonly run: (stage: Stage) => unknown;
 }
 
