@@ -47,7 +47,7 @@ const sql = (statement: string, pod = 'orders-0') => ask(cluster, pod, statement
 const visibleRows = (pod?: string) => sql('SET ROLE shop; SELECT count(*) FROM notes', pod);
 const ownerOfNotes = (pod?: string) => sql("SELECT tableowner FROM pg_tables WHERE tablename = 'notes'", pod);
 
-/** All roles, owners, rights and settings, but for the library's record of the declared owner. */
+/** All roles, owners, rights and settings, but for the library's records of what was declared. */
 async function catalog(): Promise<string[]> {
   const { stdout } = await cluster.exec('orders-0', 'postgresql', [
     'pg_dumpall',
@@ -55,7 +55,7 @@ async function catalog(): Promise<string[]> {
     '--no-role-passwords',
   ]);
   const statements = stdout.split('\n').filter((line) => !/^(--|\\|SET |SELECT pg_catalog.set_config|$)/.test(line));
-  return statements.filter((line) => !line.includes('cdk8s_stateful.owner'));
+  return statements.filter((line) => !/cdk8s_stateful\.(owner|access)/.test(line));
 }
 
 beforeAll(async () => {

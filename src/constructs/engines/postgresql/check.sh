@@ -1,6 +1,7 @@
 #!/bin/sh
 # Tries each declared login, and whether the servers have applied the declared owner, extensions and access.
-# An old version of a password that still works counts as a failure, too.
+# An old version of a password that still works counts as a failure, too. It reads the servers' records, because an
+# administrator may have revoked privileges since.
 #
 # Variables: those of libpq.
 
@@ -19,17 +20,18 @@ WHERE extversion <> f[4] AND NOT EXISTS (
   SELECT FROM pg_extension_update_paths(extname) WHERE (source, target) = (f[4], extversion) AND path IS NOT NULL)
 UNION ALL SELECT rolname || ' lacks ' || f[3] || '.'
 FROM lines JOIN pg_roles ON f[1:2] = ARRAY['attribute', rolname::text]
-WHERE NOT (to_jsonb(pg_roles) ->> ('rol' || lower(f[3])))::boolean
+WHERE NOT EXISTS (SELECT FROM pg_options_to_table(rolconfig)
+  WHERE option_name = 'cdk8s_stateful.attributes' AND strpos(option_value, f[3]) > 0)
 UNION ALL SELECT 'The owner ' || f[3] || ' is not applied.' FROM lines, pg_database
 WHERE f[1:2] = ARRAY['database', datname::text] AND datname = current_database()
 AND f[3] NOT IN (pg_get_userbyid(datdba), coalesce(current_setting('cdk8s_stateful.owner', true), ''))
 UNION ALL SELECT 'The access is not ' || given.f[4] || '.'
-FROM lines AS given, lines AS base JOIN pg_roles AS owner ON rolname = base.f[3]
+FROM lines AS given, lines AS base, lines AS login
 WHERE given.f[1:3] = ARRAY['grant', session_user::text, current_database()::text]
-AND base.f[1:2] = ARRAY['database', current_database()::text] AND given.f[4] IS DISTINCT FROM (
-  SELECT CASE WHEN pg_has_role(session_user, owner.oid, 'USAGE') THEN 'owner'
-    WHEN bool_or(privilege_type = 'INSERT') THEN 'read-write' WHEN count(*) > 0 THEN 'read-only' END
-  FROM pg_default_acl, aclexplode(defaclacl) WHERE defaclrole = owner.oid AND pg_get_userbyid(grantee) = current_user)
+AND base.f[1:2] = ARRAY['database', current_database()::text] AND login.f[1:2] = ARRAY['login', session_user::text]
+AND NOT EXISTS (SELECT FROM pg_db_role_setting JOIN pg_database ON oid = setdatabase
+  WHERE datname = current_database() AND pg_get_userbyid(setrole) = login.f[3]
+  AND format('cdk8s_stateful.access=%s of %s', given.f[4], base.f[3]) = ANY (setconfig))
 UNION ALL SELECT rolname || ' is not revoked.' FROM lines, pg_roles
 WHERE f = ARRAY['revoked', rolname::text] AND rolcanlogin;
 SQL

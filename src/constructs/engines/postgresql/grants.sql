@@ -3,8 +3,15 @@
 #include declared.sql
 CREATE TEMP VIEW owner AS SELECT oid, rolname AS owner
 FROM lines JOIN pg_roles ON rolname = f[3] WHERE f[1] = 'database' AND f[2] = current_database();
-CREATE TEMP VIEW grants AS SELECT login, role, f[4] AS access, owner, owner.oid AS owner_id
+CREATE TEMP VIEW grants AS SELECT login, role, f[4] AS access, owner
 FROM owner, lines JOIN logins ON login = f[2] WHERE f[1] = 'grant' AND f[3] = current_database();
+
+#include access-records.sql
+
+-- The objects of others, before a change of the owner. Roles get their access to those that the owner takes over.
+CREATE TEMP TABLE foreign_objects AS SELECT tableoid AS class, oid AS id, pg_get_userbyid(relowner)::text AS holder
+FROM pg_class WHERE oid >= 16384 AND relowner NOT IN (SELECT oid FROM owner)
+UNION ALL SELECT tableoid, oid, pg_get_userbyid(nspowner) FROM pg_namespace WHERE nspowner NOT IN (SELECT oid FROM owner);
 
 -- If the declaration has changed, the new owner gets the objects of the former one, in one transaction. An owner that
 -- an administrator has chosen stays: the application would otherwise escape its row security.
@@ -41,6 +48,7 @@ DO $do$ DECLARE state record; former pg_roles; new text; statement text; others 
   IF pg_has_role(new, former.oid, 'MEMBER') THEN EXECUTE format('REVOKE %I FROM %I', former.rolname, new); END IF;
   EXECUTE format('GRANT %I TO %I', new, former.rolname);
   EXECUTE format('ALTER ROLE %I IN DATABASE %I SET role = %L', former.rolname, current_database(), new);
+  CALL pg_temp.record_access(former.rolname, 'owner', new);
 END $do$;
 
 DO $do$ DECLARE state record; BEGIN
@@ -62,35 +70,9 @@ FROM pg_roles WHERE rolname IN (SELECT role FROM grants) OR rolcanlogin AND roln
 HAVING has_database_privilege('public', current_database(), 'CONNECT') \gexec
 \endif
 
-SELECT format('GRANT %I TO %I', owner, role),
-  format('ALTER ROLE %I IN DATABASE %I SET role = %L', login, current_database(), owner)
+SELECT format('ALTER ROLE %I IN DATABASE %I SET role = %L', login, current_database(), owner)
 FROM grants WHERE access = 'owner' AND role <> owner \gexec
 SELECT format('ALTER ROLE %I IN DATABASE %I RESET role', login, current_database())
 FROM grants WHERE access <> 'owner' \gexec
 
--- Access that was lowered is taken back, unless the role needs the membership for another database of this owner.
-CREATE TEMP VIEW limited AS SELECT DISTINCT role, owner, owner_id, access = 'read-write' AS writes
-FROM grants WHERE access <> 'owner';
-SELECT format('REVOKE %I FROM %I', owner, role) FROM limited
-WHERE EXISTS (SELECT FROM pg_auth_members WHERE roleid = owner_id AND pg_get_userbyid(member) = role)
-AND NOT EXISTS (SELECT FROM grants, lines AS given JOIN lines AS base ON base.f[1:2] = ARRAY['database', given.f[3]]
-  WHERE grants.role = limited.role AND given.f = ARRAY['grant', login, given.f[3], 'owner']
-  AND base.f[3] = limited.owner) \gexec
-
-SELECT format('GRANT CONNECT ON DATABASE %I TO %I', current_database(), role) FROM limited
-WHERE NOT has_database_privilege(role, current_database(), 'CONNECT') \gexec
-SELECT format('GRANT USAGE ON SCHEMA %I TO %I', nspname, role) FROM limited, pg_namespace
-WHERE (nspowner = owner_id OR nspname = 'public') AND NOT has_schema_privilege(role, oid, 'USAGE') \gexec
-
-CREATE TEMP VIEW privileges AS SELECT role, owner, owner_id, kind, privilege,
-  CASE WHEN writes OR privilege = 'SELECT' OR kind = 'SCHEMA' THEN 'GRANT %s TO %I' ELSE 'REVOKE %s FROM %I' END AS form
-FROM limited, (VALUES ('SCHEMA', 'USAGE'), ('TABLE', 'SELECT'), ('TABLE', 'INSERT'), ('TABLE', 'UPDATE'),
-  ('TABLE', 'DELETE'), ('SEQUENCE', 'SELECT'), ('SEQUENCE', 'USAGE')) AS known (kind, privilege);
-SELECT format('ALTER DEFAULT PRIVILEGES FOR ROLE %I ' || form, owner, format('%s ON %sS', privilege, kind), role)
-FROM privileges \gexec
--- Only where something changes: a GRANT fails a migration that alters the same table at that moment.
-SELECT format(form, format('%s ON %s %s', privilege, kind, oid::regclass), role)
-FROM privileges JOIN pg_class ON relowner = owner_id AND relpersistence <> 't'
-AND kind = CASE WHEN relkind = 'S' THEN 'SEQUENCE' WHEN relkind IN ('r', 'p', 'v', 'm', 'f') THEN 'TABLE' END
-WHERE form LIKE 'GRANT%' <> EXISTS (
-  SELECT FROM aclexplode(relacl) WHERE pg_get_userbyid(grantee) = role AND privilege_type = privilege) \gexec
+#include access.sql

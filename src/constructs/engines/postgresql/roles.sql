@@ -7,12 +7,16 @@
 SELECT format('ALTER DATABASE %I SET cdk8s_stateful.owner = %L', datname, actual)
 FROM owners WHERE recorded IS NULL AND declared NOT IN (SELECT rolname FROM pg_roles) \gexec
 
-SELECT DISTINCT format('CREATE ROLE %I', name) FROM logins, unnest(ARRAY[login, role]) AS name
-WHERE name NOT IN (SELECT rolname FROM pg_roles) \gexec
+-- With the setting, access-records.sql tells a new role from one that has lost all privileges.
+SELECT DISTINCT format('CREATE ROLE %1$I; ALTER ROLE %1$I SET cdk8s_stateful.created = on', name)
+FROM logins, unnest(ARRAY[login, role]) AS name WHERE name NOT IN (SELECT rolname FROM pg_roles) \gexec
 
--- A further version of a password is a member that acts as its role, so it owns nothing itself.
-SELECT format('GRANT %I TO %I', role, login), format('ALTER ROLE %I SET role = %L', login, role)
-FROM logins WHERE login <> role \gexec
+-- A further version of a password is a member that acts as its role, so it owns nothing itself. It becomes one
+-- once. The login can reset its setting `role`, which is the only record of releases up to 1.3.0.
+SELECT concat(CASE WHEN NOT coalesce(rolconfig && ARRAY['role=' || role, 'cdk8s_stateful.member=on'], false)
+  THEN format('GRANT %I TO %I; ', role, login) END,
+  format('ALTER ROLE %1$I SET role = %2$L; ALTER ROLE %1$I SET cdk8s_stateful.member = on', login, role))
+FROM logins JOIN pg_roles ON rolname = login WHERE login <> role \gexec
 
 #include role-settings.sql
 #include role-attributes.sql
