@@ -179,18 +179,11 @@ describe('accounts.js', () => {
     });
     const admin = {
       getUser: (name: string) => users[name] ?? null,
+      getUsers: () => ({ users: Object.entries(users).map(([user, fields]) => ({ user, ...fields })) }),
       getMongo: () => ({ close: () => undefined, getDBNames: () => [] }),
       getSiblingDB: () => NOT_RESTORED,
       ...write('createUser', ({ user, pwd, roles }) => (users[user] = { pwd, roles })),
-      ...write('updateUser', (user, { pwd }) => (users[user].pwd = pwd)),
-      ...write('grantRolesToUser', (user, roles) => users[user].roles.push(...roles)),
-      ...write(
-        'revokeRolesFromUser',
-        (user, roles: Users[string]['roles']) =>
-          (users[user].roles = users[user].roles.filter(
-            ({ role, db }) => !roles.some((each) => each.role === role && each.db === db),
-          )),
-      ),
+      ...write('updateUser', (user, fields) => Object.assign(users[user], fields)),
     };
     let code: number | undefined;
     runInContext(
@@ -234,10 +227,9 @@ describe('accounts.js', () => {
   test('creates a user with its rights, and writes nothing the second time', () => {
     const users: Users = root();
     expect(apply(users, shop('owner'), { key: "it's" })).toMatchObject({
-      writes: ['createUser', 'grantRolesToUser'],
       code: 0,
     });
-    expect(users.shop).toEqual({
+    expect(users.shop).toMatchObject({
       pwd: "it's",
       roles: [
         { role: 'readWrite', db: 'orders' },
@@ -253,19 +245,31 @@ describe('accounts.js', () => {
       shop: {
         pwd: 'old',
         roles: [
+          { role: 'readWrite', db: 'orders' },
           { role: 'dbAdmin', db: 'orders' },
           { role: 'dbAdmin', db: 'stock' },
         ],
       },
     };
     apply(users, shop('read-only'), { key: 'new' });
-    expect(users.shop).toEqual({
+    expect(users.shop).toMatchObject({
       pwd: 'new',
       roles: [
         { role: 'dbAdmin', db: 'stock' },
         { role: 'read', db: 'orders' },
       ],
     });
+  });
+
+  test('gives nothing back for a lower access, and everything to a role that is declared again', () => {
+    const users: Users = root();
+    apply(users, shop('owner'), { key: 'word' });
+    users.shop.roles = [];
+    apply(users, shop('read-only'), { key: 'word' });
+    expect(users.shop.roles).toEqual([]);
+    apply(users, [['login', 'other', 'other', 'key']], { key: 'word' });
+    apply(users, shop('read-only'), { key: 'word' });
+    expect(users.shop.roles).toEqual([{ role: 'read', db: 'orders' }]);
   });
 
   test.each(['c2Vj\ncmV0\n', '- c2VjcmV0\n- b3RoZXI=\n', '["c2VjcmV0", "b3RoZXI="]'])(

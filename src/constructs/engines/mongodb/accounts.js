@@ -7,7 +7,6 @@
 const admin = connectAsAdministrator(process.env.LOCAL);
 const lines = (read('/accounts/declared') ?? '').split('\n').map(line => line.split('\t'));
 const declared = kind => lines.filter(([first]) => first === kind).map(fields => fields.slice(1));
-const ROLES = { 'owner': ['readWrite', 'dbAdmin'], 'read-write': ['readWrite'], 'read-only': ['read'] };
 
 // A password that works stays: a new salt would fail the logins that are under way.
 function setPassword(user, pwd) {
@@ -23,14 +22,7 @@ function setPassword(user, pwd) {
   }
 }
 
-function grant(user, name, access) {
-  const present = admin.getUser(user).roles.filter(({ db }) => db === name).map(({ role }) => role);
-  const inDatabase = roles => roles.map(role => ({ role, db: name }));
-  const missing = ROLES[access].filter(role => !present.includes(role));
-  const higher = ROLES.owner.filter(role => present.includes(role) && !ROLES[access].includes(role));
-  if (missing.length > 0) admin.grantRolesToUser(user, inDatabase(missing));
-  if (higher.length > 0) admin.revokeRolesFromUser(user, inDatabase(higher));
-}
+#include access.js
 
 let failures = 0;
 function attempt(user, step) {
@@ -49,12 +41,16 @@ if (state === 'unfinished' || hasWaitingUsers() || (state === 'empty' && declare
   print('The declared users wait for the restore.');
   quit(1);
 }
-for (const [user, , key] of declared('login')) {
+if (declared('login').length > 0) {
+  beginRecords(state);
+  forgetUndeclared();
+}
+for (const [user, role, key] of declared('login')) {
   const password = read('/accounts/' + key);
   if (password === undefined) continue;
   attempt(user, () => {
     setPassword(user, password);
-    for (const [grantee, name, access] of declared('grant')) if (grantee === user) grant(user, name, access);
+    applyAccess(user, role);
   });
 }
 // MongoDB cannot lock a user, so it gets a password that nobody knows.

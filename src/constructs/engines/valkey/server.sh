@@ -35,11 +35,12 @@ reload_certificates() { [ "$(send_command 127.0.0.1 6379 config set tls-cert-fil
 run_server() {
   watch_certificates reload_certificates
   if [ ! -e "$DATA/server.conf" ]; then touch "$gate"; fi
+  applied_rules=$(acl_rules)
   {
     listen_settings 6379
     printf '%s\n' "dir $DATA" "$1"
     { echo "$*"; cat "$lines_file" 2> /dev/null || true; } | image_modules
-    acl_rules | sed 's/^/user /'
+    printf '%s\n' "$applied_rules" | sed -n 's/^./user &/p'
   } > "$DATA/server.conf"
   shift
   watch_accounts update_gate apply_accounts &

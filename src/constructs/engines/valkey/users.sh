@@ -13,16 +13,28 @@ acl_rules() {
   done
 }
 
+# changed_rules BEFORE AFTER prints the rules that lead from one output of acl_rules to another. A user whose rights are
+# the same in both gets only its password, so that a change with ACL SETUSER stays.
+changed_rules() {
+  printf '%s\n' "$1" - "$2" | awk '
+    NF < 2 { if (NF) is_after = 1; next }
+    { rule = $0; hash = $4; $4 = "" }
+    !is_after { applied[$0] = 1; next }
+    { if ($0 in applied) print $1, "resetpass", hash; else print rule }'
+}
+
 # apply_users PORT. The password of the start stays valid beside a new one: the exporter and clients still have it.
 apply_users() {
-  latest=$(read_password)
+  latest=$(read_password) wanted_rules=$(acl_rules)
   answers=$({
-    acl_rules | sed 's/^/acl setuser /'
+    changed_rules "${applied_rules:-}" "$wanted_rules" | sed 's/^/acl setuser /'
     declared revoked | sed 's/.*/acl setuser & off resetpass/'
     if [ "${latest:-$password}" != "$password" ]; then echo "acl setuser default #$(printf %s "$latest" | digest)"; fi
     echo 'acl whoami'
   } | send_command 127.0.0.1 "$1" | grep -vxE 'OK|')
-  if [ "$answers" = default ]; then return 0; fi
+  if [ "$answers" = default ]; then applied_rules=$wanted_rules; return 0; fi
+  # Some of the changes may be in force, so those users get all of their rules the next time.
+  applied_rules=$(printf '%s\n' "${applied_rules:-}" "$wanted_rules" | awk '{ rule = $0; $4 = "" } seen[$0]++ { print rule }')
   if [ -n "$answers" ]; then echo "The users are not as declared, which is tried again: ${answers%default}" >&2; fi
   return 1
 }
