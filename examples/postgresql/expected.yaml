@@ -1237,8 +1237,54 @@ data:
     ) AS recorded FROM lines JOIN pg_database ON datname = f[2] WHERE f[1] = 'database';
     CREATE TEMP VIEW owner AS SELECT oid, rolname AS owner
     FROM lines JOIN pg_roles ON rolname = f[3] WHERE f[1] = 'database' AND f[2] = current_database();
-    CREATE TEMP VIEW grants AS SELECT login, role, f[4] AS access, owner, owner.oid AS owner_id
+    CREATE TEMP VIEW grants AS SELECT login, role, f[4] AS access, owner
     FROM owner, lines JOIN logins ON login = f[2] WHERE f[1] = 'grant' AND f[3] = current_database();
+
+    CREATE TEMP VIEW role_options AS SELECT rolname::text AS holder, option_name AS name, option_value AS value
+    FROM pg_db_role_setting JOIN pg_roles ON pg_roles.oid = setrole JOIN pg_database ON pg_database.oid = setdatabase,
+    pg_options_to_table(setconfig) WHERE datname = current_database();
+    CREATE TEMP VIEW records AS SELECT holder AS role, split_part(value, ' ', 1) AS had,
+      substr(value, strpos(value, ' of ') + 4) AS former FROM role_options WHERE name = 'cdk8s_stateful.access';
+    CREATE TEMP VIEW accesses AS SELECT DISTINCT role, pg_roles.oid AS role_id, access, owner::text, had, former
+    FROM grants JOIN pg_roles ON rolname = role LEFT JOIN records USING (role);
+    CREATE TEMP VIEW default_privileges AS
+    SELECT pg_get_userbyid(defaclrole)::text AS creator, grantee, privilege_type AS privilege,
+      CASE defaclobjtype WHEN 'r' THEN 'TABLE' WHEN 'S' THEN 'SEQUENCE' WHEN 'n' THEN 'SCHEMA' END AS kind
+    FROM pg_default_acl, aclexplode(defaclacl) WHERE defaclnamespace = 0 AND grantee <> defaclrole;
+
+    CREATE PROCEDURE pg_temp.record_access(role text, access text, owner text) LANGUAGE plpgsql AS $do$ BEGIN
+      EXECUTE format('ALTER ROLE %I IN DATABASE %I SET cdk8s_stateful.access = %s', role, current_database(),
+        coalesce(quote_literal(access || ' of ' || owner), 'DEFAULT'));
+    END $do$;
+
+    DO $do$ DECLARE each record; applied text; declared_before text; BEGIN
+      SELECT coalesce(recorded, declared) INTO declared_before FROM owners WHERE datname = current_database();
+      FOR each IN SELECT * FROM accesses WHERE role <> owner AND NOT EXISTS (SELECT FROM records) LOOP
+        SELECT CASE bool_or(privilege <> 'SELECT' AND kind <> 'SCHEMA') WHEN true THEN 'read-write' WHEN false THEN 'read-only' END
+        INTO applied FROM default_privileges WHERE (creator, grantee) = (declared_before, each.role_id);
+        IF EXISTS (SELECT FROM role_options JOIN logins ON login = holder
+          WHERE (role, name, value) = (each.role, 'role', declared_before)) THEN applied := 'owner'; END IF;
+        IF applied IS NULL AND each.access <> 'owner'
+          AND EXISTS (SELECT FROM pg_class WHERE oid >= 16384 AND relpersistence <> 't' AND relowner = (SELECT oid FROM owner))
+          AND NOT EXISTS (SELECT FROM pg_shdepend WHERE refobjid = each.role_id)
+          AND NOT EXISTS (SELECT FROM pg_auth_members WHERE member = each.role_id)
+          AND NOT EXISTS (SELECT FROM pg_roles WHERE oid = each.role_id AND 'cdk8s_stateful.created=on' = ANY (rolconfig))
+        THEN
+          applied := each.access;
+          RAISE LOG 'The role % has no privileges in %, as if they were revoked. That stays.', each.role, current_database()
+          USING HINT = format('To grant them: ALTER ROLE %I IN DATABASE %I RESET cdk8s_stateful.access',
+            each.role, current_database());
+        END IF;
+        CALL pg_temp.record_access(each.role, applied, declared_before);
+      END LOOP;
+      FOR each IN SELECT * FROM accesses WHERE role = owner AND (had, former) IS DISTINCT FROM (access, owner) LOOP
+        CALL pg_temp.record_access(each.role, each.access, each.owner);
+      END LOOP;
+    END $do$;
+
+    CREATE TEMP TABLE foreign_objects AS SELECT tableoid AS class, oid AS id, pg_get_userbyid(relowner)::text AS holder
+    FROM pg_class WHERE oid >= 16384 AND relowner NOT IN (SELECT oid FROM owner)
+    UNION ALL SELECT tableoid, oid, pg_get_userbyid(nspowner) FROM pg_namespace WHERE nspowner NOT IN (SELECT oid FROM owner);
 
     DO $do$ DECLARE state record; former pg_roles; new text; statement text; others text[]; BEGIN
       SELECT * INTO state FROM owners WHERE datname = current_database();
@@ -1270,6 +1316,7 @@ data:
       IF pg_has_role(new, former.oid, 'MEMBER') THEN EXECUTE format('REVOKE %I FROM %I', former.rolname, new); END IF;
       EXECUTE format('GRANT %I TO %I', new, former.rolname);
       EXECUTE format('ALTER ROLE %I IN DATABASE %I SET role = %L', former.rolname, current_database(), new);
+      CALL pg_temp.record_access(former.rolname, 'owner', new);
     END $do$;
 
     DO $do$ DECLARE state record; BEGIN
@@ -1308,36 +1355,85 @@ data:
     HAVING has_database_privilege('public', current_database(), 'CONNECT') \gexec
     \endif
 
-    SELECT format('GRANT %I TO %I', owner, role),
-      format('ALTER ROLE %I IN DATABASE %I SET role = %L', login, current_database(), owner)
+    SELECT format('ALTER ROLE %I IN DATABASE %I SET role = %L', login, current_database(), owner)
     FROM grants WHERE access = 'owner' AND role <> owner \gexec
     SELECT format('ALTER ROLE %I IN DATABASE %I RESET role', login, current_database())
     FROM grants WHERE access <> 'owner' \gexec
 
-    CREATE TEMP VIEW limited AS SELECT DISTINCT role, owner, owner_id, access = 'read-write' AS writes
-    FROM grants WHERE access <> 'owner';
-    SELECT format('REVOKE %I FROM %I', owner, role) FROM limited
-    WHERE EXISTS (SELECT FROM pg_auth_members WHERE roleid = owner_id AND pg_get_userbyid(member) = role)
-    AND NOT EXISTS (SELECT FROM grants, lines AS given JOIN lines AS base ON base.f[1:2] = ARRAY['database', given.f[3]]
-      WHERE grants.role = limited.role AND given.f = ARRAY['grant', login, given.f[3], 'owner']
-      AND base.f[3] = limited.owner) \gexec
+    CREATE TEMP VIEW privileges (kind, privilege, writes) AS VALUES ('SCHEMA', 'USAGE', false), ('TABLE', 'SELECT', false),
+      ('TABLE', 'INSERT', true), ('TABLE', 'UPDATE', true), ('TABLE', 'DELETE', true),
+      ('SEQUENCE', 'SELECT', false), ('SEQUENCE', 'USAGE', true);
+    CREATE TEMP VIEW objects AS SELECT tableoid AS class, oid AS id, oid::regclass::text AS name, relacl AS acl,
+      CASE WHEN relkind = 'S' THEN 'SEQUENCE' WHEN relkind IN ('r', 'p', 'v', 'm', 'f') THEN 'TABLE' END AS kind
+    FROM pg_class WHERE relowner IN (SELECT oid FROM owner) AND relpersistence <> 't'
+    UNION ALL SELECT tableoid, oid, quote_ident(nspname), nspacl, 'SCHEMA'
+    FROM pg_namespace WHERE nspowner IN (SELECT oid FROM owner) OR nspname = 'public';
+    CREATE TEMP VIEW taken_over AS SELECT class, id, holder FROM foreign_objects JOIN (
+      SELECT tableoid, oid, relowner FROM pg_class UNION ALL SELECT tableoid, oid, nspowner FROM pg_namespace
+    ) AS present (class, id, owner_id) USING (class, id) WHERE owner_id IN (SELECT oid FROM owner);
 
-    SELECT format('GRANT CONNECT ON DATABASE %I TO %I', current_database(), role) FROM limited
-    WHERE NOT has_database_privilege(role, current_database(), 'CONNECT') \gexec
-    SELECT format('GRANT USAGE ON SCHEMA %I TO %I', nspname, role) FROM limited, pg_namespace
-    WHERE (nspowner = owner_id OR nspname = 'public') AND NOT has_schema_privilege(role, oid, 'USAGE') \gexec
+    CREATE TEMP VIEW creating AS SELECT virtualtransaction FROM pg_locks JOIN pg_stat_activity USING (pid), owner
+    WHERE datname = current_database() AND mode = 'AccessExclusiveLock' AND locktype = 'relation'
+    AND pg_has_role(usesysid, owner.oid, 'MEMBER') AND NOT EXISTS (SELECT FROM pg_class WHERE oid = relation);
+    CREATE PROCEDURE pg_temp.await_new_tables(role text) LANGUAGE plpgsql AS $do$
+    DECLARE earlier text[] := ARRAY(TABLE creating); BEGIN
+      FOR attempt IN 1..10 LOOP
+        IF NOT earlier && ARRAY(SELECT virtualtransaction FROM pg_locks) THEN RETURN; END IF;
+        PERFORM pg_sleep(0.5);
+      END LOOP;
+      RAISE 'the access of % waits for a transaction that creates tables', role;
+    END $do$;
 
-    CREATE TEMP VIEW privileges AS SELECT role, owner, owner_id, kind, privilege,
-      CASE WHEN writes OR privilege = 'SELECT' OR kind = 'SCHEMA' THEN 'GRANT %s TO %I' ELSE 'REVOKE %s FROM %I' END AS form
-    FROM limited, (VALUES ('SCHEMA', 'USAGE'), ('TABLE', 'SELECT'), ('TABLE', 'INSERT'), ('TABLE', 'UPDATE'),
-      ('TABLE', 'DELETE'), ('SEQUENCE', 'SELECT'), ('SEQUENCE', 'USAGE')) AS known (kind, privilege);
-    SELECT format('ALTER DEFAULT PRIVILEGES FOR ROLE %I ' || form, owner, format('%s ON %sS', privilege, kind), role)
-    FROM privileges \gexec
-    SELECT format(form, format('%s ON %s %s', privilege, kind, oid::regclass), role)
-    FROM privileges JOIN pg_class ON relowner = owner_id AND relpersistence <> 't'
-    AND kind = CASE WHEN relkind = 'S' THEN 'SEQUENCE' WHEN relkind IN ('r', 'p', 'v', 'm', 'f') THEN 'TABLE' END
-    WHERE form LIKE 'GRANT%' <> EXISTS (
-      SELECT FROM aclexplode(relacl) WHERE pg_get_userbyid(grantee) = role AND privilege_type = privilege) \gexec
+    CREATE PROCEDURE pg_temp.limit_access(role_name text) LANGUAGE plpgsql AS $do$
+    DECLARE given record; statement text; grants_all boolean; revokes_writes boolean; BEGIN
+      SELECT * INTO given FROM accesses WHERE role = role_name;
+      grants_all := given.had IS NULL OR given.had NOT IN (given.access, 'read-write');
+      revokes_writes := given.access = 'read-only' AND given.had IS DISTINCT FROM 'read-only';
+
+      FOR statement IN SELECT format('ALTER DEFAULT PRIVILEGES FOR ROLE %I ' || form, given.owner, privilege, kind, role_name)
+      FROM privileges, LATERAL (SELECT CASE WHEN writes AND revokes_writes THEN 'REVOKE %s ON %sS FROM %I'
+        WHEN grants_all OR (given.former, given.role_id, privilege, kind) IN (TABLE default_privileges)
+        THEN 'GRANT %s ON %sS TO %I' END) AS chosen (form) WHERE form IS NOT NULL
+      LOOP EXECUTE statement; END LOOP;
+
+      IF grants_all THEN
+        EXECUTE format('GRANT CONNECT ON DATABASE %I TO %I', current_database(), role_name);
+        IF given.had <> 'owner' THEN CALL pg_temp.record_access(role_name, NULL, NULL); END IF;
+        COMMIT;
+        CALL pg_temp.await_new_tables(role_name);
+        COMMIT;
+      END IF;
+
+      FOR statement IN SELECT DISTINCT format('REVOKE %I FROM %I', rolname, role_name)
+      FROM pg_auth_members JOIN pg_roles ON pg_roles.oid = roleid
+      WHERE member = given.role_id AND rolname IN (given.owner, given.former) AND given.had IS DISTINCT FROM given.access
+      AND NOT EXISTS (SELECT FROM logins, lines AS other, lines AS base WHERE role = role_name
+        AND other.f = ARRAY['grant', login, base.f[2], 'owner'] AND base.f = ARRAY['database', other.f[3], rolname::text])
+      LOOP EXECUTE statement; END LOOP;
+
+      FOR statement IN SELECT format(form, privilege, kind, name, role_name)
+      FROM privileges JOIN objects USING (kind) LEFT JOIN taken_over USING (class, id), LATERAL (SELECT CASE
+        WHEN writes AND revokes_writes THEN 'REVOKE %s ON %s %s FROM %I'
+        WHEN (grants_all OR holder <> given.former) AND (given.access = 'read-write' OR NOT writes)
+        THEN 'GRANT %s ON %s %s TO %I' END) AS chosen (form)
+      WHERE form LIKE 'GRANT%' <> EXISTS (SELECT FROM aclexplode(acl) WHERE (grantee, privilege_type) = (given.role_id, privilege))
+      LOOP EXECUTE statement; END LOOP;
+      CALL pg_temp.record_access(role_name, given.access, given.owner);
+    END $do$;
+
+    SELECT EXISTS (SELECT FROM records) AND EXISTS (SELECT FROM owner) AS has_records \gset
+    \if :has_records
+    SELECT format('CALL pg_temp.limit_access(%L)', role) FROM accesses WHERE access <> 'owner' AND role <> owner
+    AND ((had, former) IS DISTINCT FROM (access, owner) OR EXISTS (SELECT FROM taken_over)) \gexec
+
+    SELECT concat(CASE WHEN had IS DISTINCT FROM 'owner'
+        OR NOT EXISTS (SELECT FROM pg_roles WHERE rolname = former AND NOT pg_has_role(role_id, oid, 'MEMBER'))
+      THEN format('GRANT %I TO %I; ', owner, role) END, format('CALL pg_temp.record_access(%L, %L, %L)', role, access, owner))
+    FROM accesses WHERE access = 'owner' AND role <> owner AND (had, former) IS DISTINCT FROM (access, owner) \gexec
+
+    SELECT format('CALL pg_temp.record_access(%L, NULL, NULL)', role)
+    FROM records WHERE role NOT IN (SELECT role FROM grants) \gexec
+    \endif
   roles.sql: |
     -- From cdk8s-stateful, src/constructs/engines/postgresql/roles.sql
     \set lines `cat /accounts/declared`
@@ -1354,11 +1450,13 @@ data:
     SELECT format('ALTER DATABASE %I SET cdk8s_stateful.owner = %L', datname, actual)
     FROM owners WHERE recorded IS NULL AND declared NOT IN (SELECT rolname FROM pg_roles) \gexec
 
-    SELECT DISTINCT format('CREATE ROLE %I', name) FROM logins, unnest(ARRAY[login, role]) AS name
-    WHERE name NOT IN (SELECT rolname FROM pg_roles) \gexec
+    SELECT DISTINCT format('CREATE ROLE %1$I; ALTER ROLE %1$I SET cdk8s_stateful.created = on', name)
+    FROM logins, unnest(ARRAY[login, role]) AS name WHERE name NOT IN (SELECT rolname FROM pg_roles) \gexec
 
-    SELECT format('GRANT %I TO %I', role, login), format('ALTER ROLE %I SET role = %L', login, role)
-    FROM logins WHERE login <> role \gexec
+    SELECT concat(CASE WHEN NOT coalesce(rolconfig && ARRAY['role=' || role, 'cdk8s_stateful.member=on'], false)
+      THEN format('GRANT %I TO %I; ', role, login) END,
+      format('ALTER ROLE %1$I SET role = %2$L; ALTER ROLE %1$I SET cdk8s_stateful.member = on', login, role))
+    FROM logins JOIN pg_roles ON rolname = login WHERE login <> role \gexec
 
     CREATE TEMP VIEW settings AS
     SELECT rolname::text AS holder, setdatabase AS base, split_part(entry, '=', 1) AS name, entry, entry IN (
@@ -1502,7 +1600,7 @@ spec:
         sidecar.istio.io/nativeSidecar: "true"
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
         config.beta.linkerd.io/proxy-enable-native-sidecar: "true"
-        cdk8s-stateful/accounts: 8cd065a8d573045d621e2372a6e52e752ab91b5e9dd0c29124fc4895a8d9783c
+        cdk8s-stateful/accounts: eb18a659506f20bccb7eb871e62baa0baf056717b642bdc2cde3d2e65f105578
       labels:
         app.kubernetes.io/instance: orders-accounts
         app.kubernetes.io/name: accounts
@@ -1822,17 +1920,18 @@ spec:
                 SELECT FROM pg_extension_update_paths(extname) WHERE (source, target) = (f[4], extversion) AND path IS NOT NULL)
               UNION ALL SELECT rolname || ' lacks ' || f[3] || '.'
               FROM lines JOIN pg_roles ON f[1:2] = ARRAY['attribute', rolname::text]
-              WHERE NOT (to_jsonb(pg_roles) ->> ('rol' || lower(f[3])))::boolean
+              WHERE NOT EXISTS (SELECT FROM pg_options_to_table(rolconfig)
+                WHERE option_name = 'cdk8s_stateful.attributes' AND strpos(option_value, f[3]) > 0)
               UNION ALL SELECT 'The owner ' || f[3] || ' is not applied.' FROM lines, pg_database
               WHERE f[1:2] = ARRAY['database', datname::text] AND datname = current_database()
               AND f[3] NOT IN (pg_get_userbyid(datdba), coalesce(current_setting('cdk8s_stateful.owner', true), ''))
               UNION ALL SELECT 'The access is not ' || given.f[4] || '.'
-              FROM lines AS given, lines AS base JOIN pg_roles AS owner ON rolname = base.f[3]
+              FROM lines AS given, lines AS base, lines AS login
               WHERE given.f[1:3] = ARRAY['grant', session_user::text, current_database()::text]
-              AND base.f[1:2] = ARRAY['database', current_database()::text] AND given.f[4] IS DISTINCT FROM (
-                SELECT CASE WHEN pg_has_role(session_user, owner.oid, 'USAGE') THEN 'owner'
-                  WHEN bool_or(privilege_type = 'INSERT') THEN 'read-write' WHEN count(*) > 0 THEN 'read-only' END
-                FROM pg_default_acl, aclexplode(defaclacl) WHERE defaclrole = owner.oid AND pg_get_userbyid(grantee) = current_user)
+              AND base.f[1:2] = ARRAY['database', current_database()::text] AND login.f[1:2] = ARRAY['login', session_user::text]
+              AND NOT EXISTS (SELECT FROM pg_db_role_setting JOIN pg_database ON oid = setdatabase
+                WHERE datname = current_database() AND pg_get_userbyid(setrole) = login.f[3]
+                AND format('cdk8s_stateful.access=%s of %s', given.f[4], base.f[3]) = ANY (setconfig))
               UNION ALL SELECT rolname || ' is not revoked.' FROM lines, pg_roles
               WHERE f = ARRAY['revoked', rolname::text] AND rolcanlogin;
               SQL

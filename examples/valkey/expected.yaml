@@ -131,16 +131,27 @@ data:
       done
     }
 
+    changed_rules() {
+      printf '%s\n' "$1" - "$2" | awk '
+        NF < 2 { if (NF) is_after = 1; next }
+        { rule = $0; hash = $4; $4 = "" }
+        !is_after { applied[$0] = 1; next }
+        { if ($0 in applied) print $1, "resetpass", hash; else print rule }'
+    }
+
     apply_users() {
-      latest=$(read_password)
+      latest=$(read_password) wanted_rules=$(acl_rules)
       answers=$({
-        acl_rules | sed 's/^/acl setuser /'
+        changed_rules "$\
+    {applied_rules:-}" "$wanted_rules" | sed 's/^/acl setuser /'
         declared revoked | sed 's/.*/acl setuser & off resetpass/'
         if [ "$\
     {latest:-$password}" != "$password" ]; then echo "acl setuser default #$(printf %s "$latest" | digest)"; fi
         echo 'acl whoami'
       } | send_command 127.0.0.1 "$1" | grep -vxE 'OK|')
-      if [ "$answers" = default ]; then return 0; fi
+      if [ "$answers" = default ]; then applied_rules=$wanted_rules; return 0; fi
+      applied_rules=$(printf '%s\n' "$\
+    {applied_rules:-}" "$wanted_rules" | awk '{ rule = $0; $4 = "" } seen[$0]++ { print rule }')
       if [ -n "$answers" ]; then echo "The users are not as declared, which is tried again: $\
     {answers%default}" >&2; fi
       return 1
@@ -401,11 +412,12 @@ data:
     run_server() {
       watch_certificates reload_certificates
       if [ ! -e "$DATA/server.conf" ]; then touch "$gate"; fi
+      applied_rules=$(acl_rules)
       {
         listen_settings 6379
         printf '%s\n' "dir $DATA" "$1"
         { echo "$*"; cat "$lines_file" 2> /dev/null || true; } | image_modules
-        acl_rules | sed 's/^/user /'
+        printf '%s\n' "$applied_rules" | sed -n 's/^./user &/p'
       } > "$DATA/server.conf"
       shift
       watch_accounts update_gate apply_accounts &
@@ -788,7 +800,7 @@ metadata:
     cdk8s-stateful/leaving: minority
     cdk8s-stateful/quorum: majority
     cdk8s-stateful/readiness: majority
-    cdk8s-stateful/start: 78889b4fb9
+    cdk8s-stateful/start: 7745bf79c7
   labels:
     app.kubernetes.io/instance: sessions
     app.kubernetes.io/name: valkey
@@ -807,7 +819,7 @@ spec:
         sidecar.istio.io/nativeSidecar: "true"
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
         config.beta.linkerd.io/proxy-enable-native-sidecar: "true"
-        cdk8s-stateful/scripts: 48c21d03e72c5a98f749c777e2452c80b919ad07b814e8e4bf0a08068f0d6091
+        cdk8s-stateful/scripts: 861d40bc9b7c909818370883aad03397786fb597fa512998b9a6636472db8edf
       labels:
         app.kubernetes.io/instance: sessions
         app.kubernetes.io/name: valkey
@@ -1281,7 +1293,13 @@ spec:
                   {rest##* } $bytes"; done | filter_backups
                   }
 
-                  record_fields() { if [ -e "$1/.$2.history" ]; then cut -d ' ' -f "$3" "$1/.$2.history"; fi; }
+                  list_owners() {
+                    for each in "$1"/.$\
+                  {2:-$NAME-$time_pattern.*}.owner-*; do
+                      if [ -e "$each" ]; then echo "$\
+                  {each##*.owner-}"; fi
+                    done | sort -u
+                  }
 
                   share_mark() {
                     for mark in $1; do
@@ -1300,6 +1318,11 @@ spec:
                   - Backups of another history are never deleted. Remove those that you no longer need."; fi
                   }
 
+                  record_fields() { if [ -e "$1/.$2.history" ]; then cut -d ' ' -f "$3" "$1/.$2.history"; fi; }
+
+                  write_owner() { if [ -n "$\
+                  {POD_NAMESPACE:-}" ]; then echo "$POD_NAMESPACE" > "$1owner-$POD_NAMESPACE"; fi; }
+
                   is_intact() {
                     recorded=$(record_fields "$FOLDER" "$1" 1)
                     if [ "$2" = 0 ] || [ "$\
@@ -1310,6 +1333,8 @@ spec:
                   list_own_backups() {
                     later_marks=
                     list_backups "$FOLDER" | while read -r old size; do
+                      case $(list_owners "$FOLDER" "$old") in '' | "$\
+                  {POD_NAMESPACE:-}") ;; *) continue ;; esac
                       marks=$(record_fields "$FOLDER" "$old" 3-) || continue
                       if [ -z "$marks" ] && [ -n "$began" ]; then
                         marks=$history
@@ -1337,7 +1362,7 @@ spec:
                       if [ -z "$has_intact" ]; then
                         if is_intact "$old" "$size"; then has_intact=yes; fi
                       elif [ "$count" -gt "$KEEP" ] && ! share_mark "$old" "$spared"; then
-                        rm -f "$FOLDER/$old" "$FOLDER/.$old.history"
+                        rm -f "$FOLDER/$old" "$FOLDER/.$old".*
                         echo "Deleted $old."
                       fi
                     done
@@ -1368,6 +1393,7 @@ spec:
                   finish_backup() {
                     echo $(($(wc -c < "$new"))) "$origin" $history > "$new.history"
                     sync "$new" "$new.history"
+                    write_owner "$FOLDER/.$file."
                     mv "$new.history" "$FOLDER/.$file.history"
                     mv "$new" "$FOLDER/$file"
                     new=
@@ -1425,6 +1451,10 @@ spec:
                       name: sessions-password
                 - name: PRIMARY_NAME
                   value: sessions
+                - name: POD_NAMESPACE
+                  valueFrom:
+                    fieldRef:
+                      fieldPath: metadata.namespace
               image: valkey/valkey:9.1
               imagePullPolicy: IfNotPresent
               name: backup
