@@ -15,6 +15,7 @@ import { basename, join, relative, sep } from 'path';
 import { METADATA_FILE } from './construct-paths';
 import { readToEnd } from './read-to-end';
 import { reason } from './reason';
+import { searchableText } from './units/file-content';
 import { UsageError } from './usage-error';
 import { LIMITS } from '../manifest/limits';
 
@@ -33,6 +34,8 @@ export interface InputFiles {
   readonly files: InputFile[];
   /** The construct metadata of cdk8s-cli, found beside the manifests. */
   readonly metadata: InputFile[];
+  /** The files package.json in the folders. They are no manifests, but may declare a cdk8s app. */
+  readonly packages: InputFile[];
   /** Files in folders that look like manifests and cannot be read, each with a message of one line. */
   readonly unread: readonly Unread[];
 }
@@ -95,11 +98,13 @@ export function readFiles(
         ` name a smaller folder, or list folders under ignore in ${SETTINGS_FILE}`,
     );
   let total = 0;
+  const packages: InputFile[] = [];
   const files = found.flatMap((path): InputFile[] => {
     const file =
       path === STANDARD_INPUT
         ? { path: '<stdin>', bytes: stdin() }
         : readFound(path, limits, paths.includes(path) ? undefined : unread);
+    if (file !== undefined && basename(path) === 'package.json') packages.push(file);
     if (file === undefined || (!isMetadata(path) && !paths.includes(path) && !isManifest(file))) return [];
     total += file.bytes.length;
     if (total > limits.totalBytes)
@@ -109,6 +114,7 @@ export function readFiles(
   return {
     files: files.filter(({ path }) => !isMetadata(path)),
     metadata: files.filter(({ path }) => isMetadata(path)),
+    packages,
     unread,
   };
 }
@@ -168,7 +174,7 @@ const isSkipped = (
 
 /** JSON in a folder is a manifest only if it has an apiVersion: package.json is not. */
 function isManifest({ path, bytes }: InputFile): boolean {
-  return !path.endsWith('.json') || Buffer.from(bytes).includes('"apiVersion"');
+  return !path.endsWith('.json') || searchableText(bytes).includes('"apiVersion"');
 }
 
 function isMetadata(path: string): boolean {

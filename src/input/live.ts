@@ -18,7 +18,7 @@ const EXPECTED = ['manifest/duplicate-object', REMOVED_API];
 const DIAGNOSED_KINDS = ['StatefulSet', 'Deployment', 'DaemonSet', 'Job'];
 
 /** @param pipedAt the time of the run in seconds since the epoch, if the input comes from a pipe */
-export function readLive({ files, unread }: InputFiles, pipedAt?: number): DiagnoseInput {
+export function readLive({ files, unread }: Omit<InputFiles, 'packages'>, pipedAt?: number): DiagnoseInput {
   const { files: objectFiles, ...pasted } = readPasted(files, pipedAt);
   const read = readManifests(objectFiles);
   const isText = read.diagnostics.some(({ rule }) => rule === 'manifest/not-an-object');

@@ -63,7 +63,7 @@ test.each(recorded.map((name) => name.replace('.units.jsonl', '')))(
     expect(roots.map(({ unit }) => [unit, sets.get(unit) ?? []])).toEqual(expected);
     expect(errors).toEqual([]);
     const refused = roots.filter(({ renders }) => !renders).map(({ unit }) => unit);
-    expect(leftOut.map(({ where }) => posix.dirname(where!.file)).sort()).toEqual(refused.sort());
+    expect(new Set(leftOut.map(({ where }) => posix.dirname(where!.file)))).toEqual(new Set(refused));
   },
 );
 

@@ -1,8 +1,8 @@
-import { existsSync, statSync } from 'fs';
+import { statSync } from 'fs';
 import { isCi } from '../../cache/folder';
 import { type ClusterOptions, whereOf } from '../../environment/options';
 import { type Input, nothingToProve, sourceOf } from '../../input';
-import { appsIn, declares, hasManifests } from '../../input/cdk8s/apps';
+import { findUnsynthesized } from '../../input/cdk8s/unsynthesized';
 import { fetchedCharts } from '../../input/charts/fetched-charts';
 import { chosenAt } from '../../input/chosen-at';
 import { constructPaths, parseConstructMetadata, withConstructs } from '../../input/construct-paths';
@@ -17,9 +17,10 @@ import {
   type RepositoryOptions,
 } from '../../input/repository';
 import type { Chosen } from '../../input/units/chosen';
-import { notRead, notSynthesized } from '../../input/units/left-out';
+import { notRead } from '../../input/units/left-out';
 import { withSlashes } from '../../input/units/paths';
 import type { ReadUnits } from '../../input/units/read-units';
+import { textOf } from '../../input/units/reader';
 import type { ReadUnit } from '../../input/units/unit';
 import { withUnrelatedAsWarnings } from '../../input/unrelated';
 import { UsageError } from '../../input/usage-error';
@@ -49,6 +50,8 @@ export interface Files extends InputFiles {
   /** The files and folders that the user named. */
   readonly named: readonly string[];
   readonly profile?: InputFile;
+  /** Findings about cdk8s apps whose manifests are missing. */
+  readonly unsynthesized: readonly Diagnostic[];
 }
 
 /** Reads the files and folders that the user named. A cluster profile that lies among the manifests is left out. */
@@ -57,7 +60,8 @@ export function filesAt(
   terminal: Terminal,
   { where: { cluster: profile }, settings }: Reading = { where: {} },
 ): Files {
-  const read = { ...readFiles(paths, terminal.stdin, { isIgnored: ignoredBy(settings) }), named: paths };
+  const found = readFiles(paths, terminal.stdin, { isIgnored: ignoredBy(settings) });
+  const read = { ...found, named: paths, unsynthesized: findUnsynthesized([...found.files, ...found.packages]) };
   if (profile === undefined) return read;
   return { ...read, files: read.files.filter(({ path }) => realPath(path) !== realPath(profile.path)), profile };
 }
@@ -104,7 +108,7 @@ export function readInput(paths: readonly string[], terminal: Terminal, reading:
 
 /** Parses the manifests, groups them into units, and adds the construct paths that cdk8s-cli wrote beside them. */
 export function parseFiles(
-  { files, metadata, profile, named, unread }: Files,
+  { files, metadata, profile, named, unread, unsynthesized }: Files,
   { where, render = true, unit = [], release, mayLackSets = false, fetch, progress }: Reading,
 ): CommandInput {
   const chosen = unit.map((each) => chosenAt(each, named, diskFrom()));
@@ -117,7 +121,8 @@ export function parseFiles(
   const units: ReadUnit[] = read.units
     .map((each) => withSuccessors(each, minor === undefined ? undefined : Number(minor)))
     .map((each) => (named.some(isRepository) ? withUnrelatedAsWarnings(each) : each));
-  const leftOut = [...read.leftOut, ...madeElsewhere(files, fetch !== undefined && render)];
+  const leftOut = [...read.leftOut, ...unsynthesized];
+  if (fetch === undefined || !render) leftOut.push(...unfetchedCharts(files));
   const input = combined({ ...read, units, leftOut }, files.length, unread, named);
   // Most repositories have no set. In a file, a pipe or a folder of rendered manifests, one is expected.
   const isRepositoryPart = named.some((path) => isFolder(path) && [...foldersUpFrom(path)].some(isRepository));
@@ -140,16 +145,10 @@ function refuseWithoutSet(input: ProveInput): void {
   );
 }
 
-/** Findings about manifests that are not among the files: of charts that Flux or Argo CD fetch, and of cdk8s apps. */
-function madeElsewhere(files: readonly InputFile[], isFetched: boolean): Diagnostic[] {
-  const texts = files.map(({ path, bytes }) => ({ path: withSlashes(path), text: new TextDecoder().decode(bytes) }));
-  const names = texts.map(({ path }) => path);
-  const declarations = new Map(texts.filter(({ path }) => declares(path)).map(({ path, text }) => [path, text]));
-  const apps = appsIn({ names, declarations }).filter((app) => !hasManifests(app, names) && !existsSync(app.output));
-  return [
-    ...apps.map(({ file, folder }) => notSynthesized(file, folder)),
-    ...(isFetched ? [] : [fetchedCharts(texts) ?? []].flat()),
-  ];
+/** The finding about the charts that Flux or Argo CD would fetch. */
+function unfetchedCharts(files: readonly InputFile[]): Diagnostic[] {
+  const texts = files.map(({ path, bytes }) => ({ path: withSlashes(path), text: textOf(bytes) }));
+  return [fetchedCharts(texts) ?? []].flat();
 }
 
 /** Combines the units. If the user named a single unit, a file of it that cannot be read is an error. */

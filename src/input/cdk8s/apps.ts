@@ -3,7 +3,7 @@ import { typed } from '../../manifest/api/typed';
 import type { NpmPackage } from '../../manifest/api/types';
 import type { Json, JsonObject } from '../../manifest/json';
 import { isBelow, joined } from '../units/paths';
-import { objectsIn } from '../units/yaml-objects';
+import { objectsIn, syntaxError } from '../units/yaml-objects';
 
 /** A folder whose manifests are synthesized by cdk8s. All paths are relative to the repository. */
 export interface App {
@@ -13,6 +13,8 @@ export interface App {
   /** A shell command that writes the manifests into the folder CDK8S_OUTDIR of its environment, or into `output`. */
   readonly command: string;
   readonly output: string;
+  /** Why `file` cannot be parsed. Then the app has no command. */
+  readonly syntaxError?: string;
 }
 
 /** One version of the repository. */
@@ -39,6 +41,8 @@ export function appsIn({ declarations }: Version): App[] {
   const configured = all
     .filter(({ file }) => posix.basename(file) === CONFIG)
     .flatMap(({ file, text }): App[] => {
+      const error = syntaxError(file, text);
+      if (error !== undefined) return [{ ...appAt(file, ''), syntaxError: error }];
       const config = typed(objectsIn(text)[0], 'Cdk8sConfig');
       const command = config.app?.trim();
       return command ? [appAt(file, command, config.output)] : [];
@@ -48,9 +52,12 @@ export function appsIn({ declarations }: Version): App[] {
   return [
     ...configured,
     ...scripted.flatMap(({ file, text }): App[] => {
+      if (text.includes('"cdk8s"') && text.includes('"synth"') && parseJson(text) === undefined) {
+        return [{ ...appAt(file, ''), syntaxError: `${file} is not valid JSON` }];
+      }
       const npmPackage = packageIn(text);
       const isApp = npmPackage.scripts?.synth !== undefined && 'cdk8s' in dependenciesOf(npmPackage);
-      return isApp ? [appAt(file, 'npm run synth', undefined)] : [];
+      return isApp ? [appAt(file, 'npm run synth')] : [];
     }),
   ];
 }
@@ -61,6 +68,10 @@ function appAt(file: string, command: string, output: string = OUTPUT): App {
   // Nothing is written outside of the repository, or of a copy of it.
   return { folder, file, command, output: isBelow('.', named) ? named : joined(folder, OUTPUT) };
 }
+
+/** What the user types in its folder. */
+export const synthesisCommand = ({ file, command }: App): string =>
+  posix.basename(file) === PACKAGE ? command : 'npx cdk8s synth';
 
 /** Undefined if the text is no JSON. */
 export function parseJson(text: string): Json | undefined {
@@ -89,4 +100,4 @@ export const hasManifests = ({ folder, output }: App, names: readonly string[]):
 
 /** Whether a folder or file that the user names has manifests of an app. */
 export const isConcerned = ({ folder, output }: App, path: string): boolean =>
-  folder === path || isBelow(path, folder) || output === path || isBelow(output, path);
+  folder === path || isBelow(path, folder) || output === path || isBelow(output, path) || isBelow(path, output);

@@ -2,9 +2,9 @@
 import { copyFileSync, lstatSync, mkdirSync, readlinkSync, symlinkSync, writeFileSync } from 'fs';
 import { dirname, join } from 'path';
 import { declares, type Version } from './apps';
-import { decodeUtf8 } from '../../manifest/text';
 import { type Base, git } from '../git/git';
 import type { Listing } from '../git/listings';
+import { searchableText } from '../units/file-content';
 
 /** The files of a version, with the contents of those that can declare an app. */
 export const versionOf = ({ names, bytesOf }: Listing): Version => ({
@@ -12,16 +12,10 @@ export const versionOf = ({ names, bytesOf }: Listing): Version => ({
   declarations: new Map(
     names.filter(declares).flatMap((name) => {
       const bytes = bytesOf(name);
-      return bytes === undefined ? [] : [[name, textIn(bytes)]];
+      return bytes === undefined ? [] : [[name, searchableText(bytes)]];
     }),
   ),
 });
-
-/** As people save files: with a byte order mark, or as UTF-16. */
-export function textIn(bytes: Uint8Array): string {
-  const decoded = decodeUtf8(bytes);
-  return 'text' in decoded ? decoded.text : '';
-}
 
 /** Writes the files of the commit into an empty folder. The index of the repository stays as it is. */
 export function checkOut({ commit, root }: Base, tree: string): void {

@@ -75,7 +75,7 @@ function isBystander({ folder }: App, { changed }: Listings): boolean {
 }
 
 /** The versions of an app. A change can add or remove it. */
-interface AppPair {
+export interface AppPair {
   readonly old?: App;
   readonly new?: App;
 }
@@ -83,7 +83,7 @@ interface AppPair {
 const latest = (pair: AppPair): App => (pair.new ?? pair.old)!;
 
 /** If git has the manifests of one version only, both are synthesized, so that they are made in the same way. */
-function pairsToRun(before: Version, after: Version): AppPair[] {
+export function pairsToRun(before: Version, after: Version): AppPair[] {
   const oldApps = appsIn(before);
   const newApps = appsIn(after);
   const folders = new Set([...newApps, ...oldApps].map(({ folder }) => folder));
@@ -124,7 +124,10 @@ function synthesizeBoth(
   const file = posix.relative(withSlashes(relative(realPath(root), realPath('.'))), app.file);
   const where = { file, line: 1, column: 1 };
   // Without this, all objects of the other version would look created or removed.
-  const removeOutputs = () => Object.values(trees).forEach((tree) => removeOutput(app, tree));
+  const removeOutputs = () => {
+    removeOutput(pair.old ?? app, trees.old);
+    removeOutput(app, trees.new);
+  };
   const finding = (message: Sentence, advice: Sentence): Diagnostic => ({
     rule: NOT_RENDERED,
     severity: 'question',
@@ -136,6 +139,13 @@ function synthesizeBoth(
     removeOutputs();
     return [finding(`${name} is not compared, because its manifests are not in git, and ${reason}`, advice)];
   };
+  const refused = (error: string): RefusedUnit[] => {
+    removeOutputs();
+    const appName = app.folder === '.' ? 'app' : posix.basename(app.folder);
+    return [{ kind: 'cdk8s', name: appName, namespace: 'default', where, step: 'build', error }];
+  };
+  if (pair.old?.syntaxError !== undefined) return leftOut(`at ${revision}, ${pair.old.syntaxError}`);
+  if (app.syntaxError !== undefined) return refused(app.syntaxError);
   if (isFirst) {
     const why = 'with --fetch no code is run in a repository that had no app before';
     return leftOut(why, 'plan this change without --fetch');
@@ -154,9 +164,7 @@ function synthesizeBoth(
     if (!workedBefore || isKilled || lacksOutput || NOT_AVAILABLE.test(reason)) {
       return leftOut(error, `correct it, and see that this works: ${commandInFolder(folder, command)}`);
     }
-    removeOutputs();
-    const appName = app.folder === '.' ? 'app' : posix.basename(app.folder);
-    return [{ kind: 'cdk8s', name: appName, namespace: 'default', where, step: 'build', error }];
+    return refused(error);
   }
   if (failures.old !== undefined)
     return leftOut(`${failures.old.command} fails at ${revision}: ${failures.old.reason}`);

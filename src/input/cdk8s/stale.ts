@@ -1,12 +1,12 @@
 /** Manifests that cdk8s synthesized before the last change of their app. */
 import { readdirSync, readFileSync, statSync } from 'fs';
 import { basename, posix } from 'path';
-import { type App, appsIn, CONFIG, PACKAGE } from './apps';
-import { textIn } from './checkout';
+import { type App, appsIn, CONFIG, PACKAGE, synthesisCommand } from './apps';
 import { commandInFolder } from './synthesize';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { STALE_OUTPUT } from '../../manifest/findings';
 import { groupedBy } from '../../manifest/grouped';
+import { searchableText } from '../units/file-content';
 import { isBelow, withSlashes } from '../units/paths';
 
 /** git writes the files of a checkout within moments, in the order of their names. */
@@ -39,9 +39,7 @@ export function staleOutputs(paths: readonly string[]): Diagnostic[] {
         message:
           `the manifests in ${app.output} are older than ${newer},` +
           ' so the verdicts may be about an earlier version of the app',
-        advice:
-          'synthesize them again:' +
-          ` ${commandInFolder(app.folder, basename(app.file) === PACKAGE ? app.command : 'npx cdk8s synth')}`,
+        advice: `synthesize them again: ${commandInFolder(app.folder, synthesisCommand(app))}`,
       },
     ];
   });
@@ -53,10 +51,10 @@ function appsAt(folder: string): App[] {
     [CONFIG, PACKAGE]
       .map((name) => posix.join(folder, name))
       .flatMap((file) =>
-        ifReadable(() => (statSync(file).isFile() ? [[file, textIn(readFileSync(file))] as const] : [])),
+        ifReadable(() => (statSync(file).isFile() ? [[file, searchableText(readFileSync(file))] as const] : [])),
       ),
   );
-  return appsIn({ names: [], declarations });
+  return appsIn({ names: [], declarations }).filter(({ syntaxError }) => syntaxError === undefined);
 }
 
 const changedAt = (file: string): number => ifReadable(() => [statSync(file).mtimeMs])[0] ?? 0;

@@ -1,6 +1,8 @@
 import { posix } from 'path';
 import { typed } from '../../manifest/api/typed';
 import type { JsonObject } from '../../manifest/json';
+import type { RepositoryFiles } from '../units/repository-files';
+import { mistakeIn } from '../units/yaml-objects';
 
 export const CHART_FILE = 'Chart.yaml';
 
@@ -16,10 +18,17 @@ export interface Chart {
   readonly isLibrary: boolean;
 }
 
-/** Undefined for a file that has the name of a chart's file and not its content. */
-export function chartIn(file: string, [document]: readonly JsonObject[]): Chart | undefined {
+/** Undefined for a file that only has the name of a chart's file. A broken one still makes its folder a chart. */
+export function chartIn(
+  file: string,
+  [document]: readonly JsonObject[],
+  { textAt, exists }: RepositoryFiles,
+): Chart | undefined {
+  const folder = posix.dirname(file);
   const { name, type } = typed(document, 'ChartFile');
-  return name ? { folder: posix.dirname(file), name, isLibrary: type === 'library' } : undefined;
+  if (name) return { folder, name, isLibrary: type === 'library' };
+  const isBroken = exists(posix.join(folder, 'templates')) || mistakeIn(textAt(file) ?? '') !== undefined;
+  return isBroken ? { folder, name: posix.basename(folder), isLibrary: false } : undefined;
 }
 
 /** Such as `values-prod.yaml`, `values.prod.yaml`, `prod.values.yaml` and `values/prod.yaml`. */

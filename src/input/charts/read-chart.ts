@@ -13,6 +13,7 @@ import type { Diagnostic, Location } from '../../manifest/diagnostic';
 import type { WrittenObject } from '../../manifest/objects';
 import { isKind } from '../../manifest/registered';
 import { isMissingEverywhere } from '../units/missing';
+import { mistakeIn } from '../units/yaml-objects';
 
 /**
  * Renders a chart, and reads the objects.
@@ -56,9 +57,14 @@ export function readChart(declared: ChartUnit, reader: Reader, isAsked: boolean)
     const finding = isLacking
       ? lacksDependencies(unit, gaps, where)
       : notRendered(unit, rendered, locateError(rendered.reason, templates));
+    const valuesFiles = [posix.join(unit.folder, 'values.yaml'), ...unit.values];
+    const isBroken = !about.chart || valuesFiles.some((file) => mistakeIn(textAt(file) ?? '') !== undefined);
     // The values that were guessed need not be all that the chart requires.
     const isExpected =
-      unit.isGuessed && rendered.cause === undefined && !gaps.some(({ failure }) => failure?.cause === 'failed');
+      unit.isGuessed &&
+      !isBroken &&
+      rendered.cause === undefined &&
+      !gaps.some(({ failure }) => failure?.cause === 'failed');
     return { ...about, leftOut: [isExpected ? asNote(finding) : finding] };
   }
   const result = readRendered(used, rendered.output, reader, {

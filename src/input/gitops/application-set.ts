@@ -1,7 +1,15 @@
 /** The Applications that an ApplicationSet generates (argo-cd, docs/operator-manual/applicationset). */
 import { argoTargets } from './argo-application';
-import { applierOf, type DeclarationContext, declarationId, unknownTarget } from './context';
-import { type ApplicationParameters, flattened, type GeneratorContext, NotGenerated, parametersOf } from './generators';
+import { applierOf, type DeclarationContext, declarationId, unknownTarget, unparsableTarget } from './context';
+import {
+  type ApplicationParameters,
+  flattened,
+  type GeneratorContext,
+  InvalidYaml,
+  mapsIn,
+  NotGenerated,
+  parametersOf,
+} from './generators';
 import { mapTexts, renderObject } from './go-templates';
 import { typed } from '../../manifest/api/typed';
 import type { ApplicationSetSpec } from '../../manifest/api/types';
@@ -18,16 +26,18 @@ export function generatedTargets(set: WrittenObject, context: DeclarationContext
   const by = applierOf('Argo CD', set, parent.declared?.applier);
   const fill = spec.goTemplate ? goFiller(reader) : plainFiller;
   const { generators = [] } = spec;
+  const declared = { applier: by, id: declarationId(set), parent };
   const reasons: string[] = [];
   const targets = generators.flatMap((generator) => {
     try {
       const all = parametersOf(generator, { reader, fill });
-      return applicationsOf(spec, all, { reader, fill }).flatMap((application, at) => {
+      return applicationsOf(spec, all, fill).flatMap((application, at) => {
         const raw = { apiVersion: set.apiVersion, kind: 'Application', ...application };
         const name = objectName(raw);
         return argoTargets(withFields(set, { kind: raw.kind, name, raw }), context, { by, reads: all[at].reads });
       });
     } catch (error) {
+      if (error instanceof InvalidYaml) return [unparsableTarget({ ...declared, reads: error.reads }, error.message)];
       if (!(error instanceof NotGenerated)) throw error;
       reasons.push(error.message);
       return [];
@@ -35,19 +45,19 @@ export function generatedTargets(set: WrittenObject, context: DeclarationContext
   });
   if (reasons.length === 0) return targets;
   const advice = 'compare the output of argocd appset generate for both versions: plan OLD NEW';
-  return [...targets, unknownTarget({ applier: by, id: declarationId(set), parent }, reasons[0], advice)];
+  return [...targets, unknownTarget(declared, reasons[0], advice)];
 }
 
 function applicationsOf(
   spec: ApplicationSetSpec,
   all: readonly ApplicationParameters[],
-  { reader, fill }: GeneratorContext,
+  fill: GeneratorContext['fill'],
 ): JsonObject[] {
   const template = deepMerge(spec.template ?? {}, all[0]?.template ?? {});
   const data = all.map(({ values }) => values);
   const filled = fill({ ...template, patch: spec.templatePatch ?? '' }, data);
   return filled.map(({ patch, ...application }) =>
-    deepMerge(application, reader.parser.objectsIn(String(patch))[0] ?? {}),
+    deepMerge(application, mapsIn('templatePatch', String(patch))[0] ?? {}),
   );
 }
 

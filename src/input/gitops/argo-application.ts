@@ -12,6 +12,7 @@ import {
   pathInSource,
   pickFields,
   withoutEmpty,
+  unparsableTarget,
   withPresentComponents,
 } from './context';
 import { typed } from '../../manifest/api/typed';
@@ -25,6 +26,7 @@ import { glob, globBase } from '../units/glob';
 import { joined } from '../units/paths';
 import type { Reader } from '../units/reader';
 import type { ChartOptions, Declared, Pointer, Target } from '../units/unit';
+import { syntaxError } from '../units/yaml-objects';
 
 export const isArgo = (object: WrittenObject, kind: 'Application' | 'ApplicationSet'): boolean =>
   object.kind === kind && apiGroup(object) === 'argoproj.io';
@@ -100,6 +102,10 @@ function sourceTargets(source: ArgoSource, context: ApplicationContext): Target[
     const reads = [...declared.reads, ...overrideFiles(local.folder, name)];
     if (source.plugin !== undefined) reads.push(...reader.filesBelow(local.folder));
     for (const { path } of source.helm?.fileParameters ?? []) reads.push(joined(local.folder, path));
+    for (const file of overrideFiles(local.folder, name)) {
+      const error = syntaxError(file, reader.textAt(file) ?? '');
+      if (error !== undefined) return [unparsableTarget({ ...declared, target, reads }, error)];
+    }
     return [{ ...local, declared: { ...declared, target, reads } }];
   }
   // If it pins a tag of this repository, also plan the working tree, from which the next tag is made.

@@ -42,6 +42,12 @@ export const unknownTarget = (declared: Declared, reason: string, advice: string
   advice,
 });
 
+/** A declaration that needs YAML which cannot be parsed. */
+export const unparsableTarget = (declared: Declared, error: string): UnknownUnit => ({
+  ...unknownTarget({ ...declared, refusal: { step: 'build', error } }, error, 'correct that YAML'),
+  hasSyntaxError: true,
+});
+
 /** Adds the error of a tool that does not find its folder. Another branch may have it. */
 export function withMissingFolder(declared: Declared, folder: string, reader: Reader): Declared {
   if (!isMissingEverywhere(folder, reader)) return declared;

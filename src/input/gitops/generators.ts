@@ -9,7 +9,7 @@ import { selects } from '../../manifest/selector';
 import { glob, globBase } from '../units/glob';
 import { foldersAbove, pathIn } from '../units/paths';
 import type { Reader } from '../units/reader';
-import { documentValues } from '../units/yaml-objects';
+import { documentValues, syntaxError } from '../units/yaml-objects';
 
 /** The parameters of one Application. */
 export interface ApplicationParameters {
@@ -22,6 +22,17 @@ export interface ApplicationParameters {
 
 /** A generator whose result is not in the repository, or a template that cannot be rendered. */
 export class NotGenerated extends Error {}
+
+/** Argo CD cannot generate the Applications either. */
+export class InvalidYaml extends Error {
+  /** @param reads the file with the text, unless that is in the ApplicationSet */
+  constructor(
+    message: string,
+    public readonly reads: readonly string[],
+  ) {
+    super(message);
+  }
+}
 
 export interface GeneratorContext {
   readonly reader: Reader;
@@ -56,11 +67,19 @@ export function flattened(values: Json | undefined, path = ''): { readonly [name
   return { [path]: String(values) };
 }
 
-/** The maps of a YAML text: its documents, or the items of a list. */
-const mapsIn = (yaml: string): JsonObject[] => documentValues(yaml).flat().filter(isObject);
+/**
+ * The maps of a YAML text: its documents, or the items of a list.
+ *
+ * @param name the field or file that has the text
+ */
+export function mapsIn(name: string, yaml: string, reads: readonly string[] = []): JsonObject[] {
+  const error = syntaxError(name, yaml);
+  if (error !== undefined) throw new InvalidYaml(error, reads);
+  return documentValues(yaml).flat().filter(isObject);
+}
 
 const listParameters = ({ elements = [], elementsYaml = '' }: ArgoListGenerator): ApplicationParameters[] =>
-  [...elements, ...mapsIn(elementsYaml)].map((values) => ({ values, reads: [] }));
+  [...elements, ...mapsIn('elementsYaml', elementsYaml)].map((values) => ({ values, reads: [] }));
 
 /** The second generator may use the parameters of the first, and those of the first win. */
 function matrixParameters(
@@ -119,7 +138,7 @@ function gitParameters(generator: ArgoGitGenerator, { reader, fill }: GeneratorC
     if (files.length === 0) return [{ values: prefixed(pathParameters(path, undefined)), reads: [] }];
     const pathValues = prefixed(pathParameters(posix.dirname(path), posix.basename(path)));
     const file = pathInSource(reader.repository, path);
-    const contents = mapsIn(reader.textAt(file) ?? '');
+    const contents = mapsIn(file, reader.textAt(file) ?? '', [file]);
     if (contents.length === 0) return [{ values: pathValues, reads: [file] }];
     return contents.map((content) => ({ values: { ...content, ...pathValues }, reads: [file] }));
   });

@@ -78,8 +78,10 @@ export function evaluateState(
       const [rendered] = render([part], templateData(state), path, reader);
       // A part has several documents if a comment or a space follows `---`.
       const documents = reader.parser.objectsIn(rendered);
+      const error = syntaxError(path, rendered);
+      if (error !== undefined) throw new NotEvaluated(error, 'mistake');
       if (documents.length === 0 && /^(?!---)[^#\s]/m.test(rendered)) {
-        throw new NotEvaluated(syntaxError(path, rendered) ?? `${path} has no fields`, 'mistake');
+        throw new NotEvaluated(`${path} has no fields`, 'mistake');
       }
       for (const document of documents) {
         const fields = typed(document, 'Helmfile');

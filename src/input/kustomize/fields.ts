@@ -45,3 +45,37 @@ export function respelled(raw: JsonObject): JsonObject {
     }),
   );
 }
+
+/** The other fields of api/types/kustomization.go. */
+const OTHER_FIELDS = [
+  'apiVersion',
+  'kind',
+  'metadata',
+  'openapi',
+  'namePrefix',
+  'nameSuffix',
+  'namespace',
+  'commonLabels',
+  'labels',
+  'commonAnnotations',
+  'images',
+  'imageTags',
+  'replicas',
+  'vars',
+  'sortOptions',
+  'helmGlobals',
+  'helmCharts',
+  'helmChartInflationGenerator',
+  'generatorOptions',
+  'buildMetadata',
+];
+const KNOWN = new Set([...Object.values(FIELDS).flat(), ...OTHER_FIELDS].map(folded));
+
+/** Whether a document may name resources that are not found: under a misspelt field, or not in a list of strings. */
+export function mayHideParts(document: Json): boolean {
+  if (!isObject(document)) return document !== null;
+  if (Object.keys(document).some((field) => !KNOWN.has(folded(field)))) return true;
+  const isPathList = (value: Json): boolean =>
+    Array.isArray(value) && value.every((entry) => typeof entry === 'string');
+  return FIELDS.parts.some((field) => !isPathList(document[field] ?? []));
+}

@@ -28,7 +28,7 @@ export interface Kustomization {
   readonly contents: readonly string[];
 }
 
-/** Undefined for an object of Flux. A file that cannot be parsed counts as an empty kustomization. */
+/** Undefined for an object of Flux. If the file cannot be parsed, it names nothing, and is reported as a syntax error. */
 export function kustomizationIn(file: string, [raw = {}]: readonly JsonObject[]): Kustomization | undefined {
   // Flux has a kind of the same name, and people save it under the same file name.
   if (apiGroup(typed(raw, 'KubernetesObject')) === 'kustomize.toolkit.fluxcd.io') return undefined;

@@ -11,6 +11,7 @@ import {
 } from './kustomization';
 import { type Charts, withCharts } from './charts';
 import { copyOf } from './copy';
+import { mayHideParts } from './fields';
 import { gapsIn, withoutGaps } from './gaps';
 import { withRemotes } from './remotes';
 import { gapFinding, notRendered } from '../units/left-out';
@@ -19,7 +20,7 @@ import { readRendered } from '../units/read-rendered';
 import { cached, type Reader } from '../units/reader';
 import type { Gap } from '../units/repository-files';
 import type { KustomizationUnit, Refusal, UnitResult } from '../units/unit';
-import { mistakeIn } from '../units/yaml-objects';
+import { documentValues, mistakeIn } from '../units/yaml-objects';
 import type { WrittenObject } from '../../manifest/objects';
 import { withSuccessors } from '../../manifest/successors';
 import type { NotFetched } from '../fetch/source';
@@ -42,10 +43,10 @@ export function readKustomization(unit: KustomizationUnit, reader: Reader, isAsk
   const file = unit.resources === undefined ? root.file : (unit.declared?.applier.where.file ?? root.file);
   const findings = (some: readonly Gap[], isOpen: (gap: Gap) => boolean) =>
     some.map((gap) => gapFinding(unit, gap.file === root.file ? { ...gap, file } : gap, isOpen(gap), reader.textAt));
-  if (!hasSet && !isAsked) {
+  if (!hasSet && !isAsked && !reach.kustomizations.some((each) => isMalformed(each, reader))) {
     return {
       leftOut: findings(
-        gaps.filter(({ role, cause }) => role === 'objects' && cause !== 'missing'),
+        gaps.filter(({ role }) => role === 'objects'),
         () => false,
       ),
     };
@@ -102,6 +103,12 @@ export function readKustomization(unit: KustomizationUnit, reader: Reader, isAsk
       locatorFor: () => kustomizeLocator(sourceObjects, where),
     }),
   };
+}
+
+/** Whether only kustomize can tell what its file includes, or why it is invalid. */
+function isMalformed({ file, raw }: Kustomization, { textAt }: Reader): boolean {
+  const documents = Object.keys(raw).length > 0 ? [raw] : documentValues(textAt(file) ?? '');
+  return documents.some(mayHideParts);
 }
 
 function missingFileRefusal(

@@ -8,7 +8,10 @@ import { asNote, notEvaluated } from '../units/left-out';
 import type { Unit } from '../units/unit';
 
 export function withoutDoubtfulRemovals(all: readonly Compared[]): readonly Compared[] {
-  const hasUnreadable = all.some((unit) => unit.after?.diagnostics.some(isUnreadable));
+  const hasUnreadable = all.some(
+    ({ pair, after }) =>
+      after?.diagnostics.some(isUnreadable) || pair.after?.units.some((unit) => 'hasSyntaxError' in unit),
+  );
   const oldUnits = (some: readonly Compared[]) =>
     new Set(some.flatMap(({ pair }) => pair.before?.units.map(identityOf) ?? []));
   const unjudged = oldUnits(all.filter((unit) => !isJudged(unit) && unit.leftOut.length > 0));

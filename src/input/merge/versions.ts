@@ -126,7 +126,7 @@ function readFilesIfAny(
   try {
     return readFiles([path], stdin, { isIgnored });
   } catch (error) {
-    if (error instanceof NothingToRead) return { files: [], metadata: [], unread: [], nothing: error };
+    if (error instanceof NothingToRead) return { files: [], metadata: [], packages: [], unread: [], nothing: error };
     throw error;
   }
 }

@@ -25,7 +25,7 @@ export function holdsObject(text: string): boolean {
   if (/^\s*\{(?!\{)/.test(text)) return isWrittenObject(text);
   const indentation = /^[ \t]*(?=[^\s#%-])/m.exec(text)?.[0] ?? '';
   const apiVersion = 'apiVersion["\']?[ \\t]*:(?![ \\t]*\\d+[ \\t\\r]*(?:#.*)?$)';
-  return new RegExp(`^${indentation}(?:- )?["']?(?:kind["']?[ \\t]*:|${apiVersion})`, 'm').test(text);
+  return new RegExp(`^(?:${indentation})?(?:- )?["']?(?:kind["']?[ \\t]*:|${apiVersion})`, 'm').test(text);
 }
 
 /** Text that is not valid JSON may still be YAML in flow style, so it counts as an object. */

@@ -36,7 +36,7 @@ export function layoutOf(paths: readonly string[], reader: Reader, chosen: reado
       return kustomization === undefined ? [] : [[kustomization.folder, kustomization] as const];
     }),
   );
-  const all = paths.filter(isChartFile).flatMap((path) => chartIn(path, objectsAt(path)) ?? []);
+  const all = paths.filter(isChartFile).flatMap((path) => chartIn(path, objectsAt(path), reader) ?? []);
   const folders = new Set(all.map(({ folder }) => folder));
   const charts = new Map(
     all

@@ -89,9 +89,10 @@ export function notFetched({ name, declared }: Unit, { cause, reason, advice }: 
   return cause === 'failed' ? found : asNote(found);
 }
 
-export function unknownUnit({ name, declared, reason, advice }: UnknownUnit): Diagnostic {
+export function unknownUnit({ name, declared, reason, advice, hasSyntaxError }: UnknownUnit): Diagnostic {
   const { where } = declared.applier;
-  return asNote({ ...leftOut({ name, because: reason }, where.file, advice), where });
+  const found = { ...leftOut({ name, because: reason }, where.file, advice), where };
+  return hasSyntaxError ? found : asNote(found);
 }
 
 export const notEvaluated = (file: string, because: string, advice: string): Diagnostic =>
@@ -191,13 +192,17 @@ export function fetchedElsewhere(
   );
 }
 
-/** @param file the cdk8s.yaml of an app whose output folder has no manifests */
-export const notSynthesized = (file: string, folder: string): Diagnostic =>
-  leftOut(
-    { name: folder === '.' ? 'this cdk8s app' : folder, because: 'it is not synthesized' },
-    file,
-    `run ${folder === '.' ? '' : `cd ${folder} && `}npx cdk8s synth`,
-  );
+export const notSynthesized = (
+  { file, folder }: { readonly file: string; readonly folder: string },
+  because: string,
+  advice: string,
+): Diagnostic => leftOut({ name: folder === '.' ? 'this cdk8s app' : folder, because }, file, advice);
+
+/** A manifest without a StatefulSet that cannot be parsed. The verdict on a set beside it may depend on its objects. */
+export function notParsed({ message, where, advice = 'correct it' }: Diagnostic): Diagnostic {
+  const { file } = where!;
+  return { ...leftOut({ name: file, because: `it cannot be parsed: ${message}` }, file, advice), where };
+}
 
 /** A file or folder that was found and cannot be read. */
 export const notRead = ({ path, message }: { readonly path: string; readonly message: string }): Diagnostic =>
@@ -221,9 +226,8 @@ export function ignoredFiles(files: readonly { readonly path: string }[]): Diagn
 /** Among several units a template is not a mistake: another tool renders it. */
 export function withoutTemplates(found: Diagnostic): Diagnostic {
   if (found.rule !== 'manifest/template' || found.where === undefined) return found;
-  return leftOut(
-    { name: found.where.file, because: 'it is a template' },
-    found.where.file,
-    'render it, and prove what comes out',
-  );
+  return templateFile(found.where.file);
 }
+
+export const templateFile = (file: string): Diagnostic =>
+  leftOut({ name: file, because: 'it is a template' }, file, 'render it, and prove what comes out');

@@ -1,10 +1,11 @@
 import { posix } from 'path';
 import { isList, mayHoldSet, namesKind } from './file-content';
-import { variableWithoutValue, withoutTemplates } from './left-out';
+import { notParsed, variableWithoutValue, withoutTemplates } from './left-out';
 import { textOf } from './reader';
 import { markDamagedScripts } from './script-damage';
 import type { Plain, UnitResult, Variables } from './unit';
 import { fillIn } from './variables';
+import { isSyntaxError } from './yaml-objects';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { type ManifestFile, readManifests, type ReadResult } from '../../manifest/read';
 import { substitutes } from '../gitops/flux-kustomization';
@@ -41,7 +42,8 @@ function harmlessRepetitions(
 }
 
 /**
- * Reads one of several units. Mistakes are reported in files that mention a StatefulSet.
+ * Reads one of several units. Mistakes are reported in files that mention a StatefulSet. Another manifest that
+ * cannot be parsed makes the answer inconclusive.
  *
  * @param isAsked whether it is read also without such a file. Then mistakes are reported in all manifests.
  */
@@ -64,6 +66,10 @@ export function readPlain(
   const matters = (diagnostic: Diagnostic): boolean =>
     diagnostic.where !== undefined && ofSets.has(diagnostic.where.file) && !harmless.has(diagnostic);
   const diagnostics = read.diagnostics.filter(matters).map(withoutTemplates);
+  for (const error of read.diagnostics.filter((found) => isSyntaxError(found) && !matters(found))) {
+    const text = textOf(files.find(({ path }) => path === error.where!.file)!.bytes);
+    if (!isList(text) && namesKind(text)) diagnostics.push(notParsed(error));
+  }
   const manifests = unsubstituted ? markDamagedScripts(read.manifests, unsubstituted, variables!) : read.manifests;
   return {
     read: { unit: name, needsOthers: declared !== undefined, files: files.length, ...read, manifests, diagnostics },

@@ -9,6 +9,8 @@ import { readSingleUnit, readPlain } from './read-plain';
 import { inNamespace, isManifest, manifestsAt } from './read-unit';
 import type { RepositoryAccess } from './reader';
 import { type RepositoryUnits, repositoryUnits } from './repository-units';
+import { findSyntaxErrors } from './syntax-errors';
+import { isSyntaxError } from './yaml-objects';
 import type { Plain, ReadUnit, Rendered, Unit, UnitResult } from './unit';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { groupedBy } from '../../manifest/grouped';
@@ -49,6 +51,7 @@ export function readUnits(
   return {
     units: [...unitsIn(read).filter((unit) => isOne || hasResults(unit)), ...aside],
     leftOut: [
+      ...findSyntaxErrors(repository),
       ...read.flatMap(({ leftOut = [] }) => leftOut),
       ...found.filter((path) => !isManifest(path, reader, layout) && isTemplate(path)).map(yttTemplate),
     ],
@@ -106,9 +109,11 @@ function readReleases({ all, reader, layout, inputsOf, read, childrenOf }: Repos
     });
   };
   const parents = all.filter(mayRelease);
-  const found = new Set<Unit>(fetches ? all.filter(({ kind }) => kind === 'remote' || kind === 'unknown') : []);
+  const isElsewhere = ({ kind }: Unit): boolean => kind === 'remote' || kind === 'unknown';
+  const isReported = (unit: Unit): boolean => fetches || !isElsewhere(unit) || 'hasSyntaxError' in unit;
+  const found = new Set<Unit>(all.filter(isElsewhere).filter(isReported));
   for (const parent of parents) {
-    for (const child of childrenOf(parent).filter(({ kind }) => fetches || (kind !== 'remote' && kind !== 'unknown'))) {
+    for (const child of childrenOf(parent).filter(isReported)) {
       if (child.kind !== 'helmfile') found.add(child);
       if (mayRelease(child)) parents.push(child);
     }
@@ -123,7 +128,15 @@ function readReleases({ all, reader, layout, inputsOf, read, childrenOf }: Repos
     outputs.add(key);
     return [{ ...result, read: inNamespace(result.read, unit.declared?.namespace) }];
   });
-  return [...parents.filter(({ kind }) => kind === 'helmfile').map((unit) => read(unit)), ...results];
+  return [
+    ...parents.map((unit) => (unit.kind === 'helmfile' ? read(unit) : whatHidesReleases(read(unit)))),
+    ...results,
+  ];
+}
+
+/** The findings about a unit that show that some of its releases, or of their values, may not have been found. */
+function whatHidesReleases({ read, leftOut }: UnitResult): UnitResult {
+  return { leftOut: read === undefined ? leftOut : read.diagnostics.filter(isSyntaxError) };
 }
 
 /** Reads a repository that is one unit. It needs no name, and mistakes count as they do among several units. */

@@ -130,6 +130,8 @@ export interface HelmfileUnit extends Named {
 /** A unit whose objects cannot be found from the repository. */
 export interface UnknownUnit extends Named {
   readonly kind: 'unknown';
+  /** Whether its declaration needs YAML that cannot be parsed, so that its tool fails too. */
+  readonly hasSyntaxError?: true;
   readonly declared: Declared;
   /** Completes "because". */
   readonly reason: Sentence;

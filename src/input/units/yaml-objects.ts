@@ -1,6 +1,9 @@
-import { documentsIn } from '../../manifest/file';
+import type { Diagnostic } from '../../manifest/diagnostic';
+import { documentsIn, open } from '../../manifest/file';
 import { isObject, type Json, type JsonObject } from '../../manifest/json';
+import { LIMITS } from '../../manifest/limits';
 import { readYaml, yamlValue } from '../../manifest/yaml';
+import { readDocument } from '../../manifest/yaml/document';
 
 /** The documents in a file that can be parsed. Mistakes are reported when the file is read as a manifest. */
 export function documentValues(text: string): Json[] {
@@ -19,4 +22,29 @@ export const objectsIn = (text: string): JsonObject[] => documentValues(text).fi
 export function syntaxError(file: string, text: string): string | undefined {
   const mistake = mistakeIn(text);
   return mistake && `${file} is not valid YAML: ${mistake}`;
+}
+
+/** Whether a finding says that text could not be parsed. */
+export const isSyntaxError = ({ rule }: Diagnostic): boolean => SYNTAX_RULES.includes(rule);
+
+const SYNTAX_RULES: readonly string[] = [
+  'syntax',
+  'limit',
+  'alias',
+  'tag',
+  'key',
+  'merge',
+  'number',
+  'unread',
+  'separator',
+  'encoding',
+].map((name) => `manifest/${name}`);
+
+/** The first text of a file that cannot be parsed, as it is reported for a manifest. */
+export function findSyntaxError(path: string, text: string): Diagnostic | undefined {
+  const bytes = new TextEncoder().encode(text);
+  const { locatorOf } = open({ path, bytes });
+  return documentsIn(bytes)
+    .flatMap((document) => readDocument(document.text, locatorOf(document.place, document.text), LIMITS).found)
+    .find(({ rule }) => rule !== 'manifest/duplicate-key');
 }
