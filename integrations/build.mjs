@@ -1,6 +1,6 @@
 // Builds the command line from this checkout, so that its version is that of the action, job, hook or image:
 //
-//   node integrations/build.mjs FOLDER      writes FOLDER/lib/cli/index.js
+//   node integrations/build.mjs FOLDER      writes FOLDER/lib/cli/index.js, and FOLDER/lib/prepare.js for job.mjs
 //
 // It installs only the bundler and the two dependencies, in the versions of package-lock.json, and runs no script of them.
 import { execFileSync, execSync } from 'node:child_process';
@@ -46,4 +46,8 @@ writeFileSync(
 );
 execSync('npm ci --ignore-scripts --no-audit --no-fund --loglevel=error', { cwd: folder, stdio: 'inherit' });
 execFileSync(process.execPath, [join(folder, 'projenrc', 'bundle.js')], { stdio: 'inherit' });
+execSync('npx --no -- esbuild src/input/cdk8s/prepare.ts --bundle --platform=node --outdir=lib --log-level=error', {
+  cwd: folder,
+  stdio: 'inherit',
+});
 for (const path of [...SOURCES, 'node_modules', 'package-lock.json']) rmSync(join(folder, path), { recursive: true });

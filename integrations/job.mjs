@@ -1,7 +1,8 @@
 // The steps that the jobs for GitHub and GitLab have in common.
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
+import { existsSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 /** Without the token, because code of the pull request runs if it synthesizes manifests. */
@@ -19,15 +20,20 @@ export function git(...args) {
   return status === 0 ? stdout.trim() : undefined;
 }
 
-/** The user's command, or the program of this checkout, which is built once for a job. */
-function commandIn(temporary) {
-  if (words(env.STATEFUL_COMMAND).length > 0) return words(env.STATEFUL_COMMAND);
+/** The path of a module of this checkout, which is built once for a job. */
+function built(module, temporary) {
   const build = fileURLToPath(new URL('build.mjs', import.meta.url));
   // A job can use two versions of the action, which have folders of their own.
   const folder = join(temporary, `cdk8s-stateful${dirname(build).replace(/\W+/g, '-')}`);
-  const program = join(folder, 'lib', 'cli', 'index.js');
-  if (!existsSync(program)) execFileSync(process.execPath, [build, folder], { stdio: 'inherit', env });
-  return [process.execPath, program];
+  const path = join(folder, 'lib', module);
+  if (!existsSync(path)) execFileSync(process.execPath, [build, folder], { stdio: 'inherit', env });
+  return path;
+}
+
+/** The user's command, or the program of this checkout. */
+function commandIn(temporary) {
+  const command = words(env.STATEFUL_COMMAND);
+  return command.length > 0 ? command : [process.execPath, built('cli/index.js', temporary)];
 }
 
 /** Whether the job has logins for charts, or fetches: by its inputs, or by the settings of the target branch. */
@@ -38,35 +44,23 @@ function mayFetch(base) {
   return lines.split('\n').some((line) => !/^\s*(?:$|#|fetch: +false\b)/.test(line));
 }
 
-const hasApp = (commit) => /(?:^|\/)cdk8s\.yaml$/m.test(git('ls-tree', '-r', '--name-only', commit) ?? '');
-
-/** The folders with a cdk8s.yaml whose manifests are checked and are not there yet. */
-function appsToSynthesize(base) {
+/**
+ * Installs and synthesizes the apps that `plan` finds. It uses the code of this checkout, because the user's command may
+ * be an earlier release, or one of the packages to install.
+ */
+function prepareApps(base, temporary) {
   // A workflow on pull_request_target has the secrets of the repository.
-  if (OPTIONS.includes('--no-render') || env.GITHUB_EVENT_NAME === 'pull_request_target') return [];
+  if (OPTIONS.includes('--no-render') || env.GITHUB_EVENT_NAME === 'pull_request_target') return;
+  // Saves the build in a job with its own command.
+  if (git('ls-files', ':(top,glob)**/cdk8s.yaml', ':(top,glob)**/package.json') === '') return;
   // A pull request must not get its code run beside the logins for charts by adding the first app.
-  if (base !== undefined && mayFetch(base) && !hasApp(base)) return [];
-  const isIn = (folder, path) => !relative(folder, path).startsWith('..');
-  return (git('ls-files', '-z', ':(glob)**/cdk8s.yaml') ?? '')
-    .split('\0')
-    .filter(Boolean)
-    .flatMap((file) => {
-      const [, name = 'dist'] = /^output:[ \t]*["']?([^"'\s#]+)/m.exec(readFileSync(file, 'utf8')) ?? [];
-      const output = join(dirname(file), name);
-      return !existsSync(output) && (isIn(PATH, output) || isIn(output, PATH)) ? [dirname(file)] : [];
-    });
-}
-
-/** A failure shows in the reports, which name the app as not synthesized. */
-const runIn = (cwd, command) =>
-  spawnSync(command, { cwd, env: { ...env, CDK8S_STATEFUL_CREDENTIALS: undefined }, shell: true, stdio: 'inherit' });
-
-/** Runs `npm ci` where the app or its workspace has its lock file, unless the job has installed the packages. */
-function install(app) {
-  for (let folder = resolve(app); !relative('.', folder).startsWith('..'); folder = dirname(folder)) {
-    if (existsSync(join(folder, 'node_modules'))) return;
-    if (existsSync(join(folder, 'package-lock.json'))) return void runIn(folder, 'npm ci --no-audit --no-fund');
-    if (folder === dirname(folder)) return;
+  const needsOldApp = base !== undefined && mayFetch(base);
+  try {
+    const apps = createRequire(import.meta.url)(built('prepare.js', temporary));
+    apps.prepareApps({ path: PATH, revision: base ?? 'HEAD', needsOldApp, env });
+  } catch (error) {
+    // The commands still check the other manifests, and name each app that they leave out.
+    console.log(`No cdk8s app was installed or synthesized: ${error.message}`);
   }
 }
 
@@ -89,10 +83,7 @@ export function check({ base, temporary, outputsOf }) {
     if (error) throw error;
     return status;
   };
-  const apps = appsToSynthesize(base);
-  apps.forEach(install);
-  // `prove` reads the output of the new version. `plan` synthesizes both versions in copies.
-  for (const app of apps) runIn(app, 'npx --no-install cdk8s synth --no-check-upgrade');
+  prepareApps(base, temporary);
   return { ...(base !== undefined && { plan: run('plan', base, PATH) }), prove: run('prove', PATH) };
 }
 

@@ -233,6 +233,14 @@ export const SUITES: readonly Suite[] = [
     files: ['package/@(tutorial|init).suite.ts', 'docs/first-database.suite.ts'],
   },
   {
+    name: 'jobs',
+    checks: "the README's project with npm and pnpm, through the documented jobs of GitHub and GitLab",
+    when: 'nightly',
+    minutes: 10,
+    needs: [],
+    files: ['integrations/readme.suite.ts'],
+  },
+  {
     name: 'platforms',
     checks:
       "the README's example with npm and pnpm, and all pods of a database [under the restrictions of platforms](../docs/how-to/run-on-your-platform.md), on real nodes",

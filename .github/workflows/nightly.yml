@@ -132,6 +132,19 @@ jobs:
           init-shell: none
           post-cleanup: none
       - run: .ci/run tutorial
+  jobs:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    container:
+      image: node:20-bookworm
+      options: --privileged --init --volume /tmp --volume /dev:/dev
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+          fetch-depth: 0
+      - run: git config --global --add safe.directory '*'
+      - run: .ci/run jobs
   platforms:
     runs-on: ubuntu-24.04
     timeout-minutes: 60

@@ -1,13 +1,15 @@
+import { execSync } from 'child_process';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'fs';
 import { type Server, createServer } from 'http';
 import type { AddressInfo } from 'net';
 import { join } from 'path';
 import { load } from 'js-yaml';
-import { ROOT, scratchRepository } from './scratch';
+import { type ActionResult, runAction } from './runners';
+import { scratchRepository } from './scratch';
 import { snippet } from '../docs/manual';
 import { SET, changed } from '../plan/manifests';
 
-const { folder, repository, program, git, runScript, mergeAfterOthers, remove } = scratchRepository();
+const { folder, repository, program, git, mergeAfterOthers, remove } = scratchRepository();
 
 /** The comments on one pull request, served by a fake GitHub API. */
 const comments: { id: number; body: string }[] = [];
@@ -39,43 +41,12 @@ afterAll(() => {
   remove();
 });
 
-/** Runs the step of action.yml with the files and variables that a GitHub runner provides. */
-async function runStep(
+function runStep(
   inputs: Record<string, string> = {},
   request: object = { base: { sha: git('rev-parse', 'main') } },
-  variables = {},
-) {
-  const {
-    inputs: declared,
-    runs: {
-      steps: [step],
-    },
-  } = load(readFileSync(join(ROOT, 'action.yml'), 'utf8')) as any;
-  const given = { command: `node ${program}`, ...inputs };
-  const files = Object.fromEntries(['summary', 'output', 'event'].map((name) => [name, join(folder, name)]));
-  writeFileSync(files.summary, '');
-  writeFileSync(files.output, '');
-  writeFileSync(files.event, JSON.stringify({ pull_request: { number: 7, ...request } }));
-  const valueOf = (text: string): string =>
-    text
-      .replace(/\$\{\{ inputs\.([\w-]+) \}\}/g, (_, name: keyof typeof given) => given[name] ?? declared[name].default)
-      .replace('${{ github.token }}', 'token');
-  const { status, log } = await runScript(step.run, {
-    ...Object.fromEntries(
-      Object.entries(step.env as Record<string, string>).map(([name, value]) => [name, valueOf(value)]),
-    ),
-    GITHUB_ACTION_PATH: ROOT,
-    GITHUB_API_URL: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
-    GITHUB_EVENT_PATH: files.event,
-    GITHUB_OUTPUT: files.output,
-    GITHUB_REPOSITORY: 'shop/infrastructure',
-    GITHUB_RUN_ID: '42',
-    GITHUB_SERVER_URL: 'https://github.com',
-    GITHUB_STEP_SUMMARY: files.summary,
-    RUNNER_TEMP: folder,
-    ...variables,
-  });
-  return { status, log, summary: readFileSync(files.summary, 'utf8'), output: readFileSync(files.output, 'utf8') };
+): Promise<ActionResult> {
+  const variables = { GITHUB_API_URL: `http://127.0.0.1:${(server.address() as AddressInfo).port}` };
+  return runAction({ folder, repository }, { command: `node ${program}`, ...inputs }, request, variables);
 }
 
 test('a pull request gets one comment, which later runs update', async () => {
@@ -180,27 +151,50 @@ test('both commands together write at most ten annotations of a level', async ()
   rmSync(join(repository, 'many'), { recursive: true });
 });
 
+const writeJson = (name: string, content: object): void =>
+  writeFileSync(join(repository, name), JSON.stringify(content));
+
 test.each([
   ['no app', false],
   ['an app', true],
 ])('if the target branch has %s, whether npm scripts of a pull request run is %s', async (_, hasApp) => {
-  const write = (name: string, content: object) => writeFileSync(join(repository, name), JSON.stringify(content));
   git('switch', '-qf', '--detach', 'main');
-  write('cdk8s-stateful.yaml', { fetch: true });
-  if (hasApp) write('cdk8s.yaml', { app: 'true' });
+  writeJson('cdk8s-stateful.yaml', { fetch: true });
+  if (hasApp) writeJson('cdk8s.yaml', { app: 'true' });
   git('add', '.');
   git('commit', '-qm', 'Fetch charts');
   const base = { sha: git('rev-parse', 'HEAD') };
-  write('cdk8s.yaml', { app: 'true' });
-  write('package-lock.json', {});
+  writeJson('cdk8s.yaml', { app: 'true' });
+  writeJson('package.json', { scripts: { preinstall: 'echo npm has run' } });
+  writeJson('package-lock.json', { lockfileVersion: 3, packages: { '': {} } });
   git('add', '.');
   git('commit', '-qm', 'Add packages');
-  const programs = join(folder, 'programs');
-  mkdirSync(programs, { recursive: true });
-  for (const name of ['npm', 'npx'])
-    writeFileSync(join(programs, name), `#!/bin/sh\necho ${name} has run\n`, { mode: 0o755 });
-  const { log } = await runStep({ command: 'echo' }, { base }, { PATH: `${programs}:${process.env.PATH}` });
+  const { log } = await runStep({ command: 'echo' }, { base });
   expect(log.includes('has run')).toBe(hasApp);
+});
+
+// readme.suite.ts does this with the real library.
+test.each([
+  ['a script', 'package.json', { scripts: { synth: 'synthesize' }, dependencies: { cdk8s: 'file:library' } }],
+  ['a cdk8s.yaml', 'cdk8s.yaml', { app: 'synthesize' }],
+])('an app with %s is installed, compared and proved', async (_, file, declaration) => {
+  git('switch', '-qf', '--orphan', file);
+  git('clean', '-qfdx');
+  mkdirSync(join(repository, 'library'));
+  writeJson('library/package.json', { name: 'cdk8s', version: '2.0.0', bin: { synthesize: 'main.sh' } });
+  const main = '#!/bin/sh\nmkdir -p dist && cp set.txt dist/db.k8s.yaml\n';
+  writeFileSync(join(repository, 'library/main.sh'), main, { mode: 0o755 });
+  writeJson('package.json', { dependencies: { cdk8s: 'file:library' } });
+  writeJson(file, declaration);
+  execSync('npm install --package-lock-only --offline --silent', { cwd: repository });
+  writeFileSync(join(repository, '.gitignore'), 'node_modules\ndist\n');
+  writeFileSync(join(repository, 'set.txt'), SET);
+  git('add', '.');
+  git('commit', '-qm', 'Run a database');
+  writeFileSync(join(repository, 'set.txt'), changed(SET, '10Gi', '20Gi'));
+  const { status, log } = await runStep({}, { base: { sha: git('rev-parse', 'HEAD') } });
+  expect(log).toMatch(/^REJECTED +db[^]*^1 StatefulSet in/m);
+  expect(status).toBe(1);
 });
 
 test('the workflow of the guide leaves no token in the checkout', () => {

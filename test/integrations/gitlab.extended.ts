@@ -2,11 +2,12 @@ import { execFileSync } from 'child_process';
 import { cpSync, readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { load } from 'js-yaml';
+import { GITLAB_JOB, type JobResult, runGitlabJob } from './runners';
 import { ROOT, scratchRepository } from './scratch';
 import { snippet } from '../docs/manual';
 import { SET, changed } from '../plan/manifests';
 
-const { folder, repository, program, git, runScript, mergeAfterOthers, remove } = scratchRepository();
+const { folder, repository, program, git, mergeAfterOthers, remove } = scratchRepository();
 afterAll(remove);
 
 /** The repository from which the job takes its steps. */
@@ -18,19 +19,15 @@ execFileSync(
   { cwd: tool },
 );
 
-const { 'stateful-sets': job } = load(readFileSync(join(ROOT, 'integrations/gitlab.yml'), 'utf8')) as any;
-const runJob = (variables: Record<string, string>) =>
-  runScript(job.script.join('\n'), {
-    ...Object.fromEntries(Object.entries(job.variables).map(([name, value]) => [name, String(value)])),
-    STATEFUL_COMMAND: `node ${program}`,
-    STATEFUL_REPOSITORY: tool,
-    TMPDIR: folder,
-    ...variables,
-  });
+const runJob = (variables: Record<string, string>): Promise<JobResult> =>
+  runGitlabJob(
+    { folder, repository },
+    { STATEFUL_COMMAND: `node ${program}`, STATEFUL_REPOSITORY: tool, ...variables },
+  );
 const report = (file: string): string => readFileSync(join(repository, file), 'utf8');
 
 test('a merge request gets its reports even if the job fails', async () => {
-  const { codequality, junit } = job.artifacts.reports;
+  const { codequality, junit } = GITLAB_JOB.artifacts.reports;
   git('switch', '-qc', 'update');
   writeFileSync(join(repository, 'apps/db.yaml'), changed(SET, '10Gi', '20Gi'));
   expect((await runJob({ CI_MERGE_REQUEST_DIFF_BASE_SHA: git('rev-parse', 'main') })).status).toBe(1);

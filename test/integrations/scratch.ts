@@ -1,8 +1,8 @@
-import { execFileSync, spawn } from 'child_process';
+import { execFileSync } from 'child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'fs';
 import { tmpdir } from 'os';
 import { join, resolve } from 'path';
-import { ENVIRONMENT, compiledInto } from '../cli/compiled';
+import { compiledInto } from '../cli/compiled';
 import { SET } from '../plan/manifests';
 
 export const ROOT = resolve(__dirname, '../..');
@@ -20,20 +20,6 @@ export function scratchRepository() {
   git('add', '.');
   git('commit', '-qm', 'Run a database');
 
-  /** Runs a job's script in the repository. It is asynchronous so that servers in the test can answer meanwhile. */
-  const runScript = async (script: string, variables: Record<string, string>) => {
-    const child = spawn('bash', ['-eo', 'pipefail', '-c', script], {
-      cwd: repository,
-      env: { ...ENVIRONMENT, ...variables },
-    });
-    let log = '';
-    for (const stream of [child.stdout, child.stderr])
-      stream.on('data', (part) => {
-        log += part;
-      });
-    const status = await new Promise<number | null>((end) => child.on('close', end));
-    return { status, log };
-  };
   /** Checks out the merge of a branch that changes a README, after a change of the set that the API server refuses was merged. */
   const mergeAfterOthers = () => {
     git('switch', '-qf', 'main');
@@ -58,7 +44,6 @@ export function scratchRepository() {
     repository,
     program,
     git,
-    runScript,
     mergeAfterOthers,
     remove: () => rmSync(folder, { recursive: true }),
   };

@@ -10,17 +10,11 @@ import { changed, shows } from '../docs/page';
 import { postgresqlImage } from '../engines/postgresql/images';
 import { Cluster } from '../nodes/cluster';
 import { Image } from '../nodes/image';
-import { emptyFolder, project, ROOT } from '../package/packed';
-import { run, succeed } from '../package/shell';
+import { ENV, freshClone, INSTALL_COMMANDS, newProject, typeIn } from '../package/readme-project';
+import { run } from '../package/shell';
 
 const PROGRAM = snippet('README', 'import ');
-const INSTALL = { npm: snippet('README', 'npm install'), pnpm: snippet('README', 'pnpm add') };
-const ENV = {
-  PATH: `${project(['pnpm@10'])}/node_modules/.bin:${process.env.PATH}`,
-  GIT_AUTHOR_NAME: 'test',
-  GIT_COMMITTER_NAME: 'test',
-  EMAIL: 'test@example.com',
-};
+const clone = freshClone();
 
 /** It does not try again after an error of SQL, so it prints its row only if the migration came first. */
 const APPLICATION = `if [ "$0" = migrate ]; then exec psql "$DATABASE_URL" -c "CREATE TABLE items AS SELECT 'a teapot' AS name"; fi
@@ -33,14 +27,10 @@ function imageOf(name: string): Image {
   return { ...postgresqlImage('postgres:17'), user: 1000, entrypoint: ['sh', '-c', APPLICATION], command: ['serve'] };
 }
 
-/** It has the last commit, not the work tree, and no installed packages. */
-const clone = join(emptyFolder(), 'cdk8s-stateful');
-succeed('git', ['clone', '--quiet', ROOT, clone], ROOT);
-
 let cluster: Cluster;
 let folder: string;
 
-const type = (command: string) => succeed('bash', ['-c', command], folder, ENV);
+const type = (command: string) => typeIn(folder, command);
 const apply = () => cluster.type(`cd ${folder} && ${snippet('README', 'kubectl apply')}`);
 const leaveOneNode = () => cluster.kubectl(['cordon', '--selector=kubernetes.io/hostname!=node-1']);
 
@@ -69,13 +59,9 @@ afterEach(async () => {
   await cluster.end();
 });
 
-describe.each(Object.entries(INSTALL))('with %s', (_manager, install) => {
+describe.each(Object.entries(INSTALL_COMMANDS))('with %s', (_manager, install) => {
   beforeAll(() => {
-    rmSync(join(clone, '../shop'), { recursive: true, force: true });
-    const printed = succeed('bash', ['-c', `${snippet('README', 'mkdir')} && pwd`], clone, ENV);
-    folder = printed.trim().split('\n').at(-1)!;
-    type(snippet('README', 'npm init'));
-    type(install);
+    folder = newProject(clone, install);
   });
 
   test('it runs on one node, and `plan main` stops the larger volume', async () => {

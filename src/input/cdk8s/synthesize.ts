@@ -1,5 +1,5 @@
 import { existsSync, rmSync } from 'fs';
-import { join } from 'path';
+import { delimiter, join } from 'path';
 import { type App, hasManifests, PACKAGE } from './apps';
 import { compilationsFor } from './compile';
 import { upwardsFrom } from './locked';
@@ -74,8 +74,11 @@ function synthesizeTogether(versions: readonly Synthesis[]): (Failure | undefine
   return versions.map((version) => failures.get(version.tree) ?? checkOutput(version));
 }
 
-function commandsFor({ app, tree, isMerged }: Synthesis): Command[] {
+export function commandsFor({ app, tree, isMerged }: Synthesis): Command[] {
   const env: NodeJS.ProcessEnv = { ...ENVIRONMENT, CDK8S_OUTDIR: join(tree, app.output) };
+  // As under `npx cdk8s synth`, the command finds the programs of the app's packages.
+  const programs = upwardsFrom(app.folder).map((folder) => join(tree, folder, 'node_modules/.bin'));
+  env.PATH = [...programs, process.env.PATH].join(delimiter);
   if (isMerged) env.TS_NODE_TRANSPILE_ONLY = 'true';
   return [...compilationsFor(app, tree), app].map(({ folder, command }) => ({ command, tree, folder, env }));
 }
