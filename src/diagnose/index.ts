@@ -32,6 +32,7 @@ import { type ClusterOptions, whereOf } from '../environment/options';
 import { releaseIn } from '../kubernetes/version';
 import type { Diagnostic } from '../manifest/diagnostic';
 import { EXIT, type ReportExitCode } from '../manifest/exit-code';
+import { NOT_RENDERED } from '../manifest/findings';
 import type { ReadResult } from '../manifest/read';
 import { isKind } from '../manifest/registered';
 import type { UnitVersion } from '../plan/units/unit';
@@ -142,5 +143,6 @@ function exitCodeOf(all: readonly Omit<SetDiagnosis, 'proof'>[], diagnostics: re
   if (diagnostics.some(({ severity }) => severity === 'error')) return EXIT.unreadable;
   const has = (wanted: State): boolean => all.some(({ state }) => state === wanted);
   if (has('LOSES') || has('STUCK') || all.some(({ then }) => (then?.refused ?? []).length > 0)) return EXIT.failed;
-  return has('UNDECIDED') ? EXIT.inconclusive : EXIT.passed;
+  const lacksInput = diagnostics.some(({ rule }) => rule === NOT_RENDERED);
+  return has('UNDECIDED') || lacksInput ? EXIT.inconclusive : EXIT.passed;
 }

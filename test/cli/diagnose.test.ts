@@ -1,5 +1,5 @@
 /** Goal: `diagnose` reads the objects that people have at hand, names those that are missing, and has the exit codes of the other commands. */
-import { mkdirSync, readFileSync, writeFileSync } from 'fs';
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'fs';
 import { dirname, join } from 'path';
 import { runCli, temporaryFolder } from './fake';
 import type { JsonObject } from '../../src/manifest/json';
@@ -30,6 +30,14 @@ test('without a path it reads standard input, and the exit code says whether a s
   expect(exitCode).toBe(1);
   expect(from(listOf(SITUATIONS['all-ready'])).exitCode).toBe(0);
   expect(from('{').exitCode).toBe(2);
+});
+
+test.each(['live', 'fixed'])('a file in the folder %s that cannot be read leaves the answer open', (name) => {
+  const live = dirname(write('live/all.yaml', listOf(SITUATIONS['all-ready'])));
+  const fixed = dirname(write('fixed/settings.yaml', 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: db}\n'));
+  expect(from('', live, '--then', fixed).exitCode).toBe(0);
+  symlinkSync('nothing', join(folder(), name, 'more.yaml'));
+  expect(from('', live, '--then', fixed)).toMatchObject({ exitCode: 3, out: expect.stringContaining('more.yaml') });
 });
 
 test('a scheduled job gets the diagnosis as a log, a summary and JUnit', () => {

@@ -1,5 +1,5 @@
 import { createHash } from 'crypto';
-import { existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'fs';
+import { existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'fs';
 import { join, sep } from 'path';
 import { deflateRawSync, inflateRawSync } from 'zlib';
 import { type Ran, runCli, temporaryFolder } from './fake';
@@ -111,6 +111,16 @@ describe('a cache', () => {
       expect(again.error).toContain(`${count} shapes, ${count} of them known from earlier runs`);
     expect(entries()).toHaveLength(count + 1);
     expect(existsSync(at('not used'))).toBe(false);
+  });
+
+  test('does not repeat a run after a file was added that cannot be read', () => {
+    const args = ['prove', writeSets(1), ...SCENARIOS, '--cache', at('cache')];
+    expect(runCli(args, CORE, { machine: machine() }).exitCode).toBe(0);
+    symlinkSync('nothing', at('sets', 'new.yaml'));
+    expect(runCli(args, CORE, { machine: machine() })).toMatchObject({
+      exitCode: 2,
+      error: expect.stringContaining('new.yaml is a link to nothing'),
+    });
   });
 
   test('stores a run under everything that its output depends on', () => {

@@ -31,7 +31,8 @@ export function diagnoseCommand(paths: readonly string[], flags: DiagnoseFlags, 
   const then = flags.then === undefined ? undefined : filesAt([flags.then], terminal);
   checkOutputs(outputs, [...pathsOf(files), ...(then === undefined ? [] : pathsOf(then))]);
   const clock = { now: terminal.now(), isPiped: files.named.every(isPipe) };
-  const live = readLive(files, clock.isPiped ? clock.now : undefined);
+  const unread = [...files.unread, ...(then?.unread ?? [])];
+  const live = readLive({ ...files, unread }, clock.isPiped ? clock.now : undefined);
   const diagnosis = diagnose(live, { ...where, clock, ...(then && { then: readManifests(then.files) }) });
   if (diagnosis.sets.length + diagnosis.workloads.length === 0 && diagnosis.exitCode !== EXIT.unreadable) {
     throw new UsageError(`the input has no workload, pod or warning: pipe them in, as in ${DIAGNOSE_PIPE}`);

@@ -66,8 +66,8 @@ function parseRequest(paths: readonly string[], flags: ProveFlags, core: Core, t
   const files = filesAt(paths, terminal, reading);
   // A certificate needs the answers, not only the report. A rendered unit can depend on files that were not read.
   const stale = staleOutputs(pathsOf(files));
-  const isSynthesized = stale.length === 0 && files.unsynthesized.length === 0;
-  const isCached = flags.certificate === undefined && !mayBeRendered(files.files) && isSynthesized;
+  const isComplete = stale.length + files.unsynthesized.length + files.unread.length === 0;
+  const isCached = flags.certificate === undefined && !mayBeRendered(files.files) && isComplete;
   const cache = isCached ? explorer?.runs : undefined;
   return {
     paths,

@@ -145,7 +145,9 @@ function synthesizeBoth(
     return [{ kind: 'cdk8s', name: appName, namespace: 'default', where, step: 'build', error }];
   };
   if (pair.old?.syntaxError !== undefined) return leftOut(`at ${revision}, ${pair.old.syntaxError}`);
-  if (app.syntaxError !== undefined) return refused(app.syntaxError);
+  if (app.syntaxError !== undefined) {
+    return pair.old === undefined ? leftOut(app.syntaxError, 'correct that file') : refused(app.syntaxError);
+  }
   if (isFirst) {
     const why = 'with --fetch no code is run in a repository that had no app before';
     return leftOut(why, 'plan this change without --fetch');
