@@ -220,7 +220,7 @@ test('the packed file can be installed globally, and in a project', () => {
   writeFileSync(join(folder, 'package.json'), '{}');
   succeed('bash', ['-c', snippet('how-to/install', 'npm install ./')], folder);
   const piped = `cat ${ROOT}/examples/web/expected.yaml | npx --no cdk8s-stateful prove - --scenario bootstrap --output json`;
-  expect(JSON.parse(succeed('bash', ['-c', piped], folder)).sets).toHaveLength(1);
+  expect(JSON.parse(succeed('bash', ['-c', piped], folder)).sets).toHaveLength(2);
 });
 
 describe('the tarball', () => {
