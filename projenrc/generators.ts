@@ -114,6 +114,7 @@ export const GENERATORS: readonly (Generator | Rewriter)[] = [
       'test/package/surface.txt': `${load<typeof import('../test/package/surface')>('../test/package/surface').surface().join('\n')}\n`,
     }),
   },
+  { name: 'full-run', isOnRequest: true, rewrite: () => load<typeof import('./full-run')>('./full-run').markFullRun() },
   {
     name: 'record',
     files: () => {

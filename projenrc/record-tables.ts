@@ -1,9 +1,9 @@
-/** The tables that show the runs of the present manifests. */
+/** The tables that show the results of the last full run. */
 import { editsTable } from './edits-table';
 import { read } from './files';
+import { FULL_RUN, TARGETS } from './full-run';
 import type { Files } from './generators';
 import { type Cells, markdownTable } from './markdown-table';
-import { presentRuns, TARGETS } from './present-runs';
 import { inProse } from '../src/base/format';
 import { groupedBy, unique } from '../src/manifest/grouped';
 import { appliesTo, DISASTERS } from '../test/disasters/suite';
@@ -14,7 +14,7 @@ import { recordedRuns, type Run } from '../test/nodes/record';
 type Runs = readonly Run[];
 
 const PAGES = ['test/engines/README.md', 'docs/reference/engines.md', 'docs/reference/edits.md'];
-const NO_RUNS = 'The present manifests have no such run.';
+const NO_RUNS = `Release ${FULL_RUN.version} has no such run.`;
 const RESTARTS = ['rolling restart', 'kill -9 of the leader', 'kill -9 of all'];
 const WRITES = ['writes acknowledged', 'lost'];
 
@@ -54,10 +54,10 @@ const runsTable = (head: Cells, rows: readonly Cells[]): string =>
 /** A table of servers, and the engines that it lacks. */
 function serversTable(runs: Runs, head: Cells, rows: readonly Cells[]): string {
   if (runs.length === 0) return NO_RUNS;
-  const table = markdownTable(head, rows);
+  const table = `Results of release ${FULL_RUN.version}:\n\n${markdownTable(head, rows)}`;
   const missing = ENGINES.filter((engine) => !runs.some(({ server }) => isServerOf(engine, server)));
   if (missing.length === 0) return table;
-  return `${table}\n\nThe present manifests of ${inProse(missing.map(({ title }) => title))} have no such run.`;
+  return `${table}\n\nNot run: ${inProse(missing.map(({ title }) => title))}.`;
 }
 
 function countTriedDisasters(server: string, runs: Runs): string {
@@ -149,19 +149,19 @@ function failuresTable(runs: Runs): string {
 }
 
 function describeConditions(runs: Runs): string {
-  if (runs.length === 0) return '**The present manifests have no recorded run.**';
+  if (runs.length === 0) return NO_RUNS;
   const loads = runs.map(({ load }) => load).sort((a, b) => a - b);
   const versions = unique(runs.flatMap(({ kubernetes }) => kubernetes ?? []));
   const cores = unique(runs.map((run) => String(run.cores)));
   return (
-    `The runs were on Kubernetes ${inProse(versions)}, with ${inProse(cores)} cores. The load average was ` +
-    `${loads[0]} to ${loads.at(-1)}, and ${loads[Math.floor(loads.length / 2)]} in the median.`
+    `Release ${FULL_RUN.version} ran on Kubernetes ${inProse(versions)}, with ${inProse(cores)} cores. ` +
+    `The load average was ${loads[0]} to ${loads.at(-1)}, and ${loads[Math.floor(loads.length / 2)]} in the median.`
   );
 }
 
 /** The text of each block, by its name. */
 export function recordBlocks(record: Runs): { readonly [name: string]: string } {
-  const runs = presentRuns(record);
+  const runs = record.filter(({ manifests = '' }) => FULL_RUN.manifests.includes(manifests));
   return {
     // The edits have their own page, and the anomalies are meant to lose writes.
     summary: summaryTable(inTables(runs, 'disasters', 'restarts', 'failover')),

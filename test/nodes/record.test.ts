@@ -1,6 +1,6 @@
 import { Run } from './record';
+import { FULL_RUN } from '../../projenrc/full-run';
 import { cellOf, recordBlocks } from '../../projenrc/record-tables';
-import { digestOf } from '../disasters/manifests';
 import { ENGINES } from '../engines';
 import { ETCD } from '../engines/etcd/target';
 import { engineDigest } from '../engines/shared/digest';
@@ -24,8 +24,8 @@ test.each<[string, Partial<Run>[]]>([
 ])('a cell counts failed runs: %s', (cell, runs) => expect(cellOf(runs.map(run))).toBe(cell));
 
 const { server } = ETCD;
-const disaster = run({ server, event: 'all lose power', manifests: digestOf(ETCD), answered: 10, lost: 0 });
-const edit: Run = { ...disaster, table: 'edits', manifests: engineDigest(server), cells: ['replicas removed'] };
+const disaster = run({ server, event: 'all lose power', manifests: FULL_RUN.manifests[0], answered: 10, lost: 0 });
+const edit: Run = { ...disaster, table: 'edits', cells: ['replicas removed'] };
 
 test.each(ENGINES)('the digest of $title is the same each time', ({ title }) => {
   expect(engineDigest(`${title} 1`)).toBe(engineDigest(`${title} 2`));
@@ -40,14 +40,14 @@ test.each(['earlier', undefined])('no page shows a run whose manifests are %s', 
   ).toEqual(recordBlocks([]));
 });
 
-test('a failed run of the present manifests stays after a run that passed', () => {
+test('a failed run stays after a run that passed', () => {
   const { summary, failures } = recordBlocks([{ ...disaster, lost: 3, error: 'writes are lost' }, disaster]);
   expect(summary).toContain('| **1 of 2** | 20 | 3 |');
   expect(failures).toContain('writes are lost');
 });
 
-test('the summary names the engines without a run', () => {
-  expect(recordBlocks([disaster]).summary).toMatch(/Elasticsearch, Kafka, .* ZooKeeper have no such run/);
+test('the summary names its release, and the engines without a run', () => {
+  expect(recordBlocks([disaster]).summary).toMatch(/release \d+\.\d+.*Not run: .*Elasticsearch, Kafka, .* ZooKeeper/s);
 });
 
 test('an edit counts only on the page of edits', () => {

@@ -27,7 +27,7 @@ export interface Event {
   /** The engine with the version that runs: 'etcd 3.7.1'. */
   readonly server: string;
   readonly event: string;
-  /** The pages show a run while the library writes manifests with this digest. By default, `engineDigest`. */
+  /** The pages show a run if test/engines/full-run.json has this digest. By default, `engineDigest`. */
   readonly manifests?: string;
   /** The cells of the table of edits that it made, such as `labels added`. */
   readonly cells?: readonly string[];
