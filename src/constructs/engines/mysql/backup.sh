@@ -4,6 +4,7 @@
 # Variables: KEEP, and those of connection.sh. Values: write_service (the suffix of the Service for writes).
 
 #include connection.sh
+#include access-table.sh
 #include ../shared/backup-files.sh
 #include ../shared/backup-after-restore.sh
 #include ../shared/new-mark.sh
@@ -48,12 +49,21 @@ fi
 # for_accounts STATEMENT ACCOUNTS prints the answers as statements.
 for_accounts() { sed -n "s|..*|$1 &;|p" <<< "$2" | run_client | sed 's/$/;/'; }
 
+print_access_records() {
+  found=$(query "SHOW TABLES FROM mysql LIKE '${access_table#*.}'")
+  if [ -z "$found" ]; then return 0; fi
+  echo "$create_access_table;"
+  query "SELECT CONCAT('REPLACE INTO $access_table VALUES (X''', HEX(login), ''', X''', HEX(db), ''', ',
+    QUOTE(access), ');') FROM $access_table"
+}
+
 begin_backup .sql.gz
 {
   sed -n "/^'PUBLIC'\$/d; s/..*/CREATE ROLE IF NOT EXISTS &;/p" <<< "$roles"
   for_accounts "$show_user" "$accounts" | sed 's/^CREATE USER/CREATE USER IF NOT EXISTS/'
   "${dump[@]}" "${options[@]}" --single-transaction --routines --events --hex-blob --skip-add-locks \
     --max-allowed-packet=1G --databases "${databases[@]}"
+  print_access_records
   echo '-- Grants of cdk8s-stateful'
   for_accounts 'SHOW GRANTS FOR' "$roles"$'\n'"$accounts"
   echo '-- Dump completed'

@@ -11,7 +11,8 @@ client=$1 failed=0 single="'" double='"'
 # sql WHAT STATEMENTS. In these SQL modes, only quotes need escaping. MariaDB would print a failed statement.
 sql() {
   if output=$("$client" -NBr --binary-mode --default-character-set=utf8mb4 2>&1 <<< "SET sql_log_off = ON,
-    lock_wait_timeout = 10, sql_mode = 'ANSI_QUOTES,NO_BACKSLASH_ESCAPES'; $2"); then return 0; fi
+    lock_wait_timeout = 10, sql_mode = 'ANSI_QUOTES,NO_BACKSLASH_ESCAPES' /*M! , wsrep_sync_wait = 1 */;
+    $2"); then return 0; fi
   fail "$1" "$(grep ^ERROR <<< "$output")"
 }
 fail() { echo "$1 is not as declared, which is tried again: $2" >&2; failed=1; false; }
@@ -42,7 +43,7 @@ if password=$(cat /accounts/admin/replication-password 2> /dev/null); then
   fi
 fi
 
-query() { "$client" -NBr -e "$1"; }
+query() { "$client" -NBr --binary-mode --default-character-set=utf8mb4 -e "$1"; }
 
 # The entry point of the official images does this, and does not run. It comes before the restore and the logins, which
 # may need the zones.
@@ -64,6 +65,9 @@ case $state,$(declared restore) in unfinished,* | empty,yes)
   exit 1
 esac
 
+#include access.sh
+if [ -n "$(declared login)" ]; then begin_records && forget_undeclared || exit; fi
+
 # CREATE DATABASE locks an existing database, even with IF NOT EXISTS. Galera would abort its transactions.
 while IFS=$tab read -r name _; do
   sql "The database $name" "SELECT 1 FROM information_schema.schemata WHERE schema_name = $(text "$name")
@@ -72,25 +76,10 @@ while IFS=$tab read -r name _; do
 done < <(declared database)
 
 # Applications send their password byte for byte, also a newline at its end.
-while IFS=$tab read -r user _ key; do
-  password=$(cat "/accounts/$key" 2> /dev/null && echo .) && set_password "$user" "${password%.}" create || continue
-  while IFS=$tab read -r grantee name access; do
-    if [ "$grantee" != "$user" ]; then continue; fi
-    case $access in
-      owner) rights=ALL ;;
-      read-write) rights='SELECT,SHOW VIEW,INSERT,UPDATE,DELETE,EXECUTE,LOCK TABLES,CREATE TEMPORARY TABLES' ;;
-      *) rights='SELECT,SHOW VIEW' ;;
-    esac
-    # In GRANT, _ and % are wildcards.
-    pattern=$(sed 's/[\\_%]/\\&/g' <<< "$name")
-    on="ON \"${pattern//$double/$double$double}\".*" account="$(text "$user")@'%'"
-    # Revoke what is left of a higher level.
-    sql "The access of $user to $name" "GRANT $rights $on TO $account;
-      SELECT privilege_type FROM information_schema.schema_privileges WHERE '$rights' <> 'ALL'
-      AND CAST(grantee AS BINARY) = $(text "'$user'@'%'") AND CAST(table_schema AS BINARY) = $(text "$pattern")
-      AND NOT FIND_IN_SET(privilege_type, '$rights')" && [ -n "$output" ] &&
-      sql "The access of $user to $name" "REVOKE ${output//$'\n'/,} $on FROM $account"
-  done < <(declared grant)
+while IFS=$tab read -r user role key; do
+  password=$(cat "/accounts/$key" 2> /dev/null && echo .) || continue
+  forget_if_dropped "$user" && set_password "$user" "${password%.}" create && inherit_access "$user" "$role" || continue
+  while IFS=$tab read -r name access; do apply_access "$user" "$name" "$access"; done < <(grants_of "$user")
 done < <(declared login)
 
 while IFS=$tab read -r user; do

@@ -29,23 +29,18 @@ lock_logins() {
   end_sessions "EXISTS (SELECT 1 FROM restored.locked WHERE LOCATE(CONCAT(QUOTE(user), '@'), account) = 1)"
 }
 
-# apply_grant STATEMENT. A server keeps the grants on a dropped table or column, but does not accept them again.
-apply_grant() {
-  local statement=$1 error column shorter
-  until error=$(query "$statement" 2>&1); do
-    error=ERROR${error##*ERROR}
-    case $error in
-      'ERROR 1146 '* | 'ERROR 1305 '*) echo "Left out a grant on something that is gone: $statement"; return 0 ;;
-      'ERROR 1054 '*) column=${error#*\'} && column=${column%\' in \'*} ;;
-      *) echo "$error" >&2; return 1 ;;
-    esac
-    echo "Left out a grant on the column $column, which is gone."
-    column=$(sed 's/`/``/g; s/[][\\/.*^$+?(){}|]/\\&/g' <<< "$column")
-    shorter=$(sed -E "s/[A-Z]+ \(\`?$column\`?\)/USAGE/g; s/\(\`?$column\`?, /(/g; s/, \`?$column\`?([,)])/\1/g" \
-      <<< "$statement")
-    if [ "$shorter" = "$statement" ]; then echo "$error" >&2; return 1; fi
-    statement=$shorter
-  done
+#include apply-grant.sh
+#include access-table.sh
+
+# Users that were declared before the restore have all of their privileges, also those that the backup has revoked.
+forget_declared_access() {
+  query "$create_access_table; SELECT DISTINCT QUOTE(user), CONCAT('\`', REPLACE(user, '\`', '\`\`'), '\`')
+    FROM mysql.user JOIN $access_table ON login = CAST(user AS BINARY) WHERE host = '%' AND user <> ''" |
+    while IFS=$'\t' read -r quoted backquoted; do
+      if [[ $accounts != *" TO $quoted@'%'"* && $accounts != *" TO $backquoted@\`%\`"* ]]; then continue; fi
+      query "REVOKE ALL PRIVILEGES, GRANT OPTION FROM $quoted@'%'"
+    done
+  query "DELETE FROM $access_table"
 }
 
 load_backup() {
@@ -53,10 +48,14 @@ load_backup() {
   # MariaDB lists PUBLIC among its roles, and refuses to create it.
   sed -n "/^CREATE ROLE IF NOT EXISTS 'PUBLIC';/d; /^CREATE /p" <<< "$accounts" | run_client
   lock_logins
+  forget_declared_access
   # Views and routines may need the rights of their definers.
   sed -n '/^GRANT .*\.\* TO /p' <<< "$accounts" | run_client
   print_part data | run_client > /dev/null
   while IFS= read -r line; do
     case $line in '' | CREATE*) ;; *) apply_grant "$line" ;; esac
   done <<< "$accounts"
+  # MySQL has the default roles in CREATE USER, which skips a user that exists. One that is not granted is refused.
+  sed -nE 's/^CREATE USER IF NOT EXISTS (.*`) IDENTIFIED WITH .* (DEFAULT ROLE `.*`) REQUIRE .*/ALTER USER \1 \2;/p' \
+    <<< "$accounts" | run_client --force || true
 }
