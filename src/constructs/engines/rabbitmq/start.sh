@@ -126,16 +126,26 @@ export RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS="-ssl ssl_pem_cache_clean 10000 ${fla
 log_size=$(sed -nE 's/^(raft|quorum_queue)\.wal_max_size_bytes = //p' "$RABBITMQ_CONFIG_FILE" | tail -n 1)
 RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS="-rabbit quorum_wal_max_size_bytes $log_size $RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS"
 
+#include ../shared/granted.sh
+granted_file=$HOME/.granted
+entry_key() { printf '%s\t%s\n' "$user" "$name"; }
+erlang_text() { echo "base64:decode(\"$(printf %s "$1" | base64 | tr -d '\n')\")"; }
+entry_state() {
+  rabbitmqctl eval "case {rabbit_auth_backend_internal:lookup_user($(erlang_text "$user")),
+    rabbit_vhost:exists($(erlang_text "$name"))} of {{ok, _}, true} -> present; _ -> absent end."
+}
+
 # https://www.rabbitmq.com/docs/definitions
 definitions() {
   users='' hosts='' permissions='' comma=
   for number in $(seq "$DATABASES"); do
-    name="DATABASE_${number}_NAME" user="DATABASE_${number}_USER" password="DATABASE_${number}_PASSWORD"
-    name=$(json_string "${!name}") user=$(json_string "${!user}") password=$(json_string "${!password}")
-    hosts="$hosts$comma{\"name\":$name}"
-    users="$users$comma{\"name\":$user,\"password\":$password,\"tags\":[]}"
-    permissions="$permissions$comma{\"user\":$user,\"vhost\":$name,\"configure\":\".*\",\"write\":\".*\",\"read\":\".*\"}"
+    choose_entry "$number"
+    vhost=$(json_string "$name") login=$(json_string "$user") password=$(json_string "$password")
+    hosts="$hosts$comma{\"name\":$vhost}"
+    users="$users$comma{\"name\":$login,\"password\":$password,\"tags\":[]}"
     comma=,
+    if is_granted; then continue; fi
+    permissions="$permissions${permissions:+,}{\"user\":$login,\"vhost\":$vhost,\"configure\":\".*\",\"write\":\".*\",\"read\":\".*\"}"
   done
   echo "{\"vhosts\":[$hosts],\"users\":[$users],\"permissions\":[$permissions]}"
 }
@@ -179,11 +189,13 @@ application:set_env(rabbit, default_policies, [{operator, lists:keystore(Name, 1
   done
   touch /tmp/prepared
   if [ -n "${DATABASES:-}" ]; then
+    until review_granted; do sleep 30; done
     # Pass a file name: rabbitmqctl 4.0 never reads stdin.
     until output=$(rabbitmqctl --silent import_definitions <(definitions) 2>&1); do
       echo "Virtual hosts and users of applications are not as declared, which is tried again: $output" >&2
       sleep 30
     done
+    for number in $(seq "$DATABASES"); do choose_entry "$number"; note_granted; done
     echo 'Virtual hosts of applications are there, and their users have the passwords of the Secrets.'
   fi
 } &

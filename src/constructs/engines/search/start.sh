@@ -27,24 +27,60 @@ http_request() {
   echo "$answer"
   [[ $answer = *' 2'?? ]]
 }
-put() { http_request "$1" -X PUT -H 'Content-Type: application/json' -d @-; }
+send() { http_request "$2" -X "$1" -H 'Content-Type: application/json' -d @-; }
+await_cluster() { until http_request _cluster/health > /dev/null 2>&1; do sleep 5; done; }
 
-# apply_user USER PASSWORD ROLE FILE
-apply_user() {
-  until http_request _cluster/health > /dev/null 2>&1; do sleep 5; done
-  until output=$(exec 2>&1; put "$roles_path/$3" < "$here/role-$4.json" &&
-    put "$users_path/$1" <<< "{\"password\":$(json_string "$2"),\"$roles_field\":[\"$3\"]}"); do
-    echo "The user $1 is not as declared, which is tried again: $output" >&2
+# put_user USER PASSWORD ROLE FILE
+put_user() {
+  send PUT "$roles_path/$3" < "$here/role-$4.json" &&
+    send PUT "$users_path/$1" <<< "{\"password\":$(json_string "$2"),\"$roles_field\":[\"$3\"]}"
+}
+
+# set_password USER PASSWORD keeps the roles of the user.
+set_password() {
+  case $users_path in
+    _security/*) send PUT "$users_path/$1/_password" <<< "{\"password\":$(json_string "$2")}" ;;
+    *) send PATCH "$users_path/$1" <<< "[{\"op\":\"add\",\"path\":\"/password\",\"value\":$(json_string "$2")}]" ;;
+  esac
+}
+
+# retry COMMAND USER ARGUMENT...
+retry() {
+  await_cluster
+  until output=$("$@" 2>&1); do
+    echo "The user $2 is not as declared, which is tried again: $output" >&2
     sleep 15
   done
 }
 
-if [ "${POD_NAME##*-}" = 0 ]; then
-  for number in $(seq "${DATABASES:-0}"); do
-    user="DATABASE_${number}_USER" password="DATABASE_${number}_PASSWORD"
-    apply_user "${!user}" "${!password}" "application-${!user}" "$number"
-    echo "${!user} has the password of the Secret."
-  done &
-fi
-if [ -n "${EXPORTER_PASSWORD:-}" ]; then apply_user "$exporter_role-$POD_NAME" "$EXPORTER_PASSWORD" "$exporter_role" "$exporter_role" & fi
+#include ../shared/granted.sh
+granted_file=$data_folder/.granted
+entry_key() { echo "$user $(cat "$here/role-$number.json")"; }
+entry_state() {
+  for path in "$users_path/$user" "$roles_path/application-$user"; do
+    if reply=$(http_request "$path"); then continue; fi
+    if [[ $reply != *' 404' ]]; then echo "Cannot read the user $user, and will try again: $reply" >&2; return 1; fi
+    echo absent
+    return
+  done
+  echo present
+}
+
+apply_databases() {
+  await_cluster
+  until review_granted; do sleep 15; done
+  for number in $(seq "$DATABASES"); do
+    choose_entry "$number"
+    if is_granted; then
+      retry set_password "$user" "$password"
+    else
+      retry put_user "$user" "$password" "application-$user" "$number"
+      note_granted
+    fi
+    echo "$user has the password of the Secret."
+  done
+}
+
+if [ "${POD_NAME##*-}" = 0 ] && [ -n "${DATABASES:-}" ]; then apply_databases & fi
+if [ -n "${EXPORTER_PASSWORD:-}" ]; then retry put_user "$exporter_role-$POD_NAME" "$EXPORTER_PASSWORD" "$exporter_role" "$exporter_role" & fi
 exec env $without_founders ${ZONE:+"node.attr.zone=$ZONE"} "$@"
