@@ -1,5 +1,6 @@
 import { Chart, Testing, Yaml } from 'cdk8s';
 import { Customer } from './customer';
+import { FormerLogin } from './former-login';
 import { shopImage } from './image';
 import { chartOf, Edit, hasMistake, Program } from './program';
 import { Step } from './steps';
@@ -32,6 +33,7 @@ export function report({ id }: Subject, text: string): void {
 export class Life {
   private readonly cluster: Cluster;
   private readonly customer: Customer;
+  private readonly formerLogin: FormerLogin;
   private program: Program = { release: 1, edits: [] };
   private previous = this.program;
   private releases = 1;
@@ -43,6 +45,7 @@ export class Life {
       name.startsWith('shop-') ? shopImage(subject, Number(name.split(':')[1])) : serverImage(name);
     this.cluster = new Cluster({ imageOf });
     this.customer = new Customer(this.cluster);
+    this.formerLogin = new FormerLogin(this.cluster);
   }
 
   public async begin(): Promise<void> {
@@ -95,7 +98,7 @@ export class Life {
   }
 
   private edited(edits: readonly Edit[], release: number): Program {
-    return { ...this.program, release, edits: [...this.program.edits, ...edits] };
+    return { ...this.program, release, edits: [...this.program.edits, ...edits], advisedVersion: undefined };
   }
 
   /** A merge that `plan` stops is made by its steps. Only one with a mistaken setting has none, and is dropped. */
@@ -107,6 +110,8 @@ export class Life {
     for (const { rule, details } of stops) report(this.subject, `plan stops it: ${rule}, ${details[0].lines[0]}`);
     if (hasMistake(program)) return expect(stops.map(({ rule }) => rule)).toContain('start');
     const advice = stops.flatMap(({ details }) => details);
+    const [, version] = /write oldestPasswordVersion: (\d+)/.exec(advice.flatMap(({ lines }) => lines).join()) ?? [];
+    if (version) return this.mergeInTwo({ ...program, advisedVersion: Number(version) }, program);
     const needsTwoMerges = advice.some(({ lines }) => lines[0].startsWith('merge the rest first'));
     if (needsTwoMerges) return this.mergeReplicasLast(program);
     expect(stops.filter(({ details }) => !details.some(({ commands }) => commands))).toEqual([]);
@@ -120,13 +125,16 @@ export class Life {
     for (const { commands } of advice) if (commands) await this.cluster.type(['set -e', ...commands].join('\n'));
   }
 
-  private async mergeReplicasLast(program: Program): Promise<void> {
+  private mergeReplicasLast(program: Program): Promise<void> {
     const isScaling = (edit: Edit): boolean => edit.endsWith('replicas');
     const edits = [...program.edits.filter((edit) => !isScaling(edit)), ...this.program.edits.filter(isScaling)];
-    const rest = { ...program, edits };
-    await this.merge(rest);
+    return this.mergeInTwo({ ...program, edits }, program);
+  }
+
+  private async mergeInTwo(first: Program, second: Program): Promise<void> {
+    await this.merge(first);
     await this.works();
-    await this.merge(program);
+    await this.merge(second);
   }
 
   private commit(program: Program, objects: readonly object[]): void {
@@ -171,6 +179,7 @@ export class Life {
     const api = await rolledOut(this.cluster, 'api');
     expect(api.log('api')).not.toContain('A migration of this release has not run');
     await this.customer.isServed();
+    await this.formerLogin.stillWorks(api.name);
   }
 
   private async repair(failure: Error): Promise<void> {

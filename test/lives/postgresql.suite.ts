@@ -1,3 +1,3 @@
 import { defineLives } from './define-lives';
 
-defineLives('PostgreSQL');
+defineLives('PostgreSQL', [[{ kind: 'edit', edits: ['rotation with revocation'] }]]);

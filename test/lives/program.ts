@@ -1,13 +1,18 @@
 /** The cdk8s program of a life, and its edits. */
 import { ApiObject, Chart, Cron, Size } from 'cdk8s';
 import { Subject } from './subjects';
-import { Driver, Engine } from '../../src';
+import { Driver, Engine, PasswordOptions } from '../../src';
 import * as kplus from '../../src/constructs/kplus';
 import { addDeployment, addServers, chartFor } from '../application/charts';
 
-/** A rotation raises a version. Each other edit switches something on, and the next time off. */
+/**
+ * A rotation raises a version, and a revocation ends all earlier ones. Each other edit switches something on, and the
+ * next time off.
+ */
 export const EDITS = [
   'rotation',
+  'revocation',
+  'rotation with revocation',
   'cache rotation',
   'certificate',
   'cache certificate',
@@ -27,6 +32,8 @@ export interface Program {
   /** All edits since the first commit. */
   readonly edits: readonly Edit[];
   readonly hasRestore?: boolean;
+  /** The `oldestPasswordVersion` that `plan` has advised, in place of that of the edits. */
+  readonly advisedVersion?: number;
 }
 
 export function editsFor({ mistake, hasPoolerAndExtensions, hasSentinel }: Subject): Edit[] {
@@ -39,10 +46,21 @@ export function editsFor({ mistake, hasPoolerAndExtensions, hasSentinel }: Subje
 
 export const hasMistake = ({ edits }: Program): boolean => edits.includes('mistake');
 
+function versionsOf({ edits, advisedVersion }: Program): PasswordOptions {
+  let passwordVersion = 1;
+  let isRevoked = false;
+  for (const edit of edits.filter((each) => /^(rotation|revocation)/.test(each))) {
+    if (edit.startsWith('rotation')) passwordVersion++;
+    isRevoked = edit.endsWith('revocation');
+  }
+  return { passwordVersion, oldestPasswordVersion: advisedVersion ?? (isRevoked ? passwordVersion : undefined) };
+}
+
 /** The life starts each backup itself. */
 const NEVER = Cron.schedule({ minute: '0', hour: '0', day: '29', month: '2' });
 
-export function chartOf(subject: Subject, namespace: string, { release, edits, hasRestore }: Program): Chart {
+export function chartOf(subject: Subject, namespace: string, program: Program): Chart {
+  const { release, edits, hasRestore } = program;
   const count = (edit: Edit): number => edits.filter((each) => each === edit).length;
   const isOn = (edit: Edit): boolean => count(edit) % 2 === 1;
   const chart = chartFor({ namespace });
@@ -60,7 +78,7 @@ export function chartOf(subject: Subject, namespace: string, { release, edits, h
     backup: { schedule: NEVER, claim },
     restore: hasRestore ? { claim } : undefined,
   });
-  const shop = servers.addDatabase('shop', { passwordVersion: 1 + count('rotation') });
+  const shop = servers.addDatabase('shop', versionsOf(program));
   shop.connect(api, { url: 'DATABASE_URL', driver: Driver.NODE });
   shop.migrate(api, { command: subject.migration });
   if (isOn('reader')) shop.addReader('reports');
