@@ -160,7 +160,7 @@ describe.each([
     roles: '_security/role',
     users: '_security/user',
     role: { cluster: ['monitor'] },
-    user: { roles: ['application-keeper'] },
+    user: { roles: ['application-clerk', 'application-keeper'] },
   },
 ])('$descriptor.title', ({ admin, roles, users, role, user, ...subject }) => {
   const get = (path: string, login = `${admin}:${PASSWORD}`): string =>
@@ -175,6 +175,6 @@ describe.each([
       revoked: /my_shop/,
       applied: /clerk has the password/,
     },
-    (password) => get('', `clerk:${password}`),
+    (password) => get('_cluster/health', `clerk:${password}`),
   );
 });
