@@ -4,7 +4,7 @@ import { subjectOf } from './subjects';
 import { releasedLibrary } from '../disasters/released-library';
 import { endedAfter } from '../engines/shared/drill';
 
-test.each(['1.1.0', '1.2.0'] as const)('patroni from %s', (release) =>
+test.each(['1.1.0', '1.2.0', '1.3.0'] as const)('patroni from %s', (release) =>
   endedAfter(new EditedDatabase(subjectOf('patroni')), async (database) => {
     await database.start(database.synthesize({}, releasedLibrary(release)));
     await database.edit(database.synthesize(), {
