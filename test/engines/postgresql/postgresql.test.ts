@@ -387,6 +387,7 @@ test('backup and restore connect to the primary, with TLS if the servers have ce
       ...common,
       password,
       { name: 'ARCHIVE', value: '' },
+      { name: 'POD_NAMESPACE', valueFrom: { fieldRef: { fieldPath: 'metadata.namespace' } } },
     ],
     [{ name: 'FILE', value: 'db-20260102T030000Z.sql.gz' }, ...files, ...common, password],
   ]);

@@ -28,6 +28,7 @@ const NOT_RULES = [
   'servers',
   'trial',
   'workloads',
+  'uploads',
 ];
 
 describe('static rules', () => {
