@@ -89,9 +89,10 @@ describe('with failover', () => {
     await site.cluster.delete(primary, 0);
     for (const standby of standbys) standby.setCutOff(false);
     const list = `kubectl exec ${other} -- ${snippet('reference/engines/postgresql', 'patronictl list')}`;
-    const leader = "kubectl get configmap orders-sync -o jsonpath='{.metadata.annotations.sync_standby}'";
-    expect(await type(leader)).toBe('');
-    expect(await type(list)).not.toMatch(/Leader|Sync Standby/);
+    const { length } = standbys[0].log('postgresql');
+    const declines = () => standbys[0].log('postgresql').slice(length).includes('not the healthiest node');
+    await site.cluster.until('the standby declines to take over', declines);
+    expect((await type(list)).match(/\| Replica /g)).toHaveLength(2);
     const failover = snippet('reference/engines/postgresql', 'patronictl failover', { 'orders-1': synchronous });
     await type(`kubectl exec ${other} -- ${failover}`);
     await site.expectNextWrite();
