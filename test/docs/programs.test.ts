@@ -47,6 +47,18 @@ test.each([
   expect(planOf(old, next).exitCode).toBe(0);
 });
 
+test('`plan` prints the steps of the page for the rollback of an upgrade', () => {
+  const { text } = PROGRAMS.find(({ page }) => page === 'reference/engines/postgresql')!;
+  const programs = [changed(text, snippet('reference/engines/postgresql', '-  engine')), text];
+  const [upgraded, reverted] = programs.map((program) => cdk8s.Yaml.stringify(...synthesized(program)));
+  const details = planOf(upgraded, reverted).sets[0].consequences.flatMap((consequence) => consequence.details);
+  const { commands } = details.find(({ label }) => label === 'first')!;
+  expect(commands!.map((command) => command.replace(' -n shop', ''))).toEqual([
+    snippet('reference/engines/postgresql', 'rollback'),
+    snippet('reference/engines/postgresql', 'await-rollback'),
+  ]);
+});
+
 test.each(['replicas: 1', 'replicas: 3, antiAffinity: AntiAffinity.PREFERRED'])(
   'the database for production can be written for a laptop: %s',
   (servers) => {

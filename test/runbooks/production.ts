@@ -6,8 +6,8 @@ import { changed } from '../docs/page';
 import { synthesized } from '../docs/program';
 import { postgresqlImage } from '../engines/postgresql/images';
 import { ask, execute, PSQL } from '../engines/postgresql/sql';
-import { authority } from '../engines/shared/authority';
-import { Cluster } from '../nodes/cluster';
+import { withRenewal } from '../engines/shared/authority';
+import { Cluster, Secrets } from '../nodes/cluster';
 import { pause } from '../nodes/processes';
 import { planOf } from '../plan/manifests';
 
@@ -51,8 +51,9 @@ export class Production {
   public readonly cluster = new Cluster({ imageOf: postgresqlImage });
   /** The rows whose insert the application saw succeed, and that the database therefore has to have. */
   public rows: number[] = [];
+  /** The next certificate for each Secret, from the same authority. */
+  public readonly renewals = new Map<string, Secrets[string]>();
   private applied: any[] = [];
-  private readonly issued = new Set<string>();
 
   constructor() {
     this.cluster.enforcesPolicies = true;
@@ -168,8 +169,9 @@ export class Production {
   }
 
   private issue({ secretName, dnsNames }: { secretName: string; dnsNames: string[] }): void {
-    if (this.issued.has(secretName)) return;
-    this.issued.add(secretName);
-    this.cluster.setSecret(secretName, authority(dnsNames.map((name) => `DNS:${name}`).join(',')));
+    if (this.renewals.has(secretName)) return;
+    const [first, renewal] = withRenewal(dnsNames.map((name) => `DNS:${name}`).join(','));
+    this.cluster.setSecret(secretName, first);
+    this.renewals.set(secretName, renewal);
   }
 }

@@ -27,6 +27,30 @@ describe('with failover', () => {
   startWith(program);
 
   test('Renew a certificate', async () => {
+    const renewal = site.renewals.get('orders-certificate')!;
+    site.cluster.setSecret('orders-certificate', renewal);
+    const show = 'openssl s_client -starttls postgres -connect localhost:5432 < /dev/null | openssl x509';
+    for (const pod of ['orders-0', 'orders-1', 'orders-2']) {
+      await site.cluster.until(`${pod} shows the new certificate`, async () => {
+        const { stdout } = await site.cluster.exec(pod, 'postgresql', ['sh', '-c', `sleep 1; ${show}`]);
+        return stdout === renewal['tls.crt'];
+      });
+    }
+  });
+
+  test('Revoke a privilege: it stays after a failover and another declaration', async () => {
+    const mayRead = (role: string) => `SELECT has_table_privilege('${role}', 'items', 'SELECT')`;
+    await site.deploy(`${program}shop.addReader('bi');`);
+    const { primary, synchronous } = await site.roles();
+    await site.untilAnswer(primary, mayRead('bi'), 't');
+    await site.asApplication('REVOKE ALL ON items FROM bi');
+    await type(`kubectl delete pod ${primary}`);
+    await site.deploy(`${program}shop.addReader('bi'); shop.addReader('support');`);
+    await site.untilAnswer(synchronous, `${mayRead('support')} AND NOT pg_is_in_recovery()`, 't');
+    expect(await site.sql(synchronous, mayRead('bi'))).toBe('f');
+  });
+
+  test('a rolling restart', async () => {
     await type(snippet('how-to/run-a-database', 'kubectl rollout restart'));
     await site.roles();
   });
@@ -155,6 +179,7 @@ describe('Upgrade to the next major version', () => {
     await site.expectNextWrite();
 
     await type(snippet('reference/engines/postgresql', 'rollback'));
+    await type(snippet('reference/engines/postgresql', 'await-rollback'));
     site.rows = rows;
     site.apply(before);
     await untilRelease('17');

@@ -63,7 +63,17 @@ function databaseAdvice(set: Edit, { before, after }: ContainerPair): Detail | u
   }
   if (!upgradesDataOf(set.before, after.image ?? '')) return undefined;
   const back = `${kubectl(set, `exec ${set.name}-0 -c postgresql`)} -- sh /pinned-scripts/upgrade.sh back`;
-  return recipe('first', [{ words: `${back} (this gives up all writes since the upgrade)`, commands: [back] }]);
+  return recipe('first', [
+    { words: `${back} (this gives up all writes since the upgrade)`, commands: [back] },
+    { words: `wait until each server runs version ${major(after)}`, commands: [awaitVersion(set, major(after))] },
+  ]);
+}
+
+/** Each server puts its old data back when it restarts, with a script that the merge removes. */
+function awaitVersion(set: Edit, major: number): string {
+  const exec = kubectl(set, `exec ${set.name}-$i -c postgresql`);
+  const hasVersion = `${exec} -- psql -U postgres -Atc 'SHOW server_version' | grep '^${major}'`;
+  return `for i in $(seq 0 ${set.before.replicas - 1}); do until ${hasVersion}; do sleep 5; done; done`;
 }
 
 function findProblem({ before, after, settingsBefore, settingsAfter }: ContainerPair): UpgradeProblem | undefined {
