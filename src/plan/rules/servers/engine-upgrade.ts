@@ -72,7 +72,7 @@ function databaseAdvice(set: Edit, { before, after }: ContainerPair): Detail | u
 /** Each server puts its old data back when it restarts, with a script that the merge removes. */
 function awaitVersion(set: Edit, major: number): string {
   const exec = kubectl(set, `exec ${set.name}-$i -c postgresql`);
-  const hasVersion = `${exec} -- psql -U postgres -Atc 'SHOW server_version' | grep '^${major}'`;
+  const hasVersion = `${exec} -- psql -h /var/run/postgresql -U postgres -Atc 'SHOW server_version' | grep '^${major}'`;
   return `for i in $(seq 0 ${set.before.replicas - 1}); do until ${hasVersion}; do sleep 5; done; done`;
 }
 
