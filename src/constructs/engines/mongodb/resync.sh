@@ -14,7 +14,9 @@ watch_staleness() {
     answer=$(hello 2> /dev/null | grep -aoE 'setName|(isWritablePrimary|secondary) 1') || continue
     if [ "$answer" != setName ]; then continue; fi
     directory=$(shell --nodb "$here/may-resync.js" 2> /dev/null) || continue
-    echo "$directory" | tail -n 1 > /tmp/too-stale
+    directory=$(echo "$directory" | tail -n 1)
+    if [ ! -e "$directory/WiredTiger" ]; then continue; fi
+    echo "$directory" > /tmp/too-stale
     echo 'This member is too far behind to catch up. It deletes its data, and copies another member.'
     kill "$$"
     return
