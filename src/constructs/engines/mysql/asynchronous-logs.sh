@@ -17,6 +17,7 @@ watch_logs() {
   local logs finished recorded
   while sleep 5; do
     if [ "$ordinal" != 0 ] && bash "$here/replica.sh" request_copy; then kill "$$"; return; fi
+    if [ -z "${LOG_BYTES:-}" ] && [ ! -e "$DATA/has-replicas" ]; then continue; fi
     logs=$(local_sql 'SHOW BINARY LOGS' 2> /dev/null) || continue
     finished=$(sed '$d' <<< "$logs")
     if [ -e "$DATA/has-replicas" ] && [ -n "$finished" ] && [ "$finished" != "$recorded" ]; then
