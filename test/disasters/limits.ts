@@ -21,13 +21,13 @@ export async function withoutRestarts(database: Fixture, action: () => Promise<u
   expect(database.runs).toEqual(runs);
 }
 
-/** @param sizes those of `Client.import` */
-export const importsDuringBackup = (...sizes: [number, number]): Disaster => ({
+/** The sizes are those of `Client.import`. The backup has all of the data to read, while the import goes on. */
+export const importsDuringBackup = (written: number, kept: number): Disaster => ({
   name: 'no server runs out of memory during an import and a backup',
   cause: ({ database }) =>
     withoutRestarts(database, async () => {
-      await database.client.import(...sizes);
-      await backUp(database);
+      await database.client.import(kept, kept);
+      await Promise.all([database.client.import(written, kept), backUp(database)]);
     }),
 });
 
@@ -66,13 +66,16 @@ export const backsUpWithoutConnections = (count: number, hold: string, refused: 
     }),
 });
 
+export const diagnosisOf = async ({ cluster }: Fixture): Promise<string> =>
+  JSON.stringify(diagnosisOfText(await liveObjects(cluster)));
+
 export const REPORTS_FULL_VOLUME: Disaster = {
   name: 'a server with a full volume is not ready, and diagnose says why',
   cause: async ({ database, database: { cluster } }) => {
     const [primary] = await database.roles();
     const grow = cluster.fillClaim(`data-${primary}`, 0.002);
     await cluster.until('it is not ready', () => !cluster.areReady(primary));
-    expect(JSON.stringify(diagnosisOfText(await liveObjects(cluster)))).toContain('volume of this server is full');
+    expect(await diagnosisOf(database)).toContain('volume of this server is full');
     grow();
   },
 };
