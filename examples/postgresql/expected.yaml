@@ -276,6 +276,13 @@ data:
 
     sql() { psql -X -A -t -q -w -v ON_ERROR_STOP=1 "$@"; }
 
+    is_streaming() {
+      [ "$(sql -d "host=$socket user=postgres dbname=postgres" -c "SELECT count(*) FROM pg_stat_wal_receiver WHERE status = 'streaming'")" = 1 ]
+    }
+
+    free_kib() { df -Pk "$PGDATA" | awk 'NR == 2 { print $4 }'; }
+    kib_of_copy='SELECT ceil(sum(pg_database_size(oid)) * 1.2 / 1024) FROM pg_database'
+
     system_identifier() { LC_ALL=C pg_controldata -D "$PGDATA" | sed -n 's/^Database system identifier: *//p'; }
 
     start_prefix=cdk8s_stateful_start_
@@ -503,7 +510,7 @@ data:
         fi
       done
     fi
-    if [ "$(sql -d "$local" -c "SELECT count(*) FROM pg_stat_wal_receiver WHERE status = 'streaming'")" = 1 ]; then
+    if is_streaming; then
       rm -f "$PGDATA.outdated"
       clear_refusal
       exit 0
@@ -577,10 +584,9 @@ data:
     {own_start}_(.*)')::pg_lsn >= '$replayed')") || not_streaming
     if [ "$is_contained" != t ] || grep -qsxF "$replayed" "$PGDATA.stalled"; then keep_data; fi
 
-    free=$(df -Pk "$PGDATA" | awk 'NR == 2 { print $4 }')
-    needed=$(ask_primary 'SELECT ceil(sum(pg_database_size(oid)) * 1.2 / 1024) FROM pg_database')
+    needed=$(ask_primary "$kib_of_copy")
     if [ -z "$\
-    {ARCHIVE:-}" ] && [ "$free" -gt "$needed" ]; then copy_primary; fi
+    {ARCHIVE:-}" ] && [ "$(free_kib)" -gt "$needed" ]; then copy_primary; fi
     if [ -z "$\
     {ARCHIVE:-}" ] && echo "$responses" | grep -qx t; then echo in-place > "$memory/behind"; copy_primary; fi
     touch "$PGDATA.outdated"
@@ -872,7 +878,7 @@ metadata:
     cdk8s-stateful/local-superuser: postgres
     cdk8s-stateful/readiness: ordinal-0
     cdk8s-stateful/rolling-certificates: "true"
-    cdk8s-stateful/start: 5f78f7647f
+    cdk8s-stateful/start: 6f4d9dcd89
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/name: postgresql
@@ -891,7 +897,7 @@ spec:
         sidecar.istio.io/nativeSidecar: "true"
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
         config.beta.linkerd.io/proxy-enable-native-sidecar: "true"
-        cdk8s-stateful/scripts: 56a87cd60045976447fe7a8fcfd922c917af9fab10b34f3833e31ccb56264562
+        cdk8s-stateful/scripts: 429f6ff6ed1d69ac5145a544e60c585163d11eb5e8b6590a8b6307ef5576bec7
       labels:
         app.kubernetes.io/instance: orders
         app.kubernetes.io/name: postgresql
@@ -1533,8 +1539,9 @@ data:
       END LOOP;
     END $do$;
 
-    SELECT format('GRANT %I TO %I', rolname, f[2])
-    FROM lines, pg_roles WHERE f[1] = 'migrator' AND rolname = 'pg_use_reserved_connections' \gexec
+    SELECT format('GRANT %1$I TO %2$I; ALTER ROLE %2$I SET cdk8s_stateful.reserved = on', rolname, f[2])
+    FROM lines, pg_roles WHERE f[1] = 'migrator' AND rolname = 'pg_use_reserved_connections'
+    AND f[2] NOT IN (SELECT holder FROM own WHERE name = 'cdk8s_stateful.reserved') \gexec
 
     DO $do$ DECLARE each record; BEGIN
       FOR each IN SELECT * FROM logins, pg_read_binary_file('/accounts/' || key, 0, 1048576, true) AS password
@@ -1631,7 +1638,7 @@ spec:
         sidecar.istio.io/nativeSidecar: "true"
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
         config.beta.linkerd.io/proxy-enable-native-sidecar: "true"
-        cdk8s-stateful/accounts: ed8f875e529693ce0d9a6c81fbf9adeeedf9c2180ac669bf20097d80858624e0
+        cdk8s-stateful/accounts: cb4b355593c7995ec8d8d93638904a25814564daa8ff73e425d34c65f728b782
       labels:
         app.kubernetes.io/instance: orders-accounts
         app.kubernetes.io/name: accounts

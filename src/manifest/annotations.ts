@@ -89,3 +89,6 @@ export const MIGRATION_LOCK_VARIABLE = 'CDK8S_STATEFUL_LOCK';
 
 /** The key of the accounts' ConfigMap from which CURRENT_MIGRATION_VARIABLE comes. Pods that mount it ignore it. */
 export const CURRENT_MIGRATION_KEY = /^\.job-[0-9a-f]{8}$/;
+
+/** On a running pod whose probes cannot print it: the present refusal of its script. */
+export const REFUSAL_ANNOTATION = 'cdk8s-stateful/refusal';

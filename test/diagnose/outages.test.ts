@@ -122,6 +122,20 @@ describe('refusals', () => {
     expect(answer(VALKEY, unready, events)).toMatch(/^STUCK db .*problem of first/);
   });
 
+  test('of a pod with Patroni are read from its annotation, while its server runs', () => {
+    const annotate = (pods: any[]): void => {
+      promote(pods[0]);
+      pods[0].metadata.annotations = { 'cdk8s-stateful/refusal': 'Refused (volume-full): The volume is full.' };
+    };
+    expect(answer(PATRONI, annotate)).toMatch(/^STUCK db .*db-0.*The volume is full.*initialStorage/);
+    const ended = answer(PATRONI, (pods) => {
+      annotate(pods);
+      makeUnready(pods[0], 3);
+      pods[0].status.containerStatuses[0].state = { terminated: { exitCode: 1 } };
+    });
+    expect(ended).not.toContain('is full');
+  });
+
   test('count after a clean shutdown', () => {
     const text = answer(FIXED_PRIMARY, (pods) => {
       unready(pods);

@@ -125,3 +125,7 @@ export function requestIn(spec: PodSpec, resource: string): bigint {
 
 /** Stands for a pod template that the input lacks. */
 export const NO_TEMPLATE: PodSpec = { containers: [] };
+
+/** The first container that is neither an init container nor a sidecar. */
+export const serverContainer = (pod: JsonObject): LiveContainer | undefined =>
+  liveContainers(pod).find(({ isInit, spec }) => !isInit && spec.restartPolicy !== 'Always');

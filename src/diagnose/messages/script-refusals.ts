@@ -1,6 +1,7 @@
-/** Refusals of our own scripts, in the status or the events of a pod. The model lacks them: such a pod can be ready. */
+/** Refusals of our own scripts, in a pod's status, events or annotations. The model lacks them: it can be ready. */
+import { REFUSAL_ANNOTATION } from '../../manifest/annotations';
 import { groupedBy } from '../../manifest/grouped';
-import { objectName } from '../../manifest/metadata';
+import { annotationOf, objectName } from '../../manifest/metadata';
 import { readRefusal } from '../../refusals/read';
 import type { Refusal } from '../../refusals/refusal';
 import { causeOf, contextOf } from '../causes';
@@ -10,7 +11,7 @@ import { PATIENCE } from '../live/clock';
 import { isTerminating } from '../live/metadata';
 import type { LiveObjects } from '../live/objects';
 import { hasOutlasted, lastFailedAttempt } from '../live/own-pods';
-import { hasEnded, isReady, type LiveContainer, liveContainers, podPhase } from '../live/pod';
+import { hasEnded, isReady, type LiveContainer, liveContainers, podPhase, serverContainer } from '../live/pod';
 import { readinessChangedAt } from '../live/status';
 import { durationText } from '../live/time';
 import type { Workload } from '../live/workload';
@@ -20,6 +21,7 @@ interface RefusingPod {
   readonly context: ExistingPod;
   readonly container: LiveContainer;
   readonly refusal: Refusal;
+  readonly hasExited?: true;
   /** Present if a probe has reported it: the seconds since then. */
   readonly age?: number;
 }
@@ -40,7 +42,7 @@ export function withRefusals(live: LiveObjects, workload: Workload, found: Findi
   const refusing = contexts.flatMap(findRefusals);
   if (refusing.length === 0) return found;
 
-  const [{ context, container, refusal, age }] = refusing;
+  const [{ context, container, refusal, hasExited, age }] = refusing;
   const distinct = [...groupedBy(refusing, (pod) => `${pod.context.name} ${pod.refusal.id}`).values()].map(
     ([one]) => one,
   );
@@ -61,7 +63,7 @@ export function withRefusals(live: LiveObjects, workload: Workload, found: Findi
   }
   const isPeerStarting = others.some(({ pod }) => podPhase(pod) === 'Pending');
   // A server that waits for its peers stays ready.
-  const mayWait = age !== undefined && fault === undefined && found.state !== 'STUCK' && isPeerStarting;
+  const mayWait = !hasExited && fault === undefined && found.state !== 'STUCK' && isPeerStarting;
   if (mayWait) return isReady(context.pod) ? noted : { ...noted, state: 'UNDECIDED', steps };
 
   const why = [refusal.problem, ...notes.slice(1)];
@@ -90,11 +92,21 @@ function hasOwnFault(context: ExistingPod): boolean {
 
 function findRefusals(context: ExistingPod): RefusingPod[] {
   if (isTerminating(context.pod)) return [];
+  const annotated = refusalInAnnotation(context);
+  if (annotated !== undefined) return [annotated];
   // An event that names no container is more likely about one that is not ready.
   const containers = liveContainers(context.pod).sort((a, b) => Number(a.isReady) - Number(b.isReady));
   return containers.flatMap(
     (container) => refusalOfProbe(context, container) ?? refusalAtExit(context, container) ?? [],
   );
+}
+
+/** Only a script that runs removes the annotation, so it does not count after its container has ended. */
+function refusalInAnnotation(context: ExistingPod): RefusingPod | undefined {
+  const refusal = readRefusal(annotationOf(context.pod, REFUSAL_ANNOTATION) ?? '');
+  const container = serverContainer(context.pod);
+  if (refusal === undefined || container?.runsSince === undefined) return undefined;
+  return { context, container, refusal };
 }
 
 function refusalAtExit(context: ExistingPod, container: LiveContainer): RefusingPod | undefined {
@@ -108,7 +120,7 @@ function refusalAtExit(context: ExistingPod, container: LiveContainer): Refusing
   // Further down, it is a line of the log that the kubelet has copied, and the script has gone on since.
   const message = ended.message ?? '';
   const refusal = message.startsWith('Refused') ? readRefusal(message) : undefined;
-  return refusal && { context, container, refusal };
+  return refusal && { context, container, refusal, hasExited: true };
 }
 
 function refusalOfProbe(context: ExistingPod, container: LiveContainer): RefusingPod | undefined {

@@ -11,7 +11,7 @@ import { PATIENCE, RECENT } from '../live/clock';
 import { createdAt, isTerminating } from '../live/metadata';
 import type { LiveObjects } from '../live/objects';
 import { isServerSet } from '../live/own-pods';
-import { isReady, type LiveContainer, liveContainers } from '../live/pod';
+import { isReady, serverContainer } from '../live/pod';
 import { readinessChangedAt, setStatus } from '../live/status';
 import type { Workload } from '../live/workload';
 import type { Findings } from '../report';
@@ -45,13 +45,9 @@ function signOfNoPrimary(live: LiveObjects, { name, namespace, pods }: Workload)
   return undefined;
 }
 
-/** The first container that is neither an init container nor a sidecar. */
-const serverOf = (pod: JsonObject): LiveContainer | undefined =>
-  liveContainers(pod).find(({ isInit, spec }) => !isInit && spec.restartPolicy !== 'Always');
-
 /** Whether a server has been up and unchanged for longer than a failover takes. */
 function isAtRest({ now }: LiveObjects, pod: JsonObject): boolean {
-  const { hasStarted = false, runsSince = NaN } = serverOf(pod) ?? {};
+  const { hasStarted = false, runsSince = NaN } = serverContainer(pod) ?? {};
   return hasStarted && !isTerminating(pod) && now - Math.max(runsSince, readinessChangedAt(pod)) >= RECENT;
 }
 
@@ -62,7 +58,7 @@ function withoutPrimary(live: LiveObjects, workload: Workload, found: Findings, 
   if (found.state === 'STUCK') return { ...found, why: [...why, `it ${what}: ${sign}`] };
   const { pods } = workload;
   const pod = pods.find(isReady) ?? pods[0];
-  const server = serverOf(pod);
+  const server = serverContainer(pod);
   const look = server === undefined ? [] : [logStep(contextOf(live, workload, objectName(pod), pod), server)];
   return {
     ...found,
@@ -76,7 +72,7 @@ function withoutPrimary(live: LiveObjects, workload: Workload, found: Findings, 
 }
 
 function withLostCopies({ pods }: Workload, found: Findings): Findings {
-  const lost = pods.filter((pod) => !isReady(pod) && !serverOf(pod)?.isReady).map(objectName);
+  const lost = pods.filter((pod) => !isReady(pod) && !serverContainer(pod)?.isReady).map(objectName);
   if (lost.length === 0 || !pods.some(isReady)) return found;
   const { why = [], state } = found;
   const what = `lacks ${lost.length === 1 ? 'a copy' : 'copies'} of its data: no server is ready in ${namesText(lost)}`;

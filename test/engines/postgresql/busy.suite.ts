@@ -6,6 +6,7 @@ import * as kplus from '../../../src/constructs/kplus';
 import { Disaster } from '../../disasters/disaster';
 import {
   backsUpWithoutConnections,
+  diagnosisOf,
   importsDuringBackup,
   serverLog,
   small,
@@ -14,6 +15,7 @@ import {
 import { testBusy } from '../../disasters/suite';
 import { Edit } from '../../fixture/example';
 import { Fixture } from '../../fixture/fixture';
+import { pause } from '../../nodes/processes';
 import { commandsOfRefusal } from '../../refusals/advice';
 import { withDatabase } from '../shared/steps';
 
@@ -23,6 +25,14 @@ const COPIES = 'replaces its data by a copy';
 async function skipSegments({ cluster }: Fixture, primary: string, count: number): Promise<void> {
   const skip = "SELECT pg_logical_emit_message(false, '', ''), pg_switch_wal(), pg_sleep(0.2);";
   await ask(cluster, primary, `${skip.repeat(count)} CHECKPOINT`);
+}
+
+/** Waits until the answer of `diagnose` fits. */
+function untilDiagnosed(database: Fixture, what: string, fits: (diagnosis: string) => boolean): Promise<unknown> {
+  return database.cluster.until(`diagnose ${what}`, async () => {
+    await pause(5);
+    return fits(await diagnosisOf(database));
+  });
 }
 
 const WITHIN_SLOT: Disaster = {
@@ -59,12 +69,24 @@ const WITHOUT_ROOM: Disaster = {
     const growths = standbys.map((standby) => cluster.fillClaim(`data-${standby}`, 0.15));
     cluster.bringBack(standbys[0]);
     const [reinit] = await commandsOfRefusal(cluster, 'standby-without-room', standbys[0]);
+    await untilDiagnosed(database, 'names the refusal', (text) => text.includes('standby-without-room'));
     expect(serverLog(database, standbys[0])).not.toContain(COPIES);
     cluster.bringBack(standbys[1]);
     await cluster.type(reinit);
     await database.settled();
     expect(serverLog(database, standbys[1])).toContain(COPIES);
     for (const grow of growths) grow();
+  },
+};
+
+const FULL_VOLUME: Disaster = {
+  name: 'diagnose names the full volume of a primary, until it has grown',
+  cause: async ({ database, database: { cluster } }) => {
+    const [primary] = await patroniRoles(database);
+    const grow = cluster.fillClaim(`data-${primary}`, 0.002);
+    await untilDiagnosed(database, 'names the volume', (text) => text.includes('volume of this server is full'));
+    grow();
+    await untilDiagnosed(database, 'no longer names it', (text) => !text.includes('volume-full'));
   },
 };
 
@@ -137,6 +159,18 @@ const TURNS: Disaster = {
   },
 };
 
+const REVOKED_RESERVE: Disaster = {
+  name: 'the role of migrations loses the reserved connections for good when an administrator revokes them',
+  cause: async ({ database, database: { cluster } }) => {
+    const hasReserve = "SELECT pg_has_role('shop_migration', 'pg_use_reserved_connections', 'USAGE')";
+    await database.deploy(migrating('SELECT 1'));
+    expect(await ask(cluster, 'shop-0', hasReserve)).toBe('t');
+    await ask(cluster, 'shop-0', 'REVOKE pg_use_reserved_connections FROM shop_migration');
+    await database.ask(0, 'sh /pinned-scripts/accounts.sh once');
+    expect(await ask(cluster, 'shop-0', hasReserve)).toBe('f');
+  },
+};
+
 function migrationSecret({ objects }: Fixture): string {
   const job = objects.find(({ metadata }) => metadata.name.startsWith('shop-shop-migrate-'));
   const { env } = job.spec.template.spec.initContainers.at(-1);
@@ -160,6 +194,7 @@ testBusy(POSTGRESQL, 'three servers', small(), [
   FORMER_PRIMARY,
   importsDuringBackup(300, 150),
   WITHOUT_ROOM,
+  FULL_VOLUME,
   REMOVED_MEMBERS,
 ]);
 testBusy(POSTGRESQL, 'without failover', small({ options: { failover: undefined } }), [BEHIND_FIXED_PRIMARY]);
@@ -184,6 +219,7 @@ test('without failover, a standby keeps the writes that a snapshot of the primar
   }));
 testBusy(POSTGRESQL, 'Jobs', small({ props: { replicas: 1 } }), [
   TURNS,
+  REVOKED_RESERVE,
   backsUpWithoutConnections(95, 'sleep 900 | psql', 'connection slots'),
 ]);
 

@@ -43,6 +43,14 @@ is_accepting() { pg_isready -q -U replicator "$@"; }
 
 sql() { psql -X -A -t -q -w -v ON_ERROR_STOP=1 "$@"; }
 
+is_streaming() {
+  [ "$(sql -d "host=$socket user=postgres dbname=postgres" -c "SELECT count(*) FROM pg_stat_wal_receiver WHERE status = 'streaming'")" = 1 ]
+}
+
+# The free space of the volume, and a query for what a base backup needs, with a fifth more for its WAL.
+free_kib() { df -Pk "$PGDATA" | awk 'NR == 2 { print $4 }'; }
+kib_of_copy='SELECT ceil(sum(pg_database_size(oid)) * 1.2 / 1024) FROM pg_database'
+
 # The system identifier, equal in a primary and all its copies.
 system_identifier() { LC_ALL=C pg_controldata -D "$PGDATA" | sed -n 's/^Database system identifier: *//p'; }
 

@@ -2,12 +2,13 @@
 # `member.py update PID` gives the running Patroni the settings that follow the Secrets, the claim and the primary.
 # `member.py lead` takes the label of the primary off the other pods, and notes the major release.
 # `member.py leave` holds back the stop of a primary until it has a successor that does not stop too.
+# `member.py report TEXT` notes a refusal in an annotation of the pod. An empty text removes it.
 #
 # Patroni itself never creates a database: which member does is a race, also if others have data.
 #
 # Variables: those of prepare.sh and store.py, and for `update` replication_password.
 # Further arguments of `prepare` are parameters, as NAME=VALUE, that replace those in SETTINGS.
-# Values: SIZES_FILE, SLOT_LIMIT_FILE, PEER_TIMEOUT, and those of the included files.
+# Values: SIZES_FILE, SLOT_LIMIT_FILE, PEER_TIMEOUT, REFUSAL_ANNOTATION, and those of the included files.
 
 import contextlib, hashlib, shutil, signal, socket
 
@@ -239,6 +240,8 @@ if sys.argv[1] == 'lead':
     record_release()
 elif sys.argv[1] == 'leave':
     await_successor()
+elif sys.argv[1] == 'report':
+    api(f'pods/{POD}', {'metadata': {'annotations': {REFUSAL_ANNOTATION: sys.argv[2] or None}}})
 elif sys.argv[1] == 'update':
     update(int(sys.argv[2]))
 else:

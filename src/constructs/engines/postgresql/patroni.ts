@@ -9,6 +9,7 @@ import { ContainerParts, Postgresql } from './postgresql';
 import {
   CERTIFICATES_VOLUME,
   LEAVING_ANNOTATION,
+  REFUSAL_ANNOTATION,
   ROLLING_CERTIFICATES_ANNOTATION,
 } from '../../../manifest/annotations';
 import * as kplus from '../../kplus';
@@ -171,6 +172,7 @@ export class Patroni extends Postgresql {
         SIZES_FILE,
         SLOT_LIMIT_FILE,
         PEER_TIMEOUT,
+        REFUSAL_ANNOTATION,
         CERTIFICATES_VOLUME,
         ZONE_FILE: ZONE_VALUES.zone_file,
         ZONE_LABEL: ZONE_VALUES.zone_label,

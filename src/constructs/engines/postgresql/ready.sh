@@ -25,7 +25,7 @@ if [ "$(sql -d "$local" -c 'SELECT pg_get_wal_replay_pause_state()')" = paused ]
     fi
   done
 fi
-if [ "$(sql -d "$local" -c "SELECT count(*) FROM pg_stat_wal_receiver WHERE status = 'streaming'")" = 1 ]; then
+if is_streaming; then
   rm -f "$PGDATA.outdated"
   clear_refusal
   exit 0
@@ -103,9 +103,8 @@ if [ "$is_contained" != t ] || grep -qsxF "$replayed" "$PGDATA.stalled"; then ke
 
 # A standby that is only behind may copy the primary: beside its data, or in their place while another standby streams.
 # With an archive, it finds the WAL there.
-free=$(df -Pk "$PGDATA" | awk 'NR == 2 { print $4 }')
-needed=$(ask_primary 'SELECT ceil(sum(pg_database_size(oid)) * 1.2 / 1024) FROM pg_database')
-if [ -z "${ARCHIVE:-}" ] && [ "$free" -gt "$needed" ]; then copy_primary; fi
+needed=$(ask_primary "$kib_of_copy")
+if [ -z "${ARCHIVE:-}" ] && [ "$(free_kib)" -gt "$needed" ]; then copy_primary; fi
 if [ -z "${ARCHIVE:-}" ] && echo "$responses" | grep -qx t; then echo in-place > "$memory/behind"; copy_primary; fi
 touch "$PGDATA.outdated"
 refuse standby-too-far-behind

@@ -21,8 +21,10 @@ FROM logins JOIN pg_roles ON rolname = login WHERE login <> role \gexec
 #include role-settings.sql
 #include role-attributes.sql
 
-SELECT format('GRANT %I TO %I', rolname, f[2])
-FROM lines, pg_roles WHERE f[1] = 'migrator' AND rolname = 'pg_use_reserved_connections' \gexec
+-- The setting records the grant, so that a revocation lasts.
+SELECT format('GRANT %1$I TO %2$I; ALTER ROLE %2$I SET cdk8s_stateful.reserved = on', rolname, f[2])
+FROM lines, pg_roles WHERE f[1] = 'migrator' AND rolname = 'pg_use_reserved_connections'
+AND f[2] NOT IN (SELECT holder FROM own WHERE name = 'cdk8s_stateful.reserved') \gexec
 
 -- The server reads the files itself, so no statement of a client has a password. The context of an error would.
 DO $do$ DECLARE each record; BEGIN

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Runs beside Patroni, and does what that leaves to an administrator: it rebuilds a standby whose WAL the primary no
-# longer has, and drops the replication slots that no member can use.
+# longer has, drops the replication slots that no member can use, and reports why this member cannot work.
 #
 # Variables: those of library.sh. Values: scope_label.
 
@@ -37,10 +37,8 @@ is_removed() {
     FROM pg_ls_waldir() WHERE name ~ '^[0-9A-F]{24}\$'")" = t ]
 }
 
-has_room() {
-  free=$(df -Pk "$PGDATA" | awk 'NR == 2 { print $4 }')
-  [ "$(ask_primary "SELECT sum(pg_database_size(oid)) * 1.2 / 1024 < $free FROM pg_database")" = t ]
-}
+# The server needs room for a new WAL segment, of 16 MiB.
+is_full() { [ -d "$PGDATA" ] && [ "$(free_kib)" -le 16384 ]; }
 
 # Another standby streams, or one with a lower ordinal has data, and then keeps them until this one streams.
 has_other_copy() {
@@ -53,21 +51,30 @@ has_other_copy() {
   return 1
 }
 
+# Makes the copy `fresh`, if there is room for it. It fails for any other obstacle, which may pass.
 copy_beside() {
-  pg_basebackup -d "$(primary_connection)" -w -D "$PGDATA.new" --wal-method=stream --checkpoint=fast &&
+  needed=$(ask_primary "$kib_of_copy") || return
+  if [ "$(free_kib)" -le "$needed" ]; then return 0; fi
+  withdraw_refusal
+  echo "$POD_NAME needs WAL that the primary no longer has. It keeps its data until it has a new copy."
+  if pg_basebackup -d "$(primary_connection)" -w -D "$PGDATA.new" --wal-method=stream --checkpoint=fast --no-clean; then
     mv "$PGDATA.new" "$fresh"
+    return
+  fi
+  is_full
+  status=$?
+  rm -rf "$PGDATA.new"
+  return "$status"
 }
 
 # rebuild SEGMENT. Patroni deletes the data before it copies, and they may be the last beside those of the primary.
 rebuild() {
   rm -rf "$PGDATA.new" "$fresh"
-  if has_room; then
-    echo "$POD_NAME needs WAL that the primary no longer has. It keeps its data until it has a new copy."
-    copy_beside
-  fi
+  copy_beside || return
   if [ "$(awaited_segment)" != "$1" ] || ! is_removed "$1"; then
     rm -rf "$fresh"
   elif [ -d "$fresh" ] || has_other_copy; then
+    withdraw_refusal
     echo "$POD_NAME replaces its data by a copy of the primary."
     patronictl reinit "$scope" "$POD_NAME" --force
   else
@@ -77,26 +84,42 @@ rebuild() {
 
 # Patroni would wait without a word if the last volume with data was lost.
 report_missing_primary() {
-  if [ -e "$PGDATA/PG_VERSION" ] || is_accepting -h "$scope-read-write"; then return; fi
+  if [ -e "$PGDATA/PG_VERSION" ] || is_accepting -h "$scope-read-write"; then withdraw_refusal; return; fi
   labels=$scope_label=$scope
   refuse no-primary-to-copy
 }
 
-last_segment='' stalled_rounds=0
+# A standby that reads the archive, or its own WAL, moves on within three rounds.
+check_replay() {
+  segment=$(awaited_segment)
+  if [ "$segment" != "$last_segment" ] || is_streaming 2> /dev/null; then
+    last_segment=$segment stalled_rounds=0
+    withdraw_refusal
+    if [ -n "$segment" ]; then rm -rf "$fresh"; fi
+    return
+  fi
+  stalled_rounds=$((stalled_rounds + 1))
+  if [ "$stalled_rounds" -lt 3 ]; then return; fi
+  stalled_rounds=0
+  if [ -z "$segment" ]; then report_missing_primary; elif is_removed "$segment"; then rebuild "$segment"; fi
+}
+
+# The probes are Patroni's own, and print no refusal. So it goes into an annotation of the pod.
+publish_refusal() {
+  current=${last_refusal:+$refusal}
+  if [ "$current" != "$published" ] && python3 "$here/member.py" report "$current"; then published=$current; fi
+}
+withdraw_refusal() { if [ -n "${last_refusal:-}" ]; then clear_refusal; publish_refusal; fi; }
+
+last_segment='' stalled_rounds=0 published='that of the last container'
 rm -rf "$PGDATA.new"
 while sleep 10; do
   drop_unusable_slots
-  segment=$(awaited_segment)
-  if [ "$segment" = "$last_segment" ]; then
-    stalled_rounds=$((stalled_rounds + 1))
+  if is_full; then
+    refuse volume-full
+    last_segment=unknown
   else
-    last_segment=$segment stalled_rounds=0
-    if [ -n "${last_refusal:-}" ]; then clear_refusal; fi
-    if [ -n "$segment" ]; then rm -rf "$fresh"; fi
+    check_replay
   fi
-  # A standby that reads the archive, or its own WAL, moves on within that time.
-  if [ "$stalled_rounds" -ge 3 ]; then
-    if [ -z "$segment" ]; then report_missing_primary; elif is_removed "$segment"; then rebuild "$segment"; fi
-    stalled_rounds=0
-  fi
+  publish_refusal
 done
