@@ -44,4 +44,6 @@ function main(given: readonly string[]): void {
   if (isCheck) console.log(`Up to date: ${chosen.map((each) => each.name).join(', ')}.`);
 }
 
+// Generators synthesize many programs that get a warning, such as those without `defaults`.
+process.removeAllListeners('warning');
 runMain(main);

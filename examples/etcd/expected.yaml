@@ -183,3 +183,38 @@ spec:
   selector:
     app.kubernetes.io/instance: locks
     app.kubernetes.io/name: etcd
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/instance: locks
+    app.kubernetes.io/name: etcd
+  name: locks
+spec:
+  ingress:
+    - from:
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/instance: locks
+              app.kubernetes.io/name: etcd
+      ports: []
+    - from:
+        - podSelector:
+            matchLabels:
+              app: shop
+      ports:
+        - port: 2379
+          protocol: TCP
+    - from:
+        - namespaceSelector: {}
+          podSelector: {}
+      ports:
+        - port: 8080
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: locks
+      app.kubernetes.io/name: etcd
+  policyTypes:
+    - Ingress

@@ -10,10 +10,82 @@ spec:
   ports:
     - name: postgresql
       port: 5432
+    - name: patroni
+      port: 8008
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/name: postgresql
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/name: postgresql
+  name: orders
+rules:
+  - apiGroups:
+      - ""
+    resources:
+      - pods
+    verbs:
+      - list
+      - watch
+  - apiGroups:
+      - ""
+    resourceNames:
+      - orders-0
+      - orders-1
+      - orders-2
+    resources:
+      - pods
+    verbs:
+      - patch
+  - apiGroups:
+      - ""
+    resources:
+      - configmaps
+    verbs:
+      - list
+      - watch
+      - create
+  - apiGroups:
+      - ""
+    resourceNames:
+      - orders-config
+      - orders-leader
+      - orders-sync
+      - orders-failover
+    resources:
+      - configmaps
+    verbs:
+      - get
+      - patch
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/name: postgresql
+  name: orders
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: orders
+subjects:
+  - kind: ServiceAccount
+    name: orders
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/name: postgresql
+  name: orders
+automountServiceAccountToken: false
 ---
 apiVersion: v1
 kind: ConfigMap
@@ -154,6 +226,19 @@ data:
     if [ -e "$(closed_file)" ]; then port=$closed_port; fi
     is_accepting -t 0 -h 127.0.0.1 -p "$port" || answer=$?
     [ "$answer" -le 1 ]
+  create-replica.sh: |
+    # From cdk8s-stateful, src/constructs/engines/postgresql/create-replica.sh
+    set -eu
+    for option; do
+      case $option in
+        --datadir=*) data=$\
+    {option#*=} ;;
+        --connstring=*) source=$\
+    {option#*=} ;;
+      esac
+    done
+    if [ -d "$data.fresh" ]; then exec mv -T "$data.fresh" "$data"; fi
+    exec pg_basebackup -d "$source" -w -D "$data" --wal-method=stream --checkpoint=fast
   library.sh: |
     # From cdk8s-stateful, src/constructs/engines/postgresql/library.sh
     replicas_file='/etc/postgresql-configuration/replicas'
@@ -276,13 +361,6 @@ data:
 
     sql() { psql -X -A -t -q -w -v ON_ERROR_STOP=1 "$@"; }
 
-    is_streaming() {
-      [ "$(sql -d "host=$socket user=postgres dbname=postgres" -c "SELECT count(*) FROM pg_stat_wal_receiver WHERE status = 'streaming'")" = 1 ]
-    }
-
-    free_kib() { df -Pk "$PGDATA" | awk 'NR == 2 { print $4 }'; }
-    kib_of_copy='SELECT ceil(sum(pg_database_size(oid)) * 1.2 / 1024) FROM pg_database'
-
     system_identifier() { LC_ALL=C pg_controldata -D "$PGDATA" | sed -n 's/^Database system identifier: *//p'; }
 
     start_prefix=cdk8s_stateful_start_
@@ -336,6 +414,412 @@ data:
       rm -rf "$PGDATA" "$PGDATA".closed* "$PGDATA".unchecked*
       mv "$PGDATA.copy" "$PGDATA"
     }
+  may-promote.sh: |
+    # From cdk8s-stateful, src/constructs/engines/postgresql/may-promote.sh
+    free=$(df -Pk "$PGDATA/pg_wal" | awk 'NR == 2 { print $4 }')
+    if [ -n "$free" ] && [ "$free" -le 16384 ]; then
+      echo 'This server cannot be the primary, because its volume is full. Grow its claim.' >&2
+      exit 1
+    fi
+  member.py: |
+    # From cdk8s-stateful, src/constructs/engines/postgresql/member.py
+    REPLICAS_FILE = "/etc/postgresql-configuration/replicas"
+    SIZES_FILE = "/etc/postgresql-configuration/sizes.conf"
+    SLOT_LIMIT_FILE = "/dev/shm/slot-limit.conf"
+    PEER_TIMEOUT = "tcp_user_timeout=5000"
+    CERTIFICATES_VOLUME = "certificates"
+    ZONE_FILE = "/zone/name"
+    ZONE_LABEL = "topology.kubernetes.io/zone"
+    import contextlib, hashlib, shutil, signal, socket
+
+    import json, os, re, ssl, string, subprocess, sys, time, urllib.request
+    from pathlib import Path
+
+    last_refusal = ''
+
+    def write_termination_log(text):
+        if os.access('/dev/termination-log', os.W_OK):
+            Path('/dev/termination-log').write_text(text)
+
+    def refuse(template, **values):
+        global last_refusal
+        text = string.Template(template).safe_substitute(os.environ, **values)
+        if text == last_refusal:
+            return
+        last_refusal = text
+        search = re.search(r'^search ([a-z0-9-]+)\.svc\.', Path('/etc/resolv.conf').read_text(), re.M)
+        if search:
+            text = re.sub(r'(?m)^    .*', lambda line: line[0].replace('kubectl ', f'kubectl -n {search[1]} '), text)
+        print(text, file=sys.stderr, flush=True)
+        write_termination_log(text + '\n')
+
+    def clear_refusal():
+        global last_refusal
+        last_refusal = ''
+        write_termination_log('')
+
+    ACCOUNT = Path('/var/run/secrets/kubernetes.io/serviceaccount')
+    NAMESPACE = (ACCOUNT / 'namespace').read_text()
+    HERE = Path(__file__).parent
+    POD = os.environ['POD_NAME']
+    DATA = Path(os.environ['PGDATA'])
+    WRITTEN = Path(os.environ['PASSFILE']).with_name('patroni.json')
+    RELEASE = 'cdk8s-stateful/release-'
+    UPGRADER = 'cdk8s-stateful/upgrader'
+
+    settings = json.loads(os.environ.get('SETTINGS') or WRITTEN.read_text())
+    SCOPE = settings['scope']
+
+    def save_settings():
+        new = WRITTEN.with_suffix('.new')
+        new.write_text(json.dumps(settings))
+        new.replace(WRITTEN)
+
+    def bracketed(address):
+        return f'[{address}]' if ':' in address else address
+
+    def api(path, patch=None):
+        host = bracketed(os.environ['KUBERNETES_SERVICE_HOST'])
+        token = (ACCOUNT / 'token').read_text()
+        request = urllib.request.Request(
+            f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}/api/v1/namespaces/{NAMESPACE}/{path}",
+            data=patch and json.dumps(patch).encode(), method='PATCH' if patch else 'GET',
+            headers={'Authorization': f'Bearer {token}', 'Content-Type': 'application/merge-patch+json'})
+        context = ssl.create_default_context(cafile=ACCOUNT / 'ca.crt')
+        with urllib.request.urlopen(request, timeout=10, context=context) as answer:
+            return json.load(answer)
+
+    def listed(kind):
+        return api(f"{kind}?labelSelector={settings['kubernetes']['scope_label']}%3D{SCOPE}")['items']
+
+    def other_pods():
+        return [pod for pod in listed('pods') if pod['metadata']['name'] != POD]
+
+    def annotation(item, key):
+        return item['metadata'].get('annotations', {}).get(key)
+
+    def status_of(pod):
+        return json.loads(annotation(pod, 'status') or '{}')
+
+    def members():
+        pods = {pod['metadata']['name']: pod for pod in listed('pods')}
+        names = [f'{SCOPE}-{ordinal}' for ordinal in range(int(Path(REPLICAS_FILE).read_text()))]
+        return {name: pods.get(name, {'metadata': {}}) for name in names}
+
+    def config_map(suffix):
+        found = [each for each in listed('configmaps') if each['metadata']['name'] == f'{SCOPE}-{suffix}']
+        return found[0] if found else {'metadata': {}}
+
+    def stored(suffix, key):
+        return annotation(config_map(suffix), key)
+
+    def store(suffix, annotations):
+        api(f'configmaps/{SCOPE}-{suffix}', {'metadata': {'annotations': annotations}})
+
+    def own_release():
+        return (DATA / 'PG_VERSION').read_text().strip()
+
+    def release_of(config):
+        return annotation(config, f"{RELEASE}{annotation(config, 'initialize')}")
+
+    def edit_config(edit):
+        while True:
+            metadata = config_map('config')['metadata']
+            before = metadata.get('annotations', {})
+            if 'config' not in before:
+                return
+            annotations, shared = dict(before), json.loads(before['config'])
+            edit(annotations, shared)
+            if annotations == before and shared == json.loads(before['config']):
+                return
+            annotations['config'] = json.dumps(shared)
+            patch = {'metadata': {'annotations': annotations, 'resourceVersion': metadata['resourceVersion']}}
+            try:
+                api(f'configmaps/{SCOPE}-config', patch)
+                return
+            except urllib.error.HTTPError as error:
+                if error.code != 409:
+                    raise
+
+    def end_pause(annotations, shared):
+        annotations[UPGRADER] = None
+        shared.pop('pause', None)
+
+    os.umask(0o077)
+    ZONE = 'cdk8s-stateful/zone'
+
+    def query(statement, peer=None):
+        server = settings['postgresql']
+        connection = f"host={server['parameters']['unix_socket_directories'].split(',')[0]} user=postgres"
+        environment = {**os.environ, 'PGDATABASE': 'postgres', 'PGCONNECT_TIMEOUT': '5'}
+        if peer:
+            connection = f"{os.environ['PRIMARY_CONNECTION']} host={peer}.{os.environ['SERVICE']}"
+            environment['PGPASSWORD'] = server['authentication']['replication']['password']
+        command = ['sh', '-c', '. "$0"; sql "$@"', HERE / 'library.sh', '-d', connection, '-c', statement]
+        return subprocess.run(command, env=environment, capture_output=True, text=True, check=False).stdout.splitlines()
+
+    def zone_of(pod):
+        return annotation(pod, ZONE) or pod['metadata'].get('labels', {}).get(ZONE_LABEL)
+
+    def has_certificate(pod):
+        return any(volume['name'] == CERTIFICATES_VOLUME for volume in pod['spec']['volumes'])
+
+    def follow_primary():
+        if Path(ZONE_FILE).exists():
+            api(f'pods/{POD}', {'metadata': {'annotations': {ZONE: Path(ZONE_FILE).read_text().strip()}}})
+        pods = {pod['metadata']['name']: pod for pod in listed('pods')}
+        primary = pods.get(stored('leader', 'leader'))
+        if not primary:
+            return
+        if zone_of(pods[POD]):
+            settings['tags'] = {'sync_priority': 1 if zone_of(pods[POD]) == zone_of(primary) else 2}
+        if 'certfile' in settings['restapi']:
+            for use in 'replication', 'rewind':
+                login = settings['postgresql']['authentication'][use]
+                login['sslmode'] = 'verify-full' if has_certificate(primary) else 'prefer'
+
+    def syncs_slots():
+        return settings['postgresql']['parameters'].get('sync_replication_slots') == 'on'
+
+    def maintain_slots():
+        standbys = ''.join(query('SHOW synchronous_standby_names'))
+        slots = ','.join(re.findall(f'{SCOPE}-[0-9]+', standbys)).replace('-', '_')
+        settings['postgresql']['parameters']['synchronized_standby_slots'] = slots
+        query("""SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE NOT active
+            AND failover AND NOT synced AND EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming')""")
+
+    def has_all_slots(standby):
+        if not syncs_slots():
+            return True
+        query('SELECT pg_log_standby_snapshot()')
+        usable = """SELECT slot_name FROM pg_replication_slots
+            WHERE failover AND NOT temporary AND invalidation_reason IS NULL"""
+        return set(query(usable)) <= set(query(f'{usable} AND synced', standby))
+
+    FIRST = os.environ['PRIMARY']
+    CLOSED = Path(f'{DATA}.closed')
+    OVERRIDE = WRITTEN.with_name('first')
+    POSITION = 'cdk8s-stateful/wal-position'
+
+    def wait_until(condition, explain):
+        for attempt in range(150):
+            if condition():
+                return clear_refusal()
+            if attempt >= 10:
+                explain()
+            time.sleep(2)
+        sys.exit(1)
+
+    def role_of(pod):
+        return status_of(pod).get('role')
+
+    def has_store():
+        return stored('config', 'initialize') is not None
+
+    def has_primary():
+        return has_store() and any(role_of(pod) == 'primary' for pod in other_pods())
+
+    def other_members():
+        return {name: pod for name, pod in members().items() if name != POD}
+
+    def position_of(pod):
+        return '0' if role_of(pod) == 'uninitialized' else annotation(pod, POSITION)
+
+    def publish_position(position):
+        api(f'pods/{POD}', {'metadata': {'annotations': {POSITION: position}}})
+
+    def read_position():
+        for segment in sorted((DATA / 'pg_wal').glob('[0-9A-F]' * 24), reverse=True):
+            dump = subprocess.run(['pg_waldump', segment], capture_output=True, text=True, errors='replace', check=False)
+            records = re.findall(r'^rmgr: .*? lsn: ([0-9A-F]+)/([0-9A-F]+)', dump.stdout, re.M)
+            if records:
+                return own_release() + segment.name[:8] + ''.join(half.zfill(8) for half in records[-1])
+        return '00'
+
+    def silent_members():
+        return [name for name, pod in other_members().items() if position_of(pod) is None]
+
+    def is_most_recent(own):
+        positions = [(position_of(pod), name) for name, pod in other_members().items()]
+        return all(position is None or (position, POD) < (own, name) for position, name in positions)
+
+    def may_go_first(position):
+        return not has_store() and is_most_recent(position) and (not silent_members() or OVERRIDE.exists())
+
+    def await_turn(position):
+        def explain():
+            silent = ' '.join(silent_members())
+            if silent and not has_store() and is_most_recent(position):
+                refuse("Refused (members-silent): No server is open. None that answers has more data than $POD_NAME, but newer writes may be on servers that do not answer: $silent.\n- Bring those servers back. Their events say why they do not run:\n    kubectl describe pod $silent\n- If they are lost and cannot run, give up the writes that only they have:\n    kubectl exec $POD_NAME -c $container -- touch $override", silent=silent, container='prepare', override=OVERRIDE)
+            elif position == '0':
+                refuse("Refused (no-primary-to-copy): $POD_NAME has no data. It waits for a primary to copy, or until all servers say that they have none.\n- Bring the other servers back:\n    kubectl describe pod -l $labels\n- If all volumes were deleted on purpose:\n    kubectl delete configmap,pod -l $labels", labels=f"{settings['kubernetes']['scope_label']}={SCOPE}")
+
+        publish_position(position)
+        print('Waiting for a primary, or until all servers have said how far their data go.', flush=True)
+        wait_until(lambda: has_primary() or may_go_first(position), explain)
+        is_first = may_go_first(position)
+        OVERRIDE.unlink(missing_ok=True)
+        publish_position(None)
+        return is_first
+
+    def run_function(command):
+        if subprocess.run(['sh', '-c', f'. "$0"; {command}', HERE / 'library.sh'], check=False).returncode:
+            sys.exit(1)
+
+    def prepare_data():
+        release = release_of(config_map('config'))
+        if release:
+            run_function(f'keep_other_releases {int(release)}')
+        if CLOSED.exists():
+            shutil.rmtree(DATA, ignore_errors=True)
+            CLOSED.unlink()
+        if (DATA / 'PG_VERSION').exists():
+            DATA.chmod(0o700)
+            if (DATA / 'patroni.dynamic.json').exists():
+                if not has_store():
+                    await_turn(read_position())
+            elif POD != FIRST:
+                wait_until(has_primary, lambda: refuse("Refused (primary-without-patroni): $POD_NAME was a standby of $PRIMARY, and waits until that runs Patroni: it would become a second primary. Clients cannot write meanwhile.\n- If the primary still runs without Patroni, replace it:\n    kubectl delete pod $PRIMARY"))
+            elif any(Path(f'{DATA}{suffix}').exists() for suffix in ['/recovery.signal', '.copy', '.unchecked.behind']):
+                refuse("Refused (failover-during-recovery): $POD_NAME is not yet the primary of its database, so Patroni cannot take it over.\n- Remove `failover` until it is the primary again.")
+                sys.exit(1)
+            Path(f'{DATA}.unchecked').unlink(missing_ok=True)
+        elif POD == FIRST and await_turn('0'):
+            run_function('may_found && may_ignore_archive')
+            subprocess.run(['sh', HERE / 'prepare.sh', 'postgres'], check=True)
+            CLOSED.unlink()
+
+    def share_settings():
+        wanted = settings['bootstrap']['dcs']
+        wanted['postgresql']['parameters'].update(set_sizes())
+
+        def edit(annotations, shared):
+            shared.update(wanted)
+            if annotations.get(UPGRADER) == POD:
+                end_pause(annotations, shared)
+
+        edit_config(edit)
+
+    def write_settings():
+        if not (DATA / 'PG_VERSION').exists():
+            del settings['bootstrap']
+        server, rest = settings['postgresql'], settings['restapi']
+        settings['name'] = POD
+        settings['kubernetes']['namespace'] = NAMESPACE
+        server['connect_address'] = server['listen'].replace('*', f"{POD}.{os.environ['SERVICE']}")
+        rest['connect_address'] = rest['listen'].replace('*', bracketed(socket.getaddrinfo(POD, None)[0][4][0]))
+        server['data_dir'] = str(DATA)
+        set_password(os.environ['REPLICATION_PASSWORD'].rstrip('\n'))
+        follow_primary()
+        save_settings()
+        WRITTEN.with_name('pg_service.conf').write_text(f'[peers]\n{PEER_TIMEOUT}\n')
+
+    def set_password(password):
+        server, rest = settings['postgresql'], settings['restapi']
+        for use in 'replication', 'rewind':
+            server['authentication'][use]['password'] = password
+        derived = hashlib.pbkdf2_hmac('sha256', password.encode(), b'patroni', 4096).hex()
+        rest['authentication'] = {'username': 'patroni', 'password': derived}
+
+    def read_sizes(file):
+        lines = Path(file).read_text().splitlines() if Path(file).exists() else []
+        return dict(line.split(' = ') for line in lines)
+
+    def set_sizes():
+        sizes = read_sizes(SIZES_FILE)
+        for name, limit in read_sizes(SLOT_LIMIT_FILE).items():
+            if name in sizes:
+                sizes[name] = min(sizes[name], limit, key=lambda size: int(size[:-2]))
+        shared = {name: sizes.pop(name) for name in ['wal_keep_size'] if name in sizes}
+        settings['postgresql']['parameters'].update(sizes)
+        return shared
+
+    def reload(patroni):
+        port = int(settings['restapi']['listen'].split(':')[-1])
+        while True:
+            try:
+                socket.create_connection(('localhost', port)).close()
+                return os.kill(patroni, signal.SIGHUP)
+            except ConnectionRefusedError:
+                time.sleep(1)
+
+    def lower_priority_of_sessions():
+        processes = query("""SELECT split_part(pg_read_file('postmaster.pid'), chr(10), 1)::int UNION ALL
+            SELECT pid FROM pg_stat_activity WHERE backend_type = 'client backend' AND client_addr IS NOT NULL""")
+        for process in processes:
+            with contextlib.suppress(OSError):
+                os.setpriority(os.PRIO_PROCESS, int(process), 19)
+
+    def update(patroni):
+        lower_priority_of_sessions()
+        set_password(os.environ['replication_password'])
+        sizes = set_sizes()
+        follow_primary()
+        if syncs_slots():
+            maintain_slots()
+        is_changed = settings != json.loads(WRITTEN.read_text())
+        if is_changed:
+            save_settings()
+            reload(patroni)
+        edit_config(lambda _, shared: shared['postgresql']['parameters'].update(sizes))
+        if 'certfile' in settings['restapi']:
+            time.sleep(12 if is_changed else 0)
+            reload(patroni)
+
+    def unlabel():
+        label = settings['kubernetes']['role_label']
+        for pod in other_pods():
+            if pod['metadata']['labels'].get(label) == 'primary' and stored('leader', 'leader') == POD:
+                api(f"pods/{pod['metadata']['name']}", {'metadata': {'labels': {label: None}}})
+
+    def record_release():
+        identifiers = query('SELECT system_identifier FROM pg_control_system()')
+        if not identifiers:
+            sys.exit('The server does not answer yet.')
+        store('config', {RELEASE + identifiers[0]: own_release()})
+
+    def await_successor():
+        deadline = time.monotonic() + 60
+        while stored('leader', 'leader') == POD and time.monotonic() < deadline:
+            time.sleep(1)
+            staying = {pod['metadata']['name'] for pod in other_pods() if 'deletionTimestamp' not in pod['metadata']}
+            successors = staying & set((stored('sync', 'sync_standby') or '').split(','))
+            if not staying or any(has_all_slots(successor) for successor in successors):
+                return
+
+    def set_parameters(assignments):
+        shared = settings['bootstrap']['dcs']['postgresql']['parameters']
+        for assignment in assignments:
+            name, value = assignment.split('=', 1)
+            parameters = shared if name in shared else settings['postgresql']['parameters']
+            parameters[name] = value
+
+    if sys.argv[1] == 'lead':
+        unlabel()
+        record_release()
+    elif sys.argv[1] == 'leave':
+        await_successor()
+    elif sys.argv[1] == 'update':
+        update(int(sys.argv[2]))
+    else:
+        signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
+        set_parameters(sys.argv[2:])
+        prepare_data()
+        share_settings()
+        write_settings()
+  on-role.sh: |
+    # From cdk8s-stateful, src/constructs/engines/postgresql/on-role.sh
+    . "$(dirname "$0")/library.sh"
+    if [ "$2" != primary ]; then exit 0; fi
+    for _ in 1 2 3 4 5; do
+      if python3 "$here/member.py" lead; then break; fi
+      sleep 1
+    done
+
+    export PGOPTIONS='-c synchronous_commit=local' PGHOST="$socket" PGUSER=postgres PGDATABASE=postgres
+    until [ "$(sql -c 'SELECT pg_is_in_recovery()' 2> /dev/null)" = f ]; do sleep 0.5; done
+    sql -c 'GRANT EXECUTE ON FUNCTION pg_ls_dir(text, boolean, boolean), pg_stat_file(text, boolean),
+      pg_read_binary_file(text), pg_read_binary_file(text, bigint, bigint, boolean) TO replicator'
   passfile.sh: |
     # From cdk8s-stateful, src/constructs/engines/postgresql/passfile.sh
     set -eu
@@ -344,11 +828,42 @@ data:
     {replication_password:-$REPLICATION_PASSWORD}" | sed 's/[\\:]/\\&/g')
     printf '*:*:*:replicator:%s\n' "$escaped" > "$PASSFILE.new"
     mv "$PASSFILE.new" "$PASSFILE"
+  patroni.sh: |
+    # From cdk8s-stateful, src/constructs/engines/postgresql/patroni.sh
+    slot_limit_file='/dev/shm/slot-limit.conf'
+    if [ "$(id -un 2> /dev/null)" != postgres ]; then
+      for nss_wrapper in /usr/lib/libnss_wrapper.so /usr/lib/*/libnss_wrapper.so; do
+        if [ ! -e "$nss_wrapper" ]; then continue; fi
+        if [ ! -s /dev/shm/passwd ]; then
+          printf '%s\n' "postgres:x:$(id -u):$(id -g)::/var/lib/postgresql:/bin/sh" 'nobody:x:65534:65534::/:/bin/false' > /dev/shm/passwd
+        fi
+        export LD_PRELOAD="$nss_wrapper $\
+    {LD_PRELOAD:-}" NSS_WRAPPER_PASSWD=/dev/shm/passwd NSS_WRAPPER_GROUP=/etc/group
+        break
+      done
+    fi
+    here=$(dirname "$0")
+    FURTHER_STATE="current_setting('primary_conninfo'), current_setting('synchronous_standby_names'),
+      (SELECT status FROM pg_stat_wal_receiver), pg_read_file('$slot_limit_file', 0, 100, true)" \
+      sh "$here/accounts.sh" watch "python3 $here/member.py update $\
+    $" &
+    if [ -e "$here/watch-member.sh" ]; then sh "$here/watch-member.sh" & fi
+    exec patroni "$PATRONICTL_CONFIG_FILE"
+  pg_hba-plain.conf: |
+    # TYPE  DATABASE     USER        ADDRESS    METHOD
+    local   all          postgres               peer
+    local   all          exporter               peer map=exporter
+    local   all          all                    scram-sha-256
+    local   replication  replicator             scram-sha-256
+    host    replication  replicator  all        scram-sha-256
+    host    all          postgres    all        reject
+    host    all          all         all        scram-sha-256
   pg_hba.conf: |
     # TYPE  DATABASE     USER        ADDRESS    METHOD
     local   all          postgres               peer
     local   all          exporter               peer map=exporter
     local   all          all                    scram-sha-256
+    local   replication  replicator             scram-sha-256
     host    replication  replicator  all        scram-sha-256
     host    all          postgres    all        reject
     host    all          all         all        scram-sha-256
@@ -510,7 +1025,7 @@ data:
         fi
       done
     fi
-    if is_streaming; then
+    if [ "$(sql -d "$local" -c "SELECT count(*) FROM pg_stat_wal_receiver WHERE status = 'streaming'")" = 1 ]; then
       rm -f "$PGDATA.outdated"
       clear_refusal
       exit 0
@@ -584,9 +1099,10 @@ data:
     {own_start}_(.*)')::pg_lsn >= '$replayed')") || not_streaming
     if [ "$is_contained" != t ] || grep -qsxF "$replayed" "$PGDATA.stalled"; then keep_data; fi
 
-    needed=$(ask_primary "$kib_of_copy")
+    free=$(df -Pk "$PGDATA" | awk 'NR == 2 { print $4 }')
+    needed=$(ask_primary 'SELECT ceil(sum(pg_database_size(oid)) * 1.2 / 1024) FROM pg_database')
     if [ -z "$\
-    {ARCHIVE:-}" ] && [ "$(free_kib)" -gt "$needed" ]; then copy_primary; fi
+    {ARCHIVE:-}" ] && [ "$free" -gt "$needed" ]; then copy_primary; fi
     if [ -z "$\
     {ARCHIVE:-}" ] && echo "$responses" | grep -qx t; then echo in-place > "$memory/behind"; copy_primary; fi
     touch "$PGDATA.outdated"
@@ -596,9 +1112,9 @@ data:
     exit 1
   replicas: "3"
   sizes.conf: |
-    wal_keep_size = 1024MB
     max_wal_size = 1024MB
-    include_if_exists = '/dev/shm/slot-limit.conf'
+    wal_keep_size = 1024MB
+    max_slot_wal_keep_size = 3413MB
   start.sh: |
     # From cdk8s-stateful, src/constructs/engines/postgresql/start.sh
     . "$(dirname "$0")/library.sh"
@@ -790,101 +1306,127 @@ data:
       wait "$child" && status=0 || status=$?
     done
     exit "$status"
-  take-over.sh: |
-    # From cdk8s-stateful, src/constructs/engines/postgresql/take-over.sh
+  watch-member.sh: |
+    # From cdk8s-stateful, src/constructs/engines/postgresql/watch-member.sh
+    scope_label='cdk8s-stateful/cluster'
     . "$(dirname "$0")/library.sh"
-    closed=$(closed_file)
-    take_over="sh $here/take-over.sh"
-    is_new() { [ "$closed" = "$PGDATA.closed" ]; }
+    set +e
+    scope=$\
+    {PRIMARY%-0}
+    fresh=$PGDATA.fresh
 
-    ask_replica() {
-      if ! ask_server "$1" "$PRIMARY_CONNECTION host=$1.$SERVICE"; then
-        if [ -d "$PGDATA/pg_replslot/witness_$\
-    {1##*-}" ]; then echo contained; fi
-      elif is_ahead; then
-        echo "$identifier $\
-    {copied_at:-$position}"
-      else
-        echo contained
-      fi
+    drop_unusable_slots() {
+      sql -h "$socket" -U postgres -d postgres -c "SELECT pg_drop_replication_slot(slot_name)
+        FROM pg_replication_slots, substring(slot_name FROM '^' || replace('$scope', '-', '_') || '_([0-9]{1,9})\$') AS ordinal
+        WHERE NOT active AND slot_type = 'physical' AND ordinal IS NOT NULL
+        AND (wal_status = 'lost' OR ordinal::int >= $(cat "$replicas_file"))" > /dev/null 2>&1
     }
 
-    is_ahead() {
-      if [ "$copied_at" = new ]; then return 1; fi
-      if is_new; then [ "$identifier" != "$(system_identifier)" ]; return; fi
-      [ "$identifier" = "$(system_identifier)" ] && is_after "$\
-    {copied_at:-$position}" "$(cat "$closed")"
+    awaited_segment() {
+      cat /proc/[0-9]*/cmdline 2> /dev/null | tr '\0' '\n' |
+        sed -nE 's/^postgres: .*startup +(waiting for|recovering) ([0-9A-F]{24}) *$/\2/p'
     }
-    survey_replicas() {
-      ahead='' silent='' positions='' answers=0
-      for number in $(seq $(($(cat "$replicas_file") - 1))); do
-        peer=$\
-    {POD_NAME%-*}-$number
-        case " $* " in *" $peer "*) continue ;; esac
-        answer=$(ask_replica "$peer") || answer=
-        if [ -z "$answer" ]; then silent="$\
-    {silent:+$silent }$peer"; continue; fi
-        answers=$((answers + 1))
-        if [ "$answer" = contained ]; then continue; fi
-        ahead="$\
-    {ahead:+$ahead }$peer"
-        positions=$(printf '%s\n' "$answer $peer" "$positions")
+
+    primary_connection() { echo "$(postgres -C primary_conninfo) dbname=postgres application_name=copy connect_timeout=10"; }
+    ask_primary() { sql -d "$(primary_connection)" -c "$1" 2> /dev/null; }
+
+    is_removed() {
+      [ "$(ask_primary "SELECT NOT pg_is_in_recovery() AND substr(min(name), 9) > substr('$1', 9)
+        AND (SELECT ($(system_identifier) - system_identifier) % 2::numeric ^ 64 = 0 FROM pg_control_system())
+        AND NOT EXISTS (SELECT FROM pg_stat_replication WHERE application_name = '$POD_NAME' AND state = 'streaming')
+        FROM pg_ls_waldir() WHERE name ~ '^[0-9A-F]{24}\$'")" = t ]
+    }
+
+    has_room() {
+      free=$(df -Pk "$PGDATA" | awk 'NR == 2 { print $4 }')
+      [ "$(ask_primary "SELECT sum(pg_database_size(oid)) * 1.2 / 1024 < $free FROM pg_database")" = t ]
+    }
+
+    has_other_copy() {
+      [ "$(ask_primary "SELECT count(*) > 0 FROM pg_stat_replication
+        WHERE state = 'streaming' AND application_name ~ '^$scope-[0-9]+\$'")" = t ] && return
+      for ordinal in $(seq 0 $(($\
+    {POD_NAME##*-} - 1))); do
+        case $(primary_connection) in *"host=$scope-$ordinal."*) continue ;; esac
+        if is_accepting -h "$scope-$ordinal.$SERVICE"; then return 0; fi
       done
+      return 1
     }
 
-    can_choose_donor() {
-      if [ -n "$silent" ]; then refuse "Refused (take-over-waits): The primary stays closed: its volume is empty or older than the data of $ahead. Still newer writes may be on servers that do not answer: $silent.
-    - Bring those servers back. Their events say why they do not run:
-        kubectl describe pod $silent
-    - If they are lost, give up the writes that only they have:
-        kubectl exec $POD_NAME -- $take_over without $silent"; return 1; fi
-      if [ "$(echo "$positions" | cut -d ' ' -f 1 | sort -u | wc -l)" -gt 1 ]; then refuse "Refused (replicas-differ): The primary stays closed: $ahead have copies of different databases.
-    - Look at their data. Then take over, and name each replica with the wrong database:
-        kubectl exec $POD_NAME -- $take_over without POD"; return 1; fi
+    copy_beside() {
+      pg_basebackup -d "$(primary_connection)" -w -D "$PGDATA.new" --wal-method=stream --checkpoint=fast &&
+        mv "$PGDATA.new" "$fresh"
     }
-    choose_donor() {
-      if [ ! -e "$closed" ]; then echo "$POD_NAME is not a closed primary. Nothing was done." >&2; exit 1; fi
-      if [ "$\
-    {1:-without}" != without ]; then echo "Usage: $take_over [without POD...]" >&2; exit 2; fi
-      survey_replicas "$@"
-      if [ -z "$ahead" ]; then
-        echo "No replica that answers has more than $POD_NAME. Start one that has, or restore a backup." >&2
-        exit 1
+
+    rebuild() {
+      rm -rf "$PGDATA.new" "$fresh"
+      if has_room; then
+        echo "$POD_NAME needs WAL that the primary no longer has. It keeps its data until it has a new copy."
+        copy_beside
       fi
-      can_choose_donor || exit 1
-      donor=$(echo "$positions" | LC_ALL=C sort | tail -n 1 | sed 's/.* //')
+      if [ "$(awaited_segment)" != "$1" ] || ! is_removed "$1"; then
+        rm -rf "$fresh"
+      elif [ -d "$fresh" ] || has_other_copy; then
+        echo "$POD_NAME replaces its data by a copy of the primary."
+        patronictl reinit "$scope" "$POD_NAME" --force
+      else
+        refuse "Refused (standby-without-room): $POD_NAME needs WAL that the primary no longer has. Its volume has no room for a second copy, and no other standby has the data.
+    - Grow its claim. It then copies the primary by itself.
+    - Or delete its data first. Until the copy is complete, only the primary has the database:
+        kubectl exec $POD_NAME -c postgresql -- patronictl reinit $scope $POD_NAME --force"
+      fi
     }
-    choose_donor "$@"
-    echo "Copying $donor, which has most."
-    rm -rf "$PGDATA.taken"
-    pg_basebackup -d "$PRIMARY_CONNECTION host=$donor.$SERVICE" -w -D "$PGDATA.taken" --wal-method=stream \
-      --checkpoint=fast --progress
-    if [ ! -e "$closed" ]; then echo "$POD_NAME has opened meanwhile, and keeps its data." >&2; exit 1; fi
-    rm -f "$PGDATA.taken/standby.signal" "$PGDATA.moment"
-    touch "$PGDATA.taken/recovery.signal"
-    finish_copy "$PGDATA.taken"
-    echo "$POD_NAME starts with it now, as the primary."
+
+    report_missing_primary() {
+      if [ -e "$PGDATA/PG_VERSION" ] || is_accepting -h "$scope-read-write"; then return; fi
+      labels=$scope_label=$scope
+      refuse "Refused (no-primary-to-copy): $POD_NAME has no data. It waits for a primary to copy, or until all servers say that they have none.
+    - Bring the other servers back:
+        kubectl describe pod -l $labels
+    - If all volumes were deleted on purpose:
+        kubectl delete configmap,pod -l $labels"
+    }
+
+    last_segment='' stalled_rounds=0
+    rm -rf "$PGDATA.new"
+    while sleep 10; do
+      drop_unusable_slots
+      segment=$(awaited_segment)
+      if [ "$segment" = "$last_segment" ]; then
+        stalled_rounds=$((stalled_rounds + 1))
+      else
+        last_segment=$segment stalled_rounds=0
+        if [ -n "$\
+    {last_refusal:-}" ]; then clear_refusal; fi
+        if [ -n "$segment" ]; then rm -rf "$fresh"; fi
+      fi
+      if [ "$stalled_rounds" -ge 3 ]; then
+        if [ -z "$segment" ]; then report_missing_primary; elif is_removed "$segment"; then rebuild "$segment"; fi
+        stalled_rounds=0
+      fi
+    done
 immutable: false
 ---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    cdk8s-stateful/applied-live: orders-accounts,orders-configuration/pg_hba.conf,orders-configuration/replicas,orders-configuration/sizes.conf
+    cdk8s-stateful/applied-live: orders-accounts,orders-configuration/pg_hba.conf,orders-configuration/pg_hba-plain.conf,orders-configuration/replicas,orders-configuration/sizes.conf
     cdk8s-stateful/credentials: orders-passwords
     cdk8s-stateful/databases: shop
     cdk8s-stateful/defaults: "1.4"
     cdk8s-stateful/engine: postgresql
+    cdk8s-stateful/leaving: any
     cdk8s-stateful/local-superuser: postgres
-    cdk8s-stateful/readiness: ordinal-0
-    cdk8s-stateful/rolling-certificates: "true"
-    cdk8s-stateful/start: 6f4d9dcd89
+    cdk8s-stateful/readiness: peers-of-last-run
+    cdk8s-stateful/rolling-certificates: streaming
+    cdk8s-stateful/start: 6df98dd585
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/name: postgresql
   name: orders
 spec:
-  podManagementPolicy: OrderedReady
+  podManagementPolicy: Parallel
   replicas: 3
   selector:
     matchLabels:
@@ -897,10 +1439,11 @@ spec:
         sidecar.istio.io/nativeSidecar: "true"
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
         config.beta.linkerd.io/proxy-enable-native-sidecar: "true"
-        cdk8s-stateful/scripts: 429f6ff6ed1d69ac5145a544e60c585163d11eb5e8b6590a8b6307ef5576bec7
+        cdk8s-stateful/scripts: b9b64d4f9bd4d3a29f564cedf365f2f520d52cfd6b45691fa595484c3e462204
       labels:
         app.kubernetes.io/instance: orders
         app.kubernetes.io/name: postgresql
+        cdk8s-stateful/cluster: orders
     spec:
       affinity:
         podAntiAffinity:
@@ -910,29 +1453,11 @@ spec:
                   app.kubernetes.io/instance: orders
                   app.kubernetes.io/name: postgresql
               topologyKey: kubernetes.io/hostname
-      automountServiceAccountToken: false
+      automountServiceAccountToken: true
       containers:
-        - args:
-            - postgres
-            - -c
-            - listen_addresses=*
-            - -c
-            - unix_socket_directories=/var/run/postgresql
-            - -c
-            - hba_file=/etc/postgresql-configuration/pg_hba.conf
-            - -c
-            - ident_file=/etc/postgresql-configuration/pg_ident.conf
-            - -c
-            - primary_conninfo=host=orders-0.orders-headless,orders-read-write port=5432 user=replicator passfile=/run/replication/passfile tcp_user_timeout=5000 application_name=$(POD_NAME)
-            - -c
-            - shared_buffers=256MB
-            - -c
-            - effective_cache_size=768MB
-            - -c
-            - reserved_connections=6
-          command:
+        - command:
             - sh
-            - /pinned-scripts/start.sh
+            - /pinned-scripts/patroni.sh
           env:
             - name: POD_NAME
               valueFrom:
@@ -950,6 +1475,12 @@ spec:
               value: orders-headless
             - name: PASSFILE
               value: /run/replication/passfile
+            - name: PATRONICTL_CONFIG_FILE
+              value: /run/replication/patroni.json
+            - name: PGSERVICEFILE
+              value: /run/replication/pg_service.conf
+            - name: PGSERVICE
+              value: peers
             - name: FOUNDED_AT
               valueFrom:
                 configMapKeyRef:
@@ -958,24 +1489,34 @@ spec:
                   optional: true
           image: postgres:17-trixie
           imagePullPolicy: IfNotPresent
+          lifecycle:
+            preStop:
+              exec:
+                command:
+                  - python3
+                  - /pinned-scripts/member.py
+                  - leave
           livenessProbe:
-            exec:
-              command:
-                - sh
-                - /pinned-scripts/alive.sh
             failureThreshold: 6
-            periodSeconds: 10
-            timeoutSeconds: 30
+            httpGet:
+              path: /liveness
+              port: 8008
+              scheme: HTTP
+            periodSeconds: 5
+            timeoutSeconds: 15
+            terminationGracePeriodSeconds: 1
           name: postgresql
           ports:
             - containerPort: 5432
               name: postgresql
+            - containerPort: 8008
+              name: patroni
           readinessProbe:
-            exec:
-              command:
-                - sh
-                - /pinned-scripts/ready.sh
             failureThreshold: 3
+            httpGet:
+              path: /readiness?mode=write&lag=1GB
+              port: 8008
+              scheme: HTTP
             periodSeconds: 5
             timeoutSeconds: 15
           resources:
@@ -992,14 +1533,21 @@ spec:
             seccompProfile:
               type: RuntimeDefault
           startupProbe:
-            exec:
-              command:
-                - sh
-                - /pinned-scripts/alive.sh
-            failureThreshold: 302400
-            periodSeconds: 2
-            timeoutSeconds: 10
+            failureThreshold: 60
+            httpGet:
+              path: /liveness
+              port: 8008
+              scheme: HTTP
+            periodSeconds: 5
+            timeoutSeconds: 15
           volumeMounts:
+            - mountPath: /patroni
+              name: patroni
+              readOnly: true
+            - mountPath: /usr/local/sbin
+              name: patroni
+              readOnly: true
+              subPath: bin
             - mountPath: /var/lib/postgresql/data
               name: data
             - mountPath: /etc/postgresql-configuration
@@ -1032,10 +1580,6 @@ spec:
               name: configuration
               readOnly: true
               subPath: start.sh
-            - mountPath: /pinned-scripts/take-over.sh
-              name: configuration
-              readOnly: true
-              subPath: take-over.sh
             - mountPath: /pinned-scripts/alive.sh
               name: configuration
               readOnly: true
@@ -1044,6 +1588,30 @@ spec:
               name: configuration
               readOnly: true
               subPath: ready.sh
+            - mountPath: /pinned-scripts/member.py
+              name: configuration
+              readOnly: true
+              subPath: member.py
+            - mountPath: /pinned-scripts/patroni.sh
+              name: configuration
+              readOnly: true
+              subPath: patroni.sh
+            - mountPath: /pinned-scripts/watch-member.sh
+              name: configuration
+              readOnly: true
+              subPath: watch-member.sh
+            - mountPath: /pinned-scripts/create-replica.sh
+              name: configuration
+              readOnly: true
+              subPath: create-replica.sh
+            - mountPath: /pinned-scripts/may-promote.sh
+              name: configuration
+              readOnly: true
+              subPath: may-promote.sh
+            - mountPath: /pinned-scripts/on-role.sh
+              name: configuration
+              readOnly: true
+              subPath: on-role.sh
             - mountPath: /etc/founding
               name: founding
               readOnly: true
@@ -1052,27 +1620,150 @@ spec:
       enableServiceLinks: false
       hostNetwork: false
       initContainers:
-        - args:
-            - postgres
-            - -c
-            - listen_addresses=*
-            - -c
-            - unix_socket_directories=/var/run/postgresql
-            - -c
-            - hba_file=/etc/postgresql-configuration/pg_hba.conf
-            - -c
-            - ident_file=/etc/postgresql-configuration/pg_ident.conf
-            - -c
-            - primary_conninfo=host=orders-0.orders-headless,orders-read-write port=5432 user=replicator passfile=/run/replication/passfile tcp_user_timeout=5000 application_name=$(POD_NAME)
-            - -c
-            - shared_buffers=256MB
-            - -c
-            - effective_cache_size=768MB
-            - -c
-            - reserved_connections=6
-          command:
+        - command:
             - sh
-            - /pinned-scripts/prepare.sh
+            - -c
+            - |
+              # From cdk8s-stateful, src/constructs/engines/postgresql/copy-patroni.sh
+              set -eu
+              refuse() {
+                if [ "$1" = "$\
+              {last_refusal:-}" ]; then return 0; fi
+                last_refusal=$1
+                refusal=$(sed -n 's/^search \([a-z0-9-]*\)\.svc\..*/-n \1 /p' /etc/resolv.conf 2> /dev/null) || true
+                refusal=$(printf '%s\n' "$1" | sed "/^    /s/kubectl /&$refusal/g")
+                printf '%s\n' "$refusal" >&2
+                if [ -w /dev/termination-log ]; then printf '%s\n' "$refusal" > /dev/termination-log || true; fi
+              }
+              clear_refusal() { last_refusal=; if [ -w /dev/termination-log ]; then true > /dev/termination-log; fi; }
+              print_refusal() { [ -s /dev/termination-log ] && cat /dev/termination-log >&2; }
+              if ! patroni=$(command -v patroni); then
+                why='it has no patroni on its PATH'
+              else
+                read -r first_line < "$patroni"
+                if output=$($\
+              {first_line#'#!'} -c "$1" 2>&1); then echo "$output"; exit 0; fi
+                echo "$output" >&2
+                why=$(echo "$output" | tail -n 1)
+              fi
+              refuse "Refused (patroni-not-copied): Patroni cannot be copied from its image: $why. This server does not start, and its data are untouched.
+              - Write an image with Patroni 4.1 and glibc 2.33, or later ones, in \`failover.patroniImage\`. Then delete this pod.
+              - For a first try without failover, create a database under another name, with \`replicas: 1\`, and \`standalone: true\` in the options of the engine."
+              exit 1
+            - sh
+            - |
+              # From cdk8s-stateful, src/constructs/engines/postgresql/copy-patroni.py
+              FOLDER = "/patroni"
+              import os, re, shutil, subprocess, sys, sysconfig
+              from pathlib import Path
+
+              import patroni.psycopg
+              import patroni.version
+
+              VERSION = patroni.version.__version__
+              TARGET = Path(FOLDER)
+              SYSTEM = TARGET / 'system'
+              PYTHON = Path(sys.executable).resolve()
+              STANDARD = Path(sysconfig.get_path('stdlib'))
+              MODULES = TARGET / 'lib' / STANDARD.name
+              UNUSED = shutil.ignore_patterns('*-packages', 'test', 'tests', 'idlelib', 'ensurepip', 'pip', 'config-*', '*.opt-?.pyc')
+              PROGRAMS = {
+                  'python3': '',
+                  'patroni': '-m patroni',
+                  'patronictl': """-c 'from patroni.ctl import ctl; ctl(prog_name="patronictl")'""",
+              }
+              CHECK = '''
+              import hashlib, socket, ssl, patroni.api, patroni.ctl, patroni.dcs.kubernetes, patroni.ha
+              ssl.create_default_context()
+              hashlib.pbkdf2_hmac('sha256', b'password', b'patroni', 1)
+              socket.getaddrinfo('localhost', None)
+              print(open('/proc/self/maps').read())
+              '''
+
+              def mapped_libraries(maps):
+                  return {Path(each) for each in re.findall(r'/\S+\.so\S*', maps)}
+
+              def copy_modules():
+                  packages = [each for each in reversed(sys.path) if each.endswith('-packages') and os.path.isdir(each)]
+                  for folder in [*packages, STANDARD]:
+                      shutil.copytree(folder, MODULES, ignore=UNUSED, dirs_exist_ok=True, ignore_dangling_symlinks=True)
+                  (TARGET / 'lib64').symlink_to('lib')
+                  return [each for folder in [*packages, STANDARD / 'lib-dynload'] for each in Path(folder).rglob('*.so')]
+
+              def copy_libraries(loader, programs):
+                  files = {PYTHON, loader, *loader.parent.glob('libgcc_s.so.1'), *loader.parent.glob('libnss_*.so.2')}
+                  for program in [*files, *programs]:
+                      listing = subprocess.run([loader, '--list', program], capture_output=True, text=True, check=False).stdout
+                      files.update(map(Path, re.findall(r'=> (/\S+)', listing)))
+                  SYSTEM.mkdir()
+                  for file in {each.name: each for each in sorted(files) if each.parent.suffix != '.libs'}.values():
+                      shutil.copy(file, SYSTEM)
+                  (SYSTEM / 'libnss_wrapper.so').symlink_to('libc.so.6')
+
+              def write_programs(loader):
+                  (TARGET / 'bin').mkdir()
+                  for name, arguments in PROGRAMS.items():
+                      (TARGET / name).symlink_to(SYSTEM / loader.name)
+                      program = TARGET / 'bin' / name
+                      program.write_text(f'''#!/bin/sh
+              [ -z "$LD_PRELOAD" ] || LD_PRELOAD=$(echo "$LD_PRELOAD" | sed 's|[^ :]*/libnss_wrapper|libnss_wrapper|')
+              exec {TARGET / name} --inhibit-cache --library-path {SYSTEM} --argv0 {TARGET}/bin/python3 \\
+                {SYSTEM / PYTHON.name} -E -S -X utf8 {arguments} "$@"
+              ''')
+                      program.chmod(0o755)
+
+              def check_copy():
+                  result = subprocess.run([TARGET / 'bin/python3', '-c', CHECK], capture_output=True, text=True, check=False)
+                  if result.returncode:
+                      sys.exit(result.stderr.strip() or f'the copy of Python ends with status {result.returncode}')
+                  for library in mapped_libraries(result.stdout):
+                      if TARGET not in library.parents:
+                          sys.exit(f'the copy lacks {library}')
+
+              if [int(part) for part in VERSION.split('.')[:2]] < [4, 1]:
+                  sys.exit(f'it has Patroni {VERSION}')
+              subprocess.run(['rm', '-rf', *TARGET.iterdir()], check=True)
+              loaded = mapped_libraries(Path('/proc/self/maps').read_text())
+              own_loader = next(each for each in loaded if each.name.startswith('ld-'))
+              extensions = copy_modules()
+              copy_libraries(own_loader, [*loaded, *extensions])
+              write_programs(own_loader)
+              check_copy()
+              print(f'Copied Patroni {VERSION}.')
+          env:
+            - name: FOUNDED_AT
+              valueFrom:
+                configMapKeyRef:
+                  key: founded
+                  name: orders-record
+                  optional: true
+          image: percona/percona-distribution-postgresql:17.10-1
+          imagePullPolicy: IfNotPresent
+          name: patroni
+          resources:
+            limits:
+              memory: 1024Mi
+            requests:
+              cpu: 500m
+              memory: 1024Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            seccompProfile:
+              type: RuntimeDefault
+          volumeMounts:
+            - mountPath: /patroni
+              name: patroni
+            - mountPath: /etc/founding
+              name: founding
+              readOnly: true
+          terminationMessagePolicy: FallbackToLogsOnError
+        - command:
+            - python3
+            - /pinned-scripts/member.py
+            - prepare
           env:
             - name: POD_NAME
               valueFrom:
@@ -1102,6 +1793,8 @@ spec:
                 secretKeyRef:
                   key: replication-password
                   name: orders-passwords
+            - name: SETTINGS
+              value: '{"scope":"orders","kubernetes":{"labels":{},"scope_label":"cdk8s-stateful/cluster","role_label":"cdk8s-stateful/role"},"restapi":{"listen":"*:8008"},"watchdog":{"mode":"off"},"bootstrap":{"dcs":{"synchronous_mode":true,"maximum_lag_on_failover":9007199254740991,"failsafe_mode":true,"primary_start_timeout":30,"ignore_slots":[{"type":"logical"},{"type":"physical"}],"member_slots_ttl":60,"ttl":20,"loop_wait":4,"retry_timeout":8,"postgresql":{"use_slots":true,"parameters":{}}}},"postgresql":{"listen":"*:5432","use_unix_socket":true,"use_unix_socket_repl":true,"pgpass":"/run/replication/pgpass","authentication":{"superuser":{"username":"postgres"},"replication":{"username":"replicator"},"rewind":{"username":"replicator"}},"use_pg_rewind":true,"remove_data_directory_on_rewind_failure":true,"create_replica_methods":["copy"],"copy":{"command":"sh /pinned-scripts/create-replica.sh"},"pre_promote":"sh /pinned-scripts/may-promote.sh","callbacks":{"on_start":"sh /pinned-scripts/on-role.sh","on_role_change":"sh /pinned-scripts/on-role.sh"},"parameters":{"unix_socket_directories":"/var/run/postgresql","hba_file":"/etc/postgresql-configuration/pg_hba-plain.conf","ident_file":"/etc/postgresql-configuration/pg_ident.conf","wal_sender_timeout":"15s","wal_receiver_timeout":"15s","shared_buffers":"256MB","effective_cache_size":"768MB","reserved_connections":"6"}}}'
             - name: FOUNDED_AT
               valueFrom:
                 configMapKeyRef:
@@ -1125,6 +1818,13 @@ spec:
             seccompProfile:
               type: RuntimeDefault
           volumeMounts:
+            - mountPath: /patroni
+              name: patroni
+              readOnly: true
+            - mountPath: /usr/local/sbin
+              name: patroni
+              readOnly: true
+              subPath: bin
             - mountPath: /var/lib/postgresql/data
               name: data
             - mountPath: /etc/postgresql-configuration
@@ -1157,10 +1857,6 @@ spec:
               name: configuration
               readOnly: true
               subPath: start.sh
-            - mountPath: /pinned-scripts/take-over.sh
-              name: configuration
-              readOnly: true
-              subPath: take-over.sh
             - mountPath: /pinned-scripts/alive.sh
               name: configuration
               readOnly: true
@@ -1169,6 +1865,30 @@ spec:
               name: configuration
               readOnly: true
               subPath: ready.sh
+            - mountPath: /pinned-scripts/member.py
+              name: configuration
+              readOnly: true
+              subPath: member.py
+            - mountPath: /pinned-scripts/patroni.sh
+              name: configuration
+              readOnly: true
+              subPath: patroni.sh
+            - mountPath: /pinned-scripts/watch-member.sh
+              name: configuration
+              readOnly: true
+              subPath: watch-member.sh
+            - mountPath: /pinned-scripts/create-replica.sh
+              name: configuration
+              readOnly: true
+              subPath: create-replica.sh
+            - mountPath: /pinned-scripts/may-promote.sh
+              name: configuration
+              readOnly: true
+              subPath: may-promote.sh
+            - mountPath: /pinned-scripts/on-role.sh
+              name: configuration
+              readOnly: true
+              subPath: on-role.sh
             - mountPath: /etc/founding
               name: founding
               readOnly: true
@@ -1183,6 +1903,8 @@ spec:
       setHostnameAsFQDN: false
       terminationGracePeriodSeconds: 300
       volumes:
+        - emptyDir: {}
+          name: patroni
         - configMap:
             name: orders-configuration
           name: configuration
@@ -1219,6 +1941,7 @@ spec:
                     - fieldRef:
                         fieldPath: metadata.annotations['cdk8s-stateful/start-empty']
                       path: start-empty
+      serviceAccountName: orders
   volumeClaimTemplates:
     - metadata:
         name: data
@@ -1539,9 +2262,8 @@ data:
       END LOOP;
     END $do$;
 
-    SELECT format('GRANT %1$I TO %2$I; ALTER ROLE %2$I SET cdk8s_stateful.reserved = on', rolname, f[2])
-    FROM lines, pg_roles WHERE f[1] = 'migrator' AND rolname = 'pg_use_reserved_connections'
-    AND f[2] NOT IN (SELECT holder FROM own WHERE name = 'cdk8s_stateful.reserved') \gexec
+    SELECT format('GRANT %I TO %I', rolname, f[2])
+    FROM lines, pg_roles WHERE f[1] = 'migrator' AND rolname = 'pg_use_reserved_connections' \gexec
 
     DO $do$ DECLARE each record; BEGIN
       FOR each IN SELECT * FROM logins, pg_read_binary_file('/accounts/' || key, 0, 1048576, true) AS password
@@ -1638,7 +2360,7 @@ spec:
         sidecar.istio.io/nativeSidecar: "true"
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
         config.beta.linkerd.io/proxy-enable-native-sidecar: "true"
-        cdk8s-stateful/accounts: cb4b355593c7995ec8d8d93638904a25814564daa8ff73e425d34c65f728b782
+        cdk8s-stateful/accounts: ed8f875e529693ce0d9a6c81fbf9adeeedf9c2180ac669bf20097d80858624e0
       labels:
         app.kubernetes.io/instance: orders-accounts
         app.kubernetes.io/name: accounts
@@ -2069,7 +2791,7 @@ spec:
   selector:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/name: postgresql
-    statefulset.kubernetes.io/pod-name: orders-0
+    cdk8s-stateful/role: primary
   type: ClusterIP
 ---
 apiVersion: v1
@@ -2285,3 +3007,41 @@ spec:
         runAsGroup: 999
         runAsNonRoot: true
         runAsUser: 999
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/name: postgresql
+  name: orders
+spec:
+  ingress:
+    - from:
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/instance: orders
+              app.kubernetes.io/name: postgresql
+      ports: []
+    - from:
+        - podSelector:
+            matchLabels:
+              app: shop
+      ports:
+        - port: 5432
+          protocol: TCP
+    - from:
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/instance: orders-accounts
+              app.kubernetes.io/name: accounts
+              app.kubernetes.io/part-of: orders
+      ports:
+        - port: 5432
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/instance: orders
+      app.kubernetes.io/name: postgresql
+  policyTypes:
+    - Ingress

@@ -1,6 +1,6 @@
 import { join } from 'path';
 import { App, Chart, Size } from 'cdk8s';
-import { Cpu } from 'cdk8s-plus-28';
+import { Cpu, Pods } from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
 // In your own project, import this from 'cdk8s-stateful'.
 import { Credentials, Defaults, Engine, StatefulDatabase } from '../../src';
@@ -16,6 +16,7 @@ export class PostgresqlChart extends Chart {
       replicas: 3,
       storage: Size.gibibytes(10),
       credentials: Credentials.fromSecretName('orders-passwords'),
+      clients: [Pods.select(this, 'applications', { labels: { app: 'shop' } })],
       resources: {
         cpu: { request: Cpu.millis(500) },
         memory: { request: Size.gibibytes(1), limit: Size.gibibytes(1) },

@@ -2,14 +2,14 @@ import { Chart, Cron, Size } from 'cdk8s';
 import { Deployment, PersistentVolumeAccessMode, PersistentVolumeClaim, Probe } from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
 // In your own project, import this from 'cdk8s-stateful'.
-import { BackupOptions, Credentials, Defaults, Driver, Engine, StatefulDatabase } from '../../src';
+import { BackupOptions, Defaults, Driver, Engine, StatefulDatabase } from '../../src';
 
 /** All that differs between the stages. */
 export interface ShopProps {
   readonly image: string;
   /** The size of each volume of PostgreSQL. */
   readonly storage: Size;
-  /** Whether each database has three servers with failover, and PostgreSQL a pooler. */
+  /** Whether each database has three servers, and PostgreSQL a pooler. */
   readonly isHighlyAvailable?: boolean;
   /** The size of the volume for daily backups. Without it, there are none. */
   readonly backupStorage?: Size;
@@ -30,12 +30,10 @@ export class ShopChart extends Chart {
 
     const orders = new StatefulDatabase(this, 'orders', {
       defaults: Defaults.V1_4,
-      engine: Engine.postgresql({ version: '17', failover: isHighlyAvailable ? {} : undefined }),
+      engine: Engine.postgresql({ version: '17' }),
       replicas: servers,
       storage,
-      credentials: Credentials.generated(),
       backup: backupStorage && this.dailyBackup(backupStorage),
-      clients: [], // Only connected workloads can reach the servers.
     });
     if (isHighlyAvailable) orders.addPooler();
 
@@ -50,8 +48,6 @@ export class ShopChart extends Chart {
       engine: Engine.valkey({ version: '9.1', standalone: !isHighlyAvailable }),
       replicas: servers,
       storage: Size.gibibytes(1),
-      credentials: Credentials.generated(),
-      clients: [],
     });
     queue.addDatabase('shop').connect(api, { url: 'REDIS_URL', driver: Driver.NODE });
   }

@@ -71,6 +71,11 @@ export const SERVER_REFUSALS: readonly Refusal[] = [
           'Write an image with Patroni 4.1 and glibc 2.33, or later ones, in `failover.patroniImage`. ' +
           'Then delete this pod.',
       },
+      {
+        text:
+          'For a first try without failover, create a database under another name, with `replicas: 1`, and ' +
+          '`standalone: true` in the options of the engine.',
+      },
     ],
   },
   {

@@ -25,7 +25,8 @@ const ofPlus = (chart: Chart, name: string, servers: StatefulDatabase, props = {
   });
 
 const emitWarning = jest.spyOn(process, 'emitWarning').mockImplementation();
-const warnings = () => emitWarning.mock.calls.map(([message]) => message);
+const warnings = () =>
+  emitWarning.mock.calls.map(([message]) => String(message)).filter((line) => !line.includes('defaults is not set'));
 
 test('workloads of every kind are let in, and no others', () => {
   const chart = chartIn();

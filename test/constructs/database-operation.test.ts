@@ -1,5 +1,5 @@
 import { ApiObject, Chart, Cron, Duration, JsonPatch, Size, Testing } from 'cdk8s';
-import { Defaults, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
+import { Defaults, Defaults, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 import * as kplus from '../../src/constructs/kplus';
 
 /** Tests the properties that fit a database into a cluster: registries, accounts, nodes, Services, probes and firewall. */
@@ -266,7 +266,7 @@ describe('the NetworkPolicy', () => {
 
 test('ClickHouse warns that it is experimental', () => {
   const warn = jest.spyOn(process, 'emitWarning').mockImplementation();
-  synthesize({ engine: Engine.clickhouse({ version: '25.8' }) });
+  synthesize({ engine: Engine.clickhouse({ version: '25.8' }), defaults: Defaults.V1_2 });
   expect(warn.mock.calls).toEqual([
     [
       expect.stringContaining('test/db/Workload: Engine.clickhouse is experimental'),

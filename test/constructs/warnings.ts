@@ -5,7 +5,7 @@ export function warningsOf(synthesize: () => unknown): string {
     synthesize();
     return emit.mock.calls
       .map(([message]) => String(message))
-      .filter((message) => !message.includes('is experimental'))
+      .filter((message) => !/is experimental|defaults is not set/.test(message))
       .join('\n');
   } finally {
     emit.mockRestore();

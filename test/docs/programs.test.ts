@@ -63,7 +63,7 @@ test.each(['replicas: 1', 'replicas: 3, antiAffinity: AntiAffinity.PREFERRED'])(
   'the database for production can be written for a laptop: %s',
   (servers) => {
     const program = snippet('how-to/run-a-database', 'const backups', {
-      'replicas: 3': `${servers}, mayStartEmpty: true`,
+      'replicas: 3': servers,
     });
     const withoutCrds = program.replace(/^(orders\.add| +tlsSecretName).*\n/gm, '');
     expect(refusals('1.34', synthesized(withoutCrds))).toEqual([]);

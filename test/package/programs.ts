@@ -13,7 +13,7 @@ export const COMMON_JS = TYPESCRIPT.replace(/^import (\{.*\}) from ('.*');$/gm, 
 /** The program that docs/how-to/install.md shows in Python, Java and Go. */
 export const TRANSLATED = `
 const { App, Chart, Size } = require('cdk8s');
-const { Credentials, Defaults, Engine, StatefulDatabase } = require('cdk8s-stateful');
+const { Defaults, Engine, StatefulDatabase } = require('cdk8s-stateful');
 
 const app = new App();
 new StatefulDatabase(new Chart(app, 'shop'), 'db', {
@@ -21,7 +21,6 @@ new StatefulDatabase(new Chart(app, 'shop'), 'db', {
   engine: Engine.postgresql({ version: '17' }),
   replicas: 3,
   storage: Size.gibibytes(10),
-  credentials: Credentials.generated(),
 });
 app.synth();
 `;

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { Yaml } from 'cdk8s';
 import { substituted } from './flux';
 import { applyAsItIs, DEFAULT_DENY, QUOTA, RANDOM_USER, withRandomUser } from './namespaces';
+import { PATRONI_IMAGE } from '../../src/constructs/engines/postgresql/patroni-copy';
 import { CURL_IMAGE } from '../../src/constructs/engines/shared/curl-image';
 import { snippet, snippets } from '../docs/manual';
 import { changed, shows } from '../docs/page';
@@ -51,7 +52,7 @@ async function firstOutput(): Promise<string> {
 
 beforeEach(() => {
   cluster = new Cluster({ imageOf });
-  cluster.load('shop:42', 'postgres:17-trixie', CURL_IMAGE);
+  cluster.load('shop:42', 'postgres:17-trixie', CURL_IMAGE, PATRONI_IMAGE);
 });
 
 afterEach(async () => {
@@ -99,21 +100,22 @@ describe.each(Object.entries(INSTALL_COMMANDS))('with %s', (_manager, install) =
   });
 });
 
-test('three servers on one node say why they are closed, and open after the steps', async () => {
+test('three servers on one node say why they wait, and open after the steps', async () => {
   const remedy = snippet('how-to/run-on-your-platform', 'kubectl delete pod');
-  const describePod = () => cluster.type(snippet('how-to/run-on-your-platform', 'kubectl describe'));
+  const describePod = (pod: string) =>
+    cluster.type(snippet('how-to/run-on-your-platform', 'kubectl describe', { 'db-1': pod }));
   leaveOneNode();
   synthesize(PROGRAM.replace('replicas: 1', 'replicas: 3'));
   await apply();
-  await cluster.until('db-0 exists', () => cluster.pods.has('db-0'));
-  await cluster.until('db-0 has the event', async () => (await describePod()).includes('Refused (replicas-silent)'));
-  expect(await describePod()).toContain('antiAffinity: AntiAffinity.PREFERRED');
-  expect(cluster.pod('db-0').ready).toBe(true);
+  const pending = () => cluster.kubectl(['get', 'pod', '--field-selector=spec.nodeName=', '--output=name']);
+  await cluster.until('two servers find no node', () => pending().match(/db-\d$/gm)?.length === 2);
+  const [pod] = /db-\d$/m.exec(pending())!;
+  await cluster.until(`${pod} has the event`, async () => (await describePod(pod)).includes('anti-affinity'));
 
   synthesize(
     PROGRAM.replace('replicas: 1', 'replicas: 3, antiAffinity: AntiAffinity.PREFERRED').replace(
-      '{ Credentials',
-      '{ AntiAffinity, Credentials',
+      '{ Defaults',
+      '{ AntiAffinity, Defaults',
     ),
   );
   await apply();

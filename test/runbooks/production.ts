@@ -19,7 +19,7 @@ export function edited(program: string, before: string | RegExp, after: string):
 
 /** Gives the first database of a program one more property. */
 export const withProperty = (program: string, property: string): string =>
-  edited(program, '  credentials:', `  ${property},\n$&`);
+  edited(program, '  replicas:', `  ${property},\n$&`);
 
 /** The application and its migration, connected to the database in this variable of the program. */
 export const application = (database = 'orders'): string => `

@@ -165,7 +165,7 @@ describe('with failover', () => {
   });
 
   test('Logical slots: wal_level is removed', async () => {
-    await deploy(site, edited(program, 'failover: {}', "$&, parameters: { wal_level: 'logical' }"));
+    await deploy(site, edited(program, "version: '17'", "$&, parameters: { wal_level: 'logical' }"));
     const { primary, synchronous, other } = await rolesOf(site);
     const slots = "SELECT count(*) FROM pg_replication_slots WHERE slot_type = 'logical'";
     await ask(
@@ -190,7 +190,7 @@ describe('Upgrade to the next major version', () => {
   // See EARLY_17 in the stand-ins.
   const before = edited(EXAMPLE, "version: '17'", "version: '17.10-trixie'") + application();
   const [, options] = /^\+.*?\{ (.*) \}\)/m.exec(snippet('reference/engines/postgresql', '-  engine'))!;
-  const after = edited(EXAMPLE, "version: '17', failover: {}", options) + application();
+  const after = edited(EXAMPLE, "version: '17'", options) + application();
   startWith(before);
 
   test('with a rollback', async () => {
@@ -210,7 +210,8 @@ describe('Upgrade to the next major version', () => {
 });
 
 describe('without failover, which these runbooks require', () => {
-  const program = edited(WITH_ARCHIVE, /^ *failover: \{\},\n/m, '') + application();
+  const earlier = 'Defaults.V1_3, credentials: Credentials.generated(), clients: []';
+  const program = edited(WITH_ARCHIVE, 'Defaults.V1_4', earlier) + application();
   const untilReplicated = async () => {
     await site.cluster.settled('orders');
     await untilAnswer(site, ['orders-1', 'orders-2'], 'SELECT count(*) FROM items', String(rows.length));

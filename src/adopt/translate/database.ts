@@ -82,6 +82,7 @@ export function translateDatabase(
     antiAffinity: antiAffinity(spec, pod) ?? name('AntiAffinity.NONE'),
     ...placement(spec, pod, primary.name),
     ...asDatabase.props,
+    defaults: name('Defaults.V1_2'),
   };
   const target = call('ApiObject.of', name('database'));
   const code = create('StatefulDatabase', CHART, primary.name, props);

@@ -74,7 +74,7 @@ export function emptyDatabase(
     );
   }
   return [
-    { constant: rest.length > 0 ? 'database' : undefined, code: create('StatefulDatabase', CHART, id, props) },
+    { constant: rest.length > 0 ? 'database' : undefined, code: create('StatefulDatabase', CHART, id, { ...props, defaults: name('Defaults.V1_2') }) },
     ...rest,
   ];
 }

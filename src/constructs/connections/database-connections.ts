@@ -108,14 +108,17 @@ export class DatabaseConnections {
    * too: their old pods connect directly while the pooler is introduced.
    *
    * @param listed the clients for which the policy has rules already
+   * @param isUnasked whether the policy comes from the defaults, so that the user may not know of it
    */
-  public admitIn(policy: ApiObject, ports: readonly number[], listed: readonly IConstruct[]): void {
+  public admitIn(policy: ApiObject, ports: readonly number[], listed: readonly IConstruct[], isUnasked: boolean): void {
     const { workload, accounts } = this.servers;
     this.policy = policy;
     editRendered(policy, ({ spec }) => {
       const connected = this.connections.map(({ object }) => object);
       const found = [...usersOf(this.environments()), ...connected, ...this.usersOfSecrets()];
-      if (this.handedOut.length > 0 && found.length === 0 && listed.length === 0) this.warnOfUnusedEnvironment();
+      const admitsNobody = found.length === 0 && listed.length === 0;
+      if (admitsNobody && this.handedOut.length > 0) this.warnOfLockout('has the variables of clientEnvironment');
+      else if (admitsNobody && isUnasked) this.warnOfLockout('is connected');
       const isListed = ({ node }: ApiObject): boolean =>
         listed.some((client) => client.node === node || client.node.defaultChild?.node === node);
       const own = [...(accounts.isDeployed ? [ACCOUNTS_ROLE] : []), ...(this.pooler ? [POOLER] : [])];
@@ -177,10 +180,10 @@ export class DatabaseConnections {
     return { database: scope, set: ApiObject.of(workload), services, variables: this.handedOut };
   }
 
-  private warnOfUnusedEnvironment(): void {
+  private warnOfLockout(lacking: string): void {
     warn(
       this.servers.scope,
-      'no pod of this app has the variables of clientEnvironment, and clients is empty',
+      `no pod of this app ${lacking}, and clients is empty`,
       'the NetworkPolicy locks the application out, unless another policy admits it',
       "Use connect, or select its pods: clients: [Pods.select(chart, 'Application', { labels: { app: 'shop' } })]",
     );

@@ -1,5 +1,5 @@
 import { IConstruct } from 'constructs';
-import { refuse } from '../validation/refuse';
+import { refuse, warn } from '../validation/refuse';
 
 /**
  * A version of the defaults of a StatefulDatabase. A program keeps its version when the library is updated, and gets
@@ -21,8 +21,9 @@ export enum Defaults {
   V1_3 = '1.3',
 
   /**
-   * Servers fit their memory and their volume while they are busy: caches and heaps leave room for copies and
-   * backups, and logs are limited by the storage.
+   * Passwords are generated, and a NetworkPolicy admits only connected workloads and `clients`. PostgreSQL has failover
+   * from its first server on, unless it is `standalone`. Servers fit their memory and their volume while they are busy:
+   * caches and heaps leave room for copies and backups, and logs are limited by the storage.
    */
   V1_4 = '1.4',
 }
@@ -45,4 +46,23 @@ export function requireDefaults(where: IConstruct, defaults: Defaults | undefine
   if (defaults === undefined || Object.values(Defaults).includes(defaults)) return;
   const names = Object.keys(Defaults).map((name) => `Defaults.${name}`);
   refuse(where, `defaults is '${defaults}'`, 'this release has no such defaults', `Write ${names.join(' or ')}`);
+}
+
+const remindedApps = new WeakSet<IConstruct>();
+
+/**
+ * Prints one line for each app, at its first database without `defaults`.
+ *
+ * @internal
+ */
+export function remindOfDefaults(where: IConstruct, defaults: Defaults | undefined): void {
+  const app = where.node.root;
+  if (defaults !== undefined || remindedApps.has(app)) return;
+  remindedApps.add(app);
+  warn(
+    where,
+    'defaults is not set',
+    'the database keeps those of release 1.2, which let every pod connect and let it start empty after a loss',
+    'Write defaults: Defaults.V1_4, and run plan if the database exists. Defaults.V1_2 changes nothing',
+  );
 }

@@ -14,7 +14,7 @@ import { plainObject } from '../plain-object';
 import { ClaimRetention } from '../storage/claim-retention';
 import { projectedVolume } from '../storage/projected-volume';
 import { taskLabels } from '../tasks/task';
-import { refuse } from '../validation/refuse';
+import { refuse, warn } from '../validation/refuse';
 
 const ROLE = 'record';
 
@@ -45,6 +45,18 @@ function isDisposable(props: StatefulDatabaseProps): boolean {
   if (backup) return false;
   const { whenDeleted, whenScaled } = persistentVolumeClaimRetentionPolicy ?? {};
   return engine._isCache || whenDeleted === ClaimRetention.DELETE || whenScaled === ClaimRetention.DELETE;
+}
+
+/** For a database without a record. Patroni's ConfigMaps outlive the volumes, and empty servers then wait for the data. */
+export function checkEmptyStart({ scope, props }: Servers): void {
+  if (!props.engine._hasPatroni || !hasDefaults(props, Defaults.V1_4)) return;
+  const instead = 'For a preview or a test, write replicas: 1, and standalone: true in the options of the engine';
+  if (props.claim?._isEphemeral && props.replicas === 1) {
+    const why = 'once its pod is replaced, it would wait for the lost data';
+    refuse(scope, 'the only server has failover and Claim.none()', why, instead);
+  }
+  const why = "after the loss of all volumes, its servers wait until you delete Patroni's ConfigMaps";
+  warn(scope, 'the database may start empty, and has failover', why, instead);
 }
 
 /**

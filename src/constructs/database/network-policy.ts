@@ -7,6 +7,7 @@ import * as kplus from '../kplus';
 import { plainObject } from '../plain-object';
 import type { TaskAccess } from '../tasks/database-tasks';
 import { taskLabels } from '../tasks/task';
+import { warn } from '../validation/refuse';
 import { ClientService } from '../workload/client-service';
 import type { StatefulWorkload } from '../workload/stateful-workload';
 
@@ -18,6 +19,8 @@ export interface DatabaseAccess {
   /** The Jobs that connect as clients do, such as `backup`. */
   readonly tasks: readonly TaskAccess[];
   readonly metricsPort?: number;
+  /** Whether the defaults have given the database `clients: []`. */
+  readonly isClosedByDefault: boolean;
 }
 
 /** Adds the NetworkPolicy of the servers, if the user restricts the clients or the engine has private ports. */
@@ -57,7 +60,19 @@ function clientsOnlyPolicy({ scope, workload, props }: Servers, access: Database
       [kplus.NetworkPolicyPort.tcp(access.metricsPort)],
     );
   }
-  access.connections.admitIn(ApiObject.of(policy), portNumbers, clients);
+  access.connections.admitIn(ApiObject.of(policy), portNumbers, clients, access.isClosedByDefault);
+  if (access.isClosedByDefault) checkServiceType(scope, props.clientServices?.type);
+}
+
+/** For a database that has a NetworkPolicy although the program names no `clients`. */
+export function checkServiceType(scope: Construct, type: kplus.ServiceType | undefined): void {
+  if (type !== kplus.ServiceType.LOAD_BALANCER && type !== kplus.ServiceType.NODE_PORT) return;
+  warn(
+    scope,
+    `a Service has the type ${type}, and clients is not set`,
+    'the NetworkPolicy admits no address outside of the cluster',
+    "Name the addresses: clients: [NetworkPolicyIpBlock.ipv4(chart, 'office', '10.0.0.0/8')]",
+  );
 }
 
 const LAST_PORT = 65535;

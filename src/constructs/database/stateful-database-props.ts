@@ -33,10 +33,10 @@ export interface StatefulDatabaseProps {
   readonly storage: Size;
 
   /**
-   * The version of the defaults. Write the latest one for a new database. For one that runs, a change restarts the
-   * servers one by one, and `plan` lists what else it does.
+   * The version of the defaults. Write `Defaults.V1_4` for a new database: it generates the passwords, admits only
+   * connected workloads, and gives PostgreSQL failover. For a database that runs, `plan` lists what a change does.
    *
-   * @default Defaults.V1_2
+   * @default - `Defaults.V1_2`, with a warning at synthesis
    */
   readonly defaults?: Defaults;
 
@@ -106,7 +106,8 @@ export interface StatefulDatabaseProps {
    * The passwords of the servers themselves, such as that of the administrator. With `Credentials.generated()`, the
    * first apply needs no Secret. The documentation of the engine lists the keys that any other Secret must have.
    *
-   * @default - those of `credentialsSecretName`; without either, engines that need passwords are refused
+   * @default - those of `credentialsSecretName`. Without either, an engine that needs passwords gets
+   * `Credentials.generated()` from `Defaults.V1_4` on, and is refused before
    */
   readonly credentials?: Credentials;
 
@@ -189,7 +190,8 @@ export interface StatefulDatabaseProps {
    * NetworkPolicies. Workloads that you `connect`, or that use `clientEnvironment`, are clients, too, so an empty list
    * is often enough. For a workload or `Pods` that are not of cdk8s-plus-28, write `Peer.of(deployment)`.
    *
-   * @default - everybody may connect. With Cassandra and ClickHouse, a NetworkPolicy closes the ports between servers
+   * @default - `[]` from `Defaults.V1_4` on. Before, everybody may connect, and only Cassandra and ClickHouse have a
+   * NetworkPolicy, which closes the ports between servers
    * @see https://kubernetes.io/docs/concepts/services-networking/network-policies/
    */
   readonly clients?: kplus.INetworkPolicyPeer[];

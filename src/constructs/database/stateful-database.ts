@@ -2,9 +2,10 @@ import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 import { CertificateOptions, PrometheusOptions } from './add-on-options';
 import { createCertificate, createPrometheusRule, createServiceMonitor } from './add-ons';
-import { requireDefaults } from './defaults';
-import { FoundingRecord } from './founding-record';
-import { addNetworkPolicy } from './network-policy';
+import { completeProps } from './default-props';
+import { Defaults, hasDefaults, remindOfDefaults, requireDefaults } from './defaults';
+import { checkEmptyStart, FoundingRecord } from './founding-record';
+import { addNetworkPolicy, checkServiceType } from './network-policy';
 import { requireQuorum } from './quorum';
 import { createRequest } from './request';
 import { addEngine, createServerWorkload, finishServerPods } from './server-workload';
@@ -56,13 +57,17 @@ export class StatefulDatabase extends Construct {
   private readonly request: DatabaseRequest;
   private readonly servers: Servers;
   private readonly connections: DatabaseConnections;
+  private readonly isClosedByDefault: boolean;
 
   /** @throws if the engine does not support these properties */
   constructor(scope: Construct, id: string, props: StatefulDatabaseProps) {
     super(scope, id);
+    requireDefaults(this, props.defaults);
+    remindOfDefaults(this, props.defaults);
+    this.isClosedByDefault = props.clients === undefined && hasDefaults(props, Defaults.V1_4);
+    props = completeProps(props);
     const { engine } = props;
     this.props = props;
-    requireDefaults(this, props.defaults);
     requireWhole(this, 'replicas', props.replicas);
     if (engine.needsMajority) requireQuorum(this, engine.applicationName, props);
 
@@ -89,10 +94,12 @@ export class StatefulDatabase extends Construct {
     accounts.connections = this.connections;
 
     if (request.recorded) new FoundingRecord(servers);
+    else checkEmptyStart(servers);
     const metricsPort = this.addMetrics();
     finishServerPods(servers);
     const tasks = createTasks(servers);
-    addNetworkPolicy(servers, { connections: this.connections, services, tasks, metricsPort });
+    const { connections, isClosedByDefault } = this;
+    addNetworkPolicy(servers, { connections, services, tasks, metricsPort, isClosedByDefault });
     this.addLabels(props.labels ?? {});
     accounts.start(request);
   }
@@ -186,6 +193,7 @@ export class StatefulDatabase extends Construct {
    */
   public addService(name: string, options: NamedServiceOptions): ApiObject {
     requireName(this, 'the name of a Service', name, dns1035Label);
+    if (this.isClosedByDefault) checkServiceType(this, options.type);
     const like = options.like === undefined ? undefined : this.serviceOfEngine(options.like);
     const namesake = this.node.children
       .filter(ApiObject.isApiObject)

@@ -56,6 +56,13 @@ export abstract class DatabaseEngine {
   public readonly supportsZones: boolean = false;
 
   /**
+   * The engine that takes the place of this one from `Defaults.V1_4` on.
+   *
+   * @internal
+   */
+  public _withFailover?: DatabaseEngine;
+
+  /**
    * The number of voting servers, if only the first ones vote, such as the controllers of Kafka. A majority of them has
    * to run.
    *
@@ -189,6 +196,20 @@ export abstract class DatabaseEngine {
 
   /** @internal */
   public get _isBuiltIn(): boolean {
+    return false;
+  }
+
+  /**
+   * Whether the engine refuses a database without `credentials`.
+   *
+   * @internal
+   */
+  public get _requiresCredentials(): boolean {
+    return false;
+  }
+
+  /** @internal */
+  public get _hasPatroni(): boolean {
     return false;
   }
 

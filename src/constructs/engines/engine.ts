@@ -25,14 +25,14 @@ export class Engine {
   /**
    * PostgreSQL with streaming replication: one server is the primary, at first ordinal 0, and the others are standbys.
    *
-   * Needs a Secret with the keys `password` (of the superuser `postgres`) and `replication-password`. Clients write
-   * through the Service `<name>-read-write`. The Service `<name>-read-only` leads to any server that is ready, which
+   * A Secret of your own has the keys `password` (of the superuser `postgres`) and `replication-password`. Clients
+   * write through the Service `<name>-read-write`. The Service `<name>-read-only` leads to any server that is ready, which
    * may have stale data. With certificates, unencrypted connections are refused. `addDatabase` gives
    * applications databases and roles of their own.
    *
-   * With `failover`, a standby takes over when the primary is lost. Without it, nobody can write while the primary is
-   * away, and if the primary loses its volume, it stays closed until somebody runs the command that its log names,
-   * which copies the data of a standby.
+   * With `Defaults.V1_4` or `failover`, a standby takes over when the primary is lost. Otherwise nobody can write while
+   * the primary is away, and if the primary loses its volume, it stays closed until somebody runs the command that its
+   * log names, which copies the data of a standby.
    *
    * A backup is an SQL file with all databases and roles, written by `pg_dumpall`. Later releases can restore it, too.
    * Only an `archive` also keeps what is written between two backups.
@@ -40,16 +40,16 @@ export class Engine {
    * @throws if the version is older than 14, or if there are more servers than the primary has connections for
    */
   public static postgresql(options: PostgresqlOptions): DatabaseEngine {
-    if (options.upgradeFrom) return options.failover ? new UpgradingPatroni(options) : new UpgradingPostgresql(options);
-    if (options.standalone) return new StandalonePostgresql(options);
-    return options.failover ? new Patroni(options) : new Postgresql(options);
+    const engine = createPostgresql(options);
+    if (!options.failover && !options.standalone) engine._withFailover = createPostgresql({ ...options, failover: {} });
+    return engine;
   }
 
   /**
    * Valkey with Sentinel: one primary and its replicas. Each pod also runs a Sentinel; together they replace a primary
    * that is lost. With `sentinel: false`, ordinal 0 is always the primary, behind the Service `<name>-read-write`.
    *
-   * Needs a Secret with the key `password`, for the servers and for Sentinel. Clients have to support Sentinel: they
+   * A Secret of your own has the key `password`, for the servers and for Sentinel. Clients have to support Sentinel: they
    * ask the Service `<name>-sentinel`, at port 26379, for the primary of `<name>`, and ask again when they lose the
    * connection. Clients that only read, and accept stale data, can use `<name>-read-only`. `addDatabase` gives
    * applications users with keys and channels of their own.
@@ -122,7 +122,7 @@ export class Engine {
    * NATS with JetStream: servers that deliver messages, and store those of streams. Clients connect to the Service
    * `<name>-client`, at port 4222, as `application`, or as the users of `databases`.
    *
-   * Needs a Secret with the keys `password`, for `application`, and `system-password`, for the administrators of the
+   * A Secret of your own has the keys `password`, for `application`, and `system-password`, for the administrators of the
    * cluster. Passwords must not contain a single quote.
    *
    * Each stream chooses its number of copies. Create streams with three: a stream with one copy is lost with its
@@ -139,7 +139,7 @@ export class Engine {
    * or at 5671 with certificates. The management page is at `<name>-management`, at port 15672. Both accept the user
    * `admin`.
    *
-   * Needs a Secret with the keys `password` and `erlang-cookie`. The cookie is the password between servers: letters
+   * A Secret of your own has the keys `password` and `erlang-cookie`. The cookie is the password between servers: letters
    * and digits.
    *
    * @throws if the number of servers is even, or if the version is older than 4.0
@@ -154,7 +154,7 @@ export class Engine {
    * `databases`. If two servers change the same row at the same time, one transaction fails like a deadlock, and the
    * client has to retry it.
    *
-   * Needs a Secret with the key `password`.
+   * A Secret of your own has the key `password`.
    *
    * @throws if the number of servers is even, or if the version is older than 10.11
    */
@@ -166,7 +166,7 @@ export class Engine {
    * MongoDB: a replica set, which elects its primary. Clients connect to `mongodb://<name>-client/?replicaSet=<name>`,
    * and learn the addresses of all servers there.
    *
-   * Needs a Secret with the keys `password`, for the user `root`, and `keyfile`, the password between servers: 6 to
+   * A Secret of your own has the keys `password`, for the user `root`, and `keyfile`, the password between servers: 6 to
    * 1024 characters of Base64.
    *
    * @throws if the number of servers is even or above 7, or if the version is older than 7.0
@@ -181,7 +181,7 @@ export class Engine {
    * `databases`. To have a copy of a table on every server, create it with `ON CLUSTER <name>` and `ENGINE =
    * ReplicatedMergeTree`.
    *
-   * Needs a Secret with the keys `password` and `interserver-password`, the password between servers. Neither may
+   * A Secret of your own has the keys `password` and `interserver-password`, the password between servers. Neither may
    * contain `<` or `&`, which some releases read as XML.
    *
    * Experimental: it has never been run against a server, and prints a warning at synthesis.
@@ -199,7 +199,7 @@ export class Engine {
    * at port 3306, which always leads to the current primary. Clients that only read, and accept stale data, can use
    * `<name>-read-only`, at port 3307. Both accept `root` and the roles of `databases`.
    *
-   * Needs a Secret with the keys `password` and `replication-password`, which has 32 characters at most.
+   * A Secret of your own has the keys `password` and `replication-password`, which has 32 characters at most.
    *
    * @throws if the number of servers is even or more than 9, if the version is older than 8.4, or if a memory limit is
    * less than 1 GiB
@@ -213,7 +213,7 @@ export class Engine {
    * `<name>-client`, at port 9042, as `cassandra`, and then to the addresses of single servers, which only pods can
    * reach. The data centre is `dc1`.
    *
-   * Needs a Secret with the key `password`. With certificates, the key has to be in PKCS#8 format, which cert-manager
+   * A Secret of your own has the key `password`. With certificates, the key has to be in PKCS#8 format, which cert-manager
    * writes with `privateKey.encoding: PKCS8`.
    *
    * Write and read with the consistency level `LOCAL_QUORUM`. With a lower one, a write that only one server has is
@@ -287,4 +287,10 @@ export class Engine {
   }
 
   private constructor() {}
+}
+
+function createPostgresql(options: PostgresqlOptions): DatabaseEngine {
+  if (options.upgradeFrom) return options.failover ? new UpgradingPatroni(options) : new UpgradingPostgresql(options);
+  if (options.standalone) return new StandalonePostgresql(options);
+  return options.failover ? new Patroni(options) : new Postgresql(options);
 }

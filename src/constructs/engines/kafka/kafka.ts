@@ -115,6 +115,11 @@ export class Kafka extends SharedEngine {
     return [{ name: 'client', port: CLIENT_PORT }];
   }
 
+  /** @internal */
+  public get _requiresCredentials(): boolean {
+    return this.databases.length > 0;
+  }
+
   public addTo(workload: StatefulWorkload, request: DatabaseRequest): void {
     requireRelease(workload, {
       engine: 'Kafka',

@@ -94,6 +94,11 @@ export class Patroni extends Postgresql {
   public readonly readinessModel: ReadinessModel = ReadinessModel.PEERS_OF_LAST_RUN;
   public readonly supportsZones: boolean = true;
 
+  /** @internal */
+  public get _hasPatroni(): boolean {
+    return true;
+  }
+
   public clientServices(request: DatabaseRequest): ClientService[] {
     return super
       .clientServices(request)

@@ -115,14 +115,15 @@ export interface PostgresqlOptions {
    *
    * To add this option to a database that runs, stop all of its servers first. `plan` prints the commands.
    *
-   * @default - none: ordinal 0 is always the primary, and while it is away, nobody can write
+   * @default - `{}` from `Defaults.V1_4` on, unless the server is `standalone`. Before, none: ordinal 0 is always the
+   * primary, and while it is away, nobody can write
    */
   readonly failover?: PostgresqlFailover;
 
   /**
    * One server in one container, without the code for standbys: the manifests are less than half as long. It cannot
-   * have more `replicas`, `failover` or an `archive`. Adding or removing this option restarts the server, which keeps
-   * its data.
+   * have more `replicas`, `failover` or an `archive`. From `Defaults.V1_4` on, removing this option adds failover,
+   * with the steps that `plan` prints, and only a restore leads back. Before, a change only restarts the server.
    *
    * @default false - `replicas` can grow without a restart
    */
@@ -153,9 +154,9 @@ export interface PostgresqlOptions {
    * Server settings, such as `{ max_connections: '200' }`. They override the defaults of this library. A change
    * restarts the servers one by one.
    *
-   * With `{ synchronous_standby_names: 'ANY 1 (*)' }`, each commit waits until a standby has it, so that the loss of
-   * the primary loses no committed data. While no standby runs, nobody can write. The star means the standbys of this
-   * database.
+   * Without failover, `{ synchronous_standby_names: 'ANY 1 (*)' }` makes each commit wait until a standby has it, so
+   * that the loss of the primary loses no committed data. While no standby runs, nobody can write. The star means the
+   * standbys of this database.
    *
    * @default - the defaults of PostgreSQL, but `wal_keep_size` is a tenth of the storage, and `max_wal_size` at most
    * that. The larger `wal_keep_size` is, the longer a standby can be away and still catch up. With a memory limit,

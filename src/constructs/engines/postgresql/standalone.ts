@@ -2,6 +2,7 @@ import { Duration } from 'cdk8s';
 import { accountsScript } from './accounts';
 import { PORT } from './paths';
 import { ContainerParts, Postgresql } from './postgresql';
+import { Defaults, hasDefaults } from '../../database/defaults';
 import * as kplus from '../../kplus';
 import { refuse } from '../../validation/refuse';
 import { AntiAffinity } from '../../workload/anti-affinity';
@@ -42,7 +43,8 @@ export class StandalonePostgresql extends Postgresql {
     return { 'standalone.sh': script('postgresql/standalone.sh'), 'accounts.sh': accountsScript() };
   }
 
-  private requireAlone(workload: StatefulWorkload, { replicas }: DatabaseRequest): void {
+  private requireAlone(workload: StatefulWorkload, request: DatabaseRequest): void {
+    const { replicas } = request;
     const { failover, archive } = this.options;
     const other = replicas > 1 ? `${replicas} replicas` : failover ? 'failover' : archive && 'an archive';
     if (!other) return;
@@ -50,7 +52,9 @@ export class StandalonePostgresql extends Postgresql {
       workload,
       `PostgreSQL is standalone, and has ${other}`,
       'a standalone server has no code for that',
-      'Leave standalone out. The server restarts once, and keeps its data',
+      hasDefaults(request, Defaults.V1_4)
+        ? 'Leave standalone out, which adds failover. If the server runs, plan prints the steps that keep its data'
+        : 'Leave standalone out. The server restarts once, and keeps its data',
     );
   }
 }

@@ -2,6 +2,7 @@ import { Patroni } from './patroni';
 import { REPLICAS_FILE } from './paths';
 import { ContainerParts, dataDirectories, Postgresql, PostgresqlOptions, requireVersion, task } from './postgresql';
 import { UPGRADE_ANNOTATION } from '../../../manifest/annotations';
+import { Defaults, hasDefaults } from '../../database/defaults';
 import * as kplus from '../../kplus';
 import { refuse } from '../../validation/refuse';
 import { StatefulWorkload } from '../../workload/stateful-workload';
@@ -26,7 +27,7 @@ export class UpgradingPostgresql extends Postgresql {
     request: DatabaseRequest,
     parts: ContainerParts,
   ): kplus.Container[] {
-    const { environment, programs } = addOldPrograms(workload, this.options, parts);
+    const { environment, programs } = addOldPrograms(workload, request, this.options, parts);
     const upgrading = workload.addInitContainer({
       ...parts.common,
       name: 'upgrade',
@@ -67,7 +68,7 @@ export class UpgradingPatroni extends Patroni {
     request: DatabaseRequest,
     parts: ContainerParts,
   ): kplus.Container[] {
-    const { environment, programs } = addOldPrograms(workload, this.options, parts);
+    const { environment, programs } = addOldPrograms(workload, request, this.options, parts);
     // The command no longer names Patroni, so `prove` and `plan` recognize it by this variable.
     const scope = values({ PATRONI_SCOPE: workload.name });
     const containers = super.addContainers(workload, request, { ...parts, environment: { ...environment, ...scope } });
@@ -107,9 +108,11 @@ function awaitUpgrade(workload: StatefulWorkload, request: DatabaseRequest, opti
 /** Adds the init container that copies the old programs. Returns their volume, and the variables of its users. */
 function addOldPrograms(
   workload: StatefulWorkload,
+  request: DatabaseRequest,
   options: PostgresqlOptions,
   { common, environment }: ContainerParts,
 ): { environment: ContainerParts['environment']; programs: kplus.Volume } {
+  if (options.standalone) refuseStandalone(workload, request);
   const [from, to] = requireReleases(workload, options);
   const [before, after] = [from, to].map(dataDirectories);
   workload.metadata.addAnnotation(UPGRADE_ANNOTATION, String(from));
@@ -131,17 +134,22 @@ function addOldPrograms(
   return { environment: { ...environment, ...releases }, programs };
 }
 
+function refuseStandalone(workload: StatefulWorkload, request: DatabaseRequest): never {
+  // Failover could not be taken away again after the upgrade.
+  const instead = hasDefaults(request, Defaults.V1_4)
+    ? 'Until the upgrade is done, leave standalone out, and write defaults: Defaults.V1_3 with credentials and clients'
+    : 'Leave standalone out until the upgrade is done';
+  return refuse(
+    workload,
+    'PostgreSQL has upgradeFrom and standalone',
+    'such a server has no code for an upgrade',
+    `${instead}. The server keeps its data`,
+  );
+}
+
 function requireReleases(workload: StatefulWorkload, options: PostgresqlOptions): [from: number, to: number] {
   const from = requireVersion(workload, options.upgradeFrom!.version);
   const to = requireVersion(workload, options.version);
-  if (options.standalone) {
-    refuse(
-      workload,
-      'PostgreSQL has upgradeFrom and standalone',
-      'such a server has no code for an upgrade',
-      'Leave standalone out until the upgrade is done. The server keeps its data',
-    );
-  }
   if (from >= to) {
     refuse(
       workload,

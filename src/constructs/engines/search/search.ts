@@ -155,6 +155,12 @@ export class Search extends SharedEngine {
     return [{ name: 'client', port: PORT }];
   }
 
+  /** @internal */
+  public get _requiresCredentials(): boolean {
+    const [setting, value] = this.product.open;
+    return String(this.options.configuration?.[setting]) !== value;
+  }
+
   public addTo(workload: StatefulWorkload, request: DatabaseRequest): void {
     const { name, since, example, environment, ...product } = this.product;
     requireRelease(workload, {
@@ -312,7 +318,7 @@ export class Search extends SharedEngine {
       name,
       open: [setting, value],
     } = this.product;
-    const isOpen = String(this.options.configuration?.[setting]) === value;
+    const isOpen = !this._requiresCredentials;
     if (isOpen && (credentials || tls || this.databases.length > 0)) {
       refuse(
         workload,

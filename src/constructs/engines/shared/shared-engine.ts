@@ -24,6 +24,11 @@ export abstract class SharedEngine extends DatabaseEngine {
   }
 
   /** @internal */
+  public get _requiresCredentials(): boolean {
+    return true;
+  }
+
+  /** @internal */
   public _databases(): readonly ApplicationDatabase[] {
     return this.databases;
   }

@@ -184,6 +184,11 @@ export class Valkey extends SharedEngine {
   }
 
   /** @internal */
+  public get _requiresCredentials(): boolean {
+    return this.options.authentication ?? true;
+  }
+
+  /** @internal */
   public get _isCache(): boolean {
     const { configuration = {}, configurationLines = [] } = this.options;
     const lines = [...Object.entries(configuration).map((entry) => entry.join(' ')), ...configurationLines];

@@ -1,47 +1,93 @@
 /** A StatefulDatabase gets another version of its defaults. */
+import { describeLostClients } from './lost-clients';
 import { ruleFor } from '../rule';
-import { databaseFacts } from '../../changes/own-database';
-import type { Consequence } from '../../report';
+import { settingOf } from '../../../images/settings';
+import type { Manifests } from '../../../manifest/objects';
+import { settingsIn } from '../../../prove/rules/data-mounts';
+import type { Subject } from '../../../subject';
+import { serverPods } from '../../../subject/pod-groups';
+import { databaseFacts, type Edit, ownEngineOf } from '../../changes/own-database';
+import type { Consequence, Detail } from '../../report';
 import { detail } from '../details';
 
 /** The version of a set without the annotation. */
 const FIRST_VERSION = '1.2';
 
+/** A default, and the engines that get it. Without engines, all do. */
+type Added = readonly [text: string, engines?: readonly string[]];
+
+const POSTGRESQL = ['postgresql'];
+const VALKEY = ['valkey', 'redis'];
+const MYSQL = ['mysql', 'mariadb'];
+
 /** The defaults that each version adds to the one before, the oldest first. */
-const ADDED: { readonly [version: string]: readonly string[] } = {
+const ADDED: { readonly [version: string]: readonly Added[] } = {
   [FIRST_VERSION]: [],
   1.3: [
-    'requests of CPU and memory for each container without them',
-    "the servers' kinds of limits, nodes, pull secrets and ids for the database's other pods",
-    'a timeout of 23 hours for backups without backup.timeout',
-    "a CronJob that uploads PostgreSQL's archive, if there is one and an object store",
-    'for the accounts Deployment, the right to watch the Secrets that it may read',
-    'for migrations, the right to read pods, with which they wait for their turn',
-    "for PostgreSQL, a time limit for clients, no entry without a grant, and the owner's settings for migrations",
-    'for MySQL and MariaDB, time zones, and triggers and functions for owners',
-    'for Valkey, all keys for the database of addDatabase, and with Sentinel a proxy and a plain URL',
-    'native sidecars under Istio and Linkerd',
-    'a Job with a Role that records the database, so that it stays closed without its volumes (see mayStartEmpty)',
+    ['requests of CPU and memory for each container without them'],
+    ["the servers' kinds of limits, nodes, pull secrets and ids for the database's other pods"],
+    ['a timeout of 23 hours for backups without backup.timeout'],
+    ['a CronJob that uploads the archive, if there is one and an object store', POSTGRESQL],
+    ['for the accounts Deployment, the right to watch the Secrets that it may read'],
+    ['for migrations, the right to read pods, with which they wait for their turn'],
+    ["a time limit for clients, no entry without a grant, and the owner's settings for migrations", POSTGRESQL],
+    ['time zones, and triggers and functions for owners', MYSQL],
+    ['all keys for the database of addDatabase, and with Sentinel a proxy and a plain URL', VALKEY],
+    ['native sidecars under Istio and Linkerd'],
+    ['a Job with a Role that records the database, so that it stays closed without its volumes (see mayStartEmpty)'],
   ],
   1.4: [
-    'for Valkey, a maxmemory of 40% of the memory limit instead of 75%: with more data, it evicts or refuses writes',
-    'for Valkey, a replication buffer of an eighth of that limit, and for a cache writes without a replica',
-    'for asynchronous MySQL and MariaDB, the purge of binary logs beyond a fifth of the storage',
-    'for a MySQL group, the rejection of transactions beyond a sixteenth of the memory limit, also below 150 MB',
-    'for MySQL and MariaDB, 20 connections that no single account can take, and logs of a fiftieth of the storage',
-    'for PostgreSQL, 6 connections that only backups, migrations and metrics can take, and a larger max_wal_size',
-    'for migrations, the right to list pods, with which they wait for a running backup',
-    'for MongoDB, a cache of half of the memory beyond 1 GiB, and on new volumes an oplog of a tenth of the storage',
-    'for Cassandra, Kafka and the search engines without a memory limit, a heap that follows the request',
-    "limits for Cassandra's hints and ClickHouse's log tables, and an hourly purge of ZooKeeper's logs",
+    ['without clients, a NetworkPolicy that admits only connected workloads'],
+    ["failover unless the server is standalone, with Patroni's image and a Role for the servers", POSTGRESQL],
+    ['a maxmemory of 40% of the memory limit instead of 75%: with more data, it evicts or refuses writes', VALKEY],
+    ['a replication buffer of an eighth of that limit, and for a cache writes without a replica', VALKEY],
+    ['with asynchronous, the purge of binary logs beyond a fifth of the storage', MYSQL],
+    ['in a group, the rejection of transactions beyond a sixteenth of the memory limit, also below 150 MB', ['mysql']],
+    ['20 connections that no single account can take, and logs of a fiftieth of the storage', MYSQL],
+    ['6 connections that only backups, migrations and metrics can take, and a larger max_wal_size', POSTGRESQL],
+    ['for migrations, the right to list pods, with which they wait for a running backup', [...POSTGRESQL, ...MYSQL]],
+    ['a cache of half of the memory beyond 1 GiB, and on new volumes an oplog of a tenth of the storage', ['mongodb']],
+    ['without a memory limit, a heap that follows the request', ['cassandra', 'kafka', 'opensearch', 'elasticsearch']],
+    ['a limit for the hints of each peer, of a tenth of the storage', ['cassandra']],
+    ['a limit of seven days for the largest log tables', ['clickhouse']],
+    ['an hourly purge of the logs', ['zookeeper']],
   ],
 };
 
+/** The settings that the defaults can lower, so that the server evicts or refuses what it has taken so far. */
+const LIMITS = [
+  'maxmemory',
+  'max_user_connections',
+  'group_replication_transaction_size_limit',
+  'storage.wiredTiger.engineConfig.cacheSizeGB',
+  'MAX_HEAP_SIZE',
+  'KAFKA_HEAP_OPTS',
+  'ES_JAVA_OPTS',
+  'OPENSEARCH_JAVA_OPTS',
+];
+
 /** Nothing if a version is of a later release than this one. */
-function addedBetween(from: string, to: string): string[] {
+function addedBetween(from: string, to: string, engine: string): string[] {
   if (!Object.hasOwn(ADDED, from)) return [];
   const versions = Object.keys(ADDED);
-  return versions.slice(versions.indexOf(from) + 1, versions.indexOf(to) + 1).flatMap((version) => ADDED[version]);
+  const added = versions.slice(versions.indexOf(from) + 1, versions.indexOf(to) + 1).flatMap((each) => ADDED[each]);
+  return added.filter(([, engines]) => engines?.includes(engine) ?? true).map(([text]) => text);
+}
+
+function limitOf(set: Subject, manifests: Manifests, name: string): string {
+  const [server] = serverPods(set).spec.containers;
+  const settings = settingsIn(set, manifests, server);
+  // The start scripts of MySQL and MariaDB have settings as `NAME=VALUE`, and take more as arguments.
+  const passed = [...settings.files.values(), settings.command].join(' ');
+  const assigned = [...passed.matchAll(new RegExp(`${name}=(\\w+)`, 'g'))].at(-1)?.[1];
+  return settingOf(settings, [name])?.value ?? assigned ?? "the server's default";
+}
+
+function describeLimits({ before, after, surroundings }: Edit): Detail[] {
+  return LIMITS.flatMap((name) => {
+    const [from, to] = [limitOf(before, surroundings.before, name), limitOf(after, surroundings.after, name)];
+    return from === to ? [] : [detail('limit', `${name}: ${from} -> ${to}`)];
+  });
 }
 
 export const defaults = ruleFor(['updated'], (change): Consequence | undefined => {
@@ -49,10 +95,13 @@ export const defaults = ruleFor(['updated'], (change): Consequence | undefined =
   const before = facts.before.defaults ?? FIRST_VERSION;
   const after = facts.after.defaults ?? FIRST_VERSION;
   if (before === after) return undefined;
+  const engine = ownEngineOf(change.after)!;
   const details = [
     detail('defaults', `${before} -> ${after}`),
-    ...addedBetween(before, after).map((line) => detail('adds', line)),
-    ...addedBetween(after, before).map((line) => detail('removes', line)),
+    ...addedBetween(before, after, engine).map((line) => detail('adds', line)),
+    ...addedBetween(after, before, engine).map((line) => detail('removes', line)),
+    ...describeLimits(change),
+    ...describeLostClients(change),
   ];
   return { rule: 'defaults', headline: 'CHANGES', fails: false, details };
 });
