@@ -361,6 +361,13 @@ data:
 
     sql() { psql -X -A -t -q -w -v ON_ERROR_STOP=1 "$@"; }
 
+    is_streaming() {
+      [ "$(sql -d "host=$socket user=postgres dbname=postgres" -c "SELECT count(*) FROM pg_stat_wal_receiver WHERE status = 'streaming'")" = 1 ]
+    }
+
+    free_kib() { df -Pk "$PGDATA" | awk 'NR == 2 { print $4 }'; }
+    kib_of_copy='SELECT ceil(sum(pg_database_size(oid)) * 1.2 / 1024) FROM pg_database'
+
     system_identifier() { LC_ALL=C pg_controldata -D "$PGDATA" | sed -n 's/^Database system identifier: *//p'; }
 
     start_prefix=cdk8s_stateful_start_
@@ -427,6 +434,7 @@ data:
     SIZES_FILE = "/etc/postgresql-configuration/sizes.conf"
     SLOT_LIMIT_FILE = "/dev/shm/slot-limit.conf"
     PEER_TIMEOUT = "tcp_user_timeout=5000"
+    REFUSAL_ANNOTATION = "cdk8s-stateful/refusal"
     CERTIFICATES_VOLUME = "certificates"
     ZONE_FILE = "/zone/name"
     ZONE_LABEL = "topology.kubernetes.io/zone"
@@ -799,6 +807,8 @@ data:
         record_release()
     elif sys.argv[1] == 'leave':
         await_successor()
+    elif sys.argv[1] == 'report':
+        api(f'pods/{POD}', {'metadata': {'annotations': {REFUSAL_ANNOTATION: sys.argv[2] or None}}})
     elif sys.argv[1] == 'update':
         update(int(sys.argv[2]))
     else:
@@ -1025,7 +1035,7 @@ data:
         fi
       done
     fi
-    if [ "$(sql -d "$local" -c "SELECT count(*) FROM pg_stat_wal_receiver WHERE status = 'streaming'")" = 1 ]; then
+    if is_streaming; then
       rm -f "$PGDATA.outdated"
       clear_refusal
       exit 0
@@ -1099,10 +1109,9 @@ data:
     {own_start}_(.*)')::pg_lsn >= '$replayed')") || not_streaming
     if [ "$is_contained" != t ] || grep -qsxF "$replayed" "$PGDATA.stalled"; then keep_data; fi
 
-    free=$(df -Pk "$PGDATA" | awk 'NR == 2 { print $4 }')
-    needed=$(ask_primary 'SELECT ceil(sum(pg_database_size(oid)) * 1.2 / 1024) FROM pg_database')
+    needed=$(ask_primary "$kib_of_copy")
     if [ -z "$\
-    {ARCHIVE:-}" ] && [ "$free" -gt "$needed" ]; then copy_primary; fi
+    {ARCHIVE:-}" ] && [ "$(free_kib)" -gt "$needed" ]; then copy_primary; fi
     if [ -z "$\
     {ARCHIVE:-}" ] && echo "$responses" | grep -qx t; then echo in-place > "$memory/behind"; copy_primary; fi
     touch "$PGDATA.outdated"
@@ -1337,10 +1346,7 @@ data:
         FROM pg_ls_waldir() WHERE name ~ '^[0-9A-F]{24}\$'")" = t ]
     }
 
-    has_room() {
-      free=$(df -Pk "$PGDATA" | awk 'NR == 2 { print $4 }')
-      [ "$(ask_primary "SELECT sum(pg_database_size(oid)) * 1.2 / 1024 < $free FROM pg_database")" = t ]
-    }
+    is_full() { [ -d "$PGDATA" ] && [ "$(free_kib)" -le 16384 ]; }
 
     has_other_copy() {
       [ "$(ask_primary "SELECT count(*) > 0 FROM pg_stat_replication
@@ -1354,19 +1360,27 @@ data:
     }
 
     copy_beside() {
-      pg_basebackup -d "$(primary_connection)" -w -D "$PGDATA.new" --wal-method=stream --checkpoint=fast &&
+      needed=$(ask_primary "$kib_of_copy") || return
+      if [ "$(free_kib)" -le "$needed" ]; then return 0; fi
+      withdraw_refusal
+      echo "$POD_NAME needs WAL that the primary no longer has. It keeps its data until it has a new copy."
+      if pg_basebackup -d "$(primary_connection)" -w -D "$PGDATA.new" --wal-method=stream --checkpoint=fast --no-clean; then
         mv "$PGDATA.new" "$fresh"
+        return
+      fi
+      is_full
+      status=$?
+      rm -rf "$PGDATA.new"
+      return "$status"
     }
 
     rebuild() {
       rm -rf "$PGDATA.new" "$fresh"
-      if has_room; then
-        echo "$POD_NAME needs WAL that the primary no longer has. It keeps its data until it has a new copy."
-        copy_beside
-      fi
+      copy_beside || return
       if [ "$(awaited_segment)" != "$1" ] || ! is_removed "$1"; then
         rm -rf "$fresh"
       elif [ -d "$fresh" ] || has_other_copy; then
+        withdraw_refusal
         echo "$POD_NAME replaces its data by a copy of the primary."
         patronictl reinit "$scope" "$POD_NAME" --force
       else
@@ -1378,7 +1392,7 @@ data:
     }
 
     report_missing_primary() {
-      if [ -e "$PGDATA/PG_VERSION" ] || is_accepting -h "$scope-read-write"; then return; fi
+      if [ -e "$PGDATA/PG_VERSION" ] || is_accepting -h "$scope-read-write"; then withdraw_refusal; return; fi
       labels=$scope_label=$scope
       refuse "Refused (no-primary-to-copy): $POD_NAME has no data. It waits for a primary to copy, or until all servers say that they have none.
     - Bring the other servers back:
@@ -1387,23 +1401,40 @@ data:
         kubectl delete configmap,pod -l $labels"
     }
 
-    last_segment='' stalled_rounds=0
+    check_replay() {
+      segment=$(awaited_segment)
+      if [ "$segment" != "$last_segment" ] || is_streaming 2> /dev/null; then
+        last_segment=$segment stalled_rounds=0
+        withdraw_refusal
+        if [ -n "$segment" ]; then rm -rf "$fresh"; fi
+        return
+      fi
+      stalled_rounds=$((stalled_rounds + 1))
+      if [ "$stalled_rounds" -lt 3 ]; then return; fi
+      stalled_rounds=0
+      if [ -z "$segment" ]; then report_missing_primary; elif is_removed "$segment"; then rebuild "$segment"; fi
+    }
+
+    publish_refusal() {
+      current=$\
+    {last_refusal:+$refusal}
+      if [ "$current" != "$published" ] && python3 "$here/member.py" report "$current"; then published=$current; fi
+    }
+    withdraw_refusal() { if [ -n "$\
+    {last_refusal:-}" ]; then clear_refusal; publish_refusal; fi; }
+
+    last_segment='' stalled_rounds=0 published='that of the last container'
     rm -rf "$PGDATA.new"
     while sleep 10; do
       drop_unusable_slots
-      segment=$(awaited_segment)
-      if [ "$segment" = "$last_segment" ]; then
-        stalled_rounds=$((stalled_rounds + 1))
+      if is_full; then
+        refuse "Refused (volume-full): The volume of this server is full, so it cannot write.
+    - Grow its claim: write the present size in \`initialStorage\`, and a larger one in \`storage\`."
+        last_segment=unknown
       else
-        last_segment=$segment stalled_rounds=0
-        if [ -n "$\
-    {last_refusal:-}" ]; then clear_refusal; fi
-        if [ -n "$segment" ]; then rm -rf "$fresh"; fi
+        check_replay
       fi
-      if [ "$stalled_rounds" -ge 3 ]; then
-        if [ -z "$segment" ]; then report_missing_primary; elif is_removed "$segment"; then rebuild "$segment"; fi
-        stalled_rounds=0
-      fi
+      publish_refusal
     done
 immutable: false
 ---
@@ -1420,7 +1451,7 @@ metadata:
     cdk8s-stateful/local-superuser: postgres
     cdk8s-stateful/readiness: peers-of-last-run
     cdk8s-stateful/rolling-certificates: streaming
-    cdk8s-stateful/start: 6df98dd585
+    cdk8s-stateful/start: 658dd9bbd7
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/name: postgresql
@@ -1439,7 +1470,7 @@ spec:
         sidecar.istio.io/nativeSidecar: "true"
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
         config.beta.linkerd.io/proxy-enable-native-sidecar: "true"
-        cdk8s-stateful/scripts: b9b64d4f9bd4d3a29f564cedf365f2f520d52cfd6b45691fa595484c3e462204
+        cdk8s-stateful/scripts: 208d14d570beb42ebacc42693d27053258e6e48b301b4659ccb46b7dd3674a44
       labels:
         app.kubernetes.io/instance: orders
         app.kubernetes.io/name: postgresql
@@ -2262,8 +2293,9 @@ data:
       END LOOP;
     END $do$;
 
-    SELECT format('GRANT %I TO %I', rolname, f[2])
-    FROM lines, pg_roles WHERE f[1] = 'migrator' AND rolname = 'pg_use_reserved_connections' \gexec
+    SELECT format('GRANT %1$I TO %2$I; ALTER ROLE %2$I SET cdk8s_stateful.reserved = on', rolname, f[2])
+    FROM lines, pg_roles WHERE f[1] = 'migrator' AND rolname = 'pg_use_reserved_connections'
+    AND f[2] NOT IN (SELECT holder FROM own WHERE name = 'cdk8s_stateful.reserved') \gexec
 
     DO $do$ DECLARE each record; BEGIN
       FOR each IN SELECT * FROM logins, pg_read_binary_file('/accounts/' || key, 0, 1048576, true) AS password
@@ -2360,7 +2392,7 @@ spec:
         sidecar.istio.io/nativeSidecar: "true"
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
         config.beta.linkerd.io/proxy-enable-native-sidecar: "true"
-        cdk8s-stateful/accounts: ed8f875e529693ce0d9a6c81fbf9adeeedf9c2180ac669bf20097d80858624e0
+        cdk8s-stateful/accounts: cb4b355593c7995ec8d8d93638904a25814564daa8ff73e425d34c65f728b782
       labels:
         app.kubernetes.io/instance: orders-accounts
         app.kubernetes.io/name: accounts
