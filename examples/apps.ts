@@ -60,7 +60,8 @@ export const APPS: readonly Example[] = [
   },
   {
     name: 'postgresql',
-    description: 'PostgreSQL, a primary and two standbys',
+    description: 'PostgreSQL, a primary and two standbys, with failover',
+    limits: ['rollout/converges', 'rollout/recovers'],
     app: postgresql,
     replay: '--scenario restart-all',
   },

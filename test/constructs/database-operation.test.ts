@@ -1,5 +1,5 @@
 import { ApiObject, Chart, Cron, Duration, JsonPatch, Size, Testing } from 'cdk8s';
-import { Defaults, Defaults, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
+import { Defaults, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 import * as kplus from '../../src/constructs/kplus';
 
 /** Tests the properties that fit a database into a cluster: registries, accounts, nodes, Services, probes and firewall. */

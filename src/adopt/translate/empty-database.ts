@@ -74,7 +74,10 @@ export function emptyDatabase(
     );
   }
   return [
-    { constant: rest.length > 0 ? 'database' : undefined, code: create('StatefulDatabase', CHART, id, { ...props, defaults: name('Defaults.V1_2') }) },
+    {
+      constant: rest.length > 0 ? 'database' : undefined,
+      code: create('StatefulDatabase', CHART, id, { ...props, defaults: name('Defaults.V1_2') }),
+    },
     ...rest,
   ];
 }
