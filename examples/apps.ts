@@ -60,7 +60,7 @@ export const APPS: readonly Example[] = [
   },
   {
     name: 'postgresql',
-    description: 'PostgreSQL, a primary and two standbys, with failover',
+    description: 'PostgreSQL, a primary and two standbys',
     limits: ['rollout/converges', 'rollout/recovers'],
     app: postgresql,
     replay: '--scenario restart-all',
