@@ -3,6 +3,7 @@
  * its public API, so look here first if a new release of a peer changes a manifest.
  */
 import { ApiObject, JsonPatch } from 'cdk8s';
+import { IConstruct } from 'constructs';
 import * as kplus from './kplus';
 
 /** Renders a volume, probe or selector in a form that cdk8s-plus lacks. Their constructors are private. */
@@ -67,4 +68,21 @@ function editsOf(object: ApiObject): Edited {
 /** The object as its author wrote it. Edits may call this for any object, without a cycle. */
 export function renderedWithoutEdits(object: ApiObject): any {
   return (EDITED.get(object)?.render ?? object.toJson.bind(object))();
+}
+
+/** Calls `notice` whenever somebody looks for a child of the construct, as `ApiObject.of` and `findAll` do. */
+export function watchChildren({ node }: IConstruct, notice: () => void): void {
+  const inherited = Object.getPrototypeOf(node);
+  for (const member of ['children', 'defaultChild', 'tryFindChild']) {
+    Object.defineProperty(node, member, {
+      configurable: true,
+      get: () => {
+        notice();
+        return Reflect.get(inherited, member, node);
+      },
+      set: (value) => {
+        Reflect.set(inherited, member, value, node);
+      },
+    });
+  }
 }

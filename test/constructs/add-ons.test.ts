@@ -1,5 +1,5 @@
 import { Chart, Cron, Size, Testing } from 'cdk8s';
-import { Credentials, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
+import { Credentials, Defaults, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 import { backupClaim } from '../engines/shared/synthesized';
 
 function database(props: Partial<StatefulDatabaseProps> = {}): StatefulDatabase {
@@ -25,7 +25,7 @@ test('the Certificate has the names of all Services, also of a later call', () =
 });
 
 test.each([
-  [{}, {}, "Write tlsSecretName: 'orders-certificate'"],
+  [{}, { trustBundle: { configMapName: 'Private CAs' } }, 'trustBundle.configMapName'],
   [{ tlsSecretName: 'tls', tlsSecretKeys: { 'tls.crt': 'a', 'tls.key': 'b' } }, {}, 'Leave tlsSecretKeys out'],
   [{ tlsSecretName: 'tls' }, { issuerKind: 'clusterissuer' }, "Write 'Issuer' or 'ClusterIssuer'"],
 ])('a Certificate with %j and %j is refused', (props, options, remedy) => {
@@ -33,8 +33,8 @@ test.each([
 });
 
 test('the monitor selects the Service of the metrics by its labels, its port and its name', () => {
-  expect(() => database().addMonitor()).toThrow('Write metrics: true');
-  const orders = database({ metrics: true });
+  expect(() => database({ metrics: false }).addMonitor()).toThrow('Leave metrics out');
+  const orders = database();
   const { metadata, spec } = orders.addMonitor({ labels: { release: 'prometheus' } }).toJson();
   const [{ port, relabelings }] = spec.endpoints;
   expect(metadata).toMatchObject({ namespace: 'shop', labels: { release: 'prometheus' } });
@@ -44,6 +44,18 @@ test('the monitor selects the Service of the metrics by its labels, its port and
     spec: { ports: [{ name: port, port: 9187 }] },
   });
 });
+
+test.each([false, true])(
+  'the monitor finds its Service after commonMetadata, also a replaced one: %s',
+  (isReplaced) => {
+    const orders = database({ defaults: Defaults.V1_4 });
+    const { selector } = orders.addMonitor().toJson().spec;
+    if (isReplaced) orders.addService('orders-metrics', { ports: [{ name: 'metrics', port: 9187 }] });
+    const { labels } = Testing.synth(Chart.of(orders)).find((each) => each.metadata.name === 'orders-metrics').metadata;
+    const common = { 'app.kubernetes.io/name': 'shop', 'app.kubernetes.io/instance': 'shop' };
+    expect({ ...labels, ...common }).toMatchObject(selector.matchLabels);
+  },
+);
 
 // test/engines/alerts.suite.ts evaluates them.
 test('only a running database with backups has an alert for them', () => {

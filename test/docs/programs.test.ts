@@ -65,7 +65,7 @@ test.each(['replicas: 1', 'replicas: 3, antiAffinity: AntiAffinity.PREFERRED'])(
     const program = snippet('how-to/run-a-database', 'const backups', {
       'replicas: 3': servers,
     });
-    const withoutCrds = program.replace(/^(orders\.add| +tlsSecretName).*\n/gm, '');
+    const withoutCrds = program.replace(/^orders\.add.*\n/gm, '');
     expect(refusals('1.34', synthesized(withoutCrds))).toEqual([]);
   },
 );

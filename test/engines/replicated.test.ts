@@ -68,7 +68,7 @@ test('etcd refuses a password that it would not check, and Kafka one that it wou
     'credentialsSecretName out',
   );
   expect(() => synthesize(Engine.kafka({ version: '4.3.1' }), { tlsSecretName: undefined })).toThrow(
-    'give its name in tlsSecretName',
+    'Write tlsSecretName',
   );
 });
 

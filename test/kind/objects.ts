@@ -35,6 +35,7 @@ export const productionObjects = (namespace?: string): any[] =>
 export function withoutOperators(objects: readonly any[]): any[] {
   return objects.flatMap((object) => {
     if (object.apiVersion.startsWith('monitoring.coreos.com/')) return [];
+    if (object.kind === 'Issuer' || object.spec?.isCA) return [];
     if (object.kind !== 'Certificate') return object;
     const { secretName, dnsNames } = object.spec;
     return secret(secretName, authority(dnsNames.map((name: string) => `DNS:${name}`).join()));

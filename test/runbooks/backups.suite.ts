@@ -36,7 +36,7 @@ afterEach(() => site?.end());
 function equipped(program: string, variable: string): string {
   const [properties] = /^ {2}resources:[^]*backup:.*\n/m.exec(EXAMPLE)!;
   const calls = EXAMPLE.slice(EXAMPLE.indexOf('orders.add')).replaceAll('orders.', `${variable}.`);
-  return edited(program, '  replicas:', `${properties.replace('orders-', `${variable}-`)}$&`) + calls;
+  return edited(program, '  replicas:', `${properties}$&`) + calls;
 }
 
 test('Point-in-time recovery', async () => {

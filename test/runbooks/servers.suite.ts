@@ -52,7 +52,7 @@ describe('with failover', () => {
   });
 
   test('Renew a certificate', async () => {
-    const certificate = site.objects.find(({ kind }) => kind === 'Certificate');
+    const certificate = site.objects.find(({ kind, spec }) => kind === 'Certificate' && !spec.isCA);
     const renewal = renewCertificate(site.cluster, certificate);
     const show = 'openssl s_client -starttls postgres -connect localhost:5432 < /dev/null | openssl x509';
     for (const pod of ['orders-0', 'orders-1', 'orders-2']) {

@@ -143,7 +143,11 @@ export class Connection {
   /** Mounts only the certificate: the Secret also has the private key of the servers. */
   private mountAuthority(pod: Pod, container: Container, { secretName, key }: SecretKey): AuthorityMount {
     const name = this.authorityVolume();
-    const volume = { name, secret: { secretName, items: [{ key, path: 'ca.crt' }] } };
+    const { trustBundle } = this.servers;
+    const items = [{ key: trustBundle ? (trustBundle.key ?? 'ca.crt') : key, path: 'ca.crt' }];
+    const volume = trustBundle
+      ? { name, configMap: { name: trustBundle.configMapName, items } }
+      : { name, secret: { secretName, items } };
     const mount = { name, mountPath: this.authorityFolder(), readOnly: true };
     // A workload may have several logins to the same servers.
     pod.spec.volumes = replaceByName(pod.spec.volumes, volume);
@@ -189,6 +193,7 @@ export class Connection {
       servers: {
         workload,
         request: { tls },
+        trustBundle,
       },
     } = this;
     requireVariableNames(object, this.options);
@@ -201,7 +206,7 @@ export class Connection {
         `it is in the namespace '${object.metadata.namespace}', and the Secret '${login.secretName}' in ` +
           `'${workload.metadata.namespace}'`,
         'pods can only read the Secrets of their own namespace',
-        `Move it there, or copy the Secret${tls ? ", with the servers' ca.crt," : ''} to its namespace and write ` +
+        `Move it there, or copy the Secret${tls && !trustBundle ? ", with the servers' ca.crt," : ''} to its namespace and write ` +
           'connect(workload, { secretName })',
       );
     }

@@ -1,6 +1,7 @@
-import { ApiObject } from 'cdk8s';
+import { ApiObject, ApiObjectMetadata } from 'cdk8s';
 import { Construct } from 'constructs';
 import { SecretKey } from '../accounts/login';
+import { TrustBundle } from '../database/add-on-options';
 import { StatefulDatabaseProps } from '../database/stateful-database-props';
 import { DatabaseEngine } from '../engines/database-engine';
 import { DatabaseRequest } from '../engines/database-request';
@@ -23,6 +24,14 @@ export interface Servers {
   readonly request: DatabaseRequest;
   /** The names that the certificate of the servers needs. Clients add the names that they use. */
   readonly certificateNames: string[];
+  /** The CAs for clients, if `addCertificate` names any. */
+  trustBundle?: TrustBundle;
+}
+
+/** The metadata of an object that has the name of the database. */
+export function metadataOf({ workload, props }: Servers, labels?: { [key: string]: string }): ApiObjectMetadata {
+  const { name, matchLabels } = workload;
+  return { name, namespace: workload.metadata.namespace, labels: { ...matchLabels, ...props.labels, ...labels } };
 }
 
 /** A file of the servers' certificate, such as `ca.crt`. Undefined if they have none. */

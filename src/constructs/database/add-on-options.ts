@@ -20,4 +20,26 @@ export interface CertificateOptions {
    * @default 'Issuer'
    */
   readonly issuerKind?: string;
+
+  /**
+   * The CAs that connected workloads trust. Name them if the CA of the issuer can change: a bundle can have the next CA
+   * before the servers use it.
+   *
+   * @default - only the `ca.crt` of the servers' Secret. A client that reads it once, as Node does, rejects the servers
+   * from a change of the CA until it restarts
+   */
+  readonly trustBundle?: TrustBundle;
+}
+
+/** A ConfigMap with CA certificates, such as the target of a Bundle of trust-manager. */
+export interface TrustBundle {
+  /** The name of the ConfigMap, in the namespace of each connected workload. */
+  readonly configMapName: string;
+
+  /**
+   * Its key with the certificates in PEM format.
+   *
+   * @default 'ca.crt'
+   */
+  readonly key?: string;
 }

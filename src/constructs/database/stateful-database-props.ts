@@ -142,7 +142,7 @@ export interface StatefulDatabaseProps {
    * `certificateNames`. Engines with `reloadsCertificates` take a renewed one by themselves. The others need a restart,
    * and have the annotation with which Reloader does that, if it is installed: https://github.com/stakater/Reloader
    *
-   * @default - none: connections are not encrypted
+   * @default - `<name>-certificate` with `addCertificate`. Otherwise none: connections are not encrypted
    */
   readonly tlsSecretName?: string;
 
@@ -157,7 +157,7 @@ export interface StatefulDatabaseProps {
   /**
    * Whether the servers expose metrics for Prometheus, which finds them through the headless Service `<name>-metrics`.
    *
-   * @default false
+   * @default - true with `addMonitor`, otherwise false
    */
   readonly metrics?: boolean;
 

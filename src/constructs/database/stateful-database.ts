@@ -1,30 +1,23 @@
 import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 import { CertificateOptions, PrometheusOptions } from './add-on-options';
-import { createCertificate, createPrometheusRule, createServiceMonitor } from './add-ons';
+import { createCertificate } from './certificate';
 import { completeProps } from './default-props';
 import { Defaults, hasDefaults, remindOfDefaults, requireDefaults } from './defaults';
-import { checkEmptyStart, FoundingRecord } from './founding-record';
-import { addNetworkPolicy, checkServiceType } from './network-policy';
-import { requireQuorum } from './quorum';
-import { createRequest } from './request';
-import { addEngine, createServerWorkload, finishServerPods } from './server-workload';
+import { createPrometheusRule, createServiceMonitor, metricsLabels } from './monitoring';
+import { checkServiceType } from './network-policy';
+import { createParts, DatabaseParts } from './parts';
 import { StatefulDatabaseProps } from './stateful-database-props';
 import { dns1035Label } from '../../admission/names';
-import { Accounts } from '../accounts/accounts';
 import { LogicalDatabaseOptions } from '../accounts/accounts-options';
 import { LogicalDatabase } from '../accounts/logical-database';
-import { DatabaseConnections } from '../connections/database-connections';
 import { PoolerOptions } from '../connections/options';
-import { Servers } from '../connections/servers';
-import { DatabaseRequest } from '../engines/database-request';
 import * as kplus from '../kplus';
-import { DatabasePods } from '../pods/database-pods';
-import { createTasks } from '../tasks/database-tasks';
+import { watchChildren } from '../overrides';
 import { refuse } from '../validation/refuse';
-import { requireName, requireWhole } from '../validation/require';
+import { requireName } from '../validation/require';
 import { ClientService, NamedServiceOptions } from '../workload/client-service';
-import { clientService, metricsService, namedService } from '../workload/services';
+import { namedService } from '../workload/services';
 import { StatefulWorkload } from '../workload/stateful-workload';
 
 /**
@@ -36,72 +29,38 @@ import { StatefulWorkload } from '../workload/stateful-workload';
  */
 export class StatefulDatabase extends Construct {
   /**
-   * The StatefulSet with its governing Service. Other releases of cdk8s-plus than 28 take it as
-   * `AnyRelease.of(database.workload)`.
-   */
-  public readonly workload: StatefulWorkload;
-
-  /**
    * The host names that a certificate of the servers must be valid for: those of the Services, and a wildcard for the
    * servers. Clients in other namespaces use longer names, such as `orders-read-write.shop.svc`, which you have to add.
    */
-  public readonly certificateNames: string[];
+  public readonly certificateNames: string[] = [];
 
   /** The name of the Secret with the passwords of the servers themselves. Undefined if they have none. */
   public readonly credentialsSecretName?: string;
 
-  /** @internal */
-  public readonly _accounts: Accounts;
-
-  private readonly props: StatefulDatabaseProps;
-  private readonly request: DatabaseRequest;
-  private readonly servers: Servers;
-  private readonly connections: DatabaseConnections;
+  private readonly defaultName: string;
   private readonly isClosedByDefault: boolean;
+  private parts: DatabaseParts;
+  /** Whether the program may hold or have changed one of the parts, so that they cannot be created anew. */
+  private isInUse = false;
 
   /** @throws if the engine does not support these properties */
   constructor(scope: Construct, id: string, props: StatefulDatabaseProps) {
     super(scope, id);
     requireDefaults(this, props.defaults);
     remindOfDefaults(this, props.defaults);
+    this.defaultName = id.toLowerCase();
     this.isClosedByDefault = props.clients === undefined && hasDefaults(props, Defaults.V1_4);
-    props = completeProps(props);
-    const { engine } = props;
-    this.props = props;
-    requireWhole(this, 'replicas', props.replicas);
-    if (engine.needsMajority) requireQuorum(this, engine.applicationName, props);
+    this.parts = this.createParts(completeProps(props));
+    this.credentialsSecretName = this.parts.accounts.credentials?.secretName;
+    watchChildren(this, () => (this.isInUse = true));
+  }
 
-    const workload = createServerWorkload(this, props.name ?? id.toLowerCase(), props);
-    this.workload = workload;
-    this.node.defaultChild = workload;
-
-    const pods = new DatabasePods(this, workload, props);
-    const accounts = new Accounts(this, workload, props, pods);
-    this._accounts = accounts;
-    this.credentialsSecretName = accounts.credentials?.secretName;
-
-    const request = createRequest(this, props, accounts);
-    this.request = request;
-    addEngine(this, workload, props, request);
-
-    const services = engine.clientServices(request);
-    const certificateNames = [`*.${workload.serviceName}`, ...this.addClientServices(services)];
-    this.certificateNames = certificateNames;
-
-    const servers = { scope: this, props, accounts, pods, workload, engine, request, certificateNames };
-    this.servers = servers;
-    this.connections = new DatabaseConnections(servers);
-    accounts.connections = this.connections;
-
-    if (request.recorded) new FoundingRecord(servers);
-    else checkEmptyStart(servers);
-    const metricsPort = this.addMetrics();
-    finishServerPods(servers);
-    const tasks = createTasks(servers);
-    const { connections, isClosedByDefault } = this;
-    addNetworkPolicy(servers, { connections, services, tasks, metricsPort, isClosedByDefault });
-    this.addLabels(props.labels ?? {});
-    accounts.start(request);
+  /**
+   * The StatefulSet with its governing Service. Other releases of cdk8s-plus than 28 take it as
+   * `AnyRelease.of(database.workload)`.
+   */
+  public get workload(): StatefulWorkload {
+    return this.use().servers.workload;
   }
 
   /**
@@ -113,7 +72,8 @@ export class StatefulDatabase extends Construct {
    * @throws if the engine cannot do that, or does not allow the names
    */
   public addDatabase(name: string, options: LogicalDatabaseOptions = {}): LogicalDatabase {
-    return LogicalDatabase._of(this._accounts, this._accounts.addDatabase(name, options));
+    const { accounts } = this.use();
+    return LogicalDatabase._of(accounts, accounts.addDatabase(name, options));
   }
 
   /**
@@ -123,7 +83,8 @@ export class StatefulDatabase extends Construct {
    * @throws if there is none
    */
   public database(name: string): LogicalDatabase {
-    return LogicalDatabase._of(this._accounts, this._accounts.database(name));
+    const { accounts } = this.use();
+    return LogicalDatabase._of(accounts, accounts.database(name));
   }
 
   /**
@@ -135,30 +96,42 @@ export class StatefulDatabase extends Construct {
    * @throws if the engine is not PostgreSQL
    */
   public addPooler(options: PoolerOptions = {}): ApiObject {
-    return this.connections.addPooler(options);
+    return this.use().connections.addPooler(options);
   }
 
   /**
-   * Adds a Certificate of cert-manager, which fills the Secret `tlsSecretName`. It has all `certificateNames`, also
-   * those of later calls.
+   * Turns TLS on, with a Certificate of cert-manager. It has all `certificateNames`, also those of later calls. Without
+   * options, the database gets a CA of its own that lasts ten years, and keeps its key.
    *
-   * @param options its issuer
+   * Without `tlsSecretName`, the Secret is `<name>-certificate`, and this call has to come before any other use of the
+   * database, except `addMonitor` and `addAlerts`.
+   *
+   * @param options another issuer
    * @returns the Certificate, for JSON patches
-   * @throws if there is no `tlsSecretName`
+   * @throws if the call comes too late
    */
-  public addCertificate(options: CertificateOptions): ApiObject {
-    return createCertificate(this.servers, options);
+  public addCertificate(options?: CertificateOptions): ApiObject {
+    const { props, workload } = this.parts.servers;
+    if (props.tlsSecretName === undefined) {
+      const tlsSecretName = `${workload.name}-certificate`;
+      this.turnOn('addCertificate', { tlsSecretName }, `tlsSecretName: '${tlsSecretName}'`);
+    }
+    return createCertificate(() => this.parts.servers, options);
   }
 
   /**
-   * Adds a ServiceMonitor of the Prometheus operator, which collects the `metrics` of each server.
+   * Turns `metrics` on, and adds a ServiceMonitor of the Prometheus operator, which collects them from each server.
+   *
+   * Without `metrics`, this call has to come before any other use of the database, except `addCertificate` and
+   * `addAlerts`.
    *
    * @param options the labels that your Prometheus selects
    * @returns the ServiceMonitor, for JSON patches
-   * @throws if the database has no `metrics`
+   * @throws if the call comes too late, or if `metrics` is false
    */
   public addMonitor(options: PrometheusOptions = {}): ApiObject {
-    return createServiceMonitor(this.servers, options);
+    if (this.parts.servers.props.metrics === undefined) this.turnOn('addMonitor', { metrics: true }, 'metrics: true');
+    return createServiceMonitor(this.parts.servers, options);
   }
 
   /**
@@ -169,7 +142,7 @@ export class StatefulDatabase extends Construct {
    * @returns the PrometheusRule, for JSON patches
    */
   public addAlerts(options: PrometheusOptions = {}): ApiObject {
-    return createPrometheusRule(this.servers, options);
+    return createPrometheusRule(() => this.parts.servers, options);
   }
 
   /**
@@ -179,7 +152,7 @@ export class StatefulDatabase extends Construct {
    * @throws if the engine has no such Service
    */
   public clientHost(service: string): string {
-    return `${this.workload.name}-${this.serviceOfEngine(service).name}`;
+    return `${this.parts.servers.workload.name}-${this.serviceOfEngine(service).name}`;
   }
 
   /**
@@ -199,7 +172,9 @@ export class StatefulDatabase extends Construct {
       .filter(ApiObject.isApiObject)
       .find((each) => each.kind === 'Service' && each.name === name);
     if (namesake) this.node.tryRemoveChild(namesake.node.id);
-    const labels = { ...this.props.labels, ...options.labels };
+    const { servers } = this.use();
+    const labels = { ...servers.props.labels, ...options.labels };
+    if (name === `${servers.workload.name}-metrics`) Object.assign(labels, metricsLabels(servers));
     if (!this.certificateNames.includes(name) && !name.endsWith('-metrics')) this.certificateNames.push(name);
     return namedService(this, `NamedService-${name}`, name, this.workload, like, { ...options, labels });
   }
@@ -214,7 +189,7 @@ export class StatefulDatabase extends Construct {
    * @deprecated Write `database(name).connect(workload)`, which adds the Deployment `<name>-accounts`.
    */
   public clientEnvironment(name: string): { [name: string]: kplus.EnvValue } {
-    return this.connections.environment(name);
+    return this.use().connections.environment(name);
   }
 
   /**
@@ -227,36 +202,46 @@ export class StatefulDatabase extends Construct {
     this.workload.accept(rule, reason);
   }
 
-  /** Returns the names of the Services. */
-  private addClientServices(services: readonly ClientService[]): string[] {
-    for (const service of services) clientService(this, this.workload, service, this.props.clientServices);
-    return services.map((service) => `${this.workload.name}-${service.name}`);
+  private use(): DatabaseParts {
+    this.isInUse = true;
+    return this.parts;
   }
 
-  /** Returns the port of the metrics, if there are any. */
-  private addMetrics(): number | undefined {
-    if (!this.props.metrics) return undefined;
-    const port = this.props.engine.addMetrics(this.workload, this.request);
-    if (port !== undefined) metricsService(this, this.workload, port);
-    return port;
+  private createParts(props: StatefulDatabaseProps): DatabaseParts {
+    const { certificateNames, isClosedByDefault } = this;
+    return createParts(this, props, { name: props.name ?? this.defaultName, certificateNames, isClosedByDefault });
+  }
+
+  /** Engines read their properties only once, so the parts are created anew. */
+  private turnOn(method: string, property: Partial<StatefulDatabaseProps>, written: string): void {
+    if (this.isInUse) {
+      refuse(
+        this,
+        `${method} is called after another use of the database`,
+        'it changes the servers, and what the program has added to them would be lost',
+        `Call it directly after new StatefulDatabase, or write ${written} in the properties`,
+      );
+    }
+    const { children, servers } = this.parts;
+    for (const { node } of children) this.node.tryRemoveChild(node.id);
+    const { trustBundle } = servers;
+    this.parts = this.createParts({ ...servers.props, ...property });
+    this.parts.servers.trustBundle = trustBundle;
+    // Creating the parts has looked at them.
+    this.isInUse = false;
   }
 
   private serviceOfEngine(name: string): ClientService {
-    const services = this.props.engine.clientServices(this.request);
+    const { engine, request } = this.parts.servers;
+    const services = engine.clientServices(request);
     return (
       services.find((each) => each.name === name) ??
       refuse(
         this,
-        `the engine ${this.props.engine.applicationName} has no Service '${name}'`,
+        `the engine ${engine.applicationName} has no Service '${name}'`,
         'clients could not resolve the name',
         `Write one of ${services.map((each) => each.name).join(', ')}`,
       )
     );
-  }
-
-  private addLabels(labels: { [key: string]: string }): void {
-    for (const object of this.node.findAll().filter((construct) => ApiObject.isApiObject(construct)) as ApiObject[]) {
-      for (const [key, value] of Object.entries(labels)) object.metadata.addLabel(key, value);
-    }
   }
 }

@@ -7,7 +7,7 @@ import type { StatefulWorkload } from '../workload/stateful-workload';
 /** The metadata of the claims of a database. */
 export interface ClaimTemplateOptions {
   /**
-   * Labels of the claims, for example for backup tools.
+   * Labels of the claims.
    *
    * @default - only the labels of the selector of the set, which the controller adds
    */

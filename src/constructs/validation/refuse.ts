@@ -21,9 +21,9 @@ const warnings = new WeakMap<IConstruct, Set<string>>();
  */
 export function warn(where: IConstruct, wrong: string, why: string, instead: string): void {
   const message = `${where.node.path}: ${explain(wrong, why, instead)}`;
-  const printed = warnings.get(where) ?? new Set<string>();
+  const printed = warnings.get(where.node.root) ?? new Set<string>();
   if (printed.has(message)) return;
   printed.add(message);
-  warnings.set(where, printed);
+  warnings.set(where.node.root, printed);
   process.emitWarning(message);
 }

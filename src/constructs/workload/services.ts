@@ -105,14 +105,23 @@ function targetPortOf(
 }
 
 /** A headless Service by which metrics collectors find every server, including servers that are not ready. */
-export function metricsService(scope: Construct, workload: kplus.Workload, port: number): ApiObject {
+export function metricsService(
+  scope: Construct,
+  workload: kplus.Workload,
+  port: number,
+  labels?: { [key: string]: string },
+): ApiObject {
   metricsPorts.set(workload, port);
   return plainObject(
     scope,
     'Metrics',
     'v1',
     'Service',
-    { name: `${workload.name}-metrics`, namespace: workload.metadata.namespace, labels: workload.matchLabels },
+    {
+      name: `${workload.name}-metrics`,
+      namespace: workload.metadata.namespace,
+      labels: { ...workload.matchLabels, ...labels },
+    },
     () =>
       kplus.k8s.KubeService.manifest({
         spec: {

@@ -235,7 +235,7 @@ function requireEncryption(workload: StatefulWorkload, { credentials, tls }: Dat
     workload,
     'Kafka has credentials and no certificate',
     'everybody could read passwords on the network, and change the cluster through the port of the controllers',
-    'Create a Secret with tls.crt, tls.key and ca.crt, and give its name in tlsSecretName',
+    `Write tlsSecretName: '${workload.name}-certificate', and fill that Secret with addCertificate(), or by hand`,
   );
 }
 

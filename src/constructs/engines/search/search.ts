@@ -329,11 +329,12 @@ export class Search extends SharedEngine {
     }
     if (isOpen) return undefined;
     if (credentials && tls) return credentials.envValue('password');
+    const certificate = `tlsSecretName: '${workload.name}-certificate', and fill that Secret with addCertificate(), or by hand`;
     return refuse(
       workload,
       `${name} has no ${credentials ? 'certificate' : 'credentials'}`,
       'it asks for passwords only where connections are encrypted',
-      `Create a Secret with the key 'password' and write credentials: Credentials.fromSecretName(name), and give the name of one with certificates in tlsSecretName. Or let everybody who reaches it read and change everything: configuration: { '${setting}': '${value}' }`,
+      `Write ${credentials ? '' : 'credentials: Credentials.generated() and '}${certificate}. Or let everybody who reaches it read and change everything: configuration: { '${setting}': '${value}' }`,
     );
   }
 }

@@ -105,7 +105,10 @@ const workloadsOfChart = new WeakMap<Chart, kplus.Workload[]>();
 /** Includes a workload in the search for two of one name. */
 export function register(workload: kplus.Workload): void {
   const chart = Chart.of(workload);
-  workloadsOfChart.set(chart, [...(workloadsOfChart.get(chart) ?? []), workload]);
+  // A database that creates its workload anew has removed the earlier one.
+  const isReplaced = ({ node }: kplus.Workload): boolean =>
+    node.scope === workload.node.scope && node.id === workload.node.id;
+  workloadsOfChart.set(chart, [...(workloadsOfChart.get(chart) ?? []).filter((other) => !isReplaced(other)), workload]);
 }
 
 /** Names have no hash that depends on the path, so two sets of a chart can have the same name by mistake. */

@@ -1,0 +1,84 @@
+/** Creates the objects that follow from the properties of a StatefulDatabase. */
+import { ApiObject } from 'cdk8s';
+import { Construct, IConstruct } from 'constructs';
+import { checkEmptyStart, FoundingRecord } from './founding-record';
+import { metricsLabels } from './monitoring';
+import { addNetworkPolicy } from './network-policy';
+import { requireQuorum } from './quorum';
+import { createRequest } from './request';
+import { addEngine, createServerWorkload, finishServerPods } from './server-workload';
+import { StatefulDatabaseProps } from './stateful-database-props';
+import { Accounts } from '../accounts/accounts';
+import { DatabaseConnections } from '../connections/database-connections';
+import { Servers } from '../connections/servers';
+import { DatabasePods } from '../pods/database-pods';
+import { createTasks } from '../tasks/database-tasks';
+import { requireWhole } from '../validation/require';
+import { clientService, metricsService } from '../workload/services';
+
+export interface DatabaseParts {
+  readonly servers: Servers;
+  readonly accounts: Accounts;
+  readonly connections: DatabaseConnections;
+  /** The constructs that were added to the database. */
+  readonly children: readonly IConstruct[];
+}
+
+export interface PartsOptions {
+  readonly name: string;
+  /** It gets the names of the servers and their Services. */
+  readonly certificateNames: string[];
+  /** Whether the defaults have given the database `clients: []`. */
+  readonly isClosedByDefault: boolean;
+}
+
+/** @throws if the engine does not support these properties */
+export function createParts(scope: Construct, props: StatefulDatabaseProps, options: PartsOptions): DatabaseParts {
+  const { name, certificateNames, isClosedByDefault } = options;
+  const { engine } = props;
+  const otherChildren = scope.node.children;
+  requireWhole(scope, 'replicas', props.replicas);
+  if (engine.needsMajority) requireQuorum(scope, engine.applicationName, props);
+
+  const workload = createServerWorkload(scope, name, props);
+  scope.node.defaultChild = workload;
+  const pods = new DatabasePods(scope, workload, props);
+  const accounts = new Accounts(scope, workload, props, pods);
+  const request = createRequest(scope, props, accounts);
+  addEngine(scope, workload, props, request);
+
+  const services = engine.clientServices(request);
+  for (const service of services) clientService(scope, workload, service, props.clientServices);
+  const hosts = [`*.${workload.serviceName}`, ...services.map((service) => `${workload.name}-${service.name}`)];
+  certificateNames.push(...hosts.filter((host) => !certificateNames.includes(host)));
+
+  const servers = { scope, props, accounts, pods, workload, engine, request, certificateNames };
+  const connections = new DatabaseConnections(servers);
+  accounts.connections = connections;
+
+  if (request.recorded) new FoundingRecord(servers);
+  else checkEmptyStart(servers);
+  const metricsPort = addMetrics(servers);
+  finishServerPods(servers);
+  const tasks = createTasks(servers);
+  addNetworkPolicy(servers, { connections, services, tasks, metricsPort, isClosedByDefault });
+  const ownChildren = (): IConstruct[] => scope.node.children.filter((child) => !otherChildren.includes(child));
+  addLabels(ownChildren(), props.labels ?? {});
+  accounts.start(request);
+  return { servers, accounts, connections, children: ownChildren() };
+}
+
+/** Returns the port of the metrics, if there are any. */
+function addMetrics(servers: Servers): number | undefined {
+  const { scope, props, workload, request } = servers;
+  if (!props.metrics) return undefined;
+  const port = props.engine.addMetrics(workload, request);
+  if (port !== undefined) metricsService(scope, workload, port, metricsLabels(servers));
+  return port;
+}
+
+function addLabels(children: readonly IConstruct[], labels: { [key: string]: string }): void {
+  for (const object of children.flatMap(({ node }) => node.findAll()).filter(ApiObject.isApiObject)) {
+    for (const [key, value] of Object.entries(labels)) object.metadata.addLabel(key, value);
+  }
+}

@@ -1,0 +1,155 @@
+/** Goal: `addCertificate` and `addMonitor` give what their properties give, and lose nothing that a program has added. */
+import { ApiObject, Chart, Cron, Size, Testing } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-28';
+import { warningsOf } from './warnings';
+import { CertificateOptions, Defaults, Driver, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
+import { ENGINES } from '../engines';
+import { engineOf } from '../engines/shared/descriptor';
+import { backupClaim } from '../engines/shared/synthesized';
+import { planOf } from '../plan/manifests';
+import { yamlOf } from '../prove/rules/database';
+
+type Props = Partial<StatefulDatabaseProps>;
+
+const WRITTEN = { tlsSecretName: 'orders-certificate', metrics: true };
+
+function database(props: Props = {}): StatefulDatabase {
+  return new StatefulDatabase(new Chart(Testing.app(), 'shop', { namespace: 'shop' }), 'orders', {
+    defaults: Defaults.V1_4,
+    engine: Engine.postgresql({ version: '17' }),
+    replicas: 3,
+    storage: Size.gibibytes(10),
+    ...props,
+  });
+}
+
+function objectsOf(orders: StatefulDatabase): { [title: string]: any } {
+  const objects = Testing.synth(Chart.of(orders));
+  const byTitle = Object.fromEntries(objects.map((each) => [`${each.kind} ${each.metadata.name}`, each]));
+  expect(Object.keys(byTitle)).toHaveLength(objects.length);
+  return byTitle;
+}
+
+function connect(orders: StatefulDatabase): StatefulDatabase {
+  const containers = [{ image: 'shop:42' }];
+  const api = new kplus.Deployment(Chart.of(orders), 'api', { metadata: { name: 'api' }, containers });
+  orders.addDatabase('shop').connect(api, { url: 'DATABASE_URL', driver: Driver.NODE });
+  return orders;
+}
+
+function equipped(props: Props): StatefulDatabase {
+  const orders = database(props);
+  orders.addAlerts();
+  orders.addCertificate();
+  orders.addMonitor();
+  return orders;
+}
+
+test.each(ENGINES)('$name: the calls alone give the same objects as with the properties', (descriptor) => {
+  // These refuse passwords without a certificate.
+  const tlsSecretName = descriptor.needsTls ? WRITTEN.tlsSecretName : undefined;
+  const props = { engine: engineOf(descriptor), labels: { team: 'shop' }, tlsSecretName };
+  expect(objectsOf(equipped(props))).toEqual(objectsOf(equipped({ ...props, ...WRITTEN })));
+});
+
+test('so do they for Jobs, a pooler, an application and the names that were read before', () => {
+  const props = { backup: { schedule: Cron.daily(), claim: backupClaim() }, defaultDeny: true };
+  const [short, written] = [props, { ...props, ...WRITTEN }].map((each) => {
+    const orders = database(each);
+    const { certificateNames } = orders;
+    orders.clientHost('read-write');
+    orders.addMonitor();
+    orders.addCertificate();
+    connect(orders).addPooler();
+    expect(certificateNames).toContain('orders-pooler');
+    return objectsOf(orders);
+  });
+  expect(short).toEqual(written);
+  expect(JSON.stringify(short['Deployment api'])).toContain('NODE_EXTRA_CA_CERTS');
+});
+
+test('a name that the program has added to the certificate stays', () => {
+  const orders = database();
+  orders.certificateNames.push('orders.example.com');
+  expect(orders.addCertificate().toJson().spec.dnsNames).toContain('orders.example.com');
+});
+
+test('a warning is printed once', () => {
+  const lines = warningsOf(() => equipped({ mayStartEmpty: true })).split('\n');
+  expect(lines).toEqual([expect.stringContaining('may start empty')]);
+});
+
+test.each<[string, (orders: StatefulDatabase) => unknown]>([
+  ['addDatabase', (orders) => orders.addDatabase('shop')],
+  ['addPooler', (orders) => orders.addPooler()],
+  ['addService', (orders) => orders.addService('old', { ports: [{ port: 5432 }] })],
+  ['accept', (orders) => orders.accept('order/update', 'we know of this')],
+  ['workload', (orders) => orders.workload],
+  ['ApiObject.of', (orders) => ApiObject.of(orders)],
+  ['findChild', (orders) => orders.node.findChild('Workload')],
+  ['findAll of the chart', (orders) => Chart.of(orders).node.findAll()],
+])('after %s, the calls need their properties', (_, use) => {
+  const orders = database();
+  use(orders);
+  expect(() => orders.addMonitor()).toThrow('directly after new StatefulDatabase, or write metrics: true');
+  expect(() => orders.addCertificate()).toThrow("or write tlsSecretName: 'orders-certificate'");
+  const advised = database(WRITTEN);
+  use(advised);
+  expect([advised.addMonitor().kind, advised.addCertificate().kind]).toEqual(['ServiceMonitor', 'Certificate']);
+});
+
+test.each([
+  Engine.kafka({ version: '4.3.1', databases: [{ name: 'shop', credentialsSecretName: 'shop' }] }),
+  Engine.opensearch({ version: '3.4.0' }),
+])('$applicationName says what it needs beside the call', (engine) => {
+  expect(() => database({ engine })).toThrow(
+    "Write tlsSecretName: 'orders-certificate', and fill that Secret with addCertificate()",
+  );
+  expect(database({ engine, tlsSecretName: 'orders-certificate' }).addCertificate().name).toBe('orders-certificate');
+});
+
+describe('the CA of the database', () => {
+  test('signs its certificate, lasts ten years, and keeps its key', () => {
+    const objects = objectsOf(equipped({}));
+    const issuerOf = ({ spec }: any) => objects[`${spec.issuerRef.kind} ${spec.issuerRef.name}`].spec;
+    const [leaf, ca] = [objects['Certificate orders-certificate'], objects['Certificate orders-ca']];
+    expect(issuerOf(leaf)).toEqual({ ca: { secretName: ca.spec.secretName } });
+    expect(issuerOf(ca)).toEqual({ selfSigned: {} });
+    expect(ca.spec).toMatchObject({
+      isCA: true,
+      duration: `${10 * 365 * 24}h`,
+      privateKey: { rotationPolicy: 'Never' },
+    });
+    expect(ca.spec.commonName).not.toBe(leaf.spec.commonName);
+  });
+
+  test('is in no pod', () => {
+    const workloads = Object.values(objectsOf(connect(equipped({})))).filter(({ spec }) => spec?.template);
+    expect(JSON.stringify(workloads)).not.toContain('"orders-ca"');
+  });
+
+  test('keeps the name of its Secret for itself', () => {
+    expect(() => database({ tlsSecretName: 'orders-ca' }).addCertificate()).toThrow('Leave tlsSecretName out');
+  });
+
+  test('can be added to a running database', () => {
+    const [before, after] = [database(), equipped({})].map((each) => yamlOf(Object.values(objectsOf(connect(each)))));
+    expect(planOf(before, after).exitCode).toBe(0);
+  });
+});
+
+test.each<[CertificateOptions['trustBundle'], object]>([
+  [undefined, { secret: { secretName: 'orders-certificate', items: [{ key: 'ca.crt', path: 'ca.crt' }] } }],
+  [{ configMapName: 'cas' }, { configMap: { name: 'cas', items: [{ key: 'ca.crt', path: 'ca.crt' }] } }],
+  [
+    { configMapName: 'cas', key: 'all.pem' },
+    { configMap: { name: 'cas', items: [{ key: 'all.pem', path: 'ca.crt' }] } },
+  ],
+])('with another issuer and the trust bundle %j, an application mounts %j', (trustBundle, source) => {
+  const orders = database();
+  orders.addCertificate({ issuerName: 'private-ca', trustBundle });
+  orders.addMonitor();
+  const objects = objectsOf(connect(orders));
+  expect(objects['Deployment api'].spec.template.spec.volumes).toEqual([{ name: 'orders-authority', ...source }]);
+  expect(Object.keys(objects).filter((title) => title.startsWith('Issuer'))).toEqual([]);
+});
