@@ -1,9 +1,13 @@
-/** The properties that `Defaults.V1_4` fills in. A program that writes them out gets the same manifests. */
+/** The properties that `Defaults.V1_4` and a cache fill in. A program that writes them out gets the same manifests. */
+import { IConstruct } from 'constructs';
 import { Defaults, hasDefaults } from './defaults';
 import { StatefulDatabaseProps } from './stateful-database-props';
 import { Credentials } from '../accounts/credentials';
+import { Claim } from '../storage/claim';
+import { refuse } from '../validation/refuse';
 
-export function completeProps(props: StatefulDatabaseProps): StatefulDatabaseProps {
+export function completeProps(where: IConstruct, written: StatefulDatabaseProps): StatefulDatabaseProps {
+  const props = withCacheProps(where, written);
   if (!hasDefaults(props, Defaults.V1_4)) return props;
   const engine = props.engine._withFailover ?? props.engine;
   return { ...props, engine, credentials: credentialsOf(props), clients: props.clients ?? [] };
@@ -14,4 +18,15 @@ function credentialsOf(props: StatefulDatabaseProps): Credentials | undefined {
   const { credentials, credentialsSecretName, credentialsSecretKeys, engine } = props;
   if ((credentials ?? credentialsSecretName ?? credentialsSecretKeys) !== undefined) return credentials;
   return engine._requiresCredentials ? Credentials.generated() : undefined;
+}
+
+function withCacheProps(where: IConstruct, props: StatefulDatabaseProps): StatefulDatabaseProps {
+  const { claim = Claim.none(), engine, resources } = props;
+  const limit = engine._cacheMemory;
+  if (limit === undefined) return props;
+  if (resources?.memory?.limit !== undefined) {
+    refuse(where, 'there are cacheMemory and a memory limit', 'both set the same limit', 'Leave the one in resources out');
+  }
+  const memory = { request: resources?.memory?.request ?? limit, limit };
+  return { ...props, claim, resources: { ...resources, memory } };
 }

@@ -75,7 +75,7 @@ export interface StatefulDatabaseProps {
   /**
    * The place of the data: `Claim.template({ labels })`, `Claim.existing(name)`, or `Claim.none()` for a cache.
    *
-   * @default Claim.template()
+   * @default - `Claim.template()`, and `Claim.none()` for a Valkey with `cacheMemory`
    */
   readonly claim?: Claim;
 

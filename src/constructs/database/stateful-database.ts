@@ -50,7 +50,7 @@ export class StatefulDatabase extends Construct {
     remindOfDefaults(this, props.defaults);
     this.defaultName = id.toLowerCase();
     this.isClosedByDefault = props.clients === undefined && hasDefaults(props, Defaults.V1_4);
-    this.parts = this.createParts(completeProps(props));
+    this.parts = this.createParts(completeProps(this, props));
     this.credentialsSecretName = this.parts.accounts.credentials?.secretName;
     watchChildren(this, () => (this.isInUse = true));
   }

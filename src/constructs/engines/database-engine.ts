@@ -1,4 +1,4 @@
-import { Duration } from 'cdk8s';
+import { Duration, Size } from 'cdk8s';
 import { ArchiveSupport } from './archive-support';
 import { DatabaseRequest } from './database-request';
 import { DatabaseTask, MaintenanceTask } from './database-task';
@@ -211,6 +211,15 @@ export abstract class DatabaseEngine {
   /** @internal */
   public get _hasPatroni(): boolean {
     return false;
+  }
+
+  /**
+   * The memory limit that the options of a cache name.
+   *
+   * @internal
+   */
+  public get _cacheMemory(): Size | undefined {
+    return undefined;
   }
 
   /**

@@ -43,6 +43,7 @@ export function afterTotalLoss(form: Form, backups: Backups | undefined, loss: T
   const gone = { writes: 'all lost', acts: 'you', recovery: 'start anew' } as const;
   if (form.withoutBackup) return { ...gone, why: because(form.withoutBackup), better: loss.better };
   if (backups === undefined) {
+    if (form.isCache) return { ...gone, why: 'it is a cache' };
     return { ...gone, why: because('there is no backup'), better: 'add backup with an objectStore' };
   }
   if (loss.takesClaims && !backups.isUploaded) {

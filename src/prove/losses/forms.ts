@@ -30,6 +30,8 @@ export interface Form {
   readonly unwritten?: Gap;
   /** The server writes no data to its volume. */
   readonly savesNothing?: boolean;
+  /** The server may drop any key, so its users can do without the data. */
+  readonly isCache?: boolean;
   /** The step by hand after the loss of a volume. */
   readonly volumeStep?: Sentence;
   /** Present if `backup` does not save the writes. */
@@ -75,13 +77,15 @@ function postgresql({ hasPatroni, isStandalone, setting }: Server): Form {
 
 function valkey({ hasVoters, setting }: Server): Form {
   const hasLog = !isOff(setting('appendonly'));
+  const savesNothing = !hasLog && setting('save') === '';
   const unsynced = { why: 'the file is not synced for each write', better: "set appendfsync: 'always'" };
   const common = {
     copies: 'two',
     unreplicated: { why: ASYNCHRONOUS, better: 'let clients send WAIT' },
     unsynced: setting('appendfsync') === 'always' ? undefined : unsynced,
     unwritten: hasLog ? undefined : settingGap('appendonly', 'no'),
-    savesNothing: !hasLog && setting('save') === '',
+    savesNothing,
+    isCache: savesNothing || setting('maxmemory-policy')?.startsWith('allkeys-'),
   } as const;
   if (hasVoters) return { ...common, name: 'valkey with sentinel', failsOverFrom: 3 };
   return { ...common, name: 'valkey', volumeStep: FOLLOW_LOG };

@@ -4,6 +4,7 @@ import { found, POD, podOf, workloadTitle } from './pods';
 import { workloadRule } from './rule';
 import { ifRunning } from './running-set';
 import type { Diagnostic } from '../../manifest/diagnostic';
+import { isDatabase } from '../../subject/pod-groups';
 import type { Pods } from '../../subject/pods';
 
 const id = 'hygiene/data-volume';
@@ -19,9 +20,14 @@ export const dataVolume = workloadRule({
       if (forgottenClaim(subject, store) !== undefined) return [];
       if (store.isRenamed) return [renamed(subject, store)];
       if (store.fate === 'on a node') return [onNode(subject, store)];
+      if (isOwnCache(subject)) return [];
       return store.fate === 'lost' && !mountsClaim(subject, store) ? [withoutVolume(subject, store)] : [];
     }),
 });
+
+/** Its author has written `Claim.none()` for a server that may evict any key. */
+const isOwnCache = (subject: Pods): boolean =>
+  isDatabase(subject) && (podOf(subject).containers[0].args ?? []).some((arg) => arg.startsWith('allkeys-'));
 
 function withoutVolume(subject: Pods, store: Store): Diagnostic {
   const { engine, container, folders, path } = store;
@@ -66,6 +72,7 @@ function onNode(subject: Pods, store: Store): Diagnostic {
 }
 
 function adviceFor(subject: Pods, store: Store): string {
+  if (isDatabase(subject)) return ifRunning('move', 'leave claim: Claim.none() out of the StatefulDatabase');
   const { container, folders, engine } = store;
   const name = isClaim(subject, 'data') || configIn(subject, 'data') !== undefined ? `${engine.name}-data` : 'data';
   const template =

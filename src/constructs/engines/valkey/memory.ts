@@ -16,10 +16,10 @@ const BUFFER_WITHOUT_LIMIT = 1024;
 const DEFAULT_BACKLOG = 10;
 
 /** At `maxmemory` the server evicts keys or refuses writes. Otherwise it would be killed at the memory limit. */
-export function memorySettings(request: DatabaseRequest): { [name: string]: string } {
+export function memorySettings(request: DatabaseRequest, neverForks: boolean): { [name: string]: string } {
   const limit = request.resources?.memory?.limit;
   if (!limit) return {};
-  if (!hasDefaults(request, Defaults.V1_4)) return { maxmemory: `${plannedMemory(request)}mb` };
+  if (neverForks || !hasDefaults(request, Defaults.V1_4)) return { maxmemory: `${plannedMemory(request)}mb` };
   const settings: { [name: string]: string } = { maxmemory: `${Math.floor(mebibytes(limit) * DATA_SHARE)}mb` };
   // The backlog spares a replica the full copy after a short interruption. It counts towards `maxmemory`.
   const backlog = Math.floor(mebibytes(limit) / 64);

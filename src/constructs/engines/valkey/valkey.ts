@@ -1,5 +1,6 @@
-import { Duration } from 'cdk8s';
+import { Duration, Size } from 'cdk8s';
 import { valkeyAccounts } from './accounts';
+import { neverForks, withCacheOptions } from './cache';
 import { addMember, addStandalone, IMAGE, LINES_FILE, PORT, SENTINEL_PORT } from './containers';
 import { memorySettings } from './memory';
 import { addProxy, PROXY_PORT } from './proxy';
@@ -31,6 +32,15 @@ const METRICS_PORT = 9121;
 export interface ValkeyOptions {
   /** The tag of the official image, such as '9.1' or '8.1-alpine': 7.2 or later, and 6.2 for Redis. */
   readonly version: string;
+
+  /**
+   * Makes the server a cache with this memory limit, of which three quarters hold data. It evicts the least recently
+   * used keys, writes nothing to disk, and starts empty after each restart. It is `standalone` unless you write
+   * `sentinel`, and the database has `Claim.none()` unless you write `claim`.
+   *
+   * @default - the server keeps its data, and refuses writes when its memory is full
+   */
+  readonly cacheMemory?: Size;
 
   /**
    * Applications, each with a user of its own. With the name `shop`, the user can use keys and channels that begin with
@@ -143,6 +153,7 @@ export class Valkey extends SharedEngine {
 
   constructor(options: ValkeyOptions, product: 'valkey' | 'redis' = 'valkey') {
     super(options.databases);
+    options = withCacheOptions(options);
     this.options = options;
     this.applicationName = product;
     this.image = `${product === 'valkey' ? 'valkey/valkey' : product}:${options.version}`;
@@ -186,6 +197,11 @@ export class Valkey extends SharedEngine {
   /** @internal */
   public get _requiresCredentials(): boolean {
     return this.options.authentication ?? true;
+  }
+
+  /** @internal */
+  public get _cacheMemory(): Size | undefined {
+    return this.options.cacheMemory;
   }
 
   /** @internal */
@@ -284,7 +300,7 @@ export class Valkey extends SharedEngine {
     const writesAlone = this.hasSentinel && this._isCache && hasDefaults(request, Defaults.V1_4);
     return {
       appendonly: 'yes',
-      ...memorySettings(request),
+      ...memorySettings(request, neverForks(this.options, request)),
       ...(writesAlone && { 'min-replicas-to-write': '0' }),
       ...this.options.configuration,
       ...(this.options.configurationLines && { include: LINES_FILE }),
@@ -293,13 +309,16 @@ export class Valkey extends SharedEngine {
 }
 
 /** @throws if a standalone server would have peers */
-function requireAlone(workload: StatefulWorkload, { replicas }: DatabaseRequest, { sentinel }: ValkeyOptions): void {
+function requireAlone(workload: StatefulWorkload, { replicas }: DatabaseRequest, options: ValkeyOptions): void {
+  const { cacheMemory, sentinel } = options;
   if (replicas <= 1 && !sentinel) return;
   refuse(
     workload,
     `a standalone server has ${sentinel ? 'a Sentinel' : `${replicas} replicas`}`,
     'it has no code for replication, so each server would have data of its own',
-    'Leave standalone out. Without Sentinel, write sentinel: false in its place. The server keeps its data',
+    cacheMemory
+      ? 'Write replicas: 1, or sentinel: true without standalone'
+      : 'Leave standalone out. Without Sentinel, write sentinel: false in its place. The server keeps its data',
   );
 }
 
