@@ -84,6 +84,11 @@ export const EXPECTATIONS: readonly Expectation[] = [
     reason: 'Only a CronJob or a Job changes.',
   },
   {
+    names: ['cacheMemory'],
+    answers: ['`rejected`', 'rolls', '`rejected`'],
+    reason: 'A cache has no claim template, and those are immutable. A new pod starts empty.',
+  },
+  {
     names: ['claim', 'claimName', 'logStorage', 'matchLabels', 'service', 'storageClassName'],
     answers: ['`rejected`', '`rejected`', '`rejected`'],
     reason: 'The claim templates, the selector and `serviceName` are immutable.',

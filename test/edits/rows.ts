@@ -179,6 +179,7 @@ export const OPTIONS: {
       databases,
       configuration: setting('maxmemory-policy', 'allkeys-lru', 'allkeys-lfu'),
       configurationLines: { values: [['timeout 1'], ['timeout 2']] },
+      cacheMemory: { values: [gibibytes(1), gibibytes(2)], options: { standalone: true }, props: { replicas: 1 } },
       sentinel: { values: [false] },
       standalone: { values: [true], props: { replicas: 1 } },
       primaryName: { values: ['a', 'b'] },
