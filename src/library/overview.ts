@@ -6,7 +6,8 @@ import { subjectsNamed } from '../subject/chosen';
 
 /**
  * The choices in a chart that a reviewer decides on, as text for `toMatchSnapshot()`: pods, images, storage, settings,
- * accounts, rights, network and losses. It has no scripts and no checksums, so few updates of the library change it.
+ * accounts, rights, network, losses and, from `Defaults.V1_4` on, backups. It has no scripts and no checksums, so few
+ * updates of the library change it.
  *
  * @param options the cluster
  */

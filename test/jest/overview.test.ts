@@ -36,3 +36,28 @@ test('has no checksum, no script, and no setting that could be a password', () =
   expect(text).toContain('masterauth');
   expect(text).not.toMatch(/hunter2|[\da-f]{8}|From cdk8s-stateful/);
 });
+
+describe('backups', () => {
+  const objectStore = { path: 'bucket/production', secretName: 'store' };
+  const backup = { schedule: Cron.daily(), claim: backupClaim(), keep: 14, objectStore };
+  const linesOf = (props: Partial<StatefulDatabaseProps>) =>
+    overview(manifests(props)).match(/(?<=^ {2}backups +)\w.*/gm);
+
+  test('have their places, and how long they stay', () => {
+    expect(linesOf({ defaults: Defaults.V1_4, backup })).toEqual([
+      'the newest 14 in the claim backups',
+      'all in bucket/production of the store in the Secret store, until a rule of the bucket deletes them',
+    ]);
+    expect(linesOf({ defaults: Defaults.V1_4, backup: { ...backup, objectStore: undefined } })).toHaveLength(1);
+  });
+
+  test('add no line to the snapshots of earlier defaults', () => {
+    expect(linesOf({ backup })).toBeNull();
+  });
+
+  test('the Job of a restore has no checksum, also in the Role that names it', () => {
+    const text = overview(manifests({ restore: { claim: backupClaim() } }));
+    expect(text).toContain('get jobs: orders-restore-*');
+    expect(text).not.toMatch(/[\da-f]{8}/);
+  });
+});

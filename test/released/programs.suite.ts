@@ -27,10 +27,6 @@ const WITHOUT_OVERVIEW = 'examples/postgresql/first-try.ts';
 /** Differences that stay. Each pattern is for a line that begins with the release. */
 const ACCEPTED: readonly { readonly pattern: RegExp; readonly reason: string }[] = [
   {
-    pattern: /^1\.3\.0 overview: (lacks|adds) may +get jobs: \S+-restore-[0-9a-f]{8} /,
-    reason: 'While a program has `restore`, its overview names that Job, whose checksum follows its scripts.',
-  },
-  {
     pattern: /^1\.0\.0 list: volumeMounts of metrics /,
     reason: "Since 1.1.0, MySQL's exporter logs in at the socket, which it mounts.",
   },

@@ -32,10 +32,18 @@ export interface ObjectStore {
   /**
    * The name of an existing Secret with the settings of the store. Its keys are the options of rclone in capitals. For
    * S3: `TYPE` with the value `s3`, `PROVIDER`, `REGION` or `ENDPOINT`, `ACCESS_KEY_ID` and `SECRET_ACCESS_KEY`. With
-   * `ENV_AUTH` set to `true`, rclone uses the identity of `serviceAccount` instead of a key. With
+   * `ENV_AUTH` set to `true`, rclone uses the identity of `serviceAccountName` instead of a key. With
    * `NO_CHECK_BUCKET` set to `true`, it does not create a bucket that is missing.
    */
   readonly secretName: string;
+
+  /**
+   * The name of an existing ServiceAccount with a cloud identity for the store. Only the pods that upload or download
+   * use it, and with `defaultDeny` they may reach the node's agent for such identities.
+   *
+   * @default - the `serviceAccount` of the database, which the servers use too
+   */
+  readonly serviceAccountName?: string;
 
   /**
    * The image of rclone. It needs a shell.

@@ -1,13 +1,17 @@
 import { Construct } from 'constructs';
 import { ObjectStore } from './backup';
+import { dnsSubdomain } from '../../admission/names';
 import { keepReferences } from '../engines/shared/user-variables';
 import { values } from '../engines/shared/values';
 import * as kplus from '../kplus';
 import { refuse } from '../validation/refuse';
-import { checkSecretName } from '../validation/require';
+import { checkSecretName, requireName } from '../validation/require';
 
 /** The parts of a container that runs rclone. */
-export type Transfer = Pick<kplus.ContainerProps, 'image' | 'command' | 'envFrom' | 'envVariables'>;
+export interface Transfer extends Pick<kplus.ContainerProps, 'image' | 'command' | 'envFrom' | 'envVariables'> {
+  /** That of its pod, if the store has its own. */
+  readonly serviceAccount?: kplus.IServiceAccount;
+}
 
 /**
  * The Secret configures the remote `store`: https://rclone.org/docs/#config-file
@@ -27,9 +31,17 @@ export function transfer(scope: Construct, role: string, store: ObjectStore, tex
   const path = keepReferences(store.path.replace(/(?<=.)\/+$/, ''));
   const secret = kplus.Secret.fromSecretName(scope, `ObjectStore-${role}`, store.secretName);
   return {
+    serviceAccount: serviceAccountOf(scope, role, store),
     image: store.image ?? 'rclone/rclone:1.73.3',
     command: ['sh', '-c', text],
     envVariables: values({ STORE: path }),
     envFrom: [new kplus.EnvFrom(undefined, 'RCLONE_CONFIG_STORE_', secret)],
   };
+}
+
+function serviceAccountOf(scope: Construct, role: string, store: ObjectStore): kplus.IServiceAccount | undefined {
+  const name = store.serviceAccountName;
+  if (name === undefined) return undefined;
+  requireName(scope, 'the serviceAccountName of the object store', name, dnsSubdomain);
+  return kplus.ServiceAccount.fromServiceAccountName(scope, `ObjectStoreAccount-${role}`, name);
 }

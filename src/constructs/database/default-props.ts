@@ -25,7 +25,12 @@ function withCacheProps(where: IConstruct, props: StatefulDatabaseProps): Statef
   const limit = engine._cacheMemory;
   if (limit === undefined) return props;
   if (resources?.memory?.limit !== undefined) {
-    refuse(where, 'there are cacheMemory and a memory limit', 'both set the same limit', 'Leave the one in resources out');
+    refuse(
+      where,
+      'there are cacheMemory and a memory limit',
+      'both set the same limit',
+      'Leave the one in resources out',
+    );
   }
   const memory = { request: resources?.memory?.request ?? limit, limit };
   return { ...props, claim, resources: { ...resources, memory } };

@@ -334,7 +334,7 @@ export interface StatefulDatabaseProps {
   readonly image?: string;
 
   /**
-   * Labels of all objects and of the pods.
+   * Labels of all objects and of the pods. Before `Defaults.V1_4`, the pods of backups, restores and repairs lack them.
    *
    * @default - only `app.kubernetes.io/name` and `app.kubernetes.io/instance`
    */

@@ -1,5 +1,6 @@
 import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
+import { protectFromDisruption } from './disruptions';
 import { Destination, EgressPolicies } from './egress-policies';
 import { askForNativeSidecars, joinMesh } from './meshes';
 import { pullSecretNames } from './pull-secrets';
@@ -72,6 +73,9 @@ export class DatabasePods {
       for (const container of containersOf(pod)) completeResources(container, servers, isIdle ? 'helper' : work);
       joinMesh(pod, servers);
       askForNativeSidecars(pod, props.kubernetes);
+      if (!hasDefaults(props, Defaults.V1_4)) return;
+      pod.metadata = { ...pod.metadata, labels: { ...props.labels, ...pod.metadata?.labels } };
+      if (work === 'job' && !isIdle) protectFromDisruption(json, pod);
     });
   }
 }

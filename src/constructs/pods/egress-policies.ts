@@ -14,9 +14,18 @@ type Labels = { [key: string]: string };
  * Synthesis does not know the addresses of these, so the rules name only ports. A policy sees the port behind the
  * Service `kubernetes`: 443 in managed clusters, 6443 with kubeadm, k3s and OpenShift, 8443 with minikube.
  */
-const PORTS = { 'api-server': [443, 6443, 8443], 'object-store': [443] };
+const PORTS = { 'api-server': [443, 6443, 8443], 'object-store': [443], 'object-store-with-identity': [443] };
 
 export type Destination = keyof typeof PORTS;
+
+/**
+ * The agents on a node that give a pod the cloud identity of its ServiceAccount: EKS Pod Identity, and the metadata
+ * server of GKE without Dataplane V2. Not 169.254.169.254, where other clouds serve the identity of the node.
+ */
+const IDENTITY_AGENTS = [
+  { cidrs: ['169.254.170.23/32', 'fd00:ec2::23/128'], port: 80 },
+  { cidrs: ['169.254.169.252/32'], port: 988 },
+].map(({ cidrs, port }) => ({ to: cidrs.map((cidr) => ({ ipBlock: { cidr } })), ports: [{ port, protocol: 'TCP' }] }));
 
 /** The DNS pods of OpenShift listen on 5353. A cache on the node is no pod that a rule could select. */
 const DNS = {
@@ -61,6 +70,7 @@ export class EgressPolicies extends Construct {
   private specOfOwnPods(matchLabels: Labels, destination: Destination | undefined): object {
     const egress = [toPods([this.workload.matchLabels]), DNS];
     if (destination) egress.push({ ports: PORTS[destination].map((port) => ({ port, protocol: 'TCP' })) });
+    if (destination === 'object-store-with-identity') egress.push(...IDENTITY_AGENTS);
     return { podSelector: { matchLabels }, egress };
   }
 

@@ -3,12 +3,14 @@ import { Task } from './task';
 import { TaskPlan } from './task-plan';
 import { keepTransferVariables } from './transfer-variables';
 import { planBackups, planRestore } from '../backup/backup-plans';
+import { Transfer } from '../backup/object-store';
 import { Servers } from '../connections/servers';
 import { Defaults, hasDefaults } from '../database/defaults';
 import { DatabaseTask } from '../engines/database-task';
 import { UNPRIVILEGED } from '../engines/shared/unprivileged';
 import { values } from '../engines/shared/values';
 import * as kplus from '../kplus';
+import { Destination } from '../pods/egress-policies';
 
 /** Small requests for scheduling. No limits: dumping a large row may need more. */
 const TASK_RESOURCES: kplus.ContainerResources = {
@@ -36,11 +38,13 @@ export function createTasks(servers: Servers): TaskAccess[] {
   for (const { name, task, schedule } of engine.maintenance(workload, request)) {
     plans.push({ role: name, task, schedule: { cron: schedule, suspend, isImplied: true } });
   }
-  const { serviceAccount, imagePullSecretNames } = props;
+  const { imagePullSecretNames } = props;
   const clients: TaskAccess[] = [];
   for (const plan of plans) {
     const { role, task, scheduling, schedule, timeout, isCheck } = plan;
     const containers = containersOf(plan, request.image);
+    const transfer = plan.upload ?? plan.download;
+    const serviceAccount = transfer?.serviceAccount ?? props.serviceAccount;
     const pod = {
       role,
       containers,
@@ -52,12 +56,17 @@ export function createTasks(servers: Servers): TaskAccess[] {
       isCheck,
     };
     const created = new Task(workload, pod, schedule);
-    if (plan.upload ?? plan.download) keepTransferVariables(created);
-    pods.add(ApiObject.of(created), { role, destination: (plan.upload ?? plan.download) && 'object-store' });
+    if (transfer) keepTransferVariables(created);
+    pods.add(ApiObject.of(created), { role, destination: transfer && destinationOf(transfer, servers) });
     if (!schedule && hasDefaults(props, Defaults.V1_3)) created.nameAfterRenderedPod();
     if (task && !isCheck) clients.push({ role, ports: task.ports ?? [] });
   }
   return clients;
+}
+
+function destinationOf({ serviceAccount }: Transfer, { props }: Servers): Destination {
+  const hasSharedIdentity = props.serviceAccount !== undefined && hasDefaults(props, Defaults.V1_4);
+  return serviceAccount !== undefined || hasSharedIdentity ? 'object-store-with-identity' : 'object-store';
 }
 
 /** The containers of a task, in the order in which they run. */

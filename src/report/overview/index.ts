@@ -1,5 +1,6 @@
 /** A short text of the manifests, with a paragraph for each object that has a choice in it. */
-import { factsOfObject } from './objects';
+import { factsOfBackups } from './backups';
+import { factsOfObject, withoutChecksum } from './objects';
 import { type Fact, factsOfPods, factsOfSet } from './workloads';
 import type { Manifests, WrittenObject } from '../../manifest/objects';
 import { isWorkload } from '../../manifest/workloads';
@@ -14,15 +15,20 @@ export function overviewText(sets: readonly Subject[], manifests: Manifests): st
   const remaining = others.filter((object) => !isWorkload(object) && !IMPLIED_KINDS.includes(object.kind));
   const objects = [...services, ...claims, ...storageClasses, ...disruptionBudgets, ...autoscalers, ...remaining];
   return [
-    ...sets.map((set) => paragraph(set.manifest, [...factsOfPods(set.manifest), ...factsOfSet(set, manifests)])),
+    ...sets.map((set) =>
+      paragraph(set.manifest, [
+        ...factsOfPods(set.manifest),
+        ...factsOfSet(set, manifests),
+        ...factsOfBackups(set, manifests),
+      ]),
+    ),
     ...others.filter(isWorkload).map((workload) => paragraph(workload, factsOfPods(workload))),
     ...objects.map((object) => paragraph(object, factsOfObject(object))),
   ].join('\n');
 }
 
 function paragraph({ kind, name, namespace }: WrittenObject, facts: readonly Fact[]): string {
-  // The names of Jobs end with a checksum of their pods.
-  const stableName = kind === 'Job' ? name.replace(/-[\da-f]{8}$/, '-*') : name;
+  const stableName = kind === 'Job' ? withoutChecksum(name) : name;
   const title = `${kind} ${namespace}/${stableName}`;
   const known = facts.filter(([, text]) => text !== undefined && text !== '');
   if (known.length === 1) return `${title}: ${known[0].join(' ')}`;

@@ -4,6 +4,9 @@ import type { LabelSelector } from '../../manifest/api/types';
 import type { JsonObject } from '../../manifest/json';
 import type { WrittenObject } from '../../manifest/objects';
 
+/** The names of Jobs end with a checksum of their pods. */
+export const withoutChecksum = (job: string): string => job.replace(/-[\da-f]{8}$/, '-*');
+
 /** An object of any other kind has only its name. */
 export function factsOfObject({ kind, raw }: WrittenObject): Fact[] {
   switch (kind) {
@@ -49,10 +52,10 @@ function selectorText({ matchLabels, matchExpressions = [] }: LabelSelector = {}
 
 function rightsOf(role: JsonObject): Fact[] {
   const { rules = [] } = typed(role, 'Role');
-  return rules.map(({ verbs = [], resources = [], resourceNames = ['all'] }) => [
-    'may',
-    `${verbs.join(', ')} ${resources.join(', ')}: ${resourceNames.join(', ')}`,
-  ]);
+  return rules.map(({ verbs = [], resources = [], resourceNames = ['all'] }) => {
+    const names = resources.includes('jobs') ? resourceNames.map(withoutChecksum) : resourceNames;
+    return ['may', `${verbs.join(', ')} ${resources.join(', ')}: ${names.join(', ')}`];
+  });
 }
 
 /** @param declared the file that constructs/engines/shared/declared.sh describes. Each login has a grant */

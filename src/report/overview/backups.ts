@@ -1,0 +1,31 @@
+/** Where the backups of a database go, and how long they stay. */
+import type { Fact } from './workloads';
+import { DEFAULTS_ANNOTATION } from '../../manifest/annotations';
+import type { Container } from '../../manifest/api/types';
+import { annotationOf } from '../../manifest/metadata';
+import type { Manifests } from '../../manifest/objects';
+import { allContainers } from '../../manifest/workloads';
+import { STORE_PREFIX } from '../../prove/rules/uploads';
+import type { Subject } from '../../subject';
+import { helperPods } from '../../subject/pod-groups';
+
+/** Users have stored the overviews of such databases without these facts. */
+const EARLIER_DEFAULTS = [undefined, '1.2', '1.3'];
+
+const valueOf = ({ env = [] }: Container, variable: string): string | undefined =>
+  env.find(({ name }) => name === variable)?.value;
+
+export function factsOfBackups(set: Subject, manifests: Manifests): Fact[] {
+  if (EARLIER_DEFAULTS.includes(annotationOf(set.manifest.raw, DEFAULTS_ANNOTATION))) return [];
+  const pod = helperPods(set, manifests).find(({ role }) => role === 'backup')?.spec;
+  if (pod === undefined) return [];
+  const containers = allContainers(pod);
+  const keep = containers.map((container) => valueOf(container, 'KEEP')).find(Boolean);
+  const claim = pod.volumes?.find(({ name }) => name === 'backups')?.persistentVolumeClaim?.claimName;
+  const facts: Fact[] = [['backups', `the newest ${keep} in the claim ${claim}`]];
+  const upload = containers.find(({ name }) => name === 'upload');
+  if (upload === undefined) return facts;
+  const secret = upload.envFrom?.find(({ prefix }) => prefix === STORE_PREFIX)?.secretRef?.name;
+  const place = `${valueOf(upload, 'STORE')} of the store in the Secret ${secret}`;
+  return [...facts, ['backups', `all in ${place}, until a rule of the bucket deletes them`]];
+}
