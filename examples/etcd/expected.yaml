@@ -173,6 +173,7 @@ metadata:
   labels:
     app.kubernetes.io/instance: locks
     app.kubernetes.io/name: etcd
+    cdk8s-stateful/metrics-of: locks
   name: locks-metrics
 spec:
   clusterIP: None

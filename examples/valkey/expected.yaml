@@ -1230,6 +1230,8 @@ spec:
             app.kubernetes.io/name: backup
             app.kubernetes.io/part-of: sessions
           annotations:
+            karpenter.sh/do-not-disrupt: "true"
+            cluster-autoscaler.kubernetes.io/safe-to-evict: "false"
             sidecar.istio.io/nativeSidecar: "true"
             config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
             config.beta.linkerd.io/proxy-enable-native-sidecar: "true"
@@ -1497,6 +1499,12 @@ spec:
               persistentVolumeClaim:
                 claimName: backups
                 readOnly: false
+      podFailurePolicy:
+        rules:
+          - action: Ignore
+            onPodConditions:
+              - type: DisruptionTarget
+                status: "True"
   schedule: 0 0 * * *
   startingDeadlineSeconds: 3600
 ---
