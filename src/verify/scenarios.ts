@@ -130,8 +130,8 @@ export const SCENARIOS: ReadonlyMap<string, Scenario> = new Map<string, Scenario
       differs: ({ faults }) => [{ nodes: true, onlyPlacing: true, settled: false, faults: Math.max(1, faults) }],
     },
   ],
-  ['bootstrap', { replicas: orAtMost(FIVE), differs: () => [{ settled: false }] }],
-  ['restart-all', { replicas: orAtMost(FIVE), differs: () => edits(edit(EDIT_DELETE_ALL_PODS)) }],
+  ['bootstrap', { replicas: orAtMost(TRIO, FIVE), differs: () => [{ settled: false }] }],
+  ['restart-all', { replicas: orAtMost(TRIO, FIVE), differs: () => edits(edit(EDIT_DELETE_ALL_PODS)) }],
   ['pod-deleted', { differs: () => edits(edit(EDIT_DELETE_ANY_POD)) }],
   [
     'scale-up',

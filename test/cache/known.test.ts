@@ -3,7 +3,7 @@ import { constructVariants } from '../../projenrc/construct-variants';
 import { resultsOf } from '../../projenrc/known-results';
 import { modelDigest } from '../../projenrc/model-digest';
 import { ordinarySets } from '../../projenrc/ordinary-sets';
-import { StatefulDatabase } from '../../src';
+import { Defaults, StatefulDatabase } from '../../src';
 import { digestOf, packed, unpacked } from '../../src/cache/known';
 import { MODEL, RESULTS } from '../../src/cache/known-results';
 import { readProvable } from '../../src/library/charts';
@@ -63,6 +63,24 @@ test.each(ENGINES.map((engine) => [engine.name, engine] as const))(
     }
   },
 );
+
+test.each(
+  sampled(
+    2,
+    [...ENGINES].sort((a, b) => Number(b.name === 'postgresql') - Number(a.name === 'postgresql')),
+  ),
+)('$name is decided without a search for each number of servers up to nine', (engine) => {
+  const explorer: Explorer = { recall: known, explore: (shape) => outcomeIn(known(shapeText(shape))) };
+  const needsOdd = engineOf(engine).needsMajority;
+  const most = engine.name === 'mongodb' ? 7 : 9;
+  for (let replicas = 1; replicas <= most; replicas += needsOdd ? 2 : 1) {
+    const chart = Testing.chart();
+    const props = { defaults: Defaults.V1_4, engine: engineOf(engine), replicas, storage: Size.gibibytes(1) };
+    new StatefulDatabase(chart, 'db', { ...props, ...secretsOf(engine) });
+    const { sets } = prove(readProvable(chart).input, { explorer });
+    expect([replicas, sets[0].verdict]).toEqual([replicas, 'PROVED']);
+  }
+});
 
 test('packed results can be read again', () => {
   const results = new Map([

@@ -1,5 +1,7 @@
 import { APART, read, web } from './manifests';
 import { prove } from '../../src/prove';
+import { problemOf, SCENARIOS } from '../../src/prove/question/scenarios';
+import { chosenSubject } from '../../src/subject/chosen';
 import { sampled } from '../breadth';
 
 /** Goal: an ordinary set is proved for any number of replicas, with few more states than three replicas need. */
@@ -64,3 +66,39 @@ test.each(['readiness: majority', 'quorum: majority'])(
     for (const { exploration } of cells) expect(exploration!.states).toBeLessThan(50_000);
   },
 );
+
+describe('members that wait for the peers of their last run', () => {
+  const PUBLISHED = 'clusterIP: None, publishNotReadyAddresses: true';
+  const peers = (replicas: number, spec = PARALLEL, service = PUBLISHED) =>
+    read(web(spec, { replicas, service, annotations: 'cdk8s-stateful/readiness: peers-of-last-run' }) + budget);
+
+  test.each(
+    sampled(3, [
+      'node-lost',
+      'drain-each-node',
+      'rollback',
+      'bootstrap',
+      'restart-all',
+      'delete',
+      'delete-and-recreate',
+    ]),
+  )('nine get the verdicts of the search of all four: %s', (scenario) => {
+    const [four, nine] = [4, 9].map((replicas) => {
+      const { cells } = prove(peers(replicas), { scenarios: [scenario] }).sets[0];
+      const own = cells.filter((cell) => cell.scenario === scenario);
+      return [...new Set(own.map(({ guarantee, verdict }) => `${guarantee} ${verdict}`))].sort();
+    });
+    expect(four).not.toEqual([]);
+    expect(nine).toEqual(four);
+  });
+
+  test.each([
+    [3, PARALLEL, PUBLISHED],
+    [9, '', PUBLISHED],
+    [9, PARALLEL, 'clusterIP: None'],
+  ])('a restart of nine explores %i with "%s" and "%s"', (replicas, spec, service) => {
+    const scenario = SCENARIOS.find(({ name }) => name === 'restart-all')!;
+    const { subject } = chosenSubject(peers(9, spec, service), {});
+    expect(problemOf(subject, scenario, 1).replicas).toBe(replicas);
+  });
+});

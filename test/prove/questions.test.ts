@@ -333,6 +333,7 @@ test.each<[string, string, string?]>([
   ['an ordinary set', web()],
   ['one replica', web('', { replicas: 1 })],
   ['nine replicas', nine()],
+  ['nine that wait for their peers', nine(PARALLEL, { ...READY('peers-of-last-run'), ...PUBLISHED })],
   ['Parallel with minReadySeconds', web(`${PARALLEL}\n  minReadySeconds: 5`), '1.37'],
   ['OnDelete', web('updateStrategy: {type: OnDelete}')],
   ['a partition', web(updating('partition: 2'))],

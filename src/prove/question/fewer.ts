@@ -6,10 +6,12 @@ import {
   MAX_UNAVAILABLE_PERCENT,
   MIN_AVAILABLE,
   MIN_AVAILABLE_PERCENT,
+  NAMES_PUBLISHED,
   NO_BUDGET,
   type Problem,
   READY_MAJORITY,
   READY_ORDINAL_0,
+  READY_PEERS,
   READY_SELF,
   SEVERAL_BUDGETS,
 } from '../../cluster/problem';
@@ -91,6 +93,21 @@ export const fewerFollowers = (set: Traits, count = FIVE): Partial<Problem> =>
   set.readiness.model === READY_ORDINAL_0 ? fewerOrdinals(set, count) : {};
 
 /**
+ * Whether members that wait for the peers of their last run have them once all run. Under Parallel, the controller
+ * creates each missing pod without waiting for another, so such a member waits forever only for a pod that never runs.
+ */
+export const findsPeers = ({ parallel, readiness, problem }: Traits): boolean =>
+  parallel && readiness.model === READY_PEERS && problem.names === NAMES_PUBLISHED;
+
+/**
+ * Three such members stand for more while no template changes and none is scaled away: whether a pod runs then depends
+ * on no other, and a member that waits in vain takes only itself and one peer. Each member remembers any subset of the
+ * others, so the search of all grows too fast beyond `most`.
+ */
+export const fewerPeers = (set: Traits, most: number): Partial<Problem> =>
+  findsPeers(set) && set.replicas > most ? fewerOrdinals(set, TRIO) : {};
+
+/**
  * Five pods stand for all if each needs a node of its own, nothing else restricts them, and the nodes are assumed, not
  * described: then there are as many nodes as pods. A volume ties its pod to a zone, but the node that the pod left is
  * in that zone and free.
@@ -128,6 +145,7 @@ export function mostEvicted({ budget, budgetAmount, replicas }: Problem): number
  * Fewer ordinals that stand for all while nodes are drained. Without a budget, an eviction depends on no other pod. A
  * budget that allows one eviction requires all other pods to be healthy, whatever their number; a budget that allows
  * more depends on the number. So does a majority, but with one pod away, five members have a majority just as more do.
+ * And that pod has the peers of its last run, because all others run.
  */
 export function fewDrained(set: Traits): Partial<Problem> {
   const { problem, quorum, readiness } = set;
@@ -135,7 +153,8 @@ export function fewDrained(set: Traits): Partial<Problem> {
   if (problem.budget === NO_BUDGET) return quorum === undefined ? fewerAlike(set, TRIO) : {};
   const most = mostEvicted(problem);
   if (most < 0 || most > 1) return {};
-  const fewer = readiness.model === READY_MAJORITY ? fewerOrdinals(set, FIVE) : fewerAlike(set, FIVE);
+  const fewer =
+    readiness.model === READY_MAJORITY || findsPeers(set) ? fewerOrdinals(set, FIVE) : fewerAlike(set, FIVE);
   if (fewer.replicas === undefined) return {};
   return {
     ...fewer,

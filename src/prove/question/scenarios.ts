@@ -8,6 +8,8 @@ import {
   fewerFollowers,
   fewerNodes,
   fewerOrdinals,
+  fewerPeers,
+  findsPeers,
   isIndependentOfCounts,
   isUnrestricted,
   mostEvicted,
@@ -128,18 +130,24 @@ function fewerUnchanged(set: Traits, count: number): Partial<Problem> {
   return fewer.replicas === undefined ? {} : { ...fewer, readiness: READY_SELF };
 }
 
+/** The most members that wait for their peers and can be explored when all of them stop at once. */
+const FOUR = 4;
+
 /**
  * Fewer ordinals that stand for all while a template changes twice. The controller replaces one pod and waits for it,
  * and starts again with each change, so each change and each fault makes at most one pod unavailable. If the others are
- * a majority here, they are one in any larger set.
+ * a majority here, they are one in any larger set. A member that waits for its peers has stopped already, and all of
+ * them come back.
  */
 function fewerRolled(set: Traits, faults: number): Partial<Problem> {
-  if (set.quorum === undefined) return fewerFollowers(set);
+  if (set.quorum === undefined && !findsPeers(set)) return fewerFollowers(set);
   const { maxUnavailable, maxUnavailableIsPercent } = set.problem;
   const takesOne = maxUnavailable <= 1 && !maxUnavailableIsPercent && !replacesYoung(set);
-  const hasMajority = [READY_SELF, READY_ORDINAL_0].includes(set.readiness.model) || formsMajority(set);
+  const becomesReady =
+    [READY_SELF, READY_ORDINAL_0].includes(set.readiness.model) || formsMajority(set) || findsPeers(set);
+  const count = set.quorum === undefined ? FIVE : 2 * (2 + faults) + 1;
   // With a partition, the number of pods below it matters.
-  return takesOne && hasMajority && set.partition === 0 ? fewerOrdinals(set, 2 * (2 + faults) + 1) : {};
+  return takesOne && becomesReady && set.partition === 0 ? fewerOrdinals(set, count) : {};
 }
 
 /** A node is lost, and a user reacts in this way. Two ordinals are enough for guarantees about one process. */
@@ -195,14 +203,14 @@ export const SCENARIOS: readonly Scenario[] = [
     title: 'the set is created',
     converges: 'boot/completes',
     excludes: needsPods,
-    change: (set) => ({ ...fewerUnchanged(set, FIVE), settled: false }),
+    change: (set) => ({ ...fewerUnchanged(set, FIVE), ...fewerPeers(set, FIVE), settled: false }),
   },
   {
     name: 'restart-all',
     title: 'all pods are deleted at once',
     converges: 'boot/restarts',
     excludes: needsPods,
-    change: (set) => ({ ...fewerUnchanged(set, FIVE), edits: [edit(EDIT_DELETE_ALL_PODS)] }),
+    change: (set) => ({ ...fewerUnchanged(set, FIVE), ...fewerPeers(set, FOUR), edits: [edit(EDIT_DELETE_ALL_PODS)] }),
   },
   {
     name: 'pod-deleted',
@@ -320,7 +328,7 @@ export const SCENARIOS: readonly Scenario[] = [
     // The loss of the node is the first of the faults.
     change: (set, faults) => ({
       ...withLosableNodes(set, Math.max(1, faults)),
-      ...(isIndependentOfCounts(set) ? fewerUnchanged(set, TRIO) : {}),
+      ...(isIndependentOfCounts(set) ? { ...fewerUnchanged(set, TRIO), ...fewerPeers(set, FIVE) } : {}),
       faults: Math.max(0, faults - 1),
       edits: [edit(EDIT_LOSE_ANY_NODE)],
     }),
@@ -366,6 +374,7 @@ export const SCENARIOS: readonly Scenario[] = [
     excludes: needsPods,
     change: (set) => ({
       ...fewerUnchanged(set, TRIO),
+      ...fewerPeers(set, FOUR),
       settled: false,
       edits: [edit(EDIT_DELETE_SET, CASCADE_BACKGROUND)],
     }),
@@ -377,6 +386,7 @@ export const SCENARIOS: readonly Scenario[] = [
     excludes: needsPods,
     change: (set) => ({
       ...fewerUnchanged(set, TRIO),
+      ...fewerPeers(set, FOUR),
       settled: false,
       edits: [edit(EDIT_DELETE_SET, CASCADE_FOREGROUND)],
     }),
@@ -388,6 +398,7 @@ export const SCENARIOS: readonly Scenario[] = [
     excludes: needsPods,
     change: (set) => ({
       ...fewerUnchanged(set, TRIO),
+      ...fewerPeers(set, FOUR),
       edits: [edit(EDIT_DELETE_SET, CASCADE_BACKGROUND), edit(EDIT_CREATE_SET)],
     }),
   },
