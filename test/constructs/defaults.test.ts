@@ -1,6 +1,7 @@
 /** Goal: the shortest program with `Defaults.V1_4` is the safe one, and earlier programs only get a reminder. */
 import { App, Chart, Size, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
+import { Construct } from 'constructs';
 import { refusals } from './support';
 import { warningsOf } from './warnings';
 import {
@@ -19,9 +20,9 @@ type Props = Partial<StatefulDatabaseProps>;
 
 const postgresql = (options: Partial<PostgresqlOptions> = {}) => Engine.postgresql({ version: '17', ...options });
 
-function create(props: Props = {}, chart = Testing.chart(), id = 'orders'): StatefulDatabase {
+function create(props: Props = {}, scope: Construct = Testing.chart(), id = 'orders'): StatefulDatabase {
   const usual = { defaults: Defaults.V1_4, engine: postgresql(), replicas: 3, storage: Size.gibibytes(10) };
-  return new StatefulDatabase(chart, id, { ...usual, ...props });
+  return new StatefulDatabase(scope, id, { ...usual, ...props });
 }
 
 const objectsOf = (database: StatefulDatabase): any[] => Testing.synth(Chart.of(database));
@@ -183,4 +184,28 @@ test.each([
   chart.toJson();
   expect(emit.mock.calls.map(([message]) => message)).toEqual(lines);
   emit.mockRestore();
+});
+
+test('two databases with the same id get one error each, until one has a name', () => {
+  const synthesize = (name?: string) => {
+    const chart = Testing.chart();
+    for (const [id, props] of Object.entries({ a: {}, b: { name } })) {
+      const database = create(props, new Construct(chart, id), 'Database');
+      database.addCertificate();
+      database.addPooler();
+      database.addDatabase('shop');
+    }
+    return Testing.synth(chart);
+  };
+  expect(synthesize).toThrow(/^Validation failed.*(\n.*is a StatefulSet named 'database' as well.*){2}$/);
+  expect(() => synthesize('other')).not.toThrow();
+});
+
+test('a migration without a claim gets a warning', () => {
+  const migrate = (props: Props) => () =>
+    create({ engine: postgresql({ standalone: true }), replicas: 1, ...props })
+      .addDatabase('shop')
+      .addMigration({ image: 'shop:42', args: ['migrate'] });
+  expect(warningsOf(migrate({ claim: Claim.none() }))).toMatch(/the migration does not run again. Leave claim out/);
+  expect(warningsOf(migrate({}))).toBe('');
 });

@@ -109,3 +109,10 @@ test.each<[DatabaseEngine, Props, string]>([
   expect(lines).toContainEqual(expect.stringContaining(`defaults limit: ${limit}`));
   expect(lines.join()).not.toContain('Patroni');
 });
+
+test('a new database beside one of the same name has its namespace', () => {
+  const production = program({}, false);
+  const staging = production.replaceAll('"namespace":"shop"', '"namespace":"staging"');
+  expect(planned(production, production + staging).lines).toContain('created namespace: staging');
+  expect(planned(reports('other'), reports('other') + staging).lines).not.toContain('created namespace: staging');
+});

@@ -3,10 +3,17 @@ import { Construct } from 'constructs';
 import { AppIndex } from '../connections/app-index';
 import { objectsIn } from '../connections/workloads';
 import { explain } from '../validation/refuse';
+import { StatefulWorkload } from '../workload/stateful-workload';
 
 /** Ends the synthesis if the chart has another object with the kind and the name of one in this scope. */
 export function requireFreeNames(scope: Construct): void {
-  scope.node.addValidation({ validate: () => objectsIn(scope).flatMap(collisions) });
+  scope.node.addValidation({ validate: () => (hasNamesake(scope) ? [] : objectsIn(scope).flatMap(collisions)) });
+}
+
+/** Two databases of one name share all names. Their StatefulSets report that. */
+function hasNamesake(part: Construct): boolean {
+  const database = part.node.scopes.reverse().find(({ node }) => node.defaultChild instanceof StatefulWorkload);
+  return database !== undefined && collisions(ApiObject.of(database)).length > 0;
 }
 
 function collisions(own: ApiObject): string[] {

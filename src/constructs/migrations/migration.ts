@@ -13,7 +13,7 @@ import { Container, containersOf, requirePod, workloadObject } from '../connecti
 import { Defaults, hasDefaults } from '../database/defaults';
 import { script } from '../engines/shared/script';
 import { editRendered, editRenderedLast } from '../overrides';
-import { refuse } from '../validation/refuse';
+import { refuse, warn } from '../validation/refuse';
 
 /** The name of a Job is a label of its pods, and ends with a hyphen and a checksum. */
 const MAX_NAME = 63 - 9;
@@ -40,6 +40,7 @@ export class Migration {
     const before = [...new Set(options.before?.map(workloadObject))];
     this.after = [...new Set(options.after?.map(workloadObject))];
     requireMigration(migrations, options, before, this.after);
+    if (props.claim?._isEphemeral) warnOfLostTables(migrations);
     this.workloads = [...before, ...this.after];
     this.isDerived = options.image === undefined;
     this.hasGate = this.isDerived || this.after.length > 0 || hasDefaults(props, Defaults.V1_3);
@@ -166,4 +167,13 @@ export class Migration {
   private markRelease({ metadata }: any): void {
     metadata.annotations = { ...metadata.annotations, [`cdk8s-stateful/${this.key()}`]: 'follows' };
   }
+}
+
+function warnOfLostTables({ servers }: Migrations): void {
+  warn(
+    servers.scope,
+    'there is a migration, and Claim.none()',
+    'a replaced server starts without the tables, and the migration does not run again',
+    'Leave claim out. For a preview, use a namespace of its own, and delete that with the branch',
+  );
 }

@@ -18,6 +18,7 @@ import { disruptionBudget } from './disruption-budget';
 import { dnsPolicy } from './dns-policy';
 import { droppedFields } from './dropped-fields';
 import { droppedOptions } from './dropped-options';
+import { extensions } from './extensions';
 import { failover } from './failover';
 import { fileShare } from './file-share';
 import { folderMode } from './folder-mode';
@@ -118,6 +119,7 @@ export const STATIC_RULES: readonly StaticRule[] = [
   syncOrder,
   substitution,
   scriptVariables,
+  extensions,
   meshInit,
   helperNodes,
   imageRegistry,

@@ -1,5 +1,5 @@
 /** The table of losses of a database in words. */
-import { type Fate, FATES, LOSSES, type LossTable, lossText } from '../../prove/losses/table';
+import { type Fate, FATES, type Loss, LOSSES, type LossTable, lossText } from '../../prove/losses/table';
 import { wrap } from '../format/layout';
 
 const LOST: { readonly [fate in Fate]: string } = {
@@ -18,14 +18,22 @@ export function worstLosses(table: LossTable | undefined): string[] {
   for (const fate of [...FATES].reverse()) {
     const losses = LOSSES.filter((loss) => table[loss].writes === fate);
     if (fate === 'kept' || losses.length === 0) continue;
-    const names = losses
-      .map(lossText)
-      .join(', ')
-      .replace(/, (?!.*,)/, ' or ');
-    const { better } = table[losses[0]];
-    sentences.push(`Losing ${names} can cost ${LOST[fate]}${better === undefined ? '' : `: ${better}`}.`);
+    sentences.push(`Losing ${namesOf(losses)} can cost ${LOST[fate]}${adviceFor(losses, table)}.`);
   }
   return sentences.slice(0, MAX_SENTENCES);
+}
+
+function namesOf(losses: readonly Loss[]): string {
+  const names = losses.map(lossText).join(', ');
+  return names.replace(/, (?!.*,)/, ' or ');
+}
+
+/** It names its losses if it does not help against all. */
+function adviceFor(losses: readonly Loss[], table: LossTable): string {
+  const { better } = table[losses[0]];
+  if (better === undefined) return '';
+  const helped = losses.filter((loss) => table[loss].better === better);
+  return helped.length === losses.length ? `: ${better}` : `: for ${namesOf(helped)}, ${better}`;
 }
 
 export const LOSS_HEADING = ['lost', 'acknowledged writes', 'who acts', 'better'];

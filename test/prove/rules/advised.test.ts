@@ -29,6 +29,7 @@ const WITHOUT_ADVICE = [
   'hygiene/backup-path',
   'hygiene/by-hand',
   'hygiene/database-traffic',
+  'hygiene/extensions',
   'hygiene/helper-nodes',
   'hygiene/image-mirror',
   'hygiene/script-variables',

@@ -17,11 +17,15 @@ import { ordinalsOf } from '../../controller/run';
 import type { CreatedSet } from '../../changes/set-change';
 import { classRetains } from '../../storage/volumes';
 
-export const createdSet = ruleForRun(['created'], ({ name, after, run, noNode }) => {
+export const createdSet = ruleForRun(['created'], ({ name, after, run, noNode, surroundings }) => {
   const pods = run.created.filter((ordinal) => !noNode?.unplaced.includes(ordinal));
   const order = after.parallel ? 'together (Parallel)' : 'each once the one before is ready';
   const starts = pods.length === 0 ? 'no pod' : `${listPods(name, pods)}${pods.length > 1 ? `, ${order}` : ''}`;
-  return { rule: 'created', headline: 'CREATED', fails: false, details: [detail('starts', starts)] };
+  const { namespace } = after;
+  const mentioned = surroundings.live.after.mentioning(['StatefulSet'], undefined, name);
+  const hasNamesake = mentioned.some((other) => other.name === name && other.namespace !== namespace);
+  const details = [...detailIf(hasNamesake, 'namespace', namespace), detail('starts', starts)];
+  return { rule: 'created', headline: 'CREATED', fails: false, details };
 });
 
 const imagesOf = (set: JsonObject | undefined): string =>

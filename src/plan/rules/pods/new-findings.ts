@@ -28,6 +28,7 @@ const SAID_BY: { readonly [id: string]: readonly PlanRule[] | undefined } = {
   'hygiene/data-path': ['new-volume', 'engine-version'],
   'hygiene/data-volume': ['new-volume'],
   'hygiene/database-traffic': ['platform', 'network-policy'],
+  'hygiene/extensions': ['accounts'],
   'hygiene/folder-mode': ['file-owner'],
   'hygiene/named-objects': ['missing-configuration'],
   'hygiene/partition': ['waiting', 'rollout'],

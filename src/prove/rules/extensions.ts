@@ -1,0 +1,43 @@
+import { settingsIn } from './data-mounts';
+import { writeInDatabase } from './database-advice';
+import { found, POD, podOf, workloadTitle } from './pods';
+import type { StaticRule } from './rule';
+import { inProse } from '../../base/format';
+import { BUNDLED_EXTENSIONS } from '../../images/parameters/recorded';
+import { repositoryOf, tagOf } from '../../images/reference';
+import { ENGINE_ANNOTATION } from '../../manifest/annotations';
+import { annotationOf } from '../../manifest/metadata';
+import type { Manifests } from '../../manifest/objects';
+import type { Subject } from '../../subject';
+
+const id = 'hygiene/extensions';
+
+export const extensions: StaticRule = {
+  id,
+  title: 'the image of a StatefulDatabase has the extensions that it declares',
+  check: (subject, manifests) => {
+    const missing = findMissingExtensions(subject, manifests);
+    if (missing.length === 0) return [];
+    return [
+      found(id, subject, [...POD, 'containers', 0, 'image'], {
+        severity: 'error',
+        message: `${workloadTitle(subject)} declares ${inProse(missing)}, which the official image does not have`,
+        reason: 'the servers cannot apply the declarations, so new logins and migrations wait forever',
+        advice: `${writeInDatabase('image')}, with one that has it, such as that of pgvector/pgvector or postgis/postgis`,
+      }),
+    ];
+  },
+};
+
+export function findMissingExtensions(set: Subject, manifests: Manifests): string[] {
+  if (annotationOf(set.manifest.raw, ENGINE_ANNOTATION) !== 'postgresql') return [];
+  const [server] = podOf(set).containers;
+  const { image = '', volumeMounts = [] } = server;
+  // Alpine's images also have the procedural languages, and a volume can bring any extension.
+  if (repositoryOf(image) !== 'library/postgres' || tagOf(image).includes('alpine')) return [];
+  if (volumeMounts.some(({ mountPath }) => /extension|^\/usr\//.test(mountPath))) return [];
+  // constructs/engines/shared/declared.sh describes the file.
+  const declared = settingsIn(set, manifests, server).files.get('/accounts/declared') ?? '';
+  const names = [...declared.matchAll(/^extension\t.*\t([\w-]+)$/gm)].map(([, name]) => name);
+  return [...new Set(names)].filter((name) => !BUNDLED_EXTENSIONS.includes(name));
+}
