@@ -329,12 +329,13 @@ export class Search extends SharedEngine {
     }
     if (isOpen) return undefined;
     if (credentials && tls) return credentials.envValue('password');
+    const secret = "Create a Secret with the key 'password' and write credentials: Credentials.fromSecretName(name). ";
     const certificate = `tlsSecretName: '${workload.name}-certificate', and fill that Secret with addCertificate(), or by hand`;
     return refuse(
       workload,
       `${name} has no ${credentials ? 'certificate' : 'credentials'}`,
       'it asks for passwords only where connections are encrypted',
-      `Write ${credentials ? '' : 'credentials: Credentials.generated() and '}${certificate}. Or let everybody who reaches it read and change everything: configuration: { '${setting}': '${value}' }`,
+      `${credentials ? '' : secret}Write ${certificate}. Or let everybody who reaches it read and change everything: configuration: { '${setting}': '${value}' }`,
     );
   }
 }
