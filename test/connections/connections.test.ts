@@ -118,14 +118,11 @@ describe('connect', () => {
     });
   });
 
-  test('from another namespace needs a copy of the Secret, and uses the long name', () => {
+  test('from another namespace takes a given copy of the Secret, and uses the long name', () => {
     const app = Testing.app();
     const [shop, web] = [chartIn('shop', app), chartIn('web', app)];
     const servers = orders(shop);
     const [database, api] = [servers.addDatabase('shop'), deployment(web)];
-    expect(() => database.connect(api)).toThrow(
-      "it is in the namespace 'web', and the Secret 'orders-login-shop' in 'shop'",
-    );
     database.connect(api, { secretName: 'copy' });
     expect(variablesOf(Testing.synth(web)[0])).toMatchObject({
       PGHOST: 'orders-read-write.shop.svc',

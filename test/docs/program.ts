@@ -23,8 +23,9 @@ export function runProgram(program: string, given: object = {}): void {
 
 /** The objects of a program without imports. It gets the names that the pages take for granted. */
 export function synthesized(program: string, namespace = 'shop'): any[] {
-  const chart = new cdk8s.Chart(new cdk8s.App(), 'shop', { namespace });
+  const app = new cdk8s.App();
+  const chart = new cdk8s.Chart(app, 'shop', { namespace });
   const backups = kplus.PersistentVolumeClaim.fromClaimName(chart, 'claim', 'backups');
-  runProgram(program, { ...cdk8s, ...kplus, ...library, chart, backups });
+  runProgram(program, { ...cdk8s, ...kplus, ...library, app, chart, backups });
   return chart.toJson();
 }

@@ -8,11 +8,13 @@ import {
   Declarations,
   declared,
   loginsOf,
+  sharedLogins,
   sources,
   userPasswords,
 } from './declarations';
+import { SecretKey } from './login';
 import { ACCOUNTS_ROLE, accountsName, currentJobKey, poolerSecretName } from './names';
-import { addRights, Right, TOKEN_SOURCES } from '../connections/api-access';
+import { addRights, Metadata, Right, TOKEN_SOURCES } from '../connections/api-access';
 import { Defaults, hasDefaults } from '../database/defaults';
 import { StatefulDatabaseProps } from '../database/stateful-database-props';
 import { requireFreeNames } from '../database/taken-names';
@@ -35,6 +37,8 @@ import { StatefulWorkload } from '../workload/stateful-workload';
 /** A folder in memory that both containers share. Their scripts have it, too. */
 const LOGINS = '/logins';
 const TOKEN_FOLDER = '/var/run/secrets/kubernetes.io/serviceaccount';
+const CA_FOLDER = '/authority';
+const [CHECK, SHARE] = ['check', 'share'];
 
 /**
  * The Deployment that hands passwords to the servers and tries each login, with its ConfigMap and its rights.
@@ -47,6 +51,8 @@ export class AccountsDeployment extends kplus.AbstractPod {
   protected readonly apiObject: ApiObject;
   private readonly mounts: kplus.VolumeMount[];
   private readonly accountName: string;
+  private readonly ownMetadata: Metadata;
+  private readonly token: kplus.VolumeMount;
   private filesOfEngine: AccountSupport['files'];
 
   constructor(
@@ -60,7 +66,8 @@ export class AccountsDeployment extends kplus.AbstractPod {
     const selector = taskLabels(workload, ACCOUNTS_ROLE);
     const labels = { ...props.labels, ...selector };
     const metadata = { name, namespace: workload.metadata.namespace, labels };
-    const data = Lazy.any({ produce: () => ({ ...this.files(), ...this.currentJobs() }) });
+    const data = Lazy.any({ produce: () => ({ ...this.files(), ...this.jobKeys(accounts.currentJobs) }) });
+    this.ownMetadata = metadata;
     const files = new ApiObject(this, 'ConfigMap', { apiVersion: 'v1', kind: 'ConfigMap', metadata, data });
     this.accountName = props.serviceAccount?.name === name ? `${name}-passwords` : name;
     const rights = addRights(this, metadata, () => this.rights(), this.accountName);
@@ -70,6 +77,8 @@ export class AccountsDeployment extends kplus.AbstractPod {
       { path: ACCOUNTS, volume: kplus.Volume.fromConfigMap(this, 'FilesVolume', configMap, { name: 'accounts' }) },
       { path: LOGINS, volume: kplus.Volume.fromEmptyDir(this, 'Logins', 'logins', memory) },
     ];
+    const token = projectedVolume(this, 'Token', 'token', () => [...TOKEN_SOURCES, ...userPasswords(accounts)]);
+    this.token = { path: TOKEN_FOLDER, volume: token, readOnly: true };
     this.addCopier();
     this.apiObject = plainObject(
       this,
@@ -95,20 +104,61 @@ export class AccountsDeployment extends kplus.AbstractPod {
 
   /** Adds the container that tries each login, once. Without support, the Secret of a login is written untried. */
   public checkLogins(support: AccountSupport | undefined): void {
-    const [copier, checker] = this.containers;
-    if (checker) return;
+    const [copier] = this.containers;
+    if (this.has(CHECK)) return;
     if (!support) {
       copier.env.addVariable('UNCHECKED', kplus.EnvValue.fromValue('yes'));
       return;
     }
     const { command, environment, image = this.serverImage, mounts } = support.check;
     this.filesOfEngine = support.files;
-    this.add({ name: 'check', image, command, envVariables: environment, volumeMounts: mounts });
+    this.add({ name: CHECK, image, command, envVariables: environment, volumeMounts: mounts });
+  }
+
+  /**
+   * Copies the Secret of a login to the namespace of a workload, and returns the name of the copy.
+   *
+   * @param authority the CA certificate, if the copy needs it
+   */
+  public shareLogin(secretName: string, workload: ApiObject, authority: SecretKey | undefined): string {
+    if (!this.has(SHARE)) this.addSharer(authority);
+    return this.accounts.sharedLogins.add({ ...this.ownMetadata, account: this.accountName }, secretName, workload);
+  }
+
+  /** Each apply replaces these keys, also with a tool that prunes no Job. See engines/shared/await-turn.sh. */
+  public jobKeys(jobs: readonly ApiObject[]): { [key: string]: string } {
+    const checksum = checksumOfFiles(this.files());
+    const keys = jobs.map((job) => currentJobKey(job.toJson().metadata.name));
+    return Object.fromEntries(keys.map((key) => [key, checksum]));
+  }
+
+  private has(container: string): boolean {
+    return this.containers.some(({ name }) => name === container);
+  }
+
+  private addSharer(authority: SecretKey | undefined): void {
+    const { accounts, props } = this;
+    const variables: { [name: string]: string } = {
+      LABELS: JSON.stringify(secretLabels(accounts.setName, props.labels)),
+    };
+    const volumeMounts = [this.token];
+    if (authority) {
+      const secret = { name: authority.secretName, items: [{ key: authority.key, path: 'ca.crt' }] };
+      const volume = projectedVolume(this, 'SharedAuthority', 'shared-authority', () => [{ secret }]);
+      volumeMounts.push({ path: CA_FOLDER, volume, readOnly: true });
+      variables.CA_FILE = `${CA_FOLDER}/ca.crt`;
+    }
+    this.add({
+      name: SHARE,
+      image: props.accounts?.image ?? CURL_IMAGE,
+      command: ['sh', '-c', script('shared/share-logins.sh', { token_folder: TOKEN_FOLDER })],
+      envVariables: values(variables),
+      volumeMounts,
+    });
   }
 
   private addCopier(): void {
     const { accounts, props } = this;
-    const token = projectedVolume(this, 'Token', 'token', () => [...TOKEN_SOURCES, ...userPasswords(accounts)]);
     this.add({
       name: 'passwords',
       image: props.accounts?.image ?? CURL_IMAGE,
@@ -118,7 +168,7 @@ export class AccountsDeployment extends kplus.AbstractPod {
         LABELS: JSON.stringify(secretLabels(accounts.setName, props.labels)),
         POOLER_SECRET: Lazy.any({ produce: () => (accounts.hasPooler ? poolerSecretName(accounts.setName) : '') }),
       }),
-      volumeMounts: [{ path: TOKEN_FOLDER, volume: token, readOnly: true }],
+      volumeMounts: [this.token],
       readiness: kplus.Probe.fromCommand(['sh', '-c', script('shared/passwords-ready.sh')], {
         periodSeconds: Duration.seconds(5),
         timeoutSeconds: Duration.seconds(5),
@@ -135,16 +185,14 @@ export class AccountsDeployment extends kplus.AbstractPod {
 
   private files(): { [name: string]: string } {
     const { accounts } = this;
-    const files = { ...this.filesOfEngine, declared: declared(accounts), sources: sources(accounts) };
-    if (accounts.connections.secrets.length === 0) return files;
-    return { ...files, 'connection-secrets': connectionSecrets(accounts) };
-  }
-
-  /** Each apply replaces these keys, also with a tool that prunes no Job. See engines/shared/await-turn.sh. */
-  private currentJobs(): { [key: string]: string } {
-    const checksum = checksumOfFiles(this.files());
-    const keys = this.accounts.currentJobs.map((job) => currentJobKey(job.toJson().metadata.name));
-    return Object.fromEntries(keys.map((key) => [key, checksum]));
+    const files: { [name: string]: string } = {
+      ...this.filesOfEngine,
+      declared: declared(accounts),
+      sources: sources(accounts),
+    };
+    if (accounts.connections.secrets.length > 0) files['connection-secrets'] = connectionSecrets(accounts);
+    if (accounts.sharedLogins.all.length > 0) files['shared-logins'] = sharedLogins(accounts);
+    return files;
   }
 
   /** With the checksum, the rollout of the Deployment ends when the new declarations are in force. */

@@ -8,8 +8,10 @@ import { BoundSecret, Credentials } from './credentials';
 import { DatabaseRole } from './database-role';
 import { copiesSecretName, Declarations, declared, DeclaredDatabase, loginsOf, userPasswords } from './declarations';
 import { requireAttribute, requireExtension, requireLevel, requireSoleUse } from './engine-features';
+import { SecretKey } from './login';
 import { ACCOUNTS_ROLE, accountsName } from './names';
 import { RoleAttribute } from './role-attribute';
+import { SharedLogins } from './shared-logins';
 import { CREDENTIALS_ANNOTATION, DATABASES_ANNOTATION } from '../../manifest/annotations';
 import { AppIndex } from '../connections/app-index';
 import { DatabaseConnections } from '../connections/database-connections';
@@ -46,6 +48,7 @@ export class Accounts extends Construct implements Declarations {
   public readonly reservesConnections: boolean;
   public readonly migrators = new Set<DatabaseRole>();
   public readonly currentJobs: ApiObject[] = [];
+  public readonly sharedLogins = new SharedLogins();
   public hasPooler = false;
   /** The StatefulDatabase sets this before any role is declared. */
   public connections!: DatabaseConnections;
@@ -114,6 +117,15 @@ export class Accounts extends Construct implements Declarations {
   public servePooler(): void {
     this.hasPooler = true;
     if (this.databases.length > 0) this.deploy();
+  }
+
+  /** See `AccountsDeployment`, which exists as soon as a program has a role to connect with. */
+  public shareLogin(secretName: string, workload: ApiObject, authority: SecretKey | undefined): string {
+    return this.deployment!.shareLogin(secretName, workload, authority);
+  }
+
+  public jobKeys(jobs: readonly ApiObject[]): { [key: string]: string } {
+    return this.deployment!.jobKeys(jobs);
   }
 
   public bind(credentials: Credentials, suffix: string, keys: ReadonlySet<string>): BoundSecret {

@@ -109,7 +109,7 @@ export class DatabaseRole extends Construct {
    * @param workload a workload of any release of cdk8s-plus, a `KubeDeployment`, a plain `ApiObject`, or an object of
    * an included file or chart
    * @param options a URL instead of the variables of the engine, or only some containers
-   * @throws if there is no workload, or if it cannot read the Secret
+   * @throws if there is no workload
    */
   public connect(workload: IConstruct, options: ConnectOptions = {}): void {
     const { databaseName: database, user, secretName } = this;

@@ -4,6 +4,7 @@ import { BoundSecret } from './credentials';
 import { DatabaseRole } from './database-role';
 import { Login } from './login';
 import { accountsName } from './names';
+import { SharedLogins } from './shared-logins';
 import { ConnectionSecret } from '../connections/connection-secret';
 import * as kplus from '../kplus';
 
@@ -33,6 +34,7 @@ export interface Declarations {
   readonly reservesConnections: boolean;
   readonly migrators: ReadonlySet<DatabaseRole>;
   readonly connections: { readonly secrets: readonly ConnectionSecret[] };
+  readonly sharedLogins: SharedLogins;
   /** The Jobs of migrations that run only while the manifests have them. */
   readonly currentJobs: readonly ApiObject[];
   /** The keys of that Secret that the engine requires. */
@@ -75,6 +77,11 @@ function rowsOfRole({ name, _logins, _grants, _revoked, _attributes }: DatabaseR
 /** The file with the connection Secrets. engines/shared/copy-passwords.sh describes it. */
 export function connectionSecrets({ connections }: Declarations): string {
   return lines(connections.secrets.map((secret) => secret.fields()));
+}
+
+/** The file with the copies in other namespaces. engines/shared/share-logins.sh describes it. */
+export function sharedLogins(accounts: Declarations): string {
+  return lines(accounts.sharedLogins.all.map(({ source, namespace, name }) => [source, namespace, name]));
 }
 
 /** The file that says where each password comes from. engines/shared/copy-passwords.sh describes it. */

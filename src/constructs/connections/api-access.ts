@@ -83,17 +83,45 @@ export function addRights(
   rights: () => readonly Right[],
   account: string = metadata.name,
 ): ApiObject[] {
-  const { name } = metadata;
+  const serviceAccount = new ApiObject(scope, 'ServiceAccount', {
+    apiVersion: 'v1',
+    kind: 'ServiceAccount',
+    metadata: { ...metadata, name: account },
+  });
+  return [serviceAccount, ...addRole(scope, metadata, { name: account }, rights)];
+}
+
+interface Subject {
+  readonly name: string;
+  /** Default: that of the Role. */
+  readonly namespace?: string;
+}
+
+/**
+ * Gives a ServiceAccount of another namespace these rights, and returns the Role and its binding.
+ *
+ * @param rights is called at synthesis
+ */
+export function bindRights(
+  scope: Construct,
+  metadata: Metadata,
+  subject: Subject,
+  rights: () => readonly Right[],
+): ApiObject[] {
+  const own = new Construct(scope, `Rights-${metadata.namespace}-${metadata.name}`);
+  return addRole(own, metadata, subject, rights);
+}
+
+function addRole(scope: Construct, metadata: Metadata, subject: Subject, rights: () => readonly Right[]): ApiObject[] {
   const apiGroup = 'rbac.authorization.k8s.io';
-  const add = (kind: string, apiVersion: string, fields = {}): ApiObject =>
-    new ApiObject(scope, kind, { apiVersion, kind, metadata, ...fields });
+  const add = (kind: string, fields: object): ApiObject =>
+    new ApiObject(scope, kind, { apiVersion: `${apiGroup}/v1`, kind, metadata, ...fields });
   const rules = Lazy.any({ produce: () => rights().map((right) => ({ apiGroups: [''], ...right })) });
   return [
-    add('ServiceAccount', 'v1', { metadata: { ...metadata, name: account } }),
-    add('Role', `${apiGroup}/v1`, { rules }),
-    add('RoleBinding', `${apiGroup}/v1`, {
-      roleRef: { apiGroup, kind: 'Role', name },
-      subjects: [{ kind: 'ServiceAccount', name: account }],
+    add('Role', { rules }),
+    add('RoleBinding', {
+      roleRef: { apiGroup, kind: 'Role', name: metadata.name },
+      subjects: [{ kind: 'ServiceAccount', ...subject }],
     }),
   ];
 }

@@ -38,8 +38,10 @@ export interface Route {
 /** One workload that uses one login. It edits the workload whenever that is rendered. */
 export class Connection {
   private readonly authority?: SecretKey;
+  /** The Secret with the login in the namespace of the workload, if that is not the role's own. */
+  private readonly copy?: string;
 
-  /** @throws if the pods could not read the Secrets, or if the engine has no URLs */
+  /** @throws if the options are wrong for this engine */
   constructor(
     private readonly servers: Servers,
     public readonly login: Login,
@@ -50,7 +52,11 @@ export class Connection {
     this.requireOptions();
     const { url, secretName } = options;
     const authority = certificateFile(servers, 'ca.crt');
-    this.authority = authority && (secretName ? { secretName, key: 'ca.crt' } : authority);
+    this.copy = secretName;
+    if (secretName === undefined && differ(servers.workload.metadata.namespace, object.metadata.namespace)) {
+      this.copy = servers.accounts.shareLogin(login.secretName, object, authority);
+    }
+    this.authority = authority && (this.copy ? { secretName: this.copy, key: 'ca.crt' } : authority);
     const settings = this.settings();
     this.requireService(settings.port);
     const needsServer = options.variables?.host !== undefined || (url !== undefined && options.driver !== undefined);
@@ -120,7 +126,7 @@ export class Connection {
   }
 
   private secretKey(key: string): SecretKey {
-    return { secretName: this.options.secretName ?? this.login.secretName, key };
+    return { secretName: this.copy ?? this.login.secretName, key };
   }
 
   private chosenContainers(pod: Pod): Container[] {
@@ -186,29 +192,9 @@ export class Connection {
   }
 
   private requireOptions(): void {
-    const {
-      object,
-      login,
-      options: { driver, secretName },
-      servers: {
-        workload,
-        request: { tls },
-        trustBundle,
-      },
-    } = this;
-    requireVariableNames(object, this.options);
-    requireDriver(object, this.servers, driver);
-    if (secretName !== undefined) {
-      requireName(object, 'secretName', secretName, dnsSubdomain);
-    } else if (differ(workload.metadata.namespace, object.metadata.namespace)) {
-      refuse(
-        object,
-        `it is in the namespace '${object.metadata.namespace}', and the Secret '${login.secretName}' in ` +
-          `'${workload.metadata.namespace}'`,
-        'pods can only read the Secrets of their own namespace',
-        `Move it there, or copy the Secret${tls && !trustBundle ? ", with the servers' ca.crt," : ''} to its namespace and write ` +
-          'connect(workload, { secretName })',
-      );
-    }
+    const { object, options } = this;
+    requireVariableNames(object, options);
+    requireDriver(object, this.servers, options.driver);
+    if (options.secretName !== undefined) requireName(object, 'secretName', options.secretName, dnsSubdomain);
   }
 }

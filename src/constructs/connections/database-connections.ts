@@ -10,7 +10,7 @@ import { ingressRule, podsRule } from './peer';
 import { POOLER, Pooler } from './pooler';
 import { Servers } from './servers';
 import { differ, podOf, secretNamesOf, workloadObject } from './workloads';
-import { ACCOUNTS_ROLE, slugOf } from '../accounts/names';
+import { ACCOUNTS_ROLE } from '../accounts/names';
 import * as kplus from '../kplus';
 import { forEachDerived, registerDerived } from '../migrations/derived-jobs';
 import { yieldToMigrationsOf } from '../migrations/backup-turns';
@@ -27,6 +27,7 @@ export class DatabaseConnections {
   public readonly secrets: ConnectionSecret[] = [];
   private readonly connections: Connection[] = [];
   private readonly handedOut: kplus.EnvValue[] = [];
+  private readonly migrations = new Map<string, Migrations>();
   private pooler?: Pooler;
   private policy?: ApiObject;
 
@@ -59,10 +60,11 @@ export class DatabaseConnections {
 
   /** @returns the Job */
   public addMigration(login: Login, options: MigrationRequest): ApiObject {
-    const id = `Migrations-${slugOf(login.database)}`;
+    const application = options.before?.at(0) ?? options.after?.at(0);
     const migrations =
-      (this.servers.scope.node.tryFindChild(id) as Migrations | undefined) ??
-      new Migrations(this.servers, id, login.database);
+      this.migrations.get(login.database) ??
+      new Migrations(this.servers, login.database, application && workloadObject(application));
+    this.migrations.set(login.database, migrations);
     const { url } = options;
     const connect = (added: Migration): string => {
       // Tools for migrations hold locks for a session, which a pooler does not keep.

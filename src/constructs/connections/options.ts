@@ -93,10 +93,10 @@ export interface ConnectOptions {
   readonly containers?: string[];
 
   /**
-   * For a workload in another namespace: the name of a Secret there with the keys of the role's Secret, and with
-   * `ca.crt` if the servers have certificates. Pods can only read the Secrets of their own namespace.
+   * The name of a copy of the role's Secret that another tool makes in the namespace of the workload. It also needs
+   * `ca.crt` if the servers have certificates.
    *
-   * @default - the Secret of the role; a workload in another namespace is an error
+   * @default - the Secret of the role, which the database copies to the namespace of the workload
    */
   readonly secretName?: string;
 

@@ -17,6 +17,8 @@ export interface Servers {
     readonly isDeployed: boolean;
     readonly currentJobs: ApiObject[];
     servePooler(): void;
+    shareLogin(secretName: string, workload: ApiObject, authority: SecretKey | undefined): string;
+    jobKeys(jobs: readonly ApiObject[]): { [key: string]: string };
   };
   readonly pods: DatabasePods;
   readonly workload: StatefulWorkload;

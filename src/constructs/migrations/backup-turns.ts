@@ -1,5 +1,6 @@
 /** A dump locks its tables. A migration would wait for it, and the application behind the migration. */
 import { ApiObject } from 'cdk8s';
+import { Migrations } from './migrations';
 import { Servers } from '../connections/servers';
 import { containersOf, requirePod } from '../connections/workloads';
 import { Defaults, hasDefaults } from '../database/defaults';
@@ -29,9 +30,12 @@ export function yieldToMigrationsOf(servers: Servers, user: string): void {
   });
 }
 
-/** The label selector of the pods for which a migration waits. It has to list them, which earlier defaults do not allow. */
-export function awaitedBackups(servers: Servers): string | undefined {
-  if (!hasLockingBackup(servers) || !hasDefaults(servers.props, Defaults.V1_4)) return undefined;
+/**
+ * The label selector of the pods for which a migration waits. It has to list them, which earlier defaults do not allow,
+ * and which another namespace should not be able to do.
+ */
+export function awaitedBackups({ servers, isElsewhere }: Migrations): string | undefined {
+  if (isElsewhere || !hasLockingBackup(servers) || !hasDefaults(servers.props, Defaults.V1_4)) return undefined;
   const labels = Object.entries(taskLabels(servers.workload, BACKUP));
   return labels.map((label) => label.join('=')).join(',');
 }

@@ -22,11 +22,11 @@ const fromKey = (name: string, configMap: string, key: string): Variable => ({
 export function allowGate(migrations: Migrations, after: readonly ApiObject[]): void {
   const verbs = ['get'];
   const accounts = [accountsName(migrations.servers.workload.name)];
-  migrations.allow({ resources: ['configmaps'], resourceNames: accounts, verbs });
-  migrations.allow({ apiGroups: ['apps'], resources: ['deployments'], resourceNames: accounts, verbs });
+  migrations.allow({ resources: ['configmaps'], resourceNames: [migrations.jobsConfigMap], verbs });
+  migrations.allowAtServers({ apiGroups: ['apps'], resources: ['deployments'], resourceNames: accounts, verbs });
   // The pod that has the lock has a random name.
   migrations.allow({ resources: ['pods'], verbs });
-  if (awaitedBackups(migrations.servers)) migrations.allow({ resources: ['pods'], verbs: ['list'] });
+  if (awaitedBackups(migrations)) migrations.allow({ resources: ['pods'], verbs: ['list'] });
   for (const workload of after) {
     migrations.allow({ apiGroups: ['apps'], resources: [resourceOf(workload)], resourceNames: [workload.name], verbs });
   }
@@ -34,18 +34,20 @@ export function allowGate(migrations: Migrations, after: readonly ApiObject[]): 
 
 /** @param variables ADDRESS, and those of record-migration.sh */
 export function gateContainer(
-  { servers }: Migrations,
+  migrations: Migrations,
   after: readonly ApiObject[],
   variables: { readonly [name: string]: string },
 ): Container {
   const graces = after.map((workload) => requirePod(workload).spec.terminationGracePeriodSeconds ?? DEFAULT_GRACE);
-  const backups = awaitedBackups(servers);
+  const { servers, isElsewhere, jobsConfigMap } = migrations;
+  const backups = awaitedBackups(migrations);
   const gate = curlContainer(servers, 'wait', script('shared/await-turn.sh', { token_folder: TOKEN_FOLDER }), {
     ...variables,
     ACCOUNTS: accountsName(servers.workload.name),
     AFTER: after.map((workload) => `${resourceOf(workload)}/${workload.name}`).join(' '),
     GRACE: String(Math.max(0, ...graces)),
     ...(backups && { BACKUPS: backups }),
+    ...(isElsewhere && { JOBS: jobsConfigMap, SERVERS_NAMESPACE: servers.workload.metadata.namespace! }),
   });
   const identity = [fromField('POD_NAME', 'metadata.name'), fromField('JOB', "metadata.labels['job-name']")];
   return { ...gate, env: [...gate.env!, ...identity] };
@@ -55,9 +57,9 @@ export function gateContainer(
  * A pod can wait for its image long after the gate. With these variables, the kubelet then does not start the migration
  * if its Job was reverted, or if another one has taken the lock.
  */
-export function turnVariables({ servers, metadata }: Migrations, job: string): Variable[] {
+export function turnVariables({ jobsConfigMap, metadata }: Migrations, job: string): Variable[] {
   return [
-    fromKey(CURRENT_MIGRATION_VARIABLE, accountsName(servers.workload.name), currentJobKey(job)),
+    fromKey(CURRENT_MIGRATION_VARIABLE, jobsConfigMap, currentJobKey(job)),
     fromKey(MIGRATION_LOCK_VARIABLE, metadata.name, lockKey(job)),
   ];
 }

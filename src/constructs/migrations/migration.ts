@@ -36,7 +36,7 @@ export class Migration {
     private readonly options: MigrationRequest,
     connect: (migration: Migration) => string,
   ) {
-    const { props, pods, accounts } = migrations.servers;
+    const { props, pods } = migrations.servers;
     const before = [...new Set(options.before?.map(workloadObject))];
     this.after = [...new Set(options.after?.map(workloadObject))];
     requireMigration(migrations, options, before, this.after);
@@ -58,7 +58,7 @@ export class Migration {
     for (const workload of this.after) editRendered(workload, (json) => this.markRelease(json));
     if (!this.hasGate) return;
     allowGate(migrations, this.after);
-    accounts.currentJobs.push(job);
+    migrations.currentJobs.push(job);
     editRenderedLast(job, (json) => this.requireTurn(json));
   }
 

@@ -38,7 +38,7 @@ function requireWaiting(workload: ApiObject, namespace: string | undefined): voi
     workload,
     `it is in the namespace '${workload.metadata.namespace}', and waits for a migration in '${namespace}'`,
     'its pods could not see that the migration is complete, and would never start',
-    `Move it to '${namespace}', or leave it out of before`,
+    'Migrate a database from one namespace, and only connect the workloads of the others',
   );
 }
 

@@ -5,7 +5,7 @@ import { Destination, EgressPolicies } from './egress-policies';
 import { askForNativeSidecars, joinMesh } from './meshes';
 import { pullSecretNames } from './pull-secrets';
 import { completeResources } from './resources';
-import { containersOf, Pod, requirePod } from '../connections/workloads';
+import { containersOf, differ, Pod, requirePod } from '../connections/workloads';
 import { Defaults, hasDefaults } from '../database/defaults';
 import { StatefulDatabaseProps } from '../database/stateful-database-props';
 import { editRendered } from '../overrides';
@@ -57,7 +57,9 @@ export class DatabasePods {
   /** @param object a Deployment, Job or CronJob */
   public add(object: ApiObject, { role, destination, followsApplication, isIdle }: SupportingPod): void {
     const { props } = this;
-    this.egress?.allowOwnPods(role, destination);
+    if (!differ(this.workload.metadata.namespace, object.metadata.namespace)) {
+      this.egress?.allowOwnPods(role, destination);
+    }
     // A changed Job runs again.
     const mayChange = props.engine._isBuiltIn && object.kind !== 'Job';
     if (mayChange || hasDefaults(props, Defaults.V1_3)) reportLastLines(object);

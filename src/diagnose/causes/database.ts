@@ -107,12 +107,29 @@ function findObstacle(context: ExistingPod, set: string): string | undefined {
   return unplacedServer(context, set) && `StatefulSet ${set}`;
 }
 
+/** The name of a login of a database in another namespace: constructs/accounts/shared-logins.ts. */
+const COPIED = /^(?<namespace>[a-z0-9-]+)\.(?<set>[a-z0-9-]+?)-login-./;
+
+function copiedLogin({ namespace, set }: Record<string, string>, secret: string, evidence: readonly Evidence[]): Cause {
+  const logs = kubectl({ namespace }, ['logs', `deployment/${set}-accounts`, '--all-containers']);
+  return {
+    id: 'configuration',
+    stage: 'start',
+    which: `whose Secret ${secret} is not written yet`,
+    why: `Deployment ${set}-accounts of the namespace ${namespace} writes it once the servers accept the login`,
+    evidence,
+    look: readOnlyStep(logs),
+  };
+}
+
 /** A Secret that is created by hand would have a password that the servers do not know. */
 export function generatedSecret(
   context: ExistingPod,
   secret: string,
   evidence: readonly Evidence[],
 ): Cause | undefined {
+  const copied = COPIED.exec(secret)?.groups;
+  if (copied !== undefined) return copiedLogin(copied, secret, evidence);
   const set = findWriter(context, secret);
   if (set === undefined) return undefined;
   const restore = secret.startsWith(`${set}-login-`) ? awaitedRestore(context, set) : undefined;

@@ -9,7 +9,8 @@
 #
 # Variables: ACCOUNTS (a Deployment and its ConfigMap), AFTER (RESOURCE/NAME...), GRACE (the seconds that their old pods
 # may take to stop), POD_NAME, JOB, BACKUPS (an optional label selector), and those of await-port.sh and
-# record-migration.sh. Values: token_folder.
+# record-migration.sh. In another namespace than that of the servers, also SERVERS_NAMESPACE, and JOBS, a ConfigMap with
+# the keys of the current Jobs. Values: token_folder.
 
 set -u
 trap 'exit 143' TERM INT
@@ -18,6 +19,8 @@ trap 'exit 143' TERM INT
 #include refuse.sh
 
 lock=cdk8s-stateful/running
+jobs=${JOBS:-$ACCOUNTS}
+accounts=${SERVERS_NAMESPACE:+../$SERVERS_NAMESPACE/}deployments/$ACCOUNTS
 # api begins with the path of the core group, and curl resolves the dots.
 apps=../../../../apis/apps/v1/namespaces/$(cat "$token_folder/namespace")
 
@@ -26,7 +29,7 @@ fetch() { answer=$(api "$@") && fields=$(printf %s "$answer" | object_fields); }
 field() { printf '%s\n' "$fields" | awk -v path="$1" '$1 == path { print $2 }'; }
 
 # read_checksum JOB sets `checksum`, which is empty unless the Job is current.
-read_checksum() { fetch "configmaps/$ACCOUNTS" && checksum=$(field "data..job-${1##*-}"); }
+read_checksum() { fetch "configmaps/$jobs" && checksum=$(field "data..job-${1##*-}"); }
 
 # is_rolled_out RESOURCE/NAME PATH VALUE. The value shows that the workload is that of this commit.
 is_rolled_out() {
@@ -67,7 +70,7 @@ take_lock() {
 
 # Fails with the reason in `awaited`.
 is_due() {
-  awaited="the ConfigMap $ACCOUNTS"
+  awaited="the ConfigMap $jobs"
   read_checksum "$JOB" || return
   if [ -z "$checksum" ]; then
     refuse migration-not-current
@@ -75,7 +78,7 @@ is_due() {
   fi
   clear_refusal
   awaited="the declared databases, roles and extensions: see the logs of the Deployment $ACCOUNTS"
-  is_rolled_out "deployments/$ACCOUNTS" spec.template.metadata.annotations.cdk8s-stateful/accounts "$checksum" || return
+  is_rolled_out "$accounts" spec.template.metadata.annotations.cdk8s-stateful/accounts "$checksum" || return
   for workload in $AFTER; do
     awaited="the rollout of $workload"
     is_rolled_out "$workload" "metadata.annotations.cdk8s-stateful/$KEY" follows || return
