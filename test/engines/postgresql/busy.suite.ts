@@ -8,6 +8,7 @@ import {
   backsUpWithoutConnections,
   diagnosisOf,
   importsDuringBackup,
+  REPORTS_FULL_VOLUME,
   serverLog,
   small,
   withoutRestarts,
@@ -217,6 +218,9 @@ test('without failover, a standby keeps the writes that a snapshot of the primar
     await database.ask(2, 'grep other-history /dev/termination-log');
     expect(await ask(cluster, 'shop-2', 'TABLE latest')).toBe('42');
   }));
+testBusy(POSTGRESQL, 'standalone', small({ options: { standalone: true }, props: { replicas: 1 } }), [
+  REPORTS_FULL_VOLUME,
+]);
 testBusy(POSTGRESQL, 'Jobs', small({ props: { replicas: 1 } }), [
   TURNS,
   REVOKED_RESERVE,

@@ -31,7 +31,7 @@ export class StandalonePostgresql extends Postgresql {
         envVariables: { PGDATA, VOLUME },
         ports: [{ number: PORT, name: 'postgresql' }],
         // No liveness probe: no other server could take over, and a restart would only add a recovery.
-        readiness: kplus.Probe.fromCommand(['pg_isready', '--username=postgres', '--timeout=0'], {
+        readiness: kplus.Probe.fromCommand(readinessCommand(request), {
           periodSeconds: Duration.seconds(5),
           timeoutSeconds: Duration.seconds(15),
         }),
@@ -57,4 +57,10 @@ export class StandalonePostgresql extends Postgresql {
         : 'Leave standalone out. The server restarts once, and keeps its data',
     );
   }
+}
+
+/** A server with a full volume still answers reads, which earlier defaults do not take away. */
+function readinessCommand(request: DatabaseRequest): string[] {
+  if (hasDefaults(request, Defaults.V1_4)) return ['sh', '-c', script('postgresql/standalone-ready.sh')];
+  return ['pg_isready', '--username=postgres', '--timeout=0'];
 }

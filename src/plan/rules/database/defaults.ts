@@ -42,6 +42,7 @@ const ADDED: { readonly [version: string]: readonly Added[] } = {
     ['for the pods of Jobs, the labels of the database, and annotations that keep autoscalers from evicting them'],
     ['with defaultDeny and serviceAccount, a way to the identity agent for pods that use an object store'],
     ["failover unless the server is standalone, with Patroni's image and a Role for the servers", POSTGRESQL],
+    ['for a standalone server, no clients while its volume is full', POSTGRESQL],
     ['a maxmemory of 40% of the memory limit instead of 75%: with more data, it evicts or refuses writes', VALKEY],
     ['a replication buffer of an eighth of that limit, and for a cache writes without a replica', VALKEY],
     ['with asynchronous, the purge of binary logs beyond a fifth of the storage', MYSQL],
