@@ -2,7 +2,7 @@ import { Size } from 'cdk8s';
 import { clientOf, testAsynchronous } from './busy';
 import { MYSQL } from './target';
 import { Disaster } from '../../disasters/disaster';
-import { fallsBehind, small, withoutRestarts } from '../../disasters/limits';
+import { fallsBehind, serverLog, small, withoutRestarts } from '../../disasters/limits';
 import { testBusy } from '../../disasters/suite';
 import { backUp } from '../shared/steps';
 
@@ -18,6 +18,19 @@ const LARGE_TRANSACTIONS: Disaster = {
     }),
 };
 
+const TWO_CLONES: Disaster = {
+  name: 'two new servers join at once, after the binary logs were purged',
+  cause: async ({ database }) => {
+    await database.client.import(150);
+    await database.ask(0, `[ -n "$(mysql -NBe 'SELECT @@gtid_purged')" ]`);
+    database.keep({ props: { replicas: 3 } });
+    await database.deploy();
+    expect(await database.cluster.type('kubectl get pods --output=json')).not.toContain('OOMKilled');
+    for (const pod of database.pods) expect(serverLog(database, pod)).not.toContain('Refused');
+  },
+};
+
+testBusy(MYSQL, 'one server', small({ props: { replicas: 1 } }), [TWO_CLONES]);
 testBusy(MYSQL, 'a group', small({ props: { storage: Size.gibibytes(2) } }), [
   fallsBehind(260, /[Cc]lon(e|ing)/),
   LARGE_TRANSACTIONS,

@@ -58,21 +58,23 @@ start_group_replication() {
 }
 
 # Sets `seeds` to the members of a running group, `silent` to the servers that do not say what they have, `ahead` if one
-# of the others should found the group, and `has_diverged`.
+# of the others should found the group, `recovering` to one that still copies the data, and `has_diverged`.
 survey_peers() {
   ordinal=${POD_NAME##*-}
-  seeds='' silent='' ahead='' has_diverged=''
+  seeds='' silent='' ahead='' recovering='' has_diverged=''
   for other in $(seq 0 $(($(cat "$replicas_file") - 1))); do
     if [ "$other" = "$ordinal" ]; then continue; fi
     peer=$DATABASE-$other
     IFS=$'\t' read -r sender peer_state peer_primary peer_transactions <<< "$(query_peer "$peer.$SERVICE")"
     if [ "$sender" != "$((other + 1))" ]; then silent="${silent:+$silent }$peer"; continue; fi
-    # Only members that answer are seeds: the address of a deleted pod would use up the time for joining.
-    if [ "$peer_primary" != - ]; then
+    if [ "$peer_state" = RECOVERING ]; then recovering=$peer; fi
+    # Only members that answer are seeds: the address of a deleted pod would use up the time for joining. One that
+    # recovers lacks a part of the history, so it cannot tell whether this server has diverged.
+    if [ "$peer_state" = ONLINE ] && [ "$peer_primary" != - ]; then
       seeds="$seeds${seeds:+,}$peer.$SERVICE:3307"
       if has_diverged_from "$peer_transactions"; then has_diverged=yes; fi
     elif [ "$peer_state" != OFFLINE ] && [ "$peer_state" != ERROR ]; then
-      # A member without a majority leaves its group soon.
+      # A member without a majority leaves its group soon, and one that recovers becomes a seed.
       silent="${silent:+$silent }$peer"
     elif goes_first "$peer_transactions" "$other"; then
       ahead=$peer
@@ -100,6 +102,9 @@ found_group() {
   start_group_replication ON
 }
 
+# The server is new, or its last recovery has failed.
+may_need_clone() { [ -z "$transactions" ] || [ "${last_member_state:-}" = RECOVERING ]; }
+
 find_group() {
   # Relay logs are not synced, and relay_log_recovery leaves out those of a group. The applier has executed what it
   # could read. 13121 is ER_REPLICA_RELAY_LOG_READ_FAILURE.
@@ -120,6 +125,8 @@ find_group() {
   survey_peers
   if [ -n "$has_diverged" ]; then
     refuse other-history
+  elif [ -n "$seeds" ] && [ -n "$recovering" ] && may_need_clone; then
+    if [ "$((round++ % 30))" = 0 ]; then echo "Waiting until $recovering has recovered: a donor serves one clone at a time."; fi
   elif [ -n "$seeds" ]; then
     echo "${seeds%%:*} is in the group: this server joins it."
     start_group_replication OFF
@@ -158,7 +165,12 @@ while sleep 1; do
   IFS=$'\t' read -r state primary transactions <<< "$answer"
   point_proxy
   read_password
-  if [ "$state" = OFFLINE ] || [ "$state" = ERROR ]; then find_group; else begin_wait; fi
+  if [ "$state" = OFFLINE ] || [ "$state" = ERROR ]; then
+    find_group
+  else
+    last_member_state=$state
+    begin_wait
+  fi
   if [ "$state" = ONLINE ] && [ "$primary" != - ]; then note_members; fi
   if [[ $state = ONLINE || $state = RECOVERING ]] && [ -n "$LOG_BYTES" ] && [ "$purge_at" -le "$SECONDS" ]; then
     purge_binary_logs "$(local_sql 'SHOW BINARY LOGS')"

@@ -13,6 +13,9 @@ umask 077
 #include system-user.sh
 here=$(dirname "$0")
 data=/var/lib/mysql/data
+# A member whose clone has failed asks for binary logs instead, ten times and by default a minute apart, even if they are
+# purged. Meanwhile it votes, and holds all writes of the group in memory. It should leave soon, and join again.
+set -- --loose-group-replication-recovery-reconnect-interval=1 "$@"
 set -- --no-defaults --socket=/var/run/mysqld/mysqld.sock "--server-id=$((${POD_NAME##*-} + 1))" $sizes "$@"
 
 # PID 1 ignores SIGTERM unless it has a handler.
