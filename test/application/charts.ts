@@ -34,6 +34,8 @@ export async function rolledOut(cluster: Cluster, name: string): Promise<Pod> {
   await cluster.type(`kubectl rollout status deployment/${name}`).catch((error) => {
     throw new Error(`${error.message}\n${cluster.describe()}`);
   });
-  await cluster.until(`one pod of ${name} is left`, () => cluster.podsNamed(`${name}-`).length === 1);
-  return cluster.podsNamed(`${name}-`)[0];
+  // A long reader has such a name too, and no owner.
+  const pods = () => cluster.podsNamed(`${name}-`).filter(({ metadata }) => metadata.ownerReferences);
+  await cluster.until(`one pod of ${name} is left`, () => pods().length === 1);
+  return pods()[0];
 }
