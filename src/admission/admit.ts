@@ -30,6 +30,8 @@ export interface Verdict {
   readonly undecodable?: WrongField;
   readonly causes: readonly FieldCause[];
   readonly warnings: readonly Warning[];
+  /** Fields that are invalid as they are written, but have a variable that a tool fills in. Absent if there is none. */
+  readonly unvalidated?: readonly WrongField[];
   /**
    * The object as the server would store it, without names, times and addresses that it generates. Absent if the object
    * is refused.
@@ -110,7 +112,8 @@ export function admit(
   const kept = before === undefined ? rules.finish(filled, surroundings, profile) : filled;
   const warnings = rules.warnings(filled, profile, before);
   const stored = encode(kept, kind, { nullTimestamps: profile.writesNullTimestamps });
-  return { code: before === undefined ? 201 : 200, causes: [], warnings, defaulted: withoutTopNull(stored) };
+  const accepted = { code: before === undefined ? 201 : 200, causes: [], warnings, defaulted: withoutTopNull(stored) };
+  return all.length === 0 ? accepted : { ...accepted, unvalidated: all };
 }
 
 const unknownField = ([field]: readonly string[]): WrongField =>

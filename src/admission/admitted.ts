@@ -7,7 +7,8 @@ import { type WrongField, distinctCauses } from './field';
 import type { Gates } from '../kubernetes/gates';
 import type { Diagnostic, Location } from '../manifest/diagnostic';
 import { setFieldSteps, fieldSteps } from '../manifest/field-path';
-import { invalid, refused, warned } from '../manifest/findings';
+import { invalid, refused, unvalidated, warned } from '../manifest/findings';
+import { groupedBy } from '../manifest/grouped';
 import type { JsonObject } from '../manifest/json';
 import type { ManifestObject, Manifests, WrittenManifests, WrittenObject } from '../manifest/objects';
 import type { Fields } from './values';
@@ -80,10 +81,15 @@ function answerTo(written: WrittenObject, { version, gates }: ApiServer): Answer
   const verdict = admit(version, kind, raw, undefined, { gates });
   const pathTo = (field: string) =>
     kind === 'StatefulSet' ? setFieldSteps(field, claimTemplatesOf(raw)) : fieldSteps(field);
+  const warnings = verdict.warnings.map(({ field, message }) => warned(message, at(...pathTo(field))));
+  // A selector and the labels that it selects often have the same value.
+  for (const [value, [{ field }]] of groupedBy(verdict.unvalidated ?? [], (wrong) => String(wrong.value))) {
+    warnings.push(unvalidated(`${kind} ${written.name}`, value, at(...pathTo(field))));
+  }
   return {
     object: verdict.defaulted,
     errors: errorsOf(verdict, kind, written, pathTo),
-    warnings: verdict.warnings.map(({ field, message }) => warned(message, at(...pathTo(field)))),
+    warnings,
   };
 }
 

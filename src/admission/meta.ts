@@ -5,6 +5,7 @@
 import type { FieldError } from './field';
 import { forbidden, invalid, invalids, nameErrors, nonNegative, required, tooLong } from './field';
 import { type NameRule, dnsLabel, labelValue, qualifiedName } from './names';
+import { hasVariable } from './placeholder';
 import type { Profile } from './profile';
 import { same } from '../manifest/compare';
 import type { JsonObject } from '../manifest/json';
@@ -173,5 +174,5 @@ function requirementErrors(requirement: JsonObject, path: string, { minor }: Pro
  * values.
  */
 export function isSelectorUnusable(selector: JsonObject, profile: Profile): boolean {
-  return selectorErrors(selector, '', profile).length > 0;
+  return selectorErrors(selector, '', profile).some(({ value }) => !hasVariable(value));
 }

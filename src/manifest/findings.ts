@@ -182,5 +182,17 @@ export function warned(message: string, where: Location): Diagnostic {
   };
 }
 
+/** @param value text with a `${NAME}`, in a field that the API server validates */
+export function unvalidated(title: string, value: string, where: Location): Diagnostic {
+  return {
+    rule: ADMITTED,
+    severity: 'question',
+    message: `it is not known whether the API server accepts ${title}: ${JSON.stringify(value)} has a variable`,
+    reason: 'as it is written the value is invalid, and these files do not show what a tool fills in',
+    advice: 'to check it, fill in the variables first: envsubst < FILE | npx --no cdk8s-stateful prove -',
+    where,
+  };
+}
+
 /** The rule of manifests that are older than the cdk8s app that synthesizes them. */
 export const STALE_OUTPUT = 'manifest/stale-output';

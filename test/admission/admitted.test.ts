@@ -67,7 +67,17 @@ describe('wrong types', () => {
   });
 
   it('a value with ${NAME} is not known, and so not refused', () => {
-    expect(told(admit(STATEFUL_SET.replace('metadata:\n', 'metadata:\n  labels: {app: "${APP}-db"}\n')))).toEqual([]);
+    const result = admit(STATEFUL_SET.replace('metadata:\n', 'metadata:\n  labels: {app: "${APP}-db"}\n'));
+    expect(result.manifests.statefulSets).toHaveLength(1);
+    expect(result.diagnostics).toMatchObject([
+      { severity: 'question', message: expect.stringMatching(/not known .* "\$\{APP\}-db"/), where: { line: 4 } },
+    ]);
+  });
+
+  it('a selector with ${NAME} is not refused, but still has to match the labels', () => {
+    const unknown = STATEFUL_SET.replaceAll('app: web', 'app: "${APP}-db"');
+    expect(admit(unknown).diagnostics.map(({ severity }) => severity)).toEqual(['question']);
+    expect(refused('app: web', 'other: "${APP}-db"')).toEqual([expect.stringContaining('does not match template')]);
   });
 
   it.each(['$APP-db', '${APP:-a}-db'])('a value with a variable, %s: it has to be filled in', (label) => {

@@ -28,7 +28,7 @@ export function admit(
 /** Each finding has a reason and advice, without a full stop. Refusals of the API server have only advice, warnings only a reason. */
 function expectForm({ rule, severity, reason, advice }: Diagnostic): void {
   const isServers = rule === 'rollout/admitted';
-  expect(isServers ? ['error', 'warning'] : ['error']).toContain(severity);
+  expect(isServers ? ['error', 'question', 'warning'] : ['error']).toContain(severity);
   const ours = isServers ? [severity === 'warning' ? reason : advice] : [reason, advice];
   for (const sentence of ours) expect(sentence).toMatch(/[^.]$/);
 }
