@@ -19,10 +19,8 @@ const RELEASES: Release[] = VERSIONS.map((version) => ({
 const PLANNED = RELEASES.slice(-2);
 const PRESENT: Release = { version: 'present', library };
 
-/** The API server rejects its pods until a tool fills in the placeholders, so no rollout of it can end. */
-const UNFILLED = 'names for Helm and sed';
-/** It has no StatefulSet. */
-const WITHOUT_OVERVIEW = 'examples/postgresql/first-try.ts';
+/** The first has no StatefulSet, and the API server would reject the second. */
+const WITHOUT_OVERVIEW = ['examples/postgresql/first-try.ts', 'names for Helm and sed'];
 
 /** Differences that stay. Each pattern is for a line that begins with the release. */
 const ACCEPTED: readonly { readonly pattern: RegExp; readonly reason: string }[] = [
@@ -88,10 +86,10 @@ test.each(PROGRAMS)('$name', (program) => {
       if (before instanceof Error) continue;
       const regressions = findRegressions(before, after);
       const isPlanned = variation === 'as written' && !program.isPartial && PLANNED.includes(release);
-      if (isPlanned && program.name !== UNFILLED && !(after instanceof Error)) {
+      if (isPlanned && !(after instanceof Error)) {
         regressions.push(...findObjections(before, after));
         // 1.3.0 is the first release with `overview`. Without `defaults`, it gave a right that was not asked for.
-        const hasOverview = release.version === '1.3.0' && defaults && program.name !== WITHOUT_OVERVIEW;
+        const hasOverview = release.version === '1.3.0' && defaults && !WITHOUT_OVERVIEW.includes(program.name);
         if (hasOverview) regressions.push(...findOverviewChanges(before, after));
       }
       found.push(...regressions.map((regression) => `${release.version} ${regression} (${run})`));

@@ -5,11 +5,11 @@ import { type Subject, subjectOf } from '../../subject';
 import { type Diagnostic, failsOn } from '../../manifest/diagnostic';
 import type { Manifests, WrittenObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
-import { isWorkload, podSpec } from '../../manifest/workloads';
+import { allContainers, isWorkload, podSpec } from '../../manifest/workloads';
 import type { RunQuery } from '../../prove/question';
 import { GUARANTEES } from '../../prove/question/guarantees';
 import { STATIC_RULES } from '../../prove/rules';
-import { checkWorkload } from '../../prove/verdict/pod-start';
+import { checkWorkload, isAboutStart } from '../../prove/verdict/pod-start';
 import { acceptedBy } from '../../prove/verdict/accept';
 import { renderCell } from '../../prove/verdict/decision';
 import { kindsOf } from '../../prove/verdict/kinds';
@@ -29,6 +29,8 @@ export interface PodChange {
   readonly after: Pods;
   /** The findings that the old version does not have. If it has one too, something outside of the files mends it. */
   readonly newFindings: readonly Diagnostic[];
+  /** Errors about the start that the old version has with other values: the change edits a fault, and it stays. */
+  readonly editedFaults: readonly Diagnostic[];
 }
 
 /** Undefined if the object creates no more pods, or if nothing changes for them. */
@@ -42,15 +44,13 @@ export const podChangeOf = perObject((change: Change): PodChange | undefined => 
   const newSet = asProved(after, manifest, afterPruning(surroundings));
   const findings = checkSet(newSet).filter(isOpen);
   if (change.kind === 'created') {
-    return {
-      after,
-      newFindings: [...findings, ...newlyRefuted(undefined, newSet.subject, surroundings).filter(isOpen)],
-    };
+    const refuted = newlyRefuted(undefined, newSet.subject, surroundings).filter(isOpen);
+    return { after, newFindings: [...findings, ...refuted], editedFaults: [] };
   }
   const oldSet = asProved(change.before, change.applied.before ?? manifest, surroundings.before);
-  const added = findings.length === 0 ? [] : addedFindings(checkSet(oldSet), findings);
+  const pods = compareFindings(change.before, after, findings.length === 0 ? [] : checkSet(oldSet), findings);
   const refuted = newlyRefuted(oldSet.subject, newSet.subject, surroundings).filter(isOpen);
-  return { before: change.before, after, newFindings: [...added, ...refuted] };
+  return { ...pods, newFindings: [...pods.newFindings, ...refuted] };
 });
 
 /** Whether the unit changes an object that can matter to any set, such as a Service, a budget or a quota. */
@@ -135,16 +135,29 @@ function workloadChange({ applied, surroundings }: ObjectChange): PodChange | un
   const accepted = acceptedBy(after, []).reasons;
   const findings = checkWorkload(after, afterPruning(surroundings)).filter(({ rule }) => !accepted.has(rule));
   const oldFindings = before && findings.length > 0 ? checkWorkload(before, surroundings.before) : [];
-  return { before, after, newFindings: addedFindings(oldFindings, findings) };
+  return compareFindings(before, after, oldFindings, findings);
 }
 
 /** Findings are counted by rule, because their words change with an image's tag. A milder one is no new finding. */
-function addedFindings(before: readonly Diagnostic[], after: readonly Diagnostic[]): Diagnostic[] {
-  const count = (findings: readonly Diagnostic[], { rule, severity }: Diagnostic) =>
-    findings.filter((other) => other.rule === rule && [severity, 'error'].includes(other.severity)).length;
-  const oldMessages = new Set(before.map(({ message }) => message));
-  return after.filter((finding) => count(after, finding) > count(before, finding) && !oldMessages.has(finding.message));
+function compareFindings(
+  before: Pods | undefined,
+  after: Pods,
+  oldFindings: readonly Diagnostic[],
+  findings: readonly Diagnostic[],
+): PodChange {
+  const count = (all: readonly Diagnostic[], { rule, severity }: Diagnostic) =>
+    all.filter((other) => other.rule === rule && [severity, 'error'].includes(other.severity)).length;
+  const oldMessages = new Set(oldFindings.map(({ message }) => message));
+  const inOtherWords = findings.filter(({ message }) => !oldMessages.has(message));
+  const newFindings = inOtherWords.filter((finding) => count(findings, finding) > count(oldFindings, finding));
+  const keepsImages = before !== undefined && same(imagesOf(before), imagesOf(after));
+  const editedFaults = inOtherWords.filter(
+    (finding) => keepsImages && finding.severity === 'error' && isAboutStart(finding) && !newFindings.includes(finding),
+  );
+  return { before, after, newFindings, editedFaults };
 }
+
+const imagesOf = (pods: Pods): string[] => allContainers(podOf(pods)).map(({ image = '' }) => image);
 
 /** Without faults, to keep a plan fast. */
 const QUERY: RunQuery = {

@@ -24,7 +24,7 @@ import type { Manifests, StatefulSet, WrittenObject } from '../../manifest/objec
 import { perObject } from '../../manifest/per-object';
 import type { Cell } from '../../prove/report';
 import { roomIn } from '../../prove/rules/quota';
-import { refusedPods } from '../../prove/rules/refused-pods';
+import { refusedPods, wereRefusedBefore } from '../../prove/rules/refused-pods';
 import type { Explorations } from '../../prove/verdict/explorations';
 import { type Subject, subjectOf } from '../../subject';
 
@@ -224,13 +224,15 @@ function isRecipeModelled(before: Subject, after: Subject): boolean {
 const RELEVANT = ['replicas', 'partition', 'onDelete', 'whenScaledDelete', 'whenDeletedDelete'] as const;
 
 function controllerInput(before: Subject | undefined, after: Subject, surroundings: Surroundings): ControllerInput {
+  const refused = refusedPods(after);
   return {
     before: before && { ...before.problem, start: before.start, replicas: before.replicas },
     after,
     claimed: claimedOrdinals(after, nearby(surroundings.before, after.namespace)),
     problem: after.problem,
     rolls: before !== undefined && templateData(before) !== templateData(after),
-    isRefused: refusedPods(after) !== undefined,
+    // The old pods are taken to run, so something outside of the files corrects what was wrong in them too.
+    isRefused: refused !== undefined && !wereRefusedBefore(before, refused),
     room: roomIn(after, surroundings.after),
   };
 }

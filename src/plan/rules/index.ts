@@ -40,7 +40,7 @@ import { createdSet, removedSet, renamedSet, withoutNamespace } from './lifecycl
 import { ownMembers } from './database/own-members';
 import { damagedScripts, databasePods } from './database/platform';
 import { isForced, refusedCreation, refusedMethod, refusedObject, refusedUpdate } from './lifecycle/refusal';
-import { pendingPods, setRollout, stuckSet } from './pods/set-rollout';
+import { pendingPods, refusedAsBefore, setRollout, stuckSet } from './pods/set-rollout';
 import { type Change, objectRule, type Rule } from './rule';
 import { setScaling } from './pods/set-scaling';
 import { lostSelectors } from './pods/set-selectors';
@@ -119,6 +119,7 @@ const RULES: readonly Rule[] = [
   objectRule(contendedClaim),
   secondUser,
   stuckSet,
+  refusedAsBefore,
   pendingPods,
   podSecurity,
   databasePods,

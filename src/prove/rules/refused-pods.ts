@@ -1,5 +1,6 @@
 import { admit } from '../../admission/admit';
 import { claimsOfPod, podOf } from '../../admission/derived-objects';
+import type { WrongField } from '../../admission/field';
 import { ownPodsOf } from '../../environment/placement';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { setFieldSteps } from '../../manifest/field-path';
@@ -18,6 +19,7 @@ import { revisionOf } from '../timeline/names';
 interface Attempt {
   /** Why the pod cannot be created, as in its event. */
   readonly error: string;
+  readonly causes: readonly WrongField[];
   /** The path of the offending field in the manifest. */
   readonly path: readonly string[];
   readonly events: readonly EventLine[];
@@ -27,6 +29,7 @@ interface Attempt {
 
 export interface RefusedPods {
   readonly diagnostic: Diagnostic;
+  readonly causes: readonly WrongField[];
   /** The creation of the set. Absent if it has no replicas. */
   readonly timeline?: Timeline;
 }
@@ -40,8 +43,17 @@ export function refusedPods(subject: Subject): RefusedPods | undefined {
   if (failed === undefined) return undefined;
   return {
     diagnostic: diagnosticOf(subject, failed),
+    causes: failed.causes,
     ...(subject.replicas === 0 ? {} : { timeline: timelineFrom(subject, failed) }),
   };
+}
+
+/** Whether the API server rejects the pods of the old version for all the same fields. */
+export function wereRefusedBefore(before: Subject | undefined, { causes }: RefusedPods): boolean {
+  // A new container or variable changes the indexes.
+  const fieldOf = ({ field }: WrongField): string => field.replace(/\[\d+\]/g, '');
+  const oldFields = before && tryToCreate(before)?.causes.map(fieldOf);
+  return oldFields !== undefined && causes.every((cause) => oldFields.includes(fieldOf(cause)));
 }
 
 /**
@@ -58,6 +70,7 @@ const tryToCreate = perObject((subject: Subject): Attempt | undefined => {
     return {
       name: objectName(claim),
       message,
+      causes,
       path: setFieldSteps(`spec.volumeClaimTemplates[${index}].${causes[0]?.field ?? ''}`, []),
     };
   });
@@ -66,7 +79,14 @@ const tryToCreate = perObject((subject: Subject): Attempt | undefined => {
   const refused = asked.filter(({ message }) => message !== undefined);
   if (refused.length > 0) {
     const error = aggregated(refused.map(({ name, message }) => `failed to create PVC ${name}: ${message}`));
-    return { error, path: refused[0].path, claims, events: [...events, podEvent(subject, 'create', pod, error)] };
+    const causes = refused.flatMap((claim) => claim.causes);
+    return {
+      error,
+      causes,
+      path: refused[0].path,
+      claims,
+      events: [...events, podEvent(subject, 'create', pod, error)],
+    };
   }
   if (isAccepted(subject)) return undefined;
   const made = podOf(set, start, revisionOf(subject, subject.image), profile.labelsPodIndex);
@@ -74,6 +94,7 @@ const tryToCreate = perObject((subject: Subject): Attempt | undefined => {
   if (error === undefined) return undefined;
   return {
     error,
+    causes,
     path: fieldInSet(causes[0].field, subject),
     claims,
     events: [...events, podEvent(subject, 'create', pod, error)],

@@ -47,7 +47,9 @@ const FIRST_START = ['hygiene/new-volume', 'hygiene/required-variables'];
 export function newFindings(change: Change, others: readonly Consequence[]): Consequence[] {
   const pods = podChangeOf(change);
   if (pods === undefined) return [];
-  const findings = pods.newFindings.filter((finding) => !others.some((other) => says(other, finding)));
+  const findings = [...pods.newFindings, ...pods.editedFaults].filter(
+    (finding) => !others.some((other) => says(other, finding)),
+  );
   const byWeight = groupedBy(findings, (finding) => weigh(finding, pods, change.surroundings));
 
   const consequences: Consequence[] = [];
@@ -78,7 +80,7 @@ type Weight = 'cannot start' | 'loses data' | 'may fail' | 'fault' | 'suggestion
 function weigh(finding: Diagnostic, pods: PodChange, surroundings: Surroundings): Weight {
   const { rule, severity } = finding;
   const isError = severity === 'error' || STATIC_RULES.some(({ id, failsIfNew }) => id === rule && failsIfNew);
-  const isCertain = isError && pods.after.replicas > 0;
+  const isCertain = isError && pods.after.replicas > 0 && !pods.editedFaults.includes(finding);
   if (isAboutData(finding) && severity !== 'question') return isCertain ? 'loses data' : 'fault';
   if (!isAboutStart(finding)) return failsOn('avoidable', finding) ? 'fault' : 'suggestion';
   if (FIRST_START.includes(rule) && !startsEmpty(pods, surroundings)) return 'suggestion';

@@ -1,13 +1,14 @@
 /** Rollouts: the pods that are replaced, those that wait for it, and rollouts that never end. */
 import { engineIn } from '../servers/members';
 import { ruleForRun } from '../rule';
+import { isPlaceholder } from '../../../admission/placeholder';
 import { kubectl } from '../../../advice/kubectl';
 import { READY_ORDINAL_0, READY_PREDECESSOR } from '../../../cluster/problem';
 import { refusedPods } from '../../../prove/rules/refused-pods';
 import type { Subject } from '../../../subject';
 import { isInPodTemplate, isOnlyFormatting } from '../../changes/differences';
 import type { Consequence, Detail } from '../../report';
-import { detail, detailIf, listPods } from '../details';
+import { detail, detailIf, listPods, warning } from '../details';
 import { hasOrdinal, isRollout, ordinalsOf, type Run } from '../../controller/run';
 import type { UpdatedSet } from '../../changes/set-change';
 
@@ -24,6 +25,14 @@ export const stuckSet = ruleForRun(['created', 'updated'], ({ name, after, run, 
       ...(refused === undefined ? [] : [detail('why', refused.message), detail('instead', refused.advice ?? '')]),
     ],
   };
+});
+
+/** The rollout ends only if something outside of the files corrects the pods, as a tool does with placeholders. */
+export const refusedAsBefore = ruleForRun(['updated'], ({ after, run }) => {
+  const refused = run.isSettled && run.created.length > 0 ? refusedPods(after) : undefined;
+  if (refused === undefined || refused.causes.every(({ value }) => isPlaceholder(value))) return undefined;
+  const { message, advice = '' } = refused.diagnostic;
+  return warning('stuck', [detail('as before', message), detail('instead', advice)]);
 });
 
 /** A new pod finds no node, so the rollout ends with it. */
