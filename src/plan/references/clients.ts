@@ -1,5 +1,6 @@
 /** The clients of Services in one version of the cluster: workloads, Ingresses, routes, and releases with values. */
 import { typed } from '../../manifest/api/typed';
+import type { Container } from '../../manifest/api/types';
 import { unique } from '../../manifest/grouped';
 import { allStrings, fieldAt } from '../../manifest/json';
 import { NO_OBJECTS } from '../../manifest/nearby';
@@ -16,6 +17,7 @@ import { configReferences, isKeyRead } from '../changes/configs';
 import { afterPruning } from '../changes/pod-change';
 import type { Surroundings } from '../changes/surroundings';
 import type { ClusterState } from '../live';
+import { onlyVersion } from '../units/other-units';
 
 const ROUTE_KINDS = ['HTTPRoute', 'GRPCRoute', 'TCPRoute', 'TLSRoute', 'UDPRoute'];
 export const CLIENT_KINDS: readonly string[] = [...WORKLOAD_KINDS, 'Ingress', ...ROUTE_KINDS, 'HelmRelease'];
@@ -26,7 +28,7 @@ export interface ClusterNetwork extends Network, Pick<ClusterState, 'mentioning'
 
 export function clusterNetwork(version: 'before' | 'after', surroundings: Surroundings): ClusterNetwork {
   const { live, results } = surroundings;
-  const { find } = live[version];
+  const { find, sourcesOf } = live[version];
   const own = version === 'before' ? surroundings.before : afterPruning(surroundings);
   // A namesake of one of the unit's objects belongs to another cluster, such as a second overlay.
   const isInCluster = (object: WrittenObject): boolean => {
@@ -37,6 +39,7 @@ export function clusterNetwork(version: 'before' | 'after', surroundings: Surrou
   return {
     find,
     mentioning,
+    makerOf: (namespace, secret) => onlyVersion(sourcesOf('Secret', namespace, secret).filter(isInCluster)),
     selected(namespace, selector) {
       const inUnit = networkOf(own).selected(namespace, selector);
       if (inUnit.length > 0) return inUnit;
@@ -54,6 +57,8 @@ export function clusterNetwork(version: 'before' | 'after', surroundings: Surrou
 
 export interface Destination extends Omit<Address, 'port'> {
   readonly port?: Port;
+  /** Present for a command or a variable. */
+  readonly container?: Container;
   /** A file or the values of a chart can name a host that the program never connects to. */
   readonly isInFile?: true;
 }

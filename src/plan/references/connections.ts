@@ -3,16 +3,19 @@ import { type ClusterNetwork, clusterNetwork, type Destination, destinationsOf, 
 import { mayBeCreated } from './needs';
 import { touchedBy } from './touched';
 import { isPlaceholder } from '../../admission/placeholder';
+import { engineOf } from '../../images';
+import type { Container } from '../../manifest/api/types';
 import { same } from '../../manifest/compare';
 import type { Sentence } from '../../manifest/diagnostic';
 import { unique } from '../../manifest/grouped';
 import type { Manifests, WrittenObject } from '../../manifest/objects';
 import { allContainers, isWorkload, podSpec } from '../../manifest/workloads';
-import { blockOn, routeOf, serviceAt, serviceSpec } from '../../prove/rules/routes';
+import { blockOn, isSameWorkload, routeOf, serviceAt, serviceSpec } from '../../prove/rules/routes';
 import { listenerInsteadOf } from '../../prove/rules/servers';
 import { type PodTemplate, readTemplate } from '../../subject/pod-groups';
 import { workloadPods } from '../../subject/pods';
 import type { Block, Port } from '../../subject/traffic';
+import { identityOf } from '../apply/applied';
 import { findResult } from '../apply/neighbours';
 import type { Surroundings } from '../changes/surroundings';
 
@@ -44,6 +47,8 @@ const ADVICE = {
   port: 'write the same port in the client and in the Service',
   selector: 'write the same labels in its selector and in the template of the pods',
   targetPort: 'write the same name in targetPort and in the ports of the container',
+  namespace: 'write NAME.NAMESPACE.svc, or only the name',
+  sidecar: 'write localhost as the host, or remove the readinessProbe of that container',
   listener: 'write the same port in the settings of the server and in targetPort',
 };
 
@@ -82,10 +87,21 @@ export function findBrokenConnections(surroundings: Surroundings): BrokenConnect
   const touched = touchedBy(surroundings, before.network, after.network);
   const allIn = (version: Version, objects: readonly WrittenObject[]) =>
     unique(unique(objects).flatMap((object) => presentIn(version, object) ?? []));
-  const users = allIn(before, touched.services).flatMap((service) => possibleClients(service, after.network));
+  const oldServices = allIn(before, touched.services);
+  const clients = allIn(after, touched.clients);
+  const users = allIn(
+    after,
+    oldServices.flatMap((service) => possibleClients(service, after.network)),
+  );
+  // The other connections of such a user are a matter of other units.
+  const isOfUnit = ({ service }: BrokenConnection): boolean =>
+    service !== undefined && oldServices.some((old) => identityOf(old) === identityOf(service));
   return [
     ...allIn(after, touched.services).flatMap((service) => brokenPorts(service, before, after)),
-    ...allIn(after, [...touched.clients, ...users]).flatMap((client) => brokenDestinations(client, before, after)),
+    ...clients.flatMap((client) => brokenDestinations(client, before, after)),
+    ...users
+      .filter((user) => !clients.includes(user))
+      .flatMap((user) => brokenDestinations(user, before, after).filter(isOfUnit)),
   ];
 }
 
@@ -133,12 +149,16 @@ function brokenDestinations(client: WrittenObject, before: Version, after: Versi
     const port = destination.port ?? (kept && impliedPort(oldService, client));
     const connection = follow(after, client, { ...destination, port });
     const { fault, hasNoPods, service = oldService } = connection;
+    const mistake = kept ? undefined : mistakeIn(destination, client, connection);
+    if (mistake) return { ...connection, client, name: host.split('.')[0], fault: mistake, isCertain: false };
     // The pods behind a new address may be those of an operator, which are in no manifest.
     if (fault === undefined || (hasNoPods && !kept)) return [];
     const former = kept ? { ...kept, port } : dropped.find((old) => old.key === key);
     const old = former && follow(before, oldClient, former);
     const hasWorked = old !== undefined && (old.fault === undefined || (old.hasNoPods === true && !hasNoPods));
-    if (kept && !hasWorked) return [];
+    // A cluster without a plugin for policies has let the old connection through.
+    const mayHaveWorked = hasWorked || (old?.block !== undefined && connection.block === undefined);
+    if (kept && !mayHaveWorked) return [];
     if (service === undefined && !isMeantForService(destination, namespace, hasWorked, after)) return [];
     const [name] = (service?.name ?? host).split('.');
     const mayExist =
@@ -152,6 +172,31 @@ function brokenDestinations(client: WrittenObject, before: Version, after: Versi
     const { servers } = hasNoPods && old ? old : connection;
     return { ...connection, client, service, name, fault, servers, isCertain };
   });
+}
+
+/** Likely mistakes in a new address that no step of its route shows. */
+function mistakeIn(
+  { host, port, key, container }: Destination,
+  client: WrittenObject,
+  { service, servers }: Connection,
+): Connection['fault'] {
+  const [name, second] = host.split('.');
+  // Without a port, `NAMESPACE.svc` can be a search domain.
+  if (second === 'svc' && name !== client.namespace && (port !== undefined || key.endsWith('HOST'))) {
+    return { cause: 'no namespace stands before .svc', advice: ADVICE.namespace };
+  }
+  if (container === undefined || serviceSpec(service).publishNotReadyAddresses || servers.length !== 1)
+    return undefined;
+  if (!isSameWorkload(servers[0], readTemplate(client)) || !isProbedSidecar(container, client)) return undefined;
+  const cause = `it has no endpoint until the container ${container.name}, which uses it, is ready`;
+  return { cause, advice: ADVICE.sidecar };
+}
+
+/** Whether it runs beside a known server, and its probe asks for more than an open port. */
+function isProbedSidecar(container: Container, { raw }: WrittenObject): boolean {
+  const { httpGet, exec } = container.readinessProbe ?? {};
+  const servers = podSpec(raw).containers.filter((each) => engineOf(each) !== undefined);
+  return (httpGet ?? exec) !== undefined && servers.length > 0 && servers.every(({ name }) => name !== container.name);
 }
 
 /** Whether the manifests should have a Service for a new host. Others may be in another repository, or outside. */

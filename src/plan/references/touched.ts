@@ -7,6 +7,7 @@ import { serviceSelects } from '../../manifest/selector';
 import { isWorkload, podLabels, podSpec, WORKLOAD_KINDS } from '../../manifest/workloads';
 import { serviceSpec } from '../../prove/rules/routes';
 import { type Applied, latestOf } from '../apply/applied';
+import { findResult } from '../apply/neighbours';
 import { differencesOf } from '../changes/differences';
 import { readsChangedConfig } from '../changes/pod-change';
 import type { Surroundings } from '../changes/surroundings';
@@ -53,5 +54,11 @@ export function touchedBy(surroundings: Surroundings, before: ClusterNetwork, af
       clients.push(object);
     }
   }
-  return { services, clients };
+  // The unit that a Service moves to judges it, with the pods that it finds there.
+  const isMoved = ({ kind, namespace, name }: WrittenObject): boolean => {
+    const present = after.find(kind, namespace, name);
+    const isLeft = findResult(surroundings.results, kind, namespace, name)?.outcome === 'left';
+    return isLeft && present !== undefined && !surroundings.live.isInUnit(present);
+  };
+  return { services: services.filter((service) => !isMoved(service)), clients };
 }

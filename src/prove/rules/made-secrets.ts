@@ -92,6 +92,13 @@ export function keysMadeBy({ kind, raw }: WrittenObject): string[] | undefined {
   return kind === 'ExternalSecret' ? externalKeys(typed(raw, kind)) : undefined;
 }
 
+/** The values that the template of an ExternalSecret writes, with `${value}` for each part that comes from the store. */
+export const templatedValues = (maker: WrittenObject): [key: string, text: string][] =>
+  Object.entries(externalTarget(maker).template?.data ?? {}).map(([key, text]) => [
+    key,
+    String(text).replace(/\{\{[^{}]*\}\}/g, '${value}'),
+  ]);
+
 /** https://github.com/bitnami-labs/sealed-secrets#patching-existing-secrets */
 function sealedKeys({ metadata, spec = {} }: SealedSecret): string[] | undefined {
   const template = spec.template ?? {};

@@ -1,8 +1,9 @@
 /** Follows a connection from a client through the name, port and selector of a Service and the policies to its pods. */
 import { type Address, addressesUsed, type Text } from './connections';
+import { makerOfSecret, templatedValues } from './made-secrets';
 import { commandLine } from '../../images/container';
 import { typed } from '../../manifest/api/typed';
-import type { ServiceSpec, StringMap } from '../../manifest/api/types';
+import type { Container, ServiceSpec, StringMap } from '../../manifest/api/types';
 import { groupedBy } from '../../manifest/grouped';
 import { nearby } from '../../manifest/nearby';
 import type { Manifests, WrittenObject } from '../../manifest/objects';
@@ -17,6 +18,8 @@ import { type Block, blockBetween, blockToDns, canBlockTraffic, type Port } from
 /** The objects that decide where a connection leads: those of a unit, or those of a cluster before or after a merge. */
 export interface Network {
   readonly find: (kind: string, namespace: string, name: string) => WrittenObject | undefined;
+  /** The object of which an operator makes this Secret. */
+  readonly makerOf: (namespace: string, secret: string) => WrittenObject | undefined;
   readonly selected: (namespace: string, selector: StringMap) => readonly PodTemplate[];
   /** At least the policies of these namespaces. */
   readonly policies: (namespaces: readonly string[]) => Manifests;
@@ -31,16 +34,24 @@ export const networkOf = perObject((manifests: Manifests): Network => {
   );
   return {
     find: (kind, namespace, name) => objects.get(`${kind} ${namespace} ${name}`)?.[0],
+    makerOf: (namespace, secret) => makerOfSecret(manifests, namespace, secret),
     selected: (namespace, selector) => podsByLabels(nearby(manifests, namespace))(serviceSelector(selector)),
     policies: () => manifests,
   };
 });
 
+export interface UsedAddress extends Address {
+  readonly container: Container;
+}
+
 /** The hosts in the commands and variables of a workload. */
-export function addressesOf({ raw, namespace }: WrittenObject, { find }: Network): Address[] {
+export function addressesOf({ raw, namespace }: WrittenObject, { find, makerOf }: Network): UsedAddress[] {
   const valuesIn = (kind: string, name: string | undefined): [string, string][] => {
-    const config = name === undefined ? undefined : find(kind, namespace, name);
-    return config === undefined ? [] : [...valuesOf(config)];
+    if (name === undefined) return [];
+    const config = find(kind, namespace, name);
+    if (config !== undefined) return [...valuesOf(config)];
+    const maker = kind === 'Secret' ? makerOf(namespace, name) : undefined;
+    return maker === undefined ? [] : templatedValues(maker);
   };
   return containersInStartOrder(podSpec(raw)).flatMap((container) => {
     const { env = [], envFrom = [] } = container;
@@ -56,7 +67,8 @@ export function addressesOf({ raw, namespace }: WrittenObject, { find }: Network
       variables.set(name, value || (values.get(reference?.key ?? '') ?? ''));
     }
     const texts = [...variables].map(([key, text]): Text => ({ key, text }));
-    return addressesUsed([{ key: '', text: commandLine(container) }, ...texts]);
+    const addresses = addressesUsed([{ key: '', text: commandLine(container) }, ...texts]);
+    return addresses.map((address) => ({ ...address, container }));
   });
 }
 
