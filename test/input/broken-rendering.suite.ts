@@ -104,6 +104,14 @@ test('the repair of such a merge does not fail, and blames the old version', () 
   expect(plan()).toMatchObject({ exitCode: 3, rows: [], text: expect.stringContaining('in the old version') });
 });
 
+test('a new kustomization that no tool applies gets a warning if it names a missing file', () => {
+  merge({ 'README.md': 'text' }, { ...BUILT, 'blog/kustomization.yaml': 'resources: [app.yaml, claim.yaml]' });
+  expect(plan()).toMatchObject({
+    exitCode: 0,
+    diagnostics: [{ severity: 'warning', message: expect.stringContaining('names claim.yaml, which is not there') }],
+  });
+});
+
 test('Flux takes a kustomization without resources, which kustomize refuses, and prunes', () => {
   merge({ ...FLUX, ...BUILT }, { 'blog/kustomization.yaml': 'resources:\n# - app.yaml' });
   expect(plan().rows).toContain('DATA LOSS blog');

@@ -47,6 +47,9 @@ export function compareUnit(pair: UnitPair, options: CompareOptions): Compared {
     .map((declared) => [declared?.id, declared?.applier.object]);
   const isChanged = before !== undefined && before.output !== after?.output;
   const diagnostics = isChanged && after !== undefined ? regeneratedIn(pair.after!, after.regenerated) : [];
+  if (before === undefined && after?.refusal && after.gaps.some(({ cause }) => cause === 'missing')) {
+    diagnostics.push(unbuildable(pair.after!, after.refusal));
+  }
   return {
     pair,
     before: before?.input,
@@ -65,6 +68,18 @@ function breaksRendering(group: Group, before: GroupResult | undefined, { refusa
   const wasApplied =
     before.refusal === undefined || (before.refusal.needsStrictMode === true && !refusal.needsStrictMode);
   return before.isRendered && wasApplied;
+}
+
+/** Only a warning, because no tool is known to apply the new unit. */
+function unbuildable(group: Group, refusal: Refusal): Diagnostic {
+  return {
+    rule: 'manifest/missing-file',
+    severity: 'warning',
+    message: `a new kustomization cannot be built: ${refusal.error}`,
+    reason: 'kustomize then gives none of its objects',
+    advice: 'add the file, or correct its name',
+    where: refusedUnit(group, refusal).where,
+  };
 }
 
 /** The change is not to blame, but Flux may apply none of it. */
