@@ -97,6 +97,21 @@ test.each([
   ).toEqual(Array(count).fill(warning));
 });
 
+test.each([
+  [8080, []],
+  [3000, ['WARNING web: its targetPort 3000 is not among the ports of Deployment web, which is probed on another']],
+])('a Service with targetPort %i for pods that declare and probe 8080', (targetPort, expected) => {
+  const pods = deployment(
+    'web',
+    '{name: web, image: "example.com/web:1", ports: [{containerPort: 8080}], readinessProbe: {tcpSocket: {port: 8080}}}',
+  );
+  const serviceFor = (port: number): string =>
+    changed(SERVICE.replaceAll('cache', 'web'), 'port: 6379', `port: 80, targetPort: ${port}`);
+  const after = [pods, serviceFor(targetPort)];
+  expect(findings([[], after])).toEqual(expected);
+  expect(findings([[pods, serviceFor(8080)], after])).toEqual(expected);
+});
+
 describe('a sidecar that reaches the server of its own pod', () => {
   const PROBE = 'readinessProbe: {httpGet: {path: /metrics, port: 9121}}';
   const withSidecar = (host: string, probe: string, service = SERVICE): string[] => {

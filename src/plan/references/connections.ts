@@ -25,6 +25,8 @@ interface Connection {
   readonly servers: readonly PodTemplate[];
   readonly block?: Block;
   readonly hasNoPods?: true;
+  /** The program may listen on a port that its container does not declare. */
+  readonly isGuess?: true;
   readonly fault?: { readonly cause: Sentence; readonly advice: Sentence };
 }
 
@@ -49,6 +51,7 @@ const ADVICE = {
   targetPort: 'write the same name in targetPort and in the ports of the container',
   namespace: 'write NAME.NAMESPACE.svc, or only the name',
   sidecar: 'write localhost as the host, or remove the readinessProbe of that container',
+  declared: 'write the same number in targetPort and in the ports of the container',
   listener: 'write the same port in the settings of the server and in targetPort',
 };
 
@@ -72,10 +75,26 @@ function connect(
     const server = listenerInsteadOf(target, pods, manifests);
     if (server) return broken(`${server.name} listens on ${server.port}, not on ${target}`, ADVICE.listener);
   }
+  // Only for the Service itself, so that its clients do not repeat the guess.
+  if (client === undefined && target !== undefined && servers.length === 1 && isProbedElsewhere(servers[0], ports)) {
+    const cause = `its targetPort ${target} is not among the ports of ${servers[0].title}, which is probed on another`;
+    return { ...broken(cause, ADVICE.declared), isGuess: true };
+  }
   const block = client && isWorkload(client) ? blockOn(route, readTemplate(client), network) : undefined;
   if (block === undefined) return { service, servers };
   const cause = `NetworkPolicy ${block.policies[0].name} does not let it through`;
   return { ...broken(cause, `allow this ${block.direction} in a policy`), block };
+}
+
+/** Whether no target is a declared port, and each container is probed on one that is. */
+function isProbedElsewhere({ rawSpec }: PodTemplate, targets: readonly Port[]): boolean {
+  const { containers } = rawSpec;
+  const declared = allContainers(rawSpec).flatMap(({ ports = [] }) => ports);
+  const isDeclared = (port: Port | undefined): boolean =>
+    port !== undefined && declared.some(({ name, containerPort }) => name === port || containerPort === port);
+  const probed = containers.map(({ readinessProbe: { httpGet, tcpSocket } = {} }) => (httpGet ?? tcpSocket)?.port);
+  const isKnownServer = containers.some((container) => engineOf(container) !== undefined);
+  return !isKnownServer && !targets.some(isDeclared) && probed.every(isDeclared);
 }
 
 const presentIn = ({ network }: Version, { kind, namespace, name }: WrittenObject): WrittenObject | undefined =>
@@ -111,15 +130,17 @@ function brokenPorts(service: WrittenObject, before: Version, after: Version): B
   // Charts leave ports for features that are off, so a new Service counts only if none of its ports works.
   const tried = oldService && ports.length > 0 ? ports : [undefined];
   return tried.flatMap((port) => {
-    const { fault, servers } = connect(service, port?.port, undefined, after);
+    const { fault, servers, isGuess } = connect(service, port?.port, undefined, after);
     if (fault === undefined) return [];
     const broken = { service, name: service.name, servers, fault };
     // An operator may make the pods of a new Service.
     if (oldService === undefined) return servers.length > 0 ? { ...broken, isCertain: false } : [];
     const oldPort = serviceSpec(oldService).ports?.find((each) => each.port === port?.port || each.name === port?.name);
     const old = connect(oldService, oldPort?.port, undefined, before);
-    if (old.fault || !old.servers.some(({ written }) => goesOn(written, after))) return [];
+    const wasBroken = old.fault !== undefined && (isGuess || !old.isGuess);
+    if (wasBroken || !old.servers.some(({ written }) => goesOn(written, after))) return [];
     const wasUsed = oldPort !== undefined && port?.name !== 'metrics';
+    if (isGuess) return wasUsed ? { ...broken, isCertain: false } : [];
     return { ...broken, servers: old.servers, isCertain: servers.length === 0 || wasUsed };
   });
 }
