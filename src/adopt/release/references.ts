@@ -5,7 +5,7 @@ import type { JsonObject } from '../../manifest/json';
 import { objectName } from '../../manifest/metadata';
 import type { WrittenObject } from '../../manifest/objects';
 import { podSpec } from '../../manifest/workloads';
-import { configReferences } from '../../plan/changes/configs';
+import { configReferences } from '../../subject/names/references';
 
 export interface Reference extends Pick<WrittenObject, 'apiVersion' | 'kind' | 'name' | 'namespace'> {
   /** Whether pods also start without the object. */

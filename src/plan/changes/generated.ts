@@ -3,7 +3,7 @@
  * with it another template.
  */
 import { type Applied, latestOf } from '../apply/applied';
-import { changedKeys } from './configs';
+import { changedKeys } from '../../subject/names/configs';
 import { changesInWords } from './difference-words';
 import type { Difference } from './differences';
 import type { Outcome } from '../report';

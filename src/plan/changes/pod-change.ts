@@ -19,7 +19,7 @@ import { identityOf, latestOf } from '../apply/applied';
 import type { ClusterState } from '../live';
 import { CONFIG_KINDS } from '../live/borrowed';
 import type { Change } from '../rules/rule';
-import { configReferences } from './configs';
+import { configReferences } from '../../subject/names/references';
 import type { ObjectChange } from './object-change';
 import type { Surroundings } from './surroundings';
 

@@ -10,7 +10,7 @@ import { SECRET_MAKERS } from '../../prove/rules/made-secrets';
 import type { Applied } from '../apply/applied';
 import type { FindClass } from '../apply/bound-claims';
 import { findResult } from '../apply/neighbours';
-import { configReferences } from '../changes/configs';
+import { configReferences } from '../../subject/names/references';
 import { withDefaults } from '../apply/state';
 import { differencesOf } from '../changes/differences';
 import type { StorageObjects } from '../storage/volumes';

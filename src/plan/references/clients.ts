@@ -13,7 +13,7 @@ import { valuesOf } from '../../subject/names/configs';
 import { readTemplate } from '../../subject/pod-groups';
 import type { Port } from '../../subject/traffic';
 import { findResult } from '../apply/neighbours';
-import { configReferences, isKeyRead } from '../changes/configs';
+import { configReferences, isKeyRead } from '../../subject/names/references';
 import { afterPruning } from '../changes/pod-change';
 import type { Surroundings } from '../changes/surroundings';
 import type { ClusterState } from '../live';

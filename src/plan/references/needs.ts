@@ -11,7 +11,7 @@ import { COPIES } from '../../prove/rules/named-objects';
 import { keysOf } from '../../subject/names/configs';
 import { type Applied, latestOf } from '../apply/applied';
 import { CUSTOM, resultsOfKinds } from '../apply/neighbours';
-import { configReferences } from '../changes/configs';
+import { configReferences } from '../../subject/names/references';
 import type { Surroundings } from '../changes/surroundings';
 import type { ClusterState } from '../live';
 import { CONFIG_KINDS } from '../live/borrowed';

@@ -1,13 +1,13 @@
 import type { Pods } from '../../subject/pods';
 import { refusedConfigs } from './config-values';
 import { keysMadeBy, makersOfSecret } from './made-secrets';
-import { containersOf, found, POD, podOf, workloadTitle } from './pods';
+import { found, POD, podOf, workloadTitle } from './pods';
 import type { Path } from './pods';
 import { workloadRule } from './rule';
-import type { SecretKeySelector, SecretProjection } from '../../manifest/api/types';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import type { Manifests } from '../../manifest/objects';
 import { type ConfigKind, configNamed, keysOf } from '../../subject/names/configs';
+import { configReferences } from '../../subject/names/references';
 
 const id = 'hygiene/config-keys';
 
@@ -19,45 +19,14 @@ interface RequiredKey {
   readonly path: Path;
 }
 
-function keysOfVariables(subject: Pods): RequiredKey[] {
-  const keys: RequiredKey[] = [];
-  const add = (kind: ConfigKind, reference: SecretKeySelector | undefined, path: Path): void => {
-    if (!reference?.name || reference.optional) return;
-    keys.push({ kind, name: reference.name, key: reference.key, path: [...path, 'key'] });
-  };
-  for (const { container, path } of containersOf(subject)) {
-    container.env?.forEach(({ valueFrom }, index) => {
-      add('Secret', valueFrom?.secretKeyRef, [...path, 'env', index, 'valueFrom', 'secretKeyRef']);
-      add('ConfigMap', valueFrom?.configMapKeyRef, [...path, 'env', index, 'valueFrom', 'configMapKeyRef']);
-    });
-  }
-  return keys;
-}
-
-function keysOfItems(kind: ConfigKind, source: SecretProjection | undefined, path: Path): RequiredKey[] {
-  if (source === undefined || source.optional) return [];
-  const { name = '', items = [] } = source;
-  return items.map(({ key }, index) => ({ kind, name, key, path: [...path, 'items', index, 'key'] }));
-}
-
-function keysOfVolumes(subject: Pods): RequiredKey[] {
-  const { volumes = [] } = podOf(subject);
-  return volumes.flatMap(({ secret, configMap }, index) => [
-    ...keysOfItems('Secret', { ...secret, name: secret?.secretName }, [...POD, 'volumes', index, 'secret']),
-    ...keysOfItems('ConfigMap', configMap, [...POD, 'volumes', index, 'configMap']),
-  ]);
-}
-
-function keysOfProjections(subject: Pods): RequiredKey[] {
-  const keys: RequiredKey[] = [];
-  podOf(subject).volumes?.forEach(({ projected }, volumeIndex) => {
-    projected?.sources.forEach(({ secret, configMap }, index) => {
-      const path = [...POD, 'volumes', volumeIndex, 'projected', 'sources', index];
-      keys.push(...keysOfItems('Secret', secret, [...path, 'secret']));
-      keys.push(...keysOfItems('ConfigMap', configMap, [...path, 'configMap']));
-    });
-  });
-  return keys;
+function requiredKeys(subject: Pods): RequiredKey[] {
+  const references = configReferences(podOf(subject)).filter(({ isOptional }) => !isOptional);
+  return references.flatMap(({ kind, name, required = [], path }) =>
+    required.map((key, index) => {
+      const field = path[0] === 'volumes' ? ['items', index, 'key'] : ['key'];
+      return { kind, name, key, path: [...POD, ...path, ...field] };
+    }),
+  );
 }
 
 /**
@@ -88,8 +57,6 @@ export const configKeys = workloadRule({
   title: 'the ConfigMaps and Secrets have the keys that the pods read',
   check: (subject, manifests) => [
     ...refusedConfigs(subject, manifests, id),
-    ...[...keysOfVariables(subject), ...keysOfVolumes(subject), ...keysOfProjections(subject)].flatMap((wanted) =>
-      missing(subject, manifests, wanted),
-    ),
+    ...requiredKeys(subject).flatMap((wanted) => missing(subject, manifests, wanted)),
   ],
 });

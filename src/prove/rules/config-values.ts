@@ -1,34 +1,15 @@
 import type { Pods } from '../../subject/pods';
 import { podOf, workloadTitle } from './pods';
-import type { SecretEnvSource } from '../../manifest/api/types';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { type Json, objectOrEmpty } from '../../manifest/json';
 import type { Manifests, WrittenObject } from '../../manifest/objects';
-import { allContainers } from '../../manifest/workloads';
-import { type ConfigKind, configNamed, type ConfigName } from '../../subject/names/configs';
+import { configNamed, type ConfigName } from '../../subject/names/configs';
+import { configReferences } from '../../subject/names/references';
 
 /** The ConfigMaps and Secrets that a pod needs to start. */
 export function configsNamedBy(subject: Pods): ConfigName[] {
-  const pod = podOf(subject);
-  const configs = new Map<string, ConfigName>();
-  const add = (kind: ConfigKind, { name, optional }: SecretEnvSource = {}): void => {
-    if (name && !optional) configs.set(`${kind}/${name}`, { kind, name });
-  };
-  for (const { envFrom = [], env = [] } of allContainers(pod)) {
-    for (const { secretRef, configMapRef } of envFrom) {
-      add('Secret', secretRef);
-      add('ConfigMap', configMapRef);
-    }
-    for (const { valueFrom } of env) {
-      add('Secret', valueFrom?.secretKeyRef);
-      add('ConfigMap', valueFrom?.configMapKeyRef);
-    }
-  }
-  for (const { secret, configMap } of pod.volumes ?? []) {
-    add('Secret', { name: secret?.secretName, optional: secret?.optional });
-    add('ConfigMap', configMap);
-  }
-  return [...configs.values()];
+  const needed = configReferences(podOf(subject)).filter(({ name, isOptional }) => name !== '' && !isOptional);
+  return [...new Map(needed.map(({ kind, name }) => [`${kind}/${name}`, { kind, name }])).values()];
 }
 
 const givenConfigs = (subject: Pods, manifests: Manifests): WrittenObject[] =>

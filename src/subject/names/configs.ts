@@ -2,6 +2,7 @@
 import { bytesOf } from '../../admission/config';
 import { typed } from '../../manifest/api/typed';
 import type { Secret } from '../../manifest/api/types';
+import { unique } from '../../manifest/grouped';
 import { nearby } from '../../manifest/nearby';
 import type { Manifests, WrittenObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
@@ -53,6 +54,13 @@ export const valuesOf = perObject(({ kind, raw }: WrittenObject): ReadonlyMap<st
   const { data = {}, binaryData = {} } = typed(raw, 'ConfigMap');
   return new Map([...Object.entries(data), ...Object.entries(binaryData)]);
 });
+
+/** The keys whose values differ. */
+export function changedKeys(before: WrittenObject, after: WrittenObject): string[] {
+  const oldValues = valuesOf(before);
+  const newValues = valuesOf(after);
+  return unique([...oldValues.keys(), ...newValues.keys()]).filter((key) => oldValues.get(key) !== newValues.get(key));
+}
 
 /** A placeholder that is filled in later is no base64, and is compared as it is. */
 function decoded(base64: string): string {

@@ -4,7 +4,7 @@ import { typed } from '../../../manifest/api/typed';
 import { kindAndName, type WrittenObject } from '../../../manifest/objects';
 import { podSpec, WORKLOAD_KINDS } from '../../../manifest/workloads';
 import { valuesOf } from '../../../subject/names/configs';
-import { configReferences } from '../../changes/configs';
+import { configReferences } from '../../../subject/names/references';
 import { findResult, resultsOfKinds } from '../../apply/neighbours';
 import { databaseFacts, type Edit, ownEngineOf } from '../../changes/own-database';
 import type { Consequence, Detail } from '../../report';

@@ -9,7 +9,7 @@ import { podSpec, WORKLOAD_KINDS } from '../../../manifest/workloads';
 import { serviceSpec } from '../../../prove/rules/routes';
 import { databaseName, type PodTemplate, readTemplate, serverPods } from '../../../subject/pod-groups';
 import { blockBetween } from '../../../subject/traffic';
-import { configReferences } from '../../changes/configs';
+import { configReferences } from '../../../subject/names/references';
 import { databaseFacts, type Edit } from '../../changes/own-database';
 import { clusterNetwork } from '../../references/clients';
 import type { Detail } from '../../report';

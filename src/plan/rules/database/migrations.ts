@@ -1,6 +1,6 @@
 /** The order of a migration and the new pods of an application, which need a key that its Job writes. */
 import { type Applied, latestOf } from '../../apply/applied';
-import { configReferences } from '../../changes/configs';
+import { configReferences } from '../../../subject/names/references';
 import { resultsOfKinds } from '../../apply/neighbours';
 import type { Consequence, Detail } from '../../report';
 import { detail, listed, warning } from '../details';

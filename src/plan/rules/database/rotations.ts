@@ -4,7 +4,7 @@ import { podSpec, WORKLOAD_KINDS } from '../../../manifest/workloads';
 import type { Subject } from '../../../subject';
 import { configNamed, valuesOf } from '../../../subject/names/configs';
 import { helperPods, isDatabase } from '../../../subject/pod-groups';
-import { configReferences } from '../../changes/configs';
+import { configReferences } from '../../../subject/names/references';
 import type { Edit } from '../../changes/own-database';
 import { afterPruning } from '../../changes/pod-change';
 import type { Consequence, Detail } from '../../report';

@@ -1,11 +1,11 @@
-/** ConfigMaps and Secrets: where the pods of a template read them, and what is in them. */
+/** Where the pods of a template read ConfigMaps and Secrets. */
+import type { ConfigKind } from './configs';
 import { typed } from '../../manifest/api/typed';
 import type { EnvFromSource, EnvVarSource, PodSpec, Volume } from '../../manifest/api/types';
-import { unique } from '../../manifest/grouped';
 import { isObject, type Json } from '../../manifest/json';
-import type { WrittenObject } from '../../manifest/objects';
 import { allContainers } from '../../manifest/workloads';
-import { type ConfigKind, valuesOf } from '../../subject/names/configs';
+
+type Path = readonly (string | number)[];
 
 export interface Reference {
   readonly kind: ConfigKind;
@@ -18,6 +18,8 @@ export interface Reference {
   readonly required?: readonly string[];
   /** Whether the pod also starts without it. */
   readonly isOptional: boolean;
+  /** The place in the spec of the pod, such as `volumes`, 0, `secret`. */
+  readonly path: Path;
 }
 
 type Usage = Pick<Reference, 'kind' | 'as'>;
@@ -35,12 +37,12 @@ const FIELDS: ReadonlyMap<string, Usage> = new Map<keyof (EnvVarSource & EnvFrom
 /** All references of a pod, at any depth. */
 export function configReferences({ volumes = [], ...pod }: PodSpec): Reference[] {
   const mounts = allContainers(pod).flatMap(({ volumeMounts = [] }) => volumeMounts);
-  const references = referencesIn(pod);
-  for (const volume of volumes) {
+  const references = referencesIn(pod, []);
+  for (const [index, volume] of volumes.entries()) {
     const subPaths = mounts.filter(({ name }) => name === volume.name).map(({ subPath = '' }) => subPath);
     // The kubelet skips volumes that no container mounts.
     if (subPaths.length === 0) continue;
-    for (const reference of referencesIn(volume)) {
+    for (const reference of referencesIn(volume, ['volumes', index])) {
       references.push(subPaths.includes('') ? reference : onlyPaths(reference, volume, subPaths));
     }
   }
@@ -48,7 +50,7 @@ export function configReferences({ volumes = [], ...pod }: PodSpec): Reference[]
 }
 
 /** Undefined if the field is no reference. */
-function readReference(field: string, value: Json | undefined): Reference | undefined {
+function readReference(field: string, value: Json | undefined, parent: Path): Reference | undefined {
   const usage = FIELDS.get(field);
   if (usage === undefined) return undefined;
   // Between them, these two structs have the fields of all references.
@@ -56,14 +58,16 @@ function readReference(field: string, value: Json | undefined): Reference | unde
   const { name = secretName, key } = typed(value, 'SecretKeySelector');
   if (name === undefined) return undefined;
   const keys = key === '' ? items?.map((item) => item.key) : [key];
-  return { ...usage, name, isOptional: optional, keys, required: keys };
+  return { ...usage, name, isOptional: optional, keys, required: keys, path: [...parent, field] };
 }
 
 /** Searches at any depth, because many kinds of volumes have a `secretRef`. */
-function referencesIn(value: Json | undefined): Reference[] {
-  if (Array.isArray(value)) return value.flatMap(referencesIn);
+function referencesIn(value: Json | undefined, path: Path): Reference[] {
+  if (Array.isArray(value)) return value.flatMap((item, index) => referencesIn(item, [...path, index]));
   if (!isObject(value)) return [];
-  return Object.entries(value).flatMap(([field, inner]) => readReference(field, inner) ?? referencesIn(inner));
+  return Object.entries(value).flatMap(
+    ([field, inner]) => readReference(field, inner, path) ?? referencesIn(inner, [...path, field]),
+  );
 }
 
 /** A mount with a `subPath` reads only the key behind it, and only when the pod starts. */
@@ -72,13 +76,6 @@ function onlyPaths(reference: Reference, { configMap, secret }: Volume, subPaths
   const items = configMap?.items ?? secret?.items ?? [];
   const keys = subPaths.map((subPath) => items.find(({ path }) => path === subPath)?.key || subPath);
   return { ...reference, as: 'variables', keys };
-}
-
-/** The keys whose values differ. */
-export function changedKeys(before: WrittenObject, after: WrittenObject): string[] {
-  const oldValues = valuesOf(before);
-  const newValues = valuesOf(after);
-  return unique([...oldValues.keys(), ...newValues.keys()]).filter((key) => oldValues.get(key) !== newValues.get(key));
 }
 
 export const isKeyRead = (key: string, references: readonly Reference[]): boolean =>
