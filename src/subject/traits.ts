@@ -20,6 +20,8 @@ export interface Traits extends Pick<Placed, 'placement' | 'hasKnownNodes' | 'cl
   readonly quorum?: number;
   /** Whether a budget of its pods also counts pods of another workload. */
   readonly sharesBudget: boolean;
+  /** For tokens of releases up to 1.3.0, in which no fewer ordinals stood for members that wait for their peers. */
+  readonly exploresAllPeers?: true;
   /** The range of its autoscaler. */
   readonly autoscales?: { readonly minReplicas: number; readonly maxReplicas: number };
   /** The common part of all problems of this set. */

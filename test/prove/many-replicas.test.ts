@@ -1,5 +1,5 @@
 import { APART, read, web } from './manifests';
-import { prove } from '../../src/prove';
+import { prove, replayToken } from '../../src/prove';
 import { problemOf, SCENARIOS } from '../../src/prove/question/scenarios';
 import { chosenSubject } from '../../src/subject/chosen';
 import { sampled } from '../breadth';
@@ -100,5 +100,18 @@ describe('members that wait for the peers of their last run', () => {
     const scenario = SCENARIOS.find(({ name }) => name === 'restart-all')!;
     const { subject } = chosenSubject(peers(9, spec, service), {});
     expect(problemOf(subject, scenario, 1).replicas).toBe(replicas);
+  });
+
+  test('a token from the search of all seven still replays its own problem', () => {
+    const manifests = web(PARALLEL, {
+      replicas: 7,
+      service: PUBLISHED,
+      annotations: 'cdk8s-stateful/readiness: peers-of-last-run',
+    });
+    const noEviction = budget.replace('maxUnavailable: 1', 'maxUnavailable: 0');
+    expect(replayToken(read(manifests + noEviction), { token: '1_lcO6AIAAACsPe2vAAs5HBxg' })).toMatchObject({
+      sameProblem: true,
+      counterexample: expect.anything(),
+    });
   });
 });

@@ -96,8 +96,8 @@ export const fewerFollowers = (set: Traits, count = FIVE): Partial<Problem> =>
  * Whether members that wait for the peers of their last run have them once all run. Under Parallel, the controller
  * creates each missing pod without waiting for another, so such a member waits forever only for a pod that never runs.
  */
-export const findsPeers = ({ parallel, readiness, problem }: Traits): boolean =>
-  parallel && readiness.model === READY_PEERS && problem.names === NAMES_PUBLISHED;
+export const findsPeers = ({ parallel, readiness, problem, exploresAllPeers }: Traits): boolean =>
+  !exploresAllPeers && parallel && readiness.model === READY_PEERS && problem.names === NAMES_PUBLISHED;
 
 /**
  * Three such members stand for more while no template changes and none is scaled away: whether a pod runs then depends

@@ -139,6 +139,8 @@ function settingOf(subject: Subject, pinned: PinnedRun): Setting {
   }
   const isFewer = pinned.replicas > 0 && pinned.replicas < subject.replicas;
   const explored = isFewer ? subjectWith(subject, pinned.replicas) : subject;
+  const released = problemOf({ ...explored, exploresAllPeers: true }, scenario, pinned.faults);
+  if (digestOf(released) === pinned.digest) return { subject: explored, problem: released };
   return { subject: explored, problem: problemOf(explored, scenario, pinned.faults) };
 }
 
