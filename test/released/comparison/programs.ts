@@ -84,13 +84,16 @@ const FILES = [
   'test/released/1.2.0/examples/valkey.ts.txt',
 ];
 
+/** No release connects other namespaces by itself, so that block would keep all of them from running its page. */
+const BLOCKS = snippets('', 'typescript').filter(({ text }) => !text.startsWith('for (const branch'));
+
 export const PROGRAMS: readonly Program[] = [
   ...ENGINES.flatMap((descriptor) =>
     Object.entries<Mode>({ default: { options: {} }, ...descriptor.modes }).flatMap(([name, mode]) =>
       enginePrograms(descriptor, name, mode),
     ),
   ),
-  ...programsOf(snippets('', 'typescript')).map(({ page, text }, index) =>
+  ...programsOf(BLOCKS).map(({ page, text }, index) =>
     fromSource(`${page}, program ${index}`, text),
   ),
   ...FILES.map(fromFile),

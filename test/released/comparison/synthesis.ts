@@ -77,9 +77,18 @@ function createStage(app: App, name: string, library: Library, variation: Variat
 
 /** The library of a release, whose databases get the variation, and these `defaults` in place of their own. */
 function varied({ library, surface }: Release, variation: Variation, defaults?: present.Defaults): Library {
+  const needPasswords = new WeakSet<present.DatabaseEngine>();
+
+  /** What `Defaults.V1_4` implies, and earlier defaults have to be told. */
+  function implied(written: present.StatefulDatabaseProps): Partial<present.StatefulDatabaseProps> {
+    if (written.defaults !== present.Defaults.V1_4) return {};
+    const generates = needPasswords.has(written.engine) && !(written.credentials ?? written.credentialsSecretName);
+    return { clients: [], credentials: generates ? library.Credentials.generated() : undefined };
+  }
+
   class StatefulDatabase extends library.StatefulDatabase {
     constructor(scope: Construct, id: string, written: present.StatefulDatabaseProps) {
-      const props = { ...written, defaults };
+      const props = { ...implied(written), ...written, defaults };
       requireKnown(surface, 'StatefulDatabaseProps', props);
       requireKnown(surface, 'BackupOptions', props.backup);
       requireKnown(surface, 'RestoreOptions', props.restore);
@@ -91,7 +100,9 @@ function varied({ library, surface }: Release, variation: Variation, defaults?: 
     get: (engines: any, name: string) => (options?: object) => {
       const [, type] = new RegExp(`Engine static ${name}\\(\\w+\\??: (\\w+)`).exec(surface ?? '') ?? [];
       requireKnown(surface, type, options);
-      return engines[name](renameSecrets(options, variation));
+      const engine = engines[name](renameSecrets(options, variation));
+      if ((present.Engine as any)[name](options)._requiresCredentials) needPasswords.add(engine);
+      return engine;
     },
   });
   return { ...library, StatefulDatabase, Engine, Defaults: present.Defaults };
