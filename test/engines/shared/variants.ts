@@ -1,7 +1,7 @@
 import { Chart, Cron, Size, Testing } from 'cdk8s';
 import { Descriptor, engineOf, Mode, secretsOf } from './descriptor';
 import { backupClaim } from './synthesized';
-import { Credentials, Driver, Engine, StatefulDatabase, StatefulDatabaseProps, Zones } from '../../../src';
+import { Credentials, Defaults, Driver, Engine, StatefulDatabase, StatefulDatabaseProps, Zones } from '../../../src';
 import { addServers } from '../../application/charts';
 import { deployment } from '../../connections/clients';
 
@@ -27,6 +27,7 @@ function synthesize(props: StatefulDatabaseProps): any[] {
     database.addPooler();
     database.database('shop').addMigration({ image: 'shop:1' });
     addNodeApplication(chart, database);
+    addPreview(chart);
   }
   return Testing.synth(chart);
 }
@@ -38,6 +39,14 @@ function addNodeApplication(chart: Chart, database: StatefulDatabase): void {
   cache.addDatabase('shop').connect(api, { url: 'REDIS_URL', driver: Driver.NODE });
   database.database('shop').connect(api, { url: 'DATABASE_URL', driver: Driver.NODE });
   database.database('shop').migrate(api, { args: ['migrate'] });
+}
+
+/** A standalone server with the latest defaults, and its application in another namespace. */
+function addPreview(chart: Chart): void {
+  const engine = Engine.postgresql({ version: '17', standalone: true });
+  const servers = addServers(chart, 'previews', engine, { defaults: Defaults.V1_4 });
+  const preview = new Chart(chart.node.root, 'preview', { namespace: 'preview' });
+  servers.addDatabase('shop').connect(deployment(preview));
 }
 
 const plain = (descriptor: Descriptor, { options, isOpen, replicas = 3 }: Mode): StatefulDatabaseProps => ({

@@ -93,9 +93,7 @@ export const PROGRAMS: readonly Program[] = [
       enginePrograms(descriptor, name, mode),
     ),
   ),
-  ...programsOf(BLOCKS).map(({ page, text }, index) =>
-    fromSource(`${page}, program ${index}`, text),
-  ),
+  ...programsOf(BLOCKS).map(({ page, text }, index) => fromSource(`${page}, program ${index}`, text)),
   ...FILES.map(fromFile),
   { ...fromFile('test/released/1.3.0/application/program.js.txt'), needsDefaults: true },
   ...AWKWARD_PROGRAMS,
