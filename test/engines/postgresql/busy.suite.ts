@@ -91,6 +91,18 @@ const FULL_VOLUME: Disaster = {
   },
 };
 
+/** Without segments to reuse, the server would crash at the next one, and its probe would not be asked. */
+const RECYCLED_WAL: Disaster = {
+  name: 'the server recycles its WAL',
+  cause: async ({ database, database: { cluster } }) => {
+    await skipSegments(database, 'shop-0', 6);
+    const ahead = 'SELECT count(*) > 1 FROM pg_ls_waldir() WHERE name > pg_walfile_name(pg_current_wal_lsn())';
+    await ask(cluster, 'shop-0', 'ALTER SYSTEM SET wal_keep_size = 0');
+    await ask(cluster, 'shop-0', 'SELECT pg_reload_conf(), pg_sleep(1); CHECKPOINT');
+    expect(await ask(cluster, 'shop-0', ahead)).toBe('t');
+  },
+};
+
 const REMOVED_MEMBERS: Disaster = {
   name: 'the slots of removed members are dropped, and that of a user stays',
   cause: async ({ database, database: { cluster } }) => {
@@ -219,6 +231,7 @@ test('without failover, a standby keeps the writes that a snapshot of the primar
     expect(await ask(cluster, 'shop-2', 'TABLE latest')).toBe('42');
   }));
 testBusy(POSTGRESQL, 'standalone', small({ options: { standalone: true }, props: { replicas: 1 } }), [
+  RECYCLED_WAL,
   REPORTS_FULL_VOLUME,
 ]);
 testBusy(POSTGRESQL, 'Jobs', small({ props: { replicas: 1 } }), [
