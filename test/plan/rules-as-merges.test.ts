@@ -46,6 +46,7 @@ const OWN_WORDS: { readonly [id: string]: RegExp | undefined } = {
   'hygiene/config-keys': /no pod starts without this key/,
   'hygiene/named-objects': /need ServiceAccount ring/,
   'hygiene/storage-class': /has StorageClass ssd-fast/,
+  'hygiene/extensions': /official image has no vector/,
   'hygiene/folder-mode': /invalid permissions/,
   'hygiene/claim-mounts': /no persistent volume/,
   'hygiene/data-path': /starts without its data/,
