@@ -8,5 +8,7 @@ const CHECKPOINT_PERIOD = 65;
 
 testBusy(MONGODB, 'a replica set', small({ props: { storage: Size.gibibytes(2) } }), [
   fallsBehind(300, /too far behind to catch up/, CHECKPOINT_PERIOD),
-  importsDuringBackup(300, 300),
 ]);
+
+// The writes of the last minutes need several times the room of the data: see "Limits" on the engine's page.
+testBusy(MONGODB, 'a larger volume', small({ props: { storage: Size.gibibytes(8) } }), [importsDuringBackup(300, 300)]);
