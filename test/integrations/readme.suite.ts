@@ -12,11 +12,12 @@ const PROGRAM = snippet('README', 'import ');
 /** Stands for the user's copy, too. */
 const clone = freshClone();
 
-/** The workflow runs on a shallow checkout of the merge. */
+/** The workflow runs on a checkout of the merge. A `fetch-depth` of 0 is the whole history. */
 function onGithub(origin: string, branch: string): Promise<JobResult> {
   const { jobs } = load(snippet('how-to/review-a-change', '.github/workflows/stateful.yml')) as any;
   const [checkout, action] = jobs.check.steps;
-  const workspace = checkOut(origin, `--depth ${checkout.with['fetch-depth']} --branch merge-${branch}`);
+  const depth = checkout.with['fetch-depth'];
+  const workspace = checkOut(origin, `${depth === 0 ? '' : `--depth ${depth}`} --branch merge-${branch}`);
   const [base, head] = typeIn(origin, `git rev-parse main ${branch}`).split('\n');
   const request = { base: { ref: 'main', sha: base }, head: { sha: head } };
   const variables = { GITHUB_ACTION_PATH: clone, GITHUB_EVENT_NAME: 'pull_request' };
