@@ -6,6 +6,7 @@ import { inProse } from '../../base/format';
 import { BUNDLED_EXTENSIONS } from '../../images/parameters/recorded';
 import { repositoryOf, tagOf } from '../../images/reference';
 import { ENGINE_ANNOTATION } from '../../manifest/annotations';
+import { unique } from '../../manifest/grouped';
 import { annotationOf } from '../../manifest/metadata';
 import type { Manifests } from '../../manifest/objects';
 import type { Subject } from '../../subject';
@@ -39,5 +40,5 @@ export function findMissingExtensions(set: Subject, manifests: Manifests): strin
   // constructs/engines/shared/declared.sh describes the file.
   const declared = settingsIn(set, manifests, server).files.get('/accounts/declared') ?? '';
   const names = [...declared.matchAll(/^extension\t.*\t([\w-]+)$/gm)].map(([, name]) => name);
-  return [...new Set(names)].filter((name) => !BUNDLED_EXTENSIONS.includes(name));
+  return unique(names).filter((name) => !BUNDLED_EXTENSIONS.includes(name));
 }
