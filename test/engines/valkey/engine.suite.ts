@@ -1,13 +1,16 @@
 import {
+  awaitDirectReplicas,
   makeFirstAReplica,
   scaleDownWithoutHandover,
   stopReplicasInTurn,
   valkeyCommand,
   valkeyShell,
+  viewOf,
 } from './sentinel';
 import { VALKEY } from './target';
 import { Disaster } from '../../disasters/disaster';
 import { testEngine } from '../../disasters/suite';
+import { Fixture } from '../../fixture/fixture';
 import { hostOf } from '../../fixture/target';
 import { pause } from '../../nodes/processes';
 
@@ -41,37 +44,62 @@ const LEFT_ALONE: Disaster = {
   },
 };
 
-/** As after a restart of all pods. Most of the clients write through the proxy. */
+/** Lets the Sentinels of these pods call an unused address, as after a restart of all pods. Returns the correction. */
+async function misdirectSentinels(database: Fixture, primary: string, pods: readonly string[]): Promise<() => void> {
+  const { cluster } = database;
+  const unused = cluster.pod(primary).address.replace(/\d+$/, '254');
+  const corrections = pods.map((pod) => cluster.pod(pod).misdirect(hostOf(primary), unused));
+  // The Sentinels resolve the name again, while the replicas keep their connections.
+  await database.ask(primary, valkeyCommand('client kill type normal'));
+  return () => corrections.forEach((correct) => correct());
+}
+
+/** Waits until the Sentinel of a pod has had no answer for this long. It fails if that names another primary before. */
+async function outlastSilence(database: Fixture, pod: string, primary: string, seconds: number): Promise<void> {
+  await database.cluster.until(`it has had no answer for ${seconds} seconds`, async () => {
+    await pause(2);
+    expect(await viewOf(database, pod, 'ip')).toBe(hostOf(primary));
+    return Number(await viewOf(database, pod, 'last-ok-ping-reply')) > seconds * 1000;
+  });
+}
+
+/** A replica that has missed a failover follows the former primary, until a Sentinel corrects it after 30 seconds. */
+const CHAINED_REPLICA: Disaster = {
+  name: 'a replica that follows the other one does not count a primary with a stale address as down',
+  workers: { pause: 10 },
+  cause: async ({ database }) => {
+    const [primary, direct, chained] = await awaitDirectReplicas(database);
+    const follow = (pod: string) => database.ask(chained, valkeyCommand(`replicaof ${hostOf(pod)} 6379`));
+    await follow(direct);
+    await database.ask(chained, valkeyShell('is_serving'));
+    const correct = await misdirectSentinels(database, primary, [chained]);
+    await outlastSilence(database, chained, primary, 8);
+    expect(await viewOf(database, chained, 'flags')).not.toContain('s_down');
+    correct();
+    await follow(primary);
+  },
+};
+
+/** Most of the clients write through the proxy. */
 const STALE_ADDRESS: Disaster = {
   name: 'the Sentinels call a stale address of the primary, and replace it only when it fails',
   workers: { pause: 10 },
   cause: async ({ database, database: { cluster, pods }, recording }) => {
-    const [primary, ...replicas] = await database.roles();
-    const unused = cluster.pod(primary).address.replace(/\d+$/, '254');
-    const corrections = replicas.map((pod) => cluster.pod(pod).misdirect(hostOf(primary), unused));
-    const viewOf = (pod: string, field: string) =>
-      database.ask(pod, `${valkeyShell('sentinel master')} | sed -n '/^${field}$/{n;p}'`);
-    // The Sentinels resolve the name again, while the replicas keep their connections.
-    await database.ask(primary, valkeyCommand('client kill type normal'));
-    for (const pod of replicas) {
-      await cluster.until('it has had no answer for longer than its timeout', async () => {
-        await pause(3);
-        expect(await viewOf(pod, 'ip')).toBe(hostOf(primary));
-        return Number(await viewOf(pod, 'last-ok-ping-reply')) > 35_000;
-      });
-    }
+    const [primary, ...replicas] = await awaitDirectReplicas(database);
+    const correct = await misdirectSentinels(database, primary, replicas);
+    for (const pod of replicas) await outlastSilence(database, pod, primary, 35);
     await recording.moreWrites();
     await cluster.powerOff(primary);
     await recording.moreWrites();
-    for (const correct of corrections) correct();
+    correct();
     cluster.bringBack(primary);
     for (const pod of pods) {
       await cluster.until(
         'its timeout is the usual one',
-        async () => (await viewOf(pod, 'down-after-milliseconds')) === '30000',
+        async () => (await viewOf(database, pod, 'down-after-milliseconds')) === '30000',
       );
     }
   },
 };
 
-testEngine(VALKEY, [EMPTY_PRIMARY, LEFT_ALONE, STALE_ADDRESS]);
+testEngine(VALKEY, [EMPTY_PRIMARY, LEFT_ALONE, CHAINED_REPLICA, STALE_ADDRESS]);

@@ -34,11 +34,22 @@ query_silence() {
     }'
 }
 
-# still_serves HOST succeeds if this pod's server is or follows that host, and that answers as a primary.
+# source_of ADDRESS prints the name of the server that the one at this address follows, and the address of a working link.
+source_of() {
+  printf '%s\n' 'info replication' 'client list type master' | send_command "$1" 6379 |
+    sed -n 's/^master_host://p; s/^id=[0-9]* addr=\([^ ]*\):[0-9]* .*/\1/p' | tr -d '[]'
+}
+
+# still_serves HOST succeeds if this pod's server is that host or gets its writes, and the host answers as a primary. A
+# replica that has missed a failover gets them through the former primary, until Sentinel corrects it after 30 seconds.
 still_serves() (
-  followed=$(replication master_host) address=$(primary_address | tr -d '[]')
-  [ "${followed:-$me}" = "$1" ] && [ "${address:-none}" != none ] || return
-  [ "$(printf '%s\n' ping role | send_command "${address%:*}" 6379 | grep -cx -e PONG -e master)" = 2 ]
+  name=$me address=127.0.0.1 links=0
+  until [ "$name" = "$1" ]; do
+    set -- "$1" $(source_of "$address")
+    [ "$#" = 3 ] && [ "$links" -lt "$replicas" ] || return
+    name=$2 address=$3 links=$((links + 1))
+  done
+  [ "$(printf '%s\n' ping role | send_command "$address" 6379 | grep -cx -e PONG -e master)" = 2 ]
 )
 
 # Sentinel does not fence a primary that it replaces: the replicas that are not promoted go on confirming its writes,
