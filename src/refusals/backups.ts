@@ -61,7 +61,7 @@ export const BACKUP_REFUSALS: readonly Refusal[] = [
     id: 'backup-missing',
     problem: 'There is no backup $wanted in $place. The log lists the files there.',
     steps: [
-      { text: 'Correct the bucket, the claim or the file. For the backups of another database, write its name.' },
+      { text: 'Correct the bucket, the PVC or the file. For the backups of another database, write its name.' },
       { text: 'To start with an empty database, remove initialData or restore.' },
     ],
   },
@@ -78,7 +78,7 @@ export const BACKUP_REFUSALS: readonly Refusal[] = [
     problem: 'The newest backup, $newest, may be of a server that started empty: it does not continue $earlier.',
     steps: [
       { text: 'Write the one that you want in the option file, or a time from before the data was lost.' },
-      { text: 'If the database began anew on purpose, move the earlier backups to another folder.' },
+      { text: 'If the database began anew on purpose, move the earlier backups to another directory.' },
     ],
   },
   {
@@ -108,7 +108,7 @@ export const BACKUP_REFUSALS: readonly Refusal[] = [
   },
   {
     id: 'restore-target-has-data',
-    problem: '$NAME has data. Restore $FILE to a new database: under another name, whose claims are empty.',
+    problem: '$NAME has data. Restore $FILE to a new database: under another name, whose PVCs are empty.',
     steps: [{ text: 'If $NAME has the data that you want, remove initialData or restore. Nothing was changed.' }],
   },
   {

@@ -13,7 +13,7 @@ export const PEER_REFUSALS: readonly Refusal[] = [
     id: 'primary-behind',
     problem: 'The primary is not accepting connections, because its volume is empty or behind $ahead.',
     steps: [
-      { text: 'Copy the replica with the most data, and open:', command: `${EXEC} $take_over` },
+      { text: 'Copy the data of the most advanced replica, and accept connections:', command: `${EXEC} $take_over` },
       { text: 'Or give up the writes that only the replicas have:', command: `${EXEC} rm $closed` },
     ],
   },
@@ -35,7 +35,7 @@ export const PEER_REFUSALS: readonly Refusal[] = [
     problem: 'The primary is not accepting connections, because $ahead have copies of different databases.',
     steps: [
       {
-        text: 'Look at their data. Then take over, and name each replica with the wrong database:',
+        text: 'Inspect their data. Then copy the right one, and name each replica with the wrong database:',
         command: `${EXEC} $take_over without POD`,
       },
     ],
@@ -51,7 +51,7 @@ export const PEER_REFUSALS: readonly Refusal[] = [
           'If they are Pending because each server needs a node of its own, add nodes. ' +
           'Or write antiAffinity: AntiAffinity.PREFERRED, apply, and delete the pods of all servers.',
       },
-      { text: 'If the database is new, or they are lost, open without them:', command: `${EXEC} rm $closed` },
+      { text: 'If the database is new, or they are lost, accept connections without them:', command: `${EXEC} rm $closed` },
     ],
   },
   {
@@ -77,7 +77,7 @@ export const PEER_REFUSALS: readonly Refusal[] = [
       '$POD_NAME needs WAL that the primary no longer has. Its volume has no room for a second copy, ' +
       'and no other standby has the data.',
     steps: [
-      { text: 'Grow its claim. It then copies the primary by itself.' },
+      { text: 'Grow its PVC. It then copies the primary by itself.' },
       {
         text: 'Or delete its data first. Until the copy is complete, only the primary has the database:',
         command: 'kubectl exec $POD_NAME -c postgresql -- patronictl reinit $scope $POD_NAME --force',
@@ -87,7 +87,7 @@ export const PEER_REFUSALS: readonly Refusal[] = [
   {
     id: 'members-silent',
     problem:
-      'No server is open. None that answers has more data than $POD_NAME, ' +
+      'No server accepts connections. None that answers has more data than $POD_NAME, ' +
       'but newer writes may be on servers that do not answer: $silent.',
     steps: [
       START_SILENT,
@@ -141,11 +141,11 @@ export const PEER_REFUSALS: readonly Refusal[] = [
     id: 'primary-scaled-away',
     problem:
       '$POD_NAME is the only server, and accepts no writes: it follows $followed, ' +
-      'which was scaled away without handing over.',
+      'which was scaled away without a switchover.',
     steps: [
       { text: 'Raise `replicas` to its former value. When all servers are ready, lower it again.' },
       {
-        text: 'Or let this server take over, and give up the writes that only the others have:',
+        text: 'Or promote this server, and give up the writes that only the others have:',
         command: 'kubectl delete pod $POD_NAME',
       },
     ],
@@ -183,7 +183,7 @@ export const PEER_REFUSALS: readonly Refusal[] = [
   },
   {
     id: 'failover-during-recovery',
-    problem: '$POD_NAME is not yet the primary of its database, so Patroni cannot take it over.',
+    problem: '$POD_NAME is not yet the primary of its database, so Patroni cannot manage it.',
     steps: [{ text: 'Remove `failover` until it is the primary again.' }],
   },
   {

@@ -7,7 +7,7 @@ export const SERVER_REFUSALS: readonly Refusal[] = [
   {
     id: 'volume-full',
     problem: 'The volume of this server is full, so it cannot write.',
-    steps: [{ text: 'Grow its claim: write the present size in `initialStorage`, and a larger one in `storage`.' }],
+    steps: [{ text: 'Grow its PVC: write the present size in `initialStorage`, and a larger one in `storage`.' }],
   },
   {
     id: 'pod-without-zone',
@@ -81,7 +81,7 @@ export const SERVER_REFUSALS: readonly Refusal[] = [
   {
     id: 'upgrade-without-room',
     problem: 'The copy needs $needed_mib MiB, and the volume has $free_mib MiB free.',
-    steps: [{ text: 'Grow the claims. Then:', command: DELETE_POD }],
+    steps: [{ text: 'Grow the PVCs. Then:', command: DELETE_POD }],
   },
   {
     id: 'upgrade-taken-back',
@@ -101,12 +101,12 @@ export const SERVER_REFUSALS: readonly Refusal[] = [
   {
     id: 'cassandra-volume-full',
     problem: 'This server waits, because its volume is full.',
-    steps: [{ text: 'Grow the claim, or delete folders called snapshots.' }],
+    steps: [{ text: 'Grow the PVC, or delete directories called snapshots.' }],
   },
   {
     id: 'cassandra-rows-without-member',
     problem: 'All other servers are new, and this one never finished joining, but has rows. They may be the last copy.',
-    steps: [{ text: 'Copy $storage/data out of this pod. Then delete its claim and the pod, and restore a backup.' }],
+    steps: [{ text: 'Copy $storage/data out of this pod. Then delete its PVC and the pod, and restore a backup.' }],
   },
   {
     id: 'kafka-controllers-changed',
@@ -146,7 +146,7 @@ export const SERVER_REFUSALS: readonly Refusal[] = [
     id: 'zookeeper-log-lost',
     problem: 'This server has snapshots, but its transaction log is lost: it would vote without its last writes.',
     steps: [
-      { text: 'If the others have a leader, delete the claims data-$POD_NAME and datalog-$POD_NAME, and this pod.' },
+      { text: 'If the others have a leader, delete the PVCs data-$POD_NAME and datalog-$POD_NAME, and this pod.' },
       { text: 'To start from the snapshots instead, create the file $log/initialize.' },
     ],
   },

@@ -223,7 +223,7 @@ test('a replica that was left alone takes over after the command in its log', ()
     const { cluster } = database;
     await makeFirstAReplica(database);
     await keepsEarlierWrites(database, async () => cluster.type(await scaleDownWithoutHandover(database)));
-    expect(cluster.pod('shop-0').log('valkey')).toContain('without handing over, so this server takes over');
+    expect(cluster.pod('shop-0').log('valkey')).toContain('without a switchover, so this server is promoted');
   }));
 
 test('with certificates, the exporter works, and a backup is restored only once, with no password in arguments', () => {

@@ -159,7 +159,7 @@ if [ ! -e "$storage/member" ]; then
   until is_next_to_join; do
     if are_all_new && may_create_database; then
       clear_refusal
-      echo 'All servers are new: this one makes the database.'
+      echo 'All servers are new: this one bootstraps the cluster.'
       create_database "$@"
       break
     fi

@@ -122,7 +122,7 @@ if [ "$is_known_member" = no ]; then rm -f "$data/gvwstate.dat"; fi
 
 if [ "$first" = yes ]; then
   if [ ! -d "$data/mysql" ]; then
-    echo 'All servers are new: this one makes the database.'
+    echo 'All servers are new: this one bootstraps the cluster.'
     rm -rf "$data.new"
     mariadb-install-db --no-defaults --datadir="$data.new" --auth-root-authentication-method=socket \
       --auth-root-socket-user=mysql --skip-test-db > /dev/null

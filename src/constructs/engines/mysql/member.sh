@@ -98,7 +98,7 @@ found_group() {
     if [ "$state" = ERROR ]; then local_sql 'STOP GROUP_REPLICATION'; fi
     begin_history || return
   fi
-  echo 'This server founds the group.'
+  echo 'This server bootstraps the group.'
   start_group_replication ON
 }
 
@@ -134,7 +134,7 @@ find_group() {
     found_group
   elif [ -n "$ahead" ]; then
     clear_refusal
-    if [ "$((round++ % 30))" = 29 ]; then echo "There is no group. $ahead founds it when all servers answer."; fi
+    if [ "$((round++ % 30))" = 29 ]; then echo "There is no group. $ahead bootstraps it when all servers answer."; fi
   elif has_waited 45; then
     refuse members-silent
   fi

@@ -24,7 +24,7 @@ print_donor() { remote_dump "$donor.$SERVICE"; }
 require_donor() {
   if [ "$(ask_replica "$donor")" = "log $chosen_position" ]; then return; fi
   rm "$memory/donor"
-  echo "$donor is away, or has changed since it was chosen. This server starts again, and stays closed." >&2
+  echo "$donor is away, or has changed since it was chosen. This server restarts, and accepts no connections." >&2
   exit 1
 }
 
@@ -59,7 +59,7 @@ if [ ! -e "$closed" ] && [ -s "$DATA/$binary_log.index" ]; then
 fi
 
 if ! may_open; then
-  echo 'The primary is closed until its replicas have shown that they have no newer data.'
+  echo 'The primary accepts no connections until its replicas have shown that they have no newer data.'
   if ! is_new; then begin_history "$DATA"; fi
   "$server" "$@" "--datadir=$DATA" --init-file=/tmp/local/init.sql "--port=$closed_port" --event-scheduler=OFF &
   closed_pid=$!

@@ -13,4 +13,4 @@ here=$(dirname "$0")
 choose_donor "$@"
 echo "$positions" | grep " $donor\$" > /tmp/local/donor.new
 mv /tmp/local/donor.new /tmp/local/donor
-echo "Copying $donor, which has most. $POD_NAME opens when it has loaded the dump: see its log."
+echo "Copying $donor, which has the most data. $POD_NAME accepts connections when it has loaded the dump: see its log."

@@ -40,7 +40,7 @@ log_in() {
   case $answer in
     *"$(method 0029 00)"*) return 0 ;;
     *"000a001e"*) echo 'The user may not open this virtual host.' ;;
-    ?*) echo 'The server refuses the password.' ;;
+    ?*) echo 'The server rejects the password.' ;;
     *) echo "$HOST:$PORT does not answer." ;;
   esac
   return 1

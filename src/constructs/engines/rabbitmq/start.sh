@@ -110,7 +110,7 @@ elif [ ! -e "$encrypted" ] && ! certificate_fits; then
 elif [ ! -e "$encrypted" ] && others_are_unencrypted; then
   printf '%s\n' >&2 \
     'The traffic between the servers is not encrypted, because the others do not encrypt it yet. To change that:' \
-    '1. Remove any whenScaled policy that deletes claims. With one, the next step deletes the data.' \
+    '1. Remove any whenScaled policy that deletes PVCs. With one, the next step deletes the data.' \
     "2. Stop all servers at once: kubectl $(namespace_flag)scale statefulset/${POD_NAME%-*} --replicas=0" \
     '3. Wait until the pods are gone, and scale the StatefulSet back.'
 else

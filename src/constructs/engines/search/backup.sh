@@ -27,7 +27,7 @@ work="$snapshots/$snapshot"
 mkdir -p "$work"
 trap 'abandon_backup; http_request DELETE _snapshot/scheduled-backup > /dev/null && rm -rf "$work"' EXIT
 http_request PUT _snapshot/scheduled-backup <<< "{\"type\":\"fs\",\"settings\":{\"location\":\"$REPOSITORY/$snapshot/repository\"}}" > /dev/null || {
-  echo 'If the servers cannot verify the repository, the claim with the backups is not one that all nodes share (ReadWriteMany).' >&2
+  echo 'If the servers cannot verify the repository, the PVC with the backups is not one that all nodes share (ReadWriteMany).' >&2
   exit 1
 }
 answer=$(http_request PUT "_snapshot/scheduled-backup/$snapshot?wait_for_completion=true" <<< '{"include_global_state":true}')

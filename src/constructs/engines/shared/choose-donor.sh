@@ -2,7 +2,7 @@
 
 #include replicas.sh
 choose_donor() {
-  if [ ! -e "$closed" ]; then echo "$POD_NAME is not a closed primary. Nothing was done." >&2; exit 1; fi
+  if [ ! -e "$closed" ]; then echo "$POD_NAME is not a fenced primary. Nothing was done." >&2; exit 1; fi
   if [ "${1:-without}" != without ]; then echo "Usage: $take_over [without POD...]" >&2; exit 2; fi
   survey_replicas "$@"
   if [ -z "$ahead" ]; then

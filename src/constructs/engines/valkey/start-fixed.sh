@@ -33,7 +33,7 @@ use_copy() {
 await_replicas() {
   touch "$closed"
   if [ ! -d "$DATA/.copy" ] && ! may_open; then
-    echo 'The primary is closed until its replicas have shown that they have no newer data.'
+    echo 'The primary accepts no connections until its replicas have shown that they have no newer data.'
     start_waiting_server
     until [ -d "$DATA/.copy" ] || may_open; do pause; done
     stop_waiting_server

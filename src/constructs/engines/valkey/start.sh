@@ -158,7 +158,7 @@ clear_refusal
 if [ "$replicas,$POD_NAME" = "1,$DATABASE-0" ] && { [ "$primary" = "$me" ] || [ -z "$(send_command "$primary" 6379 ping)" ]; }; then
   if [ "$primary" != "$me" ]; then
     if [ -e "$DATA/empty" ]; then refuse last-server-empty; exit 1; fi
-    echo "$primary was scaled away without handing over, so this server takes over. Its claim may have later writes."
+    echo "$primary was scaled away without a switchover, so this server is promoted. Its PVC may have later writes."
   fi
   primary=$me
   # Raise the epoch of Sentinel beyond any that a returning peer can have.
@@ -174,7 +174,7 @@ follows='' priority='' last_write=$(read_last_write)
 if [ "$primary" != "$me" ]; then
   follows="replicaof $primary 6379"
 elif [ -e "$DATA/primary" ] && [ "$replicas" -gt 1 ]; then
-  echo 'This server was the primary. It stays closed until a majority agrees that it still is.'
+  echo 'This server was the primary. It accepts no connections until a majority agrees that it still is.'
   # With its own port, the server would block on its own TLS handshake until Sentinel replaces it.
   follows='replicaof 127.0.0.1 1'
   rejoin "${views%% *}" &

@@ -17,7 +17,7 @@ for each in $ahead; do
   if [ "$offset" -gt "$(replication "$donor" master_repl_offset)" ]; then donor=$each; fi
 done
 
-echo "Copying $donor, which has most."
+echo "Copying $donor, which has the most data."
 ask_donor() { send_command "$donor.$SERVICE" 6379 "$@"; }
 setting() { ask_donor config get "$1" | sed -n 2p | grep .; }
 ask_history "$donor" "$donor.$SERVICE"
@@ -37,6 +37,6 @@ trap 'ask_donor replicaof 127.0.0.1 1 > /dev/null' EXIT
 echo "$their_id $((their_time + 1)) 0-$((their_time + 2))" > "$taken/history"
 echo "$me" > "$taken/primary"
 sync -f "$taken"
-if [ ! -e "$closed" ]; then echo "$POD_NAME has opened meanwhile, and keeps its data." >&2; exit 1; fi
+if [ ! -e "$closed" ]; then echo "$POD_NAME accepts connections by now, and keeps its data." >&2; exit 1; fi
 mv "$taken" "$DATA/.copy"
 echo "$POD_NAME starts with it now, as the primary."

@@ -4,6 +4,6 @@
 
 free=$(df -Pk "$PGDATA/pg_wal" | awk 'NR == 2 { print $4 }')
 if [ -n "$free" ] && [ "$free" -le 16384 ]; then
-  echo 'This server cannot be the primary, because its volume is full. Grow its claim.' >&2
+  echo 'This server cannot be the primary, because its volume is full. Grow its PVC.' >&2
   exit 1
 fi

@@ -31,7 +31,7 @@ rm -f "$PGDATA/postmaster.pid" "$socket"/.s.PGSQL.*.lock
 #include ../../shared/fixed-primary.sh
 may_serve() { may_open && { [ ! -e "$PGDATA.closed" ] || may_ignore_archive; }; }
 if ! may_serve; then
-  echo 'The primary is closed until its standbys have shown that they have no newer data.'
+  echo 'The primary accepts no connections until its standbys have shown that they have no newer data.'
   if is_new; then own_position=new; else own_position=$(cat "$closed"); fi
   "$@" -c port="$closed_port" -c archive_command= -c "cdk8s_stateful.closed_at=$own_position" & child=$!
   trap stop TERM INT

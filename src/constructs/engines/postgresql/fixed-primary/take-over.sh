@@ -6,11 +6,11 @@
 #include standbys.sh
 #include ../../shared/choose-donor.sh
 choose_donor "$@"
-echo "Copying $donor, which has most."
+echo "Copying $donor, which has the most data."
 rm -rf "$PGDATA.taken"
 pg_basebackup -d "$PRIMARY_CONNECTION host=$donor.$SERVICE" -w -D "$PGDATA.taken" --wal-method=stream \
   --checkpoint=fast --progress
-if [ ! -e "$closed" ]; then echo "$POD_NAME has opened meanwhile, and keeps its data." >&2; exit 1; fi
+if [ ! -e "$closed" ]; then echo "$POD_NAME accepts connections by now, and keeps its data." >&2; exit 1; fi
 rm -f "$PGDATA.taken/standby.signal" "$PGDATA.moment"
 touch "$PGDATA.taken/recovery.signal"
 finish_copy "$PGDATA.taken"
