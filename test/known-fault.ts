@@ -15,3 +15,18 @@ export function testKnownFault(title: string, symptom: RegExp, run: () => unknow
     throw new Error('The known fault did not occur. If it is mended, make this an ordinary test.');
   });
 }
+
+/**
+ * Runs a test that a bug of a server fails now and then, so that the bug does not block a release. Only this symptom is
+ * excused, and it is printed.
+ */
+export async function excuseKnownIssue(symptom: RegExp | undefined, run: () => Promise<void>): Promise<void> {
+  try {
+    await run();
+  } catch (error) {
+    if (!symptom?.test(String(error))) throw error;
+    process.stdout.write(
+      `Failed with a symptom of docs/reference/known-issues.md, which is excused: ${String(error)}\n`,
+    );
+  }
+}

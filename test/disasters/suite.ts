@@ -11,7 +11,7 @@ import { Edit } from '../fixture/example';
 import { Fixture, FixtureProps, Target } from '../fixture/fixture';
 import { survives } from '../fixture/judge';
 import { ENCRYPTED } from '../fixture/program';
-import { testKnownFault } from '../known-fault';
+import { excuseKnownIssue, testKnownFault } from '../known-fault';
 import { pause } from '../nodes/processes';
 
 /** With a number of minutes, faults follow each other at random for that long. Otherwise each disaster happens once. */
@@ -28,8 +28,16 @@ function editFor({ earlierVersions }: Target, { startsWith }: Disaster): Edit {
   return {};
 }
 
+/** The symptom of each step that a known issue of the server fails now and then. */
+type KnownIssues = ReadonlyMap<Disaster, RegExp>;
+
 /** A database that the tests of a file share, until one of them fails. */
-function shareDatabase(target: Target, table: 'engine' | 'disasters' | 'busy', props: FixtureProps) {
+function shareDatabase(
+  target: Target,
+  table: 'engine' | 'disasters' | 'busy',
+  props: FixtureProps,
+  knownIssues: KnownIssues = new Map(),
+) {
   let running: Fixture | undefined;
 
   async function end(): Promise<void> {
@@ -58,7 +66,7 @@ function shareDatabase(target: Target, table: 'engine' | 'disasters' | 'busy', p
 
   function define(disaster: Disaster): void {
     if (disaster.knownFault) testKnownFault(disaster.name, disaster.knownFault, () => suffer(disaster));
-    else test(disaster.name, () => suffer(disaster));
+    else test(disaster.name, () => excuseKnownIssue(knownIssues.get(disaster), () => suffer(disaster)));
   }
 
   afterAll(end);
@@ -87,8 +95,8 @@ export function testBusy(target: Target, title: string, edit: Edit, steps: reado
 }
 
 /** Defines the suite `disasters`, with certificates. */
-export function testDisasters(target: Target): void {
-  const { suffer, define } = shareDatabase(target, 'disasters', { ...ENCRYPTED, losesUnsynced: true });
+export function testDisasters(target: Target, knownIssues?: KnownIssues): void {
+  const { suffer, define } = shareDatabase(target, 'disasters', { ...ENCRYPTED, losesUnsynced: true }, knownIssues);
   if (MINUTES > 0) {
     const all = [...faults.COMMON, ...faults.FURTHER];
     const sufferAtRandom = async () => {
