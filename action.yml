@@ -3,7 +3,7 @@ description: Shows what a pull request changes in running StatefulSets, and chec
 branding: {icon: database, color: blue}
 inputs:
   path:
-    description: The folder or file with the manifests
+    description: The directory or file with the manifests
     default: .
   options:
     description: Options for both commands, such as --kubernetes 1.36

@@ -18,7 +18,7 @@ const OPTIONS: Readonly<Record<string, string>> = {
   jdbc: '`url`, `Driver.JDBC`',
 };
 
-export const DRIVER_COLUMNS = ['server', 'clients', 'options', 'plain', 'TLS', 'verifies', 'time limit'];
+export const DRIVER_COLUMNS = ['server', 'clients', 'options', 'plain', 'TLS', 'verifies', 'timeout'];
 
 function cellsOf({ form, plain, encrypted, checksAuthority, checksName, hasTimeLimit }: DriverResult): string[] {
   const answers = [plain, encrypted, checksAuthority && checksName, hasTimeLimit];

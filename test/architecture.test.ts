@@ -267,7 +267,7 @@ test.each([
     'prove/verdict/x.ts',
     "import { prove } from '..';",
   ],
-  ['an import from a folder of prove/ that is no stage', 'prove/verdict/x.ts', "import { x } from '../utils/x';"],
+  ['an import from a directory of prove/ that is no stage', 'prove/verdict/x.ts', "import { x } from '../utils/x';"],
   ['an import of the prover by the certificate checker', 'verify/x.ts', "import { explore } from '../prove/explore';"],
   ['an import of the certificate checker by the prover', 'prove/x.ts', "import { verify } from '../verify';"],
   [

@@ -211,7 +211,7 @@ function emptyDatabaseResult(
   const removal = owner?.tool === 'Helm' ? '`helm uninstall`' : 'The removal of the release';
   const advice =
     rest.length === 0 || owner === undefined
-      ? `${removal} deletes these objects, and leaves the claims of the sets' templates`
+      ? `${removal} deletes these objects, and leaves the PVCs of the StatefulSets' templates`
       : `But ${ownerTitle(owner)} also has ${titleOf(rest[0])}, so do not remove it: switch off only these servers`;
   const words = `the new database does not need it. ${advice}`;
   return {
@@ -243,6 +243,6 @@ function synthesize(program: Program, library: Library): JsonObject[] {
       .replace(/^Validation failed with the following errors:/, '')
       .replace(/\s+/g, ' ')
       .trim();
-    throw new CannotAdopt(`the construct refuses this set, so correct it first: ${reason}`);
+    throw new CannotAdopt(`the construct refuses this StatefulSet, so correct it first: ${reason}`);
   }
 }

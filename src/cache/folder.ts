@@ -25,7 +25,7 @@ export function cacheFolderIn(
   defaultFolder: string | undefined,
 ): string | undefined {
   if (named === false) return undefined;
-  if (named === '') throw new UsageError('--cache names no folder');
+  if (named === '') throw new UsageError('--cache names no directory');
   const folder = named ?? defaultFolder;
   if (folder === undefined) return undefined;
   try {
@@ -36,7 +36,8 @@ export function cacheFolderIn(
     mark(folder);
   } catch (error) {
     if (error instanceof UsageError) throw error;
-    if (named !== undefined) throw new UsageError(`--cache ${named}: it is not a writable folder (${reason(error)})`);
+    if (named !== undefined)
+      throw new UsageError(`--cache ${named}: it is not a writable directory (${reason(error)})`);
   }
   return folder;
 }
@@ -49,7 +50,7 @@ function refuseOtherFiles(folder: string): void {
   const [first] = isOurs(folder) ? [] : readdirSync(folder).sort();
   if (first === undefined || isOurs(folder)) return;
   throw new UsageError(
-    `--cache ${folder}: it holds other files, such as ${first}: name a folder for the cache alone, such as ${join(folder, '.cdk8s-stateful')}`,
+    `--cache ${folder}: it holds other files, such as ${first}: name a directory for the cache alone, such as ${join(folder, '.cdk8s-stateful')}`,
   );
 }
 

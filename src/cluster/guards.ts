@@ -150,7 +150,7 @@ export const GUARDS: readonly Guard[] = [
   {
     // A single ordinal is one batch, which always starts. In a window, pods that are not created because of errors of
     // other pods look like an interrupted sync.
-    name: 'after an error, a Parallel set starts no further batch of 1, 2, 4 ... pods',
+    name: 'after an error, a Parallel StatefulSet starts no further batch of 1, 2, 4 ... pods',
     class: 'other',
     where: 'statefulset.ts:lastOfBatch',
     upstream: 'stateful_set_utils.go and controller_utils.go:slowStartBatch',

@@ -277,8 +277,8 @@ export function layoutOf(problem: Problem): Layout {
   const { slots, claims } = problem;
   if (slots > f.MAX_SLOTS || slots * claims > f.STRIDE) {
     throw new RangeError(
-      `a problem of ${slots} ordinals with ${claims} claims each is larger than the ${f.MAX_SLOTS} ` +
-        `ordinals and ${f.STRIDE} claims that a row can hold`,
+      `a problem of ${slots} ordinals with ${claims} PVCs each is larger than the ${f.MAX_SLOTS} ` +
+        `ordinals and ${f.STRIDE} PVCs that a row can hold`,
     );
   }
   const allocated = allocator();

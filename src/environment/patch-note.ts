@@ -18,6 +18,6 @@ export function patchNote(version: string): string | undefined {
   if (from === undefined || patch >= from) return undefined;
   return (
     `the controller of Kubernetes ${version} replaces failed pods and sets the` +
-    ` owners of claims slightly differently; the report is about 1.${minor}.${from}`
+    ` owners of PVCs slightly differently; the report is about 1.${minor}.${from}`
   );
 }

@@ -216,11 +216,15 @@ function checkContradictions(
     reading.mistake(
       ['nodes'],
       `the cluster has ${all} nodes, and at most ${MAX_NODES} are explored`,
-      'describe those that the set can use',
+      'describe those that the StatefulSet can use',
     );
   }
   if (volumes.reduce((sum, entry) => sum + expandNames(entry).length, 0) > MAX_VOLUMES) {
-    reading.mistake(['volumes'], `there are more than ${MAX_VOLUMES} volumes`, 'describe those that the set can use');
+    reading.mistake(
+      ['volumes'],
+      `there are more than ${MAX_VOLUMES} volumes`,
+      'describe those that the StatefulSet can use',
+    );
   }
   const defaults = storageClasses.flatMap((entry, index) => (entry.default ? [index] : []));
   if (defaults.length > 1) {

@@ -15,10 +15,10 @@ export function chosenAt(written: string, paths: readonly string[], { kindAt }: 
   const chosen = chosenIn(withSlashes(written));
   const { folder, values } = chosen;
   if (kindAt(folder) === undefined) {
-    throw unitError(written, `there is no folder ${folder}`, 'write its path as seen from here');
+    throw unitError(written, `there is no directory ${folder}`, 'write its path as seen from here');
   }
   if (isFile(folder))
-    throw unitError(written, `${folder} is a file`, `name its folder: --unit ${posix.dirname(folder)}`);
+    throw unitError(written, `${folder} is a file`, `name its directory: --unit ${posix.dirname(folder)}`);
   const named = paths
     .filter((path) => kindAt(path) !== undefined)
     .find((path) => isInside(resolve(path), resolve(folder)));
@@ -26,7 +26,7 @@ export function chosenAt(written: string, paths: readonly string[], { kindAt }: 
     throw unitError(
       written,
       `${folder} is not among what is read`,
-      `have it read too, or choose a folder in ${paths.join(' or ')}`,
+      `have it read too, or choose a directory in ${paths.join(' or ')}`,
     );
   }
   for (const file of values.filter((value) => !isFile(value))) {

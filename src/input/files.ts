@@ -95,7 +95,7 @@ export function readFiles(
   if (found.length > limits.files)
     throw new UsageError(
       `there are ${found.length} files, and at most ${limits.files} are read:` +
-        ` name a smaller folder, or list folders under ignore in ${SETTINGS_FILE}`,
+        ` name a smaller directory, or list directories under ignore in ${SETTINGS_FILE}`,
     );
   let total = 0;
   const packages: InputFile[] = [];
@@ -108,7 +108,7 @@ export function readFiles(
     if (file === undefined || (!isMetadata(path) && !paths.includes(path) && !isManifest(file))) return [];
     total += file.bytes.length;
     if (total > limits.totalBytes)
-      throw new UsageError(`the files have more than ${limits.totalBytes} bytes together: name a smaller folder`);
+      throw new UsageError(`the files have more than ${limits.totalBytes} bytes together: name a smaller directory`);
     return [file];
   });
   return {
@@ -237,7 +237,7 @@ function follow(path: string, tree: Walk): Found[] {
     message:
       real === undefined
         ? `${path} is a link to nothing`
-        : `${path} is a link that leads out of the folder: name what it points to`,
+        : `${path} is a link that leads out of the directory: name what it points to`,
   });
   return [];
 }

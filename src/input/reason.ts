@@ -1,6 +1,6 @@
 const REASONS: { readonly [code: string]: string } = {
-  ENOENT: 'there is no such file or folder',
-  ENOTDIR: 'there is no such file or folder',
+  ENOENT: 'there is no such file or directory',
+  ENOTDIR: 'there is no such file or directory',
   EEXIST: 'there is a file of that name',
   EACCES: 'permission denied',
   EPERM: 'permission denied',

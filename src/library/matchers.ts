@@ -63,7 +63,7 @@ export function toUpgradeSafelyFrom(
   const isExpected = planned.exitCode === (this.isNot ? 1 : 0);
   const expectation = this.isNot
     ? 'expected the change to be refused, to get stuck or to lose data'
-    : 'expected a change that the running set survives';
+    : 'expected a change that the running StatefulSet survives';
   const message = (): string => {
     const head = this.isNot ? expectation : headline(alertsOfPlan(planned), expectation);
     return `${head}\n\n${planText(planned)}`;

@@ -51,7 +51,10 @@ export const PEER_REFUSALS: readonly Refusal[] = [
           'If they are Pending because each server needs a node of its own, add nodes. ' +
           'Or write antiAffinity: AntiAffinity.PREFERRED, apply, and delete the pods of all servers.',
       },
-      { text: 'If the database is new, or they are lost, accept connections without them:', command: `${EXEC} rm $closed` },
+      {
+        text: 'If the database is new, or they are lost, accept connections without them:',
+        command: `${EXEC} rm $closed`,
+      },
     ],
   },
   {

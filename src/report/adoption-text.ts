@@ -44,7 +44,7 @@ export function adoptionText(adoption: Adoption, options: AdoptionOptions): stri
     ),
     ...section(
       'NO MIGRATION IN PLACE',
-      ownMeans === undefined ? [] : paragraph(`There are no steps to the same claims for this release. ${ownMeans}`),
+      ownMeans === undefined ? [] : paragraph(`There are no steps to the same PVCs for this release. ${ownMeans}`),
     ),
     ...section(PROGRAM, program.length > MOST_LINES ? [] : program.map((line) => `  ${visible(line)}`)),
     ...section(
@@ -58,7 +58,7 @@ export function adoptionText(adoption: Adoption, options: AdoptionOptions): stri
         ? []
         : [
             ...paragraph(
-              `Type the steps in the folder (cd ${shellWord(folder)}). Go on only if a step says that it is done. ` +
+              `Type the steps in the directory (cd ${shellWord(folder)}). Go on only if a step says that it is done. ` +
                 'A step that was interrupted can be typed ' +
                 'again.' +
                 `${program.length > 0 ? ` If you change ${PROGRAM}, run it to write ${adoption.manifest} anew.` : ''}`,
@@ -113,7 +113,7 @@ function account({ account: all }: Adoption, { verbose }: AdoptionOptions): stri
   if (verbose) return entries([...taken, ...replaced]);
   return paragraph(
     `${counted(taken.length, 'setting')} as ${taken.length === 1 ? 'it is' : 'they are'}, ` +
-      `and ${replaced.length} that the construct or the new image has in its own way, such as probes and folders. ` +
+      `and ${replaced.length} that the construct or the new image has in its own way, such as probes and directories. ` +
       '--verbose lists them.',
   );
 }

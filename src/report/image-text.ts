@@ -38,15 +38,15 @@ export function imageText(image: string): string | undefined {
     ...wrap(text, `  ${label === rows[index - 1]?.[0] ? '' : label}`.padEnd(INDENT)),
     ...(source === undefined || source === rows[index + 1]?.[2] ? [] : wrap(`[${source}]`, ' '.repeat(INDENT))),
   ]);
-  const unknown = facts === undefined ? ['', 'The folders and the user of this image are not known.'] : [];
+  const unknown = facts === undefined ? ['', 'The directories and the user of this image are not known.'] : [];
   return [`${image}${engine === undefined ? '' : `: ${engine.name}`}`, '', ...lines, ...unknown, ''].join('\n');
 }
 
 function folderText({ path, holds, volume, otherwise, movedBy = [] }: DataFolder): string {
   return [
-    `${path === '' ? 'no default folder' : path}${holds === undefined ? '' : ` for ${holds.replace(/,$/, '')}`}`,
+    `${path === '' ? 'no default directory' : path}${holds === undefined ? '' : ` for ${holds.replace(/,$/, '')}`}`,
     ...(otherwise === undefined ? [] : [`${otherwise.path} ${otherwise.when}`]),
-    ...(volume === undefined ? [] : [`mount the claim at ${volume} or below`]),
+    ...(volume === undefined ? [] : [`mount the PVC at ${volume} or below`]),
     ...(movedBy.length === 0 ? [] : [`moved by ${movedBy.join(', ')}`]),
   ].join('; ');
 }
@@ -64,7 +64,7 @@ function imageRows(image: string, facts: ImageFacts): Row[] {
     ]),
     ...rowOf(facts.privateFolder, (fact) => [
       'data',
-      'its user must own the folder, and no group may write to it',
+      'its user must own the directory, and no group may write to it',
       fact.source,
     ]),
     ...rowOf(facts.folderPerName, (fact) => [
@@ -75,7 +75,7 @@ function imageRows(image: string, facts: ImageFacts): Row[] {
     ...rowOf(facts.onlyItsOwn, (why) => ['data', why, source]),
     ...rowOf(user, (id) => [
       'user',
-      `${id}; ${startsAsRoot ? 'it starts as root, and takes the data folder' : 'a disk needs an fsGroup'}`,
+      `${id}; ${startsAsRoot ? 'it starts as root, and takes the data directory' : 'a disk needs an fsGroup'}`,
       source,
     ]),
     ...rowOf(facts.movingTag?.matches.test(image) ? facts.movingTag : undefined, (tag) => ['tag', tag.why, tag.source]),

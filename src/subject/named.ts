@@ -12,7 +12,8 @@ const fullName = ({ namespace, name }: Named): string => `${namespace}/${name}`;
 export function setsNamed<T extends Named>(sets: readonly T[], asked: string | undefined): readonly T[] {
   if (sets.length === 0) throw new RequestError('there is no StatefulSet among the objects given');
   const meant = sets.filter((set) => isNamed(set, asked));
-  if (meant.length === 0) throw new RequestError(`unknown set ${asked}; known are ${sets.map(fullName).join(', ')}`);
+  if (meant.length === 0)
+    throw new RequestError(`unknown StatefulSet ${asked}; known are ${sets.map(fullName).join(', ')}`);
   return meant;
 }
 
@@ -24,5 +25,7 @@ export function setsNamed<T extends Named>(sets: readonly T[], asked: string | u
 export function theOne<T extends Named>(meant: readonly T[], how = 'as `set`'): T {
   const [set, ...others] = meant;
   if (others.length === 0) return set;
-  throw new RequestError(`there is more than one set: name one ${how}; known are ${meant.map(fullName).join(', ')}`);
+  throw new RequestError(
+    `there is more than one StatefulSet: name one ${how}; known are ${meant.map(fullName).join(', ')}`,
+  );
 }

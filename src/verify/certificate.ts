@@ -213,7 +213,7 @@ export function readCertificate(content: Uint8Array): Certificate {
   };
   for (const { problem } of [...header.proofs, ...header.runs]) within(problem, header.problems, 'the problem');
   for (const { set, proof, run } of header.claims) {
-    within(set, header.sets, 'the set');
+    within(set, header.sets, 'the StatefulSet');
     within(proof, header.proofs, 'the proof');
     within(run, header.runs, 'the run');
   }

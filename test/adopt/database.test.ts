@@ -325,7 +325,7 @@ describe('Redis', () => {
     expect(result.adoption).toMatchObject({
       exitCode: 3,
       way: [],
-      ownMeans: expect.stringContaining('not on a claim'),
+      ownMeans: expect.stringContaining('not on a PVC'),
     });
     expect(setIn(manifestOf(result)).spec.volumeClaimTemplates).toBeUndefined();
   });
@@ -347,13 +347,13 @@ describe('Redis', () => {
 
 test.each<[string, string, Parameters<typeof changed>[1], RegExp]>([
   [
-    'data without a claim',
+    'data without a PVC',
     'postgresql-default',
     (all) => {
       delete setIn(all).spec.volumeClaimTemplates;
       podIn(all).volumes.push({ name: 'data', emptyDir: {} });
     },
-    /is not on a claim/,
+    /is not on a PVC/,
   ],
   [
     'a standby of another release',

@@ -36,7 +36,7 @@ function inNewFile(): { states: number; explored: number } {
 
 test.each([
   ['the cache of the user', () => ({ XDG_CACHE_HOME: folder() }), () => join(folder(), 'cdk8s-stateful')],
-  ['a folder of the job in CI', () => ({ CI: 'true' }), () => join(folder(), 'node_modules/.cache/cdk8s-stateful')],
+  ['a directory of the job in CI', () => ({ CI: 'true' }), () => join(folder(), 'node_modules/.cache/cdk8s-stateful')],
 ])('a second test file takes it from %s', (_, variables, kept) => {
   mkdirSync(join(folder(), 'node_modules'));
   process.chdir(folder());

@@ -68,7 +68,7 @@ test.each([
   ],
   ['a document that cannot be read', `${RELEASE}\n---\nkind: [`, /^error: .*:\d+: /],
   ['a rendering without the name of its release', RELEASE.replaceAll('shop', 'release-name'), /add --release NAME/],
-  ['input without a set', 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}', /no StatefulSet/],
+  ['input without a StatefulSet', 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}', /no StatefulSet/],
 ])('%s is an error, and nothing is written', (_name, input, message) => {
   const { error, exitCode, folder: out } = adopt(input);
   expect({ error, exitCode, exists: existsSync(out) }).toEqual({

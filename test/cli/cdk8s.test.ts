@@ -73,7 +73,7 @@ test('both versions are synthesized, and the working folder stays as it is', () 
 
 test.each([
   [
-    'with Windows line ends, a byte order mark and a folder of its own',
+    'with Windows line ends, a byte order mark and a directory of its own',
     '\uFEFFlanguage: typescript\r\napp: node main.js\r\noutput: out/prod\r\n',
   ],
   ['with quotes', 'app: "node \'main.js\'"'],
@@ -176,7 +176,7 @@ describe('without a comparison the plan is inconclusive, and says why and what h
   test('--no-render', () => {
     expect(finding('--no-render')).toBe(
       'this app is not compared, because its manifests are not in git, and --no-render forbids to run its code: ' +
-        'synthesize the old version in a checkout with its own packages, and compare the folders: npx cdk8s-stateful plan OLD/dist dist',
+        'synthesize the old version in a checkout with its own packages, and compare the directories: npx cdk8s-stateful plan OLD/dist dist',
     );
   });
 

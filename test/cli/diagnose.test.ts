@@ -107,7 +107,7 @@ test('for missing objects it prints the command that gets them, and its assumpti
       'Assumed: the status counts the pods correctly, and no event reports a problem. To check, add the',
       'output of:',
       '  kubectl get pods,events -o yaml -n shop',
-      'Sets: 1 undecided.  Exit 3: undecided, the input does not show enough.',
+      'StatefulSets: 1 undecided.  Exit 3: undecided, the input does not show enough.',
       '',
     ].join('\n'),
   );
@@ -256,7 +256,7 @@ describe('--then', () => {
 
   test('says that a set of another name is a new one', () => {
     const other = write('other.yaml', changed(SET, 'metadata: { name: db }', 'metadata: { name: bd }'));
-    expect(from(live(), '--then', other).out).toMatch(/^MOVES {2}bd {2}.*\n {2}new {2}the set is created\n/m);
+    expect(from(live(), '--then', other).out).toMatch(/^MOVES {2}bd {2}.*\n {2}new {2}the StatefulSet is created\n/m);
   });
 
   test('says that the API server refuses it', () => {

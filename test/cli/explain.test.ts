@@ -14,7 +14,7 @@ test('without a rule, all of them are listed', () => {
   const { exitCode, out } = runCli(['explain'], CORE);
   expect(exitCode).toBe(0);
   expect(out.trimEnd().split('\n')).toHaveLength(CORE.guarantees.length);
-  expect(out).toMatch(/^storage\/kept {2,}a claim with data is deleted only if/m);
+  expect(out).toMatch(/^storage\/kept {2,}a PVC with data is deleted only if/m);
 });
 
 test.each([
@@ -124,7 +124,9 @@ test('an image is explained by the facts of its version', () => {
   expect(page('postgres:18-alpine')).toMatch(/data \/var\/lib\/postgresql\/18\/docker;.* user 70;/);
   expect(page('mysql:5.7')).toMatch(/amd64 only.* through 8\.0, then 8\.4, then 9\.7;/);
   expect(page('bitnami/os-shell:12')).toContain('it is now docker.io/bitnamilegacy/os-shell:12');
-  expect(page('registry.example/our-postgres:16')).toContain('The folders and the user of this image are not known.');
+  expect(page('registry.example/our-postgres:16')).toContain(
+    'The directories and the user of this image are not known.',
+  );
 });
 
 test('an unknown image is refused, with the servers that are known', () => {

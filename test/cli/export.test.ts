@@ -17,7 +17,7 @@ test('a model goes to its file, or to standard output, the same bytes', () => {
   expect(written).toEqual({ exitCode: 0, out: '', error: '' });
   expect(printed).toEqual({ exitCode: 0, out: readFileSync(at('web.pml'), 'utf8'), error: '' });
   expect(printed.out).toContain(
-    'StatefulSet web on Kubernetes 1.34.4: bootstrap (the set is created), at most 1 fault.',
+    'StatefulSet web on Kubernetes 1.34.4: bootstrap (the StatefulSet is created), at most 1 fault.',
   );
 });
 
@@ -119,11 +119,15 @@ describe('the exit code is 2, and nothing is written:', () => {
       ['--faults', '101', '--promela', 'FILE'],
       /^error: faults is a whole number from 0 to 100, not 101: each fault multiplies the number of states, so with more of them no exploration would be complete\n$/,
     ],
-    ['an unknown set', ['--set', 'db', '--promela', 'FILE'], /^error: unknown set db; known are default\/web\n$/],
     [
-      'a folder that is not there',
+      'an unknown set',
+      ['--set', 'db', '--promela', 'FILE'],
+      /^error: unknown StatefulSet db; known are default\/web\n$/,
+    ],
+    [
+      'a directory that is not there',
       ['--promela', 'nowhere/x.pml'],
-      /x\.pml cannot be written: there is no such file or folder\n$/,
+      /x\.pml cannot be written: there is no such file or directory\n$/,
     ],
   ])('%s', (_name, args, message) => {
     const { exitCode, out, error } = runCli(

@@ -262,7 +262,7 @@ describe('a cache', () => {
     expect(prove([at('sets'), '--cache', at('sets')])).toMatchObject({
       exitCode: 2,
       out: '',
-      error: `error: --cache ${at('sets')}: it holds other files, such as 0000.yaml: name a folder for the cache alone, such as ${at('sets', '.cdk8s-stateful')}\n`,
+      error: `error: --cache ${at('sets')}: it holds other files, such as 0000.yaml: name a directory for the cache alone, such as ${at('sets', '.cdk8s-stateful')}\n`,
     });
     expect(readdirSync(at('sets'))).toEqual(files);
     // The cache of another tool has a CACHEDIR.TAG too.
@@ -293,7 +293,7 @@ describe('a cache', () => {
       writeSets(1);
       expect(prove([at('sets'), '--cache', '/proc/nowhere/below'])).toMatchObject({
         exitCode: 2,
-        error: expect.stringContaining('is not a writable folder (there is no such file or folder)'),
+        error: expect.stringContaining('is not a writable directory (there is no such file or directory)'),
       });
       expect(prove([at('sets')], { cacheFolder: '/proc/nowhere/below' }).exitCode).toBe(0);
     },
@@ -307,11 +307,11 @@ describe('a cache', () => {
     writeFileSync(at('file'), '');
     expect(prove([at('sets'), '--cache', at('file')])).toMatchObject({
       exitCode: 2,
-      error: expect.stringContaining('is not a writable folder'),
+      error: expect.stringContaining('is not a writable directory'),
     });
     expect(prove([at('sets'), '--cache', ''])).toMatchObject({
       exitCode: 2,
-      error: 'error: --cache names no folder\n',
+      error: 'error: --cache names no directory\n',
     });
     expect(prove([at('sets')], { cacheFolder: at('file') }).exitCode).toBe(0);
   });

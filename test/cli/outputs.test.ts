@@ -20,7 +20,7 @@ describe('a file that cannot be written', () => {
     const outputs = ['missing/report.json', 'report.json'].flatMap((file) => ['--output', `json=${at(file)}`]);
     const { exitCode, out, error } = runCli(['prove', manifest(), ...outputs], core());
     expect({ exitCode, out }).toEqual({ exitCode: 2, out: whole });
-    expect(error).toBe(`error: ${at('missing/report.json')} cannot be written: there is no such file or folder\n`);
+    expect(error).toBe(`error: ${at('missing/report.json')} cannot be written: there is no such file or directory\n`);
     expect(fs.existsSync(at('report.json'))).toBe(true);
   });
 

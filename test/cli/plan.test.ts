@@ -171,8 +171,8 @@ test('--unit applies to each side that has the folder, and is refused if neither
   rmSync('apps/canary', { recursive: true });
   expect(unitsOf('HEAD', 'apps', '--unit', 'apps/canary')).toEqual(['canary: next left']);
   expect(unitsOf('old', 'apps', '--unit', 'old/canary')).toEqual(['canary: next left']);
-  expect(runCli(['plan', 'HEAD', '--unit', 'apps/cannary']).error).toContain('there is no folder apps/cannary');
-  expect(runCli(['plan', 'old', 'apps', '--unit', '.']).error).toContain('choose a folder in old or apps');
+  expect(runCli(['plan', 'HEAD', '--unit', 'apps/cannary']).error).toContain('there is no directory apps/cannary');
+  expect(runCli(['plan', 'old', 'apps', '--unit', '.']).error).toContain('choose a directory in old or apps');
 });
 
 test('a unit that cannot be rendered is named, and counts neither as created nor as removed', () => {
@@ -188,9 +188,9 @@ test('a unit that cannot be rendered is named, and counts neither as created nor
 });
 
 test.each([
-  [['nonsense'], 'nonsense is neither a file or folder nor a commit of this repository'],
-  [['--', '--output=x'], 'is neither a file or folder nor a commit'],
-  [['apps'], 'apps is a file or folder: name what it is compared with'],
+  [['nonsense'], 'nonsense is neither a file or directory nor a commit of this repository'],
+  [['--', '--output=x'], 'is neither a file or directory nor a commit'],
+  [['apps'], 'apps is a file or directory: name what it is compared with'],
   [['main', '--accept', 'quorum'], 'write the rule and why it is accepted'],
   [['main', '--output', 'pdf'], 'unknown output pdf; known are text, json, html, markdown, github'],
 ])('%j is refused in a line', (args, message) => {
@@ -202,7 +202,7 @@ test.each([
 test('unreadable old manifests make the plan inconclusive', () => {
   writeFileSync('live.yaml', 'error: You must be logged in to the server (Unauthorized)\n');
   const { out, exitCode } = runCli(['plan', 'live.yaml', 'apps']);
-  expect(out).toContain('the old manifests cannot be read, so a running set can be missing');
+  expect(out).toContain('the old manifests cannot be read, so a running StatefulSet can be missing');
   expect(exitCode).toBe(3);
 });
 
@@ -210,13 +210,13 @@ test('for an unknown branch the error names the existing ones', () => {
   git('update-ref refs/remotes/origin/release main');
   git('branch -m trunk');
   expect(runCli(['plan', 'release']).error).toBe(
-    'error: release is neither a file or folder nor a commit of this repository; branches are origin/release, trunk\n',
+    'error: release is neither a file or directory nor a commit of this repository; branches are origin/release, trunk\n',
   );
 });
 
 test('outside of a repository there are no commits, and a path may be wrong', () => {
   rmSync('.git', { recursive: true });
   expect(runCli(['plan', 'mian', 'apps']).error).toMatch(
-    /^error: mian is neither a file nor a folder, and this folder is not in a git repository/,
+    /^error: mian is neither a file nor a directory, and this directory is not in a git repository/,
   );
 });

@@ -173,7 +173,7 @@ test('a run without a set does not pass', () => {
   writeFileSync(at('service.yaml'), 'apiVersion: v1\nkind: Service\nmetadata:\n  name: web\n');
   const { exitCode, error } = runCli(['prove', folder()]);
   expect(exitCode).toBe(2);
-  expect(error).toContain('there is nothing to prove: no StatefulSet among 1 object in 1 file. Name the folder');
+  expect(error).toContain('there is nothing to prove: no StatefulSet among 1 object in 1 file. Name the directory');
 });
 
 test('input that cannot be read becomes a finding of the report', () => {
@@ -392,7 +392,7 @@ describe('an output to a file', () => {
   test('says why it cannot be written', () => {
     expect(runCli(['prove', manifest(), '--output', `json=${at('missing/report.json')}`], core())).toMatchObject({
       exitCode: 2,
-      error: expect.stringContaining('there is no such file or folder'),
+      error: expect.stringContaining('there is no such file or directory'),
     });
   });
 
@@ -404,7 +404,7 @@ describe('an output to a file', () => {
     });
     const twice = ['--output', `json=${at('report.json')}`];
     for (const [args, message] of [
-      [['--certificate', at('missing/certificate')], 'there is no such file or folder'],
+      [['--certificate', at('missing/certificate')], 'there is no such file or directory'],
       [['--certificate', folder()], 'is not a regular file, so nothing is written over it'],
       [['--certificate', '-'], '- is not a file: '],
       [['--output', 'json=-'], '- is not a file: '],

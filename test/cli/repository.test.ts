@@ -45,7 +45,7 @@ test.each([
 
 test.each([
   ['another workload', 'mesh', 0],
-  ['the set', 'app1', 1],
+  ['the StatefulSet', 'app1', 1],
 ])('a removed API version of a budget for %s', (_name, app, exitCode) => {
   write({
     'db.yaml': GOOD.replace('policy/v1', 'policy/v1beta1').replace(

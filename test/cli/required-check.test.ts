@@ -15,7 +15,7 @@ describe('an acceptance in a commit message', () => {
   beforeEach(() => {
     merge(APP, { 'claim.yaml': changed(CLAIM, '5Gi', '4Gi') });
     git('branch', 'target');
-    commit('Shrink the claim');
+    commit('Shrink the PVC');
   });
 
   test('is printed by the comment, and ends with the merge', () => {

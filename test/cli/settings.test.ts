@@ -131,7 +131,7 @@ describe('the file', () => {
     ],
     [
       'accept:\n- {rule: storage/kept, reason: x}\n- {rule: storage/kept, reason: z}\n',
-      's.yaml:3:3: storage/kept is accepted twice for the same set: keep one of them',
+      's.yaml:3:3: storage/kept is accepted twice for the same StatefulSet: keep one of them',
     ],
     ['accept:\n- rule: storage/kept\n\treason: x\n', /^s\.yaml:3:1: .*tab/i],
     ['units: [deploy]\n', 's.yaml:1:9: a unit is text, and not a mapping: write {path: ...}'],
@@ -145,7 +145,7 @@ describe('the file', () => {
       exitCode: 2,
       error: [
         'error: cdk8s-stateful.yaml:1:1: there is no file prod.yaml: write its path as seen from the settings file',
-        'error: cdk8s-stateful.yaml:3:4: there is no folder apps: write its path as seen from the settings file',
+        'error: cdk8s-stateful.yaml:3:4: there is no directory apps: write its path as seen from the settings file',
         'error: cdk8s-stateful.yaml:3:25: there is no file apps/prod.yaml: write its path as seen from the settings file\n',
       ].join('\n'),
     });

@@ -53,19 +53,19 @@ test('a chart is rendered with each choice of values', () => {
 
 test.each([
   [
-    'a folder that is not there',
+    'a directory that is not there',
     ['deploy', '--unit', 'deploy/test'],
-    '--unit deploy/test: there is no folder deploy/test: write its path as seen from here',
+    '--unit deploy/test: there is no directory deploy/test: write its path as seen from here',
   ],
   [
-    'a folder that is not read',
+    'a directory that is not read',
     ['deploy', '--unit', 'other'],
-    '--unit other: other is not among what is read: have it read too, or choose a folder in deploy',
+    '--unit other: other is not among what is read: have it read too, or choose a directory in deploy',
   ],
   [
     'a file',
     ['deploy', '--unit', 'deploy/dev/web.yaml'],
-    '--unit deploy/dev/web.yaml: deploy/dev/web.yaml is a file: name its folder: --unit deploy/dev',
+    '--unit deploy/dev/web.yaml: deploy/dev/web.yaml is a file: name its directory: --unit deploy/dev',
   ],
   [
     'values by their path in the chart',
@@ -100,7 +100,7 @@ test('if the only set may be in a chart that is fetched, the chart is named in a
   writeFileSync('other/web.yaml', 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: web}\n');
   const nothing = runCli(['prove', 'other'], CORE);
   expect(nothing.exitCode).toBe(2);
-  expect(nothing.error).toContain('no StatefulSet among 1 object in 1 file. Name the folder that');
+  expect(nothing.error).toContain('no StatefulSet among 1 object in 1 file. Name the directory that');
   writeFileSync(
     'other/release.yaml',
     'apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: {name: db}\n',

@@ -44,7 +44,7 @@ const EVENTS: { readonly [event: string]: Event } = {
       await scene.kubectl('delete pod db-0 --wait=false');
     },
   },
-  'a claim is deleted by hand': {
+  'a PVC is deleted by hand': {
     happen: async (scene) => {
       await scene.type(`kubectl cordon -l pool=${scene.pool}`);
       await scene.kubectl('delete pod db-0');
@@ -53,7 +53,7 @@ const EVENTS: { readonly [event: string]: Event } = {
       await scene.type(`kubectl uncordon -l pool=${scene.pool}`);
     },
   },
-  'the set is deleted just after it was made': {
+  'the StatefulSet is deleted just after it was made': {
     // The claim has no owner yet when the set goes.
     happen: (scene) =>
       scene.type(

@@ -79,7 +79,7 @@ describe('the Job that binds a claim', () => {
   test.each<[string, Props]>([
     ['earlier defaults', { backups, defaults: Defaults.V1_3, credentialsSecretName: 'passwords' }],
     ['a bucket', { backups: Backups.toBucket(BUCKET) }],
-    ['servers that mount the claim', { backups, engine: Engine.postgresql({ version: '17', archive: backupClaim() }) }],
+    ['servers that mount the PVC', { backups, engine: Engine.postgresql({ version: '17', archive: backupClaim() }) }],
   ])('is left out with %s', (_, props) => expect(jobOf(shop(props), 'bind')).toBeUndefined());
 });
 

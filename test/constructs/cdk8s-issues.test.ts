@@ -276,7 +276,7 @@ test.each([
     kplus.LabelSelector.of({ expressions: [expression] }),
   );
   expect(() => Testing.synth(chart)).toThrow(
-    `[test/web] ${message}: the API server refuses a selector that does not match its own pods`,
+    `[test/web] ${message}: the API server rejects a selector that does not match its own pods`,
   );
 });
 

@@ -68,7 +68,7 @@ test('volumeAttributesClassName is refused if the Kubernetes version drops it', 
   );
   const workload = new StatefulWorkload(Testing.chart(), 'db', { kubernetes: KubernetesVersion.of('1.33') });
   expect(() => workload.addClaim('data', { storage, volumeAttributesClassName: 'gold' })).toThrow(
-    "test/db: volumeAttributesClassName of claim 'data' needs Kubernetes 1.34, and this is 1.33.13: there the API server drops or refuses it. Leave it out, or upgrade the cluster first.",
+    "test/db: volumeAttributesClassName of PVC 'data' needs Kubernetes 1.34, and this is 1.33.13: there the API server drops or refuses it. Leave it out, or upgrade the cluster first.",
   );
 });
 
@@ -105,7 +105,7 @@ test('a block volume is attached as a device and not mounted', () => {
 });
 
 test.each<[string, Partial<VolumeClaimTemplateOptions>, string]>([
-  ['no access mode', { accessModes: [] }, "claim 'data' has no access mode"],
+  ['no access mode', { accessModes: [] }, "PVC 'data' has no access mode"],
   [
     'ReadWriteOncePod and another access mode',
     {
@@ -114,13 +114,13 @@ test.each<[string, Partial<VolumeClaimTemplateOptions>, string]>([
         kplus.PersistentVolumeAccessMode.READ_WRITE_ONCE,
       ],
     },
-    "claim 'data' has READ_WRITE_ONCE_POD beside other access modes",
+    "PVC 'data' has READ_WRITE_ONCE_POD beside other access modes",
   ],
-  ['no storage', { storage: Size.gibibytes(0) }, "claim 'data' asks for 0Gi of storage"],
+  ['no storage', { storage: Size.gibibytes(0) }, "PVC 'data' asks for 0Gi of storage"],
   [
     'an invalid storage class name',
     { storageClassName: 'Fast SSD' },
-    "storageClassName is 'Fast SSD': the API server refuses it: a lowercase RFC 1123 subdomain must",
+    "storageClassName is 'Fast SSD': the API server rejects it: a lowercase RFC 1123 subdomain must",
   ],
   ['an invalid label value', { labels: { backup: 'every day' } }, "labels['backup'] is 'every day'"],
   ['an invalid label key', { labels: { 'a/b/c': 'x' } }, "a key of labels is 'a/b/c'"],
@@ -133,10 +133,10 @@ test('attachTo refuses a volume with a file system, and a relative path', () => 
   const workload = withWeb(Testing.chart());
   const [container] = workload.containers;
   expect(() => workload.addClaim('files', { storage }).attachTo(container, '/dev/files')).toThrow(
-    "test/web/claim-files: claim 'files' is attached as a device: it asks for a file system",
+    "test/web/claim-files: PVC 'files' is attached as a device: it asks for a file system",
   );
   const block = workload.addClaim('block', { storage, volumeMode: kplus.PersistentVolumeMode.BLOCK });
-  expect(() => block.attachTo(container, 'dev/block')).toThrow("the device path of claim 'block' is 'dev/block'");
+  expect(() => block.attachTo(container, 'dev/block')).toThrow("the device path of PVC 'block' is 'dev/block'");
 });
 
 test('mounting a block volume is refused', () => {
@@ -146,16 +146,14 @@ test('mounting a block volume is refused', () => {
     '/block',
     workload.addClaim('block', { storage, volumeMode: kplus.PersistentVolumeMode.BLOCK }),
   );
-  expect(() => Testing.synth(chart)).toThrow(
-    "[test/web] container 'main' mounts claim 'block', which is a bare device",
-  );
+  expect(() => Testing.synth(chart)).toThrow("[test/web] container 'main' mounts PVC 'block', which is a bare device");
 });
 
 test('a block volume that is not attached to any container is refused', () => {
   const chart = Testing.chart();
   withWeb(chart).addClaim('block', { storage, volumeMode: kplus.PersistentVolumeMode.BLOCK });
   expect(() => Testing.synth(chart)).toThrow(
-    /claim 'block' is mounted by no container: .* Attach what addClaim returned, as in claim\.attachTo\(container, '\/dev\/block'\)/,
+    /PVC 'block' is mounted by no container: .* Attach what addClaim returned, as in claim\.attachTo\(container, '\/dev\/block'\)/,
   );
 });
 
@@ -164,7 +162,7 @@ test('a volume with the same name as a claim is refused', () => {
   const workload = withWeb(chart);
   workload.containers[0].mount('/tmp', kplus.Volume.fromEmptyDir(chart, 'scratch', 'www'));
   expect(() => Testing.synth(chart)).toThrow(
-    "[test/web] a volume has the name of claim 'www': the controller replaces the volume with the claim",
+    "[test/web] a volume has the name of PVC 'www': the controller replaces the volume with the PVC",
   );
 });
 
@@ -187,7 +185,7 @@ describe('one claim mounted by all replicas', () => {
   test('is refused if only one node can mount it, unless that is accepted', () => {
     const { chart, workload } = shared(2, kplus.PersistentVolumeAccessMode.READ_WRITE_ONCE);
     expect(() => Testing.synth(chart)).toThrow(
-      "[test/web] all replicas mount the one claim 'uploads', which only one node can mount",
+      "[test/web] all replicas mount the one PVC 'uploads', which only one node can mount",
     );
     workload.accept('hygiene/shared-claim', 'the cluster has a single node');
     expect(objects(chart, 'StatefulSet')).toHaveLength(1);
@@ -213,6 +211,6 @@ describe('one claim mounted by all replicas', () => {
       maxReplicas: 3,
       metrics: [kplus.Metric.resourceCpu(kplus.MetricTarget.averageUtilization(50))],
     });
-    expect(() => Testing.synth(chart)).toThrow("[test/web] all replicas mount the one claim 'uploads'");
+    expect(() => Testing.synth(chart)).toThrow("[test/web] all replicas mount the one PVC 'uploads'");
   });
 });

@@ -54,8 +54,8 @@ test('the plan refuses labels for the claims of a database that runs, and says w
 });
 
 test.each<[string, Partial<StatefulDatabaseProps>]>([
-  ["3 servers share the claim 'data'", { replicas: 3, claim: Claim.existing('data') }],
-  ["the engine has 2 claims (data, datalog), and 'data' is one", { ...zookeeper, claim: Claim.existing('data') }],
-  ["the name of the claim is 'A b'", { claim: Claim.existing('A b') }],
-  ["the labels of the claim['a'] is 'b c'", { claim: Claim.template({ labels: { a: 'b c' } }) }],
+  ["3 servers share the PVC 'data'", { replicas: 3, claim: Claim.existing('data') }],
+  ["the engine has 2 PVCs (data, datalog), and 'data' is one", { ...zookeeper, claim: Claim.existing('data') }],
+  ["the name of the PVC is 'A b'", { claim: Claim.existing('A b') }],
+  ["the labels of the PVC['a'] is 'b c'", { claim: Claim.template({ labels: { a: 'b c' } }) }],
 ])('refuses: %s', (message, props) => expect(() => chartWith(props)).toThrow(message));

@@ -19,7 +19,7 @@ test.each<[string, Props, boolean]>([
   ['a cache that saves nothing', { engine: valkey({ appendonly: 'no', save: '' }) }, false],
   ['a cache with backups', { ...CACHE, ...backedUp() }, true],
   ['a preview', { persistentVolumeClaimRetentionPolicy: { whenScaled: ClaimRetention.DELETE } }, false],
-  ['no claim', { claim: Claim.none() }, false],
+  ['no PVC', { claim: Claim.none() }, false],
 ])('%s', (_, props, isRecorded) => {
   expect(find('Job', props) !== undefined).toBe(isRecorded);
 });

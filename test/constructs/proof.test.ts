@@ -151,5 +151,5 @@ test('errors of the constructs are reported as usual beside a proof', () => {
   const chart = Testing.chart();
   withWeb(chart).addClaim('logs', { storage: Size.gibibytes(1) });
   Proof.inSynth(chart, SERVICE);
-  expect(() => Testing.synth(chart)).toThrow("[test/web] claim 'logs' is mounted by no container");
+  expect(() => Testing.synth(chart)).toThrow("[test/web] PVC 'logs' is mounted by no container");
 });

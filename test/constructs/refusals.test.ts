@@ -45,7 +45,7 @@ test.each<[string, StatefulWorkloadProps, string]>([
   [
     'a label of the set that is too long',
     { metadata: { labels: { app: 'a'.repeat(64) } } },
-    `metadata.labels['app'] is '${'a'.repeat(64)}': the API server refuses it: must be no more than 63`,
+    `metadata.labels['app'] is '${'a'.repeat(64)}': the API server rejects it: must be no more than 63`,
   ],
   [
     'a restart policy other than Always',
@@ -91,12 +91,12 @@ test.each<[string, StatefulWorkloadProps, string]>([
   [
     'a negative disruption budget',
     { disruptionBudget: DisruptionBudget.minAvailable(absolute(-1)) },
-    'minAvailable of the disruption budget is -1',
+    'minAvailable of the PodDisruptionBudget is -1',
   ],
   [
     'a disruption budget above 100%',
     { disruptionBudget: DisruptionBudget.maxUnavailable(percent(200)) },
-    'maxUnavailable of the disruption budget is 200%',
+    'maxUnavailable of the PodDisruptionBudget is 200%',
   ],
   [
     'two topology spread constraints with the same topology',
@@ -193,7 +193,7 @@ describe('containers', () => {
   test('two containers with the same name are refused, also if one is attached, a sidecar or an init container', () => {
     const workload = withWeb(Testing.chart());
     const message =
-      "test/web: there are two containers named 'main': the API server refuses a pod with two containers of one name. Give the second another name with the property 'name'.";
+      "test/web: there are two containers named 'main': the API server rejects a pod with two containers of one name. Give the second another name with the property 'name'.";
     expect(() => workload.addContainer({ image: 'nginx:1.21' })).toThrow(message);
     expect(() => workload.attachContainer(new kplus.Container({ image: 'nginx:1.21' }))).toThrow(message);
     expect(() => workload.addInitContainer({ name: 'main', image: 'nginx:1.21' })).toThrow(message);
@@ -218,7 +218,7 @@ describe('containers', () => {
     const chart = Testing.chart();
     new StatefulWorkload(chart, 'web');
     expect(() => Testing.synth(chart)).toThrow(
-      '[test/web] there is no container: the API server refuses a pod without one. Add one with addContainer.',
+      '[test/web] there is no container: the API server rejects a pod without one. Add one with addContainer.',
     );
   });
 
@@ -226,7 +226,7 @@ describe('containers', () => {
     [
       'a port above 65535',
       { image: 'i', ports: [{ number: 70000 }] },
-      "port 70000 of container 'second' is not valid: the API server refuses it: it must be between 1 and 65535, inclusive",
+      "port 70000 of container 'second' is not valid: the API server rejects it: it must be between 1 and 65535, inclusive",
     ],
     [
       'a port name that is too long',
@@ -371,7 +371,7 @@ test('two volumes with the same mount path are refused', () => {
   const workload = withWeb(chart);
   workload.containers[0].mount('/usr/share/nginx/html', workload.addConfigurationFiles('pages', {}));
   expect(() => Testing.synth(chart)).toThrow(
-    "[test/web] container 'main' mounts two volumes at '/usr/share/nginx/html': the API server refuses the pod",
+    "[test/web] container 'main' mounts two volumes at '/usr/share/nginx/html': the API server rejects the pod",
   );
 });
 
@@ -393,7 +393,7 @@ describe('a disruption budget that blocks every eviction', () => {
     const chart = Testing.chart();
     const workload = withWeb(chart, props);
     expect(() => Testing.synth(chart)).toThrow(
-      `[test/web] the disruption budget never lets a pod go: ${description}: a drain of any node`,
+      `[test/web] the PodDisruptionBudget never lets a pod go: ${description}: a drain of any node`,
     );
     workload.accept('hygiene/disruption-budget', 'we move this database by hand');
     expect(objects(chart, 'PodDisruptionBudget')).toHaveLength(1);
@@ -494,7 +494,7 @@ describe('the API server refuses', () => {
       'must be unique',
     ],
     [
-      'a claim without an access mode',
+      'a PVC without an access mode',
       claim((of) => {
         of.accessModes = [];
       }),
@@ -508,7 +508,7 @@ describe('the API server refuses', () => {
       'may not use ReadWriteOncePod with other access modes',
     ],
     [
-      'a claim without storage',
+      'a PVC without storage',
       claim((of) => {
         of.resources.requests.storage = '0';
       }),

@@ -242,7 +242,7 @@ test.each([
   ['minAvailable 40% of 5', minAvailable(percent(40)), 5, 2],
 ])('a disruption budget that allows evicting the majority is refused: %s', (_, disruptionBudget, replicas, staying) => {
   expect(() => database({ ...zookeeper, replicas, disruptionBudget })).toThrow(
-    `test/db: the disruption budget leaves ${staying} of ${replicas} zookeeper servers: a majority is ${(replicas + 1) / 2}, so a drain may stop the database. ` +
+    `test/db: the PodDisruptionBudget leaves ${staying} of ${replicas} zookeeper servers: a majority is ${(replicas + 1) / 2}, so a drain may stop the database. ` +
       `Leave disruptionBudget out for one at a time, or let at most ${(replicas - 1) / 2} be unavailable.`,
   );
 });

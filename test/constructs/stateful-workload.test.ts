@@ -223,7 +223,7 @@ test('an autoscaler is refused if replicas is given', () => {
   const chart = Testing.chart();
   const target = withWeb(chart, { replicas: 3 });
   expect(() => autoscaled(chart, target)).toThrow(
-    'test/web: an autoscaler drives the set although replicas is 3: each deployment would set it back to 3',
+    'test/web: an autoscaler drives the StatefulSet although replicas is 3: each deployment would set it back to 3',
   );
 });
 
@@ -420,13 +420,13 @@ test('an error names the construct, the mistake, the consequence and the remedy'
 test('two claims with the same name are refused', () => {
   const workload = withWeb(Testing.chart());
   expect(() => workload.addClaim('www', { storage: Size.gibibytes(1) })).toThrow(
-    "test/web: there are two claims named 'www'",
+    "test/web: there are two PVCs named 'www'",
   );
 });
 
 test.each([
-  ['Data', Size.gibibytes(1), "test/web/claim-Data: the claim name 'Data' is not a DNS label"],
-  ['data', Size.gibibytes(0), "test/web/claim-data: claim 'data' asks for 0Gi of storage"],
+  ['Data', Size.gibibytes(1), "test/web/claim-Data: the PVC name 'Data' is not a DNS label"],
+  ['data', Size.gibibytes(0), "test/web/claim-data: PVC 'data' asks for 0Gi of storage"],
 ])('a claim named %s with a size of %s is refused', (name, storage, message) => {
   const workload = withWeb(Testing.chart());
   expect(() => workload.addClaim(name, { storage })).toThrow(message);
@@ -435,7 +435,7 @@ test.each([
 test('a claim that no container mounts is refused', () => {
   const chart = Testing.chart();
   withWeb(chart).addClaim('logs', { storage: Size.gibibytes(1) });
-  expect(() => Testing.synth(chart)).toThrow("[test/web] claim 'logs' is mounted by no container");
+  expect(() => Testing.synth(chart)).toThrow("[test/web] PVC 'logs' is mounted by no container");
 });
 
 test('two StatefulSets with the same name in a chart are refused', () => {

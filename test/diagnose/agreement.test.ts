@@ -31,9 +31,9 @@ test('outputs that agree are settled', () => {
 });
 
 test.each([
-  ['the count of the set', [podRow(), described(0)]],
-  ['the row of the set', [podRow(), setRow(0), described(1)]],
-  ['the waiting pods of the set', [podRow(), described(1, 0)]],
+  ['the count of the StatefulSet', [podRow(), described(0)]],
+  ['the row of the StatefulSet', [podRow(), setRow(0), described(1)]],
+  ['the waiting pods of the StatefulSet', [podRow(), described(1, 0)]],
 ])('a ready pod is not enough against %s', (_, parts) => {
   expect(answer(...parts)).toMatch(/^UNDECIDED.*Exit 3/);
 });
@@ -46,7 +46,7 @@ test('a former pod of the set gets the label that the selector asks for', () => 
 
 test('a set without claims does not wait for one', () => {
   expect(answer(described(0))).toContain('kube-controller-manager');
-  expect(answer(described(0))).not.toContain('claim');
+  expect(answer(described(0))).not.toContain('PVC');
 });
 
 const crashing = (container: JsonObject, message = ''): JsonObject =>

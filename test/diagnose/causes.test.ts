@@ -82,7 +82,7 @@ test.each<[string, RegExp, Change]>([
   ],
   [
     'crash-of-one-member',
-    /its volume is full .* claim data-db-2/,
+    /its volume is full .* PVC data-db-2/,
     lastWords('could not write to file: No space left on device'),
   ],
   [

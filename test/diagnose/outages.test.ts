@@ -69,7 +69,7 @@ const event = (container: string, reason: string, message: string, seconds = 5):
 describe('no primary', () => {
   test('although all pods are ready', () => {
     expect(answer(PATRONI, () => {})).toMatch(/^STUCK db has no primary.*db-read-write/);
-    expect(answer(PATRONI, (pods) => promote(pods[1]))).toMatch(/^Sets: 1 settled/);
+    expect(answer(PATRONI, (pods) => promote(pods[1]))).toMatch(/^StatefulSets: 1 settled/);
   });
 
   test.each([
@@ -154,7 +154,7 @@ describe('a server that is ready again', () => {
   test.each([
     [90, /^UNDECIDED db .*db-1.*out of memory.*resources/],
     [1800, /^SETTLED db .*db-1.*out of memory.*Exit 0/],
-    [86400, /^Sets: 1 settled/],
+    [86400, /^StatefulSets: 1 settled/],
   ])('was OOMKilled %d seconds ago', (seconds, expected) => {
     expect(answer(FIXED_PRIMARY, killed('OOMKilled', seconds))).toMatch(expected);
   });

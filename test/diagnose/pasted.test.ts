@@ -138,7 +138,7 @@ test.each<[string, RegExp]>([
   ],
   [
     'persistentvolumeclaims "data" is forbidden: only dynamically provisioned pvc can be resized',
-    /^STUCK .*a claim can only grow/,
+    /^STUCK .*a PVC can only grow/,
   ],
   [
     'StatefulSet.apps "db" is invalid: spec.serviceName: Invalid value: "a": field is immutable',

@@ -121,16 +121,12 @@ test.each([
     'Pod other-0 FailedScheduling',
   ],
   [
-    'a set that cannot create a pod that exists',
+    'a StatefulSet that cannot create a pod that exists',
     '9s Warning FailedCreate statefulset/db create Pod db-0 in StatefulSet db failed error: try again',
     'FailedCreate',
   ],
-  ['a claim without a volume', 'other Pending fast 2h', 'PersistentVolumeClaim other Pending'],
-  [
-    'a claim that is being deleted',
-    'other Terminating pv-1 1Gi RWO fast 2h',
-    'PersistentVolumeClaim other Terminating',
-  ],
+  ['a PVC without a volume', 'other Pending fast 2h', 'PersistentVolumeClaim other Pending'],
+  ['a PVC that is being deleted', 'other Terminating pv-1 1Gi RWO fast 2h', 'PersistentVolumeClaim other Terminating'],
   ['a pod that is ready between its crashes', 'db-2 1/1 Running 412 (2m ago) 3d', 'has just restarted, and 412 times'],
   ['a node that is not ready', 'worker-1 NotReady <none> 9d v1.34.1', 'Node worker-1 Ready=Unknown'],
   ['a table of another kind', 'NAME  REVISION  STATUS\nshop  4  pending-upgrade', 'pending-upgrade'],
@@ -177,7 +173,7 @@ test.each([
   ],
   ['a warning that stops no pod', `${PODS}1m Warning DNSConfigForming pod/db-0 Nameserver limits were exceeded`],
   [
-    'a claim that waits for its first pod',
+    'a PVC that waits for its first pod',
     `${PODS}other Pending fast 2h\n9s Normal WaitForFirstConsumer persistentvolumeclaim/other waiting`,
   ],
   ['a node without these pods', 'db-0 1/1 Running 0 3d 10.0.0.1 worker-0\nworker-1 NotReady <none> 9d v1.34.1'],
@@ -194,7 +190,7 @@ test.each([
 });
 
 test('the last line speaks only of what the input has shown', () => {
-  expect(flat(diagnosisOfText(CLAIMS))).toContain('Exit 0: the claims are bound, and the input shows no pod.');
+  expect(flat(diagnosisOfText(CLAIMS))).toContain('Exit 0: the PVCs are bound, and the input shows no pod.');
   expect(flat(diagnosisOfText(`${PODS}error-pages has timeout=1s\nthe database is shutting down`))).toMatch(
     /^Not understood: 2 lines of live.json, from line 4 on. .* Exit 0: no workload is stuck as far as the input was understood/,
   );

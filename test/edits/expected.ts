@@ -76,7 +76,7 @@ export const EXPECTATIONS: readonly Expectation[] = [
     names: ['backup', 'backups', 'initialData', 'restore'],
     engines: ['elasticsearch', 'opensearch'],
     answers: ['rolls', 'live', 'rolls'],
-    reason: 'The servers mount the claim of the snapshots.',
+    reason: 'The servers mount the PVC of the snapshots.',
   },
   {
     names: ['backup', 'backupImage', 'backups', 'initialData', 'repairSchedule', 'restore'],
@@ -86,12 +86,12 @@ export const EXPECTATIONS: readonly Expectation[] = [
   {
     names: ['cacheMemory'],
     answers: ['`rejected`', 'rolls', '`rejected`'],
-    reason: 'A cache has no claim template, and those are immutable. A new pod starts empty.',
+    reason: 'A cache has no volumeClaimTemplate, and those are immutable. A new pod starts empty.',
   },
   {
     names: ['claim', 'claimName', 'logStorage', 'matchLabels', 'service', 'storageClassName'],
     answers: ['`rejected`', '`rejected`', '`rejected`'],
-    reason: 'The claim templates, the selector and `serviceName` are immutable.',
+    reason: 'The volumeClaimTemplates, the selector and `serviceName` are immutable.',
   },
   {
     names: ['clients', 'clientServices', 'persistentVolumeClaimRetentionPolicy'],
@@ -194,7 +194,7 @@ export const EXPECTATIONS: readonly Expectation[] = [
   {
     names: ['initialStorage'],
     answers: ['live', '`rejected`', 'live'],
-    reason: 'It keeps the size in the immutable claim template while the claims grow.',
+    reason: 'It keeps the size in the immutable volumeClaimTemplate while the PVCs grow.',
   },
   {
     names: ['isFormed'],
@@ -213,7 +213,7 @@ export const EXPECTATIONS: readonly Expectation[] = [
     reason: 'The servers always serve metrics, so only a Service is added.',
   },
   { names: ['metrics'], answers: ['rolls', '-', 'rolls'], reason: 'The pods get an exporter or a setting.' },
-  { names: ['name'], answers: ['-', '`renamed`', '-'], reason: 'Another name is a new StatefulSet with empty claims.' },
+  { names: ['name'], answers: ['-', '`renamed`', '-'], reason: 'Another name is a new StatefulSet with empty PVCs.' },
   {
     names: ['podManagementPolicy'],
     engines: ['postgresql', 'zookeeper'],
@@ -340,7 +340,7 @@ export const EXPECTATIONS: readonly Expectation[] = [
   {
     names: ['storage'],
     answers: ['-', '`rejected`', '-'],
-    reason: 'The claim template is immutable. [Grow the claims](../how-to/grow-claims.md) with `initialStorage`.',
+    reason: 'The volumeClaimTemplate is immutable. [Grow the PVCs](../how-to/grow-claims.md) with `initialStorage`.',
   },
   {
     names: ['superuserAccess'],

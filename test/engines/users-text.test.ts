@@ -116,7 +116,7 @@ describe.each(['${STAGE}', '${STAGE:=test}', '{{ .Values.stage }}'])('the placeh
 
 test('a placeholder does not hide a release that is too old, or the rest of a name', () => {
   expect(() => valkey({ version: '6.${MINOR}' })).toThrow("version is '6.${MINOR}'");
-  expect(() => valkey({}, { priorityClassName: '${STAGE}_high' })).toThrow('the API server refuses it');
+  expect(() => valkey({}, { priorityClassName: '${STAGE}_high' })).toThrow('the API server rejects it');
 });
 
 test.each(['public', 'none'])('PostgreSQL reserves the role %s, but not such a database', (name) => {

@@ -64,7 +64,7 @@ test('the construct metadata of cdk8s-cli is not a manifest', () => {
 
 describe('the message has one line if', () => {
   test('there is no such file', () => {
-    expect(() => names([at('missing')])).toThrow(/missing cannot be read: there is no such file or folder$/);
+    expect(() => names([at('missing')])).toThrow(/missing cannot be read: there is no such file or directory$/);
   });
 
   test('a folder has no manifest', () => {
@@ -77,14 +77,14 @@ describe('the message has one line if', () => {
     const outside = write('outside/secret.yaml');
     write('root/a.yaml');
     symlinkSync(outside, at('root/b.yaml'));
-    expect(() => names([at('root')])).toThrow(/b\.yaml is a link that leads out of the folder/);
+    expect(() => names([at('root')])).toThrow(/b\.yaml is a link that leads out of the directory/);
   });
 
   test('a link leads to a folder whose name merely begins the same', () => {
     write('root-secret/secret.yaml');
     write('root/a.yaml');
     symlinkSync(at('root-secret'), at('root/linked'));
-    expect(() => names([at('root')])).toThrow(/leads out of the folder/);
+    expect(() => names([at('root')])).toThrow(/leads out of the directory/);
   });
 
   test('a link that looks like a manifest leads nowhere', () => {

@@ -48,7 +48,7 @@ test.each<[string, (url: string) => { [path: string]: string }]>([
     (url) => ({ 'app/kustomization.yaml': WITH_PLUGIN, 'app/plugin': `${plugin(`path: ${url}`)}a: [` }),
   ],
   [
-    'a folder of plugins',
+    'a directory of plugins',
     (url) => ({
       'app/kustomization.yaml': WITH_PLUGIN,
       'app/plugin/kustomization.yaml': 'resources: [a.yaml]\n',
@@ -56,7 +56,7 @@ test.each<[string, (url: string) => { [path: string]: string }]>([
     }),
   ],
   [
-    'a folder that patches its plugins',
+    'a directory that patches its plugins',
     (url) => ({
       'app/kustomization.yaml': WITH_PLUGIN,
       'app/plugin/kustomization.yaml': `resources: [a.yaml]\npatches: [{patch: ${JSON.stringify(plugin(`path: ${url}`))}}]\n`,

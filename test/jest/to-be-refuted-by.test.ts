@@ -39,7 +39,7 @@ test('a token that is none, or not for the set, makes no test green', () => {
   expect(() => expect(MAJORITY).not.toBeRefutedBy(cut)).toThrow('the token is mistyped or cut off');
   expect(() => expect(MAJORITY).toBeRefutedBy(cut)).toThrow('the token is mistyped or cut off');
   expect(() => expect(MAJORITY).not.toBeRefutedBy(TOKEN, { set: 'db' })).toThrow(
-    'unknown set db; known are default/web',
+    'unknown StatefulSet db; known are default/web',
   );
 });
 
@@ -64,7 +64,7 @@ describe('where two namespaces have a set of one name', () => {
     expect(text).not.toBeRefutedBy(TOKEN, { set: 'safe/web' });
     expect(timeline(text, 'bootstrap', 'fast/web')).toContain('replay fast/web bootstrap');
     expect(() => timeline(text, 'bootstrap', 'web')).toThrow(
-      'there is more than one set: name one as `set`; known are safe/web, fast/web',
+      'there is more than one StatefulSet: name one as `set`; known are safe/web, fast/web',
     );
   });
 
@@ -87,6 +87,8 @@ test('a CI runner finds no command in an error', () => {
     () => timeline(STATEFUL_SET, 'bootstrap', hostile),
     () => expect(STATEFUL_SET).toBeProved({ scenarios: [hostile] }),
   ]) {
-    expect(ask).toThrow(/^unknown (set|scenario) x\n\\u\{3a\}:error::hi #\\u\{23\}vso\[task\.complete\]; known are/);
+    expect(ask).toThrow(
+      /^unknown (StatefulSet|scenario) x\n\\u\{3a\}:error::hi #\\u\{23\}vso\[task\.complete\]; known are/,
+    );
   }
 });

@@ -11,7 +11,7 @@ test('passes where the running set survives the change, and with not where it do
 
 test('fails with the plan, as the command line shows it', () => {
   expect(() => expect(GROWN).toUpgradeSafelyFrom(SET)).toThrow(
-    /^db: REJECTED: claim template .*\n\nexpected a change that the running set survives\n\nREJECTED  db  claim template/,
+    /^db: REJECTED: volumeClaimTemplate .*\n\nexpected a change that the running StatefulSet survives\n\nREJECTED  db  volumeClaimTemplate/,
   );
   expect(() => expect(SET).not.toUpgradeSafelyFrom(SET)).toThrow(
     /^expected the change to be refused, to get stuck or to lose data\n\n/,

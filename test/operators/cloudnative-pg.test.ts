@@ -13,7 +13,7 @@ const SWITCHOVER = { primaryUpdateMethod: 'switchover' };
 test.each<[string, object, object, string]>([
   ['a smaller volume', {}, { storage: { size: '10Gi' } }, 'storage.size 20Gi -> 10Gi'],
   ['a smaller unit', {}, { storage: { size: '20G' } }, 'refuses a smaller size'],
-  ['a smaller size in the claim template', {}, template('10Gi'), 'refuses a smaller size'],
+  ['a smaller size in the volumeClaimTemplate', {}, template('10Gi'), 'refuses a smaller size'],
   ['a smaller WAL volume', { walStorage: { size: '2Gi' } }, { walStorage: { size: '1Gi' } }, 'spec.walStorage.size'],
   ['a smaller tablespace', tablespace('2Gi'), tablespace('1Gi'), 'tablespaces.cold.storage.size 2Gi -> 1Gi'],
   ['no WAL volume', { walStorage: { size: '2Gi' } }, {}, 'walStorage removed'],
@@ -53,7 +53,7 @@ test.each<[string, object, object, string]>([
 });
 
 test.each<[string, object, object, string, string]>([
-  ['a larger volume', {}, { storage: { size: '40Gi' } }, 'CHANGES', 'grows each claim'],
+  ['a larger volume', {}, { storage: { size: '40Gi' } }, 'CHANGES', 'grows each PVC'],
   [
     'one that is not resized',
     { storage: { size: '1Gi', resizeInUseVolumes: false } },
@@ -76,7 +76,7 @@ test.each<[string, object, object, string, string]>([
     'shared_buffers none -> 1GB',
   ],
   ['another parameter', {}, parameters({ 'pg_stat_statements.track': 'all' }), 'CHANGES', 'reload'],
-  ['fewer instances', {}, { instances: 2 }, 'SCALES', 'its claim (such as db-3) goes'],
+  ['fewer instances', {}, { instances: 2 }, 'SCALES', 'its PVC (such as db-3) goes'],
   ['a recovery of a running cluster', {}, { bootstrap: { recovery: { source: 'old' } } }, 'WAITS', 'not restored'],
 ])('%s passes', (_, old, written, headline, words) => {
   expect(answerOf(cluster(old), cluster(written))).toEqual({
@@ -105,7 +105,7 @@ test.each<[string, object, object, string]>([
 
 test.each<[string, object]>([
   ['an equal size', { storage: { size: '20480Mi' } }],
-  ['the size in the claim template', template('20Gi')],
+  ['the size in the volumeClaimTemplate', template('20Gi')],
   [
     'defaults that are written out',
     { postgresUID: 26, primaryUpdateMethod: 'restart', ...parameters({ wal_level: 'logical' }) },

@@ -38,7 +38,7 @@ describe('Strimzi', () => {
     ['one more jbod volume', jbod({}), jbod({}, { class: 'fast' }), ['ROLLS'], 0, 'volumes.1 added'],
     ['one less', jbod({}, {}), jbod({}), ['BREAKS'], 1, 'data-1-events-a-0, data-1-events-a-1) stay'],
     ['one less with deleteClaim', jbod({}, DELETING), jbod({}), ['DATA LOSS'], 1, 'data-1-events-a-1) are deleted'],
-    ['deleteClaim', pool(), disk(DELETING), ['CHANGES'], 0, 'from now on, claims are deleted'],
+    ['deleteClaim', pool(), disk(DELETING), ['CHANGES'], 0, 'from now on, PVCs are deleted'],
     ['fewer brokers', pool(), pool({ replicas: 1 }), ['SCALES'], 0, 'once they have no partitions'],
     [
       'more controllers',
@@ -56,7 +56,7 @@ describe('Strimzi', () => {
       0,
       'one at a time',
     ],
-    ['another cluster', pool(), pool({}, 'a', { 'strimzi.io/cluster': 'other' }), ['BREAKS'], 1, 'empty claims'],
+    ['another cluster', pool(), pool({}, 'a', { 'strimzi.io/cluster': 'other' }), ['BREAKS'], 1, 'empty PVCs'],
     ['a removed pool', pool(), '', ['REMOVED'], 0, 'data-events-a-1) stay'],
     ['a removed pool with deleteClaim', disk(DELETING), '', ['DATA LOSS'], 1, 'first merge deleteClaim: false'],
     [
@@ -119,7 +119,7 @@ describe('ECK', () => {
     ],
     ['9 from 8.17', search(), search({ version: '9.0.0' }), ['REJECTED'], 1, 'before 8.18'],
     ['9 from 8.18', search({ version: '8.18.0' }), search({ version: '9.0.0' }), ['ROLLS'], 0, ''],
-    ['a larger claim', disk('1Gi'), disk('2Gi'), ['CHANGES'], 0, 'grows each claim'],
+    ['a larger claim', disk('1Gi'), disk('2Gi'), ['CHANGES'], 0, 'grows each PVC'],
     ['a smaller claim', disk('2Gi'), disk('1Gi'), ['REJECTED'], 1, 'a smaller size'],
     [
       'the same under a new name',
@@ -135,13 +135,13 @@ describe('ECK', () => {
       disk('1Gi', { storageClassName: 'fast' }),
       ['REJECTED'],
       1,
-      'any change of claim templates',
+      'any change of volumeClaimTemplates',
     ],
-    ['a template for the default one', search(), disk('5Gi'), ['REJECTED'], 1, 'any change of claim templates'],
+    ['a template for the default one', search(), disk('5Gi'), ['REJECTED'], 1, 'any change of volumeClaimTemplates'],
     ['fewer nodes', search(), search({}, { count: 2 }), ['SCALES'], 0, 'elasticsearch-data-logs-es-hot-2 goes'],
     ['a removed cluster', search(), '', ['DATA LOSS'], 1, 'elasticsearch-data-logs-es-hot-0'],
     [
-      'one that keeps its claims',
+      'one that keeps its PVCs',
       search({ volumeClaimDeletePolicy: 'DeleteOnScaledownOnly' }),
       '',
       ['REMOVED'],
@@ -182,18 +182,18 @@ describe.each(['Prometheus', 'Alertmanager'])('%s', (kind) => {
     ['the same while paused', server(SMALL), server({ ...disk('2Gi'), paused: true }), ['WAITS'], 0, 'paused'],
     ['another template name', server(SMALL), server(disk('1Gi', 'data')), ['BREAKS'], 1, `${CLAIM}-0 stays`],
     ['the default name written out', server(SMALL), server(disk('1Gi', `${kind.toLowerCase()}-main-db`)), [], 0, ''],
-    ['no storage', server(SMALL), server(), ['BREAKS'], 1, 'start empty, without claims'],
+    ['no storage', server(SMALL), server(), ['BREAKS'], 1, 'start empty, without PVCs'],
     [
       'an emptyDir beside the template',
       server(SMALL),
       server({ storage: { ...SMALL.storage, emptyDir: {} } }),
       ['BREAKS'],
       1,
-      'without claims',
+      'without PVCs',
     ],
-    ['first storage', server(), server(SMALL), ['ROLLS'], 0, 'start with empty claims'],
+    ['first storage', server(), server(SMALL), ['ROLLS'], 0, 'start with empty PVCs'],
     [
-      'a version without claims',
+      'a version without PVCs',
       server({ version: 'v1' }),
       server({ version: 'v2' }),
       ['ROLLS'],
@@ -211,7 +211,7 @@ describe.each(['Prometheus', 'Alertmanager'])('%s', (kind) => {
     ],
     ['removed', server(SMALL), '', ['REMOVED'], 0, `${CLAIM}-0 stays`],
     ['renamed', server(SMALL), server(SMALL, 'other'), ['RENAMED'], 1, 'starts empty'],
-    ['renamed without claims', server(), server({}, 'other'), ['REMOVED'], 0, ''],
+    ['renamed without PVCs', server(), server({}, 'other'), ['REMOVED'], 0, ''],
   ])('%s', check);
 });
 
@@ -232,7 +232,7 @@ describe('Rook', () => {
   const DOOMED = ceph({ cleanupPolicy: { confirmation: 'yes-really-destroy-data' } });
 
   test.each<Case>([
-    ['another folder', ceph(), ceph({ dataDirHostPath: '/data' }), ['REJECTED'], 1, 'keep the old path'],
+    ['another directory', ceph(), ceph({ dataDirHostPath: '/data' }), ['REJECTED'], 1, 'keep the old path'],
     ['a newer Ceph', ceph(), release('v20.2.0'), ['ROLLS'], 0, 'only while Ceph is healthy'],
     ['an older Ceph', ceph(), release('v18.2.7'), ['BREAKS'], 1, 'older major release'],
     ['new keys', generation(2), generation(3), ['ROLLS'], 0, 'most daemons'],
@@ -289,12 +289,12 @@ describe('Grafana Operator', () => {
       0,
       'suspend',
     ],
-    ['a larger claim', stored(), stored('8Gi'), ['CHANGES'], 0, 'the claim grows'],
+    ['a larger claim', stored(), stored('8Gi'), ['CHANGES'], 0, 'the PVC grows'],
     ['the same size in other words', stored('1Gi'), stored('1024Mi'), [], 0, ''],
-    ['a smaller claim', stored(), stored('1Gi'), ['REJECTED'], 1, 'refuses the update of the claim'],
+    ['a smaller claim', stored(), stored('1Gi'), ['REJECTED'], 1, 'rejects the update of the PVC'],
     ['another class', stored(), stored('5Gi', 'slow'), ['REJECTED'], 1, 'keep the old value'],
-    ['another claim', stored(), stored('5Gi', 'fast', mounting('other')), ['BREAKS'], 1, 'no longer mounts main-pvc'],
-    ['a removal', stored(), '', ['DATA LOSS'], 1, 'its claim main-pvc is deleted'],
+    ['another PVC', stored(), stored('5Gi', 'fast', mounting('other')), ['BREAKS'], 1, 'no longer mounts main-pvc'],
+    ['a removal', stored(), '', ['DATA LOSS'], 1, 'its PVC main-pvc is deleted'],
   ])('%s', check);
 });
 
@@ -330,8 +330,8 @@ describe('settings in ConfigMaps', () => {
   const policy = (text: string): string => configMap('argocd-rbac-cm', { 'policy.csv': text });
 
   test.each<Case>([
-    ['a first claim template', monitoring(), stored('40Gi'), ['ROLLS'], 0, 'empty claims'],
-    ['a larger one', stored('40Gi'), stored('80Gi'), ['ROLLS'], 0, 'Existing claims keep their size'],
+    ['a first claim template', monitoring(), stored('40Gi'), ['ROLLS'], 0, 'empty PVCs'],
+    ['a larger one', stored('40Gi'), stored('80Gi'), ['ROLLS'], 0, 'Existing PVCs keep their size'],
     ['the same size in other words', stored('1Gi'), stored('1024Mi'), [], 0, ''],
     ['a renamed one', stored('40Gi'), stored('40Gi', 'data'), ['BREAKS'], 1, 'start empty'],
     ['a removed one', stored('40Gi'), monitoring(), ['BREAKS'], 1, 'start empty'],

@@ -18,7 +18,7 @@ test('a Cluster owns the claims of its data, WAL and tablespaces', () => {
     lost: ['db-1', 'db-1-wal', 'db-1-tbs-old-rows'],
     released: [],
     kept: [],
-    loss: 'its claims (such as db-1, db-1-wal, db-1-tbs-old-rows) are deleted with their data',
+    loss: 'its PVCs (such as db-1, db-1-wal, db-1-tbs-old-rows) are deleted with their data',
   });
 });
 

@@ -91,7 +91,7 @@ const CASES: readonly (readonly [title: string, before: Edit[], after: Edit[], r
     [path('/b'), variable('DATA_DIR', '/b/a')],
     '',
   ],
-  ['a new claim at a new path', [], [path('/fast'), ['claimName: notes', 'claimName: fast']], 'BREAKS new-volume'],
+  ['a new PVC at a new path', [], [path('/fast'), ['claimName: notes', 'claimName: fast']], 'BREAKS new-volume'],
   [
     'a script that empties a database',
     mysql('mysql:8.4.2'),

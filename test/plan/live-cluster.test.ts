@@ -154,7 +154,7 @@ spec: { jobTemplate: { spec: { template: { spec: { volumes: [{ persistentVolumeC
 
   test('a new claim of another unit is empty', () => {
     const moved = unit([DEPLOYMENT], [changed(DEPLOYMENT, 'claimName: notes', 'claimName: fast')]);
-    expect(answer([moved, unit([CLAIM], [CLAIM, changed(CLAIM, 'notes', 'fast')])])).toMatch(/^BREAKS.*new claim fast/);
+    expect(answer([moved, unit([CLAIM], [CLAIM, changed(CLAIM, 'notes', 'fast')])])).toMatch(/^BREAKS.*new PVC fast/);
   });
 });
 

@@ -56,7 +56,7 @@ describe('a larger storage', () => {
 
   test('is refused, and the plan names the property', () => {
     expect(rowsOf(database(), database({ storage: GROWN.storage }))).toContain(
-      'REJECTED db better: add initialStorage: Size.gibibytes(10) to the database, and the claims grow with the merge',
+      'REJECTED db better: add initialStorage: Size.gibibytes(10) to the database, and the PVCs grow with the merge',
     );
   });
 
@@ -96,8 +96,8 @@ describe('a larger storage', () => {
   });
 
   test.each<[Props, string]>([
-    [{ initialStorage: Size.gibibytes(11) }, 'a claim can only grow'],
-    [{ ...GROWN, replicas: 1, claim: Claim.existing('old') }, 'no claim would grow'],
+    [{ initialStorage: Size.gibibytes(11) }, 'a PVC can only grow'],
+    [{ ...GROWN, replicas: 1, claim: Claim.existing('old') }, 'no PVC would grow'],
   ])('mistake %#', (props, message) => {
     expect(() => database(props)).toThrow(message);
   });

@@ -39,12 +39,12 @@ const [ACCEPTED, UNKNOWN, REFUSED] = [
 ];
 
 test.each([
-  ['a volume that is reserved for the claim', 'disk', volume('disk', 'data'), '', ACCEPTED],
+  ['a volume that is reserved for the PVC', 'disk', volume('disk', 'data'), '', ACCEPTED],
   ['a volume that the manifests lack', 'disk', '', '', UNKNOWN],
   ['a volume that is not reserved', 'disk', volume('disk'), '', UNKNOWN],
   ['a provisioned volume that is copied into the manifests', COPIED, '', volume(COPIED), UNKNOWN],
   ['another volume than the reserved one', 'other', volume('disk', 'data'), '', REFUSED],
-  ['the volume of another claim', 'disk', volume('disk', 'other'), '', REFUSED],
+  ['the volume of another PVC', 'disk', volume('disk', 'other'), '', REFUSED],
   ['a volume that the change creates', 'disk', '', volume('disk'), REFUSED],
 ])('the name of %s', (_, name, kept, added, expected) => {
   // The pods roll, so that their data are looked at.

@@ -17,7 +17,7 @@ test.each([
     changed(SET, 'replicas: 3', 'replicas: 1\n  persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}'),
   ],
   [
-    'a set that goes',
+    'a StatefulSet that goes',
     'apiVersion: v1\nkind: Service\nmetadata: {name: db}\nspec: {clusterIP: None, selector: {app: db}}\n',
   ],
   ['input that cannot be read', '{'],

@@ -31,7 +31,7 @@ test.each([
     exitCode: 1,
     rows: expect.stringMatching(error),
   });
-  expect(answer.rows).toContain('instead: StatefulSet db has created data-db-0 from its claim template');
+  expect(answer.rows).toContain('instead: StatefulSet db has created data-db-0 from its volumeClaimTemplate');
 });
 
 test('another row does not hide the refusal', () => {

@@ -87,7 +87,12 @@ test.each<[string, string, Edit[], boolean]>([
   ['the user of the image', MYSQL, [as('runAsUser: 999')], false],
   ['another user with an fsGroup', MYSQL, [as('runAsUser: 1000, fsGroup: 1000')], false],
   ['another user after chown', MYSQL, [as('runAsUser: 1000'), CHOWN], false],
-  ['another user of PostgreSQL, which has to own its folder', POSTGRES, [as('runAsUser: 1000, fsGroup: 1000')], true],
+  [
+    'another user of PostgreSQL, which has to own its directory',
+    POSTGRES,
+    [as('runAsUser: 1000, fsGroup: 1000')],
+    true,
+  ],
   [
     'another user of MongoDB, which has to own its files',
     server('mongo:8.0.4', '/data/db'),

@@ -46,8 +46,8 @@ test.each<[string, number, Problem, Values]>([
   ['a running pod is not ready', WAITS, ON_NODES, [[f.ready(1), 0]]],
   ['a pod has no node', UNSCHEDULABLE, ON_NODES, PENDING],
   ['a pod has no node, and nodes are not modelled', WAITS, { ...ORDINARY, claims: 2 }, [[f.phase(2), f.PENDING]]],
-  ['a pending pod has a claim without a volume', UNBOUND, NO_VOLUME, UNBOUND_CLAIM],
-  ['the only volume is bound to another claim', UNBOUND, placed({ staticVolumes: true }), UNBOUND_CLAIM],
+  ['a pending pod has a PVC without a volume', UNBOUND, NO_VOLUME, UNBOUND_CLAIM],
+  ['the only volume is bound to another PVC', UNBOUND, placed({ staticVolumes: true }), UNBOUND_CLAIM],
   ['a WaitForFirstConsumer claim is pending, and its pod has no node', UNSCHEDULABLE, ON_NODES, UNBOUND_CLAIM],
   [
     'a WaitForFirstConsumer claim is pending, and no node is eligible for its pod',
@@ -56,20 +56,20 @@ test.each<[string, number, Problem, Values]>([
     UNBOUND_CLAIM,
   ],
   [
-    'a claim has no volume, and no node is eligible for its pod',
+    'a PVC has no volume, and no node is eligible for its pod',
     UNBOUND,
     placed({ binding: BINDS_NEVER, eligible: 0 }),
     UNBOUND_CLAIM,
   ],
-  ['a claim without a volume is being deleted', UNSCHEDULABLE, NO_VOLUME, [...UNBOUND_CLAIM, [f.claimDeleting(5), 1]]],
-  ['a claim without a volume belongs to a running pod', WAITS, NO_VOLUME, [[f.claim(5), f.CLAIM_PENDING]]],
+  ['a PVC without a volume is being deleted', UNSCHEDULABLE, NO_VOLUME, [...UNBOUND_CLAIM, [f.claimDeleting(5), 1]]],
+  ['a PVC without a volume belongs to a running pod', WAITS, NO_VOLUME, [[f.claim(5), f.CLAIM_PENDING]]],
   [
-    'the claim of a pending pod is gone',
+    'the PVC of a pending pod is gone',
     CLAIM_GONE,
     NO_VOLUME,
     [...PENDING, [f.claim(4), f.CLAIM_PENDING], [f.claim(5), f.CLAIM_ABSENT]],
   ],
-  ['the claim of a running pod is gone', WAITS, ON_NODES, [[f.claim(5), f.CLAIM_ABSENT]]],
+  ['the PVC of a running pod is gone', WAITS, ON_NODES, [[f.claim(5), f.CLAIM_ABSENT]]],
   ['a node is being drained', UNDRAINED, NO_VOLUME, [...UNBOUND_CLAIM, [f.DRAINING, 1]]],
   ['a node with a pod is lost', LOST_NODE, NO_VOLUME, [...UNBOUND_CLAIM, ...LOST, [f.DRAINING, 1]]],
   [
@@ -86,7 +86,7 @@ test.each<[string, number, Problem, Values]>([
     ON_NODES,
     [...PENDING, ...LOST, [f.nodeState(1), f.NODE_OUT_OF_SERVICE]],
   ],
-  ['the set is deleted', LEFT_BEHIND, ON_NODES, [...PENDING, ...LOST, [f.SET_GONE, 1]]],
+  ['the StatefulSet is deleted', LEFT_BEHIND, ON_NODES, [...PENDING, ...LOST, [f.SET_GONE, 1]]],
 ])('the reported cause when %s', (_, cause, problem, values) => {
   const { model, row } = stateWith(problem, problem.nodes ? [...runningOn(2), ...values] : values);
   expect(causes.causeIn(model, row, 0)).toBe(cause);

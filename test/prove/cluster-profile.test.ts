@@ -316,11 +316,11 @@ describe('the limits of a cluster profile', () => {
       `1:1 there are ${MAX_NODES + 1} nodes, and at most ${MAX_NODES} are read: leave out what decides nothing`,
     ]);
     expect(mistakes(`nodes: [{name: a, count: ${MAX_NODES}}, {name: b}]`)).toEqual([
-      `1:1 the cluster has ${MAX_NODES + 1} nodes, and at most ${MAX_NODES} are explored: describe those that the set can use`,
+      `1:1 the cluster has ${MAX_NODES + 1} nodes, and at most ${MAX_NODES} are explored: describe those that the StatefulSet can use`,
     ]);
     expect(mistakes(classes(MAX_STORAGE_CLASSES + 1))).toHaveLength(1);
     expect(mistakes(volumes(MAX_VOLUMES))).toEqual([
-      `1:1 there are more than ${MAX_VOLUMES} volumes: describe those that the set can use`,
+      `1:1 there are more than ${MAX_VOLUMES} volumes: describe those that the StatefulSet can use`,
     ]);
   });
 });

@@ -39,7 +39,7 @@ test.each<[string, boolean, Values]>([
   ['a node is being drained', false, [[f.DRAINING, 1]]],
   ['a pod above the wanted number is left', false, [[f.REPLICAS, 2]]],
   [
-    'a pod above the wanted number is gone, with its claims',
+    'a pod above the wanted number is gone, with its PVCs',
     true,
     [
       [f.REPLICAS, 2],
@@ -110,16 +110,16 @@ test.each<[string, boolean, Values]>([
   ],
   ['its pods are gone, and claims are kept', true, ofAll(f.phase, f.ABSENT)],
   [
-    'its pods are gone, and a claim is left although whenDeleted is Delete',
+    'its pods are gone, and a PVC is left although whenDeleted is Delete',
     false,
     [[f.WHEN_DELETED, 1], ...ofAll(f.phase, f.ABSENT), ...ofAll(f.claim, f.CLAIM_ABSENT, 5)],
   ],
   [
-    'its pods are gone with their claims',
+    'its pods are gone with their PVCs',
     true,
     [[f.WHEN_DELETED, 1], ...ofAll(f.phase, f.ABSENT), ...ofAll(f.claim, f.CLAIM_ABSENT, 6)],
   ],
-  ['its pods were orphaned and keep their claims', true, [[f.WHEN_DELETED, 1], ...ofAll(f.podOwner, f.ORPHAN)]],
+  ['its pods were orphaned and keep their PVCs', true, [[f.WHEN_DELETED, 1], ...ofAll(f.podOwner, f.ORPHAN)]],
   [
     'one pod was orphaned, and another will be deleted',
     false,

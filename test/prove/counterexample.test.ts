@@ -51,7 +51,7 @@ test.each<[string, string, string, string, ProveOptions, string]>([
   ],
   ['a pod stays on a lost node', two(), 'node-lost', 'rollout/converges', {}, 'Waiting for 1 pods to be ready...'],
   [
-    'a claim has a missing storage class',
+    'a PVC has a missing storage class',
     two(),
     'bootstrap',
     'storage/binds',
@@ -76,7 +76,7 @@ describe('a run whose last step violates a guarantee', () => {
   test('ends with that step and has no message of kubectl', () => {
     expect(lost).toMatchObject({
       stuck: false,
-      ending: 'the claim of web-1 is deleted with its data, although web-1 is needed again',
+      ending: 'the PVC of web-1 is deleted with its data, although web-1 is needed again',
     });
     expect(lost.kubectlSays).toBeUndefined();
     expect(lost.timeline.steps.at(-1)).toMatchObject({

@@ -21,11 +21,11 @@ describe('endsOf, which examines how all runs end,', () => {
     endsOf(endsProblem(subjectIn(web(spec)), window), 2, maxStates, (_, make) => make());
 
   test.each<[string, string, EndsWindow, boolean, boolean]>([
-    ['finds no stuck end when a set is created', '', 'boot', false, false],
+    ['finds no stuck end when a StatefulSet is created', '', 'boot', false, false],
     ['finds that two failed surplus pods stop an ordered set', '', 'converges', true, false],
     ['finds that a broken pod stops an ordered set, also without scaling', '', 'recovers', true, true],
     ['finds that a broken pod stays under OnDelete', 'updateStrategy: {type: OnDelete}', 'recovers', true, true],
-    ['finds no stuck end of a Parallel set', 'podManagementPolicy: Parallel', 'recovers', false, false],
+    ['finds no stuck end of a Parallel StatefulSet', 'podManagementPolicy: Parallel', 'recovers', false, false],
   ])('%s', (_, spec, window, stuck, stuckUnscaled) => {
     expect(endsIn(window, spec)).toMatchObject({ stuck, stuckUnscaled, together: 2 });
   });

@@ -234,7 +234,7 @@ describe('the report for every replica count', () => {
 
   test('a claim has the maximum number of remaining steps', () => {
     expect(cellsOf(PARALLEL).find(({ guarantee }) => guarantee === 'boot/completes')?.claim).toMatchInlineSnapshot(
-      '"However many replicas, under Kubernetes 1.34.4, with any number of faults among {container crashed, readiness lost, pod failed, pod deleted, sync interrupted}, fresh caches, fair controllers and kubelets, a node for every pod: all replicas of a new set become ready. Once users and faults stop, at most 6 steps for each ordinal that is wanted or has a pod: window of 1 ordinal, 34 states without a cycle of such steps, and no 2 ordinals that stay where the spec is not met."',
+      '"However many replicas, under Kubernetes 1.34.4, with any number of faults among {container crashed, readiness lost, pod failed, pod deleted, sync interrupted}, fresh caches, fair controllers and kubelets, a node for every pod: all replicas of a new StatefulSet become ready. Once users and faults stop, at most 6 steps for each ordinal that is wanted or has a pod: window of 1 ordinal, 34 states without a cycle of such steps, and no 2 ordinals that stay where the spec is not met."',
     );
   });
 
@@ -253,7 +253,7 @@ describe('the report for every replica count', () => {
     [
       'whenScaled: Delete',
       web(DELETE),
-      `${ENDS}: not for every replica count, because the deletion of a claim wakes no controller, and whenScaled is Delete`,
+      `${ENDS}: not for every replica count, because the deletion of a PVC wakes no controller, and whenScaled is Delete`,
     ],
     [
       'a partition',

@@ -46,7 +46,7 @@ test.each<[string, Partial<Cell>, FailOn, number]>([
 
 test.each<[string, Diagnostic[], FailOn, number]>([
   ['input that cannot be read', [finding({ rule: 'manifest/yaml' })], 'avoidable', 2],
-  ['an object that the API server refuses', [finding({ rule: ADMITTED })], 'avoidable', 1],
+  ['an object that the API server rejects', [finding({ rule: ADMITTED })], 'avoidable', 1],
   ['an object of a removed API', [finding({ rule: REMOVED_API })], 'avoidable', 1],
   ['a warning', [finding({ severity: 'warning' })], 'avoidable', 0],
   ['a warning, with failOn: warning', [finding({ severity: 'warning' })], 'warning', 1],

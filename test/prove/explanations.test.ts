@@ -79,7 +79,7 @@ const SITUATIONS: { readonly [guarantee: string]: readonly Row[] } = {
       { text: web(YOUNG), options: { kubernetes: '1.37' } },
     ],
   ],
-  'storage/sticky': [['roll-image', 'error spec', 'a process runs without its claim']],
+  'storage/sticky': [['roll-image', 'error spec', 'a process runs without its PVC']],
   'storage/kept': [
     ['autoscale', 'error spec.persistentVolumeClaimRetentionPolicy.whenScaled', 'whenever load is low'],
     [
@@ -90,7 +90,7 @@ const SITUATIONS: { readonly [guarantee: string]: readonly Row[] } = {
     [
       'retention-changes',
       'avoidable limit spec.persistentVolumeClaimRetentionPolicy.whenScaled',
-      'does not keep the claim',
+      'does not keep the PVC',
     ],
     [
       'rescale-during-termination',
@@ -98,7 +98,7 @@ const SITUATIONS: { readonly [guarantee: string]: readonly Row[] } = {
       'soon up again deletes the data of web-2',
       { text: web(DELETES) },
     ],
-    ['scale-down', 'error spec', 'a claim is deleted when up to two replicas are removed'],
+    ['scale-down', 'error spec', 'a PVC is deleted when up to two replicas are removed'],
   ],
   'storage/single-writer': [
     ['node-deleted', 'limit of every set spec.volumeClaimTemplates', 'the volume of web-0'],
@@ -216,10 +216,10 @@ const SITUATIONS: { readonly [guarantee: string]: readonly Row[] } = {
     [
       'bootstrap',
       'error spec.podManagementPolicy',
-      'web does not become ready when the set is created',
+      'web does not become ready when the StatefulSet is created',
       { text: web(PARALLEL, MAJORITY) },
     ],
-    ['bootstrap', 'error spec.podManagementPolicy', 'web does not become ready when the set is created'],
+    ['bootstrap', 'error spec.podManagementPolicy', 'web does not become ready when the StatefulSet is created'],
     [
       'bootstrap',
       'error spec.template.spec.initContainers.0',
@@ -301,7 +301,7 @@ const SITUATIONS: { readonly [guarantee: string]: readonly Row[] } = {
     [
       'rescale-during-termination',
       'avoidable limit spec.persistentVolumeClaimRetentionPolicy.whenScaled',
-      'until the set is touched or resynced',
+      'until the StatefulSet is touched or resynced',
       { text: web(DELETES), ending: { asleep: true } },
     ],
     [

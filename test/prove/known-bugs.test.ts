@@ -204,7 +204,7 @@ const BUGS: readonly Bug[] = [
     id: '#137409',
     where: '1.35.0 to 1.35.3, and up to 1.36 wherever MaxUnavailableStatefulSet is on',
     title:
-      'where maxUnavailable takes effect, broken pods use up the budget, so a Parallel set does not recover either',
+      'where maxUnavailable takes effect, broken pods use up the PodDisruptionBudget, so a Parallel StatefulSet does not recover either',
     shown: [
       {
         how: 'refuted',
@@ -251,7 +251,7 @@ const BUGS: readonly Bug[] = [
   {
     id: 'a stale claim',
     where: 'all',
-    title: 'the controller waits for a claim that is being deleted, but does not watch claims, so the set stops',
+    title: 'the controller waits for a PVC that is being deleted, but does not watch PVCs, so the StatefulSet stops',
     report: 'a-replica-is-not-created-again',
     shown: [
       {
@@ -261,7 +261,7 @@ const BUGS: readonly Bug[] = [
         guarantee: 'rollout/converges',
         versions: VERSIONS,
         steps: ['scale to 2', 'delete www-web-2: the owner is gone', 'scale to 3', 'www-web-2 is gone: no pod uses it'],
-        ending: 'web-2 is missing until the set is touched or resynced (12 to 24 hours)',
+        ending: 'web-2 is missing until the StatefulSet is touched or resynced (12 to 24 hours)',
       },
       { how: 'proved', manifest: web(), ...RESCALE, guarantee: 'rollout/converges', versions: VERSIONS },
       textScenario(
@@ -284,7 +284,7 @@ const BUGS: readonly Bug[] = [
         guarantee: 'storage/kept',
         versions: VERSIONS,
         steps: ['scale to 2', 'web-2 has stopped and is gone', 'scale to 3', 'delete www-web-2: the owner is gone'],
-        ending: 'the claim of web-2 is deleted with its data, although web-2 is needed again',
+        ending: 'the PVC of web-2 is deleted with its data, although web-2 is needed again',
       },
       { how: 'proved', manifest: web(), ...RESCALE, guarantee: 'storage/kept', versions: VERSIONS },
       textScenario('rescale-ordered.txt', '# The pod still terminates.\npatch replicas=2', 'claim data-web-1 is gone'),
@@ -394,7 +394,7 @@ const BUGS: readonly Bug[] = [
   {
     id: '#142130',
     where: 'all',
-    title: 'if a set is deleted soon after its creation, a claim without an owner is left behind',
+    title: 'if a StatefulSet is deleted soon after its creation, a PVC without an owner is left behind',
     shown: [
       {
         how: 'refuted',
@@ -403,8 +403,8 @@ const BUGS: readonly Bug[] = [
         guarantee: 'storage/released',
         among: FEW,
         versions: VERSIONS,
-        steps: ['create www-web-0, create web-0', 'delete the set', 'delete web-0: the owner is gone'],
-        ending: 'the set is gone, and the claim stays',
+        steps: ['create www-web-0, create web-0', 'delete the StatefulSet', 'delete web-0: the owner is gone'],
+        ending: 'the StatefulSet is gone, and the PVC stays',
       },
       textScenario(
         'bug-142130-leak.txt',
@@ -418,7 +418,8 @@ const BUGS: readonly Bug[] = [
   {
     id: '#141876',
     where: 'all',
-    title: 'pods that a new set adopts lack the volume of a new claim template, and every attempt to update them fails',
+    title:
+      'pods that a new StatefulSet adopts lack the volume of a new volumeClaimTemplate, and every attempt to update them fails',
     shown: [
       textScenario(
         'bug-141876-new-claim.txt',
@@ -433,7 +434,7 @@ const BUGS: readonly Bug[] = [
   {
     id: '#141094 (#141906)',
     where: 'all',
-    title: 'a pod called web-01 counts as a member, and stops the set',
+    title: 'a pod called web-01 counts as a member, and stops the StatefulSet',
     shown: [
       textScenario(
         'leading-zero.txt',
@@ -447,13 +448,13 @@ const BUGS: readonly Bug[] = [
   {
     id: '#41153',
     where: 'all',
-    title: 'two sets can share the same claims',
+    title: 'two StatefulSets can share the same PVCs',
     shown: [
       {
         how: 'found',
         manifest: claimPair('alpha'),
         rule: 'identity/undisturbed',
-        message: 'StatefulSet petset and StatefulSet beta-petset have the same claims, such as alpha-beta-petset-0',
+        message: 'StatefulSet petset and StatefulSet beta-petset have the same PVCs, such as alpha-beta-petset-0',
         nearMiss: claimPair('gamma'),
       },
     ],
@@ -461,7 +462,7 @@ const BUGS: readonly Bug[] = [
   {
     id: '#64023 (#79337)',
     where: 'all',
-    title: 'a set whose name is longer than 52 characters has no pods',
+    title: 'a StatefulSet whose name is longer than 52 characters has no pods',
     shown: [
       {
         how: 'found',
@@ -559,7 +560,7 @@ const BUGS: readonly Bug[] = [
   {
     id: '#58347 (#75498, #121397)',
     where: 'all',
-    title: 'status.currentReplicas is counted down to -1, which the API server refuses',
+    title: 'status.currentReplicas is counted down to -1, which the API server rejects',
     shown: [
       textScenario(
         'current-replicas.txt',
@@ -591,7 +592,8 @@ const BUGS: readonly Bug[] = [
   {
     id: '#134773',
     where: '1.34.0 and 1.34.1',
-    title: 'the upgrade to 1.34.0 or 1.34.1 replaces the pods of every set; 1.34.2 compares revisions by their meaning',
+    title:
+      'the upgrade to 1.34.0 or 1.34.1 replaces the pods of every StatefulSet; 1.34.2 compares revisions by their meaning',
     shown: [
       { how: 'recorded', trace: 'upgrade_null_creation', deletions: { 1.34: 0, 1.35: 0, 1.36: 0 } },
       // With the gate off, these versions behave like 1.34.0.
@@ -601,7 +603,7 @@ const BUGS: readonly Bug[] = [
   {
     id: '#61998 (#56355, #58347)',
     where: 'fixed',
-    title: 'the set switches back and forth between revisions',
+    title: 'the StatefulSet switches back and forth between revisions',
     shown: [
       textScenario(
         'bug-61998-ping-pong.txt',
@@ -714,7 +716,7 @@ const BUGS: readonly Bug[] = [
     id: '#74374 (#83282, #89910, #113139)',
     where: 'all, in part',
     title:
-      'a pod waits for a claim that was deleted before it: fixed if the pod waits for the deletion to finish, but not if the claim is deleted while the pod waits for a node',
+      'a pod waits for a PVC that was deleted before it: fixed if the pod waits for the deletion to finish, but not if the PVC is deleted while the pod waits for a node',
     shown: [
       {
         how: 'refuted',
@@ -725,7 +727,7 @@ const BUGS: readonly Bug[] = [
         among: FEW,
         versions: VERSIONS,
         steps: ['create web-0', 'delete www-web-0', 'www-web-0 is gone: no pod uses it'],
-        ending: 'the pod waits for a claim that is not created again',
+        ending: 'the pod waits for a PVC that is not created again',
       },
       { how: 'proved', manifest: web(), scenario: 'claim-deleted', guarantee: 'rollout/converges', versions: VERSIONS },
       textScenario(
@@ -772,11 +774,11 @@ const BUGS: readonly Bug[] = [
   {
     id: '#128459',
     where: 'all',
-    title: 'a claim that is created again gets any free volume, not the one that it had',
+    title: 'a PVC that is created again gets any free volume, not the one that it had',
     shown: [
       {
         how: 'explored',
-        what: 'claims and pods are deleted, and the volumes made available again',
+        what: 'PVCs and pods are deleted, and the volumes made available again',
         problem: () => ({
           ...ORDINARY,
           slots: 2,
@@ -796,11 +798,11 @@ const BUGS: readonly Bug[] = [
   {
     id: 'collector precondition',
     where: 'up to 1.33',
-    title: 'the garbage collector deletes a claim that the controller took back after the collector had checked it',
+    title: 'the garbage collector deletes a PVC that the controller took back after the collector had checked it',
     shown: [
       {
         how: 'explored',
-        what: 'a claim without an owner is collected',
+        what: 'a PVC without an owner is collected',
         problem: (version) => ({
           ...ORDINARY,
           slots: 1,

@@ -84,7 +84,7 @@ describe('the Kubernetes version', () => {
     expect(notes.filter((note) => note.startsWith('the controller of'))).toEqual(
       modelled.map(
         (each) =>
-          `the controller of Kubernetes ${kubernetes} replaces failed pods and sets the owners of claims slightly differently; the report is about ${each}`,
+          `the controller of Kubernetes ${kubernetes} replaces failed pods and sets the owners of PVCs slightly differently; the report is about ${each}`,
       ),
     );
   });

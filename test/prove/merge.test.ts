@@ -70,11 +70,11 @@ describe('merged shards', () => {
       [shard(1), report()],
       'a report is not from a shard: it was made without --shard, and needs no merge',
     ],
-    ['one of two', [shard(2)], 'the report of shard 1/2 is missing, and with it the results of its sets'],
+    ['one of two', [shard(2)], 'the report of shard 1/2 is missing, and with it the results of its StatefulSets'],
     [
       'some of four',
       [shard(2, { of: 4 })],
-      'the report of shard 1/4, 3/4, 4/4 is missing, and with it the results of its sets',
+      'the report of shard 1/4, 3/4, 4/4 is missing, and with it the results of its StatefulSets',
     ],
     [
       'one of them twice',
@@ -115,12 +115,12 @@ describe('merged shards', () => {
     [
       'a missing set',
       [shard(1, { places: [0] }, { sets: [set()] }), shard(2)],
-      'the run has 3 sets, and the reports do not have each of them once: one of them has been changed',
+      'the run has 3 StatefulSets, and the reports do not have each of them once: one of them has been changed',
     ],
     [
       'a set twice',
       [shard(1), shard(2, { places: [2] })],
-      'the run has 3 sets, and the reports do not have each of them once: one of them has been changed',
+      'the run has 3 StatefulSets, and the reports do not have each of them once: one of them has been changed',
     ],
   ])('are refused with %s', (_, reports, message) => {
     expect(() => merge(reports)).toThrow(new RequestError(message));

@@ -430,7 +430,7 @@ describe('required affinity between pods', () => {
     [
       affinity(`${HOST}, labelSelector: {matchLabels: {app: cache}}`),
       'abcd',
-      ["the required affinity by kubernetes.io/hostname, which needs pods that are not this set's"],
+      ["the required affinity by kubernetes.io/hostname, which needs pods that are not this StatefulSet's"],
     ],
   ])('%s: eligible nodes %s', (pod, expected, notDecided, given = {}) => {
     expect([eligible({ pod, ...given }), placed({ profile: NODES, pod, ...given }).notDecided]).toEqual([
@@ -573,17 +573,17 @@ volumes:
       'with the pod [ab] deleted, single node',
     ],
     [
-      'a claim that is never bound',
+      'a PVC that is never bound',
       `${claim(RWO)}, ${claim(`${RWO}, storageClassName: missing`).replace('name: data', 'name: logs')}`,
       'never [] static, single node',
     ],
     [
-      'a claim for existing volumes',
+      'a PVC for existing volumes',
       `${claim(RWO)}, ${claim(`${RWO}, storageClassName: local`).replace('name: data', 'name: logs')}`,
       'with the pod [b cd] static, single node',
     ],
     [
-      'a claim for existing volumes, and a class that is limited to one zone',
+      'a PVC for existing volumes, and a class that is limited to one zone',
       `${claim(`${RWO}, storageClassName: east`)}, ${claim(`${RWO}, storageClassName: local`).replace('name: data', 'name: logs')}`,
       'with the pod [b -] static, single node',
     ],
@@ -607,7 +607,7 @@ volumes: [${policies.map((policy, index) => `{name: v${index}, storageClassName:
     expect(volumesOf({ profile: profile(', attachRequired: false', ['Retain']), claims })).toBe('at once [a] static');
     expect(volumesOf({ profile: profile('', ['Delete', 'Retain']), claims })).toBe('at once [a a] static, single node');
     expect(placed({ profile: profile('', ['Delete', 'Retain']), claims }).notDecided).toEqual([
-      'what becomes of each volume of the claims data when its claim goes',
+      'what becomes of each volume of the PVCs data when its PVC goes',
     ]);
   });
 
@@ -680,25 +680,25 @@ volumes: [${policies.map((policy, index) => `{name: v${index}, storageClassName:
     });
     expect([kept.placement.places.length, kept.notDecided]).toEqual([
       1,
-      ['which of the claims data the volumes are kept for'],
+      ['which of the PVCs data the volumes are kept for'],
     ]);
   });
 
   test('of claims that differ from their template are reported as not decided', () => {
     const notDecided = (claims: string, pod = '', objects = '') =>
       placed({ profile: CLASSES, claims, pod, objects }).notDecided;
-    expect(notDecided(claim(`${RWO}, volumeName: v`))).toEqual(['volumeName of the claims data']);
+    expect(notDecided(claim(`${RWO}, volumeName: v`))).toEqual(['volumeName of the PVCs data']);
     const source = '{apiGroup: snapshot.storage.k8s.io, kind: VolumeSnapshot, name: v}';
-    expect(notDecided(claim(`${RWO}, dataSource: ${source}`))).toContain('dataSource of the claims data');
-    expect(notDecided(claim(`${RWO}, dataSourceRef: ${source}`))).toContain('dataSourceRef of the claims data');
+    expect(notDecided(claim(`${RWO}, dataSource: ${source}`))).toContain('dataSource of the PVCs data');
+    expect(notDecided(claim(`${RWO}, dataSourceRef: ${source}`))).toContain('dataSourceRef of the PVCs data');
     const given = (more: string) =>
       `{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data-web-0}, spec: {${RWO}, ${more} resources: {requests: {storage: 2Gi}}}}`;
     expect(notDecided(claim(RWO), '', given('storageClassName: other,'))).toEqual([
-      'the class of the claim default/data-web-0, which is given by itself',
+      'the class of the PVC default/data-web-0, which is given by itself',
     ]);
     expect(notDecided(claim(RWO), '', given(''))).toEqual([]);
     expect(notDecided(claim(RWO), 'volumes: [{name: v, persistentVolumeClaim: {claimName: shared}}]')).toEqual([
-      'where the volume of the claim shared is, which all pods share',
+      'where the volume of the PVC shared is, which all pods share',
     ]);
   });
 });

@@ -107,7 +107,7 @@ describe('verdicts', () => {
       ({ guarantee, verdict }) => guarantee === 'rollout/converges' && verdict === 'REFUTED',
     );
     expect(asleep?.counterexample?.ending).toBe(
-      'web-2 is missing until the set is touched or resynced (12 to 24 hours)',
+      'web-2 is missing until the StatefulSet is touched or resynced (12 to 24 hours)',
     );
   });
 

@@ -35,7 +35,7 @@ test.each([
     to: '[ReadWriteOnce]',
   },
   {
-    what: 'a claim with a selector',
+    what: 'a PVC with a selector',
     broken:
       made('rbd.csi.ceph.com') +
       web().replace('storageClassName', 'selector: {matchLabels: {type: data}}, storageClassName'),

@@ -337,7 +337,7 @@ test.each<[string, string, string?]>([
   ['Parallel with minReadySeconds', web(`${PARALLEL}\n  minReadySeconds: 5`), '1.37'],
   ['OnDelete', web('updateStrategy: {type: OnDelete}')],
   ['a partition', web(updating('partition: 2'))],
-  ['a partition larger than the set', web(updating('partition: 100'))],
+  ['a partition larger than the StatefulSet', web(updating('partition: 100'))],
   ['whenScaled: Delete', web('persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}')],
   ['whenDeleted: Delete', web('persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete}')],
   ['members that vote', web(PARALLEL, { ...READY('majority'), ...PUBLISHED, replicas: 9 })],
@@ -413,7 +413,7 @@ test('a part of stale-caches can apply even if the other part does not', () => {
   const parts = (spec: string, replicas = 3): string[] =>
     partsOf(scenario('stale-caches'), subjectOf(web(spec, { replicas }))).map(({ title }) => title.split(' is ')[0]);
   expect([parts(''), parts('updateStrategy: {type: OnDelete}'), parts('', 0)]).toEqual([
-    ['the set', 'a replica'],
+    ['the StatefulSet', 'a replica'],
     ['a replica'],
     [],
   ]);
@@ -462,7 +462,7 @@ describe('a window for every replica count', () => {
   });
 
   const DELETES = 'persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}';
-  const ASLEEP = 'the deletion of a claim wakes no controller, and whenScaled is Delete';
+  const ASLEEP = 'the deletion of a PVC wakes no controller, and whenScaled is Delete';
   test.each<[string, string, string | undefined]>([
     ['rollout/converges', '', undefined],
     ['rollout/converges', DELETES, ASLEEP],
@@ -526,21 +526,21 @@ test.each<[string, string, { readonly [guarantee: string]: string | undefined }]
     },
   ],
   [
-    'a Parallel set',
+    'a Parallel StatefulSet',
     web(PARALLEL),
     { 'order/create': 'podManagementPolicy is Parallel', 'order/terminate': 'podManagementPolicy is Parallel' },
   ],
   [
-    'a set with ReadWriteMany volumes',
+    'a StatefulSet with ReadWriteMany volumes',
     web().replace('ReadWriteOnce', 'ReadWriteMany'),
     { 'storage/single-writer': 'its volumes may be mounted on many nodes' },
   ],
   [
-    'a set that updates two pods at once',
+    'a StatefulSet that updates two pods at once',
     web(updating('maxUnavailable: 67%')),
     { 'order/update': 'maxUnavailable lets 2 pods be replaced at once' },
   ],
-  ['a set that updates one pod at a time', web(updating('maxUnavailable: 66%')), {}],
+  ['a StatefulSet that updates one pod at a time', web(updating('maxUnavailable: 66%')), {}],
   [
     'two members that vote',
     web('', { ...VOTES, replicas: 2 }),

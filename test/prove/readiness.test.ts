@@ -286,7 +286,7 @@ const PROBES: readonly (readonly [image: string, probe: string, text: string, mo
   [
     'elasticsearch:8.1.0',
     get('/_cluster/health'),
-    'self (the probe of elasticsearch asks _cluster/health: its masters are those of another set)',
+    'self (the probe of elasticsearch asks _cluster/health: its masters are those of another StatefulSet)',
     { container: 'env: [{name: node.roles, value: "data,ingest"}]' },
   ],
   [
@@ -592,8 +592,11 @@ describe('a quorum', () => {
 
   test.each<[string, Given]>([
     ['etcd, whatever its probe is', { image: 'etcd:3.6', probe: get('/livez') }],
-    ['a set with the annotation readiness: majority', { image: 'acme/shop:1', annotation: 'majority' }],
-    ['a set with the annotation quorum: majority', { image: 'acme/shop:1', annotation: 'self', votes: 'majority' }],
+    ['a StatefulSet with the annotation readiness: majority', { image: 'acme/shop:1', annotation: 'majority' }],
+    [
+      'a StatefulSet with the annotation quorum: majority',
+      { image: 'acme/shop:1', annotation: 'self', votes: 'majority' },
+    ],
     ['a MongoDB replica set', { image: 'mongo:8.0', container: 'args: [--replSet, rs0]' }],
     ['Redis sentinels', { image: 'redis:8', container: 'command: [redis-sentinel, /etc/sentinel.conf]' }],
     ['JetStream', { image: 'nats:2.14', set: CLAIMS }],
@@ -614,7 +617,7 @@ describe('a quorum', () => {
 
   test.each<[string, Given]>([
     ['nginx', {}],
-    ['a set with an unknown value of the quorum annotation', { votes: 'all' }],
+    ['a StatefulSet with an unknown value of the quorum annotation', { votes: 'all' }],
     ['a standalone mongod', { image: 'mongo:8.0' }],
     ['a standalone Redis', { image: 'redis:8' }],
     ['NATS without JetStream', { image: 'nats:2.14' }],

@@ -64,7 +64,7 @@ test('a pod whose volume was on the disk of a removed node returns once its clai
     guarantees: ['placement/schedulable'],
     ...profile(LOCAL),
   });
-  expect(set.cells[0].diagnostic?.advice).toContain('delete claim and pod');
+  expect(set.cells[0].diagnostic?.advice).toContain('delete PVC and pod');
   const [
     {
       subject,

@@ -26,7 +26,7 @@ function tokenIn(text: string, scenario: string, guarantee: string): string {
   )!.counterexample!.token!;
 }
 
-const FEWER = 'a set that is explored with fewer replicas';
+const FEWER = 'a StatefulSet that is explored with fewer replicas';
 test.each<[string, string, ProveOptions]>([
   [
     'OrderedReady',
@@ -140,16 +140,16 @@ describe('a token whose run is no longer a counterexample', () => {
   test('names the reason if the guarantee or the scenario does not apply to the set', () => {
     expect(goneOf(web('', { claims: false }))).toMatchObject({ scenario: 'rescale-during-termination', set: 'web' });
     expect(goneOf(web('', { claims: false })).gone).toBe(
-      'the run of this token breaks nothing here: storage/kept is not promised to this set: there are no volumeClaimTemplates',
+      'the run of this token breaks nothing here: storage/kept is not promised to this StatefulSet: there are no volumeClaimTemplates',
     );
     expect(goneOf(web(DELETES, { replicas: 0 })).gone).toBe(
-      'the run of this token is no longer possible: the scenario rescale-during-termination does not apply to this set: replicas is 0',
+      'the run of this token is no longer possible: the scenario rescale-during-termination does not apply to this StatefulSet: replicas is 0',
     );
   });
 
   test('reports that the set no longer has the start of the run', () => {
     expect(goneOf(web(DELETES), tokenOf({ ...readToken(token), start: 5 })).gone).toBe(
-      'the run of this token is no longer possible: the set does not start where it starts',
+      'the run of this token is no longer possible: the StatefulSet does not start where it starts',
     );
   });
 });
@@ -192,7 +192,7 @@ test.each<[string, () => unknown, string]>([
     'unknown set db; known are default/web',
   ],
   [
-    'a set that the API server refuses',
+    'a StatefulSet that the API server rejects',
     () => replayToken(read(web('minReadySeconds: -1')), { token: tokenOf(ANY) }),
     'Kubernetes 1.34.4 rejects it',
   ],

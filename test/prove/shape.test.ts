@@ -33,7 +33,7 @@ describe('problems with different answers have different shapes: a change of', (
     ['collectorChecksVersion, if caches are stale', stale, { collectorChecksVersion: !stale.collectorChecksVersion }],
     ['the placement, if nodes are modelled', drain, { placement: { ...drain.placement, apart: 1 } }],
     [
-      'the pods that a Parallel set with maxUnavailable replaces first',
+      'the pods that a Parallel StatefulSet with maxUnavailable replaces first',
       { ...drain, parallel: true, maxUnavailable: 1 },
       { replacesUnavailableFirst: true },
     ],

@@ -70,7 +70,7 @@ test('the statement about steps for every replica count', () => {
     `${text}: it holds. Window of 2 ordinals, 1,234 states, depth 9, frontier empty.`,
   );
   expect(statementForEveryCount(SUBJECT, 'it holds', window('storage/kept'), outcome())).toBe(
-    `${text}, with its claims, processes and nodes: it holds. Window of 1 ordinal, 1,234 states, depth 9, frontier empty.`,
+    `${text}, with its PVCs, processes and nodes: it holds. Window of 1 ordinal, 1,234 states, depth 9, frontier empty.`,
   );
 });
 

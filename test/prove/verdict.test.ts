@@ -270,7 +270,7 @@ describe('a set', () => {
       guarantee: 'rollout/admitted',
       scenario: 'static',
       verdict: 'INVALID',
-      claim: 'Kubernetes 1.34.4 takes the set.',
+      claim: 'Kubernetes 1.34.4 takes the StatefulSet.',
       severity: 'error',
       witnesses: [],
     });

@@ -99,7 +99,7 @@ test('accepted findings are suppressed, with the reason', () => {
     { kind: 'inSource', justification: 'made again tonight' },
   ]);
   expect(annotations(alertsOfPlan(refused))).toBe('');
-  expect(planJunit(refused)).toContain('<skipped message="REJECTED: claim template data: 10Gi -&gt; 20Gi">');
+  expect(planJunit(refused)).toContain('<skipped message="REJECTED: volumeClaimTemplate data: 10Gi -&gt; 20Gi">');
 });
 
 test('a comment fits into GitHub, and is cut between its sections', () => {

@@ -54,7 +54,7 @@ describe('the run of a token', () => {
   };
   const ELSEWHERE =
     'note: the token is of bad-roll-then-fix with no fault, and was not made for StatefulSet prod/db as it is here: the manifests, the cluster or cdk8s-stateful have changed, ' +
-    'or it is the token of another set (it holds no names)';
+    'or it is the token of another StatefulSet (it holds no names)';
   const counterexample = {
     ending: 'db-2 stays broken',
     stuck: true,
@@ -85,7 +85,7 @@ describe('the run of a token', () => {
     const told = replayedTokenText({ ...TOLD, sameProblem: false, gone, timeline: badRoll });
     expect(told).toContain(`\n\n${gone}\n`);
     expect(told.replace(/\s+/g, ' ')).toContain(
-      `${ELSEWHERE} note: expected after a fix of the same set, but no proof: other runs may break rollout/recovers, which only prove can find `,
+      `${ELSEWHERE} note: expected after a fix of the same StatefulSet, but no proof: other runs may break rollout/recovers, which only prove can find `,
     );
     for (const [faults, words] of [
       [1, 'at most 1 fault'],

@@ -87,7 +87,7 @@ describe('the report does not claim more than is proved', () => {
       'Exit 0: nothing is refuted, but nothing is proved either.',
     );
     expect(verboseText(report({ sets: [set({ cells: [] })] }), { palette: TAGS })).toContain(
-      '<doubtful>  none of the selected guarantees applies to this set, so nothing is proved</doubtful>',
+      '<doubtful>  none of the selected guarantees applies to this StatefulSet, so nothing is proved</doubtful>',
     );
   });
 
@@ -125,7 +125,7 @@ describe('the report does not claim more than is proved', () => {
     });
     expect(shown).toContain('<bad>INVALID</bad>');
     expect(shown).toContain('<bad>error[manifest/invalid]</bad>');
-    expect(shown).toContain('storage/kept  the API server refuses the set');
+    expect(shown).toContain('storage/kept  the API server rejects the StatefulSet');
     expect(shown).not.toMatch(/PROVED|<good>/);
   });
 
@@ -136,7 +136,7 @@ describe('the report does not claim more than is proved', () => {
         .split('\n')
         .at(-1);
     const invalid = cell('rollout/admitted', 'static', { verdict: 'INVALID', exploration: undefined });
-    expect(ending([invalid])).toBe('Exit 1: the API server refuses it: correct the manifest.');
+    expect(ending([invalid])).toBe('Exit 1: the API server rejects it: correct the manifest.');
     expect(ending([invalid, error])).toBe(
       'Exit 1: refuted: correct the manifest, or accept the finding with a reason.',
     );

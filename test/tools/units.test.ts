@@ -122,7 +122,7 @@ describe('objects of other units', () => {
   test('go with their Namespace, with the claims of sets', () => {
     const text = answer([unit([namespace], [], flux())], [claim(KEEP), set()]);
     expect(text).toMatch(
-      /^DATA LOSS Namespace shop[^]*claim data is deleted[^]*StatefulSet db: its claims data-db-0 to -1 are/,
+      /^DATA LOSS Namespace shop[^]*PVC data is deleted[^]*StatefulSet db: its PVCs data-db-0 to -1 are/,
     );
   });
 
@@ -262,11 +262,11 @@ describe('nothing is said to stay in a Namespace that is deleted', () => {
   const reinstalled = (objects: Manifest[]): PlanUnit =>
     unit(objects, objects, { ...flux(), isRemoved: true }, by('Flux Kustomization'));
   const changes: [string, PlanUnit][] = [
-    ['a set is installed again', reinstalled([set()])],
-    ['a set is removed', unit([set()], [], flux())],
-    ['a set is left running', unit([set()], [], flux({ prune: false }))],
-    ['a set is scaled down', unit([set()], [set({ replicas: 1 })], flux())],
-    ['a claim is kept', unit([claim(KEEP)], [], by('Flux HelmRelease'))],
+    ['a StatefulSet is installed again', reinstalled([set()])],
+    ['a StatefulSet is removed', unit([set()], [], flux())],
+    ['a StatefulSet is left running', unit([set()], [], flux({ prune: false }))],
+    ['a StatefulSet is scaled down', unit([set()], [set({ replicas: 1 })], flux())],
+    ['a PVC is kept', unit([claim(KEEP)], [], by('Flux HelmRelease'))],
   ];
   const STAYS = /\bstays?\b|runs on/;
 

@@ -40,7 +40,7 @@ StatefulSet default/web
 
 Taken from the certificate without a check: what pods need to become ready, whose names resolve,
 what a PodDisruptionBudget allows, where pods and volumes can be, and that fewer replicas, nodes or
-claims stand for more, also for every replica count.
+PVCs stand for more, also for every replica count.
 Not compared with any manifests: name them after the file to check that the certificate is about
 them.
 
@@ -228,7 +228,7 @@ describe('verify refuses with exit code 2', () => {
   test('a missing file, standard input and a folder', () => {
     expect(run('verify', at('none'))).toMatchObject({
       exitCode: 2,
-      error: expect.stringContaining('there is no such file or folder'),
+      error: expect.stringContaining('there is no such file or directory'),
     });
     expect(run('verify', '-')).toMatchObject({
       exitCode: 2,

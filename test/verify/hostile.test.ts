@@ -121,7 +121,7 @@ test.each([
     withHeader((header) => {
       header.claims[0].set = 7;
     }),
-    'it refers to the set 7, and has 1',
+    'it refers to the StatefulSet 7, and has 1',
   ],
   [
     'more ordinals than a row holds',

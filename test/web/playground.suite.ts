@@ -29,7 +29,7 @@ afterAll(() => server.close());
 inBrowser('the playground', (open) => {
   test('proves an example, and then what is made of it', async () => {
     const { page, complaints } = await open(`${home}?boot-completes`);
-    await page.getByText('etcd never becomes ready when the set is created').first().waitFor();
+    await page.getByText('etcd never becomes ready when the StatefulSet is created').first().waitFor();
     await page.locator('[aria-current=step]').first().waitFor();
     const text = page.getByLabel('Manifests');
     await text.fill((await text.inputValue()).replace('replicas: 3', 'replicas: 3\n  podManagementPolicy: Parallel'));
@@ -52,7 +52,7 @@ inBrowser('the playground', (open) => {
     const text = page.getByLabel('Manifests');
     await text.fill((await text.inputValue()).replace('apiVersion: apps/v1', 'apiVersion: apps/v1beta1'));
     await page.getByRole('button', { name: 'Prove' }).click();
-    await page.getByText('etcd never becomes ready when the set is created').first().waitFor();
+    await page.getByText('etcd never becomes ready when the StatefulSet is created').first().waitFor();
     await page.getByText('apps/v1beta1').nth(1).waitFor();
   });
 

@@ -86,7 +86,7 @@ export type PlanJudgement = Pick<Judgement, 'holds' | 'failures'>;
 
 const refusals = ({ sets, objects }: Plan): string[] =>
   [...sets.map((set) => ({ ...set, kind: 'StatefulSet' })), ...objects].flatMap(({ kind, name, errors }) =>
-    errors.map((error) => `The API server refuses ${kind} ${name}: ${errorText(error)}`),
+    errors.map((error) => `The API server rejects ${kind} ${name}: ${errorText(error)}`),
   );
 
 const unsettled = ({ sets }: Plan): string[] =>
@@ -114,7 +114,7 @@ function judgeRolling({ hasTrial }: Migration, sides: Sides, planChange: PlanCha
   }
   const pods = restarted.length === 0 ? 'no pod restarts' : `${plural(restarted.length, 'pod')} will restart`;
   const holds =
-    `plan: Kubernetes ${forth.kubernetes} accepts the change and its reversal, no claim is deleted, ` + `and ${pods}.`;
+    `plan: Kubernetes ${forth.kubernetes} accepts the change and its reversal, no PVC is deleted, ` + `and ${pods}.`;
   return { holds: failures.length > 0 ? [] : [holds], failures };
 }
 
@@ -135,13 +135,13 @@ function judgeReplacing(migration: Migration, sides: Sides, planChange: PlanChan
   const failures = [
     ...[forth, back].flatMap(refusals),
     ...unsettled(forth),
-    ...deleted.map((claim) => `The claim ${claim} would be deleted with its set.`),
+    ...deleted.map((claim) => `The PVC ${claim} would be deleted with its StatefulSet.`),
     ...migration.claims
       .filter((claim) => !mounted.includes(claim))
-      .map((claim) => `No new pod would mount the claim ${claim}.`),
+      .map((claim) => `No new pod would mount the PVC ${claim}.`),
   ];
   const holds =
-    `plan: deleting the sets deletes no claim, Kubernetes ${forth.kubernetes} accepts the objects of both ` +
+    `plan: deleting the StatefulSets deletes no PVC, Kubernetes ${forth.kubernetes} accepts the objects of both ` +
     `directions, and the new pods mount ${inProse(migration.claims)}.`;
   return { holds: failures.length > 0 ? [] : [holds], failures };
 }

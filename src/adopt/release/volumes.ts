@@ -29,8 +29,8 @@ export function findStorage(server: ChartWorkload, dataPath: string): Storage | 
   const volumeMount = server.volumeMounts[index];
   if (volumeMount.subPathExpr) {
     throw new CannotAdopt(
-      `${server.name} has its data in a subPathExpr, whose folder the steps cannot know. ` +
-        'Write that folder as subPath first',
+      `${server.name} has its data in a subPathExpr, whose directory the steps cannot know. ` +
+        'Write that directory as subPath first',
     );
   }
   const subPath =
@@ -53,7 +53,7 @@ export function requireStorage(server: ChartWorkload, dataPath: string): Storage
   const storage = findStorage(server, dataPath);
   if (storage !== undefined) return storage;
   throw new CannotAdopt(
-    `${dataPath} of StatefulSet ${server.name} is not on a claim, so its data end with its pods, ` +
+    `${dataPath} of StatefulSet ${server.name} is not on a PVC, so its data end with its pods, ` +
       'and no step may stop them. Deploy a StatefulDatabase under another name, and copy the data with the tools of ' +
       'the database',
   );

@@ -130,8 +130,8 @@ export function ownerCheck({ release: { owner }, isAlone }: Handover): Step {
   const objects = isAlone ? 'of its objects' : 'objects that are named after them';
   const holds =
     owner === undefined
-      ? 'the sets have the labels and annotations of no deployment tool'
-      : `${ownerTitle(owner)} deploys the sets, that the input has all ${objects}`;
+      ? 'the StatefulSets have the labels and annotations of no deployment tool'
+      : `${ownerTitle(owner)} deploys the StatefulSets, that the input has all ${objects}`;
   return { words: `Check that ${holds}, and that all objects exist that have to stay.`, commands: [run('check')] };
 }
 
@@ -198,7 +198,7 @@ function removeOwnerSteps(handover: Handover, owner: Owner): Step[] {
     words:
       `Make Helm forget the release ${owner.release}, which has nothing else. This deletes its history and no ` +
       `other object, and saves its values in ${OLD_VALUES}, which may have passwords. Never run \`helm uninstall\` ` +
-      'or `helm rollback` before: they ignore the annotations, and delete or overwrite the new set.',
+      'or `helm rollback` before: they ignore the annotations, and delete or overwrite the new StatefulSet.',
     commands: [...stillPaused(handover), run('forget')],
   };
   if (owner.tool === 'Helm') return [forget];
@@ -221,7 +221,7 @@ function shrinkOwnerSteps(handover: Handover, owner: Owner): Step[] {
   const stays = more ? `${title.replace('the', 'The')} also has ${titleOf(more)}, so it stays. ` : '';
   const how = isOfChart(release.sets[0]) ? 'switch off its subchart or its templates' : 'delete its manifests';
   const change = `${stays}Take the database out of ${more ? 'it' : title}: ${how}.${addresses(handover)}`;
-  const rollback = 'A rollback of Helm to an earlier revision would overwrite the new set';
+  const rollback = 'A rollback of Helm to an earlier revision would overwrite the new StatefulSet';
   const words = {
     'Helm':
       `${change} Then run \`helm upgrade\`, without --atomic or --rollback-on-failure. ${rollback}, ` +
@@ -233,14 +233,14 @@ function shrinkOwnerSteps(handover: Handover, owner: Owner): Step[] {
     'Argo CD': `${change} Commit that, without the new manifests.`,
   }[owner.tool];
   const resuming = {
-    words: `Resume ${title}${owner.tool === 'Argo CD' ? ', unless it still has the old sets' : ''}.`,
+    words: `Resume ${title}${owner.tool === 'Argo CD' ? ', unless it still has the old StatefulSets' : ''}.`,
     commands: [...(owner.tool === 'Argo CD' ? [run('released')] : []), ...resume(owner, release)],
   };
   return [
     { words },
     ...(isAutomatic(owner) ? [resuming] : []),
     {
-      words: `Check that ${title} no longer has the sets, and that ${ALL_KEPT}.`,
+      words: `Check that ${title} no longer has the StatefulSets, and that ${ALL_KEPT}.`,
       commands: [run('released'), run('kept')],
     },
   ];
@@ -278,8 +278,7 @@ function forgetLastApplySteps({ parts }: Handover): Step[] {
   if (claims.length === 0) return [];
   return [
     {
-      words:
-        'Remove the record of the last apply from the claims, or the old manifests may fail at an immutable field.',
+      words: 'Remove the record of the last apply from the PVCs, or the old manifests may fail at an immutable field.',
       commands: changeCommands('annotate', claims, [`${LAST_APPLIED}-`]),
     },
   ];

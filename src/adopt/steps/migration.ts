@@ -95,7 +95,7 @@ function podNames(set: JsonObject): string[] {
 
 const PULLS =
   ', and can pull the new and the old images: a rollback needs the old ones. If the official image lacks ' +
-  'this patch release, the next one will do: write it into all files of the folder';
+  'this patch release, the next one will do: write it into all files of the directory';
 
 /** The input may be older than the cluster, or rendered with other values. */
 function checkInputStep(migration: Migration): Step {
@@ -184,7 +184,7 @@ function rollingSteps(migration: Migration, file: string, sets: readonly JsonObj
       },
     ];
   }
-  const order = sets.length > 1 ? ' One set follows the other, so that only one server is down at a time.' : '';
+  const order = sets.length > 1 ? ' One StatefulSet follows the other, so that only one server is down at a time.' : '';
   return [
     {
       words:
@@ -263,7 +263,7 @@ function replaceSteps(
   const steps: Step[] = [];
   if (deleting.length > 0) {
     steps.push({
-      words: 'Keep the claims when their set is deleted. The controller then removes itself as their owner.',
+      words: 'Keep the PVCs when their StatefulSet is deleted. The controller then removes itself as their owner.',
       commands: [
         kubectlIn(migration, `patch statefulset ${names(deleting)} -p ${retain}`),
         `until test -z "$(${owners})"; do sleep 1; done`,
@@ -271,12 +271,12 @@ function replaceSteps(
     });
   }
   steps.push({
-    words: 'Stop the servers, and delete their sets. The claims stay: the step ends at once if one has an owner.',
+    words: 'Stop the servers, and delete their StatefulSets. The PVCs stay: the step ends at once if one has an owner.',
     writes: 'stop',
     commands: [
       ...(file === FILES.back ? [] : stillPaused(migration.handover)),
       `owners=$(${owners})`,
-      withFailureMessage('test -z "$owners"', 'A claim has an owner.'),
+      withFailureMessage('test -z "$owners"', 'A PVC has an owner.'),
       ...(direction.beforeStop ?? []),
       kubectlIn(migration, `delete statefulset ${names(sets)} --ignore-not-found`),
       // The names of its pods are not known, so the Deployment itself has to wait for them.
@@ -294,7 +294,7 @@ function replaceSteps(
 function startSteps(migration: Migration, { afterStart }: Hooks, sets: readonly JsonObject[], file: string): Step[] {
   const isSingle = sets.flatMap(podNames).length === 1;
   const resumption = isSingle ? 'can write when the server is ready' : 'may have to wait until all of them run';
-  const words = `Start the servers on the same claims. Clients ${resumption}.`;
+  const words = `Start the servers on the same PVCs. Clients ${resumption}.`;
   const apply = kubectlIn(migration, `apply -f ${file}`);
   const waits = sets.map((set) => waitCommand(migration, set));
   if (afterStart === undefined) return [{ words, writes: 'resume', commands: [apply, ...waits] }];

@@ -28,7 +28,7 @@ export function markDatabaseFields(
 ): void {
   const { set, ledger, spec, pod } = server;
   const replaced = (path: Path, words: string): void => ledger.mark(set, path, 'replaced', words);
-  const other = `the servers are one set now, and all have the setting of ${primary.name}`;
+  const other = `the servers are one StatefulSet now, and all have the setting of ${primary.name}`;
   /** The value of another set counts as taken if the primary has the same. */
   const taken = (path: Path, own: JsonObject = {}, first: JsonObject = own): void => {
     const isSame = same(own[path.at(-1)!], first[path.at(-1)!]);
@@ -60,7 +60,7 @@ export function markDatabaseFields(
     set,
     ['spec', 'persistentVolumeClaimRetentionPolicy'],
     'open',
-    'a rollback would delete the claims. After the last step, write persistentVolumeClaimRetentionPolicy',
+    'a rollback would delete the PVCs. After the last step, write persistentVolumeClaimRetentionPolicy',
   );
   for (const field of [...PATCHED_FIELDS, 'tolerations', 'priorityClassName', 'imagePullSecrets']) {
     taken([...POD, field], pod, primary.pod);
@@ -107,13 +107,13 @@ export function markDatabaseFields(
     ]) {
       taken([...path, ...field]);
     }
-    replaced([...path, 'metadata', 'labels'], 'existing claims keep them');
+    replaced([...path, 'metadata', 'labels'], 'existing PVCs keep them');
     if (same(template.spec?.accessModes, ['ReadWriteOnce'])) taken([...path, 'spec', 'accessModes']);
     return ledger.mark(
       set,
       path,
       'open',
-      'existing claims keep it. For the claims of new servers, add it with a JSON patch',
+      'existing PVCs keep it. For the PVCs of new servers, add it with a JSON patch',
     );
   });
 }

@@ -48,8 +48,8 @@ export function translateDatabase(
   noteRequiredAntiAffinity(primary, asDatabase.replicas);
   if (storage.template === undefined && asDatabase.replicas > 1) {
     throw new CannotAdopt(
-      `StatefulSet ${primary.name} has the existing claim ${storage.claims[0]} and replicas, ` +
-        'but in one set either every server has a claim from a template, or none. ' +
+      `StatefulSet ${primary.name} has the existing PVC ${storage.claims[0]} and replicas, ` +
+        'but in one StatefulSet either every server has a PVC from a template, or none. ' +
         'Adopt the release without its replicas',
     );
   }
@@ -91,7 +91,7 @@ export function translateDatabase(
     ...annotationStatements(primary),
     ...tolerations('database.workload', pod),
     ...patchStatement(target, patches),
-    ...patchStatement(target, folder, 'The data stay in their subPath, and the rest of the claim stays as it is.'),
+    ...patchStatement(target, folder, 'The data stay in their subPath, and the rest of the PVC stays as it is.'),
     ...services.statements,
   ];
   for (const server of servers) markDatabaseFields(server, asDatabase);
@@ -109,15 +109,15 @@ function noteStorage({ ledger, set }: ChartWorkload, { spec, claims: [claim], is
   if (spec === undefined) {
     ledger.note(
       set,
-      `claim ${claim}`,
+      `PVC ${claim}`,
       'open',
-      'the input lacks it, so the size of the claim in the cdk8s app is a ' +
+      'the input lacks it, so the size of the PVC in the cdk8s app is a ' +
         `guess. Correct storage, or add the output of kubectl get pvc ${claim} -o yaml to the input`,
     );
   } else if (isForOnePod) {
     ledger.note(
       set,
-      `claim ${claim}`,
+      `PVC ${claim}`,
       'open',
       'with ReadWriteOncePod, no pod can try the volume before writes stop. ' + 'Try the steps on a copy of it',
     );
@@ -132,7 +132,7 @@ function noteRequiredAntiAffinity({ ledger, set, pod, replicas: own }: ChartWork
     set,
     [...POD, 'affinity', 'podAntiAffinity'],
     'open',
-    `the ${replicas} servers are one set now, so it ` +
+    `the ${replicas} servers are one StatefulSet now, so it ` +
       'keeps all of them apart. With fewer nodes or zones than that, write AntiAffinity.PREFERRED',
   );
 }

@@ -101,7 +101,7 @@ function markNames(server: ChartWorkload, id: string, isPrimary: boolean, dataPa
     ledger.mark(set, path, 'replaced', `${id} has its own, so that it can run beside the release`);
   }
   const mount = server.mountAt(dataPath);
-  if (mount) server.mark(['volumeMounts', mount.index], 'replaced', `${id} has claims of its own`);
+  if (mount) server.mark(['volumeMounts', mount.index], 'replaced', `${id} has PVCs of its own`);
   for (const key of Object.keys(annotationsOf(spec.template)).filter((each) => each.startsWith('prometheus.io/'))) {
     ledger.mark(
       set,

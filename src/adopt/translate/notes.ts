@@ -39,7 +39,7 @@ export function noteAutoscalers({ objects, sets: old, ledger }: Release, sets: r
     if (target !== undefined && declaredReplicas(target) === undefined) continue;
     const words = target
       ? 'each apply resets the replicas that it has set. Leave replicas out, or delete the autoscaler'
-      : 'its set will be gone. Delete it, and set replicas';
+      : 'its StatefulSet will be gone. Delete it, and set replicas';
     ledger.note(autoscaler, 'spec.scaleTargetRef', 'open', words, ['spec', 'scaleTargetRef']);
   }
 }
@@ -117,8 +117,8 @@ export function noteEmptyDirs({ sets, ledger }: Release): void {
         set,
         [...POD, 'volumes', index],
         'open',
-        'its files are not on a claim, and end with the pod. The ' +
-          'steps restart no pod, but your next change of the pods does: if it has data, copy them to a claim first',
+        'its files are not on a PVC, and end with the pod. The ' +
+          'steps restart no pod, but your next change of the pods does: if it has data, copy them to a PVC first',
       );
     });
   }

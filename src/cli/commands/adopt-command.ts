@@ -49,7 +49,7 @@ export function adoptCommand(paths: readonly string[], flags: AdoptFlags, termin
   if (flags.release === undefined && /^release-name(?:-|$)/.test(adoption.name)) {
     throw new UsageError(
       'the chart is rendered without the name of its release, which is part of the names of its ' +
-        'claims: add --release NAME, or give the name to helm template',
+        'PVCs: add --release NAME, or give the name to helm template',
     );
   }
   const folder = flags.out ?? `adopt-${adoption.name}`;
@@ -94,7 +94,7 @@ function writeFolder(folder: string, files: Adopted['files']): void {
     const changed = all.find(({ path, text }) => existsSync(path) && readFileSync(path, 'utf8') !== text);
     if (changed) {
       throw new UsageError(
-        `${changed.path} exists with other contents, so nothing was written: ` + 'name another folder with --out',
+        `${changed.path} exists with other contents, so nothing was written: ` + 'name another directory with --out',
       );
     }
     for (const { path } of all) mkdirSync(dirname(path), { recursive: true });

@@ -4,7 +4,7 @@ import { EXIT } from '../../manifest/exit-code';
 
 export const UNITS = `Manifests that are applied together are proved together, as one unit:
   a kustomization that no other one uses, a Helm chart with its values, whatever Flux or Argo CD
-  point at, and all other manifests, folder by folder if they define an object twice.
+  point at, and all other manifests, directory by directory if they define an object twice.
   kustomize (or kubectl) and helm render them without a network; --no-render runs neither.
 `;
 
@@ -29,7 +29,7 @@ export const PLAN_EXIT_CODES = exitCodes({
   passed: 'no consequence that was found fails, or each is accepted',
   failed: 'something is refused, gets stuck or loses data, and is not accepted',
   unreadable: 'usage error or unreadable input',
-  inconclusive: 'inconclusive: a set is too large for the model, or cannot be rendered',
+  inconclusive: 'inconclusive: a StatefulSet is too large for the model, or cannot be rendered',
 });
 
 export const DIAGNOSE_EXIT_CODES = exitCodes({
@@ -43,7 +43,7 @@ export const VERIFY_EXIT_CODES = exitCodes({
   passed: 'every statement holds',
   failed: 'a statement is wrong, or the certificate is about other manifests',
   unreadable: 'usage error, or not a certificate of this format',
-  inconclusive: 'nothing is wrong, but the checker does not know a statement, or there is none about a set',
+  inconclusive: 'nothing is wrong, but the checker does not know a statement, or there is none about a StatefulSet',
 });
 
 /** The command that pipes live objects into `diagnose`. */

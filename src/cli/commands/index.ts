@@ -60,7 +60,7 @@ function addProve(root: Command, { core, terminal, end }: Invocation): void {
     .option('--no-reductions', 'disable state-space reductions')
     .option('--certificate <file>', 'write every proof and counterexample, for `verify` to check')
     .option('--max-memory <MiB>', 'the memory limit of the run (default: three quarters of the available memory)')
-    .option('--timeout <seconds>', 'the time limit of the run; answers that are missing by then are BOUNDED')
+    .option('--timeout <seconds>', 'the timeout of the run; answers that are missing by then are BOUNDED')
     .option('--workers <number>', 'the number of threads (default: one for each processor, in long runs)')
     .option(
       '--cache <directory>',

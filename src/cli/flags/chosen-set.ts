@@ -11,11 +11,11 @@ function chosenUnit(input: ProveInput, name: string | undefined, within: string 
   const having = within === undefined ? applied : all.filter(({ unit }) => unit === within);
   if (within !== undefined && having.length === 0) {
     const known = all.length === 0 ? 'leave it out' : `write one of ${all.map(({ unit }) => unit).join(', ')}`;
-    throw new UsageError(`--in ${within}: no such unit has ${name ?? 'a set'}: ${known}`);
+    throw new UsageError(`--in ${within}: no such unit has ${name ?? 'a StatefulSet'}: ${known}`);
   }
   if (having.length > 1) {
     throw new UsageError(
-      `${name ?? 'a set'} is applied in ${having.length} places: give one of them as the path:` +
+      `${name ?? 'a StatefulSet'} is applied in ${having.length} places: give one of them as the path:` +
         ` ${having.map(({ unit }) => unit).join(', ')}`,
     );
   }

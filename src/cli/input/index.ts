@@ -146,7 +146,7 @@ function refuseWithoutSet(input: ProveInput): void {
   if (nothing === undefined) return;
   throw new UsageError(
     `${nothing} in ${counted(input.files, 'file')}.` +
-      ' Name the folder that `cdk8s synth`, `helm template` or `kustomize build` wrote',
+      ' Name the directory that `cdk8s synth`, `helm template` or `kustomize build` wrote',
   );
 }
 

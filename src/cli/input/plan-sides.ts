@@ -41,7 +41,7 @@ export function withMerge<T>(
   if (existsSync(first)) {
     if (second === undefined) {
       throw new UsageError(
-        `${first} is a file or folder: name what it is compared with, as in plan OLD NEW, or a commit`,
+        `${first} is a file or directory: name what it is compared with, as in plan OLD NEW, or a commit`,
       );
     }
     const versions = twoFolders(first, second, finding);

@@ -45,7 +45,7 @@ export function verificationText(file: string, verification: Verification): stri
 const ON_TRUST =
   'Taken from the certificate without a check: what pods need to become ready, whose names resolve,' +
   ' what a PodDisruptionBudget allows, ' +
-  'where pods and volumes can be, and that fewer replicas, nodes or claims stand for more,' +
+  'where pods and volumes can be, and that fewer replicas, nodes or PVCs stand for more,' +
   ' also for every replica count.';
 
 function comparison(otherwise: readonly string[] | undefined): string[] {
@@ -115,7 +115,7 @@ function conclusion(claims: readonly VerifiedClaim[], exitCode: number): string 
   const of = `of ${counted(claims.length, 'statement')}`;
   if (claims.length === 0 && exitCode === 3) return 'Exit 3: the certificate states nothing, so nothing is verified.';
   if (exitCode === 3 && count('not verified') === '0')
-    return `Exit 3: every statement holds (${counted(claims.length, 'statement')}), but there is none about some sets.`;
+    return `Exit 3: every statement holds (${counted(claims.length, 'statement')}), but there is none about some StatefulSets.`;
   if (exitCode === 3)
     return (
       'Exit 3: nothing is wrong, but not everything could be verified (not verified:' +

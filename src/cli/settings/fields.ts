@@ -87,7 +87,7 @@ const pathBelow = (path: string): readonly string[] =>
 const app: FieldReader<AppSetting> = record('an app', {
   path: required(validText('the path of an app', pathBelow)),
   command: required(validText('the command', notEmpty)),
-  output: absent(validText('the output folder', notEmpty)),
+  output: absent(validText('the output directory', notEmpty)),
 });
 
 const day: FieldReader<string> = validText('the day of until', (text) => {
@@ -99,7 +99,7 @@ const day: FieldReader<string> = validText('the day of until', (text) => {
 const acceptance: FieldReader<AcceptanceSetting> = record('an acceptance', {
   rule: required(validText('the rule', unknownRule(ACCEPTABLE))),
   set: absent(
-    validText('the set', (name) =>
+    validText('the StatefulSet', (name) =>
       /^[^/\s]+(\/[^/\s]+)?$/.test(name) ? [] : ['it is not a name such as db or prod/db'],
     ),
   ),
@@ -152,7 +152,7 @@ function check({ kubernetes, featureGates, accept }: Omit<SettingsFile, 'at'>, r
   accept.forEach(({ rule, set }, index) => {
     const key = JSON.stringify([rule, set]);
     if (known.has(key))
-      reading.mistake(['accept', index], `${rule} is accepted twice for the same set`, 'keep one of them');
+      reading.mistake(['accept', index], `${rule} is accepted twice for the same StatefulSet`, 'keep one of them');
     known.add(key);
   });
 }

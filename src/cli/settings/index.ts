@@ -111,8 +111,8 @@ function refuseMissing({ cluster, units = [], apps = [], at }: SettingsFile, bes
     advice,
     where: at(...field),
   });
-  const missing = (what: 'file' | 'folder', path: string, ...field: readonly (string | number)[]): Diagnostic[] => {
-    const exists = existsSync(beside(path)) && statSync(beside(path)).isDirectory() === (what === 'folder');
+  const missing = (what: 'file' | 'directory', path: string, ...field: readonly (string | number)[]): Diagnostic[] => {
+    const exists = existsSync(beside(path)) && statSync(beside(path)).isDirectory() === (what === 'directory');
     const advice = 'write its path as seen from the settings file';
     return exists ? [] : [mistake(`there is no ${what} ${beside(path)}`, advice, field)];
   };
@@ -123,9 +123,9 @@ function refuseMissing({ cluster, units = [], apps = [], at }: SettingsFile, bes
   };
   const mistakes = [
     ...(cluster === undefined ? [] : missing('file', cluster, 'cluster')),
-    ...apps.flatMap(({ path }, index) => missing('folder', path, 'apps', index, 'path')),
+    ...apps.flatMap(({ path }, index) => missing('directory', path, 'apps', index, 'path')),
     ...units.flatMap(({ path, values }, index) => [
-      ...missing('folder', path, 'units', index, 'path'),
+      ...missing('directory', path, 'units', index, 'path'),
       ...values.flatMap((file, item) => missing('file', file, 'units', index, 'values', item)),
     ]),
   ];

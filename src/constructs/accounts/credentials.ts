@@ -40,7 +40,7 @@ export interface ExternalSecretOptions {
 export class Credentials {
   /**
    * Random passwords, made in the cluster after the first apply. Their Secret is in no manifest and has no owner, so it
-   * outlives the database as the claims do, also if Argo CD or Flux prune.
+   * outlives the database as the PVCs do, also if Argo CD or Flux prune.
    */
   public static generated(): Credentials {
     return new Credentials((_scope, { name }) => ({ secretName: name, keys: {}, isGenerated: true }));

@@ -2,7 +2,7 @@ import { Cron, Duration } from 'cdk8s';
 import * as kplus from '../kplus';
 
 /**
- * The nodes on which a backup or a restore may run, such as those that can mount its claim.
+ * The nodes on which a backup or a restore may run, such as those that can mount its PVC.
  */
 export interface TaskScheduling {
   /**
@@ -21,13 +21,13 @@ export interface TaskScheduling {
 }
 
 /**
- * A folder in S3, Google Cloud Storage, Azure Blob Storage or any other store that rclone supports.
+ * A directory in S3, Google Cloud Storage, Azure Blob Storage or any other store that rclone supports.
  *
  * @see https://rclone.org/overview/
  * @deprecated Write a `Bucket`.
  */
 export interface ObjectStore {
-  /** The bucket and the folder in it, such as `backups/production`. Databases with different names can share it. */
+  /** The bucket and the directory in it, such as `backups/production`. Databases with different names can share it. */
   readonly path: string;
 
   /**
@@ -81,21 +81,21 @@ export interface BackupOptions {
   readonly schedule: Cron;
 
   /**
-   * The claim that backups are written to. Create it outside of the database, or it is deleted with the database. Its
+   * The PVC that backups are written to. Create it outside of the database, or it is deleted with the database. Its
    * storage should not be on the nodes either.
    */
   readonly claim: kplus.IPersistentVolumeClaim;
 
   /**
-   * A store that each backup is copied to from the claim. Nothing is ever deleted there, so give the bucket a rule that
+   * A store that each backup is copied to from the PVC. Nothing is ever deleted there, so give the bucket a rule that
    * deletes old objects.
    *
-   * @default - none: backups are lost with the claim
+   * @default - none: backups are lost with the PVC
    */
   readonly objectStore?: ObjectStore;
 
   /**
-   * The number of backups to keep in the claim. At least 1. The claim needs room for one more. Backups of another
+   * The number of backups to keep in the PVC. At least 1. The PVC needs room for one more. Backups of another
    * history, such as those from before a lost volume, are neither counted nor deleted.
    *
    * @default 7
@@ -140,7 +140,7 @@ export interface BackupOptions {
  * @deprecated Write `InitialData`.
  */
 export interface RestoreOptions {
-  /** The claim with the backups. */
+  /** The PVC with the backups. */
   readonly claim: kplus.IPersistentVolumeClaim;
 
   /**
@@ -153,7 +153,7 @@ export interface RestoreOptions {
 
   /**
    * The namespace of the database whose backups are restored, if several databases with this name have written to the
-   * claim or the path. Not with `file`. Backups name their namespace from 1.4.0 on.
+   * PVC or the path. Not with `file`. Backups name their namespace from 1.4.0 on.
    *
    * @default - the only one. With several, the restore fails and lists them
    */
@@ -161,7 +161,7 @@ export interface RestoreOptions {
 
   /**
    * For PostgreSQL, in place of a file: replays the `archive` of a database with this name from `objectStore`, up to a
-   * time in UTC, such as `2026-01-02T03:04:05Z`, or with `latest` to its end. The claim needs room for the archive, the
+   * time in UTC, such as `2026-01-02T03:04:05Z`, or with `latest` to its end. The PVC needs room for the archive, the
    * data and a dump.
    *
    * @default - a file is restored
@@ -177,9 +177,9 @@ export interface RestoreOptions {
   readonly resources?: kplus.ContainerResources;
 
   /**
-   * A store from which the file is first copied to the claim, which may be empty.
+   * A store from which the file is first copied to the PVC, which may be empty.
    *
-   * @default - none: the file is in the claim
+   * @default - none: the file is in the PVC
    */
   readonly objectStore?: ObjectStore;
 

@@ -4,7 +4,7 @@ export interface BucketOptions {
   readonly name: string;
 
   /**
-   * The folder in the bucket, such as `production`. Databases can share one.
+   * The directory in the bucket, such as `production`. Databases can share one.
    *
    * @default - the root of the bucket
    */

@@ -32,7 +32,7 @@ export function transfer(scope: Construct, role: string, store: ObjectStore, tex
     refuse(
       scope,
       `the path of the object store is '${store.path}'`,
-      'rclone takes a bucket and a folder, and reads the kind and the address of the store from the Secret',
+      'rclone takes a bucket and a directory, and reads the kind and the address of the store from the Secret',
       "Write a path such as 'backups/production'",
     );
   }

@@ -24,7 +24,7 @@ export function requireQuorum(where: Construct, engine: string, { replicas, disr
   if (staying < majority) {
     refuse(
       where,
-      `the disruption budget leaves ${staying} of ${replicas} ${engine} servers`,
+      `the PodDisruptionBudget leaves ${staying} of ${replicas} ${engine} servers`,
       `a majority is ${majority}, so a drain may stop the database`,
       `Leave disruptionBudget out for one at a time, or let at most ${replicas - majority} be unavailable`,
     );

@@ -92,9 +92,9 @@ function growDataClaims(scope: Construct, workload: StatefulWorkload, props: Sta
     workload._claimTemplates.find(({ name }) => name === claimName) ??
     refuse(
       scope,
-      `there is initialStorage, and no claim template '${claimName}'`,
-      'no claim would grow',
-      'Leave initialStorage out. To grow an existing claim, change that claim',
+      `there is initialStorage, and no volumeClaimTemplate '${claimName}'`,
+      'no PVC would grow',
+      'Leave initialStorage out. To grow an existing PVC, change that PVC',
     );
   template._growTo(storage);
   workload._addGrownClaims(template);

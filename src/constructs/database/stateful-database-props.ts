@@ -31,7 +31,7 @@ export interface StatefulDatabaseProps {
    */
   readonly replicas: number;
 
-  /** The storage of each server. Claims never shrink. To grow them, write the old size in `initialStorage`. */
+  /** The storage of each server. PVCs never shrink. To grow them, write the old size in `initialStorage`. */
   readonly storage: Size;
 
   /**
@@ -43,11 +43,11 @@ export interface StatefulDatabaseProps {
   readonly defaults?: Defaults;
 
   /**
-   * The `storage` with which the database was created. The claim template keeps this size, because the API server
-   * refuses any change of it, and so do the settings that follow the storage. The claims with the data become objects
+   * The `storage` with which the database was created. The volumeClaimTemplate keeps this size, because the API server
+   * refuses any change of it, and so do the settings that follow the storage. The PVCs with the data become objects
    * of the chart, and grow to `storage` without a restart.
    *
-   * @default - the same as `storage`, and the chart has no claims
+   * @default - the same as `storage`, and the chart has no PVCs
    * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/how-to/grow-claims.md
    */
   readonly initialStorage?: Size;
@@ -60,15 +60,16 @@ export interface StatefulDatabaseProps {
   readonly name?: string;
 
   /**
-   * The labels by which the set, its Services and its budget select the pods. They cannot be changed once the set
-   * exists. Write them to keep those of a set that the database replaces.
+   * The labels by which the StatefulSet, its Services and its PodDisruptionBudget select the pods. They cannot be
+   * changed once the StatefulSet exists. Write them to keep those of a StatefulSet that the database replaces.
    *
-   * @default - `app.kubernetes.io/name` with the engine, and `app.kubernetes.io/instance` with the name of the set
+   * @default - `app.kubernetes.io/name` with the engine, and `app.kubernetes.io/instance` with the name of the
+   * StatefulSet
    */
   readonly matchLabels?: { [key: string]: string };
 
   /**
-   * The headless Service that gives the servers their DNS names. It cannot be changed once the set exists.
+   * The headless Service that gives the servers their DNS names. It cannot be changed once the StatefulSet exists.
    *
    * @default GoverningService.create()
    */
@@ -82,15 +83,15 @@ export interface StatefulDatabaseProps {
   readonly claim?: Claim;
 
   /**
-   * The name of the template for the claims with the data, which are called `<claimName>-<name>-<ordinal>`. If you
-   * change it, the servers get new, empty claims.
+   * The name of the template for the PVCs with the data, which are called `<claimName>-<name>-<ordinal>`. If you
+   * change it, the servers get new, empty PVCs.
    *
    * @default 'data'
    */
   readonly claimName?: string;
 
   /**
-   * The storage class of every claim.
+   * The storage class of every PVC.
    *
    * @default - the default class of the cluster
    */
@@ -195,10 +196,10 @@ export interface StatefulDatabaseProps {
 
   /**
    * Whether the servers create an empty database when all volumes are lost, as a cache should. If not, the Job
-   * `<name>-record` notes in a ConfigMap that the database exists, and they stay closed until it is restored.
+   * `<name>-record` notes in a ConfigMap that the database exists, and they accept no connections until it is restored.
    *
    * @default - true before `Defaults.V1_3`. From then on false, except with `Claim.none()`, and for a database without
-   * `backups` whose retention policy deletes its claims, or that is a Valkey which evicts any key or saves none
+   * `backups` whose retention policy deletes its PVCs, or that is a Valkey which evicts any key or saves none
    */
   readonly mayStartEmpty?: boolean;
 
@@ -264,7 +265,7 @@ export interface StatefulDatabaseProps {
   readonly startupTimeout?: Duration;
 
   /**
-   * When the claims of removed servers are deleted.
+   * When the PVCs of removed servers are deleted.
    *
    * @default - left to the API server: never
    */
@@ -287,7 +288,7 @@ export interface StatefulDatabaseProps {
   /**
    * The number of servers that may be unavailable during a drain or another voluntary disruption.
    *
-   * @default - at most 1 unavailable; no budget for a database of at most one server
+   * @default - at most 1 unavailable; no PodDisruptionBudget for a database of at most one server
    */
   readonly disruptionBudget?: DisruptionBudget;
 

@@ -21,8 +21,8 @@ import { namedService } from '../workload/services';
 import { StatefulWorkload } from '../workload/stateful-workload';
 
 /**
- * A database: servers that replicate each other, a claim for each server, Services for clients, and a disruption
- * budget. The engine chooses safe settings; to override one, set the property of that name.
+ * A database: servers that replicate each other, a PVC for each server, Services for clients, and a disruption
+ * PodDisruptionBudget. The engine chooses safe settings; to override one, set the property of that name.
  *
  * `ApiObject.of(database)` is the StatefulSet, for JSON patches. `database.workload` accepts sidecars, tolerations and
  * everything else that a StatefulWorkload has.

@@ -11,7 +11,7 @@ import { ReadinessModel } from '../workload/readiness-model';
 import { StatefulWorkload } from '../workload/stateful-workload';
 
 /**
- * Options of `Engine.custom`, for a server that runs in one container with one claim.
+ * Options of `Engine.custom`, for a server that runs in one container with one PVC.
  *
  * The container has the variables POD_NAME, with the name of its pod, and POD_HOST, with the DNS name for the other
  * servers. If `member` is set, MEMBERS has the list of all servers. Kubernetes expands variables in arguments:
@@ -77,7 +77,9 @@ export interface CustomEngineOptions {
    */
   readonly metricsPort?: string;
 
-  /** The mount path of the claim. Keep the data in a folder below it, because a new volume may contain `lost+found`. */
+  /**
+   * The mount path of the PVC. Keep the data in a directory below it, because a new volume may contain `lost+found`.
+   */
   readonly dataPath: string;
 
   /**
@@ -88,7 +90,7 @@ export interface CustomEngineOptions {
   readonly files?: { [name: string]: string };
 
   /**
-   * The folder of the configuration files.
+   * The directory of the configuration files.
    *
    * @default - `/etc/` and the name of the engine
    */

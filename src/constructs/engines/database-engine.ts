@@ -35,12 +35,12 @@ export abstract class DatabaseEngine {
   /** The time that a server gets to stop cleanly. If it is killed earlier, its next start takes longer. */
   public abstract readonly terminationGracePeriod: Duration;
 
-  /** The user and groups that the image expects. `fsGroup` gives them write access to the claims. */
+  /** The user and groups that the image expects. `fsGroup` gives them write access to the PVCs. */
   public abstract readonly securityContext: kplus.PodSecurityContextProps;
 
   /**
    * Whether the servers answer only while a majority of them runs. If so, their number has to be odd, and a disruption
-   * budget keeps node drains from stopping the majority.
+   * PodDisruptionBudget keeps node drains from stopping the majority.
    */
   public readonly needsMajority: boolean = false;
 
@@ -92,7 +92,7 @@ export abstract class DatabaseEngine {
   public abstract clientServices(request: DatabaseRequest): ClientService[];
 
   /**
-   * Adds the containers and the claims.
+   * Adds the containers and the PVCs.
    *
    * @param workload the StatefulSet, with its governing Service
    * @param request the options of the user
@@ -118,7 +118,7 @@ export abstract class DatabaseEngine {
   }
 
   /**
-   * Returns the task that writes a backup. The claim for backups is mounted at `/backups`, and the variable KEEP has
+   * Returns the task that writes a backup. The PVC for backups is mounted at `/backups`, and the variable KEEP has
    * the number of backups to keep. For `Backups.toBucket`, name the file like `$NAME-20260102T030000Z.gz`, in UTC.
    *
    * @param workload the StatefulSet
@@ -135,7 +135,7 @@ export abstract class DatabaseEngine {
   }
 
   /**
-   * Returns the task that restores a backup into an empty database. The claim for backups is mounted at `/backups`, and
+   * Returns the task that restores a backup into an empty database. The PVC for backups is mounted at `/backups`, and
    * the variable FILE has the file to restore. The task must not change a database that has data, and has to succeed if
    * it runs again.
    *

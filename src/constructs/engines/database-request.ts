@@ -14,7 +14,7 @@ export interface DatabaseRequest {
   readonly storage: Size;
 
   /**
-   * The storage class of every claim.
+   * The storage class of every PVC.
    *
    * @default - the default class of the cluster
    */
@@ -94,14 +94,14 @@ export interface DatabaseRequest {
   readonly recorded?: boolean;
 
   /**
-   * The claim that backups are written to, for engines whose servers write them.
+   * The PVC that backups are written to, for engines whose servers write them.
    *
    * @default - there are no backups
    */
   readonly backupClaim?: kplus.IPersistentVolumeClaim;
 
   /**
-   * The claim with the backup to restore, for engines whose servers read it.
+   * The PVC with the backup to restore, for engines whose servers read it.
    *
    * @default - nothing is restored
    */

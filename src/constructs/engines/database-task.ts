@@ -21,7 +21,7 @@ export interface DatabaseTask {
   readonly environment?: { [name: string]: kplus.EnvValue };
 
   /**
-   * More volumes, such as a ConfigMap with scripts. A backup or restore always has the claim with the backups.
+   * More volumes, such as a ConfigMap with scripts. A backup or restore always has the PVC with the backups.
    *
    * @default - none
    */

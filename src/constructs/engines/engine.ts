@@ -32,7 +32,7 @@ export class Engine {
    * applications databases and roles of their own.
    *
    * With `Defaults.V1_4` or `failover`, a standby takes over when the primary is lost. Otherwise nobody can write while
-   * the primary is away, and if the primary loses its volume, it stays closed until somebody runs the command that its
+   * the primary is away, and if the primary loses its volume, it accepts no connections until somebody runs the command that its
    * log names, which copies the data of a standby.
    *
    * A backup is an SQL file with all databases and roles, written by `pg_dumpall`. Later releases can restore it, too.
@@ -255,7 +255,7 @@ export class Engine {
   }
 
   /**
-   * Any other server that runs in one container with one claim. Take care with `readinessModel`: it decides whether the
+   * Any other server that runs in one container with one PVC. Take care with `readinessModel`: it decides whether the
    * servers start together or one by one, and `prove` uses it to check that they can start.
    *
    * ```ts

@@ -1,5 +1,5 @@
 /**
- * The initial contents of the volumes. Every claim of the template gets its own copy, also claims that are added by
+ * The initial contents of the volumes. Every PVC of the template gets its own copy, also PVCs that are added by
  * later scaling.
  *
  * @see https://kubernetes.io/docs/concepts/storage/persistent-volumes/#volume-populators-and-data-sources
@@ -8,16 +8,16 @@ export class ClaimDataSource {
   /**
    * A snapshot of a volume. Ask for at least as much storage as that volume has.
    *
-   * @param name the name of the VolumeSnapshot, in the namespace of the set
+   * @param name the name of the VolumeSnapshot, in the namespace of the StatefulSet
    */
   public static volumeSnapshot(name: string): ClaimDataSource {
     return new ClaimDataSource('VolumeSnapshot', name, 'snapshot.storage.k8s.io');
   }
 
   /**
-   * Another claim, whose volume is cloned. It must have the same storage class.
+   * Another PVC, whose volume is cloned. It must have the same storage class.
    *
-   * @param name the name of the PersistentVolumeClaim, in the namespace of the set
+   * @param name the name of the PersistentVolumeClaim, in the namespace of the StatefulSet
    */
   public static persistentVolumeClaim(name: string): ClaimDataSource {
     return new ClaimDataSource('PersistentVolumeClaim', name);
@@ -28,7 +28,7 @@ export class ClaimDataSource {
    *
    * @param apiGroup such as `populators.example.com`
    * @param kind such as `Backup`
-   * @param name the name of the object, in the namespace of the set
+   * @param name the name of the object, in the namespace of the StatefulSet
    */
   public static custom(apiGroup: string, kind: string, name: string): ClaimDataSource {
     return new ClaimDataSource(kind, name, apiGroup);

@@ -1,29 +1,29 @@
 /**
- * Whether a claim is kept when its pod no longer needs it.
+ * Whether a PVC is kept when its pod no longer needs it.
  */
 export enum ClaimRetention {
-  /** The claim and its data stay until somebody deletes them. */
+  /** The PVC and its data stay until somebody deletes them. */
   RETAIN = 'Retain',
 
-  /** The claim is deleted after its pod. The reclaim policy of the volume decides whether the data is deleted too. */
+  /** The PVC is deleted after its pod. The reclaim policy of the volume decides whether the data is deleted too. */
   DELETE = 'Delete',
 }
 
 /**
- * When claims made from templates are deleted.
+ * When PVCs made from templates are deleted.
  *
  * @see https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#persistentvolumeclaim-retention
  */
 export interface PersistentVolumeClaimRetentionPolicy {
   /**
-   * Whether claims are kept when the StatefulSet is deleted.
+   * Whether PVCs are kept when the StatefulSet is deleted.
    *
    * @default ClaimRetention.RETAIN
    */
   readonly whenDeleted?: ClaimRetention;
 
   /**
-   * Whether claims are kept when scaling down removes their pods. With `DELETE`, an autoscaler deletes data.
+   * Whether PVCs are kept when scaling down removes their pods. With `DELETE`, an autoscaler deletes data.
    *
    * @default ClaimRetention.RETAIN
    */

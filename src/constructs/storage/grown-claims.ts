@@ -25,8 +25,8 @@ export function grownClaims(
   if (replicas === undefined) {
     refuse(
       template,
-      `claim '${template.name}' has initialStorage, and the set has no replicas`,
-      'it is not known which claims exist',
+      `PVC '${template.name}' has initialStorage, and the StatefulSet has no replicas`,
+      'it is not known which PVCs exist',
       'Write replicas, or leave initialStorage out and take the steps that `plan` prints',
     );
   }

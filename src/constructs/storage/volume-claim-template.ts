@@ -8,23 +8,23 @@ import { refuse } from '../validation/refuse';
 import { requireLabels, requireName } from '../validation/require';
 
 /**
- * The claim that each pod gets. Its properties cannot be changed once the StatefulSet exists.
+ * The PVC that each pod gets. Its properties cannot be changed once the StatefulSet exists.
  */
 export interface VolumeClaimTemplateOptions {
   /**
    * The storage of each pod.
    *
-   * Claims never shrink. To grow those of a set that exists, write the old size in `initialStorage`.
+   * PVCs never shrink. To grow those of a StatefulSet that exists, write the old size in `initialStorage`.
    *
    * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/how-to/grow-claims.md
    */
   readonly storage: Size;
 
   /**
-   * The `storage` with which the set was created. The claim template keeps this size, because the API server refuses
-   * any change of it. The claims become objects of the chart, and grow to `storage` without a restart.
+   * The `storage` with which the StatefulSet was created. The volumeClaimTemplate keeps this size, because the API
+   * server rejects any change of it. The PVCs become objects of the chart, and grow to `storage` without a restart.
    *
-   * @default - the same as `storage`, and the chart has no claims
+   * @default - the same as `storage`, and the chart has no PVCs
    */
   readonly initialStorage?: Size;
 
@@ -57,7 +57,7 @@ export interface VolumeClaimTemplateOptions {
   readonly dataSource?: ClaimDataSource;
 
   /**
-   * Selects existing volumes by their labels. No volume is provisioned for a claim with a selector.
+   * Selects existing volumes by their labels. No volume is provisioned for a PVC with a selector.
    *
    * @default - any volume
    */
@@ -73,14 +73,14 @@ export interface VolumeClaimTemplateOptions {
   readonly volumeAttributesClassName?: string;
 
   /**
-   * Labels of the claims, for example for backup tools.
+   * Labels of the PVCs, for example for backup tools.
    *
-   * @default - the labels of the selector of the set, which the controller adds to every claim
+   * @default - the labels of the selector of the StatefulSet, which the controller adds to every PVC
    */
   readonly labels?: { [key: string]: string };
 
   /**
-   * Annotations of the claims.
+   * Annotations of the PVCs.
    *
    * @default - none
    */
@@ -88,18 +88,18 @@ export interface VolumeClaimTemplateOptions {
 }
 
 /**
- * A template from which each pod gets its own claim. Mount it like other storage: `container.mount('/var/lib/data',
- * claim)`.
+ * A template from which each pod gets its own PVC. Mount it like other storage:
+ * `container.mount('/var/lib/data', claim)`.
  *
- * In contrast, `Volume.fromPersistentVolumeClaim` makes all pods share one claim.
+ * In contrast, `Volume.fromPersistentVolumeClaim` makes all pods share one PVC.
  *
  * @see https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#volume-claim-templates
  */
 export class VolumeClaimTemplate extends Construct implements kplus.IStorage {
-  /** The name of the template. The claims are called `<name>-<set>-<ordinal>`. */
+  /** The name of the template. The PVCs are called `<name>-<set>-<ordinal>`. */
   public readonly name: string;
 
-  /** The volume that containers mount. In each pod, the controller replaces it with the claim of the pod. */
+  /** The volume that containers mount. In each pod, the controller replaces it with the PVC of the pod. */
   public readonly volume: kplus.Volume;
 
   private options: VolumeClaimTemplateOptions;
@@ -114,15 +114,15 @@ export class VolumeClaimTemplate extends Construct implements kplus.IStorage {
     if (dnsLabel(name).length > 0) {
       refuse(
         this,
-        `the claim name '${name}' is not a DNS label`,
-        'the API server refuses it as the name of a volume',
+        `the PVC name '${name}' is not a DNS label`,
+        'the API server rejects it as the name of a volume',
         "Use at most 63 lower-case letters, digits and hyphens, such as 'data'",
       );
     }
     if (options.storage.toKibibytes() <= 0) {
       refuse(
         this,
-        `claim '${name}' asks for ${options.storage.asString()} of storage`,
+        `PVC '${name}' asks for ${options.storage.asString()} of storage`,
         'the API server accepts only positive sizes',
         'Write how much each pod needs, such as Size.gibibytes(10)',
       );
@@ -139,12 +139,12 @@ export class VolumeClaimTemplate extends Construct implements kplus.IStorage {
     this.volume = kplus.Volume.fromEmptyDir(this, 'Volume', name);
   }
 
-  /** Whether the claim is for a raw block device instead of a file system. */
+  /** Whether the PVC is for a raw block device instead of a file system. */
   public get isDevice(): boolean {
     return this.options.volumeMode === kplus.PersistentVolumeMode.BLOCK;
   }
 
-  /** The VolumeAttributesClass of the claim. */
+  /** The VolumeAttributesClass of the PVC. */
   public get volumeAttributesClassName(): string | undefined {
     return this.options.volumeAttributesClassName;
   }
@@ -154,17 +154,17 @@ export class VolumeClaimTemplate extends Construct implements kplus.IStorage {
   }
 
   /**
-   * Gives a container the raw block device of a claim with `volumeMode: PersistentVolumeMode.BLOCK`.
+   * Gives a container the raw block device of a PVC with `volumeMode: PersistentVolumeMode.BLOCK`.
    *
    * @param container a container of the workload
    * @param devicePath the path of the device in the container, such as `/dev/data`
-   * @throws if the claim is for a file system, or if the path is not absolute
+   * @throws if the PVC is for a file system, or if the path is not absolute
    */
   public attachTo(container: kplus.Container, devicePath: string): void {
     if (!this.isDevice) {
       refuse(
         this,
-        `claim '${this.name}' is attached as a device`,
+        `PVC '${this.name}' is attached as a device`,
         'it asks for a file system',
         'Mount it with container.mount, or give it volumeMode: PersistentVolumeMode.BLOCK',
       );
@@ -172,7 +172,7 @@ export class VolumeClaimTemplate extends Construct implements kplus.IStorage {
     if (!devicePath.startsWith('/')) {
       refuse(
         this,
-        `the device path of claim '${this.name}' is '${devicePath}'`,
+        `the device path of PVC '${this.name}' is '${devicePath}'`,
         'the container runtime needs an absolute path',
         "Write one such as '/dev/data'",
       );
@@ -270,8 +270,8 @@ function requireGrowth(where: Construct, { storage, initialStorage = storage }: 
   refuse(
     where,
     `initialStorage is ${initialStorage.asString()}, and storage ${storage.asString()}`,
-    'a claim can only grow',
-    'Write the size with which the set was created in initialStorage, and a larger one in storage',
+    'a PVC can only grow',
+    'Write the size with which the StatefulSet was created in initialStorage, and a larger one in storage',
   );
 }
 
@@ -281,7 +281,7 @@ function requireModes(where: Construct, name: string, modes: kplus.PersistentVol
   if (modes.length === 0) {
     refuse(
       where,
-      `claim '${name}' has no access mode`,
+      `PVC '${name}' has no access mode`,
       'the API server wants at least one',
       'Leave accessModes out for ReadWriteOnce',
     );
@@ -289,7 +289,7 @@ function requireModes(where: Construct, name: string, modes: kplus.PersistentVol
   if (modes.length > 1 && modes.includes(kplus.PersistentVolumeAccessMode.READ_WRITE_ONCE_POD)) {
     refuse(
       where,
-      `claim '${name}' has READ_WRITE_ONCE_POD beside other access modes`,
+      `PVC '${name}' has READ_WRITE_ONCE_POD beside other access modes`,
       'a volume for one pod alone cannot be for others as well',
       'Write only READ_WRITE_ONCE_POD, or leave it out',
     );

@@ -30,7 +30,7 @@ export function requireSeconds(where: IConstruct, field: string, value: Duration
 export function requireName(where: IConstruct, field: string, value: string | undefined, rule: NameRule): void {
   const error = nameError(value, rule);
   if (error === undefined) return;
-  refuse(where, `${field} is '${value}'`, `the API server refuses it: ${error}`, 'Write a name that follows this rule');
+  refuse(where, `${field} is '${value}'`, `the API server rejects it: ${error}`, 'Write a name that follows this rule');
 }
 
 /** Warns of a name that no Secret can have. A patch may still replace it. */

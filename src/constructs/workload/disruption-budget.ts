@@ -2,10 +2,12 @@ import { intOrString } from './percent-or-absolute';
 import * as kplus from '../kplus';
 
 /**
- * Whether a pod that is not ready may be evicted while the budget is used up.
+ * Whether a pod that is not ready may be evicted while the PodDisruptionBudget is used up.
  */
 export enum UnhealthyPodEvictionPolicy {
-  /** Only if the budget allows it. A set that cannot become healthy blocks the drain of its nodes. */
+  /**
+   * Only if the PodDisruptionBudget allows it. A StatefulSet that cannot become healthy blocks the drain of its nodes.
+   */
   IF_HEALTHY_BUDGET = 'IfHealthyBudget',
 
   /** Always, since the pod serves nobody. A member that is recovering may be evicted again and again. */
@@ -13,19 +15,19 @@ export enum UnhealthyPodEvictionPolicy {
 }
 
 /**
- * Options of a disruption budget.
+ * Options of a PodDisruptionBudget.
  */
 export interface DisruptionBudgetOptions {
   /**
-   * The name of the PodDisruptionBudget. If you adopt an existing set that has one, give its name: it is then replaced.
-   * With two budgets for the same pods, no eviction is possible.
+   * The name of the PodDisruptionBudget. If you adopt an existing StatefulSet that has one, give its name: it is then
+   * replaced. With two PodDisruptionBudgets for the same pods, no eviction is possible.
    *
-   * @default - the name of the set followed by `-disruption-budget`
+   * @default - the name of the StatefulSet followed by `-disruption-budget`
    */
   readonly name?: string;
 
   /**
-   * Whether a pod that is not ready may be evicted while the budget is used up.
+   * Whether a pod that is not ready may be evicted while the PodDisruptionBudget is used up.
    *
    * @default - left to the API server: IfHealthyBudget
    * @see https://kubernetes.io/docs/tasks/run-application/configure-pdb/#unhealthy-pod-eviction-policy

@@ -39,8 +39,8 @@ export class GoverningService {
   }
 
   /**
-   * No Service, and no DNS names for the pods. For a set whose replicas are never reached by name, such as consumers of
-   * a queue.
+   * No Service, and no DNS names for the pods. For a StatefulSet whose replicas are never reached by name, such as
+   * consumers of a queue.
    */
   public static none(): GoverningService {
     return new GoverningService(false, '', true);

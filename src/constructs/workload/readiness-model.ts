@@ -1,5 +1,5 @@
 /**
- * The pods that a replica needs in order to become ready. From this `prove` derives whether the set starts, and
+ * The pods that a replica needs in order to become ready. From this `prove` derives whether the StatefulSet starts, and
  * whether it restarts after all pods were lost at once.
  */
 export enum ReadinessModel {

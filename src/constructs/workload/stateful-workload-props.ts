@@ -18,21 +18,21 @@ import { PersistentVolumeClaimRetentionPolicy } from '../storage/claim-retention
  */
 export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
   /**
-   * The name of the StatefulSet. The names of its pods, claims and hosts begin with it. At most 52 lower-case letters,
+   * The name of the StatefulSet. The names of its pods, PVCs and hosts begin with it. At most 52 lower-case letters,
    * digits and hyphens.
    *
-   * If you change it, you get a new set with new, empty claims. So it never depends on the place of the construct in
-   * the tree.
+   * If you change it, you get a new StatefulSet with new, empty PVCs. So it never depends on the place of the construct
+   * in the tree.
    *
    * @default - the id of the construct in lower case, without path and hash
    */
   readonly name?: string;
 
   /**
-   * The labels by which the set, its Service and its budget select the pods. They cannot be changed once the set
-   * exists.
+   * The labels by which the StatefulSet, its Service and its PodDisruptionBudget select the pods. They cannot be
+   * changed once the StatefulSet exists.
    *
-   * @default - `app.kubernetes.io/name` and `app.kubernetes.io/instance`, both with the name of the set
+   * @default - `app.kubernetes.io/name` and `app.kubernetes.io/instance`, both with the name of the StatefulSet
    */
   readonly matchLabels?: { [key: string]: string };
 
@@ -46,7 +46,7 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
   /**
    * The number of pods. At least 0. Leave it out if an autoscaler sets it, or every deployment resets it.
    *
-   * @default - left to the API server: 1 for a new set, unchanged for an existing one
+   * @default - left to the API server: 1 for a new StatefulSet, unchanged for an existing one
    */
   readonly replicas?: number;
 
@@ -58,7 +58,8 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
   readonly service?: GoverningService;
 
   /**
-   * Whether pods are created and deleted one after the other or all at once. Cannot be changed once the set exists.
+   * Whether pods are created and deleted one after the other or all at once. Cannot be changed once the StatefulSet
+   * exists.
    *
    * @default - left to the API server: OrderedReady
    */
@@ -94,7 +95,7 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
   readonly ordinalsStart?: number;
 
   /**
-   * When the claims of removed pods are deleted.
+   * When the PVCs of removed pods are deleted.
    *
    * @default - left to the API server: never
    */
@@ -198,7 +199,7 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
   /**
    * The number of replicas that may be unavailable during a drain or another voluntary disruption.
    *
-   * @default - at most 1 unavailable; no budget for a set of at most one replica
+   * @default - at most 1 unavailable; no PodDisruptionBudget for a StatefulSet of at most one replica
    */
   readonly disruptionBudget?: DisruptionBudget;
 

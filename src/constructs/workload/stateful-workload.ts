@@ -26,7 +26,7 @@ import { refuse } from '../validation/refuse';
  * Containers, volumes, connections, scheduling, Services and autoscalers of cdk8s-plus work with it. There are two
  * differences:
  *
- * - Names and selectors do not depend on the place in the tree, because a construct that moves must keep its claims.
+ * - Names and selectors do not depend on the place in the tree, because a construct that moves must keep its PVCs.
  *   Only the names of NetworkPolicies that `connections` creates still do.
  * - Containers that are added here get no resource requests or limits, no read-only root file system and no limit of 30
  *   seconds for their start, unless you write them. With a port, they get a startup probe that allows an hour. A
@@ -156,7 +156,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     return this._lastContainer ? [...others, this._lastContainer] : others;
   }
 
-  /** Uses the selector of the set instead of a label that depends on the place in the tree. */
+  /** Uses the selector of the StatefulSet instead of a label that depends on the place in the tree. */
   public toPodSelectorConfig(): kplus.PodSelectorConfig {
     return {
       labelSelector: selectorOf(this),
@@ -256,14 +256,14 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   }
 
   /**
-   * Gives every pod its own claim, which it keeps when it restarts or moves to another node.
+   * Gives every pod its own PVC, which it keeps when it restarts or moves to another node.
    *
-   * Claims are written in the order of their names: the API server refuses a change of their order.
+   * PVCs are written in the order of their names: the API server rejects a change of their order.
    *
-   * @param name the name of the template; the claims are called `<name>-<set>-<ordinal>`
-   * @param options the properties of each claim
+   * @param name the name of the template; the PVCs are called `<name>-<set>-<ordinal>`
+   * @param options the properties of each PVC
    * @returns a volume for containers: `container.mount('/var/lib/data', claim)`
-   * @throws if a claim of that name exists
+   * @throws if a PVC of that name exists
    */
   public addClaim(name: string, options: VolumeClaimTemplateOptions): VolumeClaimTemplate {
     const template = this.createClaim(name === 'data' ? (this._dataClaimName ?? name) : name, options);
@@ -279,7 +279,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @param name the name of the volume
    * @param files the contents of the files, by file name
    * @returns a volume for containers: `container.mount('/etc/server', files, { readOnly: true })`
-   * @throws if the API server refuses the name of the volume or of a file, or if the files are larger than 1 MiB
+   * @throws if the API server rejects the name of the volume or of a file, or if the files are larger than 1 MiB
    */
   public addConfigurationFiles(name: string, files: { [name: string]: string }): kplus.Volume {
     requireFiles(this, name, files);
@@ -308,7 +308,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * The host name of a replica for other pods of the namespace. It stays the same when the address changes.
    *
    * @param ordinal the ordinal of the replica
-   * @throws if the set has no governing Service, or if the ordinal is below the first one
+   * @throws if the StatefulSet has no governing Service, or if the ordinal is below the first one
    */
   public podHost(ordinal: number): string {
     const first = this.props.ordinalsStart ?? 0;
@@ -369,7 +369,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     if (this.replicas !== undefined) {
       refuse(
         this,
-        `an autoscaler drives the set although replicas is ${this.replicas}`,
+        `an autoscaler drives the StatefulSet although replicas is ${this.replicas}`,
         `each deployment would set it back to ${this.replicas} and remove the pods of higher ordinals`,
         'Leave out replicas, and give the autoscaler minReplicas',
       );
@@ -449,9 +449,9 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     if (this.claimTemplates.some((template) => template.name === name)) {
       refuse(
         this,
-        `there are two claims named '${name}'`,
+        `there are two PVCs named '${name}'`,
         'a pod has only one volume of a name',
-        'Mount the claim that the first call returned, or give the second another name',
+        'Mount the PVC that the first call returned, or give the second another name',
       );
     }
     if (options.volumeAttributesClassName !== undefined) {
@@ -459,7 +459,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
         this,
         this.props.kubernetes,
         34,
-        `volumeAttributesClassName of claim '${name}'`,
+        `volumeAttributesClassName of PVC '${name}'`,
         'there the API server drops or refuses it',
       );
     }
@@ -528,7 +528,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     refuse(
       this,
       `there are two containers named '${name}'`,
-      'the API server refuses a pod with two containers of one name',
+      'the API server rejects a pod with two containers of one name',
       "Give the second another name with the property 'name'",
     );
   }

@@ -28,7 +28,7 @@ export interface RollingUpdateOptions {
 /**
  * The order and pace in which pods are replaced when the pod template changes.
  *
- * Only a rolling update can have a partition: the API server refuses one with OnDelete.
+ * Only a rolling update can have a partition: the API server rejects one with OnDelete.
  */
 export class UpdateStrategy {
   /** Replaces pods from the highest ordinal down. Each waits until the one before it is available. */

@@ -136,13 +136,13 @@ export function withRetry({ workload }: PodContext, remedy: Remedy): Remedy {
 export function retainSteps(name: string, volume: JsonObject | undefined): Step[] {
   if (volumeSpec(volume ?? {}).persistentVolumeReclaimPolicy === 'Retain') return [];
   const spec = { persistentVolumeReclaimPolicy: 'Retain' };
-  return [{ commands: [patched(CLUSTER, 'pv', name, { spec })], cost: 'keeps the disk when its claim goes' }];
+  return [{ commands: [patched(CLUSTER, 'pv', name, { spec })], cost: 'keeps the disk when its PVC goes' }];
 }
 
 /** A volume is bound to a new claim of the old name if its claimRef has no uid (pv_controller.go:syncVolume). */
 export const rebindStep = (volume: string): Step => ({
   commands: [patched(CLUSTER, 'pv', volume, { spec: { claimRef: { uid: null, resourceVersion: null } } })],
-  cost: 'the volume goes to the new claim of the same name, with its data',
+  cost: 'the volume goes to the new PVC of the same name, with its data',
 });
 
 /** Warns of a tool that would revert a manual change of the spec. */

@@ -68,7 +68,7 @@ function whyUnbound(context: PodContext, claim: JsonObject): Cause | undefined {
       awaited === undefined);
   const event = failure ?? awaited;
   const known = { id: 'claim', stage: 'binding', evidence: event === undefined ? [] : [quoted(event)] } as const;
-  const whose = `whose claim ${name}`;
+  const whose = `whose PVC ${name}`;
   if (!className && (event === undefined ? isOld : /no storage class is set/.test(event.message))) {
     const remedy = withoutClass(context, claim);
     return (
@@ -82,7 +82,7 @@ function whyUnbound(context: PodContext, claim: JsonObject): Cause | undefined {
     return {
       ...known,
       which: `${whose} names the StorageClass ${className}, which does not exist`,
-      why: 'the class of a claim cannot be changed; the claim gets its volume as soon as the class is there',
+      why: 'the class of a PVC cannot be changed; the PVC gets its volume as soon as the class is there',
       remedy: manualRemedy(
         `the StorageClass ${className}${others.length === 0 ? '' : ` (there are ${others.join(', ')})`}`,
       ),
@@ -121,8 +121,8 @@ function isReleasedFrom(context: PodContext, volume: JsonObject, claim: JsonObje
 const releasedVolume = (claim: JsonObject, volume: JsonObject): Cause => ({
   id: 'released-volume',
   stage: 'binding',
-  which: `whose volume ${objectName(volume)} is Released, and still names an earlier claim ${objectName(claim)}`,
-  why: 'the data are there, but a volume is not bound again while its claimRef has the uid of the old claim',
+  which: `whose volume ${objectName(volume)} is Released, and still names an earlier PVC ${objectName(claim)}`,
+  why: 'the data are there, but a volume is not bound again while its claimRef has the uid of the old PVC',
   evidence: [
     {
       object: `PersistentVolume ${objectName(volume)}`,
@@ -180,7 +180,7 @@ function withoutClass({ live }: PodContext, claim: JsonObject): Remedy | undefin
     '--overwrite',
   ]);
   return {
-    steps: [{ commands: [command], cost: 'every claim of the cluster that names no class gets this one' }],
+    steps: [{ commands: [command], cost: 'every PVC of the cluster that names no class gets this one' }],
     changes: 'cause',
   };
 }
@@ -201,7 +201,7 @@ export const lostVolume: CauseRule<PodContext> = (context) => {
   const known = {
     id: 'lost-volume',
     stage: 'binding',
-    which: `whose claim ${name} has lost its volume`,
+    which: `whose PVC ${name} has lost its volume`,
     evidence: [{ object: `PersistentVolumeClaim ${name}`, reason: 'Lost', message: `volume ${volume}` }],
   } as const;
   if (found === undefined) return { ...known, ...withoutVolume(volume) };
@@ -209,26 +209,26 @@ export const lostVolume: CauseRule<PodContext> = (context) => {
     return {
       ...known,
       why: `${volume} is reserved for ${holder}`,
-      remedy: manualRemedy('decide which claim the data belong to'),
+      remedy: manualRemedy('decide which PVC the data belong to'),
     };
   }
   const step = {
     commands: [patched(CLUSTER, 'pv', volume, { spec: { claimRef: { uid, resourceVersion: null } } })],
-    cost: 'the claim binds to the volume again, with its data',
+    cost: 'the PVC binds to the volume again, with its data',
   };
   const steps = [...retainSteps(volume, found), step];
   return {
     ...known,
-    why: `the claimRef of ${volume} lacks the uid of this claim`,
+    why: `the claimRef of ${volume} lacks the uid of this PVC`,
     remedy: { steps, changes: 'cause' },
   };
 };
 
 export const withoutVolume = (volume: string): Pick<Cause, 'why' | 'remedy'> => ({
-  why: 'the PersistentVolume is gone, but its disk may still exist: do not delete the claim before you know',
+  why: 'the PersistentVolume is gone, but its disk may still exist: do not delete the PVC before you know',
   remedy: manualRemedy(
     `create the PersistentVolume ${volume} again, under that name, for the same disk or one from a backup, ` +
-      'with the reclaim policy Retain and without a claimRef; the claim then binds again',
+      'with the reclaim policy Retain and without a claimRef; the PVC then binds again',
   ),
 });
 
@@ -256,8 +256,8 @@ export const keptClaim: CauseRule<PodContext> = (context): Cause | undefined => 
   return {
     id: 'claim-finalizer',
     stage: 'old claim',
-    which: `whose old claim ${name} is stuck in Terminating`,
-    why: `the finalizer ${finalizers} blocks its deletion, and the new pod needs a new claim of that name`,
+    which: `whose old PVC ${name} is stuck in Terminating`,
+    why: `the finalizer ${finalizers} blocks its deletion, and the new pod needs a new PVC of that name`,
     evidence: [{ object: `PersistentVolumeClaim ${name}`, reason: 'metadata.finalizers', message: finalizers }],
     remedy: { steps, changes: 'cause' },
   };
@@ -267,7 +267,7 @@ export const keptClaim: CauseRule<PodContext> = (context): Cause | undefined => 
 export const unexplainedClaim = ({ workload, claims }: PodContext): Explained => ({
   id: 'claim',
   stage: 'binding',
-  which: `whose claim ${claims.length === 1 ? `${claims[0]} ` : ''}has no volume`,
-  why: 'the events of the claim say why',
+  which: `whose PVC ${claims.length === 1 ? `${claims[0]} ` : ''}has no volume`,
+  why: 'the events of the PVC say why',
   look: readOnlyStep(kubectl(workload, ['describe', 'pvc', ...claims])),
 });

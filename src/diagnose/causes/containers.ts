@@ -260,7 +260,7 @@ const fullVolume: Explanation = ({ claims, pod }, container) => {
     id: 'full-volume',
     which: `whose ${containerText(container)} crashes because its volume is full`,
     remedy: manualRemedy(
-      `more space: raise spec.resources.requests.storage of the claim ${claims.join(', ')}${otherwise}`,
+      `more space: raise spec.resources.requests.storage of the PVC ${claims.join(', ')}${otherwise}`,
     ),
     persistsIn: undefined,
   };

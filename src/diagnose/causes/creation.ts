@@ -31,7 +31,7 @@ export function refused(context: PodContext, evidence: Evidence): Cause | undefi
 
 /** The event is about the template that the controller has seen. Any other one may be accepted. */
 const ofTemplate = ({ workload }: PodContext, words: string): Explained => ({
-  which: 'which the API server refuses',
+  which: 'which the API server rejects',
   remedy: templateChange(workload, { words }),
   persistsIn: (template) => same(template, workload.observedTemplate ?? workload.template),
   prefersUndo: true,
@@ -41,7 +41,7 @@ const endingNamespace: Refusal = ({ workload }, error) => {
   if (!/because it is being terminated/.test(error)) return undefined;
   return {
     which: `which is not created: the namespace ${workload.namespace} is being deleted`,
-    why: 'that cannot be undone, and deletes all its objects and claims; there is nothing to repair here',
+    why: 'that cannot be undone, and deletes all its objects and PVCs; there is nothing to repair here',
     remedy: manualRemedy('save the data that you need now, then apply everything again when the namespace is gone'),
   };
 };
@@ -87,7 +87,7 @@ const absentObject: Refusal = (context, error) => {
   if (live.find(kind, name, kind === 'ServiceAccount' ? namespace : undefined) !== undefined) return 'gone';
   const creation = {
     commands: [kubectl({ namespace }, ['create', 'serviceaccount', name])],
-    cost: 'the account has no rights until a RoleBinding gives it some',
+    cost: 'the account has no permissions until a RoleBinding gives it some',
   };
   return {
     which: `which is not created: the ${kind} ${name} does not exist`,
@@ -146,8 +146,8 @@ const limits: Refusal = (context, error) => {
 const longName: Refusal = ({ workload: { name, kind } }, error) => {
   if (kind === 'StatefulSet' && name.length > LONGEST && /must be no more than 63 /.test(error)) {
     return {
-      which: 'which the API server refuses',
-      remedy: manualRemedy(`a set with a name of at most ${LONGEST} characters, in the place of this one`),
+      which: 'which the API server rejects',
+      remedy: manualRemedy(`a StatefulSet with a name of at most ${LONGEST} characters, in the place of this one`),
     };
   }
   return undefined;

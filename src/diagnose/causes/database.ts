@@ -57,7 +57,7 @@ export const accountsAwaitServers: CauseRule = (context) => {
     id: 'probe',
     stage: 'start',
     which: `which is not ready before it can log in to ${set}`,
-    why: `${server} has no node, and a new database can stay closed until it has a second server`,
+    why: `${server} has no node, and a new database can refuse connections until it has a second server`,
     evidence: [],
     remedy: manualRemedy(`repair StatefulSet ${set} first`),
   };

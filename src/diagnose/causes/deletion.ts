@@ -81,7 +81,7 @@ function removal(context: ExistingPod, node: JsonObject | undefined): Remedy {
   const forced: Step = {
     first: `make sure that ${nodeNameOf(pod)} is off, or two processes write to one volume`,
     commands: [kubectl(workload, ['delete', 'pod', name, ...options])],
-    cost: `${name} is removed without a shutdown; its claims stay`,
+    cost: `${name} is removed without a shutdown; its PVCs stay`,
   };
   return { steps: [isAttached ? outOfService(nodeNameOf(pod)) : forced, ...held], changes: 'pod' };
 }

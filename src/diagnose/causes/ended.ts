@@ -46,7 +46,7 @@ export const notReplaced: CauseRule = ({ pod, name, workload }) => {
       id: 'not-replaced',
       stage: 'stop',
       which: 'which has ended, and is not replaced',
-      why: 'a set replaces such a pod at once, unless a finalizer blocks its deletion or the controller is down',
+      why: 'a StatefulSet replaces such a pod at once, unless a finalizer blocks its deletion or the controller is down',
       evidence: [endOf(name, pod)],
       isUndecided: true,
       look: readOnlyStep(kubectl(workload, ['get', 'pod', name, '-o', 'yaml'])),

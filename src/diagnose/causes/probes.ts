@@ -130,7 +130,7 @@ function refusedPassword({ workload }: ExistingPod, failure?: LiveEvent): Cause 
     why: 'most images set a password only on an empty volume, so the data keep the old one when the Secret changes',
     evidence: [quoted(failure)],
     remedy: manualRemedy(
-      'put the old password back into the Secret and restart the pod, or set the new one in the server; keep the claim',
+      'put the old password back into the Secret and restart the pod, or set the new one in the server; keep the PVC',
     ),
   };
 }

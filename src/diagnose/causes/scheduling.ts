@@ -111,11 +111,11 @@ function preemption({ live, workload: { namespace }, name }: ExistingPod): Evide
 const claimAnswer: Explanation = (context, message) => {
   if (UNBOUND.test(message)) return unexplainedClaim(context);
   const lost = LOST.exec(message)?.[1];
-  if (lost !== undefined) return { which: `whose claim has lost its volume ${lost}`, ...withoutVolume(lost) };
+  if (lost !== undefined) return { which: `whose PVC has lost its volume ${lost}`, ...withoutVolume(lost) };
   const [, claim, state] = NO_CLAIM.exec(message) ?? [];
   if (claim === undefined) return undefined;
   return {
-    which: `whose claim ${claim} ${state === 'not found' ? 'does not exist' : state}`,
+    which: `whose PVC ${claim} ${state === 'not found' ? 'does not exist' : state}`,
     remedy: manualRemedy(
       `the PersistentVolumeClaim ${claim}${state === 'not found' ? '' : ' again, when the old one is gone'}`,
     ),
@@ -127,11 +127,11 @@ const onePodOnly: Explanation = (context, message) => {
   if (!/ReadWriteOncePod/.test(message)) return undefined;
   const [user] = otherUsers(context);
   if (user === undefined) {
-    return { which: 'whose ReadWriteOncePod claim another pod uses', remedy: manualRemedy('let that pod end') };
+    return { which: 'whose ReadWriteOncePod PVC another pod uses', remedy: manualRemedy('let that pod end') };
   }
   const claim = claimNames(podSpec(user)).find((each) => context.claims.includes(each));
   return {
-    which: `whose ReadWriteOncePod claim ${claim} the pod ${objectName(user)} uses`,
+    which: `whose ReadWriteOncePod PVC ${claim} the pod ${objectName(user)} uses`,
     remedy: endOf(context, user),
   };
 };
@@ -169,7 +169,7 @@ const outOfReach: Explanation = (context, message) => {
   const of = context.claims.length === 0 ? '' : ` of ${context.claims.join(', ')}`;
   return {
     which: 'whose volume is in a zone or on a node where the pod cannot run',
-    why: 'a volume does not move; deleting its claim would give the pod an empty one',
+    why: 'a volume does not move; deleting its PVC would give the pod an empty one',
     remedy: manualRemedy(
       `a node that reaches the volume${of}${requirements.length === 0 ? '' : ` (${requirements.join(', ')})`}`,
     ),
@@ -226,8 +226,8 @@ const noVolume: Explanation = (context, message) => {
     .filter(({ raw }) => commonStatus(raw).phase === 'Released')
     .map(({ name }) => name);
   return {
-    which: `whose claim ${claim === undefined ? '' : `${objectName(claim)} `}finds no free volume`,
-    ...(released.length > 0 && { why: `${released.join(', ')} is Released, but has the data of another claim` }),
+    which: `whose PVC ${claim === undefined ? '' : `${objectName(claim)} `}finds no free volume`,
+    ...(released.length > 0 && { why: `${released.join(', ')} is Released, but has the data of another PVC` }),
     remedy: manualRemedy(`${volumeText(claim ?? {})}, that is free and that a node reaches`),
   };
 };

@@ -156,7 +156,7 @@ function notMounted({ pod, workload }: ExistingPod, { message, reason }: LiveEve
   if (/fsck|bad superblock|structure needs cleaning/i.test(message)) {
     return {
       which: 'whose volume has a damaged file system',
-      remedy: manualRemedy('take a snapshot of the disk, then repair its file system by hand; do not delete the claim'),
+      remedy: manualRemedy('take a snapshot of the disk, then repair its file system by hand; do not delete the PVC'),
     };
   }
   if (/references non-existent/.test(message)) {

@@ -29,7 +29,7 @@ const NEEDED: readonly Needed[] = [
   {
     kind: 'StatefulSet',
     resource: 'sts',
-    assumed: 'the set has the template of this pod',
+    assumed: 'the StatefulSet has the template of this pod',
     matters: ({ workload }) => workload.kind === 'StatefulSet',
   },
   {
@@ -41,7 +41,7 @@ const NEEDED: readonly Needed[] = [
   {
     kind: 'PersistentVolumeClaim',
     resource: 'pvc',
-    assumed: 'every claim has its volume',
+    assumed: 'every PVC has its volume',
     matters: ({ workload }) =>
       workload.pods.some(
         (pod) => podPhase(pod) === 'Pending' && nodeNameOf(pod) === '' && claimNames(podSpec(pod)).length > 0,
@@ -50,7 +50,7 @@ const NEEDED: readonly Needed[] = [
   {
     kind: 'PersistentVolume',
     resource: 'pv',
-    assumed: 'volumes are deleted with their claims',
+    assumed: 'volumes are deleted with their PVCs',
     matters: ({ found }) => found.state === 'LOSES',
   },
   {

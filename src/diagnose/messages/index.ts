@@ -63,9 +63,11 @@ const MESSAGES: readonly Message[] = [
       kind: 'StatefulSet',
       name,
       state: 'STUCK',
-      what: `waits for ${pod}, whose identity or volumes differ from the set's, and cannot be updated`,
-      why: ['the controller tries to correct the pod in place, which the API server refuses'],
-      steps: [{ words: `make sure that ${pod} has its data in claims; then delete it, and the set creates it anew` }],
+      what: `waits for ${pod}, whose identity or volumes differ from the StatefulSet's, and cannot be updated`,
+      why: ['the controller tries to correct the pod in place, which the API server rejects'],
+      steps: [
+        { words: `make sure that ${pod} has its data in PVCs; then delete it, and the StatefulSet creates it anew` },
+      ],
     }),
   },
   {
@@ -121,7 +123,7 @@ const MESSAGES: readonly Message[] = [
       what: 'has no revision that helm could upgrade: its first installation failed or was interrupted',
       steps: [
         {
-          words: 'uninstall the release and install it again;' + ' that deletes the claims that the chart itself has',
+          words: 'uninstall the release and install it again;' + ' that deletes the PVCs that the chart itself has',
         },
       ],
     }),
@@ -153,7 +155,7 @@ const MESSAGES: readonly Message[] = [
       name,
       state: 'UNDECIDED',
       what: 'is not evicted: its PodDisruptionBudget allows no disruption',
-      why: ['another pod of the budget is not ready, or the budget never allows one'],
+      why: ['another pod of the PodDisruptionBudget is not ready, or the PodDisruptionBudget never allows one'],
     }),
   },
   {

@@ -45,7 +45,7 @@ function keeping({ field, removed, added }: Change): { readonly why: readonly st
   if (FILLED.includes(field) && (removed === '' || added === '')) {
     const value = removed || added;
     return {
-      why: [`the claim has ${field} ${value}, which the cluster may have filled in, and the update would clear it`],
+      why: [`the PVC has ${field} ${value}, which the cluster may have filled in, and the update would clear it`],
       instead: `${field}: ${value}`,
     };
   }
@@ -53,13 +53,13 @@ function keeping({ field, removed, added }: Change): { readonly why: readonly st
   return { why, instead: `the old ${field}` };
 }
 
-const NEW_CLAIM = 'copy the data to a new claim; deleting this one can delete them';
+const NEW_CLAIM = 'copy the data to a new PVC; deleting this one can delete them';
 
 export function refusedClaim(message: string): Findings {
   if (/can be resized|less than/.test(message)) {
     return {
       state: 'STUCK',
-      what: 'is not updated: a claim can only grow, and only if its class has allowVolumeExpansion',
+      what: 'is not updated: a PVC can only grow, and only if its class has allowVolumeExpansion',
       steps: [{ words: `take the change back, or ${NEW_CLAIM}` }],
     };
   }
@@ -70,7 +70,7 @@ export function refusedClaim(message: string): Findings {
       state: 'STUCK',
       what: `is not updated: ${changes.length > 0 ? 'its resources' : 'a field of its spec'} cannot be changed`,
       why: [
-        'only the requested size can, and only once the claim is bound',
+        'only the requested size can, and only once the PVC is bound',
         ...(changes.length > 0 ? [] : ['the lines below this error name the field: paste them too']),
       ],
       steps: [{ words: `take the change back, or ${NEW_CLAIM}` }],
@@ -104,9 +104,9 @@ export const refusedSet = (name: string, namespace: string, field?: string): Fin
         ' it is not meant',
     },
     {
-      first: 'if it is meant, make sure that the selector and the names of the claim templates stay the same',
+      first: 'if it is meant, make sure that the selector and the names of the volumeClaimTemplates stay the same',
       commands: [kubectl({ namespace }, ['delete', 'statefulset', name, '--cascade=orphan'])],
-      cost: 'its pods and claims stay; claims that exist keep their size and class',
+      cost: 'its pods and PVCs stay; PVCs that exist keep their size and class',
     },
     { words: `apply ${name} again, or repeat the upgrade` },
   ],

@@ -55,13 +55,13 @@ export const FATAL_LINES: readonly FatalLine[] = [
   },
   {
     pattern: /data directory \S+ has (?:wrong ownership|invalid permissions|group or world access)/,
-    cause: 'refuses the owner or the mode of its data folder',
-    remedy: 'write the runAsUser that owns the folder, and give it the mode 0700 in an init container',
+    cause: 'refuses the owner or the mode of its data directory',
+    remedy: 'write the runAsUser that owns the directory, and give it the mode 0700 in an init container',
   },
   {
     pattern: /It contains a lost\+found directory|--initialize specified but the data directory has files/,
-    cause: 'does not create a database in a folder that is not empty',
-    remedy: 'if the volume is new, put the data into a folder below the mount, for example with subPath',
+    cause: 'does not create a database in a directory that is not empty',
+    remedy: 'if the volume is new, put the data into a directory below the mount, for example with subPath',
   },
   {
     pattern: /vm\.max_map_count \[\d+\] is too low/,
@@ -113,7 +113,7 @@ export const LOG_LINES: readonly LogLine[] = [
     // The C library writes a capital. The kubelet and the runtimes, whose errors are about the node, do not.
     pattern: /^(?!.*(?:shared memory|inotify|\bWarning )).*No space left on device/,
     which: 'whose volume is full',
-    remedy: 'raise spec.resources.requests.storage of its claim; delete no files of a database by hand',
+    remedy: 'raise spec.resources.requests.storage of its PVC; delete no files of a database by hand',
   },
   ...FATAL_LINES.map(({ cause, ...line }) => ({ ...line, which: `whose server ${cause}` })),
   {

@@ -89,13 +89,13 @@ export function describeStuck(set: LiveSet, situation: Situation, row: Int32Arra
   }
   if (isInDoubt(value, awaited)) {
     const why =
-      'the template has changed since, and the set does not replace this pod; the log shows whether the change helps';
+      'the template has changed since, and the StatefulSet does not replace this pod; the log shows whether the change helps';
     return { what: `waits for ${pod}, ${cause.which}`, why: [why], cause };
   }
   const kept =
     value(f.ON_DELETE) === 1 || slot < value(f.PARTITION)
       ? 'the update strategy does not replace it'
-      : `${set.subject.parallel ? 'the controller does not replace it' : 'an ordered set never replaces it'},` +
+      : `${set.subject.parallel ? 'the controller does not replace it' : 'an ordered StatefulSet never replaces it'},` +
         ' even after the fix (kubernetes#67250)';
   return {
     what:
@@ -114,13 +114,14 @@ function describeWithoutCause(
 ): Description {
   if (value(f.phase(slot)) === f.ABSENT && value(f.QUEUED) === 0) {
     const why: string[] = [];
-    if (live.ofKind('Event').length === 0) why.push('if the API server refuses it, only the events of the set say why');
+    if (live.ofKind('Event').length === 0)
+      why.push('if the API server rejects it, only the events of the StatefulSet say why');
     if (claims.length > 0) {
-      why.push('if its old claim blocked it, the controller waits up to 24 hours: no deletion of a claim wakes it');
+      why.push('if its old PVC blocked it, the controller waits up to 24 hours: no deletion of a PVC wakes it');
     }
     if (pods.length === 0 || claims.length === 0) {
       why.push(
-        'if the set has no event either, its controller has not acted: see whether kube-controller-manager runs',
+        'if the StatefulSet has no event either, its controller has not acted: see whether kube-controller-manager runs',
       );
     }
     return { what: `waits for ${pod}, which is not created`, why };
@@ -129,7 +130,7 @@ function describeWithoutCause(
     return {
       what: `waits for ${pod}, which needs members that do not exist yet`,
       why: [
-        `an ordered set makes the next pod when this one is ready, and its readiness needs others: ${readiness.text}`,
+        `an ordered StatefulSet makes the next pod when this one is ready, and its readiness needs others: ${readiness.text}`,
       ],
     };
   }

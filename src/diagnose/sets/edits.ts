@@ -83,7 +83,7 @@ export function deletionOf({ workload }: LiveSet, situation: Situation, row: Int
     value(f.ready(slot)) === 1
       ? `${name} is down until it has restarted`
       : `${name} is not ready anyway;` +
-        ` ${isWanted ? 'it comes back with the present template' : 'the set no longer wants it'}`;
+        ` ${isWanted ? 'it comes back with the present template' : 'the StatefulSet no longer wants it'}`;
   const lock = isWanted ? manualUnlock(workload) : undefined;
   return {
     steps: [podDeletion(workload, name, cost), ...(lock === undefined ? [] : [{ words: `${name}: ${lock.action}` }])],
@@ -179,7 +179,7 @@ export function allAtOnce({ workload }: LiveSet): Edit {
   const { namespace, name, operator } = workload;
   const orphan = {
     commands: [kubectl({ namespace }, ['delete', 'statefulset', name, '--cascade=orphan'])],
-    cost: 'its pods and claims stay',
+    cost: 'its pods and PVCs stay',
   };
   return {
     steps:

@@ -37,7 +37,7 @@ const heldUpdate: Hold = (set, situation, future, isGoal) => {
   const why = onDelete
     ? 'with updateStrategy OnDelete, a pod gets the new template when it is deleted'
     : 'pods below the partition keep their template' +
-      `${partition < replicas ? '' : ', and all pods of this set are below it'}`;
+      `${partition < replicas ? '' : ', and all pods of this StatefulSet are below it'}`;
   if (operator !== undefined) {
     const steps = [
       {
@@ -108,13 +108,13 @@ const heldDrain: Hold = (set, situation, future, isGoal) => {
     steps: [step, ...rest],
     proof,
   } = restartsOf(set, situation, future, kept.map(objectName), isGoal);
-  const first = 'make sure that the service can do without one pod: the budget says that it cannot';
+  const first = 'make sure that the service can do without one pod: the PodDisruptionBudget says that it cannot';
   return {
     state: 'HELD',
-    what: `keeps ${[...new Set(kept.map(nodeNameOf))].join(', ')} from being drained: its budget allows no eviction`,
+    what: `keeps ${[...new Set(kept.map(nodeNameOf))].join(', ')} from being drained: its PodDisruptionBudget allows no eviction`,
     why: [
       tied === undefined
-        ? 'kubectl drain evicts pods, which the budget forbids; kubectl delete ignores the budget'
+        ? 'kubectl drain evicts pods, which the PodDisruptionBudget forbids; kubectl delete ignores the PodDisruptionBudget'
         : `no other node reaches the volume of ${objectName(tied)}: once it is deleted,` +
           ' it is down until its node is uncordoned',
     ],

@@ -98,7 +98,7 @@ function changeOf({
 }: Applied): SetChange {
   const refused = outcome === 'refused' ? errors.map(errorText) : [];
   if (old === undefined) {
-    return { changes: [`the ${next!.kind === 'StatefulSet' ? 'set' : next!.kind} is created`], refused };
+    return { changes: [`the ${next!.kind} is created`], refused };
   }
   if (before !== undefined) return { changes: changesInWords(differencesOf(before, asked ?? after)), refused };
   return { changes: outcome === 'unchanged' ? [] : ['its spec changes'], refused };

@@ -150,6 +150,6 @@ function adoptionRemedy({ subject, podObjects }: LiveSet, { name }: LivePod): Re
   if (labels[POD_NAME_LABEL] !== name || !selects(selector, { ...labels, ...matchLabels })) return undefined;
   const missing = Object.entries(matchLabels).filter(([key, value]) => labels[key] !== value);
   const command = kubectl(subject, ['label', 'pod', name, ...missing.map((label) => label.join('=')), '--overwrite']);
-  const cost = 'the set adopts the pod, and replaces it if its template differs';
+  const cost = 'the StatefulSet adopts the pod, and replaces it if its template differs';
   return { steps: [{ commands: [command], cost }], changes: 'pod' };
 }

@@ -102,7 +102,7 @@ function works({ pods }: LiveSet, situation: Situation): boolean {
 function lostData({ model }: Situation, rounds: readonly Round[]): string[] {
   const pods = [...new Set(rounds.flatMap(({ future }) => future.lostClaims))].map((slot) => model.pods[slot]);
   if (pods.length === 0) return [];
-  return [`when the set goes on, it deletes the claims of ${pods.join(', ')}, as whenScaled asks`];
+  return [`when the StatefulSet goes on, it deletes the PVCs of ${pods.join(', ')}, as whenScaled asks`];
 }
 
 /** Undefined if the input does not show what to do about the awaited pod. */

@@ -83,7 +83,7 @@ function deletedClaims(live: LiveObjects, workload: Workload): DeletedClaim[] {
 }
 
 const whyOf = ({ pod, name, volume, retention: steps }: DeletedClaim): string =>
-  `the claim ${name} was deleted, which cannot be undone: it goes when ${pod} stops, ` +
+  `the PVC ${name} was deleted, which cannot be undone: it goes when ${pod} stops, ` +
   (steps.length === 0
     ? `and ${pod} gets an empty volume; ${volume} keeps the data`
     : `and the volume ${volume} with its data too`);
@@ -91,7 +91,7 @@ const whyOf = ({ pod, name, volume, retention: steps }: DeletedClaim): string =>
 const evidenceOf = ({ name, deletedAt }: DeletedClaim): Evidence => ({
   object: `PersistentVolumeClaim ${name}`,
   reason: 'Terminating',
-  message: deletedAt === '' ? 'the claim is being deleted' : `deletionTimestamp ${deletedAt}`,
+  message: deletedAt === '' ? 'the PVC is being deleted' : `deletionTimestamp ${deletedAt}`,
 });
 
 /**
@@ -109,7 +109,7 @@ function restoreSteps(workload: Workload, deleted: readonly DeletedClaim[], pods
       {
         words:
           `before the next restart: ${pause}stop the pod, take the uid out of the claimRef of ${volumes},` +
-          ' and create the claim again',
+          ' and create the PVC again',
       },
     ];
   }
@@ -123,9 +123,9 @@ function restoreSteps(workload: Workload, deleted: readonly DeletedClaim[], pods
           first: `when ${pod} may stop, pause what applies ${name} (Argo CD, Flux), and have its manifest at hand`,
         }),
         commands: [kubectl({ namespace }, ['delete', 'statefulset', name, '--cascade=orphan'])],
-        cost: 'its pods and claims stay',
+        cost: 'its pods and PVCs stay',
       },
-      podDeletion(workload, pod, `${pod} is down until the set is applied again`),
+      podDeletion(workload, pod, `${pod} is down until the StatefulSet is applied again`),
       {
         commands: [
           kubectl({ namespace }, [

@@ -157,7 +157,7 @@ function stuck(
     isSet && pod !== undefined && isOutdated(workload, pod) && cause.persistsIn?.(workload.template!) === false;
   const undo = isFixed || pod === undefined ? undefined : undoOf(live, workload, pod, cause);
   const changesTemplate = isFixed || undo !== undefined || cause.remedy?.changes === 'template';
-  const cost = `${name} is not ready anyway, and an ordered set does not replace such a pod`;
+  const cost = `${name} is not ready anyway, and an ordered StatefulSet does not replace such a pod`;
   const others = all.flatMap((each) =>
     each !== trouble && each.cause ? { name: each.name, which: each.cause.which } : [],
   );

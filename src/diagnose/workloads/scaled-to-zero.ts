@@ -25,7 +25,7 @@ export function scaledToZero(live: LiveObjects, workload: Workload): Findings | 
   const scale: Step = {
     first: 'make sure that nobody stopped it on purpose, such as for a restore',
     commands: [kubectl(workload, ['scale', targetOf(workload), `--replicas=${had ?? 1}`])],
-    cost: had === undefined ? 'starts one pod' : 'starts as many pods as it has claims for',
+    cost: had === undefined ? 'starts one pod' : 'starts as many pods as it has PVCs for',
   };
   const instead = scaler?.instead ?? (workload.operator && inWords(workload, 'more replicas'));
   return {

@@ -179,7 +179,7 @@ function combineStorage(all: readonly Storage[], nodes: readonly ClusterNode[], 
   const anyReached = reached.reduce((mask, place) => mask | place, 0);
   if (existing.length > 1) {
     notes.push(
-      'that each pod needs a volume for each of its claims which are there already: those of its first claim decide',
+      'that each pod needs a volume for each of its PVCs which are there already: those of its first PVC decide',
     );
   }
   if (existing.length > 0 && existing[0].places.some((place) => intersections([place], reached).length > 1)) {
@@ -218,10 +218,10 @@ function notModelled(pod: PodSpec, cluster: Cluster, set: ManifestObject<Statefu
   const isFromTemplate = (claim: string) => matchers.some((matches) => matches(claim));
   for (const claim of claimNames(pod)) {
     if (isFromTemplate(`${set.namespace}/${claim}`)) continue;
-    notes.push(`where the volume of the claim ${claim} is, which all pods share`);
+    notes.push(`where the volume of the PVC ${claim} is, which all pods share`);
   }
   for (const claim of cluster.claims.filter(isFromTemplate)) {
-    notes.push(`the class of the claim ${claim}, which is given by itself`);
+    notes.push(`the class of the PVC ${claim}, which is given by itself`);
   }
   if (volumes.some(({ ephemeral }) => ephemeral)) notes.push('where the ephemeral volumes are');
   return notes;

@@ -44,7 +44,7 @@ export function refusalBy(storageClass: StorageClass, claim: PersistentVolumeCla
     return {
       path: ['spec', 'selector'],
       why: `${provisioner} makes no volume for a claim with a selector: that is for volumes that are there already`,
-      instead: 'leave selector out of the claim template',
+      instead: 'leave selector out of the volumeClaimTemplate',
     };
   }
   const takesAnyMode = accessModes === undefined || (sharesBlocks === true && claim.volumeMode === 'Block');
@@ -54,7 +54,7 @@ export function refusalBy(storageClass: StorageClass, claim: PersistentVolumeCla
       path: ['spec', 'accessModes'],
       why: `${provisioner} of class ${name} makes no ${refused.join(' or ')} volumes, only ${accessModes.join(', ')}`,
       instead:
-        `write accessModes: [${accessModes[0]}], as each replica has a claim of its own;` +
+        `write accessModes: [${accessModes[0]}], as each replica has a PVC of its own;` +
         ' pods that are to share files need a class for file shares',
     };
   }

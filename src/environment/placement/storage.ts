@@ -41,7 +41,7 @@ export function storageOf(
   const claim = template.spec;
   const name = template.metadata.name ?? '';
   for (const field of ['volumeName', 'dataSource', 'dataSourceRef', 'volumeAttributesClassName'] as const) {
-    if (claim[field] !== undefined) notes.push(`${field} of the claims ${name}`);
+    if (claim[field] !== undefined) notes.push(`${field} of the PVCs ${name}`);
   }
   const namedClass = classNameOf(template);
   const knownClass = classOf({ cluster }, template);
@@ -157,11 +157,11 @@ function staticStorage(
   notes: string[],
 ): Storage {
   if (volumes.some(({ claim }) => claim !== undefined)) {
-    notes.push(`which of the claims ${name} the volumes are kept for`);
+    notes.push(`which of the PVCs ${name} the volumes are kept for`);
   }
   const policies = new Set(volumes.map(({ persistentVolumeReclaimPolicy }) => persistentVolumeReclaimPolicy));
   if (policies.size > 1 || policies.has('Recycle')) {
-    notes.push(`what becomes of each volume of the claims ${name} when its claim goes`);
+    notes.push(`what becomes of each volume of the PVCs ${name} when its PVC goes`);
   }
   const binding = storageClass?.volumeBindingMode === 'WaitForFirstConsumer' ? BINDS_WITH_POD : BINDS_AT_ONCE;
   const ofWhat = className === '' ? 'without a storage class' : `of storage class ${className}`;

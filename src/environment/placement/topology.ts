@@ -85,7 +85,7 @@ function notesOfAffinity(term: PodAffinityTerm, selection: Selection, nodes: rea
   if (selection === 'all') {
     return together ? [] : [`the required affinity by ${key}, which puts all pods where the first one is`];
   }
-  return [`the required affinity by ${key}, which needs pods that are not this set's`];
+  return [`the required affinity by ${key}, which needs pods that are not this StatefulSet's`];
 }
 
 /**

@@ -82,7 +82,7 @@ export const CASSANDRA: Engine = {
     source: 'github.com/apache/cassandra, NEWS.txt',
   },
   onFileShares: {
-    why: 'all members then share one slow device, and the entry point changes the owner of its folder',
+    why: 'all members then share one slow device, and the entry point changes the owner of its directory',
     source: `docs.datastax.com, "Production deployment planning"; ${DOCKER}, docker-entrypoint.sh`,
   },
   memory: [{ settings: ['MAX_HEAP_SIZE'], isHeap: true, source: 'github.com/apache/cassandra, conf/cassandra-env.sh' }],

@@ -5,7 +5,7 @@ import type { Engine, LastingSetting } from '../engine';
 import { ALWAYS } from '../fact';
 import type { WrittenFolder } from '../image';
 
-const ALL_AT_ONCE = 'scale the set to 0, merge, and scale it up again, so that all members restart together';
+const ALL_AT_ONCE = 'scale the StatefulSet to 0, merge, and scale it up again, so that all members restart together';
 const ROLES = '^(?:node\\.roles|(?:ELASTICSEARCH|OPENSEARCH)_NODE_ROLES)=';
 
 const CLUSTER_NAME: LastingSetting = {
@@ -26,7 +26,7 @@ const COMMON = {
     { if: /^discovery\.type=single-node$/m, why: 'a single node waits for nobody' },
     {
       if: new RegExp(`^node\\.master=false$|${ROLES}(?!.*\\b(?:master|cluster_manager)\\b)`, 'm'),
-      why: 'its masters are those of another set',
+      why: 'its masters are those of another StatefulSet',
     },
   ],
   probes: [

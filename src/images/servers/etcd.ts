@@ -105,7 +105,7 @@ export const ETCD: Engine = {
     {
       repository: /^etcd$/,
       example: 'registry.k8s.io/etcd:3.5.21-0',
-      source: 'the build of Kubernetes, whose working folder is not known here',
+      source: 'the build of Kubernetes, whose working directory is not known here',
       folders: [{ path: '', movedBy: MOVED_BY }],
     },
   ],

@@ -5,7 +5,7 @@ import { ALWAYS } from '../fact';
 import type { Amd64Only } from '../image';
 
 /** strimzi/strimzi-kafka-operator#1307 */
-const NOT_A_TOPIC = { why: 'Kafka ends at a folder that is not one of a topic' };
+const NOT_A_TOPIC = { why: 'Kafka ends at a directory that is not one of a topic' };
 const CONFLUENT = 'github.com/confluentinc/kafka-images';
 const WRAPPER = 'github.com/apache/kafka, KafkaDockerWrapper.scala';
 const IN_FILES = ['log.dirs', 'log.dir'];

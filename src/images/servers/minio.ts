@@ -22,13 +22,13 @@ export const MINIO: Engine = {
   withoutPeers: [
     {
       if: /^\S* (?=.*\bserver\b)(?!.*https?:\/\/).*\s\//,
-      why: 'a server that is given folders only has no others',
+      why: 'a server that is given directories only has no others',
     },
   ],
   members: {
     names: /(?:^|\s)server\s|^MINIO_VOLUMES$/,
     why: 'a server pool has a fixed size, and a server that is in no pool ends',
-    instead: 'the cluster grows by a second pool, which is another argument and a set of its own',
+    instead: 'the cluster grows by a second pool, which is another argument and a StatefulSet of its own',
   },
   leave: 'mc admin decommission: a pool cannot be made smaller',
   images: [
@@ -36,7 +36,7 @@ export const MINIO: Engine = {
     {
       repository: /^minio\/minio$/,
       example: 'quay.io/minio/minio:RELEASE.2024-08-29T01-40-52Z',
-      source: 'docs.min.io, minio server: the folders are its arguments',
+      source: 'docs.min.io, minio server: the directories are its arguments',
       folders: [
         { path: '', movedBy: ['MINIO_VOLUMES'], argument: /\bserver\s+(?:--\S+\s+)*(?:https?:\/\/[^/\s]+)?(\/\S+)/ },
       ],

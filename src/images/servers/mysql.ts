@@ -9,7 +9,7 @@ const REPLICATION =
   /replicat|replica_|slave|master|source_host|gtid|xtrabackup|mariabackup|\bclone\b|wsrep|galera|innodb.?cluster/i;
 
 const MOVED_BY = ['datadir', 'DB_DATA_DIR'];
-const NEW_SET = 'keep it, or dump the data and restore them into a new set';
+const NEW_SET = 'keep it, or dump the data and restore them into a new StatefulSet';
 
 const LASTING: readonly LastingSetting[] = [
   {
@@ -63,7 +63,7 @@ const INNODB = {
   memory: [{ settings: ['innodb_buffer_pool_size'], source: 'mysqld --verbose --help: innodb-buffer-pool-size' }],
   ipv6: { settings: ['bind_address'], instead: '--bind-address=*', source: 'mysqld --verbose --help: bind-address' },
   onFileShares: {
-    why: 'InnoDB relies on file locks, and the entry point changes the owner of its folder',
+    why: 'InnoDB relies on file locks, and the entry point changes the owner of its directory',
     source: 'MariaDB/mariadb-docker#153 and Azure/AKS#3073; docker-library/mysql, docker-entrypoint.sh',
   },
 } satisfies Partial<Engine>;
@@ -137,7 +137,7 @@ export const MYSQL: Engine = {
       ...officialImage('github.com/docker-library/mysql'),
       // sql/sql_initialize.cc: from 8.0 on, it ignores lost+found.
       wantsEmpty: {
-        why: 'mysqld --initialize refuses a folder that is not empty',
+        why: 'mysqld --initialize refuses a directory that is not empty',
         unless: /ignore[-_]db[-_]dirs?\W{1,5}lost\+found/,
       },
       since: { 8: { wantsEmpty: undefined } },

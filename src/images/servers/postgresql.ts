@@ -15,7 +15,7 @@ const OFFICIAL: ImageFacts = {
   alpineUser: 70,
   startsAsRoot: true,
   configuredBy: /config[_-]file/,
-  wantsEmpty: { why: 'initdb refuses a folder that is not empty', variable: 'PGDATA' },
+  wantsEmpty: { why: 'initdb refuses a directory that is not empty', variable: 'PGDATA' },
   privateFolder: {
     startedBy: /(?:^|[;&]|\s-\w*c|\bexec|\bgosu \S+)\s*(?:\S*\/bin\/)?(?:postgres(?:\s|$)|pg_ctl\s)/m,
     error: 'data directory has invalid permissions',
@@ -86,10 +86,10 @@ export const POSTGRESQL: Engine = {
     formatParts: { 0: 2, 10: 1 },
     up: {
       otherwise: 'the new server refuses the old data: "database files are incompatible with server"',
-      instead: 'pg_dumpall and restore into a new set, or run pg_upgrade on the volumes',
+      instead: 'pg_dumpall and restore into a new StatefulSet, or run pg_upgrade on the volumes',
     },
     down: 'the old server refuses the new data: "database files are incompatible with server"',
-    source: 'the error of the server; the file PG_VERSION in the data folder',
+    source: 'the error of the server; the file PG_VERSION in the data directory',
   },
   sortsByCLibrary: {
     why: 'queries with existing indexes can miss rows, and unique indexes accept duplicates',
@@ -120,7 +120,7 @@ export const POSTGRESQL: Engine = {
     },
   ],
   onFileShares: {
-    why: 'it must own its folder and set its mode, and most shares refuse chown or chmod, so that initdb fails',
+    why: 'it must own its directory and set its mode, and most shares refuse chown or chmod, so that initdb fails',
     source: `${DOCKER}, issues 235 (Azure Files) and 792 (NFS)`,
   },
   memory: [{ settings: ['shared_buffers'], unit: '8k', source: 'postgres --describe-config: shared_buffers' }],

@@ -224,7 +224,7 @@ export const PROGRAMS: readonly Engine[] = [
       {
         repository: /^mssql\/(?:rhel\/)?server$/,
         example: 'mcr.microsoft.com/mssql/server:2022-CU16-ubuntu-22.04',
-        source: 'the default folder of the server',
+        source: 'the default directory of the server',
         folders: [{ path: '/var/opt/mssql' }],
         requires: [
           {

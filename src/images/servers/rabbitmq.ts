@@ -99,7 +99,7 @@ export const RABBITMQ: Engine = {
       what: 'the name of the node',
       name: /^RABBITMQ_(?:NODENAME|NODE_NAME|USE_LONGNAME)$/,
       ifChanged: 'refused',
-      why: 'the folder with the data is named after the node, so the node starts without them',
+      why: 'the directory with the data is named after the node, so the node starts without them',
       instead: 'keep the name of the nodes',
       source: 'rabbitmq.com/docs/clustering#issues-hostname',
     },

@@ -201,4 +201,4 @@ function synthesizePair(pair: AppPair, trees: Synthesized['trees']): Partial<Rec
 
 const byHand = ({ output }: App): Sentence =>
   'synthesize the old version in a checkout with its own packages,' +
-  ` and compare the folders: npx cdk8s-stateful plan OLD/${output} ${output}`;
+  ` and compare the directories: npx cdk8s-stateful plan OLD/${output} ${output}`;

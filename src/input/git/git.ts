@@ -15,7 +15,7 @@ export interface Base {
 
 /** The merge base of a revision and HEAD. */
 export function findMergeBase(revision: string): Base {
-  const problem = `${revision} is neither a file nor a folder, and this folder is not in a git repository`;
+  const problem = `${revision} is neither a file nor a directory, and this directory is not in a git repository`;
   const root = gitText(['rev-parse', '--show-toplevel'], problem);
   const noMergeBase = `${revision} and HEAD have no commit in common here: ${WHOLE_HISTORY}`;
   const commit = gitText(['merge-base', resolveCommit(revision), 'HEAD'], noMergeBase);
@@ -28,7 +28,7 @@ const isShallow = (): boolean =>
   gitText(['rev-parse', '--is-shallow-repository'], 'the repository cannot be read') === 'true';
 
 function resolveCommit(revision: string): string {
-  const problem = `${revision} is neither a file or folder nor a commit of this repository`;
+  const problem = `${revision} is neither a file or directory nor a commit of this repository`;
   try {
     return gitText(['rev-parse', '--verify', '--quiet', '--end-of-options', `${revision}^{commit}`], problem);
   } catch (error) {

@@ -55,7 +55,7 @@ export function withMissingFolder(declared: Declared, folder: string, reader: Re
   const isCertain = declared.parent.declared !== undefined && declared.target === declared.parent.declared.target;
   return {
     ...declared,
-    refusal: { step: 'build', error: `there is no folder ${folder}`, needsOldVersion: !isCertain },
+    refusal: { step: 'build', error: `there is no directory ${folder}`, needsOldVersion: !isCertain },
   };
 }
 

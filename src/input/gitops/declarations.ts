@@ -76,7 +76,7 @@ export function declaredTargets(search: DeclarationSearch): Target[] {
         if (++count > MAX_TARGETS || lineageOf(parent).length > MAX_DEPTH) {
           throw new UsageError(
             `${parent.name} applies more than ${MAX_TARGETS} units, or more than ${MAX_DEPTH} within each other:` +
-              ' name a smaller folder',
+              ' name a smaller directory',
           );
         }
         const unit = isPointer(target) ? unitAt(target, layout) : undefined;

@@ -98,7 +98,7 @@ function whyUnknown(
   folder: string | undefined,
 ): [reason: string, advice: string] {
   if (name === '') return ['it names no source of its chart', 'write chartRef, or chart.spec.sourceRef'];
-  if (!isFound) return [`its ${kind} ${name} is not in the repository`, 'add it, or compare a folder that has it'];
+  if (!isFound) return [`its ${kind} ${name} is not in the repository`, 'add it, or compare a directory that has it'];
   if (folder !== undefined) return [`there is no chart in ${folder}`, 'add it, or correct the path'];
   return [
     `the content of ${kind} ${name} cannot be fetched`,

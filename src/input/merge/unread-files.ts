@@ -54,7 +54,7 @@ export function unreadFile(
   if (names.some((candidate) => candidate.startsWith('.') && candidate !== '.')) {
     // Settings of other programs have at most one of the two fields.
     const isObject = /\.ya?ml$/.test(file) && reader.objectsAt(file).some((object) => object.apiVersion && object.kind);
-    return isObject ? entry('hidden files and folders are not searched', NAME_IT) : undefined;
+    return isObject ? entry('hidden files and directories are not searched', NAME_IT) : undefined;
   }
   if (opaque.includes(name)) {
     return entry(

@@ -28,7 +28,7 @@ export interface RepositoryContent {
 export function chosenIn(argument: string): Chosen {
   const [folder, ...rest] = argument.split('=');
   const values = rest.length === 0 ? [] : rest.join('=').split(',');
-  if (folder === '') throw unitError(argument, 'it names no folder', 'write one, such as --unit deploy/prod');
+  if (folder === '') throw unitError(argument, 'it names no directory', 'write one, such as --unit deploy/prod');
   if (values.includes('')) {
     const named = values.filter((file) => file !== '').join(',');
     throw unitError(
@@ -144,7 +144,7 @@ function noManifests(
   return unitError(
     argument,
     'no manifest of a unit lies there, among those that are read',
-    `name a folder that has some, such as --unit ${above}`,
+    `name a directory that has some, such as --unit ${above}`,
   );
 }
 

@@ -70,7 +70,7 @@ export function lacksDependencies(unit: ChartUnit, gaps: readonly Gap[], where: 
   const { failure } = gaps.find((gap) => gap.failure?.cause === 'failed') ?? gaps.find((gap) => gap.failure) ?? {};
   const because =
     failure === undefined || failure.cause === 'not asked'
-      ? 'it cannot be rendered: the charts that it depends on are not in its folder charts'
+      ? 'it cannot be rendered: the charts that it depends on are not in its directory charts'
       : failure.reason;
   const notProved = { name: unit.name, because, ...(failure?.cause === 'not asked' && { needsFetch: true as const }) };
   return { ...leftOut(notProved, where.file, failure?.advice ?? addDependency(unit)), where };
@@ -120,7 +120,7 @@ const BECAUSE: { readonly [cause in Gap['cause']]: string } = {
   missing: 'there is no such file',
   plugin: 'plugins of kustomize are not run',
   chart: 'it cannot be had',
-  dependency: 'it is not in the folder charts',
+  dependency: 'it is not in the directory charts',
 };
 
 /** @param isOpen whether a StatefulSet may be missing for it, or be judged in another form than it is applied */
@@ -159,7 +159,7 @@ export const yttTemplate = (file: string): Diagnostic =>
     leftOut(
       { name: file, because: 'it is a template of ytt' },
       file,
-      'prove what comes out: ytt -f FOLDER | npx --no cdk8s-stateful prove -',
+      'prove what comes out: ytt -f DIRECTORY | npx --no cdk8s-stateful prove -',
     ),
   );
 
@@ -206,7 +206,7 @@ export function notParsed({ message, where, advice = 'correct it' }: Diagnostic)
 
 /** A file or folder that was found and cannot be read. */
 export const notRead = ({ path, message }: { readonly path: string; readonly message: string }): Diagnostic =>
-  finding(`${message}, so it is not proved`, path, 'make it readable, or prove the other folders by their names');
+  finding(`${message}, so it is not proved`, path, 'make it readable, or prove the other directories by their names');
 
 /** Files that git ignores, so that no commit has an old version of them. One finding is enough for all. */
 export function ignoredFiles(files: readonly { readonly path: string }[]): Diagnostic[] {
@@ -217,7 +217,7 @@ export function ignoredFiles(files: readonly { readonly path: string }[]): Diagn
     finding(
       `${named} not compared, because git ignores such files, so there is no old version`,
       path,
-      'compare two folders with plan OLD NEW. In a cdk8s project,' +
+      'compare two directories with plan OLD NEW. In a cdk8s project,' +
         ' write a cdk8s.yaml with the command that synthesizes, such as app: node main.js',
     ),
   ];

@@ -182,9 +182,11 @@ function withinReach(target: Target, reader: Reader): Target[] {
   if (isRead && exists(folder)) return [target];
   if (declared === undefined) return [];
   if (exists(folder)) {
-    return [unknownTarget(declared, `its folder ${folder} is not among what is read`, 'name a folder that has both')];
+    return [
+      unknownTarget(declared, `its directory ${folder} is not among what is read`, 'name a directory that has both'),
+    ];
   }
-  const reason = `there is no folder ${folder}, so its tool fails and changes nothing`;
+  const reason = `there is no directory ${folder}, so its tool fails and changes nothing`;
   return [unknownTarget(withMissingFolder(declared, folder, reader), reason, 'add it, or correct the path')];
 }
 

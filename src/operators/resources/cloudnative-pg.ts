@@ -226,14 +226,14 @@ const STORAGE: readonly FieldRule[] = [
     paths: SIZES,
     when: (change) => growthOf(change) > 0 && valueAt(change.new, 'spec.storage.resizeInUseVolumes') === true,
     effect: 'online',
-    says: 'the operator grows each claim, if its storage class allows expansion',
+    says: 'the operator grows each PVC, if its storage class allows expansion',
     source: `${CLAIMS}/existing.go:reconcilePVCQuantity`,
   },
   {
     paths: SIZES,
     when: (change) => !Number.isNaN(growthOf(change)),
     effect: 'ignored',
-    says: 'existing claims keep their size; only new instances get the new one',
+    says: 'existing PVCs keep their size; only new instances get the new one',
     source: `${CLAIMS}/existing.go:reconcileExistingPVCs`,
   },
   {
@@ -241,7 +241,7 @@ const STORAGE: readonly FieldRule[] = [
       below(volume, 'storageClass pvcTemplate.storageClassName pvcTemplate.accessModes'),
     ),
     effect: 'ignored',
-    says: 'existing claims keep their class and access modes; only new instances get the new ones',
+    says: 'existing PVCs keep their class and access modes; only new instances get the new ones',
     source: `${CLAIMS}/existing.go:reconcileExistingPVCs`,
   },
 ];
@@ -261,7 +261,7 @@ const OTHERS: readonly FieldRule[] = [
     paths: ['metadata.annotations.cnpg.io/hibernation'],
     when: ({ to }) => to === 'on',
     effect: 'restarts',
-    says: 'all instances stop until the annotation is off or removed; the claims stay',
+    says: 'all instances stop until the annotation is off or removed; the PVCs stay',
     source: 'pkg/reconciler/hibernation',
   },
   {
@@ -270,7 +270,7 @@ const OTHERS: readonly FieldRule[] = [
     says: ({ from, to }) =>
       Number(to) > Number(from)
         ? 'new replicas copy the data of the primary'
-        : 'replicas are removed with their claims; the primary keeps the data',
+        : 'replicas are removed with their PVCs; the primary keeps the data',
     source: 'internal/controller/cluster_scale.go:scaleDownCluster, replicas.go:findDeletableInstance',
   },
   {

@@ -24,7 +24,7 @@ const DRIVER = 'elasticsearch/driver/stateful';
 const DATA = 'elasticsearch-data';
 const TEMPLATES = 'spec.nodeSets.*.volumeClaimTemplates';
 const SIZE = `${TEMPLATES}.*.spec.resources.requests.storage`;
-const NEW_NAME = 'give the node set a new name too: the operator then moves the shards to new nodes and claims';
+const NEW_NAME = 'give the node set a new name too: the operator then moves the shards to new nodes and PVCs';
 
 const versionIn = (value: Json | undefined): Version => parsed(String(value).replace(/-.*/, ''));
 
@@ -62,7 +62,7 @@ const claimsOf = (cluster: JsonObject): ClaimGroup[] =>
   );
 
 const DRAINED =
-  'nodes are removed with their claims once their shards have moved; the operator waits if these find no place';
+  'nodes are removed with their PVCs once their shards have moved; the operator waits if these find no place';
 const ROLLING = 'the nodes, one at a time by default, as far as the health of the cluster allows';
 
 export const ECK: readonly Resource[] = [
@@ -115,13 +115,13 @@ export const ECK: readonly Resource[] = [
         paths: [SIZE],
         when: grows,
         effect: 'online',
-        says: 'the operator grows each claim; its webhook refuses that if the storage class does not allow expansion',
+        says: 'the operator grows each PVC; its webhook refuses that if the storage class does not allow expansion',
         source: 'common/volume/pvc_expansion.go:HandleVolumeExpansion',
       },
       {
         paths: [TEMPLATES],
         effect: 'refused',
-        says: 'any change of claim templates but a larger size',
+        says: 'any change of volumeClaimTemplates but a larger size',
         instead: NEW_NAME,
         source: `${VALIDATION}/volume_validation.go:validPVCModification`,
       },
@@ -154,7 +154,7 @@ export const ECK: readonly Resource[] = [
         paths: ['spec.volumeClaimDeletePolicy'],
         effect: 'online',
         says: ({ to }) =>
-          `from now on, claims ${to === 'DeleteOnScaledownOnly' ? 'outlast' : 'are deleted with'} this object`,
+          `from now on, PVCs ${to === 'DeleteOnScaledownOnly' ? 'outlast' : 'are deleted with'} this object`,
         source: `${DRIVER}/pvc_owner.go:reconcilePVCOwnerRefs`,
       },
     ],

@@ -47,7 +47,7 @@ export const GRAFANA: readonly Resource[] = [
         paths: [SIZE],
         when: grows,
         effect: 'online',
-        says: 'the claim grows, if its class allows that',
+        says: 'the PVC grows, if its class allows that',
         source: CLAIMS,
       },
       {
@@ -56,7 +56,7 @@ export const GRAFANA: readonly Resource[] = [
           hasClaim(change) &&
           (change.path.at(-1) === 'storage' ? shrinks(change) : change.from !== undefined && !isRemoved(change)),
         effect: 'blocked',
-        says: 'the API server refuses the update of the claim, and the operator applies no other change either',
+        says: 'the API server rejects the update of the PVC, and the operator applies no other change either',
         instead: 'keep the old value',
         source: CLAIMS,
       },
@@ -66,7 +66,7 @@ export const GRAFANA: readonly Resource[] = [
         effect: 'detaches',
         says: ({ old }) =>
           `Grafana no longer mounts ${mountedClaimOf(old)}, which has its own database and its plugins`,
-        instead: 'keep the claim of the volume grafana-data, or copy the data',
+        instead: 'keep the PVC of the volume grafana-data, or copy the data',
         source: `${DEPLOYMENT}:getVolumes`,
       },
       {
@@ -76,7 +76,7 @@ export const GRAFANA: readonly Resource[] = [
         effect: 'restarts',
         says: ({ old }) =>
           valueAt(old, DATA) === undefined
-            ? 'its pods; their folder for data is an emptyDir, so only data in another database stay'
+            ? 'its pods; their directory for data is an emptyDir, so only data in another database stay'
             : 'its pods',
         source: `${DEPLOYMENT}:getContainers`,
       },

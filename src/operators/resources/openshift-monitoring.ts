@@ -24,15 +24,15 @@ function rulesOf(servers: string, others: string): FieldRule[] {
       paths: templates,
       when: isAdded,
       effect: 'restarts',
-      says: `${ALL_STOP}. They start with empty claims`,
+      says: `${ALL_STOP}. They start with empty PVCs`,
       source,
     },
     {
       paths: templates,
       when: (change) => isRemoved(change) || templateName(change.from) !== templateName(change.to),
       effect: 'detaches',
-      says: 'the new pods do not get the old claims, and start empty',
-      instead: 'keep the claim template and its name, or copy the data',
+      says: 'the new pods do not get the old PVCs, and start empty',
+      instead: 'keep the volumeClaimTemplate and its name, or copy the data',
       source,
     },
     {
@@ -45,7 +45,7 @@ function rulesOf(servers: string, others: string): FieldRule[] {
     {
       paths: templates.map((template) => `${template}.spec`),
       effect: 'restarts',
-      says: `${ALL_STOP}. Existing claims keep their size and class`,
+      says: `${ALL_STOP}. Existing PVCs keep their size and class`,
       source,
     },
     {
@@ -53,7 +53,7 @@ function rulesOf(servers: string, others: string): FieldRule[] {
       effect: 'restarts',
       says: (change) =>
         isEphemeral(change)
-          ? `the pods of ${change.path[1]}; they have no claims, so they start without their data`
+          ? `the pods of ${change.path[1]}; they have no PVCs, so they start without their data`
           : 'the pods of these components, one at a time',
       source,
     },

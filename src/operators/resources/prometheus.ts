@@ -39,7 +39,7 @@ const deletes = (server: JsonObject, when: 'whenDeleted' | 'whenScaled'): boolea
 const keepsTemplate = ({ old, new: now }: FieldChange): boolean => templateOf(old) === templateOf(now);
 
 const restarted = ({ old }: FieldChange): string =>
-  `its pods, one at a time${hasClaims(old) ? '' : '; they have no claims, so they start without their data'}`;
+  `its pods, one at a time${hasClaims(old) ? '' : '; they have no PVCs, so they start without their data'}`;
 
 const storageRules = (source: string): FieldRule[] => [
   { paths: [SIZE], when: isSameSize, effect: 'none', says: '', source },
@@ -55,7 +55,7 @@ const storageRules = (source: string): FieldRule[] => [
     paths: ['spec.storage.disableMountSubPath'],
     when: (change) => hasClaims(change.old) && keepsTemplate(change) && (change.from === true) !== (change.to === true),
     effect: 'breaks',
-    says: 'the pods mount another folder of their claims, so they start empty',
+    says: 'the pods mount another directory of their PVCs, so they start empty',
     instead: 'keep the old value, or move the files',
     source: 'pkg/prometheus/common.go:SubPathForStorage',
   },
@@ -74,15 +74,15 @@ const storageRules = (source: string): FieldRule[] => [
     effect: 'detaches',
     says: ({ new: now }) =>
       'the operator deletes its StatefulSet and creates it again; the new pods start empty, ' +
-      (hasClaims(now) ? `with claims of the template ${templateOf(now)}` : 'without claims'),
-    instead: 'keep the claim template and its name, or copy the data',
+      (hasClaims(now) ? `with PVCs of the template ${templateOf(now)}` : 'without PVCs'),
+    instead: 'keep the volumeClaimTemplate and its name, or copy the data',
     source: RECREATION,
   },
   {
     paths: [SIZE],
     when: (change) => hasClaims(change.old) && keepsTemplate(change),
     effect: 'restarts',
-    says: ({ from }) => `${ALL_STOP}. Existing claims are not resized: they keep ${from} until you change each of them`,
+    says: ({ from }) => `${ALL_STOP}. Existing PVCs are not resized: they keep ${from} until you change each of them`,
     source: 'Documentation/platform/storage.md, "Resizing volumes"',
   },
   {
@@ -90,7 +90,7 @@ const storageRules = (source: string): FieldRule[] => [
     when: ({ new: now }) => hasClaims(now),
     effect: 'restarts',
     says: ({ old }) =>
-      `${ALL_STOP}. ${hasClaims(old) ? 'Existing claims stay as they are' : 'They start with empty claims'}`,
+      `${ALL_STOP}. ${hasClaims(old) ? 'Existing PVCs stay as they are' : 'They start with empty PVCs'}`,
     source: RECREATION,
   },
   { paths: below('spec', 'podManagementPolicy serviceName'), effect: 'restarts', says: ALL_STOP, source: RECREATION },
@@ -112,7 +112,7 @@ const storageRules = (source: string): FieldRule[] => [
     paths: [`${POLICY}.*`],
     effect: 'online',
     says: ({ path, to }) =>
-      `from now on, claims ${to === 'Delete' ? 'are deleted' : 'stay'} when ${
+      `from now on, PVCs ${to === 'Delete' ? 'are deleted' : 'stay'} when ${
         path[2] === 'whenScaled' ? 'their pod is scaled away' : 'the StatefulSet is deleted, also by the operator'
       }`,
     source,

@@ -90,7 +90,7 @@ const POOL: Resource = {
     {
       paths: [CLUSTER],
       effect: 'breaks',
-      says: 'the nodes get other names, and with them new, empty claims',
+      says: 'the nodes get other names, and with them new, empty PVCs',
       instead: 'keep the name of the Kafka cluster',
       source: 'KafkaPool.componentName',
     },
@@ -117,13 +117,13 @@ const POOL: Resource = {
       paths: ofVolumes('size'),
       when: grows,
       effect: 'online',
-      says: 'the operator grows each claim, if its storage class allows expansion; pods restart only if needed',
+      says: 'the operator grows each PVC, if its storage class allows expansion; pods restart only if needed',
       source: 'PvcReconciler.resizePvc',
     },
     {
       paths: ofVolumes('deleteClaim'),
       effect: 'online',
-      says: ({ to }) => `from now on, claims ${to === true ? 'are deleted with' : 'outlast'} their node or this pool`,
+      says: ({ to }) => `from now on, PVCs ${to === true ? 'are deleted with' : 'outlast'} their node or this pool`,
       source: 'PersistentVolumeClaimUtils',
     },
     {

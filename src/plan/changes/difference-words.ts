@@ -26,23 +26,23 @@ const WORDS: readonly Words[] = [
   },
   {
     path: new RegExp(`^${CLAIM}\\.spec\\.resources\\.requests\\.storage$`),
-    words: ([name], difference) => `claim template ${name}: ${fromTo(difference)}`,
+    words: ([name], difference) => `volumeClaimTemplate ${name}: ${fromTo(difference)}`,
   },
   {
     path: new RegExp(`^${CLAIM}$`),
-    words: ([name], difference) => `claim template ${name} ${addedOrRemoved(difference)}`,
+    words: ([name], difference) => `volumeClaimTemplate ${name} ${addedOrRemoved(difference)}`,
   },
   {
     path: new RegExp(`^${CLAIM}\\.spec\\.storageClassName$`),
-    words: ([name], difference) => `claim template ${name}: storage class ${fromTo(difference)}`,
+    words: ([name], difference) => `volumeClaimTemplate ${name}: storage class ${fromTo(difference)}`,
   },
   {
     path: /^spec\.template\.spec\.volumes\.([^.]+)\.persistentVolumeClaim\.claimName$/,
-    words: (_, difference) => `claim ${fromTo(difference)}`,
+    words: (_, difference) => `PVC ${fromTo(difference)}`,
   },
   { path: /^spec\.resources\.requests\.storage$/, words: (_, difference) => fromTo(difference) },
-  { path: new RegExp(`^${CLAIM}\\.`), words: ([name]) => `claim template ${name}` },
-  { path: /^spec\.volumeClaimTemplates$/, words: () => 'claim templates' },
+  { path: new RegExp(`^${CLAIM}\\.`), words: ([name]) => `volumeClaimTemplate ${name}` },
+  { path: /^spec\.volumeClaimTemplates$/, words: () => 'volumeClaimTemplates' },
   {
     path: /^spec\.(serviceName|podManagementPolicy|minReadySeconds)$/,
     words: ([name], difference) => `${name} ${fromTo(difference)}`,

@@ -109,7 +109,7 @@ function recreation(before: Spec, after: Spec, rolls: boolean): Scenario[] {
   return [
     {
       name: 'recipe',
-      title: 'the set is deleted without its pods, and the new one created at any moment',
+      title: 'the StatefulSet is deleted without its pods, and the new one created at any moment',
       converges: CONVERGES,
       change: () => ({
         ...startFrom(before, Math.max(before.replicas, after.replicas)),

@@ -30,7 +30,7 @@ export function stepsForObject(refused: Applied, sets: readonly SetChange[], sur
   const remedies = new Set(webhookRefusals(after, before).flatMap(({ rule }) => rule.instead ?? []));
   if (remedies.size > 0) return [[{ words: [...remedies].join('; ') }]];
   if (refused.madeBy !== undefined && isValid(refused, after, server)) {
-    const origin = `StatefulSet ${refused.madeBy.name} has created ${name} from its claim template`;
+    const origin = `StatefulSet ${refused.madeBy.name} has created ${name} from its volumeClaimTemplate`;
     return [[{ words: `${origin}: write the spec of that template, with the same size or one that its class allows` }]];
   }
   if (before === undefined || refused.hasSchema || !isValid(refused, after, server)) return [];
@@ -92,9 +92,9 @@ const MEANWHILE: { readonly [kind: string]: string } = {
   Pod: 'until then, it does not run',
   ConfigMap: 'until then, no pod that needs it starts',
   Secret: 'until then, no pod that needs it starts',
-  StorageClass: 'until then, new claims of this class get no volume; those that have one keep it',
-  RoleBinding: 'until then, its subjects lack the rights',
-  ClusterRoleBinding: 'until then, its subjects lack the rights',
+  StorageClass: 'until then, new PVCs of this class get no volume; those that have one keep it',
+  RoleBinding: 'until then, its subjects lack the permissions',
+  ClusterRoleBinding: 'until then, its subjects lack the permissions',
 };
 
 /** @param pods the host names that a Service gives */
@@ -116,14 +116,14 @@ function hostNames({ name, namespace }: WrittenObject, change: SetChange): strin
 function storageAdvice(before: WrittenObject, after: WrittenObject): string {
   const { kind, name } = after;
   if (kind === 'PersistentVolume') {
-    return `write ${name} as it was; for another place, add a volume and a claim with new names, and copy the data`;
+    return `write ${name} as it was; for another place, add a volume and a PVC with new names, and copy the data`;
   }
   if (!resetsClass(before.raw, after.raw)) {
-    return `write ${name} as it was; for another volume, add a claim with a new name and copy the data`;
+    return `write ${name} as it was; for another volume, add a PVC with a new name and copy the data`;
   }
   const look = kubectl(after, `get pvc ${shellWord(name)}`);
   return (
     'the cluster has filled in its default class, and storageClassName: null takes it away again:' +
-    ` write the class that ${look} shows. Leaving the line out only helps a new claim`
+    ` write the class that ${look} shows. Leaving the line out only helps a new PVC`
   );
 }

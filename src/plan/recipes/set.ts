@@ -31,7 +31,7 @@ export function stepsForSet({ differences }: RefusedSet, later: UpdatedSet): Det
     return [
       detail(
         'instead',
-        `write ${sizes} again: a claim cannot get smaller${hasMore ? '. Then plan the other changes' : ''}`,
+        `write ${sizes} again: a PVC cannot get smaller${hasMore ? '. Then plan the other changes' : ''}`,
       ),
     ];
   }
@@ -72,7 +72,7 @@ function initialStorage(wanted: Subject, growing: readonly KeptTemplate[]): Deta
     detail(
       'better',
       `add initialStorage: ${sizeCode(requestedSize(growing[0].before))} to the database,` +
-        ' and the claims grow with the merge',
+        ' and the PVCs grow with the merge',
     ),
   ];
 }
@@ -104,7 +104,7 @@ function grow(set: Subject, template: KeptTemplate): Step[] {
   if (claims.length === 0) return [];
   return [
     {
-      words: `grow ${claims.length === 1 ? 'claim' : 'claims'} ${listed(claims)} (kubectl patch pvc)`,
+      words: `grow ${claims.length === 1 ? 'PVC' : 'PVCs'} ${listed(claims)} (kubectl patch pvc)`,
       commands: claims.map((claim) => `${kubectl(set, `patch pvc ${claim}`)} --patch '${patch}'`),
     },
   ];
@@ -114,7 +114,7 @@ function keepSize(set: Subject, template: KeptTemplate): Detail[] {
   const claims = claimsOf(set, template);
   const className = classOf(set, template.before)?.name ?? classNameOf(template.before);
   const storageClass = className === undefined ? 'the default storage class' : `storage class ${className || '""'}`;
-  const why = `${storageClass} lets no claim grow (allowVolumeExpansion)`;
+  const why = `${storageClass} lets no PVC grow (allowVolumeExpansion)`;
   return claimsStay(claims, { suffix: ` at ${requestedSize(template.before)}: ${why}` });
 }
 
@@ -124,9 +124,9 @@ function keepSpec(set: Subject, template: KeptTemplate): Detail[] {
   const to = classNameOf(template.after);
   const effect =
     from === to
-      ? 'unchanged: only later claims follow the new template'
+      ? 'unchanged: only later PVCs follow the new template'
       : `in ${from ? `class ${from}` : 'the old class'}:` +
-        ' only later claims get the new one. To move the data, copy them to new volumes';
+        ' only later PVCs get the new one. To move the data, copy them to new volumes';
   return claimsStay(claims, { suffix: ` ${effect}` });
 }
 

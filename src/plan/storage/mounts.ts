@@ -41,7 +41,7 @@ function mountSource(volume: Volume, namespace: string, storage: StorageObjects)
   const claim = volume.persistentVolumeClaim?.claimName;
   if (!claim) return { data: dataOfSource(volume), isGenerated };
   const manifest = claimNamed(storage.claims, namespace, claim);
-  const data = manifest === undefined ? `claim ${namespace}/${claim}` : dataOfClaim(manifest, storage);
+  const data = manifest === undefined ? `PVC ${namespace}/${claim}` : dataOfClaim(manifest, storage);
   return { claim, data, isGenerated };
 }
 
@@ -70,4 +70,4 @@ export const isOfClaim = ({ claim, prefix }: Mount): boolean => claim !== undefi
 
 /** Whether the container can write data there that outlive the pod. A node's sockets and devices are no data. */
 export const holdsData = ({ data, isReadOnly }: Mount): boolean =>
-  data !== undefined && !isReadOnly && !SYSTEM_FOLDERS.test(data.replace(/^folder /, ''));
+  data !== undefined && !isReadOnly && !SYSTEM_FOLDERS.test(data.replace(/^directory /, ''));

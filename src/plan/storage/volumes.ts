@@ -29,7 +29,7 @@ export function dataOfSource(source: Volume | PersistentVolumeSpec): DataKey | u
   // The volumes of pods have neither `local` nor a handle.
   const persistent = typed(source, 'PersistentVolumeSpec');
   const folder = hostPath ?? persistent.local;
-  if (folder !== undefined) return `folder ${trimmed(folder.path)}`;
+  if (folder !== undefined) return `directory ${trimmed(folder.path)}`;
   const handle = persistent.csi?.volumeHandle;
   if (csi !== undefined) return handle ? `csi ${csi.driver} ${handle}` : undefined;
   const other = OTHER_SOURCES.find((name) => source[name] !== undefined);
@@ -100,7 +100,7 @@ export function dataOfClaim(claim: WrittenObject, storage: StorageObjects): Data
   const data = volume && dataOfSource(volumeSpec(volume.raw));
   if (data !== undefined) return data;
   const { volumeName } = claimSpec(claim.raw);
-  return volumeName ? `volume ${volumeName}` : `claim ${claim.namespace}/${claim.name}`;
+  return volumeName ? `volume ${volumeName}` : `PVC ${claim.namespace}/${claim.name}`;
 }
 
 /** Nothing deletes the data of these sources, whatever the reclaim policy says. */

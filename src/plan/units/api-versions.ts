@@ -60,7 +60,7 @@ const unreadBefore = (before: readonly Diagnostic[], after: readonly Diagnostic[
       ...diagnostic,
       rule: NOT_RENDERED,
       severity: 'question',
-      message: `the old manifests cannot be read, so a running set can be missing: ${diagnostic.message}`,
+      message: `the old manifests cannot be read, so a running StatefulSet can be missing: ${diagnostic.message}`,
       advice: 'give them as they were applied, or as kubectl get -o yaml prints them',
     }));
 

@@ -88,12 +88,12 @@ const defines = (definition: WrittenObject, resource: WrittenObject): boolean =>
 function notAppliedDetails({ tool, object }: Applier, lacking: string): Detail[] {
   if (tool === 'Flux HelmRelease') {
     return [
-      detail('effect', `an upgrade by Flux does not update the folder crds, so the cluster lacks ${lacking}`),
+      detail('effect', `an upgrade by Flux does not update the directory crds, so the cluster lacks ${lacking}`),
       detail('instead', `write upgrade.crds: CreateReplace in HelmRelease ${objectName(object)}`),
     ];
   }
   return [
-    detail('effect', `an upgrade by Helm does not apply the folder crds, so the cluster lacks ${lacking}`),
+    detail('effect', `an upgrade by Helm does not apply the directory crds, so the cluster lacks ${lacking}`),
     detail('instead', 'first give the output of helm show crds to kubectl apply --server-side'),
   ];
 }

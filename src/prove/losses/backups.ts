@@ -59,7 +59,7 @@ export function afterTotalLoss(form: Form, backups: Backups | undefined, loss: T
   if (loss.takesClaims && !backups.isUploaded) {
     return {
       ...gone,
-      why: because('the backups are only in a claim'),
+      why: because('the backups are only in a PVC'),
       better: 'write backups: Backups.toBucket(bucket)',
     };
   }

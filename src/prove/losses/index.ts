@@ -129,7 +129,7 @@ function losePlace(database: Database, takesClaims: boolean): Outcome {
   const outcome = loseVolume(database, takesClaims);
   if (!isRedundant(database)) return outcome;
   if (failsOver(database)) return afterFailover(database.form);
-  return { ...outcome, recovery: `delete its claim and its pod, then ${outcome.recovery}` };
+  return { ...outcome, recovery: `delete its PVC and its pod, then ${outcome.recovery}` };
 }
 
 function mostServersInZone(subject: Subject): number {

@@ -200,7 +200,7 @@ export const SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'bootstrap',
-    title: 'the set is created',
+    title: 'the StatefulSet is created',
     converges: 'boot/completes',
     excludes: needsPods,
     change: (set) => ({ ...fewerUnchanged(set, FIVE), ...fewerPeers(set, FIVE), settled: false }),
@@ -369,7 +369,7 @@ export const SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'delete',
-    title: 'the set is deleted at any moment of its life',
+    title: 'the StatefulSet is deleted at any moment of its life',
     converges: CONVERGES,
     excludes: needsPods,
     change: (set) => ({
@@ -381,7 +381,7 @@ export const SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'delete-foreground',
-    title: 'the set is deleted with --cascade=foreground at any moment of its life',
+    title: 'the StatefulSet is deleted with --cascade=foreground at any moment of its life',
     converges: CONVERGES,
     excludes: needsPods,
     change: (set) => ({
@@ -393,7 +393,7 @@ export const SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'delete-and-recreate',
-    title: 'the set is deleted, and created again at any moment',
+    title: 'the StatefulSet is deleted, and created again at any moment',
     converges: CONVERGES,
     excludes: needsPods,
     change: (set) => ({
@@ -404,14 +404,14 @@ export const SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'orphan-and-readopt',
-    title: 'the set is deleted with --cascade=orphan, and created again at any moment',
+    title: 'the StatefulSet is deleted with --cascade=orphan, and created again at any moment',
     converges: CONVERGES,
     excludes: needsPods,
     change: () => ({ edits: [edit(EDIT_DELETE_SET, CASCADE_ORPHAN), edit(EDIT_CREATE_SET)] }),
   },
   {
     name: 'claim-deleted',
-    title: 'the claims of an ordinal are deleted by hand, and then any one pod',
+    title: 'the PVCs of an ordinal are deleted by hand, and then any one pod',
     converges: CONVERGES,
     excludes: onlyWithClaims,
     // The deletion of a claim does not wake the controller.
@@ -423,7 +423,7 @@ export const SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'retention-changes',
-    title: 'the set is scaled down, and the retention policy is changed at any moment',
+    title: 'the StatefulSet is scaled down, and the retention policy is changed at any moment',
     converges: CONVERGES,
     excludes: (set) => onlyWithClaims(set) ?? (reducedReplicas(set) >= set.replicas ? NEEDS_ALL : undefined),
     change: (set) => ({
@@ -446,7 +446,8 @@ export const SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'stale-caches',
-    title: 'the set is created, rolled and scaled down by a controller whose caches lag behind, object by object',
+    title:
+      'the StatefulSet is created, rolled and scaled down by a controller whose caches lag behind, object by object',
     tests: ['order/create', 'order/terminate', 'order/update'],
     excludes: (set) => needsRollingUpdate(set),
     // Two ordinals are enough to observe an order (window.ts).
@@ -468,7 +469,7 @@ export const SCENARIOS: readonly Scenario[] = [
         : {
             title:
               'a replica is created, rolled, removed and added again by a controller whose caches lag behind,' +
-              ' also those of claims and revisions',
+              ' also those of PVCs and revisions',
             tests: ['identity/at-most-one', 'storage/sticky', 'storage/kept'],
             change: () => ({
               ...templates(2, 0, edit(EDIT_TEMPLATE, 1), edit(EDIT_REPLICAS, 0), edit(EDIT_REPLICAS, 1)),

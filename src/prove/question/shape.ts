@@ -52,13 +52,13 @@ export const UNREAD_FIELDS: readonly UnreadFields[] = [
     canonical: { peers: 0, voters: 0 },
   },
   {
-    why: 'only an eviction reads the budget (disruption.ts:mayEvict), and only a drain evicts',
+    why: 'only an eviction reads the PodDisruptionBudget (disruption.ts:mayEvict), and only a drain evicts',
     in: (problem) => !drains(problem),
     canonical: { budget: NO_BUDGET, budgetAmount: 0, evictsUnhealthy: false },
   },
   {
     why:
-      'without a budget, or with several,' +
+      'without a PodDisruptionBudget, or with several,' +
       ' the answer to an eviction has nothing to do with numbers (disruption.ts:mayEvict)',
     in: ({ budget }) => budget === NO_BUDGET || budget === SEVERAL_BUDGETS,
     canonical: { budgetAmount: 0, evictsUnhealthy: false },
@@ -72,7 +72,7 @@ export const UNREAD_FIELDS: readonly UnreadFields[] = [
   },
   {
     why:
-      'only a Parallel set with a budget of unavailable pods replaces some of them first' +
+      'only a Parallel StatefulSet with a budget of unavailable pods replaces some of them first' +
       ' (statefulset.ts:rollingUpdateWithinBudget)',
     in: ({ parallel, maxUnavailable }) => !parallel || maxUnavailable === 0,
     canonical: { replacesUnavailableFirst: false },
@@ -84,7 +84,7 @@ export const UNREAD_FIELDS: readonly UnreadFields[] = [
   },
   {
     why:
-      'the garbage collector revises a decision only for a claim,' +
+      'the garbage collector revises a decision only for a PVC,' +
       ' and only with a stale cache (collector.ts:collectClaim)',
     in: ({ staleCaches, claims }) => !staleCaches || claims === 0,
     canonical: { collectorChecksVersion: true },

@@ -130,7 +130,7 @@ const ONE_ORDINAL: Window = {
   exact: (set) => ({ ...oneOrdinal(set), everyStart: false, settled: true }),
   // It does not cover deletions of the set or of a claim, or changes of the retention policy.
   covers: (problem) => !problem.staleCaches && edits(problem, ...SPEC, ...PODS, ...NODES),
-  scope: ', with its claims, processes and nodes',
+  scope: ', with its PVCs, processes and nodes',
 };
 
 /**
@@ -225,7 +225,7 @@ function endsOutside(set: Traits): string | undefined {
   const [guard] = keptGuards(set);
   if (guard !== undefined) return guard.name;
   // The window has no work queue.
-  if (whenScaledDelete) return 'the deletion of a claim wakes no controller, and whenScaled is Delete';
+  if (whenScaledDelete) return 'the deletion of a PVC wakes no controller, and whenScaled is Delete';
   return maxUnavailable > MAX_TOGETHER ? `maxUnavailable is more than ${MAX_TOGETHER}` : undefined;
 }
 

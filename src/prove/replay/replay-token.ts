@@ -124,18 +124,18 @@ function settingOf(subject: Subject, pinned: PinnedRun): Setting {
   const why = guarantee.notPromised?.(subject);
   if (why !== undefined) {
     return {
-      gone: `the run of this token breaks nothing here: ${pinned.guarantee} is not promised to this set: ${why}`,
+      gone: `the run of this token breaks nothing here: ${pinned.guarantee} is not promised to this StatefulSet: ${why}`,
     };
   }
   if (scenario === undefined) {
     const exact = exactWindow(subject, guarantee);
     return exact === undefined
-      ? { gone: `${IMPOSSIBLE}: the window for every replica count has runs that this set does not have` }
+      ? { gone: `${IMPOSSIBLE}: the window for every replica count has runs that this StatefulSet does not have` }
       : { subject: exact.subject, problem: { ...exact.problem, faults: pinned.faults } };
   }
   const excluded = scenario.excludes?.(subject);
   if (excluded !== undefined) {
-    return { gone: `${IMPOSSIBLE}: the scenario ${scenario.name} does not apply to this set: ${excluded}` };
+    return { gone: `${IMPOSSIBLE}: the scenario ${scenario.name} does not apply to this StatefulSet: ${excluded}` };
   }
   const isFewer = pinned.replicas > 0 && pinned.replicas < subject.replicas;
   const explored = isFewer ? subjectWith(subject, pinned.replicas) : subject;
@@ -152,7 +152,7 @@ function judged(
 ): Pick<ReplayedToken, 'counterexample' | 'gone' | 'timeline'> {
   const model = modelOf(problem);
   const first = startsOf(model)[pinned.start];
-  if (first === undefined) return { gone: `${IMPOSSIBLE}: the set does not start where it starts` };
+  if (first === undefined) return { gone: `${IMPOSSIBLE}: the StatefulSet does not start where it starts` };
   const guarantee = GUARANTEES.find(({ id }) => id === pinned.guarantee)!;
   const { run, violated } = taken(model, startAt(first), pinned.labels, guarantee.monitor);
   const scenario = scenarioOf(pinned, subject);

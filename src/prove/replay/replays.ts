@@ -41,21 +41,22 @@ export function commandsOf(scenario: string, { edits, autoscalesFrom, autoscales
 export const REPLAYS: readonly Replay[] = [
   {
     name: 'delete-set',
-    title: 'the set is deleted, and created again',
+    title: 'the StatefulSet is deleted, and created again',
     excludes: needsPods,
     change: () => ({}),
     commands: () => [edit(EDIT_DELETE_SET), edit(EDIT_CREATE_SET)],
   },
   {
     name: 'scale-to-zero-and-delete',
-    title: 'the set is scaled to zero, which ends its pods in order, and then deleted',
+    title: 'the StatefulSet is scaled to zero, which ends its pods in order, and then deleted',
     excludes: needsPods,
     change: () => ({}),
     commands: () => [edit(EDIT_REPLICAS), edit(EDIT_DELETE_SET)],
   },
   {
     name: 'immutable-fields',
-    title: 'changes of immutable fields are refused; instead the set is deleted without its pods, and created again',
+    title:
+      'changes of immutable fields are refused; instead the StatefulSet is deleted without its pods, and created again',
     change: () => ({}),
     commands: (subject) => [
       ...IMMUTABLE_FIELDS.map((field) => refusedChange(subject, field))

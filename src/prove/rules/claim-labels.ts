@@ -19,7 +19,7 @@ const changing = (written: Labels): string[] => [
  */
 export const claimLabels: StaticRule = {
   id,
-  title: 'the labels of claim templates stay the same from release to release',
+  title: 'the labels of volumeClaimTemplates stay the same from release to release',
   check: (subject) =>
     (subject.manifest.object.spec.volumeClaimTemplates ?? []).flatMap(({ metadata }, index) =>
       (['labels', 'annotations'] as const).flatMap((field) => {
@@ -29,10 +29,11 @@ export const claimLabels: StaticRule = {
           found(id, subject, ['spec', 'volumeClaimTemplates', index, 'metadata', field, keys[0]], {
             severity: 'warning',
             message:
-              `the claim template ${metadata.name} of StatefulSet ${subject.name} has ${keys.join(' and ')} among` +
+              `the volumeClaimTemplate ${metadata.name} of StatefulSet ${subject.name} has ${keys.join(' and ')} among` +
               ` its ${field}, which the next release changes`,
-            reason: 'a claim template cannot be changed, so the API server refuses every later upgrade of the set',
-            advice: ifRunning('orphan', `leave ${keys.join(' and ')} out of the claim template`),
+            reason:
+              'a volumeClaimTemplate cannot be changed, so the API server rejects every later upgrade of the StatefulSet',
+            advice: ifRunning('orphan', `leave ${keys.join(' and ')} out of the volumeClaimTemplate`),
           }),
         ];
       }),

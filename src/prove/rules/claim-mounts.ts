@@ -19,7 +19,7 @@ const id = 'hygiene/claim-mounts';
 
 export const claimMounts = workloadRule({
   id,
-  title: 'a container mounts every claim',
+  title: 'a container mounts every PVC',
   aboutData: true,
   check: (subject, manifests) => {
     const forgotten = storesOf(subject, manifests).flatMap((store) => {
@@ -42,17 +42,17 @@ function lostData(subject: Pods, store: Store, { name, path }: ClaimVolume): Dia
   const isCertain = fate === 'lost' && folders.some(({ isAssumed }) => !isAssumed);
   const mounts =
     folders.length === 0
-      ? `mount the claim ${name} at the folder in which the image keeps its data`
+      ? `mount the PVC ${name} at the directory in which the image keeps its data`
       : `write ${mountsFor(subject, container, folders, { name })}`;
   return found(id, subject, path, {
     severity: isCertain ? 'error' : 'warning',
     message:
       `the data of ${workloadTitle(subject)} are lost` +
       ` ${fate === 'lost' ? 'with each pod' : 'when a pod moves'}:` +
-      ` container ${container.name} does not mount the claim ${name}`,
+      ` container ${container.name} does not mount the PVC ${name}`,
     reason:
       'the volume is made and paid for,' +
-      ` and ${engine.name} writes ${fate === 'lost' ? 'into its pod' : 'to a folder of the node'}`,
+      ` and ${engine.name} writes ${fate === 'lost' ? 'into its pod' : 'to a directory of the node'}`,
     advice: ifRunning('dump', `${mounts}${removalOf(subject, store, name)}`),
   });
 }
@@ -63,12 +63,12 @@ function unusedClaim(subject: Pods, manifests: Manifests, { name, path, isTempla
   const folders = hasOther ? [] : foldersOf(subject, manifests, container);
   const mounts =
     folders.length === 0
-      ? `volumeMounts: [{name: ${name}, mountPath: FOLDER}] with the folder of the data`
+      ? `volumeMounts: [{name: ${name}, mountPath: DIRECTORY}] with the directory of the data`
       : mountsFor(subject, container, folders, { name });
   return found(id, subject, path, {
     severity: 'warning',
-    message: `no container of ${workloadTitle(subject)} mounts the claim ${name}`,
+    message: `no container of ${workloadTitle(subject)} mounts the PVC ${name}`,
     reason: 'the volume is made and paid for, and the data go elsewhere and are lost with the pod',
-    advice: ifRunning('dump', `write ${mounts}, or remove the ${isTemplate ? 'claim template' : 'volume'}`),
+    advice: ifRunning('dump', `write ${mounts}, or remove the ${isTemplate ? 'volumeClaimTemplate' : 'volume'}`),
   });
 }

@@ -50,7 +50,7 @@ export function refusedConfigs(subject: Pods, manifests: Manifests, rule: string
       rule,
       severity: 'error',
       message:
-        `no pod of ${workloadTitle(subject)} starts: the API server refuses ${kind} ${name},` +
+        `no pod of ${workloadTitle(subject)} starts: the API server rejects ${kind} ${name},` +
         ` because ${key} is ${is}`,
       reason: `the pods wait until there is a ${kind} ${name}`,
       advice,

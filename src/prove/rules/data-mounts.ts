@@ -135,8 +135,8 @@ export function whyLost(subject: Pods, container: Container, { path, volume }: D
   }
   if (volume !== undefined && isIn(path, volume) && !isIn(mount.mountPath, volume) && !subject.cluster.hasCriO) {
     return (
-      `the image declares a volume at ${volume}, so containerd gives each container a new, empty folder there,` +
-      ' which hides the claim'
+      `the image declares a volume at ${volume}, so containerd gives each container a new, empty directory there,` +
+      ' which hides the PVC'
     );
   }
   if (isLasting(subject, mount.name)) return undefined;

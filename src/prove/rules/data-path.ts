@@ -11,7 +11,7 @@ const id = 'hygiene/data-path';
 
 export const dataPath = workloadRule({
   id,
-  title: 'the claim is mounted where the image keeps its data',
+  title: 'the PVC is mounted where the image keeps its data',
   aboutData: true,
   check: (subject, manifests) =>
     podOf(subject).containers.flatMap((container, index) => {
@@ -33,7 +33,7 @@ export const dataPath = workloadRule({
             message:
               `a script or configuration decides where container ${container.name} of ${workloadTitle(subject)}` +
               ` keeps ${holds === undefined ? 'its' : 'some of its'} data,` +
-              ` and the files do not show that it is the claim at ${mounted}`,
+              ` and the files do not show that it is the PVC at ${mounted}`,
             reason: `without it, ${container.image} writes to ${path}: ${reason}`,
             advice: 'look in a running pod for the files of the server before you change a mount',
           }),
@@ -45,7 +45,7 @@ export const dataPath = workloadRule({
           message:
             `${holds === undefined ? 'the data' : 'some of the data'} of ${workloadTitle(subject)} are lost` +
             ` with each pod: ${container.image} writes ${holds === undefined ? '' : `${holds} `}to ${path},` +
-            ` and its claim is mounted at ${mounted}`,
+            ` and its PVC is mounted at ${mounted}`,
           reason,
           // If only some folders are lost, keep the other mounts: the claim may already hold data there.
           advice: ifRunning(
@@ -75,7 +75,7 @@ function readOnly(subject: Pods, container: Container, folders: readonly FoundFo
       severity: engineOf(container)?.keepsData ? 'error' : 'warning',
       message:
         `${container.image} in ${workloadTitle(subject)} cannot write its data: ` +
-        `the claim at ${mount.mountPath} is read-only`,
+        `the PVC at ${mount.mountPath} is read-only`,
       reason: 'most servers end with "Read-only file system"',
       advice: `remove readOnly from the volume ${mount.name} and its mount`,
     }),

@@ -47,8 +47,8 @@ function renamed(subject: Pods, { engine, path }: Store): Diagnostic {
     severity: 'warning',
     message:
       `the data of ${workloadTitle(subject)} are lost with each pod:` +
-      ` ${engine.name} names its folder after the ${isSet ? 'address' : 'name or address'} of the pod`,
-    reason: 'a new pod has another address, and starts with an empty folder beside the old one',
+      ` ${engine.name} names its directory after the ${isSet ? 'address' : 'name or address'} of the pod`,
+    reason: 'a new pod has another address, and starts with an empty directory beside the old one',
     advice: ifRunning(
       'dump',
       isSet
@@ -64,9 +64,9 @@ function onNode(subject: Pods, store: Store): Diagnostic {
   return found(id, subject, [...POD, 'volumes', index, 'hostPath'], {
     severity: 'warning',
     message:
-      `${store.engine.name} in ${workloadTitle(subject)} keeps its data in a folder of the node on which it` +
+      `${store.engine.name} in ${workloadTitle(subject)} keeps its data in a directory of the node on which it` +
       ' happens to run',
-    reason: 'a pod that moves to another node finds an empty folder there, or the data of another member',
+    reason: 'a pod that moves to another node finds an empty directory there, or the data of another member',
     advice: adviceFor(subject, store),
   });
 }
@@ -82,7 +82,7 @@ function adviceFor(subject: Pods, store: Store): string {
   if (subject.manifest.kind !== 'StatefulSet') templates = `add a PersistentVolumeClaim as the volume ${name}`;
   const mounts =
     folders.length === 0
-      ? 'volumeMounts with the folder in which the image keeps its data'
+      ? 'volumeMounts with the directory in which the image keeps its data'
       : mountsFor(subject, container, folders, { name });
   return ifRunning(
     subject.manifest.kind === 'StatefulSet' ? 'move' : 'dump',

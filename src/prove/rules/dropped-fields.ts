@@ -17,7 +17,7 @@ const GATED: readonly { readonly path: Path; readonly gate: string }[] = [
 
 export const droppedFields: StaticRule = {
   id,
-  title: 'the API server drops no field of the set',
+  title: 'the API server drops no field of the StatefulSet',
   check: (subject) => {
     const { name } = subject;
     const { raw, object } = subject.manifest;

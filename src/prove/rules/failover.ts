@@ -11,7 +11,7 @@ const id = 'hygiene/failover';
 /** With automatic failover, any pod can be the primary, and only one is. */
 export const failover: StaticRule = {
   id,
-  title: 'probes and Services of a set with automatic failover do not depend on which pod is the primary',
+  title: 'probes and Services of a StatefulSet with automatic failover do not depend on which pod is the primary',
   check: (subject, manifests) =>
     runningContainers(subject).flatMap(({ container, path }) => {
       const engine = engineOf(container);

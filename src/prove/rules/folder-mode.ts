@@ -15,7 +15,7 @@ const id = 'hygiene/folder-mode';
  */
 export const folderMode = workloadRule({
   id,
-  title: 'fsGroup leaves the data folder with a mode that the server accepts',
+  title: 'fsGroup leaves the data directory with a mode that the server accepts',
   aboutStart: true,
   check: (subject: Pods, manifests: Manifests) =>
     serversOf(subject, manifests).flatMap((server) => {

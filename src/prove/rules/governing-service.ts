@@ -220,7 +220,7 @@ function shared(subject: Subject, service: Found, manifests: Manifests): Diagnos
       `Service ${service.name}, which StatefulSet ${subject.name} names as serviceName,` +
       ` also selects the pods of ${other.kind} ${other.name}`,
     reason: 'a lookup of the Service also returns pods that are not members',
-    advice: 'give the pods of the set a label that no other pods have, and select by it',
+    advice: 'give the pods of the StatefulSet a label that no other pods have, and select by it',
     where: service.at('spec', 'selector'),
   };
 }

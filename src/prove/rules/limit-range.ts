@@ -83,11 +83,11 @@ function outOfBounds(
       return foundInPods(id, pods, [...sized.path, 'resources', which, resource], {
         severity: 'error',
         message:
-          `LimitRange ${range.name} refuses every ${sized.type === 'Container' ? 'pod' : 'claim'} of` +
+          `LimitRange ${range.name} refuses every ${sized.type === 'Container' ? 'pod' : 'PVC'} of` +
           ` ${pods.title}: ${path} of ${sized.name} is ${quantityText(quantityOf(amount))},` +
           ` and the ${word} is ${quantityText(quantityOf(bound))}`,
         reason:
-          'the API server takes the set and refuses what it makes; the controller tries again for ever,' +
+          'the API server takes the StatefulSet and refuses what it makes; the controller tries again for ever,' +
           ' and only events show it',
         advice: isDatabase(subject)
           ? adviseDatabase(pods, sized, `${field}.${resource}: ${quantityText(quantityOf(amount))}`)
@@ -145,7 +145,7 @@ const limitRanges = ofKind('v1 LimitRange');
 
 export const limitRange = anyPodRule({
   id,
-  title: 'containers and claims stay within the LimitRanges of their namespace',
+  title: 'containers and PVCs stay within the LimitRanges of their namespace',
   checkPods: (pods, subject, manifests) => {
     const findings: Diagnostic[] = [];
     for (const range of limitRanges(nearby(manifests, subject.namespace))) {

@@ -72,7 +72,7 @@ export const literalSecret = workloadRule({
           found(id, subject, [...path, 'env', index, 'value'], {
             severity: 'warning',
             message: `${name} of container ${container.name} of ${workloadTitle(subject)} is written in the manifest`,
-            reason: 'everyone with access to the set, its revisions or the repository can read it',
+            reason: 'everyone with access to the StatefulSet, its revisions or the repository can read it',
             advice:
               `write valueFrom: {secretKeyRef: {name: ${subject.name}, key:` +
               ` ${name.toLowerCase().replace(/[_.]/g, '-')}}}`,
@@ -88,7 +88,7 @@ export const literalSecret = workloadRule({
 const inside = (subject: Pods, container: Container, what: string): Finding => ({
   severity: 'warning',
   message: `${what} of container ${container.name} of ${workloadTitle(subject)} has a password in it`,
-  reason: 'everyone with access to the set, its revisions or the repository can read it',
+  reason: 'everyone with access to the StatefulSet, its revisions or the repository can read it',
   advice:
     `write $(PASSWORD) in its place, and before it {name: PASSWORD, valueFrom: {secretKeyRef: {name: ${subject.name},` +
     ' key: password}}} among env',

@@ -14,7 +14,7 @@ export const LONGEST = 52;
 
 export const nameLength: StaticRule = {
   id,
-  title: `the name of the set has at most ${LONGEST} characters`,
+  title: `the name of the StatefulSet has at most ${LONGEST} characters`,
   // Where even the first revision is rejected, rollout/admitted reports it.
   check: (subject) => {
     if (subject.name.length <= LONGEST || refusedPods(subject) !== undefined) return [];

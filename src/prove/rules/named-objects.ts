@@ -132,7 +132,7 @@ export const namedObjects = workloadRule({
         message:
           `the pods of ${workloadTitle(subject)} name the ${kind} ${name},` + ` and the files have ${given.join(', ')}`,
         reason:
-          `the API server refuses every pod as long as there is no ${kind} ${name};` +
+          `the API server rejects every pod as long as there is no ${kind} ${name};` +
           ' the controller tries again for ever, and only events show it',
         advice: `write ${field}: ${given[0]}, or give the ${kind} ${name} too`,
       });

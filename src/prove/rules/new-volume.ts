@@ -112,14 +112,14 @@ function refusedVolume(
       `the pods of ${workloadTitle(subject)} ${isCertain ? 'never start' : 'may never start'}:` +
       ` ${container.image} keeps its data in ${data.path}, which is the root of ${disk.name}`,
     reason:
-      `a new ext4 volume${disk.isCertain ? '' : ', the usual kind of cloud disk,'} has a folder lost+found,` +
+      `a new ext4 volume${disk.isCertain ? '' : ', the usual kind of cloud disk,'} has a directory lost+found,` +
       ` and ${wantsEmpty.why}`,
     advice: ifRunning(
       'onlyNew',
       wantsEmpty.variable === undefined
         ? `write {name: ${mount.name}, mountPath: ${mount.mountPath}, subPath: data} among volumeMounts`
         : `write env: [{name: ${wantsEmpty.variable}, value: ${data.path}/${wantsEmpty.variable.toLowerCase()}}],` +
-            ' a folder below the mount',
+            ' a directory below the mount',
     ),
   };
 }

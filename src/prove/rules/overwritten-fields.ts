@@ -53,7 +53,7 @@ function volumes(subject: Subject): Diagnostic[] {
       found(id, subject, [...POD, 'volumes', index], {
         severity: 'warning',
         message: `the volume ${volume.name} in the pod template of StatefulSet ${subject.name} has no effect`,
-        reason: 'the claim template of the same name takes its place',
+        reason: 'the volumeClaimTemplate of the same name takes its place',
         advice: 'leave it out, or rename one of the two',
       }),
     ];

@@ -12,7 +12,7 @@ const id = 'hygiene/pending-claim';
 /** A warning, because only the first installation waits: the claim may be bound by now. */
 export const pendingClaim: StaticRule = {
   id,
-  title: 'the claim for the backups of a StatefulDatabase is bound before the first backup',
+  title: 'the PVC for the backups of a StatefulDatabase is bound before the first backup',
   check: (subject, manifests) => {
     const backup = helperPods(subject, manifests).find(({ role }) => role === 'backup');
     const claimName = backup && claimOfDumps(backup.spec);
@@ -22,9 +22,9 @@ export const pendingClaim: StaticRule = {
       {
         rule: id,
         severity: 'warning',
-        message: `only CronJobs mount the claim ${claim.name}, so it can stay Pending until the first backup`,
-        reason: 'with WaitForFirstConsumer, only a pod binds a claim, and Argo CD, Flux and helm --wait wait for that',
-        advice: 'write defaults: Defaults.V1_4 in the StatefulDatabase, or use Backups.toBucket, which needs no claim',
+        message: `only CronJobs mount the PVC ${claim.name}, so it can stay Pending until the first backup`,
+        reason: 'with WaitForFirstConsumer, only a pod binds a PVC, and Argo CD, Flux and helm --wait wait for that',
+        advice: 'write defaults: Defaults.V1_4 in the StatefulDatabase, or use Backups.toBucket, which needs no PVC',
         where: claim.at(),
       },
     ];

@@ -37,7 +37,7 @@ export const podSecurity = anyPodRule({
           ` violates PodSecurity "${level}:${version}":` +
           ` ${violations.map((violation) => violation.text).join(', ')}`,
         reason:
-          'the API server takes the set and refuses its pods; the controller tries again for ever,' +
+          'the API server takes the StatefulSet and refuses its pods; the controller tries again for ever,' +
           ' and only events show it',
         advice:
           isRefused('baseline').length > 0

@@ -27,9 +27,9 @@ export const preStop = workloadRule({
               `the preStop hook of container ${container.name} of ${workloadTitle(subject)} runs ${command},` +
               ' at every restart',
             reason:
-              'the kubelet runs the hook before every stop, not only when the set is scaled down:' +
+              'the kubelet runs the hook before every stop, not only when the StatefulSet is scaled down:' +
               ' an update removes one member after the other, or its data',
-            advice: 'remove that command from the hook, and run it by hand before the set is scaled down',
+            advice: 'remove that command from the hook, and run it by hand before the StatefulSet is scaled down',
           }),
         ];
       }

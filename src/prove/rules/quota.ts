@@ -22,7 +22,7 @@ const id = 'hygiene/quota';
  */
 export const quota = podRule({
   id,
-  title: 'the quotas of the namespace have room for all pods and claims',
+  title: 'the quotas of the namespace have room for all pods and PVCs',
   checkPods: (pods, subject, manifests) =>
     quotasFor(subject, manifests).flatMap((resourceQuota) => {
       const refusal = withoutAmount(pods, subject, resourceQuota, manifests);
@@ -182,7 +182,7 @@ function tooSmall(subject: Subject, resourceQuota: WrittenObject, needs: Needs, 
       `ResourceQuota ${resourceQuota.name} has room for ${room} of ${most} pods of StatefulSet ${subject.name}:` +
       ` ${resource} is ${quantityText(hard)}, and each takes ${taken(need)}`,
     reason:
-      'the API server refuses the others, the controller tries again for ever,' + ` and only events show it${deadlock}`,
+      'the API server rejects the others, the controller tries again for ever,' + ` and only events show it${deadlock}`,
     advice:
       `raise ${resource} to ${taken(need * BigInt(most))} and what the rest of the namespace takes,` +
       ' or ask for less',
@@ -221,7 +221,7 @@ function noRoomBesideServers(
         `ResourceQuota ${resourceQuota.name} has no room for ${pods.title} beside the other pods of StatefulSet` +
         ` ${subject.name}: ${resource} is ${quantityText(hard)},` +
         ` and together they take ${amountText(resource, total)}`,
-      reason: 'the API server refuses the pods that come last, and only events show it',
+      reason: 'the API server rejects the pods that come last, and only events show it',
       advice:
         `raise ${resource} to ${amountText(resource, permanent + largestJob)} and what the rest of the namespace` +
         ' takes, or ask for less',

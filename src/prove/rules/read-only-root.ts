@@ -14,7 +14,7 @@ type Folder = Omit<WrittenFolder, 'source'>;
 
 export const readOnlyRoot = workloadRule({
   id,
-  title: 'with a read-only root, the folders that the server writes to are volumes',
+  title: 'with a read-only root, the directories that the server writes to are volumes',
   aboutStart: true,
   failsIfNew: true,
   check: (subject, manifests) =>

@@ -132,7 +132,7 @@ function diagnosticOf({ name, manifest, kubernetes: { version } }: Subject, { er
     severity: 'error',
     message: `no pod of StatefulSet ${name} can be created: ${error}`,
     reason:
-      `Kubernetes ${version} takes the set and refuses its pods; the controller tries again for ever,` +
+      `Kubernetes ${version} takes the StatefulSet and refuses its pods; the controller tries again for ever,` +
       ' and only events show it',
     advice: 'change the field as the API server says',
     where: manifest.at(...path),

@@ -42,7 +42,7 @@ export const renewedCertificates = workloadRule({
           reason: 'unless the pods restart in between, the old one expires, and clients refuse the server',
           advice:
             'restart the pods when the Secret changes: with Reloader, write annotations:' +
-            ` {secret.reloader.stakater.com/reload: ${secret}} in the set`,
+            ` {secret.reloader.stakater.com/reload: ${secret}} in the StatefulSet`,
         }),
       ];
     });

@@ -43,7 +43,7 @@ export const replicasUnderAutoscaler: StaticRule = {
             `StatefulSet ${subject.name} has replicas: ${replicas},` +
             ` and HorizontalPodAutoscaler ${autoscaler.name} sets them too`,
           reason:
-            'each time the manifest is applied, the set goes back to its number,' +
+            'each time the manifest is applied, the StatefulSet goes back to its number,' +
             ' and pods of higher ordinals are removed',
           advice: 'leave replicas out of the manifest',
         }),

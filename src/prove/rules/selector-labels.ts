@@ -24,7 +24,7 @@ export const selectorLabels: StaticRule = {
           `the selector of StatefulSet ${subject.name} has a version in ${inProse(keys)},` +
           ' which the next release changes',
         reason:
-          'a selector cannot be changed, so the API server refuses that release,' +
+          'a selector cannot be changed, so the API server rejects that release,' +
           ' and Services with the new label select no pod',
         advice: ifRunning(
           'orphan',

@@ -25,7 +25,7 @@ const SHARED = ['persistentVolumeClaim', 'nfs', 'cephfs', 'glusterfs', 'azureFil
  */
 export const sharedClaim: StaticRule = {
   id,
-  title: 'a claim that all replicas share can be mounted by all of them',
+  title: 'a PVC that all replicas share can be mounted by all of them',
   check: (subject, manifests) =>
     (podOf(subject).volumes ?? []).flatMap((volume, index) => {
       // A claim template replaces a volume of the same name (stateful_set_utils.go:updateStorage).

@@ -78,7 +78,7 @@ function longHostname(subject: Subject, replicas: number): Diagnostic | undefine
     reason:
       `setHostnameAsFQDN makes it the hostname, which has at most ${LONGEST_HOSTNAME} characters,` +
       ' so the pod stays in ContainerCreating',
-    advice: 'leave setHostnameAsFQDN out, or shorten the names of set, Service or namespace',
+    advice: 'leave setHostnameAsFQDN out, or shorten the name of the StatefulSet, Service or namespace',
   });
 }
 

@@ -13,7 +13,7 @@ const id = 'hygiene/storage-class';
  */
 export const storageClass = workloadRule({
   id,
-  title: 'the storage classes of the claims are among the files',
+  title: 'the storage classes of the PVCs are among the files',
   check: (subject, manifests) => {
     const { storageClasses, volumes, assumesStorage } = subject.cluster;
     const given = storageClasses.map(({ name }) => name);
@@ -27,9 +27,9 @@ export const storageClass = workloadRule({
         found(id, subject, [...path, 'storageClassName'], {
           severity: 'question',
           message:
-            `StorageClass ${asked}, which the claims ${name} of ${workloadTitle(subject)} name,` +
+            `StorageClass ${asked}, which the PVCs ${name} of ${workloadTitle(subject)} name,` +
             ` is not among the files given, and ${given.join(', ')} ${given.length === 1 ? 'is' : 'are'}`,
-          reason: 'the claims of a class that does not exist stay Pending, and the pods with them',
+          reason: 'the PVCs of a class that does not exist stay Pending, and the pods with them',
           advice: `give the file that contains it too, or, ${ifRunning('move', `write storageClassName: ${given[0]}`)}`,
         }),
       ];

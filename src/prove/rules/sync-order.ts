@@ -53,7 +53,7 @@ function ifNeeded(job: WrittenObject, subject: Subject, manifests: Manifests): P
   return {
     advice:
       `split Job ${job.name}: keep the part that makes ${made.kind} ${made.name},` +
-      ' and connect in a Job after the set',
+      ' and connect in a Job after the StatefulSet',
   };
 }
 
@@ -82,7 +82,7 @@ function adviseOrder(moved: WrittenObject, set: WrittenObject, isEarly: boolean)
   const setStep = stepOf(set)!;
   const title = `${moved.kind} ${moved.name}`;
   if (phase === setStep.phase) return `write ${WAVE}: "${setStep.wave}" in ${title}`;
-  if (hook === undefined) return `give ${title} the hook of the set`;
+  if (hook === undefined) return `give ${title} the hook of the StatefulSet`;
   const [annotation, value] = hook;
   if (!isEarly || moved.kind !== 'Job') return `leave ${annotation} out of ${title}`;
   return `write ${annotation === HELM_HOOK ? 'post-install' : 'PostSync'} instead of ${value} in ${title}`;

@@ -16,7 +16,7 @@ const id = 'identity/undisturbed';
 /** The API server checks none of this. The worst collision comes first, because a cell shows only one. */
 export const undisturbed: StaticRule = {
   id,
-  title: 'no other workload has a claim name, pod name or selector that collides with those of the set',
+  title: 'no other workload has a PVC name, pod name or selector that collides with those of the StatefulSet',
   check: (subject, manifests) =>
     [sameClaims, samePods, adopters, overlaps].flatMap((collisions) => collisions(subject, manifests)),
 };
@@ -42,10 +42,10 @@ function sameClaims(subject: Subject, manifests: Manifests): Diagnostic[] {
       found(id, subject, ['spec', 'volumeClaimTemplates', index, 'metadata', 'name'], {
         severity: 'error',
         message:
-          `StatefulSet ${subject.name} and StatefulSet ${other.name} have the same claims,` +
+          `StatefulSet ${subject.name} and StatefulSet ${other.name} have the same PVCs,` +
           ` such as ${claim}-${subject.start}`,
-        reason: 'pods of two sets write to one volume',
-        advice: ifRunning('move', 'rename the claim template of one of them'),
+        reason: 'pods of two StatefulSets write to one volume',
+        advice: ifRunning('move', 'rename the volumeClaimTemplate of one of them'),
       }),
     ];
   });
@@ -103,9 +103,9 @@ function adopters(subject: Subject, manifests: Manifests): Diagnostic[] {
       severity: 'error',
       message: `the selector of ${kind} ${name} also matches the pods of StatefulSet ${subject.name}`,
       reason:
-        'kubectl delete --cascade=orphan, as a change of a claim template needs it,' +
+        'kubectl delete --cascade=orphan, as a change of a volumeClaimTemplate needs it,' +
         ` leaves the pods to ${kind} ${name}, which deletes those that it has no use for`,
-      advice: `give the pods of the set a label with a value of its own, and let ${kind} ${name} select another`,
+      advice: `give the pods of the StatefulSet a label with a value of its own, and let ${kind} ${name} select another`,
     }),
   );
 }
@@ -129,10 +129,10 @@ function overlaps(subject: Subject, manifests: Manifests): Diagnostic[] {
       message: `the selector of StatefulSet ${subject.name} also matches the pods of ${listed(others)}`,
       reason:
         'whatever finds the members by that selector, such as an autoscaler,' +
-        ' a disruption budget or an anti-affinity, takes the pods of the other for members',
+        ' a PodDisruptionBudget or an anti-affinity, takes the pods of the other for members',
       advice:
-        'give the pods of the set a label that no other pods have, such as app.kubernetes.io/component,' +
-        ' and select by it; the selector of a set that exists cannot be changed',
+        'give the pods of the StatefulSet a label that no other pods have, such as app.kubernetes.io/component,' +
+        ' and select by it; the selector of a StatefulSet that exists cannot be changed',
     }),
   ];
 }

@@ -45,7 +45,7 @@ function problemOf(subject: Pods, storageClass: StorageClass): Finding | undefin
     return {
       severity: 'error',
       message:
-        `new claims of ${workloadTitle(subject)} stay Pending: StorageClass ${name} waits for the scheduler,` +
+        `new PVCs of ${workloadTitle(subject)} stay Pending: StorageClass ${name} waits for the scheduler,` +
         ' and nodeName passes over it',
       reason: 'with volumeBindingMode: WaitForFirstConsumer a volume is made only once the scheduler has chosen a node',
       advice: `write nodeSelector: {${HOSTNAME}: ${String(nodeName)}} instead of nodeName`,
@@ -58,7 +58,7 @@ function problemOf(subject: Pods, storageClass: StorageClass): Finding | undefin
       severity: 'warning',
       message:
         `the data of ${workloadTitle(subject)} stay on their nodes:` +
-        ` ${provisioner} of class ${name} makes ${known.makesDisks ? 'disks' : 'folders'} there`,
+        ` ${provisioner} of class ${name} makes ${known.makesDisks ? 'disks' : 'directories'} there`,
       reason: 'a drained pod stays Pending until its node is back, and a node that is lost takes its data with it',
       advice: ifRunning(
         'move',

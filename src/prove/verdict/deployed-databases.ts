@@ -74,7 +74,7 @@ function overlappingServers(pods: Pods, manifests: Manifests): Diagnostic[] {
   return [
     found(sharedClaim.id, pods, ['spec', 'strategy'], {
       severity: 'warning',
-      message: `${workloadTitle(pods)} runs two servers of ${store.engine.name} on one claim${moment}`,
+      message: `${workloadTitle(pods)} runs two servers of ${store.engine.name} on one PVC${moment}`,
       reason: 'on one node both use the same files, and on another node the second waits for the volume',
       advice:
         'use a StatefulSet, or one replica with strategy: {type: Recreate}; if it runs already,' +

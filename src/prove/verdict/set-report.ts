@@ -306,7 +306,7 @@ export function refusedSet(
     guarantee: ADMITTED,
     scenario: STATIC,
     verdict: 'INVALID',
-    claim: `Kubernetes ${kubernetes} takes the set.`,
+    claim: `Kubernetes ${kubernetes} takes the StatefulSet.`,
     severity: 'error',
     witnesses: [],
     diagnostic,

@@ -33,7 +33,7 @@ export function merge(reports: readonly Report[]): Report {
   if (missing.length > 0) {
     throw new RequestError(
       `the report of shard ${missing.map((number) => `${number}/${of}`).join(', ')} is missing,` +
-        ' and with it the results of its sets',
+        ' and with it the results of its StatefulSets',
     );
   }
   const twice = shards.find(({ shard }, i) => shards.findIndex((other) => other.shard.number === shard.number) !== i);
@@ -96,7 +96,7 @@ function inPlace(shards: readonly ShardOfRun[], total: number): SetReport[] {
     .sort((a, b) => a.place - b.place);
   if (placed.length === total && placed.every(({ place }, i) => place === i)) return placed.map(({ set }) => set);
   throw new RequestError(
-    `the run has ${total} sets, and the reports do not have each of them once: one of them has been changed`,
+    `the run has ${total} StatefulSets, and the reports do not have each of them once: one of them has been changed`,
   );
 }
 

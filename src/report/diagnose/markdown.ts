@@ -20,7 +20,7 @@ export function diagnosisMarkdown(diagnosis: Diagnosis): string {
   const sets = worstFirst(entriesOf(shown)).filter(isShown);
   return comment({
     title: 'Why these rollouts are stuck',
-    heading: ['', 'set', ''],
+    heading: ['', 'StatefulSet', ''],
     rows: sets.map((set) => [`**${set.state}**`, plainText(fullTitleOf(set)), plainText(set.what)]),
     sections: [
       ...shown.diagnostics.map(

@@ -133,7 +133,7 @@ export function diagnosisSummary(diagnosis: Diagnosis, palette: Palette): string
   const paint = exitColour(exitCode, palette);
   const meaning = meaningOf(diagnosis);
   const line = [
-    ...(sets.length > 0 || workloads.length === 0 ? [countsText('Sets', sets)] : []),
+    ...(sets.length > 0 || workloads.length === 0 ? [countsText('StatefulSets', sets)] : []),
     ...(workloads.length > 0 ? [countsText(sets.length > 0 ? 'Other workloads' : 'Workloads', workloads)] : []),
   ].join('  ');
   const end = `Exit ${exitCode}: ${meaning}.`;
@@ -163,15 +163,15 @@ function meaningOf(diagnosis: Diagnosis): string {
 /** Says no more than the input has shown: claims say nothing about pods, and a line that was not read may. */
 function passedText({ sets, workloads, unread }: Diagnosis): string {
   const hasPods = sets.length > 0 || workloads.some(({ kind }) => kind !== 'PersistentVolumeClaim');
-  if (!hasPods) return `${workloads.length > 0 ? 'the claims are bound, and ' : ''}the input shows no pod`;
+  if (!hasPods) return `${workloads.length > 0 ? 'the PVCs are bound, and ' : ''}the input shows no pod`;
   return unread.length > 0 ? 'no workload is stuck as far as the input was understood' : 'nothing is stuck';
 }
 
 function failureText(diagnosis: Diagnosis): string {
   const [worst] = worstFirst(entriesOf(diagnosis));
-  if (worst === undefined || !isBad(worst)) return 'the API server refuses the new manifests';
+  if (worst === undefined || !isBad(worst)) return 'the API server rejects the new manifests';
   return (
-    `a ${worst.kind === undefined ? 'set' : 'workload'} is ` +
+    `a ${worst.kind === undefined ? 'StatefulSet' : 'workload'} is ` +
     `${worst.state === 'LOSES' ? 'about to lose data' : 'stuck'}`
   );
 }

@@ -87,7 +87,7 @@ function sectionsWithoutSet(
     {
       title: 'Manifests',
       tone: failing.length > 0 ? 'bad' : 'plain',
-      what: 'findings that concern no single set',
+      what: 'findings that concern no single StatefulSet',
       cards: failing.map((finding) => failureCard([finding], undefined, cardOptions)),
       remarks: others.map(remarkOf),
     },

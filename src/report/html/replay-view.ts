@@ -15,8 +15,8 @@ export function timelineView(timeline: Timeline): View {
     tone: troubles.length === 0 ? 'good' : 'bad',
     result:
       troubles.length === 0
-        ? 'The set reaches the state that its spec asks for.'
-        : 'The set does not reach the state that its spec asks for.',
+        ? 'The StatefulSet reaches the state that its spec asks for.'
+        : 'The StatefulSet does not reach the state that its spec asks for.',
     run: runView('What happens', shown),
     rows: troubles.flatMap(({ problem, look, fix }) => [
       ...row('wrong', problem),

@@ -34,7 +34,7 @@ export function runView(title: string, timeline: Timeline, otherWays: readonly (
     };
   });
   const first: Moment = {
-    words: start.pods.length === 0 ? 'nothing is there yet' : 'the set is running',
+    words: start.pods.length === 0 ? 'nothing is there yet' : 'the StatefulSet is running',
     changes: [],
     states: statesOf(lanes, start),
     screens: screensOf(timeline, start, undefined),

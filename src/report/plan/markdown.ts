@@ -1,6 +1,7 @@
 /** The plan as a comment on a pull request: the verdict, the objects with the worst first, and the details. */
 import { notCheckedLines } from './not-checked';
 import { momentsOf, rowsOf } from './rows';
+import { labelText } from './labels';
 import { type LabelledSteps, labelledSteps } from './steps';
 import { exitLine, idsToAccept, planNotes } from './summary';
 import { changesText, detailsOf, titleOf } from './text';
@@ -62,7 +63,7 @@ const onlyRestarts = ({ consequences }: Affected): boolean =>
 
 function oneLine(plan: Plan, restarted: readonly Affected[]): string {
   const restarts = restarted.map(({ kind, name, changes, consequences }) => {
-    const details = detailsOf(consequences).map(({ label, lines }) => `${label}: ${lines.join(', ')}`);
+    const details = detailsOf(consequences).map(({ label, lines }) => `${labelText(label)}: ${lines.join(', ')}`);
     return `${titleOf({ kind, name })}: ${changesText(changes)} (${details.join('; ')}).`;
   });
   const sentences = [...restarts, ...notCheckedLines(plan)];
@@ -84,7 +85,7 @@ function resultCell(object: Affected): string {
 /** An object can be affected without a change of its own. */
 function changeCell(object: Affected): string {
   const [cause] = worstOf(object).details;
-  return plainText(changesText(object.changes) || (cause ? `${cause.label}: ${cause.lines[0]}` : ''));
+  return plainText(changesText(object.changes) || (cause ? `${labelText(cause.label)}: ${cause.lines[0]}` : ''));
 }
 
 function seriousSections(objects: readonly Affected[]): string[] {

@@ -1,4 +1,5 @@
 /** The rows that all outputs of a plan show. */
+import { labelText } from './labels';
 import { namespaceOption } from '../../advice/kubectl';
 import { groupedBy } from '../../manifest/grouped';
 import type { Affected, Detail } from '../../plan/report';
@@ -79,7 +80,9 @@ function together(alike: readonly Affected[]): Affected[] {
       : [{ label: 'also in', lines: [same.map(({ each }) => placeOf(each, shown)).join(', ')] }]),
     ...inline.map(({ each, other }) => ({
       label: 'also in',
-      lines: [`${placeOf(each, shown)}: ${other.map(({ label, lines }) => `${label} ${lines[0]}`).join('; ')}`],
+      lines: [
+        `${placeOf(each, shown)}: ${other.map(({ label, lines }) => `${labelText(label)} ${lines[0]}`).join('; ')}`,
+      ],
     })),
   ];
   const { consequences } = shown;

@@ -1,4 +1,5 @@
 /** The details of a plan for outputs with code blocks. Each step has its own, so that no pasted block skips a step. */
+import { labelText } from './labels';
 import { detailsOf } from './text';
 import type { Step } from '../../advice/step';
 import { type Consequence, stepsOf } from '../../plan/report';
@@ -16,7 +17,7 @@ export function labelledSteps(consequences: readonly Consequence[]): LabelledSte
     const previous = lists.at(-1);
     const continues = detail.label === 'then' && detail.commands !== undefined;
     if (continues && previous !== undefined) previous.steps.push(...steps);
-    else lists.push({ label: detail.label, steps: [...steps] });
+    else lists.push({ label: labelText(detail.label), steps: [...steps] });
   }
   return lists;
 }

@@ -13,7 +13,7 @@ import { exitColour } from '../format/text-options';
 
 const MEANING: { readonly [exitCode: number]: string } = {
   [EXIT.unreadable]: 'there is input that cannot be read',
-  [EXIT.inconclusive]: 'inconclusive: a unit cannot be fetched or rendered, or a set is too large',
+  [EXIT.inconclusive]: 'inconclusive: a unit cannot be fetched or rendered, or a StatefulSet is too large',
 };
 
 /** The last line has the exit code. */
@@ -118,7 +118,7 @@ function countsText(plan: Plan): string {
   ]).length;
   return `Plan: ${[
     ...counts.filter(([, count]) => count > 0).map(([word, count]) => `${thousands(count)} ${word}`),
-    ...(claims > 0 ? [`${counted(claims, 'claim')} deleted`] : []),
+    ...(claims > 0 ? [`${counted(claims, 'PVC')} deleted`] : []),
   ].join(', ')}.`;
 }
 

@@ -1,3 +1,4 @@
+import { labelText } from './labels';
 import { rowsOf } from './rows';
 import { planSummary } from './summary';
 import { affectedBy, failsRun } from '../../plan/report';
@@ -71,7 +72,7 @@ export function detailsOf(consequences: readonly Consequence[]): Detail[] {
 
 /** Several lines are steps. A command stays on one line, so that it can be copied. */
 function detailLines({ label, lines, commands = [] }: Detail): string[] {
-  const lead = `  ${label.padEnd(COLUMN - 1)} `;
+  const lead = `  ${labelText(label).padEnd(COLUMN - 1)} `;
   return lines.flatMap((line, index) => {
     const start = index === 0 ? lead : ' '.repeat(lead.length);
     const first = lines.length === 1 ? start : `${start}${index + 1}. `;

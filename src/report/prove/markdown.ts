@@ -28,7 +28,7 @@ export function proveMarkdown(report: Report, options: Pick<TextOptions, 'failOn
     .map((diagnostic) => `- ${plainText(inWords(diagnostic))}`);
   return comment({
     title: 'What these StatefulSets guarantee',
-    heading: ['', 'set', ''],
+    heading: ['', 'StatefulSet', ''],
     rows: answers.map(({ outcome }, index) => [
       `**${outcome.status}**`,
       plainText(titles[index]),

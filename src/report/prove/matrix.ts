@@ -61,7 +61,7 @@ export const isOnlyHygiene = ({ onlyHygiene, cells, diagnostics }: SetReport): b
 export function matrix(set: SetReport, palette: Palette): string[] {
   if (isOnlyHygiene(set)) return [];
   if (set.cells.length === 0) {
-    return [palette.doubtful('  none of the selected guarantees applies to this set, so nothing is proved')];
+    return [palette.doubtful('  none of the selected guarantees applies to this StatefulSet, so nothing is proved')];
   }
   const rows = [...byGuarantee(set)].sort((a, b) => WORST_FIRST.indexOf(a.label) - WORST_FIRST.indexOf(b.label));
   const read = rows.filter((row) => row.label === 'PROVED' && row.cells.every((cell) => cell.scenario === STATIC));
@@ -114,7 +114,7 @@ function whyNotProved(worst: Label, cells: readonly Cell[]): string {
     case 'VACUOUS':
       return byReason(cells, vacuousReason);
     case 'INVALID':
-      return 'the API server refuses the set';
+      return 'the API server rejects the StatefulSet';
     case 'NOT MODELLED':
       return [...new Set(cells.map((cell) => cell.claim))].join('; ');
     case 'ACCEPTED':

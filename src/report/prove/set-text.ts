@@ -112,7 +112,7 @@ function suggestionText({ diagnostic }: Finding, earlier: Earlier | undefined, s
 }
 
 export function actionOf({ status, failing, suggestions }: SetOutcome): string {
-  if (failing.some(([{ label }]) => label === 'INVALID')) return 'the API server refuses it';
+  if (failing.some(([{ label }]) => label === 'INVALID')) return 'the API server rejects it';
   if (status === 'FAILED') return `${counted(failing.length, 'thing')} to change`;
   if (status === 'UNDECIDED') return 'not everything could be decided';
   return suggestions.length === 0 ? 'nothing to change' : counted(suggestions.length, 'suggestion');

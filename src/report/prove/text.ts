@@ -145,17 +145,18 @@ function meaningOf({ exitCode, diagnostics }: Report, sets: Report['sets'], fail
       : sets.filter((set) => set.internal?.data === 'lost' && outcomeOf(set, failOn).suggestions.some(isAboutLostData));
   const names = [...new Set(losing.map(({ name }) => name))];
   if (exitCode === EXIT.passed && names.length === 0 && diagnostics.some(({ rule }) => isHygiene(rule))) {
-    if (diagnostics.some(isAboutData)) return 'no set fails, but the data of a Deployment can be lost with a pod';
-    return 'no set fails, but a database in a Deployment has warnings';
+    if (diagnostics.some(isAboutData))
+      return 'no StatefulSet fails, but the data of a Deployment can be lost with a pod';
+    return 'no StatefulSet fails, but a database in a Deployment has warnings';
   }
   const doubtful = sets.filter((set) => set.internal?.mayNotStart && set.diagnostics.length > 0);
   if (exitCode === EXIT.passed && names.length === 0 && doubtful.length > 0) {
-    const which = doubtful.length > 1 ? counted(doubtful.length, 'set') : doubtful[0].name;
+    const which = doubtful.length > 1 ? counted(doubtful.length, 'StatefulSet') : doubtful[0].name;
     return `nothing fails, but the pods of ${which} may not work`;
   }
   if (names.length === 0) return MEANING[exitCode] ?? 'unknown';
   return (
-    `nothing fails, but the data of ${names.length > 1 ? counted(names.length, 'set') : names[0]} can be` +
+    `nothing fails, but the data of ${names.length > 1 ? counted(names.length, 'StatefulSet') : names[0]} can be` +
     ' lost with a pod'
   );
 }

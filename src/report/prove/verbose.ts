@@ -191,8 +191,8 @@ function summary(report: Report, palette: Palette): string[] {
 /** The number of sets, or of those in this shard. */
 function setsOf({ sets, shard }: Report): string {
   return shard === undefined
-    ? counted(sets.length, 'set')
-    : `shard ${shard.number}/${shard.of}: ${sets.length} of ${counted(shard.sets, 'set')}`;
+    ? counted(sets.length, 'StatefulSet')
+    : `shard ${shard.number}/${shard.of}: ${sets.length} of ${counted(shard.sets, 'StatefulSet')}`;
 }
 
 /** The amount of work that the sets share, if there are several. */
@@ -203,7 +203,7 @@ function ofShapes({ sets, shapes, hits }: Report): string {
 function meaning({ exitCode, sets }: Report, labels: readonly string[]): string {
   // A refused set cannot be accepted, so do not propose it.
   if (exitCode === EXIT.failed && labels.includes('INVALID') && !labels.includes('REFUTED')) {
-    return 'the API server refuses it: correct the manifest';
+    return 'the API server rejects it: correct the manifest';
   }
   if (exitCode !== EXIT.passed) return MEANING[exitCode] ?? 'unknown';
   if (!sets.some(({ cells }) => cells.some(({ verdict }) => verdict === 'PROVED'))) {

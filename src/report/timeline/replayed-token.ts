@@ -29,7 +29,7 @@ export function replayedTokenText(replayed: ReplayedToken, palette: Palette = PL
       'note: ',
     ),
     ...wrap(
-      `${sameProblem ? '' : 'expected after a fix of the same set, but '}no proof: ` +
+      `${sameProblem ? '' : 'expected after a fix of the same StatefulSet, but '}no proof: ` +
         `other runs may break ${guarantee}, which only prove can find`,
       'note: ',
     ),
@@ -44,7 +44,7 @@ function otherProblem({ scenario, replicas, faults, namespace, set }: ReplayedTo
   return (
     `the token is of ${scenario} with ${replicasText}${faultsText},` +
     ` and was not made for StatefulSet ${namespace}/${set} as it is here: ` +
-    'the manifests, the cluster or cdk8s-stateful have changed, or it is the token of another set (it holds no names)'
+    'the manifests, the cluster or cdk8s-stateful have changed, or it is the token of another StatefulSet (it holds no names)'
   );
 }
 

@@ -95,7 +95,7 @@ security: { authorization: enabled }`),
 test.each([
   ['a: [', /is not a mapping in YAML/],
   ['auditLog: { path: /opt/bitnami/mongodb/logs/audit }', /auditLog.path/],
-  ['storage: { dbPath: /tmp/db }', /not on a claim/],
+  ['storage: { dbPath: /tmp/db }', /not on a PVC/],
 ])('no steps are written for the file %s', (text, message) => {
   expect(() => adopted(configured(text))).toThrow(message);
 });

@@ -171,7 +171,7 @@ test.each<[string, (objects: any[]) => unknown, RegExp]>([
     /encrypts its data/,
   ],
   [
-    'a log in a folder of the image',
+    'a log in a directory of the image',
     (objects) => (find(objects, 'ConfigMap').data['my.cnf'] += '\n[mysqld]\nlog_bin=/bitnami/mariadb/logs/bin'),
     /log_bin/,
   ],

@@ -34,12 +34,12 @@ const logs = (cluster: Cluster, pod: string, container: string, text: string): P
 
 test.each([
   ['3.7.1', 'certificate', 'an object store'],
-  ['3.6.0', undefined, 'the claim'],
+  ['3.6.0', undefined, 'the PVC'],
 ])(
   'a backup of %s (Secret: %s) is restored from %s with its users and leases, and only to a new cluster',
   (version, tlsSecretName, source) =>
     withCluster(PROPS, async (cluster) => {
-      const objectStore = source === 'the claim' ? undefined : startObjectStore(cluster);
+      const objectStore = source === 'the PVC' ? undefined : startObjectStore(cluster);
       const tls = tlsSecretName
         ? '--endpoints=https://localhost:2379 --cacert=/certificates/ca.crt --cert=/certificates/tls.crt --key=/certificates/tls.key'
         : '';

@@ -46,7 +46,7 @@ describe('with kubectl', () =>
       expect(database.runs).toEqual(runs);
     },
 
-    'the settings that follow the size of the claim change without a restart': async ({ cluster }) => {
+    'the settings that follow the size of the PVC change without a restart': async ({ cluster }) => {
       const patch = { data: { 'sizes.conf': 'wal_keep_size = 200MB\nmax_wal_size = 300MB\n' } };
       const sizes = (pod: string) =>
         ask(cluster, pod, "SELECT current_setting('wal_keep_size'), current_setting('max_wal_size')");

@@ -81,7 +81,7 @@ test('a server that lost only its transaction log does not start, and the steps 
       'it has started or refused',
       () => cluster.areReady('shop-2') || (cluster.pods.get('shop-2')?.restarts ?? 0) > 0,
     );
-    expect(cluster.pod('shop-2').log('zookeeper')).toContain('delete the claims data-shop-2 and datalog-shop-2');
+    expect(cluster.pod('shop-2').log('zookeeper')).toContain('delete the PVCs data-shop-2 and datalog-shop-2');
     await replaceVolumes(database, 'shop-2');
     await expectNode(database, 'kept');
   }));

@@ -29,12 +29,12 @@ test.each([
   ['another port', chart('https://example.com/a'), chart('https://example.com:8443/a'), false],
   ['a host behind a user name', chart('https://example.com'), chart('https://example.com@other.example'), false],
   [
-    'another chart of the folder of a registry',
+    'another chart of the directory of a registry',
     chart('oci://example.com/org'),
     chart('oci://example.com/org', 'cache'),
     true,
   ],
-  ['another folder of the registry', chart('oci://example.com/org'), chart('oci://example.com/organ'), false],
+  ['another directory of the registry', chart('oci://example.com/org'), chart('oci://example.com/organ'), false],
   [
     'a name that leaves the folder',
     chart('oci://example.com/org'),

@@ -179,7 +179,7 @@ describe('Flux', () => {
     expect(plan()).toMatchObject({
       exitCode: 1,
       rows: ['REJECTED blog'],
-      text: expect.stringContaining('there is no folder apps/blog'),
+      text: expect.stringContaining('there is no directory apps/blog'),
     });
   });
 

@@ -100,7 +100,7 @@ describe('a chart with values', () => {
 
 /** Each message ends in another --unit, which is accepted. */
 test.each([
-  ['', 'it names no folder'],
+  ['', 'it names no directory'],
   ['db=', 'the name of a values file is empty'],
   ['db=db/prod.yaml,', 'the name of a values file is empty'],
   ['plain=db/prod.yaml', 'only a chart takes values, and no Chart.yaml of one is in plain'],

@@ -120,7 +120,7 @@ test.each<[string, number, Step, string[]]>([
     ],
   ],
   [
-    'cannot create a pod, because the API server refuses it',
+    'cannot create a pod, because the API server rejects it',
     refused(1),
     { made: [writeOf(CREATE_CLAIM, 1), writeOf(CREATE_POD, 1)] },
     [
@@ -129,7 +129,7 @@ test.each<[string, number, Step, string[]]>([
     ],
   ],
   [
-    'cannot create the claims of a pod, because the API server refuses them',
+    'cannot create the PVCs of a pod, because the API server rejects them',
     refused(0),
     { made: [writeOf(CREATE_CLAIM, 1)] },
     [

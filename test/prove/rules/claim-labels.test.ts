@@ -13,7 +13,7 @@ describe(rule, () => {
   ])('reports {%s} on a claim template', (labels) => {
     expect(findings(labelled(labels))).toEqual([
       expect.stringMatching(
-        /^hygiene\/claim-labels warning 29:\d+ the claim template data of StatefulSet db has \S+ among/,
+        /^hygiene\/claim-labels warning 29:\d+ the volumeClaimTemplate data of StatefulSet db has \S+ among/,
       ),
     ]);
   });

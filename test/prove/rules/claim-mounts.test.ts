@@ -6,7 +6,7 @@ const DATA = '        - {name: data, mountPath: /data}\n';
 describe(rule, () => {
   it('reports a claim that no container mounts', () => {
     expect(findings(changed([DATA, '']))).toEqual([
-      `${rule} warning 28:16 no container of StatefulSet db mounts the claim data`,
+      `${rule} warning 28:16 no container of StatefulSet db mounts the PVC data`,
     ]);
   });
 
@@ -18,7 +18,7 @@ describe(rule, () => {
           '      volumes:\n      - {name: files, persistentVolumeClaim: {claimName: files}}\n',
         ]),
       ),
-    ).toContain(`${rule} warning 27:10 no container of StatefulSet db mounts the claim files`);
+    ).toContain(`${rule} warning 27:10 no container of StatefulSet db mounts the PVC files`);
   });
 
   it('accepts a claim that an init container mounts, and a block device', () => {

@@ -7,7 +7,7 @@ const CLAIM =
 describe(rule, () => {
   it('reports two claim templates with the same name', () => {
     expect(findings(changed([CLAIM, CLAIM + CLAIM]))).toEqual([
-      `${rule} error 31:16 StatefulSet db has two claim templates named data`,
+      `${rule} error 31:16 StatefulSet db has two volumeClaimTemplates named data`,
     ]);
   });
 

@@ -73,7 +73,7 @@ it('checks the keys of a ConfigMap volume', () => {
 // The API server's message: cannot unmarshal number into Go struct field ConfigMap.data of type string.
 it('reports Secret data that are not base64, except placeholders that a tool replaces later', () => {
   expect(keys(secret('data: {db-password: "hunter2!"}'))).toEqual([
-    'error no pod of StatefulSet db starts: the API server refuses Secret db, because db-password is not in base64',
+    'error no pod of StatefulSet db starts: the API server rejects Secret db, because db-password is not in base64',
   ]);
   expect(keys(secret('data: {db-password: aHVudGVyMiE=}'))).toEqual([]);
   expect(keys(secret('stringData: {db-password: "hunter2!"}'))).toEqual([]);
@@ -88,7 +88,7 @@ it('reports Secret data that are not base64, except placeholders that a tool rep
 
 it('reports values that YAML reads as numbers or booleans', () => {
   const refused = (kind: string, key: string) => [
-    `error no pod of StatefulSet db starts: the API server refuses ${kind} db, because ${key} is not a string`,
+    `error no pod of StatefulSet db starts: the API server rejects ${kind} db, because ${key} is not a string`,
   ];
   expect(keys(secret('stringData: {db-password: 12345}'))).toEqual(refused('Secret', 'db-password'));
   expect(keys(secret('stringData: {db-password: "12345"}'))).toEqual([]);

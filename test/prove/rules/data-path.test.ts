@@ -27,7 +27,7 @@ describe(rule, () => {
     ['quay.io/prometheus/prometheus:v2.54.1', '/data', '/prometheus'],
   ])('reports %s with its claim at %s', (image, mountPath, path) => {
     expect(mounted(image, mountPath)).toEqual([
-      expect.stringContaining(`writes to ${path}, and its claim is mounted at ${mountPath}`),
+      expect.stringContaining(`writes to ${path}, and its PVC is mounted at ${mountPath}`),
     ]);
   });
 
@@ -50,7 +50,7 @@ describe(rule, () => {
     ['sonarqube:10.7-community', '/opt/sonarqube/data'],
   ])('knows that %s writes to %s', (image, path) => {
     expect(mounted(image, '/srv')).toEqual([
-      expect.stringContaining(`writes to ${path}, and its claim is mounted at /srv`),
+      expect.stringContaining(`writes to ${path}, and its PVC is mounted at /srv`),
     ]);
     expect(mounted(image, path)).toEqual([]);
   });
@@ -191,6 +191,6 @@ test.each([
 
 test('a read-only claim in the right place is reported, unless a script may only read it', () => {
   const mounts = '{name: data, mountPath: /data, readOnly: true}';
-  expect(saidBy(rule)('neo4j:5.20.0', { mounts })).toEqual(one('error', 'the claim at /data is read-only'));
+  expect(saidBy(rule)('neo4j:5.20.0', { mounts })).toEqual(one('error', 'the PVC at /data is read-only'));
   expect(saidBy(rule)('neo4j:5.20.0', { mounts, container: 'command: [sh, -c, "tar c /data"]' })).toEqual([]);
 });

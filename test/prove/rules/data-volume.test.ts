@@ -39,7 +39,7 @@ describe(rule, () => {
 
   it('reports a hostPath if the pod can run on any node', () => {
     expect(findings(keeping('postgres:17-bookworm', FOLDER))).toEqual([
-      `${rule} warning 27:22 postgresql in StatefulSet db keeps its data in a folder of the node on which it happens to run`,
+      `${rule} warning 27:22 postgresql in StatefulSet db keeps its data in a directory of the node on which it happens to run`,
     ]);
   });
 

@@ -40,7 +40,7 @@ test.each([
   ['a probe of /read-only', setOf('patroni', [probe('/read-only')])],
   ['a single server', setOf('patroni', [probe('/primary')], '', 1)],
   ['a Service for each pod', setOf('patroni', []) + toPod('a', 'web-0') + toPod('b', 'web-1')],
-  ['a Service to a pod of another set', setOf('patroni', []) + toPod('writers', 'web-cache-0')],
+  ['a Service to a pod of another StatefulSet', setOf('patroni', []) + toPod('writers', 'web-cache-0')],
   ['PostgreSQL without Patroni', setOf('postgres:17', [probe('/')]) + toPod('writers', 'web-0')],
 ])('%s has no finding', (_, text) => expect(findings(text)).toEqual([]));
 

@@ -19,7 +19,7 @@ it.each([
   ],
   [
     '{type: PersistentVolumeClaim, min: {storage: 10Gi}}',
-    'claim of StatefulSet db: resources.requests.storage of data is 1Gi, and the minimum is 10Gi',
+    'PVC of StatefulSet db: resources.requests.storage of data is 1Gi, and the minimum is 10Gi',
   ],
 ])('reports %s', (item, text) => {
   expect(limits(item)).toEqual([`error LimitRange small refuses every ${text}`]);

@@ -44,7 +44,7 @@ describe(rule, () => {
     ['two pools', 'minio/minio:RELEASE.2024-08-29T01-40-52Z', 8, POOLS],
     ['more members than replicas', 'quay.io/coreos/etcd:v3.6.4', 1, ETCD],
     ['a single name', 'quay.io/coreos/etcd:v3.6.4', 3, 'args: ["--initial-cluster=db-0=http://db-0.db-headless:2380"]'],
-    ['names of another set', 'quay.io/coreos/etcd:v3.6.4', 5, ETCD.replace(/db-(\d)/g, 'my-db-$1')],
+    ['names of another StatefulSet', 'quay.io/coreos/etcd:v3.6.4', 5, ETCD.replace(/db-(\d)/g, 'my-db-$1')],
     [
       'a list of some members to join',
       'cockroachdb/cockroach:v24.3.1',

@@ -60,7 +60,7 @@ describe(rule, () => {
         CLASS('rancher.io/local-path', 'volumeBindingMode: WaitForFirstConsumer\n'),
     ],
     [
-      'a set that is already running',
+      'a StatefulSet that is already running',
       `${using('postgres:17.2-trixie', '/var/lib/postgresql/data', OF_CLASS).replace('---', 'status: {replicas: 3, readyReplicas: 3}\n---')}${DISK}`,
     ],
   ])('accepts %s', (_, text) => expect(ownFindings(text)).toEqual([]));

@@ -39,7 +39,7 @@ test.each([
       'grafana/grafana:11.2.0',
     ].map((image) => at(image, '/somewhere')),
   ],
-  ['one of two data folders without a claim', 'hygiene/data-path', [at('zookeeper:3.9.3', '/data')]],
+  ['one of two data folders without a PVC', 'hygiene/data-path', [at('zookeeper:3.9.3', '/data')]],
   [
     'the root of a new disk',
     'hygiene/new-volume',
@@ -51,7 +51,7 @@ test.each([
     [at('quay.io/prometheus/prometheus:v2.54.1', '/prometheus')],
   ],
   [
-    'a database without a claim',
+    'a database without a PVC',
     'hygiene/data-volume',
     [
       'postgres:16.4-bookworm',

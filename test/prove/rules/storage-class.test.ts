@@ -13,7 +13,7 @@ const named = changed(['{accessModes: [ReadWriteOnce]', '{storageClassName: fast
 describe(rule, () => {
   it('asks for a missing storage class if the files have others', () => {
     expect(findings(named + storageClass('slow'))).toEqual([
-      `${rule} question 30:12 StorageClass fast, which the claims data of StatefulSet db name, is not among the files given, and slow is`,
+      `${rule} question 30:12 StorageClass fast, which the PVCs data of StatefulSet db name, is not among the files given, and slow is`,
     ]);
     expect(findings(named + storageClass('slow') + storageClass('cheap'))[0]).toMatch(/and slow, cheap are$/);
   });

@@ -77,7 +77,7 @@ describe(`${rule}: selectors`, () => {
     ['a Deployment, whose ReplicaSets also select by a hash', 'apps/v1', 'Deployment', '{matchLabels: {tier: data}}'],
     ['a selector of other pods', 'apps/v1', 'DaemonSet', '{matchLabels: {tier: data, role: agent}}'],
     ['bare labels of other pods', 'v1', 'ReplicationController', '{tier: data, role: agent}'],
-    ['an empty selector, which the API server refuses', 'apps/v1', 'ReplicaSet', '{}'],
+    ['an empty selector, which the API server rejects', 'apps/v1', 'ReplicaSet', '{}'],
     ['a malformed selector', 'apps/v1', 'ReplicaSet', '[tier]'],
   ])('accepts %s', (_, apiVersion, kind, selector) => {
     expect(
@@ -142,7 +142,7 @@ describe(`${rule}: claims`, () => {
 
   it('reports claim names that another set also has', () => {
     expect(findings(dashed('data-x') + other('x-db', 'data'))).toEqual([
-      `${rule} error 29:16 StatefulSet db and StatefulSet x-db have the same claims, such as data-x-db-0`,
+      `${rule} error 29:16 StatefulSet db and StatefulSet x-db have the same PVCs, such as data-x-db-0`,
     ]);
   });
 

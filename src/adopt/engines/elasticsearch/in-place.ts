@@ -39,7 +39,7 @@ export function findObstacle(server: ChartWorkload): string | undefined {
     /master|data/.test(server.peek('ELASTICSEARCH_NODE_ROLES') ?? '');
   if (has(/^ELASTICSEARCH_NODE_TYPE$/)) return 'its chart is older than release 18';
   if ((keepsData && findStorage(server, DATA) === undefined) || has(/_DATA_DIR_LIST$/)) {
-    return 'its data are not on one claim';
+    return 'its data are not on one PVC';
   }
   if (server.peek('ELASTICSEARCH_PLUGINS')) return 'it downloads plugins that the official image lacks';
   if (
@@ -79,7 +79,8 @@ export function takeOverInPlace(servers: readonly ChartWorkload[]): AsWorkload {
         data: DATA,
         nodes: servers.flatMap(({ pods }) => pods).length,
       }),
-      check: 'Check that all nodes have the version, user and folder of the input, and that each shard has a primary.',
+      check:
+        'Check that all nodes have the version, user and directory of the input, and that each shard has a primary.',
       contents: 'the ids of the cluster, its nodes and its indexes, and the sequence number of each shard',
       asksOne: true,
     }),

@@ -86,7 +86,7 @@ function asEmptyDatabase(servers: readonly ChartWorkload[], obstacle: string): A
       metrics: hasMetrics(primary),
     },
     manualCopyAdvice:
-      `Its claims cannot be taken over, because ${obstacle}. ` +
+      `Its PVCs cannot be reused, because ${obstacle}. ` +
       'Deploy the new cluster, take a snapshot with the old one, and restore it in the new one. ' +
       'Stop the writers before the last snapshot.',
   };

@@ -10,7 +10,7 @@ check() {
   running=$(etcd --version | sed -n 's/^etcd Version: //p')
   require_same_server "$running"
   if [ ! -d "$data/member/wal" ]; then
-    fail 'The data are not in the folder of the input.'
+    fail 'The data are not in the directory of the input.'
   fi
 }
 check

@@ -39,7 +39,7 @@ const portOf = (server: ChartWorkload): string | undefined =>
 
 /** The reason why the claims cannot be taken over, if there is one. */
 export function findObstacle(server: ChartWorkload): string | undefined {
-  if (findStorage(server, dataPathOf(server)) === undefined) return 'its data are not on a claim';
+  if (findStorage(server, dataPathOf(server)) === undefined) return 'its data are not on a PVC';
   if (server.container.lifecycle !== undefined) return 'a hook removes each member from the cluster when its pod stops';
   if (isYes(server.peek('ETCD_DISASTER_RECOVERY'))) {
     return 'the image replaces the data with a snapshot if a majority is away';
@@ -80,7 +80,7 @@ export function takeOverInPlace(server: ChartWorkload): AsWorkload {
   server.markVariables(
     /ETCD_ON_K8S/,
     'open',
-    'a member that lost its volume no longer adds itself. Run `etcdctl member remove`, delete its claim and pod, ' +
+    'a member that lost its volume no longer adds itself. Run `etcdctl member remove`, delete its PVC and pod, ' +
       'and run `etcdctl member add`',
   );
   server.markVariables(dropped, 'replaced', 'only the scripts of the image read it');
@@ -122,7 +122,7 @@ const field = (name: string): string => `$(echo "$fields" | sed -n 's/^"${name}"
 /** @param statuses the command for each member */
 const record = (statuses: readonly string[]): Step => ({
   words:
-    'Check that all members answer, and have the version, user and folder of the input. ' +
+    'Check that all members answer, and have the version, user and directory of the input. ' +
     'Record the id of the cluster, and its revision.',
   commands: [
     ...statuses.map((status) => `fields=$(${status})`),

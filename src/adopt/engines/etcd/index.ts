@@ -54,7 +54,7 @@ function asEmptyDatabase(server: ChartWorkload, obstacle: string): AsEmptyDataba
     replicas: voters(server),
     props: { ...(hasTls ? newCertificate(server) : {}), metrics: hasMetrics(server) },
     manualCopyAdvice:
-      `Its claims cannot be taken over, because ${obstacle}. ` +
+      `Its PVCs cannot be reused, because ${obstacle}. ` +
       'Deploy the new cluster, run `etcdctl make-mirror` from the old one to it, and switch the clients when it has ' +
       'caught up. That copies keys, but no leases, revisions or users.',
   };

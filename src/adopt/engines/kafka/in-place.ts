@@ -52,7 +52,7 @@ function settingOf(server: ChartWorkload, wanted: string): string | undefined {
 
 /** The reason why the claims cannot be taken over, if there is one. */
 export function findObstacle(server: ChartWorkload): string | undefined {
-  if (findStorage(server, DATA) === undefined) return 'its data are not on a claim';
+  if (findStorage(server, DATA) === undefined) return 'its data are not on a PVC';
   if (preparationOf(server) === undefined) return 'its chart is older than release 24';
   if (settingOf(server, 'process.roles') === undefined || settingOf(server, 'zookeeper.connect') !== undefined) {
     return 'it uses ZooKeeper, or its server.properties is not in the input';
@@ -88,7 +88,7 @@ export function takeOverInPlace(servers: readonly ChartWorkload[]): AsWorkload {
           properties: PROPERTIES,
         }),
         check:
-          'Check that all servers have the version, user and folder of the input. ' +
+          'Check that all servers have the version, user and directory of the input. ' +
           'A partition with one copy is away while its server restarts.',
         contents: 'the ids, the settings and the high watermarks of each server',
       }),

@@ -101,7 +101,7 @@ function asEmptyDatabase(servers: readonly ChartWorkload[], obstacle: string): A
       metrics: servers.map(hasMetrics).find(Boolean),
     },
     manualCopyAdvice:
-      `Its claims cannot be taken over, because ${obstacle}. ` +
+      `Its PVCs cannot be reused, because ${obstacle}. ` +
       'Deploy the new cluster, and copy topics and offsets with MirrorMaker 2 and its IdentityReplicationPolicy, ' +
       'which keeps the names. Switch the consumers first, and the producers when the consumers have caught up.',
   };

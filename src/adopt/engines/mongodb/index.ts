@@ -55,7 +55,7 @@ function takeOver(servers: readonly ChartWorkload[]): AsWorkload {
   const after = `${server.name}-0`;
   const check = {
     words:
-      'Check that the server has the version, user, folder and settings of the input' +
+      'Check that the server has the version, user, directory and settings of the input' +
       (isReplicaSet ? ', and that all members follow the primary.' : '.'),
     commands: [inventory.run('check'), ...(following(before)?.commands ?? [])],
   };
@@ -105,7 +105,7 @@ function rewriteSet(server: ChartWorkload, options: Options, version: string, is
   const mount = server.mountAt(options.storage.dbPath);
   if (!isArbiter && findStorage(server, options.storage.dbPath) === undefined) {
     throw new CannotAdopt(
-      `the data of ${server.name} are not on a claim, so they end with its pods. ` +
+      `the data of ${server.name} are not on a PVC, so they end with its pods. ` +
         'Deploy a StatefulDatabase under another name, and copy the data with mongodump and mongorestore',
     );
   }
@@ -194,7 +194,7 @@ function markImageSettings(server: ChartWorkload, { replicaSet }: Options): void
     'replaced',
     'these scripts ran at the first start, and their results are in the data',
   );
-  server.markMounts(/^\/bitnami\/mongodb$/, 'replaced', `the folder with the data is mounted at ${DATA}`);
+  server.markMounts(/^\/bitnami\/mongodb$/, 'replaced', `the directory with the data is mounted at ${DATA}`);
   server.markMounts(IMAGE_FOLDERS, 'replaced', 'only the scripts of the image and the chart used it');
   server.markContainers(DROPPED, 'replaced', 'only the scripts of the image and the chart needed it');
   server.markContainers(CERTIFICATES, 'replaced', 'it runs the same script in the image of the server');

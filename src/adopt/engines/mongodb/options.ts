@@ -69,7 +69,7 @@ export function optionsOf(server: ChartWorkload): Options {
   if (foreign !== undefined) {
     throw new CannotAdopt(
       `the option ${foreign.split('=')[0]} of ${server.name} has a path that only Bitnami's image ` +
-        'has. Mount the file in another folder, or leave the option out',
+        'has. Mount the file in another directory, or leave the option out',
     );
   }
   const flag = (name: string): string | undefined =>

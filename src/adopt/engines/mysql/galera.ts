@@ -101,7 +101,7 @@ function requireSupport(server: ChartWorkload): void {
   const instead = 'Deploy a StatefulDatabase under another name, and load a dump into it';
   const { subPath, within } = requireStorage(server, DATA);
   if (subPath !== undefined || within !== 'data') {
-    throw new CannotAdopt(`StatefulSet ${server.name} has its data in a subPath of its claims. ${instead}`);
+    throw new CannotAdopt(`StatefulSet ${server.name} has its data in a subPath of its PVCs. ${instead}`);
   }
   if (server.peek('MARIADB_ENABLE_LDAP') === 'yes') {
     throw new CannotAdopt(`the users of StatefulSet ${server.name} are in LDAP, which the official image cannot ask`);

@@ -36,7 +36,7 @@ export const run = (server: ChartWorkload, action: string, pod?: string, contain
 /** The steps before the servers stop. */
 export const checks = (primary: ChartWorkload): Step[] => [
   {
-    words: 'Check that root can log in, and that the server has the version, user and folder of the input.',
+    words: 'Check that root can log in, and that the server has the version, user and directory of the input.',
     commands: [run(primary, 'check')],
   },
   {

@@ -24,14 +24,14 @@ ask -d postgres -c SELECT > /dev/null || fail 'The superuser cannot log in with 
 major=$(cat "$data"/PG_VERSION)
 [ "$major" = "$expected_major" ] ||
   fail "The data are those of PostgreSQL $major, not $expected_major. Write that into the label" \
-    "app.kubernetes.io/version of the set in the input, and run adopt again."
-[ ! -L "$data"/pg_wal ] || fail 'pg_wal lies outside of the data folder. Move it there first.'
+    "app.kubernetes.io/version of the StatefulSet in the input, and run adopt again."
+[ ! -L "$data"/pg_wal ] || fail 'pg_wal lies outside of the data directory. Move it there first.'
 none "$(ls "$data"/pg_tblspc)" 'There are tablespaces' 'The new pods do not mount them.'
 found=$(in_each -c "SELECT extname FROM pg_extension WHERE extname <> ALL ('{$contrib}')")
 none "$found" 'The official image lacks these extensions' "$use_dump"
 found=$(ask -d postgres -c "SELECT rolname FROM pg_authid
   WHERE rolcanlogin AND rolpassword LIKE 'md5%' AND rolname <> 'postgres'")
-none "$found" 'These roles have MD5 passwords, which the new server refuses' \
+none "$found" 'These roles have MD5 passwords, which the new server rejects' \
   "In psql: SET password_encryption = 'scram-sha-256'; and then \\password ROLE"
 found=$(ask -d postgres -c "SELECT rolname FROM pg_roles WHERE rolname = 'replicator' AND NOT rolreplication")
 none "$found" 'The construct would set the password of your role' 'Rename it.'
@@ -49,13 +49,13 @@ none "$found" 'ALTER SYSTEM has set these, and the arguments of the new server w
 if [ "$is_encrypted" = true ]; then
   found=$(ask -d postgres -c "SELECT DISTINCT usename FROM pg_stat_ssl JOIN pg_stat_activity USING (pid)
     WHERE NOT ssl AND backend_type = 'client backend' AND client_addr <> '127.0.0.1'")
-  none "$found" 'These roles are connected without TLS, which the new server refuses' \
+  none "$found" 'These roles are connected without TLS, which the new server rejects' \
     'Change their sslmode.'
 fi
 if [ -z "$debian" ]; then
   size=$(du -sk "$data" | cut -f 1)
   [ "$(df -Pk "$data" | awk 'NR == 2 { print $4 }')" -gt "$((size * 2))" ] ||
-    fail "The dump and the new folder need $((size / 512)) MiB of free space. Enlarge the claim."
+    fail "The dump and the new directory need $((size / 512)) MiB of free space. Grow the PVC."
 else
   grep -qx "VERSION_ID=\"$debian\"" /etc/os-release ||
     fail "The image is not Debian $debian, so the new one may sort text in another way."

@@ -5,7 +5,7 @@ initdb_settings="'DateStyle', 'TimeZone', 'default_text_search_config', 'lc_mone
   'log_timezone'"
 own="!~ '^(pg_|information_schema$)'"
 
-# Prints the settings and rights. MAINTAIN is new in release 17, and the objects of an extension change with its
+# Prints the settings and privileges. MAINTAIN is new in release 17, and the objects of an extension change with its
 # version, so both are left out.
 describe() {
   ask -d template1 -c "SELECT 'setting', name, setting FROM pg_settings WHERE name IN ($initdb_settings)" \

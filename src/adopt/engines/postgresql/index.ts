@@ -22,7 +22,7 @@ const UPGRADED = 17;
 
 /** The construct derives both from the size of the claim. libpostgresql.sh sets these. */
 const OLD_LOG_SIZES = {
-  max_wal_size: commented('As before, because the size of the claim is not known.', '400MB'),
+  max_wal_size: commented('As before, because the size of the PVC is not known.', '400MB'),
   wal_keep_size: '128MB',
 };
 

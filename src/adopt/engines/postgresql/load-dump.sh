@@ -4,7 +4,7 @@ as_server() { setpriv --reuid "$user" --regid "$user" --clear-groups "$@"; }
 ask() { psql -X -A -t -q -w -v ON_ERROR_STOP=1 -U postgres -h /tmp "$@" < /dev/null; }
 #include facts.sh
 
-# restore FOLDER NAME OLD_FOLDER leaves a server running. It fails if settings or rights differ.
+# restore FOLDER NAME OLD_FOLDER leaves a server running. It fails if settings or privileges differ.
 restore() {
   [ -s "$2.sql" ] || fail "There is no $2.sql. $remedy"
   install -d -m 700 -o "$user" -g "$user" "$1"
@@ -21,6 +21,6 @@ restore() {
   in_each -f "$2.public" > /dev/null
   describe > /tmp/facts
   LC_ALL=C sort "$2.facts" > /tmp/recorded
-  LC_ALL=C sort /tmp/facts | diff /tmp/recorded - || fail "The settings or rights above differ. $remedy"
+  LC_ALL=C sort /tmp/facts | diff /tmp/recorded - || fail "The settings or privileges above differ. $remedy"
 }
 cd /tmp

@@ -25,4 +25,4 @@ vacuumdb -q --all --analyze-only -U postgres -h /tmp
 as_server pg_ctl stop -D "$new.new" -w -s -t 3600
 record_checkpoint "$new.new"
 mv "$new.new" "$new"
-echo "Each of $(wc -l < /tmp/rows) tables has as many rows as before, and the settings and rights are the same."
+echo "Each of $(wc -l < /tmp/rows) tables has as many rows as before, and the settings and privileges are the same."

@@ -67,18 +67,18 @@ function renameSteps(primary: ChartWorkload, old: OldServer, folder: string): En
       checks: [{ words: `${CHECK}.`, commands: [execFile(primary, 'check.sh')] }],
       whileStopping: [`{ ${fastShutdown} 2> /dev/null || true; }`],
       move: {
-        words: 'Rename the data folder, and give it to the user of the official image.',
+        words: 'Rename the data directory, and give it to the user of the official image.',
         script: inlineScript('engines/postgresql/move.sh', { folder, user: USER }),
         owner: `${USER}:${USER}`,
         trial: {
-          words: 'that the name of the new data folder is free',
+          words: 'that the name of the new data directory is free',
           script: inlineScript('engines/postgresql/try-folder.sh', { folder }),
         },
       },
     },
     back: {
       move: {
-        words: 'Rename the data folder, and give it to its old user.',
+        words: 'Rename the data directory, and give it to its old user.',
         script: inlineScript('engines/postgresql/move-back.sh', { folder, owner }),
         owner,
       },
@@ -105,21 +105,21 @@ function dumpSteps(primary: ChartWorkload, old: OldServer, folder: string): Engi
       beforeStop: [ifRunning(primary, `${primary.name}-0`, execFile(primary, 'dump.sh'))],
       move: {
         words:
-          'No official image can use this data folder, so restore the dump of the last step into a new one. It ' +
+          'No official image can use this data directory, so restore the dump of the last step into a new one. It ' +
           'gets the settings of the old one, such as default_text_search_config and those of ALTER SYSTEM, and the ' +
-          'rights in the schema public. Compare the rows of each table, the settings and the rights. The time grows ' +
-          'with the data. dump.sql and the old folder, in before-adopt, stay on the claim until you delete them.',
+          'privileges in the schema public. Compare the rows of each table, the settings and the privileges. The time grows ' +
+          'with the data. dump.sql and the old directory, in before-adopt, stay on the PVC until you delete them.',
         script: inlineScript('engines/postgresql/restore.sh', { folder, user: USER }),
         owner: `${USER}:${USER}`,
         trial: {
-          words: 'that the new server can restore the schema, with the same settings and rights',
+          words: 'that the new server can restore the schema, with the same settings and privileges',
           script: inlineScript('engines/postgresql/try-restore.sh', { folder, user: USER }),
         },
       },
     },
     back: {
       move: {
-        words: 'Put the old data folder back. The new one stays on the claim, in given-up-*.',
+        words: 'Put the old data directory back. The new one stays on the PVC, in given-up-*.',
         script: inlineScript('engines/postgresql/restore-back.sh', { folder, owner }),
         owner,
       },

@@ -4,4 +4,4 @@
 set -eu
 #include ../../steps/fail.sh
 [ ! -e "/volume/$folder" ] ||
-  fail "The claim has a folder $folder already, perhaps of another database. Give each one a subPath first."
+  fail "The PVC has a directory $folder already, perhaps of another database. Give each one a subPath first."

@@ -7,4 +7,4 @@
 remedy='Correct that in the old database, and type the last step and this one again.'
 restore /tmp/trial /volume/trial "$DATA"
 as_server pg_ctl stop -D /tmp/trial -w -s -m immediate
-echo "The new server restores the schema, with $(wc -l < /tmp/facts) settings and rights as they are."
+echo "The new server restores the schema, with $(wc -l < /tmp/facts) settings and privileges as they are."

@@ -49,7 +49,7 @@ export const dataPathOf = (server: ChartWorkload): string | undefined =>
 /** The reason why the claims cannot be taken over, if there is one. */
 export function findObstacle(server: ChartWorkload): string | undefined {
   const names = server.env.map((variable) => variable.name);
-  if (dataPathOf(server) === undefined) return 'its data are not on a claim';
+  if (dataPathOf(server) === undefined) return 'its data are not on a PVC';
   if (server.peek('RABBITMQ_COMMUNITY_PLUGINS')) return 'it downloads plugins that the official image lacks';
   if (names.some((name) => /^RABBITMQ_(?:MANAGEMENT_)?SSL_/.test(name))) return 'the image writes its settings for TLS';
   const isKnown =
@@ -69,7 +69,7 @@ export function takeOverInPlace(server: ChartWorkload): AsWorkload {
   const members = { words: 'each node has started', commands: onEach('member') };
   const check = {
     words:
-      'Check that each node has the version, user and folder of the input. As at any restart, ' +
+      'Check that each node has the version, user and directory of the input. As at any restart, ' +
       'it will lose transient messages and queues.',
     commands: onEach('check'),
   };

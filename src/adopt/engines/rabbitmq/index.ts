@@ -90,7 +90,7 @@ function asEmptyDatabase(server: ChartWorkload, obstacle: string): AsEmptyDataba
       metrics: hasMetrics(server) ?? (/rabbitmq_prometheus/.test(server.peek('RABBITMQ_PLUGINS') ?? '') || undefined),
     },
     manualCopyAdvice:
-      `Its claims cannot be taken over, because ${obstacle}. ` +
+      `Its PVCs cannot be reused, because ${obstacle}. ` +
       'Deploy the new cluster, and copy users, virtual hosts and queues with `rabbitmqctl export_definitions` and ' +
       '`import_definitions`. They have no messages: switch the publishers first, and the consumers when the old ' +
       'queues are empty.',

@@ -8,7 +8,7 @@ set -eu
 running=$(field "$pod" server "${product}_version")
 case $running in "$version" | "$version".*) ;; *)
   fail "The server has version $running, not $version. Write that into the label" \
-    "app.kubernetes.io/version of the set in the input, and run adopt again."
+    "app.kubernetes.io/version of the StatefulSet in the input, and run adopt again."
 esac
 [ "$(field "$pod" persistence aof_enabled)" = "$aof_enabled" ] ||
   fail 'appendonly is not as in the input, so the new server would load another file.'

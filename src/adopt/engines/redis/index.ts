@@ -64,7 +64,7 @@ function takeOver(product: 'redis' | 'valkey', servers: readonly ChartWorkload[]
   const storage = findStorage(primary, data);
   if (storage !== undefined && storage.within !== '') {
     throw new CannotAdopt(
-      `the data of ${primary.name} lie in a folder of their mount, and the new server reads its ` +
+      `the data of ${primary.name} lie in a directory of their mount, and the new server reads its ` +
         'root. Restore a backup to a new database',
     );
   }
@@ -144,7 +144,7 @@ const cache = (
     metrics: hasMetrics || undefined,
   },
   manualCopyAdvice:
-    'Its data are not on a claim, so they end with its pods. Deploy the new cache, and switch the clients to ' +
+    'Its data are not on a PVC, so they end with its pods. Deploy the new cache, and switch the clients to ' +
     'it. If they need the old keys, copy those with MIGRATE first.',
 });
 
@@ -254,7 +254,7 @@ function sentinelOf(
   }
   if ((server.spec.volumeClaimTemplates ?? []).some((claim) => metadataOf(claim).name === 'sentinel-data')) {
     throw new CannotAdopt(
-      `the Sentinels of ${server.name} keep their state on claims, where it would be outdated in a ` +
+      `the Sentinels of ${server.name} keep their state on PVCs, where it would be outdated in a ` +
         `rollback. Restore a backup to a new database with Engine.${product}`,
     );
   }

@@ -22,7 +22,7 @@ if [ -e keys-when-stopped ] && [ "$ORDINAL" = 0 ]; then
   fi
   echo "The new server loads as many keys without an expiry time as the old one had: $(xargs < /tmp/keys)"
 elif [ "$ORDINAL" = 0 ]; then
-  echo 'The keys were not counted now: either that is done, or no server was ready when the set was deleted.'
+  echo 'The keys were not counted now: either that is done, or no server was ready when the StatefulSet was deleted.'
 fi
 #include remove-state.sh
 echo "$primary_host" > primary

@@ -133,12 +133,12 @@ function specOfSet({ set, spec, ledger, name, replicas }: ChartWorkload): JsonOb
   if (set.kind === 'StatefulSet') return spec;
   if (replicas !== 1) {
     throw new CannotAdopt(
-      `Deployment ${name} has ${replicas} replicas, and its claim is for one server. ` + 'Scale it to 1 first',
+      `Deployment ${name} has ${replicas} replicas, and its PVC is for one server. ` + 'Scale it to 1 first',
     );
   }
   const own = ['strategy', 'progressDeadlineSeconds'];
   for (const path of [['kind'], ...own.map((field) => ['spec', field])]) {
-    ledger.mark(set, path, 'replaced', 'a StatefulSet never runs two servers on one claim');
+    ledger.mark(set, path, 'replaced', 'a StatefulSet never runs two servers on one PVC');
   }
   return without(spec, own);
 }

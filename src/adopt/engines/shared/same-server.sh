@@ -5,7 +5,7 @@
 require_same_server() {
   case $1 in "$version" | "$version"[!0-9]*) ;; *)
     fail "The server has version $1, not $version." \
-      'Write that into the label app.kubernetes.io/version of the set in the input, and run adopt again.'
+      'Write that into the label app.kubernetes.io/version of the StatefulSet in the input, and run adopt again.'
   esac
   [ "$(id -u)" = "$user" ] ||
     fail "The server runs as the user $(id -u), not $user. Write that as runAsUser in the input, and run adopt again."

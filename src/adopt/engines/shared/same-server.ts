@@ -24,7 +24,7 @@ export function exactVersion({ tag, set, name }: ChartWorkload): string {
     `the image of StatefulSet ${name} does not name its exact version. A newer server would ` +
       'upgrade the data, and prevent a rollback. Ask the running server for its version, such as 8.0.41, ' +
       // The tag has to stay, because the first step compares it with the cluster.
-      'and write that into the label app.kubernetes.io/version of the set in the input',
+      'and write that into the label app.kubernetes.io/version of the StatefulSet in the input',
   );
 }
 

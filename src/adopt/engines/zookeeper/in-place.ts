@@ -46,7 +46,7 @@ const NO_EMPTY_VOTE = '-Dzookeeper.db.autocreate=false';
 /** The reason why the claims cannot be taken over, if there is one. */
 export function findObstacle(server: ChartWorkload): string | undefined {
   const isOn = (...names: string[]): boolean => names.some((name) => isYes(server.peek(`ZOO_${name}`)));
-  if (findStorage(server, DATA) === undefined) return 'its data are not on a claim';
+  if (findStorage(server, DATA) === undefined) return 'its data are not on a PVC';
   if (isOn('ENABLE_AUTH', 'ENABLE_QUORUM_AUTH', 'TLS_CLIENT_ENABLE', 'TLS_QUORUM_ENABLE')) {
     return 'the image writes its files for SASL or TLS';
   }
@@ -175,7 +175,7 @@ function steps(server: ChartWorkload): Pick<AsWorkload['steps'], 'forth' | 'back
   const run = (action: string, pod?: string): string => execFile(server, SCRIPT, { pod }, `bash -s ${action}`);
   const check: Step = {
     words:
-      'Check that all servers have a leader, and the version, user and folder of the input. ' +
+      'Check that all servers have a leader, and the version, user and directory of the input. ' +
       'Record the id of the last transaction.',
     commands: [
       ...server.pods.map((pod) => run('check', pod)),

@@ -63,7 +63,7 @@ function asEmptyDatabase(server: ChartWorkload, obstacle: string): AsEmptyDataba
     replicas: voters(server),
     props: { ...(hasTls ? newCertificate(server) : {}), metrics: hasMetrics(server) ?? (hasPort || undefined) },
     manualCopyAdvice:
-      `Its claims cannot be taken over, because ${obstacle}. ` +
+      `Its PVCs cannot be reused, because ${obstacle}. ` +
       'ZooKeeper does not copy between ensembles. Either let the applications create their nodes anew, or stop both ' +
       'ensembles, and copy the snapshots and transaction logs in /bitnami/zookeeper/data/version-2 to the volumes of ' +
       'each new server.',

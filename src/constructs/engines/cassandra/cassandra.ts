@@ -175,7 +175,7 @@ export class Cassandra extends SharedEngine {
       refuse(
         workload,
         "Cassandra has a backup, and its configuration has 'data_file_directories'",
-        `the backup reads only ${IMAGE.dataPath}/data, and would miss the rows in other folders`,
+        `the backup reads only ${IMAGE.dataPath}/data, and would miss the rows in other directories`,
         'Leave that setting or backup out',
       );
     }

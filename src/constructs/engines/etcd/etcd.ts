@@ -207,7 +207,7 @@ export class Etcd extends DatabaseEngine {
     return refuse(
       workload,
       `etcd is to restore a backup, and its configuration has '${own}'`,
-      'the restore founds the cluster with the default of this option, so the servers would not find their data',
+      'the restore bootstraps the cluster with the default of this option, so the servers would not find their data',
       'Leave that option out',
     );
   }

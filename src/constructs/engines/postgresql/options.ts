@@ -65,14 +65,14 @@ export interface PostgresqlOptions {
   readonly upgradeFrom?: PostgresqlUpgrade;
 
   /**
-   * A claim for an archive of the write-ahead log, for point-in-time recovery to any time since the oldest backup.
-   * Every server mounts the claim, so it has to be ReadWriteMany. Several databases
+   * A PVC for an archive of the write-ahead log, for point-in-time recovery to any time since the oldest backup.
+   * Every server mounts the PVC, so it has to be ReadWriteMany. Several databases
    * can share it. The archive is compressed, and `backup.objectStore` gets a copy.
    *
    * While the archive does not accept files, the log fills the volume of the primary: monitor `pg_stat_archiver`.
    *
    * @default - none: only the state at each backup can be restored
-   * @deprecated Write `backups: Backups.toBucket(bucket)`, which needs no claim, on a database with failover.
+   * @deprecated Write `backups: Backups.toBucket(bucket)`, which needs no PVC, on a database with failover.
    */
   readonly archive?: kplus.IPersistentVolumeClaim;
 

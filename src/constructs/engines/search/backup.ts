@@ -55,7 +55,7 @@ export function mountRepositories(workload: StatefulWorkload, request: DatabaseR
     if (accessModes && !accessModes.includes(kplus.PersistentVolumeAccessMode.READ_WRITE_MANY)) {
       refuse(
         workload,
-        `the claim '${claim.name}' for backups has the access modes ${accessModes.join(', ')}`,
+        `the PVC '${claim.name}' for backups has the access modes ${accessModes.join(', ')}`,
         'all servers mount it to write their snapshots, and those on other nodes would not start',
         'Give it accessModes: [PersistentVolumeAccessMode.READ_WRITE_MANY]',
       );

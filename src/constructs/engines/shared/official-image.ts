@@ -5,7 +5,7 @@ import * as kplus from '../../kplus';
 
 /** Facts about the default image of an engine. */
 export interface OfficialImage extends ImageFacts {
-  /** The mount path of the claim. */
+  /** The mount path of the PVC. */
   readonly dataPath: string;
   /** Runs containers as the user of the image, with write access to the claims. */
   readonly securityContext: kplus.PodSecurityContextProps;

@@ -68,12 +68,12 @@ function requireNumbers(where: IConstruct, props: StatefulWorkloadProps): void {
   requireWhole(where, 'revisionHistoryLimit', props.revisionHistoryLimit);
   requireWhole(where, 'ordinalsStart', props.ordinalsStart);
   for (const group of props.supplementalGroups ?? []) requireWhole(where, 'a supplemental group', group);
-  requireCount(where, `${props.disruptionBudget?.limit} of the disruption budget`, props.disruptionBudget?.value);
+  requireCount(where, `${props.disruptionBudget?.limit} of the PodDisruptionBudget`, props.disruptionBudget?.value);
 }
 
 function requireNames(where: IConstruct, props: StatefulWorkloadProps): void {
   requireName(where, 'the name of the governing Service', props.service?.name || undefined, dns1035Label);
-  requireName(where, 'the name of the disruption budget', props.disruptionBudget?.name, dnsSubdomain);
+  requireName(where, 'the name of the PodDisruptionBudget', props.disruptionBudget?.name, dnsSubdomain);
   requireName(where, 'priorityClassName', props.priorityClassName, dnsSubdomain);
   requireName(where, 'runtimeClassName', props.runtimeClassName, dnsSubdomain);
   requireName(where, 'schedulerName', props.schedulerName, dnsSubdomain);
@@ -136,8 +136,8 @@ function requirePod(
         `dns.${field} is '${dns[field]}'`,
         'the controller overwrites it in every pod: the hostname is the name of the pod, and the subdomain is the governing Service',
         field === 'hostname'
-          ? 'Leave it out, or choose the name of the set'
-          : 'Leave it out, or choose the service of the set',
+          ? 'Leave it out, or choose the name of the StatefulSet'
+          : 'Leave it out, or choose the service of the StatefulSet',
       );
     }
   }
@@ -185,7 +185,7 @@ function requireSpread(where: IConstruct, constraints: readonly TopologySpreadCo
       refuse(
         where,
         `two topologySpreadConstraints have the topology ${topology.key} and ${whenUnsatisfiable}`,
-        'the API server refuses the second',
+        'the API server rejects the second',
         'Write one, with the smaller maxSkew',
       );
     }

@@ -7,13 +7,13 @@ import * as kplus from '../../kplus';
 
 export function missingContainers({ workload }: FinishedWorkload): Mistake[] {
   if (workload.containers.length > 0) return [];
-  return [mistake('there is no container', 'the API server refuses a pod without one', 'Add one with addContainer')];
+  return [mistake('there is no container', 'the API server rejects a pod without one', 'Add one with addContainer')];
 }
 
 /** apps/validation/validation.go:ValidatePodTemplateSpecForStatefulSet. */
 export function unmatchedLabels({ workload }: FinishedWorkload): Mistake[] {
   const labelOf = (key: string) => workload.podMetadata.getLabel(key);
-  const refused = 'the API server refuses a selector that does not match its own pods';
+  const refused = 'the API server rejects a selector that does not match its own pods';
   const labels = Object.entries(workload.matchLabels).filter(([key, value]) => labelOf(key) !== value);
   const expressions = workload.matchExpressions.filter((expression) => {
     const value = labelOf(expression.key);
@@ -59,7 +59,7 @@ function invalidPort({ container, port }: DeclaredPort): Mistake[] {
   return errors.map((error) =>
     mistake(
       `port ${port.name ?? port.number} of container '${container.name}' is not valid`,
-      `the API server refuses it: it ${error}`,
+      `the API server rejects it: it ${error}`,
       'Write a number and a name that follow this rule',
     ),
   );
@@ -86,7 +86,7 @@ function conflictingPorts({ container, port }: DeclaredPort, earlier: readonly D
       ? [
           mistake(
             `containers '${namesake.container.name}' and '${container.name}' both have a port named '${port.name}'`,
-            'the API server refuses a Service with two ports of one name',
+            'the API server rejects a Service with two ports of one name',
             'Give one of them another name',
           ),
         ]

@@ -9,9 +9,9 @@ export function unmountedClaims(finished: FinishedWorkload): Mistake[] {
     .filter((claim) => !claim._isUsedBy(allContainers(finished)))
     .map((claim) =>
       mistake(
-        `claim '${claim.name}' is mounted by no container`,
+        `PVC '${claim.name}' is mounted by no container`,
         'every pod would get storage that nobody uses, while its data goes to the container and is lost with it',
-        `${claim.isDevice ? 'Attach' : 'Mount'} what addClaim returned, as in ${usageOf(claim)}, or remove the claim`,
+        `${claim.isDevice ? 'Attach' : 'Mount'} what addClaim returned, as in ${usageOf(claim)}, or remove the PVC`,
       ),
     );
 }
@@ -31,7 +31,7 @@ export function mountedDevices(finished: FinishedWorkload): Mistake[] {
     );
   return mounts.map(({ claim, container }) =>
     mistake(
-      `container '${container.name}' mounts claim '${claim.name}', which is a bare device`,
+      `container '${container.name}' mounts PVC '${claim.name}', which is a bare device`,
       'it has no file system, so the pod would never start',
       `Write ${usageOf(claim)}, or leave out volumeMode`,
     ),
@@ -57,8 +57,8 @@ export function replacedVolumes(finished: FinishedWorkload): Mistake[] {
     .filter((volume) => claims.some((claim) => claim.name === volume.name && claim.volume !== volume))
     .map((volume) =>
       mistake(
-        `a volume has the name of claim '${volume.name}'`,
-        'the controller replaces the volume with the claim, so its files are missing in the pod',
+        `a volume has the name of PVC '${volume.name}'`,
+        'the controller replaces the volume with the PVC, so its files are missing in the pod',
         'Give the volume another name',
       ),
     );
@@ -71,7 +71,7 @@ export function doubleMounts(finished: FinishedWorkload): Mistake[] {
     return [...new Set(paths.filter((path, index) => paths.indexOf(path) < index))].map((path) =>
       mistake(
         `container '${name}' mounts two volumes at '${path}'`,
-        'the API server refuses the pod',
+        'the API server rejects the pod',
         'Mount one of them elsewhere',
       ),
     );
@@ -88,7 +88,7 @@ export function sharedClaims(finished: FinishedWorkload): Mistake[] {
     .map((name) =>
       acceptableMistake(
         'hygiene/shared-claim',
-        `all replicas mount the one claim '${name}', which only one node can mount`,
+        `all replicas mount the one PVC '${name}', which only one node can mount`,
         "those on other nodes never start, and those on the same node write each other's files",
         'Give each replica its own with addClaim',
       ),
@@ -118,7 +118,7 @@ export function autoscaledData({ hasAutoscaler, props, claims }: FinishedWorkloa
     acceptableMistake(
       'storage/kept',
       'an autoscaler deletes data whenever the load falls, because whenScaled is Delete',
-      'each pod that it removes loses its claims, without a decision by a person',
+      'each pod that it removes loses its PVCs, without a decision by a person',
       'Write whenScaled: ClaimRetention.RETAIN',
     ),
   ];

@@ -80,7 +80,7 @@ function literalSecrets(finished: FinishedWorkload): Mistake[] {
         acceptableMistake(
           'hygiene/literal-secret',
           `${name} of container '${container.name}' is written in the manifest`,
-          'everybody who can read the set, its revisions or the repository can read it too',
+          'everybody who can read the StatefulSet, its revisions or the repository can read it too',
           "Name a Secret that exists in the cluster: Secret.fromSecretName(this, 'Secret', name).envValue(key)",
         ),
       ),
@@ -92,7 +92,7 @@ function blockedDrains({ budget, replicas }: FinishedWorkload): Mistake[] {
   return [
     acceptableMistake(
       'hygiene/disruption-budget',
-      `the disruption budget never lets a pod go: ${budget.limit} is ${budget.value!.value}${replicas === undefined ? '' : ` of ${replicas} replicas`}`,
+      `the PodDisruptionBudget never lets a pod go: ${budget.limit} is ${budget.value!.value}${replicas === undefined ? '' : ` of ${replicas} replicas`}`,
       'a drain of any node with such a pod waits until somebody deletes the pod by hand',
       'Write DisruptionBudget.maxUnavailable(PercentOrAbsolute.absolute(1))',
     ),
@@ -123,7 +123,7 @@ function namesakes({ workload }: FinishedWorkload): Mistake[] {
     .map((other) =>
       mistake(
         `${other.node.path} is a StatefulSet named '${name}' as well`,
-        'the one that is applied last would replace the other and take over its claims',
+        'the one that is applied last would replace the other and take over its PVCs',
         'Give one of them another name',
       ),
     );

@@ -23,7 +23,7 @@ function describeContention(contention: Contention, { applied, surroundings }: O
     mode === 'ReadWriteOncePod'
       ? `only one pod can use ${claim} (${mode}): the others wait`
       : `only one node can use ${claim} (${mode}): pods on other nodes wait`;
-  return [detail('stuck', why), detail('instead', 'write replicas: 1, or use a claim that is ReadWriteMany')];
+  return [detail('stuck', why), detail('instead', 'write replicas: 1, or use a PVC that is ReadWriteMany')];
 }
 
 /** How a rolling update gets stuck. */

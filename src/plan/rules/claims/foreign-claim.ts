@@ -16,7 +16,7 @@ function permissionFor(applier: Applier | undefined): string | undefined {
 export function foreignClaim({ applied: { madeBy }, surroundings: { sync } }: ObjectChange): Consequence | undefined {
   const instead = madeBy && permissionFor(sync.appliers.after);
   if (instead === undefined) return undefined;
-  const why = `Helm refuses a claim that StatefulSet ${madeBy!.name} has created: invalid ownership metadata`;
+  const why = `Helm refuses a PVC that StatefulSet ${madeBy!.name} has created: invalid ownership metadata`;
   const details = [detail('sync', `the upgrade fails, because ${why}`), detail('instead', instead)];
   return rejected(details);
 }

@@ -26,7 +26,7 @@ export function grownClaim({ applied, storage, surroundings }: ObjectChange): Co
   if (staticVolume !== undefined) {
     return warning('rejected', [
       detail('refused', `unless a StorageClass allows the resize: no manifest has one for volume ${staticVolume.name}`),
-      detail('instead', `write ${requestedSize(before)} again: pods get the whole volume, whatever the claim asks for`),
+      detail('instead', `write ${requestedSize(before)} again: pods get the whole volume, whatever the PVC asks for`),
     ]);
   }
   const details = [detail('grows', `${growth}, if its class has allowVolumeExpansion`)];

@@ -51,7 +51,7 @@ export function emptied({ applied, storage }: ObjectChange): Consequence | undef
   const details = [detail('data', ...unique(replaced.map(replacementText)))];
   if (deletion) details.push(detail('deleted', lossBy(deletion, deletedText(lost))), ...deletionCause(deletion));
   if (!isMoved) details.push(...claimsStay(namesOf(kept), { suffix: ' behind' }));
-  const advice = isMoved ? 'move the data there, or keep the old subPath' : 'copy the data, or keep the old claim';
+  const advice = isMoved ? 'move the data there, or keep the old subPath' : 'copy the data, or keep the old PVC';
   details.push(detail('first', advice));
   if (deletion?.cause) details.push(...waysToKeep(deletion, manifestsOf(lost)));
   const internal = { claims: replaced.flatMap((replacement) => replacement.before.claim ?? []) };
@@ -72,16 +72,16 @@ const isOfSets = ({ workload, successor }: WorkloadData): boolean =>
 function replacementText({ before, after, mayBeCopy, isExisting }: Replacement): string {
   const name = before.claim ?? `${before.prefix!}0`;
   if (before.data === after.data) {
-    const part = ({ folder }: Mount) => (folder === '' ? 'the whole volume' : `folder ${folder}`);
+    const part = ({ folder }: Mount) => (folder === '' ? 'the whole volume' : `directory ${folder}`);
     return `${before.path} shows ${part(after)} of ${name}, not ${part(before)} any more`;
   }
   return `${after.path} shows ${sourceText(after, mayBeCopy || isExisting)}, not the data of ${name}`;
 }
 
 function sourceText({ claim, data, prefix }: Mount, exists: boolean): string {
-  if (claim !== undefined) return exists ? `claim ${claim}` : `the new claim ${claim}`;
+  if (claim !== undefined) return exists ? `PVC ${claim}` : `the new PVC ${claim}`;
   if (prefix !== undefined) return 'a new volume for each replica';
-  return data ?? 'an empty folder that ends with each pod';
+  return data ?? 'an empty directory that ends with each pod';
 }
 
 /** Claims that go, in the most useful place: on their Namespace, on their workload, or on themselves. */
@@ -124,7 +124,7 @@ export function missingClaims({ applied, storage }: ObjectChange): Consequence |
     fails: true,
     details: [
       detail('stuck', `the next pod that starts waits for ${listed(namesOf(missing))}, once that is pruned`),
-      detail('instead', 'keep the claim, or remove it from the volumes of the pods'),
+      detail('instead', 'keep the PVC, or remove it from the volumes of the pods'),
     ],
   };
 }

@@ -92,7 +92,7 @@ function emptyVolume(emptied: readonly Mount[], newMounts: readonly Mount[], aft
   const advice =
     newClaims.length === 0
       ? 'copy the data to the new volumes, or keep the old ones'
-      : `copy the data to new claims ${listed(newClaims)}, which the set will use; or keep the old ones`;
+      : `copy the data to new PVCs ${listed(newClaims)}, which the StatefulSet will use; or keep the old ones`;
   const details = [
     ...claimsStay(oldClaims, {
       label: 'data',

@@ -17,7 +17,7 @@ export function releasedVolume({ applied, storage }: ObjectChange): Consequence 
   const oldClaim = storage.before.claims.find((candidate) => volumeOf(candidate, storage.before)?.name === volume);
   if (oldClaim === undefined) return undefined;
 
-  const why = `${claim.name} waits: volume ${volume} stays reserved for claim ${oldClaim.namespace}/${oldClaim.name}`;
+  const why = `${claim.name} waits: volume ${volume} stays reserved for PVC ${oldClaim.namespace}/${oldClaim.name}`;
   const advice = isDeletedWithClaim(claim, storage.after) ? retainFirst(volume) : handOver(volume, oldClaim, claim);
   return { rule: 'stuck', headline: 'STUCK', fails: true, details: [detail('stuck', why), advice] };
 }

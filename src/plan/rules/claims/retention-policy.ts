@@ -13,7 +13,7 @@ export const dataLoss = ruleForRun(EXISTING, (change) => {
     fails: true,
     details: [
       detail('data', `${listed(claims)} ${are} deleted with what is on ${them} (whenScaled: Delete)`),
-      detail('instead', 'merge whenScaled: Retain first; then scale down, and delete the claims that are not needed'),
+      detail('instead', 'merge whenScaled: Retain first; then scale down, and delete the PVCs that are not needed'),
     ],
   };
 });
@@ -25,7 +25,7 @@ export const claimPolicy = ruleFor(['updated'], (change) => {
   if (same(before, after) || change.after.claims.length === 0) return undefined;
   const occasions: string[] = [];
   if (after?.whenScaled === 'Delete' && before?.whenScaled !== 'Delete') occasions.push('each scale-down');
-  if (after?.whenDeleted === 'Delete' && before?.whenDeleted !== 'Delete') occasions.push('the set');
+  if (after?.whenDeleted === 'Delete' && before?.whenDeleted !== 'Delete') occasions.push('the StatefulSet');
   const effect =
     occasions.length === 0
       ? 'are kept from now on'

@@ -55,7 +55,7 @@ function describeWait(
   const [follower, leader] = holder.kind === 'CronJob' ? [holder, workload] : [workload, holder];
   const affinity = `give ${follower.name} a required podAffinity to ${leader.name} with topologyKey ${HOSTNAME}`;
   const together = isForOnePod ? '' : `${affinity}, or `;
-  const advice = detail('instead', `${together}use another claim`);
+  const advice = detail('instead', `${together}use another PVC`);
   if (!isKnown) return warning('stuck', [detail('may wait', cause), advice]);
   const details = [detail('stuck', cause), advice];
   if (![workload, holder].every(({ kind }) => LONG_RUNNING.includes(kind))) return warning('stuck', details);

@@ -76,7 +76,7 @@ export const unknownClasses: Rule = ({ applied, surroundings: { live, cluster } 
   const declared = unknown.length === 0 ? [] : live.after.mentioning(['StorageClass'], '', '');
   if (declared.length === 0) return undefined;
   return warning('stuck', [
-    detail('class', `no manifest that was read has StorageClass ${listed(unknown)}: without it, claims stay Pending`),
+    detail('class', `no manifest that was read has StorageClass ${listed(unknown)}: without it, PVCs stay Pending`),
     detail(
       'first',
       `check that the cluster has it. The repository has ${listed(unique(declared.map(({ name }) => name)))}`,

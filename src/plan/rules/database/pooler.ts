@@ -24,7 +24,7 @@ export const pooledClient = objectRule(({ applied, surroundings: { results } }):
       `through ${pooler}, each transaction can get another session: LISTEN, advisory locks, SET and temporary tables` +
         " fail without an error, and a driver's statement_timeout does not reach the server",
     ),
-    detail('to keep', 'write pooled: false in its connect. Set time limits with ALTER ROLE'),
+    detail('to keep', 'write pooled: false in its connect. Set timeouts with ALTER ROLE'),
   ]);
 });
 

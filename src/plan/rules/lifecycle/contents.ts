@@ -50,12 +50,12 @@ function claimsOfSet(set: WrittenObject, { storageClasses }: StorageObjects): st
 function lossOf(object: WrittenObject, storage: StorageObjects): string | undefined {
   if (isKind(object, 'PersistentVolumeClaim')) {
     const loses = isDeletedWithClaim(object, storage);
-    return loses ? `claim ${object.name} is deleted with its data` : undefined;
+    return loses ? `PVC ${object.name} is deleted with its data` : undefined;
   }
   const claims = isKind(object, 'StatefulSet') ? claimsOfSet(object, storage) : [];
   const loss =
     claims.length > 0
-      ? `its claims ${listed(claims)} are deleted with their data`
+      ? `its PVCs ${listed(claims)} are deleted with their data`
       : ownedBy(object, storage.storageClasses)?.loss;
   return loss && `${kindAndName(object)}: ${loss}`;
 }
@@ -104,7 +104,7 @@ export function removedWithContents(change: ObjectChange): Consequence | undefin
     change,
     isDefinition(before)
       ? ' with every object of its kind in the cluster'
-      : ' with everything in it, also with claims that these manifests do not have',
+      : ' with everything in it, also with PVCs that these manifests do not have',
   );
   if (deletion === undefined) return keptWithContents(change);
   const contents = contentsOf(change);
@@ -140,10 +140,10 @@ function stillDeclared({ surroundings: { sync, otherUnits } }: ObjectChange, all
 }
 
 const APPLIERS: { readonly [type: string]: string } = {
-  'helm.toolkit.fluxcd.io HelmRelease': 'Flux uninstalls its release, with the claims that the chart has',
-  'kustomize.toolkit.fluxcd.io Kustomization': 'Flux deletes its objects if it prunes, claims too',
-  'argoproj.io Application': 'Argo CD deletes its objects if it has the resources finalizer, claims too',
-  'argoproj.io ApplicationSet': 'Argo CD deletes its Applications, and by default their objects, claims too',
+  'helm.toolkit.fluxcd.io HelmRelease': 'Flux uninstalls its release, with the PVCs that the chart has',
+  'kustomize.toolkit.fluxcd.io Kustomization': 'Flux deletes its objects if it prunes, PVCs too',
+  'argoproj.io Application': 'Argo CD deletes its objects if it has the resources finalizer, PVCs too',
+  'argoproj.io ApplicationSet': 'Argo CD deletes its Applications, and by default their objects, PVCs too',
 };
 
 /** An applier that moves to another parent, or whose objects are not in the plan, as if its chart was not fetched. */

@@ -64,15 +64,15 @@ export const renamedSet = ruleFor(['created'], (change) => {
   const other = former.name === name ? `the one in namespace ${former.namespace}` : former.name;
   const effect =
     change.surroundings.pruned.deletionOf(left)?.cause === undefined
-      ? `a new set beside ${other}, which runs on until it is deleted`
-      : `a new set in the place of ${other}`;
+      ? `a new StatefulSet beside ${other}, which runs on until it is deleted`
+      : `a new StatefulSet in the place of ${other}`;
   return {
     rule: 'renamed',
     headline: 'RENAMED',
     fails: hasData,
     details: [
       detail('effect', hasData ? `${effect}; the new one starts with empty volumes` : effect),
-      ...detailIf(hasData, 'instead', 'keep name and namespace, or copy the data before the new set is used'),
+      ...detailIf(hasData, 'instead', 'keep name and namespace, or copy the data before the new StatefulSet is used'),
     ],
   };
 });
@@ -113,7 +113,7 @@ export const removedSet = ruleFor(['removed'], (change) => {
   if (!whenDeletedDelete) return removal(...claimsStay(claims));
   return loss(
     detail('claims', `deleted with it (whenDeleted: Delete): ${listed(claims)}`),
-    detail('instead', 'merge whenDeleted: Retain first; then remove the set'),
+    detail('instead', 'merge whenDeleted: Retain first; then remove the StatefulSet'),
   );
 });
 

@@ -22,7 +22,7 @@ function harmTo({ applied, storage, surroundings }: ObjectChange): { text: strin
   if (!isClaim(manifest)) {
     const { loss, released = [] } = ownedBy(manifest, before.storageClasses) ?? {};
     if (loss !== undefined) return { text: `${manifest.name} comes back empty: ${loss}`, loses: true };
-    return released.length === 0 ? undefined : { text: 'its new claims do not get the old volumes', loses: false };
+    return released.length === 0 ? undefined : { text: 'its new PVCs do not get the old volumes', loses: false };
   }
   if (isDeletedWithClaim(manifest, before)) {
     return { text: `${manifest.name} is deleted with its data, and comes back empty`, loses: true };
@@ -30,7 +30,7 @@ function harmTo({ applied, storage, surroundings }: ObjectChange): { text: strin
   // A volume that is created again as well is not reserved for the old claim.
   const volume = findResult(sync.results, 'PersistentVolume', '', volumeOf(manifest, before)?.name ?? '');
   if (volume && sync.recreationOf(volume)) return undefined;
-  return { text: `the new claim ${manifest.name} does not get the old volume`, loses: false };
+  return { text: `the new PVC ${manifest.name} does not get the old volume`, loses: false };
 }
 
 /** The object is deleted and created again. */

@@ -23,7 +23,7 @@ export const refusedUpdate = ruleFor(['refused'], (change) => {
   const { sync } = change.surroundings;
   const hasOthers = differences.some((difference) => difference.path[0] === 'spec' && !isImmutable(difference));
   const others = hasOthers ? ', so its other changes are not applied either' : '';
-  const details = [detail('effect', `the API server refuses the whole set${others}`)];
+  const details = [detail('effect', `the API server rejects the whole StatefulSet${others}`)];
   if (sync.recreationOf(change.applied) === undefined) details.push(...effectOnOtherObjects(sync));
   const hasSteps = afterSteps !== undefined && differences.some(isImmutable);
   return rejected(details.concat(hasSteps ? stepsForSet(change, afterSteps) : errorsOf(change)));
@@ -33,7 +33,7 @@ export const refusedUpdate = ruleFor(['refused'], (change) => {
 export const refusedCreation = ruleFor(['absent'], (change) => {
   if (change.applied.outcome !== 'refused' || change.applied.methodRefusal) return undefined;
   if (change.applied.wasRefused) return refusedBefore(change.applied);
-  return rejected([detail('effect', 'the set is not created'), ...errorsOf(change)]);
+  return rejected([detail('effect', 'the StatefulSet is not created'), ...errorsOf(change)]);
 });
 
 export function refusedObject(change: ObjectChange): Consequence | undefined {

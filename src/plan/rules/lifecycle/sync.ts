@@ -27,7 +27,7 @@ export const recreatedSet = ruleFor(['updated', 'refused', 'unchanged'], (change
     details: [
       detail(
         'sync',
-        recreationText(recreation, `deletes the set with all its pods at once, and ${creationText(applied)}`),
+        recreationText(recreation, `deletes the StatefulSet with all its pods at once, and ${creationText(applied)}`),
       ),
       ...(loses
         ? [detail('claims', `deleted with it (whenDeleted: Delete): ${listed(claims)}`)]

@@ -47,6 +47,6 @@ export function claimFates(
 
 /** `its claims db-1, db-2` */
 export function claimsText({ claims }: Rows, names: readonly string[]): string {
-  const noun = names.length > 1 ? 'its claims' : 'its claim';
+  const noun = names.length > 1 ? 'its PVCs' : 'its PVC';
   return claims?.areExamples ? `${noun} (such as ${listed(names)})` : `${noun} ${listed(names)}`;
 }

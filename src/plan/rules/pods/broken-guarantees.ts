@@ -6,7 +6,8 @@ export const brokenGuarantees = ruleFor(['updated', 'refused'], ({ verdicts }) =
   const broken = verdicts.flatMap(({ verdict, scenario, severity, counterexample, diagnostic }) => {
     if (verdict !== 'REFUTED' || counterexample === undefined) return [];
     // The diagnostic's advice is about the manifest, which is not the cause of what the steps do.
-    const advice = scenario === 'recipe' ? 'merge the other changes of the set on their own' : diagnostic?.advice;
+    const advice =
+      scenario === 'recipe' ? 'merge the other changes of the StatefulSet on their own' : diagnostic?.advice;
     return [{ label: LABELS[scenario], severity, ending: counterexample.ending, advice }];
   });
   if (broken.length === 0) return undefined;

@@ -90,6 +90,6 @@ function describeNeed(needed: Need, { applied, surroundings }: ObjectChange): Co
 function namesObject(value: Json | undefined, needed: Need, path: readonly string[] = []): boolean {
   if (Array.isArray(value)) return value.some((item) => namesObject(item, needed, path));
   if (isObject(value)) return Object.entries(value).some(([key, inner]) => namesObject(inner, needed, [...path, key]));
-  const word = needed.kind === 'PersistentVolumeClaim' ? 'claim' : needed.kind.toLowerCase();
+  const word = needed.kind === 'PersistentVolumeClaim' ? 'PVC' : needed.kind.toLowerCase();
   return value === needed.name && path.slice(-2).some((key) => key.toLowerCase().includes(word));
 }

@@ -26,7 +26,7 @@ export const bitnamiImage = serverRule(['updated'], (change) => {
   const adopt = 'give the old manifests to `npx --no cdk8s-stateful adopt`';
   const text =
     gone === undefined
-      ? `the images of Bitnami have their own users, folders and settings: ${adopt}`
+      ? `the images of Bitnami have their own users, directories and settings: ${adopt}`
       : `a node without a copy cannot pull it any more; it is now ${gone.instead}.` +
         ` To move a database to an official image, ${adopt}`;
   if (gone !== undefined) return warning('image', [detail('image', text)]);

@@ -55,9 +55,10 @@ function replacedPods(change: Change): Pods | undefined {
 
 function describeLoss({ fate, isRenamed, folders }: Store): string {
   if (isRenamed) {
-    return 'names its folder after the address or the host name of its pod: each new pod starts with an empty one';
+    return 'names its directory after the address or the host name of its pod: each new pod starts with an empty one';
   }
-  if (fate !== 'lost') return 'keeps its data in a folder of its node: a new pod on another node starts without them';
+  if (fate !== 'lost')
+    return 'keeps its data in a directory of its node: a new pod on another node starts without them';
   const where = folders.length === 1 ? `at ${folders[0].path}` : 'for all of its data';
   return `has no volume that outlives its pod ${where}: the data of each pod are lost when it is replaced`;
 }
@@ -133,7 +134,7 @@ function describeMove(change: ServerChange, { after }: ContainerPair, from: Data
   if (!isSame && isStillMounted && isOtherClaim) {
     return [
       detail('data', `the server looks in volume ${to.kept.volume}; its data stay in volume ${volume}`),
-      detail('first', 'copy the data there, or keep the old folder'),
+      detail('first', 'copy the data there, or keep the old directory'),
     ];
   }
   if (!isSame || from.kept.folder === to.kept.folder || from.kept.volume === '') return [];
@@ -142,7 +143,7 @@ function describeMove(change: ServerChange, { after }: ContainerPair, from: Data
       'data',
       `the server looks in ${to.kept.folder} of volume ${to.kept.volume}; its data stay in ${from.kept.folder}`,
     ),
-    detail('first', 'move the data there, or keep the old folder'),
+    detail('first', 'move the data there, or keep the old directory'),
   ];
 }
 

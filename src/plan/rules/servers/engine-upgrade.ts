@@ -88,7 +88,7 @@ function findProblem({ before, after, settingsBefore, settingsAfter }: Container
   );
 }
 
-const DUMP = 'dump the data, and restore them into a new set';
+const DUMP = 'dump the data, and restore them into a new StatefulSet';
 
 /** The new image has another server, or is of another maker, and does not start on the data of the old one. */
 export function foreignData(before: Container, after: Container): UpgradeProblem | undefined {

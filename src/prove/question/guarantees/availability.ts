@@ -48,7 +48,7 @@ function lostToDrain(subject: Subject): Explanation {
       : 'its PodDisruptionBudget allows more disruptions than a majority can spare',
     advice:
       'write a PodDisruptionBudget with maxUnavailable:' +
-      ` ${Math.max(1, Math.ceil(members / 2) - 1)} and the selector of the set`,
+      ` ${Math.max(1, Math.ceil(members / 2) - 1)} and the selector of the StatefulSet`,
     path: ['metadata', 'name'],
     ...placeOf(subject),
     ending: 'fewer pods are ready than a majority needs',
@@ -65,9 +65,9 @@ export const replacedAtOnce = (subject: Subject): Explanation => ({
     `an update of ${subject.name} replaces all pods at once that have not been ready for minReadySeconds yet,` +
     ' although they serve',
   reason:
-    'from Kubernetes 1.37 on, a Parallel set replaces outdated pods that are unavailable first,' +
+    'from Kubernetes 1.37 on, a Parallel StatefulSet replaces outdated pods that are unavailable first,' +
     ' whatever maxUnavailable says, and a ready pod counts as unavailable ' +
-    'until minReadySeconds have passed: after the set was created, restarted or repaired, that is every pod',
+    'until minReadySeconds have passed: after the StatefulSet was created, restarted or repaired, that is every pod',
   advice:
     'leave minReadySeconds out, and let the readiness probe wait instead: a higher successThreshold;' +
     ' or write podManagementPolicy: OrderedReady',
@@ -154,7 +154,7 @@ export const QUORUM: Guarantee = {
 
 const blockedBy = ({ budgets }: Subject): string =>
   budgets.length > 1
-    ? 'more than one PodDisruptionBudget selects its pods, and the API server refuses every eviction'
+    ? 'more than one PodDisruptionBudget selects its pods, and the API server rejects every eviction'
     : `its PodDisruptionBudget never lets a pod go: ${whyBlocked(budgets[0])}`;
 
 /** One of several budgets has to be deleted; a single one can be patched. */

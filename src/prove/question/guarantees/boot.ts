@@ -7,7 +7,7 @@ import type { Scenario } from '../scenarios';
 
 export const BOOTS: Guarantee = {
   id: 'boot/completes',
-  title: 'all replicas of a new set become ready',
+  title: 'all replicas of a new StatefulSet become ready',
   everyReplicaCount: 'boot',
   explain: bootDeadlock,
 };
@@ -59,7 +59,7 @@ const andFound = ({ problem: { names } }: Subject): string =>
   names === NAMES_PUBLISHED ? '' : ', and publishNotReadyAddresses: true in its Service';
 
 const ON_LIVE_SET =
-  '(the field cannot be changed on a live set: kubectl delete statefulset --cascade=orphan, then apply)';
+  '(the field cannot be changed on a live StatefulSet: kubectl delete statefulset --cascade=orphan, then apply)';
 
 /** The advice for pods that wait for others which OrderedReady holds back, and the command for a live set. */
 const writeParallel = (subject: Subject): string =>

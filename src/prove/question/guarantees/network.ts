@@ -64,7 +64,7 @@ const unpublished = ({ name, problem, manifest: { object } }: Subject): Explanat
   advice:
     problem.names === NAMES_NEVER
       ? 'write a headless Service (clusterIP: None) of that name,' +
-        ' with the selector of the set and publishNotReadyAddresses: true'
+        ' with the selector of the StatefulSet and publishNotReadyAddresses: true'
       : `write publishNotReadyAddresses: true in the Service ${object.spec.serviceName};` +
         ' clients get a second Service that gives out ready pods only',
   path: ['spec', 'serviceName'],

@@ -176,7 +176,7 @@ const rolledTooEarly = (subject: Subject): Explanation => ({
   severity: 'limit',
   message: `a rolling update of ${subject.name} does not wait for minReadySeconds`,
   reason:
-    'up to Kubernetes 1.33 the controller replaces the next pod of a Parallel set as soon as the one above is' +
+    'up to Kubernetes 1.33 the controller replaces the next pod of a Parallel StatefulSet as soon as the one above is' +
     ` ready (kubernetes#123918); this is ${subject.kubernetes.version}`,
   advice:
     'upgrade to Kubernetes 1.34, or let the readiness probe wait: initialDelaySeconds, or a higher successThreshold',

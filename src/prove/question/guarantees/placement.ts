@@ -44,7 +44,7 @@ export const LETS_THROUGH: { readonly [filter in Filter]: string } = {
   'port': `${FEWER} leave out hostNetwork and hostPort`,
   'room': `${FEWER} write smaller resources.requests`,
   'volume': 'add a node that reaches the volume, or write volumeBindingMode: WaitForFirstConsumer in its storage class',
-  'free volume': 'add a volume that fits the claim, or name a storage class that makes them',
+  'free volume': 'add a volume that fits the PVC, or name a storage class that makes them',
   'spread label': 'label the nodes with the topologyKey',
   'spread': `${FEWER} let the rule be a preference: whenUnsatisfiable: ScheduleAnyway`,
   'apart': `${FEWER} let the rule be a preference: preferredDuringSchedulingIgnoredDuringExecution`,
@@ -71,7 +71,7 @@ function lostWithNode({ name }: Subject, scenario: string, { why, filter }: Obst
   const isVolume = filter === 'volume';
   const effect = isVolume ? 'a pod whose volume no other node reaches stays Pending' : 'a pod finds no other node';
   const action = isVolume
-    ? 'add a node that reaches the volume; if it was on the disk of the node, delete claim and pod,' +
+    ? 'add a node that reaches the volume; if it was on the disk of the node, delete PVC and pod,' +
       ' and restore the data from a backup'
     : 'add a node';
   return {

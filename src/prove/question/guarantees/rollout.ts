@@ -9,7 +9,7 @@ import type { Scenario } from '../scenarios';
 
 export const CONVERGES: Guarantee = {
   id: 'rollout/converges',
-  title: 'once faults and edits stop, the set reaches the state that its spec asks for, and keeps it',
+  title: 'once faults and edits stop, the StatefulSet reaches the state that its spec asks for, and keeps it',
   everyReplicaCount: 'converges',
   explain: notConverged,
 };
@@ -38,12 +38,12 @@ function notConverged(
       avoidable: true,
       message: `scaling up again just after scaling down leaves ${subject.name} one pod short, without an event`,
       reason:
-        `the claim ${claim} still names the pod that is gone as its owner,` +
-        ' so the controller waits for it to be collected; it does not watch claims, so nothing wakes it',
+        `the PVC ${claim} still names the pod that is gone as its owner,` +
+        ' so the controller waits for it to be collected; it does not watch PVCs, so nothing wakes it',
       advice: RETAIN,
       path: ['spec', 'persistentVolumeClaimRetentionPolicy', 'whenScaled'],
       ending: asleep
-        ? `${lastPod(subject)} is missing until the set is touched or resynced (12 to 24 hours)`
+        ? `${lastPod(subject)} is missing until the StatefulSet is touched or resynced (12 to 24 hours)`
         : `${lastPod(subject)} is missing for ever`,
       remedy: kubectl(subject, `annotate statefulset ${subject.name} touched="$(date +%s)" --overwrite`),
     };
@@ -88,16 +88,16 @@ const neverCollected = (subject: Subject): Explanation => ({
 const claimTakenAway = (subject: Subject, slot: number): Explanation => ({
   severity: 'limit',
   everySet: true,
-  message: `a pod of ${subject.name} whose claim was deleted by hand can stay Pending`,
+  message: `a pod of ${subject.name} whose PVC was deleted by hand can stay Pending`,
   reason:
-    'the scheduler waits for the claim, and the controller, which would make it again,' +
-    ' does not watch claims and is not woken',
-  advice: 'delete the pod once more after the claim is gone',
+    'the scheduler waits for the PVC, and the controller, which would make it again,' +
+    ' does not watch PVCs and is not woken',
+  advice: 'delete the pod once more after the PVC is gone',
   path: ['spec', 'volumeClaimTemplates'],
-  ending: 'the pod waits for a claim that is not created again',
+  ending: 'the pod waits for a PVC that is not created again',
   remedy: kubectl(subject, `delete pod ${podName(subject, slot)}`),
   runbook: {
-    event: 'a claim is deleted by hand',
+    event: 'a PVC is deleted by hand',
     effect: 'its pod can stay Pending',
     action: kubectl(subject, `delete pod ${podName(subject, slot)}`),
   },
@@ -141,7 +141,7 @@ const createAndDeleteForEver = (subject: Subject): Explanation => ({
   reason:
     'without the block a missing pod is made at the old revision as long as status.currentReplicas counts it;' +
     ' under Parallel the same sync deletes it as outdated, ' +
-    'counts -1 current replicas, and the API server refuses that status, so the count never changes',
+    'counts -1 current replicas, and the API server rejects that status, so the count never changes',
   advice: 'write updateStrategy: {type: RollingUpdate, rollingUpdate: {partition: 0}}',
   path: ['spec', 'updateStrategy'],
   ending: 'every sync creates the missing pod at the old revision and deletes it again',
@@ -173,7 +173,7 @@ function notRecovered(subject: Subject, scenario: Scenario, ending: Ending): Exp
     advice: subject.parallel
       ? 'delete the broken pods by hand after applying the fix'
       : 'delete the broken pod by hand after applying the fix; under podManagementPolicy:' +
-        ' Parallel the set heals by itself',
+        ' Parallel the StatefulSet heals by itself',
     path: POLICY,
     ending: `${subject.parallel ? 'the broken pods stay' : `${lastPod(subject)} stays`} at the broken revision`,
     remedy: kubectl(subject, `delete pod ${subject.parallel ? podName(subject, 0) : lastPod(subject)}`),
@@ -197,7 +197,7 @@ const budgetUsedUp = (subject: Subject): Explanation => ({
     ' are unavailable, and the broken ones are (kubernetes#137409)',
   advice:
     'delete the broken pods by hand after applying the fix; without the gate,' +
-    ` a Parallel set of Kubernetes ${subject.kubernetes.version} heals by itself`,
+    ` a Parallel StatefulSet of Kubernetes ${subject.kubernetes.version} heals by itself`,
   path: ['spec', 'updateStrategy'],
   ending: 'the broken pods use up maxUnavailable, and stay',
   remedy: kubectl(subject, `delete pod ${lastPod(subject)}`),

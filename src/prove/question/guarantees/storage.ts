@@ -50,11 +50,11 @@ export const storageSticky: Monitor = {
 
 export const STICKY: Guarantee = {
   id: 'storage/sticky',
-  title: 'a pod runs only with the bound claims of its ordinal, and keeps them while it runs',
+  title: 'a pod runs only with the bound PVCs of its ordinal, and keeps them while it runs',
   everyReplicaCount: 'one ordinal',
   monitor: storageSticky,
   notPromised: onlyWithClaims,
-  explain: () => unexpected('storage/sticky', 'a process runs without its claim'),
+  explain: () => unexpected('storage/sticky', 'a process runs without its PVC'),
 };
 
 /** Whether a step requests or completes the deletion of a claim; a request cannot be undone. */
@@ -98,8 +98,7 @@ const storageKept: Monitor = {
 
 export const KEPT: Guarantee = {
   id: 'storage/kept',
-  title:
-    'a claim with data is deleted only if the retention policy says so and replicas no longer includes its ordinal',
+  title: 'a PVC with data is deleted only if the retention policy says so and replicas no longer includes its ordinal',
   everyReplicaCount: 'one ordinal',
   monitor: storageKept,
   notPromised: onlyWithClaims,
@@ -108,25 +107,25 @@ export const KEPT: Guarantee = {
     if (lost !== undefined) return lost;
     return subject.problem.whenScaledDelete
       ? claimLostToRescale(subject)
-      : unexpected('storage/kept', `a claim is deleted when ${scenario.title}`);
+      : unexpected('storage/kept', `a PVC is deleted when ${scenario.title}`);
   },
 };
 
 /** The advice if whenScaled: Delete can delete data that are still needed. */
 export const RETAIN =
-  'write whenScaled: Retain, and delete the claims of removed replicas by hand; until then,' +
-  ' scale up again only when pod and claim are gone';
+  'write whenScaled: Retain, and delete the PVCs of removed replicas by hand; until then,' +
+  ' scale up again only when pod and PVC are gone';
 
 const claimLostToRescale = (subject: Subject): Explanation => ({
   severity: 'limit',
   avoidable: true,
   message: `scaling down and soon up again deletes the data of ${lastPod(subject)}`,
   reason:
-    'the controller makes the removed pod the owner of its claim, so the garbage collector deletes the claim,' +
+    'the controller makes the removed pod the owner of its PVC, so the garbage collector deletes the PVC,' +
     ' even if the replica is needed again',
   advice: RETAIN,
   path: WHEN_SCALED,
-  ending: `the claim of ${lastPod(subject)} is deleted with its data, although ${lastPod(subject)} is needed again`,
+  ending: `the PVC of ${lastPod(subject)} is deleted with its data, although ${lastPod(subject)} is needed again`,
 });
 
 /** Other ways to lose a claim than a rescale. */
@@ -140,7 +139,7 @@ function claimLostOtherwise(subject: Subject, scenario: Scenario): Explanation |
       reason: 'an autoscaler does not know which members hold which data',
       advice: 'write whenScaled: Retain',
       path: WHEN_SCALED,
-      ending: 'the claim of a replica is deleted with its data because load was low',
+      ending: 'the PVC of a replica is deleted with its data because load was low',
     };
   }
   if (scenario.name === 'stale-caches') {
@@ -151,12 +150,12 @@ function claimLostOtherwise(subject: Subject, scenario: Scenario): Explanation |
         `a controller whose caches lag behind can delete the data of a replica of ${subject.name}` +
         ' that is wanted again',
       reason:
-        'with whenScaled: Delete it gives the claim of a removed replica to the pod before it deletes the pod;' +
+        'with whenScaled: Delete it gives the PVC of a removed replica to the pod before it deletes the pod;' +
         ' after a restart or behind a slow API server,' +
         ' it does so without having seen that the replica was added again',
       advice: RETAIN,
       path: WHEN_SCALED,
-      ending: 'the claim is deleted with its data, although the replica is needed again',
+      ending: 'the PVC is deleted with its data, although the replica is needed again',
     };
   }
   if (scenario.name !== 'retention-changes') return undefined;
@@ -164,14 +163,14 @@ function claimLostOtherwise(subject: Subject, scenario: Scenario): Explanation |
     severity: 'limit',
     avoidable: true,
     message:
-      `changing whenScaled to Retain does not keep the claim of a pod of ${subject.name} that is` +
+      `changing whenScaled to Retain does not keep the PVC of a pod of ${subject.name} that is` +
       ' already being removed',
     reason:
-      'the controller made the pod the owner of the claim while the policy was Delete,' +
+      'the controller made the pod the owner of the PVC while the policy was Delete,' +
       ' and does not undo that once the pod is gone',
     advice: RETAIN,
     path: WHEN_SCALED,
-    ending: 'a claim is deleted with its data, while the policy says Retain',
+    ending: 'a PVC is deleted with its data, while the policy says Retain',
   };
 }
 
@@ -216,7 +215,7 @@ export const SINGLE_WRITER: Guarantee = {
 
 export const BINDS: Guarantee = {
   id: 'storage/binds',
-  title: 'every claim gets a volume where its pod can run',
+  title: 'every PVC gets a volume where its pod can run',
   cause: UNBOUND,
   shownIn: ['placement'],
   notPromised: onlyWithClaims,
@@ -225,9 +224,9 @@ export const BINDS: Guarantee = {
       ? noRoomForMore(subject, obstacle)
       : {
           severity: 'error',
-          message: `a claim of ${subject.name} never gets a volume`,
+          message: `a PVC of ${subject.name} never gets a volume`,
           ...whyUnbound(subject, obstacle),
-          ending: 'the claim stays Pending',
+          ending: 'the PVC stays Pending',
         },
 };
 
@@ -239,7 +238,7 @@ function whyUnbound(subject: Subject, obstacle: Obstacle | undefined): Pick<Expl
     return {
       reason: whyPending(obstacle),
       advice:
-        'add volumes of the size, the access mode and on the nodes that the claims need; or,' +
+        'add volumes of the size, the access mode and on the nodes that the PVCs need; or,' +
         ` ${ifRunning('pending', 'name a storage class that makes such volumes, in storageClassName')}`,
       path: [...CLAIMS, 0, 'spec'],
     };
@@ -252,24 +251,24 @@ function whyUnbound(subject: Subject, obstacle: Obstacle | undefined): Pick<Expl
 
 export const RELEASED: Guarantee = {
   id: 'storage/released',
-  title: 'the claims of a deleted set are deleted too if the retention policy says so',
+  title: 'the PVCs of a deleted StatefulSet are deleted too if the retention policy says so',
   cause: LEFT_BEHIND,
   shownIn: ['delete', 'delete-foreground'],
   notPromised: (set) => (set.problem.whenDeletedDelete ? undefined : 'whenDeleted is Retain'),
   explain: (subject) => ({
     severity: 'limit',
-    message: `a claim of ${subject.name} can be left behind when the set is deleted, although whenDeleted is Delete`,
+    message: `a PVC of ${subject.name} can be left behind when the StatefulSet is deleted, although whenDeleted is Delete`,
     reason:
-      'the claim gets its owner only in a sync after the one that made its pod;' +
-      ' deleting the set in between leaves a claim without an owner (kubernetes#142130)',
+      'the PVC gets its owner only in a sync after the one that made its pod;' +
+      ' deleting the StatefulSet in between leaves a PVC without an owner (kubernetes#142130)',
     advice:
-      'look for claims that are left before you create a set of this name again:' +
-      ' a new set takes them with their old data',
+      'look for PVCs that are left before you create a StatefulSet of this name again:' +
+      ' a new StatefulSet takes them with their old data',
     path: ['spec', 'persistentVolumeClaimRetentionPolicy', 'whenDeleted'],
-    ending: 'the set is gone, and the claim stays',
+    ending: 'the StatefulSet is gone, and the PVC stays',
     runbook: {
-      event: 'the set is deleted just after it was made',
-      effect: 'a claim can be left behind',
+      event: 'the StatefulSet is deleted just after it was made',
+      effect: 'a PVC can be left behind',
       action: kubectl(subject, `delete pvc ${subject.claims[0].name}-${podName(subject, 0)}`),
     },
     remedy: kubectl(subject, `delete pvc ${subject.claims[0].name}-${podName(subject, 0)}`),

@@ -11,7 +11,7 @@ export function requireSoleArchive(where: Construct, { archive, parameters = {} 
       where,
       'there are backups to a bucket, and the engine has an archive',
       'a server has one archive_command',
-      'Leave archive out. Its files stay in the claim',
+      'Leave archive out. Its files stay in the PVC',
     );
   }
   const name = ARCHIVE_PARAMETERS.find((each) => each in parameters);
