@@ -130,6 +130,12 @@ export RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS="-ssl ssl_pem_cache_clean 10000 ${fla
 log_size=$(sed -nE 's/^(raft|quorum_queue)\.wal_max_size_bytes = //p' "$RABBITMQ_CONFIG_FILE" | tail -n 1)
 RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS="-rabbit quorum_wal_max_size_bytes $log_size $RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS"
 
+# Erlang exits only when its sockets have sent all data, so a peer that has lost power keeps a stopped server alive until
+# the grace period ends. Erlang 27 can limit that wait: https://www.erlang.org/doc/apps/erts/erl_cmd.html#+zhft
+if erl +zhft 10000 -noinput -s erlang halt > /dev/null 2>&1; then
+  RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS="+zhft 10000 $RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS"
+fi
+
 # The HTTP API publishes regardless of alarms (rabbit_mgmt_wm_exchange_publish.erl), and would fill the volumes. This
 # Erlang expression starts a process that limits the size of requests during a disk alarm. One that publishes has at
 # least 76 bytes. Before 4.2.5 the limit is checked only before a body is read, so it has to be -1.
