@@ -45,7 +45,8 @@ source_of() {
 still_serves() (
   name=$me address=127.0.0.1 links=0
   until [ "$name" = "$1" ]; do
-    set -- "$1" $(source_of "$address")
+    link=$(source_of "$address")
+    set -- "$1" $link
     [ "$#" = 3 ] && [ "$links" -lt "$replicas" ] || return
     name=$2 address=$3 links=$((links + 1))
   done
