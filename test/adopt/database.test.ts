@@ -186,7 +186,7 @@ test('the data stay in their subPath, and the claim keeps its group', () => {
   expect(mounts.filter(({ subPath }) => subPath !== 'pg')).toEqual([]);
   expect(pods[0].securityContext.fsGroup).toBe(1001);
   // The input lacks the claim, so nothing may follow from its size.
-  expect(fieldsOf(result, 'open')).toEqual(['claim mine']);
+  expect(fieldsOf(result, 'open')).toEqual(['PVC mine']);
   expect(pods[0].containers[0].args).toEqual(expect.arrayContaining(['wal_keep_size=128MB', 'max_wal_size=400MB']));
 });
 

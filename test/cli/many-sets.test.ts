@@ -62,7 +62,7 @@ test('sets of the same shape are explored once', () => {
   // budgets only, which adds no shapes.
   expect(ran.out).toMatch(
     new RegExp(
-      `^${MANY.toLocaleString('en')} sets in ${MANY.toLocaleString('en')} files[^;]*; ${few.explored.toLocaleString('en')}\\s+states\\s+explored\\s+in\\s+${few.shapes}\\s+shapes,`,
+      `^${MANY.toLocaleString('en')} StatefulSets in ${MANY.toLocaleString('en')} files[^;]*; ${few.explored.toLocaleString('en')}\\s+states\\s+explored\\s+in\\s+${few.shapes}\\s+shapes,`,
       'm',
     ),
   );

@@ -64,7 +64,7 @@ test('a folder or file that exists on one side only is an empty side on the othe
   rmSync('apps', { recursive: true });
   expect(setsOf('HEAD', 'apps')).toEqual(['db left', 'other left']);
   expect(setsOf('HEAD')).toEqual(['db left', 'other left']);
-  expect(runCli(['plan', 'HEAD', 'app']).error).toBe('error: app cannot be read: there is no such file or folder\n');
+  expect(runCli(['plan', 'HEAD', 'app']).error).toBe('error: app cannot be read: there is no such file or directory\n');
   git('commit -q -a -m three');
   expect(runCli(['plan', 'HEAD'])).toMatchObject({ exitCode: 0, error: '' });
   writeFileSync('db.yaml', SET);
@@ -202,7 +202,7 @@ test.each([
 test('unreadable old manifests make the plan inconclusive', () => {
   writeFileSync('live.yaml', 'error: You must be logged in to the server (Unauthorized)\n');
   const { out, exitCode } = runCli(['plan', 'live.yaml', 'apps']);
-  expect(out).toContain('the old manifests cannot be read, so a running StatefulSet can be missing');
+  expect(out).toMatch(/the old manifests cannot be read, so a running StatefulSet can be\s+missing/);
   expect(exitCode).toBe(3);
 });
 

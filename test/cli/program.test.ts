@@ -68,7 +68,7 @@ describe('the exit code', () => {
     [
       'a missing file',
       ['prove', '/nonexistent/x.yaml'],
-      /^error: \/nonexistent\/x\.yaml cannot be read: there is no such file or folder\n$/,
+      /^error: \/nonexistent\/x\.yaml cannot be read: there is no such file or directory\n$/,
     ],
     ['an empty path, such as a variable that is not set', ['prove', ''], /^error: a path is empty\n$/],
     ['an empty image', ['replay', 'x', '--scenario', 'bootstrap', '--image', ''], /^error: --image is empty\n$/],
@@ -272,7 +272,7 @@ describe('a cluster profile', () => {
   test('that does not exist is an error', () => {
     expect(runCli(['prove', manifest(), '--cluster', at('none.yaml')])).toMatchObject({
       exitCode: 2,
-      error: `error: ${at('none.yaml')} cannot be read: there is no such file or folder\n`,
+      error: `error: ${at('none.yaml')} cannot be read: there is no such file or directory\n`,
     });
     expect(runCli(['prove', manifest(), '--cluster', folder()])).toMatchObject({
       exitCode: 2,
@@ -471,7 +471,7 @@ describe('replay', () => {
       'name one with --set; known are prod/web, default/web',
     );
     expect(runCli(['replay', folder(), '--set', 'cache', '--scenario', 'bootstrap'], core).error).toContain(
-      'unknown set cache; known are prod/web, default/web',
+      'unknown StatefulSet cache; known are prod/web, default/web',
     );
     expect(runCli(['replay', folder(), '--set', 'prod/web', '--scenario', 'bootstrap'], core).exitCode).toBe(0);
     expect(runCli(['replay', folder(), '--set', 'prod/web', '--scenario', 'delete-set'], core).exitCode).toBe(0);

@@ -44,7 +44,7 @@ test('the workload of the page is proved without a warning, and the API server a
 
 test.each([
   ['number: 9419', 'number: 7000', "[messages/broker] containers 'broker' and 'exporter' both listen on port 7000"],
-  ["server.mount('/var/lib/broker', log);", '', "[messages/broker] claim 'log' is mounted by no container"],
+  ["server.mount('/var/lib/broker', log);", '', "[messages/broker] PVC 'log' is mounted by no container"],
   ["credentials.envValue('password')", "{ value: 'hunter2' }", '[messages/broker] BROKER_PASSWORD of container'],
   ['partition: 0', 'partition: -1', 'messages/broker: partition is -1'],
   ["chart, 'broker', {", "chart, 'broker', { name: 'b'.repeat(53),", 'has 53 characters'],

@@ -403,7 +403,7 @@ const BUGS: readonly Bug[] = [
         guarantee: 'storage/released',
         among: FEW,
         versions: VERSIONS,
-        steps: ['create www-web-0, create web-0', 'delete the StatefulSet', 'delete web-0: the owner is gone'],
+        steps: ['create www-web-0, create web-0', 'delete the set', 'delete web-0: the owner is gone'],
         ending: 'the StatefulSet is gone, and the PVC stays',
       },
       textScenario(

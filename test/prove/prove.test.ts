@@ -350,7 +350,7 @@ describe('requests', () => {
       'unknown scenario boot; known are placement, bootstrap',
     );
     expect(() => replay(read(web()), { scenario: 'bootstrap', set: 'db' })).toThrow(
-      'unknown set db; known are default/web',
+      'unknown StatefulSet db; known are default/web',
     );
     expect(() => replay(read(web('updateStrategy: {type: OnDelete}')), { scenario: 'canary' })).toThrow(
       'does not apply to web: updateStrategy is OnDelete',

@@ -189,7 +189,7 @@ test.each<[string, () => unknown, string]>([
   [
     'an unknown set',
     () => replayToken(read(web()), { token: tokenOf(ANY), set: 'db' }),
-    'unknown set db; known are default/web',
+    'unknown StatefulSet db; known are default/web',
   ],
   [
     'a StatefulSet that the API server rejects',

@@ -130,7 +130,7 @@ test('a set without statements is named and does not count as proved', () => {
   const { exitCode, out } = run('verify', at('shard'), manifest);
   expect(exitCode).toBe(3);
   expect(out).toMatch(
-    /\nThe certificate states nothing about StatefulSet default\/(web|api)\.\n\nExit 3: every statement holds \(1 statement\), but there is none about some sets\.\n$/,
+    /\nThe certificate states nothing about StatefulSet default\/(web|api)\.\n\nExit 3: every statement holds \(1 statement\), but there is none about some StatefulSets\.\n$/,
   );
   // The rule is decided without an exploration, so the certificate has no evidence for it.
   run('prove', manifest, '--guarantee', 'rollout/admitted', ...shard);

@@ -46,7 +46,7 @@ export interface Migration {
   readonly isRolling: boolean;
   /** Whether the images change. */
   readonly hasTrial: boolean;
-  /** The facts that the pods of trial.yaml show, beside that the new image runs. Each completes "Try". */
+  /** The facts that the pods of trial.yaml show, beside that the new image starts. Each completes "Try". */
   readonly tried: readonly string[];
   readonly handover: Handover;
 }
@@ -54,7 +54,7 @@ export interface Migration {
 export function migrationSteps(migration: Migration): Step[] {
   const { handover, tried, hasTrial } = migration;
   const { forth } = migration.steps;
-  const words = `While the old servers run, try ${inProse(['that the new image runs', ...tried])}.`;
+  const words = `Before you stop the old servers, check ${inProse(['that the new image starts', ...tried])}.`;
   const steps = [checkInputStep(migration), ownerCheck(handover), ...(forth.checks ?? [])];
   if (hasTrial) steps.push({ words, commands: [`sh ${FILES.run} ${FILES.trial}`] });
   steps.push(...pauseOwner(handover), prepareStep(migration));

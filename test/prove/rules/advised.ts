@@ -143,9 +143,9 @@ const SPECIAL_ADVICE: readonly (readonly [advice: RegExp, does: (parts: Parts, f
     },
   ],
   [
-    /write annotations: (.*) in the (set|pod template)/,
+    /write annotations: (.*) in the (StatefulSet|pod template)/,
     ({ set, spec }, [, value, where]) => {
-      (where === 'set' ? set : spec.template).metadata.annotations = valueAt(value);
+      (where === 'StatefulSet' ? set : spec.template).metadata.annotations = valueAt(value);
     },
   ],
   [
@@ -203,13 +203,13 @@ const SPECIAL_ADVICE: readonly (readonly [advice: RegExp, does: (parts: Parts, f
     },
   ],
   [
-    /^leave (\S+) out of the claim template/,
+    /^leave (\S+) out of the volumeClaimTemplate/,
     ({ spec }, [, label]) => {
       for (const { metadata } of spec.volumeClaimTemplates) delete metadata.labels[label];
     },
   ],
   [
-    /^give each claim template a name/,
+    /^give each volumeClaimTemplate a name/,
     ({ spec, container }) => {
       spec.volumeClaimTemplates.forEach(({ metadata }: Fields, index: number) => {
         metadata.name = `data-${index}`;
