@@ -1,6 +1,6 @@
 /** The containers that copy dumps to and from a `Bucket`, with rclone. */
 import { Construct } from 'constructs';
-import { Bucket, BucketSpec } from './bucket';
+import { Bucket, BucketSpec, DEFAULT_REGION } from './bucket';
 import { entryMount } from './entries';
 import { RCLONE_IMAGE, Transfer } from './object-store';
 import { keepReferences } from '../engines/shared/user-variables';
@@ -62,7 +62,7 @@ function remoteOptions(spec: BucketSpec): { [option: string]: string | undefined
       return {
         TYPE: 's3',
         PROVIDER: endpoint === undefined ? 'AWS' : 'Other',
-        REGION: spec.region ?? 'us-east-1',
+        REGION: spec.region ?? DEFAULT_REGION,
         ENDPOINT: endpoint,
         ENV_AUTH,
         NO_CHECK_BUCKET: 'true',

@@ -62,6 +62,9 @@ export interface AzureBucketOptions extends BucketOptions {
   readonly account: string;
 }
 
+/** Stores that are compatible with S3 accept requests that are signed for this region. */
+export const DEFAULT_REGION = 'us-east-1';
+
 /** @internal */
 export type BucketSpec =
   | ({ readonly store: 's3' } & S3BucketOptions)

@@ -1,5 +1,5 @@
 import { Construct } from 'constructs';
-import { Bucket, BucketSpec } from './bucket';
+import { Bucket, BucketSpec, DEFAULT_REGION } from './bucket';
 import { dnsSubdomain } from '../../admission/names';
 import { fillPlaceholders, hasPlaceholder } from '../validation/placeholders';
 import { refuse } from '../validation/refuse';
@@ -27,7 +27,7 @@ export function checkBucket(where: Construct, property: string, bucket: Bucket):
   for (const name of ['secretName', 'serviceAccountName', 'caConfigMapName'] as const) {
     requireName(where, field(name), spec[name], dnsSubdomain);
   }
-  if (spec.store === 's3' && !isWord(spec.region ?? (spec.endpoint && 'us-east-1'))) {
+  if (spec.store === 's3' && !isWord(spec.region ?? (spec.endpoint && DEFAULT_REGION))) {
     refuse(
       where,
       `${field('region')} is ${spec.region === undefined ? 'not set' : `'${spec.region}'`}`,

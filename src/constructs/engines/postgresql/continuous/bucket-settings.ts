@@ -5,7 +5,7 @@
  */
 import { Duration } from 'cdk8s';
 import { folderOf, placeOf, Repository, Source } from './repository';
-import { AzureBucketOptions, BucketSpec, S3BucketOptions } from '../../../backup/bucket';
+import { AzureBucketOptions, BucketSpec, DEFAULT_REGION, S3BucketOptions } from '../../../backup/bucket';
 
 type Settings = { readonly [name: string]: string | number | undefined };
 
@@ -97,7 +97,7 @@ function storeSettings(spec: BucketSpec): Settings {
   }
 }
 
-function s3Settings({ endpoint, name, region = 'us-east-1', secretName }: S3BucketOptions): Settings {
+function s3Settings({ endpoint, name, region = DEFAULT_REGION, secretName }: S3BucketOptions): Settings {
   const domain = region.startsWith('cn-') ? 'amazonaws.com.cn' : 'amazonaws.com';
   // The certificate of AWS covers only one label before its own name.
   const isInHostName = endpoint === undefined && !name.includes('.');
