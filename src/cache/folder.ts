@@ -50,7 +50,8 @@ function refuseOtherFiles(folder: string): void {
   const [first] = isOurs(folder) ? [] : readdirSync(folder).sort();
   if (first === undefined || isOurs(folder)) return;
   throw new UsageError(
-    `--cache ${folder}: it holds other files, such as ${first}: name a directory for the cache alone, such as ${join(folder, '.cdk8s-stateful')}`,
+    `--cache ${folder}: it holds other files, such as ${first}:` +
+      ` name a directory for the cache alone, such as ${join(folder, '.cdk8s-stateful')}`,
   );
 }
 

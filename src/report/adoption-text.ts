@@ -113,7 +113,8 @@ function account({ account: all }: Adoption, { verbose }: AdoptionOptions): stri
   if (verbose) return entries([...taken, ...replaced]);
   return paragraph(
     `${counted(taken.length, 'setting')} as ${taken.length === 1 ? 'it is' : 'they are'}, ` +
-      `and ${replaced.length} that the construct or the new image has in its own way, such as probes and directories. ` +
+      `and ${replaced.length} that the construct or the new image has in its own way,` +
+      ' such as probes and directories. ' +
       '--verbose lists them.',
   );
 }

@@ -105,7 +105,8 @@ function requireNoOwner({ raw, name }: WrittenObject): void {
   if (owner === undefined) return;
   throw new CannotAdopt(
     `StatefulSet ${name} belongs to ${owner?.kind ?? ''} ${owner?.name ?? ''}, whose operator ` +
-      'would undo each change. Remove that object first, as its operator describes, or choose another StatefulSet with --set',
+      'would undo each change. Remove that object first, as its operator describes,' +
+      ' or choose another StatefulSet with --set',
   );
 }
 

@@ -115,7 +115,10 @@ function conclusion(claims: readonly VerifiedClaim[], exitCode: number): string 
   const of = `of ${counted(claims.length, 'statement')}`;
   if (claims.length === 0 && exitCode === 3) return 'Exit 3: the certificate states nothing, so nothing is verified.';
   if (exitCode === 3 && count('not verified') === '0')
-    return `Exit 3: every statement holds (${counted(claims.length, 'statement')}), but there is none about some StatefulSets.`;
+    return (
+      `Exit 3: every statement holds (${counted(claims.length, 'statement')}),` +
+      ' but there is none about some StatefulSets.'
+    );
   if (exitCode === 3)
     return (
       'Exit 3: nothing is wrong, but not everything could be verified (not verified:' +

@@ -32,8 +32,8 @@ export class Engine {
    * applications databases and roles of their own.
    *
    * With `Defaults.V1_4` or `failover`, a standby takes over when the primary is lost. Otherwise nobody can write while
-   * the primary is away, and if the primary loses its volume, it accepts no connections until somebody runs the command that its
-   * log names, which copies the data of a standby.
+   * the primary is away, and if the primary loses its volume, it accepts no connections until somebody runs
+   * the command that its log names, which copies the data of a standby.
    *
    * A backup is an SQL file with all databases and roles, written by `pg_dumpall`. Later releases can restore it, too.
    * Only an `archive` also keeps what is written between two backups.

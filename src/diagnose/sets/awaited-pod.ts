@@ -89,7 +89,8 @@ export function describeStuck(set: LiveSet, situation: Situation, row: Int32Arra
   }
   if (isInDoubt(value, awaited)) {
     const why =
-      'the template has changed since, and the StatefulSet does not replace this pod; the log shows whether the change helps';
+      'the template has changed since, and the StatefulSet does not replace this pod;' +
+      ' the log shows whether the change helps';
     return { what: `waits for ${pod}, ${cause.which}`, why: [why], cause };
   }
   const kept =
@@ -121,7 +122,8 @@ function describeWithoutCause(
     }
     if (pods.length === 0 || claims.length === 0) {
       why.push(
-        'if the StatefulSet has no event either, its controller has not acted: see whether kube-controller-manager runs',
+        'if the StatefulSet has no event either, its controller has not acted:' +
+          ' see whether kube-controller-manager runs',
       );
     }
     return { what: `waits for ${pod}, which is not created`, why };
@@ -130,7 +132,8 @@ function describeWithoutCause(
     return {
       what: `waits for ${pod}, which needs members that do not exist yet`,
       why: [
-        `an ordered StatefulSet makes the next pod when this one is ready, and its readiness needs others: ${readiness.text}`,
+        'an ordered StatefulSet makes the next pod when this one is ready,' +
+          ` and its readiness needs others: ${readiness.text}`,
       ],
     };
   }

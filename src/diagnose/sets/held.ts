@@ -111,10 +111,13 @@ const heldDrain: Hold = (set, situation, future, isGoal) => {
   const first = 'make sure that the service can do without one pod: the PodDisruptionBudget says that it cannot';
   return {
     state: 'HELD',
-    what: `keeps ${[...new Set(kept.map(nodeNameOf))].join(', ')} from being drained: its PodDisruptionBudget allows no eviction`,
+    what:
+      `keeps ${[...new Set(kept.map(nodeNameOf))].join(', ')} from being drained:` +
+      ' its PodDisruptionBudget allows no eviction',
     why: [
       tied === undefined
-        ? 'kubectl drain evicts pods, which the PodDisruptionBudget forbids; kubectl delete ignores the PodDisruptionBudget'
+        ? 'kubectl drain evicts pods, which the PodDisruptionBudget forbids;' +
+          ' kubectl delete ignores the PodDisruptionBudget'
         : `no other node reaches the volume of ${objectName(tied)}: once it is deleted,` +
           ' it is down until its node is uncordoned',
     ],

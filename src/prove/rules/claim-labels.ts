@@ -29,10 +29,12 @@ export const claimLabels: StaticRule = {
           found(id, subject, ['spec', 'volumeClaimTemplates', index, 'metadata', field, keys[0]], {
             severity: 'warning',
             message:
-              `the volumeClaimTemplate ${metadata.name} of StatefulSet ${subject.name} has ${keys.join(' and ')} among` +
+              `the volumeClaimTemplate ${metadata.name} of StatefulSet ${subject.name} has` +
+              ` ${keys.join(' and ')} among` +
               ` its ${field}, which the next release changes`,
             reason:
-              'a volumeClaimTemplate cannot be changed, so the API server rejects every later upgrade of the StatefulSet',
+              'a volumeClaimTemplate cannot be changed,' +
+              ' so the API server rejects every later upgrade of the StatefulSet',
             advice: ifRunning('orphan', `leave ${keys.join(' and ')} out of the volumeClaimTemplate`),
           }),
         ];

@@ -45,7 +45,8 @@ export const openshiftUser = anyPodRule({
           `OpenShift refuses the pods of ${pods.title}: the SCC restricted-v2 allows only ids from the range of` +
           ` the namespace, not ${distinct(refused.map(({ name, value }) => `${name} ${value}`))}`,
         reason:
-          'the StatefulSet is accepted, and only its events say "unable to validate against any security context constraint"',
+          'the StatefulSet is accepted,' +
+          ' and only its events say "unable to validate against any security context constraint"',
         advice:
           adviseDatabase(pods, subject) ??
           `leave ${distinct(refused.map(({ name }) => name))} out if the image runs as any user,` +

@@ -1,7 +1,7 @@
 /** The plan as a comment on a pull request: the verdict, the objects with the worst first, and the details. */
+import { labelText } from './labels';
 import { notCheckedLines } from './not-checked';
 import { momentsOf, rowsOf } from './rows';
-import { labelText } from './labels';
 import { type LabelledSteps, labelledSteps } from './steps';
 import { exitLine, idsToAccept, planNotes } from './summary';
 import { changesText, detailsOf, titleOf } from './text';

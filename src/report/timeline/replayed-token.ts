@@ -44,7 +44,8 @@ function otherProblem({ scenario, replicas, faults, namespace, set }: ReplayedTo
   return (
     `the token is of ${scenario} with ${replicasText}${faultsText},` +
     ` and was not made for StatefulSet ${namespace}/${set} as it is here: ` +
-    'the manifests, the cluster or cdk8s-stateful have changed, or it is the token of another StatefulSet (it holds no names)'
+    'the manifests, the cluster or cdk8s-stateful have changed,' +
+    ' or it is the token of another StatefulSet (it holds no names)'
   );
 }
 

@@ -16,7 +16,8 @@ export function versionOf(server: ChartWorkload): number[] {
   if (match) return match[0].split('.').map(Number);
   throw new CannotAdopt(
     `the image ${server.image} does not tell its version, and an older server cannot read the data ` +
-      'of a newer one. Write the version that runs into the label app.kubernetes.io/version of the StatefulSet in the input',
+      'of a newer one.' +
+      ' Write the version that runs into the label app.kubernetes.io/version of the StatefulSet in the input',
   );
 }
 

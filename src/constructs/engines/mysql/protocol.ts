@@ -108,7 +108,8 @@ export function warnOfUbi(workload: StatefulWorkload, { image }: DatabaseRequest
   warn(
     workload,
     `the MariaDB version is '${version}'`,
-    `that image has no directory ${SOCKET}, and Galera at another path, so no server starts unless you provide for both`,
+    `that image has no directory ${SOCKET}, and Galera at another path,` +
+      ' so no server starts unless you provide for both',
     `Write '${release}'`,
   );
 }
