@@ -63,13 +63,20 @@ async function outlastSilence(database: Fixture, pod: string, primary: string, s
   });
 }
 
-/** A replica that has missed a failover follows the former primary, until a Sentinel corrects it after 30 seconds. */
+/** The Sentinels also wait this long before they correct a replica that follows another server than the primary. */
+async function setFailoverTimeout(database: Fixture, seconds: number): Promise<void> {
+  const command = `${valkeyShell(`sentinel set failover-timeout ${seconds * 1000}`)} | grep -x OK`;
+  for (const pod of database.pods) await database.ask(pod, command);
+}
+
+/** A replica that has missed a failover follows the former primary, until a Sentinel corrects it. */
 const CHAINED_REPLICA: Disaster = {
   name: 'a replica that follows the other one does not count a primary with a stale address as down',
   workers: { pause: 10 },
   cause: async ({ database }) => {
     const [primary, direct, chained] = await awaitDirectReplicas(database);
     const follow = (pod: string) => database.ask(chained, valkeyCommand(`replicaof ${hostOf(pod)} 6379`));
+    await setFailoverTimeout(database, 3600);
     await follow(direct);
     await database.ask(chained, valkeyShell('is_serving'));
     const correct = await misdirectSentinels(database, primary, [chained]);
@@ -77,6 +84,7 @@ const CHAINED_REPLICA: Disaster = {
     expect(await viewOf(database, chained, 'flags')).not.toContain('s_down');
     correct();
     await follow(primary);
+    await setFailoverTimeout(database, 30);
   },
 };
 
