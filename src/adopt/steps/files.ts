@@ -70,7 +70,7 @@ const networkObjects = (translation: Translation, newObjects: readonly JsonObjec
   return networkTrial(translation.moved[0].server, newSets(translation, newObjects)[0], newObjects);
 };
 
-/** The facts that the pods of trial.yaml show, beside that the new image runs. Each completes "Check". */
+/** The facts that the pods of trial.yaml show, beside that the new image starts. Each completes "Check". */
 export function describeTrials(translation: Translation, newObjects: readonly JsonObject[]): string[] {
   const [first] = translation.moved;
   const { move } = translation.steps.forth;

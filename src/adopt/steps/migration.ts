@@ -46,7 +46,7 @@ export interface Migration {
   readonly isRolling: boolean;
   /** Whether the images change. */
   readonly hasTrial: boolean;
-  /** The facts that the pods of trial.yaml show, beside that the new image starts. Each completes "Try". */
+  /** The facts that the pods of trial.yaml show, beside that the new image starts. Each completes "Check". */
   readonly tried: readonly string[];
   readonly handover: Handover;
 }
