@@ -5,9 +5,14 @@
 # otherwise after the long one, which is its default. An unusual silence is longer than its ping period.
 short_timeout=5000 long_timeout=30000 unusual_silence=1500
 
+# query_link ADDRESS prints the replication state of the server at this address, and its connection to a primary.
+query_link() {
+  printf '%s\n' 'info replication' 'client list type master' | send_command "$1" 6379
+}
+
 # Prints `none` while there is no primary, and nothing if the server does not answer.
 primary_address() {
-  printf '%s\n' 'info replication' 'client list type master' | send_command 127.0.0.1 6379 |
+  query_link 127.0.0.1 |
     sed -n 's/^role:master$/127.0.0.1:6379/p; s/^id=[0-9]* addr=\([^ ]*\).*/\1/p; s/^master_link_status:down$/none/p'
 }
 
@@ -36,8 +41,7 @@ query_silence() {
 
 # source_of ADDRESS prints the name of the server that the one at this address follows, and the address of a working link.
 source_of() {
-  printf '%s\n' 'info replication' 'client list type master' | send_command "$1" 6379 |
-    sed -n 's/^master_host://p; s/^id=[0-9]* addr=\([^ ]*\):[0-9]* .*/\1/p' | tr -d '[]'
+  query_link "$1" | sed -n 's/^master_host://p; s/^id=[0-9]* addr=\([^ ]*\):[0-9]* .*/\1/p' | tr -d '[]'
 }
 
 # still_serves HOST succeeds if this pod's server is that host or gets its writes, and the host answers as a primary. A
