@@ -22,8 +22,8 @@ const SEED = Number(process.env.DISASTER_SEED ?? 1);
 const next = randomFrom(SEED);
 const wait = (least: number, most: number): Promise<void> => pause(least + next(most - least + 1));
 
-function editFor({ earlierVersions, lastReleaseNeeds }: Target, { startsWith }: Disaster): Edit {
-  if (startsWith === 'the last release') return { library: releasedLibrary(LAST_RELEASE), variables: lastReleaseNeeds };
+function editFor({ earlierVersions }: Target, { startsWith }: Disaster): Edit {
+  if (startsWith === 'the last release') return { library: releasedLibrary(LAST_RELEASE) };
   if (startsWith === 'the earliest version') return { options: { version: earlierVersions[0] } };
   return {};
 }

@@ -14,8 +14,8 @@ export const MONGODB: Target = {
   memory: 1024,
   secretKeys: ['password', 'keyfile'],
   linearizable: 'all',
-  // Release 1.3.0 lacks allocator.sh, which Linux 6.19 and later need.
-  lastReleaseNeeds: { GLIBC_TUNABLES: 'glibc.pthread.rseq=1' },
+  // They lack allocator.sh, which Linux 6.19 and later need.
+  earlierReleasesNeed: { name: 'GLIBC_TUNABLES', value: 'glibc.pthread.rseq=1' },
   afterUpgrade: (database) => {
     const encryption = '--tls --tlsCAFile /certificates/ca.crt';
     return database.ask(
