@@ -1,4 +1,4 @@
-/** The release for which the long suites last ran. The pages show its results, so a later fix empties no table. */
+/** The releases whose results the pages show, so that a later fix empties no table. */
 import { writeFileSync } from 'fs';
 import { join } from 'path';
 import { read, ROOT } from './files';
@@ -14,11 +14,13 @@ export interface FullRun {
   readonly manifests: readonly string[];
 }
 
-export const FULL_RUN: FullRun = JSON.parse(read(FILE));
+/** The latest first. */
+export const FULL_RUNS: readonly FullRun[] = JSON.parse(read(FILE));
 
 /** Lets the pages show the runs of the present manifests. */
 export function markFullRun(): void {
   const manifests = ENGINES.map(({ name }) => engineDigest(`${name} `));
   const run: FullRun = { version: TOOL_VERSION, manifests: manifests.sort() };
-  writeFileSync(join(ROOT, FILE), `${JSON.stringify(run, undefined, 2)}\n`);
+  const earlier = FULL_RUNS.filter(({ version }) => version !== TOOL_VERSION);
+  writeFileSync(join(ROOT, FILE), `${JSON.stringify([run, ...earlier], undefined, 2)}\n`);
 }

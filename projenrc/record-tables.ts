@@ -1,7 +1,7 @@
-/** The tables that show the results of the last full run. */
+/** The tables of test results. Each shows the latest release for which its suites ran. */
 import { editsTable } from './edits-table';
 import { type Files, read } from './files';
-import { FULL_RUN } from './full-run';
+import { FULL_RUNS, type FullRun } from './full-run';
 import { type Cells, markdownTable } from './markdown-table';
 import { inProse } from '../src/base/format';
 import { groupedBy, unique } from '../src/manifest/grouped';
@@ -11,13 +11,19 @@ import { recordedRuns, type Run } from '../test/nodes/record';
 
 type Runs = readonly Run[];
 
+/** Runs with the manifests of one release. */
+interface Results {
+  readonly version: string;
+  readonly runs: Runs;
+}
+
 const PAGES = [
   'test/engines/README.md',
   'docs/explanation/high-availability.md',
   'docs/reference/edits.md',
   'docs/reference/status.md',
 ];
-const NO_RUNS = `Release ${FULL_RUN.version} has no such run.`;
+const NO_RUNS = 'No release has such a run.';
 const WRITES = ['writes acknowledged', 'lost'];
 
 const hasPassed = ({ error }: Run): boolean => error === undefined;
@@ -49,13 +55,13 @@ export function cellOf(runs: Runs): string {
   return facts.join(', ');
 }
 
-const runsTable = (head: Cells, rows: readonly Cells[]): string =>
-  rows.length === 0 ? NO_RUNS : markdownTable(head, rows);
+const runsTable = (version: string, head: Cells, rows: readonly Cells[]): string =>
+  rows.length === 0 ? NO_RUNS : `Results of release ${version}:\n\n${markdownTable(head, rows)}`;
 
 /** A table of servers, and the engines that it lacks. */
-function serversTable(runs: Runs, head: Cells, rows: readonly Cells[]): string {
+function serversTable({ version, runs }: Results, head: Cells, rows: readonly Cells[]): string {
   if (runs.length === 0) return NO_RUNS;
-  const table = `Results of release ${FULL_RUN.version}:\n\n${markdownTable(head, rows)}`;
+  const table = runsTable(version, head, rows);
   const missing = ENGINES.filter((engine) => !runs.some(({ server }) => isServerOf(engine, server)));
   if (missing.length === 0) return table;
   return `${table}\n\nNot run: ${inProse(missing.map(({ title }) => title))}.`;
@@ -68,53 +74,59 @@ function forcedLosses(anomalies: Runs): string {
   return lost === 0 ? '' : `**${lost}**`;
 }
 
-function summaryTable(runs: Runs, anomalies: Runs): string {
-  const rows = byServer(runs).map(([server, own]) => [
+function summaryTable(results: Results, anomalies: Results): string {
+  const rows = byServer(results.runs).map(([server, own]) => [
     server,
     byEvent(inTables(own, 'engine', 'disasters')).length,
     countPassed(own),
     ...writeCells(own),
-    forcedLosses(withServer(anomalies, server)),
+    forcedLosses(withServer(anomalies.runs, server)),
   ]);
-  const head = ['server', 'kinds of fault', 'runs that passed', ...WRITES, 'lost in forced tests'];
-  return serversTable(runs, head, rows);
+  const head = [
+    'server',
+    'kinds of fault',
+    'runs that passed',
+    ...WRITES,
+    `lost in forced tests of ${anomalies.version}`,
+  ];
+  return serversTable(results, head, rows);
 }
 
-/** The events of each column. PostgreSQL with failover has a suite of its own, whose name for the event comes first. */
-const DOWNTIMES: Readonly<Record<string, readonly string[]>> = {
-  'a rolling restart': ['a rolling update', 'a rolling restart'],
-  "the primary's or leader's node is lost": ['the node of the primary is lost', 'the leader loses power'],
-  'all nodes lose power, and restart': ['all nodes lose power, and come back', 'all lose power'],
+/** The step of the suite `engine` that each column shows. */
+const DOWNTIMES: Readonly<Record<string, string>> = {
+  'a rolling update': 'the library is updated from the last release',
+  "the primary's or leader's node is lost": 'the leader loses power while the others lag behind slow links',
+  'all nodes lose power, and restart': 'all lose power',
 };
 
-function downtimeCell(runs: Runs, events: readonly string[]): string {
-  const latest = events.flatMap((name) => runs.filter(({ event }) => event === name).slice(-1));
-  if (latest.length === 0) return 'not run';
-  const [{ pause, error }] = latest;
-  if (error !== undefined) return 'failed';
-  return pause === undefined ? 'not measured' : `${pause.toFixed(0)} s`;
+function downtimeCell(runs: Runs, name: string): string {
+  const latest = runs.filter(({ event }) => event === name).at(-1);
+  if (latest === undefined) return 'not run';
+  if (latest.error !== undefined) return 'failed';
+  return latest.pause === undefined ? 'not measured' : `${latest.pause.toFixed(0)} s`;
 }
 
-function downtimeTable(runs: Runs): string {
-  const rows = byServer(runs).map(([server, own]) => [
+function downtimeTable(results: Results): string {
+  const rows = byServer(results.runs).map(([server, own]) => [
     server,
-    ...Object.values(DOWNTIMES).map((events) => downtimeCell(own, events)),
+    ...Object.values(DOWNTIMES).map((event) => downtimeCell(own, event)),
   ]);
-  return serversTable(runs, ['server', ...Object.keys(DOWNTIMES)], rows);
+  return serversTable(results, ['server', ...Object.keys(DOWNTIMES)], rows);
 }
 
-function restartsTable(runs: Runs): string {
-  const rows = byServer(runs).map(([server, own]) => [server, countPassed(own), ...writeCells(own)]);
-  return serversTable(runs, ['server', 'runs that passed', ...WRITES], rows);
+function restartsTable(results: Results): string {
+  const rows = byServer(results.runs).map(([server, own]) => [server, countPassed(own), ...writeCells(own)]);
+  return serversTable(results, ['server', 'runs that passed', ...WRITES], rows);
 }
 
-function disastersTable(runs: Runs): string {
+function disastersTable(results: Results): string {
+  const { runs } = results;
   const servers = byServer(runs).map(([server]) => server);
   const rows = byEvent(runs).map(([event, own]) => [event, ...servers.map((name) => cellOf(withServer(own, name)))]);
-  return serversTable(runs, ['disaster', ...servers], rows);
+  return serversTable(results, ['disaster', ...servers], rows);
 }
 
-function historiesTable(runs: Runs): string {
+function historiesTable({ version, runs }: Results): string {
   const rows = byServer(runs).map(([server, own]) => [
     server,
     own.length,
@@ -125,31 +137,32 @@ function historiesTable(runs: Runs): string {
     own.filter(({ reads }) => reads === 'Illegal').length,
   ]);
   return runsTable(
+    version,
     ['server', 'histories', 'not judged', 'calls', ...WRITES, 'swaps not linearizable', 'with stale reads'],
     rows,
   );
 }
 
-function anomaliesTable(runs: Runs): string {
+function anomaliesTable({ version, runs }: Results): string {
   const rows = byEvent(runs).map(([event, own]) => {
     const { lost = 'not judged', swaps = '', reads = '' } = own.at(-1)!;
     return [event, lost, swaps, reads];
   });
-  return runsTable(['test', 'lost', 'swaps', 'with the reads'], rows);
+  return runsTable(version, ['test', 'lost', 'swaps', 'with the reads'], rows);
 }
 
-function failoverTable(runs: Runs): string {
+function failoverTable({ version, runs }: Results): string {
   const rows = byEvent(runs).map(([event, own]) => [event, cellOf(own), ...writeCells(own)]);
-  return runsTable(['event', 'runs that passed, pause', ...WRITES], rows);
+  return runsTable(version, ['event', 'runs that passed, pause', ...WRITES], rows);
 }
 
-function mergesTable(runs: Runs): string {
-  const rows = byServer(runs).map(([server, own]) => {
+function mergesTable(results: Results): string {
+  const rows = byServer(results.runs).map(([server, own]) => {
     const pauses = own.flatMap(({ pause }) => pause ?? []);
     const longest = pauses.length === 0 ? 'not measured' : `${Math.max(...pauses).toFixed(0)} s`;
     return [server, countPassed(own), longest, ...writeCells(own)];
   });
-  return serversTable(runs, ['server', 'runs that passed', 'longest pause', ...WRITES], rows);
+  return serversTable(results, ['server', 'runs that passed', 'longest pause', ...WRITES], rows);
 }
 
 function failuresTable(runs: Runs): string {
@@ -159,42 +172,56 @@ function failuresTable(runs: Runs): string {
     const escaped = error.replaceAll('`', "'").replaceAll('|', '\\|');
     rows.push([server, event, date, load, `\`${escaped}\``]);
   }
-  return runsTable(['server', 'event', 'date', 'load', 'error'], rows);
+  return rows.length === 0 ? 'No run failed.' : markdownTable(['server', 'event', 'date', 'load', 'error'], rows);
 }
 
-function describeConditions(runs: Runs): string {
+function describeConditions({ version, runs }: Results): string {
   if (runs.length === 0) return NO_RUNS;
   const loads = runs.map(({ load }) => load).sort((a, b) => a - b);
   const versions = unique(runs.flatMap(({ kubernetes }) => kubernetes ?? []));
   const cores = unique(runs.map((run) => String(run.cores)));
   return (
-    `Release ${FULL_RUN.version} ran on Kubernetes ${inProse(versions)}, with ${inProse(cores)} cores. ` +
+    `Release ${version} ran on Kubernetes ${inProse(versions)}, with ${inProse(cores)} cores. ` +
     `The load average was ${loads[0]} to ${loads.at(-1)}, and ${loads[Math.floor(loads.length / 2)]} in the median.`
   );
 }
 
+/** The runs of the latest release that has any. */
+function latestResults(runs: Runs, releases: readonly FullRun[]): Results {
+  const all = releases.map(({ version, manifests }) => ({
+    version,
+    runs: runs.filter((run) => manifests.includes(run.manifests ?? '')),
+  }));
+  return all.find((results) => results.runs.length > 0) ?? all[0];
+}
+
 /** The text of each block, by its name. */
-export function recordBlocks(record: Runs): { readonly [name: string]: string } {
-  const runs = record.filter(({ manifests = '' }) => FULL_RUN.manifests.includes(manifests));
+export function recordBlocks(record: Runs, releases: readonly FullRun[]): { readonly [name: string]: string } {
+  const latest = (...tables: Run['table'][]): Results => latestResults(inTables(record, ...tables), releases);
+  // The edits have their own page, and the anomalies are meant to lose writes.
+  const summary = latest('engine', 'disasters', 'busy', 'restarts', 'failover');
+  const disasters = latest('engine', 'disasters');
+  const [restarts, failover] = [latest('restarts'), latest('failover')];
+  const [anomalies, edits] = [latest('anomalies'), latest('edits')];
+  const shown = unique([summary, disasters, restarts, failover, anomalies, edits].flatMap(({ runs }) => runs));
   return {
-    // The edits have their own page, and the anomalies are meant to lose writes.
-    summary: summaryTable(inTables(runs, 'engine', 'disasters', 'restarts', 'failover'), inTables(runs, 'anomalies')),
-    downtime: downtimeTable(inTables(runs, 'engine', 'disasters', 'failover')),
-    restarts: restartsTable(inTables(runs, 'restarts')),
-    disasters: disastersTable(inTables(runs, 'engine', 'disasters')),
-    histories: historiesTable(inTables(runs, 'engine', 'disasters')),
-    anomalies: anomaliesTable(inTables(runs, 'anomalies')),
-    failover: failoverTable(inTables(runs, 'failover')),
-    merges: mergesTable(inTables(runs, 'edits')),
-    edits: editsTable(runs),
-    failures: failuresTable(runs),
-    conditions: describeConditions(runs),
+    summary: summaryTable(summary, anomalies),
+    downtime: downtimeTable(latest('engine')),
+    restarts: restartsTable(restarts),
+    disasters: disastersTable(disasters),
+    histories: historiesTable(disasters),
+    anomalies: anomaliesTable(anomalies),
+    failover: failoverTable(failover),
+    merges: mergesTable(edits),
+    edits: editsTable(shown),
+    failures: failuresTable(shown),
+    conditions: describeConditions(summary),
   };
 }
 
 /** The pages, with the text between each `<!-- record: NAME -->` and the next `<!-- end -->` made from the record. */
 export function recordPages(): Files {
-  const blocks = recordBlocks(recordedRuns());
+  const blocks = recordBlocks(recordedRuns(), FULL_RUNS);
   const fill = (page: string): string =>
     page.replace(
       /(<!-- record: (\w+) -->)[^]*?(<!-- end -->)/g,

@@ -1,6 +1,7 @@
 import { Run } from './record';
-import { FULL_RUN } from '../../projenrc/full-run';
 import { cellOf, recordBlocks } from '../../projenrc/record-tables';
+import { SLOW_LINKS } from '../disasters/faults';
+import { UPDATE } from '../disasters/operations';
 import { ENGINES } from '../engines';
 import { ETCD } from '../engines/etcd/target';
 import { engineDigest } from '../engines/shared/digest';
@@ -23,8 +24,11 @@ test.each<[string, Partial<Run>[]]>([
   ['**0 of 1**', [{ error: 'not within 900 seconds' }]],
 ])('a cell counts failed runs: %s', (cell, runs) => expect(cellOf(runs.map(run))).toBe(cell));
 
+const RELEASES = ['1.4.0', '1.3.0'].map((version) => ({ version, manifests: [`of ${version}`] }));
+const blocksOf = (runs: Run[]) => recordBlocks(runs, RELEASES);
+
 const { server } = ETCD;
-const disaster = run({ server, event: 'all lose power', manifests: FULL_RUN.manifests[0], answered: 10, lost: 0 });
+const disaster = run({ server, event: 'all lose power', manifests: 'of 1.4.0', answered: 10, lost: 0 });
 const edit: Run = { ...disaster, table: 'edits', cells: ['replicas removed'] };
 
 test.each(ENGINES)('the digest of $title is the same each time', ({ title }) => {
@@ -33,42 +37,59 @@ test.each(ENGINES)('the digest of $title is the same each time', ({ title }) => 
 
 test.each(['earlier', undefined])('no page shows a run whose manifests are %s', (manifests) => {
   expect(
-    recordBlocks([
+    blocksOf([
       { ...disaster, manifests },
       { ...edit, manifests },
     ]),
-  ).toEqual(recordBlocks([]));
+  ).toEqual(blocksOf([]));
 });
 
 test('a failed run stays after a run that passed', () => {
-  const { summary, failures } = recordBlocks([{ ...disaster, lost: 3, error: 'writes are lost' }, disaster]);
+  const { summary, failures } = blocksOf([{ ...disaster, lost: 3, error: 'writes are lost' }, disaster]);
   expect(summary).toContain('| **1 of 2** | 20 | 3 |');
   expect(failures).toContain('writes are lost');
 });
 
 test('the summary shows the latest loss of a test that forces one', () => {
   const anomaly: Run = { ...disaster, table: 'anomalies', lost: 125 };
-  expect(recordBlocks([disaster, { ...anomaly, lost: 7 }, anomaly]).summary).toContain('| 1 of 1 | 10 | 0 | **125** |');
+  expect(blocksOf([disaster, { ...anomaly, lost: 7 }, anomaly]).summary).toContain('| 1 of 1 | 10 | 0 | **125** |');
 });
 
-test('the downtime is that of the latest run, and with failover if that has run', () => {
-  const withFailover: Run = { ...disaster, table: 'failover', event: 'all nodes lose power, and come back', pause: 28 };
-  const restart = { ...disaster, event: 'a rolling restart', pause: 1 };
-  const { downtime } = recordBlocks([withFailover, { ...disaster, pause: 56 }, restart, { ...restart, error: 'lost' }]);
-  expect(downtime).toContain(`| ${server} | failed | not run | 28 s |`);
+test('the downtime is that of the latest run', () => {
+  const power: Run = { ...disaster, table: 'engine', pause: 56 };
+  const update = { ...power, event: UPDATE.name };
+  const leader = { ...power, event: SLOW_LINKS.name, pause: 7 };
+  const { downtime } = blocksOf([power, { ...power, pause: 28 }, leader, update, { ...update, error: 'lost' }]);
+  expect(downtime).toContain(`| ${server} | failed | 7 s | 28 s |`);
+});
+
+test('a table keeps the results of an earlier release until its suite has run again', () => {
+  const earlier = [
+    { ...disaster, error: 'of a disaster' },
+    { ...edit, error: 'of an edit' },
+    { ...disaster, table: 'anomalies' as const, lost: 7 },
+  ];
+  const { summary, merges, failures } = blocksOf([
+    ...earlier.map((each) => ({ ...each, manifests: 'of 1.3.0' })),
+    disaster,
+  ]);
+  expect(summary).toMatch(/release 1\.4\.0.*forced tests of 1\.3\.0.*\| 1 of 1 \| 10 \| 0 \| \*\*7\*\* \|/s);
+  expect(merges).toMatch(/release 1\.3\.0.*0 of 1/s);
+  expect(failures).toContain('of an edit');
+  expect(failures).not.toContain('of a disaster');
 });
 
 test('the summary names its release, and the engines without a run', () => {
-  expect(recordBlocks([disaster]).summary).toMatch(/release \d+\.\d+.*Not run: .*Elasticsearch, Kafka, .* ZooKeeper/s);
+  expect(blocksOf([disaster]).summary).toMatch(/release \d+\.\d+.*Not run: .*Elasticsearch, Kafka, .* ZooKeeper/s);
 });
 
 test('an edit counts only on the page of edits', () => {
-  const { summary, merges, edits } = recordBlocks([edit]);
+  const { summary, merges, edits } = blocksOf([edit]);
   expect(summary).not.toContain(server);
   expect(merges).toContain(`| ${server} | 1 of 1 |`);
   expect(edits).toContain('| `replicas` | etcd | `stuck` | - | **live** |');
 });
 
 test('an answer with a failed run is not bold', () => {
-  expect(recordBlocks([{ ...edit, error: 'stuck' }, edit]).edits).toContain('| - | live (a run failed) |');
+  expect(blocksOf([{ ...edit, error: 'stuck' }, edit]).edits).toContain('| - | live (a run failed) |');
 });
