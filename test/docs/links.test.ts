@@ -1,6 +1,6 @@
 import { execFileSync } from 'child_process';
 import { existsSync, readFileSync } from 'fs';
-import { dirname, join } from 'path';
+import { basename, dirname, join } from 'path';
 
 const ROOT = join(__dirname, '../..');
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
@@ -32,6 +32,16 @@ test('all links of all pages resolve, with their anchors', () => {
       .map(([, link]) => `${page}: ${link}`),
   );
   expect(broken).toEqual([]);
+});
+
+test('a link that names a rule leads to the page of that rule', () => {
+  const RULE_LINK = /\[`?(\w+\/[\w-]+)`?\]\(([\w./-]+\.md)\)/g;
+  const links = FILES.filter((path) => path.endsWith('.md')).flatMap((page) =>
+    [...proseOf(page).matchAll(RULE_LINK)].map(([, rule, path]) => ({ rule, target: join(dirname(page), path) })),
+  );
+  const toRules = links.filter(({ target }) => dirname(target) === 'docs/reference/guarantees');
+  expect(toRules).not.toEqual([]);
+  expect(toRules.filter(({ rule, target }) => basename(target, '.md') !== rule.replace('/', '-'))).toEqual([]);
 });
 
 test('all pages that the code names exist', () => {
