@@ -14,7 +14,7 @@ export const MONGODB: Target = {
   memory: 1024,
   secretKeys: ['password', 'keyfile'],
   linearizable: 'all',
-  // They lack allocator.sh, which Linux 6.19 and later need.
+  // Those releases lack allocator.sh, which Linux 6.19 and later need.
   earlierReleasesNeed: { name: 'GLIBC_TUNABLES', value: 'glibc.pthread.rseq=1' },
   afterUpgrade: (database) => {
     const encryption = '--tls --tlsCAFile /certificates/ca.crt';
