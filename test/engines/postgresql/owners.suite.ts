@@ -30,6 +30,8 @@ const ownedBy = (user: string): Edit => ({
 });
 const PROGRAM = combine(earlierDefaults(POSTGRESQL), ownedBy('shop'), {
   props: { replicas: 1, backup: { schedule: Cron.daily(), claim } },
+  // `connect` would ask for the Deployment of the accounts.
+  declare: () => undefined,
 });
 
 let database: Fixture;

@@ -1,5 +1,5 @@
 import { Chart, Cron, Size, Testing, Yaml } from 'cdk8s';
-import { Engine, PostgresqlOptions, StatefulDatabase, StatefulDatabaseProps } from '../../../src';
+import { Defaults, Engine, PostgresqlOptions, StatefulDatabase, StatefulDatabaseProps } from '../../../src';
 import { accountsScript } from '../../../src/constructs/engines/postgresql/accounts/accounts';
 import { hostBasedAuthentication, userNameMaps } from '../../../src/constructs/engines/postgresql/authentication';
 import { script } from '../../../src/constructs/engines/shared/script';
@@ -11,12 +11,12 @@ const SCRIPTS = {
     replicas_file: '/etc/postgresql-configuration/replicas',
   }),
   'prepare.sh': script('postgresql/fixed-primary/prepare.sh'),
-  'accounts.sh': accountsScript(),
   'passfile.sh': script('postgresql/server/passfile.sh'),
   'start.sh': script('postgresql/fixed-primary/start.sh'),
   'alive.sh': script('postgresql/fixed-primary/alive.sh'),
   'ready.sh': script('postgresql/fixed-primary/ready.sh'),
   'take-over.sh': script('postgresql/fixed-primary/take-over.sh'),
+  'accounts.sh': accountsScript({} as any),
 };
 
 function database(options: PostgresqlOptions = { version: '17' }, props: Partial<StatefulDatabaseProps> = {}): any[] {
@@ -114,8 +114,7 @@ test('a database synthesizes these objects', () => {
       data: {
         ...SCRIPTS,
         'replicas': '3',
-        'sizes.conf':
-          "wal_keep_size = 1024MB\ninclude_if_exists = '/dev/shm/slot-limit.conf'\nsuperuser_reserved_connections = 1\nreserved_connections = 2\n",
+        'sizes.conf': "wal_keep_size = 1024MB\ninclude_if_exists = '/dev/shm/slot-limit.conf'\n",
         'pg_hba.conf': hostBasedAuthentication(logins),
         'pg_ident.conf': userNameMaps(logins),
       },
@@ -268,6 +267,22 @@ test('parameters of the user override the defaults', () => {
     database({ version: '17', parameters: { max_connections: '200', wal_keep_size: '2GB' } }),
   ).containers;
   expect(server.args.slice(-4)).toEqual(['-c', 'max_connections=200', '-c', 'wal_keep_size=2GB']);
+});
+
+test.each([
+  [undefined, {}, []],
+  [Defaults.V1_3, { max_connections: '20' }, []],
+  [Defaults.V1_3, { reserved_connections: '5' }, ['reserved_connections=5']],
+  [Defaults.V1_4, {}, ['reserved_connections=6']],
+  [Defaults.V1_4, { max_connections: '20' }, ['superuser_reserved_connections=1', 'reserved_connections=2']],
+  [Defaults.V1_4, { reserved_connections: '5' }, ['reserved_connections=5']],
+])('only Defaults.V1_4 reserves connections and grants their use: %s with %j', (defaults, parameters, reserve) => {
+  const objects = database({ version: '17', standalone: true, parameters }, { defaults, replicas: 1 });
+  const isReserve = (line: string) => line.includes('reserved_connections');
+  expect(podOf(objects).containers[0].args.filter(isReserve)).toEqual(reserve);
+  const files = Object.assign({}, ...objects.map(({ data }) => data));
+  expect(files['sizes.conf']).not.toContain('reserved_connections');
+  expect(files['accounts.sh']).toContain(`uses_reserve='${defaults === Defaults.V1_4}'`);
 });
 
 test('the pod template does not depend on the number of replicas, so scaling restarts no pods', () => {

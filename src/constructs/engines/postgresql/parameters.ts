@@ -54,7 +54,6 @@ const MIN_CONNECTIONS = 50;
 interface ReserveOptions {
   readonly version: string;
   readonly parameters?: Parameters;
-  readonly upgradeFrom?: object;
 }
 
 function mayReserve({ image }: DatabaseRequest, { version, parameters = {} }: ReserveOptions): boolean {
@@ -64,21 +63,12 @@ function mayReserve({ image }: DatabaseRequest, { version, parameters = {} }: Re
   return major >= RESERVE_SINCE && image.includes(String(major));
 }
 
-const hasOwnReserve = (request: DatabaseRequest, { parameters }: ReserveOptions): boolean =>
-  hasDefaults(request, Defaults.V1_4) && !(Number(parameters?.max_connections) < MIN_CONNECTIONS);
-
 /** Connections for the roles of this library, when the application has all others. */
-export function ownReserve(request: DatabaseRequest, options: ReserveOptions): Parameters {
-  return mayReserve(request, options) && hasOwnReserve(request, options) ? { reserved_connections: '6' } : {};
-}
-
-/**
- * Otherwise the backup shares the three of the superuser, so that the application loses none. These settings are in
- * the file with the sizes, which stored overviews do not show. During an upgrade, the old version reads that, too.
- */
-export function sharedReserve(request: DatabaseRequest, options: ReserveOptions): Parameters {
-  if (!mayReserve(request, options) || hasOwnReserve(request, options) || options.upgradeFrom) return {};
-  return { superuser_reserved_connections: '1', reserved_connections: '2' };
+export function reservedConnections(request: DatabaseRequest, options: ReserveOptions): Parameters {
+  if (!hasDefaults(request, Defaults.V1_4) || !mayReserve(request, options)) return {};
+  // The backup then shares the three of the superuser, so that the application loses none.
+  const hasFew = Number(options.parameters?.max_connections) < MIN_CONNECTIONS;
+  return hasFew ? { superuser_reserved_connections: '1', reserved_connections: '2' } : { reserved_connections: '6' };
 }
 
 /** The slot of a member that is away, or one that nobody reads, may keep a third of the volume. */

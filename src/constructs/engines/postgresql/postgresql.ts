@@ -1,17 +1,16 @@
 import { Duration, Size } from 'cdk8s';
-import { CREDENTIAL_KEYS, postgresqlAccounts } from './accounts/accounts';
+import { accountsScript, CREDENTIAL_KEYS, postgresqlAccounts } from './accounts/accounts';
 import { hostBasedAuthentication, Logins, userNameMaps } from './authentication';
 import { postgresqlSettings } from './client-settings';
 import { ContainerParts } from './container-parts';
 import { BUCKET_FILES, ContinuousBackups } from './continuous/continuous-backups';
 import { PostgresqlOptions } from './options';
 import {
-  ownReserve,
-  sharedReserve,
   logSizes,
   MAX_WAL_SENDERS,
   memorySizes,
   PEER_TIMEOUT,
+  reservedConnections,
   scratchSettings,
   settings,
   settingsFile,
@@ -138,7 +137,7 @@ export abstract class Postgresql extends SharedEngine {
 
     const data = workload.addClaim('data', { storage: request.storage, storageClassName: request.storageClassName });
     const continuous = this.continuousBackups(workload, request);
-    const scripts = { ...this.scripts(), ...continuous?.scripts };
+    const scripts = { ...this.scripts(), 'accounts.sh': accountsScript(request), ...continuous?.scripts };
     const logins = this.logins(workload, request);
     if (!logins.superuser) workload.metadata.addAnnotation(LOCAL_SUPERUSER_ANNOTATION, 'postgres');
     const { archive } = this.options;
@@ -149,10 +148,7 @@ export abstract class Postgresql extends SharedEngine {
       ...this.filesOfEarlierPods(),
       ...(ignoresArchive && { 'may-start-empty': 'true' }),
       ...(this.hasStandbys && { replicas: String(request.replicas) }),
-      'sizes.conf': settingsFile(
-        { ...this.sizes(request), ...sharedReserve(request, this.options) },
-        this.options.parameters,
-      ),
+      'sizes.conf': settingsFile(this.sizes(request), this.options.parameters),
       ...rules,
       ...continuous?.files,
       'pg_ident.conf': userNameMaps(logins),
@@ -302,7 +298,7 @@ export abstract class Postgresql extends SharedEngine {
       ident_file: `${CONFIGURATION}/pg_ident.conf`,
       ...replication,
       ...memorySizes(request),
-      ...ownReserve(request, this.options),
+      ...reservedConnections(request, this.options),
       ...(request.tls
         ? { ssl: 'on', ssl_cert_file: `${CERTIFICATES}/tls.crt`, ssl_key_file: `${CERTIFICATES}/tls.key` }
         : {}),

@@ -6,7 +6,8 @@
 # It logs in at the socket, where the system user is the superuser, so it needs no old password.
 #
 # Variables: FURTHER_STATE (optional SQL expressions, whose values also count as something that changes).
-# Values: files (patterns of further files, which the server loads again when they change).
+# Values: files (patterns of further files, which the server loads again when they change), uses_reserve (whether
+# the roles of this library may use the reserved connections).
 
 set -u
 on_change=${2:-true}
@@ -40,7 +41,7 @@ apply_on_server() {
   sql -c 'SELECT pg_reload_conf() FROM pg_hba_file_rules HAVING count(error) = 0' > /dev/null 2>&1
   # The rest is for the primary, and waits for the end of a restore.
   case $(state 2> /dev/null) in *'|restoring'*) return ;; *'false|'*) ;; *) return ;; esac
-  sql <<'SQL'
+  sql -v uses_reserve="$uses_reserve" <<'SQL'
 \set password `printf '%s\n' "$superuser_password"`
 \set replication `printf '%s\n' "$replication_password"`
 SELECT 'CREATE ROLE ' || n || ' LOGIN' FROM unnest(ARRAY['replicator', 'exporter']) n WHERE to_regrole(n) IS NULL \gexec
@@ -48,7 +49,7 @@ ALTER ROLE postgres PASSWORD :'password';
 ALTER ROLE replicator REPLICATION LOGIN PASSWORD :'replication';
 GRANT pg_monitor TO replicator, exporter;
 SELECT 'GRANT pg_use_reserved_connections TO replicator, exporter' FROM pg_settings
-WHERE name = 'reserved_connections' AND setting::int > 2 \gexec
+WHERE :uses_reserve AND name = 'reserved_connections' AND setting::int > 2 \gexec
 SELECT EXISTS (SELECT FROM pg_hba_file_rules WHERE auth_method = 'reject' OR user_name = '{backup}') OR EXISTS (
   SELECT FROM pg_roles WHERE rolname = 'backup' AND 'lo_compat_privileges=on' = ANY (rolconfig)) AS backup \gset
 \if :backup
@@ -56,7 +57,8 @@ SELECT 'CREATE ROLE backup' WHERE to_regrole('backup') IS NULL \gexec
 ALTER ROLE backup LOGIN BYPASSRLS PASSWORD :'password';
 ALTER ROLE backup SET default_transaction_read_only = on; ALTER ROLE backup SET lo_compat_privileges = on;
 GRANT pg_read_all_data TO backup; GRANT SELECT ON pg_authid TO backup;
-SELECT 'GRANT pg_use_reserved_connections TO backup' FROM pg_roles WHERE rolname = 'pg_use_reserved_connections' \gexec
+SELECT 'GRANT pg_use_reserved_connections TO backup' FROM pg_roles
+WHERE :uses_reserve AND rolname = 'pg_use_reserved_connections' \gexec
 SELECT format('GRANT CONNECT ON DATABASE %I TO backup', datname) FROM pg_database WHERE datallowconn \gexec
 \endif
 SQL

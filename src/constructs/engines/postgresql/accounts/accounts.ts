@@ -2,7 +2,9 @@ import { POSTGRESQL_NAMING } from './databases';
 import { CERTIFICATES, CONFIGURATION, PORT, SLOT_LIMIT_FILE } from '../paths';
 import { Access } from '../../../accounts/access';
 import { AccountSupport } from '../../../accounts/account-support';
+import { Defaults, hasDefaults } from '../../../database/defaults';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
+import { DatabaseRequest } from '../../database-request';
 import { ApplicationDatabase } from '../../shared/application-databases';
 import { script } from '../../shared/script';
 import { values } from '../../shared/values';
@@ -11,10 +13,11 @@ import { values } from '../../shared/values';
 export const CREDENTIAL_KEYS = ['password', 'replication-password'];
 
 /** The script that applies the accounts in the pod of a server. */
-export const accountsScript = (): string =>
+export const accountsScript = (request: DatabaseRequest): string =>
   script('postgresql/accounts/accounts.sh', {
     files: `${CONFIGURATION}/*.conf ${CERTIFICATES}/tls.crt`,
     slot_limit_file: SLOT_LIMIT_FILE,
+    uses_reserve: String(hasDefaults(request, Defaults.V1_4)),
   });
 
 export function postgresqlAccounts(

@@ -1,5 +1,4 @@
 import { Duration } from 'cdk8s';
-import { accountsScript } from '../accounts/accounts';
 import { PORT } from '../paths';
 import { ContainerParts } from '../container-parts';
 import { Postgresql } from '../postgresql';
@@ -41,7 +40,7 @@ export class StandalonePostgresql extends Postgresql {
   }
 
   protected scripts(): { [name: string]: string } {
-    return { 'standalone.sh': script('postgresql/standalone/standalone.sh'), 'accounts.sh': accountsScript() };
+    return { 'standalone.sh': script('postgresql/standalone/standalone.sh') };
   }
 
   private requireAlone(workload: StatefulWorkload, request: DatabaseRequest): void {
