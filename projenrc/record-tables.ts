@@ -61,7 +61,10 @@ const runsTable = (version: string, head: Cells, rows: readonly Cells[]): string
 /** A table of servers, and the engines that it lacks. */
 function serversTable({ version, runs }: Results, head: Cells, rows: readonly Cells[]): string {
   if (runs.length === 0) return NO_RUNS;
-  const table = runsTable(version, head, rows);
+  return withMissingEngines(runsTable(version, head, rows), runs);
+}
+
+function withMissingEngines(table: string, runs: Runs): string {
   const missing = ENGINES.filter((engine) => !runs.some(({ server }) => isServerOf(engine, server)));
   if (missing.length === 0) return table;
   return `${table}\n\nNot run: ${inProse(missing.map(({ title }) => title))}.`;
@@ -114,9 +117,13 @@ function downtimeTable(results: Results): string {
   return serversTable(results, ['server', ...Object.keys(DOWNTIMES)], rows);
 }
 
-function restartsTable(results: Results): string {
-  const rows = byServer(results.runs).map(([server, own]) => [server, countPassed(own), ...writeCells(own)]);
-  return serversTable(results, ['server', 'runs that passed', ...WRITES], rows);
+/** A release runs these suites only for some engines, so each server has the results of its own latest release. */
+function restartsTable(servers: readonly Results[]): string {
+  if (servers.length === 0) return NO_RUNS;
+  const rows = servers.map(({ version, runs }) => [runs[0].server, version, countPassed(runs), ...writeCells(runs)]);
+  const table = markdownTable(['server', 'release', 'runs that passed', ...WRITES], rows);
+  const all = servers.flatMap(({ runs }) => runs);
+  return withMissingEngines(table, all);
 }
 
 function disastersTable(results: Results): string {
@@ -195,15 +202,20 @@ function latestResults(runs: Runs, releases: readonly FullRun[]): Results {
   return all.find((results) => results.runs.length > 0) ?? all[0];
 }
 
+const latestOfEachServer = (record: Runs, releases: readonly FullRun[]): Results[] =>
+  byServer(record)
+    .map(([, own]) => latestResults(own, releases))
+    .filter(({ runs }) => runs.length > 0);
+
 /** The text of each block, by its name. */
 export function recordBlocks(record: Runs, releases: readonly FullRun[]): { readonly [name: string]: string } {
   const latest = (...tables: Run['table'][]): Results => latestResults(inTables(record, ...tables), releases);
   // The edits have their own page, and the anomalies are meant to lose writes.
   const summary = latest('engine', 'disasters', 'busy', 'restarts', 'failover');
   const disasters = latest('engine', 'disasters');
-  const [restarts, failover] = [latest('restarts'), latest('failover')];
-  const [anomalies, edits] = [latest('anomalies'), latest('edits')];
-  const shown = unique([summary, disasters, restarts, failover, anomalies, edits].flatMap(({ runs }) => runs));
+  const restarts = latestOfEachServer(inTables(record, 'restarts'), releases);
+  const [failover, anomalies, edits] = [latest('failover'), latest('anomalies'), latest('edits')];
+  const shown = unique([summary, disasters, ...restarts, failover, anomalies, edits].flatMap(({ runs }) => runs));
   return {
     summary: summaryTable(summary, anomalies),
     downtime: downtimeTable(latest('engine')),

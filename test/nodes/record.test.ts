@@ -79,6 +79,13 @@ test('a table keeps the results of an earlier release until its suite has run ag
   expect(failures).not.toContain('of a disaster');
 });
 
+test('the restarts of one server in a release keep the earlier results of the others', () => {
+  const earlier: Run = { ...disaster, table: 'restarts', manifests: 'of 1.3.0' };
+  const other = { ...earlier, server: 'Kafka 4.3.1' };
+  const { restarts } = blocksOf([earlier, other, { ...earlier, manifests: 'of 1.4.0', answered: 20 }]);
+  expect(restarts).toContain(`| ${server} | 1.4.0 | 1 of 1 | 20 | 0 |\n| Kafka 4.3.1 | 1.3.0 | 1 of 1 | 10 | 0 |`);
+});
+
 test('the summary names its release, and the engines without a run', () => {
   expect(blocksOf([disaster]).summary).toMatch(/release \d+\.\d+.*Not run: .*Elasticsearch, Kafka, .* ZooKeeper/s);
 });
