@@ -388,7 +388,7 @@ export const SUITES: readonly Suite[] = [
     when: 'nightly',
     minutes: 70,
     needs: ['nodes', 'go', 'argocd', 'redis'],
-    files: ['engines/postgresql/!(disasters|engine|failover*).suite.ts'],
+    files: ['engines/postgresql/!(busy|disasters|engine|failover*).suite.ts'],
   },
   {
     name: 'engines',
@@ -396,7 +396,7 @@ export const SUITES: readonly Suite[] = [
     when: 'nightly',
     minutes: 450,
     needs: [...SERVERS, 'argocd', 'redis'],
-    files: ['engines/!(updates).suite.ts', 'engines/!(postgresql)/!(disasters|engine).suite.ts'],
+    files: ['engines/!(updates).suite.ts', 'engines/!(postgresql)/!(busy|disasters|engine).suite.ts'],
     jobs: 8,
   },
   {
