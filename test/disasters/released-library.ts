@@ -10,6 +10,7 @@ const COMMITS = {
   '1.1.0': 'eabe30e4',
   '1.2.0': 'a29c1f21',
   '1.3.0': '51bdb540',
+  '1.4.0': 'd10d04de',
 };
 const ROOT = join(__dirname, '../..');
 

@@ -21,7 +21,7 @@ function presentObjects(release: string): any[] {
   return exported.objects;
 }
 
-describe.each(['1.2.0', '1.3.0'])('release %s', (release) => {
+describe.each(['1.2.0', '1.3.0', '1.4.0'])('release %s', (release) => {
   const stored = (name: string): string => frozenText(pathOf(release, `${name}.gz`));
   const released = releasedObjects(release);
   const present = presentObjects(release);
@@ -47,8 +47,8 @@ describe.each(['1.2.0', '1.3.0'])('release %s', (release) => {
   });
 });
 
-test('`overview` prints the manifests of 1.3.0 as it did', () => {
-  expect(overview(releasedObjects('1.3.0'))).toBe(readFileSync(pathOf('1.3.0', 'overview.txt'), 'utf8'));
+test.each(['1.3.0', '1.4.0'])('`overview` prints the manifests of %s as it did', (release) => {
+  expect(overview(releasedObjects(release))).toBe(readFileSync(pathOf(release, 'overview.txt'), 'utf8'));
 });
 
 describe('the record that 1.3.0 wrote of a database', () => {
