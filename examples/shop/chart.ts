@@ -1,5 +1,5 @@
 import { Chart, Duration, Size } from 'cdk8s';
-import { Deployment, Probe } from 'cdk8s-plus-28';
+import { Cpu, Deployment, Probe } from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
 // In your own project, import this from 'cdk8s-stateful'.
 import { Backups, Bucket, Defaults, Driver, Engine, StatefulDatabase } from '../../src';
@@ -21,10 +21,11 @@ export class ShopChart extends Chart {
     super(scope, stage, { namespace: `shop-${stage}`, disableResourceNameHashes: true });
     const servers = isHighlyAvailable ? 3 : 1;
 
+    const resources = { cpu: { request: Cpu.millis(100) }, memory: { limit: Size.mebibytes(512) } };
     const api = new Deployment(this, 'api', {
       metadata: { name: 'api' },
       replicas: isHighlyAvailable ? 2 : 1,
-      containers: [{ image, portNumber: 8080, readiness: Probe.fromTcpSocket() }],
+      containers: [{ image, portNumber: 8080, readiness: Probe.fromTcpSocket(), resources }],
     });
     api.exposeViaService({ name: 'api' });
 

@@ -13,16 +13,17 @@ export const COMMON_JS = TYPESCRIPT.replace(/^import (\{.*\}) from ('.*');$/gm, 
 /** The program that docs/how-to/install.md shows in Python, Java and Go. */
 export const TRANSLATED = `
 const { App, Chart, Size } = require('cdk8s');
-const { Deployment } = require('cdk8s-plus-28');
+const { Cpu, Deployment } = require('cdk8s-plus-28');
 const { Defaults, Engine, StatefulDatabase } = require('cdk8s-stateful');
 
 const app = new App();
 const chart = new Chart(app, 'shop');
-const api = new Deployment(chart, 'api', { containers: [{ image: 'shop:42' }] });
+const resources = { cpu: { request: Cpu.millis(100) } };
+const api = new Deployment(chart, 'api', { containers: [{ image: 'shop:42', resources }] });
 const db = new StatefulDatabase(chart, 'db', {
   defaults: Defaults.V1_4,
   engine: Engine.postgresql({ version: '17' }),
-  replicas: 3,
+  replicas: 1,
   storage: Size.gibibytes(10),
 });
 db.addDatabase('shop').connect(api, { url: 'DATABASE_URL' });

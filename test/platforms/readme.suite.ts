@@ -35,6 +35,15 @@ const type = (command: string) => typeIn(folder, command);
 const apply = () => cluster.type(`cd ${folder} && ${snippet('README', 'kubectl apply')}`);
 const leaveOneNode = () => cluster.kubectl(['cordon', '--selector=kubernetes.io/hostname!=node-1']);
 
+/** Takes all CPU of that node but what kind with two CPUs has free, beside the 950m of its own pods. */
+async function leaveTwoCpus(): Promise<void> {
+  const cpus = Number(cluster.kubectl(['get', 'node', 'node-1', '--output=jsonpath={.status.allocatable.cpu}']));
+  const resources = { requests: { cpu: `${(cpus - 2) * 1000 + 950}m` } };
+  const containers = [{ name: 'idle', image: CURL_IMAGE, command: ['sleep', '86400'], resources }];
+  cluster.apply([{ kind: 'Pod', metadata: { name: 'others' }, spec: { containers } }]);
+  await cluster.until('the other pods run', () => cluster.areReady('others'));
+}
+
 function synthesize(program: string): void {
   writeFileSync(join(folder, 'main.ts'), program);
   type(snippet('README', 'npm run synth'));
@@ -65,8 +74,9 @@ describe.each(Object.entries(INSTALL_COMMANDS))('with %s', (_manager, install) =
     folder = newProject(clone, install);
   });
 
-  test('it runs on one node, and `plan main` stops the larger volume', async () => {
+  test('it runs on one node with two CPUs, and `plan main` stops the larger volume', async () => {
     leaveOneNode();
+    await leaveTwoCpus();
     synthesize(PROGRAM);
     await apply();
     expect(await firstOutput()).toBe('user 1000 reads a teapot');
@@ -84,7 +94,7 @@ describe.each(Object.entries(INSTALL_COMMANDS))('with %s', (_manager, install) =
     synthesize(PROGRAM);
     Yaml.save(join(folder, 'dist/namespace.yaml'), [QUOTA, DEFAULT_DENY]);
     expect(prove()).toMatchObject({ status: 1, stdout: expect.stringMatching(/defaultDeny:\s+true/) });
-    synthesize(changed(PROGRAM, snippet('how-to/run-on-your-platform', '-import')));
+    synthesize(changed(PROGRAM, snippet('how-to/run-on-your-platform', '-const resources')));
     expect(prove()).toMatchObject({ status: 0 });
     rmSync(join(folder, 'dist/namespace.yaml'));
 
