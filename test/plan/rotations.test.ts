@@ -1,7 +1,7 @@
 /** Goal: no merge revokes a password with which pods still log in. */
 import { Chart, Size, Testing, Yaml } from 'cdk8s';
 import { planOf } from './manifests';
-import { Credentials, Engine, StatefulDatabase } from '../../src';
+import { Credentials, DatabaseRole, Engine, StatefulDatabase } from '../../src';
 import { planText } from '../../src/report/plan/text';
 import { deployment } from '../connections/clients';
 
@@ -49,4 +49,33 @@ test('the next rotation passes, unless a workload still names the Secret of the 
 test('a lower version passes, and warns if a pooler forgets the higher one', () => {
   expect(answer([2], [1])).toMatch(PASSES);
   expect(answer([2], [1], (servers) => servers.addPooler())).toMatch(/WARNING.*forgets the login shop_v2.*Exit 0/);
+});
+
+describe('a chart that takes the password from a Secret', () => {
+  const from = (name: string, key: string) => ({ name: key.toUpperCase(), valueFrom: { secretKeyRef: { name, key } } });
+  const user = (value: string) => ({ name: 'LOGIN', value });
+  type Variables = (owner: DatabaseRole) => object[];
+  const withChart =
+    (variables: Variables): More =>
+    (servers, chart) => {
+      const shop = servers.database('shop');
+      shop.addConnectionSecret('connection');
+      deployment(chart, 'chart', [{ name: 'DATABASE', value: 'shop' }, ...variables(shop.owner)]);
+    };
+
+  test.each<[string, Versions, Versions, Variables]>([
+    ['a connection Secret', [1], [2], () => [from('connection', 'password'), user('shop')]],
+    ['a connection Secret, on the way back', [2], [1], () => [from('connection', 'password'), user('shop_v2')]],
+    ["the role's Secret", [1], [2], ({ secretName }) => [from(secretName, 'password'), user('shop')]],
+  ])('is locked out with a fixed user and %s', (_, before, after, variables) =>
+    expect(answer(before, after, withChart(variables))).toMatch(
+      /BREAKS.*Deployment chart gets the password of.*Exit 1/,
+    ),
+  );
+
+  test.each<[string, Variables]>([
+    ['the key username', () => [from('connection', 'password'), from('connection', 'username')]],
+    ['the key uri', () => [from('connection', 'uri')]],
+    ['the user and Secret of the role', (owner) => [from(owner.secretName, 'password'), user(owner.user)]],
+  ])('passes with %s', (_, variables) => expect(answer([1], [2], withChart(variables))).toMatch(PASSES));
 });

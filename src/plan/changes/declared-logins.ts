@@ -1,0 +1,41 @@
+/** The logins that a StatefulDatabase declares. */
+import type { Manifests } from '../../manifest/objects';
+import type { Subject } from '../../subject';
+import { configNamed, valuesOf } from '../../subject/names/configs';
+import { configReferences } from '../../subject/names/references';
+
+export interface Login {
+  readonly user: string;
+  readonly role: string;
+  readonly version: number;
+  /** Whether it is the highest version, which `connect` gives to workloads. */
+  readonly isCurrent: boolean;
+  readonly secret?: string;
+  /** The Secrets of `addConnectionSecret` that have its password. */
+  readonly connectionSecrets: readonly string[];
+}
+
+/** The rows of a file that constructs/accounts/declarations.ts writes. */
+function readRows(set: Subject, manifests: Manifests, file: 'declared' | 'sources' | 'connection-secrets'): string[][] {
+  for (const { kind, name } of configReferences(set.manifest.object.spec.template.spec)) {
+    const config = configNamed(manifests, set.namespace, kind, name);
+    const values = config && valuesOf(config);
+    if (values?.has('declared')) return (values.get(file) ?? '').split('\n').map((line) => line.split('\t'));
+  }
+  return [];
+}
+
+export function readLogins(set: Subject, manifests: Manifests): Login[] {
+  const secrets = new Map(readRows(set, manifests, 'sources').map(([key, secret]) => [key, secret]));
+  const rows = readRows(set, manifests, 'declared').filter((row) => row[0] === 'login' && row.length > 3);
+  const connections = readRows(set, manifests, 'connection-secrets');
+  const current = new Map(rows.map(([, user, role]) => [role, user]));
+  return rows.map(([, user, role, key]) => ({
+    user,
+    role,
+    version: user === role ? 1 : Number(user.slice(`${role}_v`.length)),
+    isCurrent: current.get(role) === user,
+    secret: secrets.get(key),
+    connectionSecrets: connections.filter((row) => row[1] === user).map(([name]) => name),
+  }));
+}
