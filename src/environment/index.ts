@@ -14,7 +14,7 @@ import {
 import type { JsonObject } from '../manifest/json';
 import { provisionerOf } from './provisioners';
 import { typed } from '../manifest/api/typed';
-import type { NodeSelector, NodeSelectorTerm } from '../manifest/api/types';
+import type { NodeSelector, NodeSelectorTerm, PersistentVolumeClaimSpec } from '../manifest/api/types';
 import { same } from '../manifest/compare';
 import { annotationOf, labelsOf, sortedEntries } from '../manifest/metadata';
 import type { ManifestObject, Manifests, StorageClass as StorageClassObject, WrittenObject } from '../manifest/objects';
@@ -70,6 +70,8 @@ export interface Cluster {
   readonly volumes: readonly Volume[];
   /** Whether undescribed classes are assumed to exist, and volumes of classes without a provisioner. */
   readonly assumesStorage: boolean;
+  /** The PVCs in the manifests that name a volume, or refuse every class. Each name is `namespace/name`. */
+  readonly staticClaims: readonly { readonly name: string; readonly spec: PersistentVolumeClaimSpec }[];
   /** The labels of the namespaces in the manifests. */
   readonly namespaces: { readonly [name: string]: Labels };
   /** The claims in the manifests, as `namespace/name`, without those that only repeat a claim template. */
@@ -104,6 +106,9 @@ export function clusterOf(profile: ClusterProfile | undefined, manifests: Manife
     storageClasses: unionByName(profileClasses(profile), manifests.storageClasses.map(readStorageClass)),
     volumes: unionByName(profileVolumes(profile), coreObjects('PersistentVolume').map(readVolume)),
     assumesStorage: profile?.storageClasses === undefined && profile?.volumes === undefined,
+    staticClaims: manifests.claims
+      .map(({ namespace, name, object }) => ({ name: `${namespace}/${name}`, spec: object.spec }))
+      .filter(({ spec }) => spec.volumeName || spec.storageClassName === ''),
     namespaces: Object.fromEntries(namespaces.map(({ name, raw }) => [name, labelsOf(raw)])),
     claims: ownClaims.map(({ namespace, name }) => `${namespace}/${name}`),
   };

@@ -9,7 +9,8 @@ import { Cluster, ClusterNode, provisions, StorageClass, Volume } from '..';
 import { plural } from '../../base/format';
 import { BINDS_AT_ONCE, BINDS_NEVER, BINDS_WITH_POD } from '../../cluster/placement';
 import type { PersistentVolumeClaimSpec } from '../../manifest/api/types';
-import { classNameOf } from '../../manifest/claims';
+import { claimSpec, classNameOf } from '../../manifest/claims';
+import type { JsonObject } from '../../manifest/json';
 import type { PersistentVolumeClaim } from '../../manifest/objects';
 import { quantityOf } from '../../manifest/quantity';
 import { selects } from '../../manifest/selector';
@@ -46,7 +47,7 @@ export function storageOf(
   const namedClass = classNameOf(template);
   const knownClass = classOf({ cluster }, template);
   const className = namedClass ?? knownClass?.name ?? '';
-  const classVolumes = cluster.volumes.filter(({ storageClassName }) => storageClassName === className);
+  const classVolumes = volumesMeantFor(template, cluster, isOwnClaim);
   const volumes = classVolumes.filter((volume) => fits(volume, claim, isOwnClaim));
 
   if (knownClass !== undefined && provisions(knownClass)) {
@@ -62,6 +63,28 @@ export function storageOf(
     return { ...storage, description: `${storage.description} (assumed)` };
   }
   return staticStorage(volumes, knownClass, className, nodes, name, notes);
+}
+
+/**
+ * The volumes of the class of a PVC. One that names no class may get a default that the files do not show. A volume
+ * without a class is then taken for its own only if it fits, and no other PVC asks for it.
+ */
+export function volumesMeantFor(
+  template: JsonObject,
+  cluster: Cluster,
+  isOwnClaim: (claim: string) => boolean,
+): Volume[] {
+  const claim = claimSpec(template);
+  const className = classNameOf(template) ?? classOf({ cluster }, template)?.name;
+  const volumes = cluster.volumes.filter(({ storageClassName }) => storageClassName === (className ?? ''));
+  if (className !== undefined || !cluster.assumesStorage || claim.selector || claim.volumeName) return volumes;
+  const others = cluster.staticClaims.filter(({ name }) => !isOwnClaim(name));
+  const free = new Set(volumes.filter((volume) => !others.some(({ spec }) => spec.volumeName === volume.name)));
+  for (const { name, spec } of others.filter((other) => !other.spec.volumeName)) {
+    const taken = [...free].find((volume) => fits(volume, spec, (reserved) => reserved === name));
+    if (taken) free.delete(taken);
+  }
+  return [...free].filter((volume) => fits(volume, claim, isOwnClaim));
 }
 
 /** An undescribed class, or a class with undescribed volumes, is assumed to suit the claims. */

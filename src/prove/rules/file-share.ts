@@ -4,13 +4,16 @@ import { workloadRule } from './rule';
 import { ifRunning } from './running-set';
 import { type Server, serversOf } from './servers';
 import { defaultClass } from '../../environment';
+import { volumesMeantFor } from '../../environment/placement/storage';
 import { provisionerOf } from '../../environment/provisioners';
 import { userOf } from '../../images/data-folders';
 import { typed } from '../../manifest/api/typed';
 import type { PersistentVolumeSpec, StorageClass, Volume } from '../../manifest/api/types';
 import { claimSpec, classNameOf, volumeSpec } from '../../manifest/claims';
+import { objectName } from '../../manifest/metadata';
 import { ofKind } from '../../manifest/nearby';
 import type { Manifests } from '../../manifest/objects';
+import { claimsFrom } from '../../manifest/template-claims';
 import type { Pods } from '../../subject/pods';
 
 const id = 'hygiene/file-share';
@@ -64,9 +67,11 @@ function shareOf(subject: Pods, manifests: Manifests, volume: string, user: numb
   if (claim === undefined) return isShare(podVolume) ? `volume ${volume}` : undefined;
   const className = classNameOf(claim) ?? defaultClass(subject.cluster)?.name ?? '';
   const bound = claimSpec(claim).volumeName ?? '';
-  const candidates = persistentVolumes(manifests).filter(({ name, raw }) =>
-    bound === '' ? (volumeSpec(raw).storageClassName ?? '') === className : name === bound,
-  );
+  const isOwnClaim = subject.claims.some(({ name }) => name === volume)
+    ? claimsFrom(subject.manifest, claim)
+    : (name: string) => name === `${subject.namespace}/${objectName(claim)}`;
+  const names = bound === '' ? volumesMeantFor(claim, subject.cluster, isOwnClaim).map(({ name }) => name) : [bound];
+  const candidates = persistentVolumes(manifests).filter(({ name }) => names.includes(name));
   if (candidates.length > 0) {
     if (!candidates.every(({ raw }) => isShare(volumeSpec(raw)))) return undefined;
     return `PersistentVolume ${candidates[0].name}`;
