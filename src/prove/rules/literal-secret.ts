@@ -4,6 +4,7 @@ import { workloadRule } from './rule';
 import { anyOf, inSequence } from '../../base/patterns';
 import { ENGINES } from '../../images';
 import type { Container } from '../../manifest/api/types';
+import { databaseName, serverPods } from '../../subject/pod-groups';
 import type { Pods } from '../../subject/pods';
 
 const id = 'hygiene/literal-secret';
@@ -58,13 +59,19 @@ const hasSecret = (text: string): boolean =>
     return secret !== '' && !SWITCH.test(secret) && !REFERENCE.test(secret) && !/^[$%*x]+$|^<|\$/i.test(secret);
   });
 
+/** The other pods of a StatefulDatabase get the names of its Secrets in such variables. */
+function namesOwnSecret(workload: Pods, name: string, value: string): boolean {
+  const database = databaseName(serverPods(workload));
+  return database !== '' && name.endsWith('SECRET') && value.startsWith(`${database}-`);
+}
+
 export const literalSecret = workloadRule({
   id,
   title: 'no password is written in the manifest',
   check: (subject) =>
     containersOf(subject).flatMap(({ container, path }) => [
       ...(container.env ?? []).flatMap(({ name, value = '' }, index) => {
-        if (!isLiteralSecret(name, value)) {
+        if (!isLiteralSecret(name, value) || namesOwnSecret(subject, name, value)) {
           if (!hasSecret(value)) return [];
           return [found(id, subject, [...path, 'env', index, 'value'], inside(subject, container, name))];
         }

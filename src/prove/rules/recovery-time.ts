@@ -1,3 +1,4 @@
+import { settingsIn } from './data-mounts';
 import { found, runningContainers, workloadTitle } from './pods';
 import { workloadRule } from './rule';
 import { engineOf } from '../../images';
@@ -15,11 +16,11 @@ const MIN_SECONDS = 300;
 export const recoveryTime = workloadRule({
   id,
   title: 'a database has time to recover before a probe kills it',
-  check: (subject) =>
+  check: (subject, manifests) =>
     runningContainers(subject).flatMap(({ container, path }) => {
       const { name: engine = '', failsInRecovery } = engineOf(container) ?? {};
-      const fails = (each: Probe): boolean => failsInRecovery?.test(probeText(each, container)) ?? false;
-      const [field, probe] = killingProbe(container, fails);
+      if (failsInRecovery === undefined) return [];
+      const [field, probe] = killingProbe(container, failsInRecovery, settingsIn(subject, manifests, container).files);
       if (probe === undefined || secondsOf(probe) >= MIN_SECONDS) return [];
       return [
         found(id, subject, [...path, field], {
@@ -43,10 +44,18 @@ export const recoveryTime = workloadRule({
  * succeeded (kubelet, prober/worker.go:doProbe).
  */
 function killingProbe(
-  { startupProbe, livenessProbe }: Container,
-  fails: (probe: Probe) => boolean,
+  container: Container,
+  failsInRecovery: RegExp,
+  files: ReadonlyMap<string, string>,
 ): ['startupProbe' | 'livenessProbe', Probe | undefined] {
+  const { startupProbe, livenessProbe } = container;
+  const fails = (probe: Probe): boolean => failsInRecovery.test(probeText(probe, container));
   if (startupProbe !== undefined && fails(startupProbe)) return ['startupProbe', startupProbe];
+  // A mounted script with such a check holds the liveness probe back. It may do more, so its own time is not judged.
+  const scripts = (startupProbe?.exec?.command ?? [])
+    .flatMap((word) => word.split(/\s/))
+    .flatMap((word) => files.get(word) ?? []);
+  if (scripts.some((script) => failsInRecovery.test(`exec ${script}`))) return ['startupProbe', undefined];
   return ['livenessProbe', livenessProbe !== undefined && fails(livenessProbe) ? livenessProbe : undefined];
 }
 
