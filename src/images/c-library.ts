@@ -13,14 +13,24 @@ const GLIBC: readonly (readonly [tag: RegExp, release: string])[] = [
 /** Repositories whose tags are of Debian unless they say `alpine`. */
 const OF_DEBIAN = ['library/postgres', 'postgis/postgis', 'pgvector/pgvector'];
 
+/** Tags without a name of Debian: the README of github.com/pgvector/pgvector, and postgis/docker-postgis's Dockerfiles. */
+const BUILT_ON: readonly (readonly [image: RegExp, debian: string])[] = [
+  [/(?:^|\/)pgvector\/pgvector:(?:0\.8\.\d+-)?pg1[3-8]$/, 'bookworm'],
+  [/(?:^|\/)postgis\/postgis:1[4-7]-3\.5$/, 'bullseye'],
+  [/(?:^|\/)postgis\/postgis:18-3\.6$/, 'trixie'],
+];
+
 /** `glibc 2.36`, `musl`, or `glibc` of an unknown release. Undefined if the image does not show it. */
 export function cLibraryOf(image: string): string | undefined {
   const tag = tagOf(image);
   if (/(?:^|-)alpine/.test(tag)) return 'musl';
-  const [, release] = GLIBC.find(([pattern]) => pattern.test(tag)) ?? [];
+  const [, system = tag] = BUILT_ON.find(([pattern]) => pattern.test(`${repositoryOf(image)}:${tag}`)) ?? [];
+  const [, release] = GLIBC.find(([pattern]) => pattern.test(system)) ?? [];
   if (release !== undefined) return `glibc ${release}`;
   return tag !== '' && OF_DEBIAN.includes(repositoryOf(image)) ? 'glibc' : undefined;
 }
+
+export const isExactLibrary = (library: string | undefined): boolean => library !== undefined && library !== 'glibc';
 
 /** Whether both libraries are known, and known to differ. */
 export function isOtherLibrary(from: string | undefined, to: string | undefined): boolean {

@@ -3,7 +3,11 @@ import { READY_PEERS } from '../../cluster/problem';
 import type { Engine } from '../engine';
 import { ALWAYS } from '../fact';
 
-const { clientPorts, shutdown } = POSTGRESQL;
+/**
+ * The facts of the server that Patroni does not change. It replaces the entry point and its variables, writes the
+ * addresses and the paths of keys, and raises the settings of a standby. Upgrades are judged by the image alone.
+ */
+const { clientPorts, shutdown, sortsByCLibrary, onFileShares, failsInRecovery, memory, sharedMemory } = POSTGRESQL;
 
 /** The program, or a script of its name. */
 const STARTS = /^[^\s=]* (?:(?:\S*\/)?(?:ba)?sh )?(?:\S*\/)?patroni(?:\.sh)?(?:\s|$)/;
@@ -38,4 +42,9 @@ export const PATRONI: Engine = {
   keepsData: true,
   needsOwner: ALWAYS,
   shutdown,
+  sortsByCLibrary,
+  onFileShares,
+  failsInRecovery,
+  memory,
+  sharedMemory,
 };

@@ -9,6 +9,7 @@ import type { Container, PodSpec } from '../../manifest/api/types';
 import { perObject } from '../../manifest/per-object';
 import { isKind } from '../../manifest/registered';
 import { podSpec } from '../../manifest/workloads';
+import { databaseName, readTemplate } from '../../subject/pod-groups';
 import { workloadPods, type Pods } from '../../subject/pods';
 import type { ObjectChange } from './object-change';
 import type { UnchangedSet, UpdatedSet } from './set-change';
@@ -48,7 +49,12 @@ export const deploymentServers = perObject(
   },
 );
 
-export const runsDatabase = ({ kind, raw }: WrittenObject): boolean =>
-  ['StatefulSet', 'Deployment'].includes(kind) &&
-  (ENGINE_ANNOTATION in annotationsOf(raw) ||
-    podSpec(raw).containers.some((each) => isServer(each) && engineOf(each)?.keepsData));
+/** The other pods of a StatefulDatabase have its image only for the client programs. */
+export function runsDatabase(object: WrittenObject): boolean {
+  const { kind, raw } = object;
+  if (!['StatefulSet', 'Deployment'].includes(kind) || databaseName(readTemplate(object)) !== '') return false;
+  return (
+    ENGINE_ANNOTATION in annotationsOf(raw) ||
+    podSpec(raw).containers.some((each) => isServer(each) && engineOf(each)?.keepsData)
+  );
+}

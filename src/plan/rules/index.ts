@@ -243,8 +243,12 @@ function findSetConsequences(change: SetChange): Consequence[] {
   return found.some(({ rule }) => rule === 'recreated') ? found.filter(({ rule }) => rule !== 'rollout') : found;
 }
 
+/** A switch of certificates that passes is an ordinary rollout. */
+const replacedBy = ({ rule, fails }: Consequence): readonly Consequence['rule'][] =>
+  rule === 'certificates' && !fails ? [] : (REPLACES[rule] ?? []);
+
 const withoutReplaced = (all: readonly Consequence[]): Consequence[] =>
-  all.filter(({ rule }) => !all.some((other) => REPLACES[other.rule]?.includes(rule)));
+  all.filter(({ rule }) => !all.some((other) => replacedBy(other).includes(rule)));
 
 /** If a tool forces the change, the refusal stops nothing. */
 const setRank = ({ rule, headline, fails }: Consequence): number =>

@@ -3,6 +3,7 @@ import { writeInDatabase } from './database-advice';
 import { found, POD, podOf, workloadTitle } from './pods';
 import type { StaticRule } from './rule';
 import { inProse } from '../../base/format';
+import { imageWithExtensions } from '../../images/extension-images';
 import { BUNDLED_EXTENSIONS } from '../../images/parameters/recorded';
 import { repositoryOf, tagOf } from '../../images/reference';
 import { ENGINE_ANNOTATION } from '../../manifest/annotations';
@@ -27,11 +28,19 @@ export const extensions: StaticRule = {
         severity: 'error',
         message: `${workloadTitle(subject)} declares ${inProse(missing)}, which the official image does not have`,
         reason: 'the servers cannot apply the declarations, so new logins and migrations wait forever',
-        advice: `${writeInDatabase('image')}, with one that has it, such as that of pgvector/pgvector or postgis/postgis`,
+        advice: adviseImage(subject, missing),
       }),
     ];
   },
 };
+
+/** An image with another C library would harm the indexes of a database that runs. */
+export function adviseImage(set: Subject, missing: readonly string[]): string {
+  const [{ image = '' }] = podOf(set).containers;
+  const published = imageWithExtensions(image, missing);
+  if (published !== undefined) return writeInDatabase(`image: '${published}'`);
+  return `${writeInDatabase('image')}, with one that has ${inProse(missing)}. If the database has data, build it FROM ${image}, so that text is sorted as before`;
+}
 
 export function findMissingExtensions(set: Subject, manifests: Manifests): string[] {
   if (annotationOf(set.manifest.raw, ENGINE_ANNOTATION) !== 'postgresql') return [];

@@ -5,6 +5,8 @@ import { engineOf } from '../../images';
 import { startOf } from '../../images/container';
 import { DIALECTS } from '../../images/parameters';
 import { isProduct, type Product, productOf } from '../../images/parameters/table';
+import { PATRONI } from '../../images/servers/patroni';
+import type { Settings } from '../../images/settings';
 import { ENGINE_ANNOTATION } from '../../manifest/annotations';
 import type { Container } from '../../manifest/api/types';
 import { isObject, type Json } from '../../manifest/json';
@@ -31,6 +33,14 @@ export function givenParameters(workload: Pods, manifests: Manifests): GivenPara
     const { files } = settingsIn(workload, manifests, container);
     return { container, path, product, values: new Map(DIALECTS[product].read(words, files)) };
   });
+}
+
+/** The settings of a container, with the parameters that a StatefulDatabase gives to Patroni as options. */
+export function settingsWithParameters(workload: Pods, manifests: Manifests, container: Container): Settings {
+  const settings = settingsIn(workload, manifests, container);
+  if (engineOf(container) !== PATRONI) return settings;
+  const given = givenParameters(workload, manifests).find((each) => each.container === container);
+  return { ...settings, options: new Map([...settings.options, ...(given?.values ?? [])]) };
 }
 
 /** The scripts of a StatefulDatabase pass their arguments on. Those of Galera have no dashes, and Patroni has JSON. */

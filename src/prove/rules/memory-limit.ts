@@ -1,4 +1,4 @@
-import { settingsIn } from './data-mounts';
+import { settingsWithParameters } from './given-parameters';
 import { found, runningContainers, workloadTitle } from './pods';
 import { workloadRule } from './rule';
 import { inProse } from '../../base/format';
@@ -28,7 +28,7 @@ export const memoryLimit = workloadRule({
       const limit = bytesIn(written ?? 0);
       if (limit <= 0) return [];
       const engine = engineOf(container);
-      const settings = settingsIn(subject, manifests, container);
+      const settings = settingsWithParameters(subject, manifests, container);
       const hasDefaults = settings.isWhole && settings.command === '' && imageFactsOf(container) !== undefined;
       const all = allocationsOf(engine, settings, limit, hasDefaults);
       const taken = all.reduce((sum, { bytes }) => sum + bytes, 0);

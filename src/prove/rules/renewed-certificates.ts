@@ -5,6 +5,7 @@ import { containersOf, found, type LocatedContainer, runningContainers, workload
 import { workloadRule } from './rule';
 import { engineOf } from '../../images';
 import type { Manifests } from '../../manifest/objects';
+import { isJob, serverPods } from '../../subject/pod-groups';
 import type { Pods } from '../../subject/pods';
 
 const id = 'hygiene/renewed-certificates';
@@ -23,6 +24,8 @@ export const renewedCertificates = workloadRule({
   title: 'a renewed certificate reaches the server',
   aboutService: true,
   check: (subject, manifests) => {
+    // Each run has a new pod, which reads the Secret anew.
+    if (isJob(serverPods(subject))) return [];
     const uses = usesOf(subject).filter(
       ({ secret }) => makerOfSecret(manifests, subject.namespace, secret)?.kind === 'Certificate',
     );

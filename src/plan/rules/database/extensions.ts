@@ -1,5 +1,5 @@
 /** A StatefulDatabase declares an extension that the official image of PostgreSQL does not have. */
-import { findMissingExtensions } from '../../../prove/rules/extensions';
+import { adviseImage, findMissingExtensions } from '../../../prove/rules/extensions';
 import type { Consequence } from '../../report';
 import { detail, listed } from '../details';
 import { ruleFor } from '../rule';
@@ -16,7 +16,7 @@ export const missingExtensions = ruleFor(['updated', 'unchanged'], (change): Con
     fails: true,
     details: [
       detail('extension', `the official image has no ${listed(missing)}, so new logins and migrations wait forever`),
-      detail('instead', 'write an image that has it, such as that of pgvector/pgvector or postgis/postgis'),
+      detail('instead', adviseImage(change.after, missing)),
     ],
   };
 });
