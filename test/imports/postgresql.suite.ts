@@ -63,6 +63,7 @@ const describeTarget = (): Promise<string> =>
 
 async function expectImported(log: string): Promise<void> {
   expect(log).toMatch(/^0: .*shop has 2 tables/s);
+  expect(log).toMatch(/WARNING: Row-level security does not apply to app\b.*\n  public\.orders\n/);
   expect(log).not.toMatch(/hunter2|p@ss|p%40ss/);
   expect(await ask(TARGET, 'shop', CONTENT)).toBe(await ask(SOURCE, 'old-shop', CONTENT));
   expect(await ask(TARGET, 'shop', `${OWNERS}; SELECT has_table_privilege('app', 'projections', 'INSERT')`)).toBe(
@@ -108,6 +109,33 @@ test('pg_dumpall of two databases needs both declared, or a choice', async () =>
   expect(log).toContain('Left out: ALTER DATABASE "old-shop" SET "app.token"');
   expect(log).toContain('Left out: CREATE EVENT TRIGGER watching');
 });
+
+test('row-level security: the log names the tables that the owner sees whole, and both remedies hide rows', async () => {
+  await ask(
+    SOURCE,
+    'postgres',
+    `CREATE DATABASE tenants; \\connect tenants
+    CREATE TABLE plain (); CREATE TABLE "Open" AS SELECT generate_series(1, 10) AS tenant; CREATE TABLE forced AS TABLE "Open";
+    CREATE POLICY own ON "Open" USING (tenant = 3); ALTER TABLE "Open" ENABLE ROW LEVEL SECURITY;
+    CREATE POLICY own ON forced USING (tenant = 3); ALTER TABLE forced ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY;`,
+  );
+  const log = await importOutput(`{ pg_dump -h ${SOURCE} tenants; dropdb -h ${SOURCE} tenants; }`, {
+    shop: { user: 'app' },
+  });
+  expect(log).toMatch(/^0: /);
+  expect(log.match(/(?<=^  )public\..*/gm)).toEqual(['public."Open"']);
+  const rowsOf = (role: string) =>
+    ask(TARGET, 'shop', `SET ROLE ${role}; SELECT count(*) FROM "Open"; SELECT count(*) FROM forced`);
+  expect(await rowsOf('app')).toBe('10\n1');
+  await ask(TARGET, 'shop', 'CREATE ROLE web; GRANT SELECT ON "Open", forced TO web');
+  expect(await rowsOf('web')).toBe('1\n1');
+  const [statement] = /ALTER TABLE NAME [A-Z ]+[A-Z]/.exec(log)!;
+  await ask(TARGET, 'shop', `SET ROLE app; ${statement.replace('NAME', 'public."Open"')}`);
+  expect(await rowsOf('app')).toBe('1\n1');
+});
+
+test('row-level security: a database without it gets no warning', async () =>
+  expect(await importOutput(`pg_dump -h ${SOURCE} billing`, { billing: {} })).toMatch(/^0: (?!.*Row-level)/s));
 
 test('each database goes to its own owner', async () => {
   const declared = { 'old-shop': SHOP.shop, 'billing': {}, 'new': {} };

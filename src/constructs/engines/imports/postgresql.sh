@@ -93,6 +93,20 @@ load_policies() {
   done
 }
 
+# Policies do not hold for the owner of a table. They are not forced here, because the application may have been the
+# owner at the source too. The dump could have set the search path of the database.
+warn_of_row_security() {
+  tables=$(in_database <<'SQL'
+SET search_path = pg_catalog;
+SELECT '  ' || oid::regclass FROM pg_class WHERE relrowsecurity AND NOT relforcerowsecurity ORDER BY 1;
+SQL
+  )
+  if [ -z "$tables" ]; then return 0; fi
+  echo "WARNING: Row-level security does not apply to $owner, which now owns these tables of $database, and can read and change all of their rows:"
+  echo "$tables"
+  echo 'If the application relies on their policies, connect it as a role of addRole with Access.READ_WRITE, or run ALTER TABLE NAME FORCE ROW LEVEL SECURITY for each.'
+}
+
 import_database() {
   importer_password=$(new_password)
   create_database
@@ -101,6 +115,7 @@ import_database() {
   true > "$POLICIES"
   print_sql "$source_database" | as_owner
   load_policies
+  warn_of_row_security
   as_owner <<< 'SET client_min_messages = error; ANALYZE;'
   change_extension_tables 'REVOKE %s ON %s FROM %I'
   drop_importer
