@@ -2,18 +2,16 @@ import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 import { CertificateOptions, PrometheusOptions } from './add-on-options';
 import { createCertificate } from './certificate';
-import { completeProps } from './default-props';
-import { Defaults, hasDefaults, remindOfDefaults, requireDefaults } from './defaults';
+import { DatabaseState } from './database-state';
+import { remindOfDefaults, requireDefaults } from './defaults';
 import { createPrometheusRule, createServiceMonitor, metricsLabels } from './monitoring';
 import { checkServiceType } from './network-policy';
-import { createParts, DatabaseParts } from './parts';
 import { StatefulDatabaseProps } from './stateful-database-props';
 import { dns1035Label } from '../../admission/names';
 import { LogicalDatabaseOptions } from '../accounts/accounts-options';
 import { LogicalDatabase } from '../accounts/logical-database';
 import { PoolerOptions } from '../connections/options';
 import * as kplus from '../kplus';
-import { watchChildren } from '../overrides';
 import { refuse } from '../validation/refuse';
 import { requireName } from '../validation/require';
 import { ClientService, NamedServiceOptions } from '../workload/client-service';
@@ -21,7 +19,7 @@ import { namedService } from '../workload/services';
 import { StatefulWorkload } from '../workload/stateful-workload';
 
 /**
- * A database: servers that replicate each other, a PVC for each server, Services for clients, and a disruption
+ * A database: servers that replicate each other, a PVC for each server, Services for clients, and a
  * PodDisruptionBudget. The engine chooses safe settings; to override one, set the property of that name.
  *
  * `ApiObject.of(database)` is the StatefulSet, for JSON patches. `database.workload` accepts sidecars, tolerations and
@@ -37,22 +35,25 @@ export class StatefulDatabase extends Construct {
   /** The name of the Secret with the passwords of the servers themselves. Undefined if they have none. */
   public readonly credentialsSecretName?: string;
 
-  private readonly defaultName: string;
-  private readonly isClosedByDefault: boolean;
-  private parts: DatabaseParts;
-  /** Whether the program may hold or have changed one of the parts, so that they cannot be created anew. */
-  private isInUse = false;
+  /** All private state is in one member, whose name no subclass is likely to have. */
+  private readonly statefulDatabaseState: DatabaseState;
 
   /** @throws if the engine does not support these properties */
   constructor(scope: Construct, id: string, props: StatefulDatabaseProps) {
     super(scope, id);
     requireDefaults(this, props.defaults);
     remindOfDefaults(this, props.defaults);
-    this.defaultName = id.toLowerCase();
-    this.isClosedByDefault = props.clients === undefined && hasDefaults(props, Defaults.V1_4);
-    this.parts = this.createParts(completeProps(this, props));
-    this.credentialsSecretName = this.parts.accounts.credentials?.secretName;
-    watchChildren(this, () => (this.isInUse = true));
+    this.statefulDatabaseState = new DatabaseState(this, id, props, this.certificateNames);
+    this.credentialsSecretName = this.statefulDatabaseState.parts.accounts.credentials?.secretName;
+    // A copy such as `{ ...database }` has only own properties.
+    Object.defineProperty(this, 'workload', {
+      enumerable: true,
+      configurable: true,
+      get: () => Reflect.get(Object.getPrototypeOf(this), 'workload', this),
+      set: (value) => {
+        Object.defineProperty(this, 'workload', { value, writable: true });
+      },
+    });
   }
 
   /**
@@ -60,7 +61,7 @@ export class StatefulDatabase extends Construct {
    * `AnyRelease.of(database.workload)`.
    */
   public get workload(): StatefulWorkload {
-    return this.use().servers.workload;
+    return this.statefulDatabaseState.use().servers.workload;
   }
 
   /**
@@ -72,7 +73,7 @@ export class StatefulDatabase extends Construct {
    * @throws if the engine cannot do that, or does not allow the names
    */
   public addDatabase(name: string, options: LogicalDatabaseOptions = {}): LogicalDatabase {
-    const { accounts } = this.use();
+    const { accounts } = this.statefulDatabaseState.use();
     return LogicalDatabase._of(accounts, accounts.addDatabase(name, options));
   }
 
@@ -83,7 +84,7 @@ export class StatefulDatabase extends Construct {
    * @throws if there is none
    */
   public database(name: string): LogicalDatabase {
-    const { accounts } = this.use();
+    const { accounts } = this.statefulDatabaseState.use();
     return LogicalDatabase._of(accounts, accounts.database(name));
   }
 
@@ -96,7 +97,7 @@ export class StatefulDatabase extends Construct {
    * @throws if the engine is not PostgreSQL
    */
   public addPooler(options: PoolerOptions = {}): ApiObject {
-    return this.use().connections.addPooler(options);
+    return this.statefulDatabaseState.use().connections.addPooler(options);
   }
 
   /**
@@ -111,12 +112,12 @@ export class StatefulDatabase extends Construct {
    * @throws if the call comes too late
    */
   public addCertificate(options?: CertificateOptions): ApiObject {
-    const { props, workload } = this.parts.servers;
+    const { props, workload } = this.statefulDatabaseState.parts.servers;
     if (props.tlsSecretName === undefined) {
       const tlsSecretName = `${workload.name}-certificate`;
-      this.turnOn('addCertificate', { tlsSecretName }, `tlsSecretName: '${tlsSecretName}'`);
+      this.statefulDatabaseState.turnOn('addCertificate', { tlsSecretName }, `tlsSecretName: '${tlsSecretName}'`);
     }
-    return createCertificate(() => this.parts.servers, options);
+    return createCertificate(() => this.statefulDatabaseState.parts.servers, options);
   }
 
   /**
@@ -130,8 +131,9 @@ export class StatefulDatabase extends Construct {
    * @throws if the call comes too late, or if `metrics` is false
    */
   public addMonitor(options: PrometheusOptions = {}): ApiObject {
-    if (this.parts.servers.props.metrics === undefined) this.turnOn('addMonitor', { metrics: true }, 'metrics: true');
-    return createServiceMonitor(this.parts.servers, options);
+    if (this.statefulDatabaseState.parts.servers.props.metrics === undefined)
+      this.statefulDatabaseState.turnOn('addMonitor', { metrics: true }, 'metrics: true');
+    return createServiceMonitor(this.statefulDatabaseState.parts.servers, options);
   }
 
   /**
@@ -142,7 +144,7 @@ export class StatefulDatabase extends Construct {
    * @returns the PrometheusRule, for JSON patches
    */
   public addAlerts(options: PrometheusOptions = {}): ApiObject {
-    return createPrometheusRule(() => this.parts.servers, options);
+    return createPrometheusRule(() => this.statefulDatabaseState.parts.servers, options);
   }
 
   /**
@@ -152,7 +154,7 @@ export class StatefulDatabase extends Construct {
    * @throws if the engine has no such Service
    */
   public clientHost(service: string): string {
-    return `${this.parts.servers.workload.name}-${this.serviceOfEngine(service).name}`;
+    return `${this.statefulDatabaseState.parts.servers.workload.name}-${this.serviceOfEngine(service).name}`;
   }
 
   /**
@@ -166,13 +168,13 @@ export class StatefulDatabase extends Construct {
    */
   public addService(name: string, options: NamedServiceOptions): ApiObject {
     requireName(this, 'the name of a Service', name, dns1035Label);
-    if (this.isClosedByDefault) checkServiceType(this, options.type);
+    if (this.statefulDatabaseState.options.isClosedByDefault) checkServiceType(this, options.type);
     const like = options.like === undefined ? undefined : this.serviceOfEngine(options.like);
     const namesake = this.node.children
       .filter(ApiObject.isApiObject)
       .find((each) => each.kind === 'Service' && each.name === name);
     if (namesake) this.node.tryRemoveChild(namesake.node.id);
-    const { servers } = this.use();
+    const { servers } = this.statefulDatabaseState.use();
     const labels = { ...servers.props.labels, ...options.labels };
     if (name === `${servers.workload.name}-metrics`) Object.assign(labels, metricsLabels(servers));
     if (!this.certificateNames.includes(name) && !name.endsWith('-metrics')) this.certificateNames.push(name);
@@ -189,7 +191,7 @@ export class StatefulDatabase extends Construct {
    * @deprecated Write `database(name).connect(workload)`, which adds the Deployment `<name>-accounts`.
    */
   public clientEnvironment(name: string): { [name: string]: kplus.EnvValue } {
-    return this.use().connections.environment(name);
+    return this.statefulDatabaseState.use().connections.environment(name);
   }
 
   /**
@@ -202,37 +204,8 @@ export class StatefulDatabase extends Construct {
     this.workload.accept(rule, reason);
   }
 
-  private use(): DatabaseParts {
-    this.isInUse = true;
-    return this.parts;
-  }
-
-  private createParts(props: StatefulDatabaseProps): DatabaseParts {
-    const { certificateNames, isClosedByDefault } = this;
-    return createParts(this, props, { name: props.name ?? this.defaultName, certificateNames, isClosedByDefault });
-  }
-
-  /** Engines read their properties only once, so the parts are created anew. */
-  private turnOn(method: string, property: Partial<StatefulDatabaseProps>, written: string): void {
-    if (this.isInUse) {
-      refuse(
-        this,
-        `${method} is called after another use of the database`,
-        'it changes the servers, and what the program has added to them would be lost',
-        `Call it directly after new StatefulDatabase, or write ${written} in the properties`,
-      );
-    }
-    const { children, servers } = this.parts;
-    for (const { node } of children) this.node.tryRemoveChild(node.id);
-    const { trustBundle } = servers;
-    this.parts = this.createParts({ ...servers.props, ...property });
-    this.parts.servers.trustBundle = trustBundle;
-    // Creating the parts has looked at them.
-    this.isInUse = false;
-  }
-
   private serviceOfEngine(name: string): ClientService {
-    const { engine, request } = this.parts.servers;
+    const { engine, request } = this.statefulDatabaseState.parts.servers;
     const services = engine.clientServices(request);
     return (
       services.find((each) => each.name === name) ??

@@ -1,0 +1,51 @@
+import { Construct } from 'constructs';
+import { completeProps } from './default-props';
+import { Defaults, hasDefaults } from './defaults';
+import { createParts, DatabaseParts, PartsOptions } from './parts';
+import { StatefulDatabaseProps } from './stateful-database-props';
+import { watchChildren } from '../overrides';
+import { refuse } from '../validation/refuse';
+
+/** The parts of a StatefulDatabase, which can be created anew until the program uses one. */
+export class DatabaseState {
+  public readonly options: PartsOptions;
+  public parts: DatabaseParts;
+  /** Whether the program may hold or have changed one of the parts. */
+  private isInUse = false;
+
+  constructor(
+    private readonly scope: Construct,
+    id: string,
+    props: StatefulDatabaseProps,
+    certificateNames: string[],
+  ) {
+    const isClosedByDefault = props.clients === undefined && hasDefaults(props, Defaults.V1_4);
+    this.options = { name: props.name ?? id.toLowerCase(), certificateNames, isClosedByDefault };
+    this.parts = createParts(scope, completeProps(scope, props), this.options);
+    watchChildren(scope, () => (this.isInUse = true));
+  }
+
+  public use(): DatabaseParts {
+    this.isInUse = true;
+    return this.parts;
+  }
+
+  /** Engines read their properties only once, so the parts are created anew. */
+  public turnOn(method: string, property: Partial<StatefulDatabaseProps>, written: string): void {
+    if (this.isInUse) {
+      refuse(
+        this.scope,
+        `${method} is called after another use of the database`,
+        'it changes the servers, and what the program has added to them would be lost',
+        `Call it directly after new StatefulDatabase, or write ${written} in the properties`,
+      );
+    }
+    const { children, servers } = this.parts;
+    for (const { node } of children) this.scope.node.tryRemoveChild(node.id);
+    const { trustBundle } = servers;
+    this.parts = createParts(this.scope, { ...servers.props, ...property }, this.options);
+    this.parts.servers.trustBundle = trustBundle;
+    // Creating the parts has looked at them.
+    this.isInUse = false;
+  }
+}
