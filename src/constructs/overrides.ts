@@ -16,11 +16,25 @@ export function overrideEnvValue(secret: kplus.ISecret, envValue: kplus.ISecret[
   secret.envValue = envValue;
 }
 
-/** Collects the JSON patches that are added from now on, and lets `apply` apply them to the rendered object. */
-export function overridePatching<T>(object: ApiObject, apply: (json: T, patches: readonly JsonPatch[]) => T): void {
+/**
+ * Collects the JSON patches that are added from now on, and lets `apply` apply them to the rendered object.
+ *
+ * @param isFirst the patches before the first such one are left to cdk8s
+ */
+export function overridePatching<T>(
+  object: ApiObject,
+  apply: (json: T, patches: readonly JsonPatch[]) => T,
+  isFirst: (patch: JsonPatch) => boolean = () => true,
+): void {
   const render = object.toJson.bind(object);
+  const add = object.addJsonPatch.bind(object);
   const patches: JsonPatch[] = [];
-  object.addJsonPatch = (...added) => patches.push(...added);
+  object.addJsonPatch = (...added) => {
+    for (const patch of added) {
+      if (patches.length > 0 || isFirst(patch)) patches.push(patch);
+      else add(patch);
+    }
+  };
   object.toJson = () => apply(render(), patches);
 }
 

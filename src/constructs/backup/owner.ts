@@ -2,7 +2,7 @@
 import { Construct } from 'constructs';
 import { RestoreOptions } from './backup';
 import { dnsLabel } from '../../admission/names';
-import { values } from '../engines/shared/values';
+import { addedLater, values } from '../engines/shared/values';
 import * as kplus from '../kplus';
 import { hasPlaceholder } from '../validation/placeholders';
 import { refuse } from '../validation/refuse';
@@ -11,7 +11,7 @@ type Variables = { [name: string]: kplus.EnvValue };
 
 /** The namespace comes from the pod, because kubectl, kustomize or Flux may choose it after the synthesis. */
 export function ownerVariable(): Variables {
-  return { POD_NAMESPACE: kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_NAMESPACE) };
+  return { POD_NAMESPACE: addedLater(kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_NAMESPACE)) };
 }
 
 /** The variables with which a restore chooses among the owners of backups. A named file needs none. */

@@ -13,6 +13,7 @@ import { DatabaseConnections } from '../connections/database-connections';
 import { Servers } from '../connections/servers';
 import { allowBucketTraffic } from '../engines/postgresql/continuous/egress';
 import { DatabasePods } from '../pods/database-pods';
+import { keepVariablePatches } from '../pods/later-variables';
 import { createTasks } from '../tasks/database-tasks';
 import { requireWhole } from '../validation/require';
 import { clientService, metricsService } from '../workload/services';
@@ -43,6 +44,7 @@ export function createParts(scope: Construct, props: StatefulDatabaseProps, opti
 
   const workload = createServerWorkload(scope, name, props);
   scope.node.defaultChild = workload;
+  const removeRepeatedVariables = keepVariablePatches(workload, props);
   const pods = new DatabasePods(scope, workload, props);
   const accounts = new Accounts(scope, workload, props, pods);
   const request = createRequest(scope, props, accounts);
@@ -61,6 +63,7 @@ export function createParts(scope: Construct, props: StatefulDatabaseProps, opti
   else checkEmptyStart(servers);
   const metricsPort = addMetrics(servers);
   finishServerPods(servers);
+  removeRepeatedVariables();
   const tasks = createTasks(servers);
   addNetworkPolicy(servers, { connections, services, tasks, metricsPort, isClosedByDefault });
   allowBucketTraffic(servers);

@@ -15,6 +15,7 @@ import { UNPRIVILEGED } from '../engines/shared/unprivileged';
 import { values } from '../engines/shared/values';
 import * as kplus from '../kplus';
 import { Destination } from '../pods/egress-policies';
+import { keepVariablePatches } from '../pods/later-variables';
 
 /** Small requests for scheduling. No limits: dumping a large row may need more. */
 const TASK_RESOURCES: kplus.ContainerResources = {
@@ -79,6 +80,8 @@ function createTask(servers: Servers, plan: TaskPlan): ApiObject {
     podLabels: transfer?.podLabels,
   };
   const task = new Task(workload, pod, schedule);
+  const removeRepeatedVariables = keepVariablePatches(task, servers.props);
+  removeRepeatedVariables();
   if (transfer) keepTransferVariables(task);
   pods.add(ApiObject.of(task), { role, destination: destinationOf(plan, servers) });
   // The databases of an import are known only when it is rendered.

@@ -21,7 +21,7 @@ import { script } from '../shared/script';
 import { addServer, CERTIFICATES } from '../shared/server';
 import { SharedEngine } from '../shared/shared-engine';
 import { mebibytes } from '../shared/sizes';
-import { values } from '../shared/values';
+import { addedLater, values } from '../shared/values';
 import { ZONE_VALUES } from '../shared/zone';
 
 const IMAGE = officialImage('cassandra');
@@ -140,8 +140,8 @@ export class Cassandra extends SharedEngine {
             ? {}
             : { NEW_CLUSTER_NAME: `${workload.name}.$(POD_NAMESPACE)` }),
           COPIES: copies(request),
-          ...this.heap(request),
         }),
+        ...this.heap(request),
         ...clusterVariables(workload, request),
         ...databaseVariables(workload, this.databases, CASSANDRA_NAMING),
       },
@@ -235,15 +235,17 @@ export class Cassandra extends SharedEngine {
   }
 
   /** Half of the planned memory is the heap, a quarter is for buffers outside the heap. */
-  private heap(request: DatabaseRequest): { [name: string]: string } {
+  private heap(request: DatabaseRequest): { [name: string]: kplus.EnvValue } {
     const memory = javaMemory(request);
     if (memory === undefined) return {};
-    return {
+    const variables = values({
       MAX_HEAP_SIZE: `${Math.floor(memory / 2)}M`,
       // The server of 5.0 ignores this with a warning, but nodetool can exit without it: CASSANDRA-20745.
       HEAP_NEWSIZE: `${Math.floor(memory / 8)}M`,
       JVM_EXTRA_OPTS: `-XX:MaxDirectMemorySize=${Math.floor(memory / 4)}m`,
-    };
+    });
+    if (!this.options.version.startsWith('4.')) addedLater(variables.HEAP_NEWSIZE);
+    return variables;
   }
 }
 

@@ -12,3 +12,13 @@ export function values(texts: { [name: string]: string }): { [name: string]: kpl
 export function literal(text: string): string {
   return text.replace(/\$(?=[$(])/g, '$$$$');
 }
+
+const LATER = new WeakSet<kplus.EnvValue>();
+
+/** Marks a variable that its container did not have in release 1.3.0: see pods/later-variables.ts. */
+export function addedLater(value: kplus.EnvValue): kplus.EnvValue {
+  LATER.add(value);
+  return value;
+}
+
+export const isAddedLater = (value: kplus.EnvValue | undefined): boolean => value !== undefined && LATER.has(value);

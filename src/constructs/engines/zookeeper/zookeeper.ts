@@ -17,7 +17,7 @@ import { checkTag } from '../shared/release';
 import { script } from '../shared/script';
 import { CERTIFICATES, members } from '../shared/server';
 import { UNPRIVILEGED } from '../shared/unprivileged';
-import { values } from '../shared/values';
+import { addedLater, values } from '../shared/values';
 
 const CLIENT_PORT = clientPorts('zookeeper').client;
 const SECURE_CLIENT_PORT = 2281;
@@ -214,7 +214,7 @@ function serverVariables(
   lines: { [name: string]: string },
 ): { [name: string]: kplus.EnvValue } {
   const heap = plannedMemory(request);
-  return values({
+  const variables = values({
     ZOO_SERVERS: ensemble(workload, request),
     ZOO_4LW_COMMANDS_WHITELIST: 'ruok,srvr,mntr',
     ZOO_CFG_EXTRA: configurationLines(workload, lines),
@@ -227,6 +227,8 @@ function serverVariables(
     // https://github.com/apache/zookeeper/blob/master/bin/zkEnv.sh
     ...(heap ? { ZK_SERVER_HEAP: String(heap) } : {}),
   });
+  addedLater(variables.ZOO_INIT_LIMIT);
+  return variables;
 }
 
 function clientPort(request: DatabaseRequest): number {
