@@ -149,6 +149,6 @@ test.each(PLANNED)('prove sees two writers of one path in the manifests of $vers
   });
   const guarantees = ['hygiene/backup-path', 'hygiene/script-variables'];
   const { sets } = prove({ ...read(Yaml.stringify(...objects)), files: 1 }, { guarantees });
-  const finding = { rule: 'hygiene/backup-path', severity: 'error' };
+  const finding = { rule: 'hygiene/backup-path', severity: 'warning' };
   expect(sets.map(({ diagnostics }) => diagnostics)).toMatchObject([[finding], [finding]]);
 });

@@ -63,7 +63,7 @@ function appsAt(folder: string): App[] {
 const changedAt = (file: string): number => ifReadable(() => [statSync(file).mtimeMs])[0] ?? 0;
 
 /** Without JavaScript that was compiled from the TypeScript beside it, and without other apps. */
-function sourcesIn(folder: string, app: App): string[] {
+export function sourcesIn(folder: string, app: App): string[] {
   const entries = ifReadable(() => readdirSync(folder, { withFileTypes: true }));
   const names = new Set(entries.map(({ name }) => name));
   if (folder !== app.folder && names.has(CONFIG)) return [];

@@ -1,9 +1,10 @@
 /** The cdk8s apps that a command would overlook, because it finds none of their manifests. */
 import { type App, appsIn, declares, hasManifests, synthesisCommand } from './apps';
+import { hasOwnOutput } from './own-output';
 import { commandInFolder } from './synthesize';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { diskFrom, filesOn } from '../disk';
-import type { InputFile } from '../files';
+import { type InputFile, SETTINGS_FILE } from '../files';
 import { searchableText } from '../units/file-content';
 import { notSynthesized } from '../units/left-out';
 import { withSlashes } from '../units/paths';
@@ -19,9 +20,15 @@ export function findUnsynthesized(files: readonly InputFile[]): Diagnostic[] {
   for (const [index, name] of names.entries()) {
     if (declares(name)) declarations.set(name, searchableText(files[index].bytes));
   }
-  return appsIn({ names, declarations }).flatMap((app) => {
+  const apps = appsIn({ names, declarations });
+  return apps.flatMap((app) => {
     if (app.syntaxError !== undefined) return notSynthesized(app, app.syntaxError, 'correct that file');
     if (hasManifests(app, names) || hasOutput(app)) return [];
-    return notSynthesized(app, 'it is not synthesized', `run ${commandInFolder(app.folder, synthesisCommand(app))}`);
+    const unclaimed = names.filter((name) => !declares(name) && !apps.some((other) => hasManifests(other, [name])));
+    if (hasOwnOutput(app, unclaimed)) return [];
+    const run = `run ${commandInFolder(app.folder, synthesisCommand(app))}`;
+    const setting = `apps: [{path: ${app.folder}, command: ${JSON.stringify(app.command)}, output: DIRECTORY}]`;
+    const elsewhere = `. If that does not write to ${app.output}, write ${setting} in ${SETTINGS_FILE}, with DIRECTORY as the app names it`;
+    return notSynthesized(app, 'it is not synthesized', unclaimed.length === 0 ? run : run + elsewhere);
   });
 }

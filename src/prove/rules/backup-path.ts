@@ -24,12 +24,10 @@ export function uploadOf(subject: Subject, manifests: Manifests): Upload | undef
   return backup && uploadsIn(manifests).find(({ cronJob }) => cronJob === backup.written);
 }
 
-/** Secrets of one name that cannot be read count as copies: the stages of a program rarely differ only in them. */
+/** Secrets that cannot be read may name different stores, also if they have one name. */
 function compareStores(one: Upload, other: Upload): 'same' | 'different' | 'unknown' {
-  if (one.address !== undefined && other.address !== undefined) {
-    return one.address === other.address ? 'same' : 'different';
-  }
-  return one.secretName === other.secretName ? 'same' : 'unknown';
+  if (one.address === undefined || other.address === undefined) return 'unknown';
+  return one.address === other.address ? 'same' : 'different';
 }
 
 export function findSecondWriter(own: Upload, all: readonly Upload[]): Diagnostic | undefined {

@@ -13,14 +13,20 @@ interface Stage {
   readonly name?: string;
   readonly path?: string;
   readonly secretName?: string;
-  /** Puts the Secret among the manifests. */
+  /** If it is empty, the Secret is not among the manifests. */
   readonly endpoint?: string;
   readonly onlyRestores?: boolean;
   readonly replicas?: number;
 }
 
 function stage(namespace: string, options: Stage = {}): string {
-  const { name = 'orders', path = 'backups/shop', secretName = 'store', endpoint, replicas = 1 } = options;
+  const {
+    name = 'orders',
+    path = 'backups/shop',
+    secretName = 'store',
+    endpoint = 's3.example.com',
+    replicas = 1,
+  } = options;
   const chart = new Chart(Testing.app(), 'chart', { namespace });
   const place = { claim: backupClaim(), objectStore: { path, secretName } };
   new StatefulDatabase(chart, name, {
@@ -30,7 +36,7 @@ function stage(namespace: string, options: Stage = {}): string {
     credentialsSecretName: 'passwords',
     ...(options.onlyRestores ? { restore: place } : { backup: { ...place, schedule: Cron.daily() } }),
   });
-  if (endpoint !== undefined) {
+  if (endpoint !== '') {
     const stringData = { TYPE: 's3', ENDPOINT: endpoint, ACCESS_KEY_ID: namespace };
     new ApiObject(chart, 'secret', { apiVersion: 'v1', kind: 'Secret', metadata: { name: secretName }, stringData });
   }
@@ -74,9 +80,10 @@ test.each<[string, Stage, Stage, string?]>([
   ['a placeholder in the path', { path: 'backups/${STAGE}' }, { path: 'backups/${STAGE}' }, undefined],
   ['another endpoint', S3, { endpoint: 'https://other.example.com' }, undefined],
   ['a store in each namespace', { endpoint: 'http://minio:9000' }, { endpoint: 'http://minio:9000' }, undefined],
-  ['unknown Secrets of two names', {}, { secretName: 'other' }, 'warning'],
+  ['unknown Secrets of one name', { endpoint: '' }, { endpoint: '' }, 'warning'],
+  ['unknown Secrets of two names', { endpoint: '' }, { endpoint: '', secretName: 'other' }, 'warning'],
   ['two Secrets for one endpoint', S3, { endpoint: 's3.example.com/\n', secretName: 'other' }, 'error'],
-  ['encrypted Secrets', { endpoint: 'ENC[AES256_GCM,data:a]' }, { endpoint: 'ENC[AES256_GCM,data:b]' }, 'error'],
+  ['encrypted Secrets', { endpoint: 'ENC[AES256_GCM,data:a]' }, { endpoint: 'ENC[AES256_GCM,data:b]' }, 'warning'],
   ['another spelling of the path', {}, { path: '/backups//shop/' }, 'error'],
 ])('%s', (_, production, staging, severity) => {
   const { severities } = proveUnits(stage('production', production), stage('staging', staging));
@@ -88,6 +95,12 @@ test('plan fails for the change that brings the second writer, and for no later 
   expect(planUnits([PRODUCTION, PRODUCTION], [stage('staging', { path: 'other' }), STAGING])).toMatch(BREAKS);
   expect(planUnits([PRODUCTION, PRODUCTION], [stage('staging', { replicas: 0 }), STAGING])).toMatch(BREAKS);
   expect(planUnits([PRODUCTION, PRODUCTION], [STAGING, stage('staging', { replicas: 2 })])).toMatch(PASSES);
+});
+
+test('a second cluster passes with a warning, if its store is in a Secret that cannot be read', () => {
+  const cluster = stage('shop', { endpoint: '' });
+  expect(proveUnits(cluster, cluster)).toEqual({ exitCode: 0, severities: ['warning', 'warning'] });
+  expect(planUnits([cluster, cluster], ['', cluster])).toMatch(/WARNING.*uploads to backups.shop.*Exit 0/);
 });
 
 test('the advised path passes both', () => {
