@@ -37,5 +37,7 @@ rmSync(temporary, { recursive: true });
 const { exitCode, notices } = outcomeOf(codes);
 for (const notice of notices) console.log(`Notice: ${notice}.`);
 if (codes.plan === 1)
-  console.log('To accept a consequence, write in a commit message: Stateful-Accept: NAME/RULE=REASON');
+  console.log(
+    'Unless acceptInCommits is false, a commit message can accept a consequence: Stateful-Accept: NAME/RULE=REASON',
+  );
 process.exitCode = exitCode;

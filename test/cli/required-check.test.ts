@@ -1,6 +1,6 @@
 /** Goal: a change answers for what it brings, and there is a way past a failure that ends with the merge. */
 import { runCli } from './fake';
-import { git, inScratchRepository } from './scratch-repository';
+import { git, inScratchRepository, write } from './scratch-repository';
 import { change, kustomization, merge, plan, resource, yaml } from '../input/merge/repository';
 import { changed, CLAIM, DEPLOYMENT } from '../plan/manifests';
 
@@ -29,6 +29,20 @@ describe('an acceptance in a commit message', () => {
     expect(accepted.out).not.toContain('<b>');
     change({ 'claim.yaml': changed(CLAIM, '5Gi', '3Gi') });
     expect(plan().exitCode).toBe(1);
+  });
+
+  test('counts for nothing if the target branch forbids it, also on an older branch with other settings', () => {
+    git('checkout', '-q', 'target');
+    write({ 'cdk8s-stateful.yaml': 'acceptInCommits: false' });
+    git('add', '.');
+    commit('Let only the owners accept');
+    git('checkout', '-q', '-');
+    expect(comment('target')).toMatchObject({ exitCode: 1, out: expect.not.stringContaining('Stateful-Accept') });
+    commit('Accept\n\nStateful-Accept: rejected=ok');
+    write({ 'cdk8s-stateful.yaml': 'acceptInCommits: true' });
+    expect(comment('target')).toMatchObject({ exitCode: 1, out: expect.stringContaining('acceptInCommits') });
+    write({ 'cdk8s-stateful.yaml': 'accept: [{rule: plan/rejected, set: notes, reason: it is recreated}]' });
+    expect(comment('target').exitCode).toBe(0);
   });
 
   test('needs a reason, and the id of the consequence', () => {

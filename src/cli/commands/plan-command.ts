@@ -1,4 +1,5 @@
 import { knownNames } from '../../base/request';
+import { SETTINGS_FILE } from '../../input/files';
 import { UsageError } from '../../input/usage-error';
 import { type Diagnostic, FAIL_ON, type FailOn } from '../../manifest/diagnostic';
 import { EXIT } from '../../manifest/exit-code';
@@ -11,7 +12,7 @@ import type { Acceptance as AcceptedRule } from '../../prove/verdict/accept';
 import { PLAIN } from '../../report/format/palette';
 import { clusterOptions } from '../flags/cluster';
 import { withoutRepeated } from '../input';
-import { withMerge } from '../input/plan-sides';
+import { type Commits, withMerge } from '../input/plan-sides';
 import { checkOutputs, parseOutputs, REPORT_FORMATS, writeOutputs } from '../output/outputs';
 import { renderPlan } from '../output/report-outputs';
 import type { Terminal } from '../output/terminal';
@@ -30,7 +31,7 @@ export function planCommand(first: string, second: string | undefined, flags: Pl
   const accept = (flags.accept ?? []).map(parseAcceptance);
   const failOn = knownNames('severity', FAIL_ON, [flags.failOn ?? 'avoidable'])[0] as FailOn;
   const where = clusterOptions(flags);
-  return withMerge(first, second, { flags, where, terminal }, ({ units, paths, ...merge }, messages) => {
+  return withMerge(first, second, { flags, where, terminal }, ({ units, paths, ...merge }, commits) => {
     checkOutputs(outputs, [...paths, ...(flags.settings === undefined ? [] : [flags.settings.path])]);
     const { accept: inSettings = [], expired } = judgementFor(flags.settings, {
       command: 'plan',
@@ -39,7 +40,7 @@ export function planCommand(first: string, second: string | undefined, flags: Pl
         [old, written].flatMap(({ manifests }) => Object.values<readonly WrittenObject[]>(manifests).flat()),
       ),
     });
-    const inCommits = readTrailers(messages ?? '');
+    const inCommits = readTrailers(commits ?? { messages: '', mayAccept: false });
     const judged = planOfUnits(units, {
       ...where,
       ...merge,
@@ -50,7 +51,7 @@ export function planCommand(first: string, second: string | undefined, flags: Pl
     const plan: Plan = {
       ...judged,
       diagnostics: [...withoutRepeated(judged.diagnostics), ...expired, ...mistakes],
-      ...(messages !== undefined && { internal: { readsCommits: true } }),
+      ...(commits?.mayAccept && { internal: { readsCommits: true } }),
     };
     writeOutputs(outputs, terminal, ({ format, file }) =>
       renderPlan(plan, format, {
@@ -71,12 +72,22 @@ const withPlanId = ({ rule, set, reason, where }: AcceptedRule): Acceptance => (
 
 const ID_AND_REASON = /^([^=]+)=(.*\S.*)$/s;
 
-function readTrailers(messages: string): { readonly accept: Acceptance[]; readonly mistakes: Diagnostic[] } {
+function readTrailers({ messages, mayAccept }: Commits): {
+  readonly accept: Acceptance[];
+  readonly mistakes: Diagnostic[];
+} {
   const accept: Acceptance[] = [];
   const mistakes: Diagnostic[] = [];
   for (const [line, value] of messages.matchAll(new RegExp(`^${ACCEPT_TRAILER}:(.*)$`, 'gim'))) {
     const [, id, reason] = ID_AND_REASON.exec(value) ?? [];
-    if (reason === undefined) {
+    if (!mayAccept) {
+      mistakes.push({
+        rule: 'settings/accept',
+        severity: 'warning',
+        message: `"${line}" in a commit message accepts nothing: the target branch has acceptInCommits: false`,
+        advice: `add the rule and the reason to accept in ${SETTINGS_FILE}`,
+      });
+    } else if (reason === undefined) {
       mistakes.push({
         rule: 'settings/accept',
         severity: 'warning',

@@ -1,14 +1,14 @@
 import { existsSync } from 'fs';
 import { type ClusterOptions, whereOf } from '../../environment/options';
 import type { Disk } from '../../input/disk';
-import { findMergeBase, messagesSince } from '../../input/git/git';
+import { findMergeBase, messagesSince, resolveCommit } from '../../input/git/git';
 import { type Merge, readMerge } from '../../input/merge';
 import { commitOf, twoFolders, type Versions, withCommit } from '../../input/merge/versions';
 import { meansFor } from '../../input/repository';
 import { UsageError } from '../../input/usage-error';
 import { fetchOptions } from '../flags/fetch';
 import type { Terminal } from '../output/terminal';
-import { fetchSettingsIn, ignoredBy, type SettingsFlags } from '../settings';
+import { ignoredBy, permissionsIn, type SettingsFlags } from '../settings';
 
 interface Request {
   readonly flags: SettingsFlags;
@@ -16,27 +16,34 @@ interface Request {
   readonly terminal: Terminal;
 }
 
+/** The commits of a change. */
+export interface Commits {
+  readonly messages: string;
+  /** Whether the target branch lets them accept a consequence. */
+  readonly mayAccept: boolean;
+}
+
 /** Reads two files or folders; or a commit, and the part of the repository that is compared with it. */
 export function withMerge<T>(
   first: string,
   second: string | undefined,
   { flags, where, terminal }: Request,
-  use: (merge: Merge, commitMessages?: string) => T,
+  use: (merge: Merge, commits?: Commits) => T,
 ): T {
   const { render: renders = true, unit = [], settings } = flags;
   const finding = { stdin: terminal.stdin, isIgnored: ignoredBy(settings) };
   const fetchingIn = (old: Disk, folder: string) => {
-    const { fetch = false, fetchFrom } = fetchSettingsIn(old, folder);
+    const { fetch = false, fetchFrom } = permissionsIn(old, folder);
     return { fetches: flags.fetch ?? fetch, fetchFrom };
   };
-  const read = (versions: Versions, { fetches, fetchFrom }: ReturnType<typeof fetchingIn>, messages?: string): T => {
+  const read = (versions: Versions, { fetches, fetchFrom }: ReturnType<typeof fetchingIn>, commits?: Commits): T => {
     const means = meansFor([versions.before.path, versions.after.path], {
       kubernetes: whereOf(where).kubernetes.version,
       renders,
       progress: terminal.progress,
       ...(fetches && { fetch: fetchOptions(terminal) }),
     });
-    return use(readMerge(versions, { ...means, unit, fetchFrom, isIgnored: finding.isIgnored }), messages);
+    return use(readMerge(versions, { ...means, unit, fetchFrom, isIgnored: finding.isIgnored }), commits);
   };
   if (existsSync(first)) {
     if (second === undefined) {
@@ -49,8 +56,12 @@ export function withMerge<T>(
   }
   const commit = commitOf(findMergeBase(first));
   const fetching = fetchingIn(commit.before, '.');
+  // Not from the merge base, which an author can choose by starting from an old commit.
+  const tip = resolveCommit(first);
+  const target = tip === commit.base.commit ? commit : commitOf({ ...commit.base, commit: tip });
+  const mayAccept = permissionsIn(target.before, '.').acceptInCommits ?? true;
   const options = { mayRun: renders, needsOldApp: fetching.fetches, terminal };
   return withCommit(commit, second ?? '.', finding, options, (versions) =>
-    read(versions, fetching, messagesSince(commit.base)),
+    read(versions, fetching, { messages: messagesSince(commit.base), mayAccept }),
   );
 }

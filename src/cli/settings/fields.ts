@@ -54,6 +54,8 @@ export interface SettingsFile {
   readonly ignore: readonly string[];
   readonly severities: { readonly [rule: string]: Severity };
   readonly accept: readonly AcceptanceSetting[];
+  /** Whether a commit message can accept a consequence of `plan`. */
+  readonly acceptInCommits?: boolean;
   /** The location of a field. */
   readonly at: (...path: readonly (string | number)[]) => Location;
 }
@@ -119,6 +121,7 @@ const settings: FieldReader<Omit<SettingsFile, 'at'>> = record('the settings', {
   ignore: optional(listOf('ignored paths', MOST, validText('an ignored path', notEmpty)), []),
   severities: optional(mapOf('severities', unknownRule(RULES), oneOf('the severity', SEVERITIES)), {}),
   accept: optional(listOf('acceptances', MOST, acceptance), []),
+  acceptInCommits: absent(flagOf('acceptInCommits')),
 });
 
 /** Throws a MistakesError with all mistakes and their locations. */

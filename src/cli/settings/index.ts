@@ -87,8 +87,11 @@ function findSettings(): InputFile | undefined {
   return undefined;
 }
 
-/** The settings for fetching, from the old version: a change must not allow itself anything. */
-export function fetchSettingsIn({ bytesAt, kindAt }: Disk, from: string): Pick<SettingsFile, 'fetch' | 'fetchFrom'> {
+/** The settings that count only in the old version: a change must not allow itself anything. */
+export function permissionsIn(
+  { bytesAt, kindAt }: Disk,
+  from: string,
+): Pick<SettingsFile, 'fetch' | 'fetchFrom' | 'acceptInCommits'> {
   const path = [...foldersUpFrom(from)]
     .map((folder) => posix.join(folder, SETTINGS_FILE))
     .find((each) => kindAt(each) === 'file');

@@ -27,7 +27,7 @@ const WHOLE_HISTORY = 'fetch the whole history, with git fetch --unshallow (acti
 const isShallow = (): boolean =>
   gitText(['rev-parse', '--is-shallow-repository'], 'the repository cannot be read') === 'true';
 
-function resolveCommit(revision: string): string {
+export function resolveCommit(revision: string): string {
   const problem = `${revision} is neither a file or directory nor a commit of this repository`;
   try {
     return gitText(['rev-parse', '--verify', '--quiet', '--end-of-options', `${revision}^{commit}`], problem);
