@@ -245,7 +245,7 @@ function findSetConsequences(change: SetChange): Consequence[] {
 
 /** A switch of certificates that passes is an ordinary rollout. */
 const replacedBy = ({ rule, fails }: Consequence): readonly Consequence['rule'][] =>
-  rule === 'certificates' && !fails ? [] : (REPLACES[rule] ?? []);
+  rule === 'certificates' && !fails ? ['configuration'] : (REPLACES[rule] ?? []);
 
 const withoutReplaced = (all: readonly Consequence[]): Consequence[] =>
   all.filter(({ rule }) => !all.some((other) => replacedBy(other).includes(rule)));

@@ -157,8 +157,8 @@ describe('plan', () => {
     expect(JSON.stringify(found)).toContain("add upgradeFrom: { version: '17' }");
   });
 
-  test('rolls a new image', () =>
+  test('rolls a new image, and warns that its tag shows no C library', () =>
     expect(
       consequences(synth(), synth({ failover: { image: 'example.com/patroni:17.1' } })).map(({ rule }) => rule),
-    ).toEqual(['rollout']));
+    ).toEqual(['collation', 'rollout']));
 });
