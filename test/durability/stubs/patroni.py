@@ -31,7 +31,12 @@ def sleep(_):
         os.execv('/bin/sleep', ['sleep', '60'])
 
 
-urllib.request = types.SimpleNamespace(Request=lambda url, data, **_: (url, data), urlopen=urlopen)
+urllib.request = types.SimpleNamespace(
+    Request=lambda url, data, **_: (url, data),
+    ProxyHandler=dict,
+    HTTPSHandler=dict,
+    build_opener=lambda *_: types.SimpleNamespace(open=urlopen),
+)
 sys.modules['urllib.request'] = urllib.request
 sys.modules['ssl'] = types.SimpleNamespace(create_default_context=lambda **_: None)
 sys.modules['socket'] = types.SimpleNamespace(getaddrinfo=lambda *_: [[0, 0, 0, 0, ['10.0.0.1']]])

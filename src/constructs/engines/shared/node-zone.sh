@@ -8,7 +8,8 @@ set -eu
 #include refuse.sh
 host=$KUBERNETES_SERVICE_HOST
 case $host in *:*) host="[$host]" ;; esac
-node=$(printf 'Authorization: Bearer %s' "$(cat "$token_folder/token")" | curl --silent --show-error --fail --max-time 30 --cacert "$token_folder/ca.crt" --header @- \
+node=$(printf 'Authorization: Bearer %s' "$(cat "$token_folder/token")" | curl --silent --show-error --fail --max-time 30 \
+  --noproxy '*' --cacert "$token_folder/ca.crt" --header @- \
   "https://$host:$KUBERNETES_SERVICE_PORT/api/v1/nodes/$NODE_NAME?pretty=true") || {
   refuse node-not-read
   exit 1

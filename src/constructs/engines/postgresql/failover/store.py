@@ -38,7 +38,9 @@ def api(path, patch=None):
         data=patch and json.dumps(patch).encode(), method='PATCH' if patch else 'GET',
         headers={'Authorization': f'Bearer {token}', 'Content-Type': 'application/merge-patch+json'})
     context = ssl.create_default_context(cafile=ACCOUNT / 'ca.crt')
-    with urllib.request.urlopen(request, timeout=10, context=context) as answer:
+    # HTTPS_PROXY is for the bucket. Patroni ignores it, too.
+    opener = urllib.request.build_opener(urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=context))
+    with opener.open(request, timeout=10) as answer:
         return json.load(answer)
 
 def listed(kind):
