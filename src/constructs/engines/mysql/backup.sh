@@ -59,17 +59,25 @@ print_access_records() {
     QUOTE(access), ');') FROM $access_table"
 }
 
-await_migrations
-begin_backup .sql.gz
-{
+print_dump() {
   sed -n "/^'PUBLIC'\$/d; s/..*/CREATE ROLE IF NOT EXISTS &;/p" <<< "$roles"
   for_accounts "$show_user" "$accounts" | sed 's/^CREATE USER/CREATE USER IF NOT EXISTS/'
   "${dump[@]}" "${options[@]}" --single-transaction --routines --events --hex-blob --skip-add-locks \
     --max-allowed-packet=1G --databases "${databases[@]}" &
-  await_dump "$!"
+  await_dump "$!" "$new.yielded"
   print_access_records
   echo '-- Grants of cdk8s-stateful'
   for_accounts 'SHOW GRANTS FOR' "$roles"$'\n'"$accounts"
   echo '-- Dump completed'
-} | gzip > "$new"
+}
+
+await_migrations
+begin_backup .sql.gz
+while true; do
+  # In the background, so that `set -e` holds within it.
+  (print_dump | gzip > "$new") &
+  if wait "$!"; then break; fi
+  await_turn "$new.yielded"
+done
+rm -f "$new.yielded"
 finish_backup

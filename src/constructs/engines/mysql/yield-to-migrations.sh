@@ -1,23 +1,28 @@
 # A dump locks the table that it reads. A migration would wait for that lock, and all queries of the table behind it.
 #
-# Variables: MIGRATION_USERS (one on each line). Values: write_service.
+# Values: write_service. Needs await-migrations.sh.
 
 query_primary() { run_client -h "$NAME-$write_service" -P 3306 --connect-timeout=10 <<< "$1"; }
 
-# has_migration CONDITION, on its session.
-has_migration() {
-  grep -qxF "$MIGRATION_USERS" <<< "$(query_primary "SELECT user FROM information_schema.processlist WHERE $1")"
-}
-is_migrating() { has_migration TRUE; }
+users_where() { query_primary "SELECT user FROM information_schema.processlist WHERE id <> CONNECTION_ID() AND $1"; }
+has_session() { grep -qxF -e "$1" <<< "$(users_where TRUE)"; }
 
-# await_dump PID ends it for a migration that has not waited for its turn. The Job's next attempt waits for that one.
-await_dump() {
-  while [ -n "${MIGRATION_USERS:-}" ] && kill -0 "$1" 2> /dev/null; do
-    if has_migration "state = 'Waiting for table metadata lock' AND time > 1"; then
-      echo 'The dump gives way to a migration.' >&2
-      kill "$1"
-    fi
-    sleep 3
+# The server does not say who has the lock. Queries that only wait behind a change of a table do not count.
+is_blocked="state = 'Waiting for table metadata lock' AND time > 1
+  AND UPPER(info) REGEXP '(^|[^A-Z_])(ALTER|CREATE|DROP|LOCK|OPTIMIZE|RENAME|TRUNCATE)[[:space:]]'"
+
+# yield_to_migrations PID FILE ends that dump for a session that it may block, and notes the user in the file.
+yield_to_migrations() {
+  while sleep 3 && kill -0 "$1"; do
+    blocked=$(choose_blocked <<< "$(users_where "$is_blocked")")
+    if [ -z "$blocked" ]; then continue; fi
+    printf '%s\n' "$blocked" > "$2"
+    kill "$1"
   done
+}
+
+# await_dump PID FILE has the status of the dump.
+await_dump() {
+  yield_to_migrations "$@" > /dev/null 2>&1 &
   wait "$1"
 }

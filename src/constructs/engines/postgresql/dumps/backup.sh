@@ -37,19 +37,17 @@ began=$(query -d postgres -c "SELECT to_char(to_timestamp(div(${upgraded_from:-$
 dump_all() { { PGAPPNAME=$dump_name pg_dumpall -w --lock-wait-timeout=5min && touch "$new.done"; } | gzip > "$new"; }
 
 try_dump() {
-  if [ -n "${MIGRATION_USERS:-}" ]; then yield_to_migrations "$new.yielded" & fi
+  yield_to_migrations "$new.yielded" > /dev/null 2>&1 &
   await_connection dump_all
-  if [ -n "${MIGRATION_USERS:-}" ]; then kill "$!"; fi
+  kill "$!"
 }
 
 write_dump() {
   await_migrations
   begin_backup .sql.gz
   try_dump
-  while rm "$new.yielded" 2> /dev/null && [ ! -e "$new.done" ]; do
-    await_migrations
-    try_dump
-  done
+  while [ ! -e "$new.done" ] && await_turn "$new.yielded"; do try_dump; done
+  rm -f "$new.yielded"
   if ! rm "$new.done" 2> /dev/null; then
     echo "The backup broke off. Those that are there stay." >&2
     exit 1
