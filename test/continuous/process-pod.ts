@@ -113,6 +113,8 @@ export class ProcessPod {
       writeFileSync(join(root, path), text, { mode: 0o755 });
     };
     for (const { name, mountPath, subPath } of this.containers.flatMap(({ volumeMounts = [] }) => volumeMounts)) {
+      // The token follows below. /var/run is a link, which a folder in this layer would hide.
+      if (mountPath.endsWith(ACCOUNT)) continue;
       const files = this.filesOf(this.spec.volumes.find((volume: any) => volume.name === name));
       if (subPath in files) write(mountPath, files[subPath]);
       if (subPath !== undefined) continue;

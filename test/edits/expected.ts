@@ -94,7 +94,7 @@ export const EXPECTATIONS: readonly Expectation[] = [
     reason: 'The volumeClaimTemplates, the selector and `serviceName` are immutable.',
   },
   {
-    names: ['clients', 'clientServices', 'persistentVolumeClaimRetentionPolicy'],
+    names: ['clients', 'clientServices', 'metricsClients', 'persistentVolumeClaimRetentionPolicy'],
     answers: ['live', 'live', 'live'],
     reason: 'The pod template stays the same.',
   },

@@ -82,6 +82,10 @@ export const PROPERTIES: { readonly [Name in Exclude<keyof StatefulDatabaseProps
   defaultDeny: { values: [true] },
   clientServices: { values: [{ annotations: { a: '1' } }, { type: kplus.ServiceType.LOAD_BALANCER }] },
   metrics: { values: [true] },
+  metricsClients: {
+    values: [[], [kplus.NetworkPolicyIpBlock.ipv4(Testing.chart(), 'prometheus', '10.0.0.0/8')]],
+    props: { metrics: true, clients: [] },
+  },
   backup: {
     values: [Cron.daily(), Cron.weekly()].map((schedule) => ({ schedule, claim: backupClaim() })) as [unknown, unknown],
   },

@@ -14,11 +14,12 @@ import {
 } from './declarations';
 import { SecretKey } from './login';
 import { ACCOUNTS_ROLE, accountsName, currentJobKey, poolerSecretName } from './names';
-import { addRights, Right, TOKEN_SOURCES } from '../connections/api-access';
+import { addRights, DEFAULT_TOKEN_FOLDER, Right, SHORT_TOKEN_SOURCES } from '../connections/api-access';
 import { Metadata } from '../connections/metadata';
 import { Defaults, hasDefaults } from '../database/defaults';
 import { StatefulDatabaseProps } from '../database/stateful-database-props';
 import { requireFreeNames } from '../database/taken-names';
+import { keepCertificatesOfSidecars } from '../engines/shared/certificates';
 import { CURL_IMAGE } from '../engines/shared/curl-image';
 import { SMALL } from '../engines/shared/exporter';
 import { script } from '../engines/shared/script';
@@ -37,7 +38,6 @@ import { StatefulWorkload } from '../workload/stateful-workload';
 
 /** A folder in memory that both containers share. Their scripts have it, too. */
 const LOGINS = '/logins';
-const TOKEN_FOLDER = '/var/run/secrets/kubernetes.io/serviceaccount';
 const CA_FOLDER = '/authority';
 const [CHECK, SHARE] = ['check', 'share'];
 
@@ -79,8 +79,8 @@ export class AccountsDeployment extends kplus.AbstractPod {
       { path: ACCOUNTS, volume: kplus.Volume.fromConfigMap(this, 'FilesVolume', configMap, { name: 'accounts' }) },
       { path: LOGINS, volume: kplus.Volume.fromEmptyDir(this, 'Logins', 'logins', memory) },
     ];
-    const token = projectedVolume(this, 'Token', 'token', () => [...TOKEN_SOURCES, ...userPasswords(accounts)]);
-    this.token = { path: TOKEN_FOLDER, volume: token, readOnly: true };
+    const token = projectedVolume(this, 'Token', 'token', () => [...SHORT_TOKEN_SOURCES, ...userPasswords(accounts)]);
+    this.token = { path: DEFAULT_TOKEN_FOLDER, volume: token, readOnly: true };
     this.addCopier();
     this.apiObject = plainObject(
       this,
@@ -101,6 +101,7 @@ export class AccountsDeployment extends kplus.AbstractPod {
     );
     this.apiObject.addDependency(this.configMap, ...rights);
     this.podMetadata = new ApiObjectMetadataDefinition({ labels, apiObject: this.apiObject });
+    keepCertificatesOfSidecars(workload, this);
     requireFreeNames(this);
   }
 
@@ -153,7 +154,7 @@ export class AccountsDeployment extends kplus.AbstractPod {
     this.add({
       name: SHARE,
       image: props.accounts?.image ?? CURL_IMAGE,
-      command: ['sh', '-c', script('shared/share-logins.sh', { token_folder: TOKEN_FOLDER })],
+      command: ['sh', '-c', script('shared/share-logins.sh', { token_folder: DEFAULT_TOKEN_FOLDER })],
       envVariables: values(variables),
       volumeMounts,
     });
@@ -164,7 +165,7 @@ export class AccountsDeployment extends kplus.AbstractPod {
     this.add({
       name: 'passwords',
       image: props.accounts?.image ?? CURL_IMAGE,
-      command: ['sh', '-c', script('shared/copy-passwords.sh', { token_folder: TOKEN_FOLDER })],
+      command: ['sh', '-c', script('shared/copy-passwords.sh', { token_folder: DEFAULT_TOKEN_FOLDER })],
       envVariables: values({
         SECRET: Lazy.any({ produce: () => copiesSecretName(accounts) }),
         LABELS: JSON.stringify(secretLabels(accounts.setName, props.labels)),

@@ -87,7 +87,8 @@ export function planBucketBackups(servers: Servers, { _bucket, _options }: Backu
     },
   ];
   if (verify) {
-    const download = bucketTransfer(scope, 'verify', access, script('bucket/download.sh'));
+    const reading = { ...access, bucket: _bucket._withKey(verify.secretName) };
+    const download = bucketTransfer(scope, 'verify', reading, script('bucket/download.sh'));
     const plan = planVerification(servers, verify, { download });
     plans.push({ ...plan, scheduling, timeout, schedule: { cron: verify.schedule, suspend } });
   }

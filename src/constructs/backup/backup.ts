@@ -69,6 +69,13 @@ export interface VerifyOptions {
    * @default - those of a server
    */
   readonly resources?: kplus.ContainerResources;
+
+  /**
+   * The name of a Secret with a key that can only list and read the bucket. It has the same entries as that of the bucket.
+   *
+   * @default - the key of the bucket, which can also delete backups
+   */
+  readonly secretName?: string;
 }
 
 /**

@@ -102,6 +102,15 @@ export class Bucket {
   private constructor(spec: BucketSpec) {
     this._spec = { ...spec, path: withoutOuterSlashes(spec.path), endpoint: withoutOuterSlashes(spec.endpoint) };
   }
+
+  /**
+   * The same bucket with another key, if one is named.
+   *
+   * @internal
+   */
+  public _withKey(secretName = this._spec.secretName): Bucket {
+    return new Bucket({ ...this._spec, secretName });
+  }
 }
 
 const withoutOuterSlashes = (text?: string): string | undefined => text?.replace(/^\/+|\/+$/g, '') || undefined;

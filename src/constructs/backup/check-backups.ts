@@ -1,6 +1,8 @@
 import { Duration } from 'cdk8s';
 import { Construct } from 'constructs';
+import { VerifyOptions } from './backup';
 import { Backups } from './backups';
+import { Bucket } from './bucket';
 import { checkBucket } from './check-bucket';
 import { checkScratchClaim, requireClaim } from './check-claims';
 import { dnsSubdomain } from '../../admission/names';
@@ -11,6 +13,7 @@ import { requireName, requireSeconds, requireWhole } from '../validation/require
 
 /** @throws if the property `backups` cannot work */
 export function checkBackups(where: Construct, { backup, backups, engine }: StatefulDatabaseProps): void {
+  checkVerifyKey(where, backup?.verify ?? backups?._options?.verify, backups?._bucket);
   if (backups === undefined) return;
   if (backups._options === undefined) {
     refuse(where, 'backups is no Backups', 'nothing would be backed up', 'Write backups: Backups.toBucket(bucket)');
@@ -24,6 +27,17 @@ export function checkBackups(where: Construct, { backup, backups, engine }: Stat
   if (backups._inClaim === undefined) return checkBucketBackups(where, backups, engine);
   requireClaim(where, 'backups', backups._inClaim.claim);
   requireWhole(where, 'the keep of backups', keep, 1);
+}
+
+function checkVerifyKey(where: Construct, verify: VerifyOptions | undefined, bucket: Bucket | undefined): void {
+  requireName(where, 'the secretName of verify', verify?.secretName, dnsSubdomain);
+  if (verify?.secretName === undefined || bucket?._spec?.secretName !== undefined) return;
+  refuse(
+    where,
+    'verify has a secretName, and the backups go to no Bucket with a secretName',
+    'there is no key that it could replace',
+    'Leave the secretName of verify out',
+  );
 }
 
 function checkBucketBackups(where: Construct, { _bucket, _options }: Backups, engine: DatabaseEngine): void {

@@ -31,18 +31,30 @@ export const RESTRICTED = {
   seccompProfile: { type: 'RuntimeDefault' },
 };
 
+/** Where the clients of Kubernetes look for a token. */
+export const DEFAULT_TOKEN_FOLDER = '/var/run/secrets/kubernetes.io/serviceaccount';
+
 /** `automountServiceAccountToken` would give the token to all containers of the pod. */
-export const TOKEN_SOURCES: readonly kplus.k8s.VolumeProjection[] = [
-  { serviceAccountToken: { path: 'token', expirationSeconds: 3600 } },
+const tokenSources = (expirationSeconds: number): kplus.k8s.VolumeProjection[] => [
+  { serviceAccountToken: { path: 'token', expirationSeconds } },
   { configMap: { name: 'kube-root-ca.crt', items: [{ key: 'ca.crt', path: 'ca.crt' }] } },
   { downwardApi: { items: [{ path: 'namespace', fieldRef: { fieldPath: 'metadata.namespace' } }] } },
 ];
 
-/** The same as a rendered volume. */
-export const TOKEN_VOLUME = {
+const renderedVolume = (sources: readonly kplus.k8s.VolumeProjection[]): { name: string; projected: object } => ({
   name: 'token',
-  projected: { sources: TOKEN_SOURCES.map(({ downwardApi, ...others }) => ({ ...others, downwardAPI: downwardApi })) },
-};
+  projected: { sources: sources.map(({ downwardApi, ...others }) => ({ ...others, downwardAPI: downwardApi })) },
+});
+
+/**
+ * For pods that keep running. A token is invalid once its ServiceAccount is deleted, and the kubelet asks for the next
+ * one only after 80% of its lifetime (pkg/kubelet/token). Ten minutes are the minimum.
+ */
+export const SHORT_TOKEN_SOURCES: readonly kplus.k8s.VolumeProjection[] = tokenSources(600);
+export const SHORT_TOKEN_VOLUME = renderedVolume(SHORT_TOKEN_SOURCES);
+
+/** For Jobs. Another lifetime would change their names, and so run each migration again. */
+export const TOKEN_VOLUME = renderedVolume(tokenSources(3600));
 
 /** For a script that includes kubernetes-api.sh. */
 export const TOKEN_MOUNT = { name: TOKEN_VOLUME.name, mountPath: TOKEN_FOLDER, readOnly: true };

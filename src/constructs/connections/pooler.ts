@@ -1,6 +1,6 @@
 import { ApiObject, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
-import { addRights, curlContainer, RESTRICTED, TOKEN_FOLDER, TOKEN_MOUNT, TOKEN_VOLUME } from './api-access';
+import { addRights, curlContainer, RESTRICTED, SHORT_TOKEN_VOLUME, TOKEN_FOLDER, TOKEN_MOUNT } from './api-access';
 import { Metadata } from './metadata';
 import { PoolerOptions } from './options';
 import { CERTIFICATES, poolerSettings, USERS_FILE } from './pooler-settings';
@@ -104,6 +104,7 @@ export class Pooler extends Construct {
     const start = script('postgresql/pooler/pooler.sh', {
       settings_file: `${SETTINGS}/${SETTINGS_KEY}`,
       users_file: USERS_FILE,
+      port: PORT,
       certificate_file: `${CERTIFICATES}/tls.crt`,
     });
     const certificates = this.certificates();
@@ -140,7 +141,7 @@ export class Pooler extends Construct {
       volumes: [
         { name: 'settings', configMap: { name, items: [{ key: SETTINGS_KEY, path: SETTINGS_KEY }] } },
         { name: 'users', emptyDir: { medium: 'Memory' } },
-        TOKEN_VOLUME,
+        SHORT_TOKEN_VOLUME,
         ...certificates,
       ],
     };

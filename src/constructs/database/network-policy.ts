@@ -7,7 +7,7 @@ import * as kplus from '../kplus';
 import { plainObject } from '../plain-object';
 import type { TaskAccess } from '../tasks/database-tasks';
 import { taskLabels } from '../tasks/task';
-import { warn } from '../validation/refuse';
+import { refuse, warn } from '../validation/refuse';
 import { ClientService } from '../workload/client-service';
 import type { StatefulWorkload } from '../workload/stateful-workload';
 
@@ -27,13 +27,21 @@ export interface DatabaseAccess {
 export function addNetworkPolicy(servers: Servers, access: DatabaseAccess): void {
   const { scope, workload, props, engine, request } = servers;
   const privatePorts = engine.privatePorts(request);
-  if (props.clients ?? props.defaultDeny) clientsOnlyPolicy(servers, access);
-  else if (privatePorts.length > 0) privatePortsPolicy(scope, workload, privatePorts);
+  if (props.clients ?? props.defaultDeny) return clientsOnlyPolicy(servers, access);
+  if (props.metricsClients) {
+    refuse(
+      scope,
+      'there is metricsClients, and clients is not set',
+      'with these defaults, no NetworkPolicy closes the metrics port',
+      'Write clients: [], which admits the connected workloads',
+    );
+  }
+  if (privatePorts.length > 0) privatePortsPolicy(scope, workload, privatePorts);
 }
 
 /**
- * Servers may connect to each other on every port, clients and tasks to the ports for clients, and all pods of the
- * cluster to the port for metrics. All other connections to the servers are refused.
+ * Servers may connect to each other on every port, clients and tasks to the ports for clients, and collectors to
+ * the port for metrics. All other connections to the servers are refused.
  */
 function clientsOnlyPolicy({ scope, workload, props }: Servers, access: DatabaseAccess): void {
   const clients = props.clients ?? [];
@@ -53,15 +61,24 @@ function clientsOnlyPolicy({ scope, workload, props }: Servers, access: Database
     policy.addIngressRule(pods(`Task-${role}`, taskLabels(workload, role)), [...clientPorts, ...more]);
   }
   if (access.metricsPort !== undefined) {
-    // The namespace of the metrics collector is not known here, and metrics contain no data: open this port to all
-    // pods.
-    policy.addIngressRule(
-      kplus.Pods.all(scope, 'Collectors', { namespaces: kplus.Namespaces.all(scope, 'Namespaces') }),
-      [kplus.NetworkPolicyPort.tcp(access.metricsPort)],
-    );
+    const metricsPort = kplus.NetworkPolicyPort.tcp(access.metricsPort);
+    for (const collector of collectorsOf(scope, props)) policy.addIngressRule(collector, [metricsPort]);
   }
   access.connections.admitIn(ApiObject.of(policy), portNumbers, clients, access.isClosedByDefault);
   if (access.isClosedByDefault) checkServiceType(scope, props.clientServices?.type);
+}
+
+function collectorsOf(scope: Construct, { engine, metricsClients }: Servers['props']): kplus.INetworkPolicyPeer[] {
+  if (metricsClients) return metricsClients.map((client) => Peer.of(client));
+  if (engine._hasMultiTargetExporter) {
+    warn(
+      scope,
+      'there are metrics, and metricsClients is not set',
+      "any pod of the cluster can make the exporter connect to an address of its choice, from a server's pod",
+      "Name the namespace of Prometheus: metricsClients: [Namespaces.select(chart, 'prometheus', { names: ['monitoring'] })]",
+    );
+  }
+  return [kplus.Pods.all(scope, 'Collectors', { namespaces: kplus.Namespaces.all(scope, 'Namespaces') })];
 }
 
 /** For a database that has a NetworkPolicy although the program names no `clients`. */

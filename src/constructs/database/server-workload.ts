@@ -12,6 +12,7 @@ import {
 import { Servers } from '../connections/servers';
 import { policyFor } from '../engines/database-engine';
 import { DatabaseRequest } from '../engines/database-request';
+import { confinePatroniToken } from '../engines/postgresql/failover/patroni-token';
 import { RELOAD_ANNOTATION, renameCertificates } from '../engines/shared/certificates';
 import { expandUserVariables } from '../engines/shared/user-variables';
 import * as kplus from '../kplus';
@@ -83,6 +84,7 @@ export function finishServerPods({ engine, workload, props, pods }: Servers): vo
   if (engine._isBuiltIn) expandUserVariables(workload);
   setProbeTimeouts(workload, props);
   pods.addServers();
+  if (engine._hasPatroni) confinePatroniToken(workload);
 }
 
 /** The engine has made its claim templates in the initial size. */

@@ -165,6 +165,14 @@ export interface StatefulDatabaseProps {
   readonly metrics?: boolean;
 
   /**
+   * The pods or namespaces that the NetworkPolicy admits to the metrics port, such as the namespace of Prometheus. The
+   * exporters of PostgreSQL, MySQL, MariaDB, Valkey and Redis also connect to any address that a caller names.
+   *
+   * @default - all pods of the cluster
+   */
+  readonly metricsClients?: kplus.INetworkPolicyPeer[];
+
+  /**
    * The backups, such as `Backups.toBucket(bucket, { retention: Duration.days(14) })`.
    *
    * @default - no backups: the data is lost if its volume is lost, or if somebody deletes it by mistake
@@ -205,7 +213,7 @@ export interface StatefulDatabaseProps {
 
   /**
    * The clients that may connect: pods, namespaces or addresses. A NetworkPolicy allows clients the ports for clients,
-   * the servers all ports among themselves, and everybody the metrics port. Needs a network plug-in that enforces
+   * the servers all ports among themselves, and `metricsClients` the metrics port. Needs a network plug-in that enforces
    * NetworkPolicies. Workloads that you `connect`, or that use `clientEnvironment`, are clients, too, so an empty list
    * is often enough. For a workload that is not of cdk8s-plus, write `Peer.of(deployment)`.
    *

@@ -209,6 +209,15 @@ export abstract class DatabaseEngine {
     return false;
   }
 
+  /**
+   * Whether its exporter connects to any target that a request names: https://prometheus.io/docs/guides/multi-target-exporter/
+   *
+   * @internal
+   */
+  public get _hasMultiTargetExporter(): boolean {
+    return false;
+  }
+
   /** @internal */
   public get _hasPatroni(): boolean {
     return false;

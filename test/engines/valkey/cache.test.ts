@@ -33,7 +33,7 @@ test('it is one container without a claim, which evicts within its limit and sav
     { resources: { limits: { memory: '1000Mi' }, requests: { memory: '1000Mi' } } },
   ]);
   expect(settingsOf(objects)).toEqual({
-    'maxmemory': '750mb',
+    'maxmemory': '400mb',
     'maxmemory-policy': 'allkeys-lru',
     'appendonly': 'no',
     'save': '',

@@ -10,7 +10,7 @@ import { StatefulWorkload } from '../../workload/stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { DatabaseTask, MaintenanceTask } from '../database-task';
 import { ApplicationDatabase, databaseVariables } from '../shared/application-databases';
-import { certificates } from '../shared/certificates';
+import { authority } from '../shared/certificates';
 import { requireCredentials } from '../shared/credentials';
 import { addJavaAgent } from '../shared/java-agent';
 import { javaMemory } from '../shared/memory';
@@ -263,7 +263,7 @@ function task(workload: StatefulWorkload, request: DatabaseRequest, command: str
   return {
     command,
     environment: { ...values({ NAME: workload.name }), ...clusterVariables(workload, request) },
-    mounts: [scripts, ...certificates(workload, request, CERTIFICATES)],
+    mounts: [scripts, ...authority(workload, request, CERTIFICATES)],
     ports: [AGENT_PORT],
   };
 }

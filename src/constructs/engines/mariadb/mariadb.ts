@@ -156,6 +156,11 @@ export class Mariadb extends SharedEngine {
   }
 
   /** @internal */
+  public get _hasMultiTargetExporter(): boolean {
+    return true;
+  }
+
+  /** @internal */
   public _accountSupport(workload: StatefulWorkload, request: DatabaseRequest): AccountSupport {
     const facts = { databases: this.databases, naming: MARIADB_NAMING, client: 'mariadb', service: 'client' };
     return mysqlAccounts(workload, request, facts);

@@ -173,6 +173,11 @@ export class AsynchronousMysql extends SharedEngine {
   }
 
   /** @internal */
+  public get _hasMultiTargetExporter(): boolean {
+    return true;
+  }
+
+  /** @internal */
   public _accountSupport(workload: StatefulWorkload, request: DatabaseRequest): AccountSupport {
     const { naming } = this.product;
     const reserved = new RegExp(`${naming.roles.reserved!.source}|^${REPLICATION.replication_user}$`);

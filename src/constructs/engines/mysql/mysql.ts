@@ -217,6 +217,11 @@ export class Mysql extends SharedEngine {
   }
 
   /** @internal */
+  public get _hasMultiTargetExporter(): boolean {
+    return true;
+  }
+
+  /** @internal */
   public _accountSupport(workload: StatefulWorkload, request: DatabaseRequest): AccountSupport {
     const facts = { databases: this.databases, naming: MYSQL_NAMING, client: 'mysql', service: 'read-write' };
     return mysqlAccounts(workload, request, facts);

@@ -13,7 +13,7 @@ import { StatefulWorkload } from '../../workload/stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { DatabaseTask } from '../database-task';
 import { ApplicationDatabase, databaseVariables } from '../shared/application-databases';
-import { certificates, RELOAD_ANNOTATION } from '../shared/certificates';
+import { authority, RELOAD_ANNOTATION } from '../shared/certificates';
 import { configMap } from '../shared/configuration';
 import { requireCredentials } from '../shared/credentials';
 import { addExporter } from '../shared/exporter';
@@ -294,7 +294,7 @@ export class Nats extends QueueEngine {
         ...values({ NAME: workload.name, NATS_URL: urlOf(`${workload.name}-client`, request), ...variables }),
         ...(request.tls ? values({ NATS_CA: `${CERTIFICATES}/ca.crt` }) : {}),
       },
-      mounts: certificates(workload, request, CERTIFICATES),
+      mounts: authority(workload, request, CERTIFICATES),
     };
   }
 }

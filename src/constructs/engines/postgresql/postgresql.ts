@@ -234,6 +234,11 @@ export abstract class Postgresql extends SharedEngine {
   }
 
   /** @internal */
+  public get _hasMultiTargetExporter(): boolean {
+    return true;
+  }
+
+  /** @internal */
   public _accountSupport(workload: StatefulWorkload, { tls }: DatabaseRequest): AccountSupport {
     return postgresqlAccounts(workload, tls !== undefined, this.databases);
   }

@@ -4,7 +4,7 @@ import * as kplus from '../../kplus';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { DatabaseTask } from '../database-task';
-import { certificates } from '../shared/certificates';
+import { authority } from '../shared/certificates';
 import { requireCredentials } from '../shared/credentials';
 import { values } from '../shared/values';
 
@@ -31,6 +31,6 @@ export function task(
       }),
       PGPASSWORD: credentialsOf(workload, request).envValue(key),
     },
-    mounts: certificates(workload, request, CERTIFICATES),
+    mounts: authority(workload, request, CERTIFICATES),
   };
 }

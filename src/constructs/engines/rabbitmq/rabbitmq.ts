@@ -11,7 +11,7 @@ import { DatabaseRequest } from '../database-request';
 import { DatabaseTask } from '../database-task';
 import { ApplicationDatabase, databaseVariables } from '../shared/application-databases';
 import { clientTask } from '../shared/backup-task';
-import { certificates } from '../shared/certificates';
+import { authority } from '../shared/certificates';
 import { requireCredentials } from '../shared/credentials';
 import { CURL_IMAGE } from '../shared/curl-image';
 import { plannedMemory } from '../shared/memory';
@@ -235,7 +235,7 @@ export class Rabbitmq extends QueueEngine {
         ...(request.tls ? values({ CURL_CA_BUNDLE: `${CERTIFICATES}/ca.crt` }) : {}),
         PASSWORD: credentialsOf(workload, request).envValue('password'),
       },
-      mounts: certificates(workload, request, CERTIFICATES),
+      mounts: authority(workload, request, CERTIFICATES),
     };
   }
 }

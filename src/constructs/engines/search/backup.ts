@@ -3,7 +3,7 @@ import { refuse } from '../../validation/refuse';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { DatabaseTask } from '../database-task';
-import { certificates } from '../shared/certificates';
+import { authority } from '../shared/certificates';
 import { script, ScriptPath } from '../shared/script';
 import { CERTIFICATES } from '../shared/server';
 import { copyShell, SHELL } from '../shared/shell';
@@ -85,6 +85,6 @@ export function snapshotTask(
       }),
       ...(password && { ...values({ LOGIN: user }), PASSWORD: password }),
     },
-    mounts: [mount, ...certificates(workload, request, CERTIFICATES)],
+    mounts: [mount, ...authority(workload, request, CERTIFICATES)],
   };
 }

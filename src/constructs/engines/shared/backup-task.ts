@@ -1,4 +1,4 @@
-import { certificates } from './certificates';
+import { authority } from './certificates';
 import { CERTIFICATES } from './server';
 import { values } from './values';
 import * as kplus from '../../kplus';
@@ -26,7 +26,7 @@ export const clientTask = (
     HOST: `${workload.name}-${service}`,
     CERTIFICATES: request.tls ? CERTIFICATES : '',
   }),
-  mounts: certificates(workload, request, CERTIFICATES),
+  mounts: authority(workload, request, CERTIFICATES),
 });
 
 /** Runs a script that writes or restores a backup as a client of the servers. */

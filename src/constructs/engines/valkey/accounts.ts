@@ -4,7 +4,7 @@ import { AccountSupport } from '../../accounts/account-support';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { ApplicationDatabase, Naming } from '../shared/application-databases';
-import { certificates } from '../shared/certificates';
+import { authority } from '../shared/certificates';
 import { isAtLeast } from '../shared/release';
 import { script } from '../shared/script';
 import { CERTIFICATES, members } from '../shared/server';
@@ -47,7 +47,7 @@ export function valkeyAccounts(
         PEERS: peers.join(' '),
         CERTIFICATES: request.tls ? CERTIFICATES : '',
       }),
-      mounts: certificates(workload, request, CERTIFICATES),
+      mounts: authority(workload, request, CERTIFICATES),
     },
   };
 }

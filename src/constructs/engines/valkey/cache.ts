@@ -2,7 +2,7 @@
 import { Size } from 'cdk8s';
 import { DatabaseRequest } from '../database-request';
 
-interface CacheOptions {
+export interface CacheOptions {
   readonly cacheMemory?: Size;
   readonly standalone?: boolean;
   readonly sentinel?: boolean;

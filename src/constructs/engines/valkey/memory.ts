@@ -1,4 +1,5 @@
 /** The settings of Valkey that follow the memory of its container. All sizes are in MiB. */
+import { CacheOptions, neverForks } from './cache';
 import { Defaults, hasDefaults } from '../../database/defaults';
 import { DatabaseRequest } from '../database-request';
 import { plannedMemory } from '../shared/memory';
@@ -6,7 +7,8 @@ import { mebibytes } from '../shared/sizes';
 
 /**
  * Each rewrite of the append-only file, full copy and backup forks the server, and writes then duplicate up to all of
- * its pages: https://valkey.io/topics/admin/. So the data counts twice, beside the replication buffer.
+ * its pages: https://valkey.io/topics/admin/. So the data counts twice, beside the replication buffer. A cache
+ * that never forks needs the same room when the size of its values changes: see fit-memory.sh.
  */
 const DATA_SHARE = 0.4;
 const BUFFER_SHARE = 1 / 8;
@@ -16,11 +18,13 @@ const BUFFER_WITHOUT_LIMIT = 1024;
 const DEFAULT_BACKLOG = 10;
 
 /** At `maxmemory` the server evicts keys or refuses writes. Otherwise it would be killed at the memory limit. */
-export function memorySettings(request: DatabaseRequest, neverForks: boolean): { [name: string]: string } {
+export function memorySettings(request: DatabaseRequest, options: CacheOptions): { [name: string]: string } {
   const limit = request.resources?.memory?.limit;
   if (!limit) return {};
-  if (neverForks || !hasDefaults(request, Defaults.V1_4)) return { maxmemory: `${plannedMemory(request)}mb` };
+  const isLatest = hasDefaults(request, Defaults.V1_4);
+  if (!isLatest && options.cacheMemory === undefined) return { maxmemory: `${plannedMemory(request)}mb` };
   const settings: { [name: string]: string } = { maxmemory: `${Math.floor(mebibytes(limit) * DATA_SHARE)}mb` };
+  if (!isLatest || neverForks(options, request)) return settings;
   // The backlog spares a replica the full copy after a short interruption. It counts towards `maxmemory`.
   const backlog = Math.floor(mebibytes(limit) / 64);
   if (backlog > DEFAULT_BACKLOG) settings['repl-backlog-size'] = `${backlog}mb`;

@@ -1,6 +1,6 @@
 import { Duration, Size } from 'cdk8s';
 import { valkeyAccounts } from './accounts';
-import { neverForks, withCacheOptions } from './cache';
+import { withCacheOptions } from './cache';
 import { addMember, addStandalone, IMAGE, LINES_FILE, PORT, SENTINEL_PORT } from './containers';
 import { memorySettings } from './memory';
 import { addProxy, PROXY_PORT } from './proxy';
@@ -16,7 +16,7 @@ import { StatefulWorkload } from '../../workload/stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { DatabaseTask } from '../database-task';
 import { ApplicationDatabase } from '../shared/application-databases';
-import { certificates } from '../shared/certificates';
+import { authority, certificates } from '../shared/certificates';
 import { requireCredentials } from '../shared/credentials';
 import { addExporter } from '../shared/exporter';
 import { requireRelease } from '../shared/release';
@@ -34,7 +34,7 @@ export interface ValkeyOptions {
   readonly version: string;
 
   /**
-   * Makes the server a cache with this memory limit, of which three quarters hold data. It evicts the least recently
+   * Makes the server a cache with this memory limit, of which two fifths hold data. It evicts the least recently
    * used keys, writes nothing to disk, and starts empty after each restart. It is `standalone` unless you write
    * `sentinel`, and the database has `Claim.none()` unless you write `claim`.
    *
@@ -213,6 +213,11 @@ export class Valkey extends SharedEngine {
   }
 
   /** @internal */
+  public get _hasMultiTargetExporter(): boolean {
+    return true;
+  }
+
+  /** @internal */
   public _accountSupport(workload: StatefulWorkload, request: DatabaseRequest): AccountSupport {
     const {
       databases,
@@ -268,7 +273,9 @@ export class Valkey extends SharedEngine {
   }
 
   public restore(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
-    return this.task(workload, request, script('valkey/restore.sh'), scratchVariables(this.options));
+    const task = this.task(workload, request, script('valkey/restore.sh'), scratchVariables(this.options));
+    // Its scratch server sends the keys, and cannot use TLS without a certificate.
+    return { ...task, mounts: certificates(workload, request, CERTIFICATES) };
   }
 
   /** @internal */
@@ -291,7 +298,7 @@ export class Valkey extends SharedEngine {
     return {
       command: ['sh', '-c', text],
       environment: { ...own, ...userValues({ ...primary, ...more }, ownNames) },
-      mounts: certificates(workload, request, CERTIFICATES),
+      mounts: authority(workload, request, CERTIFICATES),
     };
   }
 
@@ -300,7 +307,7 @@ export class Valkey extends SharedEngine {
     const writesAlone = this.hasSentinel && this._isCache && hasDefaults(request, Defaults.V1_4);
     return {
       appendonly: 'yes',
-      ...memorySettings(request, neverForks(this.options, request)),
+      ...memorySettings(request, this.options),
       ...(writesAlone && { 'min-replicas-to-write': '0' }),
       ...this.options.configuration,
       ...(this.options.configurationLines && { include: LINES_FILE }),

@@ -44,7 +44,7 @@ function planVerification(
   workload: StatefulWorkload,
   request: DatabaseRequest,
   { failover, parameters }: PostgresqlOptions,
-  { resources = request.resources }: VerifyOptions,
+  { resources = request.resources, secretName }: VerifyOptions,
 ): TaskPlan {
   const own = ownRepository(workload.name, request)!;
   const { copy, mount } = copyPgbackrest(workload, failover!.patroniImage);
@@ -59,7 +59,7 @@ function planVerification(
         mount,
         { path: CONFIGURATION, volume: configurationVolume(workload), readOnly: true },
         { path: SCRATCH, volume: kplus.Volume.fromEmptyDir(workload, 'Scratch', 'scratch') },
-        ...keyMounts(workload, 'backups', own),
+        ...keyMounts(workload, 'backups', { ...own, bucket: own.bucket._withKey(secretName) }, 'verify-keys'),
       ],
     },
     resources,

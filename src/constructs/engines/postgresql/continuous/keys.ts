@@ -17,8 +17,17 @@ export function keyUseOf(source: Repository, own: Repository | undefined): KeyUs
   return own !== undefined && namesOf(own) === namesOf(source) ? 'backups' : 'initial-data';
 }
 
-/** Empty if the repository needs no file. Those of `initialData` are optional, because pods outlive their source. */
-export function keyMounts(workload: StatefulWorkload, use: KeyUse, repository: Repository): kplus.VolumeMount[] {
+/**
+ * Empty if the repository needs no file. Those of `initialData` are optional, because pods outlive their source.
+ *
+ * @param id that of the volume's construct, which pods with the same keys share
+ */
+export function keyMounts(
+  workload: StatefulWorkload,
+  use: KeyUse,
+  repository: Repository,
+  id = `${use}-keys`,
+): kplus.VolumeMount[] {
   const { secretName, caConfigMapName } = repository.bucket._spec;
   const optional = use === 'initial-data' || undefined;
   const only = (key: string): kplus.k8s.KeyToPath[] => [{ key, path: key }];
@@ -29,8 +38,7 @@ export function keyMounts(workload: StatefulWorkload, use: KeyUse, repository: R
     sources.push({ secret: { name: repository.encryptionSecretName, items: only('passphrase'), optional } });
   }
   if (sources.length === 0) return [];
-  const name = `${use}-keys`;
-  const present = workload.node.tryFindChild(name) as kplus.Volume | undefined;
-  const volume = present ?? projectedVolume(workload, name, name, () => sources);
+  const present = workload.node.tryFindChild(id) as kplus.Volume | undefined;
+  const volume = present ?? projectedVolume(workload, id, `${use}-keys`, () => sources);
   return [{ path: keyFolder(use), volume, readOnly: true }];
 }
