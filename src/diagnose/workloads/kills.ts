@@ -3,6 +3,7 @@ import type { Sentence } from '../../manifest/diagnostic';
 import { objectName } from '../../manifest/metadata';
 import { causeOf, contextOf } from '../causes';
 import type { ExistingPod } from '../causes/cause';
+import { cacheRemedy } from '../causes/full-cache';
 import { PATIENCE } from '../live/clock';
 import type { LiveObjects } from '../live/objects';
 import { isServerSet } from '../live/own-pods';
@@ -53,7 +54,9 @@ function lastKill({ live, name, events }: ExistingPod, container: LiveContainer)
     return {
       what: `${subject} ran out of memory (OOMKilled)`,
       age: live.now - secondsIn(container.ended.finishedAt),
-      remedy: 'more memory for that container; that of the server is in resources of the StatefulDatabase',
+      remedy:
+        cacheRemedy(container) ??
+        'more memory for that container; that of the server is in resources of the StatefulDatabase',
     };
   }
   const own = events.filter((event) => container.name === '' || event.container === container.name);

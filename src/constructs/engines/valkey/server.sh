@@ -2,6 +2,7 @@
 #
 # Values: lines_file (the lines of the user, if there are any).
 
+#include fit-memory.sh
 #include modules.sh
 #include restore-gate.sh
 
@@ -47,5 +48,6 @@ run_server() {
   } > "$DATA/server.conf"
   shift
   watch_accounts update_gate apply_accounts &
+  case "$* $(cat "$lines_file" 2> /dev/null)" in *allkeys-*) fit_memory & ;; esac
   supervise "$server" "$DATA/server.conf" "$@"
 }
