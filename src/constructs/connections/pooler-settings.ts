@@ -26,6 +26,12 @@ const DEFAULTS = {
   ignore_startup_parameters: 'extra_float_digits',
   // After a restart or a failover of the primary, clients would otherwise be refused for 15 seconds.
   server_login_retry: '1',
+  // A lost node closes no connection, and the Service leads to it until the failover. These settings end connections
+  // that wait for it. pooler.sh ends those that have something to send.
+  server_connect_timeout: '5',
+  tcp_keepidle: '5',
+  tcp_keepintvl: '2',
+  tcp_keepcnt: '4',
 };
 
 /** node-postgres sends these limits when it connects, if the application sets them. PgBouncer cannot pass them on. */
