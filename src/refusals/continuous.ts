@@ -23,6 +23,23 @@ export const CONTINUOUS_REFUSALS: readonly Refusal[] = [
     ],
   },
   {
+    id: 'continuous-backup-needed',
+    problem: 'The bucket lacks $lacking, so the latest writes cannot be restored. The primary is taking a backup.',
+    steps: [{ text: 'Wait for it. If files were deleted, remove the cause, such as a lifecycle rule of the bucket.' }],
+    endsByItself: true,
+  },
+  {
+    id: 'continuous-volume-full',
+    problem: 'The volume of this server is full, and has WAL that the bucket has not taken.',
+    steps: [
+      {
+        text: 'Read the answer of the store, and correct the Bucket, its Secret or its key. The server then recovers:',
+        command: 'kubectl logs $POD_NAME -c postgresql --tail=100',
+      },
+      { text: 'Or grow its PVC: write the present size in `initialStorage`, and a larger one in `storage`.' },
+    ],
+  },
+  {
     id: 'continuous-backups-exist',
     problem: 'The volume is empty, but $place has backups, which this start would hide. The log lists them.',
     steps: [

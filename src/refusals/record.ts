@@ -33,6 +33,16 @@ export const RECORD_REFUSALS: readonly Refusal[] = [
     steps: [{ text: 'If most servers still have their data, start them: this one then joins.' }, RESTORE, START_EMPTY],
   },
   {
+    id: 'record-missing',
+    problem: 'The bootstrap marker of $scope is missing. It keeps servers that lose all volumes from starting empty.',
+    steps: [
+      {
+        text: 'Delete the Job that writes it, and then apply the manifests again:',
+        command: 'kubectl delete job -l app.kubernetes.io/instance=$scope-record',
+      },
+    ],
+  },
+  {
     id: 'record-not-written',
     problem: 'Cannot write the ConfigMap $RECORD. Until then, servers that lose all volumes start empty.',
     steps: [{ text: 'Apply the Role $RECORD and its binding, and let this pod reach the API server.' }],

@@ -8,6 +8,8 @@ export interface Refusal {
   readonly problem: string;
   /** The step that keeps the data comes first. */
   readonly steps: readonly RefusalStep[];
+  /** Set if the script is repairing the problem, so that nothing is stuck. */
+  readonly endsByItself?: true;
 }
 
 export interface RefusalStep {

@@ -49,6 +49,7 @@ onLoopback('the first backup is full, the next incremental, and a verification r
   }
   expect(await outcomeOf(loopback, from({ encryptionSecretName: 'passphrase' }))).toBe('1 2 3 4');
 
+  await primary.stopLoop();
   rmSync(loopback.files(new RegExp(`${lost}-`))[0]);
   expect(expectFailure(await primary.runJob('verify'))).toContain('(continuous-wal-incomplete)');
 });
@@ -87,6 +88,7 @@ onLoopback('a restore reaches a time, or says which one it can reach', async (lo
   const own = { history: primary.history };
   expect(await outcomeOf(loopback, other({ ...own, time: await primary.now() }))).toBe('continuous-wal-incomplete');
 
+  await primary.stopLoop();
   rmSync(loopback.files(new RegExp(`${primary.history}.*${lost}-`))[0]);
   const [, last] = /Its last transaction: (\S+Z)\./.exec(await refusalOf(loopback, other(own)))!;
   expect(await outcomeOf(loopback, other({ ...own, time: last }))).toBe('1 2');

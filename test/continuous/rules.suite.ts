@@ -29,7 +29,9 @@ async function restore(loopback: Loopback, props: ServerProps, options?: FromBac
 const withFault =
   (fault: (files: string[]) => void): Case =>
   async (loopback, props) => {
-    const segments = await (await Server.found(loopback, props)).archive(1, 2, 3, 4, 5);
+    const primary = await Server.found(loopback, props);
+    await primary.stopLoop();
+    const segments = await primary.archive(1, 2, 3, 4, 5);
     fault(segments.map((segment) => loopback.files(new RegExp(`${segment}-`))[0]));
     return restore(loopback, props);
   };

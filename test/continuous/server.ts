@@ -113,7 +113,14 @@ export class Server {
 
   public async startLoop(): Promise<void> {
     const loop = '/pinned-scripts/take-backups.sh';
-    await this.sh(`touch /tmp/loop.log; if [ -e ${loop} ]; then sh ${loop} > /tmp/loop.log 2>&1 & fi`);
+    await this.sh(
+      `touch /tmp/loop.log; if [ -e ${loop} ]; then sh ${loop} > /tmp/loop.log 2>&1 & echo $! > /tmp/loop; fi`,
+    );
+  }
+
+  /** From then on, nothing repairs the bucket. */
+  public async stopLoop(): Promise<void> {
+    await this.sh('kill "$(cat /tmp/loop)"');
   }
 
   /** It takes no backups until `startLoop`. */
@@ -145,7 +152,7 @@ export class Server {
   /** The same, until they are in the bucket. */
   public async archive(...ids: readonly number[]): Promise<string[]> {
     const segments = await this.write(...ids);
-    await this.untilAnswer(`SELECT last_archived_wal >= '${segments.at(-1)}' FROM pg_stat_archiver`);
+    await this.untilAnswer(`SELECT last_archived_wal COLLATE "C" >= '${segments.at(-1)}' FROM pg_stat_archiver`);
     return segments;
   }
 

@@ -1,8 +1,10 @@
 /** The alerts of a database, from the metrics of kube-state-metrics, the kubelet, cert-manager and its exporter. */
 import { type Series, SIGNALS } from './exporter-signals';
 import { accountsName } from '../accounts/names';
+import { POOLER } from '../connections/pooler';
 import { Servers } from '../connections/servers';
 import { objectsIn } from '../connections/workloads';
+import { ALERT_SESSION } from '../engines/postgresql/continuous/continuous-backups';
 import { Task } from '../tasks/task';
 
 interface Alert {
@@ -33,6 +35,8 @@ export function alertRules(servers: Servers): object[] {
     signalAlerts,
     absenceAlerts,
     restoreAlerts,
+    bucketAlerts,
+    poolerAlerts,
   ];
   const alerts = parts.flatMap((alertsOf) => alertsOf(servers));
   return alerts.map(({ summary, isCritical, ...rule }) => ({
@@ -114,6 +118,23 @@ function restoreAlerts(servers: Servers): Alert[] {
   const jobs = selector(servers, `job_name=~"${servers.workload.name}-restore-[0-9a-f]+", condition="true"`);
   const summary = 'the Job that loads its initial data has failed';
   return [{ alert: 'DatabaseInitialDataFailed', expr: `kube_job_failed${jobs} == 1`, for: '1m', summary }];
+}
+
+function bucketAlerts(servers: Servers): Alert[] {
+  const { engine, props, request, workload } = servers;
+  if (!engine._hasPatroni || !request.backups || !props.metrics) return [];
+  const sessions = selector(servers, `pod=~"${workload.name}-[0-9]+", application_name="${ALERT_SESSION}"`);
+  // The state of the session is a label, too.
+  const expr = `sum by (namespace) (pg_stat_activity_count${sessions}) > 0`;
+  const summary = 'the bucket lacks a backup or WAL, or did so in the last ten minutes';
+  return [{ alert: 'DatabaseNotRestorable', expr, for: '5m', summary }];
+}
+
+function poolerAlerts(servers: Servers): Alert[] {
+  if (!servers.accounts.hasPooler) return [];
+  const pooler = selector(servers, `deployment="${servers.workload.name}-${POOLER}"`);
+  const expr = `kube_deployment_status_replicas_available${pooler} == 0 and kube_deployment_spec_replicas${pooler} > 0`;
+  return [{ alert: 'DatabasePoolerDown', expr, for: '2m', summary: 'no pooler is ready', isCritical: true }];
 }
 
 function certificateAlerts(servers: Servers): Alert[] {

@@ -39,8 +39,12 @@ export function withRefusals(live: LiveObjects, workload: Workload, found: Findi
   const failed = lastFailedAttempt(live, workload);
   const pods = workload.pods.filter((pod) => pod === failed || !hasEnded(pod) || workload.kind === 'Pod');
   const contexts = pods.map((pod) => ({ ...contextOf(live, workload, objectName(pod), pod), pod }));
-  const refusing = contexts.flatMap(findRefusals);
-  if (refusing.length === 0) return found;
+  const all = contexts.flatMap(findRefusals);
+  const refusing = all.filter(({ refusal }) => !refusal.endsByItself);
+  if (all.length === 0) return found;
+  if (refusing.length === 0) {
+    return { ...found, why: [...(found.why ?? []), ...all.map(({ refusal }) => refusal.problem)] };
+  }
 
   const [{ context, container, refusal, hasExited, age }] = refusing;
   const distinct = [...groupedBy(refusing, (pod) => `${pod.context.name} ${pod.refusal.id}`).values()].map(

@@ -26,6 +26,9 @@ type Files = { [name: string]: string };
 /** The values of repository.sh. */
 export const REPOSITORY_VALUES = { configuration: CONFIGURATION, copy_folder: COPY_FOLDER };
 
+/** The name of the session that a primary holds while its bucket could not restore the latest writes. */
+export const ALERT_SESSION = 'cdk8s-stateful-not-restorable';
+
 /** The values by which request-backup.sh and take-backups.sh meet. */
 export const REQUEST_VALUES = { request_name: 'cdk8s-stateful-backup', report_file: 'cdk8s-stateful-report' };
 
@@ -71,7 +74,7 @@ export class ContinuousBackups {
     const values = { ...REPOSITORY_VALUES, restore_mark: RESTORE_MARK };
     const restore = { 'restore.sh': script('postgresql/continuous/restore.sh', { ...values, libc_file: LIBC_FILE }) };
     if (!this.own) return restore;
-    const loopValues = { ...values, ...REQUEST_VALUES, libc_file: LIBC_FILE };
+    const loopValues = { ...values, ...REQUEST_VALUES, libc_file: LIBC_FILE, alert_name: ALERT_SESSION };
     return {
       ...restore,
       [PUSH]: script('postgresql/continuous/push.sh', values),

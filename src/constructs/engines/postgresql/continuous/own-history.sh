@@ -26,3 +26,8 @@ use_own_history() {
   export PGBACKREST_STANZA="$history" PGBACKREST_PG1_PATH="$PGDATA"
   export PGBACKREST_PG1_USER=postgres PGBACKREST_PG1_SOCKET_PATH="$socket"
 }
+
+# Prints the WAL files that wait for the archiver, the oldest first.
+unarchived_wal() {
+  find "$PGDATA/pg_wal/archive_status" -name '*.ready' | sed 's|.*/||; s/\.ready$//' | LC_ALL=C sort
+}

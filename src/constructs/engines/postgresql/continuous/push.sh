@@ -5,6 +5,7 @@
 
 . "$(dirname "$0")/library.sh"
 #include own-history.sh
+#include upload.sh
 name=${1##*/}
 pid_file=$PGDATA/postmaster.pid
 
@@ -34,23 +35,6 @@ is_of_former_primary() {
   [ -e "$file" ] && is_covered_by "${newest%.history}"
 }
 
-# pgBackRest waits many minutes for a store that does not answer. The alert needs a failure every five.
-try() { timeout 100 pgbackrest "$@"; }
-
-upload() {
-  status=0
-  try archive-push "$1" || status=$?
-  case $status in
-    # The stanza may be missing.
-    103) try stanza-create --no-online && try archive-push "$1" ;;
-    # The bucket has this segment with another checksum: https://github.com/pgbackrest/pgbackrest/issues/584
-    45) is_of_former_primary ;;
-    124 | 143) echo "The store has not taken $name in time." >&2; return 1 ;;
-    # The archiver would take a status above 125 for a signal.
-    *) [ "$status" = 0 ] ;;
-  esac
-}
-
 end_with_server > /dev/null 2>&1 &
 trap 'kill "$!"' EXIT
 # A standby writes nothing. It keeps each file until the bucket has it, and uploads the rest if it is promoted.
@@ -58,4 +42,5 @@ while use_own_history; [ -e "$PGDATA/standby.signal" ]; do
   if is_in_bucket; then exit 0; fi
   sleep 3
 done
-upload "$1"
+# Each failure becomes 1, because the archiver would take a status above 125 for a signal.
+upload "$1" || { [ "$?" = "$other_checksum" ] && is_of_former_primary; }

@@ -1,30 +1,48 @@
 #!/bin/sh
 # Runs beside Patroni. Nothing else starts a backup, so two never meet. The primary takes one:
 #
-# - if its history has none;
-# - for each session of request-backup.sh, which reads the result from `report_file`;
-# - if it was promoted while the store was down, because it may lack WAL that the bucket lacks too.
+# - if check-bucket.sh finds that the bucket could not restore the latest writes, whatever has caused that;
+# - for each session of request-backup.sh, which reads the result from `report_file`.
 #
-# Values: report_file, libc_file, request_name, and those of own-history.sh.
+# Values: report_file, libc_file, request_name, alert_name, and those of own-history.sh.
 
 . "$(dirname "$0")/library.sh"
 set +e
 #include own-history.sh
 #include histories.sh
 #include c-library.sh
+#include check-bucket.sh
+#include reserve.sh
 export PGHOST="$socket" PGUSER=postgres PGDATABASE=postgres PGOPTIONS='-c statement_timeout=0 -c synchronous_commit=local'
 NAME=${PRIMARY%-0}
 # Half a day less than a week, so that a daily schedule keeps its weekday.
 full_interval=$((156 * 3600))
-retry_interval=60
+check_interval=120 retry_interval=60
+# So long that the alert fires also for a quick repair: the times in a gap stay out of reach.
+alert_duration=600
 read_function='pg_read_binary_file(text, bigint, bigint, boolean)'
 
+# pgBackRest creates a stanza only in empty folders. So a lost info file comes from a stanza in memory.
+replace_lost_info() {
+  rm -rf "$memory/stanza"
+  pgbackrest stanza-create --repo1-type=posix "--repo1-path=$memory/stanza" || return
+  for part in archive backup; do
+    found=$(find_info "$part") || return
+    [ -z "$found" ] || continue
+    for file in "$part/$history/$part.info" "$part/$history/$part.info.copy"; do
+      pgbackrest repo-put --raw "$file" < "$memory/stanza/$file" || return
+    done
+  done
+}
+
+# push.sh may hold the lock for the same step.
+create_stanza() { pgbackrest stanza-create || { sleep 5; pgbackrest stanza-create; } || replace_lost_info; }
+
 back_up() {
+  kind=${repair:-incr}
+  if [ "$kind" = full ]; then create_stanza || return; fi
   fulls=$(full_backups "$history") || return
   last_full=$(echo "$fulls" | tail -n 1)
-  # push.sh may hold the lock for the same step.
-  if [ -z "$last_full" ]; then pgbackrest stanza-create || { sleep 5; pgbackrest stanza-create; } || return; fi
-  kind=incr
   due=$(utc_time $((now - full_interval)))
   if printf '%s\n' "$last_full" "$due" | LC_ALL=C sort -c 2> /dev/null; then kind=full; fi
   echo "Backing up to the history $history."
@@ -42,41 +60,82 @@ back_up_and_report() {
   [ "$result" = succeeded ]
 }
 
-has_backup() (use_own_history && [ -n "$(full_backups "$history" 2> /dev/null)" ])
-
-# It fails on a standby. A new primary first uploads the history file of its timeline.
+# It fails on a standby.
 observe() {
   [ ! -e "$PGDATA/standby.signal" ] || return
   state=$(sql -F ' ' -c "SELECT extract(epoch FROM now()), EXISTS (SELECT FROM pg_stat_activity
       WHERE (usename, application_name) = ('replicator', '$request_name') AND backend_start >= to_timestamp($began)),
-    coalesce(CASE WHEN last_failed_wal LIKE '%.history' THEN extract(epoch FROM last_failed_time)::bigint END, 0),
     coalesce(last_failed_time > coalesce(last_archived_time, '-infinity'), false),
     has_function_privilege('replicator', '$read_function', 'EXECUTE') FROM pg_stat_archiver" 2> /dev/null) || return
   set -- $state
-  exact_now=$1 now=${1%.*} is_requested=$2 missed_at=$3 is_failing=$4 may_read_report=$5
+  exact_now=$1 now=${1%.*} is_requested=$2 is_failing=$3 may_read_report=$4
+}
+
+# Sets `repair` and `lacking`, which are empty if the bucket is whole. A check takes at most a tenth of the time.
+check() {
+  if ! answer=$(check_bucket); then
+    has_failed=t check_at=$(($(date +%s) + 15))
+    return
+  fi
+  repair=${answer%% *} lacking=${answer#* }
+  pause=$((($(date +%s) - now) * 10))
+  check_at=$((now + (pause > check_interval ? pause : check_interval)))
+  if [ -z "$repair" ]; then has_failed=f was_whole=t repairs=0 retry_at=0; return; fi
+  echo "The bucket lacks $lacking."
+  # Only a first backup is no news.
+  if [ "$was_whole" = t ] || [ "$lacking" != 'a backup' ]; then alert_until=$((now + alert_duration)); fi
+}
+
+# The exporter counts sessions by their name, which the alert DatabaseNotRestorable reads.
+alert_file=$memory/alert
+hold_alert_session() {
+  while sleep 5; do
+    [ -e "$alert_file" ] || continue
+    while [ -e "$alert_file" ] && echo 'SELECT;'; do sleep 5; done | PGAPPNAME=$alert_name sql
+  done > /dev/null 2>&1
 }
 
 # For watch-member.sh, which puts it into an annotation of the pod.
 refusal_file=$memory/backup-refusal
-report_failure() { if [ ! -e "$refusal_file" ]; then refuse continuous-backup-fails 2> "$refusal_file"; cat "$refusal_file"; fi; }
-report_success() { if [ -e "$refusal_file" ]; then clear_refusal; rm "$refusal_file"; fi; }
+report() {
+  if [ "$is_failing$has_failed" != ff ]; then
+    refuse continuous-backup-fails
+    echo "$refusal" > "$refusal_file"
+  elif [ -n "$repair" ]; then
+    { refuse continuous-backup-needed; } 2> /dev/null
+    echo "$refusal" > "$refusal_file"
+  else
+    withdraw_report
+  fi
+  if [ "$has_failed$repair" != f ] || [ "$now" -lt "$alert_until" ]; then touch "$alert_file"; else rm -f "$alert_file"; fi
+}
+withdraw_report() { if [ -e "$refusal_file" ]; then clear_refusal; rm "$refusal_file"; fi; }
 
-# `covered` is the history that is known to have a backup.
-began=0 succeeded=0 retry_at=0 covered=''
+rm -f "$alert_file"
+keep_reserve &
+hold_alert_session &
+began=0 repairs=0 retry_at=0 check_at=0 alert_until=0 checked='' repair='' has_failed=f was_whole=f
 while sleep 5; do
-  if ! observe; then report_success; continue; fi
+  if ! observe; then
+    withdraw_report
+    if [ -n "$checked" ]; then rm -f "$alert_file"; fi
+    checked='' repair='' has_failed=f
+    continue
+  fi
   # on-role.sh has granted that, but a restore Job may have replaced the database `postgres` since.
   if [ "$may_read_report" = f ]; then sql -c "GRANT EXECUTE ON FUNCTION $read_function TO replicator"; fi
-  current=$(use_own_history && echo "$history")
-  if [ "$current" != "$covered" ] && has_backup; then covered=$current; fi
-  is_needed=f
-  if [ "$current" != "$covered" ] || [ "$missed_at" -gt "$succeeded" ]; then is_needed=t; fi
-  if [ "$is_requested" = t ] || { [ "$is_needed" = t ] && [ "$now" -ge "$retry_at" ]; }; then
+  # Before the check too, which may wait for the store.
+  report
+  destination=$(use_own_history && echo "$(setting place) $history")
+  if [ "$destination" != "$checked" ]; then checked=$destination check_at=0 retry_at=0; fi
+  if [ "$now" -ge "$check_at" ] || [ "$is_requested" = t ]; then
+    check
+    report
+  fi
+  if [ "$is_requested" = t ] || { [ -n "$repair" ] && [ "$now" -ge "$retry_at" ]; }; then
     began=$exact_now
-    if back_up_and_report; then succeeded=$now; else retry_at=$(($(date +%s) + retry_interval)); fi
-  elif [ "$is_needed$is_failing" = ff ]; then
-    report_success
-  else
-    report_failure
+    if back_up_and_report; then repair='' has_failed=f repairs=$((repairs + 1)); else has_failed=t; fi
+    # If something deletes each new backup, the pauses grow.
+    check_at=0 retry_at=$(($(date +%s) + retry_interval * (repairs > 1 ? repairs * repairs : 1)))
   fi
 done
