@@ -37,6 +37,7 @@ import { withAvailability } from './workloads/availability';
 import { withDataLoss } from './workloads/deleted-claims';
 import { workloadDiagnosis } from './workloads/diagnosis';
 import { withKills } from './workloads/kills';
+import { withStaleTokens } from './workloads/stale-tokens';
 import { TOOL_VERSION } from '../base/version';
 import type { Kubernetes, KubernetesOptions } from '../environment/kubernetes';
 import { type ClusterOptions, whereOf } from '../environment/options';
@@ -130,6 +131,7 @@ const AMENDMENTS: readonly Amendment[] = [
   withDisagreement,
   withRefusals,
   withAvailability,
+  withStaleTokens,
   withKills,
   withDataLoss,
   withUnmentioned,

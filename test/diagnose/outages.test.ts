@@ -3,6 +3,8 @@ import { Chart, Cron, Size, Testing } from 'cdk8s';
 import { answerTo } from './incidents';
 import { claim, cluster, node, NOW, pod } from './live';
 import { Credentials, type DatabaseEngine, Defaults, Engine, StatefulDatabase } from '../../src';
+import { findRefusal } from '../../src/refusals';
+import { formatRefusal } from '../../src/refusals/refusal';
 import { backupClaim } from '../engines/shared/synthesized';
 
 const ORDINALS = [0, 1, 2];
@@ -211,4 +213,59 @@ describe('a migration', () => {
   test('and a dump are not stuck because they take long', () => {
     expect(answerBeside(taskPod('dump', backupTemplate, running('backup')), 'wait')).not.toContain('STUCK');
   });
+});
+
+describe('a ServiceAccount that is younger than the servers', () => {
+  function afterReplacement(seconds: number, change: (pods: any[]) => void): string {
+    const metadata = { name: 'db', namespace: 'shop', creationTimestamp: ago(seconds) };
+    const { serviceAccountName, volumes } = synthesize(PATRONI).find(({ kind }) => kind === 'StatefulSet').spec.template
+      .spec;
+    const withTokens = (pods: any[]) => {
+      for (const { spec } of pods) Object.assign(spec, { serviceAccountName, volumes: [...spec.volumes, ...volumes] });
+      change(pods);
+    };
+    return answer(PATRONI, withTokens, [{ apiVersion: 'v1', kind: 'ServiceAccount', metadata }]);
+  }
+
+  test('is named while the primary goes on, which a restart would end', () => {
+    const text = afterReplacement(60, ([first]) => promote(first));
+    expect(text).toMatch(/UNDECIDED.*the ServiceAccount db was replaced.*restart no server/s);
+    expect(text).not.toContain('kubectl delete');
+  });
+
+  test('needs new pods if there is no primary', () => {
+    const text = afterReplacement(200, (pods) => pods.forEach((each) => makeUnready(each, 190)));
+    expect(text).toMatch(/the ServiceAccount db was replaced.*kubectl delete pod db-0 db-1 db-2/s);
+  });
+
+  test('does not matter once the tokens of ten minutes were renewed', () => {
+    expect(afterReplacement(900, ([first]) => promote(first))).not.toContain('ServiceAccount');
+  });
+});
+
+test('a backup that repairs the bucket is named, and nothing is stuck', () => {
+  const refusal = formatRefusal(findRefusal('continuous-backup-needed')!).replace('$lacking', 'a backup');
+  const text = answer(PATRONI, ([first]) => {
+    promote(first);
+    first.metadata.annotations = { 'cdk8s-stateful/refusal': refusal };
+  });
+  expect(text).toContain('The bucket lacks a backup');
+  expect(text).not.toContain('STUCK');
+});
+
+test.each([
+  ['384mb', 'a maxmemory of at most 40% of the limit of 512Mi'],
+  ['204mb', 'more memory for that container'],
+])('a killed cache with the maxmemory %s needs %s', (maxmemory, remedy) => {
+  const engine = Engine.valkey({
+    version: '9.1',
+    sentinel: true,
+    cacheMemory: Size.mebibytes(512),
+    configuration: { maxmemory },
+  });
+  const text = answer(engine, ([{ status }]) => {
+    const lastState = { terminated: { reason: 'OOMKilled', exitCode: 137, finishedAt: ago(30) } };
+    Object.assign(status.containerStatuses.at(-1), { restartCount: 1, lastState });
+  });
+  expect(text).toContain(remedy);
 });

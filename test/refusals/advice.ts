@@ -5,7 +5,7 @@ import { Cluster } from '../nodes/cluster';
 import { pause } from '../nodes/processes';
 
 /** The command of docs/how-to/unstick-a-rollout.md. */
-const GET = 'kubectl get all,pvc,pv,sc,volumeattachments,controllerrevisions,nodes,pdb,quota,events -o json';
+const GET = 'kubectl get all,pvc,pv,sc,volumeattachments,controllerrevisions,nodes,pdb,quota,sa,events -o json';
 
 export const liveObjects = (cluster: Cluster): Promise<string> => cluster.type(GET);
 

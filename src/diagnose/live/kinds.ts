@@ -9,5 +9,6 @@ export const LIVE_KINDS = [
   'nodes',
   'pdb',
   'quota',
+  'sa',
   'events',
 ];

@@ -20,6 +20,9 @@ import type { Findings } from '../report';
 const PATRONI_SCOPE = 'cdk8s-stateful/cluster';
 const PATRONI_ROLE = 'cdk8s-stateful/role';
 
+export const isPatroniPod = (pod: JsonObject): boolean => PATRONI_SCOPE in labelsOf(pod);
+export const isPatroniPrimary = (pod: JsonObject): boolean => labelsOf(pod)[PATRONI_ROLE] === 'primary';
+
 export function withAvailability(live: LiveObjects, workload: Workload, found: Findings): Findings {
   const { object: set, pods } = workload;
   if (set === undefined || !isServerSet(workload) || live.applied.length > 0) return found;
@@ -38,8 +41,7 @@ function signOfNoPrimary(live: LiveObjects, { name, namespace, pods }: Workload)
   if (matchLabels !== undefined && !ready.some((labels) => selects({ matchLabels }, labels))) {
     return `no ready pod is behind the Service ${service}`;
   }
-  const hasPatroni = pods.every((pod) => PATRONI_SCOPE in labelsOf(pod));
-  if (hasPatroni && !ready.some((labels) => labels[PATRONI_ROLE] === 'primary')) {
+  if (pods.every(isPatroniPod) && !pods.filter(isReady).some(isPatroniPrimary)) {
     return `no ready pod has the label ${PATRONI_ROLE}=primary`;
   }
   return undefined;

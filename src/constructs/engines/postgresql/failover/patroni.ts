@@ -211,7 +211,10 @@ export class Patroni extends Postgresql {
         ZONE_LABEL: ZONE_VALUES.zone_label,
       }),
       'patroni.sh': script('postgresql/failover/patroni.sh', { slot_limit_file: SLOT_LIMIT_FILE }),
-      'watch-member.sh': script('postgresql/failover/watch-member.sh', { scope_label: SCOPE_LABEL }),
+      'watch-member.sh': script('postgresql/failover/watch-member.sh', {
+        scope_label: SCOPE_LABEL,
+        slot_limit_file: SLOT_LIMIT_FILE,
+      }),
       'create-replica.sh': script('postgresql/failover/create-replica.sh'),
       'may-promote.sh': script('postgresql/failover/may-promote.sh'),
       'on-role.sh': script('postgresql/failover/on-role.sh'),
@@ -271,7 +274,9 @@ export class Patroni extends Postgresql {
     const onRole = `sh ${PINNED}/on-role.sh`;
     return {
       scope: workload.name,
-      kubernetes: { labels: {}, scope_label: SCOPE_LABEL, role_label: ROLE_LABEL },
+      // After its ServiceAccount was replaced, a pod gets 401 until the kubelet renews its token. Patroni would take that
+      // for a lost lock. A retried status counts as an API server that is down, to which `failsafe_mode` applies.
+      kubernetes: { labels: {}, scope_label: SCOPE_LABEL, role_label: ROLE_LABEL, retriable_http_codes: [401] },
       restapi: { listen: `*:${API_PORT}`, ...(request.tls ? { certfile, keyfile } : {}) },
       // With a certfile, `insecure` still checks the authority, and only leaves out the host name (patroni/request.py).
       // Members reach each other's API by address, which the certificate does not have.

@@ -2,7 +2,7 @@
 # Runs beside Patroni, and does what that leaves to an administrator: it rebuilds a standby whose WAL the primary no
 # longer has, drops the replication slots that no member can use, and reports why this member cannot work.
 #
-# Variables: those of library.sh. Values: scope_label.
+# Variables: those of library.sh. Values: scope_label, slot_limit_file.
 
 . "$(dirname "$0")/library.sh"
 set +e
@@ -10,12 +10,19 @@ scope=${PRIMARY%-0}
 # For create-replica.sh.
 fresh=$PGDATA.fresh
 
-# Patroni ignores the slots that it does not need, because users have their own. It creates a lost one anew.
+# Patroni ignores the slots that it does not need, because users have their own. It creates a lost one anew. A user may
+# lift max_slot_wal_keep_size for such a slot. Those of members keep the limit of slot-limit.sh, and with -1 also the
+# third of the volume, because a member can copy the primary instead.
 drop_unusable_slots() {
+  room=$(sed 's/.* = //' "$slot_limit_file" 2> /dev/null)
+  third=$(df -Pk "$PGDATA" 2> /dev/null | awk 'NR == 2 { printf "%dMB", $2 / 3072 }')
   sql -h "$socket" -U postgres -d postgres -c "SELECT pg_drop_replication_slot(slot_name)
     FROM pg_replication_slots, substring(slot_name FROM '^' || replace('$scope', '-', '_') || '_([0-9]{1,9})\$') AS ordinal
     WHERE NOT active AND slot_type = 'physical' AND ordinal IS NOT NULL
-    AND (wal_status = 'lost' OR ordinal::int >= $(cat "$replicas_file"))" > /dev/null 2>&1
+    AND (wal_status = 'lost' OR ordinal::int >= $(cat "$replicas_file")
+      OR CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_lsn() END - restart_lsn
+        > least(pg_size_bytes(nullif('$room', '')),
+          CASE current_setting('max_slot_wal_keep_size') WHEN '-1' THEN pg_size_bytes('$third') END))" > /dev/null 2>&1
 }
 
 # Prints the WAL segment at which the replay stands, from the title of its process: a server that pg_rewind has set back
@@ -104,6 +111,23 @@ check_replay() {
   if [ -z "$segment" ]; then report_missing_primary; elif is_removed "$segment"; then rebuild "$segment"; fi
 }
 
+report_full_volume() {
+  if [ -e "$here/take-backups.sh" ] && find "$PGDATA/pg_wal/archive_status" -name '*.ready' | grep -q .; then
+    refuse continuous-volume-full
+  else
+    refuse volume-full
+  fi
+}
+
+# The bootstrap marker is deleted with the ServiceAccount that owns it, and its finished Job does not run again. The
+# primary says so after two minutes, because the kubelet brings a new marker late. Trouble with the bucket comes first.
+lacks_marker() {
+  if [ ! -d /etc/founding ] || [ -e /etc/founding/labels ]; then unmarked_rounds=0; return 1; fi
+  unmarked_rounds=$((unmarked_rounds + 1))
+  [ "$unmarked_rounds" -gt 12 ] && [ ! -e "$memory/backup-refusal" ] &&
+    [ -e "$PGDATA/postmaster.pid" ] && [ ! -e "$PGDATA/standby.signal" ]
+}
+
 # The probes are Patroni's own, and print no refusal. So it goes into an annotation of the pod.
 publish_refusal() {
   current=${last_refusal:+$refusal}
@@ -113,12 +137,15 @@ publish_refusal() {
 }
 withdraw_refusal() { if [ -n "${last_refusal:-}" ]; then clear_refusal; publish_refusal; fi; }
 
-last_segment='' stalled_rounds=0 published='that of the last container'
+last_segment='' stalled_rounds=0 unmarked_rounds=0 published='that of the last container'
 rm -rf "$PGDATA.new"
 while sleep 10; do
   drop_unusable_slots
   if is_full; then
-    refuse volume-full
+    report_full_volume
+    last_segment=unknown
+  elif lacks_marker; then
+    refuse record-missing
     last_segment=unknown
   else
     check_replay
