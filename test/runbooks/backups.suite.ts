@@ -128,7 +128,7 @@ test('After the loss of the cluster, at first without initialData', async () => 
 test('Restore a backup: a dropped table comes back', async () => {
   const { cluster } = site;
   const time = await askAsApi(site, `SELECT to_char(now() AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"')`);
-  await askAsApi(site, 'DROP TABLE items');
+  await askAsApi(site, 'DROP TABLE items; CREATE TABLE later AS SELECT 1');
 
   const second = snippet('how-to/recover-a-database', 'const restored', { '2026-01-02T03:04:05Z': time });
   await deploy(site, EXAMPLE + second + application(), 'orders-restored');
@@ -137,6 +137,11 @@ test('Restore a backup: a dropped table comes back', async () => {
   );
   const { primary } = await rolesOf(site, 'orders-restored');
   expect(await ask(cluster, primary, 'SELECT count(*) FROM items', 'shop')).toBe(String(rows.length));
+
+  await cluster.type(`cd "$(mktemp -d)" && ${snippet('how-to/recover-a-database', 'copy-table')}`);
+  // The whole restore below gives this row up.
+  await expectNextWrite(site, [...rows]);
+  expect(await askAsApi(site, 'TABLE later')).toBe('1');
 
   const [properties] = /^ {2}resources:[^]*backups:.*\n/m.exec(EXAMPLE)!;
   const calls = EXAMPLE.slice(EXAMPLE.indexOf('orders.add')).replaceAll('orders.', 'restored.');
