@@ -138,8 +138,8 @@ export const SUITES: readonly Suite[] = [
     checks: "the scripts of pods after Flux's substitution, in each shell, and with odd answers of the API server",
     when: 'commit',
     minutes: 2,
-    needs: ['busybox', 'curl', 'flux', 'openssl'],
-    files: ['platforms/@(substitution|copy-passwords).suite.ts'],
+    needs: ['busybox', 'curl', 'flux', 'openssl', 'python'],
+    files: ['platforms/@(substitution|copy-passwords|no-proxy).suite.ts'],
   },
   {
     name: 'durability',
@@ -283,6 +283,15 @@ export const SUITES: readonly Suite[] = [
     minutes: 45,
     needs: ['nodes', 'go'],
     files: ['runbooks/*.suite.ts'],
+  },
+  {
+    name: 'production',
+    checks:
+      'the production example survives the replacement of each object and a lost bucket, and no proxy outlasts a failover, on real nodes',
+    when: 'nightly',
+    minutes: 50,
+    needs: ['nodes', 'go'],
+    files: ['production/*.suite.ts'],
   },
   {
     name: 'continuous',
