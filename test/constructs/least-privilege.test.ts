@@ -79,9 +79,11 @@ describe("the servers' key", () => {
     expect(filesIn(podsOf(objects)['db-backup'])).toEqual([{ key: 'root', path: 'ca.crt' }]);
   });
 
-  test('stays for a sidecar that a patch has given the volume', () => {
-    const sidecar = { name: 'own', image: 'own:1', volumeMounts: [{ name: 'certificates', mountPath: '/tls' }] };
-    const patch = JsonPatch.add('/spec/jobTemplate/spec/template/spec/containers/-', sidecar);
+  test.each([
+    ['-', { name: 'own', image: 'own:1', volumeMounts: [{ name: 'certificates', mountPath: '/tls' }] }],
+    ['0/env/-', { name: 'PGSSLKEY', value: '/etc/postgresql-certificates/tls.key' }],
+  ])('stays for a patch of containers/%s that uses it', (path, value) => {
+    const patch = JsonPatch.add(`/spec/jobTemplate/spec/template/spec/containers/${path}`, value);
     const objects = synthesize({}, ({ workload }) =>
       ApiObject.of(workload.node.findChild('backup')).addJsonPatch(patch),
     );

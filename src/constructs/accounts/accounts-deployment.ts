@@ -19,7 +19,7 @@ import { Metadata } from '../connections/metadata';
 import { Defaults, hasDefaults } from '../database/defaults';
 import { StatefulDatabaseProps } from '../database/stateful-database-props';
 import { requireFreeNames } from '../database/taken-names';
-import { keepCertificatesOfSidecars } from '../engines/shared/certificates';
+import { keepCertificatesForPatches } from '../engines/shared/certificates';
 import { CURL_IMAGE } from '../engines/shared/curl-image';
 import { SMALL } from '../engines/shared/exporter';
 import { script } from '../engines/shared/script';
@@ -101,7 +101,7 @@ export class AccountsDeployment extends kplus.AbstractPod {
     );
     this.apiObject.addDependency(this.configMap, ...rights);
     this.podMetadata = new ApiObjectMetadataDefinition({ labels, apiObject: this.apiObject });
-    keepCertificatesOfSidecars(workload, this);
+    keepCertificatesForPatches(workload, this);
     requireFreeNames(this);
   }
 

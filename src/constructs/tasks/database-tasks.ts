@@ -11,7 +11,7 @@ import { planRestore } from '../backup/restore-plan';
 import { Servers } from '../connections/servers';
 import { Defaults, hasDefaults } from '../database/defaults';
 import { DatabaseTask } from '../engines/database-task';
-import { keepCertificatesOfSidecars } from '../engines/shared/certificates';
+import { keepCertificatesForPatches } from '../engines/shared/certificates';
 import { UNPRIVILEGED } from '../engines/shared/unprivileged';
 import { values } from '../engines/shared/values';
 import * as kplus from '../kplus';
@@ -83,7 +83,7 @@ function createTask(servers: Servers, plan: TaskPlan): ApiObject {
   const task = new Task(workload, pod, schedule);
   const removeRepeatedVariables = keepVariablePatches(task, servers.props);
   removeRepeatedVariables();
-  if (engine._isBuiltIn && request.tls) keepCertificatesOfSidecars(workload, task);
+  if (engine._isBuiltIn && request.tls) keepCertificatesForPatches(workload, task);
   if (transfer) keepTransferVariables(task);
   pods.add(ApiObject.of(task), { role, destination: destinationOf(plan, servers) });
   // The databases of an import are known only when it is rendered.

@@ -54,8 +54,8 @@ export function authority(workload: StatefulWorkload, request: DatabaseRequest, 
   });
 }
 
-/** Gives all files back to a pod with `authority` if the user's patch has added a container that mounts that volume. */
-export function keepCertificatesOfSidecars(workload: StatefulWorkload, owner: kplus.AbstractPod): void {
+/** Gives all files back to a pod with `authority` if a patch has added a sidecar with that volume, or a client key. */
+export function keepCertificatesForPatches(workload: StatefulWorkload, owner: kplus.AbstractPod): void {
   const object = ApiObject.of(owner);
   editRendered(object, (json) => {
     const whole = workload.node.tryFindChild(VOLUME) as kplus.Volume | undefined;
@@ -65,8 +65,9 @@ export function keepCertificatesOfSidecars(workload: StatefulWorkload, owner: kp
     const isShared = sidecars.some(({ volumeMounts }) =>
       volumeMounts?.some(({ name }) => name === CERTIFICATES_VOLUME),
     );
+    const namesKey = containersOf(pod).some(({ env }) => env?.some(({ value }) => `${value}`.endsWith('/tls.key')));
     const secret = pod.spec.volumes?.find(({ name }) => name === CERTIFICATES_VOLUME)?.secret;
-    if (whole && isShared && secret) Object.assign(secret, { items: whole._toKube().secret!.items });
+    if (whole && (isShared || namesKey) && secret) Object.assign(secret, { items: whole._toKube().secret!.items });
   });
 }
 
