@@ -17,7 +17,7 @@ test.each([
   ['kubernetes-api.sh', 'sh', `${sourceOf('shared/kubernetes-api.sh')}\napi pods`],
   ['node-zone.sh', 'sh', sourceOf('shared/node-zone.sh')],
   ['store.py', 'python3', `${STORE}\nprint(api('pods'))`],
-])('%s', async (_, program, code) => {
+])('%s', async (_name, program, code) => {
   const certificate = authority('IP:127.0.0.1');
   const answer = JSON.stringify({ metadata: { labels: { zone: 'north' } } }, undefined, 2);
   const api = createServer({ key: certificate['tls.key'], cert: certificate['tls.crt'] }, (_, out) => out.end(answer));

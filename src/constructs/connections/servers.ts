@@ -22,6 +22,7 @@ export interface Servers {
   readonly props: StatefulDatabaseProps;
   readonly accounts: {
     readonly isDeployed: boolean;
+    readonly hasPooler: boolean;
     readonly databases: readonly OwnedDatabase[];
     readonly currentJobs: ApiObject[];
     servePooler(): void;

@@ -96,7 +96,7 @@ hold_alert_session() {
 }
 
 # For watch-member.sh, which puts it into an annotation of the pod.
-refusal_file=$memory/backup-refusal
+refusal_file=$memory/backup-refusal refusal=''
 report() {
   if [ "$is_failing$has_failed" != ff ]; then
     refuse continuous-backup-fails
