@@ -75,7 +75,7 @@ test('a name that the program has added to the certificate stays', () => {
 });
 
 test('a warning is printed once', () => {
-  const lines = warningsOf(() => equipped({ mayStartEmpty: true })).split('\n');
+  const lines = warningsOf(() => equipped({ mayStartEmpty: true, metricsClients: [] })).split('\n');
   expect(lines).toEqual([expect.stringContaining('may start empty')]);
 });
 

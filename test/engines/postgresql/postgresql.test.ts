@@ -413,7 +413,7 @@ test('backup and restore connect to the primary, with TLS if the servers have ce
     expect(pod.containers[0].env).toEqual(expect.arrayContaining(ssl));
     expect(pod.volumes).toContainEqual({
       name: 'certificates',
-      secret: { secretName: 'db-certificate', defaultMode: 0o440 },
+      secret: { secretName: 'db-certificate', defaultMode: 0o440, items: [{ key: 'ca.crt', path: 'ca.crt' }] },
     });
   }
   for (const pod of pods(plain)) {
