@@ -2,10 +2,16 @@ import { flow } from './flow';
 import { found, hasServices, metadataYaml, maxReplicas } from './pods';
 import type { StaticRule } from './rule';
 import { othersSelected } from './workloads';
+import { plural } from '../../base/format';
+import { repositoryOf } from '../../images/reference';
 import type { Diagnostic } from '../../manifest/diagnostic';
+import { groupedBy } from '../../manifest/grouped';
 import { nearby } from '../../manifest/nearby';
-import type { ManifestObject, Manifests, PodDisruptionBudget } from '../../manifest/objects';
+import type { ManifestObject, Manifests, PodDisruptionBudget, StatefulSet } from '../../manifest/objects';
+import { perObject } from '../../manifest/per-object';
+import { selects } from '../../manifest/selector';
 import type { Subject } from '../../subject';
+import { needsScale, scaled, surroundingsOf } from '../../subject/surroundings';
 
 const id = 'hygiene/disruption-budget';
 type Budget = ManifestObject<PodDisruptionBudget>;
@@ -16,9 +22,14 @@ export const disruptionBudget: StaticRule = {
   aboutService: true,
   check: (subject, manifests) => {
     const { budgets } = subject;
-    if (budgets.length === 0) return maxReplicas(subject, manifests) < 2 ? [] : unguarded(subject, manifests);
+    if (budgets.length === 0)
+      return maxReplicas(subject, manifests) < 2
+        ? unguardedTogether(subject, manifests)
+        : unguarded(subject, manifests);
     if (budgets.length > 1) return [several(subject, budgets)];
-    return blocks(subject, budgets[0], manifests) ? [blocked(subject, budgets[0])] : [];
+    return blocks(subject, budgets[0], manifests)
+      ? [blocked(subject, budgets[0])]
+      : withoutScale(subject, budgets[0], manifests);
   },
 };
 
@@ -54,14 +65,72 @@ function misses(subject: Subject, budget: Budget): Diagnostic {
   };
 }
 
-function missing(subject: Subject): Diagnostic {
-  const selector = flow(subject.manifest.object.spec.selector);
+const clusterKey = ({ object: { spec } }: ManifestObject<StatefulSet>): string =>
+  `${spec.serviceName} ${repositoryOf(spec.template.spec.containers[0]?.image ?? '')}`;
+
+const singlePodSets = perObject(({ statefulSets }: Manifests) =>
+  groupedBy(
+    statefulSets.filter(({ object }) => object.spec.replicas === 1),
+    clusterKey,
+  ),
+);
+
+/** Sets of one pod with the same program and governing Service are one cluster. The first gets the finding. */
+function unguardedTogether(subject: Subject, manifests: Manifests): Diagnostic[] {
+  const near = nearby(manifests, subject.namespace);
+  const sets = singlePodSets(near).get(clusterKey(subject.manifest)) ?? [];
+  if (sets.length < 2 || sets[0].name !== subject.name) return [];
+  const { serviceName } = subject.manifest.object.spec;
+  const matchLabels = subject.services.find(({ name }) => name === serviceName)?.object.spec.selector;
+  if (matchLabels === undefined || Object.keys(matchLabels).length === 0) return [];
+  const isUnguarded = (set: ManifestObject<StatefulSet>): boolean =>
+    selects({ matchLabels }, set.object.spec.template.metadata?.labels ?? {}) &&
+    surroundingsOf(set, manifests).budgets.length === 0;
+  if (!sets.every(isUnguarded)) return [];
+  const finding = missing(subject, serviceName, flow({ matchLabels }));
+  return [
+    { ...finding, message: `${finding.message} and ${plural(sets.length - 1, 'other')} behind Service ${serviceName}` },
+  ];
+}
+
+const WITHOUT_SCALE = ['Job', 'CronJob', 'DaemonSet'];
+
+/** disruption/disruption.go:getExpectedScale fails for such a pod, and failSafe then allows no disruption. */
+function withoutScale(subject: Subject, budget: Budget, manifests: Manifests): Diagnostic[] {
+  const { spec } = budget.object;
+  if (!needsScale(spec)) return [];
+  const others = othersSelected(subject, manifests, spec.selector).filter(({ kind }) => WITHOUT_SCALE.includes(kind));
+  if (others.length === 0) return [];
+  const other = `${others[0].kind} ${others[0].name}`;
+  const own = subject.manifest.object.spec.selector;
+  const isNarrow = !others.some(({ labels }) => selects(own, labels));
+  return [
+    {
+      rule: id,
+      severity: 'warning',
+      message:
+        `PodDisruptionBudget ${budget.name} of StatefulSet ${subject.name} also selects the pods of ${other},` +
+        ' and allows no eviction while one of them exists',
+      reason: 'their controller "does not implement the scale subresource", so a drain waits, even for a completed pod',
+      advice: isNarrow
+        ? `write selector: ${flow(own)} in the PodDisruptionBudget`
+        : `give the pods of ${other} labels that the PodDisruptionBudget does not select`,
+      where: budget.at('spec', 'selector'),
+    },
+  ];
+}
+
+function missing(
+  subject: Subject,
+  name = subject.name,
+  selector = flow(subject.manifest.object.spec.selector),
+): Diagnostic {
   return found(id, subject, ['metadata', 'name'], {
     severity: 'warning',
     message: `no PodDisruptionBudget among the files given selects the pods of StatefulSet ${subject.name}`,
     reason: 'drains of several nodes, as in an upgrade of the cluster, may take away all members at once',
     advice:
-      `add {apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: ${metadataYaml(subject, subject.name)},` +
+      `add {apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: ${metadataYaml(subject, name)},` +
       ` spec: {maxUnavailable: 1, selector: ${selector}}}`,
   });
 }
@@ -137,7 +206,3 @@ function expectedPods(
     maxReplicas(subject, manifests),
   );
 }
-
-/** A number, or a percentage of the expected pods, rounded up. The API server accepts nothing else. */
-const scaled = (limit: number | string, expected: number): number =>
-  typeof limit === 'number' ? limit : Math.ceil((Number.parseInt(limit, 10) * expected) / 100);
