@@ -7,7 +7,7 @@ import { othersSelected } from './workloads';
 import { engineOf } from '../../images';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { groupedBy } from '../../manifest/grouped';
-import { annotationOf } from '../../manifest/metadata';
+import { annotationOf, labelsOf } from '../../manifest/metadata';
 import { nearby } from '../../manifest/nearby';
 import type { ManifestObject, Manifests, Service } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
@@ -36,7 +36,7 @@ export const governingService: StaticRule = {
         : service === undefined
           ? missing(subject, serviceName, manifests)
           : isHeadless(service)
-            ? (unselected(subject, service) ??
+            ? (unselected(subject, service, manifests) ??
               ignoredAnnotation(subject, service) ??
               shared(subject, service, manifests))
             : withAddress(subject, service, manifests);
@@ -152,7 +152,7 @@ function withAddress(subject: Subject, service: Found, manifests: Manifests): Di
   const { type, clusterIP, selector } = service.object.spec;
   // The advice to select all pods would send the clients of a primary to its replicas.
   const isForRole = serviceSelector(selector) !== undefined && selectsByRole(subject, service);
-  const other = type === 'ExternalName' || isForRole ? undefined : unselected(subject, service);
+  const other = type === 'ExternalName' || isForRole ? undefined : unselected(subject, service, manifests);
   if (other !== undefined || (type !== 'ExternalName' && canDoWithout(subject, manifests))) return other;
   const kind = type === 'ExternalName' || clusterIP === 'None' ? `has the type ${type}` : 'is not headless';
   const { names, readiness, quorum } = subject;
@@ -178,16 +178,27 @@ export function servicesForPods(subject: Subject): string {
   );
 }
 
-function unselected(subject: Subject, service: Found): Diagnostic | undefined {
+const hasEndpoints = (service: Found, manifests: Manifests): boolean =>
+  nearby(manifests, service.namespace).others.some(
+    (other) =>
+      (other.kind === 'Endpoints' && other.name === service.name) ||
+      (other.kind === 'EndpointSlice' && labelsOf(other.raw)['kubernetes.io/service-name'] === service.name),
+  );
+
+function unselected(subject: Subject, service: Found, manifests: Manifests): Diagnostic | undefined {
   const { selector } = service.object.spec;
   if (serviceSelects(selector, podLabels(subject))) return undefined;
   const hasSelector = selector !== undefined && Object.keys(selector).length > 0;
+  const lacksNames = subject.names.usesGoverning && !hasEndpoints(service, manifests);
+  const effect = lacksNames
+    ? ', so the names that the pods use do not resolve, unless something else writes its endpoints'
+    : '';
   return {
     rule: id,
     severity: hasSelector ? 'error' : 'question',
     message:
       `${describe(subject, service)} ` +
-      `${hasSelector ? 'does not select its pods' : 'has no selector: it selects no pod'}`,
+      `${hasSelector ? 'does not select its pods' : `has no selector: it selects no pod${effect}`}`,
     reason: REASON,
     advice: `write selector: ${selectorText(subject)}`,
     where: service.at('spec', 'selector'),

@@ -1,7 +1,9 @@
 import { POD, found, maxReplicas, podOf } from './pods';
 import type { StaticRule } from './rule';
 import type { Diagnostic } from '../../manifest/diagnostic';
+import type { Manifests } from '../../manifest/objects';
 import type { Subject } from '../../subject';
+import { findHostnameAsPodName } from '../../subject/names/hostname';
 
 const id = 'identity/stable';
 
@@ -18,6 +20,7 @@ export const stable: StaticRule = {
       selectsByIdentity(subject),
       sharedHostname(subject),
       longHostname(subject, maxReplicas(subject, manifests)),
+      hostnameAsPodName(subject, manifests),
       nodeHostname(subject),
     ].flatMap((finding) => finding ?? []),
 };
@@ -80,6 +83,22 @@ function longHostname(subject: Subject, replicas: number): Diagnostic | undefine
       ' so the pod stays in ContainerCreating',
     advice: 'leave setHostnameAsFQDN out, or shorten the name of the StatefulSet, Service or namespace',
   });
+}
+
+function hostnameAsPodName(subject: Subject, manifests: Manifests): Diagnostic | undefined {
+  if (podOf(subject).hostNetwork !== true) return undefined;
+  const script = findHostnameAsPodName({ set: subject.manifest, manifests });
+  if (script === undefined) return undefined;
+  return {
+    rule: id,
+    severity: 'warning',
+    message:
+      `a script of StatefulSet ${subject.name} takes the hostname for the name of its pod,` +
+      ' but with hostNetwork it is that of the node',
+    reason: 'the member gets a wrong ordinal or address, and another one on each node',
+    advice: 'read $POD_NAME instead, with env: [{name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]',
+    where: script.where(),
+  };
 }
 
 /** kuberuntime_sandbox.go:generatePodSandboxConfig gives such a pod no hostname. */
