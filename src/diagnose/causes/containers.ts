@@ -9,7 +9,7 @@ import { containerPatch, logStep, readOnlyStep, manualRemedy, templateChange, te
 import type { CauseRule, ExistingPod, Explained } from './cause';
 import { firstAnswer, isLate } from './cause';
 import { architectureOf, architectureRemedy, fullDisk, workingArchitectures } from './node-faults';
-import { hasReadyTwin, killedByProbe } from './probes';
+import { hasReadyTwin, killedByProbe, lastProbeKill } from './probes';
 import { kubectl } from '../../advice/kubectl';
 import { imageFactsOf } from '../../images/data-folders';
 import { upgradeProblem } from '../../images/upgrades';
@@ -107,7 +107,9 @@ function isCrashing(context: ExistingPod, container: LiveContainer): boolean {
   // A table does not show since when a pod is not ready.
   const isOnceEnough = ended.reason === 'OOMKilled' || isLongUnready || (isOver && context.workload.isSketch);
   const isRepeated = restarts >= (isOnceEnough ? 1 : 2);
-  return isRepeated && (isOver || !isLate(context, secondsIn(ended.finishedAt), 2 * PATIENCE));
+  // A paste may have no date for the end, but its events have an age.
+  const endedAt = [secondsIn(ended.finishedAt), lastProbeKill(context, container)?.last ?? NaN];
+  return isRepeated && (isOver || endedAt.some((time) => !isLate(context, time, 2 * PATIENCE)));
 }
 
 /** For our own containers, whose first failure can show that a restart does not help. */

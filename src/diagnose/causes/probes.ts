@@ -160,11 +160,14 @@ const succeededPods = perObject(({ pods }: Workload): ReadonlySet<JsonObject> =>
 /** The time that a slow server gets to start, unless its probe already allows more than a quarter of it. */
 const START_SECONDS = 1800;
 
+export const lastProbeKill = (context: ExistingPod, container: LiveContainer): LiveEvent | undefined =>
+  eventsOf(context, container).find(({ message }) => /failed (?:liveness|startup) probe/.test(message));
+
 /** For a container that ends again and again. Undefined if no probe kills it. */
 export function killedByProbe(context: ExistingPod, container: LiveContainer): Cause | undefined {
   const { spec, name, ended = {} } = container;
   const events = eventsOf(context, container);
-  const kill = events.find(({ message }) => /failed (?:liveness|startup) probe/.test(message));
+  const kill = lastProbeKill(context, container);
   const failure = failureOf(events, /^(?:Liveness|Startup) probe/);
   const isStartup = /startup/i.test((kill ?? failure)?.message ?? (spec.startupProbe === undefined ? '' : 'startup'));
   const kind = isStartup ? 'startupProbe' : 'livenessProbe';
@@ -189,6 +192,21 @@ export function killedByProbe(context: ExistingPod, container: LiveContainer): C
       return other.image === spec.image && hasSameProbes(spec, other) && same(other.resources, spec.resources);
     },
   } as const;
+  if (!isStartup && spec.startupProbe !== undefined) {
+    const moreTime = isOwnWorkload(context.workload)
+      ? 'probeTimeout in the StatefulDatabase'
+      : 'timeoutSeconds or failureThreshold of the livenessProbe';
+    return (
+      wrongPort(context, container, kind, failure) ?? {
+        ...known,
+        which: `whose ${containerText(container)} is killed by its ${kind}`,
+        why: `its startupProbe has passed, and after that it may fail to answer for only ${budget} s`,
+        remedy: manualRemedy(
+          `if the log shows that ${name || 'the server'} was only busy, raise ${moreTime}${thenDelete(context)}`,
+        ),
+      }
+    );
+  }
   if (probe === undefined || !isAtStart) {
     return {
       ...known,
