@@ -91,6 +91,8 @@ export interface FieldRule extends Fact {
   readonly says: string | ((change: FieldChange) => string);
   /** The remedy. */
   readonly instead?: string;
+  /** If all pods stop together: the path below which other changes need no restart of their own. */
+  readonly stopsAll?: (change: FieldChange) => readonly string[] | undefined;
 }
 
 /** A field that a row names, with the objects around it. */

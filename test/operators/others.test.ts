@@ -95,6 +95,12 @@ describe('ECK', () => {
       { name: 'logs', annotations },
       { version: '8.17.4', nodeSets: [{ name: 'hot', count: 3, ...set }], ...spec },
     );
+
+  test('nodes that all stop at once do not also restart one at a time', () => {
+    const upgraded = search({ version: '8.18.0' }, { count: 2, config: { 'node.store.allow_mmap': false } });
+    expect(answerOf(search({}, { count: 2 }), upgraded).text).toMatch(/^(?!.*one at a time).*all nodes at once/);
+  });
+
   const disk = (storage: string, spec: object = {}, name = 'hot'): string =>
     search(
       {},
@@ -168,6 +174,11 @@ describe.each(['Prometheus', 'Alertmanager'])('%s', (kind) => {
   });
   const policy = (when: string) => ({ persistentVolumeClaimRetentionPolicy: { [when]: 'Delete' } });
   const SMALL = disk('1Gi');
+
+  test('pods that all stop at once do not also restart one at a time', () => {
+    const { text } = answerOf(server(disk('2Gi')), server({ ...SMALL, resources: { limits: { memory: '1Gi' } } }));
+    expect(text).toMatch(/^(?!.*one at a time).*all pods at once/);
+  });
 
   test.each<Case>([
     ['a larger claim', server(SMALL), server(disk('2Gi')), ['ROLLS'], 0, 'they keep 1Gi'],

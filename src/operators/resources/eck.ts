@@ -63,6 +63,8 @@ const claimsOf = (cluster: JsonObject): ClaimGroup[] =>
 
 const DRAINED =
   'nodes are removed with their PVCs once their shards have moved; the operator waits if these find no place';
+const canRoll = ({ old, new: now }: FieldChange): boolean => Math.max(mastersOf(old), mastersOf(now)) > 2;
+
 const ROLLING = 'the nodes, one at a time by default, as far as the health of the cluster allows';
 
 export const ECK: readonly Resource[] = [
@@ -129,8 +131,9 @@ export const ECK: readonly Resource[] = [
         paths: ['spec.version'],
         when: (change) => !isDowngrade(change),
         effect: 'restarts',
-        says: ({ old, new: now }) =>
-          Math.max(mastersOf(old), mastersOf(now)) > 2
+        stopsAll: (change) => (canRoll(change) ? undefined : ['spec']),
+        says: (change) =>
+          canRoll(change)
             ? ROLLING
             : 'all nodes at once, because fewer than three can be master: the cluster is down meanwhile',
         source: `${DRIVER}/upgrade.go:isNonHACluster`,

@@ -9,6 +9,9 @@ const source = 'pkg/manifests/manifests.go';
 
 const ALL_STOP = 'all its pods at once: its StatefulSet is deleted and created again';
 
+/** The pods of one component. */
+const stopsAll = ({ path }: FieldChange): string[] => path.slice(0, 2);
+
 const templateName = (template: FieldChange['from']): string => textAt(template, 'metadata.name');
 
 /** @param servers the components that can have claims */
@@ -24,6 +27,7 @@ function rulesOf(servers: string, others: string): FieldRule[] {
       paths: templates,
       when: isAdded,
       effect: 'restarts',
+      stopsAll,
       says: `${ALL_STOP}. They start with empty PVCs`,
       source,
     },
@@ -45,6 +49,7 @@ function rulesOf(servers: string, others: string): FieldRule[] {
     {
       paths: templates.map((template) => `${template}.spec`),
       effect: 'restarts',
+      stopsAll,
       says: `${ALL_STOP}. Existing PVCs keep their size and class`,
       source,
     },

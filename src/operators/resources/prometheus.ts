@@ -12,6 +12,8 @@ const POLICY = 'spec.persistentVolumeClaimRetentionPolicy';
 const RECREATION = 'pkg/k8s/statefulset.go:ForceUpdateStatefulSet';
 const ALL_STOP = 'all pods at once: the operator deletes its StatefulSet and creates it again';
 
+const stopsAll = (): string[] => ['spec'];
+
 const hasClaims = (server: JsonObject): boolean =>
   valueAt(server, TEMPLATE) !== undefined &&
   ['emptyDir', 'ephemeral'].every((other) => valueAt(server, `spec.storage.${other}`) === undefined);
@@ -38,8 +40,10 @@ const deletes = (server: JsonObject, when: 'whenDeleted' | 'whenScaled'): boolea
 
 const keepsTemplate = ({ old, new: now }: FieldChange): boolean => templateOf(old) === templateOf(now);
 
-const restarted = ({ old }: FieldChange): string =>
-  `its pods, one at a time${hasClaims(old) ? '' : '; they have no PVCs, so they start without their data'}`;
+const withoutData = ({ old }: FieldChange): string =>
+  hasClaims(old) ? '' : '; they have no PVCs, so they start without their data';
+
+const restarted = (change: FieldChange): string => `its pods, one at a time${withoutData(change)}`;
 
 const storageRules = (source: string): FieldRule[] => [
   { paths: [SIZE], when: isSameSize, effect: 'none', says: '', source },
@@ -64,6 +68,7 @@ const storageRules = (source: string): FieldRule[] => [
     paths: [SIZE, `${TEMPLATE}.metadata.name`, ...below('spec', 'storage podManagementPolicy serviceName')],
     when: ({ old }) => hasClaims(old) && deletes(old, 'whenDeleted'),
     effect: 'wipes',
+    stopsAll,
     says: 'the operator deletes its StatefulSet to change this, and whenDeleted is Delete; the new pods start empty',
     instead: 'first merge persistentVolumeClaimRetentionPolicy.whenDeleted: Retain',
     source: RECREATION,
@@ -72,6 +77,7 @@ const storageRules = (source: string): FieldRule[] => [
     paths: [`${TEMPLATE}.metadata.name`, 'spec.storage'],
     when: (change) => hasClaims(change.old) && !keepsTemplate(change),
     effect: 'detaches',
+    stopsAll,
     says: ({ new: now }) =>
       'the operator deletes its StatefulSet and creates it again; the new pods start empty, ' +
       (hasClaims(now) ? `with PVCs of the template ${templateOf(now)}` : 'without PVCs'),
@@ -82,6 +88,7 @@ const storageRules = (source: string): FieldRule[] => [
     paths: [SIZE],
     when: (change) => hasClaims(change.old) && keepsTemplate(change),
     effect: 'restarts',
+    stopsAll,
     says: ({ from }) => `${ALL_STOP}. Existing PVCs are not resized: they keep ${from} until you change each of them`,
     source: 'Documentation/platform/storage.md, "Resizing volumes"',
   },
@@ -89,11 +96,18 @@ const storageRules = (source: string): FieldRule[] => [
     paths: [`${TEMPLATE}.spec.storageClassName`, 'spec.storage'],
     when: ({ new: now }) => hasClaims(now),
     effect: 'restarts',
+    stopsAll,
     says: ({ old }) =>
       `${ALL_STOP}. ${hasClaims(old) ? 'Existing PVCs stay as they are' : 'They start with empty PVCs'}`,
     source: RECREATION,
   },
-  { paths: below('spec', 'podManagementPolicy serviceName'), effect: 'restarts', says: ALL_STOP, source: RECREATION },
+  {
+    paths: below('spec', 'podManagementPolicy serviceName'),
+    effect: 'restarts',
+    stopsAll,
+    says: (change) => ALL_STOP + withoutData(change),
+    source: RECREATION,
+  },
   {
     paths: ['spec.replicas'],
     when: ({ from, to, new: now }) => Number(to) < Number(from) && hasClaims(now) && deletes(now, 'whenScaled'),

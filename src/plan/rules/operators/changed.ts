@@ -101,7 +101,7 @@ export function changedResource(change: ObjectChange): Consequence[] {
     (match) => match.rule.effect === 'blocked' || !isHeldBack(match.change.path, update.matches),
   );
   return (Object.keys(SHOWN) as (keyof typeof SHOWN)[]).flatMap((effect): Consequence[] => {
-    const own = matches.filter(({ rule }) => rule.effect === effect);
+    const own = matches.filter((match) => match.rule.effect === effect && !restartsWithOthers(match, matches));
     if (own.length === 0) return [];
     const { label, ...shown } = SHOWN[effect];
     const fate = claimsAfter(effect, update, change.storage.before.storageClasses);
@@ -113,6 +113,13 @@ export function changedResource(change: ObjectChange): Consequence[] {
     return [{ ...shown, ...(shown.fails && fate?.loss !== undefined && LOSS), details }];
   });
 }
+
+const stoppedBy = ({ rule, change }: Match): readonly string[] | undefined => rule.stopsAll?.(change);
+
+const restartsWithOthers = (match: Match, matches: readonly Match[]): boolean =>
+  match.rule.effect === 'restarts' &&
+  stoppedBy(match) === undefined &&
+  matches.some((other) => stoppedBy(other)?.every((key, index) => key === match.change.path[index]));
 
 const LOSS = { rule: 'data-loss', headline: 'DATA LOSS' } as const;
 
