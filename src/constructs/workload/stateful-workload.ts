@@ -3,6 +3,7 @@ import { Construct } from 'constructs';
 import { AntiAffinity } from './anti-affinity';
 import { checkProps } from './checks/construction-checks';
 import { requireSince } from './checks/dropped-fields';
+import { warnOfImageUsers } from './checks/image-user';
 import { register, synthesisErrors } from './checks/synthesis-checks';
 import { checksum, requireFiles } from './configuration-files';
 import { isSidecar, patientStartup, restrictedContext, withoutStatelessDefaults } from './container-defaults';
@@ -536,6 +537,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   /** Errors that show only when everything has been added. */
   private synthesisErrors(): string[] {
     const { props, replicas, hasAutoscaler, budget, claimTemplates: claims, acceptances } = this;
+    if (!acceptances.has('hygiene/image-user')) warnOfImageUsers(this, props.securityContext, this.securityContexts);
     return synthesisErrors({ workload: this, props, replicas, hasAutoscaler, budget, claims }, [...acceptances.keys()]);
   }
 }

@@ -3,7 +3,8 @@ import { OPENSEARCH_USER, needsImageUser, writeInDatabase } from './database-adv
 import { anyPodRule, foundInPods, placedContainers } from './pod-rule';
 import { imageFactsOf, userOf } from '../../images/data-folders';
 import { repositoryOf } from '../../images/reference';
-import type { Container } from '../../manifest/api/types';
+import { isPlainRootImage } from '../../images/root-images';
+import type { Container, PodSpec } from '../../manifest/api/types';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { type PodGroup, SERVERS, isDatabase, serverPods } from '../../subject/pod-groups';
 import { containersOf, found, podOf, securityOf, workloadTitle } from './pods';
@@ -26,19 +27,35 @@ export const imageUser = anyPodRule({
 
 function rootImages(workload: Pods): Diagnostic[] {
   const spec = podOf(workload);
-  const refused = containersOf(workload).filter(({ container }) => lacksUser(container, { spec }) && isRoot(container));
+  const refused = containersOf(workload).filter(
+    ({ container }) => lacksUser(container, { spec }) && (isRoot(container) || isPlainRootImage(container.image ?? '')),
+  );
   return refused.map(({ container, path }) =>
     found(id, workload, path, {
-      severity: 'error',
+      // The other images often run with a user that the platform assigns.
+      severity: isRoot(container) ? 'error' : 'warning',
       message:
         `container ${container.name} of ${workloadTitle(workload)} has runAsNonRoot,` +
-        ` and ${container.image} starts as root`,
+        ` and ${container.image} starts as root${isRoot(container) ? '' : ', so the kubelet refuses it'}`,
       reason: 'the kubelet does not start it: "container has runAsNonRoot and image will run as root"',
-      advice:
-        `write securityContext: {runAsUser: ${userOf(container)}, fsGroup:` +
-        ` ${userOf(container)}} in the pod template`,
+      advice: adviseUser(spec, container),
     }),
   );
+}
+
+/** cdk8s-plus writes these defaults out, which people and charts do not. */
+const isFromConstruct = ({ setHostnameAsFQDN, securityContext }: PodSpec): boolean =>
+  setHostnameAsFQDN === false && securityContext?.fsGroupChangePolicy !== undefined;
+
+function adviseUser(pod: PodSpec, container: Container): string {
+  const user = userOf(container);
+  if (!isFromConstruct(pod)) {
+    if (user !== undefined) return `write securityContext: {runAsUser: ${user}, fsGroup: ${user}} in the pod template`;
+    return 'write a runAsUser with which the image works, or runAsNonRoot: false, in the securityContext of that container';
+  }
+  if (user !== undefined) return `write securityContext: { user: ${user}, fsGroup: ${user} } in the construct`;
+  const place = container.securityContext?.runAsNonRoot ? 'that container' : 'the construct';
+  return `write securityContext: { ensureNonRoot: false } in ${place}, or a user with which the image works`;
 }
 
 /** kubelet, kuberuntime/security_context_others.go:verifyRunAsNonRoot. */
