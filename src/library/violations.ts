@@ -1,6 +1,7 @@
 import type { Violation } from './validation';
 import type { ConstructMetadata } from '../input/construct-paths';
-import type { FailOn } from '../manifest/diagnostic';
+import type { FailOn, Location } from '../manifest/diagnostic';
+import { groupedBy, unique } from '../manifest/grouped';
 import type { Report, SetReport } from '../prove/report';
 import { harmless } from '../report/format/safe';
 import { place } from '../report/prove/finding';
@@ -12,41 +13,65 @@ import { byGuarantee } from '../report/prove/matrix';
  */
 export function violations(report: Report, failOn: FailOn, metadata: ConstructMetadata): Violation[] {
   const shown = harmless(report);
-  // cdk8s-cli looks up the construct by this name. If objects share it, the entry may be that of another kind.
-  const nameOf = (set: SetReport): string =>
-    set.where.construct === undefined && Object.hasOwn(metadata, set.name) ? `StatefulSet/${set.name}` : set.name;
+  const failing = (all: readonly Finding[]): Finding[] => all.filter((finding) => fails(finding, failOn));
   return [
-    ...shown.diagnostics
-      .map(findingOf)
-      .filter((finding) => fails(finding, failOn))
-      .map((finding) => violation(finding, '')),
-    ...shown.sets.flatMap((set) =>
-      findings(set)
-        .filter((finding) => fails(finding, failOn))
-        .map((finding) => violation(finding, nameOf(set), set)),
+    ...failing(shown.diagnostics.map(findingOf)).map((finding) =>
+      violation([finding], resourceAt('', finding.diagnostic.where)),
     ),
-    ...(report.exitCode === 3 ? shown.sets.flatMap((set) => inconclusive(set, nameOf(set))) : []),
+    ...shown.sets.flatMap((set) =>
+      [...groupedBy(failing(findings(set)), changeOf).values()].map((group) =>
+        violation(group, resourceOf(set, metadata, group[0].diagnostic.where)),
+      ),
+    ),
+    ...(report.exitCode === 3 ? shown.sets.flatMap((set) => inconclusive(set, resourceOf(set, metadata))) : []),
   ];
 }
 
-function violation({ diagnostic, cell }: Finding, resourceName: string, set?: SetReport): Violation {
-  const where = diagnostic.where ?? set?.where;
+type Resource = Violation['violatingResources'][number];
+
+const resourceAt = (resourceName: string, where?: Location, note = ''): Resource => ({
+  resourceName,
+  locations: where ? [place(where) + note] : [],
+  manifestPath: where?.file ?? '',
+});
+
+/** cdk8s-cli looks up the construct by the resource's name. If objects share it, the entry may be that of another kind. */
+function resourceOf(set: SetReport, metadata: ConstructMetadata, where = set.where): Resource {
+  const {
+    name,
+    where: { construct },
+  } = set;
+  const ownPaths = [construct, `${construct}/Workload/Resource`];
+  if (!Object.hasOwn(metadata, name) || ownPaths.includes(metadata[name].path)) return resourceAt(name, where);
+  return resourceAt(`StatefulSet/${name}`, where, construct && ` (construct ${construct})`);
+}
+
+/** Findings with the same advice for the same place are one mistake. */
+function changeOf(finding: Finding): string | Finding {
+  const { advice, where } = finding.diagnostic;
+  return advice === undefined || where === undefined ? finding : `${place(where)} ${advice}`;
+}
+
+function violation(group: readonly Finding[], resource: Resource): Violation {
+  const [{ diagnostic, cell }] = group;
+  const { message, reason, advice } = diagnostic;
+  const [ruleName, ...others] = unique(group.map((finding) => finding.diagnostic.rule));
+  const also = others.length === 0 ? '' : ` (this also breaks ${others.join(', ')})`;
   return {
-    ruleName: diagnostic.rule,
-    recommendation:
-      diagnostic.reason === undefined ? diagnostic.message : `${diagnostic.message}: ${diagnostic.reason}`,
-    fix: diagnostic.advice ?? cell?.counterexample?.remedy ?? 'see the rule in the documentation',
-    violatingResources: [{ resourceName, locations: where ? [place(where)] : [], manifestPath: where?.file ?? '' }],
+    ruleName,
+    recommendation: `${reason === undefined ? message : `${message}: ${reason}`}${also}`,
+    fix: advice ?? cell?.counterexample?.remedy ?? 'see the rule in the documentation',
+    violatingResources: [resource],
   };
 }
 
-function inconclusive(set: SetReport, resourceName: string): Violation[] {
+function inconclusive(set: SetReport, resource: Resource): Violation[] {
   return byGuarantee(set)
     .filter((row) => ['BOUNDED', 'VACUOUS', 'NOT MODELLED'].includes(row.label))
     .map(({ guarantee, label, cells }) => ({
       ruleName: guarantee,
       recommendation: `${label}, so not proved: ${cells.find((cell) => cell.verdict === label)!.claim}`,
       fix: 'see the log for what is missing',
-      violatingResources: [{ resourceName, locations: [place(set.where)], manifestPath: set.where.file }],
+      violatingResources: [resource],
     }));
 }
