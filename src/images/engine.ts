@@ -33,6 +33,10 @@ interface Membership {
   readonly withoutPeers?: readonly (Condition & { readonly why: string; readonly unlessClaims?: true })[];
   /** When writes need a majority of the members. Absent if there is no quorum, or if it depends on the stored data. */
   readonly quorum?: Condition;
+  /** Matches settings, also in files, with which each member votes until it is removed. Only `plan` reads it. */
+  readonly votesWith?: Fact & { readonly setting: RegExp };
+  /** The replicas keep no list of members, so any of them can go. */
+  readonly leavesFreely?: true;
   /** Members find each other by IP address, not by DNS name. */
   readonly byAddress?: true;
   /** One member, the primary, takes all writes. */

@@ -117,6 +117,7 @@ export const PLAN_RULES = [
   'service',
   'stuck',
   'quorum',
+  'members',
   'first-pods',
   'renamed',
   'removed',
@@ -165,6 +166,8 @@ export interface Consequence {
   readonly internal?: {
     /** The scripts of a StatefulDatabase apply the changed files, and keep the data. */
     readonly isKnown?: true;
+    /** Pods with PVCs are removed, and no rule knows what that means to their program. */
+    readonly mayRemoveMembers?: true;
     /** The steps that replace the refused change deal with it. */
     readonly isInSteps?: true;
     /** The claims that it names as left behind. */

@@ -13,6 +13,7 @@ export const PROGRAMS: readonly Engine[] = [
   {
     name: 'alertmanager',
     imageNames: ['alertmanager'],
+    leavesFreely: true,
     images: [
       {
         repository: /^(?:prom|prometheus)\/alertmanager$/,
@@ -95,6 +96,7 @@ export const PROGRAMS: readonly Engine[] = [
   {
     name: 'grafana',
     imageNames: ['grafana', 'grafana-oss', 'grafana-enterprise'],
+    leavesFreely: true,
     source: 'grafana.com/docs, "Set up Grafana for high availability": the servers share a database',
     replicates: /GF_DATABASE_|\[database\]/,
     lastingSettings: [
@@ -200,6 +202,7 @@ export const PROGRAMS: readonly Engine[] = [
   {
     name: 'memcached',
     imageNames: ['memcached'],
+    leavesFreely: true,
     clientPorts: { client: 11211 },
     memory: [{ settings: ['-m', '--memory-limit'], unit: '1m', source: 'github.com/docker-library/docs, memcached' }],
     ipv6: {
@@ -326,6 +329,7 @@ export const PROGRAMS: readonly Engine[] = [
   {
     name: 'prometheus',
     imageNames: ['prometheus'],
+    leavesFreely: true,
     keepsData: true,
     // An agent passes its samples on.
     withoutData: /--agent\b|--enable-feature[= ]\S*\bagent\b/,
@@ -422,6 +426,10 @@ export const PROGRAMS: readonly Engine[] = [
       source: 'developer.hashicorp.com/vault/docs/concepts/seal; hashicorp/vault-helm#854',
     },
     startsLocked: true,
+    votesWith: {
+      setting: /^(?:\w+=)?[ \t]*(?:ha_)?storage\s+"?raft\b|"(?:ha_)?storage"\s*:\s*\{\s*"raft"/m,
+      source: 'the help of vault operator raft remove-peer',
+    },
     lastingSettings: [
       {
         what: 'the storage backend',

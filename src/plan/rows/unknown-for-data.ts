@@ -69,6 +69,7 @@ export function unknownForData(
     containerChanges(name, before, after),
   );
   if (isConfigured) changes.push('configuration');
+  if (consequences.some(({ internal }) => internal?.mayRemoveMembers)) changes.push('replicas');
   return changes.length === 0 ? {} : { unknownForData: unique(changes) };
 }
 

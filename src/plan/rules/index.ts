@@ -38,6 +38,9 @@ import { dumps, initialData } from './database/dumps';
 import { losses } from './database/losses';
 import { lostItems } from './pods/lost-items';
 import { members } from './servers/members';
+import { likelyMembers } from './servers/unknown-members';
+import { raisedPartition } from './pods/raised-partition';
+import { unevenSpread } from './pods/uneven-spread';
 import { createdSet, removedSet, renamedSet, withoutNamespace } from './lifecycle/new-and-removed-sets';
 import { ownMembers } from './database/own-members';
 import { damagedScripts, databasePods } from './database/platform';
@@ -123,6 +126,7 @@ const RULES: readonly Rule[] = [
   stuckSet,
   refusedAsBefore,
   pendingPods,
+  unevenSpread,
   podSecurity,
   databasePods,
   damagedScripts,
@@ -133,6 +137,7 @@ const RULES: readonly Rule[] = [
 
   // Removed members and objects.
   members,
+  likelyMembers,
   firstPods,
   renamedSet,
   removedSet,
@@ -144,6 +149,7 @@ const RULES: readonly Rule[] = [
 
   // Rollouts and scaling.
   setRollout,
+  raisedPartition,
   objectRule(workloadRollout),
   objectRule(inPlace),
   setScaling,
@@ -219,7 +225,7 @@ export function objectConsequences(change: ObjectChange): Consequence[] {
 /** Consequences that make others needless. */
 const REPLACES: { readonly [Id in Consequence['rule']]?: readonly Consequence['rule'][] } = {
   // It also names the pods and claims of a scale-down.
-  quorum: ['scaling'],
+  quorum: ['scaling', 'members'],
   // All pods stop together, so none has to be restarted.
   failover: ['rollout', 'configuration'],
   certificates: ['rollout', 'configuration'],

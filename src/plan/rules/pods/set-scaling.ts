@@ -4,6 +4,7 @@ import { hasReplicasField } from '../../../manifest/workloads';
 import { shrinksTo } from '../../changes/own-database';
 import type { Detail } from '../../report';
 import { claimsStay, detail, detailIf, listed, listPods, ordinalClaims } from '../details';
+import { mayRemoveMembers } from '../servers/unknown-members';
 import { hasOrdinal } from '../../controller/run';
 import type { UpdatedSet } from '../../changes/set-change';
 
@@ -20,16 +21,23 @@ export const setScaling = ruleForRun(EXISTING, (change) => {
   const left = ordinalClaims(change, run.claimsLeft);
   const leave = shrinksTo(after, before.replicas, after.replicas);
   const forClaims = leave && after.quorum !== undefined ? '; delete before scaling up again' : '';
+  const isUnknown = mayRemoveMembers(change);
   return {
     rule: 'scaling',
     headline: 'SCALES',
     fails: false,
+    ...(isUnknown && { internal: { mayRemoveMembers: true } }),
     details: [
       ...detailIf(added.length > 0, 'starts', listPods(name, added)),
       ...detailIf(removed.length > 0, 'stops', listPods(name, removed)),
       ...detailIf(leave, 'members', 'they hand over and leave by themselves, if all servers are ready at the merge'),
       ...detailIf(reused.length > 0, 'data', `the pods start with what is on ${listed(reused)} from before`),
       ...claimsStay(left, { suffix: forClaims }),
+      ...detailIf(
+        isUnknown,
+        'not known',
+        'whether the program counts the stopped pods as members, or needs their data',
+      ),
       ...removedReplicas(change),
     ],
   };

@@ -2,7 +2,9 @@ import { EXISTING, ruleForRun } from '../rule';
 import type { Step } from '../../../advice/step';
 import { type Engine, engineOf } from '../../../images';
 import { commandLine } from '../../../images/container';
+import type { Manifests } from '../../../manifest/objects';
 import { lastListed } from '../../../prove/rules/members';
+import { serversOf } from '../../../prove/rules/servers';
 import type { Subject } from '../../../subject';
 import { shrinksTo } from '../../changes/own-database';
 import { recipe } from '../../recipes/steps';
@@ -11,8 +13,13 @@ import { handsOver, hasOwnScaleDown, stepBeforeScaleDown } from '../database/own
 import { claimsStay, detail, listPods, ordinalClaims } from '../details';
 
 /** The number of voters, if some of them are removed. With `majority-of-first-3`, db-3 and later pods do not vote. */
-const votersIfRemoved = ({ quorum }: Subject, { replicas }: Subject): number | undefined =>
-  quorum !== undefined && replicas < quorum ? quorum : undefined;
+function votersIfRemoved(set: Subject, { replicas }: Subject, manifests: Manifests): number | undefined {
+  const allVote = serversOf(set, manifests).some(({ engine, settings }) =>
+    engine.votesWith?.setting.test(settings.everything),
+  );
+  const voters = set.quorum ?? (allVote ? set.replicas : 0);
+  return replicas < voters ? voters : undefined;
+}
 
 /** The step before members are removed. Undefined if none is known to be necessary. */
 function firstStep(set: Subject, voters: number | undefined): Step | undefined {
@@ -50,7 +57,7 @@ export const members = ruleForRun(EXISTING, (change) => {
   }
   if (restarts && hasOwnScaleDown(after)) return IN_TWO_MERGES;
   if ((lastListed(before) ?? Infinity) < after.start + after.replicas) return undefined;
-  const voters = votersIfRemoved(before, after);
+  const voters = votersIfRemoved(before, after, change.surroundings.before);
   const first = stepBeforeScaleDown(before, after.replicas) ?? firstStep(before, voters);
   if (first === undefined) return undefined;
   const removed = run.deleted.filter((ordinal) => ordinal >= after.start + after.replicas);
