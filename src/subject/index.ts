@@ -45,6 +45,8 @@ export interface Subject extends Placed, Traits {
   readonly services: readonly ManifestObject<Service>[];
   /** The budgets that select its pods. */
   readonly budgets: readonly ManifestObject<PodDisruptionBudget>[];
+  /** Whether a budget allows no eviction while a CronJob has a pod. The model has no such pods. */
+  readonly isBlockedByCronJob: boolean;
   readonly autoscaler?: ManifestObject<HorizontalPodAutoscaler>;
   readonly cluster: Cluster;
 }
@@ -103,6 +105,7 @@ export function subjectOf(
     services,
     budgets,
     sharesBudget,
+    isBlockedByCronJob: surroundings.isBlockedByCronJob,
     autoscaler,
     autoscales: autoscaler?.object.spec,
     cluster,

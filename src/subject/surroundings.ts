@@ -35,6 +35,8 @@ export interface Surroundings {
    * Whether one of the budgets also counts pods of another workload, so that this set alone does not decide evictions.
    */
   readonly sharesBudget: boolean;
+  /** Whether a budget allows no eviction while a CronJob has a pod. The model has no such pods. */
+  readonly isBlockedByCronJob: boolean;
 }
 
 const templateLabels = (set: ManifestObject<StatefulSet>) => set.object.spec.template.metadata?.labels;
@@ -66,22 +68,6 @@ const cronJobIndex = perObject(({ others }: Manifests) =>
 export const needsScale = ({ maxUnavailable, minAvailable }: PodDisruptionBudget['spec']): boolean =>
   maxUnavailable !== undefined || typeof minAvailable === 'string';
 
-/** A number, or a percentage of the expected pods, rounded up. The API server accepts nothing else. */
-export const scaled = (limit: number | string, expected: number): number =>
-  typeof limit === 'number' ? limit : Math.ceil((Number.parseInt(limit, 10) * expected) / 100);
-
-/**
- * Whether the pods of a CronJob block a sound budget. One that allows no eviction, or that of half of the pods, is
- * explored alone: its counterexamples hold while the CronJob has no pod.
- */
-function isBlockedByCronJob(spec: PodDisruptionBudget['spec'], replicas: number, near: Manifests): boolean {
-  if (!needsScale(spec) || cronJobIndex(near)(spec.selector).length === 0) return false;
-  const { maxUnavailable, minAvailable = 0 } = spec;
-  const allowed =
-    maxUnavailable === undefined ? replicas - scaled(minAvailable, replicas) : scaled(maxUnavailable, replicas);
-  return allowed > 0 && 2 * allowed < Math.max(replicas, 3);
-}
-
 /** Whether a Service selects the pods of this set, and as far as the files show no others. */
 export const selectsOnly = (
   set: ManifestObject<StatefulSet>,
@@ -105,10 +91,11 @@ export function surroundingsOf(set: ManifestObject<StatefulSet>, manifests: Mani
   return {
     services: near.services,
     budgets,
-    sharesBudget: budgets.some(
-      ({ object: { spec } }) =>
-        workloadIndex(near)(spec.selector).some((workload) => workload !== set) ||
-        isBlockedByCronJob(spec, set.object.spec.replicas, near),
+    sharesBudget: budgets.some(({ object: { spec } }) =>
+      workloadIndex(near)(spec.selector).some((workload) => workload !== set),
+    ),
+    isBlockedByCronJob: budgets.some(
+      ({ object: { spec } }) => needsScale(spec) && cronJobIndex(near)(spec.selector).length > 0,
     ),
     autoscaler,
   };

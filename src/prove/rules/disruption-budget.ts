@@ -11,7 +11,7 @@ import type { ManifestObject, Manifests, PodDisruptionBudget, StatefulSet } from
 import { perObject } from '../../manifest/per-object';
 import { selects } from '../../manifest/selector';
 import type { Subject } from '../../subject';
-import { needsScale, scaled, surroundingsOf } from '../../subject/surroundings';
+import { needsScale, surroundingsOf } from '../../subject/surroundings';
 
 const id = 'hygiene/disruption-budget';
 type Budget = ManifestObject<PodDisruptionBudget>;
@@ -206,3 +206,7 @@ function expectedPods(
     maxReplicas(subject, manifests),
   );
 }
+
+/** A number, or a percentage of the expected pods, rounded up. The API server accepts nothing else. */
+const scaled = (limit: number | string, expected: number): number =>
+  typeof limit === 'number' ? limit : Math.ceil((Number.parseInt(limit, 10) * expected) / 100);

@@ -32,7 +32,7 @@ export interface Kinds {
 }
 
 export function kindsOf(query: RunQuery, explorations: Explorations): Kinds {
-  return {
+  const kinds: Kinds = {
     firstShapes: perKind((set) =>
       firstQuestions(set, query).map(({ problem, guarantees }) =>
         shapeOf(problem, guarantees, query.maxStates, query.reduces),
@@ -44,6 +44,28 @@ export function kindsOf(query: RunQuery, explorations: Explorations): Kinds {
       (subject: Subject) => decisionsOf(subject, new SetExplorer(query, subject, explorations)),
       ({ isForOneSet }) => isForOneSet,
     ),
+  };
+  return query.guarantees.includes(DRAINABLE) ? withoutBlockedDrains(kinds) : kinds;
+}
+
+const DRAINABLE = 'availability/drainable';
+const BLOCKED = 'its PodDisruptionBudget also selects the pods of a CronJob';
+
+/** Leaves out a proof of drains that holds only between the runs of a CronJob. Counterexamples hold then, and stay. */
+function withoutBlockedDrains(kinds: Kinds): Kinds {
+  const isBlocked = (subject: Subject): boolean => subject.isBlockedByCronJob && !subject.sharesBudget;
+  return {
+    ...kinds,
+    notPromised: (subject) =>
+      isBlocked(subject) ? { ...kinds.notPromised(subject), [DRAINABLE]: BLOCKED } : kinds.notPromised(subject),
+    restrictions: (subject) =>
+      kinds.restrictions(subject).concat(isBlocked(subject) ? `${DRAINABLE} is not promised: ${BLOCKED}` : []),
+    decisions: (subject) => {
+      const all = kinds.decisions(subject);
+      if (!isBlocked(subject)) return all;
+      const decisions = all.decisions.filter(({ cell }) => cell.guarantee !== DRAINABLE || cell.verdict !== 'PROVED');
+      return { ...all, decisions, answers: decisions.flatMap(answersIn) };
+    },
   };
 }
 

@@ -40,6 +40,15 @@ test('a number in minAvailable needs no scale, and a Deployment has one', () => 
 test('a budget that allows nothing is refuted beside a CronJob too', () =>
   expect(drainVerdicts(withBudget('maxUnavailable: 0') + CRON_JOB)).toEqual(['REFUTED']));
 
+test('a budget that gives up the majority is refuted beside a CronJob too', () => {
+  const voting = withBudget('maxUnavailable: 2').replace(
+    'name: db,',
+    'name: db, annotations: {cdk8s-stateful/quorum: majority},',
+  );
+  const options = { guarantees: ['availability/quorum'], scenarios: ['drain-each-node'] };
+  expect(prove({ ...read(voting + CRON_JOB), files: 1 }, options).exitCode).toBe(1);
+});
+
 test('plan names it for a new CronJob, and the advised selector ends it', () => {
   const text = withBudget() + CRON_JOB;
   expect(planText(planOf(withBudget(), text))).toMatch(/allows\s+no\s+eviction/);
