@@ -118,6 +118,7 @@ export const PLAN_RULES = [
   'stuck',
   'quorum',
   'members',
+  'spread',
   'first-pods',
   'renamed',
   'removed',

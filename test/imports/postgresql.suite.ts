@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { Declared, FROM_SERVER, fromFile, importing } from './program';
 import { Entries, loopbackAddress, Sandbox } from './sandbox';
 import { Engine, InitialData } from '../../src';
+import { snippet } from '../docs/manual';
 import { authority } from '../engines/shared/authority';
 import { installed } from '../engines/shared/servers';
 
@@ -129,7 +130,8 @@ test('row-level security: the log names the tables that the owner sees whole, an
   expect(await rowsOf('app')).toBe('10\n1');
   await ask(TARGET, 'shop', 'CREATE ROLE web; GRANT SELECT ON "Open", forced TO web');
   expect(await rowsOf('web')).toBe('1\n1');
-  const [statement] = /ALTER TABLE NAME [A-Z ]+[A-Z]/.exec(log)!;
+  const statement = snippet('how-to/move-in-and-out', 'FORCE ROW LEVEL');
+  expect(log).toContain(statement);
   await ask(TARGET, 'shop', `SET ROLE app; ${statement.replace('NAME', 'public."Open"')}`);
   expect(await rowsOf('app')).toBe('1\n1');
 });

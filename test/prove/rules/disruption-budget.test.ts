@@ -93,6 +93,6 @@ describe(rule, () => {
         shared.replace('minAvailable: 3', 'minAvailable: 50%') +
           workload('apps/v1', 'DaemonSet', 'web', '{tier: data}'),
       ),
-    ).toEqual([]);
+    ).toEqual([expect.stringContaining('also selects the pods of DaemonSet web')]);
   });
 });

@@ -22,6 +22,8 @@ const other = (name: string, claim: string) =>
     .replaceAll('name: data', `name: ${claim}`)}`;
 
 describe(`${rule}: selectors`, () => {
+  const isOfRule = (finding: string): boolean => finding.startsWith(rule);
+
   it.each([
     ['Deployment', workload('apps/v1', 'Deployment', 'web', '{app: db}')],
     ['DaemonSet', workload('apps/v1', 'DaemonSet', 'web', '{app: db, role: agent}')],
@@ -32,7 +34,7 @@ describe(`${rule}: selectors`, () => {
     ],
     ['Pod', pod('web', '{app: db}')],
   ])('reports the pods of a %s that the selector also matches', (kind, text) => {
-    expect(findings(OWN + text)).toEqual([
+    expect(findings(OWN + text).filter(isOfRule)).toEqual([
       `${rule} error 7:3 the selector of StatefulSet db also matches the pods of ${kind} web`,
     ]);
   });
@@ -41,7 +43,7 @@ describe(`${rule}: selectors`, () => {
     expect(
       findings(
         OWN + workload('apps/v1', 'Deployment', 'web', '{app: db}') + workload('batch/v1', 'Job', 'load', '{app: db}'),
-      ),
+      ).filter(isOfRule),
     ).toEqual([
       `${rule} error 7:3 the selector of StatefulSet db also matches the pods of Deployment web and Job load`,
     ]);

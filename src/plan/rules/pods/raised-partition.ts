@@ -6,6 +6,8 @@ import { ruleForRun } from '../rule';
 
 export const raisedPartition = ruleForRun(['updated'], ({ name, before, after, differences }) => {
   if (before.onDelete || after.onDelete) return undefined;
+  // `hygiene/partition` explains one that was meant as an ordinal.
+  if (after.partition >= after.replicas && hasOrdinal(after, after.partition)) return undefined;
   const frozen = ordinalsOf(before)
     .slice(before.partition, after.partition)
     .filter((ordinal) => hasOrdinal(after, ordinal));

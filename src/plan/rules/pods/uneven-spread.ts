@@ -20,7 +20,7 @@ export const unevenSpread = ruleFor(EXISTING, ({ before, after }) => {
     const { nodes } = after.cluster;
     const zones = nodes ? new Set(nodes.flatMap(({ labels }) => labels[topologyKey] ?? [])).size : USUAL_ZONES;
     if (!canExceed(maxSkew, zones, before.replicas, after.replicas)) continue;
-    return warning('stuck', [
+    return warning('spread', [
       detail(
         'spread',
         `under Parallel, the volumes that stay can be uneven over ${topologyKey}:` +
