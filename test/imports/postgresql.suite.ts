@@ -130,7 +130,7 @@ test('row-level security: the log names the tables that the owner sees whole, an
   expect(await rowsOf('app')).toBe('10\n1');
   await ask(TARGET, 'shop', 'CREATE ROLE web; GRANT SELECT ON "Open", forced TO web');
   expect(await rowsOf('web')).toBe('1\n1');
-  const statement = snippet('how-to/move-in-and-out', 'FORCE ROW LEVEL');
+  const statement = snippet('how-to/move-in-and-out', 'ALTER TABLE NAME');
   expect(log).toContain(statement);
   await ask(TARGET, 'shop', `SET ROLE app; ${statement.replace('NAME', 'public."Open"')}`);
   expect(await rowsOf('app')).toBe('1\n1');
