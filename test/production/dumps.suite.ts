@@ -24,6 +24,8 @@ test.each(ENGINES)('$target.server', ({ target, client, sessions }) =>
   endedAfter(new Fixture(target, small({ props: { replicas: 1 } })), async (database) => {
     const { cluster } = database;
     await database.start();
+    // The client creates its tables when it records.
+    await database.stop(await database.record());
     await database.client.import(40, 40);
     cluster.provision('backups', 500);
     // The dump waits for the server until its link is slow.
