@@ -10,7 +10,7 @@ wanted_maxmemory() {
     { info[$1] = $2 }
     END {
       if (info["maxmemory_policy"] !~ /^allkeys-/) exit
-      wanted = 0.95 * limit - (info["used_memory_rss"] - info["used_memory"])
+      wanted = 0.95 * limit - (info["allocator_resident"] - info["used_memory"])
       if (2 * configured <= limit) wanted /= 2
       if (wanted < limit / 16) wanted = limit / 16
       if (wanted > configured) wanted = configured
