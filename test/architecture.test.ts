@@ -61,6 +61,7 @@ const STAGES = [
   'rules',
   'question',
   'counterexample',
+  'summary',
   'verdict',
   'replay',
   'certificate',

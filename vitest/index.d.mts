@@ -3,7 +3,7 @@ import type { PlanOptions } from '../lib/plan/index.js';
 import type { ProveOptions, TokenOptions } from '../lib/prove/index.js';
 import type { ClusterOptions } from '../lib/environment/options.js';
 
-export { losses, overview, scriptSerializer, timeline } from '../lib/library/index.js';
+export { guarantees, losses, overview, scriptSerializer, timeline } from '../lib/library/index.js';
 
 interface StatefulMatchers {
   /** Expects every guarantee of every StatefulSet to be proved. With `not`: at least one to be refuted. */

@@ -5,4 +5,4 @@ import library from '../lib/library/index.js';
 expect.extend(library.matchers);
 expect.addSnapshotSerializer(library.timelineSerializer);
 
-export const { losses, overview, scriptSerializer, timeline } = library;
+export const { guarantees, losses, overview, scriptSerializer, timeline } = library;

@@ -8,6 +8,7 @@
  *     expect(chart).toUpgradeSafelyFrom(released);
  *     expect(chart).toChangeNothing(released);
  *     expect(timeline(chart, 'roll-image')).toMatchSnapshot();
+ *     expect(guarantees(chart)).toMatchSnapshot();
  *     expect(overview(chart)).toMatchSnapshot();
  *     expect(losses(chart).volume.writes).toBe('kept');
  *
@@ -19,6 +20,7 @@ import type { PlanOptions } from '../plan';
 import type { ProveOptions, TokenOptions } from '../prove';
 
 export {
+  guarantees,
   losses,
   overview,
   type Provable,

@@ -9,7 +9,7 @@ import { kubernetesText } from '../environment/kubernetes';
 import { inputFrom } from '../input';
 import { constructPaths } from '../input/construct-paths';
 import { prove } from '../prove';
-import { text } from '../report/prove/text';
+import { synthesisText, text } from '../report/prove/text';
 
 /**
  * Proves every StatefulSet of the app in `cdk8s synth`, which fails if a guarantee is refuted. In cdk8s.yaml:
@@ -45,6 +45,9 @@ export class StatefulValidation {
     // print nothing else there.
     if (report.exitCode !== 0 && !context.stdout) {
       context.logger.log(text(report, { source, failOn: options.failOn, onlyFailures: true }));
+    }
+    if (report.exitCode === 0 && report.sets.length > 0 && !context.stdout) {
+      context.logger.log(synthesisText(report, { failOn: options.failOn }));
     }
     context.report.submit(report.exitCode === 0 ? 'success' : 'failure', {
       'Stateful sets': thousands(report.sets.length),

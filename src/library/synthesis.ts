@@ -5,7 +5,7 @@ import { inputFrom } from '../input';
 import { readFile } from '../input/files';
 import { UsageError } from '../input/usage-error';
 import { type ProveOptions, RequestError, prove } from '../prove';
-import { text } from '../report/prove/text';
+import { synthesisText, text } from '../report/prove/text';
 
 /** The contents of the files that `app.synth()` writes, by file name. */
 export interface SynthesizedFiles {
@@ -17,18 +17,30 @@ export interface SynthesisOptions extends Omit<ProveOptions, 'cluster'> {
   readonly cluster?: string;
 }
 
-/** The report as one text if the charts are not proved, else nothing. */
-export function failuresOf(charts: readonly Chart[], files: SynthesizedFiles, options: SynthesisOptions): string[] {
+export interface SynthesisProof {
+  readonly isProved: boolean;
+  /** What was proved, or else why the charts are not. */
+  readonly text: string;
+}
+
+export function proveCharts(
+  charts: readonly Chart[],
+  files: SynthesizedFiles,
+  options: SynthesisOptions,
+): SynthesisProof {
   const read = Object.entries(files).map(([path, yaml]) => ({ path, bytes: new TextEncoder().encode(yaml) }));
   const { input, source } = inputFrom(read, [() => pathsIn(charts)]);
   const { cluster, ...rest } = options;
   try {
     const profile = cluster === undefined ? {} : { cluster: readFile(cluster) };
     const report = prove(input, { explorer: KNOWING, ...rest, ...profile });
-    if (report.exitCode === 0) return [];
-    return [`not proved\n\n${text(report, { source, failOn: options.failOn, onlyFailures: true })}`];
+    if (report.exitCode === 0) return { isProved: true, text: synthesisText(report, { failOn: options.failOn }) };
+    const failures = text(report, { source, failOn: options.failOn, onlyFailures: true });
+    return { isProved: false, text: `not proved\n\n${failures}` };
   } catch (error) {
-    if (error instanceof RequestError || error instanceof UsageError) return [`cannot be proved: ${error.message}`];
+    if (error instanceof RequestError || error instanceof UsageError) {
+      return { isProved: false, text: `cannot be proved: ${error.message}` };
+    }
     throw error;
   }
 }

@@ -152,6 +152,45 @@ export interface AcceptedFinding extends Diagnostic, Accepted {}
  */
 export type DataFate = 'lost' | 'claim not mounted' | 'not known' | 'unknown program' | 'no loss found';
 
+/** The headings of a summary, in its order. */
+export const TOPICS = ['order', 'identity', 'storage', 'start', 'rollout', 'drain'] as const;
+export type Topic = (typeof TOPICS)[number];
+
+/**
+ * - `proved`: no run breaks it, and some run tested it.
+ * - `off`: the manifest does without the guarantee.
+ * - `limit`: there is a counterexample that does not fail the run. The text says what to do.
+ * - `unknown`: the same, but it is not known whether the real servers do as badly as their readiness model.
+ */
+export const STATUSES = ['proved', 'off', 'limit', 'unknown'] as const;
+export type Status = (typeof STATUSES)[number];
+
+/** The answer about one guarantee, in the user's terms. */
+export interface Statement {
+  readonly topic: Topic;
+  readonly status: Status;
+  readonly guarantee: string;
+  readonly text: Sentence;
+  /** The events that a proof leaves out, because they break the guarantee whatever the manifest says. */
+  readonly exceptions?: readonly Sentence[];
+  /** For texts only: see `INTERNAL` in report/json.ts. */
+  readonly internal?: {
+    /** The text without the names of the set and its pods, for a list about several sets. */
+    readonly general: Sentence;
+  };
+}
+
+/** What was proved about a set. Failures, suggestions and accepted findings are not repeated here. */
+export interface Summary {
+  readonly statements: readonly Statement[];
+  /** The states of the explorations that proved something. */
+  readonly states: number;
+  /** The most faults in a run of a scenario. */
+  readonly faults: number;
+  /** Present if not all scenarios were requested. */
+  readonly scenarios?: readonly string[];
+}
+
 /** The report of one StatefulSet. */
 export interface SetReport {
   readonly name: string;
@@ -180,6 +219,8 @@ export interface SetReport {
   readonly notes: readonly Sentence[];
   /** The notes that concern the author of the manifest, such as an acceptance that matches nothing. */
   readonly remarks?: readonly Sentence[];
+  /** Absent for a rejected set, and in the reports of 1.4.0 and earlier. */
+  readonly summary?: Summary;
   /** Only for a StatefulDatabase with an engine of this library. */
   readonly losses?: LossTable;
   /** For texts only: see `INTERNAL` in report/json.ts. */

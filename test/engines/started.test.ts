@@ -4,11 +4,12 @@ import { Credentials, Engine, StatefulDatabase, StatefulDatabaseProps } from '..
 import * as kplus from '../../src/constructs/kplus';
 import { prove } from '../../src/prove';
 import { assurances } from '../../src/report/prove/assurances';
+import { text as reportText } from '../../src/report/prove/text';
 import { planOf } from '../plan/manifests';
 import { read } from '../prove/manifests';
 
 const STARTED = 'PostgreSQL 17.12 has started from this construct';
-const UNKNOWN = 'Whether the programs in them start is not known';
+const UNKNOWN = 'Whether the programs in the pods start is not known';
 
 type Edit = (database: StatefulDatabase) => unknown;
 
@@ -65,7 +66,9 @@ test('beside a started database, the set whose start is not known is named', () 
 test.each(['ghcr.io/immich-app/postgres:17', 'postgis/postgis:17-3.5'])(
   'the data are on the claim, also with the image %s',
   (image) => {
-    expect(said(manifests({ image }))).toContain('Each pod gets its own volume back.');
+    const printed = reportText(prove(read(manifests({ image })), {}));
+    expect(printed).toContain('each pod gets its own PVC back');
+    expect(said(manifests({ image }))).not.toMatch(/PVCs|volume/);
   },
 );
 

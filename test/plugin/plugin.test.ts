@@ -34,11 +34,11 @@ async function validated(properties: object = {}, changed: Partial<ValidationCon
   return { violations, logs, submitted };
 }
 
-test('a proved app succeeds in silence', async () => {
+test('a proved app succeeds, and says so', async () => {
   proveMock.mockReturnValue(sound);
   expect(await validated()).toEqual({
     violations: [],
-    logs: [],
+    logs: [expect.stringContaining('PASSED')],
     submitted: { status: 'success', metadata: { 'Stateful sets': '1', 'Kubernetes': '1.34.4' } },
   });
 });

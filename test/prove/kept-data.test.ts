@@ -8,7 +8,7 @@ import { STATIC_RULES } from '../../src/prove/rules';
 import { text } from '../../src/report/prove/text';
 import { randomFrom } from '../cluster/problems';
 
-const BACK = 'Each pod gets its own volume back';
+const BACK = 'each pod gets its own PVC back';
 const MET = 'variables and mounts';
 const CLAIM = {
   metadata: { name: 'store' },
@@ -99,7 +99,9 @@ describe.each(CASES)('$database.image, $loss', ({ database, loss }) => {
 });
 
 test('a database on its claim gets both sentences', () => {
-  expect(flat(text(reportOn(manifestOf(NAMED[0]))))).toContain(`${MET} of couchdb were checked. ${BACK}`);
+  const printed = flat(text(reportOn(manifestOf(NAMED[0]))));
+  expect(printed).toContain(BACK);
+  expect(printed).toContain(`${MET} of couchdb were checked.`);
 });
 
 test('an unknown program gets its volume back only if it mounts it', () => {

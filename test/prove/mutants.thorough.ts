@@ -1,6 +1,7 @@
 import { read, web } from './manifests';
 import { Mutant, proverWith } from './mutant';
 import { prove } from '../../src/prove';
+import type { SetReport } from '../../src/prove/report';
 
 /**
  * Goal: every broken reconciler is refuted by the guarantee that it violates. Without this test, a prover that always answers PROVED could pass many others.
@@ -141,14 +142,20 @@ const MUTANTS: [name: string, mutant: Mutant, guarantee: string, manifest?: stri
 ];
 
 describe('a reconciler that', () => {
-  test.each(MUTANTS)('%s is refuted', (_, mutant, guarantee, manifest = web()) => {
-    const refuted = (prover: typeof prove) =>
-      prover(read(manifest), { guarantees: [guarantee] }).sets[0].cells.filter(
-        ({ verdict, everySet }) => verdict === 'REFUTED' && everySet !== true,
-      );
-    expect(refuted(prove)).toEqual([]);
-    const [found] = refuted(proverWith(mutant).prove);
+  test.each(MUTANTS)('%s is refuted, and loses a tick', (_, mutant, guarantee, manifest = web()) => {
+    const [sound, broken] = [prove, proverWith(mutant).prove].map(
+      (prover) => prover(read(manifest), { guarantees: [guarantee] }).sets[0],
+    );
+    const refuted = ({ cells }: SetReport) =>
+      cells.filter(({ verdict, everySet }) => verdict === 'REFUTED' && !everySet);
+    expect(refuted(sound)).toEqual([]);
+    const [found] = refuted(broken);
     expect(found?.guarantee).toBe(guarantee);
     expect(found?.counterexample?.timeline.steps.length).toBeGreaterThan(0);
+
+    const ticks = ({ summary }: SetReport) => summary!.statements.filter(({ status }) => status === 'proved');
+    const [tick] = ticks(sound);
+    expect(tick.guarantee).toBe(guarantee);
+    expect(ticks(broken).map(({ text }) => text)).not.toContain(tick.text);
   });
 });

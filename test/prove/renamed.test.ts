@@ -2,7 +2,7 @@ import { APART, profile, read, web } from './manifests';
 import { ANYWHERE } from '../../src/cluster/placement';
 import { mostPodsApart } from '../../src/environment/placement/nodes-apart';
 import { prove } from '../../src/prove';
-import { assurances } from '../../src/report/prove/assurances';
+import { text as reportText } from '../../src/report/prove/text';
 import { randomFrom } from '../cluster/problems';
 
 const [HOST, ZONE] = ['kubernetes.io/hostname', 'topology.kubernetes.io/zone'];
@@ -108,7 +108,7 @@ test('existing volumes count once, and only on a node of their own', () => {
 });
 
 test('nodeName gets no promise about scheduling and drains', () => {
-  const said = assurances(prove(read(web('', { replicas: 1, pod: 'nodeName: node-1' })), {}).sets);
+  const said = reportText(prove(read(web('', { replicas: 1, pod: 'nodeName: node-1' })), {}));
   expect(said).toContain('leave out nodeName: node-1');
-  expect(said).not.toMatch(/All pods can be scheduled|can be drained/);
+  expect(said).not.toMatch(/pods fit|can be drained/);
 });

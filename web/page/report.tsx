@@ -2,7 +2,14 @@ import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { linkTo, type Position, positionIn } from './link';
 import { Run } from './run';
-import type { Card as CardView, CardRow, Section as SectionView, TableView, View } from '../../src/report/html/view';
+import type {
+  Card as CardView,
+  CardRow,
+  GuaranteesView,
+  Section as SectionView,
+  TableView,
+  View,
+} from '../../src/report/html/view';
 
 /** Keys for the previous and the next step. */
 const STEPS: { readonly [key: string]: number } = { ArrowLeft: -1, k: -1, ArrowRight: 1, j: 1 };
@@ -76,6 +83,7 @@ const Section = ({
       {section.what !== '' && <small>{section.what}</small>}
       {section.place !== undefined && <small class="place">{section.place}</small>}
     </h2>
+    {section.guarantees !== undefined && <Guarantees guarantees={section.guarantees} />}
     {section.cards.map((card) => (
       <Card key={card.id} card={card} at={position?.card === card.id ? position.moment : undefined} />
     ))}
@@ -88,6 +96,29 @@ const Section = ({
       </ul>
     )}
   </section>
+);
+
+const Guarantees = ({ guarantees: { lines, notes } }: { readonly guarantees: GuaranteesView }): JSX.Element => (
+  <div class="guarantees">
+    <dl>
+      {lines.map(({ tone, mark, meaning, topic, text }) => (
+        <div key={text}>
+          <dt>
+            <span class={`result ${tone}`} role="img" aria-label={meaning} title={meaning}>
+              {mark}
+            </span>
+            {topic}
+          </dt>
+          <dd>{text}</dd>
+        </div>
+      ))}
+    </dl>
+    {notes.map((note) => (
+      <p key={note} class="remarks">
+        {note}
+      </p>
+    ))}
+  </div>
 );
 
 const Table = ({ table }: { readonly table: TableView }): JSX.Element => (

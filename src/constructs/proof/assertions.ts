@@ -1,6 +1,6 @@
 import { Chart } from 'cdk8s';
 import { ProofOptions } from './proof-options';
-import { failuresOf, synthesizedFiles } from './prover';
+import { proveCharts, synthesizedFiles } from './prover';
 import { compare, Pair } from '../../manifest/compare';
 import { isObject, Json } from '../../manifest/json';
 
@@ -67,8 +67,8 @@ export class Assertions {
    * @throws the report, if a guarantee is refuted or the proof is inconclusive
    */
   public isProved(options: ProofOptions = {}): void {
-    const [report] = failuresOf([this.chart], synthesizedFiles([this.chart]), options);
-    if (report !== undefined) throw new Error(report);
+    const { isProved, text } = proveCharts([this.chart], synthesizedFiles([this.chart]), options);
+    if (!isProved) throw new Error(text);
   }
 
   private named(kind: string): string[] {

@@ -1,7 +1,8 @@
 import { Chart } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { ProofOptions } from './proof-options';
-import { failuresOf, synthesizedFiles } from './prover';
+import { proveCharts, synthesizedFiles } from './prover';
+import type { SynthesisProof } from '../../library';
 
 /**
  * Proves the StatefulSets of an app during its synthesis, in any language: in `cdk8s synth`, `app.synth()` and
@@ -32,7 +33,7 @@ export class Proof {
           const charts = chartsOf(scope);
           const files = synthesizedFiles(charts);
           const key = JSON.stringify(files);
-          const failures = knownFailures.get(key) ?? failuresOf(charts, files, options);
+          const failures = knownFailures.get(key) ?? reportProof(proveCharts(charts, files, options));
           knownFailures.set(key, failures);
           return failures;
         } finally {
@@ -43,6 +44,13 @@ export class Proof {
   }
 
   private constructor() {}
+}
+
+/** Prints a pass, and returns a failure. Standard output may be for the manifests. */
+function reportProof({ isProved, text }: SynthesisProof): string[] {
+  if (!isProved) return [text];
+  process.stderr.write(text);
+  return [];
 }
 
 function chartsOf(scope: IConstruct): Chart[] {

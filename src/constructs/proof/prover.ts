@@ -12,10 +12,13 @@ export function synthesizedFiles(charts: readonly Chart[]): library.SynthesizedF
   );
 }
 
-/** The report as one text if the charts are not proved, else nothing. */
-export function failuresOf(charts: readonly Chart[], files: library.SynthesizedFiles, options: ProofOptions): string[] {
+export function proveCharts(
+  charts: readonly Chart[],
+  files: library.SynthesizedFiles,
+  options: ProofOptions,
+): library.SynthesisProof {
   const { kubernetes, ...rest } = options;
-  return loadProver().failuresOf(charts, files, {
+  return loadProver().proveCharts(charts, files, {
     ...rest,
     ...(kubernetes === undefined ? {} : { kubernetes: kubernetes.version, featureGates: kubernetes.featureGates }),
   });

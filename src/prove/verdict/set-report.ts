@@ -33,6 +33,7 @@ import {
 import { OBSTACLES, STATIC_RULES } from '../rules';
 import { dataFateOf } from '../rules/data-fate';
 import { unformedCluster } from '../rules/replication';
+import { summaryOf } from '../summary';
 
 /** The report of one set, with its evidence. */
 export interface ProvedSet {
@@ -104,7 +105,7 @@ export function proveSet(
     },
   };
   return {
-    report,
+    report: { ...report, summary: summaryOf(subject, report, query) },
     answers: explored.answers,
     questions: explored.questions,
     needed: accept.filter(({ rule, set }) => isNamed(subject, set) && (used.has(rule) || !isDecided(rule))),

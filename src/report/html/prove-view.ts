@@ -1,6 +1,6 @@
 import { cardIds, code, type IfItFits, type MakeId, row, runsThatFit } from './cards';
 import { runView } from './run-view';
-import type { Card, RunView, Section, TableView, Tone, View } from './view';
+import type { Card, GuaranteesView, RunView, Section, TableView, Tone, View } from './view';
 import { EXIT } from '../../manifest/exit-code';
 import { otherWaysOf } from '../../prove/counterexample/lazy-counterexample';
 import { LOSSES, type LossTable } from '../../prove/losses/table';
@@ -10,9 +10,12 @@ import { firstFew } from '../format/first-few';
 import { PLAIN } from '../format/palette';
 import { harmless } from '../format/safe';
 import { replayOf, type TextOptions } from '../format/text-options';
+import { assurances } from '../prove/assurances';
 import { place } from '../prove/finding';
 import { fails, type Finding, findingOf, findings } from '../prove/findings';
+import { listLines, MARKS, scopeOf } from '../prove/guarantee-list';
 import { BASIS_LEGEND, LOSS_HEADING, lossCells } from '../prove/losses';
+import { repeatedLists } from '../prove/repeated-lists';
 import { type SameSet, sameSets } from '../prove/same-sets';
 import { actionOf, nameOf, undecidedOf } from '../prove/set-text';
 import { summary, worstFirst } from '../prove/text';
@@ -52,13 +55,17 @@ export function proveView(report: Report, options: TextOptions = {}): View {
   const failing = withoutSet.filter((finding) => fails(finding, failOn));
   const answers = worstFirst(sameSets(sets, failOn));
   const isShownInFull = firstFew(answers, rulesOf);
+  const sameLists = repeatedLists(answers);
   const sections = [
     ...sectionsWithoutSet(
       failing,
       withoutSet.filter((finding) => !failing.includes(finding)),
       cardOptions,
     ),
-    ...answers.map((answer) => setSection(answer, isShownInFull(answer), cardOptions)),
+    ...answers.map((answer) => ({
+      ...setSection(answer, isShownInFull(answer), cardOptions),
+      ...(answer.outcome.status === 'PASSED' && { guarantees: guaranteesView(answer.set, sameLists.get(answer.set)) }),
+    })),
     ...limitSections(sets, failOn, cardOptions),
   ];
   return {
@@ -114,6 +121,22 @@ function setSection({ set, outcome, units, others }: SameSet, isInFull: boolean,
       ...accepted.map((finding) => `accepted: ${finding.diagnostic.message}, because ${finding.accepted}`),
       ...(set.remarks ?? []),
     ],
+  };
+}
+
+const LOOKS = {
+  proved: { tone: 'good', meaning: 'proved' },
+  off: { tone: 'plain', meaning: 'switched off' },
+  limit: { tone: 'doubtful', meaning: 'limit' },
+  unknown: { tone: 'doubtful', meaning: 'depends on the server' },
+} as const;
+
+function guaranteesView(set: SetReport, sameList: string | undefined): GuaranteesView {
+  const beyond = [assurances([set])].filter((text) => text !== '');
+  if (sameList !== undefined) return { lines: [], notes: [sameList, ...beyond] };
+  return {
+    lines: listLines([set]).map(({ status, topic, text }) => ({ ...LOOKS[status], mark: MARKS[status], topic, text })),
+    notes: [...scopeOf([set]), ...beyond],
   };
 }
 

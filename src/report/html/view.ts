@@ -21,9 +21,23 @@ export interface Section {
   readonly status?: string;
   readonly what: string;
   readonly place?: string;
+  readonly guarantees?: GuaranteesView;
   readonly cards: readonly Card[];
   readonly table?: TableView;
   readonly remarks: readonly string[];
+}
+
+/** What was proved about a set that passes. */
+export interface GuaranteesView {
+  readonly lines: readonly {
+    readonly tone: Tone;
+    readonly mark: string;
+    /** The mark in words. */
+    readonly meaning: string;
+    readonly topic: string;
+    readonly text: string;
+  }[];
+  readonly notes: readonly string[];
 }
 
 /** Sentences in columns. The first cell of a row is its title. */

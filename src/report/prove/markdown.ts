@@ -1,14 +1,17 @@
+import { assurances } from './assurances';
 import { inWords } from './finding';
 import type { Finding } from './findings';
 import { fails, findingOf } from './findings';
+import { listLines, MARKS, scopeOf } from './guarantee-list';
 import { worstLosses } from './losses';
+import { repeatedLists } from './repeated-lists';
 import { runbook } from './runbook';
 import { type SameSet, sameSets } from './same-sets';
 import { actionOf, nameOf, undecidedOf } from './set-text';
-import { summary } from './text';
+import { summary, worstFirst } from './text';
 import { EXIT } from '../../manifest/exit-code';
 import { groupedBy } from '../../manifest/grouped';
-import type { Report } from '../../prove/report';
+import type { Report, SetReport } from '../../prove/report';
 import { comment, fenced, folded, plainText } from '../format/markdown';
 import { PLAIN } from '../format/palette';
 import { harmless } from '../format/safe';
@@ -20,7 +23,8 @@ export function proveMarkdown(report: Report, options: Pick<TextOptions, 'failOn
   const { failOn = 'avoidable' } = options;
   const shown = harmless(report);
   const answers = sameSets(shown.sets, failOn);
-  const titles = distinctTitles(answers);
+  const titles = new Map(distinctTitles(answers).map((title, index) => [answers[index], title]));
+  const sameLists = repeatedLists(answers);
   const withoutSet = shown.diagnostics.map(findingOf).filter((finding) => fails(finding, failOn));
   const advice = options.runbook ? runbook(shown.sets) : [];
   const notes = shown.diagnostics
@@ -29,14 +33,15 @@ export function proveMarkdown(report: Report, options: Pick<TextOptions, 'failOn
   return comment({
     title: 'What these StatefulSets guarantee',
     heading: ['', 'StatefulSet', ''],
-    rows: answers.map(({ outcome }, index) => [
-      `**${outcome.status}**`,
-      plainText(titles[index]),
-      plainText(actionOf(outcome)),
+    rows: answers.map((answer) => [
+      `**${answer.outcome.status}**`,
+      plainText(titles.get(answer)!),
+      plainText(actionOf(answer.outcome)),
     ]),
     sections: [
       ...withoutSet.map((finding) => [...findingText(finding), ''].join('\n')),
-      ...answers.flatMap((answer, index) => section(answer, titles[index])),
+      // A comment that is too long loses its last sections.
+      ...worstFirst(answers).flatMap((answer) => section(answer, titles.get(answer)!, sameLists.get(answer.set))),
       ...(notes.length === 0
         ? []
         : [folded('Not proved, and other findings', notes, shown.exitCode === EXIT.inconclusive)]),
@@ -59,7 +64,7 @@ function distinctTitles(answers: readonly SameSet[]): string[] {
   });
 }
 
-function section({ set, outcome, units, others }: SameSet, title: string): string[] {
+function section({ set, outcome, units, others }: SameSet, title: string, sameList: string | undefined): string[] {
   const { status, failing, suggestions, accepted, open } = outcome;
   const lines = [
     ...(units.length === 0 ? [] : [`in ${plainText(units.join(', '))}`, '']),
@@ -67,6 +72,7 @@ function section({ set, outcome, units, others }: SameSet, title: string): strin
       plainText(`with a difference in ${other.units.join(', ')}: ${other.difference}`),
       '',
     ]),
+    ...(status === 'PASSED' ? guaranteeLines(set, sameList) : []),
     ...failing.flatMap(([finding]) => findingText(finding)),
     ...worstLosses(set.losses).map((sentence) => `- ${plainText(sentence)}`),
     ...undecidedOf(open).map(({ names, why }) => `- **undecided:** ${plainText(`${names.join(', ')}: ${why}`)}`),
@@ -79,6 +85,14 @@ function section({ set, outcome, units, others }: SameSet, title: string): strin
     ),
   ];
   return lines.length === 0 ? [] : [folded(title, lines, status !== 'PASSED')];
+}
+
+function guaranteeLines(set: SetReport, sameList: string | undefined): string[] {
+  const lines = sameList === undefined ? listLines([set]) : [];
+  const items = lines.map(({ status, topic, text }) => `- ${MARKS[status]} **${topic}:** ${plainText(text)}`);
+  const scope = sameList === undefined ? scopeOf([set]) : [sameList];
+  const below = [...scope, assurances([set])].join(' ').trim();
+  return [...(items.length === 0 ? [] : [...items, '']), ...(below === '' ? [] : [plainText(below), ''])];
 }
 
 function findingText({ diagnostic: { rule, message, advice, reason, where }, cell }: Finding): string[] {

@@ -1,21 +1,14 @@
 /** The sets of a repository that pass, in a few lines: a check is only read if it is short while all is well. */
 import { assurances } from './assurances';
 import { type Finding, isAboutLostData, isFormal } from './findings';
+import { listText } from './guarantee-list';
 import { worstLosses } from './losses';
 import type { SameSet } from './same-sets';
-import { titlesOf } from './titles';
+import { listed, titlesOf } from './titles';
 import { groupedBy, groupedByAll } from '../../manifest/grouped';
 import type { SetReport } from '../../prove/report';
-import { counted, wrap } from '../format/layout';
+import { wrap } from '../format/layout';
 import type { Palette } from '../format/palette';
-
-/** How many names a list has. The others are counted. */
-const NAMED = 6;
-
-function listed(names: readonly string[], most = NAMED): string {
-  const all = [...new Set(names)];
-  return `${all.slice(0, most).join(', ')}${all.length > most ? ` and ${counted(all.length - most, 'other')}` : ''}`;
-}
 
 interface OfSet {
   readonly finding: Finding;
@@ -45,6 +38,7 @@ export function passedText(
     head.replace('PASSED', palette.good),
     ...names,
     ...aboutData.flatMap(([, found]) => wrap(suggestionText(found, sets), '  - ', '    ')),
+    ...listText(sets, palette),
     ...(common === '' ? [] : wrap(common, '  ')),
     ...lossesText(sets),
     ...[

@@ -2,6 +2,7 @@ import { assurances } from './assurances';
 import { type Earlier, type EarlierOf, failure, type FailureOptions, repeated } from './failure';
 import { place } from './finding';
 import { fails, type Finding, findings, isAboutLostData, isFormal } from './findings';
+import { listText } from './guarantee-list';
 import { worstLosses } from './losses';
 import { isOnlyHygiene } from './matrix';
 import type { FailOn } from '../../manifest/diagnostic';
@@ -69,11 +70,13 @@ export const nameOf = ({ namespace, name }: Pick<SetReport, 'namespace' | 'name'
 
 export interface SetOptions extends FailureOptions {
   readonly earlierOf: EarlierOf;
+  /** The sentence in place of a list that an earlier set has, too. */
+  readonly sameList?: string;
 }
 
 /** A few lines about a set that passes, and the failures of one that does not. */
 export function setText(set: SetReport, outcome: SetOutcome, options: SetOptions): string[] {
-  const { palette, earlierOf } = options;
+  const { palette, earlierOf, sameList } = options;
   const { status, failing, open, suggestions, accepted } = outcome;
   const paint = { PASSED: palette.good, FAILED: palette.bad, UNDECIDED: palette.doubtful }[status];
   const name = nameOf(set);
@@ -83,11 +86,13 @@ export function setText(set: SetReport, outcome: SetOutcome, options: SetOptions
   const gap = spaces < 2 ? '\n  ' : ' '.repeat(spaces);
   const suggested = (finding: Finding): string[] =>
     wrap(suggestionText(finding, earlierOf(finding), set), '  - ', '    ');
+  const list = sameList === undefined ? listText([set], palette) : wrap(sameList, '  ');
   const assured = status === 'PASSED' ? assurances([set]) : '';
   return [
     `${palette.strong(`${name}: `)}${paint(status)}` +
       `${head.slice(name.length + 2 + status.length)}${gap}${palette.faint(at)}`,
     ...suggestions.filter(isAboutLostData).flatMap(suggested),
+    ...(status === 'PASSED' ? list : []),
     ...(assured === '' ? [] : wrap(assured, '  ')),
     ...failing.flatMap(([first, ...same]) => {
       const earlier = earlierOf(first);

@@ -4,6 +4,7 @@ import { asideText } from './aside';
 import { type Earlier, type EarlierOf, failure } from './failure';
 import { fails, findingOf, type Finding, isAboutLostData, worstRule } from './findings';
 import { passedText } from './passed-text';
+import { repeatedLists } from './repeated-lists';
 import { hasRunbook, runbook } from './runbook';
 import { type SameSet, sameSets, unitLines } from './same-sets';
 import { nameOf, outcomeOf, setText } from './set-text';
@@ -33,6 +34,17 @@ const ONE_BY_ONE = 6;
 export function text(report: Report, options: TextOptions = {}): string {
   if (options.verbose) return verboseText(report, options);
   const shown = harmless(report);
+  return join([
+    ...findingLines(shown, options),
+    ...summary(shown, options.failOn ?? 'avoidable', options.palette ?? PLAIN),
+  ]);
+}
+
+/** The same for a synthesis that passes, which has no exit code and no flags. */
+export const synthesisText = (report: Report, options: Pick<TextOptions, 'failOn'>): string =>
+  join(findingLines(harmless(report), options));
+
+function findingLines(shown: Report, options: TextOptions): string[] {
   const { source = () => undefined, palette = PLAIN, failOn = 'avoidable', replay, onlyFailures = false } = options;
   const withoutSet = shown.diagnostics.map(findingOf);
   const failing = withoutSet.filter((finding) => fails(finding, failOn));
@@ -50,12 +62,16 @@ export function text(report: Report, options: TextOptions = {}): string {
   const listed = onlyFailures || isBrief ? answers.filter(({ outcome }) => outcome.status !== 'PASSED') : answers;
   const isShownInFull = firstFew(listed, rulesOf);
   const earlierOf = earlierIn(listed.filter(isShownInFull));
-  return join([
+  const sameLists = repeatedLists(listed);
+  return [
     ...failures(failing, (finding) => failure(finding, [], { source, palette })),
     ...together(
       listed.map((answer) => {
         const settings = { source, palette, replay: replayOf(answer.set, shown.sets, replay), earlierOf };
-        const [head, ...rest] = setText(answer.set, answer.outcome, settings);
+        const [head, ...rest] = setText(answer.set, answer.outcome, {
+          ...settings,
+          sameList: sameLists.get(answer.set),
+        });
         const rules = rulesOf(answer);
         const same = rules === '' || isShownInFull(answer) ? rest : wrap(`the same as above: ${rules}`, '  ');
         return [head, ...unitLines(answer), ...same];
@@ -69,8 +85,7 @@ export function text(report: Report, options: TextOptions = {}): string {
           ...notes('Other findings:', [...others, ...firstOf(ofRule(LEFT_OUT))]),
           ...(options.runbook ? runbook(shown.sets) : []),
         ]),
-    ...summary(shown, failOn, palette),
-  ]);
+  ];
 }
 
 const ORDER = ['FAILED', 'UNDECIDED', 'PASSED'] as const;

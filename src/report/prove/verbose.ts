@@ -1,7 +1,9 @@
 import { longFinding, place, repeatedFinding, shortFinding, unavoidableLimits, warning } from './finding';
 import { fails, findingOf, findings, type Finding, worstRule } from './findings';
+import { listText } from './guarantee-list';
 import { lossLines } from './losses';
 import { byGuarantee, type Label, matrix, SEVERITY_LABEL } from './matrix';
+import { outcomeOf } from './set-text';
 import { kubernetesText } from '../../environment/kubernetes';
 import { EXIT } from '../../manifest/exit-code';
 import { groupedBy } from '../../manifest/grouped';
@@ -53,6 +55,7 @@ function setText(set: SetReport, settings: Settings): string[] {
   );
   return [
     ...heading(set, settings.palette),
+    ...(outcomeOf(set, settings.failOn).status === 'PASSED' ? paragraph(listText([set], settings.palette)) : []),
     ...matrix(set, settings.palette),
     '',
     ...lossLines(set.losses),

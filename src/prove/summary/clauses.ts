@@ -1,0 +1,131 @@
+/** The words for each guarantee that is proved. Users have them in snapshots: change them only if they are wrong. */
+import { DRAINS, SCALE_DOWNS, UPDATES } from './evidence';
+import { NAMES_NEVER } from '../../cluster/problem';
+import { podName, type Subject } from '../../subject';
+import { namesIn } from '../../subject/surroundings';
+import { EVERY_COUNT, type Topic } from '../report';
+
+export interface Clause {
+  readonly topic: Topic;
+  readonly guarantee: string;
+  /** The scenarios that it speaks of. @default - all */
+  readonly scenarios?: readonly string[];
+  /** False where the proof is about nothing, or the words would mislead. @default true */
+  readonly applies?: boolean;
+  readonly text: string;
+  /** The same with the names of the pods. */
+  readonly named?: string;
+}
+
+/** Reasons to say less than the cells of one guarantee would allow. */
+export interface Doubts {
+  /** A program may not start. */
+  readonly start: boolean;
+  /** The data may not be on the PVCs. Readers take a guarantee about PVCs for one about data. */
+  readonly data: boolean;
+  /** The governing Service is wrong or not among the files. */
+  readonly service: boolean;
+  /** The deletion of the set was not explored. No proof for every replica count covers it. */
+  readonly deletion: boolean;
+}
+
+export const clausesFor = (subject: Subject, doubts: Doubts): Clause[] =>
+  [
+    ...aboutOrder(subject),
+    ...aboutIdentity(subject),
+    ...(doubts.data ? [] : aboutStorage(subject, doubts)),
+    ...(doubts.start ? [] : [...aboutStart(subject, doubts), ...aboutRollouts(subject)]),
+    ...aboutDisruption(subject),
+  ].filter(({ applies = true }) => applies);
+
+/** Such as `db-2, db-1, db-0`, or `db-8, db-7, ... db-0`. */
+function podsFrom(subject: Subject, first: number, last: number): string {
+  const count = Math.abs(last - first) + 1;
+  const step = Math.sign(last - first);
+  const pod = (index: number): string => podName(subject, first + index * step);
+  if (count > 3) return `${pod(0)}, ${pod(1)}, ... ${pod(count - 1)}`;
+  return Array.from({ length: count }, (_, index) => pod(index)).join(', ');
+}
+
+function aboutOrder(subject: Subject): Clause[] {
+  const { replicas } = subject;
+  const topic = 'order';
+  return [
+    {
+      topic,
+      guarantee: 'order/create',
+      text: 'starts from the lowest ordinal up, one at a time',
+      named: replicas > 1 ? `starts ${podsFrom(subject, 0, replicas - 1)}, one at a time` : undefined,
+    },
+    { topic, guarantee: 'order/update', ...updateOrder(subject) },
+    { topic, guarantee: 'order/terminate', text: 'scales down from the highest ordinal' },
+  ];
+}
+
+function updateOrder(subject: Subject): Pick<Clause, 'text' | 'named'> {
+  const { replicas, partition, onDelete, parallel, problem } = subject;
+  if (onDelete) return { text: 'updates a pod only when it is deleted (OnDelete)' };
+  const takesUnready = parallel && problem.replacesUnavailableFirst && problem.maxUnavailable > 0;
+  const how = [
+    'one at a time',
+    ...(takesUnready ? ['but unready pods first'] : []),
+    ...(partition > 0 ? ['and none below the partition'] : []),
+  ].join(', ');
+  return {
+    text: `updates from the highest ordinal down, ${how}`,
+    named: replicas - partition > 1 ? `updates ${podsFrom(subject, replicas - 1, partition)}, ${how}` : undefined,
+  };
+}
+
+function aboutIdentity({ manifest, services }: Subject): Clause[] {
+  const topic = 'identity';
+  const hasNames = namesIn(manifest, services) !== NAMES_NEVER;
+  return [
+    { topic, guarantee: 'identity/stable', text: 'each pod keeps its name' },
+    { topic, guarantee: 'identity/at-most-one', text: 'no pod runs twice' },
+    { topic, guarantee: 'network/governing-service', applies: hasNames, text: 'each pod has a DNS name' },
+  ];
+}
+
+function aboutStorage({ problem: { whenScaledDelete, whenDeletedDelete } }: Subject, doubts: Doubts): Clause[] {
+  const topic = 'storage';
+  const kept = whenDeletedDelete || doubts.deletion ? 'a scale-down keeps PVCs' : 'scale-down and deletion keep PVCs';
+  return [
+    { topic, guarantee: 'storage/sticky', text: 'each pod gets its own PVC back' },
+    { topic, guarantee: 'storage/single-writer', text: 'one node per volume' },
+    { topic, guarantee: 'storage/kept', applies: !whenScaledDelete, text: kept },
+  ];
+}
+
+function aboutStart({ replicas, notDecided }: Subject, doubts: Doubts): Clause[] {
+  if (notDecided.length > 0) return [];
+  const topic = 'start';
+  return [
+    { topic, guarantee: 'placement/schedulable', scenarios: ['placement'], text: 'pods fit' },
+    { topic, guarantee: 'storage/binds', scenarios: ['placement'], text: 'PVCs bind' },
+    { topic, guarantee: 'network/peers', applies: replicas > 1 && !doubts.service, text: 'peers resolve' },
+    { topic, guarantee: 'boot/completes', text: 'starts from nothing' },
+    { topic, guarantee: 'boot/restarts', text: 'restarts after a full stop' },
+  ];
+}
+
+function aboutRollouts({ onDelete, notDecided }: Subject): Clause[] {
+  if (notDecided.length > 0) return [];
+  const topic = 'rollout';
+  const guarantee = 'rollout/converges';
+  return [
+    { topic, guarantee, scenarios: [EVERY_COUNT, ...UPDATES], applies: !onDelete, text: 'updates finish' },
+    { topic, guarantee, scenarios: [EVERY_COUNT, ...SCALE_DOWNS], text: 'scale-downs finish' },
+    { topic, guarantee: 'rollout/recovers', text: 'a corrected image replaces a broken one' },
+  ];
+}
+
+function aboutDisruption({ onDelete, notDecided }: Subject): Clause[] {
+  const update = { topic: 'rollout', scenarios: [EVERY_COUNT, ...UPDATES], applies: !onDelete } as const;
+  const drain = { topic: 'drain', scenarios: DRAINS, applies: notDecided.length === 0 } as const;
+  return [
+    { ...update, guarantee: 'availability/quorum', text: 'updates leave a majority ready' },
+    { ...drain, guarantee: 'availability/drainable', text: 'every node can be drained' },
+    { ...drain, guarantee: 'availability/quorum', text: 'drains leave a majority ready' },
+  ];
+}

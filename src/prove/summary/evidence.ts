@@ -1,0 +1,45 @@
+/** Decides from the cells of a guarantee whether the list may call it proved. */
+import { NODE_GIVEN_UP } from '../question/guarantees/guarantee';
+import { type Cell, EVERY_COUNT } from '../report';
+
+export const UPDATES: readonly string[] = ['roll-image', 'bad-roll-then-fix', 'rollback', 'roll-young', 'canary'];
+export const SCALE_DOWNS: readonly string[] = [
+  'scale-down',
+  'rescale-during-termination',
+  'retention-changes',
+  'autoscale',
+];
+export const DRAINS: readonly string[] = ['drain-each-node'];
+
+/** For a counterexample that takes more than an ordinary fault: its event. */
+export function exceptionOf({ verdict, guarantee, scenario, everySet }: Cell): string | undefined {
+  if (verdict !== 'REFUTED' || !everySet) return undefined;
+  if (NODE_GIVEN_UP.includes(scenario)) return 'a pod replaced by force';
+  switch (scenario) {
+    case 'stale-caches':
+      return 'stale controller caches';
+    case 'node-lost':
+      return 'an unreachable node';
+    case 'claim-deleted':
+      return 'a deleted PVC';
+    case EVERY_COUNT:
+      return guarantee === 'rollout/converges' ? 'two unhealthy pods in a scale-down' : undefined;
+    default:
+      return undefined;
+  }
+}
+
+/** Whether one of the cells is a proof, and all others are proofs or exceptions. */
+export const areProved = (cells: readonly Cell[]): boolean =>
+  cells.some(({ verdict }) => verdict === 'PROVED') &&
+  cells.every((cell) => cell.verdict === 'PROVED' || exceptionOf(cell) !== undefined);
+
+/** The cells of one exploration all have its number of states. */
+export function statesOf(cells: readonly Cell[]): number {
+  const explorations = new Map<string, number>();
+  for (const { verdict, scenario, exploration } of cells) {
+    if (verdict !== 'PROVED' || exploration === undefined) continue;
+    explorations.set(`${scenario} ${exploration.states}`, exploration.states);
+  }
+  return [...explorations.values()].reduce((total, states) => total + states, 0);
+}

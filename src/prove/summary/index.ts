@@ -1,0 +1,47 @@
+/** Turns the cells of a set into the short list that a pass shows. */
+import { type Clause, clausesFor } from './clauses';
+import { areProved, exceptionOf, statesOf } from './evidence';
+import { limitsOf } from './limits';
+import { switchedOff } from './switched-off';
+import { groupedBy, unique } from '../../manifest/grouped';
+import type { Subject } from '../../subject';
+import type { RunQuery } from '../question';
+import { SCENARIOS } from '../question/scenarios';
+import type { Cell, SetReport, Statement, Summary } from '../report';
+
+export function summaryOf(subject: Subject, { cells, internal }: SetReport, query: RunQuery): Summary {
+  const { mayNotStart = false, data, notPromised } = internal!;
+  const byGuarantee = groupedBy(cells, ({ guarantee }) => guarantee);
+  const cellsOf = (guarantee: string): readonly Cell[] => byGuarantee.get(guarantee) ?? [];
+  const clauses = clausesFor(subject, {
+    start: mayNotStart,
+    data: data !== 'no loss found' && data !== 'unknown program',
+    service: !areProved(cellsOf('network/governing-service')),
+    deletion: !cellsOf('storage/kept').some(({ scenario }) => scenario === 'delete'),
+  });
+  return {
+    statements: [
+      ...clauses.flatMap((clause) => ifProved(clause, cellsOf(clause.guarantee))),
+      ...switchedOff(subject, notPromised).filter(({ guarantee }) => query.guarantees.includes(guarantee)),
+      ...limitsOf(subject, cells),
+    ],
+    states: statesOf(cells),
+    faults: query.faults,
+    ...(query.scenarios.length < SCENARIOS.length && { scenarios: query.scenarios }),
+  };
+}
+
+function ifProved({ topic, guarantee, scenarios, text, named }: Clause, cells: readonly Cell[]): Statement[] {
+  if (!areProved(cells.filter(({ scenario }) => scenarios?.includes(scenario) ?? true))) return [];
+  const exceptions = unique(cells.flatMap((cell) => exceptionOf(cell) ?? []));
+  return [
+    {
+      topic,
+      status: 'proved',
+      guarantee,
+      text: named ?? text,
+      ...(exceptions.length > 0 && { exceptions }),
+      ...(named !== undefined && { internal: { general: text } }),
+    },
+  ];
+}

@@ -1,0 +1,101 @@
+/** The counterexamples that fail no run and are no suggestion, each with what to do. `plan` uses the same words. */
+import { DRAINS, exceptionOf, SCALE_DOWNS, UPDATES } from './evidence';
+import { READY_PEERS } from '../../cluster/problem';
+import { groupedBy } from '../../manifest/grouped';
+import type { Subject } from '../../subject';
+import { ORDER_UPDATE } from '../question/guarantees/order';
+import { replacesYoung } from '../question/scenarios';
+import type { Cell, RefutedCell, Statement, Topic } from '../report';
+
+/** The change during which a guarantee breaks. */
+export type Occasion = 'update' | 'scale-down' | 'drain';
+
+export const isLimit = (cell: Cell): cell is RefutedCell =>
+  cell.verdict === 'REFUTED' &&
+  cell.severity === 'limit' &&
+  cell.accepted === undefined &&
+  !cell.diagnostic.avoidable &&
+  exceptionOf(cell) === undefined;
+
+export function limitsOf(subject: Subject, cells: readonly Cell[]): Statement[] {
+  const statements = cells.filter(isLimit).map((cell) => describeLimit(subject, cell, occasionOf(cell)));
+  // Sorted, so that the order of the scenarios is in no snapshot.
+  return [...groupedBy(statements, ({ text }) => text).values()]
+    .map(([first]) => first)
+    .sort((a, b) => (a.text < b.text ? 1 : -1));
+}
+
+function occasionOf({ scenario }: Cell): Occasion | undefined {
+  if (UPDATES.includes(scenario)) return 'update';
+  if (SCALE_DOWNS.includes(scenario)) return 'scale-down';
+  return DRAINS.includes(scenario) ? 'drain' : undefined;
+}
+
+/** By the first part of a guarantee's id. */
+const TOPIC_OF: { readonly [group: string]: Topic } = {
+  order: 'order',
+  identity: 'identity',
+  network: 'identity',
+  storage: 'storage',
+  boot: 'start',
+  placement: 'start',
+  rollout: 'rollout',
+  availability: 'rollout',
+};
+
+export function describeLimit(subject: Subject, cell: RefutedCell, occasion: Occasion | undefined): Statement {
+  const { guarantee, diagnostic } = cell;
+  const topic = occasion === 'drain' ? 'drain' : TOPIC_OF[guarantee.split('/')[0]];
+  if (waitsForPeers(subject, cell)) {
+    return { topic, status: 'unknown', guarantee, text: aboutPeers(cell, occasion) };
+  }
+  const limit = { topic, status: 'limit', guarantee } as const;
+  const text = aboutDownMembers(subject, cell, occasion) ?? aboutBrokenImage(cell);
+  if (text !== undefined) return { ...limit, text };
+  const finding = [diagnostic.message, diagnostic.advice].filter(Boolean).join(': ');
+  return { ...limit, text: finding, internal: { general: withoutName(finding, subject) } };
+}
+
+/** Findings name their set as in "the pods of db". */
+const withoutName = (text: string, { name }: Subject): string =>
+  text.replace(/ of (?:StatefulSet )?([\w.-]+)/g, (whole, word) => (word === name ? ' of the StatefulSet' : whole));
+
+/**
+ * In the model, such a member waits for all peers of its last run. Real servers often need only one that kept running.
+ * Other causes of a stuck run have an entry in the runbook.
+ */
+const waitsForPeers = ({ parallel, readiness }: Subject, { counterexample, diagnostic }: RefutedCell): boolean =>
+  parallel && readiness.model === READY_PEERS && counterexample?.stuck === true && diagnostic.runbook === undefined;
+
+function aboutPeers({ guarantee }: Cell, occasion: Occasion | undefined): string {
+  if (guarantee === 'rollout/recovers')
+    return 'if two pods get a broken image, its fix may stall: then delete the broken pods';
+  if (occasion === 'scale-down')
+    return 'a crash in a scale-down may leave a pod waiting for a removed peer: then scale back';
+  return 'a pod may wait for a peer that does not run: then bring that peer back';
+}
+
+const aboutBrokenImage = ({ guarantee, diagnostic }: RefutedCell): string | undefined =>
+  guarantee === 'rollout/recovers' && diagnostic.runbook !== undefined
+    ? 'pods with a broken image can stay after its fix is applied: then delete them'
+    : undefined;
+
+/** What each guarantee about ready pods protects. */
+const AT_STAKE: { readonly [guarantee: string]: string } = {
+  'availability/quorum': 'the majority',
+};
+
+function aboutDownMembers(subject: Subject, { guarantee }: Cell, occasion: Occasion | undefined): string | undefined {
+  const stake = AT_STAKE[guarantee];
+  if (stake === undefined) return undefined;
+  if (occasion === 'scale-down') return `a scale-down can take ${stake}: scale down only while all are ready`;
+  if (occasion !== 'update' || replacesYoung(subject)) return undefined;
+  const together = ORDER_UPDATE.notPromised!(subject);
+  if (together !== undefined) return `an update can take ${stake}, because ${together}: update one at a time`;
+  const { maxUnavailable, minReady, replacesUnavailableFirst } = subject.problem;
+  const isMendedLater = maxUnavailable === 0 && !minReady && !replacesUnavailableFirst;
+  return (
+    `an update does not wait for pods that are down, and can take ${stake}: update only while all are ready` +
+    (isMendedLater ? ' (Kubernetes 1.37 waits)' : '')
+  );
+}

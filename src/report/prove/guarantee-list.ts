@@ -1,0 +1,94 @@
+/** The list of what was proved, for one set or several. Every format shows these lines. */
+import { listed, titlesOf } from './titles';
+import { inProse } from '../../base/format';
+import { groupedBy, groupedByAll, unique } from '../../manifest/grouped';
+import {
+  type SetReport,
+  type Statement,
+  type Status,
+  STATUSES,
+  type Summary,
+  type Topic,
+  TOPICS,
+} from '../../prove/report';
+import { counted, wrap } from '../format/layout';
+import type { Palette } from '../format/palette';
+
+export interface ListLine {
+  readonly status: Status;
+  readonly topic: Topic;
+  readonly text: string;
+}
+
+export const MARKS: { readonly [status in Status]: string } = { proved: '✓', off: '○', limit: '!', unknown: '?' };
+
+/** The shard reports of 1.4.0 and earlier have no summary. */
+const statementsOf = ({ summary }: SetReport): readonly Statement[] => summary?.statements ?? [];
+
+const generalText = ({ text, internal }: Statement): string => internal?.general ?? text;
+
+/** Equal for sets whose lists differ only in the names and the number of pods. */
+export const listKeyOf = (set: SetReport): string =>
+  statementsOf(set)
+    .map((statement) => `${generalText(statement)} ${statement.exceptions ?? ''}`)
+    .join('\n');
+
+/** The proofs first, with one line for each topic. Each other statement has a line of its own. */
+export function listLines(sets: readonly SetReport[]): ListLine[] {
+  const statements = sets.length === 1 ? statementsOf(sets[0]) : sharedStatements(sets);
+  return STATUSES.flatMap((status) =>
+    TOPICS.flatMap((topic) => {
+      const texts = statements.filter((each) => each.status === status && each.topic === topic).map(({ text }) => text);
+      const lines = status === 'proved' && texts.length > 0 ? [texts.join('; ')] : texts;
+      return lines.map((text) => ({ status, topic, text }));
+    }),
+  );
+}
+
+/** Each statement once. Unless it holds for all sets, a proof counts its sets, and any other statement names them. */
+function sharedStatements(sets: readonly SetReport[]): ListLine[] {
+  const all = sets.flatMap((set) => statementsOf(set).map((statement) => ({ set, statement })));
+  return [...groupedBy(all, ({ statement }) => generalText(statement))].map(([text, group]) => {
+    const [{ statement }] = group;
+    if (group.length === sets.length) return { ...statement, text };
+    if (statement.status === 'proved') return { ...statement, text: `${text} (${group.length} of ${sets.length})` };
+    const meant = group.map(({ set }) => set);
+    return { ...statement, text: `${text} (${listed(titlesOf(meant, sets), 2)})` };
+  });
+}
+
+/** The bounds and the exceptions of the proofs, as sentences. None if nothing was explored. */
+export function scopeOf(sets: readonly SetReport[]): string[] {
+  const summary = sets.find((set) => set.summary !== undefined && set.summary.states > 0)?.summary;
+  const proved = sets.flatMap(statementsOf).filter(({ status }) => status === 'proved');
+  if (summary === undefined || proved.length === 0) return [];
+  const where = sets.length === 1 ? `over ${counted(summary.states, 'state')} of a model` : 'in a model';
+  return [`Proved ${where}, ${boundsOf(summary, proved)}.`, ...exceptionsOf(proved)];
+}
+
+export function boundsOf({ faults, scenarios }: Summary, proved: readonly Statement[]): string {
+  const drains = proved.some(({ topic }) => topic === 'drain') ? ' (none in a drain)' : '';
+  const withFaults = faults === 0 ? 'without faults' : `with up to ${counted(faults, 'fault')}${drains}`;
+  return scenarios === undefined ? withFaults : `${withFaults}, only in ${inProse(scenarios)}`;
+}
+
+/** Such as `Exceptions: a pod replaced by force (identity, storage).` */
+function exceptionsOf(proved: readonly Statement[]): string[] {
+  const byEvent = groupedByAll(proved, ({ exceptions = [] }) => exceptions);
+  const topicsOf = (event: string): string => unique(byEvent.get(event)!.map(({ topic }) => topic)).join(', ');
+  const parts = [...groupedBy([...byEvent.keys()], topicsOf)].map(
+    ([topics, events]) => `${events.join(', ')} (${topics})`,
+  );
+  return parts.length === 0 ? [] : [`Exceptions: ${parts.join('; ')}.`];
+}
+
+export const leadOf = ({ status, topic }: ListLine): string => `  ${MARKS[status]} ${topic.padEnd(10)}`;
+
+export function listText(sets: readonly SetReport[], { good, faint, doubtful }: Palette): string[] {
+  const paints = { proved: good, off: faint, limit: doubtful, unknown: doubtful };
+  const lines = listLines(sets).flatMap((line) => {
+    const [first, ...rest] = wrap(line.text, leadOf(line));
+    return [first.replace(MARKS[line.status], (mark) => paints[line.status](mark)), ...rest];
+  });
+  return [...lines, ...scopeOf(sets).flatMap((sentence) => wrap(sentence, '  ', '    '))];
+}

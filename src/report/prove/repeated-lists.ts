@@ -1,0 +1,18 @@
+import { listKeyOf } from './guarantee-list';
+import type { SameSet } from './same-sets';
+import { titlesOf } from './titles';
+import { groupedBy } from '../../manifest/grouped';
+import type { SetReport } from '../../prove/report';
+
+/** For each set that passes with the list of an earlier one: the sentence that replaces its list. */
+export function repeatedLists(answers: readonly SameSet[]): ReadonlyMap<SetReport, string> {
+  const all = answers.map(({ set }) => set);
+  const passed = answers.filter(({ outcome }) => outcome.status === 'PASSED').map(({ set }) => set);
+  const sentences = new Map<SetReport, string>();
+  for (const [key, [first, ...others]] of groupedBy(passed, listKeyOf)) {
+    if (key === '' || others.length === 0) continue;
+    const [title] = titlesOf([first], all);
+    for (const set of others) sentences.set(set, `The same guarantees and limits as ${title}.`);
+  }
+  return sentences;
+}

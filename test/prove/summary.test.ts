@@ -1,0 +1,162 @@
+/** Goal: each tick of a pass stands for its own proof, and goes with it. mutants.thorough.ts breaks the reconciler. */
+import { APART, profile, read, subjectIn, web } from './manifests';
+import { prove, type ProveOptions } from '../../src/prove';
+import { GUARANTEES } from '../../src/prove/question/guarantees';
+import { SCENARIOS } from '../../src/prove/question/scenarios';
+import type { Cell, Status, Summary } from '../../src/prove/report';
+import { summaryOf } from '../../src/prove/summary';
+
+const PARALLEL = 'podManagementPolicy: Parallel';
+const PUBLISHED = 'clusterIP: None, publishNotReadyAddresses: true';
+const ready = (model: string) => ({ annotations: `cdk8s-stateful/readiness: ${model}`, service: PUBLISHED });
+const budget = (amount: string): string =>
+  `---\napiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {name: web}\nspec: {${amount}, selector: {matchLabels: {app: nginx}}}\n`;
+const ONE = budget('maxUnavailable: 1');
+const VOTERS = web(PARALLEL, ready('majority')) + ONE;
+const JOB =
+  '---\napiVersion: batch/v1\nkind: Job\nmetadata: {name: dump}\nspec: {template: {metadata: {labels: {app: nginx}}, spec: {restartPolicy: Never, containers: [{name: a, image: "a:1"}]}}}\n';
+
+const summaryFor = (text: string, options: ProveOptions = {}): Summary => prove(read(text), options).sets[0].summary!;
+const textsOf = ({ statements }: Summary, wanted: Status): string[] =>
+  statements.filter(({ status }) => status === wanted).map(({ text }) => text);
+
+const TICKS: [guarantee: string, scenario: string, tick: string, manifest: string][] = [
+  ['order/create', 'bootstrap', 'starts web-0, web-1, web-2, one at a time', web()],
+  ['order/update', 'canary', 'updates web-2, web-1, web-0, one at a time', web()],
+  ['order/terminate', 'scale-down', 'scales down from the highest ordinal', web()],
+  ['identity/stable', 'static', 'each pod keeps its name', web()],
+  ['identity/at-most-one', 'node-lost', 'no pod runs twice', web()],
+  ['network/governing-service', 'static', 'each pod has a DNS name', web()],
+  ['storage/sticky', 'stale-caches', 'each pod gets its own PVC back', web()],
+  ['storage/single-writer', 'drain-each-node', 'one node per volume', web()],
+  ['storage/kept', 'delete', 'scale-down and deletion keep PVCs', web()],
+  ['placement/schedulable', 'placement', 'pods fit', web()],
+  ['storage/binds', 'placement', 'PVCs bind', web()],
+  ['network/peers', 'restart-all', 'peers resolve', VOTERS],
+  ['boot/completes', 'bootstrap', 'starts from nothing', web()],
+  ['boot/restarts', 'restart-all', 'restarts after a full stop', web()],
+  ['rollout/converges', 'rollback', 'updates finish', web()],
+  ['rollout/converges', 'scale-down', 'scale-downs finish', web()],
+  ['rollout/recovers', 'bad-roll-then-fix', 'a corrected image replaces a broken one', VOTERS],
+  [
+    'availability/quorum',
+    'roll-image',
+    'updates leave a majority ready',
+    web('', { annotations: 'cdk8s-stateful/quorum: majority' }),
+  ],
+  ['availability/quorum', 'drain-each-node', 'drains leave a majority ready', VOTERS],
+  ['availability/drainable', 'drain-each-node', 'every node can be drained', web()],
+];
+
+test('each explored guarantee has a tick, but storage/released, which no StatefulSet keeps', () => {
+  const missing = GUARANTEES.filter(({ id }) => !TICKS.some(([guarantee]) => guarantee === id));
+  expect(missing.map(({ id }) => id)).toEqual(['storage/released']);
+});
+
+test.each(TICKS)('without the proof of %s in %s, only "%s" goes', (guarantee, scenario, tick, manifest) => {
+  const [set] = prove(read(manifest), {}).sets;
+  const scenarios = SCENARIOS.map(({ name }) => name);
+  const query = { scenarios, guarantees: [], faults: 1, maxStates: 1, reduces: true };
+  const lostWith = (cells: readonly Cell[]): string[] => {
+    const left = textsOf(summaryOf(subjectIn(manifest), { ...set, cells }, query), 'proved');
+    return textsOf(set.summary!, 'proved').filter((text) => !left.includes(text));
+  };
+  const isMeant = (cell: Cell): boolean => cell.guarantee === guarantee && cell.scenario === scenario;
+  for (const verdict of ['REFUTED', 'VACUOUS', 'BOUNDED', 'NOT MODELLED']) {
+    expect(lostWith(set.cells.map((cell) => (isMeant(cell) ? ({ ...cell, verdict } as Cell) : cell)))).toEqual([tick]);
+  }
+  expect(lostWith(set.cells.filter((cell) => cell.guarantee !== guarantee))).toContain(tick);
+});
+
+test.each<[tick: string, why: string, manifest: string, options?: ProveOptions]>([
+  ['each pod keeps its name', 'hostNetwork', web('', { pod: 'hostNetwork: true' }), {}],
+  ['no pod runs twice', 'no grace period', web('', { pod: 'terminationGracePeriodSeconds: 0' }), {}],
+  [
+    'each pod has a DNS name',
+    'one pod without a headless Service',
+    web('', { replicas: 1, service: 'type: ClusterIP' }),
+    {},
+  ],
+  ['peers resolve', 'no need for peers', web(), {}],
+  ['peers resolve', 'one pod', web(PARALLEL, { ...ready('majority'), replicas: 1 }), {}],
+  ['peers resolve', 'a Service without a selector', VOTERS.replace(', selector: {app: nginx}', ''), {}],
+  ['peers resolve', 'a Service in another file', VOTERS.slice(VOTERS.indexOf('---')), {}],
+  ['peers resolve', 'unpublished names', VOTERS.replace(PUBLISHED, 'clusterIP: None'), {}],
+  ['starts from nothing', 'a majority in order', web('', ready('majority')), {}],
+  ['restarts after a full stop', 'peers in order', web('', ready('peers-of-last-run')), {}],
+  ['pods fit', 'too few nodes', web('', { pod: APART }), profile('nodes: [{name: a}]')],
+  ['every node can be drained', 'a budget of none', web() + budget('maxUnavailable: 0'), {}],
+  ['every node can be drained', 'a budget that counts a Job', web() + ONE + JOB, {}],
+  [
+    'every node can be drained',
+    'an accepted refutation',
+    web('', { annotations: 'cdk8s-stateful/accept: "availability/drainable: by hand"' }) + budget('maxUnavailable: 0'),
+    {},
+  ],
+  ['drains leave a majority ready', 'a budget of two', VOTERS.replace('maxUnavailable: 1', 'maxUnavailable: 2'), {}],
+  [
+    'scale-down and deletion keep PVCs',
+    'whenDeleted',
+    web('persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete}'),
+    {},
+  ],
+  ['scale-down and deletion keep PVCs', 'no deletion explored', web(), { scenarios: ['bootstrap'] }],
+  ['updates finish', 'OnDelete', web('updateStrategy: {type: OnDelete}'), {}],
+])('"%s" is not said with %s', (tick, _, manifest, options) => {
+  expect(TICKS.map(([, , text]) => text)).toContain(tick);
+  expect(textsOf(summaryFor(manifest, options), 'proved')).not.toContain(tick);
+});
+
+test.each([
+  ['ordinals: {start: 5}', 3, 'updates web-7, web-6, web-5, one at a time'],
+  ['', 9, 'updates web-8, web-7, ... web-0, one at a time'],
+  ['', 1, 'updates from the highest ordinal down, one at a time'],
+  [
+    'updateStrategy: {rollingUpdate: {partition: 1}}',
+    3,
+    'updates web-2, web-1, one at a time, and none below the partition',
+  ],
+  ['updateStrategy: {type: OnDelete}', 3, 'updates a pod only when it is deleted (OnDelete)'],
+])('the order of updates with "%s" and %d replicas', (spec, replicas, tick) => {
+  const options = { guarantees: ['order/update'], scenarios: ['roll-image', 'on-delete'] };
+  expect(textsOf(summaryFor(web(spec, { replicas }), options), 'proved')).toEqual([tick]);
+});
+
+test.each([
+  ['order/create', 'podManagementPolicy is Parallel', web(PARALLEL)],
+  ['storage/sticky', 'no volumeClaimTemplates', web('', { claims: false })],
+  ['storage/single-writer', 'many nodes', web().replace('ReadWriteOnce', 'ReadWriteMany')],
+  ['storage/kept', 'whenScaled is Delete', web('persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}')],
+  ['availability/quorum', 'no majority to spare', web(PARALLEL, { ...ready('majority'), replicas: 2 })],
+  ['availability/drainable', 'another workload', web() + ONE + JOB],
+])('%s is named as switched off: %s', (guarantee, why, manifest) => {
+  expect(summaryFor(manifest, { guarantees: [guarantee] }).statements).toEqual([
+    expect.objectContaining({ status: 'off', guarantee, text: expect.stringContaining(why) }),
+  ]);
+});
+
+test('an update can take the majority until Kubernetes 1.37, and a scale-down also then', () => {
+  const scaleDown = expect.stringMatching(/^a scale-down can take the majority/);
+  expect(textsOf(summaryFor(VOTERS), 'limit')).toEqual([
+    expect.stringMatching(/^an update .* the majority: update only while all are ready \(Kubernetes 1.37 waits\)$/),
+    scaleDown,
+  ]);
+  const later = summaryFor(VOTERS, { kubernetes: '1.37' });
+  expect(textsOf(later, 'limit')).toEqual([scaleDown]);
+  expect(textsOf(later, 'proved')).toContain('updates leave a majority ready');
+});
+
+test('where an update takes two ready pods, waiting is not the advice', () => {
+  const manifest = web(`${PARALLEL}\n  updateStrategy: {rollingUpdate: {maxUnavailable: 2}}`, ready('majority'));
+  const options = { kubernetes: '1.37', scenarios: ['roll-image'], guarantees: ['availability/quorum'] };
+  expect(textsOf(summaryFor(manifest, options), 'limit')).toEqual([expect.stringMatching(/update one at a time$/)]);
+});
+
+test('a wait for all peers of the last run is not stated as a fact', () => {
+  const { statements } = summaryFor(web(PARALLEL, ready('peers-of-last-run')) + ONE);
+  const open = statements.filter(({ guarantee, status }) => guarantee.startsWith('rollout/') && status !== 'proved');
+  expect(open.map(({ guarantee, status }) => [guarantee, status])).toEqual([
+    ['rollout/recovers', 'unknown'],
+    ['rollout/converges', 'unknown'],
+  ]);
+});
