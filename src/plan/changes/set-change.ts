@@ -17,16 +17,17 @@ import {
   type Run,
 } from '../controller/run';
 import { withDefaults } from '../apply/state';
-import { type Sides, transitionVerdicts } from '../controller/transition';
+import { NO_TRANSITION, proveTransition, type Sides, type Transition } from '../controller/transition';
 import { revisionData } from '../../admission/revision-name';
 import { nearby } from '../../manifest/nearby';
 import type { Manifests, StatefulSet, WrittenObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
-import type { Cell } from '../../prove/report';
 import { roomIn } from '../../prove/rules/quota';
 import { refusedPods, wereRefusedBefore } from '../../prove/rules/refused-pods';
 import type { Explorations } from '../../prove/verdict/explorations';
 import { type Subject, subjectOf } from '../../subject';
+import { surroundingsOf } from '../../subject/surroundings';
+import { nearby } from '../../manifest/nearby';
 
 interface AnyChange {
   readonly name: string;
@@ -47,11 +48,9 @@ interface MaybeRun {
 }
 
 /** A set that runs before and after the change. */
-interface ExistingSet extends AnyChange, MaybeRun {
+interface ExistingSet extends AnyChange, MaybeRun, Transition {
   readonly before: Subject;
   readonly after: Subject;
-
-  readonly verdicts: readonly Cell[];
 }
 
 export interface CreatedSet extends AnyChange, MaybeRun {
@@ -111,9 +110,9 @@ export function setChangeOf(applied: Applied, surroundings: Surroundings, explor
   const { requested: request = storedAfter } = applied;
   const requested = request === storedAfter ? after : subjectIn(surroundings, 'after', manifest, request);
   const sides = sidesOf(applied, before, requested);
-  const verdicts = sides === undefined ? [] : transitionVerdicts(sides, explorations);
+  const transition = sides === undefined ? NO_TRANSITION : proveTransition(sides, explorations);
   const change = controllerInput(before, after, surroundings);
-  const existing: ExistingSet = { ...common, before, after, verdicts, ...runOf(change) };
+  const existing: ExistingSet = { ...common, before, after, ...transition, ...runOf(change) };
   switch (applied.outcome) {
     case 'unchanged':
       return { ...existing, kind: 'unchanged' };
@@ -141,7 +140,7 @@ function rerunIfUnplaced(
 function planUpdate(existing: ExistingSet, change: ControllerInput, explorations: Explorations): UpdatedSet {
   const stopped = rerunIfUnplaced(existing, change, explorations);
   // The verdicts are about pods that all find a node.
-  if (stopped.noNode !== undefined) return { ...existing, ...stopped, kind: 'updated', verdicts: [] };
+  if (stopped.noNode !== undefined) return { ...existing, ...stopped, kind: 'updated', ...NO_TRANSITION };
   return {
     ...existing,
     kind: 'updated',
@@ -151,7 +150,7 @@ function planUpdate(existing: ExistingSet, change: ControllerInput, explorations
 
 function planReplacement(existing: ExistingSet, requested: Subject, explorations: Explorations): RefusedSet {
   const afterSteps: UpdatedSet = { ...planNewSet(existing, requested, explorations), isRemade: true };
-  return { ...existing, kind: 'refused', afterSteps, ...(afterSteps.noNode && { verdicts: [] }) };
+  return { ...existing, kind: 'refused', afterSteps, ...(afterSteps.noNode && NO_TRANSITION) };
 }
 
 /** The set after the old one was deleted without its pods, and the requested one adopted them. */
@@ -194,7 +193,12 @@ function subjectIn(
   stored: JsonObject,
 ): Subject {
   const set = { ...withDefaults<StatefulSet>(manifest, stored), raw: stored };
-  return subjectOf(set, surroundings.kubernetes, surroundings[version], surroundings.cluster);
+  const manifests = surroundings[version];
+  const subject = subjectOf(set, surroundings.kubernetes, manifests, surroundings.cluster);
+  if (!subject.sharesBudget) return subject;
+  // The stored set is a copy, to which the written one would be another workload.
+  const written = nearby(manifests, set.namespace).statefulSets.find(({ name }) => name === set.name);
+  return { ...subject, sharesBudget: surroundingsOf(written ?? set, manifests).sharesBudget };
 }
 
 const runOf = (change: ControllerInput): MaybeRun => (fitsModel(change) ? { run: run(change) } : {});

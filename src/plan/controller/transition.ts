@@ -127,6 +127,12 @@ const ordinaryRollout = (spec: Spec): Scenario => ({
   change: () => ({ ...startFrom(spec, spec.replicas), edits: [ROLLED_OUT] }),
 });
 
+const ordinaryScaleDown = (spec: Spec, replicas: number): Scenario => ({
+  name: 'alone',
+  title: 'replicas are removed',
+  change: () => ({ ...startFrom(spec, spec.replicas), templates: 1, edits: [edit(EDIT_REPLICAS, replicas)] }),
+});
+
 export interface Sides {
   readonly before: Subject;
   readonly after: Subject;
@@ -136,8 +142,19 @@ export interface Sides {
   readonly isRefused: boolean;
 }
 
+export interface Transition {
+  /** The proofs, and the refutations that the change itself causes. */
+  readonly verdicts: readonly Cell[];
+  /** The refutations of any rollout of the new set, if the change is one. */
+  readonly ofAnyRollout: readonly Cell[];
+  /** The same for a scale-down. */
+  readonly ofAnyScaleDown: readonly Cell[];
+}
+
+export const NO_TRANSITION: Transition = { verdicts: [], ofAnyRollout: [], ofAnyScaleDown: [] };
+
 /** @param explorations shared by the whole plan, because similar sets have the same scenarios */
-export function transitionVerdicts({ before, after, rolls, isRefused }: Sides, explorations: Explorations): Cell[] {
+export function proveTransition({ before, after, rolls, isRefused }: Sides, explorations: Explorations): Transition {
   const [oldCount, newCount] = reducedReplicas(before.replicas, after.replicas);
   const oldSpec = specOf(before, oldCount);
   const newSpec = specOf(after, newCount);
@@ -162,5 +179,18 @@ export function transitionVerdicts({ before, after, rolls, isRefused }: Sides, e
     .map(({ cell: { guarantee } }) => guarantee);
   const isCausedByChange = (decision: Decision): boolean =>
     !isRefuted(decision) || !brokenAnyway.includes(decision.cell.guarantee);
-  return decided.filter(isCausedByChange).map((decision) => renderCell(set, decision, query));
+  const render = (decision: Decision): Cell => renderCell(set, decision, query);
+  const standingIn = (scenario: Scenario): Cell[] => {
+    if (brokenAnyway.length === 0) return [];
+    return decide(scenario)
+      .filter((decision) => !isCausedByChange(decision))
+      .map(render);
+  };
+  // A majority is counted among all ordinals of the exploration.
+  const whole = specOf(after, set.replicas);
+  return {
+    verdicts: decided.filter(isCausedByChange).map(render),
+    ofAnyRollout: rolls ? standingIn(ordinaryRollout(whole)) : [],
+    ofAnyScaleDown: newCount < oldCount && newCount > 0 ? standingIn(ordinaryScaleDown(whole, newCount)) : [],
+  };
 }

@@ -1,3 +1,4 @@
+import { withLimits } from './limits';
 import { startOfPods } from './start';
 import { unknownForData } from './unknown-for-data';
 import { revisionName } from '../../admission/revision-name';
@@ -32,7 +33,7 @@ const NO_ACTIONS: RunPlan = {
 /** @param clash the consequence of two objects with this name, which replaces all others */
 export function planSet(change: SetChange, clash: Consequence | undefined): SetPlan {
   const { name, namespace, manifest, applied, differences, surroundings } = change;
-  const consequences = clash ? [clash] : setConsequences(change);
+  const consequences = clash ? [clash] : withLimits(setConsequences(change), change);
   return {
     name,
     namespace,
