@@ -11,13 +11,15 @@ export const SCALE_DOWNS: readonly string[] = [
 ];
 export const DRAINS: readonly string[] = ['drain-each-node'];
 
+export const STALE_CACHES = 'stale controller caches';
+
 /** For a counterexample that takes more than an ordinary fault: its event. */
 export function exceptionOf({ verdict, guarantee, scenario, everySet }: Cell): string | undefined {
   if (verdict !== 'REFUTED' || !everySet) return undefined;
   if (NODE_GIVEN_UP.includes(scenario)) return 'a pod replaced by force';
   switch (scenario) {
     case 'stale-caches':
-      return 'stale controller caches';
+      return STALE_CACHES;
     case 'node-lost':
       return 'an unreachable node';
     case 'claim-deleted':

@@ -1,6 +1,6 @@
 /** Turns the cells of a set into the short list that a pass shows. */
 import { type Clause, clausesFor } from './clauses';
-import { areProved, exceptionOf, statesOf } from './evidence';
+import { areProved, exceptionOf, STALE_CACHES, statesOf } from './evidence';
 import { limitsOf } from './limits';
 import { switchedOff } from './switched-off';
 import { groupedBy, unique } from '../../manifest/grouped';
@@ -33,7 +33,8 @@ export function summaryOf(subject: Subject, { cells, internal }: SetReport, quer
 
 function ifProved({ topic, guarantee, scenarios, text, named }: Clause, cells: readonly Cell[]): Statement[] {
   if (!areProved(cells.filter(({ scenario }) => scenarios?.includes(scenario) ?? true))) return [];
-  const exceptions = unique(cells.flatMap((cell) => exceptionOf(cell) ?? []));
+  // Each proof of order assumes fresh caches, also for a set to which the scenario with stale ones does not apply.
+  const exceptions = topic === 'order' ? [STALE_CACHES] : unique(cells.flatMap((cell) => exceptionOf(cell) ?? []));
   return [
     {
       topic,
