@@ -176,6 +176,16 @@ const quorum: Property = (step) => {
   return 2 * voters.filter((i) => after(f.ready(i)) === 1).length > Math.min(problem.peers, count) ? 'held' : 'broken';
 };
 
+/** Of three or more ordinals, voluntary disruption leaves two ready, as long as two are wanted. */
+const standby: Property = (step) => {
+  if (!byController(step) && step.actor !== EVICTION) return 'silent';
+  const { problem, before, after } = step;
+  if (problem.slots < 3 || before(f.REPLICAS) < 2) return 'silent';
+  const [was, is] = [before, after].map((state) => ordinals(step).filter((i) => state(f.ready(i)) === 1));
+  if (was.every((i) => is.includes(i))) return 'silent';
+  return is.length > 1 ? 'held' : 'broken';
+};
+
 /** The properties by guarantee. No other guarantee of steps is verified. */
 export const PROPERTIES: ReadonlyMap<string, Property> = new Map([
   ['order/create', create],
@@ -186,4 +196,5 @@ export const PROPERTIES: ReadonlyMap<string, Property> = new Map([
   ['storage/sticky', sticky],
   ['storage/kept', kept],
   ['availability/quorum', quorum],
+  ['availability/standby', standby],
 ]);

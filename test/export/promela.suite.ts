@@ -28,7 +28,9 @@ import { ORDINARY } from '../cluster/problems';
  * Goal: SPIN finds as many states in the exported model as our explorer, the same violated guarantees, and the same runs that never converge. The exported model is
  * hand-written, so a mistake in either model shows. Needs spin and gcc.
  */
-const IDS = GUARANTEES.map(({ id }) => id);
+const STANDBY = 'availability/standby';
+/** No set has both a majority and standbys. */
+const IDS = GUARANTEES.map(({ id }) => id).filter((id) => id !== STANDBY);
 const MANY = 3_000_000;
 const edit = (kind: EditKind, argument = 0) => ({ kind, argument });
 const script = (...edits: Problem['edits'][number][]): Partial<Problem> => ({ edits, faults: 1 });
@@ -196,11 +198,11 @@ const LIVENESS: readonly (readonly [name: string, change: Partial<Problem>, ends
   ['a Parallel roll without a rollingUpdate block', parallel({ ...ROLL, noRollingUpdateBlock: true }), false],
 ];
 
-const modelOf = (problem: Problem, converges?: string): string =>
+const modelOf = (problem: Problem, converges?: string, guarantees = IDS): string =>
   promela({
     title: 'a problem of the tests',
     problem,
-    guarantees: IDS,
+    guarantees,
     version: '0.0.0',
     name: 'model',
     ...(converges === undefined ? {} : { converges }),
@@ -223,6 +225,21 @@ describe('as many states, and the same guarantees broken', () => {
     // One more: the state before anything has begun.
     expect({ states, errors }).toEqual({ states: search.states + 1, errors: identifiers(broken) });
   });
+});
+
+test.each<[string, Partial<Problem>, string[]]>([
+  ['a roll in order', ROLL, []],
+  ['a Parallel roll', parallel(ROLL), [STANDBY]],
+  ['a Parallel roll without a fault', parallel({ ...ROLL, faults: 0 }), []],
+  ['a Parallel roll of four', parallel({ ...ROLL, slots: 4, replicas: 4 }), []],
+  ['a scale-down to two', parallel(script(edit(EDIT_REPLICAS, 2))), [STANDBY]],
+  ['a scale-down to one', parallel(script(edit(EDIT_REPLICAS, 1))), []],
+])('the last standby in %s', (_, change, broken) => {
+  const problem = { ...ORDINARY, ...change };
+  const search = explore(problem, monitorsFor([STANDBY]), { maxStates: MANY, keepEdges: false });
+  expect(search.violations[0] >= 0).toBe(broken.length > 0);
+  const { states, errors } = spin(modelOf(problem, undefined, [STANDBY]), 'safety');
+  expect({ states, errors }).toEqual({ states: search.states + 1, errors: identifiers(broken) });
 });
 
 describe('as many states with a process for each actor, and the same good or bad end', () => {

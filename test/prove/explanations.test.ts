@@ -270,14 +270,14 @@ const SITUATIONS: { readonly [guarantee: string]: readonly Row[] } = {
       'and none is created before web-0 is ready',
       { text: web('', PEERS) },
     ],
-    [
-      'restart-all',
-      'limit spec.podManagementPolicy',
-      'waits for the peers of its last run"',
-      { text: web(PARALLEL, PEERS) },
-    ],
   ],
   'rollout/converges': [
+    [
+      'scale-down',
+      'limit spec.podManagementPolicy',
+      'may wait for a peer that was removed"',
+      { text: web(PARALLEL, PEERS) },
+    ],
     ['node-lost', 'limit of every set spec.template.spec', 'stay Terminating', { ending: { cause: LOST_NODE } }],
     [
       'claim-deleted',
@@ -334,6 +334,7 @@ const SITUATIONS: { readonly [guarantee: string]: readonly Row[] } = {
     ['roll-image', 'error spec', 'does not become what its spec asks for', { text: web(NO_BLOCK) }],
   ],
   'rollout/recovers': [
+    ['bad-roll-then-fix', 'limit spec.podManagementPolicy', 'real servers may recover', { text: web(PARALLEL, PEERS) }],
     ['bad-roll-then-fix', 'limit of every set spec.podManagementPolicy', 'kubernetes#67250'],
     ['bad-roll-then-fix', 'error spec', 'does not become what its spec asks for', { text: web(PARALLEL) }],
     [
@@ -362,6 +363,10 @@ const SITUATIONS: { readonly [guarantee: string]: readonly Row[] } = {
       'kubectl delete pvc www-web-0',
       { text: web(DELETES) },
     ],
+  ],
+  'availability/standby': [
+    ['drain-each-node', 'limit metadata.name', 'can take the last standby of web', { text: web(PARALLEL, PEERS) }],
+    ['roll-image', 'limit of every set spec.podManagementPolicy', 'no standby is left', { text: web(PARALLEL, PEERS) }],
   ],
   'availability/quorum': [
     [

@@ -511,6 +511,7 @@ const OFTEN = {
   'network/peers': 'no pod needs another to become ready',
   'storage/released': 'whenDeleted is Retain',
   'availability/quorum': 'its members are not known to vote',
+  'availability/standby': 'it is not known to have a standby that can take over',
 };
 
 test.each<[string, string, { readonly [guarantee: string]: string | undefined }]>([

@@ -13,6 +13,7 @@ const budget = (amount: string): string =>
   `---\napiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {name: web}\nspec: {${amount}, selector: {matchLabels: {app: nginx}}}\n`;
 const ONE = budget('maxUnavailable: 1');
 const VOTERS = web(PARALLEL, ready('majority')) + ONE;
+const standbys = (replicas: number): string => web(PARALLEL, { ...ready('peers-of-last-run'), replicas }) + ONE;
 const JOB =
   '---\napiVersion: batch/v1\nkind: Job\nmetadata: {name: dump}\nspec: {template: {metadata: {labels: {app: nginx}}, spec: {restartPolicy: Never, containers: [{name: a, image: "a:1"}]}}}\n';
 
@@ -45,6 +46,7 @@ const TICKS: [guarantee: string, scenario: string, tick: string, manifest: strin
     web('', { annotations: 'cdk8s-stateful/quorum: majority' }),
   ],
   ['availability/quorum', 'drain-each-node', 'drains leave a majority ready', VOTERS],
+  ['availability/standby', 'drain-each-node', 'drains leave a standby ready', standbys(3)],
   ['availability/drainable', 'drain-each-node', 'every node can be drained', web()],
 ];
 
@@ -101,6 +103,7 @@ test.each<[tick: string, why: string, manifest: string, options?: ProveOptions]>
     {},
   ],
   ['scale-down and deletion keep PVCs', 'no deletion explored', web(), { scenarios: ['bootstrap'] }],
+  ['drains leave a standby ready', 'no budget', standbys(3).replace(ONE, ''), {}],
   ['updates finish', 'OnDelete', web('updateStrategy: {type: OnDelete}'), {}],
 ])('"%s" is not said with %s', (tick, _, manifest, options) => {
   expect(TICKS.map(([, , text]) => text)).toContain(tick);
@@ -128,6 +131,7 @@ test.each([
   ['storage/single-writer', 'many nodes', web().replace('ReadWriteOnce', 'ReadWriteMany')],
   ['storage/kept', 'whenScaled is Delete', web('persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}')],
   ['availability/quorum', 'no majority to spare', web(PARALLEL, { ...ready('majority'), replicas: 2 })],
+  ['availability/standby', 'the primary alone', standbys(2)],
   ['availability/drainable', 'another workload', web() + ONE + JOB],
 ])('%s is named as switched off: %s', (guarantee, why, manifest) => {
   expect(summaryFor(manifest, { guarantees: [guarantee] }).statements).toEqual([
@@ -153,10 +157,36 @@ test('where an update takes two ready pods, waiting is not the advice', () => {
 });
 
 test('a wait for all peers of the last run is not stated as a fact', () => {
-  const { statements } = summaryFor(web(PARALLEL, ready('peers-of-last-run')) + ONE);
+  const { statements } = summaryFor(standbys(3));
   const open = statements.filter(({ guarantee, status }) => guarantee.startsWith('rollout/') && status !== 'proved');
   expect(open.map(({ guarantee, status }) => [guarantee, status])).toEqual([
     ['rollout/recovers', 'unknown'],
     ['rollout/converges', 'unknown'],
   ]);
+});
+
+// An update and a fault take one pod each.
+test.each([
+  [3, 1, '1.34', 'limit'],
+  [3, 0, '1.34', 'proved'],
+  [3, 1, '1.37', 'proved'],
+  [4, 1, '1.34', 'proved'],
+  [4, 2, '1.34', 'limit'],
+])('the last standby of %d servers in an update with %d faults on %s: %s', (replicas, faults, kubernetes, status) => {
+  const options = { faults, kubernetes, guarantees: ['availability/standby'], scenarios: ['roll-image'] };
+  expect(summaryFor(standbys(replicas), options).statements).toMatchObject([{ topic: 'rollout', status }]);
+});
+
+test('the last standby does not fail --fail-on limit', () => {
+  const { exitCode, sets } = prove(read(standbys(3)), { guarantees: ['availability/standby'], failOn: 'limit' });
+  expect(textsOf(sets[0].summary!, 'limit')).toHaveLength(2);
+  expect(exitCode).toBe(0);
+});
+
+test.each([
+  ['one pod', web('', { replicas: 1 })],
+  ['OnDelete', web('updateStrategy: {type: OnDelete}')],
+])('the order assumes fresh caches, also with %s', (_, manifest) => {
+  const { statements } = summaryFor(manifest, { guarantees: ['order/create'] });
+  expect(statements).toMatchObject([{ status: 'proved', exceptions: ['stale controller caches'] }]);
 });

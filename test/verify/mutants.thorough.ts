@@ -148,6 +148,11 @@ test.each([
     'roll-image',
     web('podManagementPolicy: Parallel', { annotations: 'cdk8s-stateful/readiness: majority' }),
   ],
+  [
+    'availability/standby',
+    'roll-image',
+    web('podManagementPolicy: Parallel', { annotations: 'cdk8s-stateful/readiness: peers-of-last-run' }),
+  ],
 ])(
   'the checker finds the violation if a limit of Kubernetes is called proved: %s in %s',
   (guarantee, scenario, manifest) => {

@@ -62,6 +62,17 @@ describe('a certificate', () => {
     expect(objections(found)).toEqual([]);
   });
 
+  test('of the last standby is verified, where it stays and where it goes', () => {
+    const annotations = 'cdk8s-stateful/readiness: peers-of-last-run';
+    const service = 'clusterIP: None, publishNotReadyAddresses: true';
+    const input = read(web('podManagementPolicy: Parallel', { annotations, service }));
+    const claims = [0, 1].flatMap((faults) => {
+      const options = { faults, scenarios: ['roll-image'], guarantees: ['availability/standby'] };
+      return verify(certify(input, options), sha256).claims;
+    });
+    expect(claims.map(({ verdict, found }) => `${verdict} ${found}`)).toEqual(['PROVED verified', 'REFUTED verified']);
+  });
+
   test('is verified', () => {
     const found = verify(CONTENT, sha256, INPUT.manifests);
     expect(objections(found)).toEqual([]);

@@ -102,6 +102,17 @@ export function syncGuarantees({ watched, problem, rolls }: Model): string {
   availability_quorum = (n == 0 || 2 * k > ${Math.min(problem.peers, voters)});
   assert(availability_quorum);`,
   )}
+  ${when(
+    watched.has('availability/standby'),
+    `/* of three or more ordinals, a sync that makes pods unready leaves two ready, if two are wanted */
+  n = 0;
+  k = 0;
+  for (j : 0 .. SLOTS - 1) {
+    n = n + (before_ready[j] && !ready[j]);
+    k = k + ready[j]
+  }
+  ${asserted('availability/standby', '(SLOTS < 3 || replicas < 2 || n == 0 || k >= 2)')}`,
+  )}
   skip`;
 }
 

@@ -212,6 +212,7 @@ export const VARIABLE_OF: { readonly [id: string]: string } = {
   'storage/sticky': 'storage_sticky',
   'storage/kept': 'storage_kept',
   'availability/quorum': 'availability_quorum',
+  'availability/standby': 'availability_standby',
 };
 
 export const hasFaults = ({ problem }: Model): boolean => problem.faults !== 0;
@@ -220,7 +221,9 @@ export const refuses = ({ problem }: Model): boolean => problem.faults > 0;
 /** Whether the pods before a sync are needed: for a fresh cache, and for the guarantees of a sync. */
 export const comparesPods = ({ problem, watched }: Model): boolean =>
   !problem.staleCaches ||
-  ['order/create', 'order/terminate', 'order/update', 'availability/quorum'].some((id) => watched.has(id));
+  ['order/create', 'order/terminate', 'order/update', 'availability/quorum', 'availability/standby'].some((id) =>
+    watched.has(id),
+  );
 /** Whether a fault chooses among the writes of a sync. */
 const choosesWrite = (model: Model): boolean => hasFaults(model) && model.mostWrites > (refuses(model) ? 1 : 2);
 /** With stale caches, a status update can conflict with a version that the state does not include. */

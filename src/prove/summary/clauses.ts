@@ -50,7 +50,7 @@ function podsFrom(subject: Subject, first: number, last: number): string {
 function aboutOrder(subject: Subject): Clause[] {
   const { replicas } = subject;
   const topic = 'order';
-  return [
+  const clauses: Clause[] = [
     {
       topic,
       guarantee: 'order/create',
@@ -60,6 +60,8 @@ function aboutOrder(subject: Subject): Clause[] {
     { topic, guarantee: 'order/update', ...updateOrder(subject) },
     { topic, guarantee: 'order/terminate', text: 'scales down from the highest ordinal' },
   ];
+  // The scenarios of a single pod test no order.
+  return replicas > 1 ? clauses : clauses.map((clause) => ({ ...clause, scenarios: [EVERY_COUNT] }));
 }
 
 function updateOrder(subject: Subject): Pick<Clause, 'text' | 'named'> {
@@ -125,7 +127,9 @@ function aboutDisruption({ onDelete, notDecided }: Subject): Clause[] {
   const drain = { topic: 'drain', scenarios: DRAINS, applies: notDecided.length === 0 } as const;
   return [
     { ...update, guarantee: 'availability/quorum', text: 'updates leave a majority ready' },
+    { ...update, guarantee: 'availability/standby', text: 'updates leave a standby ready' },
     { ...drain, guarantee: 'availability/drainable', text: 'every node can be drained' },
     { ...drain, guarantee: 'availability/quorum', text: 'drains leave a majority ready' },
+    { ...drain, guarantee: 'availability/standby', text: 'drains leave a standby ready' },
   ];
 }

@@ -83,6 +83,7 @@ const aboutBrokenImage = ({ guarantee, diagnostic }: RefutedCell): string | unde
 /** What each guarantee about ready pods protects. */
 const AT_STAKE: { readonly [guarantee: string]: string } = {
   'availability/quorum': 'the majority',
+  'availability/standby': 'the last standby',
 };
 
 function aboutDownMembers(subject: Subject, { guarantee }: Cell, occasion: Occasion | undefined): string | undefined {

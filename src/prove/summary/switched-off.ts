@@ -1,4 +1,5 @@
 import type { Subject } from '../../subject';
+import { hasStandbys } from '../question/guarantees/standby';
 import type { Statement, Topic } from '../report';
 
 const off = (topic: Topic, guarantee: string, text: string): Statement => ({ topic, status: 'off', guarantee, text });
@@ -8,10 +9,8 @@ const off = (topic: Topic, guarantee: string, text: string): Statement => ({ top
  *
  * @param notPromised the reason for each guarantee that was not explored
  */
-export function switchedOff(
-  { problem, quorum, replicas }: Subject,
-  notPromised: { readonly [guarantee: string]: string },
-): Statement[] {
+export function switchedOff(subject: Subject, notPromised: { readonly [guarantee: string]: string }): Statement[] {
+  const { problem, quorum, replicas } = subject;
   const statements: Statement[] = [];
   const add = (topic: Topic, guarantee: string, words: string): void => {
     if (guarantee in notPromised) statements.push(off(topic, guarantee, `${words}: ${notPromised[guarantee]}`));
@@ -27,6 +26,7 @@ export function switchedOff(
     statements.push(off('storage', 'storage/kept', 'the PVCs go with the StatefulSet: whenDeleted is Delete'));
   }
   if (quorum !== undefined) add('rollout', 'availability/quorum', 'no guarantee of a majority');
+  if (hasStandbys(subject)) add('rollout', 'availability/standby', 'no guarantee of a standby');
   add('drain', 'availability/drainable', 'no guarantee that a drain finishes');
   return statements;
 }

@@ -18,7 +18,7 @@ import type { Obstacle } from '../../timeline/obstacle';
 import { type Scenario, replacesYoung } from '../scenarios';
 
 /** The number in the budget; with several budgets, the selector of the second. */
-function placeOf({ budgets }: Subject): Pick<Explanation, 'where'> {
+export function placeOf({ budgets }: Subject): Pick<Explanation, 'where'> {
   const [first, second] = budgets;
   if (first === undefined) return {};
   return {
@@ -76,7 +76,8 @@ export const replacedAtOnce = (subject: Subject): Explanation => ({
 });
 
 /** Whether the template changes. */
-const rolls = (subject: Subject, scenario: Scenario): boolean => (scenario.change(subject, 0).templates ?? 1) > 1;
+export const rolls = (subject: Subject, scenario: Scenario): boolean =>
+  (scenario.change(subject, 0).templates ?? 1) > 1;
 
 /**
  * A budget does not restrict the StatefulSet controller, and a Parallel set does not wait for the pods below
@@ -99,7 +100,7 @@ const lostToController = (subject: Subject): Explanation => ({
   ending: 'fewer pods are ready than a majority needs',
 });
 
-const SHARED = 'its PodDisruptionBudget also counts pods of another workload';
+export const SHARED = 'its PodDisruptionBudget also counts pods of another workload';
 
 function noQuorum({ quorum: members, sharesBudget }: Traits): string | undefined {
   if (sharesBudget) return SHARED;
@@ -108,7 +109,7 @@ function noQuorum({ quorum: members, sharesBudget }: Traits): string | undefined
 }
 
 /** Whether a step makes a ready pod unready. */
-const isTakenDown = (i: number): boolean => changes(f.ready(i)) && get(f.ready(i)) === 1;
+export const isTakenDown = (i: number): boolean => changes(f.ready(i)) && get(f.ready(i)) === 1;
 
 /**
  * Voluntary disruption (a rollout, a scale-down or a drain) leaves a majority of the members ready. Scaling below the

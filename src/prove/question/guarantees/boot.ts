@@ -71,24 +71,38 @@ const applyParallel = (subject: Subject): string =>
 
 /** A member waits for its peers of the last run, which are not created before it is ready. */
 function waitsForPeers(subject: Subject, scenario: Scenario): Explanation {
+  if (subject.parallel) return mayWaitForPeers(subject, scenario);
   const first = podName(subject, 0);
   return {
-    severity: subject.parallel ? 'limit' : 'error',
+    severity: 'error',
     message:
       `${subject.name} never becomes ready ${whenScenario(scenario)}:` +
-      ` ${first} waits for the peers of its last run` +
-      `${subject.parallel ? '' : `, and none is created before ${first} is ready`}`,
+      ` ${first} waits for the peers of its last run, and none is created before ${first} is ready`,
     reason:
-      'a member that was not the last to stop waits for those that ran when it did' +
-      `${subject.parallel ? '' : ', and under OrderedReady the controller creates them only after it'}`,
-    advice: subject.parallel
-      ? 'let the peers come back first, or have the member start without them as its manual says'
-      : writeParallel(subject),
+      'a member that was not the last to stop waits for those that ran when it did,' +
+      ' and under OrderedReady the controller creates them only after it',
+    advice: writeParallel(subject),
     path: POLICY,
-    ending:
-      `${first} waits for its peers of the last run` +
-      `${subject.parallel ? '' : `, and the controller waits for ${first}`}`,
-    ...(subject.parallel ? {} : { remedy: applyParallel(subject) }),
+    ending: `${first} waits for its peers of the last run, and the controller waits for ${first}`,
+    remedy: applyParallel(subject),
+  };
+}
+
+/** The model does not know which peer has the latest writes, so it waits for all. A real server may need fewer. */
+function mayWaitForPeers({ name }: Subject, { converges }: Scenario): Explanation {
+  const isBroken = converges === 'rollout/recovers';
+  const peer = isBroken ? 'a peer that still has the broken image' : 'a peer that was removed';
+  return {
+    severity: 'limit',
+    message: `a restarted pod of ${name} may wait for ${peer}`,
+    reason:
+      'in the model, a member waits for all peers that ran when it stopped;' +
+      ' real servers may recover if another one can lead',
+    advice: isBroken
+      ? 'if the fix stalls, delete the pods with the broken image'
+      : 'scale down only while all pods are ready, and scale back if one then stays unready',
+    path: POLICY,
+    ending: `a pod that restarts meanwhile may wait for ${peer}`,
   };
 }
 

@@ -6,6 +6,7 @@ import { PEERS } from './network';
 import { ORDER_CREATE, ORDER_TERMINATE, ORDER_UPDATE } from './order';
 import { SCHEDULABLE } from './placement';
 import { CONVERGES, RECOVERS } from './rollout';
+import { STANDBY } from './standby';
 import { BINDS, KEPT, RELEASED, SINGLE_WRITER, STICKY } from './storage';
 import type { Traits } from '../../../subject/traits';
 import type { Cause } from '../../search/causes';
@@ -13,7 +14,7 @@ import type { Monitor } from '../../search/monitor';
 
 /**
  * The explored guarantees, in the order of the report. The file of each has the first part of its id: `storage/kept`
- * is in storage.ts, with its monitor and the explanations of its refutations.
+ * is in storage.ts, with its monitor and the explanations of its refutations. `availability/standby` has its own.
  */
 export const GUARANTEES: readonly Guarantee[] = [
   AT_MOST_ONE,
@@ -32,6 +33,7 @@ export const GUARANTEES: readonly Guarantee[] = [
   RECOVERS,
   RELEASED,
   QUORUM,
+  STANDBY,
   DRAINABLE,
 ];
 
