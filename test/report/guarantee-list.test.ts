@@ -101,6 +101,12 @@ test('JSON has the guarantee and the exceptions of each statement', () => {
   });
 });
 
+test('with --verbose, a proof with an exception reads as proved', () => {
+  const printed = flat(text(reportOn(web()), { verbose: true }));
+  expect(printed).toMatch(/PROVED order\/update [^/]+, except with stale controller caches/);
+  expect(printed).toContain('LIMIT rollout/recovers');
+});
+
 test('the bounds are those of the run', () => {
   const printed = text(prove(read(web()), { scenarios: ['bootstrap'], faults: 0 }));
   expect(flat(printed)).toContain('without faults, only in bootstrap.');

@@ -1,7 +1,8 @@
 import { thousands } from '../../base/format';
-import { groupedBy } from '../../manifest/grouped';
+import { groupedBy, unique } from '../../manifest/grouped';
 import { perObject } from '../../manifest/per-object';
 import { EVERY_COUNT, STATIC, type Cell, type SetReport, type Verdict } from '../../prove/report';
+import { areProved, exceptionOf } from '../../prove/summary/evidence';
 import { counted, wrap } from '../format/layout';
 import type { Palette } from '../format/palette';
 
@@ -53,6 +54,10 @@ export const byGuarantee = perObject((set: SetReport): readonly Row[] =>
   })),
 );
 
+/** The same for a reader, to whom a proof with exceptions is a proof. */
+export const shownRows = (set: SetReport): Row[] =>
+  byGuarantee(set).map((row) => (row.label === 'LIMIT' && areProved(row.cells) ? { ...row, label: 'PROVED' } : row));
+
 /** Whether only hygiene rules were asked. Reports of 1.0.0 lack the field: there, a set with findings but no cells. */
 export const isOnlyHygiene = ({ onlyHygiene, cells, diagnostics }: SetReport): boolean =>
   onlyHygiene ?? (cells.length === 0 && diagnostics.length > 0);
@@ -63,7 +68,7 @@ export function matrix(set: SetReport, palette: Palette): string[] {
   if (set.cells.length === 0) {
     return [palette.doubtful('  none of the selected guarantees applies to this StatefulSet, so nothing is proved')];
   }
-  const rows = [...byGuarantee(set)].sort((a, b) => WORST_FIRST.indexOf(a.label) - WORST_FIRST.indexOf(b.label));
+  const rows = shownRows(set).sort((a, b) => WORST_FIRST.indexOf(a.label) - WORST_FIRST.indexOf(b.label));
   const read = rows.filter((row) => row.label === 'PROVED' && row.cells.every((cell) => cell.scenario === STATIC));
   const labelWidth = Math.max(0, ...rows.map((row) => row.label.length));
   const nameWidth = Math.max(0, ...rows.filter((row) => !read.includes(row)).map((row) => row.guarantee.length));
@@ -89,7 +94,11 @@ export function colour(head: Label, palette: Palette): (text: string) => string 
 const REFUTED: readonly Label[] = ['REFUTED', 'LIMIT'];
 
 function rowWords(worst: Label, cells: readonly Cell[]): string {
-  if (worst === 'PROVED') return provedWords(cells);
+  if (worst === 'PROVED') {
+    const proved = provedWords(cells.filter(({ verdict }) => verdict === 'PROVED'));
+    const exceptions = unique(cells.flatMap((cell) => exceptionOf(cell) ?? []));
+    return exceptions.length === 0 ? proved : `${proved}, except with ${exceptions.join(' or ')}`;
+  }
   const others = cells.filter((cell) => label(cell) !== worst);
   return [
     whyNotProved(

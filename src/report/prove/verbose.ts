@@ -2,7 +2,7 @@ import { longFinding, place, repeatedFinding, shortFinding, unavoidableLimits, w
 import { fails, findingOf, findings, type Finding, worstRule } from './findings';
 import { listText } from './guarantee-list';
 import { lossLines } from './losses';
-import { byGuarantee, type Label, matrix, SEVERITY_LABEL } from './matrix';
+import { type Label, matrix, SEVERITY_LABEL, shownRows } from './matrix';
 import { outcomeOf } from './set-text';
 import { kubernetesText } from '../../environment/kubernetes';
 import { EXIT } from '../../manifest/exit-code';
@@ -161,7 +161,7 @@ const COUNTED: readonly (readonly [Label | 'ERROR', string, string])[] = [
 function summary(report: Report, palette: Palette): string[] {
   const labels: (Label | 'ERROR')[] = [
     ...report.sets.flatMap((set) => [
-      ...byGuarantee(set).map((row) => row.label),
+      ...shownRows(set).map((row) => row.label),
       ...set.diagnostics.map((diagnostic) => findingOf(diagnostic).label),
     ]),
     ...report.diagnostics.map(({ severity }) => (severity === 'error' ? 'ERROR' : SEVERITY_LABEL[severity])),
@@ -212,5 +212,8 @@ function meaning({ exitCode, sets }: Report, labels: readonly string[]): string 
   if (!sets.some(({ cells }) => cells.some(({ verdict }) => verdict === 'PROVED'))) {
     return 'nothing is refuted, but nothing is proved either';
   }
-  return labels.every((label) => label === 'PROVED') ? 'proved' : 'proved, except for what is named above';
+  const hasExceptions = sets.some(({ cells }) => cells.some(({ everySet }) => everySet));
+  return !hasExceptions && labels.every((label) => label === 'PROVED')
+    ? 'proved'
+    : 'proved, except for what is named above';
 }
