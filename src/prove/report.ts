@@ -187,6 +187,8 @@ export interface Summary {
   readonly states: number;
   /** The most faults in a run of a scenario. */
   readonly faults: number;
+  /** Present if the nodes are not described: the proofs assume that there are enough. */
+  readonly assumesNodes?: true;
   /** Present if not all scenarios were requested. */
   readonly scenarios?: readonly string[];
 }

@@ -10,7 +10,7 @@ import { json } from '../../src/report/json';
 import { proveMarkdown } from '../../src/report/prove/markdown';
 import { text } from '../../src/report/prove/text';
 import { temporaryFolder } from '../cli/fake';
-import { read, web } from '../prove/manifests';
+import { profile, read, web } from '../prove/manifests';
 
 const folder = temporaryFolder();
 const reportOn = (manifests: string) => prove(read(manifests), {});
@@ -24,7 +24,7 @@ const LIST = flat(`✓ order starts web-0, web-1, web-2, one at a time; updates 
   ✓ rollout updates finish; scale-downs finish
   ✓ drain every node can be drained
   ! rollout pods with a broken image can stay after its fix is applied: then delete them
-  Proved over N states of a model, with up to 1 fault (none in a drain).
+  Proved over N states of a model, with enough nodes and up to 1 fault (none in a drain).
   Exceptions: stale controller caches (order); a pod replaced by force (identity, storage);
     two unhealthy pods in a scale-down, an unreachable node, a deleted PVC (rollout).`);
 
@@ -108,8 +108,8 @@ test('with --verbose, a proof with an exception reads as proved', () => {
 });
 
 test('the bounds are those of the run', () => {
-  const printed = text(prove(read(web()), { scenarios: ['bootstrap'], faults: 0 }));
-  expect(flat(printed)).toContain('without faults, only in bootstrap.');
+  const printed = text(prove(read(web()), { scenarios: ['bootstrap'], faults: 0, ...profile('nodes: [{name: a}]') }));
+  expect(flat(printed)).toContain('model, with no fault, only in bootstrap.');
 });
 
 // Users keep this text. A change of it fails their tests.
@@ -131,7 +131,7 @@ test('the snapshot', () => {
   ✓ rollout   a corrected image replaces a broken one
   ✓ drain     every node can be drained
   ○ order     starts and scales down in any order: podManagementPolicy is Parallel
-  Proved in a model, with up to 1 fault (none in a drain).
+  Proved in a model, with enough nodes and up to 1 fault (none in a drain).
 `);
 });
 

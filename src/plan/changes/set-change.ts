@@ -27,7 +27,6 @@ import { refusedPods, wereRefusedBefore } from '../../prove/rules/refused-pods';
 import type { Explorations } from '../../prove/verdict/explorations';
 import { type Subject, subjectOf } from '../../subject';
 import { surroundingsOf } from '../../subject/surroundings';
-import { nearby } from '../../manifest/nearby';
 
 interface AnyChange {
   readonly name: string;

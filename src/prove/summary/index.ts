@@ -27,6 +27,7 @@ export function summaryOf(subject: Subject, { cells, internal }: SetReport, quer
     ],
     states: statesOf(cells),
     faults: query.faults,
+    ...(!subject.hasKnownNodes && { assumesNodes: true }),
     ...(query.scenarios.length < SCENARIOS.length && { scenarios: query.scenarios }),
   };
 }

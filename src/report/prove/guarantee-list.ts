@@ -59,17 +59,20 @@ function sharedStatements(sets: readonly SetReport[]): ListLine[] {
 
 /** The bounds and the exceptions of the proofs, as sentences. None if nothing was explored. */
 export function scopeOf(sets: readonly SetReport[]): string[] {
-  const summary = sets.find((set) => set.summary !== undefined && set.summary.states > 0)?.summary;
+  const explored = sets.flatMap((set) => set.summary ?? []).filter(({ states }) => states > 0);
+  const summary = explored.find(({ assumesNodes }) => assumesNodes) ?? explored.at(0);
   const proved = sets.flatMap(statementsOf).filter(({ status }) => status === 'proved');
   if (summary === undefined || proved.length === 0) return [];
   const where = sets.length === 1 ? `over ${counted(summary.states, 'state')} of a model` : 'in a model';
   return [`Proved ${where}, ${boundsOf(summary, proved)}.`, ...exceptionsOf(proved)];
 }
 
-export function boundsOf({ faults, scenarios }: Summary, proved: readonly Statement[]): string {
+export function boundsOf({ faults, assumesNodes, scenarios }: Summary, proved: readonly Statement[]): string {
   const drains = proved.some(({ topic }) => topic === 'drain') ? ' (none in a drain)' : '';
-  const withFaults = faults === 0 ? 'without faults' : `with up to ${counted(faults, 'fault')}${drains}`;
-  return scenarios === undefined ? withFaults : `${withFaults}, only in ${inProse(scenarios)}`;
+  const needsNodes = proved.some(({ topic }) => ['start', 'rollout', 'drain'].includes(topic));
+  const nodes = assumesNodes && needsNodes ? 'enough nodes and ' : '';
+  const bounds = `with ${nodes}${faults === 0 ? 'no fault' : `up to ${counted(faults, 'fault')}${drains}`}`;
+  return scenarios === undefined ? bounds : `${bounds}, only in ${inProse(scenarios)}`;
 }
 
 /** Such as `Exceptions: a pod replaced by force (identity, storage).` */
