@@ -2,15 +2,17 @@
 import { execSync } from 'child_process';
 import { mkdirSync, symlinkSync, writeFileSync } from 'fs';
 import { join, resolve } from 'path';
+import { Yaml } from 'cdk8s';
 import { buildSync } from 'esbuild';
 import { ROOT, snippet, snippets, textOf } from './manual';
 import { shows } from './page';
+import { synthesized } from './program';
 import { initGit } from './repository';
 import { CORE } from '../../src/cli/core';
 import { runCli, temporaryFolder } from '../cli/fake';
 
 const README = textOf('README').replace(/\s+/g, ' ');
-const [PLAN, ...OTHERS] = snippets('README', 'console', 'npx cdk8s-stateful ');
+const [LIST, PLAN, ...OTHERS] = snippets('README', 'console', 'npx cdk8s-stateful ');
 const [PROVE] = snippets('how-to/prove-a-repository', 'console', 'npx cdk8s-stateful prove examples/');
 const folder = temporaryFolder();
 const before = process.cwd();
@@ -38,6 +40,34 @@ function initProject(): void {
   buildSync({ entryPoints: [join(ROOT, 'src/index.ts')], outfile, bundle: true, platform: 'node', external: peers });
 }
 
+test('the first program gives the objects and the list below it', () => {
+  const objects = synthesized(snippet('README', 'new StatefulDatabase'));
+  expect(objects.map(({ kind, metadata }) => `${kind} ${metadata.name}`)).toEqual(
+    expect.arrayContaining([
+      'Service db-headless',
+      'Service db-read-write',
+      'Service db-read-only',
+      'PodDisruptionBudget db-disruption-budget',
+      'NetworkPolicy db',
+    ]),
+  );
+  const { spec } = objects.find(({ kind }) => kind === 'StatefulSet');
+  expect(spec.template.spec).toHaveProperty('affinity.podAntiAffinity');
+  expect(spec.template.spec).toHaveProperty('containers.0.readinessProbe');
+  process.chdir(folder());
+  mkdirSync('dist');
+  writeFileSync('dist/shop.k8s.yaml', Yaml.stringify(...objects));
+  expect(expectShown(LIST)).toContain('Exit 0');
+});
+
+test.each([
+  ['Proof.inSynth(app)', 'how-to/write-a-workload'],
+  ['expect(guarantees(chart)).toMatchSnapshot()', 'how-to/prove-in-tests'],
+])('%s is a line of the program in %s, which its test runs', (line, page) => {
+  expect(README).toContain(`\`${line}\``);
+  expect(textOf(page)).toContain(`${line};\n`);
+});
+
 test('`plan main` stops the pull request, in a project without dist/', () => {
   const program = snippet('README', 'import ');
   const [, old, written] = /changes `(.+?)` to `(.+?)`/.exec(README)!;
@@ -55,4 +85,5 @@ test('`prove` prints the finding of the picture: after a change of its words, ru
   process.chdir(ROOT);
   const [, finding] = /alt="A report: ([^.]+)\./.exec(textOf('how-to/prove-a-repository'))!;
   expect(expectShown(PROVE)).toContain(`! ${finding}\n`);
+  expect(README).toContain(`alt="A report: ${finding}.`);
 });

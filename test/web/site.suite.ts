@@ -76,8 +76,16 @@ inBrowser('the site', (open) => {
     await page.close();
   });
 
-  test('the contents lead to the playground, which proves its example', async () => {
-    const { page, complaints } = await open(`${home}docs/`);
+  test('no code of the first page is cut off on a laptop', async () => {
+    const { page } = await open(home, { viewport: { width: 1366, height: 768 } });
+    const hidden = await page
+      .locator('pre > code')
+      .evaluateAll((all) => all.map((code) => code.scrollWidth - code.clientWidth));
+    expect(Math.max(...hidden)).toBe(0);
+  });
+
+  test.each(['', 'docs/'])('the page /%s leads to the playground, which proves its example', async (path) => {
+    const { page, complaints } = await open(`${home}${path}`);
     await page.getByRole('link', { name: 'The playground' }).click();
     await page.locator('[aria-current=step]').first().waitFor();
     expect(complaints).toEqual([]);

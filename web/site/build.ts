@@ -1,19 +1,12 @@
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'fs';
 import { tmpdir } from 'os';
 import { dirname, join } from 'path';
-import { isOnSite, pathOnSite, summaryOf, withSiteLinks } from './pages';
+import { isOnSite, pathOnSite, summaryOf, withPlayground, withSiteLinks } from './pages';
 import { type Files, read, repositoryFiles, ROOT } from '../../projenrc/files';
 import { provide } from '../../projenrc/install';
 import { run } from '../../projenrc/shell';
 import { installTools } from '../../projenrc/tools';
 import { buildPlayground } from '../build-playground';
-
-/** On the site, the index also leads to the playground, which is not in the repository. */
-const PLAYGROUND = `
-## Playground
-
-[The playground](../playground/index.html) proves a pasted manifest in your browser, and sends it nowhere.
-`;
 
 export function manualPages(): Files {
   const pages = repositoryFiles().filter((path) => isOnSite(path) && path.endsWith('.md'));
@@ -27,10 +20,9 @@ function writeBook(book: string, pages: Files): void {
     writeFileSync(join(book, 'src', path), text);
   };
   for (const [page, text] of Object.entries(pages)) {
-    const appendix = page === 'docs/README.md' ? PLAYGROUND : '';
     // site.js draws these blocks. The highlighter would complain of a language that it lacks.
     const marked = text.replaceAll('```mermaid', '```text,mermaid');
-    write(pathOnSite(page), withSiteLinks(page, marked, paths) + appendix);
+    write(pathOnSite(page), withPlayground(page, withSiteLinks(page, marked, paths)));
   }
   write('SUMMARY.md', summaryOf(pages));
   const assets = paths.filter((path) => isOnSite(path) && !path.endsWith('.md'));

@@ -27,6 +27,14 @@ export function withSiteLinks(page: string, text: string, paths: readonly string
   });
 }
 
+/** The first page and the index also lead to the playground, which is not in the repository. */
+export function withPlayground(page: string, text: string): string {
+  const link = posix.relative(posix.dirname(page), 'playground/index.html');
+  const sentence = `[The playground](${link}) proves a pasted manifest in your browser, and sends it nowhere.`;
+  if (page === INDEX) return `${text}\n## Playground\n\n${sentence}\n`;
+  return page === 'README.md' ? text.replace('\n\n```', (block) => `\n${sentence}${block}`) : text;
+}
+
 const titleOf = (text: string): string => /^# (.*?)(?: <a .*)?$/m.exec(text)![1];
 
 /** The pages below `engines.md` are in `engines`, and those below `guarantees/README.md` in `guarantees`. */
