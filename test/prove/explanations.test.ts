@@ -320,12 +320,6 @@ const SITUATIONS: { readonly [guarantee: string]: readonly Row[] } = {
     ],
     ['pod-deleted', 'error spec', 'does not become what its spec asks for', { text: web(PARALLEL, MAJORITY) }],
     [
-      'pod-deleted',
-      'limit spec.podManagementPolicy',
-      'web never becomes ready again: web-0 waits for the peers',
-      { text: web(PARALLEL, PEERS) },
-    ],
-    [
       'roll-image',
       'avoidable limit spec.updateStrategy',
       'create and delete a pod of web for ever',

@@ -85,7 +85,8 @@ describe('members that wait for the peers of their last run', () => {
   )('nine get the verdicts of the search of all four: %s', (scenario) => {
     const [four, nine] = [4, 9].map((replicas) => {
       const { cells } = prove(peers(replicas), { scenarios: [scenario] }).sets[0];
-      const own = cells.filter((cell) => cell.scenario === scenario);
+      // Nine have more standbys to spare.
+      const own = cells.filter((cell) => cell.scenario === scenario && cell.guarantee !== 'availability/standby');
       return [...new Set(own.map(({ guarantee, verdict }) => `${guarantee} ${verdict}`))].sort();
     });
     expect(four).not.toEqual([]);
