@@ -154,9 +154,9 @@ describe('a finding in three environments', () => {
   });
 });
 
-test('a green run has at most ten lines, and names serious suggestions in full', () => {
+test('a green run has at most twenty lines, and names serious suggestions in full', () => {
   write(Object.fromEntries(manyManifests(5).map((text, at) => [`apps/${at}.yaml`, text])));
-  expect(prove('.').out.trimEnd().split('\n').length).toBeLessThanOrEqual(10);
+  expect(prove('.').out.trimEnd().split('\n').length).toBeLessThanOrEqual(20);
   write({ 'apps/0.yaml': withoutPeers(ONE_POD).replace('registry.example/app0:1.0', 'postgres:17') });
   const { out } = prove('.', '--guarantee', 'hygiene/data-volume', '--guarantee', 'network/governing-service');
   expect(out).toMatch(

@@ -39,6 +39,10 @@ function quorum(chart: Chart): StatefulWorkload {
 const BOOT: ProofOptions = { scenarios: ['bootstrap'], guarantees: ['boot/completes'] };
 const SERVICE: ProofOptions = { guarantees: ['network/governing-service'] };
 
+// test/report/guarantee-list.test.ts checks what a pass prints.
+beforeEach(() => void jest.spyOn(process.stderr, 'write').mockReturnValue(true));
+afterEach(() => jest.restoreAllMocks());
+
 test('a refuted guarantee fails the synthesis with the same report as the command line', () => {
   const chart = new Chart(Testing.app(), 'shop');
   quorum(chart);

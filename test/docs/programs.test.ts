@@ -87,5 +87,9 @@ test.each(PROGRAMS.filter(isTest))('the tests of $page pass', ({ text }) => {
     ),
   });
   expect(names).toHaveLength(4);
-  expect(snapshots).toEqual([expect.stringContaining('postgres:17'), expect.stringContaining('orders-2')]);
+  expect(snapshots).toEqual([
+    expect.stringContaining('postgres:17'),
+    expect.stringContaining('✓ order'),
+    expect.stringContaining('orders-2'),
+  ]);
 });

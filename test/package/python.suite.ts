@@ -33,7 +33,11 @@ test('Proof.in_synth accepts a correct chart and fails the synthesis of a broken
       .replace('from cdk8s_stateful import', '$& Proof,')
       .replace('app.synth()', `${edit}\nProof.in_synth(chart, scenarios=["bootstrap"])\napp.synth()`);
   writeFileSync(join(folder, 'proved.py'), proved(''));
-  expect(run(inside('python'), ['proved.py'], folder, QUIET)).toEqual({ status: 0, stdout: '', stderr: '' });
+  expect(run(inside('python'), ['proved.py'], folder, QUIET)).toEqual({
+    status: 0,
+    stdout: '',
+    stderr: expect.stringContaining('✓ storage'),
+  });
   const noService =
     'ApiObject.of(chart.node.find_child("db")).add_json_patch(JsonPatch.replace("/spec/serviceName", "nowhere"))';
   writeFileSync(join(folder, 'refuted.py'), proved(noService));
