@@ -124,7 +124,10 @@ describe('a certificate', () => {
   test('rolls for PostgreSQL with failover', () => {
     const [added, removed] = switches({ engine: Engine.postgresql({ version: '17', ...FAILOVER }) });
     expect(added.filter((row) => !row.startsWith('ROLLS'))).toEqual([expect.stringMatching(/^CHANGES db clients: /)]);
-    expect(removed.filter((row) => !row.startsWith('CHANGES db config: '))).toEqual([expect.stringMatching(/^ROLLS/)]);
+    expect(removed.filter((row) => !row.startsWith('CHANGES db config: '))).toEqual([
+      expect.stringMatching(/^ROLLS/),
+      expect.stringMatching(/^ROLLS db caution: .* the last standby/),
+    ]);
   });
 
   test('rolls for PostgreSQL without failover, and the plan says when clients can encrypt', () => {
