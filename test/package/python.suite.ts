@@ -40,7 +40,8 @@ test('Proof.in_synth accepts a correct chart and fails the synthesis of a broken
   });
   const noService =
     'ApiObject.of(chart.node.find_child("db")).add_json_patch(JsonPatch.replace("/spec/serviceName", "nowhere"))';
-  writeFileSync(join(folder, 'refuted.py'), proved(noService));
+  // A single server has no peers that need its name.
+  writeFileSync(join(folder, 'refuted.py'), proved(noService).replace('replicas=1', 'replicas=3'));
   const refuted = run(inside('python'), ['refuted.py'], folder, QUIET);
   expect(refuted.status).toBe(1);
   expect(refuted.stderr).toContain('network/governing-service');
