@@ -75,6 +75,12 @@ const SHARED_SETTINGS = {
  */
 const READINESS = '/readiness?mode=write&lag=1GB';
 
+/**
+ * After its ServiceAccount was replaced, a pod gets 401 until the kubelet renews its token. Patroni would take that for a
+ * lost lock. A retried status counts as an API server that is down, to which `failsafe_mode` applies.
+ */
+const RETRY_UNAUTHORIZED = { retriable_http_codes: [401] };
+
 /** Patroni's shortest lock: with its default of 30 seconds, a lost node pauses writes for up to 40. */
 const SHORT_LOCK = { ttl: 20, loop_wait: 4, retry_timeout: 8 };
 
@@ -274,9 +280,9 @@ export class Patroni extends Postgresql {
     const onRole = `sh ${PINNED}/on-role.sh`;
     return {
       scope: workload.name,
-      // After its ServiceAccount was replaced, a pod gets 401 until the kubelet renews its token. Patroni would take that
-      // for a lost lock. A retried status counts as an API server that is down, to which `failsafe_mode` applies.
-      kubernetes: { labels: {}, scope_label: SCOPE_LABEL, role_label: ROLE_LABEL, retriable_http_codes: [401] },
+      kubernetes: { labels: {}, scope_label: SCOPE_LABEL, role_label: ROLE_LABEL, ...RETRY_UNAUTHORIZED },
+      // A reload reads it from here: reload_config in patroni/dcs/kubernetes.py gets the whole configuration.
+      ...RETRY_UNAUTHORIZED,
       restapi: { listen: `*:${API_PORT}`, ...(request.tls ? { certfile, keyfile } : {}) },
       // With a certfile, `insecure` still checks the authority, and only leaves out the host name (patroni/request.py).
       // Members reach each other's API by address, which the certificate does not have.
