@@ -81,16 +81,17 @@ test('the slot of a standby that stays away is dropped, although max_slot_wal_ke
 
 test('after a wrong key has filled all volumes, a valid one is enough', async () => {
   const { cluster, pods } = site();
-  const { primary } = await rolesOf(site());
+  await rolesOf(site());
   const key = readSecret(cluster, 'store');
   cluster.setSecret('store', { ...key, AWS_SECRET_ACCESS_KEY: 'wrong' });
   for (const pod of pods) cluster.fillClaim(`data-${pod}`, 0.2);
-  const isFull = (pod: string) => cluster.pod(pod).metadata.annotations['cdk8s-stateful/refusal']?.includes('is full');
-  await cluster.until('all volumes are full', async () => {
-    for (const pod of pods) await endSegment(pod);
-    return isFull(primary) && pods.filter(isFull).length > 1;
+  let failedRounds = 0;
+  await cluster.until('no server takes writes any more', async () => {
+    const results = await Promise.all(pods.map(endSegment));
+    failedRounds = results.some(({ status }) => status === 0) ? 0 : failedRounds + 1;
+    if (failedRounds > 0) await pause(5);
+    return failedRounds > 12;
   });
-  await pause(45);
   await untilDiagnosed(site(), 'has WAL that the bucket has not taken');
   const readLog = (await advisedCommands(cluster)).find((command) => command.includes('logs '));
   expect(await cluster.type(readLog!)).toContain('403');
