@@ -19,12 +19,14 @@ const idOf = ({ kind, metadata }: any): string => `${kind} ${metadata.name.repla
 const SERVERS_ACCOUNT = 'ServiceAccount orders';
 const IDS = builtIn(synthesized(PROGRAM)).map(idOf);
 
+/** In seconds: until the kubelet or the API server's cache of tokens has noticed, and until Patroni's lock has expired. */
+const ABSENCE: { readonly [what: string]: number | undefined } = { 'ConfigMap': 12, 'ServiceAccount': 12, 'Role orders': 40 };
+
 async function replace(id: string): Promise<void> {
   const { cluster, objects } = site();
   const object = objects.find((each) => idOf(each) === id);
   await cluster.type(`kubectl delete ${object.kind} ${object.metadata.name}`);
-  // The kubelet and the API server's cache of tokens notice these two kinds within ten seconds.
-  await pause(['ConfigMap', 'ServiceAccount'].includes(object.kind) ? 12 : 2);
+  await pause(ABSENCE[id] ?? ABSENCE[object.kind] ?? 1);
   applyWithJobs(cluster, [object]);
 }
 
@@ -61,7 +63,10 @@ test(`${SERVERS_ACCOUNT}: the primary goes on, and fails over and backs up with 
   const positions = () =>
     site().pods.map((pod) => JSON.parse(cluster.pod(pod).metadata.annotations.status).xlog_location);
   const position = Number(await ask(cluster, primary, "SELECT pg_current_wal_lsn() - '0/0'"));
-  await cluster.until('each member reports again', () => positions().every((each) => each >= position));
+  await cluster.until('each member reports again', () => {
+    expect(cluster.areReady(primary)).toBe(true);
+    return positions().every((each) => each >= position);
+  });
   expect(await started()).toBe(before);
   await cluster.delete(primary);
   await rolesOf(site());

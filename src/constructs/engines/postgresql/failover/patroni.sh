@@ -12,4 +12,11 @@ FURTHER_STATE="current_setting('primary_conninfo'), current_setting('synchronous
 # Pods of releases before 1.4.0 lack this file.
 if [ -e "$here/watch-member.sh" ]; then sh "$here/watch-member.sh" & fi
 if [ -e "$here/take-backups.sh" ]; then sh "$here/take-backups.sh" & fi
-exec patroni "$PATRONICTL_CONFIG_FILE"
+# In the user's image, `patroni` may be a wrapper, or belong to another Python.
+python=$(dirname "$(command -v patroni)")/python3
+if [ ! -x "$python" ]; then exec patroni "$PATRONICTL_CONFIG_FILE"; fi
+launcher=${PATRONICTL_CONFIG_FILE%/*}/run-patroni.py
+cat > "$launcher" << 'END'
+#include run-patroni.py
+END
+exec "$python" "$launcher" "$PATRONICTL_CONFIG_FILE"
