@@ -20,7 +20,11 @@ const SERVERS_ACCOUNT = 'ServiceAccount orders';
 const IDS = builtIn(synthesized(PROGRAM)).map(idOf);
 
 /** In seconds: until the kubelet or the API server's cache of tokens has noticed, and until Patroni's lock has expired. */
-const ABSENCE: { readonly [what: string]: number | undefined } = { 'ConfigMap': 12, 'ServiceAccount': 12, 'Role orders': 40 };
+const ABSENCE: { readonly [what: string]: number | undefined } = {
+  'ConfigMap': 12,
+  'ServiceAccount': 12,
+  'Role orders': 40,
+};
 
 async function replace(id: string): Promise<void> {
   const { cluster, objects } = site();
