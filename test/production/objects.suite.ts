@@ -77,3 +77,16 @@ test(`${SERVERS_ACCOUNT}: the primary goes on, and fails over and backs up with 
   await expectNextWrite(site(), rows);
   await backUp(site());
 });
+
+test(`${SERVERS_ACCOUNT}: if a standby is lost meanwhile, the step of diagnose brings a primary back`, async () => {
+  const { cluster } = site();
+  await expectNextWrite(site(), rows);
+  // New pods have tokens that the kubelet does not renew during this test.
+  await replace('StatefulSet orders');
+  const { other } = await rolesOf(site());
+  await replace(SERVERS_ACCOUNT);
+  await cluster.powerOff(other);
+  await followDiagnosis(cluster, /delete pod orders-\d orders-\d/, async () => cluster.bringBack(other));
+  await rolesOf(site());
+  await expectNextWrite(site(), rows);
+});
