@@ -412,6 +412,17 @@ export const EXPECTATIONS: readonly Expectation[] = [
     answers: ['-', 'nothing', '-'],
     reason: 'The manifests of the sample stay the same. With declared databases, the servers may restart.',
   },
+  {
+    names: ['cdk8s-stateful@1.4.0'],
+    engines: ['valkey'],
+    answers: ['-', 'rolls', '-'],
+    reason: 'The start script changes.',
+  },
+  {
+    names: ['cdk8s-stateful@1.4.0'],
+    answers: ['-', 'nothing', '-'],
+    reason: 'The manifests of the sample stay the same. PostgreSQL with failover restarts.',
+  },
 ];
 
 export function findExpectation(engine: Descriptor, name: string): Expectation {

@@ -270,7 +270,7 @@ export const rowOf = (engine: Descriptor, name: string): Row =>
 
 /** The rows for an update of this library, each with the release that it starts from. */
 export const LIBRARY_ROWS = new Map(
-  ['1.0.0', '1.1.0', '1.2.0', '1.3.0'].map((release) => [`cdk8s-stateful@${release}`, release]),
+  ['1.0.0', '1.1.0', '1.2.0', '1.3.0', '1.4.0'].map((release) => [`cdk8s-stateful@${release}`, release]),
 );
 
 export const rowNames = ({ name }: Descriptor): string[] => [
