@@ -1,4 +1,5 @@
 /** Goal: backups start by themselves, and a restore gives the right rows or a refusal whose remedy works. */
+import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -65,6 +66,11 @@ onLoopback(
     expect(expectFailure(await primary.pod.run('pgbackrest'))).toContain('(pgbackrest-not-copied)');
   },
 );
+
+onLoopback('the stored bucket of release 1.4.0 is restored', async (loopback) => {
+  execFileSync('tar', ['-xf', join(__dirname, '../released/1.4.0/buckets/continuous.tar'), '-C', loopback.bucket]);
+  expect(await outcomeOf(loopback, from({ encryptionSecretName: 'passphrase' }))).toBe('1 2 3');
+});
 
 onLoopback('a store that does not answer makes the archiver fail, which the alert counts', async (loopback) => {
   const primary = await Server.found(loopback);

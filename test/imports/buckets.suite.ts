@@ -1,4 +1,5 @@
 /** Goal: dumps reach each kind of store and come back, with BusyBox and rclone, and only needless ones expire. */
+import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { Server } from 'node:http';
 import { join } from 'node:path';
@@ -111,6 +112,13 @@ test.each(['MinIO', 'Azurite with a key', 'Azurite with tokens', 'fake-gcs-serve
     expect(await download({ ...ENCRYPTED, file: fileOfAge(30) }, { store })).toMatch(/^1: .*backup-missing/s);
   },
 );
+
+test('the stored encrypted dump of release 1.4.0 is read', async () => {
+  execFileSync('tar', ['-xf', join(__dirname, '../released/1.4.0/buckets/dump.tar'), '-C', sandbox.folder]);
+  await mirror('stored');
+  expect(await download(ENCRYPTED)).toMatch(/^0: /);
+  expect(await takeDownloaded()).toBe('db-20270102T000000Z.sql.gz');
+});
 
 test('a key that cannot read also uploads a dump in several parts', async () => {
   await sandbox.run(`mkdir -p scratch; truncate -s 210M scratch/${fileOfAge(0)}`);
