@@ -10,6 +10,7 @@ const FOLDER = join(__dirname, '../../docs/reference/guarantees');
 
 const LEFT_OUT = [
   // Their pages show limits of Kubernetes, which fail no run of `prove` either.
+  'availability/standby',
   'order/update',
   'rollout/recovers',
   'storage/released',
