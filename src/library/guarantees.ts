@@ -7,7 +7,7 @@ import { guaranteesSnapshot } from '../report/prove/snapshot';
 import { text } from '../report/prove/text';
 
 /**
- * What is proved about each StatefulSet, and its limits, as text for `toMatchSnapshot()`. It has no versions and no
+ * The proved guarantees and limits of each StatefulSet, as text for `toMatchSnapshot()`. It has no versions and no
  * numbers of states, so an update of the library changes it only if an answer changes.
  *
  * @throws if the manifests cannot be read

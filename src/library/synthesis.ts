@@ -19,7 +19,7 @@ export interface SynthesisOptions extends Omit<ProveOptions, 'cluster'> {
 
 export interface SynthesisProof {
   readonly isProved: boolean;
-  /** What was proved, or else why the charts are not. */
+  /** The list of proved guarantees, or else the report of the failures. */
   readonly text: string;
 }
 

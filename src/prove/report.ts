@@ -180,7 +180,7 @@ export interface Statement {
   };
 }
 
-/** What was proved about a set. Failures, suggestions and accepted findings are not repeated here. */
+/** The proved guarantees and limits of a set. Failures, suggestions and accepted findings are not repeated here. */
 export interface Summary {
   readonly statements: readonly Statement[];
   /** The states of the explorations that proved something. */

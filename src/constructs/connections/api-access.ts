@@ -31,7 +31,7 @@ export const RESTRICTED = {
   seccompProfile: { type: 'RuntimeDefault' },
 };
 
-/** Where the clients of Kubernetes look for a token. */
+/** The directory in which the clients of Kubernetes look for a token. */
 export const DEFAULT_TOKEN_FOLDER = '/var/run/secrets/kubernetes.io/serviceaccount';
 
 /** `automountServiceAccountToken` would give the token to all containers of the pod. */

@@ -80,7 +80,7 @@ const aboutBrokenImage = ({ guarantee, diagnostic }: RefutedCell): string | unde
     ? 'pods with a broken image can stay after its fix is applied: then delete them'
     : undefined;
 
-/** What each guarantee about ready pods protects. */
+/** The members that each guarantee about ready pods protects. */
 const AT_STAKE: { readonly [guarantee: string]: string } = {
   'availability/quorum': 'the majority',
   'availability/standby': 'the last standby',

@@ -27,7 +27,7 @@ export interface Section {
   readonly remarks: readonly string[];
 }
 
-/** What was proved about a set that passes. */
+/** The list of guarantees of a set that passes. */
 export interface GuaranteesView {
   readonly lines: readonly {
     readonly tone: Tone;
