@@ -294,6 +294,14 @@ export const SUITES: readonly Suite[] = [
     files: ['production/*.suite.ts'],
   },
   {
+    name: 'counterexamples',
+    checks: '[each kind of counterexample](../docs/reference/readiness.md#on-real-servers) of seven engines, typed on real nodes',
+    when: 'nightly',
+    minutes: 70,
+    needs: ['nodes', 'go'],
+    files: ['counterexamples/*.suite.ts'],
+  },
+  {
     name: 'continuous',
     checks:
       '[continuous backups](../docs/reference/continuous-backups.md) with the real scripts, PostgreSQL and pgBackRest, as processes',

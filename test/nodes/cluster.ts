@@ -35,6 +35,8 @@ export class Cluster {
   public absence = 0;
   /** Names of pods that are not replaced when they are deleted. */
   public readonly absent = new Set<string>();
+  /** Images that no node gets, so that their pull fails. */
+  public readonly missingImages = new Set<string>();
   private readonly own: Namespace;
   private readonly claims: Claims;
   /** By uid, for as long as the API has them. */
@@ -128,6 +130,7 @@ export class Cluster {
   /** Puts stand-ins on the nodes. `apply` does that by itself; a pod from elsewhere would first fail to pull. */
   public load(...images: readonly string[]): void {
     for (const name of this.own.isLocal ? images : []) {
+      if (this.missingImages.has(name)) continue;
       if (!this.images.has(name)) this.own.machine.load(name, this.props.imageOf(name));
       this.images.add(name);
     }

@@ -22,7 +22,7 @@ export interface Measurement {
 
 export interface Event {
   /** The table of test/engines/README.md, or docs/reference/edits.md. */
-  readonly table: 'engine' | 'busy' | 'disasters' | 'failover' | 'restarts' | 'anomalies' | 'edits';
+  readonly table: 'engine' | 'busy' | 'disasters' | 'failover' | 'restarts' | 'anomalies' | 'edits' | 'counterexamples';
   /** The engine with the version that runs: 'etcd 3.7.1'. */
   readonly server: string;
   readonly event: string;

@@ -1,0 +1,4 @@
+import { typeCounterexamples } from './counterexamples';
+import { ETCD } from '../engines/etcd/target';
+
+typeCounterexamples(ETCD);

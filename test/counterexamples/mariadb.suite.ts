@@ -1,0 +1,4 @@
+import { typeCounterexamples } from './counterexamples';
+import { MARIADB } from '../engines/mariadb/target';
+
+typeCounterexamples(MARIADB);

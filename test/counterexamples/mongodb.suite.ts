@@ -1,0 +1,4 @@
+import { typeCounterexamples } from './counterexamples';
+import { MONGODB } from '../engines/mongodb/target';
+
+typeCounterexamples(MONGODB);

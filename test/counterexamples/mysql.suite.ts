@@ -1,0 +1,4 @@
+import { typeCounterexamples } from './counterexamples';
+import { MYSQL } from '../engines/mysql/target';
+
+typeCounterexamples(MYSQL);

@@ -1,0 +1,4 @@
+import { typeCounterexamples } from './counterexamples';
+import { RABBITMQ } from '../engines/rabbitmq/target';
+
+typeCounterexamples(RABBITMQ);

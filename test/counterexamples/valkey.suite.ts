@@ -1,0 +1,4 @@
+import { typeCounterexamples } from './counterexamples';
+import { VALKEY } from '../engines/valkey/target';
+
+typeCounterexamples(VALKEY);
