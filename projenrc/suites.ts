@@ -295,7 +295,8 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'counterexamples',
-    checks: '[each kind of counterexample](../docs/reference/readiness.md#on-real-servers) of seven engines, typed on real nodes',
+    checks:
+      '[each kind of counterexample](../docs/reference/readiness.md#on-real-servers) of seven engines, typed on real nodes',
     when: 'nightly',
     minutes: 70,
     needs: ['nodes', 'go'],

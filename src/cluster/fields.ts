@@ -217,7 +217,10 @@ export const nodeState = (index: number) => NODE_STATE + index;
 export const released = (place: number) => RELEASED + place;
 /** The ordinal whose data a static volume has, plus one, or 0. */
 export const holds = (place: number) => HOLDS + place;
-/** The ordinals whose processes ran when this one's stopped, as bits. Stored on its volume. */
+/**
+ * The ordinals whose processes ran when this one's stopped, as bits. Under READY_PRIMARY it is 1 if any of them had the
+ * latest writes. Stored on its volume.
+ */
 export const peersOfLastRun = (slot: number) => PEERS + slot;
 /** 1 if the garbage collector has seen that the claim's owner is gone, and will delete the claim. */
 export const collecting = (index: number) => COLLECTING + index;

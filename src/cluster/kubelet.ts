@@ -10,7 +10,9 @@ import {
   READY_ORDINAL_0,
   READY_PEERS,
   READY_PREDECESSOR,
+  READY_PRIMARY,
   READY_SELF,
+  remembersPeers,
 } from './problem';
 import { begin, end, get, put } from './row';
 import { canAttach } from './volumes';
@@ -49,6 +51,14 @@ function hasPeersOfLastRun(i: number, names: boolean): boolean {
   return true;
 }
 
+const hasLatestWrites = (j: number): boolean => get(f.peersOfLastRun(j)) === 0;
+
+function hasPrimary(i: number, names: boolean): boolean {
+  if (hasLatestWrites(i)) return true;
+  for (let j = 0; j < problem.slots; j++) if (hasLatestWrites(j) && isPeerOf(i, j, names)) return true;
+  return false;
+}
+
 /**
  * Whether the readiness probe of ordinal i can succeed now. Only READY_SELF is independent of the other ordinals; the
  * other models name a position or count, so they get no proof for every replica count.
@@ -67,6 +77,8 @@ export function canBeReady(i: number, names: boolean): boolean {
       return hasMajority(i, names);
     case READY_PEERS:
       return hasPeersOfLastRun(i, names);
+    case READY_PRIMARY:
+      return hasPrimary(i, names);
     case READY_NEVER:
       return false;
     default:
@@ -79,10 +91,12 @@ export function canBeReady(i: number, names: boolean): boolean {
  * keeps waiting for those.
  */
 export function rememberPeers(i: number): void {
-  if (problem.readiness !== READY_PEERS || get(f.phase(i)) !== f.RUNNING || get(f.peersOfLastRun(i)) !== 0) return;
+  if (!remembersPeers(problem.readiness) || get(f.phase(i)) !== f.RUNNING || get(f.peersOfLastRun(i)) !== 0) return;
   let peers = 0;
   for (let j = 0; j < problem.slots; j++) {
-    if (j !== i && get(f.phase(j)) === f.RUNNING && isReachable(j)) peers |= 1 << j;
+    if (j === i || get(f.phase(j)) !== f.RUNNING || !isReachable(j)) continue;
+    if (problem.readiness === READY_PEERS) peers |= 1 << j;
+    else if (hasLatestWrites(j)) peers = 1;
   }
   put(f.peersOfLastRun(i), peers);
 }

@@ -10,6 +10,7 @@ import {
   EDIT_WHEN_DELETED,
   EDIT_WHEN_SCALED,
   READY_PEERS,
+  remembersPeers,
 } from './problem';
 import type { Problem } from './problem';
 import { mergesBudgets } from './reductions';
@@ -195,7 +196,12 @@ function allocatePods({ newBundle, variable, field, alias }: Allocator, problem:
     field(f.node(i), nodes > 0, nodes, 0);
     field(f.attached(i), nodes > 0 && claims > 0 && singleNode, nodes, 0);
     field(f.podOwner(i), deletesSet, f.OF_AN_EARLIER_SET, 0);
-    field(f.peersOfLastRun(i), problem.readiness === READY_PEERS, 2 ** slots - 1, 0);
+    field(
+      f.peersOfLastRun(i),
+      remembersPeers(problem.readiness),
+      problem.readiness === READY_PEERS ? 2 ** slots - 1 : 1,
+      0,
+    );
     for (let k = i * claims; k < (i + 1) * claims; k++) {
       newBundle();
       variable(f.claim(k), f.CLAIM_BOUND);

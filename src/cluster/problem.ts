@@ -15,6 +15,8 @@ export const READY_MAJORITY = 3;
 export const READY_PEERS = 4;
 /** The pod never becomes ready, such as one whose init container waits for the DNS name of its own pod. */
 export const READY_NEVER = 5;
+/** A member with the latest writes must be running: one that kept running, has rejoined, or was the last to stop. */
+export const READY_PRIMARY = 6;
 /** The condition, beyond its own process, under which a pod becomes ready. */
 export type ReadinessModel =
   | typeof READY_SELF
@@ -22,7 +24,11 @@ export type ReadinessModel =
   | typeof READY_PREDECESSOR
   | typeof READY_MAJORITY
   | typeof READY_PEERS
-  | typeof READY_NEVER;
+  | typeof READY_NEVER
+  | typeof READY_PRIMARY;
+
+/** Whether a member's volume records that others ran when it stopped. */
+export const remembersPeers = (model: ReadinessModel): boolean => model === READY_PEERS || model === READY_PRIMARY;
 
 /** Names of all pods with an address resolve: the governing Service publishes addresses that are not ready. */
 export const NAMES_PUBLISHED = 0;

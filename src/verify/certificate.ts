@@ -25,7 +25,7 @@ import {
   NAMES_NEVER,
   type Names,
   type Problem,
-  READY_NEVER,
+  READY_PRIMARY,
   type ReadinessModel,
   SEVERAL_BUDGETS,
 } from '../cluster/problem';
@@ -143,7 +143,7 @@ const PROBLEM: Shape<Problem> = record<Problem>({
   ...fields(ordinals, 'slots', 'replicas', 'partition', 'autoscalesFrom', 'autoscalesTo'),
   ...fields(count, 'peers', 'maxUnavailable', 'budgetAmount'),
   claims: whole(0, MOST_CLAIMS),
-  readiness: whole<ReadinessModel>(0, READY_NEVER),
+  readiness: whole<ReadinessModel>(0, READY_PRIMARY),
   templates: whole(1, MOST_TEMPLATES),
   brokenTemplates: whole(0, 2 ** MOST_TEMPLATES - 1),
   edits: list(EDIT, MOST_EDITS),

@@ -58,7 +58,7 @@ test('each command of the page is one of these probes', () => {
 });
 
 test('the page has all models and all engines', () => {
-  expect(models.slice(2).map(([name]) => codes(name)[0])).toEqual(READINESS_MODELS);
+  expect(models.slice(2).map(([name]) => codes(name)[0])).toEqual([...READINESS_MODELS, 'primary']);
   const images = rows.flatMap(([image]) => codes(image));
   // Other images with Galera are known for their quorum only.
   expect(

@@ -17,6 +17,7 @@ import {
   READY_ORDINAL_0,
   READY_PEERS,
   READY_PREDECESSOR,
+  READY_PRIMARY,
 } from '../../src/cluster/problem';
 import { promela } from '../../src/export/promela';
 import { GUARANTEES, monitorsFor } from '../../src/prove/question/guarantees';
@@ -169,6 +170,11 @@ const SAFETY: readonly (readonly [name: string, change: Partial<Problem>, broken
   [
     'a member that waits for the peers of its last run',
     parallel({ ...TWO, readiness: READY_PEERS, ...script(edit(EDIT_DELETE_ALL_PODS)) }),
+    ['order/create'],
+  ],
+  [
+    'a member that waits for a primary',
+    parallel({ ...TWO, readiness: READY_PRIMARY, ...script(edit(EDIT_DELETE_ALL_PODS)) }),
     ['order/create'],
   ],
   ['the window for every replica count', WINDOW, ['availability/quorum']],

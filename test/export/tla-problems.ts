@@ -56,6 +56,7 @@ export const PROBLEMS: readonly (readonly [name: string, problem: Problem])[] = 
   Predecessor: { readiness: p.READY_PREDECESSOR, parallel: true, settled: false, faults },
   OrdinalZero: { readiness: p.READY_ORDINAL_0, names: p.NAMES_NEVER, parallel: true, settled: false, faults },
   Peers: { readiness: p.READY_PEERS, edits: [edit(p.EDIT_DELETE_ALL_PODS)], faults },
+  Primary: { ...two, readiness: p.READY_PRIMARY, parallel: true, faults: 2 },
   PeersParallel: { ...two, readiness: p.READY_PEERS, parallel: true, faults: 2 },
   NoGracePeriod: { noGracePeriod: true, edits: [edit(p.EDIT_REPLICAS, 2), edit(p.EDIT_REPLICAS, 3)], faults },
   NoBlock: { ...two, ...roll, noRollingUpdateBlock: true, faults },

@@ -1,6 +1,6 @@
 import * as f from '../../cluster/fields';
 import { type Layout, layoutOf } from '../../cluster/layout';
-import { type Problem, READY_PEERS } from '../../cluster/problem';
+import { type Problem, remembersPeers } from '../../cluster/problem';
 
 /**
  * A problem, and which parts of its state can vary. The other parts are constants, as in the rows of
@@ -62,7 +62,7 @@ export function modelOf(problem: Problem, guarantees: readonly string[]): Model 
     claimsGo: problem.claims > 0 && has(f.claimDeleting(0)),
     collecting: problem.claims > 0 && has(f.collecting(0)),
     leftovers: has(f.leftover(0)),
-    peers: problem.readiness === READY_PEERS,
+    peers: remembersPeers(problem.readiness),
     waits: has(f.unseenPod(0)),
     queue: has(f.QUEUED),
     status,

@@ -10,6 +10,7 @@ import {
   READY_ORDINAL_0,
   READY_PEERS,
   READY_PREDECESSOR,
+  READY_PRIMARY,
   READY_SELF,
 } from '../../cluster/problem';
 
@@ -139,6 +140,10 @@ function canBeReady({ readiness, names, slots, peers }: Problem): string {
       return `(${upTo(slots)
         .map((j) => `(!((peers_of_last_run[p] >> ${j}) & 1) || ${isPeer(j)})`)
         .join(' && ')})`;
+    case READY_PRIMARY:
+      return `(${upTo(slots)
+        .map((j) => `(peers_of_last_run[${j}] == 0 && ${isPeer(j)})`)
+        .join(' || ')})`;
     case READY_NEVER:
       return '0';
     default:
@@ -146,8 +151,11 @@ function canBeReady({ readiness, names, slots, peers }: Problem): string {
   }
 }
 
+const ADD_PEER = '-> peers_of_last_run[p] = peers_of_last_run[p] | (1 << j)';
+const FALL_BEHIND = '&& peers_of_last_run[j] == 0 -> peers_of_last_run[p] = 1';
+
 /** A member remembers the peers of its last run, unless it still waits for those of an earlier one. */
-export const rememberPeers = ({ peers }: Model): string =>
+export const rememberPeers = ({ peers, problem }: Model): string =>
   when(
     peers,
     `
@@ -156,7 +164,7 @@ inline remember_peers(p) {
   :: phase[p] == RUNNING && peers_of_last_run[p] == 0 ->
      for (j : 0 .. SLOTS - 1) {
        if
-       :: j != p && phase[j] == RUNNING -> peers_of_last_run[p] = peers_of_last_run[p] | (1 << j)
+       :: j != p && phase[j] == RUNNING ${problem.readiness === READY_PRIMARY ? FALL_BEHIND : ADD_PEER}
        :: else
        fi
      }

@@ -24,7 +24,7 @@ WhenDeletedDelete == FALSE        \* persistentVolumeClaimRetentionPolicy.whenDe
 Revisions == 0 .. 1               \* all revisions
 Broken == {}                      \* revisions whose pods cannot start
 \* The pods that must run before a pod can become ready: "self" (no others), "ordinal 0", "predecessor", "majority",
-\* "peers" (those that ran when it stopped); or "never" if it cannot become ready at all.
+\* "peers" (those that ran when it stopped), "primary" (one with the latest writes); or "never".
 Readiness == "self"
 Peers == 3                        \* configured cluster size: "majority" needs more than half of it
 Names == "published"              \* pod names resolve: "published" always, "when ready", or "never"
@@ -544,6 +544,7 @@ CanBeReady(i) ==
     [] Readiness = "predecessor" -> i > 0 => pods[i - 1].ready /\ Resolves(i - 1)
     [] Readiness = "majority" -> 2 * Cardinality({j \in Ordinals : Reaches(i, j)}) > Peers
     [] Readiness = "peers" -> \A j \in peers[i] : Reaches(i, j)
+    [] Readiness = "primary" -> \E j \in Ordinals : peers[j] = {} /\ Reaches(i, j)
     [] Readiness = "never" -> FALSE
 
 KubeletReady(i) ==
@@ -562,10 +563,13 @@ BecomeAvailable(i) ==
   /\ Step(Wake([Now EXCEPT !.pods[i].available = TRUE]))
 
 \* The peers that pod i remembers when it stops now. It forgets them when it is ready again.
+\* Under "primary" it does not matter which they were, so {0} stands for any with the latest writes.
 Remembered(i) ==
-  IF Readiness = "peers" /\ pods[i].phase = "Running" /\ peers[i] = {}
-  THEN {j \in Ordinals \ {i} : pods[j].phase = "Running"}
-  ELSE peers[i]
+  LET running == {j \in Ordinals \ {i} : pods[j].phase = "Running"}
+  IN IF pods[i].phase # "Running" \/ peers[i] # {} THEN peers[i]
+     ELSE IF Readiness = "peers" THEN running
+     ELSE IF Readiness = "primary" /\ \E j \in running : peers[j] = {} THEN {0}
+     ELSE {}
 
 \* The pod object is removed only after its process has ended (status_manager.go: canBeDeleted).
 KubeletStop(i) ==
@@ -585,7 +589,7 @@ PodUnready(i) == Lives(i) /\ pods[i].ready /\ Fault(Wake([Now EXCEPT !.pods[i] =
 
 \* A container crashes. This differs from a failed probe only if the pod needs its peers to start again.
 PodCrashed(i) ==
-  /\ Readiness = "peers" /\ Lives(i) /\ pods[i].ready
+  /\ Readiness \in {"peers", "primary"} /\ Lives(i) /\ pods[i].ready
   /\ Fault(Wake([Now EXCEPT !.pods[i] = Unready(@), !.peers[i] = Remembered(i)]))
 
 \* The pod fails or is evicted.

@@ -1,7 +1,7 @@
 import * as p from '../../cluster/problem';
 import type { Problem } from '../../cluster/problem';
 
-const READINESS = ['self', 'ordinal 0', 'predecessor', 'majority', 'peers', 'never'];
+const READINESS = ['self', 'ordinal 0', 'predecessor', 'majority', 'peers', 'never', 'primary'];
 const NAMES = ['published', 'when ready', 'never'];
 
 /** The names of edits in StatefulSet.tla. It does not model the other kinds. */

@@ -11,8 +11,8 @@ import {
   type Problem,
   READY_MAJORITY,
   READY_ORDINAL_0,
-  READY_PEERS,
   READY_SELF,
+  remembersPeers,
   SEVERAL_BUDGETS,
 } from '../../cluster/problem';
 import type { Traits } from '../../subject/traits';
@@ -97,7 +97,7 @@ export const fewerFollowers = (set: Traits, count = FIVE): Partial<Problem> =>
  * creates each missing pod without waiting for another, so such a member waits forever only for a pod that never runs.
  */
 export const findsPeers = ({ parallel, readiness, problem, exploresAllPeers }: Traits): boolean =>
-  !exploresAllPeers && parallel && readiness.model === READY_PEERS && problem.names === NAMES_PUBLISHED;
+  !exploresAllPeers && parallel && remembersPeers(readiness.model) && problem.names === NAMES_PUBLISHED;
 
 /**
  * Three such members stand for more while no template changes and none is scaled away: whether a pod runs then depends

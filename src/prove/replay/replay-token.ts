@@ -1,7 +1,7 @@
 import { RequestError } from '../../base/request';
 import { FAULT_INTERRUPTED, FAULT_REFUSED, USER, actorOf, isSync, objectOf } from '../../cluster/label';
 import { modelOf } from '../../cluster/model';
-import type { Problem } from '../../cluster/problem';
+import { type Problem, READY_PEERS } from '../../cluster/problem';
 import type { ClusterOptions } from '../../environment/options';
 import type { Manifests } from '../../manifest/objects';
 import { type Subject, subjectWith } from '../../subject';
@@ -139,9 +139,20 @@ function settingOf(subject: Subject, pinned: PinnedRun): Setting {
   }
   const isFewer = pinned.replicas > 0 && pinned.replicas < subject.replicas;
   const explored = isFewer ? subjectWith(subject, pinned.replicas) : subject;
-  const released = problemOf({ ...explored, exploresAllPeers: true }, scenario, pinned.faults);
-  if (digestOf(released) === pinned.digest) return { subject: explored, problem: released };
-  return { subject: explored, problem: problemOf(explored, scenario, pinned.faults) };
+  const settings = [explored, ...asReleased(explored)].map((each) => ({
+    subject: each,
+    problem: problemOf(each, scenario, pinned.faults),
+  }));
+  return settings.find(({ problem }) => digestOf(problem) === pinned.digest) ?? settings[0];
+}
+
+/** The set as 1.4.0 modelled it, and as the releases before did. */
+function asReleased(subject: Subject): Subject[] {
+  const { readiness, problem } = subject;
+  const unrefined: Subject = readiness.isRefined
+    ? { ...subject, readiness: { ...readiness, model: READY_PEERS }, problem: { ...problem, readiness: READY_PEERS } }
+    : subject;
+  return [unrefined, { ...unrefined, exploresAllPeers: true }];
 }
 
 /** Whether the run is possible and still violates the guarantee. */

@@ -1,6 +1,6 @@
 /** The words for each guarantee that is proved. Users have them in snapshots: change them only if they are wrong. */
 import { DRAINS, SCALE_DOWNS, UPDATES } from './evidence';
-import { NAMES_NEVER } from '../../cluster/problem';
+import { NAMES_NEVER, READY_PRIMARY } from '../../cluster/problem';
 import { podName, type Subject } from '../../subject';
 import { namesIn } from '../../subject/surroundings';
 import { EVERY_COUNT, type Topic } from '../report';
@@ -15,6 +15,8 @@ export interface Clause {
   readonly text: string;
   /** The same with the names of the pods. */
   readonly named?: string;
+  /** An event that breaks it on real servers, and that the model lacks. */
+  readonly unless?: string;
 }
 
 /** Reasons to say less than the cells of one guarantee would allow. */
@@ -111,14 +113,17 @@ function aboutStart({ replicas, notDecided }: Subject, doubts: Doubts): Clause[]
   ];
 }
 
-function aboutRollouts({ onDelete, notDecided }: Subject): Clause[] {
+function aboutRollouts({ onDelete, notDecided, readiness, replicas }: Subject): Clause[] {
   if (notDecided.length > 0) return [];
   const topic = 'rollout';
   const guarantee = 'rollout/converges';
+  // In the model, any standby that runs can take over. Patroni first has to make it synchronous.
+  const unless =
+    readiness.model === READY_PRIMARY && replicas > 1 ? 'a primary lost with no synchronous standby' : undefined;
   return [
     { topic, guarantee, scenarios: [EVERY_COUNT, ...UPDATES], applies: !onDelete, text: 'updates finish' },
-    { topic, guarantee, scenarios: [EVERY_COUNT, ...SCALE_DOWNS], text: 'scale-downs finish' },
-    { topic, guarantee: 'rollout/recovers', text: 'a corrected image replaces a broken one' },
+    { topic, guarantee, scenarios: [EVERY_COUNT, ...SCALE_DOWNS], text: 'scale-downs finish', unless },
+    { topic, guarantee: 'rollout/recovers', text: 'a corrected image replaces a broken one', unless },
   ];
 }
 

@@ -32,10 +32,11 @@ export function summaryOf(subject: Subject, { cells, internal }: SetReport, quer
   };
 }
 
-function ifProved({ topic, guarantee, scenarios, text, named }: Clause, cells: readonly Cell[]): Statement[] {
+function ifProved({ topic, guarantee, scenarios, text, named, unless }: Clause, cells: readonly Cell[]): Statement[] {
   if (!areProved(cells.filter(({ scenario }) => scenarios?.includes(scenario) ?? true))) return [];
   // Each proof of order assumes fresh caches, also for a set to which the scenario with stale ones does not apply.
   const exceptions = topic === 'order' ? [STALE_CACHES] : unique(cells.flatMap((cell) => exceptionOf(cell) ?? []));
+  if (unless !== undefined) exceptions.push(unless);
   return [
     {
       topic,

@@ -1,6 +1,6 @@
 /** The counterexamples that fail no run and are no suggestion, each with what to do. `plan` uses the same words. */
 import { DRAINS, exceptionOf, SCALE_DOWNS, UPDATES } from './evidence';
-import { READY_PEERS } from '../../cluster/problem';
+import { READY_PEERS, remembersPeers } from '../../cluster/problem';
 import { groupedBy } from '../../manifest/grouped';
 import type { Subject } from '../../subject';
 import { ORDER_UPDATE } from '../question/guarantees/order';
@@ -47,7 +47,9 @@ export function describeLimit(subject: Subject, cell: RefutedCell, occasion: Occ
   const { guarantee, diagnostic } = cell;
   const topic = occasion === 'drain' ? 'drain' : TOPIC_OF[guarantee.split('/')[0]];
   if (waitsForPeers(subject, cell)) {
-    return { topic, status: 'unknown', guarantee, text: aboutPeers(cell, occasion) };
+    return subject.readiness.model === READY_PEERS
+      ? { topic, status: 'unknown', guarantee, text: aboutPeers(cell, occasion) }
+      : { topic, status: 'limit', guarantee, text: aboutPrimary(cell) };
   }
   const limit = { topic, status: 'limit', guarantee } as const;
   const text = aboutDownMembers(subject, cell, occasion) ?? aboutBrokenImage(cell);
@@ -60,13 +62,16 @@ export function describeLimit(subject: Subject, cell: RefutedCell, occasion: Occ
 const withoutName = (text: string, { name }: Subject): string =>
   text.replace(/ of (?:StatefulSet )?([\w.-]+)/g, (whole, word) => (word === name ? ' of the StatefulSet' : whole));
 
-/**
- * In the model, such a member waits for all peers of its last run. Real servers often need only one that kept running.
- * Other causes of a stuck run have an entry in the runbook.
- */
+/** Other causes of a stuck run have an entry in the runbook. */
 const waitsForPeers = ({ parallel, readiness }: Subject, { counterexample, diagnostic }: RefutedCell): boolean =>
-  parallel && readiness.model === READY_PEERS && counterexample?.stuck === true && diagnostic.runbook === undefined;
+  parallel && remembersPeers(readiness.model) && counterexample?.stuck === true && diagnostic.runbook === undefined;
 
+const aboutPrimary = ({ guarantee }: Cell): string =>
+  guarantee === 'rollout/recovers'
+    ? 'if all pods get a broken image, its fix can stall: then delete the broken pods'
+    : 'a scale-down to pods that are down can leave no primary: then scale back';
+
+/** In the model, such a member waits for all peers of its last run. Real servers often need only one of them. */
 function aboutPeers({ guarantee }: Cell, occasion: Occasion | undefined): string {
   if (guarantee === 'rollout/recovers')
     return 'if two pods get a broken image, its fix may stall: then delete the broken pods';

@@ -7,7 +7,14 @@ import { type Fields, type Scene, isBroken, slotsOf } from './scene';
 import { kubectl } from '../../advice/kubectl';
 import * as f from '../../cluster/fields';
 import { canBeReady } from '../../cluster/kubelet';
-import { NAMES_NEVER, READY_MAJORITY, READY_ORDINAL_0, READY_PEERS, READY_PREDECESSOR } from '../../cluster/problem';
+import {
+  NAMES_NEVER,
+  READY_MAJORITY,
+  READY_ORDINAL_0,
+  READY_PEERS,
+  READY_PREDECESSOR,
+  READY_PRIMARY,
+} from '../../cluster/problem';
 import { read } from '../../cluster/row';
 
 /** The problems that keep a set from meeting its spec, in a state at rest, with commands to investigate them. */
@@ -145,6 +152,8 @@ function neededBy(scene: Scene, row: Int32Array, slot: number): string {
       return needs(names.pod(slot - 1), 'name does not resolve');
     case READY_MAJORITY:
       return needs(`a majority of the ${subject.replicas} replicas`, unnamed);
+    case READY_PRIMARY:
+      return needs('a pod with the latest writes', 'name does not resolve');
     case READY_PEERS:
       return needs('the peers of its last run', unnamed);
     default:

@@ -1,4 +1,5 @@
 import { looksAtAnswer, probeText } from './probe';
+import { refinedModel } from './refined';
 import { endlessWait, type Wait } from './waits';
 import {
   type ReadinessModel,
@@ -26,6 +27,8 @@ export interface Readiness {
   readonly peersByName: boolean;
   /** The wait that keeps its pods from ever becoming ready, if there is one. */
   readonly wait?: Wait;
+  /** Present if releases up to 1.4.0 took READY_PEERS instead, as their tokens still do. */
+  readonly isRefined?: true;
   /** The value of an annotation that is not a known model. */
   readonly unknown?: string;
 }
@@ -133,6 +136,8 @@ export function readinessOf(set: ManifestObject<StatefulSet>, manifests: Manifes
   }
   const annotated = set.object.metadata.annotations?.[READINESS_ANNOTATION];
   const known = MODELS.find(([name]) => name === annotated);
+  const refined = known?.[1] === READY_PEERS ? refinedModel(set.object) : undefined;
+  if (refined !== undefined) return { ...refined, peersByName: true, isRefined: true };
   if (known !== undefined) {
     return { model: known[1], text: `${known[0]} (from the annotation)`, peersByName: known[1] !== READY_SELF };
   }

@@ -1,6 +1,6 @@
 import { type Explanation, type Guarantee, POLICY } from './guarantee';
 import { kubectl } from '../../../advice/kubectl';
-import { NAMES_PUBLISHED, READY_MAJORITY, READY_PEERS } from '../../../cluster/problem';
+import { NAMES_PUBLISHED, READY_MAJORITY, READY_PEERS, READY_PRIMARY } from '../../../cluster/problem';
 import { type Subject, podName } from '../../../subject';
 import type { Endless, Wait } from '../../../subject/readiness/waits';
 import type { Scenario } from '../scenarios';
@@ -23,6 +23,7 @@ export const RESTARTS: Guarantee = {
 export function bootDeadlock(subject: Subject, scenario: Scenario): Explanation {
   if (subject.readiness.wait !== undefined) return endlessWait(subject, subject.readiness.wait);
   if (subject.readiness.model === READY_PEERS) return waitsForPeers(subject, scenario);
+  if (subject.readiness.model === READY_PRIMARY) return waitsForPrimary(subject, scenario);
   const first = podName(subject, 0);
   const second = podName(subject, 1);
   if (subject.readiness.model === READY_MAJORITY && !subject.parallel) {
@@ -88,6 +89,23 @@ function waitsForPeers(subject: Subject, scenario: Scenario): Explanation {
   };
 }
 
+const DELETE_BROKEN = 'if the fix stalls, delete the pods with the broken image';
+const SCALE_BACK = 'scale down only while all pods are ready, and scale back if one then stays unready';
+
+/** The model has no roles, so the ending names the condition under which the run is that of real servers. */
+function waitsForPrimary({ name }: Subject, { converges }: Scenario): Explanation {
+  const isBroken = converges === 'rollout/recovers';
+  const lost = isBroken ? 'still has the broken image' : 'was removed';
+  return {
+    severity: 'limit',
+    message: `${name} has no primary if the last one ${lost}, and took writes while the other servers were down`,
+    reason: 'a standby that may lack acknowledged writes is not promoted',
+    advice: isBroken ? DELETE_BROKEN : SCALE_BACK,
+    path: POLICY,
+    ending: `if a pod that ${lost} took writes meanwhile, the restarted pod lacks them, and waits for a primary`,
+  };
+}
+
 /** The model does not know which peer has the latest writes, so it waits for all. A real server may need fewer. */
 function mayWaitForPeers({ name }: Subject, { converges }: Scenario): Explanation {
   const isBroken = converges === 'rollout/recovers';
@@ -98,9 +116,7 @@ function mayWaitForPeers({ name }: Subject, { converges }: Scenario): Explanatio
     reason:
       'in the model, a member waits for all peers that ran when it stopped;' +
       ' real servers may recover if another one can lead',
-    advice: isBroken
-      ? 'if the fix stalls, delete the pods with the broken image'
-      : 'scale down only while all pods are ready, and scale back if one then stays unready',
+    advice: isBroken ? DELETE_BROKEN : SCALE_BACK,
     path: POLICY,
     ending: `a pod that restarts meanwhile may wait for ${peer}`,
   };

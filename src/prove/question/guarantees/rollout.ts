@@ -2,7 +2,7 @@ import { bootDeadlock } from './boot';
 import { type Ending, type Explanation, type Guarantee, POLICY, lastPod } from './guarantee';
 import { RETAIN } from './storage';
 import { kubectl } from '../../../advice/kubectl';
-import { READY_MAJORITY, READY_PEERS } from '../../../cluster/problem';
+import { READY_MAJORITY, remembersPeers } from '../../../cluster/problem';
 import { type Subject, podName } from '../../../subject';
 import { CLAIM_GONE, LOST_NODE } from '../../search/causes';
 import type { Scenario } from '../scenarios';
@@ -48,7 +48,7 @@ function notConverged(
       remedy: kubectl(subject, `annotate statefulset ${subject.name} touched="$(date +%s)" --overwrite`),
     };
   }
-  if (subject.readiness.model === READY_PEERS || (subject.readiness.model === READY_MAJORITY && !subject.parallel)) {
+  if (remembersPeers(subject.readiness.model) || (subject.readiness.model === READY_MAJORITY && !subject.parallel)) {
     return bootDeadlock(subject, scenario);
   }
   if (subject.problem.noRollingUpdateBlock && subject.parallel) return createAndDeleteForEver(subject);

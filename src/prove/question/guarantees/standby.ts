@@ -3,7 +3,7 @@ import { type Explanation, type Guarantee, POLICY } from './guarantee';
 import * as f from '../../../cluster/fields';
 import { actorOf, EVICTION, isSync } from '../../../cluster/label';
 import { problem } from '../../../cluster/module-state';
-import { READY_PEERS } from '../../../cluster/problem';
+import { remembersPeers } from '../../../cluster/problem';
 import { get, now } from '../../../cluster/row';
 import type { Subject } from '../../../subject';
 import type { Traits } from '../../../subject/traits';
@@ -30,7 +30,7 @@ const standby: Monitor = {
 
 /** Members that do not vote, and that wait for whoever wrote last, are a primary and its standbys, as under Patroni. */
 export const hasStandbys = ({ readiness, quorum, replicas }: Traits): boolean =>
-  readiness.model === READY_PEERS && quorum === undefined && replicas >= PAIR;
+  remembersPeers(readiness.model) && quorum === undefined && replicas >= PAIR;
 
 function noStandby(set: Traits): string | undefined {
   if (!hasStandbys(set)) return 'it is not known to have a standby that can take over';
