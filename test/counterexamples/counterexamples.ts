@@ -66,8 +66,9 @@ async function type(database: Fixture, event: string, kind: Kind): Promise<void>
   const { timeline, stuck } = kind.cell.counterexample;
   await scaleTo(database, timeline.start.replicas);
   await database.settled();
-  if (stuck && !kind.isRefinedAway) {
-    // The model has all roles at once. A server that restarts comes back in the weakest.
+  // The model has no roles. A server that restarts comes back in the weakest: a primary may stay ready when cut off.
+  const losesReadiness = timeline.steps.some(({ action }) => action.endsWith(' loses its readiness'));
+  if ((stuck && !kind.isRefinedAway) || (losesReadiness && (await database.roles())[0] === database.pods[0])) {
     await database.cluster.delete(database.pods[0]);
     await database.settled();
   }
