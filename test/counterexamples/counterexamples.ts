@@ -8,6 +8,7 @@ import { Scene, survives } from '../fixture/judge';
 import { synthesize } from '../fixture/program';
 import { SET } from '../fixture/target';
 import { pause } from '../nodes/processes';
+import { patroniRoles } from '../engines/postgresql/replication';
 
 /** Seconds after which servers count as stuck. Each engine elects a leader in less than half of that. */
 const PATIENCE = 90;
@@ -62,16 +63,31 @@ async function compareEnd(scene: Scene, typist: Typist, { cell, isRefinedAway }:
   await followAdvice(scene, cell);
 }
 
-async function type(database: Fixture, event: string, kind: Kind): Promise<void> {
-  const { timeline, stuck } = kind.cell.counterexample;
-  await scaleTo(database, timeline.start.replicas);
-  await database.settled();
-  // The model has no roles. A server that restarts comes back in the weakest: a primary may stay ready when cut off.
-  const losesReadiness = timeline.steps.some(({ action }) => action.endsWith(' loses its readiness'));
-  if ((stuck && !kind.isRefinedAway) || (losesReadiness && (await database.roles())[0] === database.pods[0])) {
-    await database.cluster.delete(database.pods[0]);
+/** The model has no roles. A server that restarts comes back in a weaker one. */
+async function demoteFirstPod(database: Fixture, { cell, isRefinedAway }: Kind): Promise<void> {
+  const [first] = database.pods;
+  const has = (fault: string) => cell.counterexample.timeline.steps.some(({ action }) => action.endsWith(fault));
+  const isTooStrong = async (): Promise<boolean> => {
+    // The counterexample names this condition: the pod misses writes.
+    if (has(' crashes') && !isRefinedAway) return (await patroniRoles(database)).at(-1) !== first;
+    // A primary can stay ready when it is cut off.
+    return (
+      has(' loses its readiness') &&
+      (await database.client.ask('leader')) !== '' &&
+      (await database.roles())[0] === first
+    );
+  };
+  for (let restarts = 0; restarts < 3 && (await isTooStrong()); restarts++) {
+    await database.cluster.delete(first, undefined, 15);
     await database.settled();
   }
+}
+
+async function type(database: Fixture, event: string, kind: Kind): Promise<void> {
+  const { timeline } = kind.cell.counterexample;
+  await scaleTo(database, timeline.start.replicas);
+  await database.settled();
+  await demoteFirstPod(database, kind);
   const typist = new Typist(database);
   const steps = timeline.steps.map((step) => ({ ...step, command: namespaced(step.command, database) }));
   const cause = async (scene: Scene): Promise<void> => {
