@@ -80,6 +80,7 @@ export class Typist {
   }
 
   private hasHappened(action: string): boolean {
+    if (action.includes('status')) return true;
     const pod = this.pod(action);
     switch (action.replace(pod.name, 'POD')) {
       case 'delete POD':
