@@ -22,9 +22,10 @@ export function releasedSurface(release: keyof typeof COMMITS): string {
   return execFileSync('git', ['show', `${COMMITS[release]}:test/package/surface.txt`], { cwd: ROOT, encoding: 'utf8' });
 }
 
-/** The constructs of a release, from the history of this repository. A shallow clone lacks them. */
-export function releasedLibrary(release: keyof typeof COMMITS): typeof present {
-  const commit = COMMITS[release];
+export const releasedLibrary = (release: keyof typeof COMMITS): typeof present => libraryAt(COMMITS[release]);
+
+/** The constructs of a commit, from the history of this repository. A shallow clone lacks them. */
+export function libraryAt(commit: string): typeof present {
   const folder = mkdtempSync(join(tmpdir(), 'released-'));
   try {
     // Releases up to 1.2.0 have no embed.js: their history has its modules.
@@ -32,11 +33,12 @@ export function releasedLibrary(release: keyof typeof COMMITS): typeof present {
       'bash',
       [
         '-c',
-        `set -eo pipefail; git archive ${commit} $(git ls-tree --name-only ${commit} src projenrc) | tar -x -C "$0"
+        `set -eo pipefail; git archive "$1" $(git ls-tree --name-only "$1" src projenrc) | tar -x -C "$0"
       if [ -f "$0/projenrc/embed.js" ]; then node "$0/projenrc/embed.js"; fi
       node_modules/.bin/esbuild "$0/src/index.ts" --bundle --platform=node --packages=external \\
         --tsconfig-raw='{"compilerOptions":{"useDefineForClassFields":false}}'`,
         folder,
+        commit,
       ],
       { cwd: ROOT, encoding: 'utf8', maxBuffer: 2 ** 28 },
     );

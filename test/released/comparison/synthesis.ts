@@ -8,7 +8,7 @@ import { Construct } from 'constructs';
 import { loadAll } from 'js-yaml';
 import * as present from '../../../src';
 
-type Library = typeof present;
+export type Library = typeof present;
 
 export interface Release {
   readonly version: string;
@@ -65,7 +65,7 @@ export function synthesize(
   return variation === 'kustomization' ? kustomize(objects) : objects;
 }
 
-function createStage(app: App, name: string, library: Library, variation: Variation): Stage {
+export function createStage(app: App, name: string, library: Library, variation: Variation): Stage {
   class StageChart extends Chart {
     constructor(scope: Construct, id: string, props?: ChartProps) {
       super(scope, `${name}-${id}`, props);
@@ -76,7 +76,7 @@ function createStage(app: App, name: string, library: Library, variation: Variat
 }
 
 /** The library of a release, whose databases get the variation, and these `defaults` in place of their own. */
-function varied({ library, surface }: Release, variation: Variation, defaults?: present.Defaults): Library {
+export function varied({ library, surface }: Release, variation: Variation, defaults?: present.Defaults): Library {
   const needPasswords = new WeakSet<present.DatabaseEngine>();
 
   /** What `Defaults.V1_4` implies, and earlier defaults have to be told. */
