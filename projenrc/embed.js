@@ -14,6 +14,6 @@ function writeModule(path, name, value) {
   writeFileSync(file, code);
 }
 
-writeModule('constructs/engines/shared/script-code.ts', 'SCRIPT_CODE', scriptTexts());
+writeModule('constructs/scripts/script-code.ts', 'SCRIPT_CODE', scriptTexts());
 writeModule('adopt/steps/script-code.ts', 'SCRIPT_CODE', adoptScriptTexts());
 writeModule('export/tla/module-code.ts', 'MODULE', readFileSync(join(SRC, 'export/tla/StatefulSet.tla'), 'utf8'));

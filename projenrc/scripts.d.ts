@@ -1,2 +1,2 @@
-export function sourceOf(path: string): string;
+export function sourceOf(name: string): string;
 export function scriptTexts(): Record<string, string>;

@@ -2,11 +2,11 @@
 const { readdirSync, readFileSync } = require('fs');
 const { join, posix } = require('path');
 
-const FOLDER = join(__dirname, '../src/constructs/engines');
+const FOLDER = join(__dirname, '../src/constructs');
 const ADOPT_FOLDER = join(__dirname, '../src/adopt');
 const INCLUDE = /^( *)#include (\S+)$/;
 /** Parts that only define functions, and that several parts of one script may include. */
-const ONCE = /^shared\/(refuse|print-refusal|may-found)\.sh$/;
+const ONCE = /\/(refuse|print-refusal|may-found)\.sh$/;
 
 /** The paths of all scripts and their parts in a folder. */
 const scriptFiles = (folder = FOLDER) =>
@@ -15,12 +15,12 @@ const scriptFiles = (folder = FOLDER) =>
     .filter((path) => /\.(sh|py|js|sql|awk)$/.test(path))
     .sort();
 
-const sourceOf = (path, folder = FOLDER) => readFileSync(join(folder, path), 'utf8');
+const readSource = (path, folder = FOLDER) => readFileSync(join(folder, path), 'utf8');
 
 const resolved = (path, included) => posix.join(posix.dirname(path), included);
 
 const includesOf = (path) =>
-  sourceOf(path)
+  readSource(path)
     .split('\n')
     .flatMap((line) => INCLUDE.exec(line)?.[2] ?? [])
     .map((name) => resolved(path, name));
@@ -30,7 +30,7 @@ const commentOf = (path) => ({ '.js': '//', '.sql': '--' })[posix.extname(path)]
 /** Expands `#include`, and drops comments: all lines that begin like one, also within strings and here-documents. */
 function linesOf(path, seen) {
   const comment = commentOf(path);
-  return sourceOf(path)
+  return readSource(path)
     .split('\n')
     .flatMap((line) => {
       const [, indent, included] = INCLUDE.exec(line) ?? [];
@@ -50,23 +50,36 @@ const textOf = (path, seen = new Set()) =>
     .replace(/\n{3,}/g, '\n\n')
     .trim();
 
-/** The text of each script, by its path. Parts that are only included have no `#!` line. */
+/** The name of a script is in the checksum of its pods, so a file that moves keeps its name in a `Name:` comment. */
+const nameOf = (path) => /^(?:#|\/\/|--) Name: (\S+)$/m.exec(readSource(path))?.[1] ?? path.replace(/^engines\//, '');
+
+const PATHS = new Map();
+for (const path of scriptFiles()) {
+  const name = nameOf(path);
+  if (PATHS.has(name)) throw new Error(`${PATHS.get(name)} and ${path} are both called ${name}.`);
+  PATHS.set(name, path);
+}
+
+/** The file of a script or a part, as it is written. */
+const sourceOf = (name) => readSource(PATHS.get(name) ?? name);
+
+/** The text of each script, by its name. Parts that are only included have no `#!` line. */
 function scriptTexts() {
   const included = new Set(scriptFiles().flatMap(includesOf));
-  const isPart = (path) => path.endsWith('.sh') || path.startsWith('shared/') || included.has(path);
-  const scripts = scriptFiles().filter((path) => !isPart(path) || sourceOf(path).startsWith('#!'));
-  return Object.fromEntries(scripts.map((path) => [path, textOf(path)]));
+  const isPart = (path) => path.endsWith('.sh') || included.has(path);
+  const scripts = scriptFiles().filter((path) => !isPart(path) || readSource(path).startsWith('#!'));
+  return Object.fromEntries(scripts.map((path) => [nameOf(path), textOf(path)]));
 }
 
 /** Expands `#include` in a script of `adopt`. Comments stay, because users read these scripts before they run them. */
 function adoptText(path) {
   const expand = (_line, _indent, included) => adoptText(resolved(path, included)).replace(/^#!.*\n/, '');
-  return sourceOf(path, ADOPT_FOLDER).trimEnd().replace(new RegExp(INCLUDE, 'gm'), expand);
+  return readSource(path, ADOPT_FOLDER).trimEnd().replace(new RegExp(INCLUDE, 'gm'), expand);
 }
 
 /** The text of each script of `adopt`, by its path. */
 function adoptScriptTexts() {
-  const isScript = (path) => path.endsWith('.awk') || sourceOf(path, ADOPT_FOLDER).startsWith('#!');
+  const isScript = (path) => path.endsWith('.awk') || readSource(path, ADOPT_FOLDER).startsWith('#!');
   const scripts = scriptFiles(ADOPT_FOLDER).filter(isScript);
   return Object.fromEntries(scripts.map((path) => [path, adoptText(path)]));
 }

@@ -1,17 +1,22 @@
-export * from './constructs/accounts/access';
-export * from './constructs/accounts/accounts-options';
-export { Credentials } from './constructs/accounts/credentials';
-export type { ExternalSecretOptions } from './constructs/accounts/credentials';
+// StatefulDatabase, with its databases and roles
 export { DatabaseRole } from './constructs/accounts/database-role';
 export * from './constructs/accounts/logical-database';
-export * from './constructs/accounts/role-attribute';
-export * from './constructs/workload/anti-affinity';
-export * from './constructs/proof/assertions';
-export * from './constructs/backup/backup';
-export * from './constructs/backup/backups';
-export { Bucket } from './constructs/backup/bucket';
-export type { AzureBucketOptions, BucketOptions, S3BucketOptions } from './constructs/backup/bucket';
-export { InitialData } from './constructs/backup/initial-data';
+export * from './constructs/database/stateful-database';
+
+// Its properties and options
+export * from './constructs/model/options/access';
+export * from './constructs/model/options/accounts-options';
+export * from './constructs/model/options/add-on-options';
+export * from './constructs/model/options/backups';
+export { Bucket } from './constructs/model/options/bucket';
+export type { AzureBucketOptions, BucketOptions, S3BucketOptions } from './constructs/model/options/bucket';
+export * from './constructs/model/options/claim';
+export * from './constructs/model/options/connect-options';
+export { Credentials } from './constructs/model/options/credentials';
+export type { ExternalSecretOptions } from './constructs/model/options/credentials';
+export { Defaults } from './constructs/model/options/defaults';
+export * from './constructs/model/options/deprecated-backups';
+export { InitialData } from './constructs/model/options/initial-data';
 export type {
   BackupChoiceOptions,
   FromBackupsOptions,
@@ -19,50 +24,54 @@ export type {
   FromServerOptions,
   ImportOptions,
   InitialDataOptions,
-} from './constructs/backup/initial-data';
-export * from './constructs/storage/claim';
-export * from './constructs/storage/claim-data-source';
-export * from './constructs/storage/claim-retention';
-export * from './constructs/workload/client-service';
-export * from './constructs/connections/any-release';
-export * from './constructs/connections/options';
-export { Peer } from './constructs/connections/peer';
-export { Defaults } from './constructs/database/defaults';
-export * from './constructs/workload/disruption-budget';
-export type { ApplicationDatabase } from './constructs/engines/shared/application-databases';
-export { DatabaseEngine } from './constructs/engines/database-engine';
-export * from './constructs/engines/database-request';
-export * from './constructs/engines/database-task';
-export * from './constructs/engines/engine';
+} from './constructs/model/options/initial-data';
+export * from './constructs/model/options/role-attribute';
+export * from './constructs/model/options/zones';
+export * from './constructs/model/stateful-database-props';
+
+// The engines, and the contract for an engine of your own
 export type { CassandraOptions } from './constructs/engines/cassandra/cassandra';
-export type { CustomEngineOptions } from './constructs/engines/custom';
 export type { ClickhouseOptions } from './constructs/engines/clickhouse/clickhouse';
+export type { CustomEngineOptions } from './constructs/engines/custom';
+export * from './constructs/engines/engine';
 export type { EtcdOptions } from './constructs/engines/etcd/etcd';
 export type { KafkaOptions } from './constructs/engines/kafka/kafka';
 export type { MongodbOptions } from './constructs/engines/mongodb/mongodb';
-export type { NatsOptions } from './constructs/engines/nats/nats';
-export type { MariadbOptions } from './constructs/engines/mariadb/mariadb';
+export type { MariadbOptions } from './constructs/engines/mysql/mariadb-options';
 export type { MysqlOptions } from './constructs/engines/mysql/mysql';
+export type { NatsOptions } from './constructs/engines/nats/nats';
+export type { PostgresqlDatabase } from './constructs/engines/postgresql/databases';
+export type { PostgresqlFailover } from './constructs/engines/postgresql/failover-options';
 export type { PostgresqlOptions } from './constructs/engines/postgresql/options';
-export type { PostgresqlDatabase } from './constructs/engines/postgresql/accounts/databases';
-export type { PostgresqlUpgrade } from './constructs/engines/postgresql/upgrade/upgrade-options';
-export type { PostgresqlFailover } from './constructs/engines/postgresql/failover/failover';
+export type { PostgresqlUpgrade } from './constructs/engines/postgresql/upgrade-options';
 export type { RabbitmqOptions } from './constructs/engines/rabbitmq/rabbitmq';
 export type { SearchOptions } from './constructs/engines/search/search';
 export type { ValkeyOptions } from './constructs/engines/valkey/valkey';
 export type { ZookeeperOptions } from './constructs/engines/zookeeper/zookeeper';
-export * from './constructs/workload/governing-service';
+export type { ApplicationDatabase } from './constructs/model/contract/account-support';
+export { DatabaseEngine } from './constructs/model/contract/database-engine';
+export * from './constructs/model/contract/database-request';
+export * from './constructs/model/contract/database-task';
+
+// StatefulWorkload, and its storage
+export * from './constructs/storage/claim-data-source';
+export * from './constructs/storage/claim-retention';
+export * from './constructs/storage/volume-claim-template';
+export * from './constructs/workload/any-release';
 export * from './constructs/workload/grpc-probe';
-export * from './constructs/workload/kubernetes-version';
+export * from './constructs/workload/options/anti-affinity';
+export * from './constructs/workload/options/client-service';
+export * from './constructs/workload/options/disruption-budget';
+export * from './constructs/workload/options/governing-service';
+export * from './constructs/workload/options/kubernetes-version';
+export * from './constructs/workload/options/readiness-model';
+export * from './constructs/workload/options/stateful-workload-props';
+export * from './constructs/workload/options/topology-spread';
+export * from './constructs/workload/options/update-strategy';
+export { Peer } from './constructs/workload/peer';
+export * from './constructs/workload/stateful-workload';
+
+// Proofs in tests and at synthesis
+export * from './constructs/proof/assertions';
 export { Proof } from './constructs/proof/proof';
 export * from './constructs/proof/proof-options';
-export * from './constructs/workload/readiness-model';
-export * from './constructs/database/add-on-options';
-export * from './constructs/database/stateful-database';
-export * from './constructs/database/stateful-database-props';
-export * from './constructs/workload/stateful-workload';
-export * from './constructs/workload/stateful-workload-props';
-export * from './constructs/workload/topology-spread';
-export * from './constructs/workload/update-strategy';
-export * from './constructs/storage/volume-claim-template';
-export * from './constructs/database/zones';

@@ -3,7 +3,7 @@ import { Chart, Duration, Size, Testing } from 'cdk8s';
 import { dump } from 'js-yaml';
 import { Access, Credentials, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 import { dnsSubdomain } from '../../src/admission/names';
-import { slugOf } from '../../src/constructs/accounts/names';
+import { slugOf } from '../../src/constructs/model/names';
 import { ENGINES } from '../engines';
 import { engineOf, secretsOf } from '../engines/shared/descriptor';
 import { planOf } from '../plan/manifests';

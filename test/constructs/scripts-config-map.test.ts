@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { App, Chart, ChartProps, Size, Testing, Yaml, YamlOutputType } from 'cdk8s';
 import { loadAll } from 'js-yaml';
 import { Credentials, Defaults, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
-import { SCRIPT_CODE } from '../../src/constructs/engines/shared/script-code';
+import { SCRIPT_CODE } from '../../src/constructs/scripts/script-code';
 import { deployment } from '../connections/clients';
 import { VARIANTS } from '../engines/synthesized-scripts';
 

@@ -1,7 +1,7 @@
 /** Goal: the tutorial leads to a row that is read back, on real nodes that enforce its NetworkPolicies. */
 import { SECTIONS, Tutorial } from './tutorial';
 import { POOLER_IMAGE } from '../../src/constructs/connections/pooler';
-import { CURL_IMAGE } from '../../src/constructs/engines/shared/curl-image';
+import { CURL_IMAGE } from '../../src/constructs/workload/container-parts';
 import { postgresqlImage } from '../engines/postgresql/images';
 import { Cluster } from '../nodes/cluster';
 

@@ -18,7 +18,7 @@ function properties(path: string, name: string): string[] {
 }
 
 test.each(
-  properties('src/constructs/database/stateful-database-props.ts', 'StatefulDatabaseProps').filter(
+  properties('src/constructs/model/stateful-database-props.ts', 'StatefulDatabaseProps').filter(
     (name) => !['engine', 'name', 'labels', 'kubernetes'].includes(name),
   ),
 )('the reference describes %s', (name) => {

@@ -8,7 +8,7 @@ import {
   StatefulDatabaseProps,
   StatefulWorkload,
 } from '../../src';
-import { policyFor } from '../../src/constructs/engines/database-engine';
+import { policyFor } from '../../src/constructs/model/contract/database-engine';
 import * as kplus from '../../src/constructs/kplus';
 
 /** An engine as a user would write it. */

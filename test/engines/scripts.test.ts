@@ -4,9 +4,9 @@ import { scriptsIn } from './shared/scripts';
 import { variantsOf } from './shared/variants';
 import { ALL, SCRIPTS, shellOf, VARIANTS } from './synthesized-scripts';
 import { scriptTexts } from '../../projenrc/scripts';
-import { PINNED } from '../../src/constructs/engines/shared/pinned-scripts';
-import { script } from '../../src/constructs/engines/shared/script';
-import { SCRIPT_CODE } from '../../src/constructs/engines/shared/script-code';
+import { PINNED } from '../../src/constructs/scripts/pinned-scripts';
+import { script } from '../../src/constructs/scripts/script';
+import { SCRIPT_CODE } from '../../src/constructs/scripts/script-code';
 import { SUBSTITUTE_ANNOTATION } from '../../src/manifest/annotations';
 
 test('script-code.ts has the present scripts', () => {

@@ -6,7 +6,7 @@ import { sourceOf } from '../../projenrc/scripts';
 describe.each(['sh', 'bash'])('supervise in %s', (shell) => {
   const supervising = (command: string): string[] => [
     '-c',
-    `set -eu\n${sourceOf('shared/supervise.sh')}\nsupervise sh -c "$0"`,
+    `set -eu\n${sourceOf('toolkit/server/supervise.sh')}\nsupervise sh -c "$0"`,
     command,
   ];
 

@@ -1,7 +1,7 @@
 import { Size, Testing, Yaml } from 'cdk8s';
 import { format } from 'pretty-format';
 import { Engine, StatefulDatabase } from '../../src';
-import { SCRIPT_CODE } from '../../src/constructs/engines/shared/script-code';
+import { SCRIPT_CODE } from '../../src/constructs/scripts/script-code';
 import { scriptSerializer } from '../../src/jest';
 
 const printed = (value: unknown): string => format(value, { plugins: [scriptSerializer], escapeString: false });

@@ -1,4 +1,4 @@
-import { CURL_IMAGE } from '../../src/constructs/engines/shared/curl-image';
+import { CURL_IMAGE } from '../../src/constructs/workload/container-parts';
 import { Cluster } from '../nodes/cluster';
 
 const POD = 'customer';

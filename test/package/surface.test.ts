@@ -3,8 +3,8 @@ import { resolve } from 'path';
 import { changedProperties, compareSurfaces, recordedSurface, surface } from './surface';
 
 const RETENTION = resolve(__dirname, '../../src/constructs/storage/claim-retention.ts');
-const ENGINE = resolve(__dirname, '../../src/constructs/engines/database-engine.ts');
-const PROPS = resolve(__dirname, '../../src/constructs/database/stateful-database-props.ts');
+const ENGINE = resolve(__dirname, '../../src/constructs/model/contract/database-engine.ts');
+const PROPS = resolve(__dirname, '../../src/constructs/model/stateful-database-props.ts');
 const now = surface();
 
 /** Changes of the public API after one edit of a source file. */

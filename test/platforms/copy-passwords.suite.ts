@@ -5,7 +5,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { SecretsApi } from './secrets-api';
-import { script } from '../../src/constructs/engines/shared/script';
+import { script } from '../../src/constructs/scripts/script';
 import { pause } from '../nodes/processes';
 
 const SOURCES = [

@@ -1,8 +1,8 @@
 /** Goal: the text that a real shell prints for each refusal is read back with the same commands. */
 import { spawnSync } from 'child_process';
-import { expandShellRefusals } from '../../src/constructs/engines/shared/expand-refusals';
-import { hideFromFlux } from '../../src/constructs/engines/shared/script';
-import { SCRIPT_CODE } from '../../src/constructs/engines/shared/script-code';
+import { expandShellRefusals } from '../../src/constructs/scripts/expand-refusals';
+import { hideFromFlux } from '../../src/constructs/scripts/script';
+import { SCRIPT_CODE } from '../../src/constructs/scripts/script-code';
 import { REFUSALS } from '../../src/refusals';
 import { readRefusal } from '../../src/refusals/read';
 import { formatRefusal, Refusal, VARIABLE } from '../../src/refusals/refusal';

@@ -67,7 +67,7 @@ describe('the record that 1.3.0 wrote of a database', () => {
     const { mountPath } = containers[0].volumeMounts.find((each: any) => each.name === volume.name);
     for (const [key, value] of Object.entries<string>(data)) writeFileSync(join(folder(), key), value);
 
-    const guard = readFileSync(join(__dirname, '../../src/constructs/engines/shared/may-found.sh'), 'utf8');
+    const guard = readFileSync(join(__dirname, '../../src/constructs/toolkit/bootstrap/may-found.sh'), 'utf8');
     const script = `refuse() { echo "$1 $server_labels"; }\n${guard.replaceAll(mountPath, folder())}\nmay_found`;
     const env = { PATH: process.env.PATH, [variable.name]: data[variable.valueFrom.configMapKeyRef.key] };
     expect(spawnSync('sh', ['-c', script], { env, encoding: 'utf8' })).toMatchObject({

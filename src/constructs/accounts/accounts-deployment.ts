@@ -1,7 +1,5 @@
 import { ApiObject, ApiObjectMetadataDefinition, Duration, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
-import { AccountSupport } from './account-support';
-import { ACCOUNTS } from './accounts-volume';
 import {
   connectionSecrets,
   copiesSecretName,
@@ -12,29 +10,26 @@ import {
   sources,
   userPasswords,
 } from './declarations';
-import { SecretKey } from './login';
-import { ACCOUNTS_ROLE, accountsName, currentJobKey, poolerSecretName } from './names';
-import { addRights, DEFAULT_TOKEN_FOLDER, Right, SHORT_TOKEN_SOURCES } from '../connections/api-access';
-import { Metadata } from '../connections/metadata';
-import { Defaults, hasDefaults } from '../database/defaults';
-import { StatefulDatabaseProps } from '../database/stateful-database-props';
-import { requireFreeNames } from '../database/taken-names';
-import { keepCertificatesForPatches } from '../engines/shared/certificates';
-import { CURL_IMAGE } from '../engines/shared/curl-image';
-import { SMALL } from '../engines/shared/exporter';
-import { script } from '../engines/shared/script';
-import { UNPRIVILEGED } from '../engines/shared/unprivileged';
-import { values } from '../engines/shared/values';
+import { keepCertificatesForPatches } from '../compat/patched-certificates';
 import * as kplus from '../kplus';
-import { plainObject } from '../plain-object';
+import { AccountSupport } from '../model/contract/account-support';
+import { SecretKey } from '../model/contract/client';
+import { ACCOUNTS_ROLE, accountsName, currentJobKey, poolerSecretName, taskLabels } from '../model/names';
+import { Defaults, hasDefaults } from '../model/options/defaults';
+import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { pullSecretNames } from '../pods/pull-secrets';
+import { Metadata, plainObject } from '../render/plain-object';
+import { script } from '../scripts/script';
 import { projectedVolume } from '../storage/projected-volume';
-import { taskLabels } from '../tasks/task';
+import { addRights, DEFAULT_TOKEN_FOLDER, Right, SHORT_TOKEN_SOURCES } from '../toolkit/api/api-access';
+import { ACCOUNTS } from '../toolkit/logins/accounts-volume';
 import { refuse } from '../validation/refuse';
 import { checksumOfFiles } from '../workload/configuration-files';
 import { withoutStatelessDefaults } from '../workload/container-defaults';
+import { CURL_IMAGE, SMALL, UNPRIVILEGED, values } from '../workload/container-parts';
 import { pullSecrets } from '../workload/pod-spec';
 import { StatefulWorkload } from '../workload/stateful-workload';
+import { requireFreeNames } from '../workload/taken-names';
 
 /** A folder in memory that both containers share. Their scripts have it, too. */
 const LOGINS = '/logins';
@@ -128,7 +123,7 @@ export class AccountsDeployment extends kplus.AbstractPod {
     return this.accounts.sharedLogins.add({ ...this.ownMetadata, account: this.accountName }, secretName, workload);
   }
 
-  /** Each apply replaces these keys, also with a tool that prunes no Job. See engines/shared/await-turn.sh. */
+  /** Each apply replaces these keys, also with a tool that prunes no Job. See migrations/await-turn.sh. */
   public jobKeys(jobs: readonly ApiObject[]): { [key: string]: string } {
     const checksum = checksumOfFiles(this.files());
     const keys = jobs.map((job) => currentJobKey(job.toJson().metadata.name));

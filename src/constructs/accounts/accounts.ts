@@ -1,10 +1,6 @@
 import { ApiObject, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
-import { Access } from './access';
-import { AccountSupport } from './account-support';
 import { AccountsDeployment } from './accounts-deployment';
-import { LogicalDatabaseOptions, PasswordOptions } from './accounts-options';
-import { BoundSecret, Credentials } from './credentials';
 import { DatabaseRole } from './database-role';
 import { copiesSecretName, Declarations, declared, DeclaredDatabase, loginsOf, userPasswords } from './declarations';
 import {
@@ -15,27 +11,31 @@ import {
   requireOneDatabase,
   requireSoleUse,
 } from './engine-features';
-import { SecretKey } from './login';
-import { ACCOUNTS_ROLE, accountsName } from './names';
-import { RoleAttribute } from './role-attribute';
 import { SharedLogins } from './shared-logins';
 import { CREDENTIALS_ANNOTATION, DATABASES_ANNOTATION } from '../../manifest/annotations';
 import { hasRestoreJob } from '../backup/dump-jobs';
-import { AppIndex } from '../connections/app-index';
 import { DatabaseConnections } from '../connections/database-connections';
-import { differ } from '../connections/workloads';
-import { Defaults, hasDefaults } from '../database/defaults';
-import { StatefulDatabaseProps } from '../database/stateful-database-props';
-import { DatabaseRequest } from '../engines/database-request';
+import * as kplus from '../kplus';
+import { AccountSupport } from '../model/contract/account-support';
+import { SecretKey } from '../model/contract/client';
+import { DatabaseRequest } from '../model/contract/database-request';
+import { ACCOUNTS_ROLE, accountsName } from '../model/names';
+import { Access } from '../model/options/access';
+import { LogicalDatabaseOptions, PasswordOptions } from '../model/options/accounts-options';
+import { BoundSecret, Credentials } from '../model/options/credentials';
+import { Defaults, hasDefaults } from '../model/options/defaults';
+import { RoleAttribute } from '../model/options/role-attribute';
+import { StatefulDatabaseProps } from '../model/stateful-database-props';
+import { DatabasePods } from '../pods/database-pods';
+import { AppIndex } from '../render/app-index';
+import { overrideEnvValue } from '../render/overrides';
+import { differ } from '../render/workloads';
 import {
   declaredDatabase,
   requireAccountName,
   requireDatabases,
   userOf,
-} from '../engines/shared/application-databases';
-import * as kplus from '../kplus';
-import { overrideEnvValue } from '../overrides';
-import { DatabasePods } from '../pods/database-pods';
+} from '../toolkit/logins/application-databases';
 import { refuse } from '../validation/refuse';
 import { StatefulWorkload } from '../workload/stateful-workload';
 

@@ -1,12 +1,13 @@
 import { Construct, IConstruct } from 'constructs';
-import { Access } from './access';
-import { PasswordOptions } from './accounts-options';
-import { BoundSecret, Credentials } from './credentials';
-import { Login, SecretKey } from './login';
-import { slugOf } from './names';
-import { RoleAttribute } from './role-attribute';
+import { Login } from './login';
 import { DatabaseConnections } from '../connections/database-connections';
-import { ConnectionSecretOptions, ConnectOptions } from '../connections/options';
+import { SecretKey } from '../model/contract/client';
+import { slugOf } from '../model/names';
+import { Access } from '../model/options/access';
+import { PasswordOptions } from '../model/options/accounts-options';
+import { ConnectionSecretOptions, ConnectOptions } from '../model/options/connect-options';
+import { BoundSecret, Credentials } from '../model/options/credentials';
+import { RoleAttribute } from '../model/options/role-attribute';
 import { refuse } from '../validation/refuse';
 import { requireWhole } from '../validation/require';
 

@@ -1,12 +1,12 @@
 /** The declared accounts, as files for pods. Each line has fields with tabs between them, and none is empty. */
 import { ApiObject } from 'cdk8s';
-import { BoundSecret } from './credentials';
 import { DatabaseRole } from './database-role';
 import { Login } from './login';
-import { accountsName } from './names';
 import { SharedLogins } from './shared-logins';
 import { ConnectionSecret } from '../connections/connection-secret';
 import * as kplus from '../kplus';
+import { accountsName } from '../model/names';
+import { BoundSecret } from '../model/options/credentials';
 
 export interface DeclaredDatabase {
   readonly name: string;
@@ -43,7 +43,7 @@ export interface Declarations {
 
 const lines = (rows: readonly (readonly string[])[]): string => rows.map((row) => `${row.join('\t')}\n`).join('');
 
-/** The file that the servers apply. engines/shared/accounts.sh describes it. */
+/** The file that the servers apply. toolkit/logins/accounts.sh describes it. */
 export function declared(accounts: Declarations): string {
   const { databases, roles, hasRestore, hasOwnerDefaults, reservesConnections, migrators } = accounts;
   const rows = [];
@@ -74,17 +74,17 @@ function rowsOfRole({ name, _logins, _grants, _revoked, _attributes }: DatabaseR
   return rows;
 }
 
-/** The file with the connection Secrets. engines/shared/copy-passwords.sh describes it. */
+/** The file with the connection Secrets. accounts/copy-passwords.sh describes it. */
 export function connectionSecrets({ connections }: Declarations): string {
   return lines(connections.secrets.map((secret) => secret.fields()));
 }
 
-/** The file with the copies in other namespaces. engines/shared/share-logins.sh describes it. */
+/** The file with the copies in other namespaces. accounts/share-logins.sh describes it. */
 export function sharedLogins(accounts: Declarations): string {
   return lines(accounts.sharedLogins.all.map(({ source, namespace, name }) => [source, namespace, name]));
 }
 
-/** The file that says where each password comes from. engines/shared/copy-passwords.sh describes it. */
+/** The file that says where each password comes from. accounts/copy-passwords.sh describes it. */
 export function sources({ credentials, credentialKeys, roles }: Declarations): string {
   return lines([
     ...(credentials?.isGenerated

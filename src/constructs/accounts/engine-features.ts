@@ -1,13 +1,13 @@
 /** The checks of declarations that only some engines support. */
 import { Construct } from 'constructs';
-import { Access } from './access';
-import { AccountSupport } from './account-support';
 import { DatabaseRole } from './database-role';
 import { DeclaredDatabase } from './declarations';
-import { RoleAttribute } from './role-attribute';
-import { DatabaseEngine } from '../engines/database-engine';
-import { DatabaseRequest } from '../engines/database-request';
-import { requireAccountName } from '../engines/shared/application-databases';
+import { AccountSupport } from '../model/contract/account-support';
+import { DatabaseEngine } from '../model/contract/database-engine';
+import { DatabaseRequest } from '../model/contract/database-request';
+import { Access } from '../model/options/access';
+import { RoleAttribute } from '../model/options/role-attribute';
+import { requireAccountName } from '../toolkit/logins/application-databases';
 import { refuse } from '../validation/refuse';
 
 /** For servers that have no `AccountSupport`. */

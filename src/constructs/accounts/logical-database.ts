@@ -1,13 +1,18 @@
 import { ApiObject } from 'cdk8s';
 import { Construct, IConstruct } from 'constructs';
-import { Access } from './access';
 import { Accounts } from './accounts';
-import { DatabaseRoleOptions, PasswordOptions } from './accounts-options';
 import { DatabaseRole } from './database-role';
 import { DeclaredDatabase } from './declarations';
-import { slugOf } from './names';
-import { ConnectionSecretOptions, ConnectOptions, MigrateOptions, MigrationOptions } from '../connections/options';
 import { MigrationRequest } from '../migrations/request';
+import { slugOf } from '../model/names';
+import { Access } from '../model/options/access';
+import { DatabaseRoleOptions, PasswordOptions } from '../model/options/accounts-options';
+import {
+  ConnectionSecretOptions,
+  ConnectOptions,
+  MigrateOptions,
+  MigrationOptions,
+} from '../model/options/connect-options';
 import { refuse } from '../validation/refuse';
 
 /**

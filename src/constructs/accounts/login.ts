@@ -1,8 +1,4 @@
-/** A value in a Secret. */
-export interface SecretKey {
-  readonly secretName: string;
-  readonly key: string;
-}
+import { SecretKey } from '../model/contract/client';
 
 /** One version of the password of a role. */
 export interface Login {

@@ -1,6 +1,6 @@
 import { ApiObject } from 'cdk8s';
-import { bindRights } from '../connections/api-access';
-import { Metadata } from '../connections/metadata';
+import { Metadata } from '../render/plain-object';
+import { bindRights } from '../toolkit/api/api-access';
 
 /** The Secret of a login, and its copy in the namespace of a workload. */
 export interface SharedLogin {

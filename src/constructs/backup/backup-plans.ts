@@ -1,16 +1,16 @@
 /** The CronJobs that write and test dumps. */
 import { Cron, Duration } from 'cdk8s';
-import { BackupOptions, VerifyOptions } from './backup';
-import { Backups } from './backups';
 import { bucketTransfer } from './bucket-transfer';
 import { BACKUPS, mountDumps } from './dump-volume';
-import { Transfer, transfer } from './object-store';
-import { ownerVariable } from './owner';
-import { Servers } from '../connections/servers';
-import { Defaults, hasDefaults } from '../database/defaults';
-import { script } from '../engines/shared/script';
+import { transfer } from '../compat/object-store';
 import * as kplus from '../kplus';
-import { TaskPlan } from '../tasks/task-plan';
+import { TaskPlan, Transfer } from '../model/contract/task-plan';
+import { Backups, VerifyOptions } from '../model/options/backups';
+import { Defaults, hasDefaults } from '../model/options/defaults';
+import { BackupOptions } from '../model/options/deprecated-backups';
+import { Servers } from '../model/servers';
+import { script } from '../scripts/script';
+import { ownerVariable } from '../toolkit/dumps/backup-task';
 import { refuse } from '../validation/refuse';
 import { requireSeconds, requireWhole } from '../validation/require';
 

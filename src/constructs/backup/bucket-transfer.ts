@@ -1,11 +1,11 @@
 /** The containers that copy dumps to and from a `Bucket`, with rclone. */
 import { Construct } from 'constructs';
-import { Bucket, BucketSpec, DEFAULT_REGION } from './bucket';
 import { entryMount } from './entries';
-import { RCLONE_IMAGE, Transfer } from './object-store';
-import { keepReferences } from '../engines/shared/user-variables';
-import { values } from '../engines/shared/values';
 import * as kplus from '../kplus';
+import { Transfer } from '../model/contract/task-plan';
+import { Bucket, BucketSpec, DEFAULT_REGION, portOf } from '../model/options/bucket';
+import { keepReferences } from '../toolkit/server/user-variables';
+import { RCLONE_IMAGE, values } from '../workload/container-parts';
 
 export interface BucketAccess {
   readonly bucket: Bucket;
@@ -15,7 +15,7 @@ export interface BucketAccess {
 /** The webhook of AKS gives an identity only to pods with this label. */
 const AZURE_IDENTITY = { 'azure.workload.identity/use': 'true' };
 
-/** @param text a script that begins with engines/bucket/connect.sh */
+/** @param text a script that begins with backup/bucket/connect.sh */
 export function bucketTransfer(scope: Construct, role: string, access: BucketAccess, text: string): Transfer {
   const spec = access.bucket._spec;
   const { caConfigMapName, secretName, serviceAccountName } = spec;
@@ -84,11 +84,4 @@ function remoteOptions(spec: BucketSpec): { [option: string]: string | undefined
 function serviceAccountOf(scope: Construct, role: string, name?: string): kplus.IServiceAccount | undefined {
   if (name === undefined) return undefined;
   return kplus.ServiceAccount.fromServiceAccountName(scope, `BucketAccount-${role}`, name);
-}
-
-/** Undefined for the default port of HTTPS. */
-export function portOf({ endpoint = '' }: BucketSpec): number | undefined {
-  const written = /:(\d+)$/.exec(endpoint)?.[1];
-  if (written !== undefined) return Number(written);
-  return /^http:/i.test(endpoint) ? 80 : undefined;
 }

@@ -1,13 +1,12 @@
 import { Duration } from 'cdk8s';
 import { Construct } from 'constructs';
-import { VerifyOptions } from './backup';
-import { Backups } from './backups';
-import { Bucket } from './bucket';
 import { checkBucket } from './check-bucket';
 import { checkScratchClaim, requireClaim } from './check-claims';
 import { dnsSubdomain } from '../../admission/names';
-import { StatefulDatabaseProps } from '../database/stateful-database-props';
-import { DatabaseEngine } from '../engines/database-engine';
+import { DatabaseEngine } from '../model/contract/database-engine';
+import { Backups, VerifyOptions } from '../model/options/backups';
+import { Bucket } from '../model/options/bucket';
+import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { refuse } from '../validation/refuse';
 import { requireName, requireSeconds, requireWhole } from '../validation/require';
 

@@ -1,6 +1,6 @@
 import { Construct } from 'constructs';
-import { DatabaseEngine } from '../engines/database-engine';
 import * as kplus from '../kplus';
+import { DatabaseEngine } from '../model/contract/database-engine';
 import { refuse } from '../validation/refuse';
 
 const SNAPSHOT_ENGINES = ['opensearch', 'elasticsearch'];

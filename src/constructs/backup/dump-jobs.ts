@@ -1,6 +1,6 @@
 /** The choice of Jobs for dumps and restores. PostgreSQL with failover uses a bucket for continuous backups, and not for dumps. */
-import { InitialDataSpec } from './initial-data';
-import { StatefulDatabaseProps } from '../database/stateful-database-props';
+import { InitialDataSpec } from '../model/options/initial-data';
+import { StatefulDatabaseProps } from '../model/stateful-database-props';
 
 export function hasDumps({ backup, backups, engine }: StatefulDatabaseProps): boolean {
   return backup !== undefined || (backups !== undefined && !engine._hasPatroni);

@@ -3,12 +3,12 @@ import { Lazy } from 'cdk8s';
 import { ImportSpec } from './dump-jobs';
 import { mountDumps } from './dump-volume';
 import { entryMount } from './entries';
-import { OwnedDatabase, Servers } from '../connections/servers';
 import { OWN_ACCOUNTS } from '../engines/mysql/protocol';
-import { script } from '../engines/shared/script';
-import { literal } from '../engines/shared/values';
-import { TaskPlan } from '../tasks/task-plan';
+import { TaskPlan } from '../model/contract/task-plan';
+import { OwnedDatabase, Servers } from '../model/servers';
+import { script } from '../scripts/script';
 import { explain, refuse } from '../validation/refuse';
+import { literal } from '../workload/container-parts';
 
 interface Importer {
   readonly text: () => string;

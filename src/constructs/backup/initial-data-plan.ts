@@ -3,19 +3,19 @@ import { bucketTransfer } from './bucket-transfer';
 import { ImportSpec, isImport, RestoreSpec } from './dump-jobs';
 import { BACKUPS, mountDumps } from './dump-volume';
 import { planImport } from './import-plan';
-import { InitialDataSpec } from './initial-data';
-import { Transfer } from './object-store';
-import { ownerVariable } from './owner';
-import { requireNamedFile, restoreResources } from './restore-plan';
 import { INITIAL_DATA_VARIABLE } from '../../manifest/annotations';
-import { Servers } from '../connections/servers';
-import { script } from '../engines/shared/script';
-import { keepReferences } from '../engines/shared/user-variables';
-import { values } from '../engines/shared/values';
 import * as kplus from '../kplus';
-import { TaskPlan } from '../tasks/task-plan';
+import { TaskPlan, Transfer } from '../model/contract/task-plan';
+import { Defaults, hasDefaults } from '../model/options/defaults';
+import { InitialDataSpec } from '../model/options/initial-data';
+import { Servers } from '../model/servers';
+import { script } from '../scripts/script';
+import { ownerVariable } from '../toolkit/dumps/backup-task';
+import { keepReferences } from '../toolkit/server/user-variables';
+import { refuse } from '../validation/refuse';
+import { values } from '../workload/container-parts';
 
-/** Their scripts follow engines/shared/restore-steps.sh, so they can look at the database before they have a file. */
+/** Their scripts follow toolkit/dumps/restore-steps.sh, so they can look at the database before they have a file. */
 const ENGINES_WITH_STATE = ['postgresql', 'mysql', 'mariadb', 'mongodb', 'valkey', 'redis'];
 
 const STEPS = '/steps';
@@ -72,4 +72,24 @@ function planDownload({ scope }: Servers, spec: InitialDataSpec): Transfer | und
 function fileOf(spec: ImportSpec | RestoreSpec): string {
   if (spec.source === 'server' || spec.file === undefined) return '';
   return keepReferences(spec.encryptionSecretName === undefined ? spec.file : spec.file.replace(/\.enc$/, ''));
+}
+
+/** A restore of Valkey loads all data into its own pod. */
+export function restoreResources({ engine, request }: Servers): kplus.ContainerResources | undefined {
+  const isInMemory = ['valkey', 'redis'].includes(engine.applicationName);
+  return isInMemory && hasDefaults(request, Defaults.V1_4) ? request.resources : undefined;
+}
+
+/** For a restore without a file. Only the scripts of this library know how to find the newest backup. */
+export function requireNamedFile(servers: Servers): void {
+  if (!servers.engine._isBuiltIn) refuseFile(servers, '');
+}
+
+export function refuseFile({ scope }: Servers, file: string): never {
+  return refuse(
+    scope,
+    `the backup to restore is '${file}'`,
+    'the restore looks for a file with this name',
+    "Write the name of a file, such as 'orders-20260102T030000Z.sql.gz'",
+  );
 }

@@ -1,10 +1,10 @@
 import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
-import { Client, ClientSettings } from './login';
-import { ConnectOptions, Driver } from './options';
-import { Servers } from './servers';
-import { differ } from './workloads';
-import { SharedEngine } from '../engines/shared/shared-engine';
+import { Client, ClientSettings } from '../model/contract/client';
+import { ConnectOptions, Driver } from '../model/options/connect-options';
+import { Servers } from '../model/servers';
+import { differ } from '../render/workloads';
+import { SharedEngine } from '../toolkit/base/shared-engine';
 import { refuse, warn } from '../validation/refuse';
 
 /** @throws if the engine has no logins for applications */

@@ -1,10 +1,10 @@
 import { clientSettingsOf, requireDriver, requirePlainAddress } from './client-settings';
-import { ClientSettings, Login } from './login';
-import { ConnectionSecretOptions } from './options';
-import { Servers } from './servers';
-import { urlAroundPassword } from './url';
 import { dnsSubdomain } from '../../admission/names';
-import { LOGIN_KEYS } from '../accounts/names';
+import { ClientSettings, Login } from '../model/contract/client';
+import { LOGIN_KEYS } from '../model/names';
+import { ConnectionSecretOptions } from '../model/options/connect-options';
+import { Servers } from '../model/servers';
+import { urlAroundPassword } from '../toolkit/logins/url';
 import { refuse } from '../validation/refuse';
 import { requireName } from '../validation/require';
 
@@ -56,7 +56,7 @@ export class ConnectionSecret {
     });
   }
 
-  /** Its line of the file `connection-secrets`, which engines/shared/copy-passwords.sh describes. */
+  /** Its line of the file `connection-secrets`, which accounts/copy-passwords.sh describes. */
   public fields(): string[] {
     const { database, user } = this.login;
     const settings = this.settings();

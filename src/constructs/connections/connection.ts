@@ -1,10 +1,23 @@
 import { ApiObject } from 'cdk8s';
 import { clientSettingsOf, requireDriver, requirePlainAddress, warnOfDriver } from './client-settings';
-import { Client, ClientSettings, Login } from './login';
-import { labelFrom, shortHash } from './names';
 import { AuthorityMount, CA_BUNDLE, trustInNode } from './node-trust';
-import { ConnectOptions, Driver } from './options';
-import { certificateFile, Servers } from './servers';
+import { dnsSubdomain } from '../../admission/names';
+import { Client, ClientSettings, Login, SecretKey } from '../model/contract/client';
+import { LOGIN_KEYS } from '../model/names';
+import { ConnectOptions, Driver } from '../model/options/connect-options';
+import { certificateFile, Servers } from '../model/servers';
+import { labelFrom, shortHash } from '../render/names';
+import { editRendered } from '../render/overrides';
+import {
+  Container,
+  containersOf,
+  differ,
+  Pod,
+  podSelectorOf,
+  replaceByName,
+  requirePod,
+  Variable,
+} from '../render/workloads';
 import {
   addDefaults,
   addVariables,
@@ -13,12 +26,7 @@ import {
   uniqueVariables,
   urlVariables,
   variablesFrom,
-} from './variables';
-import { Container, containersOf, differ, Pod, podSelectorOf, replaceByName, requirePod, Variable } from './workloads';
-import { dnsSubdomain } from '../../admission/names';
-import { SecretKey } from '../accounts/login';
-import { LOGIN_KEYS } from '../accounts/names';
-import { editRendered } from '../overrides';
+} from '../toolkit/logins/variables';
 import { refuse } from '../validation/refuse';
 import { requireName } from '../validation/require';
 

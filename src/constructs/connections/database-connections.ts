@@ -1,27 +1,26 @@
 import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
-import { AppIndex, RenderedWorkload } from './app-index';
-import { addressesIn, HandedOut, usersOf } from './client-environment';
 import { hostsOf, warnOfAdvertisedHosts } from './client-settings';
 import { Connection, Form, Route } from './connection';
 import { ConnectionSecret } from './connection-secret';
-import { Login } from './login';
-import { ConnectionSecretOptions, ConnectOptions, PoolerOptions } from './options';
-import { ingressRule, podsRule } from './peer';
-import { POOLER, Pooler } from './pooler';
-import { Servers } from './servers';
-import { differ, podOf, secretNamesOf, workloadObject } from './workloads';
-import { ACCOUNTS_ROLE } from '../accounts/names';
+import { Pooler } from './pooler';
+import { addressesIn, HandedOut, usersOf } from '../compat/client-environment';
 import * as kplus from '../kplus';
-import { forEachDerived, registerDerived } from '../migrations/derived-jobs';
 import { yieldToMigrationsOf } from '../migrations/backup-turns';
+import { forEachDerived, registerDerived } from '../migrations/derived-jobs';
 import { Migration } from '../migrations/migration';
 import { MIGRATE } from '../migrations/migration-pod';
 import { Migrations } from '../migrations/migrations';
 import { MigrationRequest } from '../migrations/request';
-import { editRendered } from '../overrides';
-import { taskLabels } from '../tasks/task';
+import { Login } from '../model/contract/client';
+import { ACCOUNTS_ROLE, POOLER, taskLabels } from '../model/names';
+import { ConnectionSecretOptions, ConnectOptions, PoolerOptions } from '../model/options/connect-options';
+import { Servers } from '../model/servers';
+import { AppIndex, RenderedWorkload } from '../render/app-index';
+import { editRendered } from '../render/overrides';
+import { differ, podOf, secretNamesOf, workloadObject } from '../render/workloads';
 import { refuse, warn } from '../validation/refuse';
+import { ingressRule, podsRule } from '../workload/peer';
 
 /** The workloads that use one StatefulDatabase. They may come in any order, so they are resolved when rendered. */
 export class DatabaseConnections {

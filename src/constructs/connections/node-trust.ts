@@ -1,9 +1,9 @@
 /** Makes Node trust the CA of the servers. Most of its drivers take no path of a CA from a URL or a variable. */
 import { ApiObject } from 'cdk8s';
-import { curlContainer } from './api-access';
-import { Servers } from './servers';
-import { Container, Pod, replaceByName } from './workloads';
-import { script } from '../engines/shared/script';
+import { Servers } from '../model/servers';
+import { curlContainer } from '../pods/helper-container';
+import { Container, Pod, replaceByName } from '../render/workloads';
+import { script } from '../scripts/script';
 import { warn } from '../validation/refuse';
 
 /** It names one file: https://nodejs.org/api/cli.html#node_extra_ca_certsfile */

@@ -1,10 +1,11 @@
 import { IConstruct } from 'constructs';
-import { PoolerOptions, PoolMode } from './options';
-import { Servers } from './servers';
-import { Defaults, hasDefaults } from '../database/defaults';
-import { PORT } from '../engines/postgresql/paths';
+import { PoolerOptions, PoolMode } from '../model/options/connect-options';
+import { Defaults, hasDefaults } from '../model/options/defaults';
+import { Servers } from '../model/servers';
+import { clientPorts } from '../toolkit/images/official-image';
 import { refuse } from '../validation/refuse';
 
+export const PORT = clientPorts('postgres').client;
 export const USERS_FILE = '/users/userlist.txt';
 export const CERTIFICATES = '/certificates';
 

@@ -1,29 +1,24 @@
 import { ApiObject, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
-import { addRights, curlContainer, RESTRICTED, SHORT_TOKEN_VOLUME, TOKEN_FOLDER, TOKEN_MOUNT } from './api-access';
-import { Metadata } from './metadata';
-import { PoolerOptions } from './options';
-import { CERTIFICATES, poolerSettings, USERS_FILE } from './pooler-settings';
-import { renderContainer } from './render-container';
-import { certificateFile, Servers } from './servers';
+import { CERTIFICATES, poolerSettings, PORT, USERS_FILE } from './pooler-settings';
 import { CONFIGURATION_ANNOTATION } from '../../manifest/annotations';
-import { poolerSecretName } from '../accounts/names';
-import { requireFreeNames } from '../database/taken-names';
-import { PORT } from '../engines/postgresql/paths';
-import { SMALL } from '../engines/shared/exporter';
-import { script } from '../engines/shared/script';
 import * as kplus from '../kplus';
-import { leavesUserToCluster } from '../pods/user';
-import { taskLabels } from '../tasks/task';
+import { POOLER, poolerSecretName, taskLabels } from '../model/names';
+import { PoolerOptions } from '../model/options/connect-options';
+import { certificateFile, Servers } from '../model/servers';
+import { curlContainer, leavesUserToCluster, RESTRICTED } from '../pods/helper-container';
+import { Metadata } from '../render/plain-object';
+import { script } from '../scripts/script';
+import { addRights, SHORT_TOKEN_VOLUME, TOKEN_FOLDER, TOKEN_MOUNT } from '../toolkit/api/api-access';
 import { requireWhole } from '../validation/require';
 import { checksumOfFiles } from '../workload/configuration-files';
+import { SMALL } from '../workload/container-parts';
+import { renderContainer } from '../workload/render-container';
+import { requireFreeNames } from '../workload/taken-names';
 
 /** Debian with PgBouncer, and the user 998: https://github.com/cloudnative-pg/pgbouncer-containers */
 export const POOLER_IMAGE = 'ghcr.io/cloudnative-pg/pgbouncer:1.25.2';
 const POOLER_USER = 998;
-
-/** The suffix of the names of the pooler's objects. */
-export const POOLER = 'pooler';
 
 const SETTINGS = '/settings';
 const SETTINGS_KEY = 'pgbouncer.ini';

@@ -1,13 +1,13 @@
 /** Objects of a database for cert-manager. Each is rendered after all calls of the user. */
 import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
-import { CertificateOptions } from './add-on-options';
-import { requireFreeNames } from './taken-names';
 import { dnsSubdomain } from '../../admission/names';
-import { metadataOf, Servers } from '../connections/servers';
-import { plainObject } from '../plain-object';
+import { CertificateOptions } from '../model/options/add-on-options';
+import { metadataOf, Servers } from '../model/servers';
+import { plainObject } from '../render/plain-object';
 import { refuse } from '../validation/refuse';
 import { requireName } from '../validation/require';
+import { requireFreeNames } from '../workload/taken-names';
 
 const CERT_MANAGER = 'cert-manager.io/v1';
 

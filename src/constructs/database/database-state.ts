@@ -1,9 +1,9 @@
 import { Construct } from 'constructs';
 import { completeProps } from './default-props';
-import { Defaults, hasDefaults } from './defaults';
 import { createParts, DatabaseParts, PartsOptions } from './parts';
-import { StatefulDatabaseProps } from './stateful-database-props';
-import { watchChildren } from '../overrides';
+import { Defaults, hasDefaults } from '../model/options/defaults';
+import { StatefulDatabaseProps } from '../model/stateful-database-props';
+import { watchChildren } from '../render/overrides';
 import { refuse } from '../validation/refuse';
 
 /** The parts of a StatefulDatabase, which can be created anew until the program uses one. */

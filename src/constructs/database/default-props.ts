@@ -1,13 +1,13 @@
 /** The properties that `Defaults.V1_4` and a cache fill in. A program that writes them out gets the same manifests. */
 import { Cron } from 'cdk8s';
 import { IConstruct } from 'constructs';
-import { Defaults, hasDefaults } from './defaults';
-import { StatefulDatabaseProps } from './stateful-database-props';
-import { Credentials } from '../accounts/credentials';
 import { TIMEOUT } from '../backup/backup-plans';
 import { checkBackups } from '../backup/check-backups';
 import { checkInitialData } from '../backup/check-initial-data';
-import { Claim } from '../storage/claim';
+import { Claim } from '../model/options/claim';
+import { Credentials } from '../model/options/credentials';
+import { Defaults, hasDefaults } from '../model/options/defaults';
+import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { refuse } from '../validation/refuse';
 
 export function completeProps(where: IConstruct, written: StatefulDatabaseProps): StatefulDatabaseProps {

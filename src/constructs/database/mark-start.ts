@@ -1,9 +1,9 @@
 import { Chart, Lazy } from 'cdk8s';
-import { Defaults, hasDefaults } from './defaults';
-import { StatefulDatabaseProps } from './stateful-database-props';
 import { startDigest } from '../../admission/start-digest';
 import { START_ANNOTATION } from '../../manifest/annotations';
 import * as kplus from '../kplus';
+import { Defaults, hasDefaults } from '../model/options/defaults';
+import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { mountScripts, ScriptTexts } from '../scripts/mount-scripts';
 import { scriptsName } from '../scripts/scripts-config-map';
 import { joinLines } from '../scripts/whole-lines';

@@ -1,14 +1,14 @@
 import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 import type { DatabaseConnections } from '../connections/database-connections';
-import { Peer } from '../connections/peer';
-import { Servers } from '../connections/servers';
 import * as kplus from '../kplus';
-import { plainObject } from '../plain-object';
+import { taskLabels } from '../model/names';
+import { Servers } from '../model/servers';
+import { plainObject } from '../render/plain-object';
 import type { TaskAccess } from '../tasks/database-tasks';
-import { taskLabels } from '../tasks/task';
 import { refuse, warn } from '../validation/refuse';
-import { ClientService } from '../workload/client-service';
+import { ClientService } from '../workload/options/client-service';
+import { Peer } from '../workload/peer';
 import type { StatefulWorkload } from '../workload/stateful-workload';
 
 /** The clients of the servers, and the ports that are open to them. */

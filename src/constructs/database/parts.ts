@@ -1,20 +1,19 @@
 /** Creates the objects that follow from the properties of a StatefulDatabase. */
 import { ApiObject } from 'cdk8s';
 import { Construct, IConstruct } from 'constructs';
-import { checkEmptyStart, FoundingRecord } from './founding-record';
-import { metricsLabels } from './monitoring';
 import { addNetworkPolicy } from './network-policy';
 import { requireQuorum } from './quorum';
 import { createRequest } from './request';
 import { addEngine, createServerWorkload, finishServerPods } from './server-workload';
-import { StatefulDatabaseProps } from './stateful-database-props';
 import { Accounts } from '../accounts/accounts';
+import { keepVariablePatches } from '../compat/later-variables';
 import { DatabaseConnections } from '../connections/database-connections';
-import { Servers } from '../connections/servers';
-import { allowBucketTraffic } from '../engines/postgresql/continuous/egress';
+import { Servers } from '../model/servers';
+import { StatefulDatabaseProps } from '../model/stateful-database-props';
+import { metricsLabels } from '../monitoring/monitoring';
 import { DatabasePods } from '../pods/database-pods';
-import { keepVariablePatches } from '../pods/later-variables';
 import { createTasks } from '../tasks/database-tasks';
+import { checkEmptyStart, FoundingRecord } from '../tasks/founding-record';
 import { requireWhole } from '../validation/require';
 import { clientService, metricsService } from '../workload/services';
 
@@ -62,11 +61,11 @@ export function createParts(scope: Construct, props: StatefulDatabaseProps, opti
   if (request.recorded) new FoundingRecord(servers);
   else checkEmptyStart(servers);
   const metricsPort = addMetrics(servers);
-  finishServerPods(servers);
+  finishServerPods(servers, pods);
   removeRepeatedVariables();
   const tasks = createTasks(servers);
   addNetworkPolicy(servers, { connections, services, tasks, metricsPort, isClosedByDefault });
-  allowBucketTraffic(servers);
+  if (engine._hasPatroni) pods.egress?.allowBuckets(request);
   const ownChildren = (): IConstruct[] => scope.node.children.filter((child) => !otherChildren.includes(child));
   addLabels(ownChildren(), props.labels ?? {});
   accounts.start(request);

@@ -1,5 +1,5 @@
 import { ApiObject, Duration, JsonPatch } from 'cdk8s';
-import type { StatefulDatabaseProps } from './stateful-database-props';
+import type { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { requireWhole } from '../validation/require';
 import type { StatefulWorkload } from '../workload/stateful-workload';
 

@@ -1,6 +1,6 @@
 import { Construct } from 'constructs';
 import { refuse } from '../validation/refuse';
-import { DisruptionBudget } from '../workload/disruption-budget';
+import { DisruptionBudget } from '../workload/options/disruption-budget';
 
 /** The properties of a database on which its majority depends. */
 interface Members {

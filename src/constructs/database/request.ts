@@ -1,12 +1,12 @@
 import { Construct } from 'constructs';
-import { isRecorded } from './founding-record';
-import { StatefulDatabaseProps } from './stateful-database-props';
-import { Zones } from './zones';
 import { Accounts } from '../accounts/accounts';
 import { hasRestoreJob, isImport } from '../backup/dump-jobs';
-import { DatabaseRequest } from '../engines/database-request';
 import * as kplus from '../kplus';
+import { DatabaseRequest } from '../model/contract/database-request';
+import { Zones } from '../model/options/zones';
+import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { serverResources } from '../pods/resources';
+import { isRecorded } from '../tasks/founding-record';
 import { refuse } from '../validation/refuse';
 import { checkSecretName } from '../validation/require';
 

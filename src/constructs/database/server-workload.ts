@@ -1,24 +1,25 @@
 import { Construct } from 'constructs';
-import { Defaults, hasDefaults } from './defaults';
 import { markStart } from './mark-start';
 import { setProbeTimeouts } from './probe-timeouts';
-import { StatefulDatabaseProps } from './stateful-database-props';
 import {
   CONSTRUCT_ANNOTATION,
   DEFAULTS_ANNOTATION,
   ENGINE_ANNOTATION,
   QUORUM_ANNOTATION,
 } from '../../manifest/annotations';
-import { Servers } from '../connections/servers';
-import { policyFor } from '../engines/database-engine';
-import { DatabaseRequest } from '../engines/database-request';
 import { confinePatroniToken } from '../engines/postgresql/failover/patroni-token';
-import { RELOAD_ANNOTATION, renameCertificates } from '../engines/shared/certificates';
-import { expandUserVariables } from '../engines/shared/user-variables';
 import * as kplus from '../kplus';
+import { policyFor } from '../model/contract/database-engine';
+import { DatabaseRequest } from '../model/contract/database-request';
+import { Defaults, hasDefaults } from '../model/options/defaults';
+import { Servers } from '../model/servers';
+import { StatefulDatabaseProps } from '../model/stateful-database-props';
+import { DatabasePods } from '../pods/database-pods';
+import { expandUserVariables } from '../toolkit/server/user-variables';
+import { RELOAD_ANNOTATION, renameCertificates } from '../toolkit/tls/certificates';
 import { refuse } from '../validation/refuse';
+import { TopologySpreadConstraint, WhenUnsatisfiable } from '../workload/options/topology-spread';
 import { StatefulWorkload } from '../workload/stateful-workload';
-import { TopologySpreadConstraint, WhenUnsatisfiable } from '../workload/topology-spread';
 
 /** Only a preference: the volumes of existing servers may be in one zone, and their pods could then never start. */
 const OVER_ZONES: TopologySpreadConstraint[] = [
@@ -80,7 +81,7 @@ export function addEngine(
 }
 
 /** Applies the settings that concern every container, so call it after the last one is added. */
-export function finishServerPods({ engine, workload, props, pods }: Servers): void {
+export function finishServerPods({ engine, workload, props }: Servers, pods: DatabasePods): void {
   if (engine._isBuiltIn) expandUserVariables(workload);
   setProbeTimeouts(workload, props);
   pods.addServers();

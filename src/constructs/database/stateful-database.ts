@@ -1,20 +1,20 @@
 import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
-import { CertificateOptions, PrometheusOptions } from './add-on-options';
 import { createCertificate } from './certificate';
 import { DatabaseState } from './database-state';
-import { remindOfDefaults, requireDefaults } from './defaults';
-import { createPrometheusRule, createServiceMonitor, metricsLabels } from './monitoring';
 import { checkServiceType } from './network-policy';
-import { StatefulDatabaseProps } from './stateful-database-props';
 import { dns1035Label } from '../../admission/names';
-import { LogicalDatabaseOptions } from '../accounts/accounts-options';
 import { LogicalDatabase } from '../accounts/logical-database';
-import { PoolerOptions } from '../connections/options';
 import * as kplus from '../kplus';
+import { LogicalDatabaseOptions } from '../model/options/accounts-options';
+import { CertificateOptions, PrometheusOptions } from '../model/options/add-on-options';
+import { PoolerOptions } from '../model/options/connect-options';
+import { remindOfDefaults, requireDefaults } from '../model/options/defaults';
+import { StatefulDatabaseProps } from '../model/stateful-database-props';
+import { createPrometheusRule, createServiceMonitor, metricsLabels } from '../monitoring/monitoring';
 import { refuse } from '../validation/refuse';
 import { requireName } from '../validation/require';
-import { ClientService, NamedServiceOptions } from '../workload/client-service';
+import { ClientService, NamedServiceOptions } from '../workload/options/client-service';
 import { namedService } from '../workload/services';
 import { StatefulWorkload } from '../workload/stateful-workload';
 

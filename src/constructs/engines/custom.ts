@@ -1,13 +1,13 @@
 import { Duration } from 'cdk8s';
-import { DatabaseEngine } from './database-engine';
-import { DatabaseRequest } from './database-request';
-import { DatabaseTask } from './database-task';
-import { addServer, members } from './shared/server';
-import { values } from './shared/values';
 import * as kplus from '../kplus';
+import { DatabaseEngine } from '../model/contract/database-engine';
+import { DatabaseRequest } from '../model/contract/database-request';
+import { DatabaseTask } from '../model/contract/database-task';
+import { addServer, members } from '../toolkit/server/server';
 import { refuse } from '../validation/refuse';
-import { ClientService } from '../workload/client-service';
-import { ReadinessModel } from '../workload/readiness-model';
+import { values } from '../workload/container-parts';
+import { ClientService } from '../workload/options/client-service';
+import { ReadinessModel } from '../workload/options/readiness-model';
 import { StatefulWorkload } from '../workload/stateful-workload';
 
 /**

@@ -1,12 +1,12 @@
 import { Cassandra, CassandraOptions } from './cassandra/cassandra';
 import { Clickhouse, ClickhouseOptions } from './clickhouse/clickhouse';
 import { CustomEngine, CustomEngineOptions } from './custom';
-import { DatabaseEngine } from './database-engine';
 import { Etcd, EtcdOptions } from './etcd/etcd';
 import { Kafka, KafkaOptions } from './kafka/kafka';
-import { Mariadb, MariadbOptions } from './mariadb/mariadb';
+import { Mariadb } from './mariadb/mariadb';
 import { Mongodb, MongodbOptions } from './mongodb/mongodb';
 import { AsynchronousMysql } from './mysql/asynchronous';
+import { MariadbOptions } from './mysql/mariadb-options';
 import { Mysql, MysqlOptions } from './mysql/mysql';
 import { Nats, NatsOptions } from './nats/nats';
 import { Patroni } from './postgresql/failover/patroni';
@@ -20,6 +20,7 @@ import { OPENSEARCH } from './search/opensearch';
 import { Search, SearchOptions } from './search/search';
 import { Valkey, ValkeyOptions } from './valkey/valkey';
 import { Zookeeper, ZookeeperOptions } from './zookeeper/zookeeper';
+import { DatabaseEngine } from '../model/contract/database-engine';
 
 /** The database engines that come with this library, and `custom` for any other server. */
 export class Engine {

@@ -2,12 +2,12 @@
 import { ApiObject } from 'cdk8s';
 import { Migrations } from './migrations';
 import { hasDumps } from '../backup/dump-jobs';
-import { Servers } from '../connections/servers';
-import { containersOf, requirePod } from '../connections/workloads';
-import { Defaults, hasDefaults } from '../database/defaults';
-import { literal } from '../engines/shared/values';
-import { editRendered } from '../overrides';
-import { taskLabels } from '../tasks/task';
+import { taskLabels } from '../model/names';
+import { Defaults, hasDefaults } from '../model/options/defaults';
+import { Servers } from '../model/servers';
+import { editRendered } from '../render/overrides';
+import { containersOf, requirePod } from '../render/workloads';
+import { literal } from '../workload/container-parts';
 
 const BACKUP = 'backup';
 const USERS = 'MIGRATION_USERS';

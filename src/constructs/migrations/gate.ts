@@ -1,12 +1,13 @@
-/** The init container that lets a migration begin: engines/shared/await-turn.sh. */
+/** The init container that lets a migration begin: migrations/await-turn.sh. */
 import { ApiObject } from 'cdk8s';
 import { awaitedBackups } from './backup-turns';
 import { Migrations } from './migrations';
 import { CURRENT_MIGRATION_VARIABLE, MIGRATION_LOCK_VARIABLE } from '../../manifest/annotations';
-import { accountsName, currentJobKey, lockKey } from '../accounts/names';
-import { curlContainer, TOKEN_FOLDER } from '../connections/api-access';
-import { Container, requirePod, Variable } from '../connections/workloads';
-import { script } from '../engines/shared/script';
+import { accountsName, currentJobKey, lockKey } from '../model/names';
+import { curlContainer } from '../pods/helper-container';
+import { Container, requirePod, Variable } from '../render/workloads';
+import { script } from '../scripts/script';
+import { TOKEN_FOLDER } from '../toolkit/api/api-access';
 
 /** Kubernetes' default for terminationGracePeriodSeconds. */
 const DEFAULT_GRACE = 30;

@@ -1,14 +1,14 @@
 /** The part of a migration's pod that comes from its options and from the application. */
 import { ApiObject } from 'cdk8s';
 import { MigrationRequest } from './request';
-import { RESTRICTED } from '../connections/api-access';
-import { renderContainer } from '../connections/render-container';
-import { Container, Pod, podSelectorOf, requirePod } from '../connections/workloads';
-import { Defaults, hasDefaults } from '../database/defaults';
-import { StatefulDatabaseProps } from '../database/stateful-database-props';
 import * as kplus from '../kplus';
-import { renderedWithoutEdits } from '../overrides';
+import { Defaults, hasDefaults } from '../model/options/defaults';
+import { StatefulDatabaseProps } from '../model/stateful-database-props';
+import { RESTRICTED } from '../pods/helper-container';
+import { renderedWithoutEdits } from '../render/overrides';
+import { Container, Pod, podSelectorOf, requirePod } from '../render/workloads';
 import { refuse, warn } from '../validation/refuse';
+import { renderContainer } from '../workload/render-container';
 
 /** The container with the user's image. */
 export const MIGRATE = 'migrate';

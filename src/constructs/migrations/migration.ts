@@ -5,14 +5,15 @@ import { MIGRATION_ROLE, Migrations } from './migrations';
 import { MigrationRequest } from './request';
 import { requireMigration } from './require-migration';
 import { MIGRATED_VARIABLE, MIGRATION_ANNOTATION } from '../../manifest/annotations';
-import { curlContainer, TOKEN_FOLDER, TOKEN_MOUNT, TOKEN_VOLUME } from '../connections/api-access';
-import { labelFrom, shortHash } from '../connections/names';
-import { ConnectOptions } from '../connections/options';
-import { addDefaults } from '../connections/variables';
-import { Container, containersOf, requirePod, workloadObject } from '../connections/workloads';
-import { Defaults, hasDefaults } from '../database/defaults';
-import { script } from '../engines/shared/script';
-import { editRendered, editRenderedLast } from '../overrides';
+import { ConnectOptions } from '../model/options/connect-options';
+import { Defaults, hasDefaults } from '../model/options/defaults';
+import { curlContainer } from '../pods/helper-container';
+import { labelFrom, shortHash } from '../render/names';
+import { editRendered, editRenderedLast } from '../render/overrides';
+import { Container, containersOf, requirePod, workloadObject } from '../render/workloads';
+import { script } from '../scripts/script';
+import { TOKEN_FOLDER, TOKEN_MOUNT, TOKEN_VOLUME } from '../toolkit/api/api-access';
+import { addDefaults } from '../toolkit/logins/variables';
 import { refuse, warn } from '../validation/refuse';
 
 /** The name of a Job is a label of its pods, and ends with a hyphen and a checksum. */

@@ -1,14 +1,13 @@
 import { ApiObject, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
-import { accountsName, slugOf } from '../accounts/names';
-import { addRights, bindRights, Right } from '../connections/api-access';
-import { Metadata } from '../connections/metadata';
-import { labelFrom } from '../connections/names';
-import { Servers } from '../connections/servers';
-import { differ } from '../connections/workloads';
-import { Defaults, hasDefaults } from '../database/defaults';
+import { accountsName, slugOf, taskLabels } from '../model/names';
+import { Defaults, hasDefaults } from '../model/options/defaults';
+import { Servers } from '../model/servers';
+import { labelFrom } from '../render/names';
+import { Metadata } from '../render/plain-object';
+import { differ } from '../render/workloads';
 import { ScriptsConfigMap } from '../scripts/scripts-config-map';
-import { taskLabels } from '../tasks/task';
+import { addRights, bindRights, Right } from '../toolkit/api/api-access';
 
 export const MIGRATION_ROLE = 'migration';
 

@@ -1,7 +1,7 @@
 import { ApiObject } from 'cdk8s';
 import { Migrations } from './migrations';
 import { MigrationRequest } from './request';
-import { differ } from '../connections/workloads';
+import { differ } from '../render/workloads';
 import { refuse } from '../validation/refuse';
 
 /** @throws if the migration could not run, or if it or a workload would wait forever */

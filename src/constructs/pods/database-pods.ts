@@ -1,37 +1,24 @@
 import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 import { protectFromDisruption } from './disruptions';
-import { Destination, EgressPolicies } from './egress-policies';
+import { EgressPolicies } from './egress-policies';
 import { askForNativeSidecars, joinMesh } from './meshes';
 import { pullSecretNames } from './pull-secrets';
 import { completeResources } from './resources';
-import { containersOf, differ, Pod, requirePod } from '../connections/workloads';
-import { Defaults, hasDefaults } from '../database/defaults';
-import { StatefulDatabaseProps } from '../database/stateful-database-props';
-import { editRendered } from '../overrides';
+import { Defaults, hasDefaults } from '../model/options/defaults';
+import { Pods, SupportingPod } from '../model/pods';
+import { StatefulDatabaseProps } from '../model/stateful-database-props';
+import { editRendered } from '../render/overrides';
+import { containersOf, differ, Pod, requirePod } from '../render/workloads';
 import { showScriptsLast } from '../scripts/order';
 import { ScriptsConfigMap } from '../scripts/scripts-config-map';
 import { StatefulWorkload } from '../workload/stateful-workload';
-
-/** A pod that a database brings beside its servers: accounts, migration, pooler, backup, restore or maintenance. */
-export interface SupportingPod {
-  /** The role in its `taskLabels`. */
-  readonly role: string;
-  /** The destination that its egress policy allows, besides the servers and DNS. */
-  readonly destination?: Destination;
-  /** Whether it runs the image of an application, with the nodes and the ids of that application. */
-  readonly followsApplication?: boolean;
-  /** Whether it is a Job that only waits, and so needs no more than a helper. */
-  readonly isIdle?: boolean;
-  /** The ConfigMap for its scripts, if it is in another namespace than the servers. */
-  readonly scripts?: ScriptsConfigMap;
-}
 
 /**
  * Gives all pods of a database what they need to run where its servers run. That happens when they are rendered,
  * because users place the servers after the database is constructed. A field that the user has set stays.
  */
-export class DatabasePods {
+export class DatabasePods implements Pods {
   /** Undefined without `defaultDeny`. */
   public readonly egress?: EgressPolicies;
   private scripts?: ScriptsConfigMap;

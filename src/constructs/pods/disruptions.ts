@@ -1,5 +1,5 @@
 /** Keeps autoscalers from evicting a running Job, whose work would begin again. */
-import { Pod } from '../connections/workloads';
+import { Pod } from '../render/workloads';
 
 const ANNOTATIONS = {
   'karpenter.sh/do-not-disrupt': 'true',

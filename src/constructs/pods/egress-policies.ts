@@ -1,11 +1,14 @@
 import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
-import { shortHash } from '../connections/names';
-import { podsOf } from '../connections/peer';
-import { differ, Pod, requirePod } from '../connections/workloads';
 import * as kplus from '../kplus';
-import { plainObject } from '../plain-object';
-import { taskLabels } from '../tasks/task';
+import { DatabaseRequest } from '../model/contract/database-request';
+import { taskLabels } from '../model/names';
+import { portOf } from '../model/options/bucket';
+import { Destination, Outside } from '../model/pods';
+import { shortHash } from '../render/names';
+import { plainObject } from '../render/plain-object';
+import { differ, Pod, requirePod } from '../render/workloads';
+import { podsOf } from '../workload/peer';
 import { StatefulWorkload } from '../workload/stateful-workload';
 
 type Labels = { [key: string]: string };
@@ -15,15 +18,6 @@ type Labels = { [key: string]: string };
  * OpenShift, 8443 with minikube.
  */
 const API_SERVER: Outside = { ports: [443, 6443, 8443] };
-
-/** Synthesis does not know the addresses of a destination, so the rules name only its ports. */
-interface Outside {
-  readonly ports: readonly number[];
-  /** Whether the pod also asks its node for a cloud identity. */
-  readonly hasIdentity?: boolean;
-}
-
-export type Destination = 'api-server' | Outside;
 
 /**
  * The agents on a node that give a pod the cloud identity of its ServiceAccount: EKS Pod Identity, and the metadata
@@ -56,8 +50,14 @@ export class EgressPolicies extends Construct {
     });
   }
 
-  public allowServers(id: string, destination: Destination): void {
-    this.add(id, () => this.specOfOwnPods(this.workload.matchLabels, destination));
+  /** For servers with continuous backups. Their policy for the API server has the port 443. */
+  public allowBuckets({ backups, initialData }: DatabaseRequest): void {
+    const source = initialData?._spec.source === 'backups' ? initialData._spec.bucket : undefined;
+    const specs = [backups?._bucket, source].flatMap((bucket) => bucket?._spec ?? []);
+    if (specs.length === 0) return;
+    const ports = [...new Set(specs.map((spec) => portOf(spec) ?? 443))];
+    const hasIdentity = specs.some(({ secretName }) => secretName === undefined);
+    this.add('bucket', () => this.specOfOwnPods(this.workload.matchLabels, { ports, hasIdentity }));
   }
 
   public allowOwnPods(role: string, destination: Destination | undefined): void {

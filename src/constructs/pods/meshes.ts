@@ -1,5 +1,5 @@
-import { Pod } from '../connections/workloads';
-import { KubernetesVersion } from '../workload/kubernetes-version';
+import { Pod } from '../render/workloads';
+import { KubernetesVersion } from '../workload/options/kubernetes-version';
 
 /**
  * Istio has native sidecars by default since 1.27. Linkerd has renamed its annotation, and then made them its default:

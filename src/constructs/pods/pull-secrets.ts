@@ -1,6 +1,6 @@
 import { ApiObject } from 'cdk8s';
-import { StatefulDatabaseProps } from '../database/stateful-database-props';
 import * as kplus from '../kplus';
+import { StatefulDatabaseProps } from '../model/stateful-database-props';
 
 /**
  * The pull secrets of the servers, for a pod with another ServiceAccount. Those of the servers' ServiceAccount are known

@@ -1,9 +1,9 @@
 import { Size } from 'cdk8s';
 import { quantityOf } from '../../manifest/quantity';
-import { Container, Pod } from '../connections/workloads';
-import { Defaults, hasDefaults } from '../database/defaults';
-import { StatefulDatabaseProps } from '../database/stateful-database-props';
 import * as kplus from '../kplus';
+import { Defaults, hasDefaults } from '../model/options/defaults';
+import { StatefulDatabaseProps } from '../model/stateful-database-props';
+import { Container, Pod } from '../render/workloads';
 
 /** The default request of a server in MiB, for engines that need more than 256. */
 const SERVER_MEMORY: { readonly [engine: string]: number } = {

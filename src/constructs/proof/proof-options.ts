@@ -1,4 +1,4 @@
-import { KubernetesVersion } from '../workload/kubernetes-version';
+import { KubernetesVersion } from '../workload/options/kubernetes-version';
 
 /**
  * The findings that fail a proof. Each value includes those before it.

@@ -1,9 +1,9 @@
 /** Replaces the scripts in the commands of a rendered pod by files of a ConfigMap. */
+import { PINNED } from './pinned-scripts';
+import { originOf } from './script';
 import { COMMANDS_ANNOTATION } from '../../manifest/annotations';
-import { Container, containersOf, Pod } from '../connections/workloads';
-import { PINNED } from '../engines/shared/pinned-scripts';
-import { originOf } from '../engines/shared/script';
 import * as kplus from '../kplus';
+import { Container, containersOf, Pod } from '../render/workloads';
 import { checksumOfFiles } from '../workload/configuration-files';
 
 /** A migration also has the volumes of its application. */

@@ -5,9 +5,9 @@
  * stand directly before them: a rollout then takes longer to replace its first pod than kubectl takes to reach the new files.
  */
 import { ApiObject, Chart } from 'cdk8s';
+import { originOf } from './script';
 import { joinLines, RenderedConfigMap } from './whole-lines';
-import { originOf } from '../engines/shared/script';
-import { editRendered, observeRendered, overrideChartRendering } from '../overrides';
+import { editRendered, observeRendered, overrideChartRendering } from '../render/overrides';
 
 type Place = 'workloads' | 'scripts';
 

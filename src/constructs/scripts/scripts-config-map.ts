@@ -2,10 +2,10 @@ import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 import { mountScripts, ScriptTexts } from './mount-scripts';
 import { putWorkloadLast, showScriptsLast } from './order';
-import { Metadata } from '../connections/metadata';
-import { requirePod } from '../connections/workloads';
-import { requireFreeNames } from '../database/taken-names';
-import { editRendered } from '../overrides';
+import { editRendered } from '../render/overrides';
+import { Metadata } from '../render/plain-object';
+import { requirePod } from '../render/workloads';
+import { requireFreeNames } from '../workload/taken-names';
 
 export const scriptsName = (owner: string): string => `${owner}-scripts`;
 

@@ -1,6 +1,6 @@
 /** Lets a ConfigMap have the lines of its scripts unbroken, which `hideFromFlux` has split. */
+import { originOf } from './script';
 import { SUBSTITUTE_ANNOTATION } from '../../manifest/annotations';
-import { originOf } from '../engines/shared/script';
 
 export interface RenderedConfigMap {
   readonly metadata: { annotations?: { [key: string]: string }; readonly [field: string]: unknown };

@@ -3,7 +3,7 @@ import type { ApiObject } from 'cdk8s';
 import type { VolumeClaimTemplate } from './volume-claim-template';
 import { ARGO_IGNORES, KEEP_MARKS } from '../../manifest/keep-marks';
 import type * as kplus from '../kplus';
-import { plainObject } from '../plain-object';
+import { plainObject } from '../render/plain-object';
 import { refuse } from '../validation/refuse';
 
 /** Fewer replicas take claims out of the chart. These marks keep each tool from deleting them. */

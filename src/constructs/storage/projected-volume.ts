@@ -1,6 +1,6 @@
 import { Construct } from 'constructs';
 import * as kplus from '../kplus';
-import { overrideRendering } from '../overrides';
+import { overrideRendering } from '../render/overrides';
 
 /**
  * A projected volume, which cdk8s-plus lacks.

@@ -3,7 +3,7 @@ import { Construct } from 'constructs';
 import { ClaimDataSource } from './claim-data-source';
 import { dnsLabel, dnsSubdomain } from '../../admission/names';
 import * as kplus from '../kplus';
-import { overrideRendering } from '../overrides';
+import { overrideRendering } from '../render/overrides';
 import { refuse } from '../validation/refuse';
 import { requireLabels, requireName } from '../validation/require';
 

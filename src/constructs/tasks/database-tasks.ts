@@ -1,22 +1,20 @@
 import { ApiObject, Size } from 'cdk8s';
+import { bindClaim } from './bind-claim';
 import { Task } from './task';
-import { TaskPlan } from './task-plan';
-import { keepTransferVariables } from './transfer-variables';
 import { planBackups, planBucketBackups } from '../backup/backup-plans';
-import { bindClaim } from '../backup/bind-claim';
 import { hasDumps, hasRestoreJob } from '../backup/dump-jobs';
 import { planInitialData } from '../backup/initial-data-plan';
-import { Transfer } from '../backup/object-store';
-import { planRestore } from '../backup/restore-plan';
-import { Servers } from '../connections/servers';
-import { Defaults, hasDefaults } from '../database/defaults';
-import { DatabaseTask } from '../engines/database-task';
-import { keepCertificatesForPatches } from '../engines/shared/certificates';
-import { UNPRIVILEGED } from '../engines/shared/unprivileged';
-import { values } from '../engines/shared/values';
+import { keepVariablePatches } from '../compat/later-variables';
+import { keepCertificatesForPatches } from '../compat/patched-certificates';
+import { planRestore } from '../compat/restore-property';
+import { keepTransferVariables } from '../compat/transfer-variables';
 import * as kplus from '../kplus';
-import { Destination } from '../pods/egress-policies';
-import { keepVariablePatches } from '../pods/later-variables';
+import { DatabaseTask } from '../model/contract/database-task';
+import { TaskPlan, Transfer } from '../model/contract/task-plan';
+import { Defaults, hasDefaults } from '../model/options/defaults';
+import { Destination } from '../model/pods';
+import { Servers } from '../model/servers';
+import { UNPRIVILEGED, values } from '../workload/container-parts';
 
 /** Small requests for scheduling. No limits: dumping a large row may need more. */
 const TASK_RESOURCES: kplus.ContainerResources = {

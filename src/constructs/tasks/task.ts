@@ -1,9 +1,10 @@
 import { createHash } from 'crypto';
-import { ApiObject, ApiObjectMetadataDefinition, Cron, Duration } from 'cdk8s';
-import { TaskScheduling } from '../backup/backup';
+import { ApiObject, ApiObjectMetadataDefinition } from 'cdk8s';
 import * as kplus from '../kplus';
-import { editRendered } from '../overrides';
-import { plainObject } from '../plain-object';
+import { TaskProps, TaskSchedule } from '../model/contract/task-plan';
+import { taskLabels } from '../model/names';
+import { editRendered } from '../render/overrides';
+import { plainObject } from '../render/plain-object';
 import { refuse } from '../validation/refuse';
 import { withoutStatelessDefaults } from '../workload/container-defaults';
 import { pullSecrets } from '../workload/pod-spec';
@@ -17,31 +18,6 @@ const MAX_JOB_NAME = 63;
  * https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/
  */
 const MAX_CRON_JOB_NAME = 52;
-
-/** The pod of a task. */
-export interface TaskProps {
-  /** `backup`, `verify`, `archive`, `restore`, `initialize`, or the name of a maintenance task. */
-  readonly role: string;
-  /** They run one after the other. A container without a name has that of the role. */
-  readonly containers: readonly kplus.ContainerProps[];
-  readonly securityContext: kplus.PodSecurityContextProps;
-  readonly serviceAccount?: kplus.IServiceAccount;
-  readonly imagePullSecretNames?: readonly string[];
-  readonly scheduling?: TaskScheduling;
-  /** The time for a Job with all of its attempts. */
-  readonly timeout?: Duration;
-  /** For a Job whose failure is a result: it tries only this often again, and keeps its pods with their logs. */
-  readonly retries?: number;
-  readonly podLabels?: { [key: string]: string };
-}
-
-/** The schedule of a CronJob. */
-export interface TaskSchedule {
-  readonly cron: Cron;
-  readonly suspend: boolean;
-  /** Whether the user did not ask for it. A name that is too long is then shortened instead of refused. */
-  readonly isImplied?: boolean;
-}
 
 /**
  * A Job or CronJob for a database. Its pods have other labels than the servers, or the Services would send clients to
@@ -159,12 +135,3 @@ export class Task extends kplus.AbstractPod {
 }
 
 const shortHash = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 8);
-
-/** The labels of the pods of a task. */
-export function taskLabels(workload: StatefulWorkload, role: string): { [key: string]: string } {
-  return {
-    'app.kubernetes.io/instance': `${workload.name}-${role}`,
-    'app.kubernetes.io/name': role,
-    'app.kubernetes.io/part-of': workload.name,
-  };
-}

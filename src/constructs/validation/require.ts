@@ -2,7 +2,7 @@ import { Duration } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { fillPlaceholders } from './placeholders';
 import { refuse, warn } from './refuse';
-import { type NameRule, dnsSubdomain, labelValue, qualifiedName } from '../../admission/names';
+import { dnsSubdomain, labelValue, type NameRule, qualifiedName } from '../../admission/names';
 
 /** @throws if the number is not whole, or below the minimum */
 export function requireWhole(where: IConstruct, field: string, value: number | undefined, minimum = 0): void {

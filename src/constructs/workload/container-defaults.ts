@@ -1,5 +1,5 @@
 import { Duration } from 'cdk8s';
-import { UNPRIVILEGED } from '../engines/shared/unprivileged';
+import { UNPRIVILEGED } from './container-parts';
 import * as kplus from '../kplus';
 
 /**

@@ -1,7 +1,7 @@
 import { Duration } from 'cdk8s';
 import { portNumber } from '../../admission/names';
 import * as kplus from '../kplus';
-import { overrideRendering } from '../overrides';
+import { overrideRendering } from '../render/overrides';
 
 /**
  * Options of a gRPC health check.

@@ -1,4 +1,4 @@
-import { Peer } from '../connections/peer';
+import { Peer } from './peer';
 import * as kplus from '../kplus';
 
 /**

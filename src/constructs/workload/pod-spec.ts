@@ -1,5 +1,5 @@
-import { StatefulWorkloadProps } from './stateful-workload-props';
-import { TopologySpreadConstraint, WhenUnsatisfiable } from './topology-spread';
+import { StatefulWorkloadProps } from './options/stateful-workload-props';
+import { TopologySpreadConstraint, WhenUnsatisfiable } from './options/topology-spread';
 import * as kplus from '../kplus';
 import { VolumeClaimTemplate } from '../storage/volume-claim-template';
 

@@ -1,8 +1,8 @@
 import { ApiObject, ApiObjectMetadata } from 'cdk8s';
 import { Construct } from 'constructs';
-import { ClientService, ClientServiceOptions, NamedServiceOptions } from './client-service';
+import { ClientService, ClientServiceOptions, NamedServiceOptions } from './options/client-service';
 import * as kplus from '../kplus';
-import { plainObject } from '../plain-object';
+import { plainObject } from '../render/plain-object';
 import { refuse } from '../validation/refuse';
 
 /**

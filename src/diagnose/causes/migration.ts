@@ -62,7 +62,7 @@ export const migrationBesideBackup: CauseRule = ({ live, workload, pod }) => {
   };
 };
 
-/** The pods of the migrations that write this ConfigMap: engines/shared/record-migration.sh. */
+/** The pods of the migrations that write this ConfigMap: migrations/record-migration.sh. */
 function migrationPods({ live, workload }: ExistingPod, configMap: string): JsonObject[] {
   const pods = live.ofKind('Pod', workload.namespace).map(({ raw }) => raw);
   return pods.filter((pod) => {

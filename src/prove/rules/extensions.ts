@@ -49,7 +49,7 @@ export function findMissingExtensions(set: Subject, manifests: Manifests): strin
   // Alpine's images also have the procedural languages, and a volume can bring any extension.
   if (repositoryOf(image) !== 'library/postgres' || tagOf(image).includes('alpine')) return [];
   if (volumeMounts.some(({ mountPath }) => MAY_BRING_EXTENSIONS.test(mountPath))) return [];
-  // constructs/engines/shared/declared.sh describes the file.
+  // constructs/toolkit/logins/declared.sh describes the file.
   const declared = settingsIn(set, manifests, server).files.get('/accounts/declared') ?? '';
   const names = [...declared.matchAll(/^extension\t.*\t([\w-]+)$/gm)].map(([, name]) => name);
   return unique(names).filter((name) => !BUNDLED_EXTENSIONS.includes(name));

@@ -58,7 +58,7 @@ function rightsOf(role: JsonObject): Fact[] {
   });
 }
 
-/** @param declared the file that constructs/engines/shared/declared.sh describes. Each login has a grant */
+/** @param declared the file that constructs/toolkit/logins/declared.sh describes. Each login has a grant */
 function accountsIn(declared = ''): Fact[] {
   const lines = declared.split('\n').map((line) => line.split('\t'));
   return lines.filter(([kind]) => kind !== 'login').map(([kind, ...fields]) => [kind, fields.join(' ')]);

@@ -2,7 +2,7 @@ import { Chart, Cron, Size, Testing, Yaml } from 'cdk8s';
 import { Defaults, Engine, PostgresqlOptions, StatefulDatabase, StatefulDatabaseProps } from '../../../src';
 import { accountsScript } from '../../../src/constructs/engines/postgresql/accounts/accounts';
 import { hostBasedAuthentication, userNameMaps } from '../../../src/constructs/engines/postgresql/authentication';
-import { script } from '../../../src/constructs/engines/shared/script';
+import { script } from '../../../src/constructs/scripts/script';
 import * as kplus from '../../../src/constructs/kplus';
 import { warningsOf } from '../../constructs/warnings';
 

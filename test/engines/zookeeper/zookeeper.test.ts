@@ -1,7 +1,7 @@
 import { Cron, Size, Testing } from 'cdk8s';
 import { ensemble } from './ensemble';
 import { StatefulDatabaseProps } from '../../../src';
-import { script } from '../../../src/constructs/engines/shared/script';
+import { script } from '../../../src/constructs/scripts/script';
 import * as kplus from '../../../src/constructs/kplus';
 
 const SCRIPTS = ['start.sh', 'ready.sh', 'receive.sh'];

@@ -5,8 +5,8 @@
 
 set -eu
 umask 077
-#include ../shared/backup-files.sh
-#include ../shared/backup-after-restore.sh
+#include ../../toolkit/dumps/backup-files.sh
+#include ../../toolkit/dumps/backup-after-restore.sh
 
 answer=$(python3 "$scripts_folder/tasks.py" history)
 read -r state history <<< "$answer"

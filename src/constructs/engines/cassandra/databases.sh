@@ -6,7 +6,7 @@
 set -euo pipefail
 here=$(dirname "$0")
 single="'" double='"'
-#include ../shared/granted.sh
+#include ../../toolkit/logins/granted.sh
 granted_file=/var/lib/cassandra/.granted
 
 run_cql() { PYTHONPATH=$here cqlsh --cqlshrc="$here/cqlshrc" ${CERTIFICATES:+--ssl} --request-timeout=120 127.0.0.1 2>&1; }

@@ -1,4 +1,4 @@
-import { Naming } from '../shared/application-databases';
+import { Naming } from '../../model/contract/account-support';
 
 /** https://github.com/apache/cassandra/blob/cassandra-5.0/src/java/org/apache/cassandra/schema/SchemaConstants.java */
 export const CASSANDRA_NAMING: Naming = {

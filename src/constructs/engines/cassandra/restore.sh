@@ -4,7 +4,7 @@
 # Variables: those of tasks.py, FOLDER and FILE. Values: scripts_folder.
 
 set -eu
-#include ../shared/require-backup.sh
+#include ../../toolkit/dumps/require-backup.sh
 require_backup
 status=0
 python3 "$scripts_folder/tasks.py" restore "$FOLDER/$FILE" "$named_file" || status=$?

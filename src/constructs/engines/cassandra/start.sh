@@ -11,18 +11,18 @@
 
 set -eu
 umask 077
-#include ../shared/refuse.sh
-#include ../shared/may-found.sh
-#include ../shared/supervise.sh
-#include ../shared/watch-certificates.sh
-#include ../shared/write-keystore.sh
+#include ../../scripts/library/refuse.sh
+#include ../../toolkit/bootstrap/may-found.sh
+#include ../../toolkit/server/supervise.sh
+#include ../../toolkit/tls/watch-certificates.sh
+#include ../../toolkit/tls/write-keystore.sh
 trap 'exit 1' TERM
 storage=/var/lib/cassandra
 ordinal="${POD_NAME##*-}"
 here=$(dirname "$0")
 replicas=$(cat "$replicas_file")
 racks=
-#include ../shared/read-zone.sh
+#include ../../toolkit/server/read-zone.sh
 
 # jvm-server.options of the distribution turns IPv6 off. Later options win.
 case $POD_IP in *:*) export JVM_EXTRA_OPTS="-Djava.net.preferIPv4Stack=false ${JVM_EXTRA_OPTS:-}" ;; esac
@@ -193,7 +193,7 @@ watch_seeds() {
   done
 }
 if [ "$replicas" -gt 1 ]; then watch_seeds & fi
-#include ../shared/java-names.sh
+#include ../../toolkit/server/java-names.sh
 export JVM_EXTRA_OPTS="$java_names ${JVM_EXTRA_OPTS:-}"
 if [ -n "${DATABASES:-}" ]; then bash "$here/databases.sh" & fi
 while true; do python3 "$here/agent.py" || sleep 1; done &

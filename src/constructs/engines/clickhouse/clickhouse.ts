@@ -13,22 +13,22 @@ import {
   usersFile,
 } from './configuration';
 import { clickhouseUsers, databasesFile } from './databases';
-import { Client, ClientSettings } from '../../connections/login';
 import * as kplus from '../../kplus';
-import { ClientService } from '../../workload/client-service';
-import { ReadinessModel } from '../../workload/readiness-model';
+import { ApplicationDatabase } from '../../model/contract/account-support';
+import { Client, ClientSettings } from '../../model/contract/client';
+import { DatabaseRequest } from '../../model/contract/database-request';
+import { script } from '../../scripts/script';
+import { SharedEngine } from '../../toolkit/base/shared-engine';
+import { officialImage } from '../../toolkit/images/official-image';
+import { requireRelease } from '../../toolkit/images/release';
+import { requireCredentials } from '../../toolkit/logins/credentials';
+import { addServer } from '../../toolkit/server/server';
+import { startupAttempts } from '../../toolkit/server/startup-timeout';
+import { voters } from '../../toolkit/server/voters';
+import { values } from '../../workload/container-parts';
+import { ClientService } from '../../workload/options/client-service';
+import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';
-import { DatabaseRequest } from '../database-request';
-import { ApplicationDatabase } from '../shared/application-databases';
-import { requireCredentials } from '../shared/credentials';
-import { officialImage } from '../shared/official-image';
-import { requireRelease } from '../shared/release';
-import { script } from '../shared/script';
-import { addServer } from '../shared/server';
-import { SharedEngine } from '../shared/shared-engine';
-import { startupAttempts } from '../shared/startup-timeout';
-import { values } from '../shared/values';
-import { voters } from '../shared/voters';
 
 const IMAGE = officialImage('clickhouse/clickhouse-server');
 

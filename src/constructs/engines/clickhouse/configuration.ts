@@ -1,11 +1,11 @@
-import { Defaults, hasDefaults } from '../../database/defaults';
+import { DatabaseRequest } from '../../model/contract/database-request';
+import { Defaults, hasDefaults } from '../../model/options/defaults';
+import { CERTIFICATES, members } from '../../toolkit/server/server';
+import { voters } from '../../toolkit/server/voters';
+import { plannedMemory } from '../../toolkit/sizing/sizes';
 import { fillPlaceholders } from '../../validation/placeholders';
 import { refuse, warn } from '../../validation/refuse';
 import { StatefulWorkload } from '../../workload/stateful-workload';
-import { DatabaseRequest } from '../database-request';
-import { plannedMemory } from '../shared/memory';
-import { CERTIFICATES, members } from '../shared/server';
-import { voters } from '../shared/voters';
 
 /** The folder with the file of each server, and the file with the users. */
 export const MEMBERS = '/etc/clickhouse-members';

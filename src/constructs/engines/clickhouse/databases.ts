@@ -1,8 +1,9 @@
 import { escaped, file } from './configuration';
 import * as kplus from '../../kplus';
+import { ApplicationDatabase, Naming } from '../../model/contract/account-support';
+import { passwordOf, requireDatabases, userOf } from '../../toolkit/logins/application-databases';
+import { values } from '../../workload/container-parts';
 import { StatefulWorkload } from '../../workload/stateful-workload';
-import { ApplicationDatabase, Naming, passwordOf, requireDatabases, userOf } from '../shared/application-databases';
-import { values } from '../shared/values';
 
 const CLICKHOUSE_NAMING: Naming = {
   engine: 'ClickHouse',

@@ -6,9 +6,9 @@
 set -eu
 #include busybox.sh
 umask 077
-#include ../shared/backup-files.sh
-#include ../shared/new-mark.sh
-#include ../shared/await-server.sh
+#include ../../toolkit/dumps/backup-files.sh
+#include ../../toolkit/dumps/new-mark.sh
+#include ../../scripts/library/await-server.sh
 
 await_server etcdctl --endpoints="$ENDPOINT" endpoint status
 # A new cluster with the same members has the same id, so the first backup writes a mark. It is the name of a role

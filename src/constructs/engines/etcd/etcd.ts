@@ -7,24 +7,22 @@ import {
   LEAVING_ANNOTATION,
 } from '../../../manifest/annotations';
 import * as kplus from '../../kplus';
+import { DatabaseEngine } from '../../model/contract/database-engine';
+import { DatabaseRequest } from '../../model/contract/database-request';
+import { DatabaseTask } from '../../model/contract/database-task';
+import { script } from '../../scripts/script';
+import { clientPorts, memberPorts } from '../../toolkit/images/official-image';
+import { requireRelease } from '../../toolkit/images/release';
+import { copyShell, SHELL } from '../../toolkit/images/shell';
+import { configMap } from '../../toolkit/server/configuration';
+import { addServer, CERTIFICATES, members } from '../../toolkit/server/server';
+import { goMemory } from '../../toolkit/sizing/sizes';
+import { certificates } from '../../toolkit/tls/certificates';
 import { refuse } from '../../validation/refuse';
-import { ClientService } from '../../workload/client-service';
-import { ReadinessModel } from '../../workload/readiness-model';
+import { SMALL, UNPRIVILEGED, values } from '../../workload/container-parts';
+import { ClientService } from '../../workload/options/client-service';
+import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';
-import { DatabaseEngine } from '../database-engine';
-import { DatabaseRequest } from '../database-request';
-import { DatabaseTask } from '../database-task';
-import { certificates } from '../shared/certificates';
-import { configMap } from '../shared/configuration';
-import { SMALL } from '../shared/exporter';
-import { goMemory } from '../shared/memory';
-import { clientPorts, memberPorts } from '../shared/official-image';
-import { requireRelease } from '../shared/release';
-import { script } from '../shared/script';
-import { addServer, CERTIFICATES, members } from '../shared/server';
-import { copyShell, SHELL } from '../shared/shell';
-import { UNPRIVILEGED } from '../shared/unprivileged';
-import { values } from '../shared/values';
 
 const DATA = '/var/lib/etcd';
 const CLIENT_PORT = clientPorts('etcd').client;

@@ -10,9 +10,9 @@
 set -eu
 #include busybox.sh
 #include peers.sh
-#include ../shared/has-waited.sh
-#include ../shared/refuse.sh
-#include ../shared/may-found.sh
+#include ../../scripts/library/has-waited.sh
+#include ../../scripts/library/refuse.sh
+#include ../../toolkit/bootstrap/may-found.sh
 others=$(for url in $urls; do if [ "$url" != "$URL" ]; then host_of "$url"; fi; done)
 
 # Waits until the name of this pod leads to it, as shared/own-name.sh does. BusyBox has no getent.

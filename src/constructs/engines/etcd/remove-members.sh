@@ -9,7 +9,7 @@
 # Values: shell_folder, data_folder, members_file, client_port, metrics_port.
 
 #include busybox.sh
-#include ../shared/save.sh
+#include ../../scripts/library/save.sh
 # PID 1 ignores SIGTERM unless it has a handler.
 trap 'exit 0' TERM
 cd "$data_folder" || exit

@@ -6,7 +6,7 @@
 
 set -eu
 export PATH="$shell_folder:$PATH"
-#include ../shared/require-backup.sh
+#include ../../toolkit/dumps/require-backup.sh
 require_backup
 backup="$FOLDER/$FILE" sent="$FOLDER/.restored-to-$NAME"
 # A snapshot ends with its checksum.

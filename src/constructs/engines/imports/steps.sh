@@ -15,8 +15,8 @@
 
 set -euo pipefail
 trap 'exit 143' TERM
-#include ../shared/refuse.sh
-#include ../shared/exit-if-restored.sh
+#include ../../scripts/library/refuse.sh
+#include ../../toolkit/dumps/exit-if-restored.sh
 #include file.sh
 #include url.sh
 

@@ -3,7 +3,7 @@
 # before that, and if the next server stopped then, producers would have to wait for `min.insync.replicas`.
 
 #include tools.sh
-#include ../shared/own-name.sh
+#include ../../toolkit/server/own-name.sh
 server=$POD_HOST
 until (: < /dev/tcp/127.0.0.1/9092) 2> /dev/null; do sleep 1; done
 # The tools need this name, too: without it they fail at once, and the server would skip its check.

@@ -4,8 +4,8 @@
 # Variables: HOST, PORT, CERTIFICATES.
 
 set -eu
-#include ../shared/check-logins.sh
-#include ../shared/is-open.sh
+#include ../../toolkit/logins/check-logins.sh
+#include ../../scripts/library/is-open.sh
 export KAFKA_HEAP_OPTS=-Xmx64m KAFKA_JVM_PERFORMANCE_OPTS='-XX:+UseSerialGC -XX:TieredStopAtLevel=1'
 
 # The password is escaped for JAAS, and then for a file of properties.

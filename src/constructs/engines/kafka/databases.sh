@@ -3,8 +3,8 @@
 
 set -eu
 LC_ALL=C
-#include ../shared/is-open.sh
-#include ../shared/apply-logins.sh
+#include ../../scripts/library/is-open.sh
+#include ../../toolkit/logins/apply-logins.sh
 granted_file=/var/lib/kafka/data/.granted
 
 admin() {

@@ -1,4 +1,4 @@
-import { Naming } from '../shared/application-databases';
+import { Naming } from '../../model/contract/account-support';
 
 const NAMES = { pattern: /^[\w.-]+$/, description: 'letters, digits, dots, underscores and hyphens' };
 

@@ -8,7 +8,7 @@
 # first running replica, so the script may have to reassign the partition. The tool refuses a server that is down, so
 # this one is left out until catch-up.sh runs. Values: empty_port.
 
-#include ../shared/refuse.sh
+#include ../../scripts/library/refuse.sh
 #include tools.sh
 server=
 until [ -n "$server" ]; do

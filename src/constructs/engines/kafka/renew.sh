@@ -9,7 +9,7 @@
 # Variables: POD_HOST, CONTROLLERS, CERTIFICATES, SERVER (its process id).
 
 #include tools.sh
-#include ../shared/namespace-flag.sh
+#include ../../scripts/library/namespace-flag.sh
 server=$POD_HOST controllers=$*
 first_certificate() { sed -n '/BEGIN CERTIFICATE/,$p' | sed '/END CERTIFICATE/q' | tr -d ' \r\n'; }
 wanted=$(first_certificate < "$CERTIFICATES/tls.crt")

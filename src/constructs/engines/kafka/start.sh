@@ -7,17 +7,17 @@
 
 set -eu
 umask 077
-#include ../shared/refuse.sh
-#include ../shared/may-found.sh
-#include ../shared/empty-voter.sh
-#include ../shared/supervise.sh
-#include ../shared/save.sh
-#include ../shared/watch-certificates.sh
-#include ../shared/write-keystore.sh
+#include ../../scripts/library/refuse.sh
+#include ../../toolkit/bootstrap/may-found.sh
+#include ../../toolkit/bootstrap/empty-voter.sh
+#include ../../toolkit/server/supervise.sh
+#include ../../scripts/library/save.sh
+#include ../../toolkit/tls/watch-certificates.sh
+#include ../../toolkit/tls/write-keystore.sh
 ordinal="${POD_NAME##*-}"
 properties=/tmp/server.properties
-#include ../shared/read-zone.sh
-#include ../shared/java-names.sh
+#include ../../toolkit/server/read-zone.sh
+#include ../../toolkit/server/java-names.sh
 export KAFKA_OPTS="$java_names ${KAFKA_OPTS:-}"
 
 # Controllers with different voter lists could each form a majority, and lose each other's writes.
@@ -65,7 +65,7 @@ others=$(setting controller.quorum.voters | tr , '\n' | sed "/^$ordinal@/d; s/.*
 if [ -z "$others" ] && ! has_data; then may_found || exit 1; fi
 is_founder=no
 if [ "$ordinal" -lt "$CONTROLLERS" ] && [ "$CONTROLLERS" -gt 1 ] && ! has_data; then
-  #include ../shared/is-open.sh
+  #include ../../scripts/library/is-open.sh
   # A server opens its port for clients when it has the metadata of the leader. Both need it, or the vote of this server
   # could still elect one that is behind.
   have_leader() { for each in $others; do is_open "$each" 9092 || return 1; done; }

@@ -1,7 +1,7 @@
 # Functions that run the tools of Kafka. Variables: POD_NAME, and `server`, which the including script sets.
 
 set -u
-#include ../shared/is-open.sh
+#include ../../scripts/library/is-open.sh
 id=${POD_NAME##*-}
 tool() { KAFKA_HEAP_OPTS=-Xmx128m timeout 120 "/opt/kafka/bin/kafka-$1.sh" --bootstrap-server "$server:9092" "${@:2}"; }
 # Sets `partitions`. Fails after three attempts, for example if the advertised names are not reachable from here. The

@@ -1,90 +1,45 @@
 import { Duration } from 'cdk8s';
 import { LEAVING_ANNOTATION } from '../../../manifest/annotations';
-import { AccountSupport } from '../../accounts/account-support';
-import { ACCOUNTS, accountsVolume } from '../../accounts/accounts-volume';
-import { Client, ClientSettings } from '../../connections/login';
-import { Defaults, hasDefaults } from '../../database/defaults';
 import * as kplus from '../../kplus';
-import { ClientService } from '../../workload/client-service';
-import { ReadinessModel } from '../../workload/readiness-model';
+import { AccountSupport } from '../../model/contract/account-support';
+import { Client, ClientSettings } from '../../model/contract/client';
+import { DatabaseRequest } from '../../model/contract/database-request';
+import { DatabaseTask } from '../../model/contract/database-task';
+import { Defaults, hasDefaults } from '../../model/options/defaults';
+import { PINNED, REPLICAS_FILE, SCRIPTS } from '../../scripts/pinned-scripts';
+import { script } from '../../scripts/script';
+import { SharedEngine } from '../../toolkit/base/shared-engine';
+import { backupTask } from '../../toolkit/dumps/backup-task';
+import { clientPorts, officialImage } from '../../toolkit/images/official-image';
+import { requireRelease } from '../../toolkit/images/release';
+import { requireSocketUser } from '../../toolkit/images/socket-user';
+import { ACCOUNTS, accountsVolume } from '../../toolkit/logins/accounts-volume';
+import { requireCredentials } from '../../toolkit/logins/credentials';
+import { addServer, CERTIFICATES } from '../../toolkit/server/server';
+import { userSettings } from '../../toolkit/server/user-variables';
+import { plannedMemory } from '../../toolkit/sizing/sizes';
+import { values } from '../../workload/container-parts';
+import { ClientService } from '../../workload/options/client-service';
+import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';
-import { DatabaseRequest } from '../database-request';
-import { DatabaseTask } from '../database-task';
 import { MARIADB_NAMING, mysqlSettings } from '../mysql/databases';
 import { MARIADB_DIALECT } from '../mysql/dialects';
+import { MariadbOptions } from '../mysql/mariadb-options';
 import {
   addMysqlExporter,
   backupScript,
   encryption,
   mysqlAccounts,
   probes,
-  warnOfUbi,
   restoreScript,
   storedPrograms,
+  warnOfUbi,
 } from '../mysql/protocol';
 import { connectionReserve, redoLog, ringSize } from '../mysql/sizes';
 import { verifyTask } from '../mysql/verify-task';
-import { ApplicationDatabase } from '../shared/application-databases';
-import { backupTask } from '../shared/backup-task';
-import { requireCredentials } from '../shared/credentials';
-import { plannedMemory } from '../shared/memory';
-import { clientPorts, officialImage } from '../shared/official-image';
-import { PINNED, REPLICAS_FILE, SCRIPTS } from '../shared/pinned-scripts';
-import { requireRelease } from '../shared/release';
-import { script } from '../shared/script';
-import { addServer, CERTIFICATES } from '../shared/server';
-import { SharedEngine } from '../shared/shared-engine';
-import { requireSocketUser } from '../shared/socket-user';
-import { userSettings } from '../shared/user-variables';
-import { values } from '../shared/values';
 
 const IMAGE = officialImage('mariadb');
 const PORT = clientPorts('mariadb').client;
-
-/** Options of `Engine.mariadb`. */
-export interface MariadbOptions {
-  /** The tag of the official image, such as '11.8': 10.11 or later. */
-  readonly version: string;
-
-  /**
-   * Runs one primary, ordinal 0, and replicas that read its binary log, instead of Galera. Any number of servers and
-   * all kinds of tables work, from 10.5 on. There is no failover: writes stop while the primary is away, and replicas
-   * may lack its last ones. Clients connect to the Service `<name>-read-write`, or read from any server at
-   * `<name>-read-only`, both at port 3306. With replicas, the Secret also needs the key `replication-password`.
-   *
-   * Binary logs are kept for 30 days, and with `Defaults.V1_4` in a fifth of the storage. Do not change this option for
-   * a database that exists.
-   *
-   * @default false
-   */
-  readonly asynchronous?: boolean;
-
-  /**
-   * Databases for applications, each with a role that has all rights in it, and none elsewhere: the same as
-   * `database.addDatabase` with a Secret of your own. The running servers create them, and never delete them.
-   *
-   * @default - none: only `root` can log in
-   * @deprecated Write `addDatabase(name, { credentials })`, which adds the Deployment `<name>-accounts`.
-   */
-  readonly databases?: ApplicationDatabase[];
-
-  /**
-   * Server settings, such as `{ max_connections: '500' }`. They override the defaults of this library. A change
-   * restarts the servers one by one.
-   *
-   * @default - the defaults of MariaDB. With a memory limit, `innodb_buffer_pool_size` is half of it
-   * @see https://mariadb.com/docs/server/server-management/variables-and-modes/server-system-variables
-   */
-  readonly configuration?: { [name: string]: string };
-
-  /**
-   * The image of the exporter, which runs if metrics are enabled.
-   *
-   * @default 'prom/mysqld-exporter:v0.18.0'
-   * @see https://github.com/prometheus/mysqld_exporter
-   */
-  readonly exporterImage?: string;
-}
 
 /**
  * MariaDB with Galera. See `Engine.mariadb`.

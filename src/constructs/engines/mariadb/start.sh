@@ -8,14 +8,14 @@
 
 set -eu
 umask 077
-#include ../shared/watch-certificates.sh
-#include ../shared/accounts.sh
-#include ../shared/supervise.sh
+#include ../../toolkit/tls/watch-certificates.sh
+#include ../../toolkit/logins/accounts.sh
+#include ../../toolkit/server/supervise.sh
 #include ../mysql/passwords.sh
 #include ../mysql/system-user.sh
 #include ../mysql/members.sh
-#include ../shared/refuse.sh
-#include ../shared/may-found.sh
+#include ../../scripts/library/refuse.sh
+#include ../../toolkit/bootstrap/may-found.sh
 data=/var/lib/mysql/data
 replicas=$(cat "$replicas_file")
 #include allowlist.sh
@@ -90,7 +90,7 @@ while [ "$replicas" -gt 1 ] && ! timeout 5 getent ahosts "$POD_NAME.$SERVICE" | 
 done
 
 #include peers.sh
-#include ../shared/has-waited.sh
+#include ../../scripts/library/has-waited.sh
 override=/var/lib/mysql/first container=mariadb
 first='' round=0
 while [ -z "$first" ]; do

@@ -11,8 +11,8 @@ cat > /tmp/script.js << 'END'
 #include backup.js
 END
 
-#include ../shared/backup-files.sh
-#include ../shared/backup-after-restore.sh
+#include ../../toolkit/dumps/backup-files.sh
+#include ../../toolkit/dumps/backup-after-restore.sh
 
 answer=$(run_script)
 read -r server history began state <<< "$answer"

@@ -4,7 +4,7 @@
 # Variables: NAME (of the replica set), HOST, CERTIFICATES (empty without encryption).
 
 #include address.sh
-#include ../shared/check-logins.sh
+#include ../../toolkit/logins/check-logins.sh
 log_in() {
   LOGIN=$user PASSWORD=$password DATABASE=$database timeout 60 mongosh --quiet --nodb --eval '
     const { ADDRESS, LOGIN, PASSWORD, DATABASE } = process.env;

@@ -6,7 +6,7 @@
 
 #include connection.sh
 #include load.sh
-#include ../shared/restore-steps.sh
+#include ../../toolkit/dumps/restore-steps.sh
 
 cat > /tmp/script.js << 'END'
 #include connect.js

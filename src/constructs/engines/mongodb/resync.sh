@@ -3,7 +3,7 @@
 #
 # Needs hello.sh, and `shell` of start.sh. Values: data_folder.
 
-#include ../shared/save.sh
+#include ../../scripts/library/save.sh
 # It names the directory whose deletion has begun.
 deleting=$data_folder/deleting
 

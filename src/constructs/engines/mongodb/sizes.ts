@@ -1,8 +1,7 @@
 /** The settings of MongoDB that follow the memory and the storage. */
-import { Defaults, hasDefaults } from '../../database/defaults';
-import { DatabaseRequest } from '../database-request';
-import { plannedMemory } from '../shared/memory';
-import { mebibytes } from '../shared/sizes';
+import { DatabaseRequest } from '../../model/contract/database-request';
+import { Defaults, hasDefaults } from '../../model/options/defaults';
+import { mebibytes, plannedMemory } from '../../toolkit/sizing/sizes';
 
 /** In GiB. MongoDB accepts no less. */
 const MIN_CACHE = 0.25;

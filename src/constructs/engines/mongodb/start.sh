@@ -7,14 +7,14 @@
 
 set -eu
 umask 077
-#include ../shared/refuse.sh
-#include ../shared/may-found.sh
-#include ../shared/empty-voter.sh
-#include ../shared/watch-certificates.sh
-#include ../shared/write-keystore.sh
-#include ../shared/accounts.sh
-#include ../shared/supervise.sh
-#include ../shared/is-open.sh
+#include ../../scripts/library/refuse.sh
+#include ../../toolkit/bootstrap/may-found.sh
+#include ../../toolkit/bootstrap/empty-voter.sh
+#include ../../toolkit/tls/watch-certificates.sh
+#include ../../toolkit/tls/write-keystore.sh
+#include ../../toolkit/logins/accounts.sh
+#include ../../toolkit/server/supervise.sh
+#include ../../scripts/library/is-open.sh
 #include hello.sh
 #include tls-options.sh
 #include allocator.sh

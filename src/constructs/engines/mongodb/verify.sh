@@ -4,8 +4,8 @@
 set -euo pipefail
 #include allocator.sh
 #include load.sh
-#include ../shared/is-open.sh
-#include ../shared/verify-steps.sh
+#include ../../scripts/library/is-open.sh
+#include ../../toolkit/dumps/verify-steps.sh
 export HOME=/tmp ADDRESS=mongodb://127.0.0.1/
 
 cat > /tmp/script.js << 'END'

@@ -3,6 +3,6 @@
 #
 # Values: admin.
 
-#include ../shared/full-volume.sh
+#include ../../toolkit/server/full-volume.sh
 require_space "$DATA"
 MYSQL_HOME=/tmp/local "$admin" ping

@@ -5,9 +5,9 @@
 
 export MYSQL_HOME=/tmp/local
 memory=/tmp/local
-#include ../shared/refuse.sh
-#include ../shared/closed-probe.sh
-#include ../shared/full-volume.sh
+#include ../../scripts/library/refuse.sh
+#include ../../toolkit/bootstrap/closed-probe.sh
+#include ../../toolkit/server/full-volume.sh
 if [ -e "$DATA/closed" ]; then probe_closed; fi
 if [ -e "$memory/witness" ]; then exit 0; fi
 require_space "$DATA"

@@ -7,10 +7,10 @@
 # dialects.ts. Arguments: options of the server.
 
 set -eo pipefail
-#include ../shared/accounts.sh
-#include ../shared/supervise.sh
-#include ../shared/refuse.sh
-#include ../shared/may-found.sh
+#include ../../toolkit/logins/accounts.sh
+#include ../../toolkit/server/supervise.sh
+#include ../../scripts/library/refuse.sh
+#include ../../toolkit/bootstrap/may-found.sh
 #include passwords.sh
 #include asynchronous-logs.sh
 here=$(dirname "$0") ordinal=${POD_NAME##*-} new=$DATA.new binary_log=mysql-bin

@@ -1,6 +1,7 @@
 import { Duration } from 'cdk8s';
 import { MARIADB_NAMING, MYSQL_NAMING, mysqlSettings } from './databases';
 import { Dialect, MARIADB_DIALECT, MARIADB_REPLICA, MYSQL_DIALECT, mysqlReplica, ReplicaDialect } from './dialects';
+import type { MariadbOptions } from './mariadb-options';
 import {
   addMysqlExporter,
   backupScript,
@@ -8,37 +9,35 @@ import {
   LOCAL_USER,
   mysqlAccounts,
   probes,
-  warnOfUbi,
   restoreScript,
   storedPrograms,
   temporaryTables,
+  warnOfUbi,
 } from './protocol';
 import { connectionReserve, findSetting, logBytes, logFileSize, redoLog } from './sizes';
 import { verifyTask } from './verify-task';
-import { AccountSupport } from '../../accounts/account-support';
-import { ACCOUNTS, accountsVolume } from '../../accounts/accounts-volume';
-import { Client, ClientSettings } from '../../connections/login';
-import { Defaults, hasDefaults } from '../../database/defaults';
 import * as kplus from '../../kplus';
+import { AccountSupport, Naming } from '../../model/contract/account-support';
+import { Client, ClientSettings } from '../../model/contract/client';
+import { DatabaseRequest } from '../../model/contract/database-request';
+import { DatabaseTask } from '../../model/contract/database-task';
+import { Defaults, hasDefaults } from '../../model/options/defaults';
+import { PINNED, REPLICAS_FILE, SCRIPTS } from '../../scripts/pinned-scripts';
+import { script } from '../../scripts/script';
+import { SharedEngine } from '../../toolkit/base/shared-engine';
+import { backupTask } from '../../toolkit/dumps/backup-task';
+import { clientPorts, officialImage } from '../../toolkit/images/official-image';
+import { isAtLeast, requireRelease } from '../../toolkit/images/release';
+import { ACCOUNTS, accountsVolume } from '../../toolkit/logins/accounts-volume';
+import { requireCredentials } from '../../toolkit/logins/credentials';
+import { addServer } from '../../toolkit/server/server';
+import { userSettings } from '../../toolkit/server/user-variables';
+import { plannedMemory } from '../../toolkit/sizing/sizes';
 import { refuse } from '../../validation/refuse';
-import { ClientService } from '../../workload/client-service';
-import { ReadinessModel } from '../../workload/readiness-model';
+import { values } from '../../workload/container-parts';
+import { ClientService } from '../../workload/options/client-service';
+import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';
-import { DatabaseRequest } from '../database-request';
-import { DatabaseTask } from '../database-task';
-import type { MariadbOptions } from '../mariadb/mariadb';
-import { Naming } from '../shared/application-databases';
-import { backupTask } from '../shared/backup-task';
-import { requireCredentials } from '../shared/credentials';
-import { plannedMemory } from '../shared/memory';
-import { clientPorts, officialImage } from '../shared/official-image';
-import { PINNED, REPLICAS_FILE, SCRIPTS } from '../shared/pinned-scripts';
-import { isAtLeast, requireRelease } from '../shared/release';
-import { script } from '../shared/script';
-import { addServer } from '../shared/server';
-import { SharedEngine } from '../shared/shared-engine';
-import { userSettings } from '../shared/user-variables';
-import { values } from '../shared/values';
 
 const PORT = clientPorts('mysql').client;
 const REPLICATION = { replication_user: 'replicator', log_table: 'mysql.cdk8s_stateful_logs' };

@@ -5,11 +5,11 @@
 
 #include connection.sh
 #include access-table.sh
-#include ../shared/backup-files.sh
-#include ../shared/backup-after-restore.sh
-#include ../shared/new-mark.sh
-#include ../shared/await-server.sh
-#include ../shared/await-migrations.sh
+#include ../../toolkit/dumps/backup-files.sh
+#include ../../toolkit/dumps/backup-after-restore.sh
+#include ../../toolkit/dumps/new-mark.sh
+#include ../../scripts/library/await-server.sh
+#include ../../toolkit/dumps/await-migrations.sh
 #include yield-to-migrations.sh
 
 await_server query 'SELECT 1'

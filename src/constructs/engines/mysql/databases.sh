@@ -6,7 +6,7 @@
 
 set -u
 client=$1 failed=0 single="'" double='"'
-#include ../shared/declared.sh
+#include ../../toolkit/logins/declared.sh
 
 # sql WHAT STATEMENTS. In these SQL modes, only quotes need escaping. MariaDB would print a failed statement.
 sql() {

@@ -1,6 +1,6 @@
-import { Client, ClientSettings, UrlParts } from '../../connections/login';
-import { Driver } from '../../connections/options';
-import { Naming } from '../shared/application-databases';
+import { Naming } from '../../model/contract/account-support';
+import { Client, ClientSettings, UrlParts } from '../../model/contract/client';
+import { Driver } from '../../model/options/connect-options';
 
 const SYSTEM_DATABASES = /^(mysql|sys|information_schema|performance_schema)$/i;
 

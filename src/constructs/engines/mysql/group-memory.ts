@@ -1,10 +1,9 @@
 /** The settings with which a member of a group fits its memory limit. */
-import { Defaults, hasDefaults } from '../../database/defaults';
+import { DatabaseRequest } from '../../model/contract/database-request';
+import { Defaults, hasDefaults } from '../../model/options/defaults';
+import { clamp, mebibytes, plannedMemory } from '../../toolkit/sizing/sizes';
 import { refuse } from '../../validation/refuse';
 import { StatefulWorkload } from '../../workload/stateful-workload';
-import { DatabaseRequest } from '../database-request';
-import { plannedMemory } from '../shared/memory';
-import { clamp, mebibytes } from '../shared/sizes';
 
 /** Memory of a group member without data, in MiB: measured with MySQL 9.7. */
 const IDLE_MEMORY = 640;

@@ -12,9 +12,9 @@ umask 077
 #include members.sh
 #include forks.sh
 #include binary-logs.sh
-#include ../shared/has-waited.sh
-#include ../shared/refuse.sh
-#include ../shared/may-found.sh
+#include ../../scripts/library/has-waited.sh
+#include ../../scripts/library/refuse.sh
+#include ../../toolkit/bootstrap/may-found.sh
 override=/var/lib/mysql/first container=mysql
 
 # Pass SQL on stdin: arguments show in the process list.

@@ -3,7 +3,7 @@
 #
 # Variables: POD_NAME. Values: replicas_file.
 
-#include ../shared/save.sh
+#include ../../scripts/library/save.sh
 members_file=/var/lib/mysql/members
 
 # Runs while the server is part of a majority. One that is being scaled away keeps its number.

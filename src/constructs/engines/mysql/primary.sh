@@ -6,9 +6,9 @@
 # The caller's variables.
 : "${here:?}" "${server:?}" "${new:?}" "${binary_log:?}"
 memory=/tmp/local
-#include ../shared/save.sh
+#include ../../scripts/library/save.sh
 #include asynchronous-replicas.sh
-#include ../shared/fixed-primary.sh
+#include ../../toolkit/bootstrap/fixed-primary.sh
 
 # Prints the position up to which a replica has applied the log, if that is all that it has received.
 applied_position() {

@@ -1,17 +1,17 @@
 import { Duration } from 'cdk8s';
-import { Access } from '../../accounts/access';
-import { AccountSupport } from '../../accounts/account-support';
-import { Defaults, hasDefaults } from '../../database/defaults';
 import * as kplus from '../../kplus';
+import { AccountSupport } from '../../model/contract/account-support';
+import { DatabaseRequest } from '../../model/contract/database-request';
+import { Access } from '../../model/options/access';
+import { Defaults, hasDefaults } from '../../model/options/defaults';
+import { script } from '../../scripts/script';
+import { clientTask } from '../../toolkit/dumps/backup-task';
+import { addExporter, leavesIdsToPlatform } from '../../toolkit/metrics/exporter';
+import { CERTIFICATES, Server } from '../../toolkit/server/server';
+import { startupAttempts } from '../../toolkit/server/startup-timeout';
+import { plannedMemory } from '../../toolkit/sizing/sizes';
 import { warn } from '../../validation/refuse';
 import { StatefulWorkload } from '../../workload/stateful-workload';
-import { DatabaseRequest } from '../database-request';
-import { clientTask } from '../shared/backup-task';
-import { addExporter, leavesIdsToPlatform } from '../shared/exporter';
-import { plannedMemory } from '../shared/memory';
-import { script } from '../shared/script';
-import { CERTIFICATES, Server } from '../shared/server';
-import { startupAttempts } from '../shared/startup-timeout';
 
 /** The account of the exporter. It has no password: the server checks the system user at its socket. */
 export const EXPORTER_ACCOUNT = 'nobody@localhost';

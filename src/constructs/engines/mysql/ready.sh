@@ -2,8 +2,8 @@
 # Succeeds if the server is in the group, together with a majority of the members.
 
 #include member-state.sh
-#include ../shared/print-refusal.sh
-#include ../shared/full-volume.sh
+#include ../../scripts/library/print-refusal.sh
+#include ../../toolkit/server/full-volume.sh
 require_space /var/lib/mysql
 # With "Too many connections", the server works for the clients that it has.
 if mysql -NBe "$state_query" 2>&1 | grep -qE '^(ONLINE[[:space:]][^-]|ERROR 1040)'; then exit 0; fi

@@ -5,7 +5,7 @@
 
 #include connection.sh
 #include load.sh
-#include ../shared/restore-steps.sh
+#include ../../toolkit/dumps/restore-steps.sh
 #include attempt.sh
 
 exit_if_restored

@@ -1,7 +1,7 @@
 /** The settings of MySQL and MariaDB that follow the storage, and the reserve of connections. */
-import { Defaults, hasDefaults } from '../../database/defaults';
-import { DatabaseRequest } from '../database-request';
-import { clamp, mebibytes } from '../shared/sizes';
+import { DatabaseRequest } from '../../model/contract/database-request';
+import { Defaults, hasDefaults } from '../../model/options/defaults';
+import { clamp, mebibytes } from '../../toolkit/sizing/sizes';
 
 type Settings = { readonly [name: string]: string };
 

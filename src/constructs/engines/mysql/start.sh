@@ -6,9 +6,9 @@
 
 set -eu
 umask 077
-#include ../shared/watch-certificates.sh
-#include ../shared/accounts.sh
-#include ../shared/supervise.sh
+#include ../../toolkit/tls/watch-certificates.sh
+#include ../../toolkit/logins/accounts.sh
+#include ../../toolkit/server/supervise.sh
 #include passwords.sh
 #include system-user.sh
 here=$(dirname "$0")

@@ -6,10 +6,10 @@
 
 set -eo pipefail
 here=$(dirname "$0")
-#include ../shared/refuse.sh
+#include ../../scripts/library/refuse.sh
 #include passwords.sh
 #include asynchronous-replicas.sh
-#include ../shared/choose-donor.sh
+#include ../../toolkit/bootstrap/choose-donor.sh
 choose_donor "$@"
 echo "$positions" | grep " $donor\$" > /tmp/local/donor.new
 mv /tmp/local/donor.new /tmp/local/donor

@@ -1,8 +1,8 @@
 import { Dialect } from './dialects';
 import { OWN_ACCOUNTS } from './protocol';
-import { DatabaseTask } from '../database-task';
-import { scratchOptions } from '../shared/scratch-options';
-import { script } from '../shared/script';
+import { DatabaseTask } from '../../model/contract/database-task';
+import { script } from '../../scripts/script';
+import { scratchOptions } from '../../toolkit/dumps/scratch-options';
 
 /** The settings that decide whether a server accepts a dump. */
 const DUMP_SETTINGS = /^(lower.case.table.names|innodb.(page.size|strict.mode|default.row.format)|plugin.load.*)$/;

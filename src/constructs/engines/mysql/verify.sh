@@ -6,7 +6,7 @@ set -euo pipefail
 options=(--no-defaults "--socket=$SCRATCH/socket" -u root --default-character-set=utf8mb4)
 #include task-client.sh
 #include load.sh
-#include ../shared/verify-steps.sh
+#include ../../toolkit/dumps/verify-steps.sh
 
 restore_to_scratch() {
   set -- --no-defaults "--datadir=$SCRATCH/data" "$@"

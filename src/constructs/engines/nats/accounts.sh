@@ -6,7 +6,7 @@
 set -eu
 umask 077
 #include client-home.sh
-#include ../shared/declared.sh
+#include ../../toolkit/logins/declared.sh
 numbers=$(seq 0 "${DATABASES:-$(declared database | wc -l)}")
 export DATABASE_0_NAME=APPLICATIONS DATABASE_0_USER=application DATABASE_0_PASSWORD="$PASSWORD"
 

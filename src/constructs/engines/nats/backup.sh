@@ -3,9 +3,9 @@
 # variable: KEEP. It does not use `nats account backup`, which leaves out streams that are offline, and succeeds.
 
 #include accounts.sh
-#include ../shared/backup-files.sh
-#include ../shared/backup-after-restore.sh
-#include ../shared/await-server.sh
+#include ../../toolkit/dumps/backup-files.sh
+#include ../../toolkit/dumps/backup-after-restore.sh
+#include ../../scripts/library/await-server.sh
 
 log_in 0
 await_server nats stream ls

@@ -4,7 +4,7 @@
 # Variables: NATS_URL (which has to answer), PEERS (more URLs), NATS_CA with encryption.
 
 set -eu
-#include ../shared/check-logins.sh
+#include ../../toolkit/logins/check-logins.sh
 #include client-home.sh
 
 list_streams() { NATS_USER=$user NATS_PASSWORD=$password nats --server "$1" stream ls; }

@@ -1,8 +1,9 @@
 import * as kplus from '../../kplus';
+import { ApplicationDatabase, Naming } from '../../model/contract/account-support';
+import { databaseVariables, userOf } from '../../toolkit/logins/application-databases';
 import { refuse } from '../../validation/refuse';
+import { values } from '../../workload/container-parts';
 import { StatefulWorkload } from '../../workload/stateful-workload';
-import { ApplicationDatabase, databaseVariables, Naming, userOf } from '../shared/application-databases';
-import { values } from '../shared/values';
 
 /** The name of an account appears in subjects, in file paths, and in the protocol between servers. */
 export const NATS_NAMING: Naming = {

@@ -1,6 +1,6 @@
 # Keeps the declared accounts in a file that nats.conf includes. Values: data_folder, accounts_file.
 
-#include ../shared/accounts.sh
+#include ../../toolkit/logins/accounts.sh
 
 # Prints its input as a string of the configuration, in which no byte has a meaning.
 quoted() { printf '"%s"' "$(od -An -v -tx1 | tr -d ' \n' | sed 's/../\\x&/g')"; }

@@ -10,7 +10,7 @@
 
 set -eu
 umask 077
-#include ../shared/join-or-found.sh
+#include ../../toolkit/bootstrap/join-or-found.sh
 # A server greets each client. The proxy of a mesh would accept the connection without a server, too.
 is_cluster_ready() { sleep 1 | timeout 3 nc "$(hostname | sed 's/[0-9]*$/client/')" "$client_port" | grep -q ^INFO; }
 join_or_found "$DATA" is_cluster_ready

@@ -4,7 +4,7 @@
 
 #include accounts.sh
 
-#include ../shared/require-backup.sh
+#include ../../toolkit/dumps/require-backup.sh
 require_backup
 mkdir "$work"
 tar -xf "$FOLDER/$FILE" -C "$work"

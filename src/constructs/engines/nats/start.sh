@@ -3,7 +3,7 @@
 #
 # Variables: CERTIFICATES with encryption. Values: those of declared-users.sh.
 
-#include ../shared/watch-certificates.sh
+#include ../../toolkit/tls/watch-certificates.sh
 #include declared-users.sh
 reload() { kill -HUP $$; }
 apply_accounts() { if write_accounts; then reload; fi; }

@@ -1,8 +1,8 @@
 import { PORT } from './paths';
-import { Client, ClientSettings, UrlParts } from '../../connections/login';
-import { Driver } from '../../connections/options';
-import { Defaults, hasDefaults } from '../../database/defaults';
-import { DatabaseRequest } from '../database-request';
+import { Client, ClientSettings, UrlParts } from '../../model/contract/client';
+import { DatabaseRequest } from '../../model/contract/database-request';
+import { Driver } from '../../model/options/connect-options';
+import { Defaults, hasDefaults } from '../../model/options/defaults';
 
 /** Seconds. Packets to a deleted pod are dropped, and without a limit the kernel tries for two minutes. */
 const CONNECT_TIMEOUT = '10';

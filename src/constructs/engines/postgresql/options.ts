@@ -1,6 +1,6 @@
-import { PostgresqlDatabase } from './accounts/databases';
-import { PostgresqlFailover } from './failover/failover';
-import { PostgresqlUpgrade } from './upgrade/upgrade-options';
+import { PostgresqlDatabase } from './databases';
+import { PostgresqlFailover } from './failover-options';
+import { PostgresqlUpgrade } from './upgrade-options';
 import * as kplus from '../../kplus';
 
 /** Options of `Engine.postgresql`. */

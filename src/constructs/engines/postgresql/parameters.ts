@@ -1,10 +1,9 @@
-import { Defaults, hasDefaults } from '../../database/defaults';
+import { DatabaseRequest } from '../../model/contract/database-request';
+import { Defaults, hasDefaults } from '../../model/options/defaults';
+import { scratchOptions } from '../../toolkit/dumps/scratch-options';
+import { mebibytes, plannedMemory } from '../../toolkit/sizing/sizes';
 import { hasPlaceholder } from '../../validation/placeholders';
 import { StatefulWorkload } from '../../workload/stateful-workload';
-import { DatabaseRequest } from '../database-request';
-import { plannedMemory } from '../shared/memory';
-import { scratchOptions } from '../shared/scratch-options';
-import { mebibytes } from '../shared/sizes';
 
 /**
  * Default of PostgreSQL: https://www.postgresql.org/docs/current/runtime-config-replication.html#GUC-MAX-WAL-SENDERS

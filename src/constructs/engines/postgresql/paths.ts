@@ -1,5 +1,5 @@
 /** The port and the folders of a PostgreSQL pod. */
-import { clientPorts } from '../shared/official-image';
+import { clientPorts } from '../../toolkit/images/official-image';
 
 export const PORT = clientPorts('postgres').client;
 export const CONFIGURATION = '/etc/postgresql-configuration';

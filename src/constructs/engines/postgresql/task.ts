@@ -1,12 +1,14 @@
-import { CREDENTIAL_KEYS } from './accounts/accounts';
 import { CERTIFICATES } from './paths';
 import * as kplus from '../../kplus';
+import { DatabaseRequest } from '../../model/contract/database-request';
+import { DatabaseTask } from '../../model/contract/database-task';
+import { requireCredentials } from '../../toolkit/logins/credentials';
+import { authority } from '../../toolkit/tls/certificates';
+import { values } from '../../workload/container-parts';
 import { StatefulWorkload } from '../../workload/stateful-workload';
-import { DatabaseRequest } from '../database-request';
-import { DatabaseTask } from '../database-task';
-import { authority } from '../shared/certificates';
-import { requireCredentials } from '../shared/credentials';
-import { values } from '../shared/values';
+
+/** The keys of the Secret of the servers. */
+export const CREDENTIAL_KEYS = ['password', 'replication-password'];
 
 export const credentialsOf = (workload: StatefulWorkload, request: DatabaseRequest): kplus.ISecret =>
   requireCredentials(workload, request, 'PostgreSQL', CREDENTIAL_KEYS);

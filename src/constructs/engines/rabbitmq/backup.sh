@@ -3,8 +3,8 @@
 
 #include api.sh
 
-#include ../shared/backup-files.sh
-#include ../shared/backup-after-restore.sh
+#include ../../toolkit/dumps/backup-files.sh
+#include ../../toolkit/dumps/backup-after-restore.sh
 
 users=$(api users --retry 5 --retry-all-errors)
 case $users in *'"unfinished-restore"'*) require_restored empty ;; esac

@@ -6,7 +6,7 @@
 
 set -eu
 export LC_ALL=C
-#include ../shared/check-logins.sh
+#include ../../toolkit/logins/check-logins.sh
 
 # All data are in hexadecimal, because a variable cannot hold a zero byte.
 to_hex() { od -An -v -tx1 | tr -d ' \n'; }

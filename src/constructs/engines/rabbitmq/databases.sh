@@ -2,8 +2,8 @@
 # Creates the virtual hosts and users of applications, once the server runs. Every server does that, at any time.
 
 set -euo pipefail
-#include ../shared/json-string.sh
-#include ../shared/apply-logins.sh
+#include ../../scripts/library/json-string.sh
+#include ../../toolkit/logins/apply-logins.sh
 granted_file=$HOME/.granted
 
 entry_key() { printf '%s\t%s\n' "$user" "$name"; }

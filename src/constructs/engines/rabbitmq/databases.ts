@@ -1,4 +1,4 @@
-import { Naming } from '../shared/application-databases';
+import { Naming } from '../../model/contract/account-support';
 
 /** In bytes: AMQP stores the length of a name in one byte. */
 const MAX_LENGTH = 255;

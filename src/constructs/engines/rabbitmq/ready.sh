@@ -4,6 +4,6 @@
 #
 # Values: client_port.
 
-#include ../shared/print-refusal.sh
+#include ../../scripts/library/print-refusal.sh
 print_refusal
 [ -e /tmp/prepared ] && : < "/dev/tcp/127.0.0.1/$client_port"

@@ -8,9 +8,9 @@
 
 #include api.sh
 
-#include ../shared/require-backup.sh
+#include ../../toolkit/dumps/require-backup.sh
 require_backup
-#include ../shared/declared.sh
+#include ../../toolkit/logins/declared.sh
 USERS=$((USERS + $(declared login | wc -l)))
 count() { printf %s "$2" | grep -o "$1" | wc -l; }
 admin=$login

@@ -7,17 +7,17 @@
 # distribution_port, empty_port.
 
 set -euo pipefail
-#include ../shared/refuse.sh
-#include ../shared/may-found.sh
-#include ../shared/empty-voter.sh
+#include ../../scripts/library/refuse.sh
+#include ../../toolkit/bootstrap/may-found.sh
+#include ../../toolkit/bootstrap/empty-voter.sh
 
-#include ../shared/namespace-flag.sh
+#include ../../scripts/library/namespace-flag.sh
 
-#include ../shared/is-open.sh
+#include ../../scripts/library/is-open.sh
 others=$(sed "s/.*@//; /^$POD_NAME\./d" "$RABBITMQ_CONFIG_FILES/members.conf")
 
 # The server exits if it cannot reach its own epmd by its name: duplicate_node_check in rabbit_prelaunch_dist.erl
-#include ../shared/own-name.sh
+#include ../../toolkit/server/own-name.sh
 trap 'exit 143' TERM
 await_own_name "$POD_HOST"
 

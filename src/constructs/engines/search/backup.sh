@@ -3,9 +3,9 @@
 # each file is complete by itself. Another variable: KEEP.
 
 #include requests.sh
-#include ../shared/backup-files.sh
-#include ../shared/backup-after-restore.sh
-#include ../shared/await-server.sh
+#include ../../toolkit/dumps/backup-files.sh
+#include ../../toolkit/dumps/backup-after-restore.sh
+#include ../../scripts/library/await-server.sh
 
 await_server send ''
 before=$(list_indices)

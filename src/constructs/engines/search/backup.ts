@@ -1,13 +1,13 @@
 import * as kplus from '../../kplus';
+import { DatabaseRequest } from '../../model/contract/database-request';
+import { DatabaseTask } from '../../model/contract/database-task';
+import { script, ScriptPath } from '../../scripts/script';
+import { copyShell, SHELL } from '../../toolkit/images/shell';
+import { CERTIFICATES } from '../../toolkit/server/server';
+import { authority } from '../../toolkit/tls/certificates';
 import { refuse } from '../../validation/refuse';
+import { values } from '../../workload/container-parts';
 import { StatefulWorkload } from '../../workload/stateful-workload';
-import { DatabaseRequest } from '../database-request';
-import { DatabaseTask } from '../database-task';
-import { authority } from '../shared/certificates';
-import { script, ScriptPath } from '../shared/script';
-import { CERTIFICATES } from '../shared/server';
-import { copyShell, SHELL } from '../shared/shell';
-import { values } from '../shared/values';
 
 /** Each database has a folder within the claim, in which its servers read and write snapshots. */
 const SNAPSHOTS_PREFIX = '.snapshots-of-';

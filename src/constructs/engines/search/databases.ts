@@ -1,6 +1,7 @@
-import { ApplicationDatabase, Naming, userOf } from '../shared/application-databases';
-import { script } from '../shared/script';
-import { ZONE_VALUES } from '../shared/zone';
+import { ApplicationDatabase, Naming } from '../../model/contract/account-support';
+import { script } from '../../scripts/script';
+import { userOf } from '../../toolkit/logins/application-databases';
+import { ZONE_VALUES } from '../../toolkit/server/zone';
 
 /** The API for users and roles in OpenSearch or Elasticsearch. */
 export interface SearchSecurity {

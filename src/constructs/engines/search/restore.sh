@@ -3,7 +3,7 @@
 
 #include requests.sh
 
-#include ../shared/require-backup.sh
+#include ../../toolkit/dumps/require-backup.sh
 require_backup
 if ! indices=$(tar -xOf "$FOLDER/$FILE" indices) || [ -z "$indices" ]; then
   refuse backup-damaged

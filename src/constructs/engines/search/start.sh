@@ -9,10 +9,10 @@
 
 set -eu
 here=$(dirname "$0")
-#include ../shared/join-or-found.sh
-#include ../shared/is-open.sh
-#include ../shared/read-zone.sh
-#include ../shared/json-string.sh
+#include ../../toolkit/bootstrap/join-or-found.sh
+#include ../../scripts/library/is-open.sh
+#include ../../toolkit/server/read-zone.sh
+#include ../../scripts/library/json-string.sh
 #include authorization.sh
 
 join_or_found "$data_folder" is_open "${POD_NAME%-*}-client" 9200
@@ -53,7 +53,7 @@ retry() {
   done
 }
 
-#include ../shared/granted.sh
+#include ../../toolkit/logins/granted.sh
 granted_file=$data_folder/.granted
 entry_key() { echo "$user $(cat "$here/role-$number.json")"; }
 entry_state() {

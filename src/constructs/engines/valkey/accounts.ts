@@ -1,14 +1,13 @@
 import { PORT, SENTINEL_PORT } from './containers';
-import { Access } from '../../accounts/access';
-import { AccountSupport } from '../../accounts/account-support';
+import { AccountSupport, ApplicationDatabase, Naming } from '../../model/contract/account-support';
+import { DatabaseRequest } from '../../model/contract/database-request';
+import { Access } from '../../model/options/access';
+import { script } from '../../scripts/script';
+import { isAtLeast } from '../../toolkit/images/release';
+import { CERTIFICATES, members } from '../../toolkit/server/server';
+import { authority } from '../../toolkit/tls/certificates';
+import { values } from '../../workload/container-parts';
 import { StatefulWorkload } from '../../workload/stateful-workload';
-import { DatabaseRequest } from '../database-request';
-import { ApplicationDatabase, Naming } from '../shared/application-databases';
-import { authority } from '../shared/certificates';
-import { isAtLeast } from '../shared/release';
-import { script } from '../shared/script';
-import { CERTIFICATES, members } from '../shared/server';
-import { values } from '../shared/values';
 
 /**
  * Databases are prefixes of keys and channels. A colon follows them, so no database can match the keys of another.

@@ -4,10 +4,10 @@
 
 #include connection.sh
 
-#include ../shared/backup-files.sh
-#include ../shared/backup-after-restore.sh
-#include ../shared/new-mark.sh
-#include ../shared/await-server.sh
+#include ../../toolkit/dumps/backup-files.sh
+#include ../../toolkit/dumps/backup-after-restore.sh
+#include ../../toolkit/dumps/new-mark.sh
+#include ../../scripts/library/await-server.sh
 
 # A server has no identifier that survives a restart, so the first backup writes one. It is the name of a function,
 # which is replicated like a key, but neither counted, evicted nor flushed. Redis 6.2 has no functions.

@@ -4,7 +4,7 @@
 # Variables: SERVICE (HOST:PORT, which has to answer), PEERS (more of them), CERTIFICATES (empty without encryption).
 
 set -eu
-#include ../shared/check-logins.sh
+#include ../../toolkit/logins/check-logins.sh
 cli=$(command -v valkey-cli || command -v redis-cli)
 
 ask() {

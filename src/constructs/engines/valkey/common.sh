@@ -4,9 +4,9 @@
 
 set -eu
 umask 077
-#include ../shared/save.sh
-#include ../shared/supervise.sh
-#include ../shared/watch-certificates.sh
+#include ../../scripts/library/save.sh
+#include ../../toolkit/server/supervise.sh
+#include ../../toolkit/tls/watch-certificates.sh
 #include users.sh
 server=$(command -v valkey-server || command -v redis-server)
 cli=$(command -v valkey-cli || command -v redis-cli)

@@ -7,7 +7,7 @@
 
 #include common.sh
 #include peers.sh
-#include ../shared/refuse.sh
+#include ../../scripts/library/refuse.sh
 
 here=$(dirname "$0")
 me="$POD_NAME.$SERVICE"

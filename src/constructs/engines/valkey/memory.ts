@@ -1,9 +1,8 @@
 /** The settings of Valkey that follow the memory of its container. All sizes are in MiB. */
 import { CacheOptions, neverForks } from './cache';
-import { Defaults, hasDefaults } from '../../database/defaults';
-import { DatabaseRequest } from '../database-request';
-import { plannedMemory } from '../shared/memory';
-import { mebibytes } from '../shared/sizes';
+import { DatabaseRequest } from '../../model/contract/database-request';
+import { Defaults, hasDefaults } from '../../model/options/defaults';
+import { mebibytes, plannedMemory } from '../../toolkit/sizing/sizes';
 
 /**
  * Each rewrite of the append-only file, full copy and backup forks the server, and writes then duplicate up to all of

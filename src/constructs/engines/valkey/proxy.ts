@@ -1,10 +1,8 @@
 import { Duration } from 'cdk8s';
 import * as kplus from '../../kplus';
+import { script } from '../../scripts/script';
+import { HAPROXY_IMAGE, SMALL, UNPRIVILEGED } from '../../workload/container-parts';
 import { StatefulWorkload } from '../../workload/stateful-workload';
-import { SMALL } from '../shared/exporter';
-import { HAPROXY_IMAGE } from '../shared/haproxy-image';
-import { script } from '../shared/script';
-import { UNPRIVILEGED } from '../shared/unprivileged';
 
 export const PROXY_PORT = 6380;
 const FOLDER = '/proxy';

@@ -3,8 +3,8 @@
 # ready until those after it run: the controller starts them in order, and the primary needs an answer of each.
 
 . "$(dirname "$0")/library.sh"
-#include ../shared/closed-probe.sh
-#include ../shared/full-volume.sh
+#include ../../toolkit/bootstrap/closed-probe.sh
+#include ../../toolkit/server/full-volume.sh
 if [ -e "$closed" ]; then probe_closed; fi
 require_space "$DATA"
 if is_serving; then exit 0; fi

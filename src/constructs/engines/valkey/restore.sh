@@ -6,7 +6,7 @@
 
 #include connection.sh
 #include scratch.sh
-#include ../shared/restore-steps.sh
+#include ../../toolkit/dumps/restore-steps.sh
 
 # The same file replaces its own keys, which also works where FLUSHALL is disabled.
 begin_attempt() {

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Succeeds once the server has loaded its data. The password of its start stays valid.
 
-#include ../shared/full-volume.sh
+#include ../../toolkit/server/full-volume.sh
 require_space "$DATA"
 if [ -n "$PASSWORD" ]; then REDISCLI_AUTH=$(printf %s "$PASSWORD" | tr -d '\r'); export REDISCLI_AUTH; fi
 "$(command -v valkey-cli || command -v redis-cli)" ${CERTIFICATES:+--tls --insecure} ping | grep -q PONG

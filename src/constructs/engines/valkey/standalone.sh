@@ -5,8 +5,8 @@
 
 #include common.sh
 #include server.sh
-#include ../shared/refuse.sh
-#include ../shared/may-found.sh
+#include ../../scripts/library/refuse.sh
+#include ../../toolkit/bootstrap/may-found.sh
 # A volume from a chart has only the files of the server.
 find "$DATA" -maxdepth 1 -name primary -o -name '*.rdb' -o -name 'appendonly*' | grep -q . || may_found || exit 1
 apply_accounts() { apply_users 6379; }

@@ -6,7 +6,7 @@
 #include member.sh
 #include history.sh
 #include fixed-replicas.sh
-#include ../shared/fixed-primary.sh
+#include ../../toolkit/bootstrap/fixed-primary.sh
 primary="$DATABASE-0.$SERVICE"
 # The address of the Service stays when the primary gets a new one, so no cache of DNS delays the replica.
 service=$DATABASE-read-write

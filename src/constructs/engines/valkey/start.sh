@@ -19,7 +19,7 @@
 #include member.sh
 #include observe.sh
 #include decide.sh
-#include ../shared/has-waited.sh
+#include ../../scripts/library/has-waited.sh
 
 # In seconds: a wait for an election before it is reported, and that of a restarted replica for its primary.
 election_timeout=45 primary_timeout=300

@@ -6,7 +6,7 @@
 is_cache=
 #include history.sh
 #include fixed-replicas.sh
-#include ../shared/choose-donor.sh
+#include ../../toolkit/bootstrap/choose-donor.sh
 choose_donor "$@"
 
 # Offsets are more exact than the history, among replicas that have not restarted.

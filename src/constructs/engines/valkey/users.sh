@@ -2,7 +2,7 @@
 #
 # Functions: `rights_of USER` prints the rules of a user. https://valkey.io/topics/acl/
 
-#include ../shared/accounts.sh
+#include ../../toolkit/logins/accounts.sh
 
 digest() { sha256sum | cut -c 1-64; }
 

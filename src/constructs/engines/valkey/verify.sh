@@ -4,7 +4,7 @@
 set -eu
 cli=$(command -v valkey-cli || command -v redis-cli)
 #include scratch.sh
-#include ../shared/verify-steps.sh
+#include ../../toolkit/dumps/verify-steps.sh
 
 restore_to_scratch() { prepare_keys; }
 

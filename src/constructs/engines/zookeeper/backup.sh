@@ -7,9 +7,9 @@
 
 set -eu
 umask 077
-#include ../shared/write-keystore.sh
-#include ../shared/backup-files.sh
-#include ../shared/new-mark.sh
+#include ../../toolkit/tls/write-keystore.sh
+#include ../../toolkit/dumps/backup-files.sh
+#include ../../toolkit/dumps/new-mark.sh
 # Not in the claim, which may be full until the history is known. Releases before 1.3.0 had it there.
 work=$(mktemp -d)
 rm -rf "$FOLDER/.unfinished-observer-of-$NAME"

@@ -2,7 +2,7 @@
 #
 # Values: server_port.
 
-#include ../shared/is-open.sh
+#include ../../scripts/library/is-open.sh
 others=
 for server in $ZOO_SERVERS; do
   host=${server#*=}

@@ -5,8 +5,8 @@
 
 set -u
 memory=/tmp
-#include ../shared/print-refusal.sh
-#include ../shared/closed-probe.sh
+#include ../../scripts/library/print-refusal.sh
+#include ../../toolkit/bootstrap/closed-probe.sh
 is_running() {
   #include alive.sh
 }

@@ -6,13 +6,13 @@
 # encryption. Values: server_port, election_port, restore_port.
 
 set -eu
-#include ../shared/require-backup.sh
+#include ../../toolkit/dumps/require-backup.sh
 require_backup
 if ! names=$(tar -tzf "$FOLDER/$FILE") || ! grep -qx version-2/currentEpoch <<< "$names"; then
   refuse backup-damaged
   exit 1
 fi
-#include ../shared/is-open.sh
+#include ../../scripts/library/is-open.sh
 send() {
   if [ -z "${CERTIFICATES:-}" ]; then
     nc -N -w 60 "$1" "$restore_port"

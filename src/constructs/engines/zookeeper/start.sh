@@ -7,14 +7,14 @@
 
 set -eu
 umask 077
-#include ../shared/refuse.sh
-#include ../shared/may-found.sh
-#include ../shared/empty-voter.sh
-#include ../shared/own-name.sh
-#include ../shared/save.sh
-#include ../shared/supervise.sh
-#include ../shared/watch-certificates.sh
-#include ../shared/write-keystore.sh
+#include ../../scripts/library/refuse.sh
+#include ../../toolkit/bootstrap/may-found.sh
+#include ../../toolkit/bootstrap/empty-voter.sh
+#include ../../toolkit/server/own-name.sh
+#include ../../scripts/library/save.sh
+#include ../../toolkit/server/supervise.sh
+#include ../../toolkit/tls/watch-certificates.sh
+#include ../../toolkit/tls/write-keystore.sh
 ordinal="${POD_NAME##*-}"
 export ZOO_MY_ID=$((ordinal + 1))
 
@@ -88,7 +88,7 @@ reload_certificates() { write_keystore "$KEYSTORE"; }
 watch_certificates reload_certificates
 if [ -n "${KEYSTORE:-}" ]; then write_keystore "$KEYSTORE"; fi
 
-#include ../shared/java-names.sh
+#include ../../toolkit/server/java-names.sh
 export JAVA_TOOL_OPTIONS="$java_names ${JAVA_TOOL_OPTIONS:-}"
 #include writable-configuration.sh
 supervise /docker-entrypoint.sh zkServer.sh start-foreground

@@ -4,9 +4,9 @@ import { dns1035Label, dnsSubdomain, qualifiedName } from '../../../admission/na
 import * as kplus from '../../kplus';
 import { refuse } from '../../validation/refuse';
 import { ANY_MINOR, requireLabels, requireName, requireSeconds, requireWhole } from '../../validation/require';
-import { requireCount } from '../percent-or-absolute';
-import { StatefulWorkloadProps } from '../stateful-workload-props';
-import { TopologySpreadConstraint, WhenUnsatisfiable } from '../topology-spread';
+import { requireCount } from '../options/percent-or-absolute';
+import { StatefulWorkloadProps } from '../options/stateful-workload-props';
+import { TopologySpreadConstraint, WhenUnsatisfiable } from '../options/topology-spread';
 
 /**
  * The label `controller-revision-hash` has at most 63 characters: the name of the set, a hyphen and a hash of up to

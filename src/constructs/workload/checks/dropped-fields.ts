@@ -1,7 +1,7 @@
 import { IConstruct } from 'constructs';
 import { refuse } from '../../validation/refuse';
-import { KubernetesVersion } from '../kubernetes-version';
-import { StatefulWorkloadProps } from '../stateful-workload-props';
+import { KubernetesVersion } from '../options/kubernetes-version';
+import { StatefulWorkloadProps } from '../options/stateful-workload-props';
 
 /**
  * The API server silently drops these fields while their feature gates are off:

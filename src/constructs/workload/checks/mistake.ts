@@ -1,8 +1,8 @@
 import * as kplus from '../../kplus';
 import { VolumeClaimTemplate } from '../../storage/volume-claim-template';
 import { explain } from '../../validation/refuse';
-import { DisruptionBudget } from '../disruption-budget';
-import { StatefulWorkloadProps } from '../stateful-workload-props';
+import { DisruptionBudget } from '../options/disruption-budget';
+import { StatefulWorkloadProps } from '../options/stateful-workload-props';
 
 /** A workload at synthesis, when all containers, claims and labels have been added. */
 export interface FinishedWorkload {

@@ -1,5 +1,5 @@
 import { Duration } from 'cdk8s';
-import { FinishedWorkload, Mistake, allContainers, mistake } from './mistake';
+import { allContainers, FinishedWorkload, mistake, Mistake } from './mistake';
 import { portName, portNumber } from '../../../admission/names';
 import { perObject } from '../../../manifest/per-object';
 import { selects } from '../../../manifest/selector';

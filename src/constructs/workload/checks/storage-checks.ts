@@ -1,5 +1,5 @@
 import { ApiObject, Chart } from 'cdk8s';
-import { FinishedWorkload, Mistake, acceptableMistake, allContainers, mistake } from './mistake';
+import { acceptableMistake, allContainers, FinishedWorkload, mistake, Mistake } from './mistake';
 import * as kplus from '../../kplus';
 import { ClaimRetention } from '../../storage/claim-retention';
 import { VolumeClaimTemplate } from '../../storage/volume-claim-template';

@@ -1,6 +1,6 @@
 import { Chart } from 'cdk8s';
 import { IConstruct } from 'constructs';
-import { FinishedWorkload, Mistake, acceptableMistake, allContainers, mistake } from './mistake';
+import { acceptableMistake, allContainers, FinishedWorkload, mistake, Mistake } from './mistake';
 import { missingContainers, unmatchedLabels, wrongContainers, wrongPorts } from './pod-checks';
 import {
   autoscaledData,
@@ -12,7 +12,7 @@ import {
 } from './storage-checks';
 import { isLiteralSecret } from '../../../prove/rules/literal-secret';
 import * as kplus from '../../kplus';
-import { ReadinessModel } from '../readiness-model';
+import { ReadinessModel } from '../options/readiness-model';
 
 const CHECKS: readonly ((finished: FinishedWorkload) => readonly Mistake[])[] = [
   missingContainers,

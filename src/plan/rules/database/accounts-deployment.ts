@@ -40,7 +40,7 @@ function restartForDatabase(change: Edit): Consequence | undefined {
   );
 }
 
-/** @param sources the file of the old Deployment: constructs/engines/shared/copy-passwords.sh describes it */
+/** @param sources the file of the old Deployment: constructs/accounts/copy-passwords.sh describes it */
 function lostDeployment({ name, namespace, surroundings: { results } }: Edit, sources: string): Consequence {
   const loginSecrets = new Set<string>();
   for (const line of sources.split('\n')) {

@@ -30,7 +30,7 @@ function findObstacle({ before, after }: Edit): string | undefined {
 
 const hasThreeControllers = ({ replicas }: Subject): boolean => replicas >= 3;
 
-/** The two forms of constructs/engines/shared/zone.ts. */
+/** The two forms of constructs/toolkit/server/zone.ts. */
 function knowsZones(set: Subject): boolean {
   const { initContainers = [], containers } = podOf(set);
   const variables = containers.flatMap(({ env = [] }) => env);

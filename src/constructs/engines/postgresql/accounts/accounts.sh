@@ -11,7 +11,7 @@
 
 set -u
 on_change=${2:-true}
-#include ../../shared/accounts.sh
+#include ../../../toolkit/logins/accounts.sh
 export PGHOST="${ACCOUNTS_SOCKET:-/var/run/postgresql}" PGUSER=postgres PGDATABASE=postgres PGAPPNAME=accounts
 # On Debian, the psql that comes first on the PATH is a Perl script, which takes five times the processor time.
 PATH=$(dirname "$(command -v postgres)"):$PATH

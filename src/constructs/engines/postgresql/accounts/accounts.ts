@@ -1,16 +1,12 @@
-import { POSTGRESQL_NAMING } from './databases';
-import { CERTIFICATES, CONFIGURATION, PORT, SLOT_LIMIT_FILE } from '../paths';
-import { Access } from '../../../accounts/access';
-import { AccountSupport } from '../../../accounts/account-support';
-import { Defaults, hasDefaults } from '../../../database/defaults';
+import { AccountSupport, ApplicationDatabase } from '../../../model/contract/account-support';
+import { DatabaseRequest } from '../../../model/contract/database-request';
+import { Access } from '../../../model/options/access';
+import { Defaults, hasDefaults } from '../../../model/options/defaults';
+import { script } from '../../../scripts/script';
+import { values } from '../../../workload/container-parts';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
-import { DatabaseRequest } from '../../database-request';
-import { ApplicationDatabase } from '../../shared/application-databases';
-import { script } from '../../shared/script';
-import { values } from '../../shared/values';
-
-/** The keys of the Secret of the servers. */
-export const CREDENTIAL_KEYS = ['password', 'replication-password'];
+import { POSTGRESQL_NAMING } from '../databases';
+import { CERTIFICATES, CONFIGURATION, PORT, SLOT_LIMIT_FILE } from '../paths';
 
 /** The script that applies the accounts in the pod of a server. */
 export const accountsScript = (request: DatabaseRequest): string =>

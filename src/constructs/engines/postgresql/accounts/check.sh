@@ -6,7 +6,7 @@
 # Variables: those of libpq.
 
 set -eu
-#include ../../shared/check-logins.sh
+#include ../../../toolkit/logins/check-logins.sh
 
 log_in() {
   lacks=$(PGUSER=$user PGDATABASE=$database PGPASSWORD=$password psql -X -A -t -q -w -v ON_ERROR_STOP=1 <<'SQL'

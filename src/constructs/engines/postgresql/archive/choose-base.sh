@@ -4,7 +4,7 @@
 #
 # Variables: those of select-owner.sh.
 
-#include ../../shared/select-owner.sh
+#include ../../../toolkit/dumps/select-owner.sh
 
 # Prints OWNER HISTORY/base-TIME for each whole base backup. One without an owner has the first of its history.
 describe_bases() {

@@ -4,10 +4,10 @@
 # Variables: NAME, SCRATCH, POINT_IN_TIME (`latest`, or such as 2026-01-02T03:04:05Z), and those of store.sh and
 # select-owner.sh.
 
-#include ../../shared/store.sh
-#include ../../shared/newest-in-store.sh
+#include ../../../toolkit/dumps/store.sh
+#include ../../../toolkit/dumps/newest-in-store.sh
 #include choose-base.sh
-#include first-segment.sh
+#include ../server/first-segment.sh
 
 # Each base backup comes with a dump, whose record shows a server that started empty.
 if [ "$POINT_IN_TIME" = latest ]; then newest_in_store > /dev/null; fi

@@ -4,9 +4,9 @@
 #
 # Variables: NAME, SCRATCH, POINT_IN_TIME (`latest`, or such as 2026-01-02T03:04:05Z). Needs refuse.sh.
 
-#include first-segment.sh
+#include ../server/first-segment.sh
 #include restore-command.sh
-#include ../server/replay-wal.sh
+#include replay-wal.sh
 
 # unpack_base BASE. Before 1.3.0, a base backup was a plain data folder.
 unpack_base() {

@@ -8,18 +8,18 @@ import { backupSettings, sourceSettings } from './bucket-settings';
 import { takeIdentity } from './identity';
 import { keyFolder, keyMounts, keyUseOf } from './keys';
 import { COPY_FOLDER, copyPgbackrest } from './pgbackrest-copy';
-import { ownRepository, placeOf, Repository, repositoriesOf, Source, sourceRepository } from './repository';
+import { ownRepository, placeOf, repositoriesOf, Repository, Source, sourceRepository } from './repository';
 import { requireSoleArchive } from './sole-archive';
 import { CONTINUOUS_BACKUPS_ANNOTATION, CONTINUOUS_SOURCE_ANNOTATION } from '../../../../manifest/annotations';
 import * as kplus from '../../../kplus';
+import { DatabaseRequest } from '../../../model/contract/database-request';
+import { PINNED } from '../../../scripts/pinned-scripts';
+import { script } from '../../../scripts/script';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
-import { DatabaseRequest } from '../../database-request';
-import { PINNED } from '../../shared/pinned-scripts';
-import { script } from '../../shared/script';
+import { ContainerParts } from '../container-parts';
 import { PostgresqlOptions } from '../options';
 import { scratchSettings } from '../parameters';
 import { CONFIGURATION } from '../paths';
-import { ContainerParts } from '../container-parts';
 
 type Files = { [name: string]: string };
 

@@ -5,7 +5,7 @@
 # Values: copy_folder.
 
 set -eu
-#include ../../shared/refuse.sh
+#include ../../../scripts/library/refuse.sh
 if ! program=$(command -v pgbackrest); then refuse pgbackrest-not-copied; exit 1; fi
 # The container may run again in the same pod.
 rm -rf "${copy_folder:?}"/*

@@ -1,7 +1,7 @@
 import { Repository } from './repository';
+import { preferServiceAccount } from '../../../toolkit/server/service-account';
 import { refuse } from '../../../validation/refuse';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
-import { preferServiceAccount } from '../../shared/service-account';
 
 /**
  * The servers themselves use the bucket, so they run with its ServiceAccount.

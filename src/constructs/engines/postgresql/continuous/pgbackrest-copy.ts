@@ -1,8 +1,8 @@
 import * as kplus from '../../../kplus';
+import { DatabaseTask } from '../../../model/contract/database-task';
+import { script } from '../../../scripts/script';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
-import { DatabaseTask } from '../../database-task';
-import { script } from '../../shared/script';
-import { PATRONI_IMAGE } from '../failover/patroni-copy';
+import { PATRONI_IMAGE } from '../server/patroni-copy';
 
 export const COPY_FOLDER = '/pgbackrest';
 

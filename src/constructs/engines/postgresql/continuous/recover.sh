@@ -2,7 +2,7 @@
 #
 # Variables: SCRATCH, POINT_IN_TIME (`latest`, or such as 2026-01-02T03:04:05Z), `history`. Needs repository.sh.
 
-#include ../server/replay-wal.sh
+#include ../archive/replay-wal.sh
 
 # Reads the lines of list_histories into `histories`.
 read_histories() {

@@ -3,7 +3,7 @@
 #
 # Values: configuration, copy_folder.
 
-#include ../../shared/print-text.sh
+#include ../../../scripts/library/print-text.sh
 PATH=$copy_folder/bin:$PATH
 
 # setting NAME prints a value of the file that bucket-settings.ts has written.

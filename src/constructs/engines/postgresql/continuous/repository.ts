@@ -1,7 +1,7 @@
 /** The places in buckets that a database with failover writes and reads. */
-import { Bucket } from '../../../backup/bucket';
-import { FromBackupsOptions } from '../../../backup/initial-data';
-import { DatabaseRequest } from '../../database-request';
+import { DatabaseRequest } from '../../../model/contract/database-request';
+import { Bucket } from '../../../model/options/bucket';
+import { FromBackupsOptions } from '../../../model/options/initial-data';
 
 /** The backups of one database in a bucket. */
 export interface Repository {

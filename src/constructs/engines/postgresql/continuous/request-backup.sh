@@ -5,8 +5,8 @@
 # Variables: NAME, and those of libpq. Values: report_file, request_name.
 
 set -eu
-#include ../../shared/refuse.sh
-#include ../../shared/await-server.sh
+#include ../../../scripts/library/refuse.sh
+#include ../../../scripts/library/await-server.sh
 PGPASSWORD=$(printf %s "$PGPASSWORD")
 export PGDATABASE=postgres PGOPTIONS='-c statement_timeout=0' PGAPPNAME="$request_name"
 

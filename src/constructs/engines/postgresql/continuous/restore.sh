@@ -12,7 +12,7 @@
 #include recover.sh
 #include c-library.sh
 #include ../dumps/tables.sh
-#include ../../shared/new-mark.sh
+#include ../../../toolkit/dumps/new-mark.sh
 export TMPDIR="$memory"
 SCRATCH=$PGDATA.restoring
 NAME=${PRIMARY%-0}

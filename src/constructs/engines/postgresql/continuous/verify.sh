@@ -6,7 +6,7 @@
 
 set -eu
 umask 077
-#include ../../shared/refuse.sh
+#include ../../../scripts/library/refuse.sh
 #include repository.sh
 #include histories.sh
 #include recover.sh

@@ -11,14 +11,14 @@ umask 077
 # Strip the trailing newline that Secrets made from files often have.
 PGPASSWORD=$(printf %s "$PGPASSWORD" | tr -d '\r')
 
-#include ../../shared/backup-files.sh
-#include ../../shared/backup-after-restore.sh
-#include ../../shared/await-server.sh
-#include ../../shared/await-migrations.sh
+#include ../../../toolkit/dumps/backup-files.sh
+#include ../../../toolkit/dumps/backup-after-restore.sh
+#include ../../../scripts/library/await-server.sh
+#include ../../../toolkit/dumps/await-migrations.sh
 #include await-connection.sh
 #include restore-state.sh
 #include yield-to-migrations.sh
-#include ../archive/backup-archive.sh
+#include backup-archive.sh
 
 await_server pg_isready
 state=$(restore_state)

@@ -4,7 +4,7 @@
 
 #include attempt.sh
 #include load.sh
-#include ../../shared/restore-steps.sh
+#include ../../../toolkit/dumps/restore-steps.sh
 
 # A declared owner that the dump lacks is a new declaration, as in roles.sql.
 list_new_owners() {

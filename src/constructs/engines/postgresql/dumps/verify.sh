@@ -7,7 +7,7 @@ set -eu
 #include ../server/create-cluster.sh
 #include load.sh
 #include scratch.sh
-#include ../../shared/verify-steps.sh
+#include ../../../toolkit/dumps/verify-steps.sh
 
 restore_to_scratch() {
   create_cluster "$SCRATCH/data" --auth=reject --no-sync

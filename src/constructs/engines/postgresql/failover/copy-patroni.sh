@@ -3,7 +3,7 @@
 # CODE is its text or its path.
 
 set -eu
-#include ../../shared/refuse.sh
+#include ../../../scripts/library/refuse.sh
 if [ ! -f "$1" ]; then set -- -c "$1"; fi
 if ! patroni=$(command -v patroni); then
   why='it has no patroni on its PATH'

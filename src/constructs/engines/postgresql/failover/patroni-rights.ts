@@ -1,7 +1,7 @@
 import { ApiObject, JsonPatch } from 'cdk8s';
 import * as kplus from '../../../kplus';
+import { ensureServiceAccount } from '../../../toolkit/server/service-account';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
-import { ensureServiceAccount } from '../../shared/service-account';
 
 /** The ConfigMaps in which Patroni keeps its state, by their suffix: patroni/dcs/kubernetes.py. */
 const STORE = ['config', 'leader', 'sync', 'failover'];

@@ -1,7 +1,7 @@
 import { ApiObject } from 'cdk8s';
-import { DEFAULT_TOKEN_FOLDER, SHORT_TOKEN_VOLUME } from '../../../connections/api-access';
-import { containersOf, requirePod } from '../../../connections/workloads';
-import { editRendered } from '../../../overrides';
+import { editRendered } from '../../../render/overrides';
+import { containersOf, requirePod } from '../../../render/workloads';
+import { DEFAULT_TOKEN_FOLDER, SHORT_TOKEN_VOLUME } from '../../../toolkit/api/api-access';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
 
 const TOKEN = { ...SHORT_TOKEN_VOLUME, name: 'patroni-token' };

@@ -1,14 +1,5 @@
 import { ApiObject, Duration, JsonPatch } from 'cdk8s';
-import { hostBasedAuthentication, Logins } from '../authentication';
-import { planContinuousBackups } from '../continuous/continuous-tasks';
-import { PostgresqlFailover } from './failover';
-import { logSizes, PEER_TIMEOUT, slotSize } from '../parameters';
-import { CERTIFICATES, CONFIGURATION, MEMORY, PORT, REPLICAS_FILE, SIZES_FILE, SLOT_LIMIT_FILE } from '../paths';
-import { addPatroniCopy } from './patroni-copy';
 import { allowPatroni } from './patroni-rights';
-import { ContainerParts } from '../container-parts';
-import { Postgresql } from '../postgresql';
-import { serverScripts } from '../server/scripts';
 import {
   CERTIFICATES_VOLUME,
   LEAVING_ANNOTATION,
@@ -16,17 +7,26 @@ import {
   ROLLING_CERTIFICATES_ANNOTATION,
 } from '../../../../manifest/annotations';
 import * as kplus from '../../../kplus';
-import { TaskPlan } from '../../../tasks/task-plan';
+import { DatabaseRequest } from '../../../model/contract/database-request';
+import { TaskPlan } from '../../../model/contract/task-plan';
+import { PINNED } from '../../../scripts/pinned-scripts';
+import { script } from '../../../scripts/script';
+import { referencedNames, userText } from '../../../toolkit/server/user-variables';
+import { addZone, ZONE_VALUES } from '../../../toolkit/server/zone';
 import { refuse } from '../../../validation/refuse';
-import { ClientService } from '../../../workload/client-service';
-import { ReadinessModel } from '../../../workload/readiness-model';
+import { literal, values } from '../../../workload/container-parts';
+import { ClientService } from '../../../workload/options/client-service';
+import { ReadinessModel } from '../../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
-import { DatabaseRequest } from '../../database-request';
-import { PINNED } from '../../shared/pinned-scripts';
-import { script } from '../../shared/script';
-import { referencedNames, userText } from '../../shared/user-variables';
-import { literal, values } from '../../shared/values';
-import { addZone, ZONE_VALUES } from '../../shared/zone';
+import { hostBasedAuthentication, Logins } from '../authentication';
+import { Postgresql } from '../base/postgresql';
+import { ContainerParts } from '../container-parts';
+import { planContinuousBackups } from '../continuous/continuous-tasks';
+import { PostgresqlFailover } from '../failover-options';
+import { logSizes, PEER_TIMEOUT, slotSize } from '../parameters';
+import { CERTIFICATES, CONFIGURATION, MEMORY, PORT, REPLICAS_FILE, SIZES_FILE, SLOT_LIMIT_FILE } from '../paths';
+import { addPatroniCopy } from '../server/patroni-copy';
+import { serverScripts } from '../server/scripts';
 
 const API_PORT = 8008;
 /** Not `app.kubernetes.io/instance`: Patroni copies the label to its ConfigMaps, and GitOps tools would prune them. */

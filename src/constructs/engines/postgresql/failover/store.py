@@ -6,7 +6,7 @@
 import json, os, re, ssl, string, subprocess, sys, time, urllib.request
 from pathlib import Path
 
-#include ../../shared/refuse.py
+#include ../../../scripts/library/refuse.py
 
 ACCOUNT = Path('/var/run/secrets/kubernetes.io/serviceaccount')
 NAMESPACE = (ACCOUNT / 'namespace').read_text()

@@ -1,15 +1,15 @@
 import { Duration } from 'cdk8s';
 import { ROLLING_CERTIFICATES_ANNOTATION } from '../../../../manifest/annotations';
-import { ownerVariable } from '../../../backup/owner';
 import * as kplus from '../../../kplus';
+import { DatabaseRequest } from '../../../model/contract/database-request';
+import { PINNED } from '../../../scripts/pinned-scripts';
+import { script } from '../../../scripts/script';
+import { ownerVariable } from '../../../toolkit/dumps/backup-task';
+import { startupAttempts } from '../../../toolkit/server/startup-timeout';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
-import { DatabaseRequest } from '../../database-request';
-import { PINNED } from '../../shared/pinned-scripts';
-import { script } from '../../shared/script';
-import { startupAttempts } from '../../shared/startup-timeout';
-import { PORT, REPLICAS_FILE } from '../paths';
+import { Postgresql, primaryConnection } from '../base/postgresql';
 import { ContainerParts } from '../container-parts';
-import { Postgresql, primaryConnection } from '../postgresql';
+import { PORT, REPLICAS_FILE } from '../paths';
 import { serverScripts } from '../server/scripts';
 
 /** PostgreSQL whose primary is always ordinal 0: the form without `failover`, before `Defaults.V1_4`. */

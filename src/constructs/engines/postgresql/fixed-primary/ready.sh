@@ -5,7 +5,7 @@
 # Values: replicas_file.
 
 . "$(dirname "$0")/library.sh"
-#include ../../shared/closed-probe.sh
+#include ../../../toolkit/bootstrap/closed-probe.sh
 if [ -e "$(closed_file)" ]; then
   is_accepting -t 0 -h 127.0.0.1 -p "$closed_port"
   probe_closed

@@ -28,7 +28,7 @@ use_copy
 rm -f "$PGDATA/postmaster.pid" "$socket"/.s.PGSQL.*.lock
 
 #include standbys.sh
-#include ../../shared/fixed-primary.sh
+#include ../../../toolkit/bootstrap/fixed-primary.sh
 may_serve() { may_open && { [ ! -e "$PGDATA.closed" ] || may_ignore_archive; }; }
 if ! may_serve; then
   echo 'The primary accepts no connections until its standbys have shown that they have no newer data.'

@@ -4,7 +4,7 @@
 
 . "$(dirname "$0")/library.sh"
 #include standbys.sh
-#include ../../shared/choose-donor.sh
+#include ../../../toolkit/bootstrap/choose-donor.sh
 choose_donor "$@"
 echo "Copying $donor, which has the most data."
 rm -rf "$PGDATA.taken"

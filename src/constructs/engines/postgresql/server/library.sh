@@ -6,9 +6,9 @@
 set -eu
 umask 077
 #include any-user.sh
-#include ../../shared/refuse.sh
-#include ../../shared/may-found.sh
-#include ../archive/archive-evidence.sh
+#include ../../../scripts/library/refuse.sh
+#include ../../../toolkit/bootstrap/may-found.sh
+#include archive-evidence.sh
 #include other-releases.sh
 here=${0%/*}
 memory=${PASSFILE%/*}

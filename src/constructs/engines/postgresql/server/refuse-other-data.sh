@@ -1,6 +1,6 @@
 # Ends the script if a new database would hide data. Variables: PGDATA, VOLUME (mount path of the claim).
 
-#include ../../shared/refuse.sh
+#include ../../../scripts/library/refuse.sh
 # The data path of the image differs between releases. An empty database beside the old one would look like data loss.
 for other in "$VOLUME" "$VOLUME"/* "$VOLUME"/*/docker; do
   if [ -s "$other/PG_VERSION" ] && [ "$other" != "$PGDATA.new" ]; then

@@ -1,4 +1,4 @@
-import { script } from '../../shared/script';
+import { script } from '../../../scripts/script';
 import { PostgresqlOptions } from '../options';
 
 /** The scripts of a server that can have standbys, with or without failover. */

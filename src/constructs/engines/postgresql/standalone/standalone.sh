@@ -6,8 +6,8 @@
 set -eu
 #include ../server/any-user.sh
 #include ../server/create-cluster.sh
-#include ../../shared/refuse.sh
-#include ../../shared/may-found.sh
+#include ../../../scripts/library/refuse.sh
+#include ../../../toolkit/bootstrap/may-found.sh
 if [ -e "$PGDATA/standby.signal" ] || [ -e "$PGDATA/recovery.signal" ] || [ -e "$PGDATA.closed" ]; then
   refuse postgresql-not-standalone
   exit 1

@@ -1,15 +1,15 @@
 import { Duration } from 'cdk8s';
-import { PORT } from '../paths';
-import { ContainerParts } from '../container-parts';
-import { Postgresql } from '../postgresql';
-import { Defaults, hasDefaults } from '../../../database/defaults';
 import * as kplus from '../../../kplus';
+import { DatabaseRequest } from '../../../model/contract/database-request';
+import { Defaults, hasDefaults } from '../../../model/options/defaults';
+import { PINNED } from '../../../scripts/pinned-scripts';
+import { script } from '../../../scripts/script';
 import { refuse } from '../../../validation/refuse';
-import { AntiAffinity } from '../../../workload/anti-affinity';
+import { AntiAffinity } from '../../../workload/options/anti-affinity';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
-import { DatabaseRequest } from '../../database-request';
-import { PINNED } from '../../shared/pinned-scripts';
-import { script } from '../../shared/script';
+import { Postgresql } from '../base/postgresql';
+import { ContainerParts } from '../container-parts';
+import { PORT } from '../paths';
 
 /** One PostgreSQL server in one container, without the code for standbys. See `PostgresqlOptions.standalone`. */
 export class StandalonePostgresql extends Postgresql {

@@ -4,7 +4,7 @@
 # Variables: NAME, NEW_RELEASE, and those of libpq.
 
 set -eu
-#include ../../shared/refuse.sh
+#include ../../../scripts/library/refuse.sh
 PGPASSWORD=$(printf %s "$PGPASSWORD")
 export PGDATABASE=postgres PGCONNECT_TIMEOUT=5
 echo "Waiting until $PGHOST has release $NEW_RELEASE."

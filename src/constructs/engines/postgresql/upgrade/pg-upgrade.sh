@@ -8,7 +8,7 @@
 path_of_image=${PATH##*"$old_programs/bin:"}
 PATH=$path_of_image
 . "$(dirname "$0")/library.sh"
-#include ../../shared/refuse.sh
+#include ../../../scripts/library/refuse.sh
 #include ../server/create-cluster.sh
 kept=$VOLUME/kept
 

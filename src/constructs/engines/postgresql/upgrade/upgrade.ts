@@ -1,20 +1,20 @@
+import { UPGRADE_ANNOTATION } from '../../../../manifest/annotations';
+import * as kplus from '../../../kplus';
+import { DatabaseRequest } from '../../../model/contract/database-request';
+import { DatabaseTask } from '../../../model/contract/database-task';
+import { Defaults, hasDefaults } from '../../../model/options/defaults';
+import { PINNED } from '../../../scripts/pinned-scripts';
+import { script } from '../../../scripts/script';
+import { refuse } from '../../../validation/refuse';
+import { values } from '../../../workload/container-parts';
+import { StatefulWorkload } from '../../../workload/stateful-workload';
+import { dataDirectories, requireVersion } from '../base/postgresql';
+import { ContainerParts } from '../container-parts';
 import { Patroni } from '../failover/patroni';
-import { REPLICAS_FILE } from '../paths';
 import { FixedPrimaryPostgresql } from '../fixed-primary/fixed-primary';
 import { PostgresqlOptions } from '../options';
-import { ContainerParts } from '../container-parts';
-import { dataDirectories, requireVersion } from '../postgresql';
+import { REPLICAS_FILE } from '../paths';
 import { task } from '../task';
-import { UPGRADE_ANNOTATION } from '../../../../manifest/annotations';
-import { Defaults, hasDefaults } from '../../../database/defaults';
-import * as kplus from '../../../kplus';
-import { refuse } from '../../../validation/refuse';
-import { StatefulWorkload } from '../../../workload/stateful-workload';
-import { DatabaseRequest } from '../../database-request';
-import { DatabaseTask } from '../../database-task';
-import { PINNED } from '../../shared/pinned-scripts';
-import { script } from '../../shared/script';
-import { values } from '../../shared/values';
 
 const OLD_PROGRAMS = '/old-programs';
 

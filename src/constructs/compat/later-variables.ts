@@ -1,0 +1,54 @@
+/**
+ * Keeps JSON patches of `env` working, although containers have got variables after release 1.3.0. A patch for that
+ * release does not count them in an index, and may add one of the same name.
+ */
+import { ApiObject, JsonPatch } from 'cdk8s';
+import { applyByEitherIndex, type Variable } from './variable-indexes';
+import * as kplus from '../kplus';
+import { Defaults, hasDefaults } from '../model/options/defaults';
+import { editRendered, overridePatching } from '../render/overrides';
+import { containersOf, requirePod } from '../render/workloads';
+import { isAddedLater } from '../workload/container-parts';
+
+/**
+ * Call it before any edit of the rendered object. Without a patch of a variable, it changes nothing.
+ *
+ * @returns adds the edit that removes repeated variables. That has to follow `expandUserVariables`, which takes them
+ * for the user's, and to precede the checksum in the name of a Job
+ */
+export function keepVariablePatches(pod: kplus.AbstractPod, props: { readonly defaults?: Defaults }): () => void {
+  const object = ApiObject.of(pod);
+  /** By the names of their containers, as they are before the patches. */
+  const later = new Map<string, Variable[]>();
+  const listsIn = (json: object) =>
+    containersOf(requirePod(object, json)).map(({ name, env = [] }) => ({ name, env, later: later.get(name) ?? [] }));
+
+  const apply = (json: object, patches: readonly JsonPatch[]): object => {
+    if (patches.length === 0) return json;
+    for (const { name, env } of listsIn(json)) {
+      const own = [...pod.initContainers, ...pod.containers].find((container) => container.name === name);
+      later.set(name, structuredClone(env.filter((variable) => isAddedLater(own?.env.variables[variable.name]))));
+    }
+    const patched = hasDefaults(props, Defaults.V1_4) ? undefined : applyByEitherIndex(pod, json, patches, listsIn);
+    try {
+      return patched ?? JsonPatch.apply(json, ...patches);
+    } catch (error) {
+      throw new Error(`${object.node.path}: a JSON patch does not apply: ${error}`, { cause: error });
+    }
+  };
+  overridePatching(object, apply, (patch) => patch._toJson().path.includes('/env/'));
+  return () =>
+    editRendered(object, (json) => {
+      if (later.size > 0) for (const list of listsIn(json)) removeRepeated(list.env, list.later);
+    });
+}
+
+/** Server-side apply refuses a name that stands twice. */
+function removeRepeated(env: Variable[], own: readonly Variable[]): void {
+  for (const variable of own) {
+    const namesakes = env.filter(({ name }) => name === variable.name);
+    // Of two equal ones the first stays, because variables between them may refer to it.
+    const needless = namesakes.filter((each) => JSON.stringify(each) === JSON.stringify(variable)).at(-1);
+    if (needless && namesakes.length > 1) env.splice(env.indexOf(needless), 1);
+  }
+}

@@ -1,0 +1,407 @@
+import { Duration, Size } from 'cdk8s';
+import { LOCAL_SUPERUSER_ANNOTATION } from '../../../../manifest/annotations';
+import * as kplus from '../../../kplus';
+import { AccountSupport } from '../../../model/contract/account-support';
+import { Client, ClientSettings } from '../../../model/contract/client';
+import { DatabaseRequest } from '../../../model/contract/database-request';
+import { DatabaseTask } from '../../../model/contract/database-task';
+import { ArchiveSupport } from '../../../model/contract/task-plan';
+import { PINNED, pinScripts } from '../../../scripts/pinned-scripts';
+import { script } from '../../../scripts/script';
+import { SharedEngine } from '../../../toolkit/base/shared-engine';
+import { officialImage } from '../../../toolkit/images/official-image';
+import { checkTag } from '../../../toolkit/images/release';
+import { ACCOUNTS, accountsVolume } from '../../../toolkit/logins/accounts-volume';
+import { addExporter } from '../../../toolkit/metrics/exporter';
+import { configuration } from '../../../toolkit/server/configuration';
+import { userSettings } from '../../../toolkit/server/user-variables';
+import { mountCertificates } from '../../../toolkit/tls/certificates';
+import { hasPlaceholder } from '../../../validation/placeholders';
+import { refuse, warn } from '../../../validation/refuse';
+import { UNPRIVILEGED, values } from '../../../workload/container-parts';
+import { ClientService } from '../../../workload/options/client-service';
+import { ReadinessModel } from '../../../workload/options/readiness-model';
+import { StatefulWorkload } from '../../../workload/stateful-workload';
+import { accountsScript, postgresqlAccounts } from '../accounts/accounts';
+import { hostBasedAuthentication, Logins, userNameMaps } from '../authentication';
+import { postgresqlSettings } from '../client-settings';
+import { ContainerParts } from '../container-parts';
+import { BUCKET_FILES, ContinuousBackups } from '../continuous/continuous-backups';
+import { PostgresqlOptions } from '../options';
+import {
+  logSizes,
+  MAX_WAL_SENDERS,
+  memorySizes,
+  PEER_TIMEOUT,
+  reservedConnections,
+  scratchSettings,
+  settings,
+  settingsFile,
+  withStandbyNames,
+} from '../parameters';
+import { ARCHIVE, CERTIFICATES, CONFIGURATION, MEMORY, PASSFILE, PORT, SLOT_LIMIT_FILE, SOCKET } from '../paths';
+import { CREDENTIAL_KEYS, credentialsOf, task } from '../task';
+
+const METRICS_PORT = 9187;
+
+/** The oldest release that still gets fixes: https://www.postgresql.org/support/versioning/ */
+const OLDEST_VERSION = 14;
+
+/**
+ * The Debian release for tags that name none. Such tags move to the next release, which sorts text differently, and
+ * breaks existing indexes.
+ */
+const DEBIAN = 'trixie';
+
+const [DEBIAN_USER, ALPINE_USER] = ['postgres', 'postgres:alpine'].map(
+  (image) => officialImage(image).securityContext.user,
+);
+
+/**
+ * Variables and a folder that only the entry point of the image reads, when it creates the database. This engine does
+ * not use it: https://hub.docker.com/_/postgres
+ */
+const IGNORED_VARIABLES = /^POSTGRES_(DB|USER|INITDB_.*)(_FILE)?$/;
+const IGNORED_FOLDER = '/docker-entrypoint-initdb.d';
+
+/**
+ * The base class of all modes of PostgreSQL. See `Engine.postgresql`, and `Patroni` for the recommended form.
+ *
+ * The user and the paths are those of the official images. Another image may need another `securityContext`.
+ *
+ * @see https://github.com/docker-library/postgres
+ */
+export abstract class Postgresql extends SharedEngine {
+  public readonly applicationName = 'postgresql';
+  public readonly image: string;
+  /** Standbys copy ordinal 0, the primary. */
+  public readonly readinessModel: ReadinessModel = ReadinessModel.ORDINAL_0;
+  /**
+   * A fast shutdown ends with a checkpoint. According to the documentation of the image, even 90 seconds may be too
+   * short.
+   */
+  public readonly terminationGracePeriod = Duration.minutes(5);
+  public readonly securityContext: kplus.PodSecurityContextProps;
+  public readonly supportsTls: boolean = true;
+  public readonly reloadsCertificates: boolean = true;
+
+  protected readonly options: PostgresqlOptions;
+  protected readonly hasStandbys: boolean = true;
+
+  constructor(options: PostgresqlOptions) {
+    super(options.databases);
+    this.options = options;
+    const tag = /^\d+$/.test(options.version) ? `${options.version}-${DEBIAN}` : options.version;
+    this.image = options.failover?.image ?? `postgres:${tag}`;
+    this.securityContext = officialImage(isAlpine(options.version) ? 'postgres:alpine' : 'postgres').securityContext;
+  }
+
+  /** Only the primary accepts writes, and it is always ordinal 0. */
+  public clientServices(_request: DatabaseRequest): ClientService[] {
+    return [
+      { name: 'read-write', port: PORT, portName: 'postgresql', onlyOrdinal0: true },
+      { name: 'read-only', port: PORT, portName: 'postgresql' },
+    ];
+  }
+
+  public addTo(workload: StatefulWorkload, request: DatabaseRequest): void {
+    const directories = dataDirectories(requireVersion(workload, this.options.version));
+    requireUser(workload, request.image);
+    const credentials = credentialsOf(workload, request);
+    requireSenders(workload, request.replicas, this.options.parameters?.max_wal_senders ?? MAX_WAL_SENDERS);
+    const environment = {
+      POD_NAME: kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_NAME),
+      ...values({
+        PGDATA: directories.data,
+        ...addresses(workload, request),
+        ...(this.options.archive ? { ARCHIVE: `${ARCHIVE}/${workload.name}` } : {}),
+      }),
+    };
+    const containers = this.addContainers(workload, request, {
+      common: { image: request.image, resources: request.resources, securityContext: UNPRIVILEGED },
+      environment,
+      preparation: {
+        ...values({ VOLUME: directories.mount }),
+        POSTGRES_PASSWORD: credentials.envValue('password'),
+        REPLICATION_PASSWORD: credentials.envValue('replication-password'),
+      },
+    });
+    // A validation runs at synthesis, when the user has added all variables and volumes.
+    workload.node.addValidation({
+      validate: () => {
+        warnOfIgnored(workload);
+        return [];
+      },
+    });
+
+    const data = workload.addClaim('data', { storage: request.storage, storageClassName: request.storageClassName });
+    const continuous = this.continuousBackups(workload, request);
+    const scripts = { ...this.scripts(), 'accounts.sh': accountsScript(request), ...continuous?.scripts };
+    const logins = this.logins(workload, request);
+    if (!logins.superuser) workload.metadata.addAnnotation(LOCAL_SUPERUSER_ANNOTATION, 'postgres');
+    const { archive } = this.options;
+    const ignoresArchive = archive !== undefined && (request.restore || request.mayStartEmpty);
+    const rules = this.loginRules(logins);
+    const files = configuration(workload, {
+      ...scripts,
+      ...this.filesOfEarlierPods(),
+      ...(ignoresArchive && { 'may-start-empty': 'true' }),
+      ...(this.hasStandbys && { replicas: String(request.replicas) }),
+      'sizes.conf': settingsFile(this.sizes(request), this.options.parameters),
+      ...rules,
+      ...continuous?.files,
+      'pg_ident.conf': userNameMaps(logins),
+    });
+    const log = archive && mountArchive(workload, archive).volume;
+    const memory = { medium: kplus.EmptyDirMedium.MEMORY };
+    const passwords = kplus.Volume.fromEmptyDir(workload, 'Passwords', 'replication', memory);
+    // The default of container runtimes is 64 MiB, which is too little for parallel queries.
+    const shared = kplus.Volume.fromEmptyDir(workload, 'SharedMemory', 'shared-memory', memory);
+    const liveFiles = [...Object.keys(rules), 'replicas', 'sizes.conf'];
+    if (archive) liveFiles.push('may-start-empty');
+    if (continuous) liveFiles.push(...BUCKET_FILES);
+    const accounts = accountsVolume(workload, request, CREDENTIAL_KEYS, liveFiles);
+    for (const container of containers) {
+      container.mount(directories.mount, data);
+      container.mount(CONFIGURATION, files, { readOnly: true });
+      container.mount(ACCOUNTS, accounts, { readOnly: true });
+      if (this.hasStandbys) container.mount(MEMORY, passwords);
+      container.mount('/dev/shm', shared);
+      if (log) container.mount(ARCHIVE, log);
+      mountCertificates(container, workload, request, CERTIFICATES);
+    }
+    pinScripts(workload, containers, files, scripts);
+  }
+
+  /**
+   * The exporter connects through the socket of the server, where it needs no password, and has the rights of the role
+   * pg_monitor.
+   */
+  public addMetrics(workload: StatefulWorkload, request: DatabaseRequest): number {
+    return addExporter(workload, request, {
+      image: this.options.exporterImage ?? 'quay.io/prometheuscommunity/postgres-exporter:v0.19.0',
+      envVariables: { DATA_SOURCE_NAME: kplus.EnvValue.fromValue(`host=${SOCKET} user=exporter dbname=postgres`) },
+      port: METRICS_PORT,
+      socket: SOCKET,
+      // Request and limit are equal, so that the exporter never causes the eviction of its pod.
+      resources: {
+        cpu: { request: kplus.Cpu.millis(10) },
+        memory: { request: Size.mebibytes(64), limit: Size.mebibytes(64) },
+      },
+    });
+  }
+
+  public backup(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
+    const user = this.logins(workload, request).backupRole ? 'backup' : 'postgres';
+    const { environment, mounts = [] } = task(workload, request, user);
+    const { archive } = this.options;
+    return {
+      command: ['sh', '-c', script('postgresql/dumps/backup.sh')],
+      environment: {
+        ...environment,
+        ...values({ ARCHIVE: archive ? `${ARCHIVE}/${workload.name}` : '' }),
+        ...(archive ? { REPLICATION_PASSWORD: credentialsOf(workload, request).envValue('replication-password') } : {}),
+      },
+      mounts: archive ? [...mounts, mountArchive(workload, archive)] : mounts,
+    };
+  }
+
+  public restore(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
+    return { command: ['sh', '-c', script('postgresql/dumps/restore.sh')], ...task(workload, request, 'postgres') };
+  }
+
+  /** @internal */
+  public _verify(): DatabaseTask {
+    return {
+      command: ['sh', '-c', script('postgresql/dumps/verify.sh'), 'sh', ...scratchSettings(this.options.parameters)],
+    };
+  }
+
+  /** @internal */
+  public _archiveSupport(workload: StatefulWorkload, request: DatabaseRequest): ArchiveSupport {
+    const { archive, parameters } = this.options;
+    const command = ['sh', '-c', script('postgresql/archive/restore-to-time.sh'), 'sh', ...scratchSettings(parameters)];
+    return {
+      mount: archive && mountArchive(workload, archive),
+      download: script('postgresql/archive/download-archive.sh'),
+      restore: { command, ...task(workload, request, 'postgres') },
+    };
+  }
+
+  public clientSettings(_workload: StatefulWorkload, request: DatabaseRequest, client: Client): ClientSettings {
+    return postgresqlSettings(request, client);
+  }
+
+  /** @internal */
+  public get _hasMultiTargetExporter(): boolean {
+    return true;
+  }
+
+  /** @internal */
+  public _accountSupport(workload: StatefulWorkload, { tls }: DatabaseRequest): AccountSupport {
+    return postgresqlAccounts(workload, tls !== undefined, this.databases);
+  }
+
+  private logins(workload: StatefulWorkload, { restore, generatedCredentials, tls }: DatabaseRequest): Logins {
+    const { superuserAccess = this.databases.length === 0 && !generatedCredentials, failover } = this.options;
+    return {
+      encrypted: tls !== undefined,
+      superuser: restore || superuserAccess,
+      backupRole: !superuserAccess,
+      localReplication: failover !== undefined,
+      anyUser: workload.securityContext.user !== this.securityContext.user,
+    };
+  }
+
+  /** Adds the containers that mount the data. */
+  protected abstract addContainers(
+    workload: StatefulWorkload,
+    request: DatabaseRequest,
+    parts: ContainerParts,
+  ): kplus.Container[];
+
+  /** The files of the ConfigMap that these containers run. */
+  protected abstract scripts(): { [name: string]: string };
+
+  /** Files of the ConfigMap that only the pods of an earlier release or form mount. */
+  protected filesOfEarlierPods(): { [name: string]: string } {
+    return {};
+  }
+
+  protected continuousBackups(workload: StatefulWorkload, request: DatabaseRequest): ContinuousBackups | undefined {
+    return this._hasPatroni ? ContinuousBackups.of(workload, request) : undefined;
+  }
+
+  /** The files of the ConfigMap that say who may log in. */
+  protected loginRules(logins: Logins): { [name: string]: string } {
+    return { 'pg_hba.conf': hostBasedAuthentication(logins) };
+  }
+
+  protected commandOfServer(
+    workload: StatefulWorkload,
+    request: DatabaseRequest,
+    replication: { [name: string]: string },
+  ): string[] {
+    const own = userSettings(workload, this.options.parameters);
+    const parameters = { listen_addresses: '*', ...this.parameters(request, replication), ...own };
+    return ['postgres', ...settings(withStandbyNames(workload, parameters))];
+  }
+
+  /** The settings that follow the size of the claim. They are in a file, so that a larger claim restarts no server. */
+  protected sizes(request: DatabaseRequest): { [name: string]: string } {
+    // wal_keep_size instead of replication slots: the slot of a removed standby would fill the disk of the primary.
+    return { ...logSizes(request), include_if_exists: `'${SLOT_LIMIT_FILE}'` };
+  }
+
+  /** @param replication the settings by which standbys follow the primary */
+  protected parameters(request: DatabaseRequest, replication: { [name: string]: string }): { [name: string]: string } {
+    return {
+      // The scripts and the exporter expect the socket here. Images may have another default.
+      unix_socket_directories: SOCKET,
+      hba_file: `${CONFIGURATION}/pg_hba.conf`,
+      ident_file: `${CONFIGURATION}/pg_ident.conf`,
+      ...replication,
+      ...memorySizes(request),
+      ...reservedConnections(request, this.options),
+      ...(request.tls
+        ? { ssl: 'on', ssl_cert_file: `${CERTIFICATES}/tls.crt`, ssl_key_file: `${CERTIFICATES}/tls.key` }
+        : {}),
+      ...(this.options.archive
+        ? { archive_mode: 'on', archive_command: `sh ${PINNED}/archive.sh %p %f`, archive_timeout: '5min' }
+        : {}),
+      ...this.options.parameters,
+    };
+  }
+}
+
+/** The connection string for standbys. With certificates, it verifies the host name of the primary. */
+export function primaryConnection(hosts: string, request: DatabaseRequest): string {
+  const encryption = request.tls ? ` sslmode=verify-full sslrootcert=${CERTIFICATES}/ca.crt` : '';
+  return `host=${hosts} port=${PORT} user=replicator passfile=${PASSFILE} ${PEER_TIMEOUT}${encryption}`;
+}
+
+/**
+ * Variables with the addresses of other servers. None depends on the number of replicas; otherwise scaling would
+ * restart every server.
+ */
+function addresses(workload: StatefulWorkload, request: DatabaseRequest): { [name: string]: string } {
+  return {
+    PRIMARY: `${workload.name}-0`,
+    PRIMARY_HOST: workload.podHost(0),
+    PRIMARY_CONNECTION: primaryConnection(workload.podHost(0), request),
+    SERVICE: workload.serviceName,
+    PASSFILE,
+  };
+}
+
+function mountArchive(workload: StatefulWorkload, claim: kplus.IPersistentVolumeClaim): kplus.VolumeMount {
+  const present = workload.node.tryFindChild('Archive') as kplus.Volume | undefined;
+  const volume = present ?? kplus.Volume.fromPersistentVolumeClaim(workload, 'Archive', claim, { name: 'archive' });
+  return { path: ARCHIVE, volume };
+}
+
+/** Warns of variables and volumes that only the entry point of the image would read. */
+function warnOfIgnored(workload: StatefulWorkload): void {
+  const server = workload.containers.find(({ name }) => name === 'postgresql');
+  const variables = Object.keys(server?.env.variables ?? {})
+    .filter((name) => IGNORED_VARIABLES.test(name))
+    .map((name) => `the variable ${name}`);
+  const mounts = (server?.mounts ?? [])
+    .filter(({ path }) => path.startsWith(IGNORED_FOLDER))
+    .map(({ path }) => `a volume at ${path}`);
+  for (const what of [...variables, ...mounts]) {
+    warn(
+      workload,
+      `the server is given ${what}`,
+      'only the entry point of the image reads it, and this engine does not run it',
+      'Declare roles and databases with addDatabase, and let the application create its tables',
+    );
+  }
+}
+
+/** The data are always below the mount: a new volume may contain `lost+found`, and PostgreSQL needs an empty folder. */
+export function dataDirectories(version: number): { mount: string; data: string } {
+  const {
+    dataPath,
+    folders: [{ path }],
+  } = officialImage(`postgres:${version}`);
+  return { mount: dataPath, data: path === dataPath ? `${path}/pgdata` : path };
+}
+
+export function requireVersion(workload: StatefulWorkload, version: string): number {
+  const release = Number(/^\d+/.exec(version)?.[0]);
+  if (!(release >= OLDEST_VERSION)) {
+    refuse(
+      workload,
+      `the PostgreSQL version is '${version}'`,
+      'the paths of the image depend on the release, and releases before 14 are no longer maintained',
+      "Write a version that begins with its release, such as '17' or '17.2'",
+    );
+  }
+  checkTag(workload, 'PostgreSQL', version, '17');
+  return release;
+}
+
+const isAlpine = (image: string): boolean => image.includes('alpine');
+
+/** The system user depends on the version of the engine. If `image` overrides the image, it may not match. */
+function requireUser(workload: StatefulWorkload, image: string): void {
+  if (!isAlpine(image) || workload.securityContext.user !== DEBIAN_USER) return;
+  warn(
+    workload,
+    `the servers run as user ${DEBIAN_USER}, and the image is '${image}'`,
+    `PostgreSQL starts as a user that its image does not know only if that has nss_wrapper, and on Alpine its user is ${ALPINE_USER}`,
+    "Write the version of the engine with 'alpine', such as '17-alpine'",
+  );
+}
+
+/** Each standby needs a connection, and a new one needs a second connection while it copies the primary. */
+function requireSenders(workload: StatefulWorkload, replicas: number, senders: string): void {
+  if (hasPlaceholder(senders) || replicas <= Number(senders)) return;
+  refuse(
+    workload,
+    `PostgreSQL has ${replicas} servers and a max_wal_senders of ${senders}`,
+    'there would be no connection left for the last standby to copy the primary',
+    `Write at most ${senders} replicas, or raise it in the parameters of the engine: { max_wal_senders: '${replicas}' }`,
+  );
+}

@@ -1,2 +1,0 @@
-/** https://github.com/docker-library/haproxy */
-export const HAPROXY_IMAGE = 'haproxy:3.2';

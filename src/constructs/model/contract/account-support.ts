@@ -1,0 +1,61 @@
+import { DatabaseTask } from './database-task';
+import { Access } from '../options/access';
+
+/**
+ * The facts of an engine whose servers apply declared databases and roles while they run. Such an engine mounts
+ * `accountsVolume`, and its start script uses toolkit/logins/accounts.sh.
+ */
+export interface AccountSupport {
+  /** The entries of the engine's option `databases`. */
+  readonly databases: readonly ApplicationDatabase[];
+  readonly naming: Naming;
+  /** The levels that the engine can grant. */
+  readonly access: readonly Access[];
+  readonly hasExtensions?: boolean;
+  readonly hasAttributes?: boolean;
+  /** Whether a database is a prefix of keys, unless it has the whole server. */
+  readonly hasPrefixes?: boolean;
+  /** Whether a login leads to its database, and so to only one. */
+  readonly hasOneDatabasePerRole?: boolean;
+  /** Further files in /accounts. They are there only while databases are declared, and change in running pods. */
+  readonly files?: { readonly [name: string]: string };
+  /** Runs `check_logins` of toolkit/logins/check-logins.sh. It gets no password of the administrator. */
+  readonly check: Pick<DatabaseTask, 'command' | 'environment' | 'image' | 'mounts'>;
+}
+
+/** A database for an application, and the role that the application logs in with. */
+export interface ApplicationDatabase {
+  /** The name of the database. */
+  readonly name: string;
+
+  /**
+   * The name of an existing Secret in the namespace of the chart. Its key `password` has the password of the role,
+   * which is set whenever servers start.
+   */
+  readonly credentialsSecretName: string;
+
+  /**
+   * The role that the application logs in with.
+   *
+   * @default - the name of the database
+   */
+  readonly user?: string;
+}
+
+/** The names that an engine allows for databases and roles. */
+export interface Naming {
+  readonly engine: string;
+  readonly databases: Names;
+  readonly roles: Names;
+}
+
+export interface Names {
+  /** Reserved names. */
+  readonly reserved?: RegExp;
+  /** In bytes. */
+  readonly maxLength?: number;
+  /** Forbidden characters. */
+  readonly without?: string;
+  /** The allowed pattern, and its description for the error message. */
+  readonly only?: { readonly pattern: RegExp; readonly description: string };
+}

@@ -1,0 +1,55 @@
+import { Driver } from '../options/connect-options';
+
+/** A role, and the database that it uses. */
+export interface Login {
+  readonly database: string;
+  readonly user: string;
+  /** The Secret with the `LOGIN_KEYS`, in the namespace of the servers. */
+  readonly secretName: string;
+}
+
+/** A login, and the way from the pods of one workload to the servers. */
+export interface Client {
+  readonly database: string;
+  readonly user: string;
+  readonly password: SecretKey;
+  /** The host name of a Service of the engine, such as `read-write`, for these pods. */
+  readonly host: (service: string) => string;
+  /** The path of the certificate of the servers' authority, if the pods mount it. */
+  readonly authority?: string;
+  readonly driver?: Driver;
+  /** The Service that the user has chosen. */
+  readonly service?: string;
+}
+
+/** The parts of a connection URL. User and password are those of the login. */
+export interface UrlParts {
+  readonly scheme: string;
+  readonly path?: readonly string[];
+  readonly parameters?: { readonly [name: string]: string | undefined };
+}
+
+/** The settings of a client, as the drivers of an engine expect them. */
+export interface ClientSettings {
+  readonly host: string;
+  readonly port: number;
+  /**
+   * The names to which the servers send a client, if these resolve only in their namespace. A certificate has to name
+   * each, because Node and OpenSSL match no wildcard with a single dot, such as `*.events-headless`.
+   */
+  readonly advertisedHosts?: readonly string[];
+  /** Environment variables. Those without a value are left out. A new order would restart users' applications. */
+  readonly variables: { readonly [name: string]: string | SecretKey | undefined };
+  /** Variables that drivers also read beside those with the application's own names. A container's own value wins. */
+  readonly driverDefaults?: { readonly [name: string]: string | undefined };
+  /** Variables for drivers that ignore the login in a URL. A container's own value wins. */
+  readonly besideUrl?: ClientSettings['variables'];
+  /** Undefined if the drivers of the engine take no URL with a password. */
+  readonly url?: UrlParts;
+}
+
+/** A value in a Secret. */
+export interface SecretKey {
+  readonly secretName: string;
+  readonly key: string;
+}

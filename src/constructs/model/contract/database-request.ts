@@ -1,0 +1,123 @@
+import { Size } from 'cdk8s';
+import * as kplus from '../../kplus';
+import { Backups } from '../options/backups';
+import { Defaults } from '../options/defaults';
+import { InitialData } from '../options/initial-data';
+import { Zones } from '../options/zones';
+
+/** The options of a database that its engine needs. */
+export interface DatabaseRequest {
+  /** The number of servers. */
+  readonly replicas: number;
+
+  /** The size of the data volume of each server. */
+  readonly storage: Size;
+
+  /**
+   * The storage class of every PVC.
+   *
+   * @default - the default class of the cluster
+   */
+  readonly storageClassName?: string;
+
+  /** The image of the servers. */
+  readonly image: string;
+
+  /**
+   * The version of the defaults that the user has chosen.
+   *
+   * @default Defaults.V1_2
+   */
+  readonly defaults?: Defaults;
+
+  /**
+   * Requests and limits of each server.
+   *
+   * @default - none
+   */
+  readonly resources?: kplus.ContainerResources;
+
+  /**
+   * The Secret with the passwords that the engine needs.
+   *
+   * @default - none
+   */
+  readonly credentials?: kplus.ISecret;
+
+  /**
+   * Whether that Secret is generated. It then has each key that the engine reads with `envValue`, except optional ones.
+   *
+   * @default false
+   */
+  readonly generatedCredentials?: boolean;
+
+  /**
+   * The Secret with `tls.crt`, `tls.key` and `ca.crt`. Undefined unless the engine sets `supportsTls`.
+   *
+   * @default - none: connections are unencrypted
+   */
+  readonly tls?: kplus.ISecret;
+
+  /**
+   * The way in which servers learn their zones. Undefined unless the engine sets `supportsZones`.
+   *
+   * @default - they do not
+   */
+  readonly zones?: Zones;
+
+  /**
+   * Whether metrics are enabled. `addMetrics` then adds an exporter.
+   *
+   * @default false
+   */
+  readonly metrics?: boolean;
+
+  /**
+   * Whether a Job restores a backup into the new database.
+   *
+   * @default false
+   */
+  readonly restore?: boolean;
+
+  /**
+   * Whether the user allows an empty database in place of one that is lost.
+   *
+   * @default - the user has not said so
+   */
+  readonly mayStartEmpty?: boolean;
+
+  /**
+   * Whether a record outside of the volumes shows that the database exists. Only engines of this library have one.
+   *
+   * @default false
+   */
+  readonly recorded?: boolean;
+
+  /**
+   * The PVC that backups are written to, for engines whose servers write them.
+   *
+   * @default - there are no backups
+   */
+  readonly backupClaim?: kplus.IPersistentVolumeClaim;
+
+  /**
+   * The PVC with the backup to restore, for engines whose servers read it.
+   *
+   * @default - nothing is restored
+   */
+  readonly restoreClaim?: kplus.IPersistentVolumeClaim;
+
+  /**
+   * The backups to a bucket.
+   *
+   * @default - there are none, or they go to `backupClaim` alone
+   */
+  readonly backups?: Backups;
+
+  /**
+   * The property `initialData` of the database.
+   *
+   * @default - it is not set
+   */
+  readonly initialData?: InitialData;
+}

@@ -1,0 +1,47 @@
+import { createHash } from 'crypto';
+import { StatefulWorkload } from '../workload/stateful-workload';
+
+/** The keys of the Secret that an application logs in with. copy-passwords.sh writes them. */
+export const LOGIN_KEYS = { user: 'username', password: 'password', urlPassword: 'password-urlencoded' } as const;
+
+/** The role of the pods of the Deployment, for `taskLabels`. */
+export const ACCOUNTS_ROLE = 'accounts';
+
+/** The name of the Deployment, of the ConfigMap with the declarations, and of the Secret with all passwords. */
+export const accountsName = (set: string): string => `${set}-${ACCOUNTS_ROLE}`;
+
+/** The name of the Secret with the users and passwords of the logins, and without those of the servers. */
+export const poolerSecretName = (set: string): string => `${set}-pooler-logins`;
+
+/** A name of a role or database as a part of the name of an object. Different names give different results. */
+export function slugOf(name: string): string {
+  if (/^[a-z0-9]+([-_][a-z0-9]+)*$/.test(name) && name.length <= 128) return name.replaceAll('_', '.');
+  const words = name
+    .slice(0, 64)
+    .toLowerCase()
+    .match(/[a-z0-9]+/g) ?? ['x'];
+  return `${words.join('-')}--${createHash('sha256').update(name).digest('hex').slice(0, 8)}`;
+}
+
+const checksumOf = (job: string): string => job.slice(job.lastIndexOf('-') + 1);
+
+/**
+ * The key by which the ConfigMap of the accounts says that a migration's Job is current.
+ * The dot hides it from the servers, which apply their accounts again whenever another file changes.
+ */
+export const currentJobKey = (job: string): string => `.job-${checksumOf(job)}`;
+
+/** The key that await-turn.sh writes to the ConfigMap of the migrations for the Job that takes the lock. */
+export const lockKey = (job: string): string => `.lock-${checksumOf(job)}`;
+
+/** The labels of the pods of a task. */
+export function taskLabels(workload: StatefulWorkload, role: string): { [key: string]: string } {
+  return {
+    'app.kubernetes.io/instance': `${workload.name}-${role}`,
+    'app.kubernetes.io/name': role,
+    'app.kubernetes.io/part-of': workload.name,
+  };
+}
+
+/** The suffix of the names of the pooler's objects. */
+export const POOLER = 'pooler';

@@ -1,0 +1,96 @@
+import { Access } from './access';
+import { TaskScheduling } from './backups';
+import { Credentials } from './credentials';
+import { RoleAttribute } from './role-attribute';
+
+/** The password of a role. */
+export interface PasswordOptions {
+  /**
+   * The source of the password: a Secret with the key `password`. If the password changes there, the servers have the
+   * new one within two minutes, and refuse the old one from then on.
+   *
+   * @default Credentials.generated()
+   */
+  readonly credentials?: Credentials;
+
+  /**
+   * Raise it by one to rotate the password without a failed request. From version 2 on, the role logs in as
+   * `<role>_v<version>`, with the same rights and a password of its own. Connected workloads roll out with the new
+   * login, while their old pods keep the previous one.
+   *
+   * If you provide the password, give each version a Secret of its own.
+   *
+   * @default 1
+   */
+  readonly passwordVersion?: number;
+
+  /**
+   * The oldest version that can still log in. After a rotation, set it to `passwordVersion` to revoke the old password.
+   *
+   * @default - the version before `passwordVersion`
+   */
+  readonly oldestPasswordVersion?: number;
+}
+
+/** Options of `StatefulDatabase.addDatabase`. The password is that of the owner. */
+export interface LogicalDatabaseOptions extends PasswordOptions {
+  /**
+   * The role that owns the database. Several databases can have the same owner.
+   *
+   * @default - the name of the database
+   */
+  readonly user?: string;
+
+  /**
+   * Extensions of PostgreSQL, such as `vector`. The image of the servers must have them. They are created with those
+   * that they require, and never dropped. `updateExtension` updates one.
+   *
+   * @default - none
+   */
+  readonly extensions?: string[];
+
+  /**
+   * Attributes of the owner in PostgreSQL. They outlive a rotation, and one that you remove here is revoked.
+   *
+   * @default - none
+   */
+  readonly attributes?: RoleAttribute[];
+
+  /**
+   * For Valkey and Redis: whether the database has all keys and channels, as libraries expect. It then has to be the
+   * only one. Otherwise it has those that begin with its name and a colon.
+   *
+   * @default - true from `Defaults.V1_3` on
+   */
+  readonly wholeServer?: boolean;
+}
+
+/** Options of `LogicalDatabase.addRole`. */
+export interface DatabaseRoleOptions extends PasswordOptions {
+  /** What the role may do in the database. */
+  readonly access: Access;
+
+  /**
+   * Attributes of the role in PostgreSQL. They outlive a rotation, and one that you remove here is revoked.
+   *
+   * @default - none
+   */
+  readonly attributes?: RoleAttribute[];
+}
+
+/** Options of the Deployment `<name>-accounts`, which hands the passwords to the servers and tries each login. */
+export interface AccountsOptions {
+  /**
+   * An image with a shell and curl, for the requests to the API server. The Job `<name>-record` runs it, too.
+   *
+   * @default 'curlimages/curl:8.16.0'
+   */
+  readonly image?: string;
+
+  /**
+   * The nodes that its pod may run on.
+   *
+   * @default - from `Defaults.V1_3` on, those of the servers. Before, any node without taints
+   */
+  readonly scheduling?: TaskScheduling;
+}

@@ -1,0 +1,162 @@
+import { Cron, Duration } from 'cdk8s';
+import { Bucket } from './bucket';
+import * as kplus from '../../kplus';
+
+/** The options that `Backups.toBucket` and `Backups.toClaim` share. */
+export interface BackupsOptions {
+  /**
+   * The schedule of the backups.
+   *
+   * @default Cron.daily()
+   */
+  readonly schedule?: Cron;
+
+  /**
+   * Restores the newest backup regularly, as a test. For PostgreSQL, MySQL, MariaDB, MongoDB, Valkey and Redis.
+   *
+   * @default - no backup is tested
+   */
+  readonly verify?: VerifyOptions;
+
+  /**
+   * The time after which a backup or a verification fails, with all of its attempts.
+   *
+   * @default - 23 hours
+   */
+  readonly timeout?: Duration;
+
+  /**
+   * Requests and limits of the pod that makes the backup. A dump for a bucket is on the disk of the node until it is
+   * uploaded, so request `ephemeralStorage` for a large one.
+   *
+   * @default - requests of 100m CPU and 128 MiB
+   */
+  readonly resources?: kplus.ContainerResources;
+
+  /**
+   * The nodes on which the backup may run.
+   *
+   * @default - from `Defaults.V1_3` on, those of the servers
+   */
+  readonly scheduling?: TaskScheduling;
+}
+
+/** Options of `Backups.toBucket`. */
+export interface BucketBackupOptions extends BackupsOptions {
+  /**
+   * How far back a restore can go, in whole days. Older backups expire after each successful one.
+   *
+   * @default - nothing expires
+   */
+  readonly retention?: Duration;
+
+  /**
+   * The name of an existing Secret whose entry `passphrase` encrypts the backups before they leave the pod. Keep a copy
+   * outside of the cluster: without it, no backup can be restored.
+   *
+   * @default - only the encryption of the store
+   */
+  readonly encryptionSecretName?: string;
+
+  /**
+   * A PVC that holds each dump until it is uploaded, for one that is too large for the disk of a node. OpenSearch and
+   * Elasticsearch need one with ReadWriteMany, because their servers write the snapshots.
+   *
+   * @default - an `emptyDir`
+   */
+  readonly scratchClaim?: kplus.IPersistentVolumeClaim;
+}
+
+/** Options of `Backups.toClaim`. */
+export interface ClaimBackupOptions extends BackupsOptions {
+  /**
+   * The number of backups to keep. At least 1. The PVC needs room for one more. Backups of another history, such as
+   * those from before a lost volume, are neither counted nor deleted.
+   *
+   * @default 7
+   */
+  readonly keep?: number;
+}
+
+/**
+ * The backups of a database.
+ *
+ * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/reference/backups.md
+ */
+export class Backups {
+  /**
+   * Backups that need only a bucket. PostgreSQL with failover backs up continuously, and can be restored to any time
+   * within `retention`. All other databases write a dump at each run.
+   */
+  public static toBucket(bucket: Bucket, options: BucketBackupOptions = {}): Backups {
+    return new Backups(options, bucket);
+  }
+
+  /**
+   * Dumps in a PVC, for a cluster without an object store. They are lost with that PVC, so create it outside of the
+   * database, on storage that is not on the nodes.
+   */
+  public static toClaim(claim: kplus.IPersistentVolumeClaim, options: ClaimBackupOptions = {}): Backups {
+    return new Backups(options, undefined, { claim });
+  }
+
+  /**
+   * `completeProps` turns backups to a claim into the property `backup`, so all that engines see have a bucket.
+   *
+   * @internal
+   */
+  public readonly _bucket: Bucket;
+  /** @internal */
+  public readonly _inClaim?: { readonly claim: kplus.IPersistentVolumeClaim };
+  /** @internal */
+  public readonly _options: BucketBackupOptions & ClaimBackupOptions;
+
+  private constructor(options: BackupsOptions, bucket: Bucket | undefined, inClaim?: Backups['_inClaim']) {
+    this._bucket = bucket!;
+    this._inClaim = inClaim;
+    this._options = options;
+  }
+}
+
+/**
+ * The nodes on which a backup or a restore may run, such as those that can mount its PVC.
+ */
+export interface TaskScheduling {
+  /**
+   * The labels that the node must have.
+   *
+   * @default - any node
+   */
+  readonly attract?: kplus.LabeledNode;
+
+  /**
+   * The taints that the node may have.
+   *
+   * @default - none
+   */
+  readonly tolerate?: kplus.TaintedNode;
+}
+
+/**
+ * A regular test of the newest backup. A CronJob restores it into a scratch server in its own pod, checks it, and fails
+ * if it is damaged, has no data or does not load. With an object store, it tests the copy there.
+ */
+export interface VerifyOptions {
+  /** The schedule, such as `Cron.weekly()`. */
+  readonly schedule: Cron;
+
+  /**
+   * Requests and limits of the scratch server. Its data are on the disk of the node, so request `ephemeralStorage` for
+   * a large database.
+   *
+   * @default - those of a server
+   */
+  readonly resources?: kplus.ContainerResources;
+
+  /**
+   * The name of a Secret with a key that can only list and read the bucket. It has the same entries as that of the bucket.
+   *
+   * @default - the key of the bucket, which can also delete backups
+   */
+  readonly secretName?: string;
+}

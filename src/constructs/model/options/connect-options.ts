@@ -1,0 +1,312 @@
+import { IConstruct } from 'constructs';
+import * as kplus from '../../kplus';
+
+/** A family of drivers that need their own form of the URL, or of the settings for TLS. */
+export enum Driver {
+  /**
+   * node-postgres, postgres.js, mysql2, ioredis, node-redis, amqplib, nats.js, KafkaJS, and the libraries that use them. With TLS, the container
+   * gets `NODE_EXTRA_CA_CERTS`, so the process trusts the CA of the servers for all hosts.
+   */
+  NODE = 'node',
+
+  /** Prisma's client and its command line. The container gets `NODE_EXTRA_CA_CERTS`, too. */
+  PRISMA = 'prisma',
+
+  /** The JDBC driver of PostgreSQL. */
+  JDBC = 'jdbc',
+}
+
+/** The names of the environment variables that an application reads. It gets only those that have a name. */
+export interface VariableNames {
+  /**
+   * The variable for the host name.
+   *
+   * @default - none
+   */
+  readonly host?: string;
+
+  /**
+   * The variable for the port.
+   *
+   * @default - none
+   */
+  readonly port?: string;
+
+  /**
+   * The variable for the name of the database.
+   *
+   * @default - none
+   */
+  readonly database?: string;
+
+  /**
+   * The variable for the user.
+   *
+   * @default - none
+   */
+  readonly user?: string;
+
+  /**
+   * The variable for the password.
+   *
+   * @default - none
+   */
+  readonly password?: string;
+
+  /**
+   * The variable for the path of the CA certificate. It is left out while the servers have no certificate.
+   *
+   * @default - none
+   */
+  readonly caFile?: string;
+}
+
+/** How a workload gets its connection settings. */
+export interface ConnectOptions {
+  /**
+   * The name of a variable, such as `DATABASE_URL`, that gets a URL with user and password. The workload then gets none
+   * of the engine's other variables, so it can connect to several databases.
+   *
+   * @default - no URL, but the variables that the drivers of the engine read, such as `PGHOST` and `PGPASSWORD`
+   */
+  readonly url?: string;
+
+  /**
+   * The application's own names for the settings, such as `{ host: 'DB_HOST', password: 'DB_PASS' }`.
+   *
+   * @default - the names that the drivers of the engine read, unless there is a `url`
+   */
+  readonly variables?: VariableNames;
+
+  /**
+   * The family of the application's driver.
+   *
+   * @default - the forms that the engine's own clients read, as do psycopg, pgx and the drivers of MongoDB
+   */
+  readonly driver?: Driver;
+
+  /**
+   * The names of the containers and init containers that get the settings.
+   *
+   * @default - all
+   */
+  readonly containers?: string[];
+
+  /**
+   * The name of a copy of the role's Secret that another tool makes in the namespace of the workload. It also needs
+   * `ca.crt` if the servers have certificates.
+   *
+   * @default - the Secret of the role, which the database copies to the namespace of the workload
+   */
+  readonly secretName?: string;
+
+  /**
+   * A Service of the engine, such as `read-only`. The workload then does not use the pooler.
+   *
+   * @default - the Service that takes writes
+   */
+  readonly service?: string;
+
+  /**
+   * Whether the workload connects through the pooler, if `addPooler` adds one. Write `false` for a workload that needs
+   * a session of its own, for example for `LISTEN`.
+   *
+   * @default true
+   */
+  readonly pooled?: boolean;
+}
+
+/** The address and the URL in a connection Secret. */
+export interface ConnectionSecretOptions {
+  /**
+   * The family of the driver that reads the URL.
+   *
+   * @default - the form that the engine's own clients read
+   */
+  readonly driver?: Driver;
+
+  /**
+   * The path at which the users of the Secret mount the CA certificate. It is required if the servers have TLS.
+   *
+   * @default - none
+   */
+  readonly caFile?: string;
+
+  /**
+   * Whether the address is that of the pooler, if `addPooler` adds one.
+   *
+   * @default false - a chart often runs its migrations with the same Secret
+   */
+  readonly pooled?: boolean;
+}
+
+/** The ways in which a migration differs from the workload that it is derived from. */
+export interface MigrateOptions {
+  /**
+   * The command.
+   *
+   * @default - that of the workload's container
+   */
+  readonly command?: string[];
+
+  /**
+   * The arguments of the command, in place of those of the workload. Write these, or a `command`.
+   *
+   * @default - none
+   */
+  readonly args?: string[];
+
+  /**
+   * The name of the container from which the migration is derived.
+   *
+   * @default - the first container
+   */
+  readonly container?: string;
+
+  /**
+   * Whether it runs when the old pods are gone, so that it can drop what they used. For Deployments and StatefulSets.
+   *
+   * @default false - it runs before the new pods start
+   */
+  readonly afterRollout?: boolean;
+
+  /**
+   * Further workloads of the release, such as a worker. The migration runs before or after their rollouts, too.
+   *
+   * @default - none
+   */
+  readonly otherWorkloads?: IConstruct[];
+
+  /**
+   * Further environment variables. They replace those of the workload.
+   *
+   * @default - none
+   */
+  readonly envVariables?: { [name: string]: kplus.EnvValue };
+
+  /**
+   * Requests and limits of the migration.
+   *
+   * @default - those of the workload's container
+   */
+  readonly resources?: kplus.ContainerResources;
+
+  /**
+   * The name of the role that the migration logs in with.
+   *
+   * @default - `<database>_migration`
+   */
+  readonly user?: string;
+}
+
+/** A migration with an image of its own. */
+export interface MigrationOptions {
+  /** The image. The migration runs once for each image, so use a new tag or a digest for each release. */
+  readonly image: string;
+
+  /**
+   * The command.
+   *
+   * @default - the entry point of the image
+   */
+  readonly command?: string[];
+
+  /**
+   * The arguments of the command.
+   *
+   * @default - those of the image
+   */
+  readonly args?: string[];
+
+  /**
+   * The workloads whose new pods start only after the migration has succeeded. The Job gets the security context, the
+   * Secrets for registries and the choice of nodes from the first one.
+   *
+   * @default - no workload waits
+   */
+  readonly before?: IConstruct[];
+
+  /**
+   * The Deployments and StatefulSets whose old pods have to be gone first, for a migration that drops what they use.
+   *
+   * @default - it waits for no rollout
+   */
+  readonly after?: IConstruct[];
+
+  /**
+   * The name of a variable that gets a URL. The migration always gets the variables of the engine, such as `PGHOST`.
+   *
+   * @default - the names with which its workloads connect to this database
+   */
+  readonly url?: string;
+
+  /**
+   * Further environment variables.
+   *
+   * @default - none
+   */
+  readonly envVariables?: { [name: string]: kplus.EnvValue };
+
+  /**
+   * Requests and limits of the migration.
+   *
+   * @default - none
+   */
+  readonly resources?: kplus.ContainerResources;
+
+  /**
+   * The name of the role that the migration logs in with.
+   *
+   * @default - `<database>_migration`
+   */
+  readonly user?: string;
+}
+
+/** How long a client keeps a connection to the server. */
+export enum PoolMode {
+  /** Until it disconnects. Everything works as without a pooler, but idle clients use up the pool. */
+  SESSION = 'session',
+
+  /** For one transaction. `SET`, `LISTEN`, temporary tables and advisory locks do not last beyond it. */
+  TRANSACTION = 'transaction',
+}
+
+/** Options of PgBouncer. */
+export interface PoolerOptions {
+  /**
+   * How long a client keeps a connection to the server.
+   *
+   * @default PoolMode.TRANSACTION
+   * @see https://www.pgbouncer.org/features.html
+   */
+  readonly mode?: PoolMode;
+
+  /**
+   * The number of pods. Each opens up to `default_pool_size` connections to the primary for each role and database.
+   *
+   * @default - 2, but no more than there are servers
+   */
+  readonly replicas?: number;
+
+  /**
+   * Settings of PgBouncer, such as `{ default_pool_size: '10' }`. A change replaces its pods.
+   *
+   * @default - those of PgBouncer, with 1000 clients for each pod
+   * @see https://www.pgbouncer.org/config.html
+   */
+  readonly parameters?: { [name: string]: string };
+
+  /**
+   * Requests and limits of PgBouncer.
+   *
+   * @default - 10 millicores and 64 MiB, with a limit of 256 MiB
+   */
+  readonly resources?: kplus.ContainerResources;
+
+  /**
+   * An image with `sh`, and `pgbouncer` 1.21 or later on its path.
+   *
+   * @default 'ghcr.io/cloudnative-pg/pgbouncer:1.25.2'
+   */
+  readonly image?: string;
+}

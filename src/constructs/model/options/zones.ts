@@ -1,0 +1,38 @@
+import { CURL_IMAGE } from '../../workload/container-parts';
+
+/** Options of `Zones.fromNode`. */
+export interface NodeZonesOptions {
+  /**
+   * The image of the init container. It needs `sh`, `sed` and `curl`.
+   *
+   * @default 'curlimages/curl:8.16.0'
+   */
+  readonly image?: string;
+}
+
+/** The way in which a server learns its zone: the label `topology.kubernetes.io/zone` of its node. */
+export class Zones {
+  /**
+   * From the label of the pod, to which Kubernetes 1.35 and later copies that of the node. Needs no rights.
+   *
+   * @see https://www.kubernetes.dev/resources/keps/4742/
+   */
+  public static fromPodLabel(): Zones {
+    return new Zones(undefined);
+  }
+
+  /**
+   * From the node, with every version of Kubernetes. An init container asks the API server, so the chart needs a
+   * namespace, and gets a ClusterRole to read nodes. Only the init container has the token.
+   */
+  public static fromNode(options: NodeZonesOptions = {}): Zones {
+    return new Zones(options.image ?? CURL_IMAGE);
+  }
+
+  /** The image of the init container that reads the node. Undefined with `fromPodLabel`. */
+  public readonly image?: string;
+
+  private constructor(image: string | undefined) {
+    this.image = image;
+  }
+}

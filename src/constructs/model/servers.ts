@@ -1,0 +1,52 @@
+import { ApiObject, ApiObjectMetadata } from 'cdk8s';
+import { Construct } from 'constructs';
+import { SecretKey } from './contract/client';
+import { DatabaseEngine } from './contract/database-engine';
+import { DatabaseRequest } from './contract/database-request';
+import { TrustBundle } from './options/add-on-options';
+import { Pods } from './pods';
+import { StatefulDatabaseProps } from './stateful-database-props';
+import { StatefulWorkload } from '../workload/stateful-workload';
+
+/** A database of `addDatabase`, or of the engine's option. */
+export interface OwnedDatabase {
+  readonly name: string;
+  readonly owner: { readonly name: string };
+  readonly extensions: ReadonlyMap<string, unknown>;
+}
+
+/** The context that all features of a StatefulDatabase share. */
+export interface Servers {
+  /** The StatefulDatabase. */
+  readonly scope: Construct;
+  readonly props: StatefulDatabaseProps;
+  readonly accounts: {
+    readonly isDeployed: boolean;
+    readonly hasPooler: boolean;
+    readonly databases: readonly OwnedDatabase[];
+    readonly currentJobs: ApiObject[];
+    servePooler(): void;
+    shareLogin(secretName: string, workload: ApiObject, authority: SecretKey | undefined): string;
+    jobKeys(jobs: readonly ApiObject[]): { [key: string]: string };
+  };
+  readonly pods: Pods;
+  readonly workload: StatefulWorkload;
+  readonly engine: DatabaseEngine;
+  readonly request: DatabaseRequest;
+  /** The names that the certificate of the servers needs. Clients add the names that they use. */
+  readonly certificateNames: string[];
+  /** The CAs for clients, if `addCertificate` names any. */
+  trustBundle?: TrustBundle;
+}
+
+/** The metadata of an object that has the name of the database. */
+export function metadataOf({ workload, props }: Servers, labels?: { [key: string]: string }): ApiObjectMetadata {
+  const { name, matchLabels } = workload;
+  return { name, namespace: workload.metadata.namespace, labels: { ...matchLabels, ...props.labels, ...labels } };
+}
+
+/** A file of the servers' certificate, such as `ca.crt`. Undefined if they have none. */
+export function certificateFile({ props }: Servers, file: string): SecretKey | undefined {
+  const { tlsSecretName: secretName, tlsSecretKeys } = props;
+  return secretName === undefined ? undefined : { secretName, key: tlsSecretKeys?.[file] ?? file };
+}

@@ -1,0 +1,369 @@
+import { Duration, Size } from 'cdk8s';
+import { DatabaseEngine } from './contract/database-engine';
+import { AccountsOptions } from './options/accounts-options';
+import { Backups } from './options/backups';
+import { Claim } from './options/claim';
+import { Credentials } from './options/credentials';
+import { Defaults } from './options/defaults';
+import { BackupOptions, RestoreOptions } from './options/deprecated-backups';
+import { InitialData } from './options/initial-data';
+import { Zones } from './options/zones';
+import * as kplus from '../kplus';
+import { PersistentVolumeClaimRetentionPolicy } from '../storage/claim-retention';
+import { AntiAffinity } from '../workload/options/anti-affinity';
+import { ClientServiceOptions } from '../workload/options/client-service';
+import { DisruptionBudget } from '../workload/options/disruption-budget';
+import { GoverningService } from '../workload/options/governing-service';
+import { KubernetesVersion } from '../workload/options/kubernetes-version';
+import { TopologySpreadConstraint } from '../workload/options/topology-spread';
+import { UpdateStrategy } from '../workload/options/update-strategy';
+
+/**
+ * Properties of a StatefulDatabase.
+ */
+export interface StatefulDatabaseProps {
+  /** The database engine, such as `Engine.postgresql({ version: '17' })`. */
+  readonly engine: DatabaseEngine;
+
+  /**
+   * The number of servers. At least 0; with 0 the database is stopped and keeps its data. The servers replicate each
+   * other. An engine that needs a majority accepts only odd numbers.
+   */
+  readonly replicas: number;
+
+  /** The storage of each server. PVCs never shrink. To grow them, write the old size in `initialStorage`. */
+  readonly storage: Size;
+
+  /**
+   * The version of the defaults. Write `Defaults.V1_4` for a new database: it generates the passwords, admits only
+   * connected workloads, and gives PostgreSQL failover. For a database that runs, `plan` lists what a change does.
+   *
+   * @default - `Defaults.V1_2`, with a warning at synthesis
+   */
+  readonly defaults?: Defaults;
+
+  /**
+   * The `storage` with which the database was created. The volumeClaimTemplate keeps this size, because the API server
+   * refuses any change of it, and so do the settings that follow the storage. The PVCs with the data become objects
+   * of the chart, and grow to `storage` without a restart.
+   *
+   * @default - the same as `storage`, and the chart has no PVCs
+   * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/how-to/grow-claims.md
+   */
+  readonly initialStorage?: Size;
+
+  /**
+   * The name of the StatefulSet. All other names begin with it. At most 52 lower-case letters, digits and hyphens.
+   *
+   * @default - the id of the construct in lower case, without path and hash
+   */
+  readonly name?: string;
+
+  /**
+   * The labels by which the StatefulSet, its Services and its PodDisruptionBudget select the pods. They cannot be
+   * changed once the StatefulSet exists. Write them to keep those of a StatefulSet that the database replaces.
+   *
+   * @default - `app.kubernetes.io/name` with the engine, and `app.kubernetes.io/instance` with the name of the
+   * StatefulSet
+   */
+  readonly matchLabels?: { [key: string]: string };
+
+  /**
+   * The headless Service that gives the servers their DNS names. It cannot be changed once the StatefulSet exists.
+   *
+   * @default GoverningService.create()
+   */
+  readonly service?: GoverningService;
+
+  /**
+   * The place of the data: `Claim.template({ labels })`, `Claim.existing(name)`, or `Claim.none()` for a cache.
+   *
+   * @default - `Claim.template()`, and `Claim.none()` for a Valkey with `cacheMemory`
+   */
+  readonly claim?: Claim;
+
+  /**
+   * The name of the template for the PVCs with the data, which are called `<claimName>-<name>-<ordinal>`. If you
+   * change it, the servers get new, empty PVCs.
+   *
+   * @default 'data'
+   */
+  readonly claimName?: string;
+
+  /**
+   * The storage class of every PVC.
+   *
+   * @default - the default class of the cluster
+   */
+  readonly storageClassName?: string;
+
+  /**
+   * Requests and limits of each server. From `Defaults.V1_3` on, all other containers of the database get the kinds of
+   * limits that you write here, as a ResourceQuota requires.
+   *
+   * @default - from `Defaults.V1_3` on, requests of 100m CPU and, by engine, 256 MiB to 2 GiB. Before, none
+   */
+  readonly resources?: kplus.ContainerResources;
+
+  /**
+   * The passwords of the servers themselves, such as that of the administrator. With `Credentials.generated()`, the
+   * first apply needs no Secret. The documentation of the engine lists the keys that any other Secret must have.
+   *
+   * @default - those of `credentialsSecretName`. Without either, an engine that needs passwords gets
+   * `Credentials.generated()` from `Defaults.V1_4` on, and is refused before
+   */
+  readonly credentials?: Credentials;
+
+  /**
+   * The image and the nodes of the Deployment `<name>-accounts`, which needs to reach the API server. Generated
+   * passwords, `addDatabase`, `database` and `addPooler` bring it along. Write `accounts: {}` to have it for the engine's
+   * option `databases`, too: a new entry then restarts no server, and each role gets a Secret `<name>-login-<role>`.
+   *
+   * @default - the Deployment exists only where it is needed
+   */
+  readonly accounts?: AccountsOptions;
+
+  /**
+   * The name of an existing Secret with the passwords: the same as `credentials: Credentials.fromSecretName(name)`.
+   *
+   * @default - see `credentials`
+   * @deprecated Write `credentials: Credentials.fromSecretName(name)`, which gives the same manifests.
+   */
+  readonly credentialsSecretName?: string;
+
+  /**
+   * The keys of that Secret, if they are not those that the engine expects: `{ password: 'postgres-password' }`.
+   *
+   * @default - the keys of the engine
+   * @deprecated Write `credentials: Credentials.fromSecretName(name, keys)`, which gives the same manifests.
+   */
+  readonly credentialsSecretKeys?: { [key: string]: string };
+
+  /**
+   * The name of an existing Secret with the certificate of the servers, in the namespace of the chart: `tls.crt`,
+   * `tls.key` and `ca.crt`, as cert-manager writes them. The certificate must be valid for the names in
+   * `certificateNames`. Engines with `reloadsCertificates` take a renewed one by themselves. The others need a restart,
+   * and have the annotation with which Reloader does that, if it is installed: https://github.com/stakater/Reloader
+   *
+   * @default - `<name>-certificate` with `addCertificate`. Otherwise none: connections are not encrypted
+   */
+  readonly tlsSecretName?: string;
+
+  /**
+   * The keys of that Secret, if they have other names: `{ 'tls.crt': 'cert.pem', 'tls.key': 'key.pem' }`. The servers
+   * get only the files that are named here.
+   *
+   * @default - `tls.crt`, `tls.key` and `ca.crt`
+   */
+  readonly tlsSecretKeys?: { [key: string]: string };
+
+  /**
+   * Whether the servers expose metrics for Prometheus, which finds them through the headless Service `<name>-metrics`.
+   *
+   * @default - true with `addMonitor`, otherwise false
+   */
+  readonly metrics?: boolean;
+
+  /**
+   * The pods or namespaces that the NetworkPolicy admits to the metrics port, such as the namespace of Prometheus. The
+   * exporters of PostgreSQL, MySQL, MariaDB, Valkey and Redis also connect to any address that a caller names.
+   *
+   * @default - all pods of the cluster
+   */
+  readonly metricsClients?: kplus.INetworkPolicyPeer[];
+
+  /**
+   * The backups, such as `Backups.toBucket(bucket, { retention: Duration.days(14) })`.
+   *
+   * @default - no backups: the data is lost if its volume is lost, or if somebody deletes it by mistake
+   */
+  readonly backups?: Backups;
+
+  /**
+   * The data that a new database starts with, from backups, a dump or a running server: see `InitialData`.
+   *
+   * @default - the database starts empty
+   */
+  readonly initialData?: InitialData;
+
+  /**
+   * The schedule and destination of backups, which the CronJob `<name>-backup` makes.
+   *
+   * @default - no backups: the data is lost if its volume is lost, or if somebody deletes it by mistake
+   * @deprecated Write `backups: Backups.toBucket(bucket)`, or `Backups.toClaim(claim)`, which gives the same CronJob.
+   */
+  readonly backup?: BackupOptions;
+
+  /**
+   * The backup that a new database starts with. A Job restores it, unless the database has data already.
+   *
+   * @default - the database starts empty
+   * @deprecated Write `initialData: InitialData.fromBackups(bucket)`, or `InitialData.fromBackupsInClaim(claim)`.
+   */
+  readonly restore?: RestoreOptions;
+
+  /**
+   * Whether the servers create an empty database when all volumes are lost, as a cache should. If not, the Job
+   * `<name>-record` notes in a ConfigMap that the database exists, and they accept no connections until it is restored.
+   *
+   * @default - true before `Defaults.V1_3`. From then on false, except with `Claim.none()`, and for a database without
+   * `backups` whose retention policy deletes its PVCs, or that is a Valkey which evicts any key or saves none
+   */
+  readonly mayStartEmpty?: boolean;
+
+  /**
+   * The clients that may connect: pods, namespaces or addresses. A NetworkPolicy allows clients the ports for clients,
+   * the servers all ports among themselves, and `metricsClients` the metrics port. Needs a network plug-in that enforces
+   * NetworkPolicies. Workloads that you `connect`, or that use `clientEnvironment`, are clients, too, so an empty list
+   * is often enough. For a workload that is not of cdk8s-plus, write `Peer.of(deployment)`.
+   *
+   * @default - `[]` from `Defaults.V1_4` on. Before, everybody may connect, and only Cassandra and ClickHouse have a
+   * NetworkPolicy, which closes the ports between servers
+   * @see https://kubernetes.io/docs/concepts/services-networking/network-policies/
+   */
+  readonly clients?: kplus.INetworkPolicyPeer[];
+
+  /**
+   * Whether a NetworkPolicy of the namespace denies all ingress and egress. The database then has `clients: []` by
+   * default, and adds policies that let its own pods, and the workloads that you `connect`, reach the servers and DNS.
+   * Its pods that need the API server, an object store or the source of an import may use those ports.
+   *
+   * Do not set it where egress is open: the connected workloads could then reach nothing else.
+   *
+   * @default false
+   */
+  readonly defaultDeny?: boolean;
+
+  /**
+   * The type and the annotations of the Services for clients.
+   *
+   * @default - Services with an address within the cluster
+   */
+  readonly clientServices?: ClientServiceOptions;
+
+  /**
+   * The names of existing Secrets with the logins of private registries, for the servers, backups and restores.
+   *
+   * @default - those of the service account
+   */
+  readonly imagePullSecretNames?: string[];
+
+  /**
+   * The service account of the servers, backups and restores. It gets no right, and its token is not mounted, unless
+   * the servers themselves use the API server: with PostgreSQL's `failover`, and with `Zones.fromNode`.
+   *
+   * @default - the account `default` of the namespace; for servers that use the API server, one of their own
+   */
+  readonly serviceAccount?: kplus.IServiceAccount;
+
+  /**
+   * The time that a server has to answer a probe, in whole seconds. Raise it if busy servers are restarted or leave
+   * their Services.
+   *
+   * @default - depends on the engine and the probe: see `timeoutSeconds` in the manifests
+   */
+  readonly probeTimeout?: Duration;
+
+  /**
+   * The time that a server may take to start, including its recovery, before it is restarted. Engines without a startup
+   * probe never restart a server that starts.
+   *
+   * @default - a week, and an hour for etcd and ZooKeeper
+   */
+  readonly startupTimeout?: Duration;
+
+  /**
+   * When the PVCs of removed servers are deleted.
+   *
+   * @default - left to the API server: never
+   */
+  readonly persistentVolumeClaimRetentionPolicy?: PersistentVolumeClaimRetentionPolicy;
+
+  /**
+   * Whether servers start one after the other or all at once.
+   *
+   * @default - depends on the engine: on the servers that each one needs in order to become ready
+   */
+  readonly podManagementPolicy?: kplus.PodManagementPolicy;
+
+  /**
+   * The order and pace in which servers are replaced when the pod template changes.
+   *
+   * @default - left to the API server: RollingUpdate over all servers, from the highest ordinal down
+   */
+  readonly updateStrategy?: UpdateStrategy;
+
+  /**
+   * The number of servers that may be unavailable during a drain or another voluntary disruption.
+   *
+   * @default - at most 1 unavailable; no PodDisruptionBudget for a database of at most one server
+   */
+  readonly disruptionBudget?: DisruptionBudget;
+
+  /**
+   * Whether two servers may share a node or another part of a topology.
+   *
+   * @default - depends on the engine: AntiAffinity.REQUIRED for all engines of this library, because servers on one
+   * node are lost together
+   */
+  readonly antiAffinity?: AntiAffinity;
+
+  /**
+   * Spreads the servers evenly, for example over zones.
+   *
+   * @default - none; with `zones`, over the zones as far as nodes and volumes allow
+   */
+  readonly topologySpreadConstraints?: TopologySpreadConstraint[];
+
+  /**
+   * Tells each server its zone, so that the copies of the same data are placed in different zones. Only for engines
+   * that place copies on some of their servers, such as Kafka, and for PostgreSQL with `failover`. Except for
+   * PostgreSQL with `fromPodLabel`, a server that cannot learn its zone does not start.
+   *
+   * @default - servers do not know their zones: with more servers than copies, one zone may have all copies
+   */
+  readonly zones?: Zones;
+
+  /**
+   * The PriorityClass of the servers.
+   *
+   * @default - the default class of the cluster
+   */
+  readonly priorityClassName?: string;
+
+  /**
+   * The version of the cluster. Properties that this version would silently drop are refused.
+   *
+   * @default - unknown: no property is refused because of the version
+   */
+  readonly kubernetes?: KubernetesVersion;
+
+  /**
+   * The time that a server gets to stop cleanly before it is killed.
+   *
+   * @default - depends on the engine
+   */
+  readonly terminationGracePeriod?: Duration;
+
+  /**
+   * The user and groups of the servers. Needed if `image` uses other ones than the image of the engine.
+   * With `{}` and `Defaults.V1_3`, no pod of the database names an id, so that OpenShift can choose them.
+   *
+   * @default - depends on the engine
+   */
+  readonly securityContext?: kplus.PodSecurityContextProps;
+
+  /**
+   * The image of the servers. It must have the same environment variables and paths as the image of the engine.
+   *
+   * @default - the image of the engine
+   */
+  readonly image?: string;
+
+  /**
+   * Labels of all objects and of the pods. Before `Defaults.V1_4`, the pods of backups, restores and repairs lack them.
+   *
+   * @default - only `app.kubernetes.io/name` and `app.kubernetes.io/instance`
+   */
+  readonly labels?: { [key: string]: string };
+}

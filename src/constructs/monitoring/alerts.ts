@@ -1,0 +1,218 @@
+/** The alerts of a database, from the metrics of kube-state-metrics, the kubelet, cert-manager and its exporter. */
+import { type Series, SIGNALS } from '../database/exporter-signals';
+import { ALERT_SESSION } from '../engines/postgresql/continuous/continuous-backups';
+import { accountsName, POOLER } from '../model/names';
+import { Servers } from '../model/servers';
+import { objectsIn } from '../render/workloads';
+import { Task } from '../tasks/task';
+
+interface Alert {
+  readonly alert: string;
+  readonly expr: string;
+  readonly for: string;
+  readonly summary: string;
+  readonly isCritical?: boolean;
+}
+
+/** By the role of a CronJob. `for` is the time that a run may take. */
+const TASK_ALERTS: { readonly [role: string]: Omit<Alert, 'expr'> | undefined } = {
+  backup: { alert: 'DatabaseBackupMissing', for: '2h', summary: 'the last backup has not succeeded' },
+  verify: { alert: 'DatabaseBackupNotVerified', for: '4h', summary: 'the last test of a backup has not succeeded' },
+  archive: { alert: 'DatabaseArchiveNotUploaded', for: '30m', summary: 'the archive does not reach the object store' },
+  repair: { alert: 'DatabaseRepairMissing', for: '24h', summary: 'the last repair has not succeeded' },
+};
+
+/** The rules of a group of Prometheus. */
+export function alertRules(servers: Servers): object[] {
+  // Programs patch rules by their index, so new alerts come last.
+  const parts = [
+    serverAlerts,
+    accountAlerts,
+    taskAlerts,
+    certificateAlerts,
+    exporterAlerts,
+    signalAlerts,
+    absenceAlerts,
+    restoreAlerts,
+    bucketAlerts,
+    poolerAlerts,
+  ];
+  const alerts = parts.flatMap((alertsOf) => alertsOf(servers));
+  return alerts.map(({ summary, isCritical, ...rule }) => ({
+    ...rule,
+    labels: { severity: isCritical ? 'critical' : 'warning' },
+    annotations: { summary: `Database ${servers.workload.name}: ${summary}.` },
+  }));
+}
+
+function selector({ workload }: Servers, matchers: string): string {
+  const { namespace } = workload.metadata;
+  return namespace === undefined ? `{${matchers}}` : `{namespace="${namespace}", ${matchers}}`;
+}
+
+function serverAlerts(servers: Servers): Alert[] {
+  const { name } = servers.workload;
+  const set = selector(servers, `statefulset="${name}"`);
+  const lacksServers = `kube_statefulset_status_replicas_ready${set} < kube_statefulset_replicas${set}`;
+  return [
+    { alert: 'DatabaseServerNotReady', expr: lacksServers, for: '15m', summary: 'a server is not ready' },
+    {
+      alert: 'DatabaseMajorityNotReady',
+      expr: `2 * ${lacksServers}`,
+      for: '2m',
+      summary: 'most servers are not ready',
+      isCritical: true,
+    },
+    {
+      alert: 'DatabaseVolumeFills',
+      expr: fillingVolumes(servers),
+      for: '5m',
+      summary: 'less than a quarter of a volume is free',
+    },
+  ];
+}
+
+/** The claims of the servers include the archive. */
+function fillingVolumes(servers: Servers): string {
+  const { workload, request } = servers;
+  const onClaim = 'on (namespace, persistentvolumeclaim)';
+  const pods = selector(servers, `pod=~"${workload.name}-[0-9]+"`);
+  const claims = `kube_pod_spec_volumes_persistentvolumeclaims_info${pods}`;
+  const [free, capacity] = ['kubelet_volume_stats_available_bytes', 'kubelet_volume_stats_capacity_bytes'];
+  const ofServers = `${free} / ${capacity} < 0.25 and ${onClaim} ${claims}`;
+  if (request.backupClaim === undefined) return ofServers;
+  // The kubelet measures a volume only while a pod mounts it.
+  const backups = `${selector(servers, `persistentvolumeclaim="${request.backupClaim.name}"`)}[25h]`;
+  return `${ofServers} or ${onClaim} last_over_time(${free}${backups}) / last_over_time(${capacity}${backups}) < 0.25`;
+}
+
+function accountAlerts(servers: Servers): Alert[] {
+  if (!servers.accounts.isDeployed) return [];
+  const deployment = selector(servers, `deployment="${accountsName(servers.workload.name)}"`);
+  const expr = `kube_deployment_status_replicas_unavailable${deployment} > 0`;
+  return [{ alert: 'DatabaseAccountsNotApplied', expr, for: '10m', summary: 'a declared login does not work' }];
+}
+
+function taskAlerts(servers: Servers): Alert[] {
+  // The CronJobs of a stopped database are suspended on purpose.
+  if (servers.props.replicas === 0) return [];
+  const cronJobs = objectsIn(servers.scope).filter(({ kind }) => kind === 'CronJob');
+  return cronJobs.flatMap(({ name, node }) => {
+    const alert = node.scope instanceof Task ? TASK_ALERTS[node.scope.role] : undefined;
+    if (!alert) return [];
+    const own = selector(servers, `cronjob="${name}"`);
+    // A CronJob that has never succeeded has no time of success.
+    const lastSuccess = `(kube_cronjob_status_last_successful_time${own} or kube_cronjob_created${own})`;
+    const causes = [
+      `kube_cronjob_status_last_schedule_time${own} > ${lastSuccess}`,
+      `kube_cronjob_next_schedule_time${own} < time()`,
+      `kube_cronjob_spec_suspend${own} == 1`,
+    ];
+    return { ...alert, expr: causes.join(' or ') };
+  });
+}
+
+function restoreAlerts(servers: Servers): Alert[] {
+  if (servers.props.initialData === undefined || !servers.request.restore) return [];
+  const jobs = selector(servers, `job_name=~"${servers.workload.name}-restore-[0-9a-f]+", condition="true"`);
+  const summary = 'the Job that loads its initial data has failed';
+  return [{ alert: 'DatabaseInitialDataFailed', expr: `kube_job_failed${jobs} == 1`, for: '1m', summary }];
+}
+
+function bucketAlerts(servers: Servers): Alert[] {
+  const { engine, props, request, workload } = servers;
+  if (!engine._hasPatroni || !request.backups || !props.metrics) return [];
+  const sessions = selector(servers, `pod=~"${workload.name}-[0-9]+", application_name="${ALERT_SESSION}"`);
+  // The state of the session is a label, too.
+  const expr = `sum by (namespace) (pg_stat_activity_count${sessions}) > 0`;
+  const summary = 'the bucket lacks a backup or WAL, or did so in the last ten minutes';
+  return [{ alert: 'DatabaseNotRestorable', expr, for: '5m', summary }];
+}
+
+function poolerAlerts(servers: Servers): Alert[] {
+  if (!servers.accounts.hasPooler) return [];
+  const pooler = selector(servers, `deployment="${servers.workload.name}-${POOLER}"`);
+  const expr = `kube_deployment_status_replicas_available${pooler} == 0 and kube_deployment_spec_replicas${pooler} > 0`;
+  return [{ alert: 'DatabasePoolerDown', expr, for: '2m', summary: 'no pooler is ready', isCritical: true }];
+}
+
+function certificateAlerts(servers: Servers): Alert[] {
+  const { props, engine, workload } = servers;
+  // Kafka restarts itself for a certificate, but only when all copies are in sync.
+  const needsRestart = !engine.reloadsCertificates || engine.applicationName === 'kafka';
+  if (props.tlsSecretName === undefined || !needsRestart) return [];
+  const containers = selector(servers, `pod=~"${workload.name}-[0-9]+", container="${workload.containers[0].name}"`);
+  // The namespace of this series depends on `honorLabels`.
+  const issued = `certmanager_certificate_not_before_timestamp_seconds{name="${props.tlsSecretName}"}`;
+  const expr = `kube_pod_container_state_started${containers} < scalar(max(${issued}))`;
+  return [{ alert: 'DatabaseCertificateNotLoaded', expr, for: '1h', summary: 'a server has its old certificate' }];
+}
+
+/** Failures that leave all pods ready. */
+function exporterAlerts(servers: Servers): Alert[] {
+  if (!servers.props.metrics) return [];
+  const pods = selector(servers, `pod=~"${servers.workload.name}-[0-9]+"`);
+  const byEngine: { readonly [engine: string]: Omit<Alert, 'for'> | undefined } = {
+    postgresql: {
+      alert: 'DatabaseArchiveFails',
+      expr: `increase(pg_stat_archiver_failed_count${pods}[5m]) > 0`,
+      summary: 'the archive takes no files, so the WAL fills the volume',
+    },
+    kafka: {
+      alert: 'DatabaseCopiesBehind',
+      expr: `kafka_partition_underReplicated${pods} > 0`,
+      summary: 'copies of a partition have fallen behind',
+    },
+    rabbitmq: {
+      alert: 'DatabasePublishersBlocked',
+      expr: `rabbitmq_alarms_free_disk_space_watermark${pods} > 0 or rabbitmq_alarms_memory_used_watermark${pods} > 0`,
+      summary: 'publishers are blocked, because a volume or the memory is nearly full',
+      isCritical: true,
+    },
+  };
+  const alert = byEngine[servers.engine.applicationName];
+  return alert ? [{ ...alert, for: '10m' }] : [];
+}
+
+const scrapes = (servers: Servers): string => `up${selector(servers, `service="${servers.workload.name}-metrics"`)}`;
+
+function signalAlerts(servers: Servers): Alert[] {
+  const { props, engine, workload } = servers;
+  // An engine of the user can have the same name, and another exporter.
+  if (!props.metrics || props.replicas === 0 || !engine._isBuiltIn) return [];
+  const pods = `pod=~"${workload.name}-[0-9]+"`;
+  const series: Series = (name, matchers) => name + selector(servers, matchers ? `${pods}, ${matchers}` : pods);
+  const { primary, lag, connections } = SIGNALS[engine.applicationName]?.(series, props.replicas) ?? {};
+  const alerts: Alert[] = [];
+  if (primary !== undefined) {
+    // Without any metrics, nothing is known of the primary.
+    const expr = `count by (namespace) (${scrapes(servers)} == 1) unless on (namespace) (${primary})`;
+    const summary = 'no server reports a primary or leader that takes writes';
+    alerts.push({ alert: 'DatabaseNoPrimary', expr, for: '2m', summary, isCritical: true });
+  }
+  if (lag !== undefined && props.replicas > 1) {
+    alerts.push({
+      alert: 'DatabaseCopiesBehind',
+      expr: lag,
+      for: '10m',
+      summary: 'a replica lags, or does not replicate',
+    });
+  }
+  if (connections !== undefined) {
+    const summary = 'a server uses more than 80% of its connections';
+    alerts.push({ alert: 'DatabaseConnectionsNearLimit', expr: `${connections} > 0.8`, for: '5m', summary });
+  }
+  return alerts;
+}
+
+function absenceAlerts(servers: Servers): Alert[] {
+  const { props, scope, workload } = servers;
+  if (props.replicas === 0) return [];
+  const causes = [`absent(kube_statefulset_replicas${selector(servers, `statefulset="${workload.name}"`)})`];
+  // A monitor of the user may give its targets other labels.
+  if (objectsIn(scope).some(({ kind }) => kind === 'ServiceMonitor')) {
+    causes.push(`absent(${scrapes(servers)})`, `${scrapes(servers)} == 0`);
+  }
+  const summary = 'Prometheus gets no metrics, so other alerts cannot fire';
+  return [{ alert: 'DatabaseMetricsAbsent', expr: causes.join(' or '), for: '15m', summary }];
+}

@@ -1,0 +1,43 @@
+import { Defaults, hasDefaults } from '../model/options/defaults';
+import { Servers } from '../model/servers';
+import { StatefulDatabaseProps } from '../model/stateful-database-props';
+import { Container } from '../render/workloads';
+import { variable } from '../toolkit/logins/variables';
+import { CURL_IMAGE } from '../workload/container-parts';
+
+const NOBODY = 65534;
+
+/** The restricted Pod Security Standard, for a rendered container that writes only to volumes. */
+export const RESTRICTED = {
+  allowPrivilegeEscalation: false,
+  capabilities: { drop: ['ALL'] },
+  readOnlyRootFilesystem: true,
+  runAsNonRoot: true,
+  seccompProfile: { type: 'RuntimeDefault' },
+};
+
+/** A rendered container that runs a script in the image of curl. */
+export function curlContainer(
+  { props }: Servers,
+  name: string,
+  text: string,
+  variables: { [name: string]: string },
+): Container {
+  const { user = NOBODY } = props.securityContext ?? props.engine.securityContext;
+  return {
+    name,
+    image: props.accounts?.image ?? CURL_IMAGE,
+    command: ['sh', '-c', text],
+    env: Object.entries(variables).map(([each, value]) => variable(each, value)),
+    resources: { requests: { cpu: '10m', memory: '32Mi' }, limits: { memory: '128Mi' } },
+    // The image names its user, and the kubelet can only check a number.
+    securityContext: { ...RESTRICTED, runAsUser: leavesUserToCluster(props) ? undefined : user },
+  };
+}
+
+/** Whether the servers may not run as root and name no user, as on OpenShift. No other pod may name one then. */
+export function leavesUserToCluster(props: StatefulDatabaseProps): boolean {
+  const { securityContext } = props;
+  if (securityContext === undefined || !hasDefaults(props, Defaults.V1_3)) return false;
+  return securityContext.user === undefined && securityContext.ensureNonRoot !== false;
+}

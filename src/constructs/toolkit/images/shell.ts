@@ -1,0 +1,23 @@
+import * as kplus from '../../kplus';
+import { DatabaseTask } from '../../model/contract/database-task';
+import { script } from '../../scripts/script';
+import { StatefulWorkload } from '../../workload/stateful-workload';
+
+/** The variant `musl` is linked statically, so it runs in any image: https://github.com/docker-library/busybox */
+const SHELL_IMAGE = 'busybox:1.37.0-musl';
+
+/** The folder with the commands of BusyBox, such as `sh` and `tar`. */
+export const SHELL = '/shell';
+
+/** Brings BusyBox to an image that lacks it: `copy` runs first, and fills the volume of `mount`. */
+export function copyShell(
+  workload: StatefulWorkload,
+  image: string = SHELL_IMAGE,
+): { readonly copy: DatabaseTask & { readonly image: string }; readonly mount: kplus.VolumeMount } {
+  const volume =
+    (workload.node.tryFindChild('Shell') as kplus.Volume | undefined) ??
+    kplus.Volume.fromEmptyDir(workload, 'Shell', 'shell');
+  const mount = { path: SHELL, volume };
+  const command = ['sh', '-c', script('shared/copy-shell.sh', { shell_folder: SHELL })];
+  return { copy: { image, command, mounts: [mount] }, mount };
+}

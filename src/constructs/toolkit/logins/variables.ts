@@ -1,0 +1,109 @@
+import { ApiObject } from 'cdk8s';
+import { urlAroundPassword } from './url';
+import * as kplus from '../../kplus';
+import { Client, ClientSettings, SecretKey } from '../../model/contract/client';
+import { ConnectOptions, VariableNames } from '../../model/options/connect-options';
+import { Container, Variable } from '../../render/workloads';
+import { refuse } from '../../validation/refuse';
+import { literal } from '../../workload/container-parts';
+
+const VARIABLE_NAME = /^[A-Za-z_][\w.-]*$/;
+const SETTING_NAMES = ['host', 'port', 'database', 'user', 'password', 'caFile'] as const;
+
+export function variable(name: string, source: string | SecretKey): Variable {
+  return typeof source === 'string'
+    ? { name, value: literal(source) }
+    : { name, valueFrom: { secretKeyRef: { key: source.key, name: source.secretName } } };
+}
+
+/** The variables that have a value. */
+export function variablesFrom(sources: ClientSettings['variables']): Variable[] {
+  return Object.entries(sources).flatMap(([name, source]) => (source === undefined ? [] : variable(name, source)));
+}
+
+/** The settings for which the application has a name. */
+export function namedVariables(names: VariableNames, client: Client, { host, port }: ClientSettings): Variable[] {
+  const { database, user, password, authority } = client;
+  const sources = { host, port: String(port), database, user, password, caFile: authority };
+  return SETTING_NAMES.flatMap((setting) => {
+    const name = names[setting];
+    const source = sources[setting];
+    return name === undefined || source === undefined ? [] : variable(name, source);
+  });
+}
+
+/** The variables of the engine, for `envVariables` of cdk8s-plus. */
+export function environmentOf(settings: ClientSettings): { [name: string]: kplus.EnvValue } {
+  return Object.fromEntries(
+    variablesFrom(settings.variables).map(({ name, value, valueFrom }) => {
+      if (value !== undefined) return [name, kplus.EnvValue.fromValue(value)];
+      const { name: secretName, key } = valueFrom!.secretKeyRef!;
+      return [name, kplus.EnvValue.fromSecretValue({ secret: { name: secretName } as kplus.ISecret, key })];
+    }),
+  );
+}
+
+/**
+ * A variable with a URL, after one with its password.
+ *
+ * @param password percent-encoded, because the kubelet inserts it as it is
+ */
+export function urlVariables(name: string, user: string, password: SecretKey, settings: ClientSettings): Variable[] {
+  const [start, end] = urlAroundPassword(user, settings);
+  return [variable(`${name}_PASSWORD`, password), { name, value: `${start}$(${name}_PASSWORD)${end}` }];
+}
+
+/**
+ * Puts variables before those of a container, which can then refer to them as `$(PGHOST)`.
+ *
+ * @throws if the container has one of them already
+ */
+export function addVariables(object: ApiObject, container: Container, variables: readonly Variable[]): void {
+  const taken = container.env?.find(({ name }) => variables.some((each) => each.name === name));
+  if (taken) {
+    refuse(
+      object,
+      `the container '${container.name}' gets the variable ${taken.name} twice`,
+      'one value would hide the other',
+      "Remove it from the container. For a second database, write connect(workload, { url: 'OTHER_DATABASE_URL' })",
+    );
+  }
+  container.env = [...variables, ...(container.env ?? [])];
+}
+
+/** The first variable of each name. */
+export function uniqueVariables(variables: readonly Variable[]): Variable[] {
+  return variables.filter(({ name }, index) => variables.findIndex((each) => each.name === name) === index);
+}
+
+/** Appends those variables that the container lacks. */
+export function addDefaults(container: Container, variables: readonly Variable[]): void {
+  const { env = [] } = container;
+  const missing = variables.filter(({ name }) => !env.some((each) => each.name === name));
+  container.env = [...env, ...uniqueVariables(missing)];
+}
+
+/** @throws unless each name is that of a variable, and stands for one setting */
+export function requireVariableNames(object: ApiObject, { url, variables = {} }: ConnectOptions): void {
+  if (url !== undefined && !VARIABLE_NAME.test(url)) {
+    refuse(
+      object,
+      `url is '${url}'`,
+      'it is the name of the variable that gets the URL',
+      "Write a name of letters, digits and underscores, such as url: 'DATABASE_URL'",
+    );
+  }
+  const taken = new Set(url === undefined ? [] : [url, `${url}_PASSWORD`]);
+  for (const [setting, name] of Object.entries(variables)) {
+    if (name === undefined) continue;
+    const wrong = `variables has ${setting}: '${name}'`;
+    if (!SETTING_NAMES.some((each) => each === setting)) {
+      refuse(object, wrong, 'there is no such setting', `Write any of ${SETTING_NAMES.join(', ')}`);
+    }
+    if (!VARIABLE_NAME.test(name) || taken.has(name)) {
+      const instead = 'Write a name of letters, digits and underscores that no other setting has';
+      refuse(object, wrong, 'it is the name of the variable that gets this setting', instead);
+    }
+    taken.add(name);
+  }
+}

@@ -1,0 +1,50 @@
+/** The variables, resources, security context and helper images that many containers share. */
+import { Size } from 'cdk8s';
+import * as kplus from '../kplus';
+
+/** Environment variables with literal values. */
+export function values(texts: { [name: string]: string }): { [name: string]: kplus.EnvValue } {
+  return Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, kplus.EnvValue.fromValue(text)]));
+}
+
+/**
+ * Escapes a user's text for a command, an argument or the value of a variable, in which the kubelet expands `$(NAME)`
+ * and turns `$$` into `$` (third_party/forked/golang/expansion). Any other `$` stays, so that no pod restarts for it.
+ */
+export function literal(text: string): string {
+  return text.replace(/\$(?=[$(])/g, '$$$$');
+}
+
+const LATER = new WeakSet<kplus.EnvValue>();
+
+/** Marks a variable that its container did not have in release 1.3.0: see compat/later-variables.ts. */
+export function addedLater(value: kplus.EnvValue): kplus.EnvValue {
+  LATER.add(value);
+  return value;
+}
+
+export const isAddedLater = (value: kplus.EnvValue | undefined): boolean => value !== undefined && LATER.has(value);
+
+/**
+ * Databases need no privileges, so their containers meet the strictest Pod Security Standard, for namespaces that
+ * enforce it: https://kubernetes.io/docs/concepts/security/pod-security-standards/#restricted
+ */
+export const UNPRIVILEGED: kplus.ContainerSecurityContextProps = {
+  allowPrivilegeEscalation: false,
+  capabilities: { drop: [kplus.Capability.ALL] },
+  seccompProfile: { type: kplus.SeccompProfileType.RUNTIME_DEFAULT },
+};
+
+/** For helpers beside the server, such as exporters and proxies. */
+export const SMALL: kplus.ContainerResources = {
+  cpu: { request: kplus.Cpu.millis(10) },
+  memory: { request: Size.mebibytes(64), limit: Size.mebibytes(256) },
+};
+
+/** The image of the curl project: Alpine with `curl`. https://github.com/curl/curl-container */
+export const CURL_IMAGE = 'curlimages/curl:8.16.0';
+
+/** https://github.com/docker-library/haproxy */
+export const HAPROXY_IMAGE = 'haproxy:3.2';
+
+export const RCLONE_IMAGE = 'rclone/rclone:1.73.3';

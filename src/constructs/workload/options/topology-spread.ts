@@ -1,0 +1,69 @@
+import * as kplus from '../../kplus';
+
+/**
+ * Whether a replica may run where it makes the spread more uneven than `maxSkew`.
+ */
+export enum WhenUnsatisfiable {
+  /** The replica stays Pending. */
+  DO_NOT_SCHEDULE = 'DoNotSchedule',
+
+  /** The replica runs anyway, where the spread stays most even. */
+  SCHEDULE_ANYWAY = 'ScheduleAnyway',
+}
+
+/**
+ * Whether nodes where a replica cannot run count as part of the topology.
+ */
+export enum NodeInclusionPolicy {
+  /** Only nodes where the replica can run count. */
+  HONOR = 'Honor',
+
+  /** All nodes count. */
+  IGNORE = 'Ignore',
+}
+
+/**
+ * Spreads the replicas evenly over zones, nodes or other parts of a topology.
+ *
+ * @see https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/
+ */
+export interface TopologySpreadConstraint {
+  /** The topology, such as `Topology.ZONE`. */
+  readonly topology: kplus.Topology;
+
+  /**
+   * The most by which the numbers of replicas in two parts of the topology may differ. At least 1.
+   *
+   * @default 1
+   */
+  readonly maxSkew?: number;
+
+  /**
+   * Whether a replica may run where it exceeds `maxSkew`.
+   *
+   * @default WhenUnsatisfiable.DO_NOT_SCHEDULE
+   */
+  readonly whenUnsatisfiable?: WhenUnsatisfiable;
+
+  /**
+   * The fewest parts of the topology, such as zones, to spread over. While there are fewer, replicas stay Pending. At
+   * least 1, and only with `DO_NOT_SCHEDULE`.
+   *
+   * @default - left to the API server: 1
+   */
+  readonly minDomains?: number;
+
+  /**
+   * Whether nodes count that the node affinity of the replica excludes.
+   *
+   * @default - left to the API server: Honor
+   */
+  readonly nodeAffinityPolicy?: NodeInclusionPolicy;
+
+  /**
+   * Whether nodes count that have a taint which the replica does not tolerate.
+   *
+   * @default - left to the API server: Ignore
+   */
+  readonly nodeTaintsPolicy?: NodeInclusionPolicy;
+}

@@ -1,0 +1,64 @@
+import { intOrString } from './percent-or-absolute';
+import * as kplus from '../../kplus';
+
+/**
+ * Options of a rolling update.
+ */
+export interface RollingUpdateOptions {
+  /**
+   * The lowest ordinal that is updated. Pods below it keep the old revision, also when they are recreated. At least 0.
+   *
+   * @default 0
+   */
+  readonly partition?: number;
+
+  /**
+   * The most pods that may be unavailable at a time. At least 1.
+   *
+   * Needs the feature gate MaxUnavailableStatefulSet, which is on by default only in 1.35.0 to 1.35.3; without it, pods
+   * are updated one at a time. If the workload has the property `kubernetes`, a version that would drop this field is
+   * refused.
+   *
+   * @default - left to the API server: 1
+   * @see https://kubernetes.io/docs/reference/command-line-tools-reference/feature-gates/
+   */
+  readonly maxUnavailable?: kplus.PercentOrAbsolute;
+}
+
+/**
+ * The order and pace in which pods are replaced when the pod template changes.
+ *
+ * Only a rolling update can have a partition: the API server rejects one with OnDelete.
+ */
+export class UpdateStrategy {
+  /** Replaces pods from the highest ordinal down. Each waits until the one before it is available. */
+  public static rollingUpdate(options: RollingUpdateOptions = {}): UpdateStrategy {
+    return new UpdateStrategy('RollingUpdate', options);
+  }
+
+  /** Updates a pod only when somebody deletes it. */
+  public static onDelete(): UpdateStrategy {
+    return new UpdateStrategy('OnDelete', {});
+  }
+
+  private constructor(
+    /** The name in the API: `RollingUpdate` or `OnDelete`. */
+    public readonly type: string,
+    /** Options of a rolling update. Empty for OnDelete. */
+    public readonly options: RollingUpdateOptions,
+  ) {}
+
+  /** @internal */
+  public _toKube(): kplus.k8s.StatefulSetUpdateStrategy {
+    if (this.type === 'OnDelete') return { type: this.type };
+    return {
+      type: this.type,
+      // Always write the block: without it, the controller creates pods at the old revision, and with Parallel may do
+      // so forever.
+      rollingUpdate: {
+        partition: this.options.partition ?? 0,
+        maxUnavailable: intOrString(this.options.maxUnavailable),
+      },
+    };
+  }
+}
