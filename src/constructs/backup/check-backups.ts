@@ -3,6 +3,7 @@ import { Construct } from 'constructs';
 import { checkBucket } from './check-bucket';
 import { checkScratchClaim, requireClaim } from './check-claims';
 import { dnsSubdomain } from '../../admission/names';
+import { profileOf } from '../engines/profile-of';
 import { DatabaseEngine } from '../model/contract/database-engine';
 import { Backups, VerifyOptions } from '../model/options/backups';
 import { Bucket } from '../model/options/bucket';
@@ -43,7 +44,7 @@ function checkBucketBackups(where: Construct, { _bucket, _options }: Backups, en
   const { encryptionSecretName, retention, scratchClaim } = _options;
   checkBucket(where, 'backups', _bucket);
   requireName(where, 'the encryptionSecretName of backups', encryptionSecretName, dnsSubdomain);
-  checkScratchClaim(where, 'backups', scratchClaim, engine, engine._hasPatroni);
+  checkScratchClaim(where, 'backups', scratchClaim, engine, profileOf(engine).backups.method === 'continuous');
   if (retention !== undefined) checkRetention(where, retention, engine);
 }
 

@@ -1,9 +1,8 @@
 import { Construct } from 'constructs';
+import { profileOf } from '../engines/profile-of';
 import * as kplus from '../kplus';
 import { DatabaseEngine } from '../model/contract/database-engine';
 import { refuse } from '../validation/refuse';
-
-const SNAPSHOT_ENGINES = ['opensearch', 'elasticsearch'];
 
 /** @throws if a program without types gives something else, such as a name */
 export function requireClaim(where: Construct, property: string, claim: kplus.IPersistentVolumeClaim): void {
@@ -24,7 +23,7 @@ export function checkScratchClaim(
   engine: DatabaseEngine,
   isContinuous: boolean,
 ): void {
-  if (claim === undefined && engine._isBuiltIn && SNAPSHOT_ENGINES.includes(engine.applicationName)) {
+  if (claim === undefined && profileOf(engine).backups.method === 'snapshots') {
     refuse(
       where,
       `${property} has no scratchClaim`,

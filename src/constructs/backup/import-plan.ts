@@ -3,34 +3,15 @@ import { Lazy } from 'cdk8s';
 import { ImportSpec } from './dump-jobs';
 import { mountDumps } from './dump-volume';
 import { entryMount } from './entries';
-import { OWN_ACCOUNTS } from '../engines/mysql/protocol';
 import { TaskPlan } from '../model/contract/task-plan';
 import { OwnedDatabase, Servers } from '../model/servers';
-import { script } from '../scripts/script';
 import { explain, refuse } from '../validation/refuse';
 import { literal } from '../workload/container-parts';
-
-interface Importer {
-  readonly text: () => string;
-  readonly port: number;
-}
-
-const mysqlImporter = (client: string, dump: string): Importer => ({
-  text: () => script('imports/mysql.sh', { client, dump, ...OWN_ACCOUNTS }),
-  port: 3306,
-});
-
-const IMPORTERS: { readonly [engine: string]: Importer | undefined } = {
-  postgresql: { text: () => script('imports/postgresql.sh'), port: 5432 },
-  mysql: mysqlImporter('mysql', 'mysqldump'),
-  mariadb: mysqlImporter('mariadb', 'mariadb-dump'),
-  mongodb: { text: () => script('imports/mongodb.sh'), port: 27017 },
-};
 
 /** The import connects to the servers as a restore does. */
 export function planImport(servers: Servers, spec: ImportSpec): TaskPlan {
   const { accounts, engine, request, scope, workload } = servers;
-  const { text, port } = requireImporter(servers);
+  const { text, port } = servers.profile.restore.importer ?? refuseImport(servers);
   scope.node.addValidation({ validate: () => findMistakes(accounts.databases, spec) });
   // Databases are declared after the construction.
   const targets = Lazy.any({ produce: () => literal(describeTargets(accounts.databases, spec)) });
@@ -48,15 +29,12 @@ export function planImport(servers: Servers, spec: ImportSpec): TaskPlan {
   return { role: 'restore', task, variables, mounts, sourcePort: spec.egressPort ?? port };
 }
 
-function requireImporter({ engine, scope }: Servers): Importer {
-  return (
-    (engine._isBuiltIn ? IMPORTERS[engine.applicationName] : undefined) ??
-    refuse(
-      scope,
-      `the engine ${engine.applicationName} cannot import a dump or a server`,
-      'the new database would be empty',
-      'Write InitialData.fromBackups for backups of this library, or copy the data with the tools of the engine',
-    )
+function refuseImport({ engine, scope }: Servers): never {
+  return refuse(
+    scope,
+    `the engine ${engine.applicationName} cannot import a dump or a server`,
+    'the new database would be empty',
+    'Write InitialData.fromBackups for backups of this library, or copy the data with the tools of the engine',
   );
 }
 

@@ -15,23 +15,19 @@ import { keepReferences } from '../toolkit/server/user-variables';
 import { refuse } from '../validation/refuse';
 import { values } from '../workload/container-parts';
 
-/** Their scripts follow toolkit/dumps/restore-steps.sh, so they can look at the database before they have a file. */
-const ENGINES_WITH_STATE = ['postgresql', 'mysql', 'mariadb', 'mongodb', 'valkey', 'redis'];
-
 const STEPS = '/steps';
 
 /** An import reads all of its source at each attempt. */
 const RETRIES = 3;
 
 export function planInitialData(servers: Servers, spec: InitialDataSpec): TaskPlan {
-  const { engine, scope, workload } = servers;
+  const { profile, scope, workload } = servers;
   const plan = isImport(spec) ? planImport(servers, spec) : planOwnDump(servers, spec);
   const download = planDownload(servers, spec);
   const source = isImport(spec) ? spec.source : 'backups';
   const variables: { [name: string]: string } = { NAME: workload.name, FOLDER: BACKUPS, FILE: fileOf(spec) };
   const mounts = [...(plan.mounts ?? [])];
-  const checksFirst =
-    download !== undefined && engine._isBuiltIn && ENGINES_WITH_STATE.includes(engine.applicationName);
+  const checksFirst = download !== undefined && profile.restore.checksFirst;
   if (checksFirst) {
     variables.FILLED_FLAG = `${STEPS}/is-filled`;
     mounts.push({ path: STEPS, volume: kplus.Volume.fromEmptyDir(scope, 'Steps', 'steps') });
@@ -74,10 +70,8 @@ function fileOf(spec: ImportSpec | RestoreSpec): string {
   return keepReferences(spec.encryptionSecretName === undefined ? spec.file : spec.file.replace(/\.enc$/, ''));
 }
 
-/** A restore of Valkey loads all data into its own pod. */
-export function restoreResources({ engine, request }: Servers): kplus.ContainerResources | undefined {
-  const isInMemory = ['valkey', 'redis'].includes(engine.applicationName);
-  return isInMemory && hasDefaults(request, Defaults.V1_4) ? request.resources : undefined;
+export function restoreResources({ profile, request }: Servers): kplus.ContainerResources | undefined {
+  return profile.restore.isInMemory && hasDefaults(request, Defaults.V1_4) ? request.resources : undefined;
 }
 
 /** For a restore without a file. Only the scripts of this library know how to find the newest backup. */

@@ -4,6 +4,7 @@ import { Client, ClientSettings } from '../model/contract/client';
 import { ConnectOptions, Driver } from '../model/options/connect-options';
 import { Servers } from '../model/servers';
 import { differ } from '../render/workloads';
+import { isBuiltIn } from '../toolkit/base/built-in-engine';
 import { SharedEngine } from '../toolkit/base/shared-engine';
 import { refuse, warn } from '../validation/refuse';
 
@@ -19,8 +20,8 @@ export function clientSettingsOf({ scope, engine, workload, request }: Servers, 
 }
 
 /** @throws if the engine has no settings for this family of drivers */
-export function requireDriver(where: IConstruct, { engine }: Servers, driver: Driver | undefined): void {
-  const known = Object.values(Driver).filter((each) => each !== Driver.JDBC || engine.applicationName === 'postgresql');
+export function requireDriver(where: IConstruct, { engine, profile }: Servers, driver: Driver | undefined): void {
+  const known = Object.values(Driver).filter((each) => each !== Driver.JDBC || profile.clients.drivers.includes(each));
   if (driver === undefined || known.includes(driver)) return;
   refuse(
     where,
@@ -30,28 +31,14 @@ export function requireDriver(where: IConstruct, { engine }: Servers, driver: Dr
   );
 }
 
-const SQL = ['postgresql', 'mysql', 'mariadb'];
-
-/** The engines, and their forks, with which each family has run: test/application/drivers.suite.ts. */
-const TESTED: { readonly [driver in Driver]: readonly string[] } = {
-  [Driver.NODE]: [...SQL, 'valkey', 'redis', 'mongodb', 'rabbitmq', 'nats', 'kafka'],
-  [Driver.PRISMA]: SQL,
-  [Driver.JDBC]: ['postgresql'],
-};
-
-export function warnOfDriver(where: IConstruct, { engine }: Servers, { driver, url }: ConnectOptions): void {
-  const name = engine.applicationName;
+export function warnOfDriver(where: IConstruct, { engine, profile }: Servers, options: ConnectOptions): void {
+  const { driver } = options;
   if (driver === undefined) return;
-  if (!TESTED[driver].includes(name)) {
-    const wrong = `no client of Driver.${driver.toUpperCase()} has run against ${name}`;
+  if (!profile.clients.drivers.includes(driver)) {
+    const wrong = `no client of Driver.${driver.toUpperCase()} has run against ${engine.applicationName}`;
     warn(where, wrong, 'it may ignore a part of the settings', 'Try the connection, or leave driver out');
-  } else if (name === 'nats' && url !== undefined) {
-    warn(
-      where,
-      `the Node clients of NATS ignore the login in ${url}`,
-      'with the URL alone, they get Authorization Violation',
-      'Leave url out, and pass NATS_URL, NATS_USER and NATS_PASSWORD to the client as servers, user and pass',
-    );
+  } else if (isBuiltIn(engine)) {
+    engine.checkDriver?.(where, options);
   }
 }
 

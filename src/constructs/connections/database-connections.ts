@@ -80,8 +80,8 @@ export class DatabaseConnections {
 
   /** @returns the Deployment */
   public addPooler(options: PoolerOptions): ApiObject {
-    const { scope, engine } = this.servers;
-    if (engine.applicationName !== 'postgresql') {
+    const { scope, engine, profile } = this.servers;
+    if (!profile.clients.hasPooler) {
       const wrong = `the engine ${engine.applicationName} has no pooler`;
       refuse(scope, wrong, 'PgBouncer is for PostgreSQL', 'Leave addPooler out, and use the pool of the driver');
     }

@@ -4,6 +4,7 @@ import { IConstruct } from 'constructs';
 import { TIMEOUT } from '../backup/backup-plans';
 import { checkBackups } from '../backup/check-backups';
 import { checkInitialData } from '../backup/check-initial-data';
+import { profileOf } from '../engines/profile-of';
 import { Claim } from '../model/options/claim';
 import { Credentials } from '../model/options/credentials';
 import { Defaults, hasDefaults } from '../model/options/defaults';
@@ -35,7 +36,7 @@ function withClaimBackup(props: StatefulDatabaseProps): StatefulDatabaseProps {
 function credentialsOf(props: StatefulDatabaseProps): Credentials | undefined {
   const { credentials, credentialsSecretName, credentialsSecretKeys, engine } = props;
   if ((credentials ?? credentialsSecretName ?? credentialsSecretKeys) !== undefined) return credentials;
-  return engine._requiresCredentials ? Credentials.generated() : undefined;
+  return profileOf(engine).requiresCredentials ? Credentials.generated() : undefined;
 }
 
 function withCacheProps(where: IConstruct, props: StatefulDatabaseProps): StatefulDatabaseProps {

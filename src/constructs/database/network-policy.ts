@@ -1,6 +1,7 @@
 import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 import type { DatabaseConnections } from '../connections/database-connections';
+import { profileOf } from '../engines/profile-of';
 import * as kplus from '../kplus';
 import { taskLabels } from '../model/names';
 import { Servers } from '../model/servers';
@@ -70,7 +71,7 @@ function clientsOnlyPolicy({ scope, workload, props }: Servers, access: Database
 
 function collectorsOf(scope: Construct, { engine, metricsClients }: Servers['props']): kplus.INetworkPolicyPeer[] {
   if (metricsClients) return metricsClients.map((client) => Peer.of(client));
-  if (engine._hasMultiTargetExporter) {
+  if (profileOf(engine).exporter.isMultiTarget) {
     warn(
       scope,
       'there are metrics, and metricsClients is not set',

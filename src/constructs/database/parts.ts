@@ -8,6 +8,7 @@ import { addEngine, createServerWorkload, finishServerPods } from './server-work
 import { Accounts } from '../accounts/accounts';
 import { keepVariablePatches } from '../compat/later-variables';
 import { DatabaseConnections } from '../connections/database-connections';
+import { profileOf } from '../engines/profile-of';
 import { Servers } from '../model/servers';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { metricsLabels } from '../monitoring/monitoring';
@@ -37,6 +38,7 @@ export interface PartsOptions {
 export function createParts(scope: Construct, props: StatefulDatabaseProps, options: PartsOptions): DatabaseParts {
   const { name, certificateNames, isClosedByDefault } = options;
   const { engine } = props;
+  const profile = profileOf(engine);
   const otherChildren = scope.node.children;
   requireWhole(scope, 'replicas', props.replicas);
   if (engine.needsMajority) requireQuorum(scope, engine.applicationName, props);
@@ -54,7 +56,7 @@ export function createParts(scope: Construct, props: StatefulDatabaseProps, opti
   const hosts = [`*.${workload.serviceName}`, ...services.map((service) => `${workload.name}-${service.name}`)];
   certificateNames.push(...hosts.filter((host) => !certificateNames.includes(host)));
 
-  const servers = { scope, props, accounts, pods, workload, engine, request, certificateNames };
+  const servers = { scope, props, accounts, pods, workload, engine, profile, request, certificateNames };
   const connections = new DatabaseConnections(servers);
   accounts.connections = connections;
 
@@ -65,7 +67,7 @@ export function createParts(scope: Construct, props: StatefulDatabaseProps, opti
   removeRepeatedVariables();
   const tasks = createTasks(servers);
   addNetworkPolicy(servers, { connections, services, tasks, metricsPort, isClosedByDefault });
-  if (engine._hasPatroni) pods.egress?.allowBuckets(request);
+  if (profile.backups.method === 'continuous') pods.egress?.allowBuckets(request);
   const ownChildren = (): IConstruct[] => scope.node.children.filter((child) => !otherChildren.includes(child));
   addLabels(ownChildren(), props.labels ?? {});
   accounts.start(request);

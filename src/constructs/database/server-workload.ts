@@ -7,7 +7,6 @@ import {
   ENGINE_ANNOTATION,
   QUORUM_ANNOTATION,
 } from '../../manifest/annotations';
-import { confinePatroniToken } from '../engines/postgresql/failover/patroni-token';
 import * as kplus from '../kplus';
 import { policyFor } from '../model/contract/database-engine';
 import { DatabaseRequest } from '../model/contract/database-request';
@@ -15,6 +14,7 @@ import { Defaults, hasDefaults } from '../model/options/defaults';
 import { Servers } from '../model/servers';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { DatabasePods } from '../pods/database-pods';
+import { isBuiltIn } from '../toolkit/base/built-in-engine';
 import { expandUserVariables } from '../toolkit/server/user-variables';
 import { RELOAD_ANNOTATION, renameCertificates } from '../toolkit/tls/certificates';
 import { refuse } from '../validation/refuse';
@@ -85,7 +85,7 @@ export function finishServerPods({ engine, workload, props }: Servers, pods: Dat
   if (engine._isBuiltIn) expandUserVariables(workload);
   setProbeTimeouts(workload, props);
   pods.addServers();
-  if (engine._hasPatroni) confinePatroniToken(workload);
+  if (isBuiltIn(engine)) engine.finishPods?.(workload);
 }
 
 /** The engine has made its claim templates in the initial size. */

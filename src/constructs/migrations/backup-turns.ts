@@ -11,10 +11,8 @@ import { literal } from '../workload/container-parts';
 
 const BACKUP = 'backup';
 const USERS = 'MIGRATION_USERS';
-const LOCKING_ENGINES = ['postgresql', 'mysql', 'mariadb'];
 
-const hasLockingBackup = ({ props, engine }: Servers): boolean =>
-  hasDumps(props) && engine._isBuiltIn && LOCKING_ENGINES.includes(engine.applicationName);
+const hasLockingBackup = ({ props, profile }: Servers): boolean => hasDumps(props) && profile.backups.locksTables;
 
 /** Lets backups wait for the sessions of this login, and end a dump that blocks one. */
 export function yieldToMigrationsOf(servers: Servers, user: string): void {

@@ -3,6 +3,7 @@ import { Construct } from 'constructs';
 import { SecretKey } from './contract/client';
 import { DatabaseEngine } from './contract/database-engine';
 import { DatabaseRequest } from './contract/database-request';
+import { EngineProfile } from './contract/engine-profile';
 import { TrustBundle } from './options/add-on-options';
 import { Pods } from './pods';
 import { StatefulDatabaseProps } from './stateful-database-props';
@@ -32,6 +33,7 @@ export interface Servers {
   readonly pods: Pods;
   readonly workload: StatefulWorkload;
   readonly engine: DatabaseEngine;
+  readonly profile: EngineProfile;
   readonly request: DatabaseRequest;
   /** The names that the certificate of the servers needs. Clients add the names that they use. */
   readonly certificateNames: string[];

@@ -1,18 +1,9 @@
 /** The alerts of a database, from the metrics of kube-state-metrics, the kubelet, cert-manager and its exporter. */
-import { type Series, SIGNALS } from '../database/exporter-signals';
-import { ALERT_SESSION } from '../engines/postgresql/continuous/continuous-backups';
+import { Alert, type Series, Signals } from '../model/contract/engine-profile';
 import { accountsName, POOLER } from '../model/names';
 import { Servers } from '../model/servers';
 import { objectsIn } from '../render/workloads';
 import { Task } from '../tasks/task';
-
-interface Alert {
-  readonly alert: string;
-  readonly expr: string;
-  readonly for: string;
-  readonly summary: string;
-  readonly isCritical?: boolean;
-}
 
 /** By the role of a CronJob. `for` is the time that a run may take. */
 const TASK_ALERTS: { readonly [role: string]: Omit<Alert, 'expr'> | undefined } = {
@@ -120,11 +111,8 @@ function restoreAlerts(servers: Servers): Alert[] {
 }
 
 function bucketAlerts(servers: Servers): Alert[] {
-  const { engine, props, request, workload } = servers;
-  if (!engine._hasPatroni || !request.backups || !props.metrics) return [];
-  const sessions = selector(servers, `pod=~"${workload.name}-[0-9]+", application_name="${ALERT_SESSION}"`);
-  // The state of the session is a label, too.
-  const expr = `sum by (namespace) (pg_stat_activity_count${sessions}) > 0`;
+  const { unrestorable: expr } = signalsOf(servers);
+  if (expr === undefined || servers.profile.backups.method !== 'continuous' || !servers.request.backups) return [];
   const summary = 'the bucket lacks a backup or WAL, or did so in the last ten minutes';
   return [{ alert: 'DatabaseNotRestorable', expr, for: '5m', summary }];
 }
@@ -137,9 +125,8 @@ function poolerAlerts(servers: Servers): Alert[] {
 }
 
 function certificateAlerts(servers: Servers): Alert[] {
-  const { props, engine, workload } = servers;
-  // Kafka restarts itself for a certificate, but only when all copies are in sync.
-  const needsRestart = !engine.reloadsCertificates || engine.applicationName === 'kafka';
+  const { props, engine, profile, workload } = servers;
+  const needsRestart = !engine.reloadsCertificates || profile.server.restartsForCertificate;
   if (props.tlsSecretName === undefined || !needsRestart) return [];
   const containers = selector(servers, `pod=~"${workload.name}-[0-9]+", container="${workload.containers[0].name}"`);
   // The namespace of this series depends on `honorLabels`.
@@ -148,41 +135,24 @@ function certificateAlerts(servers: Servers): Alert[] {
   return [{ alert: 'DatabaseCertificateNotLoaded', expr, for: '1h', summary: 'a server has its old certificate' }];
 }
 
-/** Failures that leave all pods ready. */
+function signalsOf(servers: Servers): Signals {
+  const { profile, props, workload } = servers;
+  const pods = `pod=~"${workload.name}-[0-9]+"`;
+  const series: Series = (name, matchers) => name + selector(servers, matchers ? `${pods}, ${matchers}` : pods);
+  return props.metrics ? profile.exporter.signals(series, props.replicas) : {};
+}
+
 function exporterAlerts(servers: Servers): Alert[] {
-  if (!servers.props.metrics) return [];
-  const pods = selector(servers, `pod=~"${servers.workload.name}-[0-9]+"`);
-  const byEngine: { readonly [engine: string]: Omit<Alert, 'for'> | undefined } = {
-    postgresql: {
-      alert: 'DatabaseArchiveFails',
-      expr: `increase(pg_stat_archiver_failed_count${pods}[5m]) > 0`,
-      summary: 'the archive takes no files, so the WAL fills the volume',
-    },
-    kafka: {
-      alert: 'DatabaseCopiesBehind',
-      expr: `kafka_partition_underReplicated${pods} > 0`,
-      summary: 'copies of a partition have fallen behind',
-    },
-    rabbitmq: {
-      alert: 'DatabasePublishersBlocked',
-      expr: `rabbitmq_alarms_free_disk_space_watermark${pods} > 0 or rabbitmq_alarms_memory_used_watermark${pods} > 0`,
-      summary: 'publishers are blocked, because a volume or the memory is nearly full',
-      isCritical: true,
-    },
-  };
-  const alert = byEngine[servers.engine.applicationName];
-  return alert ? [{ ...alert, for: '10m' }] : [];
+  const { failure } = signalsOf(servers);
+  return failure ? [{ ...failure, for: '10m' }] : [];
 }
 
 const scrapes = (servers: Servers): string => `up${selector(servers, `service="${servers.workload.name}-metrics"`)}`;
 
 function signalAlerts(servers: Servers): Alert[] {
-  const { props, engine, workload } = servers;
-  // An engine of the user can have the same name, and another exporter.
-  if (!props.metrics || props.replicas === 0 || !engine._isBuiltIn) return [];
-  const pods = `pod=~"${workload.name}-[0-9]+"`;
-  const series: Series = (name, matchers) => name + selector(servers, matchers ? `${pods}, ${matchers}` : pods);
-  const { primary, lag, connections } = SIGNALS[engine.applicationName]?.(series, props.replicas) ?? {};
+  const { props } = servers;
+  if (props.replicas === 0) return [];
+  const { primary, lag, connections } = signalsOf(servers);
   const alerts: Alert[] = [];
   if (primary !== undefined) {
     // Without any metrics, nothing is known of the primary.

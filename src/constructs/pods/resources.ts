@@ -1,22 +1,10 @@
 import { Size } from 'cdk8s';
 import { quantityOf } from '../../manifest/quantity';
+import { profileOf } from '../engines/profile-of';
 import * as kplus from '../kplus';
 import { Defaults, hasDefaults } from '../model/options/defaults';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { Container, Pod } from '../render/workloads';
-
-/** The default request of a server in MiB, for engines that need more than 256. */
-const SERVER_MEMORY: { readonly [engine: string]: number } = {
-  cassandra: 2048,
-  clickhouse: 1024,
-  elasticsearch: 2048,
-  kafka: 1024,
-  mariadb: 512,
-  mongodb: 512,
-  mysql: 512,
-  opensearch: 2048,
-  zookeeper: 512,
-};
 
 /** `helper` runs beside the servers, and is mostly idle. `job` works on the data until it ends. */
 export type Work = 'helper' | 'job';
@@ -34,7 +22,7 @@ export function serverResources(props: StatefulDatabaseProps): kplus.ContainerRe
   return {
     ...resources,
     cpu: resources?.cpu ?? { request: kplus.Cpu.millis(100) },
-    memory: resources?.memory ?? { request: Size.mebibytes(SERVER_MEMORY[engine.applicationName] ?? 256) },
+    memory: resources?.memory ?? { request: Size.mebibytes(profileOf(engine).server.memory) },
   };
 }
 

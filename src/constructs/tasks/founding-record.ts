@@ -50,8 +50,8 @@ function isDisposable(props: StatefulDatabaseProps): boolean {
 }
 
 /** For a database without a record. Patroni's ConfigMaps outlive the volumes, and empty servers then wait for the data. */
-export function checkEmptyStart({ scope, props }: Servers): void {
-  if (!props.engine._hasPatroni || !hasDefaults(props, Defaults.V1_4)) return;
+export function checkEmptyStart({ scope, profile, props }: Servers): void {
+  if (!profile.server.awaitsLostData || !hasDefaults(props, Defaults.V1_4)) return;
   const instead = 'For a preview or a test, write replicas: 1, and standalone: true in the options of the engine';
   if (props.claim?._isEphemeral && props.replicas === 1) {
     const why = 'once its pod is replaced, it would wait for the lost data';

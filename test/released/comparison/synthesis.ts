@@ -101,7 +101,7 @@ export function varied({ library, surface }: Release, variation: Variation, defa
       const [, type] = new RegExp(`Engine static ${name}\\(\\w+\\??: (\\w+)`).exec(surface ?? '') ?? [];
       requireKnown(surface, type, options);
       const engine = engines[name](renameSecrets(options, variation));
-      if ((present.Engine as any)[name](options)._requiresCredentials) needPasswords.add(engine);
+      if ((present.Engine as any)[name](options).profile?.requiresCredentials) needPasswords.add(engine);
       return engine;
     },
   });

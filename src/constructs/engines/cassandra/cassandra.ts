@@ -1,5 +1,6 @@
 import { Cron, Duration } from 'cdk8s';
 import { CASSANDRA_NAMING, CQLSHRC } from './databases';
+import { CASSANDRA_PROFILE } from './profile';
 import * as kplus from '../../kplus';
 import { ApplicationDatabase } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
@@ -90,6 +91,7 @@ export interface CassandraOptions {
  */
 export class Cassandra extends SharedEngine {
   public readonly applicationName = 'cassandra';
+  public readonly profile = CASSANDRA_PROFILE;
   public readonly image: string;
   /** Only the first start needs other servers: the first server waits until all are there and new. */
   public readonly readinessModel = ReadinessModel.MAJORITY;

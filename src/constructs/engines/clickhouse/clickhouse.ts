@@ -13,6 +13,7 @@ import {
   usersFile,
 } from './configuration';
 import { clickhouseUsers, databasesFile } from './databases';
+import { CLICKHOUSE_PROFILE } from './profile';
 import * as kplus from '../../kplus';
 import { ApplicationDatabase } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
@@ -72,6 +73,7 @@ export interface ClickhouseOptions {
  */
 export class Clickhouse extends SharedEngine {
   public readonly applicationName = 'clickhouse';
+  public readonly profile = CLICKHOUSE_PROFILE;
   public readonly image: string;
   /** The server opens its ports when Keeper has a leader. */
   public readonly readinessModel = ReadinessModel.MAJORITY;

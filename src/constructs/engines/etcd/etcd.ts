@@ -1,5 +1,6 @@
 import { Duration } from 'cdk8s';
 import { keepBehindUserContainers } from './container-order';
+import { ETCD_PROFILE } from './profile';
 import {
   APPLIED_LIVE_ANNOTATION,
   FOUNDING_ANNOTATION,
@@ -7,10 +8,10 @@ import {
   LEAVING_ANNOTATION,
 } from '../../../manifest/annotations';
 import * as kplus from '../../kplus';
-import { DatabaseEngine } from '../../model/contract/database-engine';
 import { DatabaseRequest } from '../../model/contract/database-request';
 import { DatabaseTask } from '../../model/contract/database-task';
 import { script } from '../../scripts/script';
+import { BuiltInEngine } from '../../toolkit/base/built-in-engine';
 import { clientPorts, memberPorts } from '../../toolkit/images/official-image';
 import { requireRelease } from '../../toolkit/images/release';
 import { copyShell, SHELL } from '../../toolkit/images/shell';
@@ -82,8 +83,9 @@ export interface EtcdOptions {
  *
  * @see https://github.com/etcd-io/etcd/blob/main/Dockerfile
  */
-export class Etcd extends DatabaseEngine {
+export class Etcd extends BuiltInEngine {
   public readonly applicationName = 'etcd';
+  public readonly profile = ETCD_PROFILE;
   public readonly image: string;
   public readonly readinessModel = ReadinessModel.MAJORITY;
   public readonly terminationGracePeriod = Duration.seconds(30);
@@ -99,11 +101,6 @@ export class Etcd extends DatabaseEngine {
     super();
     this.options = options;
     this.image = `gcr.io/etcd-development/etcd:v${options.version}`;
-  }
-
-  /** @internal */
-  public get _isBuiltIn(): boolean {
-    return true;
   }
 
   public clientServices(_request: DatabaseRequest): ClientService[] {

@@ -1,10 +1,12 @@
 import { Duration } from 'cdk8s';
 import { KAFKA_AUTHORIZER, KAFKA_NAMING } from './databases';
+import { KAFKA_PROFILE } from './profile';
 import * as kplus from '../../kplus';
 import { AccountSupport, ApplicationDatabase } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
 import { DatabaseRequest } from '../../model/contract/database-request';
 import { DatabaseTask } from '../../model/contract/database-task';
+import { EngineProfile } from '../../model/contract/engine-profile';
 import { PINNED } from '../../scripts/pinned-scripts';
 import { script } from '../../scripts/script';
 import { QueueEngine } from '../../toolkit/base/queue-engine';
@@ -121,9 +123,8 @@ export class Kafka extends QueueEngine {
     return [{ name: 'client', port: CLIENT_PORT }];
   }
 
-  /** @internal */
-  public get _requiresCredentials(): boolean {
-    return this.databases.length > 0;
+  public get profile(): EngineProfile {
+    return { ...KAFKA_PROFILE, requiresCredentials: this.databases.length > 0 };
   }
 
   public addTo(workload: StatefulWorkload, request: DatabaseRequest): void {

@@ -25,6 +25,7 @@ import { StatefulWorkload } from '../../workload/stateful-workload';
 import { MARIADB_NAMING, mysqlSettings } from '../mysql/databases';
 import { MARIADB_DIALECT } from '../mysql/dialects';
 import { MariadbOptions } from '../mysql/mariadb-options';
+import { MARIADB_PROFILE } from '../mysql/profile';
 import {
   addMysqlExporter,
   backupScript,
@@ -50,6 +51,7 @@ const PORT = clientPorts('mariadb').client;
  */
 export class Mariadb extends SharedEngine {
   public readonly applicationName = 'mariadb';
+  public readonly profile = MARIADB_PROFILE;
   public readonly image: string;
   public readonly readinessModel = ReadinessModel.MAJORITY;
   /** If it is killed earlier, the server recovers at its next start. */
@@ -108,11 +110,6 @@ export class Mariadb extends SharedEngine {
     server.mount(ACCOUNTS, accountsVolume(workload, request, ['password'], ['replicas']), { readOnly: true });
     // A server that shuts down leaves the cluster, whose majority shrinks with it.
     workload.metadata.addAnnotation(LEAVING_ANNOTATION, 'any');
-  }
-
-  /** @internal */
-  public get _hasMultiTargetExporter(): boolean {
-    return true;
   }
 
   /** @internal */

@@ -1,4 +1,5 @@
 import { Duration } from 'cdk8s';
+import { MONGODB_PROFILE } from './profile';
 import { cacheSize, oplogSize } from './sizes';
 import { LEAVING_ANNOTATION } from '../../../manifest/annotations';
 import * as kplus from '../../kplus';
@@ -84,6 +85,7 @@ export interface MongodbOptions {
  */
 export class Mongodb extends SharedEngine {
   public readonly applicationName = 'mongodb';
+  public readonly profile = MONGODB_PROFILE;
   public readonly image: string;
   /** A new server copies the data of the primary, which needs a majority. The first start needs all servers. */
   public readonly readinessModel = ReadinessModel.MAJORITY;

@@ -2,6 +2,7 @@ import { Duration } from 'cdk8s';
 import { MARIADB_NAMING, MYSQL_NAMING, mysqlSettings } from './databases';
 import { Dialect, MARIADB_DIALECT, MARIADB_REPLICA, MYSQL_DIALECT, mysqlReplica, ReplicaDialect } from './dialects';
 import type { MariadbOptions } from './mariadb-options';
+import { MARIADB_PROFILE, MYSQL_PROFILE } from './profile';
 import {
   addMysqlExporter,
   backupScript,
@@ -21,6 +22,7 @@ import { AccountSupport, Naming } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
 import { DatabaseRequest } from '../../model/contract/database-request';
 import { DatabaseTask } from '../../model/contract/database-task';
+import { EngineProfile } from '../../model/contract/engine-profile';
 import { Defaults, hasDefaults } from '../../model/options/defaults';
 import { PINNED, REPLICAS_FILE, SCRIPTS } from '../../scripts/pinned-scripts';
 import { script } from '../../scripts/script';
@@ -98,6 +100,7 @@ const PRODUCTS: { readonly [name in 'mariadb' | 'mysql']: Product } = {
  */
 export class AsynchronousMysql extends SharedEngine {
   public readonly applicationName: string;
+  public readonly profile: EngineProfile;
   public readonly image: string;
   public readonly readinessModel = ReadinessModel.ORDINAL_0;
   /** If it is killed earlier, the server recovers at its next start. */
@@ -111,6 +114,7 @@ export class AsynchronousMysql extends SharedEngine {
   constructor(name: keyof typeof PRODUCTS, options: MariadbOptions) {
     super(options.databases);
     this.applicationName = name;
+    this.profile = name === 'mysql' ? MYSQL_PROFILE : MARIADB_PROFILE;
     this.product = PRODUCTS[name];
     this.options = options;
     this.image = `${name}:${options.version}`;
@@ -169,11 +173,6 @@ export class AsynchronousMysql extends SharedEngine {
       ...probes(alive, hasReplicas ? ready : script('mysql/asynchronous-ready-alone.sh', { admin })),
     });
     server.mount(ACCOUNTS, accountsVolume(workload, request, keys, ['replicas']), { readOnly: true });
-  }
-
-  /** @internal */
-  public get _hasMultiTargetExporter(): boolean {
-    return true;
   }
 
   /** @internal */

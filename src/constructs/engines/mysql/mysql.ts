@@ -2,6 +2,7 @@ import { Duration } from 'cdk8s';
 import { MYSQL_NAMING, mysqlSettings } from './databases';
 import { MYSQL_DIALECT } from './dialects';
 import { caches, smallBuffers, transactionLimit } from './group-memory';
+import { MYSQL_PROFILE } from './profile';
 import {
   addMysqlExporter,
   backupScript,
@@ -131,6 +132,7 @@ export interface MysqlOptions {
  */
 export class Mysql extends SharedEngine {
   public readonly applicationName = 'mysql';
+  public readonly profile = MYSQL_PROFILE;
   public readonly image: string;
   public readonly readinessModel = ReadinessModel.MAJORITY;
   /** If it is killed earlier, the server recovers at its next start. */
@@ -210,11 +212,6 @@ export class Mysql extends SharedEngine {
         securityContext: UNPRIVILEGED,
       })
       .mount(SCRIPTS, files.volume, { readOnly: true });
-  }
-
-  /** @internal */
-  public get _hasMultiTargetExporter(): boolean {
-    return true;
   }
 
   /** @internal */

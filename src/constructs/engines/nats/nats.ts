@@ -1,11 +1,13 @@
 import { Duration } from 'cdk8s';
+import { IConstruct } from 'constructs';
 import { NATS_NAMING, natsAccounts, natsVariables } from './databases';
+import { NATS_PROFILE } from './profile';
 import * as kplus from '../../kplus';
 import { AccountSupport, ApplicationDatabase } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
 import { DatabaseRequest } from '../../model/contract/database-request';
 import { DatabaseTask } from '../../model/contract/database-task';
-import { Driver } from '../../model/options/connect-options';
+import { ConnectOptions, Driver } from '../../model/options/connect-options';
 import { Defaults, hasDefaults } from '../../model/options/defaults';
 import { script } from '../../scripts/script';
 import { QueueEngine } from '../../toolkit/base/queue-engine';
@@ -96,6 +98,7 @@ export interface NatsOptions {
  */
 export class Nats extends QueueEngine {
   public readonly applicationName = 'nats';
+  public readonly profile = NATS_PROFILE;
   public readonly image: string;
   public readonly readinessModel = ReadinessModel.MAJORITY;
   /** In lame duck mode, the server hands over its streams and disconnects its clients within 30 seconds. */
@@ -112,6 +115,16 @@ export class Nats extends QueueEngine {
     super(options.databases);
     this.options = options;
     this.image = `nats:${options.version}`;
+  }
+
+  public checkDriver(where: IConstruct, { url }: ConnectOptions): void {
+    if (url === undefined) return;
+    warn(
+      where,
+      `the Node clients of NATS ignore the login in ${url}`,
+      'with the URL alone, they get Authorization Violation',
+      'Leave url out, and pass NATS_URL, NATS_USER and NATS_PASSWORD to the client as servers, user and pass',
+    );
   }
 
   public clientServices(_request: DatabaseRequest): ClientService[] {

@@ -1,5 +1,6 @@
 import { Duration } from 'cdk8s';
 import { RABBITMQ_NAMING } from './databases';
+import { RABBITMQ_PROFILE } from './profile';
 import * as kplus from '../../kplus';
 import { AccountSupport, ApplicationDatabase } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
@@ -74,6 +75,7 @@ export interface RabbitmqOptions {
  */
 export class Rabbitmq extends QueueEngine {
   public readonly applicationName = 'rabbitmq';
+  public readonly profile = RABBITMQ_PROFILE;
   public readonly image: string;
   /** At its start, a server waits for the servers that ran when it stopped. */
   public readonly readinessModel = ReadinessModel.PEERS_OF_LAST_RUN;

@@ -1,11 +1,13 @@
 import { ApiObject, Duration, JsonPatch } from 'cdk8s';
 import { mountRepositories, repositorySetting, snapshotTask } from './backup';
 import { EXPORTER, searchNaming, SearchSecurity, searchStartFiles } from './databases';
+import { SEARCH_PROFILE } from './profile';
 import * as kplus from '../../kplus';
 import { ApplicationDatabase } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
 import { DatabaseRequest } from '../../model/contract/database-request';
 import { DatabaseTask } from '../../model/contract/database-task';
+import { EngineProfile } from '../../model/contract/engine-profile';
 import { PINNED, pinScripts } from '../../scripts/pinned-scripts';
 import { script, ScriptPath } from '../../scripts/script';
 import { SharedEngine } from '../../toolkit/base/shared-engine';
@@ -157,10 +159,9 @@ export class Search extends SharedEngine {
     return [{ name: 'client', port: PORT }];
   }
 
-  /** @internal */
-  public get _requiresCredentials(): boolean {
+  public get profile(): EngineProfile {
     const [setting, value] = this.product.open;
-    return String(this.options.configuration?.[setting]) !== value;
+    return { ...SEARCH_PROFILE, requiresCredentials: String(this.options.configuration?.[setting]) !== value };
   }
 
   public addTo(workload: StatefulWorkload, request: DatabaseRequest): void {
@@ -321,7 +322,7 @@ export class Search extends SharedEngine {
       name,
       open: [setting, value],
     } = this.product;
-    const isOpen = !this._requiresCredentials;
+    const isOpen = !this.profile.requiresCredentials;
     if (isOpen && (credentials || tls || this.databases.length > 0)) {
       refuse(
         workload,

@@ -3,12 +3,14 @@ import { valkeyAccounts } from './accounts';
 import { withCacheOptions } from './cache';
 import { addMember, addStandalone, IMAGE, LINES_FILE, PORT, SENTINEL_PORT } from './containers';
 import { memorySettings } from './memory';
+import { VALKEY_PROFILE } from './profile';
 import { addProxy, PROXY_PORT } from './proxy';
 import * as kplus from '../../kplus';
 import { AccountSupport, ApplicationDatabase } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
 import { DatabaseRequest } from '../../model/contract/database-request';
 import { DatabaseTask } from '../../model/contract/database-task';
+import { EngineProfile } from '../../model/contract/engine-profile';
 import { Defaults, hasDefaults } from '../../model/options/defaults';
 import { script } from '../../scripts/script';
 import { SharedEngine } from '../../toolkit/base/shared-engine';
@@ -193,9 +195,8 @@ export class Valkey extends SharedEngine {
     if (this.hasProxy(request)) addProxy(workload, this.options.proxyImage);
   }
 
-  /** @internal */
-  public get _requiresCredentials(): boolean {
-    return this.options.authentication ?? true;
+  public get profile(): EngineProfile {
+    return { ...VALKEY_PROFILE, requiresCredentials: this.options.authentication ?? true };
   }
 
   /** @internal */
@@ -209,11 +210,6 @@ export class Valkey extends SharedEngine {
     const lines = [...Object.entries(configuration).map((entry) => entry.join(' ')), ...configurationLines];
     const has = (pattern: RegExp): boolean => lines.some((line) => pattern.test(line));
     return has(/^maxmemory-policy +allkeys-/) || (has(/^appendonly +no/) && has(/^save[ "']*$/));
-  }
-
-  /** @internal */
-  public get _hasMultiTargetExporter(): boolean {
-    return true;
   }
 
   /** @internal */

@@ -1,11 +1,12 @@
 import { Duration, Size } from 'cdk8s';
+import { ZOOKEEPER_PROFILE } from './profile';
 import * as kplus from '../../kplus';
-import { DatabaseEngine } from '../../model/contract/database-engine';
 import { DatabaseRequest } from '../../model/contract/database-request';
 import { DatabaseTask } from '../../model/contract/database-task';
 import { Defaults, hasDefaults } from '../../model/options/defaults';
 import { PINNED, pinScripts, SCRIPTS } from '../../scripts/pinned-scripts';
 import { script } from '../../scripts/script';
+import { BuiltInEngine } from '../../toolkit/base/built-in-engine';
 import { clientPorts, memberPorts, officialImage } from '../../toolkit/images/official-image';
 import { checkTag } from '../../toolkit/images/release';
 import { configuration } from '../../toolkit/server/configuration';
@@ -71,8 +72,9 @@ export interface ZookeeperOptions {
  *
  * @see https://github.com/31z4/zookeeper-docker
  */
-export class Zookeeper extends DatabaseEngine {
+export class Zookeeper extends BuiltInEngine {
   public readonly applicationName = 'zookeeper';
+  public readonly profile = ZOOKEEPER_PROFILE;
   public readonly image: string;
   /** Without a majority, a server is ready when it answers `ruok`. With `srvr` alone, the model would be `MAJORITY`. */
   public readonly readinessModel = ReadinessModel.SELF;
@@ -90,11 +92,6 @@ export class Zookeeper extends DatabaseEngine {
     this.image = `zookeeper:${options.version ?? '3.9'}`;
     // Before 3.9, the port for clients keeps its first certificate.
     this.reloadsCertificates = !/^3\.[0-8]\b/.test(options.version ?? '');
-  }
-
-  /** @internal */
-  public get _isBuiltIn(): boolean {
-    return true;
   }
 
   public clientServices(request: DatabaseRequest): ClientService[] {

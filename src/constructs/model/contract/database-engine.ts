@@ -37,7 +37,7 @@ export abstract class DatabaseEngine {
   public abstract readonly securityContext: kplus.PodSecurityContextProps;
 
   /**
-   * Whether the servers answer only while a majority of them runs. If so, their number has to be odd, and a disruption
+   * Whether the servers answer only while a majority of them runs. If so, their number has to be odd, and a
    * PodDisruptionBudget keeps node drains from stopping the majority.
    */
   public readonly needsMajority: boolean = false;
@@ -195,29 +195,6 @@ export abstract class DatabaseEngine {
 
   /** @internal */
   public get _isBuiltIn(): boolean {
-    return false;
-  }
-
-  /**
-   * Whether the engine refuses a database without `credentials`.
-   *
-   * @internal
-   */
-  public get _requiresCredentials(): boolean {
-    return false;
-  }
-
-  /**
-   * Whether its exporter connects to any target that a request names: https://prometheus.io/docs/guides/multi-target-exporter/
-   *
-   * @internal
-   */
-  public get _hasMultiTargetExporter(): boolean {
-    return false;
-  }
-
-  /** @internal */
-  public get _hasPatroni(): boolean {
     return false;
   }
 

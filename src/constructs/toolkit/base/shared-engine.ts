@@ -1,14 +1,14 @@
+import { BuiltInEngine } from './built-in-engine';
 import * as kplus from '../../kplus';
 import { ApplicationDatabase } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
-import { DatabaseEngine } from '../../model/contract/database-engine';
 import { DatabaseRequest } from '../../model/contract/database-request';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 import { declaredDatabase, userOf } from '../logins/application-databases';
 import { environmentOf } from '../logins/variables';
 
 /** An engine that gives each application a database and a login of its own. */
-export abstract class SharedEngine extends DatabaseEngine {
+export abstract class SharedEngine extends BuiltInEngine {
   protected readonly databases: readonly ApplicationDatabase[];
 
   constructor(databases: readonly ApplicationDatabase[] = []) {
@@ -18,16 +18,6 @@ export abstract class SharedEngine extends DatabaseEngine {
 
   /** The variables and the URL with which a client connects. */
   public abstract clientSettings(workload: StatefulWorkload, request: DatabaseRequest, client: Client): ClientSettings;
-
-  /** @internal */
-  public get _isBuiltIn(): boolean {
-    return true;
-  }
-
-  /** @internal */
-  public get _requiresCredentials(): boolean {
-    return true;
-  }
 
   /** @internal */
   public _databases(): readonly ApplicationDatabase[] {

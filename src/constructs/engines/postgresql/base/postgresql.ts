@@ -1,4 +1,5 @@
 import { Duration, Size } from 'cdk8s';
+import { POSTGRESQL_PROFILE } from './profile';
 import { LOCAL_SUPERUSER_ANNOTATION } from '../../../../manifest/annotations';
 import * as kplus from '../../../kplus';
 import { AccountSupport } from '../../../model/contract/account-support';
@@ -73,6 +74,7 @@ const IGNORED_FOLDER = '/docker-entrypoint-initdb.d';
  */
 export abstract class Postgresql extends SharedEngine {
   public readonly applicationName = 'postgresql';
+  public readonly profile = POSTGRESQL_PROFILE;
   public readonly image: string;
   /** Standbys copy ordinal 0, the primary. */
   public readonly readinessModel: ReadinessModel = ReadinessModel.ORDINAL_0;
@@ -233,11 +235,6 @@ export abstract class Postgresql extends SharedEngine {
   }
 
   /** @internal */
-  public get _hasMultiTargetExporter(): boolean {
-    return true;
-  }
-
-  /** @internal */
   public _accountSupport(workload: StatefulWorkload, { tls }: DatabaseRequest): AccountSupport {
     return postgresqlAccounts(workload, tls !== undefined, this.databases);
   }
@@ -269,7 +266,7 @@ export abstract class Postgresql extends SharedEngine {
   }
 
   protected continuousBackups(workload: StatefulWorkload, request: DatabaseRequest): ContinuousBackups | undefined {
-    return this._hasPatroni ? ContinuousBackups.of(workload, request) : undefined;
+    return this.profile.backups.method === 'continuous' ? ContinuousBackups.of(workload, request) : undefined;
   }
 
   /** The files of the ConfigMap that say who may log in. */

@@ -1,5 +1,6 @@
 import { ApiObject, Duration, JsonPatch } from 'cdk8s';
 import { allowPatroni } from './patroni-rights';
+import { confinePatroniToken } from './patroni-token';
 import {
   CERTIFICATES_VOLUME,
   LEAVING_ANNOTATION,
@@ -20,6 +21,7 @@ import { ReadinessModel } from '../../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
 import { hostBasedAuthentication, Logins } from '../authentication';
 import { Postgresql } from '../base/postgresql';
+import { PATRONI_PROFILE } from '../base/profile';
 import { ContainerParts } from '../container-parts';
 import { planContinuousBackups } from '../continuous/continuous-tasks';
 import { PostgresqlFailover } from '../failover-options';
@@ -114,11 +116,8 @@ export class Patroni extends Postgresql {
   /** After all servers were lost, only the last primary or its synchronous standby can take over. */
   public readonly readinessModel: ReadinessModel = ReadinessModel.PEERS_OF_LAST_RUN;
   public readonly supportsZones: boolean = true;
-
-  /** @internal */
-  public get _hasPatroni(): boolean {
-    return true;
-  }
+  public readonly profile = PATRONI_PROFILE;
+  public readonly finishPods = confinePatroniToken;
 
   /** @internal */
   public _continuousTasks(workload: StatefulWorkload, request: DatabaseRequest): TaskPlan[] {

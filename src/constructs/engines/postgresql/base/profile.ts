@@ -1,0 +1,49 @@
+import { BY_POD, EngineProfile, MAX_LAG_SECONDS, Series, Signals } from '../../../model/contract/engine-profile';
+import { Driver } from '../../../model/options/connect-options';
+import { script } from '../../../scripts/script';
+import { ALERT_SESSION } from '../continuous/continuous-backups';
+import { PORT } from '../paths';
+
+/** prometheus-community/postgres_exporter: collector/pg_replication.go, pg_stat_database.go and queries.go */
+function signals(series: Series): Signals {
+  const isStandby = series('pg_replication_is_replica');
+  const bytesBehind = series('pg_stat_replication_pg_wal_lsn_diff');
+  const backends = `sum ${BY_POD} (${series('pg_stat_database_numbackends')})`;
+  const standbys = `count by (namespace) (${isStandby} == 1)`;
+  const lag = [
+    `${series('pg_replication_lag_seconds')} > ${MAX_LAG_SECONDS}`,
+    // A standby reports no lag if it has replayed all that it has received.
+    `${bytesBehind} > 2^30`,
+    `(${standbys} unless ${standbys} <= count by (namespace) (${bytesBehind}))`,
+  ];
+  const sessions = series('pg_stat_activity_count', `application_name="${ALERT_SESSION}"`);
+  return {
+    primary: `${isStandby} == 0`,
+    lag: lag.join(' or '),
+    connections: `${backends} / max ${BY_POD} (${series('pg_settings_max_connections')})`,
+    // The state of the session is a label, too.
+    unrestorable: `sum by (namespace) (${sessions}) > 0`,
+    failure: {
+      alert: 'DatabaseArchiveFails',
+      expr: `increase(${series('pg_stat_archiver_failed_count')}[5m]) > 0`,
+      summary: 'the archive takes no files, so the WAL fills the volume',
+    },
+  };
+}
+
+const importer = { text: () => script('imports/postgresql.sh'), port: PORT };
+
+export const POSTGRESQL_PROFILE: EngineProfile = {
+  requiresCredentials: true,
+  server: { memory: 256, awaitsLostData: false, restartsForCertificate: false },
+  clients: { drivers: [Driver.NODE, Driver.PRISMA, Driver.JDBC], hasPooler: true },
+  backups: { method: 'dumps', locksTables: true },
+  restore: { checksFirst: true, isInMemory: false, importer },
+  exporter: { isMultiTarget: true, signals },
+};
+
+export const PATRONI_PROFILE: EngineProfile = {
+  ...POSTGRESQL_PROFILE,
+  server: { ...POSTGRESQL_PROFILE.server, awaitsLostData: true },
+  backups: { ...POSTGRESQL_PROFILE.backups, method: 'continuous' },
+};

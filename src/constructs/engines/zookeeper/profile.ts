@@ -1,0 +1,16 @@
+import { EngineProfile, Series, Signals } from '../../model/contract/engine-profile';
+
+/** Only a leader has this gauge: LeaderZooKeeperServer.registerMetrics. */
+const signals = (series: Series, replicas: number): Signals => ({
+  primary: series('synced_followers'),
+  lag: `${series('synced_followers')} < ${replicas - 1}`,
+});
+
+export const ZOOKEEPER_PROFILE: EngineProfile = {
+  requiresCredentials: false,
+  server: { memory: 512, awaitsLostData: false, restartsForCertificate: false },
+  clients: { drivers: [], hasPooler: false },
+  backups: { method: 'dumps', locksTables: false },
+  restore: { checksFirst: false, isInMemory: false, importer: undefined },
+  exporter: { isMultiTarget: false, signals },
+};

@@ -1,0 +1,64 @@
+import { Driver } from '../options/connect-options';
+
+/** The facts that the features need of an engine. All fields are required, so that a new engine has to answer each. */
+export interface EngineProfile {
+  /** Whether it refuses a database without `credentials`. */
+  readonly requiresCredentials: boolean;
+  readonly server: {
+    /** The default request, in MiB. */
+    readonly memory: number;
+    /** Whether state outside of the volumes keeps it from starting empty, as Patroni's ConfigMaps do. */
+    readonly awaitsLostData: boolean;
+    /** Whether it restarts itself for a renewed certificate, and may put that off. */
+    readonly restartsForCertificate: boolean;
+  };
+  /** `drivers` are those that have run against it: test/application/drivers.suite.ts. */
+  readonly clients: { readonly drivers: readonly Driver[]; readonly hasPooler: boolean };
+  readonly backups: {
+    /** For a bucket. The servers themselves write `snapshots` to a shared PVC, and `continuous` backups to the bucket. */
+    readonly method: 'none' | 'dumps' | 'snapshots' | 'continuous';
+    /** Whether a migration would wait for a dump. */
+    readonly locksTables: boolean;
+  };
+  readonly restore: {
+    /** Whether its script follows toolkit/dumps/restore-steps.sh, and so can look at the database without a file. */
+    readonly checksFirst: boolean;
+    /** Whether it loads all data into its own pod. */
+    readonly isInMemory: boolean;
+    /** The script that imports a dump or a server, and the default port of such a server. */
+    readonly importer: { readonly text: () => string; readonly port: number } | undefined;
+  };
+  readonly exporter: {
+    /** Whether it connects to any target that a request names: https://prometheus.io/docs/guides/multi-target-exporter/ */
+    readonly isMultiTarget: boolean;
+    readonly signals: (series: Series, replicas: number) => Signals;
+  };
+}
+
+/** Selects a series of all servers of the database. */
+export type Series = (name: string, matchers?: string) => string;
+
+/** The signs of trouble in the metrics, as PromQL. An engine lacks those that it has no series for. */
+export interface Signals {
+  /** Has a sample while the database can take writes. */
+  readonly primary?: string;
+  /** Has a sample while a replica lags, or does not replicate. */
+  readonly lag?: string;
+  /** The share of its connections that each server uses. */
+  readonly connections?: string;
+  /** Has a sample while continuous backups could not be restored. */
+  readonly unrestorable?: string;
+  /** An alert for a failure that leaves all pods ready. */
+  readonly failure?: Omit<Alert, 'for'>;
+}
+
+export interface Alert {
+  readonly alert: string;
+  readonly expr: string;
+  readonly for: string;
+  readonly summary: string;
+  readonly isCritical?: boolean;
+}
+
+export const MAX_LAG_SECONDS = 60;
+export const BY_POD = 'by (namespace, pod)';
