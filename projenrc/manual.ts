@@ -6,6 +6,7 @@ import { MATURITY_HEADINGS, maturityRows } from './engine-maturity';
 import { type Files, read } from './files';
 import { markdownTable } from './markdown-table';
 import { COMMANDS, type Invocation } from '../src/cli/commands';
+import { featuresBetween } from '../src/defaults/features';
 import { GUARANTEES } from '../src/prove';
 import { GUARANTEES as EXPLORED } from '../src/prove/question/guarantees';
 import { SCENARIOS } from '../src/prove/question/scenarios';
@@ -16,6 +17,7 @@ type Row = readonly string[];
 
 const COMMAND_LINE = 'docs/reference/command-line.md';
 const CONNECT = 'docs/how-to/connect-an-application.md';
+const DEFAULTS = 'docs/how-to/earlier-defaults.md';
 const ENGINES = 'docs/reference/engines.md';
 const REFUSAL_PAGE = 'docs/reference/refusals.md';
 const RULES = 'docs/reference/guarantees/README.md';
@@ -101,12 +103,20 @@ function refusalSection({ id, problem, steps }: Refusal): string {
   return [`## ${id}`, '', problem, '', ...items].join('\n').replace(VARIABLE, placeholderFor);
 }
 
+const defaultsTable = (from: string, to: string): string =>
+  markdownTable(
+    ['subject', 'before', code(`Defaults.V${to.replace('.', '_')}`)],
+    featuresBetween(from, to).flatMap(({ manual }) => manual),
+  );
+
 const TABLES: Readonly<Record<string, () => string>> = {
   commands: commandsTable,
   options: optionsTables,
   settings: settingsTable,
   scenarios: scenariosTable,
   rules: rulesTable,
+  defaults13: () => defaultsTable('1.2', '1.3'),
+  defaults14: () => defaultsTable('1.3', '1.4'),
   refusals: () => REFUSALS.map(refusalSection).join('\n\n'),
   drivers: () => markdownTable(DRIVER_COLUMNS, driverRows()),
   features: () => markdownTable(['engine', ...FEATURE_HEADINGS], featureRows()),
@@ -116,7 +126,7 @@ const TABLES: Readonly<Record<string, () => string>> = {
 /** The pages, with the present table between each `<!-- generated: NAME -->` and the next `<!-- end -->`. */
 export const manualPages = (): Files =>
   Object.fromEntries(
-    [COMMAND_LINE, CONNECT, ENGINES, REFUSAL_PAGE, RULES, STATUS].map((path) => [
+    [COMMAND_LINE, CONNECT, DEFAULTS, ENGINES, REFUSAL_PAGE, RULES, STATUS].map((path) => [
       path,
       read(path).replace(
         /(<!-- generated: (\w+) -->)[^]*?(<!-- end -->)/g,

@@ -10,12 +10,12 @@ import {
   sources,
   userPasswords,
 } from './declarations';
+import { isOn } from '../../defaults/features';
 import { keepCertificatesForPatches } from '../compat/patched-certificates';
 import * as kplus from '../kplus';
 import { AccountSupport } from '../model/contract/account-support';
 import { SecretKey } from '../model/contract/client';
 import { ACCOUNTS_ROLE, accountsName, currentJobKey, poolerSecretName, taskLabels } from '../model/names';
-import { Defaults, hasDefaults } from '../model/options/defaults';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { pullSecretNames } from '../pods/pull-secrets';
 import { Metadata, plainObject } from '../render/plain-object';
@@ -229,7 +229,7 @@ export class AccountsDeployment extends kplus.AbstractPod {
       written.push(name);
     }
     // Without the right to watch, the script polls.
-    const reading = hasDefaults(this.props, Defaults.V1_3) ? ['get', 'watch'] : ['get'];
+    const reading = isOn(this.props, 'watchedSecrets') ? ['get', 'watch'] : ['get'];
     const rights = [{ resources: ['secrets'], verbs: [...reading, 'create', 'patch'], resourceNames: written }];
     // An empty list of names would allow all.
     if (read.length > 0) rights.push({ resources: ['secrets'], verbs: reading, resourceNames: read });

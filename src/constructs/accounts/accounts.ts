@@ -12,6 +12,7 @@ import {
   requireSoleUse,
 } from './engine-features';
 import { SharedLogins } from './shared-logins';
+import { isOn } from '../../defaults/features';
 import { CREDENTIALS_ANNOTATION, DATABASES_ANNOTATION } from '../../manifest/annotations';
 import { hasRestoreJob } from '../backup/dump-jobs';
 import { DatabaseConnections } from '../connections/database-connections';
@@ -23,7 +24,6 @@ import { ACCOUNTS_ROLE, accountsName } from '../model/names';
 import { Access } from '../model/options/access';
 import { LogicalDatabaseOptions, PasswordOptions } from '../model/options/accounts-options';
 import { BoundSecret, Credentials } from '../model/options/credentials';
-import { Defaults, hasDefaults } from '../model/options/defaults';
 import { RoleAttribute } from '../model/options/role-attribute';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { DatabasePods } from '../pods/database-pods';
@@ -76,8 +76,8 @@ export class Accounts extends Construct implements Declarations {
     super(servers, 'Accounts');
     this.setName = workload.name;
     this.hasRestore = hasRestoreJob(props);
-    this.hasOwnerDefaults = hasDefaults(props, Defaults.V1_3);
-    this.reservesConnections = hasDefaults(props, Defaults.V1_4);
+    this.hasOwnerDefaults = isOn(props, 'ownerPrivileges');
+    this.reservesConnections = isOn(props, 'postgresqlReservedConnections');
     const credentials = credentialsOf(servers, props);
     this.credentials = credentials && this.bind(credentials, 'credentials', this.credentialKeys);
     workload._accountSources = () => this.sourcesOfServers();
@@ -158,7 +158,7 @@ export class Accounts extends Construct implements Declarations {
       );
     }
     const owner = this.ownerFor(name, options);
-    const isWholeServer = options.wholeServer ?? (hasPrefixes && this.hasOwnerDefaults && !isOfEngine);
+    const isWholeServer = options.wholeServer ?? (hasPrefixes && isOn(this.props, 'wholeServer') && !isOfEngine);
     const database: DeclaredDatabase = { name, owner, extensions: new Map(), isOfEngine, isWholeServer };
     this.grant(owner, name, Access.OWNER);
     this.addAttributes(owner, options.attributes);

@@ -2,11 +2,11 @@
 import { Cron, Duration } from 'cdk8s';
 import { bucketTransfer } from './bucket-transfer';
 import { BACKUPS, mountDumps } from './dump-volume';
+import { isOn } from '../../defaults/features';
 import { transfer } from '../compat/object-store';
 import * as kplus from '../kplus';
 import { TaskPlan, Transfer } from '../model/contract/task-plan';
 import { Backups, VerifyOptions } from '../model/options/backups';
-import { Defaults, hasDefaults } from '../model/options/defaults';
 import { BackupOptions } from '../model/options/deprecated-backups';
 import { Servers } from '../model/servers';
 import { script } from '../scripts/script';
@@ -26,7 +26,7 @@ const KEEP_ALL = '1000000';
 export function planBackups(servers: Servers, backup: BackupOptions, suspend: boolean): TaskPlan[] {
   const { scope, workload, props, request } = servers;
   const { claim, keep = 7, objectStore, resources, scheduling, schedule, verify } = backup;
-  const timeout = backup.timeout ?? (hasDefaults(props, Defaults.V1_3) ? TIMEOUT : undefined);
+  const timeout = backup.timeout ?? (isOn(props, 'backupTimeout') ? TIMEOUT : undefined);
   const dump = planDump(servers, String(keep));
   requireWhole(scope, 'backup.keep', keep, 1);
   requireSeconds(scope, 'backup.timeout', timeout);
@@ -48,7 +48,7 @@ export function planBackups(servers: Servers, backup: BackupOptions, suspend: bo
     const plan = planVerification(servers, verify, download ? { download } : { claim });
     plans.push({ ...plan, scheduling, timeout: timeout ?? TIMEOUT, schedule: { cron: verify.schedule, suspend } });
   }
-  if (archive && hasDefaults(props, Defaults.V1_3)) {
+  if (archive && isOn(props, 'archiveUploads')) {
     plans.push({
       role: 'archive',
       variables: { NAME: workload.name, ARCHIVE: variables.ARCHIVE },

@@ -3,10 +3,10 @@ import { bucketTransfer } from './bucket-transfer';
 import { ImportSpec, isImport, RestoreSpec } from './dump-jobs';
 import { BACKUPS, mountDumps } from './dump-volume';
 import { planImport } from './import-plan';
+import { isOn } from '../../defaults/features';
 import { INITIAL_DATA_VARIABLE } from '../../manifest/annotations';
 import * as kplus from '../kplus';
 import { TaskPlan, Transfer } from '../model/contract/task-plan';
-import { Defaults, hasDefaults } from '../model/options/defaults';
 import { InitialDataSpec } from '../model/options/initial-data';
 import { Servers } from '../model/servers';
 import { script } from '../scripts/script';
@@ -71,7 +71,7 @@ function fileOf(spec: ImportSpec | RestoreSpec): string {
 }
 
 export function restoreResources({ profile, request }: Servers): kplus.ContainerResources | undefined {
-  return profile.restore.isInMemory && hasDefaults(request, Defaults.V1_4) ? request.resources : undefined;
+  return profile.restore.isInMemory && isOn(request, 'inMemoryRestore') ? request.resources : undefined;
 }
 
 /** For a restore without a file. Only the scripts of this library know how to find the newest backup. */

@@ -4,8 +4,9 @@
  */
 import { ApiObject, JsonPatch } from 'cdk8s';
 import { applyByEitherIndex, type Variable } from './variable-indexes';
+import { isOn } from '../../defaults/features';
 import * as kplus from '../kplus';
-import { Defaults, hasDefaults } from '../model/options/defaults';
+import { Defaults } from '../model/options/defaults';
 import { editRendered, overridePatching } from '../render/overrides';
 import { containersOf, requirePod } from '../render/workloads';
 import { isAddedLater } from '../workload/container-parts';
@@ -29,7 +30,7 @@ export function keepVariablePatches(pod: kplus.AbstractPod, props: { readonly de
       const own = [...pod.initContainers, ...pod.containers].find((container) => container.name === name);
       later.set(name, structuredClone(env.filter((variable) => isAddedLater(own?.env.variables[variable.name]))));
     }
-    const patched = hasDefaults(props, Defaults.V1_4) ? undefined : applyByEitherIndex(pod, json, patches, listsIn);
+    const patched = isOn(props, 'presentVariableIndexes') ? undefined : applyByEitherIndex(pod, json, patches, listsIn);
     try {
       return patched ?? JsonPatch.apply(json, ...patches);
     } catch (error) {

@@ -1,6 +1,6 @@
 import { IConstruct } from 'constructs';
+import { isOn } from '../../defaults/features';
 import { PoolerOptions, PoolMode } from '../model/options/connect-options';
-import { Defaults, hasDefaults } from '../model/options/defaults';
 import { Servers } from '../model/servers';
 import { clientPorts } from '../toolkit/images/official-image';
 import { refuse } from '../validation/refuse';
@@ -66,7 +66,7 @@ export function poolerSettings(where: IConstruct, { workload, request }: Servers
       refuse(where, `parameters has ${name}`, 'the pod and the Service of the pooler rely on it', 'Leave it out');
     }
   }
-  const defaults = hasDefaults(request, Defaults.V1_3) ? { ...DEFAULTS, ...IGNORED_LIMITS } : DEFAULTS;
+  const defaults = isOn(request, 'clientTimeouts') ? { ...DEFAULTS, ...IGNORED_LIMITS } : DEFAULTS;
   const settings = { ...FIXED, pool_mode: mode, ...defaults, ...(request.tls && ENCRYPTED), ...parameters };
   return [
     '[databases]',

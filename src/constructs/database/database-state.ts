@@ -1,7 +1,7 @@
 import { Construct } from 'constructs';
 import { completeProps } from './default-props';
 import { createParts, DatabaseParts, PartsOptions } from './parts';
-import { Defaults, hasDefaults } from '../model/options/defaults';
+import { isOn } from '../../defaults/features';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { watchChildren } from '../render/overrides';
 import { refuse } from '../validation/refuse';
@@ -19,7 +19,7 @@ export class DatabaseState {
     props: StatefulDatabaseProps,
     certificateNames: string[],
   ) {
-    const isClosedByDefault = props.clients === undefined && hasDefaults(props, Defaults.V1_4);
+    const isClosedByDefault = props.clients === undefined && isOn(props, 'closedNetwork');
     this.options = { name: props.name ?? id.toLowerCase(), certificateNames, isClosedByDefault };
     this.parts = createParts(scope, completeProps(scope, props), this.options);
     watchChildren(scope, () => (this.isInUse = true));

@@ -1,13 +1,13 @@
 /** The properties that `Defaults.V1_4` and a cache fill in. A program that writes them out gets the same manifests. */
 import { Cron } from 'cdk8s';
 import { IConstruct } from 'constructs';
+import { isOn } from '../../defaults/features';
 import { TIMEOUT } from '../backup/backup-plans';
 import { checkBackups } from '../backup/check-backups';
 import { checkInitialData } from '../backup/check-initial-data';
 import { profileOf } from '../engines/profile-of';
 import { Claim } from '../model/options/claim';
 import { Credentials } from '../model/options/credentials';
-import { Defaults, hasDefaults } from '../model/options/defaults';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { refuse } from '../validation/refuse';
 
@@ -19,9 +19,13 @@ export function completeProps(where: IConstruct, written: StatefulDatabaseProps)
 }
 
 function withLatestDefaults(props: StatefulDatabaseProps): StatefulDatabaseProps {
-  if (!hasDefaults(props, Defaults.V1_4)) return props;
-  const engine = props.engine._withFailover ?? props.engine;
-  return { ...props, engine, credentials: credentialsOf(props), clients: props.clients ?? [] };
+  const { clients, credentials, engine } = props;
+  return {
+    ...props,
+    engine: isOn(props, 'failover') ? (engine._withFailover ?? engine) : engine,
+    credentials: isOn(props, 'generatedCredentials') ? credentialsOf(props) : credentials,
+    clients: isOn(props, 'closedNetwork') ? (clients ?? []) : clients,
+  };
 }
 
 /** `Backups.toClaim` gives the manifests of the property that it replaces. */

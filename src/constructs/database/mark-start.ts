@@ -1,8 +1,8 @@
 import { Chart, Lazy } from 'cdk8s';
 import { startDigest } from '../../admission/start-digest';
+import { isOn } from '../../defaults/features';
 import { START_ANNOTATION } from '../../manifest/annotations';
 import * as kplus from '../kplus';
-import { Defaults, hasDefaults } from '../model/options/defaults';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { mountScripts, ScriptTexts } from '../scripts/mount-scripts';
 import { scriptsName } from '../scripts/scripts-config-map';
@@ -15,7 +15,7 @@ export function markStart(workload: StatefulWorkload, props: StatefulDatabasePro
     const maps = workload.node.findAll().filter((each): each is kplus.ConfigMap => each instanceof kplus.ConfigMap);
     const files = new Map(maps.map(({ name, data }) => [name, data]));
     const pod = JSON.parse(JSON.stringify(kplus.k8s.KubePod.manifest({ spec: workload._toPodSpec() })));
-    if (hasDefaults(props, Defaults.V1_4)) {
+    if (isOn(props, 'scriptsConfigMap')) {
       const texts: ScriptTexts = new Map();
       mountScripts(pod, scriptsName(workload.name), texts);
       files.set(scriptsName(workload.name), Object.fromEntries(texts));

@@ -1,6 +1,7 @@
 import { Construct } from 'constructs';
 import { markStart } from './mark-start';
 import { setProbeTimeouts } from './probe-timeouts';
+import { isOn } from '../../defaults/features';
 import {
   CONSTRUCT_ANNOTATION,
   DEFAULTS_ANNOTATION,
@@ -10,7 +11,6 @@ import {
 import * as kplus from '../kplus';
 import { policyFor } from '../model/contract/database-engine';
 import { DatabaseRequest } from '../model/contract/database-request';
-import { Defaults, hasDefaults } from '../model/options/defaults';
 import { Servers } from '../model/servers';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { DatabasePods } from '../pods/database-pods';
@@ -54,8 +54,8 @@ export function createServerWorkload(scope: Construct, name: string, props: Stat
   });
   workload._dataClaimName = props.claimName;
   workload.metadata.addAnnotation(ENGINE_ANNOTATION, engine.applicationName);
-  if (hasDefaults(props, Defaults.V1_3)) workload.metadata.addAnnotation(DEFAULTS_ANNOTATION, props.defaults!);
-  if (hasDefaults(props, Defaults.V1_4)) workload.metadata.addAnnotation(CONSTRUCT_ANNOTATION, scope.node.path);
+  if (isOn(props, 'defaultsAnnotation')) workload.metadata.addAnnotation(DEFAULTS_ANNOTATION, props.defaults!);
+  if (isOn(props, 'constructAnnotation')) workload.metadata.addAnnotation(CONSTRUCT_ANNOTATION, scope.node.path);
   if (engine._isBuiltIn && props.image === undefined) markStart(workload, props);
   if (engine.needsMajority) workload.metadata.addAnnotation(QUORUM_ANNOTATION, 'majority');
   return workload;

@@ -1,9 +1,9 @@
 /** A dump locks its tables. A migration would wait for it, and the application behind the migration. */
 import { ApiObject } from 'cdk8s';
 import { Migrations } from './migrations';
+import { isOn } from '../../defaults/features';
 import { hasDumps } from '../backup/dump-jobs';
 import { taskLabels } from '../model/names';
-import { Defaults, hasDefaults } from '../model/options/defaults';
 import { Servers } from '../model/servers';
 import { editRendered } from '../render/overrides';
 import { containersOf, requirePod } from '../render/workloads';
@@ -34,7 +34,7 @@ export function yieldToMigrationsOf(servers: Servers, user: string): void {
  * and which another namespace should not be able to do.
  */
 export function awaitedBackups({ servers, isElsewhere }: Migrations): string | undefined {
-  if (isElsewhere || !hasLockingBackup(servers) || !hasDefaults(servers.props, Defaults.V1_4)) return undefined;
+  if (isElsewhere || !hasLockingBackup(servers) || !isOn(servers.props, 'migrationAwaitsBackup')) return undefined;
   const labels = Object.entries(taskLabels(servers.workload, BACKUP));
   return labels.map((label) => label.join('=')).join(',');
 }

@@ -1,8 +1,8 @@
 /** The part of a migration's pod that comes from its options and from the application. */
 import { ApiObject } from 'cdk8s';
 import { MigrationRequest } from './request';
+import { isOn } from '../../defaults/features';
 import * as kplus from '../kplus';
-import { Defaults, hasDefaults } from '../model/options/defaults';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { RESTRICTED } from '../pods/helper-container';
 import { renderedWithoutEdits } from '../render/overrides';
@@ -29,7 +29,7 @@ export function ownPod(
   const containers = application ? requirePod(application).spec.containers : [];
   const model = containers.find((each) => each.image === image) ?? containers.at(0);
   if (application && model?.image !== image) warnOfOtherTag(application, containers, image);
-  const followsServers = !application && hasDefaults(props, Defaults.V1_3);
+  const followsServers = !application && isOn(props, 'podsFollowServers');
   const securityContext = followsServers ? { ...RESTRICTED, runAsNonRoot: undefined } : model?.securityContext;
   const container = {
     ...renderContainer({ name: MIGRATE, image, command, args, envVariables, resources }),

@@ -4,9 +4,9 @@ import { derivedPod, MIGRATE, MigrationPod, ownPod, sourceContainer } from './mi
 import { MIGRATION_ROLE, Migrations } from './migrations';
 import { MigrationRequest } from './request';
 import { requireMigration } from './require-migration';
+import { isOn } from '../../defaults/features';
 import { MIGRATED_VARIABLE, MIGRATION_ANNOTATION } from '../../manifest/annotations';
 import { ConnectOptions } from '../model/options/connect-options';
-import { Defaults, hasDefaults } from '../model/options/defaults';
 import { curlContainer } from '../pods/helper-container';
 import { labelFrom, shortHash } from '../render/names';
 import { editRendered, editRenderedLast } from '../render/overrides';
@@ -44,7 +44,7 @@ export class Migration {
     if (props.claim?._isEphemeral) warnOfLostTables(migrations);
     this.workloads = [...before, ...this.after];
     this.isDerived = options.image === undefined;
-    this.hasGate = this.isDerived || this.after.length > 0 || hasDefaults(props, Defaults.V1_3);
+    this.hasGate = this.isDerived || this.after.length > 0 || isOn(props, 'migrationGate');
     this.tokenVolume = this.isDerived ? 'migration-token' : TOKEN_VOLUME.name;
 
     const job = this.createJob();

@@ -1,8 +1,8 @@
 /** Objects of a database for the Prometheus operator. Each is rendered after all calls of the user. */
 import { ApiObject } from 'cdk8s';
 import { alertRules } from './alerts';
+import { isOn } from '../../defaults/features';
 import { PrometheusOptions } from '../model/options/add-on-options';
-import { Defaults, hasDefaults } from '../model/options/defaults';
 import { metadataOf, Servers } from '../model/servers';
 import { plainObject } from '../render/plain-object';
 import { refuse } from '../validation/refuse';
@@ -14,7 +14,7 @@ const METRICS_LABEL = 'cdk8s-stateful/metrics-of';
 
 /** The labels by which the ServiceMonitor selects the Service of the metrics. */
 export function metricsLabels({ props, workload }: Servers): { [key: string]: string } | undefined {
-  return hasDefaults(props, Defaults.V1_4) ? { [METRICS_LABEL]: workload.name } : undefined;
+  return isOn(props, 'metricsLabel') ? { [METRICS_LABEL]: workload.name } : undefined;
 }
 
 /** @param current gives the servers, which a later call may create anew */

@@ -5,7 +5,7 @@ import { EgressPolicies } from './egress-policies';
 import { askForNativeSidecars, joinMesh } from './meshes';
 import { pullSecretNames } from './pull-secrets';
 import { completeResources } from './resources';
-import { Defaults, hasDefaults } from '../model/options/defaults';
+import { isOn } from '../../defaults/features';
 import { Pods, SupportingPod } from '../model/pods';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { editRendered } from '../render/overrides';
@@ -37,21 +37,21 @@ export class DatabasePods implements Pods {
     const set = ApiObject.of(workload);
     const names = [...workload.initContainers, ...workload.containers].map(({ name }) => name);
     if (props.engine._isBuiltIn) reportLastLines(set, names);
-    if (!hasDefaults(props, Defaults.V1_3)) return;
+    if (!isOn(props, 'podsFollowServers')) return;
     editRendered(set, (json) => {
       const pod = requirePod(set, json);
       const own = containersOf(pod).filter(({ name }) => names.includes(name));
       for (const container of own) completeResources(container, pod, 'helper');
-      askForNativeSidecars(pod, props.kubernetes);
+      if (isOn(props, 'nativeSidecars')) askForNativeSidecars(pod, props.kubernetes);
     });
-    if (props.engine._isBuiltIn && hasDefaults(props, Defaults.V1_4)) this.sharedScripts().add(set);
+    if (props.engine._isBuiltIn && isOn(props, 'scriptsConfigMap')) this.sharedScripts().add(set);
     const files = workload.node.findAll().filter(ApiObject.isApiObject);
     for (const configMap of files.filter(({ kind }) => kind === 'ConfigMap')) this.addFiles(configMap);
   }
 
   /** @param configMap one that may have scripts beside other files */
   public addFiles(configMap: ApiObject): void {
-    if (hasDefaults(this.props, Defaults.V1_4)) showScriptsLast(configMap);
+    if (isOn(this.props, 'scriptsConfigMap')) showScriptsLast(configMap);
   }
 
   /** @param object a Deployment, Job or CronJob */
@@ -62,8 +62,8 @@ export class DatabasePods implements Pods {
     }
     // A changed Job runs again.
     const mayChange = props.engine._isBuiltIn && object.kind !== 'Job';
-    if (mayChange || hasDefaults(props, Defaults.V1_3)) reportLastLines(object);
-    if (!hasDefaults(props, Defaults.V1_3)) return;
+    if (mayChange || isOn(props, 'jobLogsInStatus')) reportLastLines(object);
+    if (!isOn(props, 'podsFollowServers')) return;
     const work = object.kind === 'Deployment' ? 'helper' : 'job';
     editRendered(object, (json) => {
       const pod = requirePod(object, json);
@@ -74,12 +74,12 @@ export class DatabasePods implements Pods {
       addPullSecrets(pod, servers, props);
       for (const container of containersOf(pod)) completeResources(container, servers, isIdle ? 'helper' : work);
       joinMesh(pod, servers);
-      askForNativeSidecars(pod, props.kubernetes);
-      if (!hasDefaults(props, Defaults.V1_4)) return;
+      if (isOn(props, 'nativeSidecars')) askForNativeSidecars(pod, props.kubernetes);
+      if (!isOn(props, 'protectedJobs')) return;
       pod.metadata = { ...pod.metadata, labels: { ...props.labels, ...pod.metadata?.labels } };
       if (work === 'job' && !isIdle) protectFromDisruption(json, pod);
     });
-    if (hasDefaults(props, Defaults.V1_4)) (scripts ?? this.sharedScripts()).add(object);
+    if (isOn(props, 'scriptsConfigMap')) (scripts ?? this.sharedScripts()).add(object);
   }
 
   private sharedScripts(): ScriptsConfigMap {

@@ -1,4 +1,4 @@
-import { Defaults, hasDefaults } from '../model/options/defaults';
+import { isOn } from '../../defaults/features';
 import { Servers } from '../model/servers';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { Container } from '../render/workloads';
@@ -38,6 +38,6 @@ export function curlContainer(
 /** Whether the servers may not run as root and name no user, as on OpenShift. No other pod may name one then. */
 export function leavesUserToCluster(props: StatefulDatabaseProps): boolean {
   const { securityContext } = props;
-  if (securityContext === undefined || !hasDefaults(props, Defaults.V1_3)) return false;
+  if (securityContext === undefined || !isOn(props, 'platformChoosesIds')) return false;
   return securityContext.user === undefined && securityContext.ensureNonRoot !== false;
 }

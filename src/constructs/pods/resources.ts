@@ -1,8 +1,8 @@
 import { Size } from 'cdk8s';
+import { isOn } from '../../defaults/features';
 import { quantityOf } from '../../manifest/quantity';
 import { profileOf } from '../engines/profile-of';
 import * as kplus from '../kplus';
-import { Defaults, hasDefaults } from '../model/options/defaults';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { Container, Pod } from '../render/workloads';
 
@@ -18,7 +18,7 @@ const HELPER_LIMITS = { cpu: '500m', memory: '256Mi' };
  */
 export function serverResources(props: StatefulDatabaseProps): kplus.ContainerResources | undefined {
   const { engine, resources } = props;
-  if (!hasDefaults(props, Defaults.V1_3)) return resources;
+  if (!isOn(props, 'serverRequests')) return resources;
   return {
     ...resources,
     cpu: resources?.cpu ?? { request: kplus.Cpu.millis(100) },

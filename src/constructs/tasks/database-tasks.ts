@@ -1,6 +1,7 @@
 import { ApiObject, Size } from 'cdk8s';
 import { bindClaim } from './bind-claim';
 import { Task } from './task';
+import { isOn } from '../../defaults/features';
 import { planBackups, planBucketBackups } from '../backup/backup-plans';
 import { hasDumps, hasRestoreJob } from '../backup/dump-jobs';
 import { planInitialData } from '../backup/initial-data-plan';
@@ -11,7 +12,6 @@ import { keepTransferVariables } from '../compat/transfer-variables';
 import * as kplus from '../kplus';
 import { DatabaseTask } from '../model/contract/database-task';
 import { TaskPlan, Transfer } from '../model/contract/task-plan';
-import { Defaults, hasDefaults } from '../model/options/defaults';
 import { Destination } from '../model/pods';
 import { Servers } from '../model/servers';
 import { UNPRIVILEGED, values } from '../workload/container-parts';
@@ -85,21 +85,21 @@ function createTask(servers: Servers, plan: TaskPlan): ApiObject {
   if (transfer) keepTransferVariables(task);
   pods.add(ApiObject.of(task), { role, destination: destinationOf(plan, servers) });
   // The databases of an import are known only when it is rendered.
-  const isCompletedLater = hasDefaults(props, Defaults.V1_3) || (role === 'restore' && initialData !== undefined);
+  const isCompletedLater = isOn(props, 'podsFollowServers') || (role === 'restore' && initialData !== undefined);
   if (!schedule && isCompletedLater) task.nameAfterRenderedPod();
   return ApiObject.of(task);
 }
 
 function bindBackupClaim(servers: Servers, cronJob: ApiObject): void {
   const { backupClaim } = servers.request;
-  if (backupClaim && hasDefaults(servers.props, Defaults.V1_4)) bindClaim(servers, backupClaim, cronJob);
+  if (backupClaim && isOn(servers.props, 'boundBackupClaim')) bindClaim(servers, backupClaim, cronJob);
 }
 
 function destinationOf({ download, sourcePort, store, upload }: TaskPlan, { props }: Servers): Destination | undefined {
   if (sourcePort !== undefined) return { ports: [sourcePort] };
   const transfer = upload ?? download ?? store;
   if (transfer === undefined) return undefined;
-  const hasSharedIdentity = props.serviceAccount !== undefined && hasDefaults(props, Defaults.V1_4);
+  const hasSharedIdentity = props.serviceAccount !== undefined && isOn(props, 'sharedCloudIdentity');
   const { hasIdentity = transfer.serviceAccount !== undefined || hasSharedIdentity, port = HTTPS } = transfer;
   return { ports: [...new Set([HTTPS, port])], hasIdentity };
 }

@@ -1,10 +1,10 @@
 import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
+import { isOn } from '../../defaults/features';
 import { FOUNDED_VARIABLE, START_EMPTY_ANNOTATION } from '../../manifest/annotations';
 import { isImport } from '../backup/dump-jobs';
 import * as kplus from '../kplus';
 import { taskLabels } from '../model/names';
-import { Defaults, hasDefaults } from '../model/options/defaults';
 import { Servers } from '../model/servers';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { curlContainer } from '../pods/helper-container';
@@ -30,7 +30,7 @@ const FOLDER = '/etc/founding';
 export function isRecorded(scope: Construct, props: StatefulDatabaseProps): boolean {
   const { engine, mayStartEmpty } = props;
   if (mayStartEmpty === undefined) {
-    return engine._isBuiltIn && hasDefaults(props, Defaults.V1_3) && !isDisposable(props);
+    return engine._isBuiltIn && isOn(props, 'bootstrapMarker') && !isDisposable(props);
   }
   if (mayStartEmpty || engine._isBuiltIn) return !mayStartEmpty;
   return refuse(
@@ -51,7 +51,7 @@ function isDisposable(props: StatefulDatabaseProps): boolean {
 
 /** For a database without a record. Patroni's ConfigMaps outlive the volumes, and empty servers then wait for the data. */
 export function checkEmptyStart({ scope, profile, props }: Servers): void {
-  if (!profile.server.awaitsLostData || !hasDefaults(props, Defaults.V1_4)) return;
+  if (!profile.server.awaitsLostData || !isOn(props, 'failover')) return;
   const instead = 'For a preview or a test, write replicas: 1, and standalone: true in the options of the engine';
   if (props.claim?._isEphemeral && props.replicas === 1) {
     const why = 'once its pod is replaced, it would wait for the lost data';

@@ -1,12 +1,12 @@
 import { Cron, Duration } from 'cdk8s';
 import { CASSANDRA_NAMING, CQLSHRC } from './databases';
 import { CASSANDRA_PROFILE } from './profile';
+import { isOn } from '../../../defaults/features';
 import * as kplus from '../../kplus';
 import { ApplicationDatabase } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
 import { DatabaseRequest } from '../../model/contract/database-request';
 import { DatabaseTask, MaintenanceTask } from '../../model/contract/database-task';
-import { Defaults, hasDefaults } from '../../model/options/defaults';
 import { PINNED, REPLICAS_FILE, SCRIPTS } from '../../scripts/pinned-scripts';
 import { script } from '../../scripts/script';
 import { SharedEngine } from '../../toolkit/base/shared-engine';
@@ -272,7 +272,7 @@ function task(workload: StatefulWorkload, request: DatabaseRequest, command: str
 
 /** By default, a server keeps three hours of the writes that a peer has missed, of any size: CASSANDRA-17142. */
 function hintLimit(request: DatabaseRequest): { [name: string]: string } {
-  if (!hasDefaults(request, Defaults.V1_4)) return {};
+  if (!isOn(request, 'boundedHints')) return {};
   const storage = mebibytes(request.storage);
   return { max_hints_size_per_host: `${Math.ceil(storage / 10)}MiB` };
 }

@@ -1,5 +1,5 @@
+import { isOn } from '../../../defaults/features';
 import { DatabaseRequest } from '../../model/contract/database-request';
-import { Defaults, hasDefaults } from '../../model/options/defaults';
 import { CERTIFICATES, members } from '../../toolkit/server/server';
 import { voters } from '../../toolkit/server/voters';
 import { plannedMemory } from '../../toolkit/sizing/sizes';
@@ -212,7 +212,7 @@ export function logRetention(
   request: DatabaseRequest,
   own: { readonly [name: string]: string },
 ): { [name: string]: string } {
-  if (!hasDefaults(request, Defaults.V1_4)) return {};
+  if (!isOn(request, 'boundedLogTables')) return {};
   // The server exits if a table has both `ttl` and `engine`.
   const configured = Object.keys(own).map((name) => name.split('.')[0]);
   const tables = LOG_TABLES.filter((table) => !configured.includes(table));

@@ -1,11 +1,11 @@
 import { Duration } from 'cdk8s';
+import { isOn } from '../../../defaults/features';
 import { LEAVING_ANNOTATION } from '../../../manifest/annotations';
 import * as kplus from '../../kplus';
 import { AccountSupport } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
 import { DatabaseRequest } from '../../model/contract/database-request';
 import { DatabaseTask } from '../../model/contract/database-task';
-import { Defaults, hasDefaults } from '../../model/options/defaults';
 import { PINNED, REPLICAS_FILE, SCRIPTS } from '../../scripts/pinned-scripts';
 import { script } from '../../scripts/script';
 import { SharedEngine } from '../../toolkit/base/shared-engine';
@@ -181,6 +181,6 @@ function providerOptions(request: DatabaseRequest): { [name: string]: string } {
     );
   }
   // A server that has missed more writes than this file holds needs a full copy.
-  if (hasDefaults(request, Defaults.V1_4)) options.push(`gcache.size=${ringSize(request)}`);
+  if (isOn(request, 'logsFollowStorage')) options.push(`gcache.size=${ringSize(request)}`);
   return options.length > 0 ? { wsrep_provider_options: options.join(';') } : {};
 }

@@ -1,6 +1,6 @@
 /** The settings of MongoDB that follow the memory and the storage. */
+import { isOn } from '../../../defaults/features';
 import { DatabaseRequest } from '../../model/contract/database-request';
-import { Defaults, hasDefaults } from '../../model/options/defaults';
 import { mebibytes, plannedMemory } from '../../toolkit/sizing/sizes';
 
 /** In GiB. MongoDB accepts no less. */
@@ -13,7 +13,7 @@ export function cacheSize(request: DatabaseRequest): { [name: string]: string } 
 }
 
 function cacheMebibytes(request: DatabaseRequest): number | undefined {
-  if (!hasDefaults(request, Defaults.V1_4)) {
+  if (!isOn(request, 'mongodbCache')) {
     const planned = plannedMemory(request);
     return planned && (planned * 2) / 3;
   }
@@ -27,6 +27,6 @@ function cacheMebibytes(request: DatabaseRequest): number | undefined {
  * 50 GB may not last for the dump of a large one: https://www.mongodb.com/docs/manual/core/replica-set-oplog/
  */
 export function oplogSize(request: DatabaseRequest): { [name: string]: string } {
-  if (!hasDefaults(request, Defaults.V1_4)) return {};
+  if (!isOn(request, 'logsFollowStorage')) return {};
   return { 'replication.oplogSizeMB': String(Math.ceil(mebibytes(request.storage) / 10)) };
 }

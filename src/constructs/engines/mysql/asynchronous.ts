@@ -17,13 +17,13 @@ import {
 } from './protocol';
 import { connectionReserve, findSetting, logBytes, logFileSize, redoLog } from './sizes';
 import { verifyTask } from './verify-task';
+import { isOn } from '../../../defaults/features';
 import * as kplus from '../../kplus';
 import { AccountSupport, Naming } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
 import { DatabaseRequest } from '../../model/contract/database-request';
 import { DatabaseTask } from '../../model/contract/database-task';
 import { EngineProfile } from '../../model/contract/engine-profile';
-import { Defaults, hasDefaults } from '../../model/options/defaults';
 import { PINNED, REPLICAS_FILE, SCRIPTS } from '../../scripts/pinned-scripts';
 import { script } from '../../scripts/script';
 import { SharedEngine } from '../../toolkit/base/shared-engine';
@@ -248,7 +248,7 @@ export class AsynchronousMysql extends SharedEngine {
   /** Users who set a retention may have readers of the log that rely on it. */
   private limitsLogs(request: DatabaseRequest): boolean {
     const retention = findSetting(this.options.configuration, 'binlog_expire_logs_seconds', 'expire_logs_days');
-    return hasDefaults(request, Defaults.V1_4) && retention === undefined;
+    return isOn(request, 'boundedBinaryLogs') && retention === undefined;
   }
 
   /** Two thirds of the memory that an idle server leaves, if that is more than the default. */

@@ -1,6 +1,6 @@
 /** The settings with which a member of a group fits its memory limit. */
+import { isOn } from '../../../defaults/features';
 import { DatabaseRequest } from '../../model/contract/database-request';
-import { Defaults, hasDefaults } from '../../model/options/defaults';
 import { clamp, mebibytes, plannedMemory } from '../../toolkit/sizing/sizes';
 import { refuse } from '../../validation/refuse';
 import { StatefulWorkload } from '../../workload/stateful-workload';
@@ -49,6 +49,6 @@ export function smallBuffers({ resources }: DatabaseRequest): { [name: string]: 
 export function transactionLimit(request: DatabaseRequest): { [name: string]: string } {
   const limit = request.resources?.memory?.limit;
   const fitting = limit ? (mebibytes(limit) * 2 ** 20) / 16 : MAX_TRANSACTION;
-  const min = hasDefaults(request, Defaults.V1_4) ? 0 : DEFAULT_TRANSACTION;
+  const min = isOn(request, 'boundedTransactions') ? 0 : DEFAULT_TRANSACTION;
   return { group_replication_transaction_size_limit: String(clamp(fitting, min, MAX_TRANSACTION)) };
 }

@@ -1,9 +1,9 @@
 import { Duration } from 'cdk8s';
+import { isOn } from '../../../defaults/features';
 import * as kplus from '../../kplus';
 import { AccountSupport } from '../../model/contract/account-support';
 import { DatabaseRequest } from '../../model/contract/database-request';
 import { Access } from '../../model/options/access';
-import { Defaults, hasDefaults } from '../../model/options/defaults';
 import { script } from '../../scripts/script';
 import { clientTask } from '../../toolkit/dumps/backup-task';
 import { addExporter, leavesIdsToPlatform } from '../../toolkit/metrics/exporter';
@@ -85,7 +85,7 @@ export function encryption({ tls }: DatabaseRequest): { [name: string]: string }
  * statements, and not those which get rows: https://dev.mysql.com/doc/refman/8.4/en/stored-programs-logging.html
  */
 export function storedPrograms(request: DatabaseRequest): { [name: string]: string } {
-  return hasDefaults(request, Defaults.V1_3) ? { loose_log_bin_trust_function_creators: 'ON' } : {};
+  return isOn(request, 'ownerPrivileges') ? { loose_log_bin_trust_function_creators: 'ON' } : {};
 }
 
 /**

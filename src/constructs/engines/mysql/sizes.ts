@@ -1,6 +1,6 @@
 /** The settings of MySQL and MariaDB that follow the storage, and the reserve of connections. */
+import { isOn } from '../../../defaults/features';
 import { DatabaseRequest } from '../../model/contract/database-request';
-import { Defaults, hasDefaults } from '../../model/options/defaults';
 import { clamp, mebibytes } from '../../toolkit/sizing/sizes';
 
 type Settings = { readonly [name: string]: string };
@@ -25,7 +25,7 @@ export const ringSize = ({ storage }: DatabaseRequest): string => `${clamp(mebib
 /** With the default size of the redo log, bulk writes wait for checkpoints. */
 export function redoLog(request: DatabaseRequest, product: string, configuration?: Settings): Settings {
   const own = findSetting(configuration, 'innodb_log_file_size', 'innodb_dedicated_server');
-  if (!hasDefaults(request, Defaults.V1_4) || own !== undefined) return {};
+  if (!isOn(request, 'logsFollowStorage') || own !== undefined) return {};
   // MySQL has this setting since 8.0.30.
   return { [product === 'mysql' ? 'loose_innodb_redo_log_capacity' : 'innodb_log_file_size']: ringSize(request) };
 }
@@ -38,7 +38,7 @@ const RESERVED_CONNECTIONS = 20;
  * account gets all the others.
  */
 export function connectionReserve(request: DatabaseRequest, configuration?: Settings): Settings {
-  if (!hasDefaults(request, Defaults.V1_4)) return {};
+  if (!isOn(request, 'mysqlReservedConnections')) return {};
   const total = Number(findSetting(configuration, 'max_connections') ?? DEFAULT_CONNECTIONS + RESERVED_CONNECTIONS);
   if (!(total >= 2 * RESERVED_CONNECTIONS)) return {};
   return { max_connections: String(total), max_user_connections: String(total - RESERVED_CONNECTIONS) };

@@ -2,13 +2,13 @@ import { Duration } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { NATS_NAMING, natsAccounts, natsVariables } from './databases';
 import { NATS_PROFILE } from './profile';
+import { isOn } from '../../../defaults/features';
 import * as kplus from '../../kplus';
 import { AccountSupport, ApplicationDatabase } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
 import { DatabaseRequest } from '../../model/contract/database-request';
 import { DatabaseTask } from '../../model/contract/database-task';
 import { ConnectOptions, Driver } from '../../model/options/connect-options';
-import { Defaults, hasDefaults } from '../../model/options/defaults';
 import { script } from '../../scripts/script';
 import { QueueEngine } from '../../toolkit/base/queue-engine';
 import { clientPorts, memberPorts } from '../../toolkit/images/official-image';
@@ -245,7 +245,7 @@ export class Nats extends QueueEngine {
         NATS_CA: client.authority,
       },
       url: { scheme },
-      besideUrl: client.driver === Driver.NODE && hasDefaults(request, Defaults.V1_4) ? login : undefined,
+      besideUrl: client.driver === Driver.NODE && isOn(request, 'natsLoginBesideUrl') ? login : undefined,
     };
   }
 
@@ -315,7 +315,7 @@ export class Nats extends QueueEngine {
 function checkSingleServer(workload: StatefulWorkload, request: DatabaseRequest): void {
   if (request.replicas !== 1) return;
   // Programs with earlier defaults have to go on synthesizing.
-  const report = hasDefaults(request, Defaults.V1_4) ? refuse : warn;
+  const report = isOn(request, 'natsRequiresPeers') ? refuse : warn;
   report(
     workload,
     'NATS has one server',

@@ -1,8 +1,8 @@
 import { PORT } from './paths';
+import { isOn } from '../../../defaults/features';
 import { Client, ClientSettings, UrlParts } from '../../model/contract/client';
 import { DatabaseRequest } from '../../model/contract/database-request';
 import { Driver } from '../../model/options/connect-options';
-import { Defaults, hasDefaults } from '../../model/options/defaults';
 
 /** Seconds. Packets to a deleted pod are dropped, and without a limit the kernel tries for two minutes. */
 const CONNECT_TIMEOUT = '10';
@@ -13,7 +13,7 @@ export function postgresqlSettings(request: DatabaseRequest, client: Client): Cl
   const host = client.host('read-write');
   const sslmode = request.tls && (authority ? 'verify-full' : 'require');
   const encryption = { PGSSLMODE: sslmode, PGSSLROOTCERT: authority };
-  const timeout = driver || hasDefaults(request, Defaults.V1_3) ? CONNECT_TIMEOUT : undefined;
+  const timeout = driver || isOn(request, 'clientTimeouts') ? CONNECT_TIMEOUT : undefined;
   return {
     host,
     port: PORT,

@@ -1,5 +1,5 @@
+import { isOn } from '../../../defaults/features';
 import { DatabaseRequest } from '../../model/contract/database-request';
-import { Defaults, hasDefaults } from '../../model/options/defaults';
 import { scratchOptions } from '../../toolkit/dumps/scratch-options';
 import { mebibytes, plannedMemory } from '../../toolkit/sizing/sizes';
 import { hasPlaceholder } from '../../validation/placeholders';
@@ -33,7 +33,7 @@ type Parameters = { [name: string]: string };
 export function logSizes(request: DatabaseRequest): Parameters {
   const tenth = Math.max(MIN_WAL, Math.floor(mebibytes(request.storage) / 10));
   const sizes: Parameters = { wal_keep_size: `${tenth}MB` };
-  if (tenth < DEFAULT_WAL || hasDefaults(request, Defaults.V1_4)) sizes.max_wal_size = `${Math.min(tenth, MAX_WAL)}MB`;
+  if (tenth < DEFAULT_WAL || isOn(request, 'logsFollowStorage')) sizes.max_wal_size = `${Math.min(tenth, MAX_WAL)}MB`;
   return sizes;
 }
 
@@ -64,7 +64,7 @@ function mayReserve({ image }: DatabaseRequest, { version, parameters = {} }: Re
 
 /** Connections for the roles of this library, when the application has all others. */
 export function reservedConnections(request: DatabaseRequest, options: ReserveOptions): Parameters {
-  if (!hasDefaults(request, Defaults.V1_4) || !mayReserve(request, options)) return {};
+  if (!isOn(request, 'postgresqlReservedConnections') || !mayReserve(request, options)) return {};
   // The backup then shares the three of the superuser, so that the application loses none.
   const hasFew = Number(options.parameters?.max_connections) < MIN_CONNECTIONS;
   return hasFew ? { superuser_reserved_connections: '1', reserved_connections: '2' } : { reserved_connections: '6' };

@@ -1,7 +1,7 @@
 /** The settings of Valkey that follow the memory of its container. All sizes are in MiB. */
 import { CacheOptions, neverForks } from './cache';
+import { isOn } from '../../../defaults/features';
 import { DatabaseRequest } from '../../model/contract/database-request';
-import { Defaults, hasDefaults } from '../../model/options/defaults';
 import { mebibytes, plannedMemory } from '../../toolkit/sizing/sizes';
 
 /**
@@ -20,10 +20,10 @@ const DEFAULT_BACKLOG = 10;
 export function memorySettings(request: DatabaseRequest, options: CacheOptions): { [name: string]: string } {
   const limit = request.resources?.memory?.limit;
   if (!limit) return {};
-  const isLatest = hasDefaults(request, Defaults.V1_4);
-  if (!isLatest && options.cacheMemory === undefined) return { maxmemory: `${plannedMemory(request)}mb` };
+  const leavesRoom = isOn(request, 'valkeyForkMemory');
+  if (!leavesRoom && options.cacheMemory === undefined) return { maxmemory: `${plannedMemory(request)}mb` };
   const settings: { [name: string]: string } = { maxmemory: `${Math.floor(mebibytes(limit) * DATA_SHARE)}mb` };
-  if (!isLatest || neverForks(options, request)) return settings;
+  if (!leavesRoom || neverForks(options, request)) return settings;
   // The backlog spares a replica the full copy after a short interruption. It counts towards `maxmemory`.
   const backlog = Math.floor(mebibytes(limit) / 64);
   if (backlog > DEFAULT_BACKLOG) settings['repl-backlog-size'] = `${backlog}mb`;
@@ -38,5 +38,5 @@ export function replicationBuffer(request: DatabaseRequest): number {
   const { limit, request: requested } = request.resources?.memory ?? {};
   if (!limit) return Math.max(BUFFER_WITHOUT_LIMIT, requested ? mebibytes(requested) * BUFFER_SHARE : 0);
   const share = mebibytes(limit) * BUFFER_SHARE;
-  return hasDefaults(request, Defaults.V1_4) ? share : Math.max(DEFAULT_BUFFER, share);
+  return isOn(request, 'valkeyReplication') ? share : Math.max(DEFAULT_BUFFER, share);
 }

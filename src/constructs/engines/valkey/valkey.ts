@@ -5,13 +5,13 @@ import { addMember, addStandalone, IMAGE, LINES_FILE, PORT, SENTINEL_PORT } from
 import { memorySettings } from './memory';
 import { VALKEY_PROFILE } from './profile';
 import { addProxy, PROXY_PORT } from './proxy';
+import { isOn } from '../../../defaults/features';
 import * as kplus from '../../kplus';
 import { AccountSupport, ApplicationDatabase } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
 import { DatabaseRequest } from '../../model/contract/database-request';
 import { DatabaseTask } from '../../model/contract/database-task';
 import { EngineProfile } from '../../model/contract/engine-profile';
-import { Defaults, hasDefaults } from '../../model/options/defaults';
 import { script } from '../../scripts/script';
 import { SharedEngine } from '../../toolkit/base/shared-engine';
 import { requireRelease } from '../../toolkit/images/release';
@@ -280,7 +280,7 @@ export class Valkey extends SharedEngine {
   }
 
   private hasProxy(request: DatabaseRequest): boolean {
-    return this.hasSentinel && hasDefaults(request, Defaults.V1_3);
+    return this.hasSentinel && isOn(request, 'valkeyProxy');
   }
 
   private task(workload: StatefulWorkload, request: DatabaseRequest, text: string, more: Variables = {}): DatabaseTask {
@@ -299,7 +299,7 @@ export class Valkey extends SharedEngine {
 
   private settings(request: DatabaseRequest): { [name: string]: string } {
     // A cache that refuses writes for lack of a replica would only fail its application.
-    const writesAlone = this.hasSentinel && this._isCache && hasDefaults(request, Defaults.V1_4);
+    const writesAlone = this.hasSentinel && this._isCache && isOn(request, 'valkeyReplication');
     return {
       appendonly: 'yes',
       ...memorySettings(request, this.options),

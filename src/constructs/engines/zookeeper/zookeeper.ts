@@ -1,9 +1,9 @@
 import { Duration, Size } from 'cdk8s';
 import { ZOOKEEPER_PROFILE } from './profile';
+import { isOn } from '../../../defaults/features';
 import * as kplus from '../../kplus';
 import { DatabaseRequest } from '../../model/contract/database-request';
 import { DatabaseTask } from '../../model/contract/database-task';
-import { Defaults, hasDefaults } from '../../model/options/defaults';
 import { PINNED, pinScripts, SCRIPTS } from '../../scripts/pinned-scripts';
 import { script } from '../../scripts/script';
 import { BuiltInEngine } from '../../toolkit/base/built-in-engine';
@@ -218,7 +218,7 @@ function serverVariables(
     // ten seconds for the snapshot, and it begins again: Leader.getTickOfInitialAckDeadline.
     ZOO_INIT_LIMIT: '30',
     // In hours. By default, old snapshots and logs are never deleted, and fill the volume.
-    ZOO_AUTOPURGE_PURGEINTERVAL: hasDefaults(request, Defaults.V1_4) ? '1' : '24',
+    ZOO_AUTOPURGE_PURGEINTERVAL: isOn(request, 'hourlyPurge') ? '1' : '24',
     // By default the heap is 1000 MB, whatever the limit is:
     // https://github.com/apache/zookeeper/blob/master/bin/zkEnv.sh
     ...(heap ? { ZK_SERVER_HEAP: String(heap) } : {}),

@@ -29,16 +29,6 @@ export enum Defaults {
 }
 
 /**
- * Whether a database has the defaults of this version or of a later one.
- *
- * @internal
- */
-export function hasDefaults({ defaults = Defaults.V1_2 }: { readonly defaults?: Defaults }, since: Defaults): boolean {
-  const versions = Object.values(Defaults);
-  return versions.indexOf(defaults) >= versions.indexOf(since);
-}
-
-/**
  * @throws if a program without types names a version that this release does not have
  * @internal
  */

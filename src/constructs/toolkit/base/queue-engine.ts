@@ -1,8 +1,8 @@
 import { SharedEngine } from './shared-engine';
+import { isOn } from '../../../defaults/features';
 import { AccountSupport, Naming } from '../../model/contract/account-support';
 import { DatabaseRequest } from '../../model/contract/database-request';
 import { Access } from '../../model/options/access';
-import { Defaults, hasDefaults } from '../../model/options/defaults';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 
 /**
@@ -21,7 +21,7 @@ export abstract class QueueEngine extends SharedEngine {
   /** @internal */
   public _stepsToAccounts(request: DatabaseRequest): string[] {
     const steps: string[] = [];
-    if (!hasDefaults(request, Defaults.V1_4)) steps.push('write defaults: Defaults.V1_4');
+    if (!isOn(request, 'queueAccounts')) steps.push('write defaults: Defaults.V1_4');
     if (this.databases.length > 0) {
       steps.push(
         'replace each entry of databases by addDatabase(name, { credentials: Credentials.fromSecretName(secret) })',

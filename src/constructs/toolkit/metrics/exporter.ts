@@ -1,6 +1,6 @@
+import { isOn } from '../../../defaults/features';
 import * as kplus from '../../kplus';
 import { DatabaseRequest } from '../../model/contract/database-request';
-import { Defaults, hasDefaults } from '../../model/options/defaults';
 import { SMALL, UNPRIVILEGED } from '../../workload/container-parts';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 
@@ -21,7 +21,7 @@ export interface Exporter extends Pick<
 
 /** Whether no container may name a user, because the platform chooses one for the whole pod, as OpenShift does. */
 export function leavesIdsToPlatform(workload: StatefulWorkload, request: DatabaseRequest): boolean {
-  return hasDefaults(request, Defaults.V1_3) && workload.securityContext.user === undefined;
+  return isOn(request, 'platformChoosesIds') && workload.securityContext.user === undefined;
 }
 
 /** @returns the port that serves the metrics */

@@ -1,6 +1,6 @@
 import { Size, SizeRoundingBehavior } from 'cdk8s';
+import { isOn } from '../../../defaults/features';
 import { DatabaseRequest } from '../../model/contract/database-request';
-import { Defaults, hasDefaults } from '../../model/options/defaults';
 
 /**
  * Three quarters of the memory limit, in MiB, for the settings of a server. The rest is for memory outside these
@@ -20,7 +20,7 @@ const MIN_JAVA_REQUEST = 2048;
  */
 export function javaMemory(request: DatabaseRequest): number | undefined {
   const planned = plannedMemory(request);
-  if (planned !== undefined || !hasDefaults(request, Defaults.V1_4)) return planned;
+  if (planned !== undefined || !isOn(request, 'heapFollowsRequest')) return planned;
   const size = request.resources?.memory?.request;
   const requested = size ? mebibytes(size) : 0;
   return Math.floor((Math.max(requested, MIN_JAVA_REQUEST) * 3) / 4);

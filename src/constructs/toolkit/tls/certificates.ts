@@ -1,7 +1,7 @@
+import { isOn } from '../../../defaults/features';
 import { CERTIFICATES_VOLUME } from '../../../manifest/annotations';
 import * as kplus from '../../kplus';
 import { DatabaseRequest } from '../../model/contract/database-request';
-import { Defaults, hasDefaults } from '../../model/options/defaults';
 import { explain, refuse } from '../../validation/refuse';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 
@@ -74,7 +74,7 @@ export function refuseWithoutCertificate(
   otherwise = '',
 ): void {
   const name = `tlsSecretName: '${workload.name}-certificate'`;
-  if (!hasDefaults(request, Defaults.V1_4)) {
+  if (!isOn(request, 'lateCertificate')) {
     refuse(workload, wrong, why, `Write ${name}, and fill that Secret with addCertificate(), or by hand${otherwise}`);
   }
   const instead = `Call addCertificate() directly after new StatefulDatabase, or write ${name} for a Secret of your own`;

@@ -1,7 +1,7 @@
+import { isOn } from '../../../../defaults/features';
 import { AccountSupport, ApplicationDatabase } from '../../../model/contract/account-support';
 import { DatabaseRequest } from '../../../model/contract/database-request';
 import { Access } from '../../../model/options/access';
-import { Defaults, hasDefaults } from '../../../model/options/defaults';
 import { script } from '../../../scripts/script';
 import { values } from '../../../workload/container-parts';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
@@ -13,7 +13,7 @@ export const accountsScript = (request: DatabaseRequest): string =>
   script('postgresql/accounts/accounts.sh', {
     files: `${CONFIGURATION}/*.conf ${CERTIFICATES}/tls.crt`,
     slot_limit_file: SLOT_LIMIT_FILE,
-    uses_reserve: String(hasDefaults(request, Defaults.V1_4)),
+    uses_reserve: String(isOn(request, 'postgresqlReservedConnections')),
   });
 
 export function postgresqlAccounts(

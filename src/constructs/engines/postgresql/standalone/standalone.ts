@@ -1,7 +1,7 @@
 import { Duration } from 'cdk8s';
+import { isOn } from '../../../../defaults/features';
 import * as kplus from '../../../kplus';
 import { DatabaseRequest } from '../../../model/contract/database-request';
-import { Defaults, hasDefaults } from '../../../model/options/defaults';
 import { PINNED } from '../../../scripts/pinned-scripts';
 import { script } from '../../../scripts/script';
 import { refuse } from '../../../validation/refuse';
@@ -52,7 +52,7 @@ export class StandalonePostgresql extends Postgresql {
       workload,
       `PostgreSQL is standalone, and has ${other}`,
       'a standalone server has no code for that',
-      hasDefaults(request, Defaults.V1_4)
+      isOn(request, 'failover')
         ? 'Leave standalone out, which adds failover. If the server runs, plan prints the steps that keep its data'
         : 'Leave standalone out. The server restarts once, and keeps its data',
     );
@@ -61,6 +61,6 @@ export class StandalonePostgresql extends Postgresql {
 
 /** A server with a full volume still answers reads, which earlier defaults do not take away. */
 function readinessCommand(request: DatabaseRequest): string[] {
-  if (hasDefaults(request, Defaults.V1_4)) return ['sh', '-c', script('postgresql/standalone/standalone-ready.sh')];
+  if (isOn(request, 'fullVolumeReadiness')) return ['sh', '-c', script('postgresql/standalone/standalone-ready.sh')];
   return ['pg_isready', '--username=postgres', '--timeout=0'];
 }

@@ -1,8 +1,8 @@
+import { isOn } from '../../../../defaults/features';
 import { UPGRADE_ANNOTATION } from '../../../../manifest/annotations';
 import * as kplus from '../../../kplus';
 import { DatabaseRequest } from '../../../model/contract/database-request';
 import { DatabaseTask } from '../../../model/contract/database-task';
-import { Defaults, hasDefaults } from '../../../model/options/defaults';
 import { PINNED } from '../../../scripts/pinned-scripts';
 import { script } from '../../../scripts/script';
 import { refuse } from '../../../validation/refuse';
@@ -140,7 +140,7 @@ function addOldPrograms(
 
 function refuseStandalone(workload: StatefulWorkload, request: DatabaseRequest): never {
   // Failover could not be taken away again after the upgrade.
-  const instead = hasDefaults(request, Defaults.V1_4)
+  const instead = isOn(request, 'failover')
     ? 'Until the upgrade is done, leave standalone out, and write defaults: Defaults.V1_3 with credentials and clients'
     : 'Leave standalone out until the upgrade is done';
   return refuse(
