@@ -3,21 +3,16 @@
  * release does not count them in an index, and may add one of the same name.
  */
 import { ApiObject, JsonPatch } from 'cdk8s';
-import { applyByEitherIndex, type Variable } from './variable-indexes';
+import { applyByEitherIndex } from './variable-indexes';
 import { isOn } from '../../defaults/features';
 import * as kplus from '../kplus';
 import { Defaults } from '../model/options/defaults';
-import { editRendered, overridePatching } from '../render/overrides';
-import { containersOf, requirePod } from '../render/workloads';
+import { editRendered, overridePatching } from '../render/phases';
+import { containersOf, requirePod, Variable } from '../render/workloads';
 import { isAddedLater } from '../workload/container-parts';
 
-/**
- * Call it before any edit of the rendered object. Without a patch of a variable, it changes nothing.
- *
- * @returns adds the edit that removes repeated variables. That has to follow `expandUserVariables`, which takes them
- * for the user's, and to precede the checksum in the name of a Job
- */
-export function keepVariablePatches(pod: kplus.AbstractPod, props: { readonly defaults?: Defaults }): () => void {
+/** Without a patch of a variable, it changes nothing. */
+export function keepVariablePatches(pod: kplus.AbstractPod, props: { readonly defaults?: Defaults }): void {
   const object = ApiObject.of(pod);
   /** By the names of their containers, as they are before the patches. */
   const later = new Map<string, Variable[]>();
@@ -38,10 +33,9 @@ export function keepVariablePatches(pod: kplus.AbstractPod, props: { readonly de
     }
   };
   overridePatching(object, apply, (patch) => patch._toJson().path.includes('/env/'));
-  return () =>
-    editRendered(object, (json) => {
-      if (later.size > 0) for (const list of listsIn(json)) removeRepeated(list.env, list.later);
-    });
+  editRendered(object, 'repair', (json) => {
+    if (later.size > 0) for (const list of listsIn(json)) removeRepeated(list.env, list.later);
+  });
 }
 
 /** Server-side apply refuses a name that stands twice. */

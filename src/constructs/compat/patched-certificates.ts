@@ -1,7 +1,7 @@
 import { ApiObject } from 'cdk8s';
 import { CERTIFICATES_VOLUME } from '../../manifest/annotations';
 import * as kplus from '../kplus';
-import { editRendered } from '../render/overrides';
+import { editRendered } from '../render/phases';
 import { containersOf, requirePod } from '../render/workloads';
 import { certificatesVolume } from '../toolkit/tls/certificates';
 import { StatefulWorkload } from '../workload/stateful-workload';
@@ -9,7 +9,7 @@ import { StatefulWorkload } from '../workload/stateful-workload';
 /** Gives all files back to a pod with `authority` if a patch has added a sidecar with that volume, or a client key. */
 export function keepCertificatesForPatches(workload: StatefulWorkload, owner: kplus.AbstractPod): void {
   const object = ApiObject.of(owner);
-  editRendered(object, (json) => {
+  editRendered(object, 'repair', (json) => {
     const whole = certificatesVolume(workload);
     const pod = requirePod(object, json);
     const own = [...owner.initContainers, ...owner.containers].map(({ name }) => name);

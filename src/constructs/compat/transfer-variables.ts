@@ -1,6 +1,6 @@
 import { ApiObject } from 'cdk8s';
 import * as kplus from '../kplus';
-import { editRendered } from '../render/overrides';
+import { editRendered } from '../render/phases';
 import { containersOf, requirePod } from '../render/workloads';
 
 /**
@@ -9,7 +9,7 @@ import { containersOf, requirePod } from '../render/workloads';
  */
 export function keepTransferVariables(task: kplus.AbstractPod): void {
   const object = ApiObject.of(task);
-  editRendered(object, (json) => {
+  editRendered(object, 'repair', (json) => {
     const rendered = containersOf(requirePod(object, json));
     for (const container of [...task.initContainers, ...task.containers]) {
       const own = container.env._toKube().variables ?? [];

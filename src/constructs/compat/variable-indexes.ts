@@ -1,12 +1,8 @@
 /** Decides whether JSON patches count the variables of a container as release 1.3.0 did, or as later ones do. */
 import { JsonPatch } from 'cdk8s';
 import { IConstruct } from 'constructs';
+import { Variable } from '../render/workloads';
 import { warn } from '../validation/refuse';
-
-export interface Variable {
-  readonly name: string;
-  readonly value?: string;
-}
 
 /** The `env` of a container, and those of its variables that 1.3.0 did not have. */
 interface VariableList {

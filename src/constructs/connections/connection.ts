@@ -7,7 +7,7 @@ import { LOGIN_KEYS } from '../model/names';
 import { ConnectOptions, Driver } from '../model/options/connect-options';
 import { certificateFile, Servers } from '../model/servers';
 import { labelFrom, shortHash } from '../render/names';
-import { editRendered } from '../render/overrides';
+import { editRendered, Phase } from '../render/phases';
 import {
   Container,
   containersOf,
@@ -41,6 +41,8 @@ export interface Route {
   /** The Service to use in place of the engine's. */
   readonly service: () => string | undefined;
   readonly forms: () => Form[];
+  /** Default: `connect`. */
+  readonly phase?: Phase;
 }
 
 /** One workload that uses one login. It edits the workload whenever that is rendered. */
@@ -77,7 +79,7 @@ export class Connection {
         'Leave url out: the workload then gets a variable for each setting',
       );
     }
-    editRendered(object, (json) => this.edit(json));
+    editRendered(object, route.phase ?? 'connect', (json) => this.edit(json));
   }
 
   public settings(driver?: Driver): ClientSettings {

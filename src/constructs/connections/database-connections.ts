@@ -17,7 +17,7 @@ import { ACCOUNTS_ROLE, POOLER, taskLabels } from '../model/names';
 import { ConnectionSecretOptions, ConnectOptions, PoolerOptions } from '../model/options/connect-options';
 import { Servers } from '../model/servers';
 import { AppIndex, RenderedWorkload } from '../render/app-index';
-import { editRendered } from '../render/overrides';
+import { editRendered } from '../render/phases';
 import { differ, podOf, secretNamesOf, workloadObject } from '../render/workloads';
 import { refuse, warn } from '../validation/refuse';
 import { ingressRule, podsRule } from '../workload/peer';
@@ -68,7 +68,7 @@ export class DatabaseConnections {
     const { url } = options;
     const connect = (added: Migration): string => {
       // Tools for migrations hold locks for a session, which a pooler does not keep.
-      const route: Route = { service: () => undefined, forms: () => this.formsOf(added, url) };
+      const route: Route = { service: () => undefined, forms: () => this.formsOf(added, url), phase: 'complete' };
       const { host, port } = this.add(login, added.job, { url, containers: [MIGRATE] }, route).settings();
       return `${host}:${port}`;
     };
@@ -99,7 +99,7 @@ export class DatabaseConnections {
     const variables = engine.clientEnvironment(workload, request, database);
     // Without a policy, nothing else would find users in other namespaces.
     if (this.handedOut.length === 0 && !this.policy)
-      editRendered(ApiObject.of(workload), () => usersOf(this.environments()));
+      editRendered(ApiObject.of(workload), 'connect', () => usersOf(this.environments()));
     this.handedOut.push(...Object.values(variables));
     for (const address of addressesIn(this.environments())) AppIndex.of(workload).addresses.add(address);
     return variables;
@@ -115,7 +115,7 @@ export class DatabaseConnections {
   public admitIn(policy: ApiObject, ports: readonly number[], listed: readonly IConstruct[], isUnasked: boolean): void {
     const { workload, accounts } = this.servers;
     this.policy = policy;
-    editRendered(policy, ({ spec }) => {
+    editRendered(policy, 'connect', ({ spec }) => {
       const connected = this.connections.map(({ object }) => object);
       const found = [...usersOf(this.environments()), ...connected, ...this.usersOfSecrets()];
       const admitsNobody = found.length === 0 && listed.length === 0;

@@ -45,7 +45,7 @@ export function createParts(scope: Construct, props: StatefulDatabaseProps, opti
 
   const workload = createServerWorkload(scope, name, props);
   scope.node.defaultChild = workload;
-  const removeRepeatedVariables = keepVariablePatches(workload, props);
+  keepVariablePatches(workload, props);
   const pods = new DatabasePods(scope, workload, props);
   const accounts = new Accounts(scope, workload, props, pods);
   const request = createRequest(scope, props, accounts);
@@ -64,7 +64,6 @@ export function createParts(scope: Construct, props: StatefulDatabaseProps, opti
   else checkEmptyStart(servers);
   const metricsPort = addMetrics(servers);
   finishServerPods(servers, pods);
-  removeRepeatedVariables();
   const tasks = createTasks(servers);
   addNetworkPolicy(servers, { connections, services, tasks, metricsPort, isClosedByDefault });
   if (profile.backups.method === 'continuous') pods.egress?.allowBuckets(request);

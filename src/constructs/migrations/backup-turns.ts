@@ -5,7 +5,7 @@ import { isOn } from '../../defaults/features';
 import { hasDumps } from '../backup/dump-jobs';
 import { taskLabels } from '../model/names';
 import { Servers } from '../model/servers';
-import { editRendered } from '../render/overrides';
+import { editRendered } from '../render/phases';
 import { containersOf, requirePod } from '../render/workloads';
 import { literal } from '../workload/container-parts';
 
@@ -20,7 +20,7 @@ export function yieldToMigrationsOf(servers: Servers, user: string): void {
   const task = servers.workload.node.tryFindChild(BACKUP);
   if (!task) return;
   const cronJob = ApiObject.of(task);
-  editRendered(cronJob, (json) => {
+  editRendered(cronJob, 'connect', (json) => {
     const dump = containersOf(requirePod(cronJob, json)).find(({ name }) => name === BACKUP);
     if (!dump?.env) return;
     const users = new Set(dump.env.find(({ name }) => name === USERS)?.value?.split('\n'));

@@ -5,7 +5,7 @@ import { isOn } from '../../defaults/features';
 import * as kplus from '../kplus';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { RESTRICTED } from '../pods/helper-container';
-import { renderedWithoutEdits } from '../render/overrides';
+import { renderedWithoutEdits } from '../render/phases';
 import { Container, Pod, podSelectorOf, requirePod } from '../render/workloads';
 import { refuse, warn } from '../validation/refuse';
 import { renderContainer } from '../workload/render-container';

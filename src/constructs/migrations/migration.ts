@@ -8,16 +8,13 @@ import { isOn } from '../../defaults/features';
 import { MIGRATED_VARIABLE, MIGRATION_ANNOTATION } from '../../manifest/annotations';
 import { ConnectOptions } from '../model/options/connect-options';
 import { curlContainer } from '../pods/helper-container';
-import { labelFrom, shortHash } from '../render/names';
-import { editRendered, editRenderedLast } from '../render/overrides';
+import { jobStem, nameJob, shortHash } from '../render/names';
+import { editRendered } from '../render/phases';
 import { Container, containersOf, requirePod, workloadObject } from '../render/workloads';
 import { script } from '../scripts/script';
 import { TOKEN_FOLDER, TOKEN_MOUNT, TOKEN_VOLUME } from '../toolkit/api/api-access';
 import { addDefaults } from '../toolkit/logins/variables';
 import { refuse, warn } from '../validation/refuse';
-
-/** The name of a Job is a label of its pods, and ends with a hyphen and a checksum. */
-const MAX_NAME = 63 - 9;
 
 /** The Job of one migration, and its marks on the workloads. */
 export class Migration {
@@ -50,18 +47,19 @@ export class Migration {
     const job = this.createJob();
     this.job = job;
     const address = connect(this);
-    editRendered(job, (json) => requirePod(job, json).spec.initContainers!.unshift(this.waitContainer(address)));
+    editRendered(job, 'complete', (json) =>
+      requirePod(job, json).spec.initContainers!.unshift(this.waitContainer(address)),
+    );
     const followsApplication = this.workloads.length > 0;
     pods.add(job, { role: MIGRATION_ROLE, destination: 'api-server', followsApplication, scripts: migrations.scripts });
-    // A Job is immutable, so a change of its pod has to change its name.
-    editRenderedLast(job, (json) => (json.metadata.name += `-${shortHash(json.spec)}`));
+    nameJob(job, 'migration');
 
-    for (const workload of before) editRendered(workload, (json) => this.holdBack(workload, json));
-    for (const workload of this.after) editRendered(workload, (json) => this.markRelease(json));
+    for (const workload of before) editRendered(workload, 'connect', (json) => this.holdBack(workload, json));
+    for (const workload of this.after) editRendered(workload, 'connect', (json) => this.markRelease(json));
     if (!this.hasGate) return;
     allowGate(migrations, this.after);
     migrations.currentJobs.push(job);
-    editRenderedLast(job, (json) => this.requireTurn(json));
+    editRendered(job, 'finish', (json) => this.requireTurn(json));
   }
 
   /** Whether a connection of the workload from which this migration is derived reaches its container. */
@@ -83,7 +81,7 @@ export class Migration {
         'Add it once, with all of its workloads in before',
       );
     }
-    const name = labelFrom(`${migrations.servers.workload.name}-${migrations.database}`, MIGRATE, MAX_NAME);
+    const name = jobStem(`${migrations.servers.workload.name}-${migrations.database}`, MIGRATE);
     const mark = Lazy.any({ produce: () => `${configMap}/${this.key()}` });
     const job = new ApiObject(migrations, id, {
       apiVersion: 'batch/v1',

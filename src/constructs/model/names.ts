@@ -1,4 +1,4 @@
-import { createHash } from 'crypto';
+import { hashOfText } from '../render/names';
 import { StatefulWorkload } from '../workload/stateful-workload';
 
 /** The keys of the Secret that an application logs in with. copy-passwords.sh writes them. */
@@ -20,7 +20,7 @@ export function slugOf(name: string): string {
     .slice(0, 64)
     .toLowerCase()
     .match(/[a-z0-9]+/g) ?? ['x'];
-  return `${words.join('-')}--${createHash('sha256').update(name).digest('hex').slice(0, 8)}`;
+  return `${words.join('-')}--${hashOfText(name)}`;
 }
 
 const checksumOf = (job: string): string => job.slice(job.lastIndexOf('-') + 1);

@@ -8,7 +8,7 @@ import { completeResources } from './resources';
 import { isOn } from '../../defaults/features';
 import { Pods, SupportingPod } from '../model/pods';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
-import { editRendered } from '../render/overrides';
+import { editRendered } from '../render/phases';
 import { containersOf, differ, Pod, requirePod } from '../render/workloads';
 import { showScriptsLast } from '../scripts/order';
 import { ScriptsConfigMap } from '../scripts/scripts-config-map';
@@ -38,7 +38,7 @@ export class DatabasePods implements Pods {
     const names = [...workload.initContainers, ...workload.containers].map(({ name }) => name);
     if (props.engine._isBuiltIn) reportLastLines(set, names);
     if (!isOn(props, 'podsFollowServers')) return;
-    editRendered(set, (json) => {
+    editRendered(set, 'complete', (json) => {
       const pod = requirePod(set, json);
       const own = containersOf(pod).filter(({ name }) => names.includes(name));
       for (const container of own) completeResources(container, pod, 'helper');
@@ -65,7 +65,7 @@ export class DatabasePods implements Pods {
     if (mayChange || isOn(props, 'jobLogsInStatus')) reportLastLines(object);
     if (!isOn(props, 'podsFollowServers')) return;
     const work = object.kind === 'Deployment' ? 'helper' : 'job';
-    editRendered(object, (json) => {
+    editRendered(object, 'complete', (json) => {
       const pod = requirePod(object, json);
       const servers = requirePod(ApiObject.of(this.workload));
       if (!followsApplication) followServers(pod, servers);
@@ -96,7 +96,7 @@ export class DatabasePods implements Pods {
  * @param names of the containers. Default: all
  */
 function reportLastLines(object: ApiObject, names?: readonly string[]): void {
-  editRendered(object, (json) => {
+  editRendered(object, 'complete', (json) => {
     const own = containersOf(requirePod(object, json)).filter(({ name }) => names?.includes(name) ?? true);
     for (const container of own) container.terminationMessagePolicy ??= 'FallbackToLogsOnError';
   });

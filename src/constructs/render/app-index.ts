@@ -1,7 +1,7 @@
 /** Finds objects in the whole app. All databases share one index, so that synthesis takes linear time. */
 import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
-import { renderedWithoutEdits } from './overrides';
+import { renderedWithoutEdits } from './phases';
 import { mayHavePods } from './workloads';
 import * as kplus from '../kplus';
 

@@ -1,6 +1,6 @@
 import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
-import { renderedWithoutEdits } from './overrides';
+import { renderedWithoutEdits } from './phases';
 import { podTemplatePath, WORKLOAD_KINDS } from '../../manifest/workloads';
 import * as kplus from '../kplus';
 import { refuse } from '../validation/refuse';
@@ -10,7 +10,7 @@ const ADDRESS_LABEL = 'cdk8s.io/metadata.addr';
 
 export interface Variable {
   readonly name: string;
-  readonly value?: string;
+  value?: string;
   readonly valueFrom?: kplus.k8s.EnvVarSource;
 }
 
@@ -19,9 +19,9 @@ export interface Container {
   readonly image?: string;
   readonly imagePullPolicy?: string;
   readonly command?: string[];
-  readonly args?: string[];
+  args?: string[];
   readonly workingDir?: string;
-  readonly envFrom?: kplus.k8s.EnvFromSource[];
+  envFrom?: kplus.k8s.EnvFromSource[];
   readonly securityContext?: object;
   resources?: { readonly [kind in 'limits' | 'requests']?: { [resource: string]: string } };
   terminationMessagePolicy?: string;

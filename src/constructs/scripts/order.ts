@@ -7,7 +7,8 @@
 import { ApiObject, Chart } from 'cdk8s';
 import { originOf } from './script';
 import { joinLines, RenderedConfigMap } from './whole-lines';
-import { editRendered, observeRendered, overrideChartRendering } from '../render/overrides';
+import { overrideChartRendering } from '../render/overrides';
+import { editRendered, observeRendered } from '../render/phases';
 
 type Place = 'workloads' | 'scripts';
 
@@ -21,7 +22,7 @@ export function putWorkloadLast(workload: ApiObject): void {
 
 /** If the ConfigMap has scripts, their lines are joined, and it comes last. */
 export function showScriptsLast(configMap: ApiObject): void {
-  editRendered(configMap, joinLines);
+  editRendered(configMap, 'scripts', joinLines);
   observeRendered(configMap, (json) => {
     if (hasScripts(json)) PLACES.set(json, 'scripts');
   });

@@ -2,7 +2,7 @@ import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 import { mountScripts, ScriptTexts } from './mount-scripts';
 import { putWorkloadLast, showScriptsLast } from './order';
-import { editRendered } from '../render/overrides';
+import { editRendered } from '../render/phases';
 import { Metadata } from '../render/plain-object';
 import { requirePod } from '../render/workloads';
 import { requireFreeNames } from '../workload/taken-names';
@@ -23,15 +23,14 @@ export class ScriptsConfigMap extends Construct {
     super(scope, 'Scripts');
     const metadata = { ...owner, name: scriptsName(owner.name) };
     this.object = new ApiObject(this, 'Resource', { apiVersion: 'v1', kind: 'ConfigMap', metadata });
-    editRendered(this.object, (json) => (json.data = this.collect()));
+    editRendered(this.object, 'complete', (json) => (json.data = this.collect()));
     showScriptsLast(this.object);
     requireFreeNames(this);
   }
 
-  /** Call it before the name of a Job gets the checksum of its pod. */
   public add(workload: ApiObject): void {
     this.workloads.push(workload);
-    editRendered(workload, (json) => mountScripts(requirePod(workload, json), this.object.name, this.texts));
+    editRendered(workload, 'scripts', (json) => mountScripts(requirePod(workload, json), this.object.name, this.texts));
     if (!workload.kind.endsWith('Job')) putWorkloadLast(workload);
   }
 

@@ -3,15 +3,11 @@ import * as kplus from '../kplus';
 import { taskLabels } from '../model/names';
 import { Servers } from '../model/servers';
 import { curlContainer } from '../pods/helper-container';
-import { labelFrom, shortHash } from '../render/names';
-import { editRendered } from '../render/overrides';
+import { jobStem, nameJob } from '../render/names';
 import { plainObject } from '../render/plain-object';
 import { requirePod } from '../render/workloads';
 
 const ROLE = 'bind';
-
-/** The name of a Job is a label of its pods, and ends with a hyphen and a checksum. */
-const MAX_NAME = 63 - 9;
 
 /**
  * Adds a Job that mounts the claim of the backups once, on the nodes of the backups. With `WaitForFirstConsumer`, the
@@ -24,7 +20,7 @@ export function bindClaim(servers: Servers, claim: kplus.IPersistentVolumeClaim,
   );
   if (isOfServers) return;
   const labels = { ...props.labels, ...taskLabels(workload, ROLE) };
-  const metadata = { name: labelFrom(workload.name, ROLE, MAX_NAME), namespace: workload.metadata.namespace, labels };
+  const metadata = { name: jobStem(workload.name, ROLE), namespace: workload.metadata.namespace, labels };
   const job = plainObject(scope, 'BindClaim', 'batch/v1', 'Job', metadata, () => {
     const { affinity, nodeSelector, tolerations } = requirePod(cronJob).spec;
     const volumeMounts = [{ name: 'backups', mountPath: '/backups' }];
@@ -41,6 +37,5 @@ export function bindClaim(servers: Servers, claim: kplus.IPersistentVolumeClaim,
     return { template: { metadata: { labels }, spec } };
   });
   pods.add(job, { role: ROLE, isIdle: true });
-  // A Job is immutable, so a change of its pod has to change its name.
-  editRendered(job, (json) => (json.metadata.name += `-${shortHash(json.spec)}`));
+  nameJob(job, 'helper');
 }

@@ -14,6 +14,7 @@ import { DatabaseTask } from '../model/contract/database-task';
 import { TaskPlan, Transfer } from '../model/contract/task-plan';
 import { Destination } from '../model/pods';
 import { Servers } from '../model/servers';
+import { nameJob } from '../render/names';
 import { UNPRIVILEGED, values } from '../workload/container-parts';
 
 /** Small requests for scheduling. No limits: dumping a large row may need more. */
@@ -79,14 +80,13 @@ function createTask(servers: Servers, plan: TaskPlan): ApiObject {
     podLabels: transfer?.podLabels,
   };
   const task = new Task(workload, pod, schedule);
-  const removeRepeatedVariables = keepVariablePatches(task, servers.props);
-  removeRepeatedVariables();
+  keepVariablePatches(task, props);
   if (engine._isBuiltIn && request.tls) keepCertificatesForPatches(workload, task);
   if (transfer) keepTransferVariables(task);
   pods.add(ApiObject.of(task), { role, destination: destinationOf(plan, servers) });
   // The databases of an import are known only when it is rendered.
   const isCompletedLater = isOn(props, 'podsFollowServers') || (role === 'restore' && initialData !== undefined);
-  if (!schedule && isCompletedLater) task.nameAfterRenderedPod();
+  if (!schedule && isCompletedLater) nameJob(ApiObject.of(task), 'task');
   return ApiObject.of(task);
 }
 

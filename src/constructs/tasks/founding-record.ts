@@ -8,8 +8,7 @@ import { taskLabels } from '../model/names';
 import { Servers } from '../model/servers';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { curlContainer } from '../pods/helper-container';
-import { labelFrom, shortHash } from '../render/names';
-import { editRendered } from '../render/overrides';
+import { jobStem, nameJob } from '../render/names';
 import { plainObject } from '../render/plain-object';
 import { script } from '../scripts/script';
 import { ClaimRetention } from '../storage/claim-retention';
@@ -19,9 +18,6 @@ import { refuse, warn } from '../validation/refuse';
 import { requireFreeNames } from '../workload/taken-names';
 
 const ROLE = 'record';
-
-/** The name of a Job is a label of its pods, and ends with a hyphen and a checksum. */
-const MAX_NAME = 63 - 9;
 
 /** The folder that may-found.sh reads. */
 const FOLDER = '/etc/founding';
@@ -74,7 +70,7 @@ export class FoundingRecord extends Construct {
   /** Call it when the engine has added its containers. */
   constructor(private readonly servers: Servers) {
     super(servers.scope, 'Record');
-    this.name = labelFrom(servers.workload.name, ROLE, MAX_NAME);
+    this.name = jobStem(servers.workload.name, ROLE);
     this.showToServers();
     this.addJob();
     requireFreeNames(this);
@@ -110,8 +106,7 @@ export class FoundingRecord extends Construct {
     }));
     job.addDependency(...rights);
     pods.add(job, { role: ROLE, destination: 'api-server', isIdle: true });
-    // A Job is immutable, so a change of its pod has to change its name.
-    editRendered(job, (json) => (json.metadata.name += `-${shortHash(json.spec)}`));
+    nameJob(job, 'helper');
   }
 
   private rights(): Right[] {

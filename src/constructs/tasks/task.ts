@@ -1,17 +1,13 @@
-import { createHash } from 'crypto';
 import { ApiObject, ApiObjectMetadataDefinition } from 'cdk8s';
 import * as kplus from '../kplus';
 import { TaskProps, TaskSchedule } from '../model/contract/task-plan';
 import { taskLabels } from '../model/names';
-import { editRendered } from '../render/overrides';
+import { hashOfText, MAX_JOB_NAME, shortHash } from '../render/names';
 import { plainObject } from '../render/plain-object';
 import { refuse } from '../validation/refuse';
 import { withoutStatelessDefaults } from '../workload/container-defaults';
 import { pullSecrets } from '../workload/pod-spec';
 import type { StatefulWorkload } from '../workload/stateful-workload';
-
-/** The name of a Job is a label of its pods: https://kubernetes.io/docs/concepts/workloads/controllers/job/ */
-const MAX_JOB_NAME = 63;
 
 /**
  * The names of its Jobs have eleven characters more:
@@ -49,34 +45,13 @@ export class Task extends kplus.AbstractPod {
     for (const container of containers.slice(0, -1)) this.addInitContainer(container);
     this.addContainer(containers[containers.length - 1]);
     const labels = taskLabels(workload, props.role);
-    const metadata = { namespace: workload.metadata.namespace, labels };
-    this.apiObject = schedule
-      ? plainObject(
-          this,
-          'Resource',
-          'batch/v1',
-          'CronJob',
-          { ...metadata, name: this.cronJobName(workload.name, schedule) },
-          () =>
-            kplus.k8s.KubeCronJob.manifest({
-              spec: {
-                schedule: schedule.cron.expressionString,
-                suspend: schedule.suspend || undefined,
-                concurrencyPolicy: 'Forbid',
-                // Without a deadline, the controller gives up after 100 missed schedules.
-                startingDeadlineSeconds: 3600,
-                jobTemplate: { metadata: { labels }, spec: this.jobSpec() },
-              },
-            }).spec,
-        )
-      : plainObject(
-          this,
-          'Resource',
-          'batch/v1',
-          'Job',
-          { ...metadata, name: this.requireName(`${workload.name}-${props.role}-${this.checksum()}`, MAX_JOB_NAME) },
-          () => kplus.k8s.KubeJob.manifest({ spec: this.jobSpec() }).spec,
-        );
+    const name = schedule
+      ? this.cronJobName(workload.name, schedule)
+      : this.requireName(`${workload.name}-${props.role}-${shortHash(this.podSpec())}`, MAX_JOB_NAME);
+    const metadata = { namespace: workload.metadata.namespace, labels, name };
+    this.apiObject = plainObject(this, 'Resource', 'batch/v1', schedule ? 'CronJob' : 'Job', metadata, () =>
+      schedule ? this.cronJobSpec(schedule, labels) : kplus.k8s.KubeJob.manifest({ spec: this.jobSpec() }).spec,
+    );
     this.podMetadata = new ApiObjectMetadataDefinition({
       labels: { ...props.podLabels, ...labels },
       apiObject: this.apiObject,
@@ -87,11 +62,16 @@ export class Task extends kplus.AbstractPod {
     return this.props.role;
   }
 
-  /** For a Job whose pod is completed when it is rendered: the checksum in its name covers the result. */
-  public nameAfterRenderedPod(): void {
-    editRendered(this.apiObject, ({ metadata, spec }) => {
-      metadata.name = metadata.name.replace(/[0-9a-f]{8}$/, shortHash(JSON.stringify(spec.template)));
-    });
+  private cronJobSpec({ cron, suspend }: TaskSchedule, labels: { [key: string]: string }): object {
+    const spec = {
+      schedule: cron.expressionString,
+      suspend: suspend || undefined,
+      concurrencyPolicy: 'Forbid',
+      // Without a deadline, the controller gives up after 100 missed schedules.
+      startingDeadlineSeconds: 3600,
+      jobTemplate: { metadata: { labels }, spec: this.jobSpec() },
+    };
+    return kplus.k8s.KubeCronJob.manifest({ spec }).spec;
   }
 
   private jobSpec(): kplus.k8s.JobSpec {
@@ -111,15 +91,10 @@ export class Task extends kplus.AbstractPod {
     return { ...pod, ...scheduling._toKube(), imagePullSecrets: pullSecrets(pod, this.props.imagePullSecretNames) };
   }
 
-  /** A Job is immutable, so a change of its pod has to change its name. */
-  private checksum(): string {
-    return shortHash(JSON.stringify(this.podSpec()));
-  }
-
   private cronJobName(database: string, { isImplied }: TaskSchedule): string {
     const name = `${database}-${this.props.role}`;
     if (!isImplied || name.length <= MAX_CRON_JOB_NAME) return this.requireName(name, MAX_CRON_JOB_NAME);
-    const ending = `-${shortHash(database)}-${this.props.role}`;
+    const ending = `-${hashOfText(database)}-${this.props.role}`;
     return database.slice(0, MAX_CRON_JOB_NAME - ending.length) + ending;
   }
 
@@ -133,5 +108,3 @@ export class Task extends kplus.AbstractPod {
     );
   }
 }
-
-const shortHash = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 8);

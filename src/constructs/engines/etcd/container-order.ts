@@ -1,6 +1,6 @@
 import { ApiObject, JsonPatch } from 'cdk8s';
 import * as kplus from '../../kplus';
-import { overridePatching } from '../../render/overrides';
+import { overridePatching } from '../../render/phases';
 import { warn } from '../../validation/refuse';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 

@@ -5,7 +5,8 @@
  */
 import { ApiObject } from 'cdk8s';
 import * as kplus from '../../kplus';
-import { editRendered } from '../../render/overrides';
+import { editRendered } from '../../render/phases';
+import { Container, containersOf, requirePod, Variable } from '../../render/workloads';
 import { warn } from '../../validation/refuse';
 import { literal } from '../../workload/container-parts';
 import { StatefulWorkload } from '../../workload/stateful-workload';
@@ -17,14 +18,6 @@ const KUBELET_VARIABLE = /^KUBERNETES_(SERVICE_(HOST|PORT)|PORT)/;
 
 type Settings = { readonly [name: string]: string };
 type Variables = { readonly [name: string]: kplus.EnvValue };
-type Variable = { readonly name: string; value?: string };
-
-interface RenderedContainer {
-  readonly name: string;
-  args?: string[];
-  env?: Variable[];
-  envFrom?: object[];
-}
 
 /** The names that `userText` has escaped in each workload. */
 const escapedNames = new WeakMap<StatefulWorkload, string[]>();
@@ -56,35 +49,29 @@ export function expandUserVariables(workload: StatefulWorkload): void {
   const ownNames = containers.flatMap(({ env }) => Object.keys(env.variables));
   const isOwn = (name: string): boolean => ownNames.includes(name) || KUBELET_VARIABLE.test(name);
 
-  editRendered(
-    ApiObject.of(workload),
-    ({
-      spec: {
-        template: { spec: pod },
-      },
-    }) => {
-      const all: RenderedContainer[] = [...pod.containers, ...(pod.initContainers ?? [])];
-      const server = all.find(({ name }) => name === containers[0].name);
-      if (!server) return;
-      const given = givenVariables(server, containers[0], ownVariables.get(containers[0])!);
-      const isExpanded = (name: string): boolean => !isOwn(name) || hasVariable(given, name);
-      const escaped = escapedNames.get(workload) ?? [];
-      for (const name of escaped.filter((each) => !isExpanded(each))) warnOfText(workload, name);
-      const restore = (text: string) => restoreReferences(text, (name) => escaped.includes(name) && isExpanded(name));
+  const set = ApiObject.of(workload);
+  editRendered(set, 'expand', (json) => {
+    const all = containersOf(requirePod(set, json));
+    const server = all.find(({ name }) => name === containers[0].name);
+    if (!server) return;
+    const given = givenVariables(server, containers[0], ownVariables.get(containers[0])!);
+    const isExpanded = (name: string): boolean => !isOwn(name) || hasVariable(given, name);
+    const escaped = escapedNames.get(workload) ?? [];
+    for (const name of escaped.filter((each) => !isExpanded(each))) warnOfText(workload, name);
+    const restore = (text: string) => restoreReferences(text, (name) => escaped.includes(name) && isExpanded(name));
 
-      for (const [container, own] of ownVariables) {
-        const rendered = all.find(({ name }) => name === container.name);
-        if (!rendered) continue;
-        const settings = (rendered.env ?? []).filter(({ name, value }) => name in own && typeof value === 'string');
-        for (const setting of settings) setting.value = restore(setting.value!);
-        rendered.args &&= rendered.args.map(restore);
-        const texts = [...(rendered.args ?? []), ...settings.map(({ value }) => value)];
-        const needed = texts.flatMap((text) => referencedNames(text)).filter(isExpanded);
-        if (rendered !== server) copyVariables(server, rendered, needed);
-        for (const setting of settings) moveBelowReferences(rendered.env!, setting, isExpanded);
-      }
-    },
-  );
+    for (const [container, own] of ownVariables) {
+      const rendered = all.find(({ name }) => name === container.name);
+      if (!rendered) continue;
+      const settings = (rendered.env ?? []).filter(({ name, value }) => name in own && typeof value === 'string');
+      for (const setting of settings) setting.value = restore(setting.value!);
+      rendered.args &&= rendered.args.map(restore);
+      const texts = [...(rendered.args ?? []), ...settings.map(({ value }) => value)];
+      const needed = texts.flatMap((text) => referencedNames(text)).filter(isExpanded);
+      if (rendered !== server) copyVariables(server, rendered, needed);
+      for (const setting of settings) moveBelowReferences(rendered.env!, setting, isExpanded);
+    }
+  });
 }
 
 function restoreReferences(text: string, isExpanded: (name: string) => boolean): string {
@@ -96,7 +83,7 @@ function hasVariable(variables: readonly Variable[] = [], wanted: string): boole
 }
 
 /** The variables that the user has added, replaced, or defined a second time with a patch. */
-function givenVariables({ env = [] }: RenderedContainer, container: kplus.Container, own: Variables): Variable[] {
+function givenVariables({ env = [] }: Container, container: kplus.Container, own: Variables): Variable[] {
   return env.filter(
     ({ name }, index) =>
       !(name in own) || own[name] !== container.env.variables[name] || hasVariable(env.slice(0, index), name),
@@ -104,7 +91,7 @@ function givenVariables({ env = [] }: RenderedContainer, container: kplus.Contai
 }
 
 /** An init container that runs with the settings of the server needs the same variables. */
-function copyVariables(server: RenderedContainer, target: RenderedContainer, names: readonly string[]): void {
+function copyVariables(server: Container, target: Container, names: readonly string[]): void {
   const missing = new Set(names.filter((name) => !hasVariable(target.env, name)));
   const copies: Variable[] = [];
   // Backwards, because a variable may refer to earlier ones.

@@ -1,5 +1,5 @@
 import { ApiObject } from 'cdk8s';
-import { editRendered } from '../../../render/overrides';
+import { editRendered } from '../../../render/phases';
 import { containersOf, requirePod } from '../../../render/workloads';
 import { DEFAULT_TOKEN_FOLDER, SHORT_TOKEN_VOLUME } from '../../../toolkit/api/api-access';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
@@ -20,7 +20,7 @@ export function confinePatroniToken(workload: StatefulWorkload): void {
   const set = ApiObject.of(workload);
   const names = [...workload.initContainers, ...workload.containers].map(({ name }) => name);
   // After the user's patches, which address mounts and volumes by index, and may bring a token themselves.
-  editRendered(set, (json) => {
+  editRendered(set, 'connect', (json) => {
     const pod = requirePod(set, json);
     const volumes = new Set<{ name: string }>();
     for (const container of containersOf(pod).filter(({ name }) => names.includes(name))) {

@@ -1,0 +1,73 @@
+/**
+ * Edits an object each time that it is rendered, after its JSON patches. A JSON patch cannot do this: it cannot look
+ * at the containers that are added later, and generated classes drop the patched fields that they do not know.
+ * The rendered form is also the only one that all releases of cdk8s-plus, ApiObjects and included files share.
+ */
+import { ApiObject, JsonPatch } from 'cdk8s';
+import { collectPatches, overrideToJson } from './overrides';
+
+/** The phases in their order. Within one, edits run in the order in which they were added. */
+const PHASES = [
+  'expand', // Restores the user's `$(NAME)` in settings. It reads the variables as the patches have left them.
+  'repair', // Makes up for patches that were written for an earlier release.
+  'complete', // Adds to the library's own objects: resources, nodes, labels, the login and the gate of a migration.
+  'scripts', // Moves the scripts of commands to a ConfigMap.
+  'name', // Ends the name of a Job with its checksum.
+  'connect', // Gives access: variables, CAs, tokens and rules of NetworkPolicies, also in users' workloads.
+  'finish', // Names the Job of a migration, whose checksum covers its connections, and writes that name into its pod.
+] as const;
+export type Phase = (typeof PHASES)[number];
+
+interface Rendering {
+  /** Renders the object with its JSON patches. */
+  patched: () => any;
+  readonly edits: { readonly phase: Phase; readonly edit: (json: any) => void }[];
+  readonly observers: ((json: any) => void)[];
+}
+
+const RENDERINGS = new WeakMap<ApiObject, Rendering>();
+
+/** Lets `apply` apply the JSON patches that are added from now on, before all phases. See `collectPatches`. */
+export function overridePatching<T>(
+  object: ApiObject,
+  apply: (json: T, patches: readonly JsonPatch[]) => T,
+  isFirst: (patch: JsonPatch) => boolean = () => true,
+): void {
+  const rendering = renderingOf(object);
+  const { patched } = rendering;
+  const patches = collectPatches(object, isFirst);
+  rendering.patched = () => apply(patched(), patches);
+}
+
+/** @param edit changes the rendered object in place */
+export function editRendered(object: ApiObject, phase: Phase, edit: (json: any) => void): void {
+  const { edits } = renderingOf(object);
+  edits.push({ phase, edit });
+  edits.sort((a, b) => PHASES.indexOf(a.phase) - PHASES.indexOf(b.phase));
+}
+
+/** Shows the finished object to `observe`, which recognizes it by identity among those of its chart. */
+export function observeRendered(object: ApiObject, observe: (json: any) => void): void {
+  renderingOf(object).observers.push(observe);
+}
+
+/** The object as its author wrote it. Edits may call this for any object, without a cycle. */
+export const renderedWithoutEdits = (object: ApiObject): any => RENDERINGS.get(object)?.patched() ?? object.toJson();
+
+function renderingOf(object: ApiObject): Rendering {
+  if (!RENDERINGS.has(object)) {
+    const patched = overrideToJson(object, () => render(renderingOf(object)));
+    RENDERINGS.set(object, { patched, edits: [], observers: [] });
+  }
+  return RENDERINGS.get(object)!;
+}
+
+function render({ patched, edits, observers }: Rendering): object {
+  // A copy, because the result may share values with the object's patches.
+  const json = JSON.parse(JSON.stringify(patched()));
+  for (const { edit } of edits) edit(json);
+  // Fields that an edit has set to undefined are left out.
+  const result = JSON.parse(JSON.stringify(json));
+  for (const observe of observers) observe(result);
+  return result;
+}
