@@ -14,7 +14,6 @@ import {
 import { SharedLogins } from './shared-logins';
 import { isOn } from '../../defaults/features';
 import { CREDENTIALS_ANNOTATION, DATABASES_ANNOTATION } from '../../manifest/annotations';
-import { hasRestoreJob } from '../backup/dump-jobs';
 import { DatabaseConnections } from '../connections/database-connections';
 import * as kplus from '../kplus';
 import { AccountSupport } from '../model/contract/account-support';
@@ -51,7 +50,7 @@ export class Accounts extends Construct implements Declarations {
   public readonly roles: DatabaseRole[] = [];
   public readonly credentials?: BoundSecret;
   public readonly credentialKeys = new Set<string>();
-  public readonly hasRestore: boolean;
+  public hasRestore = false;
   public readonly hasOwnerDefaults: boolean;
   public readonly reservesConnections: boolean;
   public readonly migrators = new Set<DatabaseRole>();
@@ -75,10 +74,9 @@ export class Accounts extends Construct implements Declarations {
   ) {
     super(servers, 'Accounts');
     this.setName = workload.name;
-    this.hasRestore = hasRestoreJob(props);
     this.hasOwnerDefaults = isOn(props, 'ownerPrivileges');
     this.reservesConnections = isOn(props, 'postgresqlReservedConnections');
-    const credentials = credentialsOf(servers, props);
+    const { credentials } = props;
     this.credentials = credentials && this.bind(credentials, 'credentials', this.credentialKeys);
     workload._accountSources = () => this.sourcesOfServers();
   }
@@ -104,6 +102,7 @@ export class Accounts extends Construct implements Declarations {
   public start(request: DatabaseRequest): void {
     const { workload } = this;
     this.request = request;
+    this.hasRestore = request.restore ?? false;
     this.support = this.props.engine._accountSupport(workload, request);
     if (this.credentials?.isGenerated) this.deploy();
     const secret = this.credentials?.secretName;
@@ -327,17 +326,3 @@ const readsAtStart = ({ initContainers, containers }: StatefulWorkload, secret: 
     .some(({ valueFrom }) => valueFrom?.secretKeyRef?.name === secret);
 
 const usersOf = (role: DatabaseRole): string[] => [...role._revoked, ...role._logins.map(({ user }) => user)];
-
-function credentialsOf(where: Construct, props: StatefulDatabaseProps): Credentials | undefined {
-  const { credentials, credentialsSecretName, credentialsSecretKeys } = props;
-  if (credentials && (credentialsSecretName ?? credentialsSecretKeys) !== undefined) {
-    refuse(
-      where,
-      'credentials is set beside credentialsSecretName or credentialsSecretKeys',
-      'the servers have one Secret',
-      'Keep only credentials. For a Secret of your own, write Credentials.fromSecretName(name, keys)',
-    );
-  }
-  if (credentialsSecretName === undefined) return credentials;
-  return Credentials.fromSecretName(credentialsSecretName, credentialsSecretKeys);
-}

@@ -1,18 +1,19 @@
-/** The CronJobs that write and test dumps. */
+/** The CronJobs that write and test backups. */
 import { Cron, Duration } from 'cdk8s';
+import { Construct } from 'constructs';
+import { BackupPolicy, DumpStore } from './backup-model';
 import { bucketTransfer } from './bucket-transfer';
+import { checkBackups } from './check-backups';
 import { BACKUPS, mountDumps } from './dump-volume';
-import { isOn } from '../../defaults/features';
-import { transfer } from '../compat/object-store';
+import { profileOf } from '../engines/profile-of';
 import * as kplus from '../kplus';
-import { TaskPlan, Transfer } from '../model/contract/task-plan';
-import { Backups, VerifyOptions } from '../model/options/backups';
-import { BackupOptions } from '../model/options/deprecated-backups';
+import { TaskPlan } from '../model/contract/task-plan';
+import { Backups } from '../model/options/backups';
 import { Servers } from '../model/servers';
+import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { script } from '../scripts/script';
 import { ownerVariable } from '../toolkit/dumps/backup-task';
 import { refuse } from '../validation/refuse';
-import { requireSeconds, requireWhole } from '../validation/require';
 
 const SCRATCH = '/scratch';
 
@@ -20,79 +21,63 @@ const SCRATCH = '/scratch';
 export const TIMEOUT = Duration.hours(23);
 
 /** Only its upload deletes a dump on its way to a bucket: a scratch claim may have the only copy of an earlier one. */
-const KEEP_ALL = '1000000';
+const KEEP_ALL = 1_000_000;
 
-/** The dumps in a claim, their verification, and the upload of the archive between two backups. */
-export function planBackups(servers: Servers, backup: BackupOptions, suspend: boolean): TaskPlan[] {
-  const { scope, workload, props, request } = servers;
-  const { claim, keep = 7, objectStore, resources, scheduling, schedule, verify } = backup;
-  const timeout = backup.timeout ?? (isOn(props, 'backupTimeout') ? TIMEOUT : undefined);
-  const dump = planDump(servers, String(keep));
-  requireWhole(scope, 'backup.keep', keep, 1);
-  requireSeconds(scope, 'backup.timeout', timeout);
-  if (timeout) requireWhole(scope, 'backup.timeout', timeout.toSeconds(), 1);
-  const variables = { ...dump.variables };
-  const mounts = [mountDumps(scope, 'backup', claim)];
-  const upload = objectStore && transfer(scope, 'backup', objectStore, script('shared/upload.sh'));
-  const archive = upload && props.engine._archiveSupport(workload, request)?.mount;
-  if (archive) {
-    variables.ARCHIVE = `${archive.path}/${workload.name}`;
-    mounts.push(archive);
-  }
-
-  const plans: TaskPlan[] = [
-    { ...dump, variables, mounts, upload, resources, scheduling, timeout, schedule: { cron: schedule, suspend } },
-  ];
-  if (verify) {
-    const download = objectStore && transfer(scope, 'verify', objectStore, script('shared/download.sh'));
-    const plan = planVerification(servers, verify, download ? { download } : { claim });
-    plans.push({ ...plan, scheduling, timeout: timeout ?? TIMEOUT, schedule: { cron: verify.schedule, suspend } });
-  }
-  if (archive && isOn(props, 'archiveUploads')) {
-    plans.push({
-      role: 'archive',
-      variables: { NAME: workload.name, ARCHIVE: variables.ARCHIVE },
-      mounts: [archive],
-      upload,
-      scheduling,
-      timeout: Duration.hours(1),
-      // Also for a stopped database, whose last segments come with its shutdown.
-      schedule: { cron: Cron.schedule({ minute: '*/5' }), suspend: false, isImplied: true },
-    });
-  }
-  return plans;
+/** @throws if the property `backups` cannot work */
+export function policyOf(where: Construct, { backups, engine }: StatefulDatabaseProps): BackupPolicy | undefined {
+  if (backups === undefined) return undefined;
+  checkBackups(where, backups, engine);
+  const options = { ...backups._options, timeout: backups._options.timeout ?? TIMEOUT };
+  if (backups._inClaim) return { ...options, method: 'dumps', claim: backups._inClaim.claim };
+  if (profileOf(engine).backups.method === 'continuous') return { ...options, method: 'continuous', claim: undefined };
+  return { ...options, method: 'dumps', claim: options.scratchClaim, keep: KEEP_ALL, store: bucketStore(backups) };
 }
 
-/** The dumps in a bucket, and their verification. */
-export function planBucketBackups(servers: Servers, { _bucket, _options }: Backups, suspend: boolean): TaskPlan[] {
-  const { scope, engine } = servers;
-  const { encryptionSecretName, resources, retention, scheduling, scratchClaim, verify } = _options;
-  const { schedule = Cron.daily(), timeout = TIMEOUT } = _options;
-  requireNoArchive(servers);
-  const access = { bucket: _bucket, encryptionSecretName };
-  const dump = planDump(servers, KEEP_ALL);
-  const upload = bucketTransfer(scope, 'backup', access, script('bucket/upload.sh'));
-  const envVariables = { ...upload.envVariables, ...ownerVariable() };
-  if (retention) envVariables.RETENTION_DAYS = kplus.EnvValue.fromValue(String(retention.toDays()));
-  if (!engine._isBuiltIn) envVariables.EXPECTS_FILE = kplus.EnvValue.fromValue('yes');
-  const plans: TaskPlan[] = [
-    {
-      ...dump,
-      mounts: [mountDumps(scope, 'backup', scratchClaim)],
-      upload: { ...upload, envVariables },
-      resources,
-      scheduling,
-      timeout,
-      schedule: { cron: schedule, suspend },
+export function planBackups(servers: Servers, policy: BackupPolicy): TaskPlan[] {
+  const { engine, request, workload } = servers;
+  const { resources, schedule = Cron.daily(), scheduling, timeout, verify } = policy;
+  // A stopped database has nothing to back up.
+  const suspend = request.replicas === 0;
+  const byRole: { readonly [role: string]: Partial<TaskPlan> | undefined } = {
+    backup: { resources, timeout, schedule: { cron: schedule, suspend } },
+    verify: verify && {
+      resources: verify.resources ?? request.resources,
+      timeout: timeout ?? TIMEOUT,
+      schedule: { cron: verify.schedule, suspend },
+      isOffline: true,
+      retries: 1,
     },
-  ];
-  if (verify) {
-    const reading = { ...access, bucket: _bucket._withKey(verify.secretName) };
-    const download = bucketTransfer(scope, 'verify', reading, script('bucket/download.sh'));
-    const plan = planVerification(servers, verify, { download });
-    plans.push({ ...plan, scheduling, timeout, schedule: { cron: verify.schedule, suspend } });
-  }
-  return plans;
+  };
+  const plans = policy.method === 'dumps' ? planDumps(servers, policy) : engine._continuousTasks(workload, request);
+  return plans.map((plan) => ({ ...plan, scheduling, ...byRole[plan.role] }));
+}
+
+function planDumps(servers: Servers, policy: BackupPolicy): TaskPlan[] {
+  const { engine, request, scope, workload } = servers;
+  const { claim, keep = 7, store, verify } = policy;
+  const variables: { [name: string]: string } = { KEEP: String(keep), FOLDER: BACKUPS, NAME: workload.name };
+  if (request.restore) variables.HAS_RESTORE = 'yes';
+  const ownership = engine._isBuiltIn ? ownerVariable() : undefined;
+  const task = engine.backup(workload, request);
+  const dump = { role: 'backup', task, variables, ownership, mounts: [mountDumps(scope, 'backup', claim)] };
+  const [backup, ...others] = store?.upload(servers, dump) ?? [dump];
+  return [backup, ...(verify ? [planVerification(servers, policy)] : []), ...others];
+}
+
+function bucketStore({ _bucket: bucket, _options: { encryptionSecretName, retention, verify } }: Backups): DumpStore {
+  const writing = { bucket, encryptionSecretName };
+  const reading = { ...writing, bucket: bucket._withKey(verify?.secretName) };
+  return {
+    upload: (servers, dump) => {
+      requireNoArchive(servers);
+      const upload = bucketTransfer(servers.scope, 'backup', writing, script('bucket/upload.sh'));
+      const envVariables = { ...upload.envVariables, ...ownerVariable() };
+      if (retention) envVariables.RETENTION_DAYS = kplus.EnvValue.fromValue(String(retention.toDays()));
+      if (!servers.engine._isBuiltIn) envVariables.EXPECTS_FILE = kplus.EnvValue.fromValue('yes');
+      return [{ ...dump, upload: { ...upload, envVariables } }];
+    },
+    download: ({ scope }) => bucketTransfer(scope, 'verify', reading, script('bucket/download.sh')),
+  };
 }
 
 function requireNoArchive({ engine, request, scope, workload }: Servers): void {
@@ -105,18 +90,8 @@ function requireNoArchive({ engine, request, scope, workload }: Servers): void {
   );
 }
 
-function planDump({ engine, request, workload }: Servers, keep: string): TaskPlan {
-  const variables: { [name: string]: string } = { KEEP: keep, FOLDER: BACKUPS, NAME: workload.name };
-  if (request.restore) variables.HAS_RESTORE = 'yes';
-  const ownership = engine._isBuiltIn ? ownerVariable() : undefined;
-  return { role: 'backup', task: engine.backup(workload, request), variables, ownership };
-}
-
-function planVerification(
-  { engine, request, scope, workload }: Servers,
-  verify: VerifyOptions,
-  { claim, download }: { readonly claim?: kplus.IPersistentVolumeClaim; readonly download?: Transfer },
-): TaskPlan {
+function planVerification(servers: Servers, { claim, store }: BackupPolicy): TaskPlan {
+  const { engine, scope, workload } = servers;
   const task =
     engine._verify() ??
     refuse(
@@ -128,16 +103,7 @@ function planVerification(
   const mounts: kplus.VolumeMount[] = [
     { path: SCRATCH, volume: kplus.Volume.fromEmptyDir(scope, 'Scratch', 'scratch') },
   ];
-  if (claim) mounts.unshift({ ...mountDumps(scope, 'verify', claim), readOnly: true });
-  return {
-    role: 'verify',
-    task,
-    variables: { NAME: workload.name, FOLDER: claim ? BACKUPS : SCRATCH, SCRATCH, ANY_HISTORY: 'yes' },
-    ownership: ownerVariable(),
-    mounts,
-    download,
-    resources: verify.resources ?? request.resources,
-    isOffline: true,
-    retries: 1,
-  };
+  if (!store) mounts.unshift({ ...mountDumps(scope, 'verify', claim), readOnly: true });
+  const variables = { NAME: workload.name, FOLDER: store ? SCRATCH : BACKUPS, SCRATCH, ANY_HISTORY: 'yes' };
+  return { role: 'verify', task, variables, ownership: ownerVariable(), mounts, download: store?.download(servers) };
 }

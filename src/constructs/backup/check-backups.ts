@@ -7,20 +7,15 @@ import { profileOf } from '../engines/profile-of';
 import { DatabaseEngine } from '../model/contract/database-engine';
 import { Backups, VerifyOptions } from '../model/options/backups';
 import { Bucket } from '../model/options/bucket';
-import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { refuse } from '../validation/refuse';
 import { requireName, requireSeconds, requireWhole } from '../validation/require';
 
 /** @throws if the property `backups` cannot work */
-export function checkBackups(where: Construct, { backup, backups, engine }: StatefulDatabaseProps): void {
-  checkVerifyKey(where, backup?.verify ?? backups?._options?.verify, backups?._bucket);
-  if (backups === undefined) return;
+export function checkBackups(where: Construct, backups: Backups, engine: DatabaseEngine): void {
   if (backups._options === undefined) {
     refuse(where, 'backups is no Backups', 'nothing would be backed up', 'Write backups: Backups.toBucket(bucket)');
   }
-  if (backup !== undefined) {
-    refuse(where, 'there are backup and backups', 'both would create the same CronJob', 'Leave backup out');
-  }
+  checkVerifyKey(where, backups._options.verify, backups._bucket);
   const { keep, timeout } = backups._options;
   requireSeconds(where, 'the timeout of backups', timeout);
   requireWhole(where, 'the timeout of backups', timeout?.toSeconds(), 1);
@@ -29,7 +24,7 @@ export function checkBackups(where: Construct, { backup, backups, engine }: Stat
   requireWhole(where, 'the keep of backups', keep, 1);
 }
 
-function checkVerifyKey(where: Construct, verify: VerifyOptions | undefined, bucket: Bucket | undefined): void {
+export function checkVerifyKey(where: Construct, verify: VerifyOptions | undefined, bucket?: Bucket): void {
   requireName(where, 'the secretName of verify', verify?.secretName, dnsSubdomain);
   if (verify?.secretName === undefined || bucket?._spec?.secretName !== undefined) return;
   refuse(

@@ -1,18 +1,16 @@
 import { Construct } from 'constructs';
+import { isContinuousSource, RestoreSpec } from './backup-model';
 import { checkBucket, checkPath } from './check-bucket';
 import { checkScratchClaim, requireClaim } from './check-claims';
-import { hasRestoreJob, RestoreSpec } from './dump-jobs';
 import { dnsLabel, dnsSubdomain } from '../../admission/names';
-import { FromServerOptions } from '../model/options/initial-data';
-import { StatefulDatabaseProps } from '../model/stateful-database-props';
+import { DatabaseEngine } from '../model/contract/database-engine';
+import { FromServerOptions, InitialData } from '../model/options/initial-data';
 import { fillPlaceholders, hasPlaceholder } from '../validation/placeholders';
 import { refuse } from '../validation/refuse';
 import { requireName } from '../validation/require';
 
 /** @throws if the property `initialData` cannot work */
-export function checkInitialData(where: Construct, props: StatefulDatabaseProps): void {
-  const { engine, initialData, restore } = props;
-  if (initialData === undefined) return;
+export function checkInitialData(where: Construct, initialData: InitialData, engine: DatabaseEngine): void {
   if (initialData._spec?.source === undefined) {
     refuse(
       where,
@@ -21,9 +19,6 @@ export function checkInitialData(where: Construct, props: StatefulDatabaseProps)
       'Write one such as InitialData.fromBackups(bucket)',
     );
   }
-  if (restore !== undefined) {
-    refuse(where, 'there are restore and initialData', 'a database starts from one source', 'Leave restore out');
-  }
   const spec = initialData._spec;
   if (spec.source === 'server') return checkServer(where, spec);
   const isInClaim = 'claim' in spec;
@@ -31,7 +26,7 @@ export function checkInitialData(where: Construct, props: StatefulDatabaseProps)
   else checkBucket(where, 'initialData', spec.bucket!);
   requireName(where, 'the encryptionSecretName of initialData', spec.encryptionSecretName, dnsSubdomain);
   if (spec.source === 'dump') return checkPath(where, 'the file in initialData', spec.file ?? '');
-  const isContinuous = !hasRestoreJob(props);
+  const isContinuous = isContinuousSource(spec, engine);
   if (!isInClaim) checkScratchClaim(where, 'initialData', spec.scratchClaim, engine, isContinuous);
   checkValues(where, spec);
   checkCombination(where, spec, isContinuous);

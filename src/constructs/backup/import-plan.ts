@@ -1,6 +1,6 @@
 /** The Job that imports a dump or a server into the declared databases. */
 import { Lazy } from 'cdk8s';
-import { ImportSpec } from './dump-jobs';
+import { ImportSpec } from './backup-model';
 import { mountDumps } from './dump-volume';
 import { entryMount } from './entries';
 import { TaskPlan } from '../model/contract/task-plan';

@@ -1,6 +1,8 @@
 /** The Job of the property `initialData`. */
+import { Construct } from 'constructs';
+import { ImportSpec, isContinuousSource, isImport, RestoreJob, RestoreSpec } from './backup-model';
 import { bucketTransfer } from './bucket-transfer';
-import { ImportSpec, isImport, RestoreSpec } from './dump-jobs';
+import { checkInitialData } from './check-initial-data';
 import { BACKUPS, mountDumps } from './dump-volume';
 import { planImport } from './import-plan';
 import { isOn } from '../../defaults/features';
@@ -9,6 +11,7 @@ import * as kplus from '../kplus';
 import { TaskPlan, Transfer } from '../model/contract/task-plan';
 import { InitialDataSpec } from '../model/options/initial-data';
 import { Servers } from '../model/servers';
+import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { script } from '../scripts/script';
 import { ownerVariable } from '../toolkit/dumps/backup-task';
 import { keepReferences } from '../toolkit/server/user-variables';
@@ -20,7 +23,17 @@ const STEPS = '/steps';
 /** An import reads all of its source at each attempt. */
 const RETRIES = 3;
 
-export function planInitialData(servers: Servers, spec: InitialDataSpec): TaskPlan {
+/** @throws if the property cannot work */
+export function restoreJobOf(where: Construct, { engine, initialData }: StatefulDatabaseProps): RestoreJob | undefined {
+  if (initialData === undefined) return undefined;
+  checkInitialData(where, initialData, engine);
+  const spec = initialData._spec;
+  if (isContinuousSource(spec, engine)) return undefined;
+  const claim = isImport(spec) ? undefined : (spec.claim ?? spec.scratchClaim);
+  return { claim, plan: (servers) => planInitialData(servers, spec) };
+}
+
+function planInitialData(servers: Servers, spec: InitialDataSpec): TaskPlan {
   const { profile, scope, workload } = servers;
   const plan = isImport(spec) ? planImport(servers, spec) : planOwnDump(servers, spec);
   const download = planDownload(servers, spec);

@@ -2,18 +2,30 @@
 import { Construct } from 'constructs';
 import { transfer } from './object-store';
 import { dnsLabel } from '../../admission/names';
+import { RestoreJob } from '../backup/backup-model';
 import { BACKUPS, mountDumps } from '../backup/dump-volume';
 import { refuseFile, requireNamedFile, restoreResources } from '../backup/initial-data-plan';
 import { TaskPlan } from '../model/contract/task-plan';
 import { RestoreOptions } from '../model/options/deprecated-backups';
 import { Servers } from '../model/servers';
+import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { script } from '../scripts/script';
 import { ownerVariable } from '../toolkit/dumps/backup-task';
 import { hasPlaceholder } from '../validation/placeholders';
 import { refuse } from '../validation/refuse';
 import { values } from '../workload/container-parts';
 
-export function planRestore(servers: Servers, restore: RestoreOptions): TaskPlan {
+export function adaptRestore(
+  where: Construct,
+  { initialData, restore }: StatefulDatabaseProps,
+): RestoreJob | undefined {
+  if (!restore) return undefined;
+  if (initialData)
+    refuse(where, 'there are restore and initialData', 'a database starts from one source', 'Leave restore out');
+  return { claim: restore.claim, plan: (servers) => planRestore(servers, restore) };
+}
+
+function planRestore(servers: Servers, restore: RestoreOptions): TaskPlan {
   const { scope, workload, props, request } = servers;
   const { claim, file, objectStore, pointInTime, scheduling } = restore;
   const resources = restore.resources ?? restoreResources(servers);

@@ -1,10 +1,7 @@
 /** The properties that `Defaults.V1_4` and a cache fill in. A program that writes them out gets the same manifests. */
-import { Cron } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { isOn } from '../../defaults/features';
-import { TIMEOUT } from '../backup/backup-plans';
-import { checkBackups } from '../backup/check-backups';
-import { checkInitialData } from '../backup/check-initial-data';
+import { adaptCredentials } from '../compat/credentials-properties';
 import { profileOf } from '../engines/profile-of';
 import { Claim } from '../model/options/claim';
 import { Credentials } from '../model/options/credentials';
@@ -13,9 +10,7 @@ import { refuse } from '../validation/refuse';
 
 export function completeProps(where: IConstruct, written: StatefulDatabaseProps): StatefulDatabaseProps {
   const props = withLatestDefaults(withCacheProps(where, written));
-  checkBackups(where, props);
-  checkInitialData(where, props);
-  return withClaimBackup(props);
+  return { ...props, credentials: adaptCredentials(where, props) };
 }
 
 function withLatestDefaults(props: StatefulDatabaseProps): StatefulDatabaseProps {
@@ -26,14 +21,6 @@ function withLatestDefaults(props: StatefulDatabaseProps): StatefulDatabaseProps
     credentials: isOn(props, 'generatedCredentials') ? credentialsOf(props) : credentials,
     clients: isOn(props, 'closedNetwork') ? (clients ?? []) : clients,
   };
-}
-
-/** `Backups.toClaim` gives the manifests of the property that it replaces. */
-function withClaimBackup(props: StatefulDatabaseProps): StatefulDatabaseProps {
-  const { _inClaim, _options } = props.backups ?? {};
-  if (_inClaim === undefined) return props;
-  const { schedule = Cron.daily(), timeout = TIMEOUT } = _options!;
-  return { ...props, backups: undefined, backup: { ..._options, ..._inClaim, schedule, timeout } };
 }
 
 /** Only where synthesis would otherwise throw, so that no running database begins to ask its clients for a password. */

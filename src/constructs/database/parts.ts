@@ -6,7 +6,11 @@ import { requireQuorum } from './quorum';
 import { createRequest } from './request';
 import { addEngine, createServerWorkload, finishServerPods } from './server-workload';
 import { Accounts } from '../accounts/accounts';
+import { policyOf } from '../backup/backup-plans';
+import { restoreJobOf } from '../backup/initial-data-plan';
+import { adaptBackup } from '../compat/backup-property';
 import { keepVariablePatches } from '../compat/later-variables';
+import { adaptRestore } from '../compat/restore-property';
 import { DatabaseConnections } from '../connections/database-connections';
 import { profileOf } from '../engines/profile-of';
 import { Servers } from '../model/servers';
@@ -39,6 +43,8 @@ export function createParts(scope: Construct, props: StatefulDatabaseProps, opti
   const { name, certificateNames, isClosedByDefault } = options;
   const { engine } = props;
   const profile = profileOf(engine);
+  const policy = adaptBackup(scope, props, policyOf(scope, props));
+  const restoreJob = adaptRestore(scope, props) ?? restoreJobOf(scope, props);
   const otherChildren = scope.node.children;
   requireWhole(scope, 'replicas', props.replicas);
   if (engine.needsMajority) requireQuorum(scope, engine.applicationName, props);
@@ -48,7 +54,7 @@ export function createParts(scope: Construct, props: StatefulDatabaseProps, opti
   keepVariablePatches(workload, props);
   const pods = new DatabasePods(scope, workload, props);
   const accounts = new Accounts(scope, workload, props, pods);
-  const request = createRequest(scope, props, accounts);
+  const request = createRequest(scope, props, accounts, { policy, restoreJob });
   addEngine(scope, workload, props, request);
 
   const services = engine.clientServices(request);
@@ -56,7 +62,18 @@ export function createParts(scope: Construct, props: StatefulDatabaseProps, opti
   const hosts = [`*.${workload.serviceName}`, ...services.map((service) => `${workload.name}-${service.name}`)];
   certificateNames.push(...hosts.filter((host) => !certificateNames.includes(host)));
 
-  const servers = { scope, props, accounts, pods, workload, engine, profile, request, certificateNames };
+  const servers = {
+    scope,
+    props,
+    accounts,
+    pods,
+    workload,
+    engine,
+    profile,
+    request,
+    certificateNames,
+    backups: policy,
+  };
   const connections = new DatabaseConnections(servers);
   accounts.connections = connections;
 
@@ -64,7 +81,7 @@ export function createParts(scope: Construct, props: StatefulDatabaseProps, opti
   else checkEmptyStart(servers);
   const metricsPort = addMetrics(servers);
   finishServerPods(servers, pods);
-  const tasks = createTasks(servers);
+  const tasks = createTasks(servers, { policy, restoreJob });
   addNetworkPolicy(servers, { connections, services, tasks, metricsPort, isClosedByDefault });
   if (profile.backups.method === 'continuous') pods.egress?.allowBuckets(request);
   const ownChildren = (): IConstruct[] => scope.node.children.filter((child) => !otherChildren.includes(child));

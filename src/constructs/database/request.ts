@@ -1,6 +1,6 @@
 import { Construct } from 'constructs';
 import { Accounts } from '../accounts/accounts';
-import { hasRestoreJob, isImport } from '../backup/dump-jobs';
+import { BackupModel } from '../backup/backup-model';
 import * as kplus from '../kplus';
 import { DatabaseRequest } from '../model/contract/database-request';
 import { Zones } from '../model/options/zones';
@@ -15,7 +15,12 @@ import { checkSecretName } from '../validation/require';
  *
  * @throws if the engine does not support certificates or zones, and they are asked for
  */
-export function createRequest(scope: Construct, props: StatefulDatabaseProps, accounts: Accounts): DatabaseRequest {
+export function createRequest(
+  scope: Construct,
+  props: StatefulDatabaseProps,
+  accounts: Accounts,
+  { policy, restoreJob }: BackupModel,
+): DatabaseRequest {
   return {
     replicas: props.replicas,
     storage: props.initialStorage ?? props.storage,
@@ -28,20 +33,14 @@ export function createRequest(scope: Construct, props: StatefulDatabaseProps, ac
     tls: certificateSecret(scope, props),
     zones: checkedZones(scope, props),
     metrics: props.metrics,
-    restore: hasRestoreJob(props),
-    recorded: isRecorded(scope, props),
+    restore: restoreJob !== undefined,
+    recorded: isRecorded(scope, props, policy !== undefined),
     mayStartEmpty: props.mayStartEmpty,
-    backupClaim: props.backup?.claim ?? props.backups?._options.scratchClaim,
-    restoreClaim: restoreClaimOf(props),
-    backups: props.backups,
+    backupClaim: policy?.claim,
+    restoreClaim: restoreJob?.claim,
+    backups: props.backups?._inClaim ? undefined : props.backups,
     initialData: props.initialData,
   };
-}
-
-function restoreClaimOf({ initialData, restore }: StatefulDatabaseProps): kplus.IPersistentVolumeClaim | undefined {
-  const spec = initialData?._spec;
-  if (spec === undefined) return restore?.claim;
-  return isImport(spec) ? undefined : (spec.claim ?? spec.scratchClaim);
 }
 
 function certificateSecret(scope: Construct, props: StatefulDatabaseProps): kplus.ISecret | undefined {

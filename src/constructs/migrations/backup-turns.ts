@@ -2,7 +2,6 @@
 import { ApiObject } from 'cdk8s';
 import { Migrations } from './migrations';
 import { isOn } from '../../defaults/features';
-import { hasDumps } from '../backup/dump-jobs';
 import { taskLabels } from '../model/names';
 import { Servers } from '../model/servers';
 import { editRendered } from '../render/phases';
@@ -12,7 +11,8 @@ import { literal } from '../workload/container-parts';
 const BACKUP = 'backup';
 const USERS = 'MIGRATION_USERS';
 
-const hasLockingBackup = ({ props, profile }: Servers): boolean => hasDumps(props) && profile.backups.locksTables;
+const hasLockingBackup = ({ backups, profile }: Servers): boolean =>
+  backups?.method === 'dumps' && profile.backups.locksTables;
 
 /** Lets backups wait for the sessions of this login, and end a dump that blocks one. */
 export function yieldToMigrationsOf(servers: Servers, user: string): void {

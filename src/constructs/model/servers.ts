@@ -20,7 +20,9 @@ export interface OwnedDatabase {
 export interface Servers {
   /** The StatefulDatabase. */
   readonly scope: Construct;
-  readonly props: StatefulDatabaseProps;
+  /** Without the deprecated ones, which compat/ has adapted. */
+  readonly props: Omit<StatefulDatabaseProps, 'backup' | 'restore' | 'credentialsSecretName' | 'credentialsSecretKeys'>;
+  readonly backups?: { readonly method: 'dumps' | 'continuous' };
   readonly accounts: {
     readonly isDeployed: boolean;
     readonly hasPooler: boolean;

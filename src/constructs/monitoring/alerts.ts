@@ -112,7 +112,7 @@ function restoreAlerts(servers: Servers): Alert[] {
 
 function bucketAlerts(servers: Servers): Alert[] {
   const { unrestorable: expr } = signalsOf(servers);
-  if (expr === undefined || servers.profile.backups.method !== 'continuous' || !servers.request.backups) return [];
+  if (expr === undefined || servers.backups?.method !== 'continuous') return [];
   const summary = 'the bucket lacks a backup or WAL, or did so in the last ten minutes';
   return [{ alert: 'DatabaseNotRestorable', expr, for: '5m', summary }];
 }

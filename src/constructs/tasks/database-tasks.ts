@@ -2,12 +2,10 @@ import { ApiObject, Size } from 'cdk8s';
 import { bindClaim } from './bind-claim';
 import { Task } from './task';
 import { isOn } from '../../defaults/features';
-import { planBackups, planBucketBackups } from '../backup/backup-plans';
-import { hasDumps, hasRestoreJob } from '../backup/dump-jobs';
-import { planInitialData } from '../backup/initial-data-plan';
+import { BackupModel } from '../backup/backup-model';
+import { planBackups } from '../backup/backup-plans';
 import { keepVariablePatches } from '../compat/later-variables';
 import { keepCertificatesForPatches } from '../compat/patched-certificates';
-import { planRestore } from '../compat/restore-property';
 import { keepTransferVariables } from '../compat/transfer-variables';
 import * as kplus from '../kplus';
 import { DatabaseTask } from '../model/contract/database-task';
@@ -33,28 +31,25 @@ export interface TaskAccess {
 }
 
 /** Creates the Jobs and CronJobs of a database, and returns those that connect to the servers. */
-export function createTasks(servers: Servers): TaskAccess[] {
+export function createTasks(servers: Servers, model: BackupModel): TaskAccess[] {
   const clients: TaskAccess[] = [];
-  for (const plan of planTasks(servers)) {
+  const claim = model.policy?.claim;
+  for (const plan of planTasks(servers, model)) {
     const { role, task, isOffline } = plan;
     const created = createTask(servers, plan);
-    if (role === 'backup') bindBackupClaim(servers, created);
+    if (role === 'backup' && claim && isOn(servers.props, 'boundBackupClaim')) bindClaim(servers, claim, created);
     if (task && !isOffline) clients.push({ role, ports: task.ports ?? [] });
   }
   return clients;
 }
 
-function planTasks(servers: Servers): TaskPlan[] {
-  const { workload, props, request } = servers;
-  const { engine, backup, backups, initialData, restore } = props;
-  // Suspend CronJobs while the database is stopped: there is nothing to dump.
-  const suspend = props.replicas === 0;
-  const plans: TaskPlan[] = [];
-  if (backup) plans.push(...planBackups(servers, backup, suspend));
-  if (backups && hasDumps(props)) plans.push(...planBucketBackups(servers, backups, suspend));
-  if (restore) plans.push(planRestore(servers, restore));
-  if (initialData && hasRestoreJob(props)) plans.push(planInitialData(servers, initialData._spec));
-  plans.push(...engine._continuousTasks(workload, request));
+function planTasks(servers: Servers, { policy, restoreJob }: BackupModel): TaskPlan[] {
+  const { engine, request, workload } = servers;
+  const suspend = request.replicas === 0;
+  const backups = policy ? planBackups(servers, policy) : [];
+  const restore = restoreJob ? [restoreJob.plan(servers)] : [];
+  // Programs patch the rules of the NetworkPolicy by index, and those follow this order.
+  const plans = policy?.method === 'continuous' ? [...restore, ...backups] : [...backups, ...restore];
   const initialize = engine.initialize(workload, request);
   if (initialize) plans.push({ role: 'initialize', task: initialize });
   for (const { name, task, schedule } of engine.maintenance(workload, request)) {
@@ -88,11 +83,6 @@ function createTask(servers: Servers, plan: TaskPlan): ApiObject {
   const isCompletedLater = isOn(props, 'podsFollowServers') || (role === 'restore' && initialData !== undefined);
   if (!schedule && isCompletedLater) nameJob(ApiObject.of(task), 'task');
   return ApiObject.of(task);
-}
-
-function bindBackupClaim(servers: Servers, cronJob: ApiObject): void {
-  const { backupClaim } = servers.request;
-  if (backupClaim && isOn(servers.props, 'boundBackupClaim')) bindClaim(servers, backupClaim, cronJob);
 }
 
 function destinationOf({ download, sourcePort, store, upload }: TaskPlan, { props }: Servers): Destination | undefined {

@@ -2,7 +2,7 @@ import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 import { isOn } from '../../defaults/features';
 import { FOUNDED_VARIABLE, START_EMPTY_ANNOTATION } from '../../manifest/annotations';
-import { isImport } from '../backup/dump-jobs';
+import { isImport } from '../backup/backup-model';
 import * as kplus from '../kplus';
 import { taskLabels } from '../model/names';
 import { Servers } from '../model/servers';
@@ -23,10 +23,10 @@ const ROLE = 'record';
 const FOLDER = '/etc/founding';
 
 /** Whether a database gets a `FoundingRecord`. */
-export function isRecorded(scope: Construct, props: StatefulDatabaseProps): boolean {
+export function isRecorded(scope: Construct, props: StatefulDatabaseProps, hasBackups: boolean): boolean {
   const { engine, mayStartEmpty } = props;
   if (mayStartEmpty === undefined) {
-    return engine._isBuiltIn && isOn(props, 'bootstrapMarker') && !isDisposable(props);
+    return engine._isBuiltIn && isOn(props, 'bootstrapMarker') && !isDisposable(props, hasBackups);
   }
   if (mayStartEmpty || engine._isBuiltIn) return !mayStartEmpty;
   return refuse(
@@ -37,10 +37,10 @@ export function isRecorded(scope: Construct, props: StatefulDatabaseProps): bool
   );
 }
 
-function isDisposable(props: StatefulDatabaseProps): boolean {
-  const { backup, backups, claim, engine, persistentVolumeClaimRetentionPolicy } = props;
+function isDisposable(props: StatefulDatabaseProps, hasBackups: boolean): boolean {
+  const { claim, engine, persistentVolumeClaimRetentionPolicy } = props;
   if (claim?._isEphemeral) return true;
-  if (backup || backups) return false;
+  if (hasBackups) return false;
   const { whenDeleted, whenScaled } = persistentVolumeClaimRetentionPolicy ?? {};
   return engine._isCache || whenDeleted === ClaimRetention.DELETE || whenScaled === ClaimRetention.DELETE;
 }

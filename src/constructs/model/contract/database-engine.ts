@@ -235,7 +235,7 @@ export abstract class DatabaseEngine {
   }
 
   /**
-   * The CronJobs of `backups`, if the servers write to the bucket themselves.
+   * The tasks `backup` and `verify` of continuous backups.
    *
    * @internal
    */

@@ -101,7 +101,7 @@ export class Backups {
   }
 
   /**
-   * `completeProps` turns backups to a claim into the property `backup`, so all that engines see have a bucket.
+   * Undefined for backups to a PVC, which no engine gets in its request.
    *
    * @internal
    */

@@ -1,10 +1,8 @@
 /** The CronJobs of continuous backups. */
-import { Cron } from 'cdk8s';
 import { REPOSITORY_VALUES, REQUEST_VALUES } from './continuous-backups';
 import { keyMounts } from './keys';
 import { copyPgbackrest } from './pgbackrest-copy';
 import { ownRepository, Repository } from './repository';
-import { TIMEOUT } from '../../../backup/backup-plans';
 import * as kplus from '../../../kplus';
 import { DatabaseRequest } from '../../../model/contract/database-request';
 import { TaskPlan } from '../../../model/contract/task-plan';
@@ -28,23 +26,20 @@ export function planContinuousBackups(
   request: DatabaseRequest,
   options: PostgresqlOptions,
 ): TaskPlan[] {
-  const { resources, schedule = Cron.daily(), scheduling, timeout = TIMEOUT, verify } = request.backups!._options;
-  const suspend = request.replicas === 0;
+  const { verify } = request.backups!._options;
   const command = ['sh', '-c', script('postgresql/continuous/request-backup.sh', REQUEST_VALUES)];
-  const backup = { command, ...task(workload, request, 'replicator', 'replication-password') };
-  const plans: TaskPlan[] = [{ role: 'backup', task: backup, resources, schedule: { cron: schedule, suspend } }];
-  if (verify) {
-    const plan = planVerification(workload, request, options, verify);
-    plans.push({ ...plan, schedule: { cron: verify.schedule, suspend } });
-  }
-  return plans.map((plan) => ({ ...plan, scheduling, timeout }));
+  const backup = {
+    role: 'backup',
+    task: { command, ...task(workload, request, 'replicator', 'replication-password') },
+  };
+  return verify ? [backup, planVerification(workload, request, options, verify)] : [backup];
 }
 
 function planVerification(
   workload: StatefulWorkload,
   request: DatabaseRequest,
   { failover, parameters }: PostgresqlOptions,
-  { resources = request.resources, secretName }: VerifyOptions,
+  { secretName }: VerifyOptions,
 ): TaskPlan {
   const own = ownRepository(workload.name, request)!;
   const { copy, mount } = copyPgbackrest(workload, failover!.patroniImage);
@@ -62,10 +57,7 @@ function planVerification(
         ...keyMounts(workload, 'backups', { ...own, bucket: own.bucket._withKey(secretName) }, 'verify-keys'),
       ],
     },
-    resources,
     store: storeAccess(workload, own),
-    retries: 1,
-    isOffline: true,
   };
 }
 

@@ -121,7 +121,7 @@ export class Patroni extends Postgresql {
 
   /** @internal */
   public _continuousTasks(workload: StatefulWorkload, request: DatabaseRequest): TaskPlan[] {
-    return request.backups ? planContinuousBackups(workload, request, this.options) : [];
+    return planContinuousBackups(workload, request, this.options);
   }
 
   public clientServices(request: DatabaseRequest): ClientService[] {
