@@ -4,7 +4,6 @@ export * from './constructs/accounts/logical-database';
 export * from './constructs/database/stateful-database';
 
 // Its properties and options
-export * from './constructs/model/options/access';
 export * from './constructs/model/options/accounts-options';
 export * from './constructs/model/options/add-on-options';
 export * from './constructs/model/options/backups';
@@ -25,7 +24,6 @@ export type {
   ImportOptions,
   InitialDataOptions,
 } from './constructs/model/options/initial-data';
-export * from './constructs/model/options/role-attribute';
 export * from './constructs/model/options/zones';
 export * from './constructs/model/stateful-database-props';
 
@@ -41,17 +39,14 @@ export type { MariadbOptions } from './constructs/engines/mysql/mariadb-options'
 export type { MysqlOptions } from './constructs/engines/mysql/mysql';
 export type { NatsOptions } from './constructs/engines/nats/nats';
 export type { PostgresqlDatabase } from './constructs/engines/postgresql/databases';
-export type { PostgresqlFailover } from './constructs/engines/postgresql/failover-options';
-export type { PostgresqlOptions } from './constructs/engines/postgresql/options';
-export type { PostgresqlUpgrade } from './constructs/engines/postgresql/upgrade-options';
+export type { PostgresqlFailover, PostgresqlOptions, PostgresqlUpgrade } from './constructs/engines/postgresql/options';
 export type { RabbitmqOptions } from './constructs/engines/rabbitmq/rabbitmq';
 export type { SearchOptions } from './constructs/engines/search/search';
 export type { ValkeyOptions } from './constructs/engines/valkey/valkey';
 export type { ZookeeperOptions } from './constructs/engines/zookeeper/zookeeper';
 export type { ApplicationDatabase } from './constructs/model/contract/account-support';
 export { DatabaseEngine } from './constructs/model/contract/database-engine';
-export * from './constructs/model/contract/database-request';
-export * from './constructs/model/contract/database-task';
+export * from './constructs/model/contract/request-and-tasks';
 
 // StatefulWorkload, and its storage
 export * from './constructs/storage/claim-data-source';

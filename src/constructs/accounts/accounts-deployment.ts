@@ -17,17 +17,16 @@ import { AccountSupport } from '../model/contract/account-support';
 import { SecretKey } from '../model/contract/client';
 import { ACCOUNTS_ROLE, accountsName, currentJobKey, poolerSecretName, taskLabels } from '../model/names';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
-import { pullSecretNames } from '../pods/pull-secrets';
+import { placedPod, pullSecretNames } from '../pods/supporting-pod';
 import { Metadata, plainObject } from '../render/plain-object';
 import { script } from '../scripts/script';
 import { projectedVolume } from '../storage/projected-volume';
 import { addRights, DEFAULT_TOKEN_FOLDER, Right, SHORT_TOKEN_SOURCES } from '../toolkit/api/api-access';
-import { ACCOUNTS } from '../toolkit/logins/accounts-volume';
+import { ACCOUNTS } from '../toolkit/logins/credentials';
 import { refuse } from '../validation/refuse';
 import { checksumOfFiles } from '../workload/configuration-files';
 import { withoutStatelessDefaults } from '../workload/container-defaults';
 import { CURL_IMAGE, SMALL, UNPRIVILEGED, values } from '../workload/container-parts';
-import { pullSecrets } from '../workload/pod-spec';
 import { StatefulWorkload } from '../workload/stateful-workload';
 import { requireFreeNames } from '../workload/taken-names';
 
@@ -77,23 +76,11 @@ export class AccountsDeployment extends kplus.AbstractPod {
     const token = projectedVolume(this, 'Token', 'token', () => [...SHORT_TOKEN_SOURCES, ...userPasswords(accounts)]);
     this.token = { path: DEFAULT_TOKEN_FOLDER, volume: token, readOnly: true };
     this.addCopier();
-    this.apiObject = plainObject(
-      this,
-      'Resource',
-      'apps/v1',
-      'Deployment',
-      metadata,
-      () =>
-        kplus.k8s.KubeDeployment.manifest({
-          spec: {
-            replicas: Math.min(1, props.replicas),
-            // Two pods could generate two passwords for the same role.
-            strategy: { type: 'Recreate' },
-            selector: { matchLabels: selector },
-            template: this.template(),
-          },
-        }).spec,
-    );
+    // Two pods could generate two passwords for the same role.
+    const strategy = { type: 'Recreate' };
+    const spec = { replicas: Math.min(1, props.replicas), strategy, selector: { matchLabels: selector } };
+    const render = () => kplus.k8s.KubeDeployment.manifest({ spec: { ...spec, template: this.template() } }).spec;
+    this.apiObject = plainObject(this, 'Resource', 'apps/v1', 'Deployment', metadata, render);
     this.apiObject.addDependency(this.configMap, ...rights);
     this.podMetadata = new ApiObjectMetadataDefinition({ labels, apiObject: this.apiObject });
     keepCertificatesForPatches(workload, this);
@@ -195,21 +182,11 @@ export class AccountsDeployment extends kplus.AbstractPod {
 
   /** With the checksum, the rollout of the Deployment ends when the new declarations are in force. */
   private template(): kplus.k8s.PodTemplateSpec {
-    const { attract, tolerate } = this.props.accounts?.scheduling ?? {};
-    const scheduling = new kplus.PodScheduling(this);
-    if (attract) scheduling.attract(attract);
-    if (tolerate) scheduling.tolerate(tolerate);
-    const pod = this._toPodSpec();
+    const pod = placedPod(this, this.props.accounts?.scheduling, pullSecretNames(this.props));
     const annotations = { 'cdk8s-stateful/accounts': checksumOfFiles(this.files()) };
     return {
       metadata: { ...this.podMetadata.toJson(), annotations },
-      spec: {
-        ...pod,
-        ...scheduling._toKube(),
-        serviceAccountName: this.accountName,
-        imagePullSecrets: pullSecrets(pod, pullSecretNames(this.props)),
-        enableServiceLinks: false,
-      },
+      spec: { ...pod, serviceAccountName: this.accountName, enableServiceLinks: false },
     };
   }
 

@@ -18,16 +18,15 @@ import { DatabaseConnections } from '../connections/database-connections';
 import * as kplus from '../kplus';
 import { AccountSupport } from '../model/contract/account-support';
 import { SecretKey } from '../model/contract/client';
-import { DatabaseRequest } from '../model/contract/database-request';
+import { DatabaseRequest } from '../model/contract/request-and-tasks';
 import { ACCOUNTS_ROLE, accountsName } from '../model/names';
-import { Access } from '../model/options/access';
-import { LogicalDatabaseOptions, PasswordOptions } from '../model/options/accounts-options';
+import { Access, LogicalDatabaseOptions, PasswordOptions, RoleAttribute } from '../model/options/accounts-options';
 import { BoundSecret, Credentials } from '../model/options/credentials';
-import { RoleAttribute } from '../model/options/role-attribute';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { DatabasePods } from '../pods/database-pods';
 import { AppIndex } from '../render/app-index';
 import { overrideEnvValue } from '../render/overrides';
+import { metadataFor } from '../render/plain-object';
 import { differ } from '../render/workloads';
 import {
   declaredDatabase,
@@ -136,12 +135,8 @@ export class Accounts extends Construct implements Declarations {
   }
 
   public bind(credentials: Credentials, suffix: string, keys: ReadonlySet<string>): BoundSecret {
-    const {
-      matchLabels,
-      metadata: { namespace },
-    } = this.workload;
-    const metadata = { namespace, labels: { ...matchLabels, ...this.props.labels } };
-    return credentials._bind(this, { name: `${this.setName}-${suffix}`, metadata, keys });
+    const metadata = metadataFor(this.workload, `${this.setName}-${suffix}`, this.props.labels);
+    return credentials._bind(this, { name: metadata.name, metadata, keys });
   }
 
   public addDatabase(name: string, options: LogicalDatabaseOptions, isOfEngine = false): DeclaredDatabase {
@@ -278,18 +273,10 @@ export class Accounts extends Construct implements Declarations {
   }
 
   private declareWithoutDeployment(): void {
-    const {
-      matchLabels,
-      metadata: { namespace },
-    } = this.workload;
     this.declarations = new ApiObject(this, 'Declarations', {
       apiVersion: 'v1',
       kind: 'ConfigMap',
-      metadata: {
-        name: `${this.setName}-declared-accounts`,
-        namespace,
-        labels: { ...matchLabels, ...this.props.labels },
-      },
+      metadata: metadataFor(this.workload, `${this.setName}-declared-accounts`, this.props.labels),
       data: { ...this.support?.files, declared: declared(this) },
     });
     this.pods.addFiles(this.declarations);

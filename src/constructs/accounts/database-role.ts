@@ -3,11 +3,9 @@ import { Login } from './login';
 import { DatabaseConnections } from '../connections/database-connections';
 import { SecretKey } from '../model/contract/client';
 import { slugOf } from '../model/names';
-import { Access } from '../model/options/access';
-import { PasswordOptions } from '../model/options/accounts-options';
+import { Access, PasswordOptions, RoleAttribute } from '../model/options/accounts-options';
 import { ConnectionSecretOptions, ConnectOptions } from '../model/options/connect-options';
 import { BoundSecret, Credentials } from '../model/options/credentials';
-import { RoleAttribute } from '../model/options/role-attribute';
 import { refuse } from '../validation/refuse';
 import { requireWhole } from '../validation/require';
 

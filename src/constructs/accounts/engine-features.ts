@@ -4,9 +4,8 @@ import { DatabaseRole } from './database-role';
 import { DeclaredDatabase } from './declarations';
 import { AccountSupport } from '../model/contract/account-support';
 import { DatabaseEngine } from '../model/contract/database-engine';
-import { DatabaseRequest } from '../model/contract/database-request';
-import { Access } from '../model/options/access';
-import { RoleAttribute } from '../model/options/role-attribute';
+import { DatabaseRequest } from '../model/contract/request-and-tasks';
+import { Access, RoleAttribute } from '../model/options/accounts-options';
 import { requireAccountName } from '../toolkit/logins/application-databases';
 import { refuse } from '../validation/refuse';
 

@@ -3,10 +3,9 @@ import { Construct, IConstruct } from 'constructs';
 import { Accounts } from './accounts';
 import { DatabaseRole } from './database-role';
 import { DeclaredDatabase } from './declarations';
-import { MigrationRequest } from '../migrations/request';
+import { MigrationRequest } from '../migrations/require-migration';
 import { slugOf } from '../model/names';
-import { Access } from '../model/options/access';
-import { DatabaseRoleOptions, PasswordOptions } from '../model/options/accounts-options';
+import { Access, DatabaseRoleOptions, PasswordOptions } from '../model/options/accounts-options';
 import {
   ConnectionSecretOptions,
   ConnectOptions,

@@ -4,7 +4,7 @@ import { Construct } from 'constructs';
 import { BackupPolicy, DumpStore } from './backup-model';
 import { bucketTransfer } from './bucket-transfer';
 import { checkBackups } from './check-backups';
-import { BACKUPS, mountDumps } from './dump-volume';
+import { BACKUPS, mountDumps } from './mounts';
 import { profileOf } from '../engines/profile-of';
 import * as kplus from '../kplus';
 import { TaskPlan } from '../model/contract/task-plan';

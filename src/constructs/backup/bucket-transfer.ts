@@ -1,6 +1,6 @@
 /** The containers that copy dumps to and from a `Bucket`, with rclone. */
 import { Construct } from 'constructs';
-import { entryMount } from './entries';
+import { entryMount } from './mounts';
 import * as kplus from '../kplus';
 import { Transfer } from '../model/contract/task-plan';
 import { Bucket, BucketSpec, DEFAULT_REGION, portOf } from '../model/options/bucket';

@@ -1,7 +1,7 @@
 import { Construct } from 'constructs';
 import { isContinuousSource, RestoreSpec } from './backup-model';
+import { checkScratchClaim, requireClaim } from './check-backups';
 import { checkBucket, checkPath } from './check-bucket';
-import { checkScratchClaim, requireClaim } from './check-claims';
 import { dnsLabel, dnsSubdomain } from '../../admission/names';
 import { DatabaseEngine } from '../model/contract/database-engine';
 import { FromServerOptions, InitialData } from '../model/options/initial-data';

@@ -1,8 +1,7 @@
 /** The Job that imports a dump or a server into the declared databases. */
 import { Lazy } from 'cdk8s';
 import { ImportSpec } from './backup-model';
-import { mountDumps } from './dump-volume';
-import { entryMount } from './entries';
+import { entryMount, mountDumps } from './mounts';
 import { TaskPlan } from '../model/contract/task-plan';
 import { OwnedDatabase, Servers } from '../model/servers';
 import { explain, refuse } from '../validation/refuse';

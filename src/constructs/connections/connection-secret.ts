@@ -4,7 +4,7 @@ import { ClientSettings, Login } from '../model/contract/client';
 import { LOGIN_KEYS } from '../model/names';
 import { ConnectionSecretOptions } from '../model/options/connect-options';
 import { Servers } from '../model/servers';
-import { urlAroundPassword } from '../toolkit/logins/url';
+import { urlAroundPassword } from '../toolkit/logins/variables';
 import { refuse } from '../validation/refuse';
 import { requireName } from '../validation/require';
 

@@ -171,10 +171,8 @@ export class Connection {
   }
 
   private authorityVolume(): string {
-    const {
-      name,
-      metadata: { namespace },
-    } = this.servers.workload;
+    const { name, metadata } = this.servers.workload;
+    const { namespace } = metadata;
     return labelFrom(differ(namespace, this.object.metadata.namespace) ? `${name}-${namespace}` : name, 'authority');
   }
 
@@ -183,10 +181,8 @@ export class Connection {
   }
 
   private requireService(port: number): void {
-    const {
-      options: { service },
-      servers: { engine, request },
-    } = this;
+    const { service } = this.options;
+    const { engine, request } = this.servers;
     const names = engine
       .clientServices(request)
       .filter((each) => each.port === port)

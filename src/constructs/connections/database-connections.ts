@@ -11,7 +11,7 @@ import { forEachDerived, registerDerived } from '../migrations/derived-jobs';
 import { Migration } from '../migrations/migration';
 import { MIGRATE } from '../migrations/migration-pod';
 import { Migrations } from '../migrations/migrations';
-import { MigrationRequest } from '../migrations/request';
+import { MigrationRequest } from '../migrations/require-migration';
 import { Login } from '../model/contract/client';
 import { ACCOUNTS_ROLE, POOLER, taskLabels } from '../model/names';
 import { ConnectionSecretOptions, ConnectOptions, PoolerOptions } from '../model/options/connect-options';

@@ -1,7 +1,7 @@
 /** Makes Node trust the CA of the servers. Most of its drivers take no path of a CA from a URL or a variable. */
 import { ApiObject } from 'cdk8s';
 import { Servers } from '../model/servers';
-import { curlContainer } from '../pods/helper-container';
+import { curlContainer } from '../pods/supporting-pod';
 import { Container, Pod, replaceByName } from '../render/workloads';
 import { script } from '../scripts/script';
 import { warn } from '../validation/refuse';

@@ -6,7 +6,7 @@ import * as kplus from '../kplus';
 import { POOLER, poolerSecretName, taskLabels } from '../model/names';
 import { PoolerOptions } from '../model/options/connect-options';
 import { certificateFile, Servers } from '../model/servers';
-import { curlContainer, leavesUserToCluster, RESTRICTED } from '../pods/helper-container';
+import { curlContainer, leavesUserToCluster, RESTRICTED } from '../pods/supporting-pod';
 import { Metadata } from '../render/plain-object';
 import { script } from '../scripts/script';
 import { addRights, SHORT_TOKEN_VOLUME, TOKEN_FOLDER, TOKEN_MOUNT } from '../toolkit/api/api-access';
@@ -83,11 +83,9 @@ export class Pooler extends Construct {
   }
 
   private pod(): object {
-    const {
-      servers,
-      metadata: { name },
-      options: { image = POOLER_IMAGE, resources = SMALL },
-    } = this;
+    const { servers } = this;
+    const { name } = this.metadata;
+    const { image = POOLER_IMAGE, resources = SMALL } = this.options;
     const { workload, props } = servers;
     const usersMount = { name: 'users', mountPath: USERS_FILE.replace(/\/[^/]+$/, '') };
     const users = curlContainer(

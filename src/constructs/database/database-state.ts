@@ -42,9 +42,8 @@ export class DatabaseState {
     }
     const { children, servers } = this.parts;
     for (const { node } of children) this.scope.node.tryRemoveChild(node.id);
-    const { trustBundle } = servers;
     this.parts = createParts(this.scope, { ...servers.props, ...property }, this.options);
-    this.parts.servers.trustBundle = trustBundle;
+    this.parts.servers.trustBundle = servers.trustBundle;
     // Creating the parts has looked at them.
     this.isInUse = false;
   }

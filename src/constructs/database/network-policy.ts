@@ -5,7 +5,7 @@ import { profileOf } from '../engines/profile-of';
 import * as kplus from '../kplus';
 import { taskLabels } from '../model/names';
 import { Servers } from '../model/servers';
-import { plainObject } from '../render/plain-object';
+import { metadataFor, plainObject } from '../render/plain-object';
 import type { TaskAccess } from '../tasks/database-tasks';
 import { refuse, warn } from '../validation/refuse';
 import { ClientService } from '../workload/options/client-service';
@@ -50,7 +50,7 @@ function clientsOnlyPolicy({ scope, workload, props }: Servers, access: Database
   const pods = (id: string, labels: { [key: string]: string }) => kplus.Pods.select(scope, id, { labels });
   const servers = pods('Servers', workload.matchLabels);
   const policy = new kplus.NetworkPolicy(scope, 'NetworkPolicy', {
-    metadata: { name: workload.name, namespace: workload.metadata.namespace, labels: workload.matchLabels },
+    metadata: metadataFor(workload, workload.name),
     selector: servers,
     ingress: { default: kplus.NetworkPolicyTrafficDefault.DENY },
   });
@@ -102,7 +102,7 @@ function privatePortsPolicy(scope: Construct, workload: StatefulWorkload, ports:
     .map((below, index) => ({ protocol: 'TCP', port: below + 1, endPort: (closed[index] ?? LAST_PORT + 1) - 1 }))
     .filter(({ port, endPort }) => port <= endPort);
   const { name, matchLabels } = workload;
-  const metadata = { name, namespace: workload.metadata.namespace, labels: matchLabels };
+  const metadata = metadataFor(workload, name);
   // The peers of cdk8s-plus cannot say "everybody", which is a rule without `from`.
   plainObject(scope, 'NetworkPolicy', 'networking.k8s.io/v1', 'NetworkPolicy', metadata, () => ({
     podSelector: { matchLabels },

@@ -2,7 +2,7 @@ import { Construct } from 'constructs';
 import { Accounts } from '../accounts/accounts';
 import { BackupModel } from '../backup/backup-model';
 import * as kplus from '../kplus';
-import { DatabaseRequest } from '../model/contract/database-request';
+import { DatabaseRequest } from '../model/contract/request-and-tasks';
 import { Zones } from '../model/options/zones';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { serverResources } from '../pods/resources';

@@ -10,7 +10,7 @@ import {
 } from '../../manifest/annotations';
 import * as kplus from '../kplus';
 import { policyFor } from '../model/contract/database-engine';
-import { DatabaseRequest } from '../model/contract/database-request';
+import { DatabaseRequest } from '../model/contract/request-and-tasks';
 import { Servers } from '../model/servers';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { DatabasePods } from '../pods/database-pods';

@@ -1,8 +1,7 @@
 import { Duration } from 'cdk8s';
 import * as kplus from '../kplus';
 import { DatabaseEngine } from '../model/contract/database-engine';
-import { DatabaseRequest } from '../model/contract/database-request';
-import { DatabaseTask } from '../model/contract/database-task';
+import { DatabaseRequest, DatabaseTask } from '../model/contract/request-and-tasks';
 import { addServer, members } from '../toolkit/server/server';
 import { refuse } from '../validation/refuse';
 import { values } from '../workload/container-parts';
@@ -146,11 +145,8 @@ export class CustomEngine extends DatabaseEngine {
   public readonly securityContext: kplus.PodSecurityContextProps;
   public readonly needsMajority: boolean;
 
-  private readonly options: CustomEngineOptions;
-
-  constructor(options: CustomEngineOptions) {
+  constructor(private readonly options: CustomEngineOptions) {
     super();
-    this.options = options;
     this.applicationName = options.name;
     this.image = options.image;
     this.readinessModel = options.readinessModel;

@@ -4,7 +4,7 @@ import { awaitedBackups } from './backup-turns';
 import { Migrations } from './migrations';
 import { CURRENT_MIGRATION_VARIABLE, MIGRATION_LOCK_VARIABLE } from '../../manifest/annotations';
 import { accountsName, currentJobKey, lockKey } from '../model/names';
-import { curlContainer } from '../pods/helper-container';
+import { curlContainer } from '../pods/supporting-pod';
 import { Container, requirePod, Variable } from '../render/workloads';
 import { script } from '../scripts/script';
 import { TOKEN_FOLDER } from '../toolkit/api/api-access';

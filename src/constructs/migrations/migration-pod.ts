@@ -1,10 +1,10 @@
 /** The part of a migration's pod that comes from its options and from the application. */
 import { ApiObject } from 'cdk8s';
-import { MigrationRequest } from './request';
+import { MigrationRequest } from './require-migration';
 import { isOn } from '../../defaults/features';
 import * as kplus from '../kplus';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
-import { RESTRICTED } from '../pods/helper-container';
+import { RESTRICTED } from '../pods/supporting-pod';
 import { renderedWithoutEdits } from '../render/phases';
 import { Container, Pod, podSelectorOf, requirePod } from '../render/workloads';
 import { refuse, warn } from '../validation/refuse';

@@ -1,6 +1,6 @@
 import { ApiObject } from 'cdk8s';
 import { Migrations } from './migrations';
-import { MigrationRequest } from './request';
+import { MigrationOptions } from '../model/options/connect-options';
 import { differ } from '../render/workloads';
 import { refuse } from '../validation/refuse';
 
@@ -51,4 +51,9 @@ function requireRollout(workload: ApiObject, namespace: string | undefined): voi
     'it can see only the rollouts of Deployments and StatefulSets in its own namespace, and would never begin',
     'Let the migration follow other workloads, or run before the rollout',
   );
+}
+
+/** A migration of either kind. Without an image, it is derived from the `container` of its first workload. */
+export interface MigrationRequest extends Partial<MigrationOptions> {
+  readonly container?: string;
 }

@@ -2,11 +2,12 @@ import { ApiObject, ApiObjectMetadata } from 'cdk8s';
 import { Construct } from 'constructs';
 import { SecretKey } from './contract/client';
 import { DatabaseEngine } from './contract/database-engine';
-import { DatabaseRequest } from './contract/database-request';
 import { EngineProfile } from './contract/engine-profile';
+import { DatabaseRequest } from './contract/request-and-tasks';
 import { TrustBundle } from './options/add-on-options';
 import { Pods } from './pods';
 import { StatefulDatabaseProps } from './stateful-database-props';
+import { metadataFor } from '../render/plain-object';
 import { StatefulWorkload } from '../workload/stateful-workload';
 
 /** A database of `addDatabase`, or of the engine's option. */
@@ -45,8 +46,7 @@ export interface Servers {
 
 /** The metadata of an object that has the name of the database. */
 export function metadataOf({ workload, props }: Servers, labels?: { [key: string]: string }): ApiObjectMetadata {
-  const { name, matchLabels } = workload;
-  return { name, namespace: workload.metadata.namespace, labels: { ...matchLabels, ...props.labels, ...labels } };
+  return metadataFor(workload, workload.name, { ...props.labels, ...labels });
 }
 
 /** A file of the servers' certificate, such as `ca.crt`. Undefined if they have none. */

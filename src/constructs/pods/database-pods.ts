@@ -3,12 +3,13 @@ import { Construct } from 'constructs';
 import { protectFromDisruption } from './disruptions';
 import { EgressPolicies } from './egress-policies';
 import { askForNativeSidecars, joinMesh } from './meshes';
-import { pullSecretNames } from './pull-secrets';
 import { completeResources } from './resources';
+import { pullSecretNames } from './supporting-pod';
 import { isOn } from '../../defaults/features';
 import { Pods, SupportingPod } from '../model/pods';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { editRendered } from '../render/phases';
+import { metadataFor } from '../render/plain-object';
 import { containersOf, differ, Pod, requirePod } from '../render/workloads';
 import { showScriptsLast } from '../scripts/order';
 import { ScriptsConfigMap } from '../scripts/scripts-config-map';
@@ -83,9 +84,8 @@ export class DatabasePods implements Pods {
   }
 
   private sharedScripts(): ScriptsConfigMap {
-    const { name, matchLabels, metadata } = this.workload;
-    const labels = { ...matchLabels, ...this.props.labels };
-    this.scripts ??= new ScriptsConfigMap(this.scope, { name, namespace: metadata.namespace, labels });
+    const { props, scope, workload } = this;
+    this.scripts ??= new ScriptsConfigMap(scope, metadataFor(workload, workload.name, props.labels));
     return this.scripts;
   }
 }

@@ -1,12 +1,12 @@
 import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 import * as kplus from '../kplus';
-import { DatabaseRequest } from '../model/contract/database-request';
+import { DatabaseRequest } from '../model/contract/request-and-tasks';
 import { taskLabels } from '../model/names';
 import { portOf } from '../model/options/bucket';
 import { Destination, Outside } from '../model/pods';
 import { shortHash } from '../render/names';
-import { plainObject } from '../render/plain-object';
+import { metadataFor, plainObject } from '../render/plain-object';
 import { differ, Pod, requirePod } from '../render/workloads';
 import { podsOf } from '../workload/peer';
 import { StatefulWorkload } from '../workload/stateful-workload';
@@ -88,12 +88,7 @@ export class EgressPolicies extends Construct {
 
   private add(id: string, rules: () => object): void {
     if (this.node.tryFindChild(id)) return;
-    const {
-      name,
-      matchLabels,
-      metadata: { namespace },
-    } = this.workload;
-    const metadata = { name: `${name}-egress-${id}`, namespace, labels: { ...matchLabels, ...this.labels } };
+    const metadata = metadataFor(this.workload, `${this.workload.name}-egress-${id}`, this.labels);
     const spec = (): object => ({ ...rules(), policyTypes: ['Egress'] });
     plainObject(this, id, 'networking.k8s.io/v1', 'NetworkPolicy', metadata, spec);
   }

@@ -1,5 +1,6 @@
 import { ApiObject, ApiObjectMetadata, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
+import * as kplus from '../kplus';
 
 /** Computes the `spec` of an object when it is synthesized. */
 type Spec = () => any;
@@ -26,4 +27,9 @@ export interface Metadata {
   readonly name: string;
   readonly namespace?: string;
   readonly labels: { [key: string]: string };
+}
+
+/** The metadata of an object that belongs to a workload: its namespace, the labels of its selector, and these. */
+export function metadataFor(workload: kplus.Workload, name: string, labels?: Metadata['labels']): Metadata {
+  return { name, namespace: workload.metadata.namespace, labels: { ...workload.matchLabels, ...labels } };
 }

@@ -1,6 +1,5 @@
 /** Replaces the scripts in the commands of a rendered pod by files of a ConfigMap. */
-import { PINNED } from './pinned-scripts';
-import { originOf } from './script';
+import { originOf, PINNED } from './script';
 import { COMMANDS_ANNOTATION } from '../../manifest/annotations';
 import * as kplus from '../kplus';
 import { Container, containersOf, Pod } from '../render/workloads';

@@ -16,10 +16,8 @@ export function grownClaims(
   replicas: number | undefined,
   start = 0,
 ): ApiObject[] {
-  const {
-    matchLabels,
-    metadata: { namespace },
-  } = workload;
+  const { matchLabels } = workload;
+  const { namespace } = workload.metadata;
   const storage = template._grownStorage;
   if (storage === undefined) return [];
   if (replicas === undefined) {

@@ -2,7 +2,7 @@ import { ApiObject } from 'cdk8s';
 import * as kplus from '../kplus';
 import { taskLabels } from '../model/names';
 import { Servers } from '../model/servers';
-import { curlContainer } from '../pods/helper-container';
+import { curlContainer } from '../pods/supporting-pod';
 import { jobStem, nameJob } from '../render/names';
 import { plainObject } from '../render/plain-object';
 import { requirePod } from '../render/workloads';

@@ -8,7 +8,7 @@ import { keepVariablePatches } from '../compat/later-variables';
 import { keepCertificatesForPatches } from '../compat/patched-certificates';
 import { keepTransferVariables } from '../compat/transfer-variables';
 import * as kplus from '../kplus';
-import { DatabaseTask } from '../model/contract/database-task';
+import { DatabaseTask } from '../model/contract/request-and-tasks';
 import { TaskPlan, Transfer } from '../model/contract/task-plan';
 import { Destination } from '../model/pods';
 import { Servers } from '../model/servers';

@@ -7,7 +7,7 @@ import * as kplus from '../kplus';
 import { taskLabels } from '../model/names';
 import { Servers } from '../model/servers';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
-import { curlContainer } from '../pods/helper-container';
+import { curlContainer } from '../pods/supporting-pod';
 import { jobStem, nameJob } from '../render/names';
 import { plainObject } from '../render/plain-object';
 import { script } from '../scripts/script';

@@ -2,11 +2,11 @@ import { ApiObject, ApiObjectMetadataDefinition } from 'cdk8s';
 import * as kplus from '../kplus';
 import { TaskProps, TaskSchedule } from '../model/contract/task-plan';
 import { taskLabels } from '../model/names';
+import { placedPod } from '../pods/supporting-pod';
 import { hashOfText, MAX_JOB_NAME, shortHash } from '../render/names';
 import { plainObject } from '../render/plain-object';
 import { refuse } from '../validation/refuse';
 import { withoutStatelessDefaults } from '../workload/container-defaults';
-import { pullSecrets } from '../workload/pod-spec';
 import type { StatefulWorkload } from '../workload/stateful-workload';
 
 /**
@@ -83,12 +83,7 @@ export class Task extends kplus.AbstractPod {
   }
 
   private podSpec(): kplus.k8s.PodSpec {
-    const { attract, tolerate } = this.props.scheduling ?? {};
-    const scheduling = new kplus.PodScheduling(this);
-    if (attract) scheduling.attract(attract);
-    if (tolerate) scheduling.tolerate(tolerate);
-    const pod = this._toPodSpec();
-    return { ...pod, ...scheduling._toKube(), imagePullSecrets: pullSecrets(pod, this.props.imagePullSecretNames) };
+    return placedPod(this, this.props.scheduling, this.props.imagePullSecretNames);
   }
 
   private cronJobName(database: string, { isImplied }: TaskSchedule): string {

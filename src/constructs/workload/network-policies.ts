@@ -1,5 +1,6 @@
 import { Peer } from './peer';
 import * as kplus from '../kplus';
+import { metadataFor } from '../render/plain-object';
 
 /**
  * Blocks all traffic except what `connections` allows. The same as `connections.isolate()` of cdk8s-plus, except that
@@ -8,7 +9,7 @@ import * as kplus from '../kplus';
 export function isolated(workload: kplus.Workload): void {
   const deny = { default: kplus.NetworkPolicyTrafficDefault.DENY };
   new kplus.NetworkPolicy(workload, 'Isolation', {
-    metadata: metadata(workload, 'isolation'),
+    metadata: metadataFor(workload, `${workload.name}-isolation`),
     selector: workload,
     ingress: deny,
     egress: deny,
@@ -19,15 +20,8 @@ export function isolated(workload: kplus.Workload): void {
 export function closedTo(workload: kplus.Workload, clients: readonly kplus.INetworkPolicyPeer[]): void {
   const rules = [workload, ...clients].map((client) => ({ peer: Peer.of(client) }));
   new kplus.NetworkPolicy(workload, 'Clients', {
-    metadata: metadata(workload, 'clients'),
+    metadata: metadataFor(workload, `${workload.name}-clients`),
     selector: workload,
     ingress: { rules },
   });
-}
-
-function metadata(
-  workload: kplus.Workload,
-  suffix: string,
-): { name: string; namespace?: string; labels: { [key: string]: string } } {
-  return { name: `${workload.name}-${suffix}`, namespace: workload.metadata.namespace, labels: workload.matchLabels };
 }

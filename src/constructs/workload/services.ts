@@ -2,7 +2,7 @@ import { ApiObject, ApiObjectMetadata } from 'cdk8s';
 import { Construct } from 'constructs';
 import { ClientService, ClientServiceOptions, NamedServiceOptions } from './options/client-service';
 import * as kplus from '../kplus';
-import { plainObject } from '../render/plain-object';
+import { metadataFor, plainObject } from '../render/plain-object';
 import { refuse } from '../validation/refuse';
 
 /**
@@ -21,13 +21,11 @@ export function headlessService(
   metadata: ApiObjectMetadata,
   publishNotReadyAddresses: boolean,
 ): ApiObject {
-  return plainObject(workload, id, 'v1', 'Service', metadata, () => {
+  return plainService(workload, id, metadata, () => {
     const ports = workload.containers
       .flatMap((container) => container.ports)
       .filter(({ number }) => number !== metricsPorts.get(workload));
-    return kplus.k8s.KubeService.manifest({
-      spec: { clusterIp: 'None', publishNotReadyAddresses, selector: workload.matchLabels, ports: servicePorts(ports) },
-    }).spec;
+    return { clusterIp: 'None', publishNotReadyAddresses, selector: workload.matchLabels, ports: servicePorts(ports) };
   });
 }
 
@@ -72,25 +70,12 @@ export function namedService(
   const ordinal0: { [key: string]: string } = like?.onlyOrdinal0
     ? { 'statefulset.kubernetes.io/pod-name': `${workload.name}-0` }
     : {};
-  return plainObject(
-    scope,
-    id,
-    'v1',
-    'Service',
-    { name, namespace: workload.metadata.namespace, labels: { ...workload.matchLabels, ...labels }, annotations },
-    () =>
-      kplus.k8s.KubeService.manifest({
-        spec: {
-          type,
-          loadBalancerSourceRanges,
-          selector: { ...workload.matchLabels, ...ordinal0, ...like?.roleLabels },
-          ports: ports.map(({ targetPort, ...port }) => ({
-            ...port,
-            targetPort: targetPortOf(port.port, targetPort, like),
-          })),
-        },
-      }).spec,
-  );
+  return plainService(scope, id, { ...metadataFor(workload, name, labels), annotations }, () => ({
+    type,
+    loadBalancerSourceRanges,
+    selector: { ...workload.matchLabels, ...ordinal0, ...like?.roleLabels },
+    ports: ports.map(({ targetPort, ...port }) => ({ ...port, targetPort: targetPortOf(port.port, targetPort, like) })),
+  }));
 }
 
 /** A port for the servers leads where it does in the Service of the engine, which may be a proxy. */
@@ -112,26 +97,12 @@ export function metricsService(
   labels?: { [key: string]: string },
 ): ApiObject {
   metricsPorts.set(workload, port);
-  return plainObject(
-    scope,
-    'Metrics',
-    'v1',
-    'Service',
-    {
-      name: `${workload.name}-metrics`,
-      namespace: workload.metadata.namespace,
-      labels: { ...workload.matchLabels, ...labels },
-    },
-    () =>
-      kplus.k8s.KubeService.manifest({
-        spec: {
-          clusterIp: 'None',
-          publishNotReadyAddresses: true,
-          selector: workload.matchLabels,
-          ports: [{ name: 'metrics', port }],
-        },
-      }).spec,
-  );
+  return plainService(scope, 'Metrics', metadataFor(workload, `${workload.name}-metrics`, labels), () => ({
+    clusterIp: 'None',
+    publishNotReadyAddresses: true,
+    selector: workload.matchLabels,
+    ports: [{ name: 'metrics', port }],
+  }));
 }
 
 function servicePorts(ports: kplus.ContainerPort[]): kplus.k8s.ServicePort[] | undefined {
@@ -148,3 +119,6 @@ function servicePorts(ports: kplus.ContainerPort[]): kplus.k8s.ServicePort[] | u
     protocol: port.protocol,
   }));
 }
+
+const plainService = (scope: Construct, id: string, metadata: ApiObjectMetadata, spec: () => kplus.k8s.ServiceSpec) =>
+  plainObject(scope, id, 'v1', 'Service', metadata, () => kplus.k8s.KubeService.manifest({ spec: spec() }).spec);

@@ -1,4 +1,4 @@
-import { ApiObject, ApiObjectMetadata, ApiObjectMetadataDefinition, Size } from 'cdk8s';
+import { ApiObject, ApiObjectMetadataDefinition, Size } from 'cdk8s';
 import { Construct } from 'constructs';
 import { checkProps } from './checks/construction-checks';
 import { requireSince } from './checks/dropped-fields';
@@ -16,7 +16,7 @@ import { headlessService } from './services';
 import { selectorOf } from './workload-selector';
 import { ACCEPT_ANNOTATION, CONFIGURATION_ANNOTATION, READINESS_ANNOTATION } from '../../manifest/annotations';
 import * as kplus from '../kplus';
-import { plainObject } from '../render/plain-object';
+import { metadataFor, plainObject } from '../render/plain-object';
 import { grownClaims } from '../storage/grown-claims';
 import { VolumeClaimTemplate, VolumeClaimTemplateOptions } from '../storage/volume-claim-template';
 import { refuse } from '../validation/refuse';
@@ -118,14 +118,8 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     this._accountSources = () => [];
     this.replicas = props.replicas;
     this.serviceName = props.service?.name ?? `${name}-headless`;
-    this.apiObject = plainObject(
-      this,
-      'Resource',
-      'apps/v1',
-      'StatefulSet',
-      { ...props.metadata, name, labels: { ...matchLabels, ...props.metadata?.labels } },
-      () => this._toKube(),
-    );
+    const metadata = { ...props.metadata, name, labels: { ...matchLabels, ...props.metadata?.labels } };
+    this.apiObject = plainObject(this, 'Resource', 'apps/v1', 'StatefulSet', metadata, () => this._toKube());
     this.podLabels = new ApiObjectMetadataDefinition({
       ...props.podMetadata,
       labels: { ...matchLabels, ...props.podMetadata?.labels },
@@ -285,7 +279,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   public addConfigurationFiles(name: string, files: { [name: string]: string }): kplus.Volume {
     requireFiles(this, name, files);
     const configMap = new kplus.ConfigMap(this, `configuration-${name}`, {
-      metadata: { name: `${this.name}-${name}`, namespace: this.metadata.namespace, labels: this.matchLabels },
+      metadata: metadataFor(this, `${this.name}-${name}`),
       data: files,
     });
     this.rollOnChangeOf(configMap);
@@ -485,7 +479,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     }
     if (!service.created) return;
     this.apiObject.addDependency(
-      headlessService(this, 'Service', this.relatedMetadata(this.serviceName), service.publishNotReadyAddresses),
+      headlessService(this, 'Service', metadataFor(this, this.serviceName), service.publishNotReadyAddresses),
     );
   }
 
@@ -497,14 +491,9 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
       'DisruptionBudget',
       'policy/v1',
       'PodDisruptionBudget',
-      this.relatedMetadata(this.budget.name ?? `${this.name}-disruption-budget`),
+      metadataFor(this, this.budget.name ?? `${this.name}-disruption-budget`),
       () => kplus.k8s.KubePodDisruptionBudget.manifest({ spec: { ...limits, selector: this._toLabelSelector() } }).spec,
     );
-  }
-
-  /** The metadata of another object that belongs to the set. */
-  private relatedMetadata(name: string): ApiObjectMetadata {
-    return { name, namespace: this.metadata.namespace, labels: this.matchLabels };
   }
 
   private restricted(container: kplus.ContainerProps): kplus.ContainerProps {

@@ -5,10 +5,8 @@ import { isOn } from '../../../defaults/features';
 import * as kplus from '../../kplus';
 import { ApplicationDatabase } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
-import { DatabaseRequest } from '../../model/contract/database-request';
-import { DatabaseTask, MaintenanceTask } from '../../model/contract/database-task';
-import { PINNED, REPLICAS_FILE, SCRIPTS } from '../../scripts/pinned-scripts';
-import { script } from '../../scripts/script';
+import { DatabaseRequest, DatabaseTask, MaintenanceTask } from '../../model/contract/request-and-tasks';
+import { PINNED, REPLICAS_FILE, script, SCRIPTS } from '../../scripts/script';
 import { SharedEngine } from '../../toolkit/base/shared-engine';
 import { clientPorts, memberPorts, officialImage } from '../../toolkit/images/official-image';
 import { requireRelease } from '../../toolkit/images/release';
@@ -102,11 +100,8 @@ export class Cassandra extends SharedEngine {
   public readonly reloadsCertificates: boolean = true;
   public readonly supportsZones: boolean = true;
 
-  private readonly options: CassandraOptions;
-
-  constructor(options: CassandraOptions) {
+  constructor(private readonly options: CassandraOptions) {
     super(options.databases);
-    this.options = options;
     this.image = `cassandra:${options.version}`;
   }
 

@@ -25,7 +25,7 @@ def has_joined(pod):
     except OSError:
         return False
 
-# As await_server in ../shared/await-server.sh.
+# As await_server in scripts/library/await-server.sh.
 def await_servers():
     for _ in range(15):
         if all(has_joined(pod) for pod in PODS):
@@ -100,7 +100,7 @@ def repair():
     if failures:
         raise Failure('\n'.join(failures))
 
-# Prints the state for require_restored, and the ids of the tables as the marks of ../shared/backup-history.sh.
+# Prints the state for require_restored, and the ids of the tables as the marks of toolkit/dumps/backup-history.sh.
 def history():
     await_servers()
     ids = re.findall(r'WITH ID = ([-0-9a-f]+)', read_schema())

@@ -17,15 +17,13 @@ import { CLICKHOUSE_PROFILE } from './profile';
 import * as kplus from '../../kplus';
 import { ApplicationDatabase } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
-import { DatabaseRequest } from '../../model/contract/database-request';
+import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 import { script } from '../../scripts/script';
 import { SharedEngine } from '../../toolkit/base/shared-engine';
 import { officialImage } from '../../toolkit/images/official-image';
 import { requireRelease } from '../../toolkit/images/release';
 import { requireCredentials } from '../../toolkit/logins/credentials';
-import { addServer } from '../../toolkit/server/server';
-import { startupAttempts } from '../../toolkit/server/startup-timeout';
-import { voters } from '../../toolkit/server/voters';
+import { addServer, startupAttempts, voters } from '../../toolkit/server/server';
 import { values } from '../../workload/container-parts';
 import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
@@ -82,11 +80,8 @@ export class Clickhouse extends SharedEngine {
   public readonly securityContext: kplus.PodSecurityContextProps = IMAGE.securityContext;
   public readonly supportsTls: boolean = true;
 
-  private readonly options: ClickhouseOptions;
-
-  constructor(options: ClickhouseOptions) {
+  constructor(private readonly options: ClickhouseOptions) {
     super(options.databases);
-    this.options = options;
     this.image = `clickhouse/clickhouse-server:${options.version}`;
   }
 

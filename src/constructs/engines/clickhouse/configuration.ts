@@ -1,7 +1,6 @@
 import { isOn } from '../../../defaults/features';
-import { DatabaseRequest } from '../../model/contract/database-request';
-import { CERTIFICATES, members } from '../../toolkit/server/server';
-import { voters } from '../../toolkit/server/voters';
+import { DatabaseRequest } from '../../model/contract/request-and-tasks';
+import { CERTIFICATES, members, voters } from '../../toolkit/server/server';
 import { plannedMemory } from '../../toolkit/sizing/sizes';
 import { fillPlaceholders } from '../../validation/placeholders';
 import { refuse, warn } from '../../validation/refuse';

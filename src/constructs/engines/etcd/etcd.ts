@@ -8,8 +8,7 @@ import {
   LEAVING_ANNOTATION,
 } from '../../../manifest/annotations';
 import * as kplus from '../../kplus';
-import { DatabaseRequest } from '../../model/contract/database-request';
-import { DatabaseTask } from '../../model/contract/database-task';
+import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
 import { script } from '../../scripts/script';
 import { BuiltInEngine } from '../../toolkit/base/built-in-engine';
 import { clientPorts, memberPorts } from '../../toolkit/images/official-image';
@@ -95,11 +94,8 @@ export class Etcd extends BuiltInEngine {
   /** The server reads its certificate for each connection: client/pkg/transport/listener.go */
   public readonly reloadsCertificates: boolean = true;
 
-  private readonly options: EtcdOptions;
-
-  constructor(options: EtcdOptions) {
+  constructor(private readonly options: EtcdOptions) {
     super();
-    this.options = options;
     this.image = `gcr.io/etcd-development/etcd:v${options.version}`;
   }
 

@@ -15,7 +15,7 @@ set -eu
 #include ../../toolkit/bootstrap/may-found.sh
 others=$(for url in $urls; do if [ "$url" != "$URL" ]; then host_of "$url"; fi; done)
 
-# Waits until the name of this pod leads to it, as shared/own-name.sh does. BusyBox has no getent.
+# Waits until the name of this pod leads to it, as toolkit/server/own-name.sh does. BusyBox has no getent.
 await_own_name() {
   mkdir -p /tmp/name
   echo "$POD_NAME" > /tmp/name/name

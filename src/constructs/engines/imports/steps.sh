@@ -1,5 +1,5 @@
 # The order of an import. It may run again at any time. The engine defines `restore_state`, `finish_attempt` and
-# `open_logins` of shared/restore-steps.sh, and:
+# `open_logins` of toolkit/dumps/restore-steps.sh, and:
 #
 #   list_dumped       prints the databases in FILE that have tables, and fails unless it is a complete dump
 #   begin_import      makes the state `unfinished`, deletes what an earlier attempt has left, and shuts clients out

@@ -4,23 +4,18 @@ import { KAFKA_PROFILE } from './profile';
 import * as kplus from '../../kplus';
 import { AccountSupport, ApplicationDatabase } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
-import { DatabaseRequest } from '../../model/contract/database-request';
-import { DatabaseTask } from '../../model/contract/database-task';
 import { EngineProfile } from '../../model/contract/engine-profile';
-import { PINNED } from '../../scripts/pinned-scripts';
-import { script } from '../../scripts/script';
+import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
+import { PINNED, script } from '../../scripts/script';
 import { QueueEngine } from '../../toolkit/base/queue-engine';
 import { clientTask } from '../../toolkit/dumps/backup-task';
 import { clientPorts, officialImage } from '../../toolkit/images/official-image';
 import { requireRelease } from '../../toolkit/images/release';
-import { ACCOUNTS, accountsVolume } from '../../toolkit/logins/accounts-volume';
 import { databaseVariables } from '../../toolkit/logins/application-databases';
-import { requireCredentials } from '../../toolkit/logins/credentials';
+import { ACCOUNTS, accountsVolume, requireCredentials } from '../../toolkit/logins/credentials';
 import { addJavaAgent } from '../../toolkit/metrics/java-agent';
-import { identityOf } from '../../toolkit/server/identity';
-import { addServer, CERTIFICATES, members } from '../../toolkit/server/server';
-import { checkSingleLines } from '../../toolkit/server/settings';
-import { voters } from '../../toolkit/server/voters';
+import { checkSingleLines } from '../../toolkit/server/configuration';
+import { addServer, CERTIFICATES, identityOf, members, voters } from '../../toolkit/server/server';
 import { ZONE_VALUES } from '../../toolkit/server/zone';
 import { heap } from '../../toolkit/sizing/sizes';
 import { refuseWithoutCertificate } from '../../toolkit/tls/certificates';
@@ -107,11 +102,9 @@ export class Kafka extends QueueEngine {
   public readonly supportsZones: boolean = true;
 
   protected readonly naming = KAFKA_NAMING;
-  private readonly options: KafkaOptions;
 
-  constructor(options: KafkaOptions) {
+  constructor(private readonly options: KafkaOptions) {
     super(options.databases);
-    this.options = options;
     this.image = `apache/kafka:${options.version}`;
   }
 

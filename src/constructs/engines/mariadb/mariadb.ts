@@ -4,17 +4,13 @@ import { LEAVING_ANNOTATION } from '../../../manifest/annotations';
 import * as kplus from '../../kplus';
 import { AccountSupport } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
-import { DatabaseRequest } from '../../model/contract/database-request';
-import { DatabaseTask } from '../../model/contract/database-task';
-import { PINNED, REPLICAS_FILE, SCRIPTS } from '../../scripts/pinned-scripts';
-import { script } from '../../scripts/script';
+import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
+import { PINNED, REPLICAS_FILE, script, SCRIPTS } from '../../scripts/script';
 import { SharedEngine } from '../../toolkit/base/shared-engine';
 import { backupTask } from '../../toolkit/dumps/backup-task';
-import { clientPorts, officialImage } from '../../toolkit/images/official-image';
+import { clientPorts, officialImage, requireSocketUser } from '../../toolkit/images/official-image';
 import { requireRelease } from '../../toolkit/images/release';
-import { requireSocketUser } from '../../toolkit/images/socket-user';
-import { ACCOUNTS, accountsVolume } from '../../toolkit/logins/accounts-volume';
-import { requireCredentials } from '../../toolkit/logins/credentials';
+import { ACCOUNTS, accountsVolume, requireCredentials } from '../../toolkit/logins/credentials';
 import { addServer, CERTIFICATES } from '../../toolkit/server/server';
 import { userSettings } from '../../toolkit/server/user-variables';
 import { plannedMemory } from '../../toolkit/sizing/sizes';
@@ -34,10 +30,10 @@ import {
   probes,
   restoreScript,
   storedPrograms,
+  verifyTask,
   warnOfUbi,
 } from '../mysql/protocol';
 import { connectionReserve, redoLog, ringSize } from '../mysql/sizes';
-import { verifyTask } from '../mysql/verify-task';
 
 const IMAGE = officialImage('mariadb');
 const PORT = clientPorts('mariadb').client;
@@ -61,11 +57,8 @@ export class Mariadb extends SharedEngine {
   public readonly supportsTls: boolean = true;
   public readonly reloadsCertificates: boolean = true;
 
-  private readonly options: MariadbOptions;
-
-  constructor(options: MariadbOptions) {
+  constructor(private readonly options: MariadbOptions) {
     super(options.databases);
-    this.options = options;
     this.image = `mariadb:${options.version}`;
   }
 

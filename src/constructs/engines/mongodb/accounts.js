@@ -1,5 +1,5 @@
 // Applies the password of root, and the declared users and grants, on the primary. It may run again at any time.
-// MongoDB creates a database with its first collection. See ../shared/declared.sh for the declarations.
+// MongoDB creates a database with its first collection. See toolkit/logins/declared.sh for the declarations.
 //
 // Variables: LOCAL (the address of this server), KEY.
 

@@ -1,4 +1,4 @@
-# The steps of ../shared/restore-steps.sh that begin and end an attempt. It needs a /tmp/script.js with those of
+# The steps of toolkit/dumps/restore-steps.sh that begin and end an attempt. It needs a /tmp/script.js with those of
 # attempt.js, and ends when the primary answers.
 
 restore_state() { STEP=state run_script; }

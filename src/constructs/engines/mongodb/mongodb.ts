@@ -5,20 +5,16 @@ import { LEAVING_ANNOTATION } from '../../../manifest/annotations';
 import * as kplus from '../../kplus';
 import { AccountSupport, ApplicationDatabase, Naming } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
-import { DatabaseRequest } from '../../model/contract/database-request';
-import { DatabaseTask } from '../../model/contract/database-task';
-import { Access } from '../../model/options/access';
-import { PINNED, REPLICAS_FILE, SCRIPTS } from '../../scripts/pinned-scripts';
-import { script } from '../../scripts/script';
+import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
+import { Access } from '../../model/options/accounts-options';
+import { PINNED, REPLICAS_FILE, script, SCRIPTS } from '../../scripts/script';
 import { SharedEngine } from '../../toolkit/base/shared-engine';
 import { backupTask, clientTask } from '../../toolkit/dumps/backup-task';
 import { clientPorts, officialImage } from '../../toolkit/images/official-image';
 import { requireRelease } from '../../toolkit/images/release';
-import { ACCOUNTS, accountsVolume } from '../../toolkit/logins/accounts-volume';
-import { requireCredentials } from '../../toolkit/logins/credentials';
+import { ACCOUNTS, accountsVolume, requireCredentials } from '../../toolkit/logins/credentials';
 import { addExporter } from '../../toolkit/metrics/exporter';
-import { addServer, CERTIFICATES } from '../../toolkit/server/server';
-import { startupAttempts } from '../../toolkit/server/startup-timeout';
+import { addServer, CERTIFICATES, startupAttempts } from '../../toolkit/server/server';
 import { refuse, warn } from '../../validation/refuse';
 import { values } from '../../workload/container-parts';
 import { ClientService } from '../../workload/options/client-service';
@@ -96,11 +92,8 @@ export class Mongodb extends SharedEngine {
   public readonly supportsTls: boolean = true;
   public readonly reloadsCertificates: boolean = true;
 
-  private readonly options: MongodbOptions;
-
-  constructor(options: MongodbOptions) {
+  constructor(private readonly options: MongodbOptions) {
     super(options.databases);
-    this.options = options;
     this.image = `mongo:${options.version}`;
   }
 

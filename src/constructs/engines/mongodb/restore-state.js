@@ -1,4 +1,4 @@
-// restoreState, as ../shared/restore-steps.sh describes it. The collection `restored.backup` is the record. It needs
+// restoreState, as toolkit/dumps/restore-steps.sh describes it. The collection `restored.backup` is the record. It needs
 // `admin`.
 
 const restored = admin.getSiblingDB('restored');

@@ -1,6 +1,6 @@
 /** The settings of MongoDB that follow the memory and the storage. */
 import { isOn } from '../../../defaults/features';
-import { DatabaseRequest } from '../../model/contract/database-request';
+import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 import { mebibytes, plannedMemory } from '../../toolkit/sizing/sizes';
 
 /** In GiB. MongoDB accepts no less. */

@@ -1,4 +1,4 @@
-# The functions and variables for shared/fixed-primary.sh. A position is the number of a binary log of the primary, and
+# The functions and variables for toolkit/bootstrap/fixed-primary.sh. A position is the number of a binary log of the primary, and
 # an offset in it. The file `closed` has the position at which the primary had stopped, or `new`.
 #
 # Values: those of `ReplicaDialect` in dialects.ts.

@@ -13,25 +13,22 @@ import {
   restoreScript,
   storedPrograms,
   temporaryTables,
+  verifyTask,
   warnOfUbi,
 } from './protocol';
 import { connectionReserve, findSetting, logBytes, logFileSize, redoLog } from './sizes';
-import { verifyTask } from './verify-task';
 import { isOn } from '../../../defaults/features';
 import * as kplus from '../../kplus';
 import { AccountSupport, Naming } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
-import { DatabaseRequest } from '../../model/contract/database-request';
-import { DatabaseTask } from '../../model/contract/database-task';
 import { EngineProfile } from '../../model/contract/engine-profile';
-import { PINNED, REPLICAS_FILE, SCRIPTS } from '../../scripts/pinned-scripts';
-import { script } from '../../scripts/script';
+import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
+import { PINNED, REPLICAS_FILE, script, SCRIPTS } from '../../scripts/script';
 import { SharedEngine } from '../../toolkit/base/shared-engine';
 import { backupTask } from '../../toolkit/dumps/backup-task';
 import { clientPorts, officialImage } from '../../toolkit/images/official-image';
 import { isAtLeast, requireRelease } from '../../toolkit/images/release';
-import { ACCOUNTS, accountsVolume } from '../../toolkit/logins/accounts-volume';
-import { requireCredentials } from '../../toolkit/logins/credentials';
+import { ACCOUNTS, accountsVolume, requireCredentials } from '../../toolkit/logins/credentials';
 import { addServer } from '../../toolkit/server/server';
 import { userSettings } from '../../toolkit/server/user-variables';
 import { plannedMemory } from '../../toolkit/sizing/sizes';

@@ -1,4 +1,4 @@
-# The steps of ../shared/restore-steps.sh that begin and end an attempt. It needs connection.sh and lock-logins.sh, and
+# The steps of toolkit/dumps/restore-steps.sh that begin and end an attempt. It needs connection.sh and lock-logins.sh, and
 # ends when the server answers.
 
 attempt="attempt of $HOSTNAME"

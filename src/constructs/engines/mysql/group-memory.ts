@@ -1,6 +1,6 @@
 /** The settings with which a member of a group fits its memory limit. */
 import { isOn } from '../../../defaults/features';
-import { DatabaseRequest } from '../../model/contract/database-request';
+import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 import { clamp, mebibytes, plannedMemory } from '../../toolkit/sizing/sizes';
 import { refuse } from '../../validation/refuse';
 import { StatefulWorkload } from '../../workload/stateful-workload';

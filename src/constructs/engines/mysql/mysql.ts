@@ -13,26 +13,21 @@ import {
   restoreScript,
   storedPrograms,
   temporaryTables,
+  verifyTask,
 } from './protocol';
 import { connectionReserve, logBytes, logFileSize, redoLog } from './sizes';
-import { verifyTask } from './verify-task';
 import { LEAVING_ANNOTATION } from '../../../manifest/annotations';
 import * as kplus from '../../kplus';
 import { AccountSupport, ApplicationDatabase } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
-import { DatabaseRequest } from '../../model/contract/database-request';
-import { DatabaseTask } from '../../model/contract/database-task';
-import { PINNED, REPLICAS_FILE, SCRIPTS } from '../../scripts/pinned-scripts';
-import { script } from '../../scripts/script';
+import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
+import { PINNED, REPLICAS_FILE, script, SCRIPTS } from '../../scripts/script';
 import { SharedEngine } from '../../toolkit/base/shared-engine';
 import { backupTask } from '../../toolkit/dumps/backup-task';
-import { clientPorts, officialImage } from '../../toolkit/images/official-image';
+import { clientPorts, officialImage, requireSocketUser } from '../../toolkit/images/official-image';
 import { requireRelease } from '../../toolkit/images/release';
-import { requireSocketUser } from '../../toolkit/images/socket-user';
-import { ACCOUNTS, accountsVolume } from '../../toolkit/logins/accounts-volume';
-import { requireCredentials } from '../../toolkit/logins/credentials';
-import { identityOf } from '../../toolkit/server/identity';
-import { addServer, CERTIFICATES } from '../../toolkit/server/server';
+import { ACCOUNTS, accountsVolume, requireCredentials } from '../../toolkit/logins/credentials';
+import { addServer, CERTIFICATES, identityOf } from '../../toolkit/server/server';
 import { userSettings } from '../../toolkit/server/user-variables';
 import { refuse } from '../../validation/refuse';
 import { HAPROXY_IMAGE, SMALL, UNPRIVILEGED, values } from '../../workload/container-parts';
@@ -142,11 +137,8 @@ export class Mysql extends SharedEngine {
   public readonly supportsTls: boolean = true;
   public readonly reloadsCertificates: boolean = true;
 
-  private readonly options: MysqlOptions;
-
-  constructor(options: MysqlOptions) {
+  constructor(private readonly options: MysqlOptions) {
     super(options.databases);
-    this.options = options;
     this.image = `mysql:${options.version}`;
   }
 

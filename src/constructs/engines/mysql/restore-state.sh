@@ -1,4 +1,4 @@
-# restore_state, as ../shared/restore-steps.sh describes it. The table `restored.backup` is the record. It needs a
+# restore_state, as toolkit/dumps/restore-steps.sh describes it. The table `restored.backup` is the record. It needs a
 # function `query`, which prints the rows of a statement.
 
 not_system="NOT IN ('information_schema', 'mysql', 'performance_schema', 'sys', 'restored')"

@@ -1,6 +1,6 @@
 /** The settings of MySQL and MariaDB that follow the storage, and the reserve of connections. */
 import { isOn } from '../../../defaults/features';
-import { DatabaseRequest } from '../../model/contract/database-request';
+import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 import { clamp, mebibytes } from '../../toolkit/sizing/sizes';
 
 type Settings = { readonly [name: string]: string };

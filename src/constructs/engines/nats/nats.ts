@@ -6,20 +6,17 @@ import { isOn } from '../../../defaults/features';
 import * as kplus from '../../kplus';
 import { AccountSupport, ApplicationDatabase } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
-import { DatabaseRequest } from '../../model/contract/database-request';
-import { DatabaseTask } from '../../model/contract/database-task';
+import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
 import { ConnectOptions, Driver } from '../../model/options/connect-options';
 import { script } from '../../scripts/script';
 import { QueueEngine } from '../../toolkit/base/queue-engine';
 import { clientPorts, memberPorts } from '../../toolkit/images/official-image';
 import { requireRelease } from '../../toolkit/images/release';
-import { ACCOUNTS, accountsVolume, mountAccounts } from '../../toolkit/logins/accounts-volume';
 import { databaseVariables } from '../../toolkit/logins/application-databases';
-import { requireCredentials } from '../../toolkit/logins/credentials';
+import { ACCOUNTS, accountsVolume, mountAccounts, requireCredentials } from '../../toolkit/logins/credentials';
 import { addExporter } from '../../toolkit/metrics/exporter';
 import { configMap } from '../../toolkit/server/configuration';
-import { addServer, CERTIFICATES, members } from '../../toolkit/server/server';
-import { startupAttempts } from '../../toolkit/server/startup-timeout';
+import { addServer, CERTIFICATES, members, startupAttempts } from '../../toolkit/server/server';
 import { goMemory, plannedMemory } from '../../toolkit/sizing/sizes';
 import { authority, RELOAD_ANNOTATION } from '../../toolkit/tls/certificates';
 import { refuse, warn } from '../../validation/refuse';
@@ -109,11 +106,9 @@ export class Nats extends QueueEngine {
   public readonly reloadsCertificates: boolean = true;
 
   protected readonly naming = NATS_NAMING;
-  private readonly options: NatsOptions;
 
-  constructor(options: NatsOptions) {
+  constructor(private readonly options: NatsOptions) {
     super(options.databases);
-    this.options = options;
     this.image = `nats:${options.version}`;
   }
 

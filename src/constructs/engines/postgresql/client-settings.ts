@@ -1,7 +1,7 @@
 import { PORT } from './paths';
 import { isOn } from '../../../defaults/features';
 import { Client, ClientSettings, UrlParts } from '../../model/contract/client';
-import { DatabaseRequest } from '../../model/contract/database-request';
+import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 import { Driver } from '../../model/options/connect-options';
 
 /** Seconds. Packets to a deleted pod are dropped, and without a limit the kernel tries for two minutes. */

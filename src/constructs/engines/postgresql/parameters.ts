@@ -1,6 +1,6 @@
 import { isOn } from '../../../defaults/features';
-import { DatabaseRequest } from '../../model/contract/database-request';
-import { scratchOptions } from '../../toolkit/dumps/scratch-options';
+import { DatabaseRequest } from '../../model/contract/request-and-tasks';
+import { scratchOptions } from '../../toolkit/dumps/backup-task';
 import { mebibytes, plannedMemory } from '../../toolkit/sizing/sizes';
 import { hasPlaceholder } from '../../validation/placeholders';
 import { StatefulWorkload } from '../../workload/stateful-workload';

@@ -1,7 +1,6 @@
 import { CERTIFICATES } from './paths';
 import * as kplus from '../../kplus';
-import { DatabaseRequest } from '../../model/contract/database-request';
-import { DatabaseTask } from '../../model/contract/database-task';
+import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
 import { requireCredentials } from '../../toolkit/logins/credentials';
 import { authority } from '../../toolkit/tls/certificates';
 import { values } from '../../workload/container-parts';

@@ -4,18 +4,16 @@ import { RABBITMQ_PROFILE } from './profile';
 import * as kplus from '../../kplus';
 import { AccountSupport, ApplicationDatabase } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
-import { DatabaseRequest } from '../../model/contract/database-request';
-import { DatabaseTask } from '../../model/contract/database-task';
+import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
 import { script } from '../../scripts/script';
 import { QueueEngine } from '../../toolkit/base/queue-engine';
 import { clientTask } from '../../toolkit/dumps/backup-task';
 import { clientPorts, memberPorts, officialImage } from '../../toolkit/images/official-image';
 import { requireRelease } from '../../toolkit/images/release';
-import { ACCOUNTS, accountsVolume, mountAccounts } from '../../toolkit/logins/accounts-volume';
 import { databaseVariables } from '../../toolkit/logins/application-databases';
-import { requireCredentials } from '../../toolkit/logins/credentials';
+import { ACCOUNTS, accountsVolume, mountAccounts, requireCredentials } from '../../toolkit/logins/credentials';
+import { checkSingleLines } from '../../toolkit/server/configuration';
 import { addServer, CERTIFICATES, members } from '../../toolkit/server/server';
-import { checkSingleLines } from '../../toolkit/server/settings';
 import { mebibytes, plannedMemory } from '../../toolkit/sizing/sizes';
 import { authority } from '../../toolkit/tls/certificates';
 import { CURL_IMAGE, values } from '../../workload/container-parts';
@@ -86,11 +84,9 @@ export class Rabbitmq extends QueueEngine {
   public readonly reloadsCertificates: boolean = true;
 
   protected readonly naming = RABBITMQ_NAMING;
-  private readonly options: RabbitmqOptions;
 
-  constructor(options: RabbitmqOptions) {
+  constructor(private readonly options: RabbitmqOptions) {
     super(options.databases);
-    this.options = options;
     this.image = `rabbitmq:${options.version}`;
   }
 

@@ -1,6 +1,5 @@
 import * as kplus from '../../kplus';
-import { DatabaseRequest } from '../../model/contract/database-request';
-import { DatabaseTask } from '../../model/contract/database-task';
+import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
 import { script, ScriptPath } from '../../scripts/script';
 import { copyShell, SHELL } from '../../toolkit/images/shell';
 import { CERTIFICATES } from '../../toolkit/server/server';

@@ -1,7 +1,7 @@
 import { PORT, SENTINEL_PORT } from './containers';
 import { AccountSupport, ApplicationDatabase, Naming } from '../../model/contract/account-support';
-import { DatabaseRequest } from '../../model/contract/database-request';
-import { Access } from '../../model/options/access';
+import { DatabaseRequest } from '../../model/contract/request-and-tasks';
+import { Access } from '../../model/options/accounts-options';
 import { script } from '../../scripts/script';
 import { isAtLeast } from '../../toolkit/images/release';
 import { CERTIFICATES, members } from '../../toolkit/server/server';

@@ -1,6 +1,6 @@
 /** The settings that `ValkeyOptions.cacheMemory` stands for. */
 import { Size } from 'cdk8s';
-import { DatabaseRequest } from '../../model/contract/database-request';
+import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 
 export interface CacheOptions {
   readonly cacheMemory?: Size;

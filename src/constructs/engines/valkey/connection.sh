@@ -23,7 +23,7 @@ find_primary() {
   [ -n "$found" ] && briefly -h "$found" ping > /dev/null && echo "$found"
 }
 
-# The state of `host`, as ../shared/restore-steps.sh describes it. The key `restored-from` is the record.
+# The state of `host`, as toolkit/dumps/restore-steps.sh describes it. The key `restored-from` is the record.
 restore_state() {
   keyspace=$(send_command -h "$host" info keyspace) || return
   record=$(send_command -h "$host" mget restored-from) || return

@@ -1,4 +1,4 @@
-# The functions and variables for shared/fixed-primary.sh. Needs history.sh. Variables: is_cache.
+# The functions and variables for toolkit/bootstrap/fixed-primary.sh. Needs history.sh. Variables: is_cache.
 
 take_over="sh $here/take-over.sh"
 is_new() { [ ! -e "$DATA/primary" ]; }

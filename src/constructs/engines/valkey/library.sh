@@ -21,7 +21,7 @@ is_serving() { send_command 127.0.0.1 6379 info replication | grep -qxE 'role:ma
 # replication FIELD prints a value of the server in this pod.
 replication() { send_command 127.0.0.1 6379 info replication | sed -n "s/^$1://p"; }
 first_epoch() { cat "$DATA/first-epoch" 2> /dev/null || echo 0; }
-# See shared/fixed-primary.sh.
+# See toolkit/bootstrap/fixed-primary.sh.
 closed=$DATA/closed
 memory=/dev/shm
 

@@ -1,7 +1,7 @@
 /** The settings of Valkey that follow the memory of its container. All sizes are in MiB. */
 import { CacheOptions, neverForks } from './cache';
 import { isOn } from '../../../defaults/features';
-import { DatabaseRequest } from '../../model/contract/database-request';
+import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 import { mebibytes, plannedMemory } from '../../toolkit/sizing/sizes';
 
 /**

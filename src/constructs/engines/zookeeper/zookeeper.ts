@@ -2,10 +2,8 @@ import { Duration, Size } from 'cdk8s';
 import { ZOOKEEPER_PROFILE } from './profile';
 import { isOn } from '../../../defaults/features';
 import * as kplus from '../../kplus';
-import { DatabaseRequest } from '../../model/contract/database-request';
-import { DatabaseTask } from '../../model/contract/database-task';
-import { PINNED, pinScripts, SCRIPTS } from '../../scripts/pinned-scripts';
-import { script } from '../../scripts/script';
+import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
+import { PINNED, pinScripts, script, SCRIPTS } from '../../scripts/script';
 import { BuiltInEngine } from '../../toolkit/base/built-in-engine';
 import { clientPorts, memberPorts, officialImage } from '../../toolkit/images/official-image';
 import { checkTag } from '../../toolkit/images/release';
@@ -84,11 +82,8 @@ export class Zookeeper extends BuiltInEngine {
   public readonly supportsTls: boolean = true;
   public readonly reloadsCertificates: boolean;
 
-  private readonly options: ZookeeperOptions;
-
-  constructor(options: ZookeeperOptions = {}) {
+  constructor(private readonly options: ZookeeperOptions = {}) {
     super();
-    this.options = options;
     this.image = `zookeeper:${options.version ?? '3.9'}`;
     // Before 3.9, the port for clients keeps its first certificate.
     this.reloadsCertificates = !/^3\.[0-8]\b/.test(options.version ?? '');

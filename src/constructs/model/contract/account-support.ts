@@ -1,5 +1,5 @@
-import { DatabaseTask } from './database-task';
-import { Access } from '../options/access';
+import { DatabaseTask } from './request-and-tasks';
+import { Access } from '../options/accounts-options';
 
 /**
  * The facts of an engine whose servers apply declared databases and roles while they run. Such an engine mounts

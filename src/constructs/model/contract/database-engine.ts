@@ -1,7 +1,6 @@
 import { Duration, Size } from 'cdk8s';
 import { AccountSupport, type ApplicationDatabase } from './account-support';
-import { DatabaseRequest } from './database-request';
-import { DatabaseTask, MaintenanceTask } from './database-task';
+import { DatabaseRequest, DatabaseTask, MaintenanceTask } from './request-and-tasks';
 import { ArchiveSupport, type TaskPlan } from './task-plan';
 import * as kplus from '../../kplus';
 import { refuse } from '../../validation/refuse';

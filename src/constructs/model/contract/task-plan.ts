@@ -1,5 +1,5 @@
 import { Cron, Duration } from 'cdk8s';
-import { DatabaseTask } from './database-task';
+import { DatabaseTask } from './request-and-tasks';
 import * as kplus from '../../kplus';
 import { TaskScheduling } from '../options/backups';
 

@@ -1,7 +1,5 @@
-import { Access } from './access';
 import { TaskScheduling } from './backups';
 import { Credentials } from './credentials';
-import { RoleAttribute } from './role-attribute';
 
 /** The password of a role. */
 export interface PasswordOptions {
@@ -93,4 +91,35 @@ export interface AccountsOptions {
    * @default - from `Defaults.V1_3` on, those of the servers. Before, any node without taints
    */
   readonly scheduling?: TaskScheduling;
+}
+
+/** What a role may do in a database. */
+export enum Access {
+  /** Read all data, also in tables that are created later. */
+  READ_ONLY = 'read-only',
+
+  /** Read and change all data, but not the schema. */
+  READ_WRITE = 'read-write',
+
+  /** Everything that the owner of the database may do, such as migrations. New objects belong to the owner. */
+  OWNER = 'owner',
+}
+
+/**
+ * An attribute of a PostgreSQL role.
+ *
+ * @see https://www.postgresql.org/docs/current/role-attributes.html
+ */
+export enum RoleAttribute {
+  /** Create databases. */
+  CREATEDB = 'CREATEDB',
+
+  /** Create roles. Before PostgreSQL 16, such a role can make itself a superuser. */
+  CREATEROLE = 'CREATEROLE',
+
+  /** Use logical replication slots, which show all changes of a database. */
+  REPLICATION = 'REPLICATION',
+
+  /** Bypass row-level security. */
+  BYPASSRLS = 'BYPASSRLS',
 }

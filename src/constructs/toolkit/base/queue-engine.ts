@@ -1,8 +1,8 @@
 import { SharedEngine } from './shared-engine';
 import { isOn } from '../../../defaults/features';
 import { AccountSupport, Naming } from '../../model/contract/account-support';
-import { DatabaseRequest } from '../../model/contract/database-request';
-import { Access } from '../../model/options/access';
+import { DatabaseRequest } from '../../model/contract/request-and-tasks';
+import { Access } from '../../model/options/accounts-options';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 
 /**

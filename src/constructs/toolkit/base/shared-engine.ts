@@ -2,18 +2,15 @@ import { BuiltInEngine } from './built-in-engine';
 import * as kplus from '../../kplus';
 import { ApplicationDatabase } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
-import { DatabaseRequest } from '../../model/contract/database-request';
+import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 import { declaredDatabase, userOf } from '../logins/application-databases';
 import { environmentOf } from '../logins/variables';
 
 /** An engine that gives each application a database and a login of its own. */
 export abstract class SharedEngine extends BuiltInEngine {
-  protected readonly databases: readonly ApplicationDatabase[];
-
-  constructor(databases: readonly ApplicationDatabase[] = []) {
+  constructor(protected readonly databases: readonly ApplicationDatabase[] = []) {
     super();
-    this.databases = databases;
   }
 
   /** The variables and the URL with which a client connects. */

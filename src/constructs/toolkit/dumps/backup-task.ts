@@ -1,9 +1,9 @@
 import * as kplus from '../../kplus';
-import { DatabaseRequest } from '../../model/contract/database-request';
-import { DatabaseTask } from '../../model/contract/database-task';
+import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
 import { addedLater, values } from '../../workload/container-parts';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 import { CERTIFICATES } from '../server/server';
+import { keepReferences, referencedNames } from '../server/user-variables';
 import { authority } from '../tls/certificates';
 
 interface Script {
@@ -42,4 +42,16 @@ export function backupTask(
 /** For select-owner.sh. The namespace comes from the pod, because kubectl, kustomize or Flux may choose it after the synthesis. */
 export function ownerVariable(): { [name: string]: kplus.EnvValue } {
   return { POD_NAMESPACE: addedLater(kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_NAMESPACE)) };
+}
+
+/**
+ * Options `--name=value` for a scratch server, from those settings of the user whose names match. A setting that names
+ * a variable is left out, because only the servers have that.
+ */
+export function scratchOptions(settings: { readonly [name: string]: string } = {}, needed: RegExp): string[] {
+  return Object.entries(settings)
+    .filter(([name]) => needed.test(name))
+    .map(([name, value]) => `--${name}=${value}`)
+    .filter((option) => referencedNames(option).length === 0)
+    .map((option) => keepReferences(option));
 }

@@ -1,6 +1,6 @@
 import { isOn } from '../../../defaults/features';
 import * as kplus from '../../kplus';
-import { DatabaseRequest } from '../../model/contract/database-request';
+import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 import { SMALL, UNPRIVILEGED } from '../../workload/container-parts';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 

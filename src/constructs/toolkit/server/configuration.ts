@@ -1,5 +1,7 @@
 import { ApiObject } from 'cdk8s';
 import * as kplus from '../../kplus';
+import { metadataFor } from '../../render/plain-object';
+import { warn } from '../../validation/refuse';
 import { requireFiles } from '../../workload/configuration-files';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 
@@ -9,11 +11,7 @@ export const configurationName = ({ name }: StatefulWorkload): string => `${name
 export function configMap(workload: StatefulWorkload, files: { [name: string]: string }): kplus.ConfigMap {
   requireFiles(workload, 'configuration', files);
   const created = new kplus.ConfigMap(workload, 'Configuration', {
-    metadata: {
-      name: configurationName(workload),
-      namespace: workload.metadata.namespace,
-      labels: workload.matchLabels,
-    },
+    metadata: metadataFor(workload, configurationName(workload)),
     data: files,
   });
   ApiObject.of(workload).addDependency(created);
@@ -31,3 +29,26 @@ export function configuration(workload: StatefulWorkload, files: { [name: string
 
 /** The volume that `configuration` has made, for a task. */
 export const configurationVolume = ({ node }: StatefulWorkload): kplus.Volume => node.findChild(VOLUME) as kplus.Volume;
+
+/**
+ * For files with a setting on each line. Line ends at the end of a value do no harm, and neither do those after a
+ * backslash in a file that continues such lines.
+ *
+ * Warns if a line end turns a part of a setting into another one.
+ */
+export function checkSingleLines(
+  workload: StatefulWorkload,
+  file: { readonly name: string; readonly continuesLines?: boolean },
+  settings: { readonly [name: string]: string } = {},
+): void {
+  for (const [name, value] of Object.entries(settings)) {
+    const line = `${name}=${value}`.trimEnd();
+    if (!/[\r\n]/.test(file.continuesLines ? line.replace(/\\\r?\n/g, '') : line)) continue;
+    warn(
+      workload,
+      `the setting ${JSON.stringify(name)} has a line end`,
+      `${file.name} has a setting on each line, so the server reads the rest as another one`,
+      'Write it on one line, and give each setting a key of its own',
+    );
+  }
+}

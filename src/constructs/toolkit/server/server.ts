@@ -1,8 +1,10 @@
+import { createHash } from 'crypto';
+import { Duration } from 'cdk8s';
 import { configuration } from './configuration';
 import { addZone } from './zone';
 import * as kplus from '../../kplus';
-import { DatabaseRequest } from '../../model/contract/database-request';
-import { pinScripts } from '../../scripts/pinned-scripts';
+import { DatabaseRequest } from '../../model/contract/request-and-tasks';
+import { pinScripts } from '../../scripts/script';
 import { UNPRIVILEGED, values } from '../../workload/container-parts';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 import { mountCertificates } from '../tls/certificates';
@@ -71,4 +73,23 @@ export function members(
   format: (host: string, ordinal: number) => string,
 ): string[] {
   return Array.from({ length: replicas }, (_, ordinal) => format(workload.podHost(ordinal), ordinal));
+}
+
+/** A recovery or a first copy takes as long as the data is large, and a restart would begin it again. */
+const STARTUP_TIMEOUT = Duration.days(7);
+
+/** The `failureThreshold` of a startup probe. The property `startupTimeout` overrides it. */
+export const startupAttempts = (periodSeconds: number): number => STARTUP_TIMEOUT.toSeconds() / periodSeconds;
+
+const VOTERS = 3;
+
+/** The number of voting servers. It does not depend on the total, so that servers can be added and removed. */
+export const voters = ({ replicas }: DatabaseRequest): number => (replicas < VOTERS ? 1 : VOTERS);
+
+/** An id of a database: 16 bytes, derived from its namespace and name, so that it never changes. */
+export function identityOf({ name, metadata }: StatefulWorkload): Buffer {
+  return createHash('sha256')
+    .update(`${metadata.namespace ?? ''}/${name}`)
+    .digest()
+    .subarray(0, 16);
 }

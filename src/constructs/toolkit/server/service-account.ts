@@ -1,5 +1,6 @@
 import { ApiObject, JsonPatch } from 'cdk8s';
 import * as kplus from '../../kplus';
+import { metadataFor } from '../../render/plain-object';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 
 const ID = 'ServiceAccount';
@@ -8,8 +9,8 @@ const ID = 'ServiceAccount';
 export function ensureServiceAccount(workload: StatefulWorkload): string {
   const present = workload.serviceAccount ?? (workload.node.tryFindChild(ID) as kplus.IServiceAccount | undefined);
   if (present) return present.name;
-  const { name, matchLabels: labels } = workload;
-  const metadata = { name, namespace: workload.metadata.namespace, labels };
+  const { name } = workload;
+  const metadata = metadataFor(workload, name);
   ApiObject.of(workload).addDependency(new kplus.ServiceAccount(workload, ID, { metadata }));
   setAccountName(workload, name);
   return name;

@@ -2,6 +2,7 @@ import { ApiObject, JsonPatch } from 'cdk8s';
 import { ensureServiceAccount } from './service-account';
 import * as kplus from '../../kplus';
 import { Zones } from '../../model/options/zones';
+import { metadataFor } from '../../render/plain-object';
 import { script } from '../../scripts/script';
 import { refuse } from '../../validation/refuse';
 import { SMALL, UNPRIVILEGED } from '../../workload/container-parts';
@@ -45,11 +46,7 @@ export function addZone(workload: StatefulWorkload, server: kplus.Container, { i
 
 /** Binds the right to get nodes to the user's ServiceAccount, or to a new one. */
 function allowReadingNodes(workload: StatefulWorkload): void {
-  const {
-    name,
-    matchLabels: labels,
-    metadata: { namespace },
-  } = workload;
+  const { name, namespace, labels } = metadataFor(workload, workload.name);
   if (namespace === undefined) {
     refuse(
       workload,

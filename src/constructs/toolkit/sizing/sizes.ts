@@ -1,6 +1,6 @@
 import { Size, SizeRoundingBehavior } from 'cdk8s';
 import { isOn } from '../../../defaults/features';
-import { DatabaseRequest } from '../../model/contract/database-request';
+import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 
 /**
  * Three quarters of the memory limit, in MiB, for the settings of a server. The rest is for memory outside these

@@ -1,7 +1,7 @@
 import { isOn } from '../../../defaults/features';
 import { CERTIFICATES_VOLUME } from '../../../manifest/annotations';
 import * as kplus from '../../kplus';
-import { DatabaseRequest } from '../../model/contract/database-request';
+import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 import { explain, refuse } from '../../validation/refuse';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 

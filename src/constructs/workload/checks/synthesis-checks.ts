@@ -113,10 +113,8 @@ export function register(workload: kplus.Workload): void {
 
 /** Names have no hash that depends on the path, so two sets of a chart can have the same name by mistake. */
 function namesakes({ workload }: FinishedWorkload): Mistake[] {
-  const {
-    name,
-    metadata: { namespace },
-  } = workload;
+  const { name } = workload;
+  const { namespace } = workload.metadata;
   return (workloadsOfChart.get(Chart.of(workload)) ?? [])
     .filter((other) => other !== workload && other.name === name && other.metadata.namespace === namespace)
     .filter(isInTree)

@@ -1,7 +1,7 @@
 import { isOn } from '../../../../defaults/features';
 import { AccountSupport, ApplicationDatabase } from '../../../model/contract/account-support';
-import { DatabaseRequest } from '../../../model/contract/database-request';
-import { Access } from '../../../model/options/access';
+import { DatabaseRequest } from '../../../model/contract/request-and-tasks';
+import { Access } from '../../../model/options/accounts-options';
 import { script } from '../../../scripts/script';
 import { values } from '../../../workload/container-parts';
 import { StatefulWorkload } from '../../../workload/stateful-workload';

@@ -1,4 +1,4 @@
--- Loads the lines of /accounts/declared, which shared/declared.sh describes.
+-- Loads the lines of /accounts/declared, which toolkit/logins/declared.sh describes.
 
 \set lines `cat /accounts/declared`
 CREATE TEMP TABLE lines AS

@@ -4,15 +4,13 @@ import { LOCAL_SUPERUSER_ANNOTATION } from '../../../../manifest/annotations';
 import * as kplus from '../../../kplus';
 import { AccountSupport } from '../../../model/contract/account-support';
 import { Client, ClientSettings } from '../../../model/contract/client';
-import { DatabaseRequest } from '../../../model/contract/database-request';
-import { DatabaseTask } from '../../../model/contract/database-task';
+import { DatabaseRequest, DatabaseTask } from '../../../model/contract/request-and-tasks';
 import { ArchiveSupport } from '../../../model/contract/task-plan';
-import { PINNED, pinScripts } from '../../../scripts/pinned-scripts';
-import { script } from '../../../scripts/script';
+import { PINNED, pinScripts, script } from '../../../scripts/script';
 import { SharedEngine } from '../../../toolkit/base/shared-engine';
 import { officialImage } from '../../../toolkit/images/official-image';
 import { checkTag } from '../../../toolkit/images/release';
-import { ACCOUNTS, accountsVolume } from '../../../toolkit/logins/accounts-volume';
+import { ACCOUNTS, accountsVolume } from '../../../toolkit/logins/credentials';
 import { addExporter } from '../../../toolkit/metrics/exporter';
 import { configuration } from '../../../toolkit/server/configuration';
 import { userSettings } from '../../../toolkit/server/user-variables';
@@ -87,12 +85,10 @@ export abstract class Postgresql extends SharedEngine {
   public readonly supportsTls: boolean = true;
   public readonly reloadsCertificates: boolean = true;
 
-  protected readonly options: PostgresqlOptions;
   protected readonly hasStandbys: boolean = true;
 
-  constructor(options: PostgresqlOptions) {
+  constructor(protected readonly options: PostgresqlOptions) {
     super(options.databases);
-    this.options = options;
     const tag = /^\d+$/.test(options.version) ? `${options.version}-${DEBIAN}` : options.version;
     this.image = options.failover?.image ?? `postgres:${tag}`;
     this.securityContext = officialImage(isAlpine(options.version) ? 'postgres:alpine' : 'postgres').securityContext;

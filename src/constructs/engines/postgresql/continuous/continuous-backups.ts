@@ -12,9 +12,8 @@ import { ownRepository, placeOf, repositoriesOf, Repository, Source, sourceRepos
 import { requireSoleArchive } from './sole-archive';
 import { CONTINUOUS_BACKUPS_ANNOTATION, CONTINUOUS_SOURCE_ANNOTATION } from '../../../../manifest/annotations';
 import * as kplus from '../../../kplus';
-import { DatabaseRequest } from '../../../model/contract/database-request';
-import { PINNED } from '../../../scripts/pinned-scripts';
-import { script } from '../../../scripts/script';
+import { DatabaseRequest } from '../../../model/contract/request-and-tasks';
+import { PINNED, script } from '../../../scripts/script';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
 import { ContainerParts } from '../container-parts';
 import { PostgresqlOptions } from '../options';

@@ -4,7 +4,7 @@ import { keyMounts } from './keys';
 import { copyPgbackrest } from './pgbackrest-copy';
 import { ownRepository, Repository } from './repository';
 import * as kplus from '../../../kplus';
-import { DatabaseRequest } from '../../../model/contract/database-request';
+import { DatabaseRequest } from '../../../model/contract/request-and-tasks';
 import { TaskPlan } from '../../../model/contract/task-plan';
 import { VerifyOptions } from '../../../model/options/backups';
 import { portOf } from '../../../model/options/bucket';

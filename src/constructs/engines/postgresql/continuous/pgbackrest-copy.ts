@@ -1,5 +1,5 @@
 import * as kplus from '../../../kplus';
-import { DatabaseTask } from '../../../model/contract/database-task';
+import { DatabaseTask } from '../../../model/contract/request-and-tasks';
 import { script } from '../../../scripts/script';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
 import { PATRONI_IMAGE } from '../server/patroni-copy';

@@ -1,5 +1,5 @@
 /** The places in buckets that a database with failover writes and reads. */
-import { DatabaseRequest } from '../../../model/contract/database-request';
+import { DatabaseRequest } from '../../../model/contract/request-and-tasks';
 import { Bucket } from '../../../model/options/bucket';
 import { FromBackupsOptions } from '../../../model/options/initial-data';
 

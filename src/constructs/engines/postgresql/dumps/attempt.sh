@@ -1,4 +1,4 @@
-# The steps of shared/restore-steps.sh that begin and end an attempt. It ends when the primary answers. The including
+# The steps of toolkit/dumps/restore-steps.sh that begin and end an attempt. It ends when the primary answers. The including
 # script defines list_new_owners, which prints an array of the databases whose owner the backup does not know.
 #
 # Variables: FILE, and those of libpq.

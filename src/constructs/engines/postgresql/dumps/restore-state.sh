@@ -1,4 +1,4 @@
-# restore_state, as shared/restore-steps.sh describes it. The comment of the database `postgres` is the record.
+# restore_state, as toolkit/dumps/restore-steps.sh describes it. The comment of the database `postgres` is the record.
 
 #include tables.sh
 restore_state() {

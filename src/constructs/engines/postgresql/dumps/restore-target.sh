@@ -1,4 +1,4 @@
-# The steps of shared/restore-steps.sh. It ends when the primary answers.
+# The steps of toolkit/dumps/restore-steps.sh. It ends when the primary answers.
 #
 # Variables: NAME, FILE, FOLDER, and those of libpq.
 

@@ -1,5 +1,6 @@
 import { ApiObject, JsonPatch } from 'cdk8s';
 import * as kplus from '../../../kplus';
+import { metadataFor } from '../../../render/plain-object';
 import { ensureServiceAccount } from '../../../toolkit/server/service-account';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
 
@@ -13,7 +14,7 @@ const RBAC = 'rbac.authorization.k8s.io';
  * only their own pods and ConfigMaps. Kubernetes cannot restrict the other verbs to names.
  */
 export function allowPatroni(workload: StatefulWorkload, replicas: number): void {
-  const metadata = { name: workload.name, namespace: workload.metadata.namespace, labels: workload.matchLabels };
+  const metadata = metadataFor(workload, workload.name);
   const account = ensureServiceAccount(workload);
   // An empty list of names would allow all.
   const pods = Array.from({ length: Math.max(1, replicas) }, (_, ordinal) => `${workload.name}-${ordinal}`);

@@ -8,10 +8,9 @@ import {
   ROLLING_CERTIFICATES_ANNOTATION,
 } from '../../../../manifest/annotations';
 import * as kplus from '../../../kplus';
-import { DatabaseRequest } from '../../../model/contract/database-request';
+import { DatabaseRequest } from '../../../model/contract/request-and-tasks';
 import { TaskPlan } from '../../../model/contract/task-plan';
-import { PINNED } from '../../../scripts/pinned-scripts';
-import { script } from '../../../scripts/script';
+import { PINNED, script } from '../../../scripts/script';
 import { referencedNames, userText } from '../../../toolkit/server/user-variables';
 import { addZone, ZONE_VALUES } from '../../../toolkit/server/zone';
 import { refuse } from '../../../validation/refuse';
@@ -24,7 +23,7 @@ import { Postgresql } from '../base/postgresql';
 import { PATRONI_PROFILE } from '../base/profile';
 import { ContainerParts } from '../container-parts';
 import { planContinuousBackups } from '../continuous/continuous-tasks';
-import { PostgresqlFailover } from '../failover-options';
+import { PostgresqlFailover } from '../options';
 import { logSizes, PEER_TIMEOUT, slotSize } from '../parameters';
 import { CERTIFICATES, CONFIGURATION, MEMORY, PORT, REPLICAS_FILE, SIZES_FILE, SLOT_LIMIT_FILE } from '../paths';
 import { addPatroniCopy } from '../server/patroni-copy';

@@ -1,11 +1,10 @@
 import { Duration } from 'cdk8s';
 import { ROLLING_CERTIFICATES_ANNOTATION } from '../../../../manifest/annotations';
 import * as kplus from '../../../kplus';
-import { DatabaseRequest } from '../../../model/contract/database-request';
-import { PINNED } from '../../../scripts/pinned-scripts';
-import { script } from '../../../scripts/script';
+import { DatabaseRequest } from '../../../model/contract/request-and-tasks';
+import { PINNED, script } from '../../../scripts/script';
 import { ownerVariable } from '../../../toolkit/dumps/backup-task';
-import { startupAttempts } from '../../../toolkit/server/startup-timeout';
+import { startupAttempts } from '../../../toolkit/server/server';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
 import { Postgresql, primaryConnection } from '../base/postgresql';
 import { ContainerParts } from '../container-parts';

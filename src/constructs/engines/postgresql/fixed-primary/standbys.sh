@@ -1,4 +1,4 @@
-# The functions and variables for shared/fixed-primary.sh. Needs library.sh.
+# The functions and variables for toolkit/bootstrap/fixed-primary.sh. Needs library.sh.
 
 closed=$(closed_file)
 take_over="sh $here/take-over.sh"

@@ -1,9 +1,8 @@
 import { Duration } from 'cdk8s';
 import { isOn } from '../../../../defaults/features';
 import * as kplus from '../../../kplus';
-import { DatabaseRequest } from '../../../model/contract/database-request';
-import { PINNED } from '../../../scripts/pinned-scripts';
-import { script } from '../../../scripts/script';
+import { DatabaseRequest } from '../../../model/contract/request-and-tasks';
+import { PINNED, script } from '../../../scripts/script';
 import { refuse } from '../../../validation/refuse';
 import { AntiAffinity } from '../../../workload/options/anti-affinity';
 import { StatefulWorkload } from '../../../workload/stateful-workload';

@@ -1,10 +1,8 @@
 import { isOn } from '../../../../defaults/features';
 import { UPGRADE_ANNOTATION } from '../../../../manifest/annotations';
 import * as kplus from '../../../kplus';
-import { DatabaseRequest } from '../../../model/contract/database-request';
-import { DatabaseTask } from '../../../model/contract/database-task';
-import { PINNED } from '../../../scripts/pinned-scripts';
-import { script } from '../../../scripts/script';
+import { DatabaseRequest, DatabaseTask } from '../../../model/contract/request-and-tasks';
+import { PINNED, script } from '../../../scripts/script';
 import { refuse } from '../../../validation/refuse';
 import { values } from '../../../workload/container-parts';
 import { StatefulWorkload } from '../../../workload/stateful-workload';

@@ -1,9 +1,13 @@
+import { ApiObject } from 'cdk8s';
 import { isOn } from '../../defaults/features';
+import * as kplus from '../kplus';
+import { TaskScheduling } from '../model/options/backups';
 import { Servers } from '../model/servers';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { Container } from '../render/workloads';
 import { variable } from '../toolkit/logins/variables';
 import { CURL_IMAGE } from '../workload/container-parts';
+import { pullSecrets } from '../workload/pod-spec';
 
 const NOBODY = 65534;
 
@@ -40,4 +44,29 @@ export function leavesUserToCluster(props: StatefulDatabaseProps): boolean {
   const { securityContext } = props;
   if (securityContext === undefined || !isOn(props, 'platformChoosesIds')) return false;
   return securityContext.user === undefined && securityContext.ensureNonRoot !== false;
+}
+
+/**
+ * The pull secrets of the servers, for a pod with another ServiceAccount. Those of the servers' ServiceAccount are known
+ * only if this app creates it.
+ */
+export function pullSecretNames({ imagePullSecretNames = [], serviceAccount }: StatefulDatabaseProps): string[] {
+  if (imagePullSecretNames.length > 0) return imagePullSecretNames;
+  const account = serviceAccount?.node?.defaultChild;
+  if (!account || !ApiObject.isApiObject(account)) return [];
+  const secrets: kplus.k8s.LocalObjectReference[] = account.toJson().imagePullSecrets ?? [];
+  return secrets.flatMap(({ name }) => name ?? []);
+}
+
+/** The spec of a pod, with the user's choice of nodes and the Secrets for registries. */
+export function placedPod(
+  pod: kplus.AbstractPod,
+  nodes?: TaskScheduling,
+  secrets?: readonly string[],
+): kplus.k8s.PodSpec {
+  const scheduling = new kplus.PodScheduling(pod);
+  if (nodes?.attract) scheduling.attract(nodes.attract);
+  if (nodes?.tolerate) scheduling.tolerate(nodes.tolerate);
+  const spec = pod._toPodSpec();
+  return { ...spec, ...scheduling._toKube(), imagePullSecrets: pullSecrets(spec, secrets) };
 }
