@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'fs';
 import { builtinModules } from 'module';
-import { dirname, join, relative, resolve, sep } from 'path';
+import { dirname, join, posix, relative, resolve, sep } from 'path';
 import * as ts from 'typescript';
 
 /** Layers of src/, from top to bottom. A file may import from its own layer and from those below. */
@@ -53,6 +53,28 @@ const PURE = [
   'admission',
   'manifest',
   'kubernetes',
+];
+/** Layers of constructs/, from bottom to top. A directory may import only from its own layer and earlier ones. */
+const CONSTRUCT_LAYERS = [
+  'kplus',
+  'validation',
+  'render',
+  'storage',
+  'workload',
+  'scripts',
+  'model',
+  'toolkit',
+  'engines',
+  'pods',
+  'backup',
+  'compat',
+  'tasks',
+  'migrations',
+  'connections',
+  'accounts',
+  'monitoring',
+  'database',
+  'proof',
 ];
 /** Stages of a proof, in order. Within prove/, a file or folder may import only from its own stage and earlier ones. */
 const STAGES = [
@@ -144,6 +166,7 @@ function importFaults(file: string, layer: string, module: string): string[] {
       return fault('the checker may use only the readable step functions');
     if (path.join('/') === 'admission/values' && layer !== 'admission' && layer !== 'operators')
       return fault('read typed objects instead (manifest/api/typed.ts)');
+    if (layer === 'constructs' && target === layer) return constructFaults(file.split('/'), path).flatMap(fault);
     const isWithinProve = layer === 'prove' && target === 'prove';
     if (isWithinProve && !(stageOf(path) <= stageOf(file.split('/')))) return fault('it belongs to a later stage');
     return LAYERS.includes(target) && LAYERS.indexOf(target) >= LAYERS.indexOf(layer)
@@ -158,6 +181,12 @@ function importFaults(file: string, layer: string, module: string): string[] {
   if (PURE.includes(layer) && (module.startsWith('node:') || builtinModules.includes(module)))
     return fault('this layer has no input or output');
   return [];
+}
+
+function constructFaults([, from]: readonly string[], [, to, ...rest]: readonly string[]): string[] {
+  const allowed = CONSTRUCT_LAYERS.slice(0, CONSTRUCT_LAYERS.indexOf(from) + 1);
+  if (!allowed.includes(to)) return ['it belongs to a higher layer of the constructs, or to none'];
+  return to === 'engines' && from !== to && rest[0] !== 'profile-of' ? ['ask the profile of the engine instead'] : [];
 }
 
 /**
@@ -210,9 +239,9 @@ function purityFaults(node: ts.Node): string[] {
   return isName ? [] : [node.text];
 }
 
-function sources(folder = SRC): string[] {
+function sources(folder = SRC, pattern = /\.ts$/): string[] {
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith('.ts'))
+    .filter((file) => pattern.test(file))
     .map((file) => file.split(sep).join('/'))
     .sort();
 }
@@ -242,6 +271,34 @@ test.each([
 ])('findCycle handles %s', (_name, texts, cycle) => {
   const files = ['a.ts', 'b/c.ts', 'index.ts'];
   expect(findCycle(new Map(files.map((file, n) => [file, importsOf(file, texts[n], files)])))).toEqual(cycle);
+});
+
+test('the directories of the constructs have no cycles, and their scripts include only from lower layers', () => {
+  const folder = join(SRC, 'constructs');
+  const files = sources(folder, /\.(ts|sh|py|js|sql|awk)$/);
+  const edges = new Map<string, string[]>();
+  const faults: string[] = [];
+  for (const file of files) {
+    const text = readFileSync(join(folder, file), 'utf8');
+    const directory = posix.dirname(file);
+    const parts = [...text.matchAll(/^ *#include (\S+)$/gm)].map(([, part]) => part);
+    faults.push(...parts.flatMap((part) => importFaults(`constructs/${file}`, 'constructs', `./${part}`)));
+    const used = file.endsWith('.ts') ? importsOf(file, text, files) : parts.map((part) => posix.join(directory, part));
+    const others = used.map((each) => posix.dirname(each)).filter((each) => each !== directory);
+    edges.set(directory, [...(edges.get(directory) ?? []), ...others]);
+  }
+  expect(edges.get('toolkit/bootstrap')).toContain('scripts/library');
+  expect([...faults, ...findCycle(edges)]).toEqual([]);
+});
+
+test('outside of the engines, the constructs choose nothing by the name of an engine', () => {
+  const factories = readFileSync(join(SRC, 'constructs/engines/engine.ts'), 'utf8');
+  const name = `(${factories.match(/(?<=public static )\w+/g)!.join('|')})`;
+  // The pooler has a port with the name of its protocol.
+  const choice = new RegExp(`(?<!name: )'${name}'|^ *${name}[:,]|applicationName(]| [!=]==)`, 'm');
+  const files = sources().filter((file) => /^constructs\/(?!engines\/|scripts\/script-code)/.test(file));
+  expect("const LOCKING = ['mysql'];").toMatch(choice);
+  expect(files.filter((file) => choice.test(readFileSync(join(SRC, file), 'utf8')))).toEqual([]);
 });
 
 test('every folder of src is a layer', () => {
@@ -279,6 +336,9 @@ test.each([
     "import { learnedSuccessorsOf } from '../cluster/learned';",
   ],
   ['an import of the readers by string', 'plan/x.ts', "import { text } from '../admission/values';"],
+  ['an import of a feature by an engine', 'constructs/engines/x.ts', "import { x } from '../backup/x';"],
+  ['an import of one engine by a feature', 'constructs/backup/x.ts', "import { x } from '../engines/mysql/x';"],
+  ['an import from a directory of the constructs that is no layer', 'constructs/database/x.ts', "import '../utils/x';"],
   ['an import from test/', 'report/x.ts', "import { x } from '../../test/x';"],
   ['an export of more than constructs/ by the public API', 'index.ts', "export * from './prove';"],
   ['an import of cdk8s-plus outside constructs/kplus.ts', 'constructs/x.ts', "import * as kplus from 'cdk8s-plus-28';"],

@@ -1,5 +1,7 @@
 /** Goal: the diagrams name what exists. `npm run generate -- pictures` draws them, and so checks their syntax. */
-import { snippet, snippets } from './manual';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { ROOT, snippet, snippets } from './manual';
 import { synthesized } from './program';
 
 const DIAGRAMS = snippets('', 'mermaid');
@@ -54,7 +56,19 @@ test('the diagram of `adopt` has its steps, and stops writes at the same ones', 
   expect(numbersIn(outage).at(-1)).toBe(stepWith('WRITES RESUME HERE'));
 });
 
+test('the diagram of the architecture names files of the constructs, and the phases in their order', () => {
+  const folder = join(ROOT, 'src/constructs');
+  const diagram = diagramOn('explanation/architecture');
+  expect(diagram.match(/\b[a-z]+\/[\w./-]*/g)!.filter((path) => !existsSync(join(folder, path)))).toEqual([]);
+  const phases = readFileSync(join(folder, 'render/phases.ts'), 'utf8').match(/(?<=^ {2}')\w+/gm)!;
+  expect(diagram).toContain(phases.join(' → '));
+});
+
 test('each diagram is checked above, and has a text for screen readers', () => {
-  expect(DIAGRAMS.map(({ page }) => page)).toEqual(['how-to/adopt-a-set', ...Object.keys(PROGRAMS)]);
+  expect(DIAGRAMS.map(({ page }) => page)).toEqual([
+    'explanation/architecture',
+    'how-to/adopt-a-set',
+    ...Object.keys(PROGRAMS),
+  ]);
   for (const { text } of DIAGRAMS) expect(text).toMatch(/accTitle: .+\n +accDescr: .+/);
 });

@@ -66,6 +66,10 @@ const USES: { readonly [title: string]: Use } = {
   },
   'verified dumps in a PVC': (create, { library: { Backups, InitialData } }) =>
     create({ backups: Backups.toClaim(claim, { verify }), initialData: InitialData.fromBackupsInClaim(claim) }),
+  'the options of backup in toClaim': (create, { library: { Backups } }) => {
+    const options = { claim, schedule, objectStore };
+    create({ backups: Backups.toClaim(claim, options) });
+  },
   'an imported dump': (create, { library }) => {
     const initialData = library.InitialData.fromDump(bucketOf(library), file);
     create({ initialData, backups: library.Backups.toBucket(bucketOf(library)) }).addDatabase('shop');
