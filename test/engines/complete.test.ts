@@ -25,17 +25,16 @@ test.each(ENGINES)('$name has a profile, facts about its image, and stored proof
 });
 
 // No package has a server of ClickHouse.
-test.each(ENGINES.filter(({ name }) => name !== 'clickhouse'))('$name has the files to run on nodes', ({ name }) => {
-  const own = ['images.ts', 'target.ts', 'engine.suite.ts', 'disasters.suite.ts'];
-  expect(own.filter((file) => !existsSync(join(__dirname, name, file)))).toEqual([]);
-  const lists = [
-    'engines/targets.ts',
-    'engines/shared/servers.ts',
-    'fixture/client/store.go',
-    'fixture/client/connection.go',
-  ];
-  expect(lists.filter((file) => !read(`test/${file}`).includes(name))).toEqual([]);
-});
+test.each(ENGINES.filter(({ name }) => name !== 'clickhouse'))(
+  '$name has the files to run on nodes',
+  ({ name, applications }) => {
+    const own = ['images.ts', 'target.ts', 'engine.suite.ts', 'disasters.suite.ts'];
+    expect(own.filter((file) => !existsSync(join(__dirname, name, file)))).toEqual([]);
+    const lists = ['engines/targets.ts', 'engines/shared/servers.ts', 'fixture/client/store.go'];
+    if (applications) lists.push('fixture/client/connection.go');
+    expect(lists.filter((file) => !read(`test/${file}`).includes(name))).toEqual([]);
+  },
+);
 
 test('the table of features has the versions of Defaults, and names only engines that exist', () => {
   expect(VERSIONS).toEqual(Object.values(Defaults));

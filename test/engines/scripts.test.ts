@@ -4,8 +4,7 @@ import { scriptsIn } from './shared/scripts';
 import { variantsOf } from './shared/variants';
 import { ALL, SCRIPTS, shellOf, VARIANTS } from './synthesized-scripts';
 import { scriptTexts } from '../../projenrc/scripts';
-import { PINNED } from '../../src/constructs/scripts/script';
-import { script } from '../../src/constructs/scripts/script';
+import { PINNED, script } from '../../src/constructs/scripts/script';
 import { SCRIPT_CODE } from '../../src/constructs/scripts/script-code';
 import { SUBSTITUTE_ANNOTATION } from '../../src/manifest/annotations';
 

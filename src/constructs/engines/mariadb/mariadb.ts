@@ -19,7 +19,7 @@ import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 import { MARIADB_NAMING, mysqlSettings } from '../mysql/databases';
-import { MARIADB_DIALECT } from '../mysql/dialects';
+import { MARIADB_DIALECT, verifyTask } from '../mysql/dialects';
 import { MariadbOptions } from '../mysql/mariadb-options';
 import { MARIADB_PROFILE } from '../mysql/profile';
 import {
@@ -30,7 +30,6 @@ import {
   probes,
   restoreScript,
   storedPrograms,
-  verifyTask,
   warnOfUbi,
 } from '../mysql/protocol';
 import { connectionReserve, redoLog, ringSize } from '../mysql/sizes';

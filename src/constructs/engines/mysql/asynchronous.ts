@@ -1,6 +1,14 @@
 import { Duration } from 'cdk8s';
 import { MARIADB_NAMING, MYSQL_NAMING, mysqlSettings } from './databases';
-import { Dialect, MARIADB_DIALECT, MARIADB_REPLICA, MYSQL_DIALECT, mysqlReplica, ReplicaDialect } from './dialects';
+import {
+  Dialect,
+  MARIADB_DIALECT,
+  MARIADB_REPLICA,
+  MYSQL_DIALECT,
+  mysqlReplica,
+  ReplicaDialect,
+  verifyTask,
+} from './dialects';
 import type { MariadbOptions } from './mariadb-options';
 import { MARIADB_PROFILE, MYSQL_PROFILE } from './profile';
 import {
@@ -13,7 +21,6 @@ import {
   restoreScript,
   storedPrograms,
   temporaryTables,
-  verifyTask,
   warnOfUbi,
 } from './protocol';
 import { connectionReserve, findSetting, logBytes, logFileSize, redoLog } from './sizes';

@@ -1,4 +1,7 @@
-import { EXPORTER_ACCOUNT } from './protocol';
+import { EXPORTER_ACCOUNT, OWN_ACCOUNTS } from './protocol';
+import { DatabaseTask } from '../../model/contract/request-and-tasks';
+import { script } from '../../scripts/script';
+import { scratchOptions } from '../../toolkit/dumps/backup-task';
 
 /** The programs and statements in which MariaDB and MySQL differ, as values of scripts. */
 export type Dialect = {
@@ -76,4 +79,13 @@ export function mysqlReplica(version: string): ReplicaDialect {
     retries: `, ${words.source}_RETRY_COUNT = 0`,
     threads: 'IO_THREAD',
   };
+}
+
+/** The settings that decide whether a server accepts a dump. */
+const DUMP_SETTINGS = /^(lower.case.table.names|innodb.(page.size|strict.mode|default.row.format)|plugin.load.*)$/;
+
+export function verifyTask(dialect: Dialect, configuration?: { readonly [name: string]: string }): DatabaseTask {
+  const { create_exporter: _exporter, ...programs } = dialect;
+  const text = script('mysql/verify.sh', { ...programs, ...OWN_ACCOUNTS });
+  return { command: ['bash', '-c', text, 'bash', ...scratchOptions(configuration, DUMP_SETTINGS)] };
 }

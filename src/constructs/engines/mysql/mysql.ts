@@ -1,6 +1,6 @@
 import { Duration } from 'cdk8s';
 import { MYSQL_NAMING, mysqlSettings } from './databases';
-import { MYSQL_DIALECT } from './dialects';
+import { MYSQL_DIALECT, verifyTask } from './dialects';
 import { caches, smallBuffers, transactionLimit } from './group-memory';
 import { MYSQL_PROFILE } from './profile';
 import {
@@ -13,7 +13,6 @@ import {
   restoreScript,
   storedPrograms,
   temporaryTables,
-  verifyTask,
 } from './protocol';
 import { connectionReserve, logBytes, logFileSize, redoLog } from './sizes';
 import { LEAVING_ANNOTATION } from '../../../manifest/annotations';

@@ -1,12 +1,11 @@
 import { Duration } from 'cdk8s';
-import { Dialect } from './dialects';
 import { isOn } from '../../../defaults/features';
 import * as kplus from '../../kplus';
 import { AccountSupport } from '../../model/contract/account-support';
-import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
+import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 import { Access } from '../../model/options/accounts-options';
 import { script } from '../../scripts/script';
-import { clientTask, scratchOptions } from '../../toolkit/dumps/backup-task';
+import { clientTask } from '../../toolkit/dumps/backup-task';
 import { addExporter, leavesIdsToPlatform } from '../../toolkit/metrics/exporter';
 import { CERTIFICATES, Server, startupAttempts } from '../../toolkit/server/server';
 import { plannedMemory } from '../../toolkit/sizing/sizes';
@@ -133,13 +132,4 @@ export function probes(alive: string, ready: string): Pick<Server, 'startup' | '
     liveness: probe(alive, 30, 30, 4),
     readiness: probe(ready, 5, 10, 3),
   };
-}
-
-/** The settings that decide whether a server accepts a dump. */
-const DUMP_SETTINGS = /^(lower.case.table.names|innodb.(page.size|strict.mode|default.row.format)|plugin.load.*)$/;
-
-export function verifyTask(dialect: Dialect, configuration?: { readonly [name: string]: string }): DatabaseTask {
-  const { create_exporter: _exporter, ...programs } = dialect;
-  const text = script('mysql/verify.sh', { ...programs, ...OWN_ACCOUNTS });
-  return { command: ['bash', '-c', text, 'bash', ...scratchOptions(configuration, DUMP_SETTINGS)] };
 }
