@@ -1,6 +1,7 @@
 /** Goal: subclasses, copies and proxies of a StatefulDatabase work as they did in releases 1.3.0 and 1.4.0. */
-import { Chart, Size, Testing } from 'cdk8s';
+import { Chart, Cron, Size, Testing } from 'cdk8s';
 import { Defaults, Engine, StatefulDatabase, StatefulWorkload } from '../../src';
+import { backupClaim } from '../engines/shared/synthesized';
 
 const PROPS = {
   defaults: Defaults.V1_4,
@@ -58,4 +59,26 @@ test('a subclass can override the getter workload, or assign to it', () => {
   const { workload } = create(Ours);
   expect(read).toHaveBeenCalledTimes(1);
   expect(Object.assign(create(StatefulDatabase), { workload }).workload).toBe(workload);
+});
+
+test('properties may be getters of a class', () => {
+  const chart = Testing.chart();
+  class Backup {
+    public readonly claim = backupClaim();
+    public get schedule(): Cron {
+      return Cron.hourly();
+    }
+  }
+  class Properties {
+    public readonly engine = Engine.postgresql({ version: '17' });
+    public readonly storage = Size.gibibytes(1);
+    public readonly credentialsSecretName = 'passwords';
+    public readonly backup = new Backup();
+    public get replicas(): number {
+      return 2;
+    }
+  }
+  new StatefulDatabase(chart, 'db', new Properties());
+  const specOf = (wanted: string) => Testing.synth(chart).find(({ kind }) => kind === wanted).spec;
+  expect([specOf('StatefulSet').replicas, specOf('CronJob').schedule]).toEqual([2, '0 * * * *']);
 });

@@ -14,6 +14,7 @@ import {
 import { SharedLogins } from './shared-logins';
 import { isOn } from '../../defaults/features';
 import { CREDENTIALS_ANNOTATION, DATABASES_ANNOTATION } from '../../manifest/annotations';
+import { adaptCredentials } from '../compat/credentials-properties';
 import { DatabaseConnections } from '../connections/database-connections';
 import * as kplus from '../kplus';
 import { AccountSupport } from '../model/contract/account-support';
@@ -75,7 +76,7 @@ export class Accounts extends Construct implements Declarations {
     this.setName = workload.name;
     this.hasOwnerDefaults = isOn(props, 'ownerPrivileges');
     this.reservesConnections = isOn(props, 'postgresqlReservedConnections');
-    const { credentials } = props;
+    const credentials = adaptCredentials(servers, props);
     this.credentials = credentials && this.bind(credentials, 'credentials', this.credentialKeys);
     workload._accountSources = () => this.sourcesOfServers();
   }

@@ -1,3 +1,4 @@
+import { Duration } from 'cdk8s';
 import { profileOf } from '../engines/profile-of';
 import * as kplus from '../kplus';
 import { DatabaseEngine } from '../model/contract/database-engine';
@@ -13,7 +14,9 @@ export interface BackupModel {
   readonly restoreJob?: RestoreJob;
 }
 
-export interface BackupPolicy extends BackupsOptions {
+export interface BackupPolicy {
+  readonly options: Omit<BackupsOptions, 'timeout'>;
+  readonly timeout: Duration | undefined;
   readonly method: 'dumps' | 'continuous';
   /** The PVC that dumps are written to. Default: an `emptyDir`. */
   readonly claim?: kplus.IPersistentVolumeClaim;

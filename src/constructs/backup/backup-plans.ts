@@ -27,15 +27,17 @@ const KEEP_ALL = 1_000_000;
 export function policyOf(where: Construct, { backups, engine }: StatefulDatabaseProps): BackupPolicy | undefined {
   if (backups === undefined) return undefined;
   checkBackups(where, backups, engine);
-  const options = { ...backups._options, timeout: backups._options.timeout ?? TIMEOUT };
-  if (backups._inClaim) return { ...options, method: 'dumps', claim: backups._inClaim.claim };
-  if (profileOf(engine).backups.method === 'continuous') return { ...options, method: 'continuous', claim: undefined };
-  return { ...options, method: 'dumps', claim: options.scratchClaim, keep: KEEP_ALL, store: bucketStore(backups) };
+  const options = backups._options;
+  const dumps = { method: 'dumps', options, timeout: options.timeout ?? TIMEOUT } as const;
+  if (backups._inClaim) return { ...dumps, claim: backups._inClaim.claim, keep: options.keep };
+  if (profileOf(engine).backups.method === 'continuous') return { ...dumps, method: 'continuous' };
+  return { ...dumps, claim: options.scratchClaim, keep: KEEP_ALL, store: bucketStore(backups) };
 }
 
 export function planBackups(servers: Servers, policy: BackupPolicy): TaskPlan[] {
   const { engine, request, workload } = servers;
-  const { resources, schedule = Cron.daily(), scheduling, timeout, verify } = policy;
+  const { resources, schedule = Cron.daily(), scheduling, verify } = policy.options;
+  const { timeout } = policy;
   // A stopped database has nothing to back up.
   const suspend = request.replicas === 0;
   const byRole: { readonly [role: string]: Partial<TaskPlan> | undefined } = {
@@ -54,14 +56,14 @@ export function planBackups(servers: Servers, policy: BackupPolicy): TaskPlan[] 
 
 function planDumps(servers: Servers, policy: BackupPolicy): TaskPlan[] {
   const { engine, request, scope, workload } = servers;
-  const { claim, keep = 7, store, verify } = policy;
+  const { claim, keep = 7, options, store } = policy;
   const variables: { [name: string]: string } = { KEEP: String(keep), FOLDER: BACKUPS, NAME: workload.name };
   if (request.restore) variables.HAS_RESTORE = 'yes';
   const ownership = engine._isBuiltIn ? ownerVariable() : undefined;
   const task = engine.backup(workload, request);
   const dump = { role: 'backup', task, variables, ownership, mounts: [mountDumps(scope, 'backup', claim)] };
   const [backup, ...others] = store?.upload(servers, dump) ?? [dump];
-  return [backup, ...(verify ? [planVerification(servers, policy)] : []), ...others];
+  return [backup, ...(options.verify ? [planVerification(servers, policy)] : []), ...others];
 }
 
 function bucketStore({ _bucket: bucket, _options: { encryptionSecretName, retention, verify } }: Backups): DumpStore {

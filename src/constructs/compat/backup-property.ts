@@ -31,7 +31,7 @@ export function adaptBackup(
   requireWhole(where, 'backup.keep', backup.keep, 1);
   requireSeconds(where, 'backup.timeout', timeout);
   requireWhole(where, 'backup.timeout', timeout?.toSeconds(), 1);
-  return { ...backup, method: 'dumps', timeout, store };
+  return { method: 'dumps', options: backup, claim: backup.claim, keep: backup.keep, timeout, store };
 }
 
 const dumpStoreOf = (store: ObjectStore): DumpStore => ({

@@ -1,7 +1,6 @@
 /** The properties that `Defaults.V1_4` and a cache fill in. A program that writes them out gets the same manifests. */
 import { IConstruct } from 'constructs';
 import { isOn } from '../../defaults/features';
-import { adaptCredentials } from '../compat/credentials-properties';
 import { profileOf } from '../engines/profile-of';
 import { Claim } from '../model/options/claim';
 import { Credentials } from '../model/options/credentials';
@@ -9,18 +8,11 @@ import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { refuse } from '../validation/refuse';
 
 export function completeProps(where: IConstruct, written: StatefulDatabaseProps): StatefulDatabaseProps {
-  const props = withLatestDefaults(withCacheProps(where, written));
-  return { ...props, credentials: adaptCredentials(where, props) };
-}
-
-function withLatestDefaults(props: StatefulDatabaseProps): StatefulDatabaseProps {
-  const { clients, credentials, engine } = props;
-  return {
-    ...props,
-    engine: isOn(props, 'failover') ? (engine._withFailover ?? engine) : engine,
-    credentials: isOn(props, 'generatedCredentials') ? credentialsOf(props) : credentials,
-    clients: isOn(props, 'closedNetwork') ? (clients ?? []) : clients,
-  };
+  let props = withCacheProps(where, written);
+  if (isOn(props, 'generatedCredentials')) props = { ...props, credentials: credentialsOf(props) };
+  if (isOn(props, 'failover')) props = { ...props, engine: props.engine._withFailover ?? props.engine };
+  if (isOn(props, 'closedNetwork')) props = { ...props, clients: props.clients ?? [] };
+  return props;
 }
 
 /** Only where synthesis would otherwise throw, so that no running database begins to ask its clients for a password. */

@@ -43,8 +43,8 @@ export function createParts(scope: Construct, props: StatefulDatabaseProps, opti
   const { name, certificateNames, isClosedByDefault } = options;
   const { engine } = props;
   const profile = profileOf(engine);
-  const policy = adaptBackup(scope, props, policyOf(scope, props));
-  const restoreJob = adaptRestore(scope, props) ?? restoreJobOf(scope, props);
+  const backups = adaptBackup(scope, props, policyOf(scope, props));
+  const model = { policy: backups, restoreJob: adaptRestore(scope, props) ?? restoreJobOf(scope, props) };
   const otherChildren = scope.node.children;
   requireWhole(scope, 'replicas', props.replicas);
   if (engine.needsMajority) requireQuorum(scope, engine.applicationName, props);
@@ -54,7 +54,7 @@ export function createParts(scope: Construct, props: StatefulDatabaseProps, opti
   keepVariablePatches(workload, props);
   const pods = new DatabasePods(scope, workload, props);
   const accounts = new Accounts(scope, workload, props, pods);
-  const request = createRequest(scope, props, accounts, { policy, restoreJob });
+  const request = createRequest(scope, props, accounts, model);
   addEngine(scope, workload, props, request);
 
   const services = engine.clientServices(request);
@@ -62,18 +62,7 @@ export function createParts(scope: Construct, props: StatefulDatabaseProps, opti
   const hosts = [`*.${workload.serviceName}`, ...services.map((service) => `${workload.name}-${service.name}`)];
   certificateNames.push(...hosts.filter((host) => !certificateNames.includes(host)));
 
-  const servers = {
-    scope,
-    props,
-    accounts,
-    pods,
-    workload,
-    engine,
-    profile,
-    request,
-    certificateNames,
-    backups: policy,
-  };
+  const servers = { scope, props, accounts, pods, workload, engine, profile, request, certificateNames, backups };
   const connections = new DatabaseConnections(servers);
   accounts.connections = connections;
 
@@ -81,7 +70,7 @@ export function createParts(scope: Construct, props: StatefulDatabaseProps, opti
   else checkEmptyStart(servers);
   const metricsPort = addMetrics(servers);
   finishServerPods(servers, pods);
-  const tasks = createTasks(servers, { policy, restoreJob });
+  const tasks = createTasks(servers, model);
   addNetworkPolicy(servers, { connections, services, tasks, metricsPort, isClosedByDefault });
   if (profile.backups.method === 'continuous') pods.egress?.allowBuckets(request);
   const ownChildren = (): IConstruct[] => scope.node.children.filter((child) => !otherChildren.includes(child));
