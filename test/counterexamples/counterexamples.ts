@@ -116,7 +116,12 @@ export function typeCounterexamples(target: Target, edit: Edit = {}, isWanted = 
 
   describe(`${target.server}, ${replicas} servers`, () => {
     let database: Fixture;
-    beforeAll(() => (database = new Fixture({ ...target, imageOf }, edit)).start());
+    beforeAll(async () => {
+      database = new Fixture({ ...target, imageOf }, edit);
+      await database.start();
+      // The leader of RabbitMQ is that of the queue, which a recording creates.
+      await database.stop(await database.record());
+    });
     afterAll(() => database.end());
 
     for (const kind of kindsOf(objects).filter(isWanted)) {
