@@ -48,6 +48,7 @@ import { NOT_RENDERED } from '../manifest/findings';
 import type { ReadResult } from '../manifest/read';
 import { isKind } from '../manifest/registered';
 import type { UnitVersion } from '../plan/units/unit';
+import { databaseAround } from './live/own-pods';
 
 export type { Diagnosis, SetDiagnosis } from './report';
 
@@ -79,6 +80,7 @@ export function diagnose(input: DiagnoseInput, { then, clock, ...options }: Diag
   const all = diagnosed.map(({ workload, found: { steps, described: _, ...found } }) => {
     const { kind, name, namespace, where } = workload;
     const change = changed?.changeOf(workload);
+    const partOf = databaseAround(live, workload);
     return {
       kind,
       name,
@@ -89,6 +91,7 @@ export function diagnose(input: DiagnoseInput, { then, clock, ...options }: Diag
       steps: repairSteps(steps),
       ...found,
       ...(change && { then: change }),
+      ...(partOf !== undefined && { partOf }),
     };
   });
   const quoted = all.flatMap(({ evidence }) => evidence);

@@ -70,6 +70,8 @@ export interface SetDiagnosis {
 /** A Deployment, DaemonSet, Job or single pod, or the subject of a pasted message. Its future is not explored. */
 export interface WorkloadDiagnosis extends Omit<SetDiagnosis, 'proof'> {
   readonly kind: string;
+  /** The name of the `StatefulDatabase` that wrote it, if the input has that set. */
+  readonly partOf?: string;
 }
 
 /** The part of a diagnosis that says how a workload is. */

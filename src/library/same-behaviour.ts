@@ -4,7 +4,7 @@ import { inputFrom } from '../input';
 import { objectsIn } from '../input/units/yaml-objects';
 import { same } from '../manifest/compare';
 import { type Json, type JsonObject, objectOrEmpty } from '../manifest/json';
-import { CONSTRUCT_ANNOTATION } from '../manifest/annotations';
+import { CONSTRUCT_ANNOTATION, PROPERTIES_ANNOTATION } from '../manifest/annotations';
 import { metadataOf, withMetadata } from '../manifest/metadata';
 import { plan, type PlanInput, type SetPlan } from '../plan';
 
@@ -19,6 +19,7 @@ const DESCRIPTIONS: readonly string[] = [
   'kubernetes.io/description',
   'kubernetes.io/change-cause',
   CONSTRUCT_ANNOTATION,
+  PROPERTIES_ANNOTATION,
 ];
 
 function withoutDescriptions(object: JsonObject): JsonObject {

@@ -24,6 +24,9 @@ export const SCRIPTS_ANNOTATION = 'cdk8s-stateful/scripts';
 /** On a StatefulSet: the path of its `StatefulDatabase` in the tree of constructs, which findings name. */
 export const CONSTRUCT_ANNOTATION = 'cdk8s-stateful/construct';
 
+/** On a StatefulSet: the properties of its `StatefulDatabase`, without secrets. See properties.ts. */
+export const PROPERTIES_ANNOTATION = 'cdk8s-stateful/properties';
+
 /** On a pod template: a hash of the scripts that its commands run from the ConfigMap `NAME-scripts`. */
 export const COMMANDS_ANNOTATION = 'cdk8s-stateful/commands';
 

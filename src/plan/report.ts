@@ -51,6 +51,8 @@ export interface ObjectPlan {
   readonly unknownForData?: SetPlan['unknownForData'];
   readonly start?: SetPlan['start'];
   readonly internal?: SetPlan['internal'];
+  /** The name of the `StatefulDatabase` that wrote it. The row of that set also has its routine consequences. */
+  readonly partOf?: string;
   /** Only for a claim. */
   readonly data?: DataOutcome;
   /** The object is new, changed or removed, but the effects are not all known: its kind or a field is not modelled. */
@@ -145,6 +147,7 @@ export const PLAN_RULES = [
   'substitution',
   'migration',
   'losses',
+  'protection',
   'malformed',
   'start',
   'finding',
@@ -171,12 +174,17 @@ export interface Consequence {
     readonly mayRemoveMembers?: true;
     /** The steps that replace the refused change deal with it. */
     readonly isInSteps?: true;
+    /** For the heading of a comment, after the name of the database: `loses its backups`. */
+    readonly summary?: string;
     /** The claims that it names as left behind. */
     readonly claims?: readonly string[];
   };
 }
 
 export const failsRun = ({ fails, accepted }: Consequence): boolean => fails && accepted === undefined;
+
+/** Whether a reviewer has to read it: it fails, would fail if it were not accepted, or is a warning. */
+export const isSerious = ({ fails, headline }: Consequence): boolean => fails || headline === 'WARNING';
 
 /** The effects on one StatefulSet and its pods. */
 export interface SetPlan {
@@ -224,8 +232,15 @@ export interface SetPlan {
    * refused set, they are about deleting and recreating it. Empty if no pod or claim is affected.
    */
   readonly verdicts: readonly Cell[];
-  /** In no JSON output. Present if the pods run a known database. */
-  readonly internal?: { readonly isDatabase: true };
+  /** In no JSON output. */
+  readonly internal?: {
+    /** The pods run a known database. */
+    readonly isDatabase?: true;
+    /** The row is that of a `StatefulDatabase` whose manifests carry its properties. */
+    readonly isInOwnWords?: true;
+    /** The library wrote the pods, and its tests start them. Texts raise no doubt about that start. */
+    readonly isTested?: true;
+  };
 }
 
 /** An object with consequences, of any kind. Outputs show all of them alike. */
@@ -240,9 +255,12 @@ export type Affected = Pick<
 const hasConsequences = (object: ObjectPlan): object is ObjectPlan & Affected =>
   object.where !== undefined && object.changes !== undefined && object.consequences !== undefined;
 
+const hasOwnRow = ({ partOf, consequences = [] }: ObjectPlan): boolean =>
+  partOf === undefined || consequences.some(isSerious);
+
 /** The sets first. */
 export const affectedBy = ({ sets, objects }: Pick<Plan, 'sets' | 'objects'>): Affected[] =>
-  [...sets, ...objects.filter(hasConsequences)].filter(({ consequences }) => consequences.length > 0);
+  [...sets, ...objects.filter(hasConsequences).filter(hasOwnRow)].filter(({ consequences }) => consequences.length > 0);
 
 /** A file, a release or a part of one that the change touches, and whose effects the plan does not show. */
 export interface NotChecked {

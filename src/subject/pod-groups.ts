@@ -2,7 +2,6 @@
 import type { Subject } from '.';
 import { admit } from '../admission/admit';
 import type { Labels } from '../environment/profile';
-import { ENGINE_ANNOTATION } from '../manifest/annotations';
 import { typed } from '../manifest/api/typed';
 import type { PodSpec } from '../manifest/api/types';
 import { groupedBy } from '../manifest/grouped';
@@ -12,6 +11,7 @@ import type { Manifests, WrittenObject } from '../manifest/objects';
 import { perObject } from '../manifest/per-object';
 import { declaredReplicas, isWorkload, podSpec, podTemplatePath, rawPodTemplate } from '../manifest/workloads';
 import type { Pods } from './pods';
+import { isDatabase } from './database';
 
 /** The pod template of a workload, as it is written. */
 export interface PodTemplate {
@@ -39,10 +39,6 @@ export const SERVERS = 'servers';
 
 const NAME_LABEL = 'app.kubernetes.io/name';
 const INSTANCE_LABEL = 'app.kubernetes.io/instance';
-
-/** Whether a `StatefulDatabase` wrote the set. Its user edits a cdk8s app, and not the manifest. */
-export const isDatabase = ({ manifest }: Pods): boolean =>
-  manifest.object.metadata.annotations?.[ENGINE_ANNOTATION] !== undefined;
 
 export const isJob = ({ written }: PodTemplate): boolean => written.kind === 'Job' || written.kind === 'CronJob';
 

@@ -10,6 +10,7 @@ import { isObject, type Json } from '../manifest/json';
 import type { Manifests } from '../manifest/objects';
 import { perObject } from '../manifest/per-object';
 import { yamlValue } from '../manifest/yaml';
+import { ownOptions } from './database/options';
 
 type Entry = readonly [name: string, value: string];
 
@@ -32,7 +33,11 @@ function readSettings(container: Container, context: PodContext): Settings {
   const command = expand(commandLine(container), (name) => variables.get(name));
   // The images of Bitnami append these variables to the command line of the server.
   const extra = [...variables].filter(([name]) => /^(?:MONGODB|MYSQL|MARIADB)_EXTRA_FLAGS$/.test(name));
-  const options = new Map([...parseOptions(command), ...extra.flatMap(([, flags = '']) => parseOptions(flags))]);
+  const options = new Map([
+    ...ownOptions(context.set, container),
+    ...parseOptions(command),
+    ...extra.flatMap(([, flags = '']) => parseOptions(flags)),
+  ]);
   const cache = cacheOf(context.manifests).lines;
   const words = command.split(/[\s;]+/);
   const texts = [...files].map(([path, file]) => settingsText(path, file, words));

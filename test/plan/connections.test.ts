@@ -1,8 +1,7 @@
 /** Goal: a connection that leads nowhere is reported once, by the unit that breaks it. references.test.ts renames ends. */
 import { changed, read } from './manifests';
 import { planOfUnits } from '../../src/plan';
-import { affectedBy } from '../../src/plan/report';
-import { isSerious } from '../../src/report/plan/verdict';
+import { affectedBy, isSerious } from '../../src/plan/report';
 
 const deployment = (name: string, containers: string): string => `apiVersion: apps/v1
 kind: Deployment

@@ -2,8 +2,7 @@
 import { read } from './manifests';
 import { allObjects } from '../../src/manifest/objects';
 import { planOfUnits } from '../../src/plan';
-import { affectedBy } from '../../src/plan/report';
-import { isSerious } from '../../src/report/plan/verdict';
+import { affectedBy, isSerious } from '../../src/plan/report';
 
 const workload = (kind: string, name: string, label: string, pod: string): string => `apiVersion: apps/v1
 kind: ${kind}

@@ -20,7 +20,7 @@ import { podSpec } from '../../manifest/workloads';
 import { PATIENCE } from '../live/clock';
 import { revisionsOf, templateBefore } from '../live/history';
 import { uidOf } from '../live/metadata';
-import { databaseOfTask, isOwnWorkload, isServerSet, MIGRATION_GATE } from '../live/own-pods';
+import { isOwnWorkload, isServerSet, MIGRATION_GATE } from '../live/own-pods';
 import type { LiveContainer } from '../live/pod';
 import {
   findContainer,
@@ -37,6 +37,7 @@ import { nodesReaching } from '../live/storage';
 import { durationText, secondsIn } from '../live/time';
 import { isTrouble } from '../messages/trouble';
 import type { Evidence } from '../report';
+import { databaseOfTask } from '../../subject/database/parts';
 
 const NOT_CREATED = ['CreateContainerConfigError', 'CreateContainerError', 'RunContainerError', 'PostStartHookError'];
 

@@ -2,16 +2,16 @@
 import { readOnlyStep } from './advice';
 import type { Cause, CauseRule, ExistingPod } from './cause';
 import { kubectl } from '../../advice/kubectl';
-import { continuousSourceOf } from '../../manifest/continuous-backups';
 import { isServerSet } from '../live/own-pods';
 import { isReady, liveContainers } from '../live/pod';
+import { readDatabase } from '../../subject/database';
 
 const CONTAINER = 'prepare';
 
 /** Undefined unless the set may be restoring. Only the log tells that from a wait for a lost primary. */
 export function continuousRestore({ live, workload }: ExistingPod, set: string): Cause | undefined {
   const { namespace } = workload;
-  const source = continuousSourceOf(live.find('StatefulSet', set, namespace) ?? {});
+  const source = readDatabase(live.find('StatefulSet', set, namespace) ?? {})?.continuousSource;
   const [first, second] = [0, 1].map((ordinal) => live.find('Pod', `${set}-${ordinal}`, namespace));
   if (source === undefined || first === undefined || (second !== undefined && isReady(second))) return undefined;
   if (!liveContainers(first).some(({ name, runsSince }) => name === CONTAINER && runsSince !== undefined)) {

@@ -4,20 +4,21 @@ import type { Cause, CauseRule, ExistingPod, Explained } from './cause';
 import { isPlacedAlike } from './closed-nodes';
 import { continuousRestore } from './continuous-restore';
 import { kubectl } from '../../advice/kubectl';
-import { ENGINE_ANNOTATION } from '../../manifest/annotations';
 import type { JsonObject } from '../../manifest/json';
-import { annotationsOf, objectName, sortedEntries } from '../../manifest/metadata';
+import { objectName, sortedEntries } from '../../manifest/metadata';
 import { podSpec, setSpec } from '../../manifest/workloads';
 import { controllerIn, createdAt, ownersOf } from '../live/metadata';
-import { databaseOfTask, isServerSet } from '../live/own-pods';
+import { isServerSet } from '../live/own-pods';
 import { isReady, podPhase } from '../live/pod';
 import { conditionOf } from '../live/status';
 import type { Evidence } from '../report';
+import { readDatabase } from '../../subject/database';
+import { databaseOfTask } from '../../subject/database/parts';
 
 /** The required anti-affinity of the pods that run also keeps new ones from their node, so all have to be replaced. */
 export function tooFewNodes({ workload, pod }: ExistingPod, message: string): Explained | undefined {
   const { object: set = {} } = workload;
-  if (!message.includes('anti-affinity rules') || annotationsOf(set)[ENGINE_ANNOTATION] === undefined) return undefined;
+  if (!message.includes('anti-affinity rules') || readDatabase(set) === undefined) return undefined;
   const replicas = setSpec(set).replicas ?? 0;
   const selector = sortedEntries(setSpec(set).selector?.matchLabels)
     .map((pair) => pair.join('='))

@@ -6,9 +6,10 @@ import { CURRENT_MIGRATION_VARIABLE, MIGRATED_VARIABLE, MIGRATION_LOCK_VARIABLE 
 import type { JsonObject } from '../../manifest/json';
 import { labelsOf } from '../../manifest/metadata';
 import { containersInStartOrder, podSpec } from '../../manifest/workloads';
-import { databaseOfTask, MIGRATION_GATE } from '../live/own-pods';
+import { MIGRATION_GATE } from '../live/own-pods';
 import { hasEnded, liveContainers } from '../live/pod';
 import type { Evidence } from '../report';
+import { databaseOfTask } from '../../subject/database/parts';
 
 /** Undefined if the pod needs this ConfigMap for something else than a migration. */
 export function migrationCause(

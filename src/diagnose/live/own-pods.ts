@@ -4,27 +4,29 @@ import type { LiveObjects } from './objects';
 import { hasEnded, liveContainers, podPhase } from './pod';
 import { secondsIn } from './time';
 import type { Workload } from './workload';
-import { ENGINE_ANNOTATION, SCRIPTS_ANNOTATION } from '../../manifest/annotations';
+import { SCRIPTS_ANNOTATION } from '../../manifest/annotations';
 import type { ContainerStateTerminated } from '../../manifest/api/types';
 import type { JsonObject } from '../../manifest/json';
-import { annotationsOf, labelsOf } from '../../manifest/metadata';
+import { annotationsOf } from '../../manifest/metadata';
+import { readDatabase } from '../../subject/database';
+import { databaseOfTask, roleOf, ROLES } from '../../subject/database/parts';
 
 /** The init container in which a migration waits for its turn. */
 export const MIGRATION_GATE = 'wait';
 
-/** The name of the database, if the object is one of its Deployments or Jobs with this role, or a pod of that. */
-export function databaseOfTask(raw: JsonObject, role = labelsOf(raw)['app.kubernetes.io/name']): string | undefined {
-  const labels = labelsOf(raw);
-  const set = labels['app.kubernetes.io/part-of'];
-  return labels['app.kubernetes.io/instance'] === `${set}-${role}` ? set : undefined;
-}
-
 export function isServerSet({ object: set = {}, pods }: Workload): boolean {
-  return ENGINE_ANNOTATION in annotationsOf(set) || SCRIPTS_ANNOTATION in annotationsOf(pods[0]);
+  return readDatabase(set) !== undefined || SCRIPTS_ANNOTATION in annotationsOf(pods[0]);
 }
 
 export const isOwnWorkload = (workload: Workload): boolean =>
   isServerSet(workload) || databaseOfTask(workload.pods[0] ?? {}) !== undefined;
+
+/** The name of the database to which a Deployment or Job belongs, if the input has its set. */
+export function databaseAround(live: LiveObjects, { object = {}, pods, namespace }: Workload): string | undefined {
+  const labelled = pods[0] ?? object;
+  const set = ROLES.has(roleOf(labelled)) ? databaseOfTask(labelled) : undefined;
+  return set && readDatabase(live.find('StatefulSet', set, namespace) ?? {}) && set;
+}
 
 /** Seconds by which the same failure may come later in the next attempt. */
 const MARGIN = 30;

@@ -1,6 +1,7 @@
 import { type Difference, differencesOf, isInPodTemplate, isVersionLabel } from './differences';
-import { START_ANNOTATION } from '../../manifest/annotations';
+import { PROPERTIES_ANNOTATION, START_ANNOTATION } from '../../manifest/annotations';
 import { fieldAt, isObject, type Json, objectOrEmpty } from '../../manifest/json';
+import { isPublicText } from '../../manifest/public-text';
 
 /** Describes the differences of two objects in words, such as `replicas 3 -> 5`. */
 
@@ -120,8 +121,8 @@ export function changesInWords(differences: readonly Difference[]): string[] {
   const found = withoutVersionLabels(differences).flatMap((difference) => {
     const path = difference.path.join('.');
     const rank = SERVER_FIELDS.test(path) ? -1 : WORDS.findIndex((row) => row.path.test(path));
-    // That annotation only follows the pod template.
-    if (rank < 0 || difference.path.at(-1) === START_ANNOTATION) return [];
+    // These annotations only follow other fields.
+    if (rank < 0 || [START_ANNOTATION, PROPERTIES_ANNOTATION].includes(difference.path.at(-1)!)) return [];
     return [{ place: rank, words: WORDS[rank].words(WORDS[rank].path.exec(path)!.slice(1), difference) }];
   });
   return [...new Set(found.sort((a, b) => a.place - b.place).map(({ words }) => words))];
@@ -147,21 +148,15 @@ function fieldsWithValues(difference: Difference): string {
   return fields.join(', ') || path.at(-1)!;
 }
 
-const SECRET_NAME = /pass|pwd|secret|token|key|auth|cred|salt|cookie|jaas|conninfo|dsn|url|uri|hook|pin\b|seed/i;
-
-/** Numbers, switches, quantities, schedules, and short names and paths. Any other text may have a secret in it. */
-const PLAIN_VALUE = /^(?:[a-zA-Z]{0,16}|v?\d{1,6}[a-zA-Z%]{0,3}|[a-z]{1,12}\d{1,2})$/;
-
-function isShown(value: Json | undefined): boolean {
-  if (Array.isArray(value)) return value.length <= 4 && value.every(isShown);
-  const text = valueText(value);
-  return !isObject(value) && text.length <= 60 && text.split(/:\/\/|[-_./, *]/).every((word) => PLAIN_VALUE.test(word));
+function isShown(name: string, value: Json | undefined): boolean {
+  if (Array.isArray(value)) return value.length <= 4 && value.every((item) => isShown(name, item));
+  return !isObject(value) && isPublicText(name, valueText(value));
 }
 
 /** A changed field with both values, unless they are large or can be secrets. */
 export function withValues(name: string, difference: Difference): string {
   const { before, after } = difference;
-  if (isShown(before) && isShown(after) && !SECRET_NAME.test(name)) return `${name} ${fromTo(difference)}`;
+  if (isShown(name, before) && isShown(name, after)) return `${name} ${fromTo(difference)}`;
   return before === undefined || after === undefined ? `${name} ${addedOrRemoved(difference)}` : name;
 }
 

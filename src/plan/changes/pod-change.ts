@@ -13,7 +13,6 @@ import { checkWorkload, isAboutStart } from '../../prove/verdict/pod-start';
 import { acceptedBy } from '../../prove/verdict/accept';
 import { renderCell } from '../../prove/verdict/decision';
 import { kindsOf } from '../../prove/verdict/kinds';
-import { isDatabase } from '../../subject/pod-groups';
 import { type Pods, workloadPods } from '../../subject/pods';
 import { identityOf, latestOf } from '../apply/applied';
 import type { ClusterState } from '../live';
@@ -22,6 +21,7 @@ import type { Change } from '../rules/rule';
 import { configReferences } from '../../subject/names/references';
 import type { ObjectChange } from './object-change';
 import type { Surroundings } from './surroundings';
+import { isDatabase } from '../../subject/database';
 
 export interface PodChange {
   /** Absent for a new workload. */

@@ -1,6 +1,4 @@
 /** The change of a workload that can run a known server, such as a database. */
-import { ENGINE_ANNOTATION } from '../../manifest/annotations';
-import { annotationsOf } from '../../manifest/metadata';
 import type { WrittenObject } from '../../manifest/objects';
 import { CONFIG_KINDS } from '../live/borrowed';
 import type { Surroundings } from './surroundings';
@@ -13,6 +11,7 @@ import { databaseName, readTemplate } from '../../subject/pod-groups';
 import { workloadPods, type Pods } from '../../subject/pods';
 import type { ObjectChange } from './object-change';
 import type { UnchangedSet, UpdatedSet } from './set-change';
+import { readDatabase } from '../../subject/database';
 
 export interface ServerChange {
   readonly before: Pods;
@@ -54,7 +53,7 @@ export function runsDatabase(object: WrittenObject): boolean {
   const { kind, raw } = object;
   if (!['StatefulSet', 'Deployment'].includes(kind) || databaseName(readTemplate(object)) !== '') return false;
   return (
-    ENGINE_ANNOTATION in annotationsOf(raw) ||
+    readDatabase(raw) !== undefined ||
     podSpec(raw).containers.some((each) => isServer(each) && engineOf(each)?.keepsData)
   );
 }

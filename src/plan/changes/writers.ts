@@ -3,9 +3,9 @@ import { perObject } from '../../manifest/per-object';
 import type { Change } from '../rules/rule';
 import { holdsData, type Mount, mountsOf } from '../storage/mounts';
 import { type ContainerPair, pairedContainers } from './containers';
-import { ownEngineOf } from './own-database';
 import { podChangeOf } from './pod-change';
 import type { ServerChange } from './server-change';
+import { ownEngineOf } from '../../subject/database';
 
 export interface Writer extends ContainerPair {
   readonly pods: ServerChange;

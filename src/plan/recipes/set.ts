@@ -11,11 +11,11 @@ import { podLabels } from '../../manifest/workloads';
 import type { Subject } from '../../subject';
 import { type KeptTemplate, templateChanges, type TemplateChanges } from '../changes/claim-templates';
 import { failoverChange } from '../changes/failover';
-import { ownEngineOf } from '../changes/own-database';
 import type { Detail } from '../report';
 import { claimsStay, detail, listed, podNames } from '../rules/details';
 import { hasOrdinal, ordinalsOf } from '../controller/run';
 import type { RefusedSet, UpdatedSet } from '../changes/set-change';
+import { ownEngineOf } from '../../subject/database';
 
 /** @param later the change after the steps */
 export function stepsForSet({ differences }: RefusedSet, later: UpdatedSet): Detail[] {

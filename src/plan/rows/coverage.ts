@@ -9,18 +9,28 @@ import { unknownFields } from '../rules/operators/changed';
 import { perObject } from '../../manifest/per-object';
 import { isKind } from '../../manifest/registered';
 import { resourceOf, settingsOf } from '../../operators';
+import { findResult } from '../apply/neighbours';
+import { isPartOf } from '../../subject/database/parts';
+import { type WrittenObject } from '../../manifest/objects';
 
 export function isChecked(change: ObjectChange): boolean {
   const { applied, surroundings } = change;
   const latest = latestOf(applied);
   if (applied.pins !== undefined) return applied.pins.isKnown;
-  if (applied.outcome === 'unchanged') return true;
+  if (applied.outcome === 'unchanged' || isPolicyOfClients(latest, surroundings.results)) return true;
   if (applied.outcome === 'configured' && settingsOf(latest)) return unknownFields(change)?.length === 0;
   if (isModelled(latest)) return !hasUnknownReader(applied, surroundings.results);
   if (applied.outcome === 'left' && isDefinition(latest)) return true;
   // The rows are about changes and deletions. An operator's demands on a new object are not among them.
   if (resourceOf(latest) !== undefined) return applied.outcome === 'left' || unknownFields(change)?.length === 0;
   return changesOnlyDescription(applied, surroundings.results);
+}
+
+/** The NetworkPolicy for `clients` of a StatefulWorkload. It admits pods to one set, as the rules of connections judge. */
+function isPolicyOfClients(object: WrittenObject, results: readonly Applied[]): boolean {
+  if (object.kind !== 'NetworkPolicy' || !object.name.endsWith('-clients')) return false;
+  const set = findResult(results, 'StatefulSet', object.namespace, object.name.replace(/-clients$/, ''));
+  return set !== undefined && isPartOf(latestOf(set), object);
 }
 
 /** Whether the data of a ConfigMap change that no other object of the unit names: operators read such settings. */

@@ -12,6 +12,7 @@ import { isRollout } from '../controller/run';
 import type { Consequence, SetPlan } from '../report';
 import { setConsequences } from '../rules';
 import { ordinalClaims, podNames } from '../rules/details';
+import { inOwnWords } from './database/in-own-words';
 
 /** The row of a StatefulSet in a plan. */
 
@@ -34,7 +35,7 @@ const NO_ACTIONS: RunPlan = {
 export function planSet(change: SetChange, clash: Consequence | undefined): SetPlan {
   const { name, namespace, manifest, applied, differences, surroundings } = change;
   const consequences = clash ? [clash] : withLimits(setConsequences(change), change);
-  return {
+  const row: SetPlan = {
     name,
     namespace,
     where: manifest.at(),
@@ -56,6 +57,7 @@ export function planSet(change: SetChange, clash: Consequence | undefined): SetP
     verdicts: 'verdicts' in change ? change.verdicts : [],
     ...(runsDatabase(manifest) && { internal: { isDatabase: true } }),
   };
+  return inOwnWords(row, change);
 }
 
 /** For a refused change: the pods and claims once the user has made a new set. */

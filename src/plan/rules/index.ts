@@ -31,11 +31,12 @@ import { fixedLayout } from './database/fixed-layout';
 import { pooledClient } from './database/pooler';
 import { changedParameters } from './servers/parameters';
 import { logins } from './database/logins';
-import { rotations } from './database/rotations';
+import { newPasswords, rotations } from './database/rotations';
 import { secondWriter } from './database/second-writer';
 import { continuousBackups } from './database/continuous-backups';
 import { dumps, initialData } from './database/dumps';
 import { losses } from './database/losses';
+import { lostProtection, removedDatabase, withoutBackups } from './database/protection';
 import { lostItems } from './pods/lost-items';
 import { members } from './servers/members';
 import { likelyMembers } from './servers/unknown-members';
@@ -99,6 +100,8 @@ const RULES: readonly Rule[] = [
   dataLoss,
   erasedData,
   secondWriter,
+  lostProtection,
+  removedDatabase,
 
   // Servers.
   dataPlace,
@@ -109,6 +112,7 @@ const RULES: readonly Rule[] = [
   collation,
   logins,
   rotations,
+  newPasswords,
   ownMembers,
   fixedLayout,
   missingExtensions,
@@ -159,6 +163,7 @@ const RULES: readonly Rule[] = [
   // Settings, and the objects around the pods.
   claimPolicy,
   losses,
+  withoutBackups,
   continuousBackups,
   dumps,
   initialData,

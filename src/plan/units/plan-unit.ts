@@ -31,6 +31,7 @@ import { planObject } from '../rows/object-plan';
 import { planSet } from '../rows/set-plan';
 import { storageOf } from '../storage';
 import { syncOf } from '../tools';
+import { withParts } from '../rows/database/parts';
 
 interface UnitContext {
   readonly kubernetes: Kubernetes;
@@ -109,9 +110,12 @@ export function planUnit(appliedUnit: AppliedUnit, live: LiveCluster): UnitPlan 
       const steps = stepsForObject(applied, sets, surroundings);
       return { kind: 'other', applied, storage, surroundings, steps };
     });
-  return {
+  const rows = {
     sets: sets.map((change) => withUnitName(planSet(change, nameClash(change.applied, unit)), unit)),
     objects: objects.map((change) => withUnitName(planObject(change, nameClash(change.applied, unit)), unit)),
+  };
+  return {
+    ...withParts(rows, sets, objects),
     diagnostics: [...diagnostics, ...oversized],
     isWhole: oversized.length === 0 && sets.every((change) => change.kind === 'absent' || change.run !== undefined),
   };

@@ -28,6 +28,7 @@ import { obstacleAt } from '../timeline/obstacle';
 import { repeatSync } from '../timeline/repeat-sync';
 import { rolloutLine } from '../timeline/rollout-status';
 import type { Scene } from '../timeline/scene';
+import { inConstructWords } from '../../subject/database/advice';
 
 /** A run that violates a guarantee, by its last step or because it is stuck at its end. */
 export interface Refutation {
@@ -100,12 +101,13 @@ export function explanationOf(
   const obstacle = WITHOUT_PLACE.includes(cause)
     ? obstacleAt(sceneOf(subject, { problem }), lastRowOf(run))
     : undefined;
-  return explaining.explain(subject, scenario, {
+  const explanation = explaining.explain(subject, scenario, {
     cause,
     asleep,
     ...lastState(problem, run),
     ...(obstacle === undefined ? {} : { obstacle }),
   });
+  return { ...explanation, advice: inConstructWords(subject, explanation.advice) };
 }
 
 /** The argument of `replay --token` that reproduces the run. */

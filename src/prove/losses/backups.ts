@@ -2,11 +2,11 @@
 import type { Form } from './forms';
 import type { Outcome } from './table';
 import { typed } from '../../manifest/api/typed';
-import { continuousBackupsOf } from '../../manifest/continuous-backups';
 import type { Sentence } from '../../manifest/diagnostic';
 import { allContainers } from '../../manifest/workloads';
 import { readInitialSource } from '../../subject/dumps';
 import type { PodGroup } from '../../subject/pod-groups';
+import { readDatabase } from '../../subject/database';
 
 export interface Backups {
   readonly schedule: string;
@@ -25,7 +25,7 @@ export function readBackups(servers: PodGroup, helpers: readonly PodGroup[]): Ba
   const isVerified = running.some(({ role }) => role === 'verify');
   const hasImport = ['dump', 'server'].includes(readInitialSource(helpers)?.kind ?? '');
   // The servers upload their WAL and their first backup without the CronJob.
-  if (continuousBackupsOf(servers.written.raw))
+  if (readDatabase(servers.written.raw)?.continuousBackups)
     return { schedule: '', isUploaded: true, isVerified, hasImport, archive: 'continuous' };
   if (backup === undefined) return undefined;
   const hasArchive = allContainers(servers.spec).some(({ env = [] }) => env.some(({ name }) => name === 'ARCHIVE'));

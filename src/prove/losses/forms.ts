@@ -1,9 +1,10 @@
 /** The ways in which our engines keep writes. They are read from the pods, so manifests of 1.2.0 have them too. */
-import { ENGINE_ANNOTATION, QUORUM_ANNOTATION } from '../../manifest/annotations';
+import { QUORUM_ANNOTATION } from '../../manifest/annotations';
 import type { Sentence } from '../../manifest/diagnostic';
 import type { Manifests } from '../../manifest/objects';
 import type { Subject } from '../../subject';
 import { settingsOf } from '../../subject/settings';
+import { ownEngineOf } from '../../subject/database';
 
 /** A reason why the latest writes can be lost. */
 export interface Gap {
@@ -161,7 +162,7 @@ const FORMS: { readonly [engine: string]: (server: Server, engine: string) => Fo
 /** Undefined for the sets and the engines of others. */
 export function readForm(subject: Subject, manifests: Manifests): Form | undefined {
   const { metadata, spec } = subject.manifest.object;
-  const engine = metadata.annotations?.[ENGINE_ANNOTATION] ?? '';
+  const engine = ownEngineOf(subject) ?? '';
   if (!Object.hasOwn(FORMS, engine)) return undefined;
   const { containers, initContainers = [] } = spec.template.spec;
   const own = containers.find(({ name }) => name === engine) ?? containers[0];

@@ -57,6 +57,11 @@ export function needsFirstServer(subject: Subject, manifests: Manifests): boolea
   return form !== undefined && subject.replicas > 0 && !failsOver({ subject, form });
 }
 
+export function hasAutomaticFailover(subject: Subject, manifests: Manifests): boolean {
+  const form = readForm(subject, manifests);
+  return form !== undefined && failsOver({ subject, form });
+}
+
 const failsOver = ({ subject, form }: Database): boolean => subject.replicas >= (form.failsOverFrom ?? Infinity);
 
 const isRedundant = ({ subject, form }: Database): boolean => subject.replicas >= (form.redundantFrom ?? 2);

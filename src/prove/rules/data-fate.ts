@@ -43,8 +43,9 @@ export const mountsClaim = (subject: Pods, { container: { volumeMounts = [] } }:
 function isDatabase(subject: Pods, server: Server): boolean {
   const { container, start, settings } = server;
   const { keepsData, keepsDataIf, withoutData } = server.engine;
-  // A script beside the first container may only use the client programs of the image.
-  const isTool = start === 'script' && !namesServer(server) && container !== podOf(subject).containers[0];
+  // A script beside the first container, or one with the address of another server, may only use the client programs of the image.
+  const isClient = /^(?!localhost)[a-z]/.test(settings.variables.get('PGHOST') ?? '');
+  const isTool = start === 'script' && !namesServer(server) && (isClient || container !== podOf(subject).containers[0]);
   if ((isTool && !mountsClaim(subject, server)) || withoutData?.test(containerText(container))) return false;
   return keepsData === true || (keepsDataIf !== undefined && holds(keepsDataIf, settings.everything));
 }

@@ -3,7 +3,7 @@ import { type Path, POD, podOf } from './pods';
 import { dataFoldersOf, type FoundFolder, imageFactsOf, isIn, isSamePath } from '../../images/data-folders';
 import type { DataFolder } from '../../images/engine';
 import type { Settings } from '../../images/settings';
-import { ENGINE_ANNOTATION, SCRIPTS_ANNOTATION } from '../../manifest/annotations';
+import { SCRIPTS_ANNOTATION } from '../../manifest/annotations';
 import type { Container, ProjectedVolumeSource, SecretVolumeSource } from '../../manifest/api/types';
 import type { JsonObject } from '../../manifest/json';
 import { annotationsOf, objectName } from '../../manifest/metadata';
@@ -13,6 +13,7 @@ import { claimTemplates, rawPodTemplate } from '../../manifest/workloads';
 import { OWN } from '../../subject/names/environment';
 import type { Pods } from '../../subject/pods';
 import { settingsOf } from '../../subject/settings';
+import { readDatabase } from '../../subject/database';
 
 /** Volumes that end with the pod, or that a database cannot write to (core/v1 VolumeSource). */
 const TRANSIENT = ['emptyDir', 'ephemeral', 'configMap', 'secret', 'projected', 'downwardAPI', 'image'];
@@ -112,7 +113,7 @@ export const foldersOf = (subject: Pods, manifests: Manifests, container: Contai
 
 /** The scripts of this library keep the data of PostgreSQL in PGDATA, whatever the image. */
 function ownFolders({ manifest: { raw } }: Pods, { env = [] }: Container): FoundFolder[] {
-  const isOwn = ENGINE_ANNOTATION in annotationsOf(raw) && SCRIPTS_ANNOTATION in annotationsOf(rawPodTemplate(raw));
+  const isOwn = readDatabase(raw) !== undefined && SCRIPTS_ANNOTATION in annotationsOf(rawPodTemplate(raw));
   const path = env.find(({ name }) => name === 'PGDATA')?.value;
   return isOwn && path !== undefined ? [{ path, isAssumed: false }] : [];
 }

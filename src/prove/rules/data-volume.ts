@@ -4,8 +4,8 @@ import { found, POD, podOf, workloadTitle } from './pods';
 import { workloadRule } from './rule';
 import { ifRunning } from './running-set';
 import type { Diagnostic } from '../../manifest/diagnostic';
-import { isDatabase } from '../../subject/pod-groups';
 import type { Pods } from '../../subject/pods';
+import { isDatabase } from '../../subject/database';
 
 const id = 'hygiene/data-volume';
 

@@ -1,12 +1,11 @@
 /** Advice in TypeScript, for the manifests of a `StatefulDatabase`. */
 import type { Taint } from '../../environment/profile';
 import { repositoryOf } from '../../images/reference';
-import { DEFAULTS_ANNOTATION } from '../../manifest/annotations';
 import type { Sentence } from '../../manifest/diagnostic';
-import { isDatabase } from '../../subject/pod-groups';
 import type { Pods } from '../../subject/pods';
 import type { Block } from '../../subject/traffic';
 import { podOf } from './pods';
+import { databaseOf, isDatabase } from '../../subject/database';
 
 export const writeInDatabase = (...properties: readonly string[]): Sentence =>
   `write ${properties.join(', ')} in the StatefulDatabase`;
@@ -17,7 +16,7 @@ export const writeInDatabase = (...properties: readonly string[]): Sentence =>
  */
 export function writeForAllPods(subject: Pods, ...properties: readonly string[]): Sentence | undefined {
   if (!isDatabase(subject)) return undefined;
-  const version = subject.manifest.object.metadata.annotations?.[DEFAULTS_ANNOTATION] ?? '1.2';
+  const version = databaseOf(subject)?.defaults ?? '1.2';
   if (version === '1.2') return writeInDatabase('defaults: Defaults.V1_3', ...properties);
   return properties.length === 0 ? undefined : writeInDatabase(...properties);
 }

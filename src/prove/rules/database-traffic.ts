@@ -8,7 +8,6 @@ import { declaredReplicas } from '../../manifest/workloads';
 import type { Subject } from '../../subject';
 import {
   helperPods,
-  isDatabase,
   type PodGroup,
   type PodTemplate,
   podTemplates,
@@ -24,6 +23,7 @@ import {
   blockToOthers,
   canBlockTraffic,
 } from '../../subject/traffic';
+import { isDatabase } from '../../subject/database';
 
 const id = 'hygiene/database-traffic';
 

@@ -1,4 +1,3 @@
-import { settingsIn } from './data-mounts';
 import { writeInDatabase } from './database-advice';
 import { found, POD, podOf, workloadTitle } from './pods';
 import type { StaticRule } from './rule';
@@ -6,11 +5,11 @@ import { inProse } from '../../base/format';
 import { imageWithExtensions } from '../../images/extension-images';
 import { BUNDLED_EXTENSIONS } from '../../images/parameters/recorded';
 import { repositoryOf, tagOf } from '../../images/reference';
-import { ENGINE_ANNOTATION } from '../../manifest/annotations';
 import { unique } from '../../manifest/grouped';
-import { annotationOf } from '../../manifest/metadata';
 import type { Manifests } from '../../manifest/objects';
 import type { Subject } from '../../subject';
+import { ownEngineOf } from '../../subject/database';
+import { readRows } from '../../subject/database/accounts';
 
 const id = 'hygiene/extensions';
 
@@ -43,14 +42,12 @@ export function adviseImage(set: Subject, missing: readonly string[]): string {
 }
 
 export function findMissingExtensions(set: Subject, manifests: Manifests): string[] {
-  if (annotationOf(set.manifest.raw, ENGINE_ANNOTATION) !== 'postgresql') return [];
+  if (ownEngineOf(set) !== 'postgresql') return [];
   const [server] = podOf(set).containers;
   const { image = '', volumeMounts = [] } = server;
   // Alpine's images also have the procedural languages, and a volume can bring any extension.
   if (repositoryOf(image) !== 'library/postgres' || tagOf(image).includes('alpine')) return [];
   if (volumeMounts.some(({ mountPath }) => MAY_BRING_EXTENSIONS.test(mountPath))) return [];
-  // constructs/toolkit/logins/declared.sh describes the file.
-  const declared = settingsIn(set, manifests, server).files.get('/accounts/declared') ?? '';
-  const names = [...declared.matchAll(/^extension\t.*\t([\w-]+)$/gm)].map(([, name]) => name);
+  const names = readRows(set, manifests, 'declared').flatMap(([kind, , name]) => (kind === 'extension' ? name : []));
   return unique(names).filter((name) => !BUNDLED_EXTENSIONS.includes(name));
 }

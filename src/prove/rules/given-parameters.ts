@@ -7,13 +7,12 @@ import { DIALECTS } from '../../images/parameters';
 import { isProduct, type Product, productOf } from '../../images/parameters/table';
 import { PATRONI } from '../../images/servers/patroni';
 import type { Settings } from '../../images/settings';
-import { ENGINE_ANNOTATION } from '../../manifest/annotations';
 import type { Container } from '../../manifest/api/types';
 import { isObject, type Json } from '../../manifest/json';
-import { annotationOf } from '../../manifest/metadata';
 import type { Manifests } from '../../manifest/objects';
 import { yamlValue } from '../../manifest/yaml';
 import type { Pods } from '../../subject/pods';
+import { ownEngineOf } from '../../subject/database';
 
 export interface GivenParameters extends LocatedContainer {
   readonly product: Product;
@@ -22,7 +21,7 @@ export interface GivenParameters extends LocatedContainer {
 
 /** Without servers that a script of the user starts, which may give them anything. */
 export function givenParameters(workload: Pods, manifests: Manifests): GivenParameters[] {
-  const ownEngine = annotationOf(workload.manifest.raw, ENGINE_ANNOTATION);
+  const ownEngine = ownEngineOf(workload);
   return runningContainers(workload).flatMap(({ container, path }) => {
     const { name, image = '', command = [], args = [] } = container;
     const isOwn = isProduct(ownEngine) && name === ownEngine;

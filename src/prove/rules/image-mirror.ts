@@ -4,7 +4,8 @@ import { registryOf, repositoryOf, tagOf } from '../../images/reference';
 import type { Container } from '../../manifest/api/types';
 import type { Diagnostic, Sentence } from '../../manifest/diagnostic';
 import { bucketOf } from '../../subject/dumps';
-import { type PodGroup, isDatabase } from '../../subject/pod-groups';
+import { type PodGroup } from '../../subject/pod-groups';
+import { isDatabase } from '../../subject/database';
 
 const id = 'hygiene/image-mirror';
 

@@ -6,8 +6,9 @@ import { repositoryOf } from '../../images/reference';
 import { isPlainRootImage } from '../../images/root-images';
 import type { Container, PodSpec } from '../../manifest/api/types';
 import type { Diagnostic } from '../../manifest/diagnostic';
-import { type PodGroup, SERVERS, isDatabase, serverPods } from '../../subject/pod-groups';
+import { type PodGroup, SERVERS, serverPods } from '../../subject/pod-groups';
 import { containersOf, found, podOf, securityOf, workloadTitle } from './pods';
+import { isDatabase } from '../../subject/database';
 
 const id = 'hygiene/image-user';
 

@@ -7,8 +7,9 @@ import { nearby, ofKind } from '../../manifest/nearby';
 import type { WrittenObject } from '../../manifest/objects';
 import { quantityOf, quantityText } from '../../manifest/quantity';
 import { claimTemplates } from '../../manifest/workloads';
-import { type PodGroup, SERVERS, isDatabase } from '../../subject/pod-groups';
+import { type PodGroup, SERVERS } from '../../subject/pod-groups';
 import type { Pods } from '../../subject/pods';
+import { isDatabase } from '../../subject/database';
 
 const id = 'hygiene/limit-range';
 

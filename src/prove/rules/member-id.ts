@@ -40,7 +40,7 @@ export const memberId: StaticRule = {
 };
 
 /** Not the name of the pod, a reference to a variable, or a placeholder of a template. */
-const isLiteral = (value: string | undefined): boolean =>
+export const isLiteral = (value: string | undefined): boolean =>
   value !== undefined && value !== '' && !value.includes(OWN) && !/[$`{%<]|HOSTNAME|POD_NAME/.test(value);
 
 /** A script can override a variable, and edit a copy of a file. */

@@ -7,9 +7,10 @@ import type { Container } from '../../manifest/api/types';
 import { annotationsOf, labelsOf } from '../../manifest/metadata';
 import { nearby, ofKind } from '../../manifest/nearby';
 import type { Manifests } from '../../manifest/objects';
-import { type PodGroup, isDatabase, isJob } from '../../subject/pod-groups';
+import { type PodGroup, isJob } from '../../subject/pod-groups';
 import type { Pods } from '../../subject/pods';
 import { settingsOf } from '../../subject/settings';
+import { isDatabase } from '../../subject/database';
 
 const id = 'hygiene/mesh-init';
 

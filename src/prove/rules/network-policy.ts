@@ -4,8 +4,9 @@ import { metadataYaml, podLabels } from './pods';
 import type { StaticRule } from './rule';
 import { READY_NEVER, READY_SELF } from '../../cluster/problem';
 import type { Subject } from '../../subject';
-import { isDatabase, serverPods } from '../../subject/pod-groups';
+import { serverPods } from '../../subject/pod-groups';
 import { blockBetween, blockToDns } from '../../subject/traffic';
+import { isDatabase } from '../../subject/database';
 
 const id = 'hygiene/network-policy';
 

@@ -8,8 +8,9 @@ import type { StringMap, Subject as BindingSubject } from '../../manifest/api/ty
 import { annotationsOf } from '../../manifest/metadata';
 import { nearby, ofKind } from '../../manifest/nearby';
 import type { Manifests, WrittenObject } from '../../manifest/objects';
-import { type PodGroup, isDatabase } from '../../subject/pod-groups';
+import { type PodGroup } from '../../subject/pod-groups';
 import type { Pods } from '../../subject/pods';
+import { isDatabase } from '../../subject/database';
 
 const id = 'hygiene/openshift-user';
 

@@ -11,6 +11,7 @@ import { selectorIndex } from '../../manifest/selector-index';
 import type { Subject } from '../../subject';
 import type { Pods } from '../../subject/pods';
 import { autoscalersOf } from '../../subject/surroundings';
+import { inConstructWords } from '../../subject/database/advice';
 
 export type Path = readonly (string | number)[];
 export interface Labels {
@@ -29,6 +30,7 @@ export const POD: Path = ['spec', 'template', 'spec'];
 export const found = (rule: string, subject: Pods, path: Path, finding: Finding): Diagnostic => ({
   rule,
   ...finding,
+  ...(finding.advice !== undefined && { advice: inConstructWords(subject, finding.advice) }),
   where: subject.manifest.at(...path),
 });
 

@@ -8,9 +8,9 @@ import { holds } from '../../images/fact';
 import { allStrings } from '../../manifest/json';
 import { nearby } from '../../manifest/nearby';
 import type { Manifests } from '../../manifest/objects';
-import { isDatabase } from '../../subject/pod-groups';
 import type { Pods } from '../../subject/pods';
 import { isHeadless } from '../../subject/surroundings';
+import { isDatabase } from '../../subject/database';
 
 const id = 'hygiene/replication';
 

@@ -3,7 +3,8 @@ import { inProse } from '../../base/format';
 import type { Container } from '../../manifest/api/types';
 import type { Manifests } from '../../manifest/objects';
 import { configNamed, keysOf, valuesOf } from '../../subject/names/configs';
-import { isDatabase, type PodGroup } from '../../subject/pod-groups';
+import { type PodGroup } from '../../subject/pod-groups';
+import { isDatabase } from '../../subject/database';
 
 const id = 'hygiene/script-variables';
 

@@ -1,4 +1,4 @@
-/** Defaults of servers that do not work in a pod. The engines of `StatefulDatabase` override them. */
+/** Defaults of servers that do not work in a pod. The engines of `StatefulDatabase` override them, unless a program undoes that. */
 import { inProse, plural } from '../../base/format';
 import { engineOf } from '../../images';
 import { probeCommands } from '../../images/container';
@@ -16,6 +16,8 @@ import { podText } from './pod-text';
 import { type Finding, found, securityOf, workloadTitle } from './pods';
 import { workloadRule } from './rule';
 import { type Server, serversOf } from './servers';
+import { ownEngineOf } from '../../subject/database';
+import { movedPort, sharedId } from './own-settings';
 
 const id = 'hygiene/server-defaults';
 
@@ -26,6 +28,14 @@ export const serverDefaults = workloadRule({
   failsIfNew: true,
   check: (workload, manifests) =>
     serversOf(workload, manifests).flatMap((server) => {
+      if (server.container.name === ownEngineOf(workload)) {
+        const own = [
+          ...movedPort(workload, server),
+          ...sharedId(workload, server),
+          ...tooManyCopies(workload, server, manifests),
+        ];
+        return own.map((finding) => found(id, workload, server.path, finding));
+      }
       // A script, or a file that is not given, may have any setting.
       if (server.start === 'script' || !server.settings.isWhole || isPrepared(workload, server.container, 'any'))
         return [];

@@ -66,10 +66,12 @@ const withoutName = (text: string, { name }: Subject): string =>
 const waitsForPeers = ({ parallel, readiness }: Subject, { counterexample, diagnostic }: RefutedCell): boolean =>
   parallel && remembersPeers(readiness.model) && counterexample?.stuck === true && diagnostic.runbook === undefined;
 
+export const NO_PRIMARY = 'a scale-down to pods that are down can leave no primary: then scale back';
+
 const aboutPrimary = ({ guarantee }: Cell): string =>
   guarantee === 'rollout/recovers'
     ? 'if all pods get a broken image, its fix can stall: then delete the broken pods'
-    : 'a scale-down to pods that are down can leave no primary: then scale back';
+    : NO_PRIMARY;
 
 /** In the model, such a member waits for all peers of its last run. Real servers often need only one of them. */
 function aboutPeers({ guarantee }: Cell, occasion: Occasion | undefined): string {

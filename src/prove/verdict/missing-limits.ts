@@ -3,7 +3,6 @@
  * the library fails no run.
  */
 import { type Settings, settingOf } from '../../images/settings';
-import { DEFAULTS_ANNOTATION, ENGINE_ANNOTATION } from '../../manifest/annotations';
 import type { Sentence } from '../../manifest/diagnostic';
 import type { Manifests } from '../../manifest/objects';
 import { bytesIn } from '../../manifest/quantity';
@@ -11,9 +10,9 @@ import type { Subject } from '../../subject';
 import { serverPods } from '../../subject/pod-groups';
 import { settingsIn } from '../rules/data-mounts';
 import { writeInDatabase } from '../rules/database-advice';
+import { hasEarlierDefaults, ownEngineOf } from '../../subject/database';
 
 const MIB = 2 ** 20;
-const EARLIER_DEFAULTS = [undefined, '1.2', '1.3'];
 const IN_MEMORY = ['valkey', 'redis'];
 
 /** A member with a higher limit has room for such a transaction beside its caches. */
@@ -41,10 +40,9 @@ interface Server {
 
 /** @param subject runs an engine of this library */
 export function noteMissingLimits(subject: Subject, manifests: Manifests): Sentence[] {
-  const { annotations = {} } = subject.manifest.object.metadata;
   const [container] = serverPods(subject).spec.containers;
   const server = {
-    engine: annotations[ENGINE_ANNOTATION],
+    engine: ownEngineOf(subject)!,
     settings: settingsIn(subject, manifests, container),
     memoryLimit: bytesIn(container.resources?.limits?.memory ?? 0),
   };
@@ -52,7 +50,7 @@ export function noteMissingLimits(subject: Subject, manifests: Manifests): Sente
     const advice = writeInDatabase('resources: { memory: { limit: Size.gibibytes(1) } }');
     return [`without a memory limit, maxmemory-policy evicts nothing, and the cache outgrows its node: ${advice}`];
   }
-  if (!EARLIER_DEFAULTS.includes(annotations[DEFAULTS_ANNOTATION])) return [];
+  if (!hasEarlierDefaults(subject)) return [];
   const risk = findRisk(server);
   return risk === undefined ? [] : [`${risk}: ${writeInDatabase('defaults: Defaults.V1_4')}`];
 }

@@ -120,7 +120,7 @@ function preconditions(subject: Subject, manifests: Manifests, { guarantees }: R
   const { isDoubted, servers, unknown } = judgeStart(subject, manifests, diagnostics);
   if (isDoubted) return { mayNotStart: true as const };
   if (!rules.every((rule) => guarantees.includes(rule))) return {};
-  const started = startedServerOf(subject, manifests);
+  const started = startedServerOf(subject.manifest, manifests);
   return { preconditionsMet: servers, unknownContainers: unknown, ...(started && { started }) };
 }
 

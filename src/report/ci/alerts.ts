@@ -6,7 +6,7 @@ import type { Location, Sentence } from '../../manifest/diagnostic';
 import { LEFT_OUT } from '../../manifest/findings';
 import { groupedBy, unique } from '../../manifest/grouped';
 import type { Affected, Plan } from '../../plan/report';
-import { affectedBy, failsRun } from '../../plan/report';
+import { affectedBy, failsRun, isSerious } from '../../plan/report';
 import type { Counterexample, Report } from '../../prove/report';
 import { harmless } from '../format/safe';
 import type { TextOptions } from '../format/text-options';
@@ -16,7 +16,6 @@ import { fails, type Finding, findingOf } from '../prove/findings';
 import { sameSets, wordsOf } from '../prove/same-sets';
 import { nameOf, undecidedOf } from '../prove/set-text';
 import { changes } from '../timeline/changes';
-import { isSerious } from '../plan/verdict';
 
 export interface Alert {
   /** Such as `storage/kept`. */

@@ -1,13 +1,22 @@
 import { thousands } from '../../base/format';
 import { namesText } from '../../diagnose/causes/advice';
 import { STATES } from '../../diagnose/report';
-import type { Diagnosis, Evidence, RepairStep, SetChange, SetDiagnosis, State } from '../../diagnose/report';
+import type {
+  Diagnosis,
+  Evidence,
+  RepairStep,
+  SetChange,
+  SetDiagnosis,
+  WorkloadDiagnosis,
+  State,
+} from '../../diagnose/report';
 import { EXIT, type ReportExitCode } from '../../manifest/exit-code';
 import { presentWidth, wrap } from '../format/layout';
 import { PLAIN, type Palette } from '../format/palette';
 import { harmless, join } from '../format/safe';
 import { exitColour } from '../format/text-options';
 import { warning } from '../prove/finding';
+import { groupedBy } from '../../manifest/grouped';
 
 /** The width of the first column of a set. Labels below are shorter, so that commands have room. */
 const COLUMN = 8;
@@ -26,14 +35,14 @@ export function diagnosisText(diagnosis: Diagnosis, palette: Palette = PLAIN): s
 }
 
 /** A set, or another workload with its kind. */
-export type Entry = Omit<SetDiagnosis, 'proof'> & { readonly kind?: string };
+export type Entry = Omit<SetDiagnosis, 'proof'> & Partial<Pick<WorkloadDiagnosis, 'kind' | 'partOf'>>;
 
 export const entriesOf = ({ sets, workloads }: Diagnosis): Entry[] => [...sets, ...workloads];
 
 /** `db` for a set, and `deployment/web` for other kinds. */
-function titleOf({ kind, namespace, name }: Entry, hasNamespace: boolean): string {
+function titleOf({ kind, namespace, name, partOf }: Entry, hasNamespace: boolean): string {
   if (!kind) return hasNamespace && kind === undefined ? `${namespace}/${name}` : name;
-  return `${kind.toLowerCase()}/${name}${hasNamespace ? ` in ${namespace}` : ''}`;
+  return `${kind.toLowerCase()}/${name}${partOf === undefined ? '' : ` of ${partOf}`}${hasNamespace ? ` in ${namespace}` : ''}`;
 }
 
 export const fullTitleOf = (entry: Entry): string => titleOf(entry, entry.namespace !== 'default');
@@ -128,12 +137,19 @@ function countsText(title: string, entries: readonly Entry[]): string {
   return `${title}: ${nonZero.join(', ') || 'none'}.`;
 }
 
+/** A database counts once, with the worst state of its set, Deployments and Jobs. */
+function withStatesOfParts({ sets, workloads }: Diagnosis): Entry[] {
+  const parts = groupedBy(workloads, ({ namespace, partOf = '' }) => `${namespace}/${partOf}`);
+  return sets.map((set) => worstFirst([set, ...(parts.get(`${set.namespace}/${set.name}`) ?? [])])[0]);
+}
+
 export function diagnosisSummary(diagnosis: Diagnosis, palette: Palette): string[] {
-  const { sets, workloads, exitCode } = diagnosis;
+  const { sets, exitCode } = diagnosis;
+  const workloads = diagnosis.workloads.filter(({ partOf }) => partOf === undefined);
   const paint = exitColour(exitCode, palette);
   const meaning = meaningOf(diagnosis);
   const line = [
-    ...(sets.length > 0 || workloads.length === 0 ? [countsText('StatefulSets', sets)] : []),
+    ...(sets.length > 0 || workloads.length === 0 ? [countsText('StatefulSets', withStatesOfParts(diagnosis))] : []),
     ...(workloads.length > 0 ? [countsText(sets.length > 0 ? 'Other workloads' : 'Workloads', workloads)] : []),
   ].join('  ');
   const end = `Exit ${exitCode}: ${meaning}.`;
@@ -170,10 +186,9 @@ function passedText({ sets, workloads, unread }: Diagnosis): string {
 function failureText(diagnosis: Diagnosis): string {
   const [worst] = worstFirst(entriesOf(diagnosis));
   if (worst === undefined || !isBad(worst)) return 'the API server rejects the new manifests';
-  return (
-    `a ${worst.kind === undefined ? 'StatefulSet' : 'workload'} is ` +
-    `${worst.state === 'LOSES' ? 'about to lose data' : 'stuck'}`
-  );
+  const noun = worst.kind === undefined ? 'a StatefulSet' : 'a workload';
+  const subject = worst.partOf === undefined ? noun : `a part of ${worst.partOf}`;
+  return `${subject} is ${worst.state === 'LOSES' ? 'about to lose data' : 'stuck'}`;
 }
 
 /** Names the sets, because it must not seem to speak of the steps of others. */

@@ -1,23 +1,19 @@
 /** Where the backups of a database go, and how long they stay. */
 import type { Fact } from './workloads';
-import { DEFAULTS_ANNOTATION } from '../../manifest/annotations';
-import { type ContinuousBackups, continuousBackupsOf, continuousSourceOf } from '../../manifest/continuous-backups';
-import { annotationOf } from '../../manifest/metadata';
 import type { Manifests } from '../../manifest/objects';
 import { allContainers } from '../../manifest/workloads';
 import type { Subject } from '../../subject';
 import { claimOfDumps, readBucketDumps, readInitialSource, STORE_PREFIX, valueOf } from '../../subject/dumps';
 import { helperPods } from '../../subject/pod-groups';
-
-/** Users have stored the overviews of such databases without these facts. */
-const EARLIER_DEFAULTS = [undefined, '1.2', '1.3'];
+import { type ContinuousBackups, databaseOf, hasEarlierDefaults } from '../../subject/database';
 
 export function factsOfBackups(set: Subject, manifests: Manifests): Fact[] {
-  const continuous = continuousBackupsOf(set.manifest.raw);
+  const continuous = databaseOf(set)?.continuousBackups;
   if (continuous !== undefined) return [['backups', `continuous to ${describeBucket(continuous)}`]];
   const dumps = readBucketDumps(helperPods(set, manifests));
   if (dumps !== undefined) return [['backups', `dumps to ${describeBucket(dumps)}`]];
-  if (EARLIER_DEFAULTS.includes(annotationOf(set.manifest.raw, DEFAULTS_ANNOTATION))) return [];
+  // Users have stored the overviews of such databases without these facts.
+  if (hasEarlierDefaults(set)) return [];
   const pod = helperPods(set, manifests).find(({ role }) => role === 'backup')?.spec;
   if (pod === undefined) return [];
   const containers = allContainers(pod);
@@ -44,7 +40,7 @@ export function factsOfSource(set: Subject, manifests: Manifests): Fact[] {
       ['imports', loaded.databases.join(', ')],
     ];
   }
-  const source = continuousSourceOf(set.manifest.raw);
+  const source = databaseOf(set)?.continuousSource;
   if (source === undefined) return [];
   const { place, history, time = 'the latest write' } = source;
   return [['starts', `from ${[place, history].filter(Boolean).join(' ')}, up to ${time}`]];

@@ -3,13 +3,13 @@ import { labelText } from './labels';
 import { notCheckedLines } from './not-checked';
 import { momentsOf, rowsOf } from './rows';
 import { type LabelledSteps, labelledSteps } from './steps';
-import { exitLine, idsToAccept, planNotes } from './summary';
+import { exitLine, hasUnknownStart, idsToAccept, planNotes } from './summary';
 import { changesText, detailsOf, titleOf } from './text';
-import { isSerious, verdictOf, worstFirst, worstOf } from './verdict';
+import { verdictOf, worstFirst, worstOf } from './verdict';
 import type { Step } from '../../advice/step';
 import { EXIT } from '../../manifest/exit-code';
 import { ACCEPT_TRAILER } from '../../plan/acceptance';
-import { type Affected, affectedBy, type Plan } from '../../plan/report';
+import { type Affected, affectedBy, isSerious, type Plan } from '../../plan/report';
 import { counted } from '../format/layout';
 import { comment, fenced, folded, inlineCode, plainText } from '../format/markdown';
 import { harmless, inert } from '../format/safe';
@@ -69,7 +69,7 @@ function oneLine(plan: Plan, restarted: readonly Affected[]): string {
   const sentences = [...restarts, ...notCheckedLines(plan)];
   const rows = [...plan.sets, ...plan.objects];
   const unknown: string[] = [];
-  if (rows.some(({ start }) => start === 'not known')) unknown.push('whether the new pods start');
+  if (rows.some(hasUnknownStart)) unknown.push('whether the new pods start');
   if (rows.some(({ unknownForData }) => unknownForData)) unknown.push('the effect on the data');
   if (unknown.length > 0) sentences.push(`Not known: ${unknown.join(', and ')}.`);
   if (sentences.length === 0) sentences.push(exitLine(plan));
@@ -106,7 +106,9 @@ function routineSection(objects: readonly Affected[]): string {
     const details = detailsWithCommands(object).map((line) => `> ${line}`.trimEnd());
     return [`${resultCell(object)} ${plainText(title)}`, '', ...details, ''];
   });
-  return folded(`${counted(objects.length, 'change')} without a finding`, lines, false);
+  // The lines of a StatefulDatabase say what its changed property does.
+  const isOpen = objects.length <= MAX_IN_ONE_LINE && objects.some(({ internal }) => internal?.isInOwnWords);
+  return folded(`${counted(objects.length, 'change')} without a finding`, lines, isOpen);
 }
 
 function section(object: Affected, isOpen: boolean): string {

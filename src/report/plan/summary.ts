@@ -6,7 +6,7 @@ import { momentsOf } from './rows';
 import { thousands } from '../../base/format';
 import { EXIT } from '../../manifest/exit-code';
 import type { Headline, ObjectPlan, Plan, SetPlan } from '../../plan/report';
-import { affectedBy, failsRun } from '../../plan/report';
+import { affectedBy, failsRun, isSerious } from '../../plan/report';
 import { counted, presentWidth, wrap } from '../format/layout';
 import type { Palette } from '../format/palette';
 import { exitColour } from '../format/text-options';
@@ -159,12 +159,12 @@ function unknownDataText(plan: Plan): string[] {
   return [`Not known: the effect on the data of ${all.slice(0, MOST_NAMES).join(', ')}${more}.`];
 }
 
+export const hasUnknownStart = ({ start, internal }: SetPlan | ObjectPlan): boolean =>
+  start === 'not known' && !internal?.isTested;
+
 /** Without workloads whose row says more. */
 function unknownStartText({ sets, objects }: Plan): string[] {
-  const rows = [...sets, ...objects].filter(
-    ({ start, consequences = [] }) =>
-      start === 'not known' && !consequences.some(({ fails, headline }) => fails || headline === 'WARNING'),
-  );
+  const rows = [...sets, ...objects].filter((row) => hasUnknownStart(row) && !row.consequences?.some(isSerious));
   const names = unique(rows.map(({ name }) => name));
   return names.length === 0 ? [] : [`Not known: whether the new pods of ${listed(names)} start.`];
 }

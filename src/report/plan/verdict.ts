@@ -10,12 +10,11 @@ import {
   failsRun,
   type Headline,
   HEADLINES,
+  isSerious,
   type Plan,
 } from '../../plan/report';
 import { counted } from '../format/layout';
-
-/** Whether a reviewer has to read it: it fails, would fail if it were not accepted, or is a warning. */
-export const isSerious = ({ fails, headline }: Consequence): boolean => fails || headline === 'WARNING';
+import { unique } from '../../manifest/grouped';
 
 const isOpenWarning = ({ headline, accepted }: Consequence): boolean =>
   headline === 'WARNING' && accepted === undefined;
@@ -47,15 +46,36 @@ const PREDICATES: { readonly [headline in Headline]?: string } = {
 
 const shortTitle = ({ kind, name }: Affected): string => titleOf({ kind, name });
 
+const MOST_LOSSES = 2;
+
+/** Such as `orders loses its backups`, for the warnings about lost protection. */
+function lossesText(affected: readonly Affected[]): string {
+  const all = affected.flatMap(({ name, consequences }) =>
+    consequences.flatMap((each) =>
+      isOpenWarning(each) && !each.fails && each.internal?.summary ? `${name} ${each.internal.summary}` : [],
+    ),
+  );
+  const losses = unique(all);
+  const more =
+    losses.length > MOST_LOSSES
+      ? [counted(losses.length - MOST_LOSSES, 'more loses protection', 'more lose protection')]
+      : [];
+  return [...losses.slice(0, MOST_LOSSES), ...more].join('; ');
+}
+
 export function verdictOf(plan: Plan): string {
   if (plan.exitCode === EXIT.unreadable) return 'Do not merge yet: a file cannot be read';
   const affected = worstFirst(affectedBy(plan));
   const [failing, ...alsoFailing] = affected.filter(({ consequences }) => consequences.some(failsRun));
+  const losses = lossesText(affected);
   if (failing !== undefined) {
     const more =
       alsoFailing.length === 0 ? '' : `, and ${counted(alsoFailing.length, 'more object fails', 'more objects fail')}`;
-    return `Do not merge yet: ${shortTitle(failing)} ${PREDICATES[worstOf(failing).headline] ?? 'breaks'}${more}`;
+    const { headline, internal } = worstOf(failing);
+    const predicate = internal?.summary ?? PREDICATES[headline] ?? 'breaks';
+    return `Do not merge yet: ${shortTitle(failing)} ${predicate}${more}${losses && `; ${losses}`}`;
   }
+  if (losses !== '') return `Check before you merge: ${losses}`;
   const warned = affected.filter((object) => isOpenWarning(worstOf(object)));
   if (warned.length === 1) return `Check before you merge: a warning for ${shortTitle(warned[0])}`;
   if (warned.length > 1) return `Check before you merge: warnings for ${counted(warned.length, 'object')}`;

@@ -136,7 +136,7 @@ export function readinessOf(set: ManifestObject<StatefulSet>, manifests: Manifes
   }
   const annotated = set.object.metadata.annotations?.[READINESS_ANNOTATION];
   const known = MODELS.find(([name]) => name === annotated);
-  const refined = known?.[1] === READY_PEERS ? refinedModel(set.object) : undefined;
+  const refined = known?.[1] === READY_PEERS ? refinedModel(set) : undefined;
   if (refined !== undefined) return { ...refined, peersByName: true, isRefined: true };
   if (known !== undefined) {
     return { model: known[1], text: `${known[0]} (from the annotation)`, peersByName: known[1] !== READY_SELF };

@@ -6,16 +6,19 @@ import { READY_MAJORITY, READY_PRIMARY, type ReadinessModel } from '../../cluste
 import { engineOf } from '../../images';
 import { versionOf } from '../../images/reference';
 import { compared } from '../../images/versions';
-import { ENGINE_ANNOTATION } from '../../manifest/annotations';
-import type { StatefulSet } from '../../manifest/objects';
+import type { ManifestObject, StatefulSet } from '../../manifest/objects';
+import { ownEngineOf } from '../database';
 
 /** From this release on, RabbitMQ keeps its metadata in Khepri: https://www.rabbitmq.com/docs/metadata-store */
 const KHEPRI = [4, 2];
 
-export function refinedModel({ metadata, spec }: StatefulSet): { model: ReadinessModel; text: string } | undefined {
+export function refinedModel(
+  manifest: ManifestObject<StatefulSet>,
+): { model: ReadinessModel; text: string } | undefined {
+  const { spec } = manifest.object;
   const [server] = spec.template.spec.containers;
   if (server === undefined || spec.podManagementPolicy !== 'Parallel') return undefined;
-  const engine = metadata.annotations?.[ENGINE_ANNOTATION];
+  const engine = ownEngineOf({ manifest });
   if (engine === 'postgresql' && engineOf(server)?.name === 'patroni') {
     return { model: READY_PRIMARY, text: 'primary (under Patroni, a standby needs a server with the latest writes)' };
   }

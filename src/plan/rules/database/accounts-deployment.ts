@@ -6,9 +6,10 @@ import { podSpec, WORKLOAD_KINDS } from '../../../manifest/workloads';
 import { valuesOf } from '../../../subject/names/configs';
 import { configReferences } from '../../../subject/names/references';
 import { findResult, resultsOfKinds } from '../../apply/neighbours';
-import { databaseFacts, type Edit, ownEngineOf } from '../../changes/own-database';
+import { databaseFacts, type Edit } from '../../changes/own-database';
 import type { Consequence, Detail } from '../../report';
 import { detail, listed, warning } from '../details';
+import { ownEngineOf } from '../../../subject/database';
 
 const KEEP = 'add accounts: {} to the database';
 

@@ -1,11 +1,12 @@
 /** `tlsSecretName` of a StatefulDatabase is added or removed. Its servers then encrypt all connections, or none. */
 import { addsServers, stepsWithoutMixing } from './own-members';
-import { databaseFacts, hasCertificate, switchesCertificates } from '../../changes/own-database';
+import { databaseFacts, switchesCertificates } from '../../changes/own-database';
 import { mixesRevisions } from '../../changes/set-change';
 import type { Consequence } from '../../report';
 import { detail } from '../details';
 import { ruleFor } from '../rule';
 import { lastingSettings } from '../servers/lasting-settings';
+import { hasCertificate } from '../../../subject/database';
 
 const UNTIL_THE_PRIMARY: Consequence = {
   rule: 'certificates',

@@ -1,32 +1,29 @@
 /** A change of PostgreSQL's continuous backups, or of the backups from which it starts. */
-import { UPGRADE_ANNOTATION } from '../../../manifest/annotations';
-import { type ContinuousBackups, continuousBackupsOf, continuousSourceOf } from '../../../manifest/continuous-backups';
-import type { JsonObject } from '../../../manifest/json';
-import { annotationOf } from '../../../manifest/metadata';
 import type { Consequence, Detail } from '../../report';
 import { detail, warning } from '../details';
 import { ruleFor } from '../rule';
+import { type ContinuousBackups, type Database, databaseOf } from '../../../subject/database';
 
 const RULE = 'continuous-backups';
 
 export const continuousBackups = ruleFor(['updated'], (change): Consequence | undefined => {
-  const [before, after] = [change.before, change.after].map(({ manifest }) => manifest.raw);
+  const [before, after] = [change.before, change.after].map((set) => databaseOf(set) ?? {});
   const accidents = [...lowerRetention(before, after), ...unusedSource(before, after)];
   const details = [...accidents, ...newHistory(before, after)];
   if (accidents.length > 0) return warning(RULE, details);
   return details.length > 0 ? { rule: RULE, headline: 'CHANGES', fails: false, details } : undefined;
 });
 
-function lowerRetention(oldSet: JsonObject, newSet: JsonObject): Detail[] {
-  const [before, after] = [oldSet, newSet].map(continuousBackupsOf);
+function lowerRetention(old: Partial<Database>, next: Partial<Database>): Detail[] {
+  const [before, after] = [old.continuousBackups, next.continuousBackups];
   if (before === undefined || before.place !== after?.place) return [];
   if (!(Number(after?.retention) < Number(before.retention ?? Infinity))) return [];
   return [detail('expires', `the next backup deletes those that the last ${after?.retention} days do not need`)];
 }
 
 /** Users may expect a time to rewind the running database. */
-function unusedSource(oldSet: JsonObject, newSet: JsonObject): Detail[] {
-  const [before, after] = [oldSet, newSet].map(continuousSourceOf);
+function unusedSource(old: Partial<Database>, next: Partial<Database>): Detail[] {
+  const [before, after] = [old.continuousSource, next.continuousSource];
   if (after === undefined || JSON.stringify(before) === JSON.stringify(after)) return [];
   return [
     detail('restore', 'initialData fills the database only if all of its volumes are empty'),
@@ -34,12 +31,12 @@ function unusedSource(oldSet: JsonObject, newSet: JsonObject): Detail[] {
   ];
 }
 
-function newHistory(oldSet: JsonObject, newSet: JsonObject): Detail[] {
-  const [before, after] = [oldSet, newSet].map(continuousBackupsOf);
+function newHistory(old: Partial<Database>, next: Partial<Database>): Detail[] {
+  const [before, after] = [old.continuousBackups, next.continuousBackups];
   if (after === undefined) return [];
   if (before === undefined) return [detail('backups', `after the rollout, a full backup goes to ${after.place}`)];
-  const [oldUpgrade, newUpgrade] = [oldSet, newSet].map((set) => annotationOf(set, UPGRADE_ANNOTATION));
-  const cause = newUpgrade !== undefined && newUpgrade !== oldUpgrade ? 'the upgrade' : changedOption(before, after);
+  const upgrades = next.upgradesFrom !== undefined && next.upgradesFrom !== old.upgradesFrom;
+  const cause = upgrades ? 'the upgrade' : changedOption(before, after);
   if (cause === undefined) return [];
   return [
     detail('backups', `${cause} begins a new history: later writes can be restored once its full backup has ended`),

@@ -7,9 +7,10 @@ import type { Manifests } from '../../../manifest/objects';
 import { settingsIn } from '../../../prove/rules/data-mounts';
 import type { Subject } from '../../../subject';
 import { serverPods } from '../../../subject/pod-groups';
-import { databaseFacts, type Edit, ownEngineOf } from '../../changes/own-database';
+import { databaseFacts, type Edit } from '../../changes/own-database';
 import type { Consequence, Detail } from '../../report';
 import { detail } from '../details';
+import { ownEngineOf } from '../../../subject/database';
 
 /** The version of a set without the annotation. */
 const [FIRST_VERSION] = VERSIONS;

@@ -1,10 +1,11 @@
 /** Edits of a StatefulDatabase that its start scripts refuse or ignore, because a cluster keeps its first layout. */
 import { podOf } from '../../../prove/rules/pods';
 import type { Subject } from '../../../subject';
-import { type Edit, ownEngineOf } from '../../changes/own-database';
+import { type Edit } from '../../changes/own-database';
 import type { Consequence } from '../../report';
 import { detail } from '../details';
 import { ruleFor } from '../rule';
+import { ownEngineOf } from '../../../subject/database';
 
 export const fixedLayout = ruleFor(['updated'], (change): Consequence | undefined => {
   // The layout of a stopped database is only on its volumes.

@@ -3,7 +3,7 @@ import { kindAndName, type WrittenObject } from '../../../manifest/objects';
 import { podSpec, WORKLOAD_KINDS } from '../../../manifest/workloads';
 import { valuesOf } from '../../../subject/names/configs';
 import { configReferences, isKeyRead } from '../../../subject/names/references';
-import type { Login } from '../../changes/declared-logins';
+import type { Login } from '../../../subject/database/accounts';
 import type { Edit } from '../../changes/own-database';
 import type { ClusterState } from '../../live';
 import type { Detail } from '../../report';

@@ -1,11 +1,9 @@
 /** The steps by which a StatefulDatabase goes to fewer servers than a majority of its members. */
 import { kubectl, kubectlIn } from '../../../advice/kubectl';
 import type { Step } from '../../../advice/step';
-import { LEAVING_ANNOTATION } from '../../../manifest/annotations';
-import { annotationOf } from '../../../manifest/metadata';
 import { podOf } from '../../../prove/rules/pods';
 import type { Subject } from '../../../subject';
-import { ownEngineOf } from '../../changes/own-database';
+import { databaseOf, ownEngineOf } from '../../../subject/database';
 
 const SHRINK_SCRIPT = '/pinned-scripts/shrink.sh';
 
@@ -13,12 +11,12 @@ const SHRINK_SCRIPT = '/pinned-scripts/shrink.sh';
 export function handsOver(set: Subject): boolean {
   const engine = ownEngineOf(set);
   if (engine !== 'valkey' && engine !== 'redis') return false;
-  return annotationOf(set.manifest.raw, LEAVING_ANNOTATION) !== undefined;
+  return databaseOf(set)?.leaving !== undefined;
 }
 
 /** The name of the container with the script that removes members. */
 function shrinkingContainer(set: Subject): string | undefined {
-  if (annotationOf(set.manifest.raw, LEAVING_ANNOTATION) === undefined) return undefined;
+  if (databaseOf(set)?.leaving === undefined) return undefined;
   const { containers = [] } = podOf(set);
   return containers.find(({ volumeMounts }) => volumeMounts?.some(({ mountPath }) => mountPath === SHRINK_SCRIPT))
     ?.name;

@@ -16,10 +16,11 @@ import { quota } from '../../../prove/rules/quota';
 import { scriptVariables } from '../../../prove/rules/script-variables';
 import { substitution } from '../../../prove/rules/substitution';
 import type { Subject } from '../../../subject';
-import { SERVERS, isDatabase, podGroups } from '../../../subject/pod-groups';
+import { SERVERS, podGroups } from '../../../subject/pod-groups';
 import { canBlockTraffic } from '../../../subject/traffic';
 import type { Consequence, Detail } from '../../report';
 import { breaks, detail, warning } from '../details';
+import { isDatabase } from '../../../subject/database';
 
 /** Pod Security is judged with each workload (needs.ts). */
 const POD_RULES = [quota, limitRange, openshiftUser, imageUser, helperNodes, imageMirror, meshInit, scriptVariables];

@@ -2,14 +2,16 @@
 import { describeFixedUsers } from './fixed-users';
 import { kindAndName } from '../../../manifest/objects';
 import { podSpec, WORKLOAD_KINDS } from '../../../manifest/workloads';
-import { helperPods, isDatabase } from '../../../subject/pod-groups';
+import { helperPods } from '../../../subject/pod-groups';
 import { configReferences } from '../../../subject/names/references';
-import { type Login, readLogins } from '../../changes/declared-logins';
+import { type Login, readLogins } from '../../../subject/database/accounts';
 import type { Edit } from '../../changes/own-database';
 import { afterPruning } from '../../changes/pod-change';
 import type { Consequence, Detail } from '../../report';
 import { detail, listed, warning } from '../details';
 import { ruleFor } from '../rule';
+import { isDatabase } from '../../../subject/database';
+import { changedProperties } from '../../changes/changed-properties';
 
 /** The workloads that read the Secret of a login before the change. Jobs have ended by then. */
 function clientsOf({ secret }: Login, { namespace, surroundings }: Edit): string[] {
@@ -61,4 +63,15 @@ export const rotations = ruleFor(['updated', 'unchanged'], (change): Consequence
   if (reverts.length === 0) return undefined;
   const hasPooler = helperPods(change.before, change.surroundings.before).some(({ role }) => role === 'pooler');
   return hasPooler ? warning('rotation', reverts) : undefined;
+});
+
+export const newPasswords = ruleFor(['updated', 'unchanged'], (change): Consequence | undefined => {
+  if (changedProperties(change).length === 0) return undefined;
+  const remaining = readLogins(change.after, change.surroundings.after);
+  const details = readLogins(change.before, change.surroundings.before).flatMap(({ user, role, isCurrent }) => {
+    const next = remaining.find((login) => login.role === role && login.isCurrent);
+    if (!isCurrent || !remaining.some((login) => login.user === user && login !== next)) return [];
+    return detail('login', `${next!.user} gets a new password, and ${user} keeps working with the old one`);
+  });
+  return details.length === 0 ? undefined : { rule: 'rotation', headline: 'CHANGES', fails: false, details };
 });

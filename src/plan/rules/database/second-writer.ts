@@ -3,12 +3,12 @@ import type { Diagnostic } from '../../../manifest/diagnostic';
 import { backupPath, findSecondWriter, uploadOf } from '../../../prove/rules/backup-path';
 import { type Upload, uploadsIn } from '../../../prove/rules/uploads';
 import { acceptedBy } from '../../../prove/verdict/accept';
-import { isDatabase } from '../../../subject/pod-groups';
 import { afterPruning } from '../../changes/pod-change';
 import type { Surroundings } from '../../changes/surroundings';
 import type { Consequence } from '../../report';
 import { detail, warning } from '../details';
 import { ruleFor } from '../rule';
+import { isDatabase } from '../../../subject/database';
 
 /** Whether the database had this finding, or a worse one, before the change. */
 function wasShared(own: Upload, { severity }: Diagnostic, { before, otherUnits }: Surroundings): boolean {

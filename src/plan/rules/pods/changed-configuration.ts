@@ -1,7 +1,7 @@
 import type { Step } from '../../../advice/step';
-import { APPLIED_LIVE_ANNOTATION, CURRENT_MIGRATION_KEY, ENGINE_ANNOTATION } from '../../../manifest/annotations';
+import { APPLIED_LIVE_ANNOTATION, CURRENT_MIGRATION_KEY } from '../../../manifest/annotations';
 import type { PodSpec, StringMap } from '../../../manifest/api/types';
-import { kindAndName } from '../../../manifest/objects';
+import { kindAndName, type WrittenObject } from '../../../manifest/objects';
 import { changedKeys, keysOf } from '../../../subject/names/configs';
 import { findResult } from '../../apply/neighbours';
 import { configReferences, isKeyRead } from '../../../subject/names/references';
@@ -21,6 +21,12 @@ export interface Readers {
   readonly restart: readonly Step[];
   /** The annotations of the workload. */
   readonly annotations: StringMap;
+  /** Only for the servers of a StatefulDatabase. */
+  readonly engine?: string;
+  /** Whether the change of an object follows from a changed property, which the row names instead. */
+  readonly isExplained?: (config: WrittenObject) => boolean;
+  /** Whether another rule says what that property does: the pods roll or scale, or the set is refused. */
+  readonly hasOtherEffect?: boolean;
 }
 
 /** stakater/Reloader restarts a workload with such an annotation when its configuration changes. */
@@ -35,10 +41,17 @@ export function changedConfiguration(readers: Readers, surroundings: Surrounding
   const untilRestart = changed.some(({ isStale }) => isStale)
     ? 'running pods keep the old values until they restart'
     : 'files follow in running pods within a minute or so, if the program reads them again';
-  const details = [detail('config', `${listed(changed.map(({ title }) => title))}: ${automatic ?? untilRestart}`)];
+  const titles = changed.filter(({ object }) => !readers.isExplained?.(object)).map(({ title }) => title);
+  if (titles.length === 0 && automatic !== undefined && readers.hasOtherEffect) return undefined;
+  const effect = automatic ?? untilRestart;
+  const details = [
+    titles.length === 0
+      ? detail('effect', isLive ? `${effect}, without a restart` : effect)
+      : detail('config', `${listed(titles)}: ${effect}`),
+  ];
   if (automatic === undefined && readers.restart.length > 0) details.push(recipe('to apply', readers.restart));
   const consequence: Consequence = { rule: 'configuration', headline: 'CHANGES', fails: false, details };
-  if (isLive && ENGINE_ANNOTATION in readers.annotations) return { ...consequence, internal: { isKnown: true } };
+  if (isLive && readers.engine !== undefined) return { ...consequence, internal: { isKnown: true } };
   return consequence;
 }
 
@@ -54,6 +67,7 @@ const FOR_NEW_SERVERS = new Map<string | undefined, RegExp>([
 ]);
 
 interface ChangedConfig {
+  readonly object: WrittenObject;
   /** Such as `max_connections of ConfigMap db`. */
   readonly title: string;
   /** Running pods keep the old values. */
@@ -63,12 +77,12 @@ interface ChangedConfig {
 }
 
 function findChangedConfigs(
-  { namespace, pod, annotations }: Readers,
+  { namespace, pod, annotations, engine }: Readers,
   { results, pruned }: Surroundings,
 ): ChangedConfig[] {
   const references = configReferences(pod);
   const live = annotations[APPLIED_LIVE_ANNOTATION]?.split(',') ?? [];
-  const forNewServers = FOR_NEW_SERVERS.get(annotations[ENGINE_ANNOTATION]);
+  const forNewServers = FOR_NEW_SERVERS.get(engine);
   const configs = references.flatMap(({ kind, name }) => findResult(results, kind, namespace, name) ?? []);
   const changed: ChangedConfig[] = [];
   for (const config of new Set(configs)) {
@@ -85,12 +99,13 @@ function findChangedConfigs(
     const variables = reads.filter((reference) => reference.as === 'variables');
     const isStale = keys.some((key) => isKeyRead(key, variables));
     // ClickHouse reloads the file with its replicas.
-    const isReloaded = annotations[ENGINE_ANNOTATION] === 'clickhouse' && keys.every((key) => /-\d+\.xml$/.test(key));
+    const isReloaded = engine === 'clickhouse' && keys.every((key) => /-\d+\.xml$/.test(key));
     const isLive =
       isReloaded ||
       (!isStale && live.includes(before.name)) ||
       keys.every((key) => live.includes(`${before.name}/${key}`));
     changed.push({
+      object: before,
       title: `${listed(keys)} of ${kindAndName(before)}${isDropped ? ', which is pruned' : ''}`,
       isStale,
       isLive,

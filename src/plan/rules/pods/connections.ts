@@ -1,8 +1,6 @@
 /** Reports each broken connection on one object of the unit. */
-import { ENGINE_ANNOTATION } from '../../../manifest/annotations';
 import type { Sentence } from '../../../manifest/diagnostic';
 import { groupedBy } from '../../../manifest/grouped';
-import { annotationOf } from '../../../manifest/metadata';
 import { kindAndName } from '../../../manifest/objects';
 import { perObject } from '../../../manifest/per-object';
 import { isOwn } from '../../../manifest/registered';
@@ -15,6 +13,7 @@ import { type BrokenConnection, findBrokenConnections } from '../../references/c
 import type { Consequence } from '../../report';
 import { breaks, detail, warning } from '../details';
 import type { Rule } from '../rule';
+import { readDatabase } from '../../../subject/database';
 
 /** The set with the pods that the connection leads to, or the StatefulDatabase of its pooler. */
 function setBehind({ servers: [server] }: BrokenConnection, { results }: Surroundings): Applied | undefined {
@@ -61,7 +60,7 @@ export const brokenConnections: Rule = ({ applied, surroundings }) => {
 
 function adviceFor(broken: BrokenConnection, surroundings: Surroundings): Sentence {
   const { client, block, servers, fault } = broken;
-  const isOwnDatabase = annotationOf(setBehind(broken, surroundings)?.after?.raw, ENGINE_ANNOTATION) !== undefined;
+  const isOwnDatabase = readDatabase(setBehind(broken, surroundings)?.after?.raw ?? {}) !== undefined;
   if (client && block && isOwnDatabase) return adviseClient(readTemplate(client), block, servers[0]);
   const refused = servers.find(
     ({ written: { kind, namespace, name } }) =>

@@ -1,10 +1,9 @@
 /** The rules about what the pods of any workload depend on: configuration, their Namespace, and earlier sync waves. */
-import { ENGINE_ANNOTATION } from '../../../manifest/annotations';
 import { changedConfiguration, type Readers } from './changed-configuration';
 import { refusedByNamespace } from './namespace-policy';
 import { kubectl } from '../../../advice/kubectl';
 import { typed } from '../../../manifest/api/typed';
-import { annotationOf, annotationsOf } from '../../../manifest/metadata';
+import { annotationsOf } from '../../../manifest/metadata';
 import { perObject } from '../../../manifest/per-object';
 import { declaredReplicas, isWorkload, podSpec, podTemplate } from '../../../manifest/workloads';
 import type { Subject } from '../../../subject';
@@ -19,6 +18,9 @@ import { restartsOf } from './workload-rollout';
 import { command, restart } from '../../recipes/steps';
 import { isRollout } from '../../controller/run';
 import type { AbsentSet, SetChange } from '../../changes/set-change';
+import { ownEngineOf, readDatabase } from '../../../subject/database';
+import { changedProperties } from '../../changes/changed-properties';
+import { isPartOf } from '../../../subject/database/parts';
 
 /** If something is missing, a restart is no remedy for other changes. */
 export const configuration: Rule = (change) => {
@@ -34,7 +36,7 @@ export const newNeeds: Rule = (change) => {
   if (!['configured', 'created'].includes(change.applied.outcome) || !isWorkload(latestOf(change.applied)))
     return undefined;
   // A StatefulDatabase generates Secrets, and names those of its user.
-  if (annotationOf(latestOf(change.applied).raw, ENGINE_ANNOTATION) !== undefined) return undefined;
+  if (readDatabase(latestOf(change.applied).raw) !== undefined) return undefined;
   if (databaseName(readTemplate(latestOf(change.applied))) !== '') return undefined;
   const templates = templatesOf(change);
   return templates && unknownObjects(templates, change.surroundings);
@@ -99,6 +101,9 @@ function setReaders(change: SetChange): Readers | undefined {
     rolls: isRollout(after, run),
     restart: restart(after),
     annotations: annotationsOf(manifest.raw),
+    engine: ownEngineOf(change),
+    isExplained: (config) => changedProperties(change).length > 0 && isPartOf(manifest, config),
+    hasOtherEffect: change.kind === 'refused' || run.created.length + run.deleted.length > 0,
   };
 }
 

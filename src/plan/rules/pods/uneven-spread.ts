@@ -7,6 +7,7 @@ import { selects } from '../../../manifest/selector';
 import { podLabels, podOf } from '../../../prove/rules/pods';
 import { detail, warning } from '../details';
 import { EXISTING, ruleFor } from '../rule';
+import { inConstructWords } from '../../../subject/database/advice';
 
 const USUAL_ZONES = 3;
 
@@ -28,7 +29,10 @@ export const unevenSpread = ruleFor(EXISTING, ({ before, after }) => {
       ),
       detail(
         'first',
-        `check where the ${after.replicas} pods that stay run, or write whenUnsatisfiable: ScheduleAnyway`,
+        inConstructWords(
+          after,
+          `check where the ${after.replicas} pods that stay run, or write whenUnsatisfiable: ScheduleAnyway`,
+        ),
       ),
     ]);
   }

@@ -8,12 +8,13 @@ import { lastUpgradeEnd, removedSettings, upgradeProblem, type UpgradeProblem } 
 import type { Container } from '../../../manifest/api/types';
 import { type ContainerPair, keepsData, pairedContainers } from '../../changes/containers';
 import { hasFailover } from '../../changes/failover';
-import { type Edit, ownEngineOf, upgradesDataOf } from '../../changes/own-database';
+import { type Edit, upgradesDataOf } from '../../changes/own-database';
 import type { ServerChange } from '../../changes/server-change';
 import { recipe } from '../../recipes/steps';
 import type { Consequence, Detail } from '../../report';
 import { detail, warning } from '../details';
 import { serverRule } from '../rule';
+import { ownEngineOf } from '../../../subject/database';
 
 /** The new version of a server cannot use the data that the old one wrote, or only after a last step there. */
 export const engineUpgrade = serverRule(['updated'], (change) => {

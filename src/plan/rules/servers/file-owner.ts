@@ -10,6 +10,7 @@ import type { Pods } from '../../../subject/pods';
 import type { ServerChange } from '../../changes/server-change';
 import type { Detail } from '../../report';
 import { detail } from '../details';
+import { inConstructWords } from '../../../subject/database/advice';
 
 export const fileOwner = serverRule(['updated'], (change) => {
   // OpenShift chooses the user and the group of a pod.
@@ -42,7 +43,13 @@ function otherUser({ before, after }: ServerChange, from: Store, to: Store): Det
       `${to.engine.name} does not start: user ${user} does not own the files in ${path},` +
         ` which user ${owner} wrote`,
     ),
-    detail('instead', `write runAsUser: ${owner}, or run chown -R ${user} ${path} as root in an init container`),
+    detail(
+      'instead',
+      inConstructWords(
+        after,
+        `write runAsUser: ${owner}, or run chown -R ${user} ${path} as root in an init container`,
+      ),
+    ),
   ];
 }
 

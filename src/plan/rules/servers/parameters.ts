@@ -6,12 +6,15 @@ import { switchesCertificates } from '../../changes/own-database';
 import type { Consequence, Detail } from '../../report';
 import { detail } from '../details';
 import { serverRule } from '../rule';
+import { changedProperties } from '../../changes/changed-properties';
 
 const OF_CERTIFICATES = /ssl|^(hba_file|primary_conninfo|require_secure_transport|wsrep_provider_options)$/;
 
 export const changedParameters = serverRule(['updated', 'unchanged'], (change): Consequence | undefined => {
-  // The rule `certificates` says more than the names of its settings do.
-  const isReported = (name: string): boolean => switchesCertificates(change) && OF_CERTIFICATES.test(name);
+  const changesBackups = (change.set ? changedProperties(change.set) : []).some(({ name }) => name === 'backups');
+  // The rules about certificates and backups say more than the names of their settings do.
+  const isReported = (name: string): boolean =>
+    (switchesCertificates(change) && OF_CERTIFICATES.test(name)) || (changesBackups && name.startsWith('archive_'));
   const earlier = givenParameters(change.before, change.surroundings.before);
   const details = givenParameters(change.after, change.surroundings.after).flatMap((after) => {
     const before = earlier.find(({ container }) => container.name === after.container.name);

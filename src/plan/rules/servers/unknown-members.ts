@@ -1,10 +1,10 @@
 /** A scale-down of a program of which no fact says how its members leave. */
 import { engineIn } from './members';
 import { podText } from '../../../prove/rules/pod-text';
-import { isDatabase } from '../../../subject/pod-groups';
 import type { UpdatedSet } from '../../changes/set-change';
 import { detail, warning } from '../details';
 import { EXISTING, ruleFor } from '../rule';
+import { isDatabase } from '../../../subject/database';
 
 /** Where members are known to vote, the rule `members` has the answer. */
 export function mayRemoveMembers({

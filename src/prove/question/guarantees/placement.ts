@@ -3,11 +3,11 @@ import { immediateClass, waitForConsumerAdvice } from '../../../environment/plac
 import { untolerated } from '../../../environment/placement/tolerations';
 import { podSpec } from '../../../manifest/workloads';
 import type { Subject } from '../../../subject';
-import { isDatabase } from '../../../subject/pod-groups';
 import { taintedNode, writeInDatabase } from '../../rules/database-advice';
 import { UNSCHEDULABLE } from '../../search/causes';
 import type { Obstacle } from '../../timeline/obstacle';
 import type { Filter } from '../../timeline/scheduling-texts';
+import { isDatabase } from '../../../subject/database';
 
 const POD = ['spec', 'template', 'spec'];
 

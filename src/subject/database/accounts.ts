@@ -1,8 +1,8 @@
-/** The logins that a StatefulDatabase declares. */
+/** The databases, roles and logins that a StatefulDatabase declares. */
 import type { Manifests } from '../../manifest/objects';
-import type { Subject } from '../../subject';
-import { configNamed, valuesOf } from '../../subject/names/configs';
-import { configReferences } from '../../subject/names/references';
+import type { Pods } from '../pods';
+import { configNamed, valuesOf } from '../names/configs';
+import { configReferences } from '../names/references';
 
 export interface Login {
   readonly user: string;
@@ -16,7 +16,11 @@ export interface Login {
 }
 
 /** The rows of a file that constructs/accounts/declarations.ts writes. */
-function readRows(set: Subject, manifests: Manifests, file: 'declared' | 'sources' | 'connection-secrets'): string[][] {
+export function readRows(
+  set: Pods,
+  manifests: Manifests,
+  file: 'declared' | 'sources' | 'connection-secrets',
+): string[][] {
   for (const { kind, name } of configReferences(set.manifest.object.spec.template.spec)) {
     const config = configNamed(manifests, set.namespace, kind, name);
     const values = config && valuesOf(config);
@@ -25,7 +29,7 @@ function readRows(set: Subject, manifests: Manifests, file: 'declared' | 'source
   return [];
 }
 
-export function readLogins(set: Subject, manifests: Manifests): Login[] {
+export function readLogins(set: Pods, manifests: Manifests): Login[] {
   const secrets = new Map(readRows(set, manifests, 'sources').map(([key, secret]) => [key, secret]));
   const rows = readRows(set, manifests, 'declared').filter((row) => row[0] === 'login' && row.length > 3);
   const connections = readRows(set, manifests, 'connection-secrets');
