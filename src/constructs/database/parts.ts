@@ -21,6 +21,7 @@ import { createTasks } from '../tasks/database-tasks';
 import { checkEmptyStart, FoundingRecord } from '../tasks/founding-record';
 import { requireWhole } from '../validation/require';
 import { clientService, metricsService } from '../workload/services';
+import { warnOfUnmetNeeds } from './unmet-needs';
 
 export interface DatabaseParts {
   readonly servers: Servers;
@@ -76,6 +77,7 @@ export function createParts(scope: Construct, props: StatefulDatabaseProps, opti
   const ownChildren = (): IConstruct[] => scope.node.children.filter((child) => !otherChildren.includes(child));
   addLabels(ownChildren(), props.labels ?? {});
   accounts.start(request);
+  warnOfUnmetNeeds(servers, accounts);
   return { servers, accounts, connections, children: ownChildren() };
 }
 

@@ -3,7 +3,7 @@ import { MONGODB_PROFILE } from './profile';
 import { cacheSize, oplogSize } from './sizes';
 import { LEAVING_ANNOTATION } from '../../../manifest/annotations';
 import * as kplus from '../../kplus';
-import { AccountSupport, ApplicationDatabase, Naming } from '../../model/contract/account-support';
+import { AccountSupport, ApplicationDatabase, Naming, UnmetNeed } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
 import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
 import { Access } from '../../model/options/accounts-options';
@@ -20,6 +20,7 @@ import { values } from '../../workload/container-parts';
 import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';
+import { needsCertificate } from '../../toolkit/server/needs';
 
 const IMAGE = officialImage('mongo');
 const PORT = clientPorts('mongo').client;
@@ -168,6 +169,13 @@ export class Mongodb extends SharedEngine {
     server.mount(SETTINGS, settings, { readOnly: true });
     server.mount(ACCOUNTS, accountsVolume(workload, request, ['password'], ['replicas']), { readOnly: true });
     workload.metadata.addAnnotation(LEAVING_ANNOTATION, 'minority');
+  }
+
+  /** @internal */
+  public _unmetNeeds(request: DatabaseRequest): UnmetNeed[] {
+    const { configuration = {} } = this.options;
+    const lacksFile = /TLS/.test(configuration['net.tls.mode']) && !('net.tls.certificateKeyFile' in configuration);
+    return lacksFile ? needsCertificate(request, 'net.tls.mode') : [];
   }
 
   /** @internal */

@@ -7,7 +7,7 @@ import { VALKEY_PROFILE } from './profile';
 import { addProxy, PROXY_PORT } from './proxy';
 import { isOn } from '../../../defaults/features';
 import * as kplus from '../../kplus';
-import { AccountSupport, ApplicationDatabase } from '../../model/contract/account-support';
+import { AccountSupport, ApplicationDatabase, UnmetNeed } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
 import { EngineProfile } from '../../model/contract/engine-profile';
 import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
@@ -25,6 +25,7 @@ import { values } from '../../workload/container-parts';
 import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';
+import { needsCertificate, needsStandbys } from '../../toolkit/server/needs';
 
 const METRICS_PORT = 9121;
 
@@ -209,6 +210,16 @@ export class Valkey extends SharedEngine {
     const lines = [...Object.entries(configuration).map((entry) => entry.join(' ')), ...configurationLines];
     const has = (pattern: RegExp): boolean => lines.some((line) => pattern.test(line));
     return has(/^maxmemory-policy +allkeys-/) || (has(/^appendonly +no/) && has(/^save[ "']*$/));
+  }
+
+  /** @internal */
+  public _unmetNeeds(request: DatabaseRequest): UnmetNeed[] {
+    const { configuration = {} } = this.options;
+    const lacksFile = Number(configuration['tls-port']) > 0 && !('tls-cert-file' in configuration);
+    return [
+      ...(lacksFile ? needsCertificate(request, 'tls-port') : []),
+      ...needsStandbys(request, 'min-replicas-to-write', Number(configuration['min-replicas-to-write'])),
+    ];
   }
 
   /** @internal */

@@ -1,5 +1,5 @@
 import { DatabaseTask } from './request-and-tasks';
-import { Access } from '../options/accounts-options';
+import { Access, RoleAttribute } from '../options/accounts-options';
 
 /**
  * The facts of an engine whose servers apply declared databases and roles while they run. Such an engine mounts
@@ -22,6 +22,15 @@ export interface AccountSupport {
   /** Runs `check_logins` of toolkit/logins/check-logins.sh. It gets no password of the administrator. */
   readonly check: Pick<DatabaseTask, 'command' | 'environment' | 'image' | 'mounts'>;
 }
+
+/** The extensions of all databases, and the attributes of all roles. */
+export interface Declared {
+  readonly extensions: readonly string[];
+  readonly attributes: readonly RoleAttribute[];
+}
+
+/** The parts of a warning about an option that needs another one. */
+export type UnmetNeed = readonly [wrong: string, why: string, instead: string];
 
 /** A database for an application, and the role that the application logs in with. */
 export interface ApplicationDatabase {

@@ -1,5 +1,5 @@
 import { Duration, Size } from 'cdk8s';
-import { AccountSupport, type ApplicationDatabase } from './account-support';
+import { AccountSupport, type ApplicationDatabase, Declared, UnmetNeed } from './account-support';
 import { DatabaseRequest, DatabaseTask, MaintenanceTask } from './request-and-tasks';
 import { ArchiveSupport, type TaskPlan } from './task-plan';
 import * as kplus from '../../kplus';
@@ -257,6 +257,11 @@ export abstract class DatabaseEngine {
    * @internal
    */
   public _stepsToAccounts(_request: DatabaseRequest): string[] {
+    return [];
+  }
+
+  /** @internal */
+  public _unmetNeeds(_request: DatabaseRequest, _declared: Declared): UnmetNeed[] {
     return [];
   }
 

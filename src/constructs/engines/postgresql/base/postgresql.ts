@@ -2,7 +2,7 @@ import { Duration, Size } from 'cdk8s';
 import { POSTGRESQL_PROFILE } from './profile';
 import { LOCAL_SUPERUSER_ANNOTATION } from '../../../../manifest/annotations';
 import * as kplus from '../../../kplus';
-import { AccountSupport } from '../../../model/contract/account-support';
+import { AccountSupport, Declared, UnmetNeed } from '../../../model/contract/account-support';
 import { Client, ClientSettings } from '../../../model/contract/client';
 import { DatabaseRequest, DatabaseTask } from '../../../model/contract/request-and-tasks';
 import { ArchiveSupport } from '../../../model/contract/task-plan';
@@ -40,6 +40,7 @@ import {
 } from '../parameters';
 import { ARCHIVE, CERTIFICATES, CONFIGURATION, MEMORY, PASSFILE, PORT, SLOT_LIMIT_FILE, SOCKET } from '../paths';
 import { CREDENTIAL_KEYS, credentialsOf, task } from '../task';
+import { unmetNeeds } from '../needs';
 
 const METRICS_PORT = 9187;
 
@@ -228,6 +229,11 @@ export abstract class Postgresql extends SharedEngine {
 
   public clientSettings(_workload: StatefulWorkload, request: DatabaseRequest, client: Client): ClientSettings {
     return postgresqlSettings(request, client);
+  }
+
+  /** @internal */
+  public _unmetNeeds(request: DatabaseRequest, declared: Declared): UnmetNeed[] {
+    return unmetNeeds(this.options, request, declared);
   }
 
   /** @internal */

@@ -1,0 +1,25 @@
+import * as cdk8s from 'cdk8s';
+import * as library from '../../src';
+import * as kplus from '../../src/constructs/kplus';
+import { snippet } from '../docs/manual';
+
+/** The manual's database for production, with an application. */
+export const PRODUCTION = `${snippet('how-to/run-a-database', 'const bucket')}
+const shop = orders.addDatabase('shop');
+const containers = [{ image: 'shop/api:1.0.0', securityContext: { user: 1000 } }];
+const api = new Deployment(chart, 'api', { metadata: { name: 'api' }, containers });
+shop.connect(api);
+`;
+
+/** Runs JavaScript that has `chart`, and the names of the library and its peers. */
+export function run(program: string): { objects: any[]; warnings: string[] } {
+  const { mock } = jest.spyOn(process, 'emitWarning').mockImplementation().mockClear();
+  const chart = new cdk8s.Chart(new cdk8s.App(), 'shop', { namespace: 'shop' });
+  new Function('names', `with (names) { ${program} }`)({ ...cdk8s, ...kplus, ...library, chart });
+  return { objects: chart.toJson(), warnings: mock.calls.map(([text]) => String(text)) };
+}
+
+export const asText = (objects: readonly object[]): string =>
+  objects.map((each) => JSON.stringify(each)).join('\n---\n');
+
+export const manifestsOf = (program: string): string => asText(run(program).objects);
