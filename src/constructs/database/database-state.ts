@@ -5,10 +5,12 @@ import { isOn } from '../../defaults/features';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { watchChildren } from '../render/overrides';
 import { refuse } from '../validation/refuse';
+import { annotateProperties, Calls } from './properties/annotate';
 
 /** The parts of a StatefulDatabase, which can be created anew until the program uses one. */
 export class DatabaseState {
   public readonly options: PartsOptions;
+  public readonly calls: Calls = new Map();
   public parts: DatabaseParts;
   /** Whether the program may hold or have changed one of the parts. */
   private isInUse = false;
@@ -16,12 +18,13 @@ export class DatabaseState {
   constructor(
     private readonly scope: Construct,
     id: string,
-    props: StatefulDatabaseProps,
+    private readonly props: StatefulDatabaseProps,
     certificateNames: string[],
   ) {
     const isClosedByDefault = props.clients === undefined && isOn(props, 'closedNetwork');
     this.options = { name: props.name ?? id.toLowerCase(), certificateNames, isClosedByDefault };
     this.parts = createParts(scope, completeProps(scope, props), this.options);
+    annotateProperties(this.parts.servers, props, this.calls);
     watchChildren(scope, () => (this.isInUse = true));
   }
 
@@ -44,6 +47,7 @@ export class DatabaseState {
     for (const { node } of children) this.scope.node.tryRemoveChild(node.id);
     this.parts = createParts(this.scope, { ...servers.props, ...property }, this.options);
     this.parts.servers.trustBundle = servers.trustBundle;
+    annotateProperties(this.parts.servers, this.props, this.calls);
     // Creating the parts has looked at them.
     this.isInUse = false;
   }

@@ -97,6 +97,7 @@ export class StatefulDatabase extends Construct {
    * @throws if the engine is not PostgreSQL
    */
   public addPooler(options: PoolerOptions = {}): ApiObject {
+    this.statefulDatabaseState.calls.set('addPooler', options);
     return this.statefulDatabaseState.use().connections.addPooler(options);
   }
 
@@ -112,6 +113,7 @@ export class StatefulDatabase extends Construct {
    * @throws if the call comes too late
    */
   public addCertificate(options?: CertificateOptions): ApiObject {
+    this.statefulDatabaseState.calls.set('addCertificate', options ?? {});
     const { props, workload } = this.statefulDatabaseState.parts.servers;
     if (props.tlsSecretName === undefined) {
       const tlsSecretName = `${workload.name}-certificate`;
@@ -131,6 +133,7 @@ export class StatefulDatabase extends Construct {
    * @throws if the call comes too late, or if `metrics` is false
    */
   public addMonitor(options: PrometheusOptions = {}): ApiObject {
+    this.statefulDatabaseState.calls.set('addMonitor', options);
     if (this.statefulDatabaseState.parts.servers.props.metrics === undefined)
       this.statefulDatabaseState.turnOn('addMonitor', { metrics: true }, 'metrics: true');
     return createServiceMonitor(this.statefulDatabaseState.parts.servers, options);
@@ -144,6 +147,7 @@ export class StatefulDatabase extends Construct {
    * @returns the PrometheusRule, for JSON patches
    */
   public addAlerts(options: PrometheusOptions = {}): ApiObject {
+    this.statefulDatabaseState.calls.set('addAlerts', options);
     return createPrometheusRule(() => this.statefulDatabaseState.parts.servers, options);
   }
 
@@ -167,6 +171,7 @@ export class StatefulDatabase extends Construct {
    * @throws if the name is not valid, or if the engine has no Service as in `like`
    */
   public addService(name: string, options: NamedServiceOptions): ApiObject {
+    this.statefulDatabaseState.calls.set(`addService.${name}`, options);
     requireName(this, 'the name of a Service', name, dns1035Label);
     if (this.statefulDatabaseState.options.isClosedByDefault) checkServiceType(this, options.type);
     const like = options.like === undefined ? undefined : this.serviceOfEngine(options.like);

@@ -21,6 +21,7 @@ import { Search, SearchOptions } from './search/search';
 import { Valkey, ValkeyOptions } from './valkey/valkey';
 import { Zookeeper, ZookeeperOptions } from './zookeeper/zookeeper';
 import { DatabaseEngine } from '../model/contract/database-engine';
+import { madeBy } from '../validation/factory-call';
 
 /** The database engines that come with this library, and `custom` for any other server. */
 export class Engine {
@@ -44,7 +45,7 @@ export class Engine {
   public static postgresql(options: PostgresqlOptions): DatabaseEngine {
     const engine = createPostgresql(options);
     if (!options.failover && !options.standalone) engine._withFailover = createPostgresql({ ...options, failover: {} });
-    return engine;
+    return madeBy('postgresql', options, engine);
   }
 
   /**
@@ -62,7 +63,7 @@ export class Engine {
    * @throws if the number of servers is even, or if the version is older than 7.2
    */
   public static valkey(options: ValkeyOptions): DatabaseEngine {
-    return new Valkey(options);
+    return madeBy('valkey', options, new Valkey(options));
   }
 
   /**
@@ -71,7 +72,7 @@ export class Engine {
    * @throws if there are Sentinels and the number of servers is even, or if the version is older than 6.2
    */
   public static redis(options: ValkeyOptions): DatabaseEngine {
-    return new Valkey(options, 'redis');
+    return madeBy('redis', options, new Valkey(options, 'redis'));
   }
 
   /**
@@ -86,7 +87,7 @@ export class Engine {
    * @throws if the number of servers is even, or if a setting contains white space
    */
   public static zookeeper(options: ZookeeperOptions = {}): DatabaseEngine {
-    return new Zookeeper(options);
+    return madeBy('zookeeper', options, new Zookeeper(options));
   }
 
   /**
@@ -100,7 +101,7 @@ export class Engine {
    * @throws if the number of servers is even, or if the version is older than 3.6
    */
   public static etcd(options: EtcdOptions): DatabaseEngine {
-    return new Etcd(options);
+    return madeBy('etcd', options, new Etcd(options));
   }
 
   /**
@@ -118,7 +119,7 @@ export class Engine {
    * @throws if the version is older than 4.0, or if there is a password and no certificate
    */
   public static kafka(options: KafkaOptions): DatabaseEngine {
-    return new Kafka(options);
+    return madeBy('kafka', options, new Kafka(options));
   }
 
   /**
@@ -134,7 +135,7 @@ export class Engine {
    * @throws if the number of servers is even, or if the version is older than 2.11
    */
   public static nats(options: NatsOptions): DatabaseEngine {
-    return new Nats(options);
+    return madeBy('nats', options, new Nats(options));
   }
 
   /**
@@ -148,7 +149,7 @@ export class Engine {
    * @throws if the number of servers is even, or if the version is older than 4.0
    */
   public static rabbitmq(options: RabbitmqOptions): DatabaseEngine {
-    return new Rabbitmq(options);
+    return madeBy('rabbitmq', options, new Rabbitmq(options));
   }
 
   /**
@@ -162,7 +163,11 @@ export class Engine {
    * @throws if the number of servers is even, or if the version is older than 10.11
    */
   public static mariadb(options: MariadbOptions): DatabaseEngine {
-    return options.asynchronous ? new AsynchronousMysql('mariadb', options) : new Mariadb(options);
+    return madeBy(
+      'mariadb',
+      options,
+      options.asynchronous ? new AsynchronousMysql('mariadb', options) : new Mariadb(options),
+    );
   }
 
   /**
@@ -175,7 +180,7 @@ export class Engine {
    * @throws if the number of servers is even or above 7, or if the version is older than 7.0
    */
   public static mongodb(options: MongodbOptions): DatabaseEngine {
-    return new Mongodb(options);
+    return madeBy('mongodb', options, new Mongodb(options));
   }
 
   /**
@@ -193,7 +198,7 @@ export class Engine {
    * @throws if the version is older than 25.3
    */
   public static clickhouse(options: ClickhouseOptions): DatabaseEngine {
-    return new Clickhouse(options);
+    return madeBy('clickhouse', options, new Clickhouse(options));
   }
 
   /**
@@ -208,7 +213,11 @@ export class Engine {
    * less than 1 GiB
    */
   public static mysql(options: MysqlOptions): DatabaseEngine {
-    return options.asynchronous ? new AsynchronousMysql('mysql', options) : new Mysql(options);
+    return madeBy(
+      'mysql',
+      options,
+      options.asynchronous ? new AsynchronousMysql('mysql', options) : new Mysql(options),
+    );
   }
 
   /**
@@ -225,7 +234,7 @@ export class Engine {
    * @throws if the version is older than 4.1
    */
   public static cassandra(options: CassandraOptions): DatabaseEngine {
-    return new Cassandra(options);
+    return madeBy('cassandra', options, new Cassandra(options));
   }
 
   /**
@@ -239,7 +248,7 @@ export class Engine {
    * @throws if the version is older than 2.12
    */
   public static opensearch(options: SearchOptions): DatabaseEngine {
-    return new Search(OPENSEARCH, options);
+    return madeBy('opensearch', options, new Search(OPENSEARCH, options));
   }
 
   /**
@@ -252,7 +261,7 @@ export class Engine {
    * @throws if the version is older than 8.0
    */
   public static elasticsearch(options: SearchOptions): DatabaseEngine {
-    return new Search(ELASTICSEARCH, options);
+    return madeBy('elasticsearch', options, new Search(ELASTICSEARCH, options));
   }
 
   /**

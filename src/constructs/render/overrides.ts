@@ -2,7 +2,7 @@
  * Every place that replaces a method of a cdk8s or cdk8s-plus object. These depend on how cdk8s renders, which is not
  * its public API, so look here first if a new release of a peer changes a manifest.
  */
-import { ApiObject, Chart, JsonPatch } from 'cdk8s';
+import { ApiObject, ApiObjectMetadataDefinition, Chart, JsonPatch } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import * as kplus from '../kplus';
 
@@ -35,6 +35,26 @@ export function collectPatches(object: ApiObject, isFirst: (patch: JsonPatch) =>
   };
   return patches;
 }
+
+/** Returns the growing list of the JSON patches that are added from now on. */
+export function observePatches(object: ApiObject): readonly JsonPatch[] {
+  const add = object.addJsonPatch.bind(object);
+  const patches: JsonPatch[] = [];
+  object.addJsonPatch = (...added) => {
+    patches.push(...added);
+    add(...added);
+  };
+  return patches;
+}
+
+/** The JSON patches that cdk8s applies to an object. It keeps them private. */
+export const patchesOf = (object: ApiObject): readonly JsonPatch[] => Reflect.get(object, 'patches') ?? [];
+
+/** The labels and annotations so far. `toJson` would also run the resolvers. */
+export const entriesOfMetadata = (metadata: ApiObjectMetadataDefinition): object => ({
+  ...Reflect.get(metadata, 'labels'),
+  ...Reflect.get(metadata, 'annotations'),
+});
 
 /** Changes the list of a chart's rendered objects. An app with a folder for each chart does not use that list. */
 export function overrideChartRendering(chart: Chart, change: (objects: object[]) => object[]): void {

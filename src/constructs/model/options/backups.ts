@@ -1,6 +1,7 @@
 import { Cron, Duration } from 'cdk8s';
 import { Bucket } from './bucket';
 import * as kplus from '../../kplus';
+import { madeBy } from '../../validation/factory-call';
 
 /** The options that `Backups.toBucket` and `Backups.toClaim` share. */
 export interface BackupsOptions {
@@ -89,7 +90,7 @@ export class Backups {
    * within `retention`. All other databases write a dump at each run.
    */
   public static toBucket(bucket: Bucket, options: BucketBackupOptions = {}): Backups {
-    return new Backups(options, bucket);
+    return madeBy('toBucket', { bucket, ...options }, new Backups(options, bucket));
   }
 
   /**
@@ -97,7 +98,7 @@ export class Backups {
    * database, on storage that is not on the nodes.
    */
   public static toClaim(claim: kplus.IPersistentVolumeClaim, options: ClaimBackupOptions = {}): Backups {
-    return new Backups(options, undefined, { claim });
+    return madeBy('toClaim', { claim, ...options }, new Backups(options, undefined, { claim }));
   }
 
   /**

@@ -1,3 +1,5 @@
+import { madeBy } from '../../validation/factory-call';
+
 /** The options that S3, Google Cloud Storage and Azure share. */
 export interface BucketOptions {
   /** The name of the bucket, or of the container in Azure. It has to exist. */
@@ -79,17 +81,17 @@ export type BucketSpec =
 export class Bucket {
   /** Amazon S3, or a compatible store. Its Secret has `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY`. */
   public static s3(options: S3BucketOptions): Bucket {
-    return new Bucket({ store: 's3', ...options });
+    return madeBy('s3', options, new Bucket({ store: 's3', ...options }));
   }
 
   /** Google Cloud Storage. Its Secret has `key.json`, the key of a service account. */
   public static gcs(options: BucketOptions): Bucket {
-    return new Bucket({ store: 'gcs', ...options });
+    return madeBy('gcs', options, new Bucket({ store: 'gcs', ...options }));
   }
 
   /** Azure Blob Storage. Its Secret has `AZURE_STORAGE_KEY` or `AZURE_STORAGE_SAS_TOKEN`. */
   public static azure(options: AzureBucketOptions): Bucket {
-    return new Bucket({ store: 'azure', ...options });
+    return madeBy('azure', options, new Bucket({ store: 'azure', ...options }));
   }
 
   /**

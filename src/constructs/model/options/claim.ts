@@ -3,6 +3,7 @@ import { dnsSubdomain } from '../../../admission/names';
 import { refuse } from '../../validation/refuse';
 import { requireLabels, requireName } from '../../validation/require';
 import type { StatefulWorkload } from '../../workload/stateful-workload';
+import { madeBy } from '../../validation/factory-call';
 
 /** The metadata of the PVCs of a database. */
 export interface ClaimTemplateOptions {
@@ -34,10 +35,11 @@ export class Claim {
    * @param options labels and annotations of these PVCs
    */
   public static template(options: ClaimTemplateOptions = {}): Claim {
-    return new Claim((database, workload) => {
+    const claim = new Claim((database, workload) => {
       requireLabels(database, 'the labels of the PVC', options.labels);
       for (const template of workload._claimTemplates) template._addMetadata(options);
     });
+    return madeBy('template', options, claim);
   }
 
   /**
@@ -46,7 +48,7 @@ export class Claim {
    * @param name the name of the PersistentVolumeClaim, in the namespace of the chart
    */
   public static existing(name: string): Claim {
-    return new Claim((database, workload) => {
+    const claim = new Claim((database, workload) => {
       requireName(database, 'the name of the PVC', name, dnsSubdomain);
       if (workload.replicas! > 1) {
         refuse(
@@ -67,6 +69,7 @@ export class Claim {
       }
       workload._replaceClaims(() => ({ persistentVolumeClaim: { claimName: name } }));
     });
+    return madeBy('existing', { name }, claim);
   }
 
   /**
@@ -74,9 +77,10 @@ export class Claim {
    * disk of the node, and a pod that writes more than `storage` is evicted.
    */
   public static none(): Claim {
-    return new Claim((_database, workload) => {
+    const claim = new Claim((_database, workload) => {
       workload._replaceClaims((storage) => ({ emptyDir: { sizeLimit: { value: storage.asString() } } }));
     }, true);
+    return madeBy('none', {}, claim);
   }
 
   /**

@@ -3,6 +3,7 @@ import { Construct } from 'constructs';
 import { dnsSubdomain } from '../../../admission/names';
 import { explain } from '../../validation/refuse';
 import { checkSecretName, requireName, requireSeconds } from '../../validation/require';
+import { madeBy } from '../../validation/factory-call';
 
 /** Options of `Credentials.fromExternalSecret`. */
 export interface ExternalSecretOptions {
@@ -43,7 +44,11 @@ export class Credentials {
    * outlives the database as the PVCs do, also if Argo CD or Flux prune.
    */
   public static generated(): Credentials {
-    return new Credentials((_scope, { name }) => ({ secretName: name, keys: {}, isGenerated: true }));
+    return madeBy(
+      'generated',
+      {},
+      new Credentials((_scope, { name }) => ({ secretName: name, keys: {}, isGenerated: true })),
+    );
   }
 
   /**
@@ -53,10 +58,11 @@ export class Credentials {
    * @param keys its keys, if they are not the expected ones: `{ password: 'postgres-password' }`
    */
   public static fromSecretName(name: string, keys: { [key: string]: string } = {}): Credentials {
-    return new Credentials((scope) => {
+    const credentials = new Credentials((scope) => {
       checkSecretName(scope, 'the name of a Secret', name);
       return { secretName: name, keys, isGenerated: false };
     });
+    return madeBy('fromSecretName', { name, keys }, credentials);
   }
 
   /**
@@ -66,7 +72,11 @@ export class Credentials {
    * @see https://external-secrets.io/latest/api/externalsecret/
    */
   public static fromExternalSecret(options: ExternalSecretOptions): Credentials {
-    return new Credentials((scope, wanted) => addExternalSecret(scope, wanted, options));
+    return madeBy(
+      'fromExternalSecret',
+      options,
+      new Credentials((scope, wanted) => addExternalSecret(scope, wanted, options)),
+    );
   }
 
   /**
@@ -77,7 +87,11 @@ export class Credentials {
    * @see https://github.com/bitnami-labs/sealed-secrets
    */
   public static fromSealedSecret(name: string, encryptedData: { [key: string]: string }): Credentials {
-    return new Credentials((scope, wanted) => addSealedSecret(scope, { ...wanted, name }, encryptedData));
+    return madeBy(
+      'fromSealedSecret',
+      { name, encryptedData },
+      new Credentials((scope, wanted) => addSealedSecret(scope, { ...wanted, name }, encryptedData)),
+    );
   }
 
   /** @internal */

@@ -1,6 +1,7 @@
 import { TaskScheduling } from './backups';
 import { Bucket } from './bucket';
 import * as kplus from '../../kplus';
+import { madeBy } from '../../validation/factory-call';
 
 /** The pod of the Job that loads a dump. A restore of continuous backups runs in the first server instead. */
 export interface InitialDataOptions {
@@ -155,8 +156,8 @@ export type InitialDataSpec =
 export class InitialData {
   /** Restores what `Backups.toBucket` has written, for this database or for another. The backups are only read. */
   public static fromBackups(bucket: Bucket, options: FromBackupsOptions = {}): InitialData {
-    if (options.file !== undefined) return new InitialData({ ...options, source: 'own-dump', bucket });
-    return new InitialData({ ...options, source: 'backups', bucket });
+    const source = options.file === undefined ? 'backups' : 'own-dump';
+    return madeBy('fromBackups', { bucket, ...options }, new InitialData({ ...options, source, bucket }));
   }
 
   /** Restores what `Backups.toClaim` has written. */
@@ -164,7 +165,11 @@ export class InitialData {
     claim: kplus.IPersistentVolumeClaim,
     options: BackupChoiceOptions = {},
   ): InitialData {
-    return new InitialData({ ...options, source: 'own-dump', claim });
+    return madeBy(
+      'fromBackupsInClaim',
+      { claim, ...options },
+      new InitialData({ ...options, source: 'own-dump', claim }),
+    );
   }
 
   /**
@@ -176,7 +181,11 @@ export class InitialData {
    * @param options the databases to import
    */
   public static fromDump(bucket: Bucket, file: string, options: FromDumpOptions = {}): InitialData {
-    return new InitialData({ ...options, source: 'dump', bucket, file });
+    return madeBy(
+      'fromDump',
+      { bucket, file, ...options },
+      new InitialData({ ...options, source: 'dump', bucket, file }),
+    );
   }
 
   /**
@@ -191,7 +200,11 @@ export class InitialData {
     file: string,
     options: ImportOptions = {},
   ): InitialData {
-    return new InitialData({ ...options, source: 'dump', claim, file });
+    return madeBy(
+      'fromDumpInClaim',
+      { claim, file, ...options },
+      new InitialData({ ...options, source: 'dump', claim, file }),
+    );
   }
 
   /**
@@ -199,7 +212,7 @@ export class InitialData {
    * source first**: later ones are not copied.
    */
   public static fromServer(options: FromServerOptions): InitialData {
-    return new InitialData({ ...options, source: 'server' });
+    return madeBy('fromServer', options, new InitialData({ ...options, source: 'server' }));
   }
 
   /** @internal */

@@ -1,4 +1,5 @@
 import { CURL_IMAGE } from '../../workload/container-parts';
+import { madeBy } from '../../validation/factory-call';
 
 /** Options of `Zones.fromNode`. */
 export interface NodeZonesOptions {
@@ -18,7 +19,7 @@ export class Zones {
    * @see https://www.kubernetes.dev/resources/keps/4742/
    */
   public static fromPodLabel(): Zones {
-    return new Zones(undefined);
+    return madeBy('fromPodLabel', {}, new Zones(undefined));
   }
 
   /**
@@ -26,7 +27,7 @@ export class Zones {
    * namespace, and gets a ClusterRole to read nodes. Only the init container has the token.
    */
   public static fromNode(options: NodeZonesOptions = {}): Zones {
-    return new Zones(options.image ?? CURL_IMAGE);
+    return madeBy('fromNode', options, new Zones(options.image ?? CURL_IMAGE));
   }
 
   /** The image of the init container that reads the node. Undefined with `fromPodLabel`. */

@@ -1,5 +1,6 @@
 import { intOrString } from './percent-or-absolute';
 import * as kplus from '../../kplus';
+import { madeBy } from '../../validation/factory-call';
 
 /**
  * Whether a pod that is not ready may be evicted while the PodDisruptionBudget is used up.
@@ -46,19 +47,19 @@ export class DisruptionBudget {
     value: kplus.PercentOrAbsolute,
     options: DisruptionBudgetOptions = {},
   ): DisruptionBudget {
-    return new DisruptionBudget('maxUnavailable', value, options);
+    return madeBy('maxUnavailable', { value, ...options }, new DisruptionBudget('maxUnavailable', value, options));
   }
 
   /**
    * At least this many replicas must stay available. If that is all of them, no node with a replica can be drained.
    */
   public static minAvailable(value: kplus.PercentOrAbsolute, options: DisruptionBudgetOptions = {}): DisruptionBudget {
-    return new DisruptionBudget('minAvailable', value, options);
+    return madeBy('minAvailable', { value, ...options }, new DisruptionBudget('minAvailable', value, options));
   }
 
   /** No PodDisruptionBudget. A drain may take all replicas at once. */
   public static none(): DisruptionBudget {
-    return new DisruptionBudget();
+    return madeBy('none', {}, new DisruptionBudget());
   }
 
   private constructor(

@@ -1,3 +1,5 @@
+import { madeBy } from '../../validation/factory-call';
+
 /**
  * Options of the governing Service.
  */
@@ -26,7 +28,11 @@ export interface GoverningServiceOptions {
 export class GoverningService {
   /** Creates a headless Service for the pods of the StatefulSet, with all ports that their containers declare. */
   public static create(options: GoverningServiceOptions = {}): GoverningService {
-    return new GoverningService(true, options.name, options.publishNotReadyAddresses ?? true);
+    return madeBy(
+      'create',
+      options,
+      new GoverningService(true, options.name, options.publishNotReadyAddresses ?? true),
+    );
   }
 
   /**
@@ -35,7 +41,7 @@ export class GoverningService {
    * @param name the name of the Service, in the namespace of the StatefulSet
    */
   public static existing(name: string): GoverningService {
-    return new GoverningService(false, name, true);
+    return madeBy('existing', { name }, new GoverningService(false, name, true));
   }
 
   /**
@@ -43,7 +49,7 @@ export class GoverningService {
    * consumers of a queue.
    */
   public static none(): GoverningService {
-    return new GoverningService(false, '', true);
+    return madeBy('none', {}, new GoverningService(false, '', true));
   }
 
   private constructor(

@@ -1,4 +1,5 @@
 import { type Kubernetes, kubernetesOf, kubernetesText } from '../../../environment/kubernetes';
+import { madeBy } from '../../validation/factory-call';
 
 /**
  * Cluster settings that differ from the defaults of its version.
@@ -23,7 +24,11 @@ export class KubernetesVersion {
    * @throws if the version is unknown, or does not have such a gate
    */
   public static of(version: string, options: KubernetesVersionOptions = {}): KubernetesVersion {
-    return new KubernetesVersion(kubernetesOf({ kubernetes: version, featureGates: options.featureGates }));
+    return madeBy(
+      'of',
+      { version, ...options },
+      new KubernetesVersion(kubernetesOf({ kubernetes: version, featureGates: options.featureGates })),
+    );
   }
 
   /** The version with its patch release, such as `1.35.4`. */

@@ -1,5 +1,6 @@
 import { intOrString } from './percent-or-absolute';
 import * as kplus from '../../kplus';
+import { madeBy } from '../../validation/factory-call';
 
 /**
  * Options of a rolling update.
@@ -33,12 +34,12 @@ export interface RollingUpdateOptions {
 export class UpdateStrategy {
   /** Replaces pods from the highest ordinal down. Each waits until the one before it is available. */
   public static rollingUpdate(options: RollingUpdateOptions = {}): UpdateStrategy {
-    return new UpdateStrategy('RollingUpdate', options);
+    return madeBy('rollingUpdate', options, new UpdateStrategy('RollingUpdate', options));
   }
 
   /** Updates a pod only when somebody deletes it. */
   public static onDelete(): UpdateStrategy {
-    return new UpdateStrategy('OnDelete', {});
+    return madeBy('onDelete', {}, new UpdateStrategy('OnDelete', {}));
   }
 
   private constructor(

@@ -1,0 +1,84 @@
+/** States the program's choices on the StatefulSet, outside of the pod template, for `plan` and `overview`. */
+import { Lazy } from 'cdk8s';
+import { describeFields, describeValue, keyText, Property } from './describe-value';
+import { watchEdits } from './later-edits';
+import { PROPERTIES_ANNOTATION } from '../../../manifest/annotations';
+import { CALLED, formatProperties } from '../../../manifest/properties';
+import { Servers } from '../../model/servers';
+import { StatefulDatabaseProps } from '../../model/stateful-database-props';
+import { factoryCallOf } from '../../validation/factory-call';
+
+/** A subclass may pass on properties of its own, which can be secrets. test/own-databases checks that none of ours is missing. */
+const NAMES: readonly (keyof StatefulDatabaseProps)[] = [
+  'accounts',
+  'antiAffinity',
+  'backup',
+  'backups',
+  'claim',
+  'claimName',
+  'clientServices',
+  'clients',
+  'credentials',
+  'credentialsSecretKeys',
+  'credentialsSecretName',
+  'defaultDeny',
+  'defaults',
+  'disruptionBudget',
+  'image',
+  'imagePullSecretNames',
+  'initialData',
+  'initialStorage',
+  'kubernetes',
+  'labels',
+  'matchLabels',
+  'mayStartEmpty',
+  'metrics',
+  'metricsClients',
+  'name',
+  'persistentVolumeClaimRetentionPolicy',
+  'podManagementPolicy',
+  'priorityClassName',
+  'probeTimeout',
+  'replicas',
+  'resources',
+  'restore',
+  'securityContext',
+  'service',
+  'serviceAccount',
+  'startupTimeout',
+  'storage',
+  'storageClassName',
+  'terminationGracePeriod',
+  'tlsSecretKeys',
+  'tlsSecretName',
+  'topologySpreadConstraints',
+  'updateStrategy',
+  'zones',
+];
+
+/** The options of each method that the program has called, such as `addPooler`. */
+export type Calls = Map<string, object>;
+
+/** @param props as the program wrote them */
+export function annotateProperties(servers: Servers, props: StatefulDatabaseProps, calls: Calls): void {
+  const engine = factoryCallOf(props.engine);
+  // The pods of a custom engine follow from code that no property shows.
+  if (engine === undefined) return;
+  const laterEdits = watchEdits(servers);
+  const describe = (): Property[] => [
+    ['engine', engine.method],
+    // A Map keeps the first place of a key.
+    ...describeValue('version', Reflect.get(engine.args, 'version')),
+    ...describeFields('', engine.args),
+    ...NAMES.flatMap((name) => describeValue(name, props[name])),
+    ...[...calls.keys()]
+      .sort()
+      .flatMap((method): Property[] => [
+        [keyText(method), CALLED],
+        ...describeFields(`${keyText(method)}.`, calls.get(method)!),
+      ]),
+    ...laterEdits(),
+  ];
+  const produce = (): string => formatProperties(new Map(describe()));
+  servers.workload.metadata.addAnnotation(PROPERTIES_ANNOTATION, Lazy.any({ produce }));
+}

@@ -1,0 +1,111 @@
+/** Goal: the comment on an ordinary pull request names the property that changed, and what happens to the database. */
+import { manifestsOf, PRODUCTION } from './program';
+import { affectedBy } from '../../src/plan/report';
+import { planMarkdown } from '../../src/report/plan/markdown';
+import { planText } from '../../src/report/plan/text';
+import { verdictOf } from '../../src/report/plan/verdict';
+import { prove } from '../../src/prove';
+import { changed, planOf } from '../plan/manifests';
+import { read } from '../prove/manifests';
+
+const BEFORE = manifestsOf(PRODUCTION);
+const planFor = (from: string, to: string, options = {}) =>
+  planOf(BEFORE, manifestsOf(changed(PRODUCTION, from, to)), options);
+const CHECK = 'Check before you merge:';
+
+test.each([
+  ['replicas: 3 -> 5', 'replicas: 3', 'replicas: 5', '1 database is scaled'],
+  ['replicas: 3 -> 2', 'replicas: 3', 'replicas: 2', `${CHECK} orders loses 1 standby`],
+  ['replicas: 3 -> 1', 'replicas: 3', 'replicas: 1', `${CHECK} orders loses failover and 2 standbys`],
+  ['replicas: 3 -> 0', 'replicas: 3', 'replicas: 0', `${CHECK} orders stops`],
+  ['shop.extensions: + citext', "'shop')", "'shop', { extensions: ['citext'] })", '1 database changes'],
+  ['addDatabase: + blog', 'const shop', "orders.addDatabase('blog'); const shop", '1 database changes'],
+  ['shop.roles: + report (read-only)', 'const api', "shop.addReader('report'); const api", '1 database changes'],
+  [
+    'shop.passwordVersion: 1 -> 2',
+    "'shop')",
+    "'shop', { passwordVersion: 2 })",
+    '1 workload restarts, 1 database changes',
+  ],
+  [
+    'parameters.max_connections: not set -> 200',
+    "'17'",
+    "'17', parameters: { max_connections: '200' }",
+    '1 database restarts',
+  ],
+  [
+    'version: 17 -> 18, upgradeFrom.version: not set -> 17',
+    "'17'",
+    "'18', upgradeFrom: { version: '17' }",
+    '1 database restarts',
+  ],
+  ['resources.memory.limit: 1Gi -> 2Gi', 'limit: Size.gibibytes(1)', 'limit: Size.gibibytes(2)', '1 database restarts'],
+  ['storage: 10Gi -> 20Gi', 'gibibytes(10)', 'gibibytes(20)', 'Do not merge yet: orders is rejected'],
+  [
+    'initialStorage: not set -> 10Gi, storage: 10Gi -> 20Gi',
+    'storage:',
+    'storage: Size.gibibytes(20), initialStorage:',
+    '1 database changes',
+  ],
+  ['backups.retention: 14 days -> 30 days', 'days(14)', 'days(30)', '1 database changes'],
+  ['backups: toBucket -> not set', 'backups:', '// backups:', `${CHECK} orders loses its backups`],
+  ['addCertificate() removed', 'orders.addCertificate();', '', `${CHECK} orders loses TLS`],
+  ['addAlerts() removed', 'orders.addAlerts', '//', '1 database changes'],
+  ['the database is removed', PRODUCTION, '', `${CHECK} orders is removed`],
+])('%s', (changes, from, to, heading) => {
+  const plan = planFor(from, to);
+  const rows = affectedBy(plan).filter(({ name }) => name !== 'api');
+  expect(rows.map((row) => `${row.name}: ${row.changes.join(', ')}`)).toEqual([`orders: ${changes}`]);
+  expect(verdictOf(plan)).toBe(heading);
+  expect(plan.exitCode).toBe(heading.startsWith('Do not') ? 1 : 0);
+  expect(planText(plan)).not.toMatch(/SETTINGS|PGDATA|orders-accounts|ConfigMap orders|annotation|Not checked/);
+  expect(planMarkdown(plan)).not.toMatch(/<details>\s*<summary>[^<]*orders/);
+});
+
+test('a lost protection fails with --fail-on warning, until it is accepted', () => {
+  const accept = [{ id: 'orders/protection', reason: 'a copy for tests' }];
+  const exitCodeOf = (options: object) =>
+    planFor('backups:', '// backups:', { failOn: 'warning', ...options }).exitCode;
+  expect([exitCodeOf({}), exitCodeOf({ accept })]).toEqual([1, 0]);
+});
+
+test('the verdict follows from the objects, whatever the properties say', () => {
+  const more = manifestsOf(changed(PRODUCTION, 'days(14)', 'days(30)'));
+  const plan = planOf(BEFORE, more.replaceAll('postgres:17-trixie', 'postgres:16-trixie'));
+  expect(plan.exitCode).toBe(1);
+  expect(plan.sets[0].changes).toEqual([
+    'backups.retention: 14 days -> 30 days',
+    'image postgres:17-trixie -> 16-trixie',
+  ]);
+});
+
+test('a workload of the user is no part of the database, even with its labels', () => {
+  const labels =
+    "{ 'app.kubernetes.io/name': 'backup', 'app.kubernetes.io/instance': 'orders-backup', 'app.kubernetes.io/part-of': 'orders' }";
+  const plan = planFor(
+    'const api',
+    `new Deployment(chart, 'own', { metadata: { name: 'own', labels: ${labels} }, containers }); const api`,
+  );
+  expect(affectedBy(plan).map(({ name }) => name)).toEqual(['own']);
+});
+
+test.each([
+  [
+    'persistentVolumeClaimRetentionPolicy: { whenScaled: ClaimRetention.DELETE }',
+    'whenScaled: ClaimRetention.DELETE',
+    'whenScaled: ClaimRetention.RETAIN',
+  ],
+  ['terminationGracePeriod: Duration.seconds(5)', '', 'terminationGracePeriod: Duration.seconds(120)'],
+  ['antiAffinity: AntiAffinity.NONE', '', 'antiAffinity: AntiAffinity.REQUIRED'],
+  ['securityContext: { user: 5, fsGroup: 999 }', 'user: 5', 'user: 999'],
+])('the fix for %s is TypeScript, and works', (mistake, wrong, fix) => {
+  const answerTo = (property: string): string => {
+    const after = manifestsOf(changed(PRODUCTION, 'replicas: 3', `replicas: 3, ${property}`));
+    return JSON.stringify([
+      planOf(BEFORE, after).sets[0].consequences,
+      prove(read(after), { scenarios: ['bootstrap'] }).sets[0].diagnostics,
+    ]);
+  };
+  expect(answerTo(mistake)).toContain(`write ${fix}`);
+  expect(answerTo(mistake.replace(wrong || mistake, fix))).not.toContain(`write ${fix}`);
+});
