@@ -6,7 +6,7 @@ export type { Provable } from './charts';
 export { guarantees } from './guarantees';
 export { losses } from './losses';
 export { matchers, toBeProved, toBeRefutedBy, toChangeNothing, toUpgradeSafelyFrom } from './matchers';
-export { overview } from './overview';
+export { overview, type OverviewOptions } from './overview';
 export type { StatefulValidationProperties } from './properties';
 export { scriptSerializer } from './script-serializer';
 export { StatefulValidation } from './stateful-validation';

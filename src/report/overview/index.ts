@@ -1,6 +1,6 @@
 /** A short text of the manifests, with a paragraph for each object that has a choice in it. */
 import { factsOfBackups, factsOfSource } from './backups';
-import { factsOfObject, withoutChecksum } from './objects';
+import { factsOfObject, titleOf } from './objects';
 import { type Fact, factsOfPods, factsOfSet } from './workloads';
 import type { Manifests, WrittenObject } from '../../manifest/objects';
 import { isWorkload } from '../../manifest/workloads';
@@ -28,9 +28,8 @@ export function overviewText(sets: readonly Subject[], manifests: Manifests): st
   ].join('\n');
 }
 
-function paragraph({ kind, name, namespace }: WrittenObject, facts: readonly Fact[]): string {
-  const stableName = kind === 'Job' ? withoutChecksum(name) : name;
-  const title = `${kind} ${namespace}/${stableName}`;
+function paragraph(object: WrittenObject, facts: readonly Fact[]): string {
+  const title = titleOf(object);
   const known = facts.filter(([, text]) => text !== undefined && text !== '');
   if (known.length === 1) return `${title}: ${known[0].join(' ')}`;
   return [title, ...known.map(([label, text]) => `  ${label.padEnd(LABEL_WIDTH)} ${text}`)].join('\n');

@@ -5,7 +5,10 @@ import type { JsonObject } from '../../manifest/json';
 import type { WrittenObject } from '../../manifest/objects';
 
 /** The names of Jobs end with a checksum of their pods. */
-export const withoutChecksum = (job: string): string => job.replace(/-[\da-f]{8}$/, '-*');
+const withoutChecksum = (job: string): string => job.replace(/-[\da-f]{8}$/, '-*');
+
+export const titleOf = ({ kind, name, namespace }: WrittenObject): string =>
+  `${kind} ${namespace}/${kind === 'Job' ? withoutChecksum(name) : name}`;
 
 /** An object of any other kind has only its name. */
 export function factsOfObject({ kind, raw }: WrittenObject): Fact[] {

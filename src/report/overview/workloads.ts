@@ -67,7 +67,7 @@ function settingsOf(set: Subject, manifests: Manifests): Fact[] {
   });
 }
 
-function lossesOf(set: Subject, manifests: Manifests): Fact[] {
+export function lossesOf(set: Subject, manifests: Manifests): Fact[] {
   const table = findLosses(set, manifests);
   if (table === undefined) return [];
   return LOSSES.map((loss) => {

@@ -1,0 +1,75 @@
+/**
+ * The overview that misses no change of the program. A database has its properties and their effects, without the
+ * scripts, helper images and rights that the library chooses. Any other object has all of its fields.
+ */
+import { fieldLines, objectLines } from './fields';
+import { factsOfObject, titleOf } from './objects';
+import { type Fact, lossesOf } from './workloads';
+import { groupedBy } from '../../manifest/grouped';
+import { objectOrEmpty } from '../../manifest/json';
+import type { Manifests, WrittenObject } from '../../manifest/objects';
+import { allContainers, podSpec } from '../../manifest/workloads';
+import type { Subject } from '../../subject';
+import { databaseOf } from '../../subject/database';
+import { isMigration, ownerAmong } from '../../subject/database/parts';
+import { propertiesOf } from '../../subject/database/properties';
+import { annotationsOf } from '../../manifest/metadata';
+
+export function completeOverviewText(sets: readonly Subject[], manifests: Manifests): string {
+  const databases = sets.filter((set) => databaseOf(set)?.properties !== undefined);
+  const written: WrittenObject[] = databases.map(({ manifest }) => manifest);
+  const objects = Object.values<readonly WrittenObject[]>({ ...manifests }).flat();
+  const byOwner = groupedBy(
+    objects.filter((object) => !written.includes(object)),
+    ownerAmong(written),
+  );
+  return [
+    ...databases.flatMap((set) => [
+      paragraph(
+        `StatefulDatabase ${set.namespace}/${set.name}`,
+        [...propertiesOf(set, manifests)!].map((entry) => entry.join(': ')),
+      ),
+      paragraph(titleOf(set.manifest), [...serverLines(set), ...factLines(lossesOf(set, manifests))]),
+      ...(byOwner.get(set.manifest) ?? []).flatMap(describePart).sort(),
+    ]),
+    ...(byOwner.get(undefined) ?? []).map((object) => paragraph(titleOf(object), objectLines(object.raw))).sort(),
+  ].join('\n');
+}
+
+const paragraph = (title: string, lines: readonly string[]): string =>
+  lines.length === 1 ? `${title}: ${lines[0]}` : [title, ...lines].join('\n  ');
+
+const factLines = (facts: readonly Fact[]): string[] =>
+  facts.filter(([, text]) => text !== undefined).map((fact) => fact.join(' '));
+
+const PROBES = ['startup', 'readiness', 'liveness'] as const;
+
+function serverLines({ manifest: { raw } }: Subject): string[] {
+  const { template: _template, replicas: _replicas, ...set } = objectOrEmpty(raw.spec);
+  const {
+    containers,
+    initContainers: _init,
+    volumes: _volumes,
+    automountServiceAccountToken: _token,
+    ...pod
+  } = podSpec(raw);
+  const [server] = containers;
+  const { name, image, resources, securityContext } = server;
+  const probes = PROBES.filter((probe) => server[`${probe}Probe`] !== undefined);
+  return fieldLines({
+    ...set,
+    template: { ...pod, containers: [{ name, image, resources, securityContext, probes }] },
+  });
+}
+
+/** The library adds and changes these for its own needs. */
+const IMPLIED_KINDS = /^(?:ConfigMap|ServiceAccount|(?:Cluster)?Role(?:Binding)?)$/;
+
+function describePart(object: WrittenObject): string[] {
+  const { kind, raw } = object;
+  if (IMPLIED_KINDS.test(kind)) return [];
+  if (kind.endsWith('Secret')) return [paragraph(titleOf(object), objectLines(raw))];
+  const containers = isMigration(object) ? allContainers(podSpec(raw)).filter(({ name }) => name === 'migrate') : [];
+  const fields = fieldLines({ annotations: annotationsOf(raw), containers });
+  return [paragraph(titleOf(object), [...factLines(factsOfObject(object)).sort(), ...fields])];
+}
