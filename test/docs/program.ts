@@ -1,3 +1,5 @@
+import { readdirSync } from 'fs';
+import { join } from 'path';
 import * as cdk8s from 'cdk8s';
 import * as ts from 'typescript';
 import * as library from '../../src';
@@ -29,4 +31,12 @@ export function synthesized(program: string, namespace = 'shop'): any[] {
   const bucket = library.Bucket.s3({ name: 'shop-backups', region: 'eu-central-1', secretName: 'store' });
   runProgram(program, { ...cdk8s, ...kplus, ...library, app, chart, backups, bucket });
   return chart.toJson();
+}
+
+/** The same for any program of a page. One with imports writes `dist` in the present folder. */
+export function objectsOfProgram(text: string): any[] {
+  if (!text.startsWith('import ')) return synthesized(text);
+  // workload.test.ts has that proof.
+  runProgram(text.replace('Proof.inSynth(app);', ''));
+  return readdirSync('dist').flatMap((file) => cdk8s.Yaml.load(join('dist', file)));
 }

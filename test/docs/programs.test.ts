@@ -1,10 +1,9 @@
 /** Goal: each TypeScript block of the README and the docs runs, and the API server accepts what it synthesizes. */
-import { readdirSync, writeFileSync } from 'fs';
-import { join } from 'path';
+import { writeFileSync } from 'fs';
 import * as cdk8s from 'cdk8s';
 import { programsOf, snippet, snippets } from './manual';
 import { changed } from './page';
-import { runProgram, synthesized } from './program';
+import { objectsOfProgram, runProgram, synthesized } from './program';
 import { losses } from '../../src/jest';
 import { temporaryFolder } from '../cli/fake';
 import { refusals } from '../constructs/support';
@@ -18,15 +17,8 @@ const before = process.cwd();
 beforeEach(() => process.chdir(folder()));
 afterEach(() => process.chdir(before));
 
-function objectsOf(text: string): any[] {
-  if (!text.startsWith('import ')) return synthesized(text);
-  // workload.test.ts has that proof.
-  runProgram(text.replace('Proof.inSynth(app);', ''));
-  return readdirSync('dist').flatMap((file) => cdk8s.Yaml.load(join('dist', file)));
-}
-
 test.each(PROGRAMS.filter((each) => !isTest(each)))('program %# of $page', ({ page, text }) => {
-  const objects = objectsOf(text);
+  const objects = objectsOfProgram(text);
   expect(objects.map(({ kind }) => kind)).toContain('StatefulSet');
   expect(refusals('1.34', objects)).toEqual([]);
   if (page.startsWith('reference/engines/')) {
