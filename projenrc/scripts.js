@@ -68,7 +68,8 @@ function scriptTexts() {
   const included = new Set(scriptFiles().flatMap(includesOf));
   const isPart = (path) => path.endsWith('.sh') || included.has(path);
   const scripts = scriptFiles().filter((path) => !isPart(path) || readSource(path).startsWith('#!'));
-  return Object.fromEntries(scripts.map((path) => [nameOf(path), textOf(path)]));
+  const names = scripts.map(nameOf).sort();
+  return Object.fromEntries(names.map((name) => [name, textOf(PATHS.get(name))]));
 }
 
 /** Expands `#include` in a script of `adopt`. Comments stay, because users read these scripts before they run them. */
