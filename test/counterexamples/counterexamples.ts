@@ -37,7 +37,7 @@ async function measurePause({ database, recording, byHand }: Scene, typist: Typi
     );
   for (const end = Date.now() + 3 * PATIENCE * 1000; Date.now() < end; await pause(2)) {
     if (!(await recording.hasMoreWrites(10, PATIENCE))) return typist.hasFaults ? byHand() : undefined;
-    if (!(await isUpdating())) return;
+    if (!typist.hasFaults || !(await isUpdating())) return;
   }
 }
 

@@ -42,7 +42,7 @@ export class Typist {
   }
 
   public async endFaults(): Promise<void> {
-    for (const pod of this.down.splice(0).filter(({ stopping }) => !stopping)) {
+    for (const pod of this.down.splice(0).filter(({ hasEnded }) => !hasEnded)) {
       pod.mend();
       await this.database.target.setProbeFailing?.(this.database, pod.name, false);
     }

@@ -16,6 +16,7 @@ export const MONGODB: Target = {
   linearizable: 'all',
   // Those releases lack allocator.sh, which Linux 6.19 and later need.
   earlierReleasesNeed: { name: 'GLIBC_TUNABLES', value: 'glibc.pthread.rseq=1' },
+  setProbeFailing: async ({ cluster }, pod, isFailing) => cluster.pod(pod).setFrozen(isFailing, 'mongod'),
   afterUpgrade: (database) => {
     const encryption = '--tls --tlsCAFile /certificates/ca.crt';
     return database.ask(

@@ -15,6 +15,6 @@ export const RABBITMQ: Target = {
   secretKeys: ['password', 'erlang-cookie'],
   mayHangAfterFullVolumes: true,
   isQueue: true,
-  setProbeFailing: (database, pod, isFailing) => database.ask(pod, `${isFailing ? 'rm' : 'touch'} /tmp/prepared`),
+  setProbeFailing: (database, pod, isFailing) => database.run(pod, `${isFailing ? 'rm' : 'touch'} /tmp/prepared`),
   afterUpgrade: (database) => database.ask(PODS[0], snippet('reference/engines/rabbitmq', 'rabbitmqctl enable')),
 };
