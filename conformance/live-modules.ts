@@ -7,7 +7,7 @@ import { UsageError } from '../src/input/usage-error';
 export const RECORDER = join(__dirname, 'recorder');
 const MODULES = join(RECORDER, 'modules');
 
-const parts = (version: string) => version.split('.').map(Number);
+const parts = (version: string) => version.replace(/-.*/, '').split('.').map(Number);
 const later = (a: string, b: string) =>
   parts(a)
     .map((part, index) => part - (parts(b)[index] ?? 0))
@@ -23,13 +23,13 @@ export function knownVersions(): string[] {
 
 /** `1.34` means its latest patch release with a module file. A full version such as `1.34.4` needs none. */
 export function versionMeant(text: string): string {
-  if (/^1\.\d+\.\d+$/.test(text)) return text;
+  if (/^1\.\d+\.\d+(-rc\.\d+)?$/.test(text)) return text;
   const version = knownVersions()
     .filter((known) => known.startsWith(`${text}.`))
     .pop();
   if (!/^1\.\d+$/.test(text) || version === undefined) {
     const known = knownVersions()
-      .map((each) => each.replace(/\.\d+$/, ''))
+      .map((each) => each.replace(/\.\d+(-.*)?$/, ''))
       .join(', ');
     throw new UsageError(`--kubernetes takes a version in full, such as 1.37.0, or one of ${known}, not ${text}`);
   }

@@ -29,8 +29,13 @@ export interface Random {
 }
 
 const BINARIES = join(__dirname, '..', '.cache', 'recorder');
-/** Up to 1.30 the work queue of client-go has no type parameter (recorder/queue_untyped.go). */
-const LAST_UNTYPED = 30;
+
+/** The build tags for the client-go of a version: recorder/queue_untyped.go and recorder/handler_options.go. */
+function tagsOf(version: string): string[] {
+  const minor = Number(version.split('.')[1]);
+  if (minor <= 30) return ['-tags', 'untypedqueue'];
+  return minor >= 38 ? ['-tags', 'handleroptions'] : [];
+}
 
 /** The program to build: recorder/ runs the controller, recorder/verdicts the API server's validation. */
 type Program = 'controller' | 'verdicts';
@@ -51,12 +56,11 @@ export function build(version: string, of: Program = 'controller'): string {
 function builtWith(version: string, of: Program): string {
   const [program, folder] =
     of === 'controller' ? [join(BINARIES, version), '.'] : [join(BINARIES, `${of}-${version}`), `./${of}`];
-  const tags = Number(version.split('.')[1]) <= LAST_UNTYPED ? ['-tags', 'untypedqueue'] : [];
   const modules = ['-mod=mod', `-modfile=${relative(RECORDER, moduleFile(version))}`];
   const { status, stderr } = go([
     'build',
     ...modules,
-    ...tags,
+    ...tagsOf(version),
     '-ldflags',
     `-s -w -X main.version=v${version}`,
     '-o',

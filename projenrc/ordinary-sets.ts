@@ -26,7 +26,7 @@ const ordinarySet = (fields: Fields): OrdinarySet => ({
 });
 
 /** The newest version of each behaviour that differs from the default: 1.35 is like 1.34, and older ones like 1.33. */
-const OTHER_VERSIONS = ['1.37', '1.36', '1.33'];
+const OTHER_VERSIONS = ['1.38', '1.37', '1.36', '1.33'];
 
 /** The fields of a public manifest that decide its results. */
 interface Fields {

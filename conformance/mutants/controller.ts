@@ -286,12 +286,12 @@ export const CONTROLLER = mutantsOf('src/cluster/statefulset.ts', [
   ],
   [
     'updateStatefulSetAfterInvariantEstablished: unhealthy pods do not use the budget',
-    '  for (let i = 0; i < replicas; i++) if (!healthy(podAt[i])) left--;\n',
+    '  for (let i = firstBudgeted(); i < replicas; i++) if (!healthy(podAt[i])) left--;\n',
     '',
   ],
   [
     'updateStatefulSetAfterInvariantEstablished: pods below the partition do not use the budget',
-    'for (let i = 0; i < replicas; i++) if (!healthy(podAt[i])) left--;',
+    'for (let i = firstBudgeted(); i < replicas; i++) if (!healthy(podAt[i])) left--;',
     'for (let i = get(f.VIEW_PARTITION); i < replicas; i++) if (!healthy(podAt[i])) left--;',
   ],
   [
@@ -373,6 +373,9 @@ export const CONTROLLER = mutantsOf('src/cluster/statefulset.ts', [
     '    if (unavailableFirst && !healthy(podAt[i])) continue;\n',
     '',
   ],
+  // From 1.38
+  ['updateStatefulSet: condemned pods first under OrderedReady too', '!monotonic && problem.scalesDownFirst === 1', 'problem.scalesDownFirst === 1'],
+  ['getStatefulSetMaxUnavailable: a percentage of all replicas still in 1.38', 'get(f.VIEW_REPLICAS) - firstBudgeted()', 'get(f.VIEW_REPLICAS)'],
   // recreateDeleteAndWait
   ['recreateDeleteAndWait: waits for nobody', 'if (outcome === GO) outcome = EXIT;', ''],
   [

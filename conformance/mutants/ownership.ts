@@ -55,8 +55,8 @@ export const OWNERSHIP = [
       ') return NOT_OURS;',
     ],
     ['ClaimObject: pods that do not fit are adopted', 'if (setIsDeleting || !fits || get', 'if (setIsDeleting || get'],
-    ['ClaimObject: any name fits', 'const fits = isMember[p] === 1 && get', 'const fits = get'],
-    ['ClaimObject: any labels fit', 'isMember[p] === 1 && get(f.viewPodOutside(p)) === 0;', 'isMember[p] === 1;'],
+    ['ClaimObject: any name fits', 'const fits = hasName && get', 'const fits = get'],
+    ['ClaimObject: any labels fit', 'hasName && get(f.viewPodOutside(p)) === 0;', 'hasName;'],
     ['ClaimObject: nothing is adopted', '  return adopt(p);\n', '  return NOT_OURS;\n'],
     [
       'ClaimPods: an error ends it',

@@ -16,7 +16,7 @@ var gateNames = []string{
 	recreateGate, "StatefulSetSemanticRevisionComparison", "StaleControllerConsistencyStatefulSet",
 }
 
-// recreateGate is off unless a scenario asks for it.
+// recreateGate is off in 1.37 unless a scenario asks for it, and on from 1.38.
 const recreateGate = "StatefulSetRecreateStrategy"
 
 // gateDefaults has the defaults of the gates that this version knows.

@@ -1,6 +1,6 @@
 import { podChanged, receive } from './apiserver';
 import * as f from './fields';
-import { claimed, isMember, listed, placeOfPod, podAt, problem, world } from './module-state';
+import { claimed, isMember, isRegular, listed, placeOfPod, podAt, problem, world } from './module-state';
 import { setMayAdopt } from './revisions';
 import { answer, get, now, put } from './row';
 import {
@@ -55,7 +55,8 @@ function adopt(p: number): number {
 
 function claimPod(p: number): number {
   const owner = get(f.viewPodOwner(p));
-  const fits = isMember[p] === 1 && get(f.viewPodOutside(p)) === 0;
+  const hasName = (problem.needsRegularNames === 1 ? isRegular[p] : isMember[p]) === 1;
+  const fits = hasName && get(f.viewPodOutside(p)) === 0;
   const setIsDeleting = get(f.VIEW_SET_DELETING) === 1;
   if (owner !== 0) {
     if (owner !== get(f.VIEW_SET_UID)) return NOT_OURS;

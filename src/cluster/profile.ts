@@ -2,7 +2,7 @@ import { type Gates, isOnByDefault } from '../kubernetes/gates';
 import { type Version, isSince, versionIn } from '../kubernetes/version';
 
 /**
- * Differences between the StatefulSet controllers and kubelets of Kubernetes 1.28 to 1.37, as switches. Each is
+ * Differences between the StatefulSet controllers and kubelets of Kubernetes 1.28 to 1.38, as switches. Each is
  * declared once, with its upstream source and the versions in which it is on; false is the older behaviour. File names
  * are below pkg/controller/statefulset unless stated otherwise. Differences between the API servers are in
  * admission/profile.ts.
@@ -45,6 +45,16 @@ const stepSwitches = ({ minor }: Version, isOn: IsOn) => ({
    */
   completesEveryUpdate: minor >= 37,
   /**
+   * From 1.38, a Parallel set deletes the pods above its replicas before it creates missing ones, so a refused creation
+   * no longer blocks a scale-down (stateful_set_control.go:updateStatefulSet, processCondemnedPods).
+   */
+  scalesDownFirst: minor >= 38,
+  /**
+   * From 1.38, only pods from the partition on count against maxUnavailable, and a percentage is of these; before, all
+   * replicas (stateful_set_control.go:updateStatefulSetAfterInvariantEstablished).
+   */
+  budgetsFromPartition: minor >= 38,
+  /**
    * From 1.34, the garbage collector deletes an object only if it has not changed since the collector looked at it;
    * before, also if its owner reference was removed in between (../garbagecollector/operations.go:deleteObject).
    */
@@ -62,6 +72,8 @@ function recordedSwitches(version: Version, isOn: IsOn) {
      * has the same ordinal as its own `web-1`, the orphan takes the place.
      */
     listsOwnPodsFirst: minor >= 34,
+    /** From 1.38, a pod with a leading zero, such as `web-01`, is no member (stateful_set_utils.go:isMemberOf). */
+    needsRegularNames: minor >= 38,
     /**
      * Whether spec.persistentVolumeClaimRetentionPolicy is honored: gate StatefulSetAutoDeletePVC, which can be turned
      * off before 1.32.

@@ -233,18 +233,21 @@ function rollingUpdate(): Outcome {
   return GO;
 }
 
+/** The lowest ordinal that counts for maxUnavailable. */
+const firstBudgeted = (): number => (problem.budgetsFromPartition === 1 ? get(f.VIEW_PARTITION) : 0);
+
 /** How many replicas may be unavailable (getStatefulSetMaxUnavailable): percentages are rounded down, to at least 1. */
 function budget(): number {
   if (get(f.VIEW_NO_ROLLING_UPDATE_BLOCK)) return 1;
   return problem.maxUnavailableIsPercent === 0
     ? problem.maxUnavailable
-    : Math.max(1, Math.floor((problem.maxUnavailable * get(f.VIEW_REPLICAS)) / 100));
+    : Math.max(1, Math.floor((problem.maxUnavailable * (get(f.VIEW_REPLICAS) - firstBudgeted())) / 100));
 }
 
 /**
  * The update loop behind the gate MaxUnavailableStatefulSet (updateStatefulSetAfterInvariantEstablished): deletes
  * outdated pods from the highest ordinal down to the partition until the budget is used up. Every unavailable replica
- * uses it, also one below the partition. This guard counts.
+ * uses it, up to 1.37 also one below the partition. This guard counts.
  *
  * From 1.37, a Parallel set first replaces outdated pods that are unavailable themselves, regardless of the budget.
  * That includes ready pods that are younger than minReadySeconds.
@@ -252,7 +255,7 @@ function budget(): number {
 function rollingUpdateWithinBudget(): Outcome {
   const replicas = get(f.VIEW_REPLICAS);
   let left = budget();
-  for (let i = 0; i < replicas; i++) if (!healthy(podAt[i])) left--;
+  for (let i = firstBudgeted(); i < replicas; i++) if (!healthy(podAt[i])) left--;
   const unavailableFirst = problem.replacesUnavailableFirst === 1 && problem.parallel === 1;
   if (unavailableFirst) {
     const replaced = replaceUnavailable();
@@ -328,9 +331,11 @@ function fail(): boolean {
 function updatePods(): Outcome {
   const monotonic = problem.parallel === 0;
   let outcome: Outcome = get(f.VIEW_SET_DELETING) === 1 ? EXIT : recreates() ? recreate() : GO;
-  if (outcome === GO) outcome = walkReplicas(monotonic);
+  const condemnedFirst = !monotonic && problem.scalesDownFirst === 1;
+  if (outcome === GO && !condemnedFirst) outcome = walkReplicas(monotonic);
   if (outcome === GO) outcome = walkCondemned(monotonic, true);
   if (outcome === GO) outcome = walkCondemned(monotonic, false);
+  if (outcome === GO && condemnedFirst) outcome = walkReplicas(monotonic);
   if (outcome === GO && get(f.VIEW_ON_DELETE) === 0 && !recreates()) {
     outcome = problem.maxUnavailable > 0 ? rollingUpdateWithinBudget() : rollingUpdate();
   }

@@ -1,7 +1,7 @@
 import { RequestError } from '../base/request';
 import type { Gates } from '../kubernetes/gates';
 import { KNOWN_GATES, defaultGates, gateProblem } from '../kubernetes/gates';
-import { KNOWN_VERSIONS, releaseIn, versionText } from '../kubernetes/version';
+import { CANDIDATES, KNOWN_VERSIONS, releaseIn, versionText } from '../kubernetes/version';
 
 /** The default version, which src/cluster/statefulset.ts models. */
 export const KUBERNETES = '1.34';
@@ -29,6 +29,10 @@ export function versionRemark(named: string | undefined): VersionRemark | undefi
   if (named === undefined) {
     const text = `checked for Kubernetes ${version}; if your cluster has another version, name it with --kubernetes`;
     return { severity: 'note', text };
+  }
+  const candidate = CANDIDATES.get(version);
+  if (candidate !== undefined && takenFor !== 'newer') {
+    return { severity: 'note', text: `${named} is checked as the release candidate ${candidate}` };
   }
   switch (takenFor) {
     case undefined:

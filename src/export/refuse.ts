@@ -18,6 +18,8 @@ const WRITTEN_SWITCHES: readonly (keyof StepSwitches)[] = [
   'waitsForOwnWrites',
   'replacesUnavailableFirst',
   'completesEveryUpdate',
+  'scalesDownFirst',
+  'budgetsFromPartition',
   'collectorChecksVersion',
 ];
 const NEW_SWITCHES = STEP_SWITCHES.filter((name) => !WRITTEN_SWITCHES.includes(name)).map((name): Uncovered => [

@@ -15,14 +15,18 @@ const LAST_PATCH: ReadonlyMap<number, number> = new Map([
   [32, 13],
   [33, 13],
   [34, 4],
-  [35, 4],
-  [36, 3],
+  [35, 12],
+  [36, 8],
   [37, 3],
+  [38, 0],
 ]);
+
+/** The versions that were read and recorded from a release candidate, with its name. */
+export const CANDIDATES: ReadonlyMap<string, string> = new Map([['1.38.0', '1.38.0-rc.0']]);
 
 /** Such as `1.34.0 to 1.34.4`, oldest first. */
 export const KNOWN_VERSIONS: readonly string[] = [...LAST_PATCH].map(
-  ([minor, patch]) => `1.${minor}.0 to 1.${minor}.${patch}`,
+  ([minor, patch]) => (patch === 0 ? `1.${minor}.0` : `1.${minor}.0 to 1.${minor}.${patch}`),
 );
 
 /**

@@ -59,14 +59,15 @@ ${when(model.status, status(model))}
 
 function withinBudget({ problem }: Model): string {
   const { maxUnavailable, maxUnavailableIsPercent } = problem;
-  const part = `${maxUnavailable} * seen_replicas / 100`;
+  const budgeted = problem.budgetsFromPartition ? '(seen_replicas - seen_partition)' : 'seen_replicas';
+  const part = `${maxUnavailable} * ${budgeted} / 100`;
   const unavailableFirst = problem.parallel && problem.replacesUnavailableFirst;
   const budget = maxUnavailableIsPercent ? `(${part} < 1 -> 1 : ${part})` : String(maxUnavailable);
   return `
 /* Deletes outdated pods from the highest ordinal down to the partition, as long as fewer than maxUnavailable are unavailable. */
 inline rolling_update() {
   budget_left = (seen_no_rolling_update_block -> 1 : ${budget});
-  j = 0;
+  j = ${problem.budgetsFromPartition ? 'seen_partition' : 0};
   do
   :: j < seen_replicas -> budget_left = (HEALTHY(j) -> budget_left : budget_left - 1); j++
   :: else -> break
@@ -162,6 +163,7 @@ inline write_status() {
 /** One sync, from the cached state to its writes. */
 export function sync(model: Model): string {
   const { problem, rolls, owners, claimsGo, waits, queue, status: hasStatus } = model;
+  const condemnedFirst = problem.parallel && problem.scalesDownFirst;
   return `
 /* ---- the controller: one sync ---- */
 
@@ -209,7 +211,7 @@ inline sync() {
   :: last -> outcome = ERROR
   :: else ->`,
   )}
-  walk_replicas();
+  ${when(!condemnedFirst, 'walk_replicas();')}
   ${when(
     owners,
     `if
@@ -221,6 +223,10 @@ inline sync() {
   :: outcome == GO -> walk_condemned()
   :: else
   fi;
+  ${when(condemnedFirst, `if
+  :: outcome == GO -> walk_replicas()
+  :: else
+  fi;`)}
   ${when(
     rolls,
     `if

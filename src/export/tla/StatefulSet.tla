@@ -36,6 +36,8 @@ DeleteOfMissingPodIsDone == FALSE \* from 1.36: deleting a pod that is already g
 WaitsForOwnWrites == FALSE        \* from 1.36: no sync before the controller's cache shows the controller's own writes
 ReplacesUnavailableFirst == FALSE \* from 1.37: Parallel sets replace unavailable pods without regard to MaxUnavailable
 CompletesEveryUpdate == FALSE     \* from 1.37: the status reports a complete update under OnDelete too
+ScalesDownFirst == FALSE          \* from 1.38: Parallel sets delete condemned pods before they create missing ones
+BudgetsFromPartition == FALSE     \* from 1.38: only pods from the partition on count for MaxUnavailable
 
 \* The start.
 Settled == TRUE                   \* all pods are ready; otherwise nothing exists yet
@@ -390,17 +392,18 @@ UpdateOneByOne(sync) ==
   IN  IF stops # {} /\ Outdated(Greatest(stops)) THEN DeleteOutdated(sync, Greatest(stops)) ELSE sync
 
 \* A percentage is rounded down, to at least one pod.
+Budgeted == (IF BudgetsFromPartition THEN SeenSet.partition ELSE 0) .. Replicas - 1
 Budget ==
   IF SeenSet.noRollingUpdateBlock THEN 1
   ELSE IF ~MaxUnavailableIsPercent THEN MaxUnavailable
-  ELSE Greatest({1, (MaxUnavailable * Replicas) \div 100})
+  ELSE Greatest({1, (MaxUnavailable * Cardinality(Budgeted)) \div 100})
 
 \* With the gate MaxUnavailableStatefulSet: replace outdated pods while fewer than Budget pods are unavailable
 \* (updateStatefulSetAfterInvariantEstablished).
 UpdateWithinBudget(sync) ==
   LET outdated == {i \in SeenSet.partition .. Replicas - 1 : Outdated(i)}
       first == IF Parallel /\ ReplacesUnavailableFirst THEN {i \in outdated : ~Healthy(i)} ELSE {}
-      unavailable == Cardinality({i \in 0 .. Replicas - 1 : ~Healthy(i)})
+      unavailable == Cardinality({i \in Budgeted : ~Healthy(i)})
   IN  DeleteFirst(DeleteFirst(sync, Descending(first), Cardinality(first)),
                   Descending(outdated \ first), Budget - unavailable)
 
@@ -424,9 +427,9 @@ WriteStatus(sync) ==
   IN  IF replicas >= 0 /\ same THEN sync ELSE UpdateStatus(sync, revision, replicas)
 
 UpdatePods(sync) ==
-  LET replicas == Walk(sync, "replicas", [place \in 1 .. Replicas |-> place - 1])
-      claimed == Walk(replicas, "claims of condemned", Descending(Condemned))
-      scaled == Walk(claimed, "condemned", Descending(Condemned))
+  LET Up(from) == Walk(from, "replicas", [place \in 1 .. Replicas |-> place - 1])
+      Down(from) == Walk(Walk(from, "claims of condemned", Descending(Condemned)), "condemned", Descending(Condemned))
+      scaled == IF Parallel /\ ScalesDownFirst THEN Up(Down(sync)) ELSE Down(Up(sync))
   IN  IF scaled.outcome = "go" /\ ~SeenSet.onDelete THEN RollingUpdate(scaled) ELSE scaled
 
 Requeue(sync) == [sync EXCEPT !.now = Wake(@)]

@@ -45,6 +45,8 @@ const valuesOf = (problem: Problem): { readonly [name: string]: boolean | number
     WaitsForOwnWrites: problem.waitsForOwnWrites,
     ReplacesUnavailableFirst: problem.replacesUnavailableFirst,
     CompletesEveryUpdate: problem.completesEveryUpdate,
+    ScalesDownFirst: problem.scalesDownFirst,
+    BudgetsFromPartition: problem.budgetsFromPartition,
     Settled: problem.settled,
     Young: problem.young && problem.minReady,
     InitialReplicas: problem.everyStart ? '0 .. Slots' : `{${problem.replicas}}`,

@@ -78,6 +78,16 @@ export const UNREAD_FIELDS: readonly UnreadFields[] = [
     canonical: { replacesUnavailableFirst: false },
   },
   {
+    why: 'only a Parallel StatefulSet deletes condemned pods first (statefulset.ts:updatePods)',
+    in: ({ parallel }) => !parallel,
+    canonical: { scalesDownFirst: false },
+  },
+  {
+    why: 'under OrderedReady an update waits for all replicas, so only a percentage depends on the partition (statefulset.ts:budget)',
+    in: ({ parallel, maxUnavailableIsPercent }) => !parallel && !maxUnavailableIsPercent,
+    canonical: { budgetsFromPartition: false },
+  },
+  {
     why: 'only under OnDelete is it a question whether an update is ever complete (status.ts:completeUpdate)',
     in: ({ onDelete, edits }) => !onDelete && edits.every(({ kind }) => kind !== EDIT_ON_DELETE),
     canonical: { completesEveryUpdate: false },
