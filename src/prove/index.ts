@@ -16,8 +16,11 @@ import { type RunQuery } from './question';
 import { clusterOf } from '../environment';
 import type { Subject } from '../subject';
 import { EXPLORER, type Explorer } from './question/explorer';
+import { FIVE } from './question/fewer';
+import type { Shape } from './question/shape';
 import { GUARANTEES as EXPLORED } from './question/guarantees';
 import { SCENARIOS } from './question/scenarios';
+import { MAX_STATES } from './question/work';
 import { REPLAYS } from './replay/replays';
 import {
   MOST_CLAIMS,
@@ -52,7 +55,7 @@ export { type ReplayOptions, replay } from './replay';
 export { type ReplayedToken, type TokenOptions, replayToken } from './replay/replay-token';
 export { readToken } from './counterexample/token';
 export { type Explorer, type ShapeOutcome, EXPLORER, exploreShape } from './question/explorer';
-export { MistakesError, REPLAYS, RequestError, SCENARIOS, knownNames };
+export { MAX_STATES, MistakesError, REPLAYS, RequestError, SCENARIOS, knownNames };
 
 /** A report and the answers behind it, which a certificate records. */
 export interface Proof {
@@ -86,9 +89,6 @@ export const GUARANTEES: readonly { readonly id: string; readonly title: string 
   ...EXPLORED,
   ...STATIC_RULES,
 ].map(({ id, title }) => ({ id, title }));
-
-/** The default limit of states for one scenario of one set: a few seconds of work. */
-export const MAX_STATES = 1_000_000;
 
 export interface ProveOptions extends ClusterOptions {
   /** @default - all scenarios that apply to the set */
@@ -208,6 +208,9 @@ interface ProvedShard extends Pick<ShardReport, 'places' | 'shapes'> {
   readonly needed: readonly Acceptance[];
 }
 
+/** A larger problem may never be asked for: a window can cover it, or the bound of work can lower its limit. */
+const isSmall = ({ problem }: Shape): boolean => problem.replicas <= FIVE;
+
 /** Step 2: proves the sets of this shard. */
 function proveShard({ accepted, refused }: Admission, query: RunQuery, options: RunOptions): ProvedShard {
   const { explorer = EXPLORER, shard, stop = () => undefined, onProgress } = options;
@@ -219,7 +222,7 @@ function proveShard({ accepted, refused }: Admission, query: RunQuery, options: 
   const shapes = needsShapes ? accepted.map(({ subject }) => kinds.firstShapes(subject)) : [];
   // A set that the API server rejects has no shape, and forms a kind of its own.
   const isHere = shard === undefined ? () => true : isInShard(shard, [...shapes, ...refused.map(() => [])]);
-  explorer.expect?.([...new Set(shapes.filter((_, place) => isHere(place)))].flat());
+  explorer.expect?.([...new Set(shapes.filter((_, place) => isHere(place)))].flat().filter(isSmall));
 
   const applied = unique(accepted.filter(({ unit }) => unit.aside === undefined).map(({ manifests }) => manifests));
   const proved = accepted

@@ -120,7 +120,11 @@ export type BoundedCell = CellOf<
     /** For texts only: see `INTERNAL` in report/json.ts. */
     readonly internal?: {
       /** Fewer replicas were explored, because all of them need more memory than the run may take. */
-      readonly outOfMemory: true;
+      readonly outOfMemory?: true;
+      /** The most replicas that the model holds, if the set has more. */
+      readonly mostReplicas?: number;
+      /** The largest number of replicas that was explored completely. */
+      readonly provedReplicas?: number;
     };
   }
 >;

@@ -8,7 +8,7 @@ import { perObject } from '../manifest/per-object';
  * The properties of a set that decide its explorations and verdicts. They include no name, image or label, so many sets
  * of a repository have equal traits: they are of one kind, and share proofs and counterexamples. Only the texts differ.
  */
-export interface Traits extends Pick<Placed, 'placement' | 'hasKnownNodes' | 'clusterText'> {
+export interface Traits extends Pick<Placed, 'placement' | 'capacity' | 'hasKnownNodes' | 'clusterText'> {
   /** The same for all sets of a run. */
   readonly kubernetes: Kubernetes;
   readonly replicas: number;
@@ -40,6 +40,7 @@ export const traitsOf = (set: Traits): Traits => ({
   sharesBudget: set.sharesBudget,
   autoscales: set.autoscales && { minReplicas: set.autoscales.minReplicas, maxReplicas: set.autoscales.maxReplicas },
   placement: set.placement,
+  capacity: set.capacity,
   hasKnownNodes: set.hasKnownNodes,
   clusterText: set.clusterText,
   problem: set.problem,

@@ -38,6 +38,7 @@ export const CERTIFICATE_VERSION = 1;
 /** Limits far above those of any real certificate. */
 const MOST = 1_000_000;
 const MOST_STATES = 2_000_000;
+const MOST_ZONES = 10_000;
 const MOST_STEPS = 100_000;
 const MOST_HEADER = 32 * 1024 * 1024;
 
@@ -72,6 +73,12 @@ const OBJECT = record({ kind: text, namespace: text, name: text, sha256: text })
 const PROOF = record({ problem: count, states: whole(0, MOST_STATES), progress: flag });
 /** A run. If it repeats some steps forever, these are its loop. */
 const REFUTATION = record({ problem: count, steps: whole(0, MOST_STEPS), loop: whole(0, MOST_STEPS) });
+const pods = whole(0, Number.MAX_SAFE_INTEGER);
+/** The room in each zone and on its largest node, for a proof whose problem has only a few of the nodes. */
+const CAPACITY = record({
+  zones: list(record({ room: pods, largest: pods }), MOST_ZONES),
+  spread: optional(record({ maxSkew: whole(1, MOST_NUMBER), minDomains: count })),
+});
 const CLAIM = record({
   set: count,
   guarantee: text,
@@ -79,6 +86,7 @@ const CLAIM = record({
   verdict: oneOf('PROVED', 'REFUTED'),
   proof: optional(count),
   run: optional(count),
+  capacity: optional(CAPACITY),
 });
 
 const ordinals = whole(0, MAX_SLOTS);

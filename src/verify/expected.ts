@@ -1,11 +1,13 @@
 import type { Claim, Header, SetFields } from './certificate';
+import { smallerSets } from './cutoffs';
 import { SCENARIOS, type Undisturbed } from './scenarios';
 import type { Problem } from '../cluster/problem';
 import { profileOf, stepSwitchesOf } from '../cluster/profile';
 import { PLAIN } from '../cluster/reductions';
 
-/** The problem according to the manifest, without any edit, for these numbers of replicas and voters. */
-function undisturbed(header: Header, set: SetFields, replicas: number, voters: number): Undisturbed {
+/** The problem according to the manifest, without any edit, for this number of voters. */
+function undisturbed(header: Header, set: SetFields, voters: number): Undisturbed {
+  const { replicas } = set;
   const { honorsMaxUnavailable } = profileOf(header.kubernetes, header.featureGates);
   const deletes = (policy: string | null): boolean => policy === 'Delete' && set.claimTemplates > 0;
   const written = set.maxUnavailable ?? 1;
@@ -57,7 +59,7 @@ const asFew = (verdict: Claim['verdict'], allowed: number, faults: number): numb
 
 /**
  * A counterexample may have fewer replicas: it is about the same manifest, scaled, and the output names the number. A
- * proof may not.
+ * proof needs a cut-off for that.
  */
 const asSmall = (verdict: Claim['verdict'], own: number, replicas: number): number =>
   verdict === 'REFUTED' && replicas >= 1 && replicas < own ? replicas : own;
@@ -66,15 +68,16 @@ const asSmall = (verdict: Claim['verdict'], own: number, replicas: number): numb
  * The fields in which a problem differs from that of the manifest in this scenario, or from the nearest of several
  * possible ones. Undefined for an unknown scenario.
  */
-export function differences(header: Header, { set, scenario, verdict }: Claim, problem: Problem): string[] | undefined {
+export function differences(header: Header, claim: Claim, problem: Problem): string[] | undefined {
+  const { set, scenario, verdict } = claim;
   const { fields } = header.sets[set];
   const known = SCENARIOS.get(scenario);
   if (known === undefined) return undefined;
-  const counts = [fields.replicas, asSmall(verdict, fields.replicas, problem.replicas)].flatMap(
+  const counts = [fields.replicas, asSmall(verdict, fields.replicas, problem.peers)].flatMap(
     (replicas) => known.replicas?.(replicas, header.faults) ?? [replicas],
   );
-  const possible = counts
-    .map((replicas) => undisturbed(header, fields, replicas, problem.voters))
+  const possible = [...counts.map((replicas) => ({ ...fields, replicas })), ...smallerSets(fields, claim, problem)]
+    .map((explored) => undisturbed(header, explored, problem.voters))
     .flatMap((base) => known.differs(base, fields, verdict).map((differs): Undisturbed => ({ ...base, ...differs })));
   const found = possible.map((expected) => {
     // A partition beyond the last ordinal is equivalent to one at the last. For a smaller set that grows, this refers

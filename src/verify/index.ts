@@ -1,6 +1,7 @@
 import { objectionTo } from './behaviour';
 import { type Certificate, type Claim, type States, readCertificate } from './certificate';
 import { type Shown, shownBy } from './closure';
+import { countObjection } from './cutoffs';
 import { ENDS } from './ends';
 import { differences } from './expected';
 import { type Digest, otherFields, otherObjects } from './manifests';
@@ -77,7 +78,10 @@ function objectionBefore(certificate: Certificate, claim: Claim): Judged | undef
   if (!PROPERTIES.has(claim.guarantee) && !ENDS.has(claim.guarantee)) {
     return unknown('this checker does not know the guarantee');
   }
-  const differing = differences(certificate, claim, certificate.problems[evidence.problem]);
+  const problem = certificate.problems[evidence.problem];
+  const miscounted = countObjection(certificate.sets[claim.set].fields, claim, problem);
+  if (miscounted !== undefined) return wrong(miscounted);
+  const differing = differences(certificate, claim, problem);
   if (differing === undefined) return unknown('this checker does not know the scenario');
   return differing.length === 0
     ? undefined

@@ -1,4 +1,5 @@
 import { assumedNodes } from './assumed-nodes';
+import { type Capacity, capacityOf } from './capacity';
 import { hasNode, nodeMask } from './node-mask';
 import { mayRunOn } from './node-selection';
 import { OwnPods, REVISION } from './own-pods';
@@ -36,6 +37,8 @@ import { ZONE } from '../profile';
 /** A placement with its description. */
 export interface Placed {
   readonly placement: Placement;
+  /** Undefined for a small set, and where counting does not decide whether pods fit. */
+  readonly capacity?: Capacity;
   /** Whether the user has described the nodes. Assumed ones are always enough. */
   readonly hasKnownNodes: boolean;
   /** The nodes, by their index in the placement. */
@@ -57,6 +60,9 @@ export interface NodeRoom {
 /** The nodes that take a pod of the set while they have no other. */
 export const nodesWithRoom = ({ nodes, placement: { eligible, room } }: NodeRoom): ClusterNode[] =>
   nodes.filter((_, index) => hasNode(eligible, index) && room[index] > 0);
+
+/** Up to this number of replicas, the search tries all placements. */
+const MOST_ENUMERATED = 5;
 
 /** The possible places of the pods and volumes of a set with this number of replicas. */
 export function placementOf(
@@ -81,8 +87,7 @@ export function placementOf(
   if (topology.spread.length > MAX_SPREADS) notes.push(`all but the first ${MAX_SPREADS} topology spread constraints`);
   if (storage.places.length > MAX_PLACES) notes.push(`all but the first ${MAX_PLACES} volumes`);
 
-  return {
-    placement: {
+  const placement: Placement = {
       zones: zoneIndexes(nodes),
       eligible,
       room,
@@ -91,7 +96,10 @@ export function placementOf(
       ...storage,
       places: storage.places.slice(0, MAX_PLACES),
       toleratesUnreachable: toleratesForEver(pod, UNREACHABLE),
-    },
+  };
+  return {
+    placement,
+    capacity: replicas > MOST_ENUMERATED ? capacityOf(own, cluster, replicas, { nodes, placement }) : undefined,
     hasKnownNodes: cluster.nodes !== undefined,
     nodes,
     clusterText: [nodesText(nodes, cluster), description].filter(Boolean).join(', '),

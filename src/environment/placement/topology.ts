@@ -17,6 +17,8 @@ export interface Topology {
   readonly eligible: (node: ClusterNode) => boolean;
   readonly apart: number;
   readonly spread: readonly Spread[];
+  /** For each spread, whether a node counts. Unlike its mask, this holds for any number of nodes. */
+  readonly isCounted: readonly ((node: ClusterNode) => boolean)[];
 }
 
 export function topologyOf(own: OwnPods, nodes: readonly ClusterNode[], cluster: Cluster, notes: string[]): Topology {
@@ -35,13 +37,15 @@ export function topologyOf(own: OwnPods, nodes: readonly ClusterNode[], cluster:
     apart |= apartBy(term, affinitySelectsOwnPods(term, own, cluster), usable, notes);
   }
   const spread: Spread[] = [];
+  const isCounted: Topology['eligible'][] = [];
   for (const constraint of constraints) {
     const domain = spreadDomain(constraint, own, nodes, notes);
     if (domain === undefined) continue;
-    const counted = nodeMask(nodes, (node) => eligible(node) && counts(constraint, pod, node));
+    isCounted.push((node) => eligible(node) && counts(constraint, pod, node));
+    const counted = nodeMask(nodes, isCounted.at(-1)!);
     spread.push({ domain, maxSkew: constraint.maxSkew, minDomains: constraint.minDomains || 1, counted });
   }
-  return { eligible, apart, spread };
+  return { eligible, apart, spread, isCounted };
 }
 
 const requiredTerms = ({ affinity }: PodSpec, kind: 'podAffinity' | 'podAntiAffinity'): readonly PodAffinityTerm[] =>

@@ -8,7 +8,8 @@ import { unique } from '../../manifest/grouped';
 import { SCENARIOS } from '../../prove/question/scenarios';
 import { renderCell } from '../../prove/verdict/decision';
 import type { Explorations } from '../../prove/verdict/explorations';
-import { exploreScenario, scenarioCells } from '../../prove/verdict/scenario-cells';
+import { exploreScenario } from '../../prove/verdict/explored';
+import { scenarioCells } from '../../prove/verdict/scenario-cells';
 import { SetExplorer } from '../../prove/verdict/set-explorer';
 import { type Subject, subjectWith } from '../../subject';
 

@@ -25,7 +25,8 @@ import type { Scenario } from '../../prove/question/scenarios';
 import type { Cell } from '../../prove/report';
 import { type Decision, renderCell } from '../../prove/verdict/decision';
 import type { Explorations } from '../../prove/verdict/explorations';
-import { exploreScenario, scenarioCells } from '../../prove/verdict/scenario-cells';
+import { exploreScenario } from '../../prove/verdict/explored';
+import { scenarioCells } from '../../prove/verdict/scenario-cells';
 import { SetExplorer } from '../../prove/verdict/set-explorer';
 import { type Subject, subjectWith } from '../../subject';
 

@@ -55,11 +55,12 @@ export function certificateOf(
   const problems = unique(stated.map(({ answer: { problem } }) => JSON.stringify(problem)));
   const numberOf = ({ answer: { problem } }: Answered): number => problems.indexOf(JSON.stringify(problem));
   const explored = unique(proved.map(numberOf));
-  const statementOf = ({ subject, answer: { guarantee, scenario, verdict } }: Answered) => ({
+  const statementOf = ({ subject, answer: { guarantee, scenario, verdict, capacity } }: Answered) => ({
     set: sets.indexOf(subject),
     guarantee,
     scenario,
     verdict,
+    capacity,
   });
   const header = {
     tool: `${report.tool.name} ${report.tool.version}`,

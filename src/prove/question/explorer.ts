@@ -3,6 +3,7 @@ import { monitorsFor } from './guarantees';
 import type { Stopped } from '../report';
 import type { Shape } from './shape';
 import { NoAddressSpace } from '../../cluster/webassembly';
+import { UNEXPLORED } from '../search/outcome';
 import type { OpenQueue } from '../search/shared-steps';
 
 /** Called now and then with the number of states. */
@@ -37,15 +38,7 @@ export const EXPLORER: Explorer = {
 
 /** The outcome of a shape without an explored state. */
 const emptyOutcome = (stopped: Stopped): ShapeOutcome => ({
-  outcome: {
-    exploration: { states: 0, transitions: 0, depth: 0, frontier: 1, stopped },
-    actors: 0,
-    exercised: new Set(),
-    violations: new Map(),
-    stuck: new Map(),
-    asleep: false,
-    completes: false,
-  },
+  outcome: { ...UNEXPLORED, exploration: { ...UNEXPLORED.exploration, stopped } },
   whole: false,
 });
 

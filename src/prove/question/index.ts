@@ -2,6 +2,7 @@
  * Chooses the problems to explore. In: the traits of a set and the query of the run. Out: questions, each a problem for
  * the explorer with the guarantees to check, in the order of the report. ../verdict interprets the outcomes.
  */
+import { cutoffOf, isModelled } from './cutoffs';
 import { GUARANTEES, promisedOf } from './guarantees';
 import type { Guarantee } from './guarantees/guarantee';
 import { SCENARIOS, type Scenario, partsOf, problemOf } from './scenarios';
@@ -68,7 +69,7 @@ export const scenarioQuestion = (
   query: RunQuery,
   faults = query.faults,
 ): Question => ({
-  problem: problemOf(set, scenario, faults),
+  problem: cutoffOf(set, scenario, faults) ?? problemOf(set, scenario, faults),
   guarantees: promised(set, query)
     .map(({ id }) => id)
     .filter((id) => scenario.tests?.includes(id) ?? true),
@@ -100,6 +101,6 @@ export const testedIn = (scenario: Scenario, set: Traits, query: RunQuery): Guar
 export function firstQuestions(set: Traits, query: RunQuery): Question[] {
   const scenarios = SCENARIOS.filter(({ name }) => query.scenarios.includes(name))
     .flatMap((scenario) => partsOf(scenario, set))
-    .filter((scenario) => decidesAny(scenario, query));
+    .filter((scenario) => decidesAny(scenario, query) && isModelled(set, scenario, query.faults));
   return [...windowQuestions(set, query), ...scenarios.map((scenario) => scenarioQuestion(set, scenario, query))];
 }

@@ -10,6 +10,7 @@ import { theOne } from '../../subject/named';
 import { type Refutation, counterexampleOf, sceneOf } from '../counterexample';
 import { lastRowOf, startAt, taken } from '../counterexample/minimise/goal';
 import { type PinnedRun, digestOf, readToken } from '../counterexample/token';
+import { cutoffOf, isModelled, subjectOfCutoff } from '../question/cutoffs';
 import { GUARANTEES } from '../question/guarantees';
 import { SCENARIOS, type Scenario, mostModelledReplicas, partsOf, problemOf } from '../question/scenarios';
 import { exactWindow } from '../question/window';
@@ -84,11 +85,6 @@ const meantBy = (all: readonly ReplayedToken[]): ReplayedToken | undefined =>
 function replayedOn(subject: Subject, manifests: Manifests, pinned: PinnedRun): ReplayedToken {
   const { guarantee, scenario, faults, replicas } = pinned;
   refuseObstacles(subject, manifests, 'the run of this token');
-  if (subject.replicas > mostModelledReplicas(subject)) {
-    throw new RequestError(
-      `${subject.replicas} replicas are more than the ${mostModelledReplicas(subject)} that the model holds`,
-    );
-  }
   const setting = settingOf(subject, pinned);
   const summary = {
     guarantee,
@@ -139,11 +135,15 @@ function settingOf(subject: Subject, pinned: PinnedRun): Setting {
   }
   const isFewer = pinned.replicas > 0 && pinned.replicas < subject.replicas;
   const explored = isFewer ? subjectWith(subject, pinned.replicas) : subject;
-  const settings = [explored, ...asReleased(explored)].map((each) => ({
-    subject: each,
-    problem: problemOf(each, scenario, pinned.faults),
-  }));
-  return settings.find(({ problem }) => digestOf(problem) === pinned.digest) ?? settings[0];
+  if (!isModelled(explored, scenario, pinned.faults)) {
+    throw new RequestError(`${explored.replicas} replicas are more than the ${mostModelledReplicas(explored)} that the model holds`);
+  }
+  const problem = cutoffOf(explored, scenario, pinned.faults) ?? problemOf(explored, scenario, pinned.faults);
+  const settings = [
+    { subject: subjectOfCutoff(explored, scenario, pinned.faults), problem },
+    ...[explored, ...asReleased(explored)].map((each) => ({ subject: each, problem: problemOf(each, scenario, pinned.faults) })),
+  ];
+  return settings.find((setting) => digestOf(setting.problem) === pinned.digest) ?? settings[0];
 }
 
 /** The set as 1.4.0 modelled it, and as the releases before did. */

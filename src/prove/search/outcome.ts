@@ -35,6 +35,17 @@ export interface Outcome {
   readonly completes: boolean;
 }
 
+/** The outcome without an explored state. */
+export const UNEXPLORED: Outcome = {
+  exploration: { states: 0, transitions: 0, depth: 0, frontier: 1 },
+  actors: 0,
+  exercised: new Set(),
+  violations: new Map(),
+  stuck: new Map(),
+  asleep: false,
+  completes: false,
+};
+
 /** An outcome as text, for threads and the cache. All values are integers, names and booleans, so nothing is lost. */
 export function outcomeText({ exploration, actors, exercised, violations, stuck, asleep, completes }: Outcome): string {
   return JSON.stringify({

@@ -1,7 +1,9 @@
 import type { Problem } from '../../cluster/problem';
+import type { Capacity } from '../../environment/placement/capacity';
 import { type Subject, subjectWith } from '../../subject';
 import { type Refutation, counterexampleOf, diagnosticOf, explanationOf } from '../counterexample';
 import type { RunQuery } from '../question';
+import { subjectOfCutoff } from '../question/cutoffs';
 import { SCENARIOS } from '../question/scenarios';
 import { exactWindow } from '../question/window';
 import type { Accepted, Cell, RefutedByRun, RefutedCell, Verdict } from '../report';
@@ -12,6 +14,8 @@ export interface SharedCell {
   readonly cell: Exclude<Cell, RefutedCell>;
   /** The explored problem. Absent for a proof about one ordinal of every set, and if nothing was explored. */
   readonly problem?: Problem;
+  /** The nodes, if they were counted and the problem has only a few of them. */
+  readonly capacity?: Capacity;
 }
 
 /** A refutation without the names of a set: message, location and counterexample differ from set to set. */
@@ -26,7 +30,7 @@ export interface UnrenderedRefutation {
 export type Decision = SharedCell | UnrenderedRefutation;
 
 /** An explored question with its answer and the evidence, for certificates. */
-export interface Answer {
+export interface Answer extends Pick<SharedCell, 'capacity'> {
   readonly guarantee: string;
   readonly scenario: string;
   readonly verdict: Verdict;
@@ -41,14 +45,15 @@ export function answersIn(decision: Decision): Answer[] {
   if ('refutation' in decision) {
     return [{ guarantee, scenario, verdict, problem: decision.refutation.problem, run: decision.refutation.run }];
   }
-  return decision.problem === undefined ? [] : [{ guarantee, scenario, verdict, problem: decision.problem }];
+  const { problem, capacity } = decision;
+  return problem === undefined ? [] : [{ guarantee, scenario, verdict, problem, capacity }];
 }
 
 /** Renders a decision for one set of its kind: the finding names the set and a location in its manifest. */
 export function renderCell(subject: Subject, decision: Decision, { scenarios }: Pick<RunQuery, 'scenarios'>): Cell {
   if (!('refutation' in decision)) return decision.cell;
   const { refutation, cell } = decision;
-  const { guarantee, scenario, fewerReplicas } = refutation;
+  const { guarantee, scenario, faults, fewerReplicas } = refutation;
   const explored = fewerReplicas === undefined ? subject : subjectWith(subject, fewerReplicas);
   const explanation = explanationOf(explored, refutation);
   return {
@@ -56,9 +61,7 @@ export function renderCell(subject: Subject, decision: Decision, { scenarios }: 
     severity: explanation.severity,
     // A scenario requested by name also reports limits that every set has.
     ...(explanation.everySet && scenarios.length === SCENARIOS.length ? { everySet: true } : {}),
-    counterexample: counterexampleOf(explored, refutation, () =>
-      scenario === undefined ? exactWindow(subject, guarantee)!.subject : explored,
-    ),
+    counterexample: counterexampleOf(explored, refutation, () => scenario === undefined ? exactWindow(subject, guarantee)!.subject : subjectOfCutoff(explored, scenario, faults)),
     diagnostic: diagnosticOf(subject, guarantee.id, explanation),
   };
 }

@@ -6,7 +6,8 @@
 import type { Decision } from './decision';
 import { type ForEveryCount, provedForEveryCount } from './every-count/covered';
 import { endsCells } from './every-count/ends-cells';
-import { exploreScenario, scenarioCells } from './scenario-cells';
+import { exploreScenario } from './explored';
+import { scenarioCells } from './scenario-cells';
 import type { SetExplorer } from './set-explorer';
 import { windowCells } from './window-cells';
 import { NAMES_NEVER, READY_NEVER } from '../../cluster/problem';
@@ -15,7 +16,7 @@ import { type RunQuery, decidesAny, promised, testedIn } from '../question';
 import { FIVE, isUnrestricted } from '../question/fewer';
 import { GUARANTEES } from '../question/guarantees';
 import type { Guarantee } from '../question/guarantees/guarantee';
-import { SCENARIOS, type Scenario, mostModelledReplicas, partsOf, problemOf } from '../question/scenarios';
+import { SCENARIOS, type Scenario, partsOf, problemOf } from '../question/scenarios';
 
 /** The decisions about a set, or about all sets of its kind. */
 export interface Decisions {
@@ -38,10 +39,7 @@ export const neverStarts = (
 export function decide(set: Traits, explorer: SetExplorer): Decisions {
   const forAnyCount = [...windowCells(set, explorer), ...endsCells(set, explorer)];
   const forEveryCount = provedForEveryCount(forAnyCount);
-  const { decisions, notes } =
-    set.replicas > mostModelledReplicas(set)
-      ? { decisions: notModelled(set, explorer, forEveryCount), notes: [] }
-      : scenarioDecisions(set, explorer, forEveryCount);
+  const { decisions, notes } = scenarioDecisions(set, explorer, forEveryCount);
   return { decisions: [...forAnyCount, ...decisions], notes };
 }
 
@@ -83,6 +81,7 @@ function scenarioDecisions(set: Traits, explorer: SetExplorer, forEveryCount: Fo
     notes.push(...exclusionNotes(scenario, set, query));
     const found = partsOf(scenario, set).flatMap((part) => partDecisions(part, set, explorer, forEveryCount));
     decisions.push(...found);
+    if (found.some(({ cell }) => cell.verdict === 'BOUNDED')) explorer.boundWork();
     const obstacle = found.find(({ cell }) => neverStarts(cell, set));
     if (obstacle !== undefined) return { decisions, notes: [...notes, noteOn(obstacle)] };
   }
@@ -104,14 +103,4 @@ function partDecisions(
   return scenarioCells(part, explored, set, explorer).filter(
     ({ cell }) => cell.verdict !== 'BOUNDED' || !forEveryCount(cell.guarantee, explored.problem),
   );
-}
-
-/** The set has more ordinals than a row holds: nothing is explored. */
-function notModelled(set: Traits, { query }: SetExplorer, forEveryCount: ForEveryCount): Decision[] {
-  const claim = `${set.replicas} replicas are more than the ${mostModelledReplicas(set)} that the model holds.`;
-  return promised(set, query)
-    .filter(({ id }) => !forEveryCount(id))
-    .map(({ id }) => ({
-      cell: { guarantee: id, scenario: 'all', verdict: 'NOT MODELLED', claim, severity: 'error', witnesses: [] },
-    }));
 }

@@ -1,77 +1,18 @@
 import type { Decision } from './decision';
+import type { Explored } from './explored';
 import type { SetExplorer } from './set-explorer';
 import { statementFor, happened, witnessNames } from './statement';
-import { thousands } from '../../base/format';
 import type { Problem } from '../../cluster/problem';
 import type { Traits } from '../../subject/traits';
 import { type Refutation, minimisedRefutation } from '../counterexample';
 import { type Question, isShownIn, promised, scenarioQuestion } from '../question';
+import { cutoffOf } from '../question/cutoffs';
 import type { Guarantee } from '../question/guarantees/guarantee';
 import type { Scenario } from '../question/scenarios';
 import type { Witness } from '../report';
 import type { Outcome } from '../search';
 import { CAUSES, type Cause, WAITS } from '../search/causes';
 import type { Run } from '../search/run';
-
-/** A scenario as it was explored: with the set's own replicas, or with fewer where there are too many states. */
-export interface Explored {
-  readonly set: Traits;
-  readonly problem: Problem;
-  readonly outcome: Outcome;
-  /** Why fewer replicas were explored, if they were. */
-  readonly bounded?: string;
-  /** Whether it was for memory. */
-  readonly isOutOfMemory?: boolean;
-}
-
-/**
- * Explores the set's own replicas; where there are too many states, the largest smaller number that can be explored
- * completely. It counts up, because fewer replicas cost less. A violation found in the incomplete exploration of one
- * more is reported.
- */
-export function exploreScenario(set: Traits, scenario: Scenario, explorer: SetExplorer): Explored {
-  const own = exploreWith(set, scenario, explorer);
-  if (isLast(own)) return own;
-  const isOutOfMemory = own.outcome.exploration.stopped === 'out of memory';
-  const within = isOutOfMemory
-    ? 'the memory that the run may take'
-    : `the budget of ${thousands(explorer.query.maxStates)} states a scenario`;
-  let best = own;
-  for (let replicas = 1; replicas < set.replicas; replicas++) {
-    const fewer = explorer.withReplicas(replicas);
-    // With so few replicas, the scenario would scale below the majority of the whole set.
-    if (scenario.excludes?.(fewer) !== undefined) continue;
-    const explored = exploreWith(fewer, scenario, explorer);
-    const { frontier, stopped, states } = explored.outcome.exploration;
-    if (isOver(explored)) {
-      return {
-        ...explored,
-        bounded: `${stopped} at ${thousands(states)} states of ${replicas} of ${set.replicas} replicas`,
-      };
-    }
-    if (frontier > 0 && best !== own && !isLast(explored)) return best;
-    const bounded = `${replicas} of ${set.replicas} replicas were explored, within ${within}`;
-    best = { ...explored, bounded, isOutOfMemory };
-    if (frontier > 0) return best;
-  }
-  return best;
-}
-
-/** Stopped by the user or the clock, which also ends smaller explorations. */
-const isOver = ({
-  outcome: {
-    exploration: { stopped },
-  },
-}: Explored): boolean => stopped === 'interrupted' || stopped === 'out of time';
-
-/** Whether exploring other numbers of replicas would add nothing. */
-const isLast = (explored: Explored): boolean =>
-  explored.outcome.exploration.frontier === 0 || explored.outcome.violations.size > 0 || isOver(explored);
-
-function exploreWith(set: Traits, scenario: Scenario, explorer: SetExplorer): Explored {
-  const question = scenarioQuestion(set, scenario, explorer.query);
-  return { set, problem: question.problem, outcome: explorer.explore(question) };
-}
 
 type RunOf = (outcome: Outcome) => Run | undefined;
 
@@ -95,9 +36,10 @@ interface PossibleRefutation {
 
 /** The counterexample with the fewest faults, and among those the shortest. */
 function simplest(
-  { scenario, explored: { set, problem, outcome }, explorer }: ExploredScenario,
+  { scenario, explored: { set, problem, outcome, isOverfull }, explorer }: ExploredScenario,
   runOf: RunOf,
 ): Pick<Refutation, 'problem' | 'run' | 'faults' | 'asleep'> {
+  if (isOverfull) return { problem, run: runOf(outcome)!, faults: explorer.query.faults, asleep: false };
   for (let faults = 0; faults < problem.faults; faults++) {
     const easier: Question = scenarioQuestion(set, scenario, explorer.query, faults);
     const found = explorer.explore(easier);
@@ -172,12 +114,14 @@ export function scenarioCells(
 
 function decisionOn(all: ExploredScenario, { guarantee, runOf, tested, cause }: PossibleRefutation): Decision {
   const { scenario, original, explorer } = all;
-  const { set, problem, outcome, bounded, isOutOfMemory } = all.explored;
+  const { set, problem, outcome, bounded, internal } = all.explored;
+  const isCounted = problem.nodes && !all.explored.isOverfull && cutoffOf(set, scenario, explorer.query.faults) !== undefined;
   const cell = {
     guarantee: guarantee.id,
     scenario: scenario.name,
     claim:
       statementFor(set, problem, guarantee.title, scenario.title, outcome) +
+      (isCounted ? ' That all pods fit on the nodes follows from counting.' : '') +
       (bounded === undefined ? '' : ` ${bounded}.`),
     exploration: outcome.exploration,
     witnesses: [{ name: guarantee.id, reached: tested }, ...faultWitnesses(problem, outcome)],
@@ -186,10 +130,10 @@ function decisionOn(all: ExploredScenario, { guarantee, runOf, tested, cause }: 
   if (runOf(outcome) === undefined) {
     const isCut = outcome.exploration.frontier > 0 || bounded !== undefined;
     if (isCut) {
-      const internal = isOutOfMemory ? { internal: { outOfMemory: true as const } } : {};
-      return { cell: { ...cell, ...limit, ...internal, verdict: 'BOUNDED', severity: 'error' }, problem };
+      return { cell: { ...cell, ...limit, ...(internal && { internal }), verdict: 'BOUNDED', severity: 'error' }, problem };
     }
-    return { cell: { ...cell, verdict: tested ? 'PROVED' : 'VACUOUS', severity: 'error' }, problem };
+    const capacity = isCounted ? set.capacity : undefined;
+    return { cell: { ...cell, verdict: tested ? 'PROVED' : 'VACUOUS', severity: 'error' }, problem, capacity };
   }
   const fewerReplicas = set.replicas === original.replicas ? {} : { fewerReplicas: set.replicas };
   const found: Refutation = { ...simplest(all, runOf), ...fewerReplicas, guarantee, scenario, cause };

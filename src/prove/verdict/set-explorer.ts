@@ -3,6 +3,7 @@ import { type Subject, subjectWith } from '../../subject';
 import { type Traits, traitsOf } from '../../subject/traits';
 import type { Question, RunQuery } from '../question';
 import type { Recall } from '../question/explorer';
+import { spareWork, workOf } from '../question/work';
 import type { Outcome } from '../search';
 
 /** Explores the questions about one set. */
@@ -14,6 +15,8 @@ export class SetExplorer {
    * other sets of the kind cannot share the decisions.
    */
   isForOneSet = false;
+  /** The limit of work for each exploration, once the set cannot be proved any more. */
+  private work?: number;
 
   constructor(
     readonly query: RunQuery,
@@ -21,9 +24,16 @@ export class SetExplorer {
     private readonly explorations: Explorations,
   ) {}
 
-  explore(question: Question): Outcome {
+  explore(question: Question, work = this.work): Outcome {
     this.questions++;
-    return this.explorations.outcomeOf(question, this.query, this.subject.name);
+    const states = work === undefined ? Infinity : Math.ceil(work / workOf(question.problem));
+    const maxStates = Math.min(this.query.maxStates, states);
+    return this.explorations.outcomeOf(question, { ...this.query, maxStates }, this.subject.name);
+  }
+
+  /** Shortens all further explorations. Only a BOUNDED answer calls for this, so it never costs a set its proof. */
+  boundWork(): void {
+    this.work = spareWork(this.query.maxStates);
   }
 
   /** Keeps other results, which depend only on their key. */

@@ -125,6 +125,7 @@ export function actionOf({ status, failing, suggestions }: SetOutcome): string {
 
 /** The option that lets a bounded exploration go further. */
 function lift({ exploration, internal }: BoundedCell): string {
+  if (internal?.mostReplicas !== undefined) return `this search holds at most ${internal.mostReplicas} replicas`;
   switch (internal?.outOfMemory ? 'out of memory' : exploration.stopped) {
     case 'out of time':
       return 'give it more time with --timeout';
@@ -144,6 +145,9 @@ export function undecidedOf(open: readonly OpenCell[]): { readonly names: readon
 }
 
 function whyOpen(cell: OpenCell): string {
-  if (cell.verdict === 'BOUNDED') return `too many cases: ${lift(cell)}`;
+  if (cell.verdict === 'BOUNDED') {
+    const proved = cell.internal?.provedReplicas;
+    return `too many cases${proved === undefined ? '' : `, proved only for ${counted(proved, 'replica')}`}: ${lift(cell)}`;
+  }
   return cell.verdict === 'NOT MODELLED' ? cell.claim : 'this never occurred, so nothing is proved about it';
 }

@@ -4,11 +4,8 @@ import { GUARANTEES } from '../../question/guarantees';
 import { windowOf } from '../../question/window';
 import type { Decision } from '../decision';
 
-/**
- * Whether a guarantee is proved for every replica count: for the runs of a problem, or, without one, for everything
- * that the set's own replicas can show.
- */
-export type ForEveryCount = (guarantee: string, problem?: Problem) => boolean;
+/** Whether a guarantee is proved for every replica count, for the runs of a problem. */
+export type ForEveryCount = (guarantee: string, problem: Problem) => boolean;
 
 const CHANGES_SIZE: readonly EditKind[] = [EDIT_REPLICAS, EDIT_DRAIN_ANY_NODE, EDIT_DELETE_SET, EDIT_CREATE_SET];
 
@@ -33,12 +30,7 @@ export function provedForEveryCount(windowed: readonly Decision[]): ForEveryCoun
   return (id, problem) => {
     const guarantee = GUARANTEES.find((each) => each.id === id)!;
     if (!proved.has(id)) {
-      return problem !== undefined && unscaled.has(id) && keepsItsSize(problem) && windowOf(guarantee)!.covers(problem);
-    }
-    // Orders do not depend on events of nodes, claims or the set, and a set boots only once. For the other guarantees,
-    // scenarios cover more than windows.
-    if (problem === undefined) {
-      return ['two ordinals', 'boot'].includes(guarantee.everyReplicaCount!) && !guarantee.onlyProofs;
+      return unscaled.has(id) && keepsItsSize(problem) && windowOf(guarantee)!.covers(problem);
     }
     return windowOf(guarantee)!.covers(problem) && (!guarantee.onlyProofs || keepsItsSize(problem));
   };
