@@ -52,22 +52,14 @@ function isCompiledByJsii() {
 }
 
 /**
- * Compiles like `npm run compile`, in about a minute. jsii writes `.jsii`, without which a construct library cannot
- * depend on this package.
+ * Gives the `.jsii` of `npm run compile`, without which a construct library cannot depend on this package, but checks no
+ * types. jsii reads a copy of the project, which has the source of the constructs, and of the rest only the
+ * declarations. It writes no JavaScript, because the bundles replace that.
  */
 function compileForUsers() {
-  if (isCompiledByJsii()) return;
   if (!existsSync('node_modules/jsii')) npm('install --ignore-scripts --no-save --silent');
-  node(...JSII);
-  node('projenrc/bundle.js');
-}
-
-/**
- * Gives the same `.jsii` in a third of the time, without a check of types. jsii compiles a copy of the project, which has
- * the source of the constructs, and of the rest only the declarations.
- */
-function compileFromGit() {
   const copy = 'dist/constructs';
+  rmSync(copy, { recursive: true, force: true });
   node(...TSC);
   const isDeclaration = (path) => path.endsWith('.d.ts') || statSync(path).isDirectory();
   cpSync('lib', join(copy, 'src'), { recursive: true, filter: isDeclaration });
@@ -76,7 +68,7 @@ function compileFromGit() {
     cpSync(path, join(copy, path), { recursive: true });
   const settings = {
     extends: '../../tsconfig.json',
-    compilerOptions: { rootDir: 'src', outDir: 'lib', noCheck: true },
+    compilerOptions: { rootDir: 'src', outDir: 'lib', noCheck: true, emitDeclarationOnly: true },
     include: ['src/index.ts'],
   };
   writeFileSync(join(copy, 'tsconfig.json'), JSON.stringify(settings));
@@ -99,13 +91,13 @@ const KEPT = 'dist/package.json';
 const events = {
   prepublish() {
     if (isOnlyPacked) {
-      compileFromGit();
+      compileForUsers();
       return publishedManifest();
     }
     compileQuickly();
   },
   prepack() {
-    compileForUsers();
+    if (!isCompiledByJsii()) compileForUsers();
     mkdirSync('dist', { recursive: true });
     writeFileSync(KEPT, readFileSync('package.json'));
     publishedManifest();

@@ -35,9 +35,11 @@ const BASIS = 0x811c9dc5;
 
 /** 32-bit FNV-1 of the data and the collision count, encoded with letters that cannot spell words. */
 export function revisionHash(data: string, collisionCount = 0): string {
-  let hash = BASIS;
-  for (const byte of new TextEncoder().encode(data + collisionCount)) hash = (multiply(hash, PRIME) ^ byte) >>> 0;
-  return safelyEncoded(String(hash));
+  const bytes = new TextEncoder().encode(data + collisionCount);
+  let hash = BASIS | 0;
+  // In jest the bytes come from another context, whose iterator is many times slower than an index.
+  for (let i = 0, { length } = bytes; i < length; i++) hash = multiply(hash, PRIME) ^ bytes[i];
+  return safelyEncoded(String(hash >>> 0));
 }
 
 const SAFE = 'bcdfghjklmnpqrstvwxz2456789';
