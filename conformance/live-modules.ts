@@ -7,10 +7,17 @@ import { UsageError } from '../src/input/usage-error';
 export const RECORDER = join(__dirname, 'recorder');
 const MODULES = join(RECORDER, 'modules');
 
-const parts = (version: string) => version.replace(/-.*/, '').split('.').map(Number);
-const later = (a: string, b: string) =>
+/** A release comes after all of its candidates. */
+function parts(version: string): number[] {
+  const [release, candidate = Number.MAX_SAFE_INTEGER] = version.split('-rc.');
+  const [major, minor, patch = 0] = release.split('.');
+  return [major, minor, patch, candidate].map(Number);
+}
+
+/** Above 0 if the first version is the later one. */
+export const later = (a: string, b: string): number =>
   parts(a)
-    .map((part, index) => part - (parts(b)[index] ?? 0))
+    .map((part, index) => part - parts(b)[index])
     .find((difference) => difference !== 0) ?? 0;
 
 /** The versions with a module file, the earliest first. */
@@ -28,9 +35,7 @@ export function versionMeant(text: string): string {
     .filter((known) => known.startsWith(`${text}.`))
     .pop();
   if (!/^1\.\d+$/.test(text) || version === undefined) {
-    const known = knownVersions()
-      .map((each) => each.replace(/\.\d+(-.*)?$/, ''))
-      .join(', ');
+    const known = [...new Set(knownVersions().map((each) => each.split('.', 2).join('.')))].join(', ');
     throw new UsageError(`--kubernetes takes a version in full, such as 1.37.0, or one of ${known}, not ${text}`);
   }
   return version;

@@ -500,6 +500,14 @@ export const SUITES: readonly Suite[] = [
     files: ['report/ci.suite.ts'],
   },
   {
+    name: 'upstream',
+    checks: '[no release of Kubernetes is newer](../conformance/README.md#new-releases) than the recorded ones',
+    when: 'nightly',
+    minutes: 2,
+    needs: ['go'],
+    commands: ['npm run -s conformance -- releases'],
+  },
+  {
     name: 'spin',
     checks: 'SPIN and a C program find as many states as the explorer',
     when: 'nightly',
