@@ -374,8 +374,16 @@ export const CONTROLLER = mutantsOf('src/cluster/statefulset.ts', [
     '',
   ],
   // From 1.38
-  ['updateStatefulSet: condemned pods first under OrderedReady too', '!monotonic && problem.scalesDownFirst === 1', 'problem.scalesDownFirst === 1'],
-  ['getStatefulSetMaxUnavailable: a percentage of all replicas still in 1.38', 'get(f.VIEW_REPLICAS) - firstBudgeted()', 'get(f.VIEW_REPLICAS)'],
+  [
+    'updateStatefulSet: condemned pods first under OrderedReady too',
+    '!monotonic && problem.scalesDownFirst === 1',
+    'problem.scalesDownFirst === 1',
+  ],
+  [
+    'getStatefulSetMaxUnavailable: a percentage of all replicas still in 1.38',
+    'get(f.VIEW_REPLICAS) - firstBudgeted()',
+    'get(f.VIEW_REPLICAS)',
+  ],
   // recreateDeleteAndWait
   ['recreateDeleteAndWait: waits for nobody', 'if (outcome === GO) outcome = EXIT;', ''],
   [

@@ -118,6 +118,26 @@ export const SETS = [
       'requiresOwnerFields: minor >= 38',
     ],
     ['PodSpec: as the public one already in 1.36', 'publicPodSpec: minor >= 37', 'publicPodSpec: minor >= 36'],
+    [
+      'declarative validation already in 1.37',
+      'validatesDeclaratively: minor >= 38',
+      'validatesDeclaratively: minor >= 37',
+    ],
+    [
+      'declarative validation not yet in 1.38',
+      'validatesDeclaratively: minor >= 38',
+      'validatesDeclaratively: minor >= 39',
+    ],
+    [
+      'ValidatePodUpdate: names the fields of gated pods already in 1.37',
+      'namesGatedFields: minor >= 38',
+      'namesGatedFields: minor >= 37',
+    ],
+    [
+      'ValidatePodUpdate: names the fields of gated pods not yet in 1.38',
+      'namesGatedFields: minor >= 38',
+      'namesGatedFields: minor >= 39',
+    ],
     ['PodSpec: not as the public one yet in 1.37', 'publicPodSpec: minor >= 37', 'publicPodSpec: minor >= 38'],
     [
       'ValidateStatefulSetSpec: Recreate whatever the gate',

@@ -67,8 +67,16 @@ export const SWITCHES = mutantsOf('src/cluster/profile.ts', [
   ],
   ['processCondemnedPods: first already in 1.37', 'scalesDownFirst: minor >= 38', 'scalesDownFirst: minor >= 37'],
   ['processCondemnedPods: first not yet in 1.38', 'scalesDownFirst: minor >= 38', 'scalesDownFirst: minor >= 39'],
-  ['maxUnavailable: from the partition on already in 1.37', 'budgetsFromPartition: minor >= 38', 'budgetsFromPartition: minor >= 37'],
-  ['maxUnavailable: from the partition on not yet in 1.38', 'budgetsFromPartition: minor >= 38', 'budgetsFromPartition: minor >= 39'],
+  [
+    'maxUnavailable: from the partition on already in 1.37',
+    'budgetsFromPartition: minor >= 38',
+    'budgetsFromPartition: minor >= 37',
+  ],
+  [
+    'maxUnavailable: from the partition on not yet in 1.38',
+    'budgetsFromPartition: minor >= 38',
+    'budgetsFromPartition: minor >= 39',
+  ],
   ['isMemberOf: no leading zeros already in 1.37', 'needsRegularNames: minor >= 38', 'needsRegularNames: minor >= 37'],
   ['isMemberOf: no leading zeros not yet in 1.38', 'needsRegularNames: minor >= 38', 'needsRegularNames: minor >= 39'],
   [

@@ -49,7 +49,7 @@ func (c *appsClient) ControllerRevisions(string) appsv1.ControllerRevisionInterf
 
 // write records an incoming write.
 func (w *World) write(verb string, k kind, name string) *Write {
-	wr := &Write{Verb: verb, Kind: k, Name: name, sequential: currentGoroutine() == w.goroutine, sequence: len(w.writes)}
+	wr := &Write{Verb: verb, Kind: k, Name: name, sequential: currentGoroutine() == w.goroutine, scalesDown: isScalingDown(), sequence: len(w.writes)}
 	w.writes = append(w.writes, wr)
 	w.current = wr
 	return wr

@@ -3,6 +3,8 @@ package main
 // A fixed order for writes and events that upstream orders by chance (maps, goroutines), so that each run gives the same recording.
 
 import (
+	"bytes"
+	"runtime/debug"
 	"sort"
 	"strconv"
 	"strings"
@@ -14,7 +16,7 @@ import (
 // All other writes keep upstream's order.
 func (w *World) canonicalOrder(name string) []*Write {
 	start, end := w.cachedRange(name)
-	sortRuns(w.writes, func(_, write *Write) bool { return !write.sequential }, func(a, b *Write) bool {
+	sortRuns(w.writes, func(first, write *Write) bool { return !write.sequential && write.scalesDown == first.scalesDown }, func(a, b *Write) bool {
 		p, q := placeInBatch(a, start, end)
 		r, s := placeInBatch(b, start, end)
 		if p != r {
@@ -31,6 +33,11 @@ func (w *World) canonicalOrder(name string) []*Write {
 		return write.Kind == kindClaim && write.Verb == "create" && first.Ordinal != nil && write.Ordinal != nil && *first.Ordinal == *write.Ordinal
 	}, func(a, b *Write) bool { return a.Name < b.Name })
 	return w.writes
+}
+
+// isScalingDown tells the batches for condemned pods from those for replicas, so that sorting keeps the order of the two.
+func isScalingDown() bool {
+	return bytes.Contains(debug.Stack(), []byte("processCondemnedPods"))
 }
 
 // sortRuns sorts each run of consecutive writes that belong together.

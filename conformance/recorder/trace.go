@@ -63,6 +63,7 @@ type Write struct {
 	Err      string            `json:"err,omitempty"` // the API server's error
 
 	sequential bool // sent by the sync's own goroutine, not by one of a batch
+	scalesDown bool // sent from processCondemnedPods, which exists from 1.38
 	sequence   int
 	deltas     []any
 	events     []watchEvent

@@ -3,6 +3,7 @@
  * other objects in the cluster are left out.
  */
 import { type Misfit, decode, encode } from './codec';
+import { withDeclarativeErrors } from './declarative';
 import { isEqualField } from './equality';
 import type { FieldCause, FieldError, WrongField } from './field';
 import { causeOf, causesText, distinctCauses, invalid } from './field';
@@ -105,7 +106,8 @@ export function admit(
     kind,
     IN_MEMORY,
   );
-  const all = before === undefined ? rules.errors(filled, profile) : updateErrors(rules, filled, before, profile);
+  const found = before === undefined ? rules.errors(filled, profile) : updateErrors(rules, filled, before, profile);
+  const all = profile.validatesDeclaratively ? withDeclarativeErrors(kind, found) : found;
   const errors = all.filter(({ value, mistake }) => mistake?.kind === 'immutable' || !hasVariable(value));
   const name = text(object(before ?? filled, 'metadata'), 'name');
   if (errors.length > 0) return invalidVerdict(rules.qualifiedKind, name, errors, profile);

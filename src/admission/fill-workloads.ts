@@ -17,7 +17,8 @@ const filledWorkload =
     return { ...of, spec: { ...fill(spec), template: filledTemplate(object(spec, 'template'), profile) } };
   };
 
-export const filledDeployment = filledWorkload((spec) => ({
+/** Drops `scheduling`, whose gate WorkloadWithDeployment is off. */
+export const filledDeployment = filledWorkload(({ scheduling: _, ...spec }) => ({
   ...withPointerDefaults(spec, { replicas: 1, revisionHistoryLimit: 10, progressDeadlineSeconds: 600 }),
   strategy: filledStrategy(object(spec, 'strategy'), { maxUnavailable: '25%', maxSurge: '25%' }),
 }));

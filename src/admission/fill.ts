@@ -278,9 +278,10 @@ export function filledService(service: JsonObject, { externalAddressesHavePolicy
 
 /** Drops fields of pods whose feature gates are off: pkg/api/pod/util.go:dropDisabledFields. */
 function withoutDisabled(written: JsonObject, profile: Profile): JsonObject {
-  const { hostUsers, hostnameOverride, resources, ...rest } = written;
+  const { hostUsers, hostnameOverride, resources, podNetwork, ...rest } = written;
   let spec: JsonObject = {
     ...rest,
+    ...(podNetwork !== undefined && podNetwork !== 'Default' && { podNetwork }),
     ...(profile.hostUsers && hostUsers !== undefined && { hostUsers }),
     ...(profile.hostnameOverride && hostnameOverride !== undefined && { hostnameOverride }),
     ...(profile.podLevelResources && resources !== undefined && { resources }),
@@ -298,10 +299,16 @@ function withoutDisabled(written: JsonObject, profile: Profile): JsonObject {
   return spec;
 }
 
-/** Drops sidecars before 1.29, restart rules before 1.35, and resize policies before 1.33. */
+/** Drops sidecars before 1.29, restart rules before 1.35, resize policies before 1.33, and options of cgroups. */
 function withoutDisabledOfContainer(container: JsonObject, kind: string, profile: Profile): JsonObject {
   const { minor, procMount, recursiveReadOnly, containerRestartRules } = profile;
-  const { restartPolicy, resizePolicy, restartPolicyRules, ...rest } = container;
+  const {
+    restartPolicy,
+    resizePolicy,
+    restartPolicyRules,
+    hostCgroupNamespace: _host,
+    ...rest
+  } = within(container, 'securityContext', ({ cgroupOptions: _, ...context }) => context);
   const isSidecar = kind === 'initContainers' && restartPolicy === 'Always';
   const keepsRestart = minor === 28 ? kind !== 'initContainers' : minor !== 34 || isSidecar;
   const kept = {

@@ -60,7 +60,7 @@ function specErrors(spec: JsonObject, profile: Profile): FieldError[] {
     ...capacityErrors(spec),
     ...(POLICIES.includes(policy) ? [] : [notSupported('spec.persistentVolumeReclaimPolicy', policy, POLICIES)]),
     ...(affinity === undefined ? [] : affinityErrors(affinity, profile)),
-    ...sourcesErrors(spec),
+    ...sourcesErrors(spec, profile),
     ...(storageClass === '' ? [] : nameErrors('spec.storageClassName', storageClass, dnsSubdomain)),
     ...volumeModeErrors(spec, 'spec'),
   ];
@@ -89,11 +89,11 @@ function affinityErrors(affinity: JsonObject, profile: Profile): FieldError[] {
     : nodeSelectorErrors(selector, at, profile);
 }
 
-function sourcesErrors(spec: JsonObject): FieldError[] {
+function sourcesErrors(spec: JsonObject, profile: Profile): FieldError[] {
   const [first, ...others] = SOURCES.filter((name) => objectIf(spec, name) !== undefined);
   if (first === undefined) return [required('spec', 'must specify a volume type')];
   return [
-    ...sourceErrors(first, object(spec, first)),
+    ...sourceErrors(first, object(spec, first), profile),
     ...(first === 'local' && objectIf(spec, 'nodeAffinity') === undefined
       ? [required('spec.nodeAffinity', 'Local volume requires node affinity')]
       : []),
@@ -101,7 +101,7 @@ function sourcesErrors(spec: JsonObject): FieldError[] {
   ];
 }
 
-function sourceErrors(name: string, source: JsonObject): FieldError[] {
+function sourceErrors(name: string, source: JsonObject, { minor }: Profile): FieldError[] {
   const at = `spec.${name}`;
   switch (name) {
     case 'hostPath':
@@ -112,6 +112,8 @@ function sourceErrors(name: string, source: JsonObject): FieldError[] {
       return nfsErrors(source, at);
     case 'csi': {
       const driver = text(source, 'driver');
+      // From 1.35, ValidateCSIDriverName stops at an empty name.
+      if (driver === '' && minor >= 35) return missing(source, ['driver', 'volumeHandle'], at);
       return [
         ...missing(source, ['driver'], at),
         ...invalids(`${at}.driver`, driver, dnsSubdomain(driver.toLowerCase())),

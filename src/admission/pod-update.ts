@@ -30,7 +30,12 @@ const EXCEPTIONS = [
   '`spec.tolerations` (only additions to existing tolerations)',
   // A negative value never occurs here: decoding replaces it with 1 (core/v1/conversion.go).
   '`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)',
-].join(',');
+];
+const GATED_EXCEPTIONS = [
+  '`spec.schedulingGates` (only deletions of existing scheduling gates)',
+  '`spec.nodeSelector` (only additions, and only while the pod has scheduling gates)',
+  '`spec.affinity.nodeAffinity` (only while the pod has scheduling gates)',
+];
 
 export function podUpdateErrors(pod: JsonObject, old: JsonObject, profile: Profile): FieldError[] {
   const [spec, before] = [object(pod, 'spec'), object(old, 'spec')];
@@ -143,7 +148,8 @@ function changeErrors(pod: JsonObject, old: JsonObject, profile: Profile): Field
   if (isGated) errors.push(...gatedErrors(spec, before));
   const kept = isGated ? withGatedFields(withMutableFields(spec, before), before) : withMutableFields(spec, before);
   if (isEqual(kept, before, 'PodSpec')) return errors;
-  return [...errors, forbiddenChange(`pod updates may not change fields other than ${EXCEPTIONS}`, before, kept)];
+  const exceptions = [...EXCEPTIONS, ...(profile.namesGatedFields ? GATED_EXCEPTIONS : [])].join(',');
+  return [...errors, forbiddenChange(`pod updates may not change fields other than ${exceptions}`, before, kept)];
 }
 
 /** The new spec with the old values of fields that may change. */

@@ -78,6 +78,7 @@ function podSpecErrors(spec: JsonObject, path: string, profile: Profile): FieldE
     ...containersErrors(containers, `${path}.containers`, context),
     ...initContainersErrors(list(spec, 'initContainers'), containers, `${path}.initContainers`, context),
     ...hostNetworkErrors(spec, path),
+    ...podNetworkErrors(spec, path),
     ...oneOf(text(spec, 'restartPolicy'), RESTART_POLICIES, `${path}.restartPolicy`),
     ...oneOf(text(spec, 'dnsPolicy'), DNS_POLICIES, `${path}.dnsPolicy`),
     ...labelsErrors(spec, 'nodeSelector', `${path}.nodeSelector`, profile),
@@ -99,6 +100,12 @@ function podSpecErrors(spec: JsonObject, path: string, profile: Profile): FieldE
 function oneOf(value: string, supported: readonly string[], at: string): FieldError[] {
   return supported.includes(value) ? [] : [notSupported(at, value, supported)];
 }
+
+/** Unlike other fields behind a gate, it is not dropped: that would connect a pod that asks for isolation. */
+const podNetworkErrors = (spec: JsonObject, path: string): FieldError[] =>
+  fieldOf(spec, 'podNetwork') !== undefined
+    ? [forbidden(`${path}.podNetwork`, 'the NetworkIsolatedPods feature gate is disabled')]
+    : [];
 
 function hostNetworkErrors(spec: JsonObject, path: string): FieldError[] {
   if (!flag(spec, 'hostNetwork')) return [];

@@ -139,6 +139,10 @@ export interface Profile {
   readonly hostUsers: boolean;
   readonly recursiveReadOnly: boolean;
   readonly hostnameOverride: boolean;
+  /** Generated validation replaces some checks (declarative.ts). */
+  readonly validatesDeclaratively: boolean;
+  /** The refusal of a pod's update names the fields that a gated pod may change (ValidatePodUpdate). */
+  readonly namesGatedFields: boolean;
   /** Jobs have a podReplacementPolicy (gate JobPodReplacementPolicy). */
   readonly podReplacementPolicy: boolean;
 }
@@ -192,6 +196,8 @@ export function profileOf(minor: number, gates: Gates = {}): Profile {
     hostUsers: minor >= 33,
     recursiveReadOnly: minor >= 31,
     hostnameOverride: minor >= 35,
+    validatesDeclaratively: minor >= 38,
+    namesGatedFields: minor >= 38,
     podReplacementPolicy: minor >= 29,
   };
 }

@@ -27,13 +27,19 @@ const FIELDS: { readonly [name: string]: string } = {
   procMount: 'core.ProcMountType',
   seccompProfile: 'core.SeccompProfile',
   appArmorProfile: 'core.AppArmorProfile',
+  cgroupOptions: 'core.CgroupOptions',
 };
 /** The inner fields of structs that occur in recorded messages. */
 const INNER_FIELDS: { readonly [name: string]: readonly string[] } = {
   capabilities: ['add', 'drop'],
-  seccompProfile: ['type', 'localhostProfile'],
+  seccompProfile: ['type', 'localhostProfile', 'oci'],
   appArmorProfile: ['type', 'localhostProfile'],
 };
+
+/** The minor versions that added some of these fields. */
+const ADDED: { readonly [name: string]: number } = { appArmorProfile: 30, cgroupOptions: 38, oci: 38 };
+const knownIn = (minor: number, names: readonly string[]): string[] =>
+  names.filter((name) => minor >= (ADDED[name] ?? 0));
 
 function idErrors(of: JsonObject, name: string, path: string): FieldError[] {
   const id = numberIf(of, name);
@@ -55,9 +61,9 @@ export function containerSecurityErrors(
   if (mount === 'Unmasked' && hostUsers) {
     errors.push(invalid(`${path}.procMount`, mount, '`hostUsers` must be false to use `Unmasked`'));
   }
-  errors.push(...seccompErrors(context, path));
+  errors.push(...seccompErrors(context, path, minor));
   if (fieldOf(context, 'allowPrivilegeEscalation') === false) {
-    const printed = { json: contextJson(context), go: goContext(context, minor) };
+    const printed = { json: contextJson(context, minor), go: goContext(context, minor) };
     if (flag(context, 'privileged')) {
       errors.push(invalid(path, printed, 'cannot set `allowPrivilegeEscalation` to false and `privileged` to true'));
     }
@@ -71,29 +77,30 @@ export function containerSecurityErrors(
 }
 
 /** The internal type has no JSON names, so its Go names are printed. */
-function contextJson(context: JsonObject): string {
-  return `{${Object.keys(FIELDS)
-    .map((name) => `"${goName(name)}":${internalJson(name, context)}`)
+function contextJson(context: JsonObject, minor: number): string {
+  return `{${knownIn(minor, Object.keys(FIELDS))
+    .map((name) => `"${goName(name)}":${internalJson(name, context, minor)}`)
     .join(',')}}`;
 }
 
-/** Before 1.30 there is no appArmorProfile. */
 function goContext(context: JsonObject, minor: number): string {
-  const fields = Object.entries(FIELDS).filter(([name]) => minor >= 30 || name !== 'appArmorProfile');
-  return `core.SecurityContext{${fields.map(([name, type]) => `${goName(name)}:${pointer(fieldOf(context, name), type)}`).join(', ')}}`;
+  const fields = knownIn(minor, Object.keys(FIELDS));
+  return `core.SecurityContext{${fields.map((name) => `${goName(name)}:${pointer(fieldOf(context, name), FIELDS[name])}`).join(', ')}}`;
 }
 
-const goName = (name: string): string =>
-  name === 'seLinuxOptions' ? 'SELinuxOptions' : name.charAt(0).toUpperCase() + name.slice(1);
+const GO_NAMES: { readonly [name: string]: string } = { seLinuxOptions: 'SELinuxOptions', oci: 'OCI' };
+const goName = (name: string): string => GO_NAMES[name] ?? name.charAt(0).toUpperCase() + name.slice(1);
 
-function internalJson(name: string, context: JsonObject): string {
+function internalJson(name: string, context: JsonObject, minor: number): string {
   const value = fieldOf(context, name);
   if (value === undefined || !Object.hasOwn(INNER_FIELDS, name)) return json(value);
   const inner = object(context, name);
-  return `{${INNER_FIELDS[name].map((each) => `"${goName(each)}":${json(fieldOf(inner, each))}`).join(',')}}`;
+  return `{${knownIn(minor, INNER_FIELDS[name])
+    .map((each) => `"${goName(each)}":${json(fieldOf(inner, each))}`)
+    .join(',')}}`;
 }
 
-function seccompErrors(context: JsonObject, path: string): FieldError[] {
+function seccompErrors(context: JsonObject, path: string, minor: number): FieldError[] {
   const profile = objectIf(context, 'seccompProfile');
   if (profile === undefined) return [];
   const at = `${path}.seccompProfile`;
@@ -108,7 +115,7 @@ function seccompErrors(context: JsonObject, path: string): FieldError[] {
   }
   if (file === undefined) return errors;
   const printed = {
-    json: `{"Type":${json(type)},"LocalhostProfile":${json(file)}}`,
+    json: internalJson('seccompProfile', { seccompProfile: { type, localhostProfile: file } }, minor),
     go: `core.SeccompProfile{Type:${json(type)}, LocalhostProfile:${pointer(file, 'string')}}`,
   };
   return [...errors, invalid(`${at}.localhostProfile`, printed, 'can only be set when seccomp type is Localhost')];
@@ -163,5 +170,5 @@ export function podSecurityErrors(spec: JsonObject, path: string, profile: Profi
   if (change !== undefined && !['Always', 'OnRootMismatch'].includes(change)) {
     errors.push(notSupported(`${at}.fsGroupChangePolicy`, change, ['Always', 'OnRootMismatch']));
   }
-  return [...errors, ...seccompErrors(context, at)];
+  return [...errors, ...seccompErrors(context, at, profile.minor)];
 }

@@ -4,6 +4,7 @@ import type { FieldError } from './field';
 import { duplicate, forbidden, invalid, invalids, notSupported, required } from './field';
 import { IMMUTABLE, coreMetadataUpdateErrors, finalizersErrors, metadataErrors } from './meta';
 import { dnsSubdomain, qualifiedName } from './names';
+import { labelsPrinted } from './print';
 import type { Profile } from './profile';
 import type { JsonObject } from '../manifest/json';
 import { fieldOf, list, object, text, texts } from './values';
@@ -49,11 +50,16 @@ export function storageClassUpdateErrors(storageClass: JsonObject, old: JsonObje
     !isEqual(fieldOf(storageClass, name), fieldOf(old, name), name === 'parameters' ? 'map[]string' : 'string');
   return [
     ...coreMetadataUpdateErrors(object(storageClass, 'metadata'), object(old, 'metadata'), profile),
-    ...['parameters', 'provisioner', 'reclaimPolicy']
+    ...['parameters', 'provisioner', 'reclaimPolicy', 'volumeBindingMode']
       .filter(changed)
-      .map((name) => forbidden(name, `updates to ${name} are forbidden.`, { kind: 'immutable' })),
-    ...(changed('volumeBindingMode')
-      ? [invalid('volumeBindingMode', text(storageClass, 'volumeBindingMode'), IMMUTABLE, { kind: 'immutable' })]
-      : []),
+      .map((name) => immutableError(storageClass, name, profile)),
   ];
+}
+
+/** 1.36 words all fields alike, and from 1.37 their check is generated, and prints no value. */
+function immutableError(storageClass: JsonObject, name: string, { minor }: Profile): FieldError {
+  const mistake = { kind: 'immutable' } as const;
+  if (minor < 36 && name !== 'volumeBindingMode') return forbidden(name, `updates to ${name} are forbidden.`, mistake);
+  const value = name === 'parameters' ? labelsPrinted(storageClass, name) : text(storageClass, name);
+  return invalid(name, minor >= 37 ? { json: 'null', go: '' } : value, IMMUTABLE, mistake);
 }

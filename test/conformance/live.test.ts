@@ -248,15 +248,19 @@ describe('versions', () => {
       '1.34.4',
       '1.35.0',
       '1.35.4',
+      '1.35.12',
       '1.36.3',
+      '1.36.8',
       '1.37.3',
+      '1.38.0-rc.0',
     ]);
     expect(versionMeant('1.34')).toBe('1.34.4');
-    expect(versionMeant('1.35')).toBe('1.35.4');
+    expect(versionMeant('1.35')).toBe('1.35.12');
+    expect(versionMeant('1.38')).toBe('1.38.0-rc.0');
     expect(versionMeant('1.38.0')).toBe('1.38.0');
   });
 
-  test.each(['1.38', '1', '2.0.0', 'v1.34.4', '../1.34', ''])('%j is none', (text) => {
+  test.each(['1.39', '1', '2.0.0', 'v1.34.4', '../1.34', ''])('%j is none', (text) => {
     expect(() => versionMeant(text)).toThrow(UsageError);
   });
 

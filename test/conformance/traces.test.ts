@@ -28,8 +28,8 @@ test('we do what the real controller did', () => {
 // The oldest and the newest version first.
 const OTHERS = readdirSync(FOLDER)
   .filter((file) => !file.includes('1.34'))
-  .sort((a, b) => Number(/1\.(28|37)/.test(b)) - Number(/1\.(28|37)/.test(a)));
-test.each(sampled(4, OTHERS))('and in %s', (file) => {
+  .sort((a, b) => Number(/1\.(28|38)/.test(b)) - Number(/1\.(28|38)/.test(a)));
+test.each(sampled(6, OTHERS))('and in %s', (file) => {
   const { compared, mismatches } = tally(tracesOf(file).flatMap(compareTrace));
   expect(mismatches.map(named)).toEqual([]);
   expect(compared).toBeGreaterThan(0);
@@ -45,9 +45,12 @@ test('every version is there', () => {
     'v1.32.13',
     'v1.33.13',
     'v1.34.4',
+    'v1.35.12',
     'v1.35.4',
     'v1.36.3',
+    'v1.36.8',
     'v1.37.3',
+    'v1.38.0-rc.0',
   ]);
 });
 

@@ -18,7 +18,7 @@ function differing(change: (recorded: Recorded) => Recorded, id: number): string
     .flatMap(({ differences }) => differences.map(({ aspect }) => aspect));
 }
 
-// Goal: the admission agrees with the real API servers 1.28.15 and 1.35.4 and with the server code of 1.28 to 1.37, and the comparison detects differences.
+// Goal: the admission agrees with the real API servers 1.28.15 and 1.35.4 and with the server code of 1.28 to 1.38, and the comparison detects differences.
 describe('recorded verdicts', () => {
   it('are ours', () => {
     const outcomes = outcomesOf(RECORDED);

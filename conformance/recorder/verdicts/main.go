@@ -197,7 +197,9 @@ func (v *verdict) before(ctx context.Context, strategy rest.RESTCreateUpdateStra
 func update(ctx context.Context, strategy rest.RESTCreateUpdateStrategy, object, old runtime.Object) error {
 	place(object.(metav1.Object), strategy)
 	object.(metav1.Object).SetResourceVersion(anyVersion)
-	object.(metav1.Object).SetUID(old.(metav1.Object).GetUID())
+	if object.(metav1.Object).GetUID() == "" {
+		object.(metav1.Object).SetUID(old.(metav1.Object).GetUID())
+	}
 	err := rest.BeforeUpdate(strategy, ctx, object, old)
 	object.(metav1.Object).SetResourceVersion("")
 	return err
