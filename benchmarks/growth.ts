@@ -3,12 +3,10 @@
  *
  *   npm run bench -- growth [KIND...]
  */
-import { spawnSync } from 'child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'fs';
-import { tmpdir } from 'os';
+import { writeFileSync } from 'fs';
 import { join } from 'path';
+import { costOf, withPackage } from './cost';
 import { grouped, table } from './table';
-import { compiledInto, ENVIRONMENT } from '../test/cli/compiled';
 
 const service = (name: string): string => `apiVersion: v1
 kind: Service
@@ -70,8 +68,6 @@ const KINDS: { readonly [kind: string]: Kind } = {
     counts: [10, 100, 1_000],
     documents: (count) => many(count, (i) => statefulSet(`web${i}`)),
   },
-  // The model has at most 62.
-  'replicas': { counts: [1, 10, 62], documents: (count) => [service('web'), statefulSet('web', count)] },
   'claims': {
     counts: [100, 1_000, 10_000],
     documents: (count) =>
@@ -105,27 +101,7 @@ status: {allocatable: {cpu: "4", memory: 8Gi, pods: "110"}}
 /** All static rules, but only one scenario, because the time to explore does not depend on the size of a file. */
 const ARGUMENTS = ['--no-cache', '--kubernetes', '1.34', '--workers', '1', '--scenario', 'bootstrap'];
 
-/** Prints the processor time and the peak memory of the process when it ends. */
-const COUNTER = `if (require('worker_threads').isMainThread) process.on('exit', () => {
-  const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage();
-  require('fs').writeSync(2, '\\n' + (userCPUTime + systemCPUTime) / 1e6 + ' ' + maxRSS / 1e3);
-});`;
-
-function costOf(program: string, counter: string, file: string): string {
-  const { stderr } = spawnSync(process.execPath, ['--require', counter, program, 'prove', ...ARGUMENTS, file], {
-    encoding: 'utf8',
-    env: ENVIRONMENT,
-    maxBuffer: 1 << 28,
-  });
-  const [seconds, megabytes] = stderr.trimEnd().split('\n').at(-1)!.split(' ').map(Number);
-  return `${seconds.toFixed(1)} s, ${megabytes.toFixed(0)} MB`;
-}
-
-const folder = mkdtempSync(join(tmpdir(), 'growth-'));
-try {
-  const program = compiledInto(folder);
-  const counter = join(folder, 'counter.js');
-  writeFileSync(counter, COUNTER);
+withPackage((folder, program) => {
   const file = join(folder, 'manifests.yaml');
   const wanted = process.argv.slice(2);
   const rows = Object.entries(KINDS)
@@ -134,10 +110,9 @@ try {
       kind,
       ...counts.flatMap((count) => {
         writeFileSync(file, documents(count).join('---\n'));
-        return [grouped(count), costOf(program, counter, file)];
+        const { seconds, megabytes } = costOf(folder, program, 'prove', ...ARGUMENTS, file);
+        return [grouped(count), `${seconds.toFixed(1)} s, ${megabytes.toFixed(0)} MB`];
       }),
     ]);
   console.log(table([['what grows', ...['1', '10', '100'].flatMap((times) => [`${times} times`, 'cost'])], ...rows]));
-} finally {
-  rmSync(folder, { recursive: true });
-}
+});

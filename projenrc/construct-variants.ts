@@ -1,8 +1,8 @@
 /**
  * The variants that the constructs synthesize by their typed properties, with one to five servers: each engine in each
  * of its modes, and a workload, with each choice of one property that the model reads; and each readiness model.
- * Without a choice, the engines also have six to nine servers. Other numbers and most combinations are left out: each
- * choice adds up to half a minute to the generator.
+ * Without a choice, and in zones, the engines also have six to nine servers. Other numbers and most combinations are
+ * left out: each choice adds up to half a minute to the generator.
  */
 import { Chart, Duration, Size, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
@@ -185,9 +185,11 @@ export const constructVariants = (): Variant[] => [
     ),
   ]),
   ...Object.entries(ENGINES).flatMap(([title, engine]) =>
-    [6, 7, 8, 9].map((replicas) => ({
-      title: `${title}, defaults, ${replicas}`,
-      objects: () => database({ engine, replicas }),
-    })),
+    ['defaults', 'zones', 'spread over zones'].flatMap((choice) =>
+      [6, 7, 8, 9].map((replicas) => ({
+        title: `${title}, ${choice}, ${replicas}`,
+        objects: () => database({ ...DATABASE_CHOICES[choice], engine, replicas }),
+      })),
+    ),
   ),
 ];

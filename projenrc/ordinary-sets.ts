@@ -7,7 +7,7 @@ import { READINESS_MODELS } from '../src/subject/readiness';
  * and the variants of our constructs. Names, images and resources do not matter (src/subject/traits.ts).
  */
 export const ordinarySets = (): readonly OrdinarySet[] => [
-  ...[...publicSets(), ...singlePods()].map(ordinarySet),
+  ...[...publicSets(), ...singlePods(), ...largerSets()].map(ordinarySet),
   ...constructVariants(),
   ...OTHER_VERSIONS.flatMap((kubernetes) => publicSets().map((fields) => ({ ...ordinarySet(fields), kubernetes }))),
 ];
@@ -37,6 +37,8 @@ interface Fields {
   readonly hasBareStrategy: boolean;
   readonly hasBudget: boolean;
   readonly isApart: boolean;
+  /** Whether a spread over zones is required. */
+  readonly isSpread?: boolean;
   /** The peers that a pod needs to become ready. Usually that shows in its containers. */
   readonly readiness?: string;
   /** Further fields of the spec. */
@@ -69,6 +71,16 @@ const publicSets = (): Fields[] => [
   ...READINESS_MODELS.map((readiness) => ({ ...ORDINARY, readiness })),
 ];
 
+/** From 14 replicas on, the cut-offs give all sizes the same problems (src/prove/question/cutoffs). */
+const largerSets = (): Fields[] =>
+  Array.from({ length: 12 }, (_, index) => index + 3).flatMap((replicas) =>
+    BOTH.flatMap((isParallel) =>
+      BOTH.flatMap((isApart) =>
+        BOTH.map((isSpread) => ({ ...ORDINARY, hasBudget: true, replicas, isParallel, isApart, isSpread })),
+      ),
+    ),
+  );
+
 const STRATEGIES = [{}, { updateStrategy: { type: 'RollingUpdate' } }, { updateStrategy: { type: 'OnDelete' } }];
 const RETENTIONS = ['Retain', 'Delete'];
 
@@ -98,9 +110,15 @@ const singlePods = (): Fields[] =>
 
 const LABELS = { app: 'db' };
 const SELECTOR = { matchLabels: LABELS };
+const OVER_ZONES = {
+  maxSkew: 1,
+  topologyKey: 'topology.kubernetes.io/zone',
+  whenUnsatisfiable: 'DoNotSchedule',
+  labelSelector: SELECTOR,
+};
 
 function objectsOf(fields: Fields): object[] {
-  const { replicas, claims, isParallel, hasBareStrategy, hasBudget, isApart, readiness, more } = fields;
+  const { replicas, claims, isParallel, hasBareStrategy, hasBudget, isApart, isSpread, readiness, more } = fields;
   const term = { topologyKey: 'kubernetes.io/hostname', labelSelector: SELECTOR };
   const affinity = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } };
   const claim = {
@@ -115,7 +133,11 @@ function objectsOf(fields: Fields): object[] {
     ...(hasBareStrategy ? { updateStrategy: { type: 'RollingUpdate' } } : {}),
     template: {
       metadata: { labels: LABELS },
-      spec: { containers: [{ name: 'db', image: 'example.com/db:1' }], ...(isApart ? { affinity } : {}) },
+      spec: {
+        containers: [{ name: 'db', image: 'example.com/db:1' }],
+        ...(isApart ? { affinity } : {}),
+        ...(isSpread ? { topologySpreadConstraints: [OVER_ZONES] } : {}),
+      },
     },
     ...(claims === 0 ? {} : { volumeClaimTemplates: [claim] }),
     ...more,

@@ -15,25 +15,37 @@ import {
 } from '../cluster/problem';
 
 const ROLLOUTS = new Set(['roll-image', 'bad-roll-then-fix', 'rollback', 'canary']);
-const EDITS = new Set(['pod-deleted', 'on-delete', 'orphan-and-readopt', 'retention-changes', 'scale-up', 'scale-down', 'rescale-during-termination']);
+const EDITS = new Set([
+  'pod-deleted',
+  'on-delete',
+  'orphan-and-readopt',
+  'retention-changes',
+  'scale-up',
+  'scale-down',
+  'rescale-during-termination',
+]);
 const FIVE = 5;
 const SEVEN = 7;
 
 /** Whether a rollout depends on the number of pods, or takes several at once. */
 const countsPods = (problem: Problem): boolean =>
-  problem.recreates ||
   problem.noRollingUpdateBlock ||
   problem.maxUnavailableIsPercent ||
   problem.maxUnavailable > 1 ||
-  (problem.parallel && problem.minReady && problem.maxUnavailable > 0 && problem.replacesUnavailableFirst) ||
+  (!problem.recreates &&
+    problem.parallel &&
+    problem.minReady &&
+    problem.maxUnavailable > 0 &&
+    problem.replacesUnavailableFirst) ||
   (problem.voters > 0 && problem.partition > 0);
 
 /** The fewest replicas that stand for more in a scenario without nodes. */
 function fewestReplicas({ scenario, guarantee }: Claim, problem: Problem): number {
   const { readiness, names, parallel, faults, voters } = problem;
   if (!EDITS.has(scenario) && (!ROLLOUTS.has(scenario) || countsPods(problem))) return Infinity;
-  const members = Math.max(FIVE + 2 * faults, voters + 4);
-  if (readiness === READY_SELF || readiness === READY_ORDINAL_0) return guarantee.startsWith('availability/') ? members : FIVE;
+  const members = problem.recreates && ROLLOUTS.has(scenario) ? Infinity : Math.max(FIVE + 2 * faults, voters + 4);
+  if (readiness === READY_SELF || readiness === READY_ORDINAL_0)
+    return guarantee.startsWith('availability/') ? members : FIVE;
   const rejoins = readiness === READY_MAJORITY || (remembersPeers(readiness) && parallel);
   return rejoins && names === NAMES_PUBLISHED ? members : Infinity;
 }
@@ -42,7 +54,11 @@ function fewestReplicas({ scenario, guarantee }: Claim, problem: Problem): numbe
 export function smallerSets(set: SetFields, claim: Claim, problem: Problem): SetFields[] {
   if (problem.nodes) {
     const counts = claim.capacity === undefined ? [] : [FIVE, SEVEN];
-    return counts.map((replicas) => ({ ...set, replicas, partition: set.partition && Math.min(set.partition, replicas) }));
+    return counts.map((replicas) => ({
+      ...set,
+      replicas,
+      partition: set.partition && Math.min(set.partition, replicas),
+    }));
   }
   const { replicas } = problem;
   if (replicas >= set.replicas || replicas < fewestReplicas(claim, problem)) return [];
@@ -73,14 +89,19 @@ const needsEveryNode = ({ zones, spread }: Capacity, pods: number): boolean =>
 
 function drainObjection(capacity: Capacity, pods: number, problem: Problem): string | undefined {
   const { placement, parallel, edits, budget, budgetAmount } = problem;
-  if (placement.apart === 0 && needsEveryNode(capacity, pods)) return 'a zone has no room for the pods of a drained node';
+  if (placement.apart === 0 && needsEveryNode(capacity, pods))
+    return 'a zone has no room for the pods of a drained node';
   const takesOne = budget === SEVERAL_BUDGETS || (budget === MAX_UNAVAILABLE && budgetAmount <= 1);
   const returnsInOrder = !parallel && capacity.spread !== undefined && edits.length > 1 && !takesOne;
   return returnsInOrder ? 'pods of two zones can wait for each other under OrderedReady' : undefined;
 }
 
 /** The objection if the counted nodes of a statement do not show that every pod finds one. */
-export function countObjection({ replicas }: SetFields, { capacity, scenario }: Claim, problem: Problem): string | undefined {
+export function countObjection(
+  { replicas }: SetFields,
+  { capacity, scenario }: Claim,
+  problem: Problem,
+): string | undefined {
   if (capacity === undefined) return undefined;
   const pods = scenario === 'scale-up' ? replicas + 2 : replicas;
   if (runsOut(capacity, pods)) return `its nodes have no room for ${pods} pods`;

@@ -94,7 +94,7 @@ const ANY_NUMBER = 2 * MAX_SLOTS;
  * leaves out guards that only prevent actions; a refutation must hold with them.
  */
 function twoOrdinals(
-  { maxUnavailableIsPercent, onDelete }: Omit<Undisturbed, 'replicas'>,
+  { maxUnavailableIsPercent, onDelete, recreates }: Omit<Undisturbed, 'replicas'>,
   verdict: Verdict,
 ): Partial<Problem>[] {
   const order = {
@@ -110,7 +110,11 @@ function twoOrdinals(
   // is no rollout to complete, and no budget for one.
   if (verdict === 'PROVED') {
     return [
-      { ...order, peers: 1, ...(onDelete ? {} : { freeCompletion: true, noRollingUpdateBlock: false, ...budget }) },
+      {
+        ...order,
+        peers: 1,
+        ...(onDelete || recreates ? {} : { freeCompletion: true, noRollingUpdateBlock: false, ...budget }),
+      },
     ];
   }
   const end = { ...FREE, everyStart: false, settled: true, leftovers: false };

@@ -86,3 +86,29 @@ export function subjectIn(text: string, options: KubernetesOptions = {}): Subjec
   const manifests = admittedBy(text, options);
   return subjectOf(manifests.statefulSets[0], kubernetesOf(options), manifests);
 }
+
+/** Fields of a pod: a required spread, by default over zones. */
+export const spreadBy = (fields = 'maxSkew: 1', key = 'topology.kubernetes.io/zone'): string =>
+  `topologySpreadConstraints: [{${fields}, topologyKey: ${key}, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: nginx}}}]`;
+
+/** A further document: the PodDisruptionBudget of `web`. */
+export const budgetOf = (fields = 'maxUnavailable: 1'): string =>
+  `---\napiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {name: b}\nspec: {${fields}, selector: {matchLabels: {app: nginx}}}\n`;
+
+/** Further documents: for each zone its nodes, as the number of pods that each takes. */
+export const nodesOf = (zones: readonly (readonly number[])[]): string =>
+  zones
+    .flatMap((rooms, zone) =>
+      rooms.map((pods, index) => {
+        const name = `n${zone}-${index}`;
+        const labels = { 'kubernetes.io/hostname': name, 'topology.kubernetes.io/zone': `z${zone}` };
+        const node = {
+          apiVersion: 'v1',
+          kind: 'Node',
+          metadata: { name, labels },
+          status: { allocatable: { pods: `${pods}` } },
+        };
+        return `---\n${JSON.stringify(node)}\n`;
+      }),
+    )
+    .join('');

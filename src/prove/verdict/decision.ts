@@ -61,7 +61,9 @@ export function renderCell(subject: Subject, decision: Decision, { scenarios }: 
     severity: explanation.severity,
     // A scenario requested by name also reports limits that every set has.
     ...(explanation.everySet && scenarios.length === SCENARIOS.length ? { everySet: true } : {}),
-    counterexample: counterexampleOf(explored, refutation, () => scenario === undefined ? exactWindow(subject, guarantee)!.subject : subjectOfCutoff(explored, scenario, faults)),
+    counterexample: counterexampleOf(explored, refutation, () =>
+      scenario === undefined ? exactWindow(subject, guarantee)!.subject : subjectOfCutoff(explored, scenario, faults),
+    ),
     diagnostic: diagnosticOf(subject, guarantee.id, explanation),
   };
 }

@@ -36,12 +36,22 @@ export function exploreScenario(set: Traits, scenario: Scenario, explorer: SetEx
   if (!isModelled(set, scenario, faults)) {
     const own = { set, problem: problemOf(set, scenario, faults), outcome: UNEXPLORED };
     const most = mostModelledReplicas(set);
-    return countUp({ ...own, internal: { mostReplicas: most } }, scenario, explorer, `of the ${most} that the model holds`);
+    return countUp(
+      { ...own, internal: { mostReplicas: most } },
+      scenario,
+      explorer,
+      `of the ${most} that the model holds`,
+    );
   }
   const own = exploreWith(set, scenario, explorer);
   if (isLast(own)) return own;
   if (own.outcome.exploration.stopped === 'out of memory') {
-    return countUp({ ...own, internal: { outOfMemory: true } }, scenario, explorer, 'within the memory that the run may take');
+    return countUp(
+      { ...own, internal: { outOfMemory: true } },
+      scenario,
+      explorer,
+      'within the memory that the run may take',
+    );
   }
   return countUp(own, scenario, explorer, `within the budget of ${thousands(maxStates)} states a scenario`);
 }

@@ -115,7 +115,8 @@ export function scenarioCells(
 function decisionOn(all: ExploredScenario, { guarantee, runOf, tested, cause }: PossibleRefutation): Decision {
   const { scenario, original, explorer } = all;
   const { set, problem, outcome, bounded, internal } = all.explored;
-  const isCounted = problem.nodes && !all.explored.isOverfull && cutoffOf(set, scenario, explorer.query.faults) !== undefined;
+  const isCounted =
+    problem.nodes && !all.explored.isOverfull && cutoffOf(set, scenario, explorer.query.faults) !== undefined;
   const cell = {
     guarantee: guarantee.id,
     scenario: scenario.name,
@@ -130,7 +131,10 @@ function decisionOn(all: ExploredScenario, { guarantee, runOf, tested, cause }: 
   if (runOf(outcome) === undefined) {
     const isCut = outcome.exploration.frontier > 0 || bounded !== undefined;
     if (isCut) {
-      return { cell: { ...cell, ...limit, ...(internal && { internal }), verdict: 'BOUNDED', severity: 'error' }, problem };
+      return {
+        cell: { ...cell, ...limit, ...(internal && { internal }), verdict: 'BOUNDED', severity: 'error' },
+        problem,
+      };
     }
     const capacity = isCounted ? set.capacity : undefined;
     return { cell: { ...cell, verdict: tested ? 'PROVED' : 'VACUOUS', severity: 'error' }, problem, capacity };

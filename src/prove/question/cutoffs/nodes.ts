@@ -54,7 +54,12 @@ function fewerPlaced(set: Traits, own: Problem): Partial<Problem> {
   return { replicas, slots: replicas, peers: FIVE };
 }
 
-function fewerDisturbed(set: Traits, capacity: Capacity, scenario: Scenario, own: Problem): Partial<Problem> | undefined {
+function fewerDisturbed(
+  set: Traits,
+  capacity: Capacity,
+  scenario: Scenario,
+  own: Problem,
+): Partial<Problem> | undefined {
   // Without a grace period, a pod is replaced while its process runs, and it matters on which node.
   if (own.noGracePeriod) return undefined;
   if (scenario.name === 'drain-each-node') return fewerDrained(set, capacity, own);

@@ -8,7 +8,15 @@ import { type Scenario, mostModelledReplicas, problemOf, replacesYoung } from '.
 export const MOST_EXPLORED = 9;
 
 const ROLLOUTS = ['roll-image', 'bad-roll-then-fix', 'rollback', 'canary'];
-const OTHER_EDITS = ['pod-deleted', 'scale-up', 'scale-down', 'rescale-during-termination', 'on-delete', 'orphan-and-readopt', 'retention-changes'];
+const OTHER_EDITS = [
+  'pod-deleted',
+  'scale-up',
+  'scale-down',
+  'rescale-during-termination',
+  'on-delete',
+  'orphan-and-readopt',
+  'retention-changes',
+];
 
 /** The most pods that the edits of one scenario make unavailable, and the most that a violation involves. */
 const PAIR = 2;
@@ -24,10 +32,11 @@ export function rejoinsMajority(set: Traits): boolean {
   return model === READY_SELF || model === READY_ORDINAL_0 || findsPeers(set);
 }
 
-/** Whether a rollout replaces one pod at a time, without a guard that counts (cluster/guards.ts). */
-function rollsOneByOne(set: Traits): boolean {
+/** Whether a rollout has no guard that counts (cluster/guards.ts), and takes one at a time of counted members. */
+function rollsAlike(set: Traits): boolean {
   const { maxUnavailable, maxUnavailableIsPercent, noRollingUpdateBlock, recreates, voters } = set.problem;
-  if (maxUnavailable > 1 || maxUnavailableIsPercent || noRollingUpdateBlock || recreates || replacesYoung(set)) return false;
+  if (recreates) return countsNoMembers(set);
+  if (maxUnavailable > 1 || maxUnavailableIsPercent || noRollingUpdateBlock || replacesYoung(set)) return false;
   // A smaller partition would let the rollout reach other voters.
   return voters === 0 || set.partition === 0;
 }
@@ -52,9 +61,10 @@ function partitionAmong(count: number, { replicas, partition }: Traits): number 
 
 /** The same scenario for the fewest replicas that stand for all; undefined if the argument does not apply. */
 export function withFewerReplicas(set: Traits, scenario: Scenario, faults: number): Problem | undefined {
-  const applies = ROLLOUTS.includes(scenario.name) ? rollsOneByOne(set) : OTHER_EDITS.includes(scenario.name);
+  const applies = ROLLOUTS.includes(scenario.name) ? rollsAlike(set) : OTHER_EDITS.includes(scenario.name);
   const replicas = enoughReplicas(set, faults);
-  if (!applies || !rejoinsMajority(set) || replicas >= Math.min(set.replicas, mostModelledReplicas(set))) return undefined;
+  if (!applies || !rejoinsMajority(set) || replicas >= Math.min(set.replicas, mostModelledReplicas(set)))
+    return undefined;
   const partition = partitionAmong(replicas, set);
   const fewer: Traits = {
     ...set,
