@@ -50,7 +50,8 @@ export interface Guard {
 
 /** Whether the controller rolls out templates: otherwise no guard of updates applies. */
 const rolls = ({ templates, onDelete, recreates }: Problem): boolean => templates > 1 && !onDelete && !recreates;
-const hasFixedBudget = (problem: Problem): boolean => rolls(problem) && problem.maxUnavailable > 0 && !problem.maxUnavailableIsPercent;
+const hasFixedBudget = (problem: Problem): boolean =>
+  rolls(problem) && problem.maxUnavailable > 0 && !problem.maxUnavailableIsPercent;
 /** Whether a write of a sync can fail: by a fault, a stale cache, or a claim that is being deleted. */
 const canFail = ({ faults, staleCaches, claims, whenScaledDelete, freeEdits }: Problem): boolean =>
   faults > 0 || staleCaches || (claims > 0 && (whenScaledDelete || !freeEdits));
@@ -116,7 +117,13 @@ export const GUARDS: readonly Guard[] = [
     where: 'statefulset.ts:firstBudgeted',
     upstream: `${CONTROL}:updateStatefulSetAfterInvariantEstablished (from 1.38)`,
     fires: (problem) => hasFixedBudget(problem) && problem.budgetsFromPartition,
-    shownBy: { maxUnavailable: 1, parallel: true, replacesUnavailableFirst: true, scalesDownFirst: true, budgetsFromPartition: true },
+    shownBy: {
+      maxUnavailable: 1,
+      parallel: true,
+      replacesUnavailableFirst: true,
+      scalesDownFirst: true,
+      budgetsFromPartition: true,
+    },
   },
   {
     name: 'under Recreate, no pod is created until every outdated one is gone',

@@ -38,7 +38,10 @@ const CHANGES: { readonly [gate: string]: readonly Change[] } = {
     { since: [35, 0], stage: 'removed' },
   ],
   // The update strategy Recreate: https://github.com/kubernetes/enhancements/issues/3541.
-  StatefulSetRecreateStrategy: [{ since: [37, 0], stage: 'off' }, { since: [38, 0], stage: 'on' }],
+  StatefulSetRecreateStrategy: [
+    { since: [37, 0], stage: 'off' },
+    { since: [38, 0], stage: 'on' },
+  ],
   // Added by https://github.com/kubernetes/kubernetes/pull/135017, and picked for 1.34.2.
   StatefulSetSemanticRevisionComparison: [{ since: [34, 2], stage: 'on' }],
   StatefulSetStartOrdinal: [

@@ -25,8 +25,8 @@ const LAST_PATCH: ReadonlyMap<number, number> = new Map([
 export const CANDIDATES: ReadonlyMap<string, string> = new Map([['1.38.0', '1.38.0-rc.0']]);
 
 /** Such as `1.34.0 to 1.34.4`, oldest first. */
-export const KNOWN_VERSIONS: readonly string[] = [...LAST_PATCH].map(
-  ([minor, patch]) => (patch === 0 ? `1.${minor}.0` : `1.${minor}.0 to 1.${minor}.${patch}`),
+export const KNOWN_VERSIONS: readonly string[] = [...LAST_PATCH].map(([minor, patch]) =>
+  patch === 0 ? `1.${minor}.0` : `1.${minor}.0 to 1.${minor}.${patch}`,
 );
 
 /**
@@ -76,6 +76,19 @@ export const versionIn = (text: string): Version | undefined => releaseIn(text)?
 export const NEWEST_VERSION = `1.${NEWEST}`;
 
 export const versionText = ({ minor, patch }: Version): string => `1.${minor}.${patch}`;
+
+/** Later patches of these minor versions have the same model as the one named here. */
+const SAME_FROM: ReadonlyMap<number, number> = new Map([
+  [35, 4],
+  [36, 3],
+]);
+
+/** The version as snapshots name it: a newly known patch release with the same model must not change them. */
+export function snapshotVersion(text: string): string {
+  const { minor, patch } = versionIn(text)!;
+  const first = SAME_FROM.get(minor) ?? patch;
+  return patch > first ? versionText({ minor, patch: first }) : text;
+}
 
 /** Whether a version is 1.minor.patch or later. */
 export const isSince = (version: Version, minor: number, patch = 0): boolean =>

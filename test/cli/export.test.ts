@@ -41,7 +41,7 @@ test('set, scenario, faults and version decide what is written', () => {
     CORE,
   );
   expect(out).toContain(
-    'StatefulSet api on Kubernetes 1.36.3: roll-image (a new image is rolled out), at most 2 faults.',
+    'StatefulSet api on Kubernetes 1.36.8: roll-image (a new image is rolled out), at most 2 faults.',
   );
   expect(out).toContain('faults = 2;');
 });

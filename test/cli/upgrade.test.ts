@@ -52,7 +52,7 @@ test('a guarantee that one version does not decide is not a difference', () => {
 
 test('a single line says that all versions give the same answers', () => {
   const text = told('1.35..1.36', '', { guarantees: ['order/create'], scenarios: ['bootstrap'], faults: 0 });
-  expect(text).toBe('Kubernetes 1.35.4 to 1.36.3: the same in all 2 minor versions.\n');
+  expect(text).toBe('Kubernetes 1.35.12 to 1.36.8: the same in all 2 minor versions.\n');
 });
 
 test('the upgrade to 1.34 itself replaces every pod if revisions are not compared by meaning', () => {
@@ -61,4 +61,34 @@ test('the upgrade to 1.34 itself replaces every pod if revisions are not compare
     told('1.33..1.34', '', { ...options, featureGates: { StatefulSetSemanticRevisionComparison: false } }),
   ).toContain('the upgrade alone replaces every pod');
   expect(told('1.33..1.34', '', options)).not.toContain('replaces every pod');
+});
+
+describe('the upgrade to 1.38', () => {
+  const toldOfMembers = (spec: string, scenario: string, replicas = 3): string => {
+    const input = read(web(spec, { replicas, annotations: 'cdk8s-stateful/quorum: majority' }));
+    const options = { guarantees: ['availability/quorum'], scenarios: [scenario] };
+    return upgradeText(upgradeOf('1.37..1.38', input, options, prove)).replace(/\s+/g, ' ');
+  };
+
+  test('lets a canary of a Parallel set take a second member, but no other update', () => {
+    expect(toldOfMembers(PARALLEL, 'canary')).toContain(
+      'new: availability/quorum: a canary of web takes a second member',
+    );
+    expect(toldOfMembers(PARALLEL, 'roll-image')).not.toContain('new:');
+    expect(toldOfMembers('', 'canary')).toContain('the same in all 2 minor versions');
+  });
+
+  test('admits Recreate, which takes the majority in each update', () => {
+    const text = toldOfMembers('updateStrategy: {type: Recreate}', 'roll-image');
+    expect(text).toContain('new: availability/quorum: each update of web stops all its members');
+    expect(text).toContain('release candidate 1.38.0-rc.0');
+  });
+
+  test('names changes of behaviour that no verdict shows', () => {
+    const strategy = 'updateStrategy: {rollingUpdate: {partition: 2, maxUnavailable: 50%}}';
+    const text = toldOfMembers(`${PARALLEL}\n  ${strategy}`, 'pod-deleted', 4);
+    expect(text).toContain('a scale-down deletes its pods before missing ones are created');
+    expect(text).toContain('an update no longer waits for unavailable pods below the partition');
+    expect(text).toContain('maxUnavailable: 50% is of the pods from the partition on: 1 instead of 2');
+  });
 });

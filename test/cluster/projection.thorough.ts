@@ -1,6 +1,7 @@
 import { State, allOfThree, counterexamples, problemOf, randomStates } from './window-projection';
 import { GUARDS, Guard } from '../../src/cluster/guards';
 import { Problem, READY_MAJORITY, READY_PREDECESSOR, ReadinessModel } from '../../src/cluster/problem';
+import { stepSwitchesOf } from '../../src/cluster/profile';
 
 /**
  * Goal: the lemma of window-projection.ts holds, on which proofs for every replica count rest, and each guard has the
@@ -51,6 +52,13 @@ describe('a step with some ordinals dropped is a step of the smaller set, or no 
       2,
       { maxUnavailable: 1, minReady: true, parallel: true, replacesUnavailableFirst: true },
     ],
+    ['Parallel from 1.38', 2, { maxUnavailable: 1, parallel: true, ...stepSwitchesOf('1.38') }],
+    [
+      'claims that go under Parallel from 1.38',
+      1,
+      { ...DELETES, maxUnavailable: 2, parallel: true, ...stepSwitchesOf('1.38') },
+    ],
+    ['Recreate under Parallel from 1.38', 2, { recreates: true, parallel: true, ...stepSwitchesOf('1.38') }],
     ['Recreate', 2, { recreates: true, completesEveryUpdate: true }],
     ['claims', 2, { claims: 1 }],
     ['claims under Parallel', 2, { claims: 1, parallel: true }],

@@ -18,6 +18,7 @@ export const VERSIONS = [
   '1.35.4',
   '1.36.3',
   '1.37.3',
+  '1.38.0',
 ];
 
 /** Kinds of sets. maxUnavailable is honored in every version, as if its feature gate were on. */

@@ -185,7 +185,7 @@ describe('a field that the Kubernetes version drops', () => {
     expect(`${KubernetesVersion.of('1.34', { featureGates: { MaxUnavailableStatefulSet: true } })}`).toBe(
       '1.34.4 with MaxUnavailableStatefulSet=true',
     );
-    expect(KubernetesVersion.of('1.35').version).toBe('1.35.4');
+    expect(KubernetesVersion.of('1.35').version).toBe('1.35.12');
   });
 });
 

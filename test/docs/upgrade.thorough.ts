@@ -1,7 +1,7 @@
 import { ROWS, answers } from './upgrade-table';
 
 /** Goal: the table has every answer that changes from one minor version to the next. */
-const MINORS = Array.from({ length: 10 }, (_, n) => 28 + n);
+const MINORS = Array.from({ length: 11 }, (_, n) => 28 + n);
 const rolls = (fields: string): string => `updateStrategy: {rollingUpdate: {${fields}}}`;
 const RETENTION = 'persistentVolumeClaimRetentionPolicy';
 const FIELDS = [

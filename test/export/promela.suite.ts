@@ -115,6 +115,26 @@ const SAFETY: readonly (readonly [name: string, change: Partial<Problem>, broken
     ['availability/quorum', 'order/update'],
   ],
   [
+    'a canary and a scale-down of 1.38',
+    parallel({
+      ...ROLL,
+      maxUnavailable: 70,
+      maxUnavailableIsPercent: true,
+      partition: 1,
+      claims: 0,
+      replacesUnavailableFirst: true,
+      scalesDownFirst: true,
+      budgetsFromPartition: true,
+      templates: 2,
+      edits: [
+        { kind: EDIT_TEMPLATE, argument: 1 },
+        { kind: EDIT_REPLICAS, argument: 2 },
+      ],
+      faults: 2,
+    }),
+    ['availability/quorum', 'order/create'],
+  ],
+  [
     'a roll of 1.33 with minReadySeconds',
     parallel({ ...ROLL, minReady: true, healthIsAvailability: false }),
     ['availability/quorum', 'order/create', 'order/update'],

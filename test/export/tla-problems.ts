@@ -71,6 +71,23 @@ export const PROBLEMS: readonly (readonly [name: string, problem: Problem])[] = 
     replacesUnavailableFirst: true,
     faults,
   },
+  ParallelSince38: {
+    ...roll,
+    parallel: true,
+    maxUnavailable: 70,
+    maxUnavailableIsPercent: true,
+    partition: 1,
+    claims: 0,
+    replacesUnavailableFirst: true,
+    scalesDownFirst: true,
+    budgetsFromPartition: true,
+    templates: 2,
+    edits: [
+      { kind: EDIT_TEMPLATE, argument: 1 },
+      { kind: EDIT_REPLICAS, argument: 2 },
+    ],
+    faults: 2,
+  },
   OnDeleteSince37: {
     ...two,
     templates: 2,

@@ -111,6 +111,15 @@ describe('timeline', () => {
     expect(replayMock).toHaveBeenCalledWith(expect.anything(), { scenario: 'bootstrap', set: 'web' });
   });
 
+  test.each([
+    ['1.35.12', '1.35.4'],
+    ['1.36.8', '1.36.3'],
+    ['1.35.2', '1.35.2'],
+  ])('of %s names %s, as in 1.4.0', (kubernetes, named) => {
+    replayMock.mockReturnValue({ ...badRoll, kubernetes });
+    expect(timeline(STATEFUL_SET, 'bootstrap')).toContain(named);
+  });
+
   test('is of the version that is asked for', () => {
     replayMock.mockReturnValue({ ...badRoll, kubernetes: '1.35.4', featureGates: { MaxUnavailableStatefulSet: true } });
     const text = timeline(STATEFUL_SET, 'bootstrap', undefined, {

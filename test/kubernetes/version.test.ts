@@ -12,7 +12,7 @@ describe('a version', () => {
     ['1.35.0', { minor: 35, patch: 0 }],
     ['1.28', { minor: 28, patch: 15 }],
     ['1.32', { minor: 32, patch: 13 }],
-    ['1.36', { minor: 36, patch: 3 }],
+    ['1.36', { minor: 36, patch: 8 }],
     ['1.37', { minor: 37, patch: 3 }],
   ])('%s', (text, version) => {
     expect(versionIn(text)).toEqual(version);
@@ -38,20 +38,20 @@ describe('a version', () => {
   });
 
   it.each([
-    ['1.36.8', { minor: 36, patch: 3 }, 'patch'],
+    ['1.36.9', { minor: 36, patch: 8 }, 'patch'],
     ['v1.33.14', { minor: 33, patch: 13 }, 'patch'],
-    ['v1.36.8-eks-ae9a62a', { minor: 36, patch: 3 }, 'patch'],
+    ['v1.36.9-eks-ae9a62a', { minor: 36, patch: 8 }, 'patch'],
     ['v1.34.4+k3s1', { minor: 34, patch: 4 }, undefined],
-    ['1.38', { minor: 37, patch: 3 }, 'newer'],
-    ['v1.38.0-rc.1', { minor: 37, patch: 3 }, 'newer'],
+    ['1.39', { minor: 38, patch: 0 }, 'newer'],
+    ['v1.39.0-rc.1', { minor: 38, patch: 0 }, 'newer'],
     ['1.27.16', { minor: 28, patch: 15 }, 'older'],
   ])('%s is modelled by another version', (text, known, takenFor) => {
     expect(releaseIn(text)).toEqual({ known, ...(takenFor === undefined ? {} : { takenFor }) });
   });
 
   it('is listed with its patch releases', () => {
-    expect(KNOWN_VERSIONS).toHaveLength(10);
-    expect([KNOWN_VERSIONS[0], KNOWN_VERSIONS[9]]).toEqual(['1.28.0 to 1.28.15', '1.37.0 to 1.37.3']);
+    expect(KNOWN_VERSIONS).toHaveLength(11);
+    expect([KNOWN_VERSIONS[0], KNOWN_VERSIONS[10]]).toEqual(['1.28.0 to 1.28.15', '1.38.0']);
   });
 
   it('comes before or after another', () => {

@@ -45,6 +45,7 @@ const VERSIONS = [
   '1.35.4',
   '1.36.3',
   '1.37.3',
+  '1.38.0',
 ];
 /** Versions with feature gate MaxUnavailableStatefulSet on by default. */
 const BUDGET = ['1.35.0'];
@@ -241,10 +242,29 @@ const BUGS: readonly Bug[] = [
         manifest: web(`${PARALLEL}\n  minReadySeconds: 10`),
         scenario: 'roll-young',
         guarantee: 'order/update',
-        among: ['1.36.3', '1.37.3'],
-        versions: ['1.37.3'],
+        among: ['1.36.3', '1.37.3', '1.38.0'],
+        versions: ['1.37.3', '1.38.0'],
         steps: ['set the image to nginx:next', 'delete web-2, delete web-1, delete web-0'],
         ending: 'pods that were ready are deleted together',
+      },
+    ],
+  },
+  {
+    id: 'a canary',
+    where: 'from 1.38, and wherever MaxUnavailableStatefulSet is off',
+    title: 'under Parallel a canary is replaced while a member below the partition is down',
+    report: 'a-canary-takes-a-second-member',
+    shown: [
+      {
+        how: 'refuted',
+        manifest: web(PARALLEL, { annotations: 'cdk8s-stateful/quorum: majority' }),
+        scenario: 'canary',
+        guarantee: 'availability/quorum',
+        faults: 1,
+        among: ['1.37.3', '1.38.0'],
+        versions: ['1.38.0'],
+        steps: ['set the image to nginx:next', 'delete web-2'],
+        ending: 'a pod is replaced while one below the partition is not ready',
       },
     ],
   },
@@ -380,7 +400,7 @@ const BUGS: readonly Bug[] = [
   },
   {
     id: '#140858',
-    where: 'all',
+    where: 'up to 1.37',
     title: 'under Parallel a pod that a quota refuses prevents the deletion of surplus pods',
     shown: [
       textScenario(
@@ -433,7 +453,7 @@ const BUGS: readonly Bug[] = [
   },
   {
     id: '#141094 (#141906)',
-    where: 'all',
+    where: 'up to 1.37',
     title: 'a pod called web-01 counts as a member, and stops the StatefulSet',
     shown: [
       textScenario(
@@ -826,6 +846,7 @@ const BUGS: readonly Bug[] = [
 /** Bugs that can be reproduced, and fixed ones that are worth a test. */
 const LIST = [
   'young pods',
+  'a canary',
   '#67250',
   '#137409',
   'a stale claim',

@@ -61,11 +61,12 @@ describe('the Kubernetes version', () => {
       } = prove(read(web()), { scenarios: ['bootstrap'], kubernetes });
       return [taken, notes, diagnostics.map(({ rule, severity, message }) => `${severity} ${rule}: ${message}`)];
     };
-    expect(of('1.36.8')).toEqual(['1.36.3', ['1.36.8 is checked as 1.36.3, the last known patch release'], []]);
-    expect(of('1.38')).toEqual([
-      '1.37.3',
+    expect(of('1.36.9')).toEqual(['1.36.8', ['1.36.9 is checked as 1.36.8, the last known patch release'], []]);
+    expect(of('1.38')).toEqual(['1.38.0', ['1.38 is checked as the release candidate 1.38.0-rc.0'], []]);
+    expect(of('1.39')).toEqual([
+      '1.38.0',
       [],
-      ['warning cluster/version: Kubernetes 1.38 is newer than all known versions, so it is checked as 1.37.3'],
+      ['warning cluster/version: Kubernetes 1.39 is newer than all known versions, so it is checked as 1.38.0'],
     ]);
   });
 
@@ -98,7 +99,7 @@ describe('the Kubernetes version', () => {
     ],
     [
       { kubernetes: '1.35', featureGates: { PodIndexLabel: true } },
-      'unrecognized feature gate: PodIndexLabel, in Kubernetes 1.35.4; those that can be set there are MaxUnavailable',
+      'unrecognized feature gate: PodIndexLabel, in Kubernetes 1.35.12; those that can be set there are MaxUnavailable',
     ],
     [
       { kubernetes: '1.33', featureGates: { StatefulSetAutoDeletePVC: false } },

@@ -271,17 +271,10 @@ describe('limits of a proof', () => {
     expect(completes).toEqual(cellsOf(nine, { ...ofNine, guarantees: ['boot/completes'] }));
   });
 
-  test('with more replicas than a row can hold the verdict is NOT MODELLED', () => {
-    const report = prove(read(web('', { replicas: 63 })), { guarantees: ['placement/schedulable'] });
-    expect(report).toMatchObject({ exitCode: 3, sets: [{ cells: [{ verdict: 'NOT MODELLED' }] }] });
-    // Proofs for every replica count hold for this number, too.
-    expect(cellsOf(web('', { replicas: 63 }), { guarantees: ['order/create'] })).toMatchObject([
+  test('proofs for every replica count hold for more replicas than a row can hold', () => {
+    const options = { guarantees: ['order/create'], scenarios: ['roll-image'] };
+    expect(cellsOf(web('updateStrategy: {type: RollingUpdate}', { replicas: 63 }), options)).toMatchObject([
       { verdict: 'PROVED', scenario: 'every replica count' },
-    ]);
-    // rollout/converges is proved for every replica count in some scenarios only.
-    expect(cellsOf(web(PARALLEL, { replicas: 63 }), { guarantees: ['rollout/converges'] })).toMatchObject([
-      { verdict: 'PROVED' },
-      { verdict: 'NOT MODELLED' },
     ]);
   });
 

@@ -198,7 +198,10 @@ test.each<[string, () => unknown, string]>([
   ],
   [
     'more replicas than the model holds',
-    () => replayToken(read(web('', { replicas: 200 })), { token: tokenOf(ANY) }),
+    () =>
+      replayToken(read(web('', { replicas: 200, annotations: 'cdk8s-stateful/readiness: predecessor' })), {
+        token: tokenOf(ANY),
+      }),
     '200 replicas are more than the 62 that the model holds',
   ],
 ])('a request error names the mistake: %s', (_, attempt, message) => {

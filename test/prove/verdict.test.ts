@@ -331,18 +331,11 @@ describe('a set', () => {
     expect(questions(APART, ['storage/sticky'], ['drain-each-node'])).toBe(2);
   });
 
-  test('with more replicas than the model holds is NOT MODELLED', () => {
+  test('with more replicas than the model holds is decided by its cut-off', () => {
     const of = (replicas: number) =>
       decided(subjectIn(web('', { replicas })), { guarantees: ['placement/schedulable'], scenarios: ['placement'] });
     expect(of(62).texts).toEqual(['placement/schedulable in placement: PROVED']);
-    expect(of(63).decisions.map(({ cell }) => cell)).toMatchObject([
-      {
-        scenario: 'all',
-        verdict: 'NOT MODELLED',
-        claim: '63 replicas are more than the 62 that the model holds.',
-        severity: 'error',
-      },
-    ]);
+    expect(of(63).texts).toEqual(of(62).texts);
   });
 
   test('has no proof for every replica count if the window exercises nothing, and is BOUNDED if the exploration is incomplete', () => {
@@ -478,7 +471,7 @@ describe('a report', () => {
     expect(
       reportOn(web('', { replicas: 63 }), { guarantees: ['order/create', 'placement/schedulable'] }, outcome(CUT))
         .sets[0].verdict,
-    ).toBe('NOT MODELLED');
+    ).toBe('BOUNDED');
     const disturbed = `${web()}---\napiVersion: v1\nkind: Pod\nmetadata: {name: web-0}\n`;
     expect(reportOn(disturbed, { ...asked, guarantees: ['rollout/converges', 'identity/undisturbed'] })).toMatchObject({
       exitCode: 1,

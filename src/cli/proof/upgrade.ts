@@ -1,11 +1,13 @@
 /** `prove --kubernetes 1.33..1.37`: compares the reports on the same manifests under several versions of Kubernetes. */
 import { differenceOf } from './upgrade-answers';
+import { changedBehaviour } from './upgrade-behaviour';
 import { revisionData } from '../../admission/revision-name';
 import { RequestError } from '../../base/request';
 import { profileOf } from '../../cluster/profile';
 import { gateProblem } from '../../kubernetes/gates';
-import { versionIn, versionText } from '../../kubernetes/version';
+import { CANDIDATES, versionIn, versionText } from '../../kubernetes/version';
 import type { Version } from '../../kubernetes/version';
+import { typed } from '../../manifest/api/typed';
 import { rawPodTemplate } from '../../manifest/workloads';
 import type { ProveInput, RunOptions } from '../../prove';
 import type { Report, SetReport } from '../../prove/report';
@@ -73,6 +75,7 @@ export function upgradeOf(
     return {
       changes: [
         ...rolledOut(input, versions[index], version, optionsFor(version, options)),
+        ...behaviourChanges(input, versions[index], version, options),
         ...differences.flatMap(({ set, texts }) => texts.map((text) => ({ set, since: versionText(version), text }))),
       ],
       undecided: differences.flatMap(({ undecided }) => undecided),
@@ -104,6 +107,19 @@ function rolledOut({ manifests }: ProveInput, before: Version, after: Version, {
     }));
 }
 
+function behaviourChanges({ manifests }: ProveInput, before: Version, after: Version, options: RunOptions): Change[] {
+  const [was, is] = [before, after].map((version) =>
+    profileOf(versionText(version), optionsFor(version, options).featureGates),
+  );
+  return manifests.statefulSets.flatMap((set) =>
+    changedBehaviour(typed(set.raw.spec, 'StatefulSetSpec'), was, is).map((text) => ({
+      set: nameOf(set),
+      since: versionText(after),
+      text,
+    })),
+  );
+}
+
 export function upgradeText({ versions, changes, undecided }: Upgrade): string {
   const range = `Kubernetes ${versions[0]} to ${versions[versions.length - 1]}`;
   const open =
@@ -126,5 +142,8 @@ export function upgradeText({ versions, changes, undecided }: Upgrade): string {
       .filter(({ set }) => set === name)
       .flatMap(({ since, text }) => wrap(`from ${since}  ${visible(text)}`, '  ', '    ')),
   ]);
-  return join([...lines, ...(lines.length === 0 ? [] : ['']), ...open, `${range}: ${rest}.`]);
+  const candidates = versions
+    .filter((version) => CANDIDATES.has(version))
+    .map((version) => `${version} is checked as the release candidate ${CANDIDATES.get(version)}.`);
+  return join([...lines, ...(lines.length === 0 ? [] : ['']), ...open, ...candidates, `${range}: ${rest}.`]);
 }

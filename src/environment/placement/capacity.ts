@@ -82,7 +82,8 @@ function followsPods({ nodes, placement }: Modelled, mostPods: number): boolean 
   if (staticVolumes || (eligible & ~reached) !== 0) return false;
   if (places.length === 1) return binding === BINDS_WITH_POD || binding === BINDS_AT_ONCE;
   const zones = nodes.map((node) => nodeMask(nodes, (other) => zoneOf(other) === zoneOf(node)));
-  const isZonal = (place: number): boolean => zones.some((zone) => (mostPods === 1 ? (place & ~zone) === 0 : place === zone));
+  const isZonal = (place: number): boolean =>
+    zones.some((zone) => (mostPods === 1 ? (place & ~zone) === 0 : place === zone));
   return binding === BINDS_WITH_POD && places.every(isZonal);
 }
 

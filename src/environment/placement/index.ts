@@ -88,14 +88,14 @@ export function placementOf(
   if (storage.places.length > MAX_PLACES) notes.push(`all but the first ${MAX_PLACES} volumes`);
 
   const placement: Placement = {
-      zones: zoneIndexes(nodes),
-      eligible,
-      room,
-      apart: topology.apart,
-      spread: topology.spread.slice(0, MAX_SPREADS),
-      ...storage,
-      places: storage.places.slice(0, MAX_PLACES),
-      toleratesUnreachable: toleratesForEver(pod, UNREACHABLE),
+    zones: zoneIndexes(nodes),
+    eligible,
+    room,
+    apart: topology.apart,
+    spread: topology.spread.slice(0, MAX_SPREADS),
+    ...storage,
+    places: storage.places.slice(0, MAX_PLACES),
+    toleratesUnreachable: toleratesForEver(pod, UNREACHABLE),
   };
   return {
     placement,

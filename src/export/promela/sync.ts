@@ -223,10 +223,13 @@ inline sync() {
   :: outcome == GO -> walk_condemned()
   :: else
   fi;
-  ${when(condemnedFirst, `if
+  ${when(
+    condemnedFirst,
+    `if
   :: outcome == GO -> walk_replicas()
   :: else
-  fi;`)}
+  fi;`,
+  )}
   ${when(
     rolls,
     `if

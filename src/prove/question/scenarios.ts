@@ -94,8 +94,8 @@ export const needsRollingUpdate = (set: Traits) => (set.onDelete ? 'updateStrate
  */
 export const replacesYoung = ({
   parallel,
-  problem: { minReady, maxUnavailable, replacesUnavailableFirst },
-}: Traits): boolean => parallel && minReady && maxUnavailable > 0 && replacesUnavailableFirst;
+  problem: { minReady, maxUnavailable, replacesUnavailableFirst, recreates },
+}: Traits): boolean => parallel && !recreates && minReady && maxUnavailable > 0 && replacesUnavailableFirst;
 
 /** Two fewer, but no less than a majority where the engine needs one: below it no guarantee applies. */
 const reducedReplicas = ({ replicas, quorum }: Traits): number =>
@@ -293,7 +293,7 @@ export const SCENARIOS: readonly Scenario[] = [
     name: 'canary',
     title: 'a new image is rolled out behind a partition that is lowered step by step: to no pod, one pod, all pods',
     converges: CONVERGES,
-    excludes: needsRollingUpdate,
+    excludes: (set) => (set.problem.recreates ? 'updateStrategy is Recreate' : needsRollingUpdate(set)),
     change: ({ replicas }) =>
       templates(
         2,

@@ -136,12 +136,17 @@ function settingOf(subject: Subject, pinned: PinnedRun): Setting {
   const isFewer = pinned.replicas > 0 && pinned.replicas < subject.replicas;
   const explored = isFewer ? subjectWith(subject, pinned.replicas) : subject;
   if (!isModelled(explored, scenario, pinned.faults)) {
-    throw new RequestError(`${explored.replicas} replicas are more than the ${mostModelledReplicas(explored)} that the model holds`);
+    throw new RequestError(
+      `${explored.replicas} replicas are more than the ${mostModelledReplicas(explored)} that the model holds`,
+    );
   }
   const problem = cutoffOf(explored, scenario, pinned.faults) ?? problemOf(explored, scenario, pinned.faults);
   const settings = [
     { subject: subjectOfCutoff(explored, scenario, pinned.faults), problem },
-    ...[explored, ...asReleased(explored)].map((each) => ({ subject: each, problem: problemOf(each, scenario, pinned.faults) })),
+    ...[explored, ...asReleased(explored)].map((each) => ({
+      subject: each,
+      problem: problemOf(each, scenario, pinned.faults),
+    })),
   ];
   return settings.find((setting) => digestOf(setting.problem) === pinned.digest) ?? settings[0];
 }

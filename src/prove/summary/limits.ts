@@ -3,6 +3,7 @@ import { DRAINS, exceptionOf, SCALE_DOWNS, UPDATES } from './evidence';
 import { READY_PEERS, remembersPeers } from '../../cluster/problem';
 import { groupedBy } from '../../manifest/grouped';
 import type { Subject } from '../../subject';
+import { overlooksPartition } from '../question/guarantees/availability';
 import { ORDER_UPDATE } from '../question/guarantees/order';
 import { replacesYoung } from '../question/scenarios';
 import type { Cell, RefutedCell, Statement, Topic } from '../report';
@@ -98,6 +99,11 @@ function aboutDownMembers(subject: Subject, { guarantee }: Cell, occasion: Occas
   if (stake === undefined) return undefined;
   if (occasion === 'scale-down') return `a scale-down can take ${stake}: scale down only while all are ready`;
   if (occasion !== 'update' || replacesYoung(subject)) return undefined;
+  if (subject.problem.recreates)
+    return `each update takes ${stake}, because Recreate stops all pods: plan for an outage`;
+  if (overlooksPartition(subject)) {
+    return `a canary does not wait for pods below the partition, and can take ${stake}: update only while all are ready`;
+  }
   const together = ORDER_UPDATE.notPromised!(subject);
   if (together !== undefined) return `an update can take ${stake}, because ${together}: update one at a time`;
   const { maxUnavailable, minReady, replacesUnavailableFirst } = subject.problem;

@@ -1,6 +1,7 @@
 import { changes, revisionWords } from './changes';
 import { dnsWords } from './dns';
 import { kubernetesText } from '../../environment/kubernetes';
+import { snapshotVersion } from '../../kubernetes/version';
 import type { Snapshot, Timeline, TimelineStep } from '../../prove/timeline';
 import { harmless, join } from '../format/safe';
 
@@ -14,7 +15,7 @@ export function timelineSnapshot(timeline: Timeline): string {
   const end = shown.steps.at(-1)?.after ?? shown.start;
   return join([
     `replay ${shown.namespace}/${shown.set} ${shown.scenario} on Kubernetes ` +
-      `${kubernetesText(shown.kubernetes, shown.featureGates)}`,
+      `${kubernetesText(snapshotVersion(shown.kubernetes), shown.featureGates)}`,
     '----',
     ...(shown.cluster === undefined ? [] : [`cluster: ${shown.cluster}`]),
     ...state(shown.start),

@@ -98,6 +98,7 @@ function untilStuck(change: UpdatedSet & { readonly run: Run }, unplaced: readon
 
 function orderText({ parallel, problem }: Subject, replaced: readonly number[]): string {
   if (replaced.length < 2) return '';
+  if (problem.recreates) return ', all at once';
   const most = problem.maxUnavailable;
   if (most > 1) return `, up to ${most}${problem.maxUnavailableIsPercent ? ' %' : ''} at a time`;
   return parallel && most === 1 ? ', one at a time if all are available' : ', one at a time';
@@ -107,6 +108,7 @@ function orderText({ parallel, problem }: Subject, replaced: readonly number[]):
 function effectOnClients(wanted: Subject, replaced: readonly number[]): string {
   const { name, start, replicas, readiness } = wanted;
   if (replicas === 1) return `; nothing serves while ${name}-${start} restarts`;
+  if (wanted.problem.recreates) return '; nothing serves until new pods are ready';
   if (!replaced.includes(start)) return '';
   if ([READY_ORDINAL_0, READY_PREDECESSOR].includes(readiness.model)) {
     return `; writes pause while ${name}-${start} restarts`;

@@ -75,9 +75,49 @@ export const replacedAtOnce = (subject: Subject): Explanation => ({
   ending: 'pods that were ready are deleted together',
 });
 
+/** Recreate is an outage by design, so it is a limit, and no error. */
+const recreated = (subject: Subject): Explanation => ({
+  severity: 'limit',
+  message: `each update of ${subject.name} stops all its members, until enough new ones are ready`,
+  reason:
+    'updateStrategy Recreate deletes all pods at once, whatever a PodDisruptionBudget says,' +
+    ' and creates none before the last is gone',
+  advice: 'write updateStrategy: RollingUpdate, unless old and new members must never run together',
+  runbook: { event: 'an update', effect: 'all members stop', action: 'update only when an outage is acceptable' },
+  path: ['spec', 'updateStrategy'],
+  ending: 'all pods are deleted together',
+});
+
+/** Whether an update waits for each pod that is down, except for those below the partition. */
+export const overlooksPartition = ({ parallel, problem }: Traits): boolean =>
+  parallel && problem.budgetsFromPartition && problem.maxUnavailable === 1;
+
+const besidePartition = (subject: Subject): Explanation => ({
+  severity: 'limit',
+  message: `a canary of ${subject.name} takes a second member while one below the partition is down`,
+  reason:
+    'from Kubernetes 1.38 on, pods below the partition do not count against maxUnavailable,' +
+    ' and no PodDisruptionBudget holds the controller back',
+  advice: 'change the template or lower the partition only while all members are ready',
+  runbook: {
+    event: 'a canary while a member is down',
+    effect: 'a second member stops',
+    action: 'lower the partition only when all members are ready',
+  },
+  path: ['spec', 'updateStrategy'],
+  ending: 'a pod is replaced while one below the partition is not ready',
+});
+
+/** The explanation if the strategy or the version makes an update take several members. */
+export function lostToUpdate(subject: Subject, scenario: Scenario): Explanation | undefined {
+  if (!rolls(subject, scenario)) return undefined;
+  if (subject.problem.recreates) return recreated(subject);
+  if (replacesYoung(subject)) return replacedAtOnce(subject);
+  return overlooksPartition(subject) ? besidePartition(subject) : undefined;
+}
+
 /** Whether the template changes. */
-export const rolls = (subject: Subject, scenario: Scenario): boolean =>
-  (scenario.change(subject, 0).templates ?? 1) > 1;
+const rolls = (subject: Subject, scenario: Scenario): boolean => (scenario.change(subject, 0).templates ?? 1) > 1;
 
 /**
  * A budget does not restrict the StatefulSet controller, and a Parallel set does not wait for the pods below
@@ -148,9 +188,7 @@ export const QUORUM: Guarantee = {
   explain: (subject: Subject, scenario: Scenario) =>
     scenario.name === 'drain-each-node'
       ? lostToDrain(subject)
-      : replacesYoung(subject) && rolls(subject, scenario)
-        ? replacedAtOnce(subject)
-        : lostToController(subject),
+      : (lostToUpdate(subject, scenario) ?? lostToController(subject)),
 };
 
 const blockedBy = ({ budgets }: Subject): string =>

@@ -1,4 +1,4 @@
-import { isTakenDown, placeOf, replacedAtOnce, rolls, SHARED } from './availability';
+import { isTakenDown, lostToUpdate, placeOf, SHARED } from './availability';
 import { type Explanation, type Guarantee, POLICY } from './guarantee';
 import * as f from '../../../cluster/fields';
 import { actorOf, EVICTION, isSync } from '../../../cluster/label';
@@ -9,7 +9,6 @@ import type { Subject } from '../../../subject';
 import type { Traits } from '../../../subject/traits';
 import { some } from '../../search/converged';
 import { EXERCISED, type Monitor, SILENT, VIOLATED } from '../../search/monitor';
-import { replacesYoung } from '../scenarios';
 
 const id = 'availability/standby';
 
@@ -74,6 +73,6 @@ export const STANDBY: Guarantee = {
   notPromised: noStandby,
   explain: (subject, scenario) => {
     if (scenario.name === 'drain-each-node') return lostToDrain(subject);
-    return replacesYoung(subject) && rolls(subject, scenario) ? replacedAtOnce(subject) : lostToController(subject);
+    return lostToUpdate(subject, scenario) ?? lostToController(subject);
   },
 };
