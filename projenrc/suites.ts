@@ -74,11 +74,15 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'readme',
-    checks: 'the commands of the README: `npm start` and `npm test`',
+    checks: 'the commands of the README: `npm start`, and `npm test` with only Node, git and `sh`',
     when: 'commit',
     minutes: 5,
     needs: [],
-    commands: ['npm start', 'npm test'],
+    commands: [
+      'npm start',
+      'mkdir -p dist/bin && for each in node npm git sh; do ln -sf "$(command -v $each)" dist/bin; done',
+      'PATH="$PWD/dist/bin" npm test',
+    ],
   },
   {
     name: 'slow',
