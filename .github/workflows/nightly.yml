@@ -334,6 +334,27 @@ jobs:
           init-shell: none
           post-cleanup: none
       - run: .ci/run production
+  counterexamples:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 225
+    container:
+      image: node:20-bookworm
+      options: --privileged --init --volume /tmp --volume /dev:/dev
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+          fetch-depth: 0
+      - run: git config --global --add safe.directory '*'
+      - uses: actions/setup-go@v5
+        with:
+          go-version: "1.26"
+          cache: false
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+          post-cleanup: none
+      - run: .ci/run counterexamples
   continuous:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
@@ -779,6 +800,23 @@ jobs:
           fetch-depth: 0
       - run: git config --global --add safe.directory '*'
       - run: .ci/run outputs
+  upstream:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 21
+    container:
+      image: node:20-bookworm
+      options: --privileged --init --volume /tmp --volume /dev:/dev
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+          fetch-depth: 0
+      - run: git config --global --add safe.directory '*'
+      - uses: actions/setup-go@v5
+        with:
+          go-version: "1.26"
+          cache: false
+      - run: .ci/run upstream
   spin:
     runs-on: ubuntu-24.04
     timeout-minutes: 30

@@ -181,9 +181,9 @@ export const REVISIONS = [
     ['getPatch: no $patch', "{ ...written, $patch: 'replace' }", 'written'],
     ['getPatch: the template as it was written', 'encode(filledTemplate(template, profile),', 'encode(template,'],
     ['HashControllerRevision: without the count of collisions', 'encode(data + collisionCount)', 'encode(data + 0)'],
-    ['fnv32: FNV-1a', '(multiply(hash, PRIME) ^ byte) >>> 0', 'multiply(hash ^ byte, PRIME) >>> 0'],
+    ['fnv32: FNV-1a', 'multiply(hash, PRIME) ^ bytes[i]', 'multiply(hash ^ bytes[i], PRIME)'],
     ['fnv32: another basis', 'const BASIS = 0x811c9dc5;', 'const BASIS = 0x811c9dc4;'],
-    ['SafeEncodeString: digits stay', 'return safelyEncoded(String(hash));', 'return String(hash);'],
+    ['SafeEncodeString: digits stay', 'return safelyEncoded(String(hash >>> 0));', 'return String(hash >>> 0);'],
     ['SafeEncodeString: vowels', "'bcdfghjklmnpqrstvwxz2456789'", "'abcdefghijklmnopqrstuvwxyz2456789'"],
   ]),
   ...mutantsOf('src/admission/profile.ts', [

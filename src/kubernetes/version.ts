@@ -85,7 +85,9 @@ const SAME_FROM: ReadonlyMap<number, number> = new Map([
 
 /** The version as snapshots name it: a newly known patch release with the same model must not change them. */
 export function snapshotVersion(text: string): string {
-  const { minor, patch } = versionIn(text)!;
+  const version = versionIn(text);
+  if (version === undefined) return text;
+  const { minor, patch } = version;
   const first = SAME_FROM.get(minor) ?? patch;
   return patch > first ? versionText({ minor, patch: first }) : text;
 }

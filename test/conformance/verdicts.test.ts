@@ -23,7 +23,7 @@ describe('recorded verdicts', () => {
   it('are ours', () => {
     const outcomes = outcomesOf(RECORDED);
     expect(outcomes.filter(({ differences }) => differences.length > 0)).toEqual([]);
-    expect(outcomes.length).toBe(2756);
+    expect(outcomes.length).toBe(4027);
   });
 
   it.each([

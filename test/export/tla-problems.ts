@@ -83,8 +83,8 @@ export const PROBLEMS: readonly (readonly [name: string, problem: Problem])[] = 
     budgetsFromPartition: true,
     templates: 2,
     edits: [
-      { kind: EDIT_TEMPLATE, argument: 1 },
-      { kind: EDIT_REPLICAS, argument: 2 },
+      ...roll.edits,
+      edit(p.EDIT_REPLICAS, 2),
     ],
     faults: 2,
   },

@@ -219,7 +219,7 @@ describe('a large set', () => {
     const examples = sets[0].cells.flatMap(({ counterexample }) => counterexample ?? []);
     expect(examples).not.toEqual([]);
     for (const { token, timeline } of examples) {
-      const { sameProblem, counterexample } = replayToken(input, { token });
+      const { sameProblem, counterexample } = replayToken(input, { token: token! });
       expect([sameProblem, counterexample?.timeline]).toEqual([true, timeline]);
     }
   });

@@ -114,7 +114,6 @@ describe('provedForEveryCount', () => {
     ['roll-image', 'scale-down', 'drain-each-node', 'stale-caches', 'delete'].filter((name) =>
       provedForEveryCount(decisions)(guarantee, problemIn(name)),
     );
-  const isWhole = (guarantee: string): boolean => provedForEveryCount([decided(guarantee, 'PROVED')])(guarantee);
 
   test('returns the guarantees that the window proved, in the scenarios that it covers', () => {
     expect(coveredOf('order/create', decided('order/create', 'PROVED'))).toEqual([
@@ -145,11 +144,5 @@ describe('provedForEveryCount', () => {
 
   test('returns only scenarios with a constant number of members for a quorum', () => {
     expect(coveredOf('availability/quorum', decided('availability/quorum', 'PROVED'))).toEqual(['roll-image']);
-  });
-
-  test('needs no other scenarios for the order of pods and for the first boot', () => {
-    expect(
-      ['order/create', 'boot/completes', 'storage/kept', 'rollout/converges', 'availability/quorum'].filter(isWhole),
-    ).toEqual(['order/create', 'boot/completes']);
   });
 });

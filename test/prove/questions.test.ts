@@ -324,7 +324,7 @@ function unexpected(
   } as unknown as Header;
   return differences(
     header,
-    { set: 0, guarantee: '', scenario: name, verdict, proof: undefined, run: undefined },
+    { set: 0, guarantee: '', scenario: name, verdict, proof: undefined, run: undefined, capacity: undefined },
     problem,
   );
 }

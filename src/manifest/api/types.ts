@@ -89,6 +89,10 @@ export type CephFSVolumeSource = Checked & {
   readonly readOnly?: boolean;
 };
 
+export type CgroupOptions = Checked & {
+  readonly mountMode?: string;
+};
+
 export type CinderPersistentVolumeSource = Checked & {
   readonly volumeID: string;
   readonly fsType?: string;
@@ -173,6 +177,7 @@ export type Container = Checked & {
   readonly terminationMessagePolicy?: string;
   readonly imagePullPolicy?: string;
   readonly securityContext?: SecurityContext;
+  readonly hostCgroupNamespace?: boolean;
   readonly stdin?: boolean;
   readonly stdinOnce?: boolean;
   readonly tty?: boolean;
@@ -338,6 +343,13 @@ export type DeploymentCondition = Checked & {
   readonly message?: string;
 };
 
+export type DeploymentSchedulingConfiguration = Checked & {
+  readonly schedulingPolicy?: WorkloadPodGroupSchedulingPolicy;
+  readonly schedulingConstraints?: WorkloadPodGroupSchedulingConstraints;
+  readonly disruptionMode?: WorkloadPodGroupDisruptionMode;
+  readonly resourceClaims?: WorkloadPodGroupResourceClaim[];
+};
+
 export type DeploymentSpec = Checked & {
   readonly replicas?: number;
   readonly selector?: LabelSelector;
@@ -347,6 +359,7 @@ export type DeploymentSpec = Checked & {
   readonly revisionHistoryLimit?: number;
   readonly paused?: boolean;
   readonly progressDeadlineSeconds?: number;
+  readonly scheduling?: DeploymentSchedulingConfiguration;
 };
 
 export type DeploymentStatus = Checked & {
@@ -433,6 +446,7 @@ export type EphemeralContainer = Checked & {
   readonly terminationMessagePolicy?: string;
   readonly imagePullPolicy?: string;
   readonly securityContext?: SecurityContext;
+  readonly hostCgroupNamespace?: boolean;
   readonly stdin?: boolean;
   readonly stdinOnce?: boolean;
   readonly tty?: boolean;
@@ -450,6 +464,12 @@ export type EvictionResponder = Checked & {
 
 export type ExecAction = Checked & {
   readonly command?: string[];
+};
+
+export type ExtraNodeAllocatableResource = Checked & {
+  readonly containerName: string;
+  readonly requests?: ResourceList;
+  readonly limits?: ResourceList;
 };
 
 export type FCVolumeSource = Checked & {
@@ -1045,6 +1065,7 @@ export type PodFailurePolicyRule = Checked & {
   readonly action: string;
   readonly onExitCodes?: PodFailurePolicyOnExitCodesRequirement;
   readonly onPodConditions?: PodFailurePolicyOnPodConditionsPattern[];
+  readonly name?: string;
 };
 
 export type PodIP = Checked & {
@@ -1138,6 +1159,7 @@ export type PodSpec = Checked & {
   readonly hostnameOverride?: string;
   readonly schedulingGroup?: PodSchedulingGroup;
   readonly evictionResponders?: EvictionResponder[];
+  readonly podNetwork?: string;
 };
 
 export type PodStatus = Checked & {
@@ -1161,6 +1183,8 @@ export type PodStatus = Checked & {
   readonly extendedResourceClaimStatus?: PodExtendedResourceClaimStatus;
   readonly allocatedResources?: ResourceList;
   readonly resources?: ResourceRequirements;
+  readonly extraNodeAllocatableResources?: ExtraNodeAllocatableResource[];
+  readonly volumeStatuses?: PodVolumeStatus[];
   readonly nodeAllocatableResourceClaimStatuses?: NodeAllocatableResourceClaimStatus[];
   readonly volumeHealth?: PodVolumeHealth[];
 };
@@ -1174,6 +1198,12 @@ export type PodVolumeHealth = Checked & {
   readonly name: string;
   readonly healthConditions?: VolumeHealthCondition[];
   readonly lastTransitionTime?: string;
+};
+
+export type PodVolumeStatus = Checked & {
+  readonly name: string;
+  readonly healthStatus?: VolumeHealthStatus;
+  readonly hostPhase?: string;
 };
 
 export type PortStatus = Checked & {
@@ -1355,6 +1385,7 @@ export type ScaleIOVolumeSource = Checked & {
 export type SeccompProfile = Checked & {
   readonly type: string;
   readonly localhostProfile?: string;
+  readonly oci?: SecurityProfileOCI;
 };
 
 export type SecretEnvSource = Checked & {
@@ -1400,6 +1431,17 @@ export type SecurityContext = Checked & {
   readonly procMount?: string;
   readonly seccompProfile?: SeccompProfile;
   readonly appArmorProfile?: AppArmorProfile;
+  readonly cgroupOptions?: CgroupOptions;
+};
+
+export type SecurityProfileOCI = Checked & {
+  readonly ref: string;
+  readonly baseProfile?: SecurityProfileOCIBase;
+};
+
+export type SecurityProfileOCIBase = Checked & {
+  readonly type: string;
+  readonly localhostProfile?: string;
 };
 
 export type Service = Checked & {
@@ -2906,6 +2948,7 @@ export interface Structs {
   Capabilities: Capabilities;
   CephFSPersistentVolumeSource: CephFSPersistentVolumeSource;
   CephFSVolumeSource: CephFSVolumeSource;
+  CgroupOptions: CgroupOptions;
   CinderPersistentVolumeSource: CinderPersistentVolumeSource;
   CinderVolumeSource: CinderVolumeSource;
   ClientIPConfig: ClientIPConfig;
@@ -2937,6 +2980,7 @@ export interface Structs {
   DaemonSetUpdateStrategy: DaemonSetUpdateStrategy;
   Deployment: Deployment;
   DeploymentCondition: DeploymentCondition;
+  DeploymentSchedulingConfiguration: DeploymentSchedulingConfiguration;
   DeploymentSpec: DeploymentSpec;
   DeploymentStatus: DeploymentStatus;
   DeploymentStrategy: DeploymentStrategy;
@@ -2951,6 +2995,7 @@ export interface Structs {
   EphemeralVolumeSource: EphemeralVolumeSource;
   EvictionResponder: EvictionResponder;
   ExecAction: ExecAction;
+  ExtraNodeAllocatableResource: ExtraNodeAllocatableResource;
   FCVolumeSource: FCVolumeSource;
   FileKeySelector: FileKeySelector;
   FlexPersistentVolumeSource: FlexPersistentVolumeSource;
@@ -3042,6 +3087,7 @@ export interface Structs {
   PodStatus: PodStatus;
   PodTemplateSpec: PodTemplateSpec;
   PodVolumeHealth: PodVolumeHealth;
+  PodVolumeStatus: PodVolumeStatus;
   PortStatus: PortStatus;
   PortworxVolumeSource: PortworxVolumeSource;
   PreferredSchedulingTerm: PreferredSchedulingTerm;
@@ -3072,6 +3118,8 @@ export interface Structs {
   SecretReference: SecretReference;
   SecretVolumeSource: SecretVolumeSource;
   SecurityContext: SecurityContext;
+  SecurityProfileOCI: SecurityProfileOCI;
+  SecurityProfileOCIBase: SecurityProfileOCIBase;
   Service: Service;
   ServiceAccountTokenProjection: ServiceAccountTokenProjection;
   ServicePort: ServicePort;

@@ -73,6 +73,5 @@ export function withFewerReplicas(set: Traits, scenario: Scenario, faults: numbe
     quorum: set.quorum && Math.min(set.quorum, replicas),
     problem: { ...set.problem, replicas, slots: replicas, peers: replicas, partition },
   };
-  const problem = problemOf(fewer, scenario, faults);
-  return problem.nodes ? undefined : problem;
+  return problemOf(fewer, scenario, faults);
 }
