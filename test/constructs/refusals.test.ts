@@ -139,6 +139,16 @@ describe('a field that the Kubernetes version drops', () => {
       'Kubernetes 1.35.4 drops maxUnavailable',
     ],
     [
+      'Recreate before it has a gate',
+      { updateStrategy: UpdateStrategy.recreate(), kubernetes: KubernetesVersion.of('1.36.8') },
+      'Kubernetes 1.36.8 does not have the update strategy Recreate',
+    ],
+    [
+      'Recreate with its gate off',
+      { updateStrategy: UpdateStrategy.recreate(), kubernetes: KubernetesVersion.of('1.37.3') },
+      'Kubernetes 1.37.3 does not have the update strategy Recreate',
+    ],
+    [
       'the claim retention policy with its gate off',
       { persistentVolumeClaimRetentionPolicy: {}, kubernetes: off('1.28', 'StatefulSetAutoDeletePVC') },
       'Kubernetes 1.28.15 with StatefulSetAutoDeletePVC=false drops persistentVolumeClaimRetentionPolicy',

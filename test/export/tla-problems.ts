@@ -82,10 +82,7 @@ export const PROBLEMS: readonly (readonly [name: string, problem: Problem])[] = 
     scalesDownFirst: true,
     budgetsFromPartition: true,
     templates: 2,
-    edits: [
-      ...roll.edits,
-      edit(p.EDIT_REPLICAS, 2),
-    ],
+    edits: [...roll.edits, edit(p.EDIT_REPLICAS, 2)],
     faults: 2,
   },
   OnDeleteSince37: {

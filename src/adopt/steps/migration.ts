@@ -152,8 +152,8 @@ function prepareStep(migration: Migration): Step {
 
 function waitCommand(migration: Migration, set: JsonObject): string {
   const spec = setSpec(set);
-  // `rollout status` refuses this strategy.
-  if (spec.updateStrategy?.type === 'OnDelete') {
+  // `rollout status` refuses these strategies.
+  if (['OnDelete', 'Recreate'].includes(spec.updateStrategy?.type ?? '')) {
     return kubectlIn(
       migration,
       `wait statefulset ${shellWord(objectName(set))}` +

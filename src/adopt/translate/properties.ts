@@ -96,6 +96,7 @@ export function disruptionBudget(budget: JsonObject): Code | undefined {
 export function updateStrategy(spec: StatefulSetSpec): Code | undefined {
   const strategy = spec.updateStrategy ?? {};
   if (strategy.type === 'OnDelete') return call('UpdateStrategy.onDelete');
+  if (strategy.type === 'Recreate') return call('UpdateStrategy.recreate');
   const { partition, maxUnavailable } = strategy.rollingUpdate ?? {};
   const options = unlessEmpty({ partition: partition, maxUnavailable: percentOrAbsolute(maxUnavailable) });
   return options && call('UpdateStrategy.rollingUpdate', options);

@@ -187,7 +187,7 @@ function waitingLine(scene: Scene, row: Int32Array): string | undefined {
   const state = (field: number): number => fieldOf(scene.layout, row, 0, field);
   if (state(f.SET_GONE) === 1) return undefined;
   repeatSync(scene, row, labelOf(CONTROLLER, 0, 0));
-  const line = rolloutLine(scene.names, state, statusOfSync());
+  const line = rolloutLine(scene.names, state, statusOfSync(), scene.problem.recreates);
   return /^waiting/i.test(line) ? line : undefined;
 }
 

@@ -110,7 +110,7 @@ class SceneDecoder implements Decoder {
         slots.flatMap((slot) => claimsIn(scene, after, slot)),
       ),
       dns: changedAnswers(answersBefore, this.answersIn(after)),
-      rollout: counted ? [rolloutLine(scene.names, after, this.status)] : [],
+      rollout: counted ? [rolloutLine(scene.names, after, this.status, scene.problem.recreates)] : [],
       ...(drained.length > 0 ? { drain: drained } : {}),
       ...(note === undefined ? {} : { note }),
       after: this.snapshot(after),

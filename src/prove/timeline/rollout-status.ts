@@ -13,10 +13,11 @@ interface Status {
  * The line of `kubectl rollout status` for a status
  * (kubectl/pkg/polymorphichelpers/rollout_status.go:StatefulSetStatusViewer).
  */
-export function rolloutLine(names: Pick<Names, 'revision'>, spec: Fields, status: Status): string {
+export function rolloutLine(names: Pick<Names, 'revision'>, spec: Fields, status: Status, recreates = false): string {
   const replicas = spec(f.REPLICAS);
   const template = spec(f.TEMPLATE);
-  if (spec(f.ON_DELETE) === 1) return 'error: rollout status is only available for RollingUpdate strategy type';
+  if (recreates || spec(f.ON_DELETE) === 1)
+    return 'error: rollout status is only available for RollingUpdate strategy type';
   if (status.readyReplicas < replicas) return `Waiting for ${replicas - status.readyReplicas} pods to be ready...`;
   if (spec(f.NO_ROLLING_UPDATE_BLOCK) === 0) {
     const wanted = replicas - spec(f.PARTITION);

@@ -7,7 +7,7 @@ import { StatefulWorkloadProps } from '../options/stateful-workload-props';
  * The API server silently drops these fields while their feature gates are off:
  * registry/apps/statefulset/strategy.go:dropStatefulSetDisabledFields.
  *
- * @throws if the version is given and would drop a field that is set
+ * @throws if the version is given and would drop or reject a field that is set
  */
 export function requireKept(where: IConstruct, { kubernetes, ...props }: StatefulWorkloadProps): void {
   if (kubernetes === undefined) return;
@@ -26,6 +26,17 @@ export function requireKept(where: IConstruct, { kubernetes, ...props }: Statefu
     props.persistentVolumeClaimRetentionPolicy,
   );
   requireGate(where, kubernetes, 'StatefulSetStartOrdinal', 'ordinalsStart', props.ordinalsStart);
+  if (props.updateStrategy?.type === 'Recreate') requireRecreate(where, kubernetes);
+}
+
+function requireRecreate(where: IConstruct, kubernetes: KubernetesVersion): void {
+  if (!kubernetes._isBefore(37) && !kubernetes._isOff('StatefulSetRecreateStrategy')) return;
+  refuse(
+    where,
+    `Kubernetes ${kubernetes} does not have the update strategy Recreate`,
+    'the API server rejects the StatefulSet',
+    'Leave updateStrategy out, or use Kubernetes 1.38, whose feature gate StatefulSetRecreateStrategy is on by default',
+  );
 }
 
 function requireGate(
