@@ -12,4 +12,4 @@ export const MAX_STATES = 1_000_000;
 export const workOf = (problem: Problem): number => modelOf(problem).layout.words;
 
 /** The work of a search that can no longer prove its set: about a second, or more with a higher limit of states. */
-export const spareWork = (maxStates: number): number => Math.max(maxStates, MAX_STATES);
+export const spareWork = (maxStates: number): number => Math.max(maxStates, MAX_STATES) / 2;

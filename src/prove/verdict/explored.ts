@@ -44,7 +44,7 @@ export function exploreScenario(set: Traits, scenario: Scenario, explorer: SetEx
     );
   }
   const own = exploreWith(set, scenario, explorer);
-  if (isLast(own)) return own;
+  if (own.outcome.exploration.frontier === 0 || isOver(own)) return own;
   if (own.outcome.exploration.stopped === 'out of memory') {
     return countUp(
       { ...own, internal: { outOfMemory: true } },
@@ -69,29 +69,40 @@ function overfull(set: Traits, scenario: Scenario, explorer: SetExplorer): Explo
   return outcome && { set: shown, problem, outcome, isOverfull: true };
 }
 
-/**
- * Explores 1, 2, 3 ... replicas until the spare work is used up. A violation found in the last, incomplete exploration
- * is reported.
- */
+/** The largest complete exploration of fewer replicas, unless an incomplete one has found a violation. */
 function countUp(own: Explored, scenario: Scenario, explorer: SetExplorer, limit: string): Explored {
-  const { set } = own;
-  let best = own;
+  const smaller = smallerOnes(own, scenario, explorer);
+  const complete = smaller.filter(({ outcome }) => outcome.exploration.frontier === 0).at(-1);
+  const last = smaller.at(-1) ?? own;
+  const shown = [own, last].find((each) => each.outcome.violations.size > 0 || isOver(each)) ?? complete ?? last;
+  const isProved = complete !== undefined && refutesNoMore(complete.outcome, shown.outcome);
+  const internal = { ...own.internal, ...(isProved && { provedReplicas: complete.set.replicas }) };
+  if (shown === own) return { ...own, internal };
+  const { stopped, states } = shown.outcome.exploration;
+  const part = `${shown.set.replicas} of ${own.set.replicas} replicas`;
+  if (isOver(shown)) return { ...shown, bounded: `${stopped} at ${thousands(states)} states of ${part}` };
+  return { ...shown, bounded: `${part} were explored, ${limit}`, internal };
+}
+
+/** Explores 1, 2, 3 ... replicas, until one search is incomplete or the spare work is used up. */
+function smallerOnes(own: Explored, scenario: Scenario, explorer: SetExplorer): Explored[] {
+  const all: Explored[] = [];
   let work = spareWork(explorer.query.maxStates);
   for (let replicas = 1; replicas <= mostCounted(own) && work > 0; replicas++) {
     const fewer = explorer.withReplicas(replicas);
-    if (!isComparable(fewer, set, scenario)) continue;
+    if (!isComparable(fewer, own.set, scenario)) continue;
     const explored = exploreWith(fewer, scenario, explorer, work);
-    const { frontier, stopped, states } = explored.outcome.exploration;
-    const part = `${replicas} of ${set.replicas} replicas`;
-    if (isOver(explored)) return { ...explored, bounded: `${stopped} at ${thousands(states)} states of ${part}` };
-    if (frontier > 0 && best !== own && !isLast(explored)) return best;
-    const internal = { ...own.internal, ...(frontier === 0 && { provedReplicas: replicas }) };
-    best = { ...explored, bounded: `${part} were explored, ${limit}`, internal };
-    if (frontier > 0) return best;
+    all.push(explored);
+    const { frontier, states } = explored.outcome.exploration;
+    if (frontier > 0) break;
     work -= states * workOf(explored.problem);
   }
-  return best;
+  return all;
 }
+
+const refutesNoMore = ({ violations, stuck }: Outcome, than: Outcome): boolean =>
+  [...violations.keys()].every((id) => than.violations.has(id)) &&
+  [...stuck.keys()].every((cause) => than.stuck.has(cause));
 
 /** If the model has only a part of the nodes, more pods than these could lack a node that the cluster has. */
 function mostCounted({ set, problem }: Explored): number {
@@ -118,10 +129,6 @@ function isOver({ outcome }: Explored): boolean {
   const { stopped } = outcome.exploration;
   return stopped === 'interrupted' || stopped === 'out of time';
 }
-
-/** Whether exploring other numbers of replicas would add nothing. */
-const isLast = (explored: Explored): boolean =>
-  explored.outcome.exploration.frontier === 0 || explored.outcome.violations.size > 0 || isOver(explored);
 
 function exploreWith(set: Traits, scenario: Scenario, explorer: SetExplorer, work?: number): Explored {
   const question = scenarioQuestion(set, scenario, explorer.query);

@@ -12,7 +12,8 @@ import { type Scenario, mostModelledReplicas, problemOf } from '../scenarios';
 
 /** The smaller problem, if the scenario has one for this set and its own is not small already. */
 export function cutoffOf(set: Traits, scenario: Scenario, faults: number): Problem | undefined {
-  if (set.replicas <= MOST_EXPLORED) return isUnrestricted(set.placement) ? undefined : onFewerNodes(set, scenario, faults);
+  if (set.replicas <= MOST_EXPLORED)
+    return isUnrestricted(set.placement) ? undefined : onFewerNodes(set, scenario, faults);
   const { nodes, replicas } = problemOf(set, scenario, faults);
   if (nodes) return onFewerNodes(set, scenario, faults);
   return replicas < set.replicas ? undefined : withFewerReplicas(set, scenario, faults);
