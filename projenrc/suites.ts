@@ -81,7 +81,7 @@ export const SUITES: readonly Suite[] = [
     commands: [
       'npm start',
       'mkdir -p dist/bin && for each in node npm git sh; do ln -sf "$(command -v $each)" dist/bin; done',
-      'PATH="$PWD/dist/bin" npm test',
+      'export PATH="$PWD/dist/bin" && npm test',
     ],
   },
   {

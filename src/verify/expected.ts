@@ -73,7 +73,9 @@ export function differences(header: Header, claim: Claim, problem: Problem): str
   const { fields } = header.sets[set];
   const known = SCENARIOS.get(scenario);
   if (known === undefined) return undefined;
-  const counts = [fields.replicas, asSmall(verdict, fields.replicas, problem.peers)].flatMap(
+  // A problem of placing alone has the replicas after a scale-up.
+  const initial = problem.onlyPlacing ? problem.peers : problem.replicas;
+  const counts = [fields.replicas, asSmall(verdict, fields.replicas, initial)].flatMap(
     (replicas) => known.replicas?.(replicas, header.faults) ?? [replicas],
   );
   const possible = [...counts.map((replicas) => ({ ...fields, replicas })), ...smallerSets(fields, claim, problem)]

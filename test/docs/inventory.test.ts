@@ -38,7 +38,10 @@ const CALLS = repositoryFiles()
 const OF_SUITES = [
   'npm ci',
   'npm run compile',
-  ...SUITES.flatMap(({ name, commands = [] }) => [`npm run suite -- ${name}`, ...commands]),
+  ...SUITES.flatMap(({ name, commands = [] }) => [
+    `npm run suite -- ${name}`,
+    ...commands.flatMap((command) => command.split(' && ')),
+  ]),
 ];
 
 const withoutComment = ({ kind, text }: Snippet): string => (kind === 'console' ? text.replace(/ +#.*/, '') : text);

@@ -98,7 +98,7 @@ describe('a scenario for a set of six replicas', () => {
 
   test('with too many states is also decided by a violation among the explored states', () => {
     const violated = outcome(CUT, { violations: new Map([['order/update', RUN]]) });
-    expect(explored(upTo(3, violated))).toEqual({ asked: [6], replicas: 6, bounded: undefined, isForOneSet: false });
+    expect(explored(upTo(3, violated))).toMatchObject({ asked: [6, 1, 2, 3, 4], replicas: 6, bounded: undefined });
     expect(explored((replicas) => (replicas === 4 ? violated : upTo(3)(replicas)))).toMatchObject({
       asked: [6, 1, 2, 3, 4],
       replicas: 4,

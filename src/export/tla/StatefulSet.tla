@@ -426,10 +426,11 @@ WriteStatus(sync) ==
               /\ SeenSet.noRollingUpdateBlock => replicas = SeenSet.currentReplicas
   IN  IF replicas >= 0 /\ same THEN sync ELSE UpdateStatus(sync, revision, replicas)
 
+WalkReplicas(sync) == Walk(sync, "replicas", [place \in 1 .. Replicas |-> place - 1])
+WalkCondemned(sync) == Walk(Walk(sync, "claims of condemned", Descending(Condemned)), "condemned", Descending(Condemned))
+
 UpdatePods(sync) ==
-  LET Up(from) == Walk(from, "replicas", [place \in 1 .. Replicas |-> place - 1])
-      Down(from) == Walk(Walk(from, "claims of condemned", Descending(Condemned)), "condemned", Descending(Condemned))
-      scaled == IF Parallel /\ ScalesDownFirst THEN Up(Down(sync)) ELSE Down(Up(sync))
+  LET scaled == IF Parallel /\ ScalesDownFirst THEN WalkReplicas(WalkCondemned(sync)) ELSE WalkCondemned(WalkReplicas(sync))
   IN  IF scaled.outcome = "go" /\ ~SeenSet.onDelete THEN RollingUpdate(scaled) ELSE scaled
 
 Requeue(sync) == [sync EXCEPT !.now = Wake(@)]
