@@ -72,7 +72,8 @@ function compileForUsers() {
     include: ['src/index.ts'],
   };
   writeFileSync(join(copy, 'tsconfig.json'), JSON.stringify(settings));
-  node(...JSII, '--validate-tsconfig=minimal', copy);
+  // Each of jsii's rule sets wants JavaScript. `npm run compile` validates the real settings.
+  node(...JSII, '--silence-warnings=JSII4009', '--validate-tsconfig=off', copy);
   for (const path of ['lib', '.jsii']) cpSync(join(copy, path), path, { recursive: true });
   rmSync(copy, { recursive: true });
   node('projenrc/bundle.js');
