@@ -1,4 +1,5 @@
 /** The tables of test results. Each shows the latest release for which its suites ran. */
+import { pausesCode, pausesTable } from './counterexample-pauses';
 import { editsTable } from './edits-table';
 import { type Files, read } from './files';
 import { FULL_RUNS, type FullRun } from './full-run';
@@ -21,6 +22,7 @@ const PAGES = [
   'test/engines/README.md',
   'docs/explanation/high-availability.md',
   'docs/reference/edits.md',
+  'docs/reference/readiness.md',
   'docs/reference/status.md',
 ];
 const NO_RUNS = 'No release has such a run.';
@@ -224,6 +226,7 @@ export function recordBlocks(record: Runs, releases: readonly FullRun[]): { read
     histories: historiesTable(disasters),
     anomalies: anomaliesTable(anomalies),
     failover: failoverTable(failover),
+    counterexamples: pausesTable(record),
     merges: mergesTable(edits),
     edits: editsTable(shown),
     failures: failuresTable(shown),
@@ -257,5 +260,6 @@ ${servers
   .sort()
   .map((server) => `  '${server}',\n`)
   .join('')}];
-`;
+
+${pausesCode(recordedRuns())}`;
 }

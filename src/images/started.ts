@@ -21,3 +21,5 @@ export const STARTED: readonly string[] = [
   'ZooKeeper 3.9.3',
   'etcd 3.7.1',
 ];
+
+export const PAUSES: ReadonlyMap<string, string> = new Map([]);

@@ -175,6 +175,8 @@ export interface Statement {
   readonly status: Status;
   readonly guarantee: string;
   readonly text: Sentence;
+  /** For a limit of a StatefulDatabase: its effect on real servers. Snapshots leave it out, because it is measured anew. */
+  readonly measured?: Sentence;
   /** The events that a proof leaves out, because they break the guarantee whatever the manifest says. */
   readonly exceptions?: readonly Sentence[];
   /** For texts only: see `INTERNAL` in report/json.ts. */

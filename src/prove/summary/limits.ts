@@ -7,6 +7,8 @@ import { overlooksPartition } from '../question/guarantees/availability';
 import { ORDER_UPDATE } from '../question/guarantees/order';
 import { replacesYoung } from '../question/scenarios';
 import type { Cell, RefutedCell, Statement, Topic } from '../report';
+import { PAUSES } from '../../images/started';
+import { ownEngineOf } from '../../subject/database';
 
 /** The change during which a guarantee breaks. */
 export type Occasion = 'update' | 'scale-down' | 'drain';
@@ -54,7 +56,7 @@ export function describeLimit(subject: Subject, cell: RefutedCell, occasion: Occ
   }
   const limit = { topic, status: 'limit', guarantee } as const;
   const text = aboutDownMembers(subject, cell, occasion) ?? aboutBrokenImage(cell);
-  if (text !== undefined) return { ...limit, text };
+  if (text !== undefined) return { ...limit, text, ...measuredPause(subject, cell, occasion) };
   const finding = [diagnostic.message, diagnostic.advice].filter(Boolean).join(': ');
   return { ...limit, text: finding, internal: { general: withoutName(finding, subject) } };
 }
@@ -113,3 +115,16 @@ function aboutDownMembers(subject: Subject, { guarantee }: Cell, occasion: Occas
     (isMendedLater ? ' (Kubernetes 1.37 waits)' : '')
   );
 }
+
+/** The tests have three servers, which are updated one at a time. */
+function measuredPause(
+  subject: Subject,
+  { guarantee }: Cell,
+  occasion: Occasion | undefined,
+): Pick<Statement, 'measured'> {
+  const pause = PAUSES.get(`${ownEngineOf(subject)} ${occasion}`);
+  const isAsTested = guarantee in AT_STAKE && subject.replicas === 3 && subject.problem.maxUnavailable <= 1;
+  return pause !== undefined && isAsTested ? { measured: `In our test, writes paused ${pause}` } : {};
+}
+
+export const textWithPause = ({ text, measured }: Statement): string => (measured ? `${text}. ${measured}` : text);

@@ -13,6 +13,7 @@ import {
 } from '../../prove/report';
 import { counted, wrap } from '../format/layout';
 import type { Palette } from '../format/palette';
+import { textWithPause } from '../../prove/summary/limits';
 
 export interface ListLine {
   readonly status: Status;
@@ -30,12 +31,15 @@ const generalText = ({ text, internal }: Statement): string => internal?.general
 /** Equal for sets whose lists differ only in the names and the number of pods. */
 export const listKeyOf = (set: SetReport): string =>
   statementsOf(set)
-    .map((statement) => `${generalText(statement)} ${statement.exceptions ?? ''}`)
+    .map((statement) => `${generalText(statement)} ${statement.exceptions ?? ''} ${statement.measured ?? ''}`)
     .join('\n');
 
 /** The proofs first, with one line for each topic. Each other statement has a line of its own. */
 export function listLines(sets: readonly SetReport[]): ListLine[] {
-  const statements = sets.length === 1 ? statementsOf(sets[0]) : sharedStatements(sets);
+  const statements =
+    sets.length === 1
+      ? statementsOf(sets[0]).map((each) => ({ ...each, text: textWithPause(each) }))
+      : sharedStatements(sets);
   return STATUSES.flatMap((status) =>
     TOPICS.flatMap((topic) => {
       const texts = statements.filter((each) => each.status === status && each.topic === topic).map(({ text }) => text);
