@@ -31,6 +31,7 @@ const RING = {
       what: 'encryption between nodes',
       name: /(?:^|\.)internode_encryption$|^CASSANDRA_INTERNODE_ENCRYPTION$/,
       ifChanged: 'splits',
+      switchesEncryption: true,
       unset: 'none',
       unless: /\boptional:\s*true\b/,
       instead: 'write optional: true beside it for the first rollout, and take that away with a second one',

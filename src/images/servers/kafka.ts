@@ -81,6 +81,7 @@ export const KAFKA: Engine = {
       what: 'the protocol between brokers',
       name: /^KAFKA_(?:CFG_)?SECURITY_INTER_BROKER_PROTOCOL$|^security\.inter\.broker\.protocol$/,
       ifChanged: 'splits',
+      switchesEncryption: true,
       unset: 'PLAINTEXT',
       instead: 'add a listener of the new protocol with a first rollout, and let the brokers use it with a second one',
       source: 'kafka.apache.org/documentation, "Incorporating Security Features in a Running Cluster"',

@@ -64,6 +64,7 @@ export const ZOOKEEPER: Engine = {
       what: 'sslQuorum',
       name: /(?:^|\.)sslQuorum$/,
       ifChanged: 'splits',
+      switchesEncryption: true,
       unset: 'false',
       unless: /portUnification["']?\s*[=:]\s*["']?true/,
       instead: 'begin with portUnification=true, and take it away once all servers have sslQuorum=true',

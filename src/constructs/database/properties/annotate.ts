@@ -8,7 +8,10 @@ import { Servers } from '../../model/servers';
 import { StatefulDatabaseProps } from '../../model/stateful-database-props';
 import { factoryCallOf } from '../../validation/factory-call';
 
-/** A subclass may pass on properties of its own, which can be secrets. test/own-databases checks that none of ours is missing. */
+/**
+ * A subclass may pass on properties of its own, which can be secrets. test/own-databases checks that none of ours is
+ * missing. `name` is that of the set, and a construct that moves writes it so that nothing changes.
+ */
 const NAMES: readonly (keyof StatefulDatabaseProps)[] = [
   'accounts',
   'antiAffinity',
@@ -34,7 +37,6 @@ const NAMES: readonly (keyof StatefulDatabaseProps)[] = [
   'mayStartEmpty',
   'metrics',
   'metricsClients',
-  'name',
   'persistentVolumeClaimRetentionPolicy',
   'podManagementPolicy',
   'priorityClassName',

@@ -58,7 +58,10 @@ function withLines(set: SetPlan, change: SetChange, parts: readonly Part[]): Set
   const lines: Consequence = { rule: 'around', headline: 'CHANGES', fails: false, details };
   const first = set.consequences.findIndex(({ afterSteps }) => afterSteps);
   const at = first < 0 ? set.consequences.length : first;
-  return { ...set, consequences: [...set.consequences.slice(0, at), lines, ...set.consequences.slice(at)] };
+  const migrates =
+    set.outcome !== 'created' && parts.some(({ object, row }) => isMigration(object) && row.outcome === 'created');
+  const changes = migrates ? [...set.changes, 'a migration'] : set.changes;
+  return { ...set, changes, consequences: [...set.consequences.slice(0, at), lines, ...set.consequences.slice(at)] };
 }
 
 /** Objects of the other kinds only serve these and the pods. */

@@ -14,6 +14,8 @@ import { switchesCertificates } from '../../changes/own-database';
 import { mixesRevisions } from '../../changes/set-change';
 import type { Detail } from '../../report';
 import { detail, listed } from '../details';
+import { isDatabase } from '../../../subject/database';
+import { ownOptions } from '../../../subject/database/options';
 
 /** The pod of a set without the variables that its servers read for an empty volume only. */
 export function withoutIgnored(set: Subject): PodSpec {
@@ -68,11 +70,13 @@ function findChangedSettings(change: ServerChange): ChangedSetting[] {
     const { before, after, settingsBefore, settingsAfter } = pair;
     const engine = engineOf(after);
     if (engine !== engineOf(before) || !keepsData(change.before, before)) continue;
+    // Sets of releases before 1.2.0 are not recognized, so their values of these options are not read.
+    const unread = new Map(isDatabase(change.before) ? [] : ownOptions(change.after.manifest, after));
     for (const setting of engine?.lastingSettings ?? []) {
       // The scripts of a StatefulDatabase know no steps between plain and encrypted: `certificates` reports that.
       if (setting.switchesEncryption && switchesCertificates(change)) continue;
       if (setting.ifChanged === 'splits' && !hasMembers) continue;
-      for (const name of changedNames(setting, settingsBefore(), settingsAfter())) {
+      for (const name of changedNames(setting, settingsBefore(), settingsAfter()).filter((each) => !unread.has(each))) {
         const values = [settingsBefore(), settingsAfter()].map((settings) => comparedValue(setting, name, settings));
         // The other settings can be passwords.
         const title = setting.ifChanged === 'refused' ? settingWithValues(change, pair, name, values) : name;
