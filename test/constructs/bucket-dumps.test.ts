@@ -1,6 +1,6 @@
 /** Goal: the pods for dumps in a bucket and for initial data get what they need, and no more. test/imports runs them. */
 import { Cron, Duration, Size, Testing } from 'cdk8s';
-import { refusals } from './support';
+import { refusals, withoutProperties } from './support';
 import { Backups, Bucket, Defaults, Engine, InitialData, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 import * as kplus from '../../src/constructs/kplus';
 import { ENGINES } from '../engines';
@@ -57,8 +57,8 @@ test.each(WITHOUT_CLAIM)('$name needs no claim, and only rclone gets the key', (
 
 test('toClaim gives the manifests of the deprecated property', () => {
   const options = { keep: 3, schedule: Cron.weekly(), verify: { schedule: Cron.monthly() } };
-  expect(shop({ backups: Backups.toClaim(backupClaim(), options) })).toEqual(
-    shop({ backup: { ...options, claim: backupClaim() } }),
+  expect(withoutProperties(shop({ backups: Backups.toClaim(backupClaim(), options) }))).toEqual(
+    withoutProperties(shop({ backup: { ...options, claim: backupClaim() } })),
   );
 });
 

@@ -14,6 +14,7 @@ import { deployment, named, podSpecOf } from '../connections/clients';
 import { ENGINES } from '../engines';
 import { engineOf, secretsOf } from '../engines/shared/descriptor';
 import { backupClaim } from '../engines/shared/synthesized';
+import { withoutProperties } from './support';
 
 type Props = Partial<StatefulDatabaseProps>;
 
@@ -84,7 +85,7 @@ test('without the switch, no pod follows the servers, and they request nothing',
   expect(templatesOf(objects).filter(({ spec }) => spec.tolerations)).toHaveLength(1);
   expect(templatesOf(objects)[0].spec.containers[0].resources).toBeUndefined();
   expect(JSON.stringify(objects)).not.toContain('nativeSidecar');
-  expect(synthesize({ defaults: Defaults.V1_2 }, place)).toEqual(objects);
+  expect(withoutProperties(synthesize({ defaults: Defaults.V1_2 }, place))).toEqual(withoutProperties(objects));
 });
 
 test('a backup keeps its own nodes, and a migration those of its application', () => {

@@ -2,7 +2,7 @@
 import { App, Chart, Size, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
-import { refusals } from './support';
+import { refusals, withoutProperties } from './support';
 import { warningsOf } from './warnings';
 import {
   Claim,
@@ -25,7 +25,7 @@ function create(props: Props = {}, scope: Construct = Testing.chart(), id = 'ord
   return new StatefulDatabase(scope, id, { ...usual, ...props });
 }
 
-const objectsOf = (database: StatefulDatabase): any[] => Testing.synth(Chart.of(database));
+const objectsOf = (database: StatefulDatabase): any[] => withoutProperties(Testing.synth(Chart.of(database)));
 
 function connected(props: Props = {}): any[] {
   const orders = create(props);

@@ -8,6 +8,7 @@ import { engineOf } from '../engines/shared/descriptor';
 import { backupClaim } from '../engines/shared/synthesized';
 import { planOf } from '../plan/manifests';
 import { yamlOf } from '../prove/rules/database';
+import { withoutProperties } from './support';
 
 type Props = Partial<StatefulDatabaseProps>;
 
@@ -64,7 +65,7 @@ test('so do they for Jobs, a pooler, an application and the names that were read
     expect(certificateNames).toContain('orders-pooler');
     return objectsOf(orders);
   });
-  expect(short).toEqual(written);
+  expect(withoutProperties(short)).toEqual(withoutProperties(written));
   expect(JSON.stringify(short['Deployment api'])).toContain('NODE_EXTRA_CA_CERTS');
 });
 

@@ -10,6 +10,7 @@ import {
   UpdateStrategy,
 } from '../../src';
 import * as kplus from '../../src/constructs/kplus';
+import { withoutProperties } from './support';
 
 const zookeeper = { engine: Engine.zookeeper(), replicas: 3, storage: Size.gibibytes(10) };
 const postgresql = {
@@ -147,7 +148,7 @@ test('patches, additional containers and accepted findings reach the StatefulSet
   const set = setOf(Testing.synth(chart));
   expect(set.spec.volumeClaimTemplates[0].spec.resources.requests.storage).toBe('9Gi');
   expect(set.spec.template.spec.containers.map((container: any) => container.name)).toEqual(['zookeeper', 'exporter']);
-  expect(set.metadata.annotations).toEqual({
+  expect(withoutProperties(set.metadata.annotations)).toEqual({
     'cdk8s-stateful/engine': 'zookeeper',
     'cdk8s-stateful/start': expect.any(String),
     'cdk8s-stateful/readiness': 'self',

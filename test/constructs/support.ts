@@ -4,6 +4,7 @@ import { StatefulWorkload, StatefulWorkloadProps } from '../../src';
 import { admit, isAdmittedKind } from '../../src/admission/admit';
 import { defaultGates } from '../../src/kubernetes/gates';
 import { versionIn } from '../../src/kubernetes/version';
+import { PROPERTIES_ANNOTATION } from '../../src/manifest/annotations';
 
 /** The oldest known version, the default of the prover, and a recent version. */
 export const VERSIONS = ['1.28', '1.34', '1.36'];
@@ -80,3 +81,7 @@ function applied(object: any): any {
   const { clusterIP = '10.0.0.1' } = object.spec;
   return { ...object, metadata, spec: { ...object.spec, clusterIP, clusterIPs: [clusterIP] } };
 }
+
+/** The objects without the annotation that quotes the program, in which two spellings of one database differ. */
+export const withoutProperties = <T>(manifests: T): T =>
+  JSON.parse(JSON.stringify(manifests, (key, value) => (key === PROPERTIES_ANNOTATION ? undefined : value)));

@@ -6,6 +6,8 @@ import { Descriptor, engineOf, secretsOf } from '../engines/shared/descriptor';
 import { samplesOf } from '../engines/shared/releases';
 import { planOf } from '../plan/manifests';
 import { frozenObjects } from '../released/frozen';
+import { withoutProperties } from '../constructs/support';
+import { objectsIn } from '../../src/input/units/yaml-objects';
 
 interface Edited {
   readonly engine: Descriptor;
@@ -40,7 +42,8 @@ function manifests({ engine: descriptor, name, row, isOption }: Edited, value: u
 
 export function outcome(old: string | undefined, written: string | undefined): string {
   if (old === undefined || written === undefined) return '-';
-  if (old === written) return 'nothing';
+  const [before, after] = [old, written].map((text) => JSON.stringify(withoutProperties(objectsIn(text))));
+  if (before === after) return 'nothing';
   const { sets, objects } = planOf(old, written);
   const all = [...sets, ...objects].flatMap(({ consequences = [] }) => consequences);
   const rules = all.filter(({ fails }) => fails).map(({ rule }) => `\`${rule}\``);

@@ -50,7 +50,7 @@ test.each<[string, string, Partial<StatefulDatabaseProps>, Edit?]>([
   ['with a patch of its placement', STARTED, {}, patch('tolerations', [{ operator: 'Exists' }])],
   ['of a series that has not run', UNKNOWN, { engine: Engine.postgresql({ version: '16' }) }, undefined],
   ['in an image of its own', UNKNOWN, { image: 'example.com/postgres:17' }, undefined],
-  ['with a patched variable', UNKNOWN, {}, patch('containers/0/env/-', { name: 'PGPORT', value: '1' })],
+  ['with a patched variable', UNKNOWN, {}, patch('containers/0/env/-', { name: 'PGTZ', value: 'UTC' })],
   ['with a patched script', UNKNOWN, {}, otherScript],
 ])('a database %s', (_, sentence, props, edit) => {
   const text = said(manifests(props, edit));
@@ -82,6 +82,6 @@ test('plan knows the effect of the files that the servers apply, and not that of
     unknown(manifests({ replicas: 2 }, (database) => ['shop', 'stock'].map((name) => database.addDatabase(name)))),
   ).toBeUndefined();
   expect(unknown(manifests({ engine: Engine.postgresql({ version: '17', parameters: { fsync: 'off' } }) }))).toContain(
-    'command',
+    'parameters',
   );
 });

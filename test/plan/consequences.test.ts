@@ -15,7 +15,7 @@ test('standbys of Engine.postgresql start with fewer connections than the primar
       .join('\n---\n');
   });
   const plan = planOf(old, wanted);
-  expect(planText(plan)).toMatch(/^ROLLS     db  max_connections 200 -> 50\n/);
+  expect(planText(plan)).toMatch(/^ROLLS     db  parameters.max_connections: 200 -> 50\n/);
   expect(plan.exitCode).toBe(0);
 });
 

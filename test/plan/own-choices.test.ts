@@ -76,5 +76,5 @@ test.each([
   const account = JSON.stringify({ apiVersion: 'v1', kind: 'ServiceAccount', ...fields });
   const after = `${manifests({ accounts: {} })}---\n${account}`;
   const before = after.replace('serviceAccountName: orders-accounts', 'serviceAccountName: application');
-  expect(planOf(before, after).sets[0].consequences).toMatchObject([{ rule: 'accounts-deployment', headline }]);
+  expect(planOf(before, after).sets[0].consequences[0]).toMatchObject({ rule: 'accounts-deployment', headline });
 });

@@ -14,6 +14,7 @@ import {
 import { ENGINES } from '../engines';
 import { engineOf, secretsOf } from '../engines/shared/descriptor';
 import { frozenText } from '../released/frozen';
+import { affectedBy } from '../../src/plan/report';
 
 type Props = Partial<StatefulDatabaseProps>;
 
@@ -34,8 +35,7 @@ function database(props: Props = {}): string {
 
 /** The lines of all consequences, each with its headline. */
 function rowsOf(old: string, written: string): string[] {
-  const { sets, objects } = planOf(old, written);
-  return [...sets, ...objects].flatMap(({ name, consequences = [] }) =>
+  return affectedBy(planOf(old, written)).flatMap(({ name, consequences }) =>
     consequences.flatMap(({ headline, details }) =>
       details.map(({ label, lines }) => `${headline} ${name} ${label}: ${lines.join('; ')}`),
     ),
@@ -49,10 +49,9 @@ const RAISE_LATER = /^BREAKS db instead: merge the rest first, and raise replica
 
 describe('a larger storage', () => {
   const GROWN = { storage: Size.gibibytes(20), initialStorage: Size.gibibytes(10) };
-  const grows = (from: string, to: string) =>
-    [0, 1, 2].map(
-      (ordinal) => `CHANGES data-db-${ordinal} grows: from ${from} to ${to}, if its class has allowVolumeExpansion`,
-    );
+  const grows = (from: string, to: string) => [
+    `CHANGES db grows: data-db-0, data-db-1, data-db-2: from ${from} to ${to}, if its class has allowVolumeExpansion`,
+  ];
 
   test('is refused, and the plan names the property', () => {
     expect(rowsOf(database(), database({ storage: GROWN.storage }))).toContain(
@@ -124,7 +123,8 @@ describe('a certificate', () => {
   test('rolls for PostgreSQL with failover', () => {
     const [added, removed] = switches({ engine: Engine.postgresql({ version: '17', ...FAILOVER }) });
     expect(added.filter((row) => !row.startsWith('ROLLS'))).toEqual([expect.stringMatching(/^CHANGES db clients: /)]);
-    expect(removed.filter((row) => !row.startsWith('CHANGES db config: '))).toEqual([
+    expect(removed).toEqual([
+      expect.stringMatching(/^WARNING db loses: TLS/),
       expect.stringMatching(/^ROLLS/),
       expect.stringMatching(/^ROLLS db caution: .* the last standby/),
     ]);
@@ -136,7 +136,7 @@ describe('a certificate', () => {
       expect.stringMatching(/^CHANGES db members: /),
       expect.stringMatching(/^CHANGES db clients: /),
     ]);
-    expect(removed.filter((row) => !row.startsWith('CHANGES db config: '))).toEqual([]);
+    expect(removed).toEqual([expect.stringMatching(/^WARNING db loses: TLS/)]);
   });
 
   test('sends MongoDB to a restart of all pods, and not through allowTLS as for a chart', () => {
@@ -316,7 +316,9 @@ test.each([
   expect(
     rowsOf(database(old ?? props), database({ ...props, securityContext: { user: 26, fsGroup: 26 } })),
   ).toContainEqual(
-    expect.stringMatching(/^BREAKS db instead: write runAsUser: 999, or run chown -R 26 \/var\/lib\/postgresql\/data/),
+    expect.stringMatching(
+      /^BREAKS db instead: write user: 999 in securityContext, or run chown -R 26 \/var\/lib\/postgresql\/data/,
+    ),
   );
 });
 

@@ -35,8 +35,12 @@ describe('members', () => {
     ['pods without PVCs', () => scaled(UNKNOWN, 3, 1, { mounts: '' }, (text) => text.replace(/.*volumeClaimT.*/, ''))],
     ['separate servers', () => scaled('postgres:17.6', 3, 1)],
     ['a program that forgets its peers', () => scaled('prom/alertmanager:v0.28.0', 3, 2, JOINS)],
-    ['a StatefulDatabase', () => answer(shop(), shop({ props: { replicas: 2 } }))],
   ])('are no topic for %s', (_, plan) => expect(plan()).toMatch(SILENT));
+
+  test('of a StatefulDatabase are known', () =>
+    expect(answer(shop(), shop({ props: { replicas: 2 } }))).toMatch(
+      /^(?!.*(?:members|Not known)).*loses 1 standby.*Exit 0/,
+    ));
 });
 
 describe('a spread over three zones', () => {

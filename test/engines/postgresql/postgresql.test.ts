@@ -5,6 +5,7 @@ import { hostBasedAuthentication, userNameMaps } from '../../../src/constructs/e
 import { script } from '../../../src/constructs/scripts/script';
 import * as kplus from '../../../src/constructs/kplus';
 import { warningsOf } from '../../constructs/warnings';
+import { withoutProperties } from '../../constructs/support';
 
 const SCRIPTS = {
   'library.sh': script('postgresql/fixed-primary/library.sh', {
@@ -94,7 +95,7 @@ test('a database synthesizes these objects', () => {
     'primary_conninfo=host=db-0.db-headless,db-read-write port=5432 user=replicator passfile=/run/replication/passfile tcp_user_timeout=5000 application_name=$(POD_NAME)',
   ];
 
-  expect(database()).toEqual([
+  expect(withoutProperties(database())).toEqual([
     {
       apiVersion: 'v1',
       kind: 'Service',

@@ -3,6 +3,7 @@ import { ensemble } from './ensemble';
 import { StatefulDatabaseProps } from '../../../src';
 import { script } from '../../../src/constructs/scripts/script';
 import * as kplus from '../../../src/constructs/kplus';
+import { withoutProperties } from '../../constructs/support';
 
 const SCRIPTS = ['start.sh', 'ready.sh', 'receive.sh'];
 
@@ -10,7 +11,7 @@ const labels = { 'app.kubernetes.io/name': 'zookeeper', 'app.kubernetes.io/insta
 const ruok = { exec: { command: ['bash', '-c', script('zookeeper/alive.sh')] }, periodSeconds: 10, timeoutSeconds: 5 };
 
 test('an ensemble synthesizes these objects', () => {
-  expect(ensemble()).toEqual([
+  expect(withoutProperties(ensemble())).toEqual([
     {
       apiVersion: 'v1',
       kind: 'Service',
@@ -223,7 +224,7 @@ test.each([2, 4])('an ensemble of %i servers is refused', (replicas) => {
 test('a backup and a restore do not restart the servers', () => {
   const claim = kplus.PersistentVolumeClaim.fromClaimName(Testing.chart(), 'claim', 'backups');
   const setOf = (props: Partial<StatefulDatabaseProps>): any =>
-    ensemble({}, props).find(({ kind }) => kind === 'StatefulSet');
+    ensemble({}, props).find(({ kind }) => kind === 'StatefulSet').spec;
   expect(setOf({ backup: { schedule: Cron.daily(), claim }, restore: { claim, file: 'zk.tar.gz' } })).toEqual(
     setOf({}),
   );

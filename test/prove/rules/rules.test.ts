@@ -10,6 +10,7 @@ const NOT_RULES = [
   'script-commands',
   'routes',
   'database-advice',
+  'own-settings',
   'pod-rule',
   'config-values',
   'connections',
