@@ -1,7 +1,7 @@
 /** Recognizes the objects that a `StatefulDatabase` writes beside its StatefulSet. */
 import { readDatabase } from '.';
 import { typed } from '../../manifest/api/typed';
-import { groupedBy } from '../../manifest/grouped';
+import { groupedByAll } from '../../manifest/grouped';
 import type { JsonObject } from '../../manifest/json';
 import { labelsOf, sortedEntries } from '../../manifest/metadata';
 import type { WrittenObject } from '../../manifest/objects';
@@ -42,13 +42,16 @@ export function databaseOfTask(raw: JsonObject, role = roleOf(raw)): string | un
 /** A prefix of kustomize changes the name of the set, and leaves the labels. */
 const namesOf = ({ name, raw }: WrittenObject): string[] => [name, labelsOf(raw)['app.kubernetes.io/instance'] ?? name];
 
+const selectorOf = ({ raw }: WrittenObject): (readonly [string, string])[] =>
+  sortedEntries(typed(raw, 'StatefulSet').spec?.selector?.matchLabels);
+
 export function isPartOf(set: WrittenObject, object: WrittenObject): boolean {
   const { kind, name, raw } = object;
   const isOfTask = ROLES.has(roleOf(raw)) && namesOf(set).includes(databaseOfTask(raw) ?? '');
   // The workloads of users can have labels of the same form, but rarely also lack the service links.
   if (isWorkload(object)) return isOfTask && podSpec(raw).enableServiceLinks === false;
   if (!OTHER_KINDS.includes(kind)) return false;
-  const selector = sortedEntries(typed(set.raw, 'StatefulSet').spec?.selector?.matchLabels);
+  const selector = selectorOf(set);
   const hasSelector = selector.length > 0 && selector.every(([key, value]) => labelsOf(raw)[key] === value);
   return isOfTask || (hasSelector && namesOf(set).some((each) => name.includes(each)));
 }
@@ -56,6 +59,16 @@ export function isPartOf(set: WrittenObject, object: WrittenObject): boolean {
 /** Returns a function that finds the StatefulSet of the database to which an object belongs. */
 export function ownerAmong(sets: readonly WrittenObject[]): (object: WrittenObject) => WrittenObject | undefined {
   const databases = sets.filter(({ raw }) => readDatabase(raw) !== undefined);
-  const byNamespace = groupedBy(databases, ({ namespace }) => namespace);
-  return (object) => byNamespace.get(object.namespace)?.find((set) => isPartOf(set, object));
+  const byLabel = groupedByAll(databases, (set) => marksOf(set).map((mark) => `${set.namespace}/${mark}`));
+  return (object) =>
+    Object.values(labelsOf(object.raw))
+      .flatMap((value) => byLabel.get(`${object.namespace}/${value}`) ?? [])
+      .find((set) => isPartOf(set, object));
+}
+
+/** Each part has one of these among the values of its labels. Most selectors have the name of the set. */
+function marksOf(set: WrittenObject): string[] {
+  const names = namesOf(set);
+  const values = selectorOf(set).map(([, value]) => value);
+  return values.some((value) => names.includes(value)) ? names : [...names, ...values];
 }
