@@ -23,6 +23,7 @@ function answer(servers: any[], secret: string, annotations = {}): string {
   const objects: any[] = cluster(servers, { claims: servers.map((_, ordinal) => claim(ordinal)), nodes: [node(0)] });
   objects[0].metadata.annotations = { 'cdk8s-stateful/engine': 'postgresql', ...annotations };
   const accounts = renamed(pod(0), 'db-accounts', {
+    'app.kubernetes.io/name': 'accounts',
     'app.kubernetes.io/part-of': 'db',
     'app.kubernetes.io/instance': 'db-accounts',
   });
@@ -37,6 +38,12 @@ test('the servers come first, and the other pods refer to them', () => {
   expect(text).toMatch(/^STUCK db [^.]*the 3 servers cannot all be placed.*antiAffinity: AntiAffinity\.PREFERRED/);
   expect(text.match(/repair StatefulSet db first/g)).toHaveLength(2);
   expect(text).not.toContain('create secret');
+});
+
+test('the pod for accounts is named and counted as a part of its database', () => {
+  const text = answer([pod(0), pendingServer()], 'db-login-shop');
+  expect(text).toContain('STUCK pod/db-accounts of db');
+  expect(text).toContain('StatefulSets: 1 stuck. Other workloads: 1 stuck.');
 });
 
 test('only a Secret of the user is to be created by hand', () => {

@@ -7,6 +7,7 @@ import { verdictOf } from '../../src/report/plan/verdict';
 import { prove } from '../../src/prove';
 import { changed, planOf } from '../plan/manifests';
 import { read } from '../prove/manifests';
+import { STATIC_RULES } from '../../src/prove/rules';
 
 const BEFORE = manifestsOf(PRODUCTION);
 const planFor = (from: string, to: string, options = {}) =>
@@ -98,12 +99,27 @@ test.each([
   ['terminationGracePeriod: Duration.seconds(5)', '', 'terminationGracePeriod: Duration.seconds(120)'],
   ['antiAffinity: AntiAffinity.NONE', '', 'antiAffinity: AntiAffinity.REQUIRED'],
   ['securityContext: { user: 5, fsGroup: 999 }', 'user: 5', 'user: 999'],
+  [
+    'replicas: 9, antiAffinity: AntiAffinity.NONE, labels: {}',
+    'labels: {}',
+    'topologySpreadConstraints: [{ topology: Topology.HOSTNAME }]',
+  ],
+  [
+    'storage: Size.tebibytes(2), securityContext: { user: 999, fsGroup: 999, fsGroupChangePolicy: FsGroupChangePolicy.ALWAYS }',
+    'fsGroupChangePolicy: FsGroupChangePolicy.ALWAYS',
+    'fsGroupChangePolicy: FsGroupChangePolicy.ON_ROOT_MISMATCH',
+  ],
+  [
+    "engine: Engine.postgresql({ version: '17', parameters: { shared_buffers: '1GB' } }), labels: {}",
+    'labels: {}',
+    'resources: { memory: { limit: Size.mebibytes(1536) } }',
+  ],
 ])('the fix for %s is TypeScript, and works', (mistake, wrong, fix) => {
   const answerTo = (property: string): string => {
-    const after = manifestsOf(changed(PRODUCTION, 'replicas: 3', `replicas: 3, ${property}`));
+    const after = manifestsOf(changed(PRODUCTION, 'metricsClients', `${property}, metricsClients`));
     return JSON.stringify([
       planOf(BEFORE, after).sets[0].consequences,
-      prove(read(after), { scenarios: ['bootstrap'] }).sets[0].diagnostics,
+      prove(read(after), { guarantees: STATIC_RULES.map(({ id }) => id) }).sets[0].diagnostics,
     ]);
   };
   expect(answerTo(mistake)).toContain(`write ${fix}`);

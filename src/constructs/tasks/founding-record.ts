@@ -54,7 +54,9 @@ export function checkEmptyStart({ scope, profile, props }: Servers): void {
     refuse(scope, 'the only server has failover and Claim.none()', why, instead);
   }
   const why = "after the loss of all volumes, its servers wait until you delete Patroni's ConfigMaps";
-  warn(scope, 'the database may start empty, and has failover', why, instead);
+  const byClaims = props.claim?._isEphemeral ? 'Claim.none()' : 'a retention policy that deletes PVCs';
+  const cause = props.mayStartEmpty ? 'mayStartEmpty' : byClaims;
+  warn(scope, `with ${cause}, the database may start empty, and has failover`, why, instead);
 }
 
 /**

@@ -49,7 +49,7 @@ export function lossCells(table: LossTable): string[][] {
 
 export const BASIS_LEGEND =
   'In the tests of cdk8s-stateful, [search] ran these scripts through all orders of faults, and [record] ran real' +
-  ' servers. [reasoning] rests on neither.';
+  ' servers. [reasoning] is not tested.';
 
 /** Four columns do not fit into a terminal, so each cell has a line. */
 export function lossLines(table: LossTable | undefined): string[] {

@@ -4,7 +4,6 @@ import type { Pods } from '../pods';
 
 const PROPERTIES: readonly (readonly [field: RegExp, property: string])[] = [
   [/write whenScaled: Retain/, 'write whenScaled: ClaimRetention.RETAIN'],
-  [/write podManagementPolicy: Parallel/, 'write podManagementPolicy: PodManagementPolicy.PARALLEL'],
   [
     /write a PodDisruptionBudget with .*|write maxUnavailable: 1.*/,
     'leave disruptionBudget out of the StatefulDatabase',
@@ -14,17 +13,12 @@ const PROPERTIES: readonly (readonly [field: RegExp, property: string])[] = [
   [/write topologySpreadConstraints: .*\]/, 'write topologySpreadConstraints: [{ topology: Topology.HOSTNAME }]'],
   [/write whenUnsatisfiable: ScheduleAnyway/, 'write whenUnsatisfiable: WhenUnsatisfiable.SCHEDULE_ANYWAY'],
   [/write terminationGracePeriodSeconds: (\d+)/, 'write terminationGracePeriod: Duration.seconds($1)'],
-  [/write timeoutSeconds: (\d+) in the .*/, 'write probeTimeout: Duration.seconds($1)'],
   [/write resources\.limits\.memory: (\d+)Mi/, 'write resources: { memory: { limit: Size.mebibytes($1) } }'],
   [/write runAsUser: (\d+)/, 'write user: $1 in securityContext'],
   [/write securityContext: \{fsGroup: (\d+)\} in the pod template/, 'write fsGroup: $1 in securityContext'],
   [
     /write securityContext: \{fsGroupChangePolicy.*/,
     'write fsGroupChangePolicy: FsGroupChangePolicy.ON_ROOT_MISMATCH in securityContext',
-  ],
-  [
-    /write publishNotReadyAddresses: true in the Service [\w-]+/,
-    'write publishNotReadyAddresses: true in GoverningService.create',
   ],
 ];
 
