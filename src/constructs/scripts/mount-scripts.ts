@@ -1,6 +1,7 @@
 /** Replaces the scripts in the commands of a rendered pod by files of a ConfigMap. */
-import { originOf, PINNED } from './script';
+import { PINNED } from './script';
 import { COMMANDS_ANNOTATION } from '../../manifest/annotations';
+import { originOf } from '../../manifest/scripts';
 import * as kplus from '../kplus';
 import { Container, containersOf, Pod } from '../render/workloads';
 import { checksumOfFiles } from '../workload/configuration-files';

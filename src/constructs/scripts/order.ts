@@ -5,8 +5,8 @@
  * stand directly before them: a rollout then takes longer to replace its first pod than kubectl takes to reach the new files.
  */
 import { ApiObject, Chart } from 'cdk8s';
-import { originOf } from './script';
 import { joinLines, RenderedConfigMap } from './whole-lines';
+import { originOf } from '../../manifest/scripts';
 import { overrideChartRendering } from '../render/overrides';
 import { editRendered, observeRendered } from '../render/phases';
 

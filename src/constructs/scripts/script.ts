@@ -5,7 +5,7 @@ import * as kplus from '../kplus';
 import { checksumOfFiles } from '../workload/configuration-files';
 import { StatefulWorkload } from '../workload/stateful-workload';
 
-/** The name of a script: its `# Name:` line, or else its path in engines/. Another name restarts its pods. */
+/** The name of a script: its `# Name:` line, or else its path in engines/. It is also its key in `NAME-scripts`. */
 export type ScriptPath = keyof typeof SCRIPT_CODE;
 
 /** Constants that a script shares with its engine, such as ports. Input of users belongs in the environment. */
@@ -22,13 +22,6 @@ export function script(path: ScriptPath, values: ScriptValues = {}): string {
     path.endsWith('.sh') ? `${name}=${shellWord(String(value))}` : `${name} = ${JSON.stringify(value)}`,
   );
   return [origin, ...assignments, renderCode(path), ''].join('\n');
-}
-
-const ORIGIN = /^(?:#|\/\/|--) From cdk8s-stateful, src\/constructs\/engines\/(\S+)\n/;
-
-/** The path in the first line of a script. Undefined for any other text. */
-export function originOf(text: string): string | undefined {
-  return ORIGIN.exec(text)?.[1];
 }
 
 function renderCode(path: ScriptPath): string {

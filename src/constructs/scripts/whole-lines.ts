@@ -1,6 +1,6 @@
 /** Lets a ConfigMap have the lines of its scripts unbroken, which `hideFromFlux` has split. */
-import { originOf } from './script';
 import { SUBSTITUTE_ANNOTATION } from '../../manifest/annotations';
+import { originOf, withWholeLines } from '../../manifest/scripts';
 
 export interface RenderedConfigMap {
   readonly metadata: { annotations?: { [key: string]: string }; readonly [field: string]: unknown };
@@ -9,7 +9,6 @@ export interface RenderedConfigMap {
 
 /** Our own `${` and `$$` are split, so any other is the user's. */
 const FLUX_EXPRESSION = /\$[${]/;
-const SPLIT = /\$\\\n(?=[${])/g;
 
 /**
  * Joins the lines, and tells Flux to leave the ConfigMap alone. A ConfigMap with a variable of the user, such as in its
@@ -20,7 +19,7 @@ export function joinLines(configMap: RenderedConfigMap): void {
   const { metadata, data = {} } = configMap;
   for (const [key, text] of Object.entries(data)) {
     if (originOf(text) === undefined) continue;
-    data[key] = text.replace(SPLIT, '$');
+    data[key] = withWholeLines(text);
     if (data[key] !== text) metadata.annotations = { ...metadata.annotations, [SUBSTITUTE_ANNOTATION]: 'disabled' };
   }
 }

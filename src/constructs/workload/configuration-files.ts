@@ -1,6 +1,7 @@
 import { createHash } from 'crypto';
 import { IConstruct } from 'constructs';
 import { configKey, dnsLabel } from '../../admission/names';
+import { withoutMessages } from '../../manifest/scripts';
 import * as kplus from '../kplus';
 import { refuse } from '../validation/refuse';
 import { requireName } from '../validation/require';
@@ -23,9 +24,11 @@ export const checksumOfFiles = (files: Record<string, string>): string =>
     .update(JSON.stringify(sorted(files)))
     .digest('hex');
 
-/** Sort the keys, so that their order does not change the hash. */
+/** Neither the order of the keys nor the messages of our scripts change a hash. */
 function sorted(data: Record<string, string>): string[][] {
-  return Object.entries(data).sort(([a], [b]) => (a < b ? -1 : 1));
+  return Object.entries(data)
+    .map(([key, text]) => [key, withoutMessages(text)])
+    .sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
 /**
