@@ -299,6 +299,11 @@ export const FEATURES = {
       ],
     ],
   },
+  standaloneReload: {
+    since: '1.4',
+    plan: [],
+    manual: [['`parameters` of PostgreSQL without failover', 'restart the servers', 'are reloaded where possible']],
+  },
   inMemoryRestore: {
     since: '1.4',
     plan: [],

@@ -1,8 +1,6 @@
 /** Recognizes the scripts of this library in manifests, and separates their code from their messages. */
 
-/** The first line of a script, as a pattern. Its group is the name of the script. */
-export const ORIGIN_LINE = String.raw`(?:#|//|--) From cdk8s-stateful, src/constructs/engines/(\S+)\n`;
-const ORIGIN = new RegExp(`^${ORIGIN_LINE}`);
+const ORIGIN = /^(?:#|\/\/|--) From cdk8s-stateful, src\/constructs\/engines\/(\S+)\n/;
 
 /** The name in the first line of a script. Undefined for any other text. */
 export function originOf(text: string): string | undefined {

@@ -123,6 +123,11 @@ export const SERVER_REFUSALS: readonly Refusal[] = [
     steps: [{ text: 'Write a new one into the Secret. Then:', command: DELETE_POD }],
   },
   {
+    id: 'parameter-rejected',
+    problem: 'PostgreSQL rejects a parameter, and runs with its former value or its default:$reasons',
+    steps: [{ text: 'Correct or remove it in the parameters of the engine, and apply that. No restart is needed.' }],
+  },
+  {
     id: 'kafka-copies-away',
     problem:
       'This server has no data, and would lead $topic-$partition. It waits to compare the copies of:$unreachable.',

@@ -4,12 +4,14 @@ import { type LocatedContainer, podOf, runningContainers } from './pods';
 import { engineOf } from '../../images';
 import { startOf } from '../../images/container';
 import { DIALECTS } from '../../images/parameters';
+import { withUnderscores } from '../../images/parameters/dialect';
 import { isProduct, type Product, productOf } from '../../images/parameters/table';
 import { PATRONI } from '../../images/servers/patroni';
 import type { Settings } from '../../images/settings';
 import type { Container } from '../../manifest/api/types';
 import { isObject, type Json } from '../../manifest/json';
 import type { Manifests } from '../../manifest/objects';
+import { type ParameterLine, PARAMETERS_KEY, parseParameters } from '../../manifest/parameters-file';
 import { yamlValue } from '../../manifest/yaml';
 import type { Pods } from '../../subject/pods';
 import { ownEngineOf } from '../../subject/database';
@@ -17,6 +19,8 @@ import { ownEngineOf } from '../../subject/database';
 export interface GivenParameters extends LocatedContainer {
   readonly product: Product;
   readonly values: ReadonlyMap<string, string>;
+  /** The names that a running server reloads, and leaves out if they are wrong. Undefined if it never reloads. */
+  readonly reloaded?: ReadonlySet<string>;
 }
 
 /** Without servers that a script of the user starts, which may give them anything. */
@@ -30,8 +34,25 @@ export function givenParameters(workload: Pods, manifests: Manifests): GivenPara
     if (!isOwn && startOf(container, engineOf(container)) === 'script') return [];
     const words = isOwn ? ownArguments(workload, container) : [...command, ...args];
     const { files } = settingsIn(workload, manifests, container);
-    return { container, path, product, values: new Map(DIALECTS[product].read(words, files)) };
+    const given = { container, path, product, values: new Map(DIALECTS[product].read(words, files)) };
+    const file = isOwn ? files.get(`/etc/postgresql-configuration/${PARAMETERS_KEY}`) : undefined;
+    return file === undefined ? given : withReloaded(given, parseParameters(file));
   });
+}
+
+function withReloaded(given: GivenParameters, lines: readonly ParameterLine[]): GivenParameters {
+  const values = new Map(given.values);
+  const reloaded = new Set<string>();
+  for (const [written, value] of lines) {
+    const [name] = withUnderscores([written, '']);
+    if (value !== undefined) {
+      values.set(name, value);
+      reloaded.add(name);
+    } else if (values.delete(name)) {
+      values.set(name, given.values.get(name)!);
+    }
+  }
+  return { ...given, values, reloaded };
 }
 
 /** The settings of a container, with the parameters that a StatefulDatabase gives to Patroni as options. */

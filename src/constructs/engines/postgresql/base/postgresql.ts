@@ -1,6 +1,7 @@
 import { Duration, Size } from 'cdk8s';
 import { POSTGRESQL_PROFILE } from './profile';
 import { LOCAL_SUPERUSER_ANNOTATION } from '../../../../manifest/annotations';
+import { PARAMETERS_KEY } from '../../../../manifest/parameters-file';
 import * as kplus from '../../../kplus';
 import { AccountSupport, Declared, UnmetNeed } from '../../../model/contract/account-support';
 import { Client, ClientSettings } from '../../../model/contract/client';
@@ -39,6 +40,7 @@ import {
   withStandbyNames,
 } from '../parameters';
 import { ARCHIVE, CERTIFICATES, CONFIGURATION, MEMORY, PASSFILE, PORT, SLOT_LIMIT_FILE, SOCKET } from '../paths';
+import { SplitParameters } from '../server/reload';
 import { CREDENTIAL_KEYS, credentialsOf, task } from '../task';
 import { unmetNeeds } from '../needs';
 
@@ -141,12 +143,14 @@ export abstract class Postgresql extends SharedEngine {
     const { archive } = this.options;
     const ignoresArchive = archive !== undefined && (request.restore || request.mayStartEmpty);
     const rules = this.loginRules(logins);
+    const reloaded = this.userParameters(workload, request).file;
     const files = configuration(workload, {
       ...scripts,
       ...this.filesOfEarlierPods(),
       ...(ignoresArchive && { 'may-start-empty': 'true' }),
       ...(this.hasStandbys && { replicas: String(request.replicas) }),
-      'sizes.conf': settingsFile(this.sizes(request), this.options.parameters),
+      'sizes.conf': this.sizesFile(request),
+      ...(reloaded !== undefined && { [PARAMETERS_KEY]: reloaded }),
       ...rules,
       ...continuous?.files,
       'pg_ident.conf': userNameMaps(logins),
@@ -157,6 +161,7 @@ export abstract class Postgresql extends SharedEngine {
     // The default of container runtimes is 64 MiB, which is too little for parallel queries.
     const shared = kplus.Volume.fromEmptyDir(workload, 'SharedMemory', 'shared-memory', memory);
     const liveFiles = [...Object.keys(rules), 'replicas', 'sizes.conf'];
+    if (reloaded !== undefined) liveFiles.push(PARAMETERS_KEY);
     if (archive) liveFiles.push('may-start-empty');
     if (continuous) liveFiles.push(...BUCKET_FILES);
     const accounts = accountsVolume(workload, request, CREDENTIAL_KEYS, liveFiles);
@@ -276,12 +281,17 @@ export abstract class Postgresql extends SharedEngine {
     return { 'pg_hba.conf': hostBasedAuthentication(logins) };
   }
 
+  /** By default all are arguments: servers with a fixed primary have no way to report a rejected one. */
+  protected userParameters(_workload: StatefulWorkload, _request: DatabaseRequest): SplitParameters {
+    return { atStart: this.options.parameters ?? {} };
+  }
+
   protected commandOfServer(
     workload: StatefulWorkload,
     request: DatabaseRequest,
     replication: { [name: string]: string },
   ): string[] {
-    const own = userSettings(workload, this.options.parameters);
+    const own = userSettings(workload, this.userParameters(workload, request).atStart);
     const parameters = { listen_addresses: '*', ...this.parameters(request, replication), ...own };
     return ['postgres', ...settings(withStandbyNames(workload, parameters))];
   }
@@ -292,7 +302,15 @@ export abstract class Postgresql extends SharedEngine {
     return { ...logSizes(request), include_if_exists: `'${SLOT_LIMIT_FILE}'` };
   }
 
-  /** @param replication the settings by which standbys follow the primary */
+  protected sizesFile(request: DatabaseRequest): string {
+    return settingsFile(this.sizes(request), this.options.parameters);
+  }
+
+  /**
+   * The library's own parameters, which those of the user override.
+   *
+   * @param replication the settings by which standbys follow the primary
+   */
   protected parameters(request: DatabaseRequest, replication: { [name: string]: string }): { [name: string]: string } {
     return {
       // The scripts and the exporter expect the socket here. Images may have another default.
@@ -308,7 +326,6 @@ export abstract class Postgresql extends SharedEngine {
       ...(this.options.archive
         ? { archive_mode: 'on', archive_command: `sh ${PINNED}/archive.sh %p %f`, archive_timeout: '5min' }
         : {}),
-      ...this.options.parameters,
     };
   }
 }

@@ -1,5 +1,5 @@
 # `member.py prepare` decides whether Patroni may start on this volume, and writes its configuration.
-# `member.py update PID` gives the running Patroni the settings that follow the Secrets, the claim and the primary.
+# `member.py update PID` gives the running Patroni the parameters, and what follows the Secrets, claim and primary.
 # `member.py lead` takes the label of the primary off the other pods, and notes the major release.
 # `member.py leave` holds back the stop of a primary until it has a successor that does not stop too.
 # `member.py report TEXT` notes a refusal in an annotation of the pod. An empty text removes it.
@@ -8,7 +8,8 @@
 #
 # Variables: those of prepare-steps.sh and store.py, and for `update` replication_password.
 # Further arguments of `prepare` are parameters, as NAME=VALUE, that replace those in SETTINGS.
-# Values: SIZES_FILE, SLOT_LIMIT_FILE, PEER_TIMEOUT, REFUSAL_ANNOTATION, and those of the included files.
+# Values: SIZES_FILE, SLOT_LIMIT_FILE, PEER_TIMEOUT, REFUSAL_ANNOTATION, DECLARED_FILE, ACCEPTED_FILE, and those
+# of the included files.
 
 import contextlib, hashlib, shutil, signal, socket
 
@@ -185,6 +186,22 @@ def set_sizes():
     settings['postgresql']['parameters'].update(sizes)
     return shared
 
+def read_parameters(file):
+    text = Path(file).read_text(encoding='utf-8') if Path(file).exists() else ''
+    return {name: re.sub(r"(['\\])\1", r'\1', value) for name, value in re.findall(r"(?m)^(\w+) = '(.*)'$", text)}
+
+# Sets the user's parameters that need no restart. `replaced`, which Patroni ignores, has the values to which removed
+# ones return. Call it before set_sizes, because such a value can be an outdated size.
+def set_reloadable_parameters():
+    if read_parameters(DECLARED_FILE) or Path(ACCEPTED_FILE).exists():
+        subprocess.run(['sh', HERE / 'patroni.sh', 'parameters'], check=False)
+    server = settings['postgresql']
+    restored = {**server['parameters'], **settings.get('replaced', {})}
+    defaults = {name: value for name, value in restored.items() if value is not None}
+    accepted = read_parameters(ACCEPTED_FILE)
+    settings['replaced'] = {name: defaults.get(name) for name in accepted}
+    server['parameters'] = {**defaults, **accepted}
+
 # Patroni handles the signal only once its API listens.
 def reload(patroni):
     port = int(settings['restapi']['listen'].split(':')[-1])
@@ -207,6 +224,7 @@ def lower_priority_of_sessions():
 def update(patroni):
     lower_priority_of_sessions()
     set_password(os.environ['replication_password'])
+    set_reloadable_parameters()
     sizes = set_sizes()
     follow_primary()
     if syncs_slots():
@@ -266,5 +284,6 @@ else:
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
     set_parameters(sys.argv[2:])
     prepare_data()
+    set_reloadable_parameters()
     share_settings()
     write_settings()

@@ -1,8 +1,11 @@
 #!/bin/sh
-# Starts Patroni, and the loops beside it. Patroni gets the PID of this shell.
+# Starts Patroni, and the loops beside it. Patroni gets the PID of this shell. `patroni.sh parameters` only checks
+# the declared parameters, for member.py: a file of its own would be missing in the pods of earlier releases.
 #
-# Variables: PATRONICTL_CONFIG_FILE. Values: slot_limit_file.
+# Variables: PATRONICTL_CONFIG_FILE. Values: slot_limit_file, and those of accept-parameters.sh.
 
+#include ../server/accept-parameters.sh
+if [ "${1:-}" = parameters ]; then accept_parameters; exit; fi
 #include ../server/any-user.sh
 here=$(dirname "$0")
 # The facts that `member.py update` depends on.

@@ -27,6 +27,7 @@ import { PostgresqlFailover } from '../options';
 import { logSizes, PEER_TIMEOUT, slotSize } from '../parameters';
 import { CERTIFICATES, CONFIGURATION, MEMORY, PORT, REPLICAS_FILE, SIZES_FILE, SLOT_LIMIT_FILE } from '../paths';
 import { addPatroniCopy } from '../server/patroni-copy';
+import { PARAMETER_FILES, SplitParameters, splitParameters } from '../server/reload';
 import { serverScripts } from '../server/scripts';
 
 const API_PORT = 8008;
@@ -211,13 +212,16 @@ export class Patroni extends Postgresql {
         PEER_TIMEOUT,
         REFUSAL_ANNOTATION,
         CERTIFICATES_VOLUME,
+        DECLARED_FILE: PARAMETER_FILES.declared_file,
+        ACCEPTED_FILE: PARAMETER_FILES.accepted_file,
         ZONE_FILE: ZONE_VALUES.zone_file,
         ZONE_LABEL: ZONE_VALUES.zone_label,
       }),
-      'patroni.sh': script('postgresql/failover/patroni.sh', { slot_limit_file: SLOT_LIMIT_FILE }),
+      'patroni.sh': script('postgresql/failover/patroni.sh', { slot_limit_file: SLOT_LIMIT_FILE, ...PARAMETER_FILES }),
       'watch-member.sh': script('postgresql/failover/watch-member.sh', {
         scope_label: SCOPE_LABEL,
         slot_limit_file: SLOT_LIMIT_FILE,
+        rejection_file: PARAMETER_FILES.rejection_file,
       }),
       'create-replica.sh': script('postgresql/failover/create-replica.sh'),
       'may-promote.sh': script('postgresql/failover/may-promote.sh'),
@@ -229,6 +233,19 @@ export class Patroni extends Postgresql {
   protected sizes(request: DatabaseRequest): { [name: string]: string } {
     // With the default written out, a larger claim takes the smaller value back.
     return { max_wal_size: '1GB', ...logSizes(request), ...slotSize(request) };
+  }
+
+  protected userParameters(workload: StatefulWorkload, request: DatabaseRequest): SplitParameters {
+    return splitParameters(this.options, SHARED_PARAMETERS, Object.keys(this.defaults(workload, request)));
+  }
+
+  private defaults(workload: StatefulWorkload, request: DatabaseRequest): { [name: string]: string } {
+    return this.parameters(request, {
+      ...TIMEOUTS,
+      ...this.continuousBackups(workload, request)?.parameters,
+      ...(this.syncsSlots && SLOT_SYNC),
+      ...(!request.tls && { hba_file: `${CONFIGURATION}/${PLAIN_RULES}` }),
+    });
   }
 
   /** These are arguments, because a quote in the value of a variable would break the JSON in SETTINGS. */
@@ -253,17 +270,12 @@ export class Patroni extends Postgresql {
     };
   }
 
-  /** Patroni's configuration, without what member.py adds: the name of the pod, the passwords, and the sizes. */
+  /** Patroni's configuration, without what member.py adds: the pod's name, passwords, sizes and reloaded parameters. */
   private settings(workload: StatefulWorkload, request: DatabaseRequest): object {
     const { archive } = this.options;
-    const defaults = {
-      ...TIMEOUTS,
-      ...this.continuousBackups(workload, request)?.parameters,
-      ...(this.syncsSlots && SLOT_SYNC),
-      ...(!request.tls && { hba_file: `${CONFIGURATION}/${PLAIN_RULES}` }),
-    };
+    const { atStart } = this.userParameters(workload, request);
     // Standbys archive, too: a lost primary may not have archived its last segments.
-    const parameters = { ...this.parameters(request, defaults), ...(archive ? { archive_mode: 'always' } : {}) };
+    const parameters = { ...this.defaults(workload, request), ...atStart, ...(archive && { archive_mode: 'always' }) };
     // An expanded variable could break the JSON. These values come from `parametersWithVariables` instead.
     const all = Object.entries(parameters).map(([name, value]) => [
       name,

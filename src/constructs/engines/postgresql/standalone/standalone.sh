@@ -1,9 +1,13 @@
 #!/bin/sh
 # Starts a server without standbys, whose command is in the arguments. It creates the database if there is none.
+# `standalone.sh parameters` only checks the declared parameters, before accounts.sh reloads the server.
 #
-# Variables: PGDATA, VOLUME.
+# Variables: PGDATA, VOLUME. Values: those of accept-parameters.sh.
 
 set -eu
+#include ../server/accept-parameters.sh
+accept_parameters
+if [ "$1" = parameters ]; then exit; fi
 #include ../server/any-user.sh
 #include ../server/create-cluster.sh
 #include ../../../scripts/library/refuse.sh
@@ -25,7 +29,7 @@ chmod 700 "$PGDATA"
 #include ../server/include-sizes.sh
 # A killed server leaves its lock files, and another process of this container may have the number that is in them.
 rm -f "$PGDATA/postmaster.pid" "$PGDATA.unchecked" /var/run/postgresql/.s.PGSQL.*.lock
-{ until pg_isready -q -U postgres; do sleep 0.2; done; exec sh "${0%/*}/accounts.sh" watch; } &
+{ until pg_isready -q -U postgres; do sleep 0.2; done; exec sh "${0%/*}/accounts.sh" watch "sh $0 parameters"; } &
 # As process 1, the server would take an orphan that ends for a crashed backend. The signal interrupts the first wait.
 "$@" & trap 'kill -INT $!' INT TERM
 wait $! || wait $!

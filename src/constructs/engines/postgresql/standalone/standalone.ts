@@ -9,6 +9,7 @@ import { StatefulWorkload } from '../../../workload/stateful-workload';
 import { Postgresql } from '../base/postgresql';
 import { ContainerParts } from '../container-parts';
 import { PORT } from '../paths';
+import { PARAMETER_FILES, SplitParameters, splitParameters } from '../server/reload';
 
 /** One PostgreSQL server in one container, without the code for standbys. See `PostgresqlOptions.standalone`. */
 export class StandalonePostgresql extends Postgresql {
@@ -39,7 +40,18 @@ export class StandalonePostgresql extends Postgresql {
   }
 
   protected scripts(): { [name: string]: string } {
-    return { 'standalone.sh': script('postgresql/standalone/standalone.sh') };
+    return { 'standalone.sh': script('postgresql/standalone/standalone.sh', PARAMETER_FILES) };
+  }
+
+  /** The library's own parameters are arguments, which no file can override. */
+  protected userParameters(workload: StatefulWorkload, request: DatabaseRequest): SplitParameters {
+    if (!isOn(request, 'standaloneReload')) return super.userParameters(workload, request);
+    return splitParameters(this.options, ['listen_addresses', ...Object.keys(this.parameters(request, {}))], []);
+  }
+
+  protected sizesFile(request: DatabaseRequest): string {
+    const include = `include_if_exists = '${PARAMETER_FILES.accepted_file}'\n`;
+    return super.sizesFile(request) + (isOn(request, 'standaloneReload') ? include : '');
   }
 
   private requireAlone(workload: StatefulWorkload, request: DatabaseRequest): void {
@@ -60,6 +72,7 @@ export class StandalonePostgresql extends Postgresql {
 
 /** A server with a full volume still answers reads, which earlier defaults do not take away. */
 function readinessCommand(request: DatabaseRequest): string[] {
-  if (isOn(request, 'fullVolumeReadiness')) return ['sh', '-c', script('postgresql/standalone/standalone-ready.sh')];
-  return ['pg_isready', '--username=postgres', '--timeout=0'];
+  if (!isOn(request, 'fullVolumeReadiness')) return ['pg_isready', '--username=postgres', '--timeout=0'];
+  const { rejection_file } = PARAMETER_FILES;
+  return ['sh', '-c', script('postgresql/standalone/standalone-ready.sh', { rejection_file })];
 }
