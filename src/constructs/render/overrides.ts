@@ -50,6 +50,17 @@ export function observePatches(object: ApiObject): readonly JsonPatch[] {
 /** The JSON patches that cdk8s applies to an object. It keeps them private. */
 export const patchesOf = (object: ApiObject): readonly JsonPatch[] => Reflect.get(object, 'patches') ?? [];
 
+/** Calls `render` while the object has only its first JSON patches. */
+export function withFirstPatches<T>(object: ApiObject, count: number, render: () => T): T {
+  const all = patchesOf(object);
+  Reflect.set(object, 'patches', all.slice(0, count));
+  try {
+    return render();
+  } finally {
+    Reflect.set(object, 'patches', all);
+  }
+}
+
 /** The labels and annotations so far. `toJson` would also run the resolvers. */
 export const entriesOfMetadata = (metadata: ApiObjectMetadataDefinition): object => ({
   ...Reflect.get(metadata, 'labels'),

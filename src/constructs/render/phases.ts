@@ -4,7 +4,9 @@
  * The rendered form is also the only one that all releases of cdk8s-plus, ApiObjects and included files share.
  */
 import { ApiObject, JsonPatch } from 'cdk8s';
-import { collectPatches, overrideToJson } from './overrides';
+import { collectPatches, overrideToJson, patchesOf } from './overrides';
+import { renderWithPatches, watchRemovals } from './patches';
+import { editAndResolve } from './resolvers';
 
 /** The phases in their order. Within one, edits run in the order in which they were added. */
 const PHASES = [
@@ -21,6 +23,8 @@ export type Phase = (typeof PHASES)[number];
 interface Rendering {
   /** Renders the object with its JSON patches. */
   patched: () => any;
+  /** The lists of patches that `overridePatching` keeps from cdk8s. */
+  readonly collected: (readonly JsonPatch[])[];
   readonly edits: { readonly phase: Phase; readonly edit: (json: any) => void }[];
   readonly observers: ((json: any) => void)[];
 }
@@ -36,6 +40,7 @@ export function overridePatching<T>(
   const rendering = renderingOf(object);
   const { patched } = rendering;
   const patches = collectPatches(object, isFirst);
+  rendering.collected.push(patches);
   rendering.patched = () => apply(patched(), patches);
 }
 
@@ -56,16 +61,30 @@ export const renderedWithoutEdits = (object: ApiObject): any => RENDERINGS.get(o
 
 function renderingOf(object: ApiObject): Rendering {
   if (!RENDERINGS.has(object)) {
-    const patched = overrideToJson(object, () => render(renderingOf(object)));
-    RENDERINGS.set(object, { patched, edits: [], observers: [] });
+    const toJson = overrideToJson(object, () => render(object));
+    RENDERINGS.set(object, { patched: () => renderWithPatches(object, toJson), collected: [], edits: [], observers: [] });
+    if (object.kind === 'Job') object.node.addValidation({ validate: () => tryPatches(object) });
   }
   return RENDERINGS.get(object)!;
 }
 
-function render({ patched, edits, observers }: Rendering): object {
+/** Other objects render a Job to learn its name, and cdk8s would report the error of its patch as theirs. */
+function tryPatches(job: ApiObject): string[] {
+  if (patchesOf(job).length > 0) renderedWithoutEdits(job);
+  return [];
+}
+
+function render(object: ApiObject): object {
+  const { patched, collected, edits, observers } = renderingOf(object);
   // A copy, because the result may share values with the object's patches.
   const json = JSON.parse(JSON.stringify(patched()));
-  for (const { edit } of edits) edit(json);
+  const operations = [...patchesOf(object), ...collected.flat()].map((patch) => patch._toJson());
+  const removed = operations.filter(({ op }) => op === 'remove').map(({ path }) => path);
+  const checkRemovals = watchRemovals(object, json, removed);
+  for (const { edit } of edits) {
+    editAndResolve(object, json, edit);
+    checkRemovals();
+  }
   // Fields that an edit has set to undefined are left out.
   const result = JSON.parse(JSON.stringify(json));
   for (const observe of observers) observe(result);

@@ -3,8 +3,9 @@
  *
  * kubectl applies objects in the order of the file. So the StatefulSets and Deployments that mount these ConfigMaps
  * stand directly before them: a rollout then takes longer to replace its first pod than kubectl takes to reach the new files.
+ * Only objects that depend on one of them come later.
  */
-import { ApiObject, Chart } from 'cdk8s';
+import { ApiObject, Chart, DependencyGraph } from 'cdk8s';
 import { joinLines, RenderedConfigMap } from './whole-lines';
 import { originOf } from '../../manifest/scripts';
 import { overrideChartRendering } from '../render/overrides';
@@ -29,7 +30,7 @@ export function showScriptsLast(configMap: ApiObject): void {
   const { chart } = configMap;
   if (SORTED_CHARTS.has(chart)) return;
   SORTED_CHARTS.add(chart);
-  overrideChartRendering(chart, sortByPlace);
+  overrideChartRendering(chart, (objects) => deferDependents(sortByPlace(objects), findDependencies(chart, objects)));
 }
 
 function hasScripts({ data = {} }: RenderedConfigMap): boolean {
@@ -39,4 +40,37 @@ function hasScripts({ data = {} }: RenderedConfigMap): boolean {
 function sortByPlace(objects: readonly object[]): object[] {
   const at = (place: Place | undefined): object[] => objects.filter((json) => PLACES.get(json) === place);
   return [...at(undefined), ...at('workloads'), ...at('scripts')];
+}
+
+type Dependencies = ReadonlyMap<object, readonly object[]>;
+
+/**
+ * By rendered object, without those of a workload on scripts. cdk8s has by now copied the dependencies of constructs to
+ * their objects.
+ *
+ * @param rendered in the order of cdk8s: `chartToKube` in its app.ts
+ */
+function findDependencies(chart: Chart, rendered: readonly object[]): Dependencies {
+  const sorted = new DependencyGraph(chart.node).topology();
+  const objects = sorted.filter((each) => ApiObject.isApiObject(each) && Chart.of(each) === chart);
+  // A subclass of Chart can render other objects.
+  if (objects.length !== rendered.length) return new Map();
+  const renderings = new Map(objects.map((object, index) => [object, rendered[index]]));
+  return new Map(
+    [...renderings].map(([{ node }, json]) => {
+      const targets = node.dependencies.flatMap((target) => renderings.get(target) ?? []);
+      return [json, targets.filter((target) => PLACES.get(json) !== 'workloads' || PLACES.get(target) !== 'scripts')];
+    }),
+  );
+}
+
+/** Each round places at least one object, because cdk8s refuses cycles. */
+function deferDependents(objects: readonly object[], dependencies: Dependencies): object[] {
+  const placed = new Set<object>();
+  for (let waiting = objects; waiting.length > 0; waiting = waiting.filter((json) => !placed.has(json))) {
+    for (const json of waiting) {
+      if ((dependencies.get(json) ?? []).every((target) => placed.has(target))) placed.add(json);
+    }
+  }
+  return [...placed];
 }
