@@ -83,7 +83,8 @@ export function check({ base, temporary, outputsOf }) {
     const options = [...own.filter((option) => option !== '--fetch'), ...fetch];
     const { status, error } = spawnSync(program, [...first, name, ...args, ...options, ...outputs], {
       stdio: 'inherit',
-      env,
+      // The job installs packages also without --fetch. An earlier release would refuse an option for that.
+      env: { CDK8S_STATEFUL_INSTALL: 'true', ...env },
     });
     if (error) throw error;
     return status;

@@ -212,6 +212,28 @@ test.each([
   expect(status).toBe(1);
 });
 
+test('an update of a package is compared with the old one, also without fetch', async () => {
+  git('switch', '-qf', '--orphan', 'update');
+  git('clean', '-qfdx');
+  mkdirSync(join(repository, 'package'));
+  const lock = (version: string, manifest: string): void => {
+    writeJson('package/package.json', { name: 'cdk8s', version });
+    writeFileSync(join(repository, 'package/set.txt'), manifest);
+    const install = `npm install --package-lock-only --offline --silent ./${version}.tgz`;
+    execSync(`tar -czf ${version}.tgz package && ${install}`, { cwd: repository });
+  };
+  writeJson('package.json', {});
+  writeJson('cdk8s.yaml', { app: 'mkdir -p dist && cp node_modules/cdk8s/set.txt dist/db.k8s.yaml' });
+  writeFileSync(join(repository, '.gitignore'), 'node_modules\ndist\npackage/\n');
+  lock('2.0.0', SET);
+  git('add', '.');
+  git('commit', '-qm', 'Run a database');
+  lock('2.1.0', changed(SET, '10Gi', '20Gi'));
+  const { status, log } = await runStep({}, { base: { sha: git('rev-parse', 'HEAD') } });
+  expect(log).toMatch(/^REJECTED +db/m);
+  expect(status).toBe(1);
+});
+
 test('the workflow of the guide leaves no token in the checkout', () => {
   const { jobs } = load(snippet('how-to/review-a-change', '.github/workflows/stateful.yml')) as any;
   expect(jobs.check.steps[0].with['persist-credentials']).toBe(false);

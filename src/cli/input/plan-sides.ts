@@ -60,7 +60,8 @@ export function withMerge<T>(
   const tip = resolveCommit(first);
   const target = tip === commit.base.commit ? commit : commitOf({ ...commit.base, commit: tip });
   const mayAccept = permissionsIn(target.before, '.').acceptInCommits ?? true;
-  const options = { mayRun: renders, needsOldApp: fetching.fetches, terminal };
+  const mayInstall = fetching.fetches || process.env.CDK8S_STATEFUL_INSTALL === 'true';
+  const options = { mayRun: renders, needsOldApp: fetching.fetches, mayInstall, terminal };
   return withCommit(commit, second ?? '.', finding, options, (versions) =>
     read(versions, fetching, { messages: messagesSince(commit.base), mayAccept }),
   );

@@ -1,15 +1,16 @@
 /**
  * Synthesizes both versions of cdk8s apps whose manifests are not in git. They run in temporary copies of the
- * repository, with the packages that are installed in the working folder.
+ * repository, with the packages that are installed in the working folder. The old one can get its own.
  */
 import { mkdirSync } from 'fs';
 import { join, posix, relative } from 'path';
 import { type App, appsIn, appsInSettings, hasManifests, isConcerned, PACKAGE, type Version } from './apps';
 import { checkOut, copyFiles, versionOf } from './checkout';
-import { differentLock } from './locked';
+import { installCommandFor, type Installer, installerFor } from './install';
+import { differentLock, outdatedPackage } from './locked';
 import { linkPackages } from './packages';
 import { isSource } from './stale';
-import { commandInFolder, type Failure, refusalToRun, removeOutput, synthesize } from './synthesize';
+import { commandInFolder, type Failure, type Refusal, refusalToRun, removeOutput, synthesize } from './synthesize';
 import type { Diagnostic, Sentence } from '../../manifest/diagnostic';
 import { NOT_RENDERED } from '../../manifest/findings';
 import type { Base } from '../git/git';
@@ -38,6 +39,8 @@ export interface VersionOptions {
   readonly mayRun: boolean;
   /** Whether apps run only in a repository that had one before, whose owners therefore run code of changes. */
   readonly needsOldApp: boolean;
+  /** Whether the packages of the old version may be downloaded, if they differ. */
+  readonly mayInstall: boolean;
   readonly terminal: Progress;
 }
 
@@ -45,7 +48,7 @@ export interface VersionOptions {
 export function withSynthesized<T>(
   base: Base,
   listings: Listings,
-  { path, mayRun, needsOldApp, terminal }: VersionOptions,
+  { path, mayRun, needsOldApp, mayInstall, terminal }: VersionOptions,
   read: (synthesized: Synthesized | undefined) => T,
 ): T {
   const before = versionOf(listings.before);
@@ -62,8 +65,9 @@ export function withSynthesized<T>(
     const apps = pairs.map((pair) => latest(pair).folder);
     linkPackages(base.root, trees.old, { packages: packagesIn(before), apps });
     linkPackages(base.root, trees.new, { packages: packagesIn(after), apps });
+    const install = mayInstall ? installerFor(trees.old, packagesIn(before)) : undefined;
     const results = pairs.flatMap((pair) => {
-      const found = synthesizeBoth(pair, { base, trees, mayRun, isFirst, terminal });
+      const found = synthesizeBoth(pair, { base, trees, files: after.names, mayRun, isFirst, install, terminal });
       return isBystander(latest(pair), listings) ? found.filter((result) => 'step' in result) : found;
     });
     const notCompared = results.filter((result) => 'rule' in result);
@@ -118,13 +122,18 @@ interface SynthesisContext {
   readonly mayRun: boolean;
   /** Whether the change adds the first app, and that must not run. */
   readonly isFirst: boolean;
+  /** Those of the new version. */
+  readonly files: readonly string[];
+  readonly install?: Installer;
   readonly terminal: Progress;
 }
 
 function synthesizeBoth(
   pair: AppPair,
-  { base: { root, commit }, trees, mayRun, isFirst, terminal }: SynthesisContext,
+  context: SynthesisContext,
 ): (Diagnostic | RefusedUnit)[] {
+  const { trees, mayRun, isFirst, terminal } = context;
+  const { root, commit } = context.base;
   const app = latest(pair);
   const name = app.folder === '.' ? 'this app' : app.folder;
   const revision = commit.slice(0, 10);
@@ -162,14 +171,15 @@ function synthesizeBoth(
   const refusal = refusalToRun(app, root, mayRun);
   if (refusal !== undefined) return leftOut(refusal.reason, refusal.advice);
 
+  const gap = providePackages(pair, name, context);
+  if (gap?.preventsRun) return leftOut(gap.reason, gap.advice);
   terminal.progress?.(`synthesizing ${name} at ${revision} and in the present files`);
   const failures = synthesizePair(pair, trees);
   terminal.progress?.('');
-  const lock = pair.old === undefined || pair.new === undefined ? undefined : differentLock(app, trees.old, trees.new);
   if (failures.new !== undefined) {
     const { command, folder, reason, isKilled, lacksOutput } = failures.new;
     const error = `${command} fails in the present files: ${reason}`;
-    const workedBefore = pair.old !== undefined && failures.old === undefined && lock === undefined;
+    const workedBefore = pair.old !== undefined && failures.old === undefined && gap === undefined;
     if (!workedBefore || isKilled || lacksOutput || NOT_AVAILABLE.test(reason)) {
       return leftOut(error, `correct it, and see that this works: ${commandInFolder(folder, command)}`);
     }
@@ -178,14 +188,39 @@ function synthesizeBoth(
   if (failures.old !== undefined)
     return leftOut(`${failures.old.command} fails at ${revision}: ${failures.old.reason}`);
   terminal.error(`Synthesized ${name} with "${app.command}", at ${revision} and in the present files.\n`);
-  if (lock === undefined) return [];
-  return [
-    finding(
+  return gap === undefined ? [] : [finding(gap.reason, gap.advice)];
+}
+
+/** The reason why a version lacks the packages of its lock file. */
+interface PackageGap extends Required<Refusal> {
+  readonly preventsRun?: true;
+}
+
+/** Installs the packages of the old version, if the change has others. */
+function providePackages(pair: AppPair, name: string, context: SynthesisContext): PackageGap | undefined {
+  const { base, trees, files, install, terminal } = context;
+  const app = latest(pair);
+  const lock = pair.old && pair.new && differentLock(app, trees.old, trees.new, files);
+  if (lock === undefined) return undefined;
+  const revision = base.commit.slice(0, 10);
+  const command = installCommandFor(trees.old, lock);
+  if (command === undefined || install === undefined) {
+    const reason =
       `${lock} changes packages of ${name}, and both versions were synthesized with the installed ones,` +
-        ' so effects of the packages are missing here',
-      byHand(app),
-    ),
-  ];
+      ' so effects of the packages are missing here';
+    const fetch = `let plan install those of the old version: npx cdk8s-stateful plan ${revision} --fetch`;
+    return { reason, advice: command === undefined ? byHand(app) : fetch };
+  }
+  const outdated = outdatedPackage(app, trees.new, lock);
+  if (outdated !== undefined) {
+    const advice = `install the present packages: ${commandInFolder(posix.dirname(lock), command)}`;
+    return { reason: `the installed ${outdated} is not that of ${lock}`, advice, preventsRun: true };
+  }
+  terminal.progress?.(`installing the packages of ${name} at ${revision}`);
+  const failure = install(lock);
+  terminal.progress?.('');
+  if (failure === undefined) return undefined;
+  return { reason: `${command} fails at ${revision}: ${failure}`, advice: byHand(app), preventsRun: true };
 }
 
 /** The copy lacks the files that git ignores, a new package may not be installed, and a download can fail. */

@@ -1,8 +1,10 @@
 import { existsSync, readFileSync } from 'fs';
 import { join, posix } from 'path';
 import { type App, dependenciesOf, PACKAGE, packageIn, parseJson } from './apps';
+import { isSource } from './stale';
 import { typed } from '../../manifest/api/typed';
 import type { NpmPackage } from '../../manifest/api/types';
+import { isBelow } from '../units/paths';
 
 /** Files with the versions of installed packages. */
 export const LOCKS = [
@@ -28,8 +30,10 @@ export const upwardsFrom = (folder: string): string[] =>
 /**
  * The lock file in which two versions of an app have different packages. In a repository with several projects, only
  * packages that the app names count.
+ *
+ * @param files those of the new version
  */
-export function differentLock({ folder }: App, oldTree: string, newTree: string): string | undefined {
+export function differentLock({ folder }: App, oldTree: string, newTree: string, files: readonly string[]): string | undefined {
   const isLock = (path: string): boolean => existsSync(join(newTree, path));
   const nearest = upwardsFrom(folder)
     .map((above) => LOCKS.map((name) => posix.join(above, name)).filter(isLock))
@@ -39,10 +43,29 @@ export function differentLock({ folder }: App, oldTree: string, newTree: string)
   const before = readText(oldTree, path);
   const after = readText(newTree, path);
   const names = [oldTree, newTree].flatMap((tree) => usedIn(packageIn(readText(tree, posix.join(folder, PACKAGE)))));
+  if (importsLibrary(newTree, folder, files)) names.push(LIBRARY);
   const oldVersion = lockedVersions(before);
   const newVersion = lockedVersions(after);
   const isReadable = names.some((name) => newVersion(name) !== '');
   return isReadable && names.every((name) => oldVersion(name) === newVersion(name)) ? undefined : path;
+}
+
+const LIBRARY = 'cdk8s-stateful';
+
+/** As a development dependency, it may also be only the checker. */
+const importsLibrary = (tree: string, folder: string, files: readonly string[]): boolean =>
+  files.some((name) => isBelow(folder, name) && isSource(name) && /["']cdk8s-stateful["']/.test(readText(tree, name)));
+
+/** A package of the app whose installed version is not that of the lock file. */
+export function outdatedPackage({ folder }: App, tree: string, lock: string): string | undefined {
+  const locked = lockedVersions(readText(tree, lock));
+  return [...usedIn(packageIn(readText(tree, posix.join(folder, PACKAGE)))), LIBRARY].find((name) => {
+    const texts = upwardsFrom(folder).map((above) => readText(tree, posix.join(above, 'node_modules', name, PACKAGE)));
+    const installed = texts.flatMap((text) => packageIn(text).version ?? []);
+    // Workspaces and files are locked by their paths.
+    const versions: string[] = locked(name).match(/(?<![\d.^~])\d+\.\d+\.\d+(?:[-+][\w.+-]+)?/g) ?? [];
+    return versions.length > 0 && installed.length > 0 && !installed.some((version) => versions.includes(version));
+  });
 }
 
 /** The packages whose code is in the manifests. Some apps have cdk8s among their development dependencies. */

@@ -8,6 +8,7 @@ import { join, relative } from 'path';
 import { type App, appsIn, isConcerned } from './apps';
 import { versionOf } from './checkout';
 import { pairsToRun } from '.';
+import { INSTALL_COMMANDS } from './install';
 import { upwardsFrom } from './locked';
 import { commandsFor } from './synthesize';
 import { hasOutput } from './unsynthesized';
@@ -16,13 +17,6 @@ import { findMergeBase } from '../git/git';
 import { listVersions } from '../git/listings';
 import { realPath } from '../real-path';
 import { withSlashes } from '../units/paths';
-
-/** By lock file. pnpm switches to the version that a project names in `packageManager`. */
-const INSTALL_COMMANDS: Readonly<Record<string, string>> = {
-  'package-lock.json': 'npm ci --no-audit --no-fund',
-  'pnpm-lock.yaml': 'npx --yes pnpm@10 install --frozen-lockfile',
-  'bun.lock': 'bun install --frozen-lockfile',
-};
 
 export interface PrepareOptions {
   /** The path that is checked. */
