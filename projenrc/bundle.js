@@ -17,6 +17,7 @@ const { dirname, join, relative, resolve } = require('path');
 const esbuild = require('esbuild');
 require('./embed');
 const { modelDigest } = require('./model-digest');
+const { commentedScripts } = require('./scripts');
 
 const ROOT = join(__dirname, '..');
 /** Stands in the code for the digest of the code. */
@@ -154,15 +155,18 @@ function removeUnused(folder) {
   }
 }
 
+function write(file, text) {
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, text);
+}
+
 async function main([folder = ROOT]) {
-  for (const { name, text } of await bundles()) {
-    mkdirSync(dirname(join(folder, name)), { recursive: true });
-    writeFileSync(join(folder, name), text);
-  }
+  for (const { name, text } of await bundles()) write(join(folder, name), text);
   // npm makes commands executable when it installs them, but the installers of the other languages do not.
   chmodSync(join(folder, 'lib/cli/index.js'), 0o755);
   copyFileSync(join(__dirname, 'any-release.d.ts'), join(folder, 'lib/constructs/kplus.d.ts'));
   removeUnused(folder);
+  for (const [name, text] of Object.entries(commentedScripts())) write(join(folder, 'lib/scripts', name), text);
 }
 
 void main(process.argv.slice(2));

@@ -1,2 +1,3 @@
 export function sourceOf(name: string): string;
 export function scriptTexts(): Record<string, string>;
+export function commentedScripts(): Record<string, string>;

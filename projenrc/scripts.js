@@ -72,17 +72,21 @@ function scriptTexts() {
   return Object.fromEntries(names.map((name) => [name, textOf(PATHS.get(name))]));
 }
 
-/** Expands `#include` in a script of `adopt`. Comments stay, because users read these scripts before they run them. */
-function adoptText(path) {
-  const expand = (_line, _indent, included) => adoptText(resolved(path, included)).replace(/^#!.*\n/, '');
-  return readSource(path, ADOPT_FOLDER).trimEnd().replace(new RegExp(INCLUDE, 'gm'), expand);
+/** Expands `#include`, and keeps the comments, for the scripts that users read. */
+function commentedText(path, folder) {
+  const expand = (_line, _indent, included) => commentedText(resolved(path, included), folder).replace(/^#!.*\n/, '');
+  return readSource(path, folder).trimEnd().replace(new RegExp(INCLUDE, 'gm'), expand);
 }
+
+/** The files of lib/scripts: each script of a pod with its comments, by its name. */
+const commentedScripts = () =>
+  Object.fromEntries(Object.keys(scriptTexts()).map((name) => [name, `${commentedText(PATHS.get(name), FOLDER)}\n`]));
 
 /** The text of each script of `adopt`, by its path. */
 function adoptScriptTexts() {
   const isScript = (path) => path.endsWith('.awk') || readSource(path, ADOPT_FOLDER).startsWith('#!');
   const scripts = scriptFiles(ADOPT_FOLDER).filter(isScript);
-  return Object.fromEntries(scripts.map((path) => [path, adoptText(path)]));
+  return Object.fromEntries(scripts.map((path) => [path, commentedText(path, ADOPT_FOLDER)]));
 }
 
-module.exports = { adoptScriptTexts, scriptTexts, sourceOf };
+module.exports = { adoptScriptTexts, commentedScripts, scriptTexts, sourceOf };

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { App, Chart, ChartProps, Size, Testing, Yaml, YamlOutputType } from 'cdk8s';
 import { loadAll } from 'js-yaml';
+import { commentedScripts } from '../../projenrc/scripts';
 import { Credentials, Defaults, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 import { SCRIPT_CODE } from '../../src/constructs/scripts/script-code';
 import { deployment } from '../connections/clients';
@@ -72,6 +73,15 @@ test('a script is in its ConfigMap as it is in the source', () => {
   expect(data['shared-await-turn.sh']).toContain('${');
   expect(data['shared-record-migration.sh']).toContain(SCRIPT_CODE['shared/record-migration.sh']);
   expect(metadata.annotations).toEqual(DISABLED);
+});
+
+test('the package has each script under the name in its first line, with its parts and comments', () => {
+  const commented = commentedScripts();
+  expect(commented['shared/record-migration.sh']).toMatch(/^# \w+ .*\.$/m);
+  for (const name of JSON.stringify(shop()).match(/(?<=src\/constructs\/engines\/)[\w./-]+/g)!) {
+    const lines = SCRIPT_CODE[name as keyof typeof SCRIPT_CODE].split('\n');
+    expect(lines.filter((line) => !commented[name].includes(line.trim()))).toEqual([]);
+  }
 });
 
 test('a changed script replaces the pods that run it, and no others', () => {
