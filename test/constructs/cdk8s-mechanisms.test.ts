@@ -32,8 +32,9 @@ describe('a resolver', () => {
   // That of the AWS CDK resolves only a value that is one whole token.
   test('gets each token as a whole value', () => {
     const token = '${Token[TOKEN.1]}';
+    const backups = Backups.toBucket(Bucket.s3({ name: token, region: token, secretName: token }));
     const { chart } = program(
-      { labels: { team: token }, imagePullSecretNames: [token], tlsSecretName: token, priorityClassName: token },
+      { backups, labels: { team: token }, imagePullSecretNames: [token], tlsSecretName: token, priorityClassName: token },
       [{ resolve: (context) => context.value === token && context.replaceValue('resolved') }],
     );
     expect(JSON.stringify(chart.toJson()).match(/.{50}Token\[/g)).toBeNull();

@@ -17,6 +17,7 @@ import { Servers } from '../model/servers';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { metricsLabels } from '../monitoring/monitoring';
 import { DatabasePods } from '../pods/database-pods';
+import { resolveEmbeddedTokens } from '../render/resolvers';
 import { createTasks } from '../tasks/database-tasks';
 import { checkEmptyStart, FoundingRecord } from '../tasks/founding-record';
 import { requireWhole } from '../validation/require';
@@ -50,6 +51,7 @@ export function createParts(scope: Construct, props: StatefulDatabaseProps, opti
   requireWhole(scope, 'replicas', props.replicas);
   if (engine.needsMajority) requireQuorum(scope, engine.applicationName, props);
 
+  resolveEmbeddedTokens(scope);
   const workload = createServerWorkload(scope, name, props);
   scope.node.defaultChild = workload;
   keepVariablePatches(workload, props);

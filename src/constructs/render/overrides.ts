@@ -2,7 +2,7 @@
  * Every place that replaces a method of a cdk8s or cdk8s-plus object. These depend on how cdk8s renders, which is not
  * its public API, so look here first if a new release of a peer changes a manifest.
  */
-import { ApiObject, ApiObjectMetadataDefinition, Chart, JsonPatch } from 'cdk8s';
+import { ApiObject, ApiObjectMetadataDefinition, App, Chart, IResolver, JsonPatch } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import * as kplus from '../kplus';
 
@@ -66,6 +66,11 @@ export const entriesOfMetadata = (metadata: ApiObjectMetadataDefinition): object
   ...Reflect.get(metadata, 'labels'),
   ...Reflect.get(metadata, 'annotations'),
 });
+
+/** Puts a resolver before those of the app, once. */
+export function prependResolver({ resolvers }: App, resolver: IResolver): void {
+  if (!resolvers.includes(resolver)) resolvers.unshift(resolver);
+}
 
 /** Changes the list of a chart's rendered objects. An app with a folder for each chart does not use that list. */
 export function overrideChartRendering(chart: Chart, change: (objects: object[]) => object[]): void {

@@ -1,8 +1,16 @@
-/** Gives the resolvers of an app the strings that an edit adds. cdk8s has shown them only the object before its edits. */
-import { ApiObject, App, ImplicitTokenResolver, LazyResolver, NumberStringUnionResolver, resolve } from 'cdk8s';
+/** Gives the resolvers of an app what cdk8s does not: the strings that an edit adds, and tokens within our texts. */
+import { ApiObject, App, ImplicitTokenResolver, IResolver, LazyResolver, NumberStringUnionResolver, resolve } from 'cdk8s';
+import { IConstruct } from 'constructs';
+import { prependResolver } from './overrides';
 import { originOf } from '../../manifest/scripts';
 
 const BUILT_IN = [LazyResolver, ImplicitTokenResolver, NumberStringUnionResolver];
+
+function hasOwnResolvers(construct: IConstruct): boolean {
+  // The root of a tree need not be an app.
+  const { resolvers = [] }: Partial<App> = App.of(construct);
+  return resolvers.some((resolver) => BUILT_IN.every((type) => resolver.constructor !== type));
+}
 
 type Visitor = (text: string, path: string[], parent: any) => void;
 
@@ -19,7 +27,7 @@ const identityOf = (text: string, path: readonly string[]): string =>
 
 /** Runs the edit, and resolves its new strings in place. */
 export function editAndResolve(object: ApiObject, json: object, edit: (json: any) => void): void {
-  if (App.of(object).resolvers.every((resolver) => BUILT_IN.some((type) => resolver.constructor === type))) {
+  if (!hasOwnResolvers(object)) {
     edit(json);
     return;
   }
@@ -31,4 +39,29 @@ export function editAndResolve(object: ApiObject, json: object, edit: (json: any
     if (known.has(identityOf(text, path)) || path.join('.') === 'metadata.name' || originOf(text) !== undefined) return;
     parent[path.at(-1)!] = resolve(path, text, object);
   });
+}
+
+/** A string token of the AWS CDK or of the CDK for Terraform. */
+const TOKEN = /\$\{(?:Tf)?Token\[[^\]]+\]\}/g;
+const DATABASES = new WeakSet<IConstruct>();
+
+const EMBEDDED_TOKENS: IResolver = {
+  resolve(context) {
+    const { key, obj, value } = context;
+    if (typeof value !== 'string' || (value.match(TOKEN)?.[0] ?? value) === value) return;
+    if (!obj.node.scopes.some((scope) => DATABASES.has(scope))) return;
+    try {
+      const resolved = value.replace(TOKEN, (token) => String(resolve(key, token, obj)));
+      if (resolved !== value) context.replaceValue(resolved);
+    } catch {
+      // The user's output may be this whole text. If not, the next resolver throws again.
+    }
+  },
+};
+
+/** The resolvers of both kits know only whole values, and a database writes names into files, URLs and JSON. */
+export function resolveEmbeddedTokens(database: IConstruct): void {
+  if (!hasOwnResolvers(database)) return;
+  DATABASES.add(database);
+  prependResolver(App.of(database), EMBEDDED_TOKENS);
 }

@@ -64,13 +64,13 @@ function findDependencies(chart: Chart, rendered: readonly object[]): Dependenci
   );
 }
 
-/** Each round places at least one object, because cdk8s refuses cycles. */
+/** Takes the first object whose dependencies are placed. There always is one, because cdk8s refuses cycles. */
 function deferDependents(objects: readonly object[], dependencies: Dependencies): object[] {
+  const waiting = [...objects];
   const placed = new Set<object>();
-  for (let waiting = objects; waiting.length > 0; waiting = waiting.filter((json) => !placed.has(json))) {
-    for (const json of waiting) {
-      if ((dependencies.get(json) ?? []).every((target) => placed.has(target))) placed.add(json);
-    }
+  while (waiting.length > 0) {
+    const index = waiting.findIndex((json) => (dependencies.get(json) ?? []).every((target) => placed.has(target)));
+    placed.add(waiting.splice(index, 1)[0]);
   }
   return [...placed];
 }
