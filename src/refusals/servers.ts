@@ -126,6 +126,7 @@ export const SERVER_REFUSALS: readonly Refusal[] = [
     id: 'parameter-rejected',
     problem: 'PostgreSQL rejects a parameter, and runs with its former value or its default:$reasons',
     steps: [{ text: 'Correct or remove it in the parameters of the engine, and apply that. No restart is needed.' }],
+    keepsServing: true,
   },
   {
     id: 'kafka-copies-away',

@@ -1,6 +1,6 @@
 /** Refusals of our own scripts, in a pod's status, events or annotations. The model lacks them: it can be ready. */
 import { REFUSAL_ANNOTATION } from '../../manifest/annotations';
-import { groupedBy } from '../../manifest/grouped';
+import { groupedBy, unique } from '../../manifest/grouped';
 import { annotationOf, objectName } from '../../manifest/metadata';
 import { readRefusal } from '../../refusals/read';
 import type { Refusal } from '../../refusals/refusal';
@@ -40,11 +40,9 @@ export function withRefusals(live: LiveObjects, workload: Workload, found: Findi
   const pods = workload.pods.filter((pod) => pod === failed || !hasEnded(pod) || workload.kind === 'Pod');
   const contexts = pods.map((pod) => ({ ...contextOf(live, workload, objectName(pod), pod), pod }));
   const all = contexts.flatMap(findRefusals);
-  const refusing = all.filter(({ refusal }) => !refusal.endsByItself);
+  const refusing = all.filter(({ refusal }) => !refusal.endsByItself && !refusal.keepsServing);
   if (all.length === 0) return found;
-  if (refusing.length === 0) {
-    return { ...found, why: [...(found.why ?? []), ...all.map(({ refusal }) => refusal.problem)] };
-  }
+  if (refusing.length === 0) return withNotes(found, all);
 
   const [{ context, container, refusal, hasExited, age }] = refusing;
   const distinct = [...groupedBy(refusing, (pod) => `${pod.context.name} ${pod.refusal.id}`).values()].map(
@@ -86,6 +84,22 @@ export function withRefusals(live: LiveObjects, workload: Workload, found: Findi
     steps,
     described,
     ...(proof && { proof }),
+  };
+}
+
+/** For refusals that stop no server. A rejected change is the finding only if there is no other. */
+function withNotes(found: Findings, all: readonly RefusingPod[]): Findings {
+  const why = [...(found.why ?? []), ...unique(all.map(({ refusal }) => refusal.problem))];
+  const rejecting = all.find(({ refusal }) => refusal.keepsServing);
+  if (rejecting === undefined || found.state !== 'SETTLED') return { ...found, why };
+  const { context, refusal, age } = rejecting;
+  if (age !== undefined) why.push(`${context.name} last said so ${durationText(age)} ago`);
+  return {
+    state: (age ?? 0) > REPORT_PERIOD ? 'UNDECIDED' : 'STUCK',
+    what: `serves its clients, but ${context.name} leaves a change out (${refusal.id})`,
+    why,
+    steps: refusalSteps(refusal, context.workload.namespace),
+    described: all.map((pod) => pod.context.name),
   };
 }
 

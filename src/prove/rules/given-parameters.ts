@@ -19,6 +19,8 @@ import { ownEngineOf } from '../../subject/database';
 export interface GivenParameters extends LocatedContainer {
   readonly product: Product;
   readonly values: ReadonlyMap<string, string>;
+  /** The same without the file that a running server reloads. */
+  readonly atStart: ReadonlyMap<string, string>;
   /** The names that a running server reloads, and leaves out if they are wrong. Undefined if it never reloads. */
   readonly reloaded?: ReadonlySet<string>;
 }
@@ -34,7 +36,8 @@ export function givenParameters(workload: Pods, manifests: Manifests): GivenPara
     if (!isOwn && startOf(container, engineOf(container)) === 'script') return [];
     const words = isOwn ? ownArguments(workload, container) : [...command, ...args];
     const { files } = settingsIn(workload, manifests, container);
-    const given = { container, path, product, values: new Map(DIALECTS[product].read(words, files)) };
+    const values = new Map(DIALECTS[product].read(words, files));
+    const given = { container, path, product, values, atStart: values };
     const file = isOwn ? files.get(`/etc/postgresql-configuration/${PARAMETERS_KEY}`) : undefined;
     return file === undefined ? given : withReloaded(given, parseParameters(file));
   });

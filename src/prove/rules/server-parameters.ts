@@ -15,13 +15,14 @@ export const serverParameters = workloadRule({
   aboutStart: true,
   check: (workload, manifests) =>
     givenParameters(workload, manifests).flatMap((server) =>
-      obstaclesOf(server).map(({ text, advice, effect }) => {
+      obstaclesOf(server).map(({ name, text, advice, effect }) => {
         const isCertain = effect === 'refused';
         const subject = `${server.container.image} in ${workloadTitle(workload)}`;
+        const isReloaded = server.reloaded?.has(name);
         return found(id, workload, [...server.path, 'args'], {
           severity: isCertain ? 'error' : 'warning',
-          message: `${subject} ${isCertain ? 'does' : 'may'} not start: ${text}`,
-          reason: 'the server exits at a parameter that it cannot read',
+          message: `${subject} ${isCertain ? 'does' : 'may'} not ${isReloaded ? 'take a parameter' : 'start'}: ${text}`,
+          reason: isReloaded ? 'the server runs without a parameter that it cannot read' : 'the server exits at a parameter that it cannot read',
           advice,
         });
       }),

@@ -8,6 +8,7 @@ import { isPatched } from '../../../subject/database/patched';
 import { changedFreely, changedProperties } from '../../changes/changed-properties';
 import type { Difference } from '../../changes/differences';
 import { describeChanges } from '../../changes/generated';
+import { updatesLibrary } from '../../changes/library-update';
 import type { SetChange } from '../../changes/set-change';
 import type { SetPlan } from '../../report';
 
@@ -52,6 +53,7 @@ export function inOwnWords(row: SetPlan, change: SetChange): SetPlan {
   const isTested = free.length === 0 && startedServerOf(change.manifest, surroundings.after) !== undefined;
   const own: SetPlan = { ...row, internal: { ...row.internal, isInOwnWords: true, ...(isTested && { isTested }) } };
   const properties = changedProperties(change);
+  if (updatesLibrary(change)) return { ...own, changes: describeUpdate(change) };
   if (properties.length === 0) return own;
 
   const isWiredByLibrary =
@@ -66,4 +68,10 @@ export function inOwnWords(row: SetPlan, change: SetChange): SetPlan {
   if (!isWiredByLibrary || row.unknownForData === undefined) return { ...own, changes };
   const unknown = [...new Set([...free, ...row.unknownForData.filter((part) => !WIRING_WORDS.includes(part))])];
   return { ...own, changes, unknownForData: unknown.length > 0 ? unknown : undefined };
+}
+
+/** Other fields are still named: the program of an earlier release may have changed in the same merge. */
+function describeUpdate({ differences, surroundings }: SetChange): string[] {
+  const others = differences.filter(({ path }) => !OWN_ANNOTATION.test(path.join('.')));
+  return ['cdk8s-stateful is updated', ...describeChanges(others, surroundings.results)];
 }

@@ -2,7 +2,8 @@ import type { Step } from '../../../advice/step';
 import { APPLIED_LIVE_ANNOTATION, CURRENT_MIGRATION_KEY } from '../../../manifest/annotations';
 import type { PodSpec, StringMap } from '../../../manifest/api/types';
 import { kindAndName, type WrittenObject } from '../../../manifest/objects';
-import { changedKeys, keysOf } from '../../../subject/names/configs';
+import { originOf, withoutMessages } from '../../../manifest/scripts';
+import { changedKeys, keysOf, valuesOf } from '../../../subject/names/configs';
 import { findResult } from '../../apply/neighbours';
 import { configReferences, isKeyRead } from '../../../subject/names/references';
 import type { Surroundings } from '../../changes/surroundings';
@@ -91,7 +92,7 @@ function findChangedConfigs(
     const reads = references.filter(({ kind, name }) => kind === before.kind && name === before.name);
     const isDropped = outcome === 'left' && pruned.isPruned(config) && reads.every(({ isOptional }) => isOptional);
     if (outcome !== 'configured' && !isDropped) continue;
-    const differing = config.after ? changedKeys(before, config.after) : keysOf(before);
+    const differing = config.after ? changedBeyondMessages(before, config.after) : keysOf(before);
     const keys = differing.filter(
       (key) => isKeyRead(key, reads) && !CURRENT_MIGRATION_KEY.test(key) && !forNewServers?.test(key),
     );
@@ -106,12 +107,27 @@ function findChangedConfigs(
       keys.every((key) => live.includes(`${before.name}/${key}`));
     changed.push({
       object: before,
-      title: `${listed(keys)} of ${kindAndName(before)}${isDropped ? ', which is pruned' : ''}`,
+      title: `${listed(withScriptsAsOne(before, keys))} of ${kindAndName(before)}${isDropped ? ', which is pruned' : ''}`,
       isStale,
       isLive,
     });
   }
   return changed;
+}
+
+function withScriptsAsOne(config: WrittenObject, keys: readonly string[]): readonly string[] {
+  const values = valuesOf(config);
+  const others = keys.filter((key) => originOf(values.get(key) ?? '') === undefined);
+  return keys.length - others.length > 1 ? [...others, 'scripts'] : keys;
+}
+
+/** A reworded message of our scripts is no reason for a restart. */
+function changedBeyondMessages(before: WrittenObject, after: WrittenObject): string[] {
+  const versions = [before, after].map((config) => valuesOf(config));
+  return changedKeys(before, after).filter((key) => {
+    const [old, next] = versions.map((values) => values.get(key));
+    return old === undefined || next === undefined || withoutMessages(old) !== withoutMessages(next);
+  });
 }
 
 /** How the pods get the new values without a step of the user. Undefined if they do not. */

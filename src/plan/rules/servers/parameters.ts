@@ -4,7 +4,7 @@ import { isPublicValue, parametersOf } from '../../../images/parameters/table';
 import { type GivenParameters, givenParameters } from '../../../prove/rules/given-parameters';
 import { switchesCertificates } from '../../changes/own-database';
 import type { Consequence, Detail } from '../../report';
-import { detail } from '../details';
+import { detail, detailIf } from '../details';
 import { serverRule } from '../rule';
 import { changedProperties } from '../../changes/changed-properties';
 
@@ -37,10 +37,21 @@ function describeChange(
     if (!isPublicValue(parameters, name)) return name;
     return `${name} ${before.values.get(name) ?? 'default'} -> ${after.values.get(name) ?? 'default'}`;
   };
-  const settings = detail('settings', changed.map(describe).join(', '));
-  if (parameters === undefined) return [settings, detail('not known', `whether ${image} takes them`)];
+  const settings = [detail('settings', changed.map(describe).join(', ')), ...describeReload(before, after, changed)];
+  if (parameters === undefined) return [...settings, detail('not known', `whether ${image} takes them`)];
   const adjusted = checkParameters(after.product, image, after.values)
     .filter(({ name, effect }) => effect === 'adjusted' && changed.includes(name))
     .map(({ text, advice }) => detail('adjusted', `${text}, so the server takes the nearest value: ${advice}`));
-  return [settings, ...adjusted];
+  return [...settings, ...adjusted];
+}
+
+/** Only for servers that reload some of their parameters. */
+function describeReload(before: GivenParameters, after: GivenParameters, changed: readonly string[]): Detail[] {
+  if (before.reloaded === undefined || after.reloaded === undefined) return [];
+  const restarting = changed.filter((name) => before.atStart.get(name) !== after.atStart.get(name));
+  const reloaded = changed.filter((name) => !restarting.includes(name));
+  return [
+    ...detailIf(reloaded.length > 0, 'reload', `is enough for ${reloaded.join(', ')}`),
+    ...detailIf(restarting.length > 0, 'restart', `is needed for ${restarting.join(', ')}`),
+  ];
 }
