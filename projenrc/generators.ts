@@ -116,6 +116,14 @@ export const GENERATORS: readonly (Generator | Rewriter)[] = [
     },
   },
   { name: 'manual', files: () => load<typeof import('./manual')>('./manual').manualPages() },
+  {
+    name: 'restarts',
+    isSlow: true,
+    files: () => {
+      const { withRestarts } = load<typeof import('../test/released/comparison/restarts')>('../test/released/comparison/restarts');
+      return { 'CHANGELOG.md': withRestarts(read('CHANGELOG.md')) };
+    },
+  },
   { name: 'api', files: apiPage },
   // Expected outputs in test data and pages. `npm test` compares them.
   {

@@ -2,7 +2,9 @@ import { readProvable, type Provable } from './charts';
 import { withInertErrors } from './messages';
 import type { ClusterOptions } from '../environment/options';
 import { replay } from '../prove';
-import { SNAPSHOT_START, timelineSnapshot } from '../report/timeline/snapshot';
+import { SNAPSHOT_START, timelineSnapshot, withoutHashes } from '../report/timeline/snapshot';
+import { chosenSubject } from '../subject/chosen';
+import { isDatabase } from '../subject/database';
 
 /**
  * The run of a scenario as text for `toMatchSnapshot()`.
@@ -11,11 +13,14 @@ import { SNAPSHOT_START, timelineSnapshot } from '../report/timeline/snapshot';
  * @param options the cluster
  */
 export function timeline(provable: Provable, scenario: string, set?: string, options: ClusterOptions = {}): string {
-  return withInertErrors(() =>
-    timelineSnapshot(
-      replay(readProvable(provable).input, { ...options, scenario, ...(set === undefined ? {} : { set }) }),
-    ),
-  );
+  return withInertErrors(() => {
+    const { input } = readProvable(provable);
+    const request = { ...options, scenario, ...(set === undefined ? {} : { set }) };
+    const run = replay(input, request);
+    const text = timelineSnapshot(run);
+    // No update of the library changes the hashes of other sets, and stored snapshots have them.
+    return isDatabase(chosenSubject(input, request).subject) ? withoutHashes(text, run) : text;
+  });
 }
 
 /** Prints timelines without quotes and escapes, which would make a hundred lines hard to read. */

@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type * as present from '../../src';
+import type * as snapshots from '../../src/jest';
 
 const COMMITS = {
   '0.0.0': '9517e39',
@@ -25,7 +26,12 @@ export function releasedSurface(release: keyof typeof COMMITS): string {
 export const releasedLibrary = (release: keyof typeof COMMITS): typeof present => libraryAt(COMMITS[release]);
 
 /** The constructs of a commit, from the history of this repository. A shallow clone lacks them. */
-export function libraryAt(commit: string): typeof present {
+export const libraryAt = (commit: string): typeof present => moduleAt(commit, 'src/index.ts');
+
+export const releasedSnapshots = (release: keyof typeof COMMITS): typeof snapshots =>
+  moduleAt(COMMITS[release], 'src/jest/index.ts');
+
+function moduleAt<Exports>(commit: string, entry: string): Exports {
   const folder = mkdtempSync(join(tmpdir(), 'released-'));
   try {
     // Releases up to 1.2.0 have no embed.js: their history has its modules.
@@ -35,17 +41,18 @@ export function libraryAt(commit: string): typeof present {
         '-c',
         `set -eo pipefail; git archive "$1" $(git ls-tree --name-only "$1" src projenrc) | tar -x -C "$0"
       if [ -f "$0/projenrc/embed.js" ]; then node "$0/projenrc/embed.js"; fi
-      node_modules/.bin/esbuild "$0/src/index.ts" --bundle --platform=node --packages=external \\
+      node_modules/.bin/esbuild "$0/$2" --bundle --platform=node --packages=external \\
         --tsconfig-raw='{"compilerOptions":{"useDefineForClassFields":false}}'`,
         folder,
         commit,
+        entry,
       ],
       { cwd: ROOT, encoding: 'utf8', maxBuffer: 2 ** 28 },
     );
     const released = { exports: {} };
     // With this `require`, it shares cdk8s and cdk8s-plus with the tests.
-    new Function('module', 'require', code)(released, require);
-    return released.exports as typeof present;
+    new Function('module', 'require', '__dirname', code)(released, require, folder);
+    return released.exports as Exports;
   } finally {
     rmSync(folder, { recursive: true });
   }

@@ -27,6 +27,18 @@ export function timelineSnapshot(timeline: Timeline): string {
   ]);
 }
 
+/** Also numbers the revisions that the controller creates, whose names change with each script of a database. */
+export function withoutHashes(text: string, { start, steps }: Timeline): string {
+  const numbers = new Map<string, number>();
+  // A rollback renumbers a revision, after the step that has created it.
+  for (const { name, revision } of [start, ...steps.map(({ after }) => after)].flatMap(({ revisions }) => revisions)) {
+    if (!numbers.has(name)) numbers.set(name, revision);
+  }
+  return text.replace(/(?:revision )?([\w-]+)/g, (whole, name: string) =>
+    numbers.has(name) ? `revision ${numbers.get(name)}` : whole,
+  );
+}
+
 /** The snapshot serializer recognizes these texts by their start. */
 export const SNAPSHOT_START = /^replay \S+\/\S+ \S+ on Kubernetes \S+(?: with \S.*)?\n----\n/;
 

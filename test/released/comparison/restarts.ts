@@ -1,0 +1,83 @@
+/** The changelog's table of the pods that an update from the last release replaces. */
+import { Chart, Size, Testing } from 'cdk8s';
+import { Library } from './synthesis';
+import * as present from '../../../src';
+import { groupedBy, unique } from '../../../src/manifest/grouped';
+import { LAST_RELEASE, releasedLibrary } from '../../disasters/released-library';
+import { ENGINES } from '../../engines';
+import { Descriptor, engineOf, Mode, secretsOf } from '../../engines/shared/descriptor';
+
+export interface Sample {
+  readonly descriptor: Descriptor;
+  readonly mode: Mode;
+  readonly defaults: present.Defaults;
+}
+
+/** A database with its logins, and for PostgreSQL with a pooler and a migration. */
+export function synthesizeSample(library: Library, { descriptor, mode, defaults }: Sample): any[] {
+  const { options, isOpen, replicas = 3 } = mode;
+  const chart = new Chart(Testing.app(), 'chart', { namespace: 'shop' });
+  const isPostgresql = descriptor.name === 'postgresql';
+  const hasLogins = !isOpen && (isPostgresql || descriptor.applications !== undefined);
+  const databases = hasLogins ? [{ name: 'shop', credentialsSecretName: 'login' }] : undefined;
+  const database = new library.StatefulDatabase(chart, 'db', {
+    defaults,
+    engine: engineOf(descriptor, { ...options, databases }, library.Engine),
+    replicas,
+    storage: Size.gibibytes(10),
+    ...(!isOpen && secretsOf(descriptor)),
+  });
+  if (isPostgresql) {
+    database.addPooler();
+    database.database('shop').addMigration({ image: 'shop:1' });
+  }
+  return Testing.synth(chart);
+}
+
+/** `servers`, and the roles of other pods. */
+function replacedPods(released: Library, sample: Sample): string[] {
+  const [before, after] = [released, present].map((library) =>
+    synthesizeSample(library, sample).filter(({ spec }) => spec?.template),
+  );
+  const kept = before.map(({ spec }) => JSON.stringify(spec.template));
+  return after
+    .filter(({ spec }) => !kept.includes(JSON.stringify(spec.template)))
+    .map(({ kind, metadata }) =>
+      kind === 'StatefulSet' ? 'servers' : `${kind} \`${metadata.labels['app.kubernetes.io/name']}\``,
+    );
+}
+
+/** An engine is named if the pods of any of its modes change. */
+function restartsTable(): string {
+  const released = releasedLibrary(LAST_RELEASE);
+  const versions = Object.values(released.Defaults);
+  const found = ENGINES.flatMap((descriptor) =>
+    [{ options: {} }, ...Object.values<Mode>(descriptor.modes ?? {})].flatMap((mode) =>
+      versions.flatMap((defaults) =>
+        replacedPods(released, { descriptor, mode, defaults }).map((pods) => ({ pods, defaults, descriptor })),
+      ),
+    ),
+  );
+  const rows = [...groupedBy(found, ({ pods }) => pods)].map(([pods, own]) => {
+    const enginesWith = (version: string) =>
+      unique(own.filter(({ defaults }) => defaults === version).map(({ descriptor }) => descriptor.name));
+    return [pods, ...versions.map((version) => describeEngines(enginesWith(version)))];
+  });
+  const head = [`replaced after ${LAST_RELEASE}`, ...versions.map((version) => `defaults ${version}`)];
+  return [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |\n`).join('');
+}
+
+function describeEngines(names: readonly string[]): string {
+  const others = ENGINES.map(({ name }) => name).filter((name) => !names.includes(name));
+  if (others.length === 0) return 'all engines';
+  return others.length < names.length ? `all but ${others.join(', ')}` : names.join(', ') || 'none';
+}
+
+/** Rewrites the table of the section that is not released yet. */
+export function withRestarts(changelog: string): string {
+  if (/^## (.*)/m.exec(changelog)![1] === LAST_RELEASE) return changelog;
+  const head = `| replaced after ${LAST_RELEASE} |`;
+  const table = changelog.match(/^(?:\|.*\n)+/gm)?.find((each) => each.startsWith(head));
+  if (table === undefined) throw new Error(`Add the line "${head}" to the first section of CHANGELOG.md.`);
+  return changelog.replace(table, restartsTable);
+}

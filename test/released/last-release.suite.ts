@@ -1,0 +1,52 @@
+/** Goal: the snapshots that the last release wrote still match, and the changelog names what an update restarts. */
+import { Sample, synthesizeSample, withRestarts } from './comparison/restarts';
+import { read } from '../../projenrc/files';
+import * as present from '../../src';
+import * as snapshots from '../../src/jest';
+import { LAST_RELEASE, releasedLibrary, releasedSnapshots } from '../disasters/released-library';
+import { ENGINES } from '../engines';
+import { postgresql } from '../engines/postgresql/descriptor';
+
+const released = releasedLibrary(LAST_RELEASE);
+const stored = releasedSnapshots(LAST_RELEASE);
+
+/** Reloaded ones between others, and some that replace the library's own. */
+const parameters = {
+  work_mem: '8MB',
+  huge_pages: 'off',
+  max_connections: '200',
+  wal_sender_timeout: '20s',
+  TimeZone: 'UTC',
+  reserved_connections: '4',
+  synchronous_commit: 'off',
+  max_wal_size: '2GB',
+};
+const DATABASES = [
+  ...ENGINES.map((descriptor) => ({ descriptor, mode: { options: {} } })),
+  { descriptor: postgresql, mode: { options: { parameters, failover: {} } } },
+  { descriptor: postgresql, mode: { options: { parameters, standalone: true }, replicas: 1 } },
+];
+const SAMPLES: Sample[] = Object.values(released.Defaults).flatMap((defaults) =>
+  DATABASES.map((database) => ({ ...database, defaults })),
+);
+
+const stablePart = (table: object) => Object.entries(table).map(([loss, { writes, acts }]) => [loss, writes, acts]);
+
+test.each(SAMPLES)('$descriptor.name with defaults $defaults keeps its snapshots (%#)', (sample) => {
+  const [before, after] = [released, present].map((library) => synthesizeSample(library, sample));
+  expect(snapshots.overview(after)).toBe(stored.overview(before));
+  expect(stablePart(snapshots.losses(after))).toEqual(stablePart(stored.losses(before)));
+  // 1.4.0 is the last release with a hash in this line.
+  const timeline = stored.timeline(before, 'roll-image').replace(/create db-\w{6,}/, 'create revision 2');
+  expect(snapshots.timeline(after, 'roll-image')).toBe(timeline);
+});
+
+test.each(['bootstrap', 'rollback'])('the timeline of %s has no hash', (scenario) => {
+  const timeline = snapshots.timeline(synthesizeSample(present, SAMPLES[0]), scenario);
+  expect(timeline).toContain('create revision');
+  expect(timeline).not.toMatch(/db-[4-9bcdf]{6,}/);
+});
+
+test('the changelog has the table of `npm run generate -- restarts`', () => {
+  expect(read('CHANGELOG.md')).toBe(withRestarts(read('CHANGELOG.md')));
+});
