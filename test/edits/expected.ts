@@ -99,7 +99,12 @@ export const EXPECTATIONS: readonly Expectation[] = [
     reason: 'The pod template stays the same.',
   },
   {
-    names: ['configuration', 'parameters'],
+    names: ['parameters'],
+    answers: ['live', 'live', 'live'],
+    reason: 'The servers reload most of them. [The others](engines/postgresql.md#change-parameters) roll.',
+  },
+  {
+    names: ['configuration'],
     answers: ['rolls', 'rolls', 'rolls'],
     reason: 'The pod template has the settings, or their checksum.',
   },

@@ -147,7 +147,7 @@ export const OPTIONS: {
       failover: { values: [{ image: 'a/patroni:17' }, { image: 'b/patroni:17' }] },
       standalone: { values: [true], props: { replicas: 1 } },
       archive: { values: [backupClaim()] },
-      parameters: setting('work_mem', '5MB', '6MB'),
+      parameters: { ...setting('work_mem', '5MB', '6MB'), options: { failover: {} } },
       exporterImage,
     },
   ],

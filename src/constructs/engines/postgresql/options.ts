@@ -76,7 +76,7 @@ export interface PostgresqlOptions {
 
   /**
    * Server settings, such as `{ max_connections: '200' }`. They override the defaults of this library. A change
-   * restarts the servers one by one.
+   * is reloaded where possible, and otherwise restarts the servers one by one.
    *
    * Without failover, `{ synchronous_standby_names: 'ANY 1 (*)' }` makes each commit wait until a standby has it, so
    * that the loss of the primary loses no committed data. While no standby runs, nobody can write. The star means the
