@@ -120,7 +120,9 @@ export const GENERATORS: readonly (Generator | Rewriter)[] = [
     name: 'restarts',
     isSlow: true,
     files: () => {
-      const { withRestarts } = load<typeof import('../test/released/comparison/restarts')>('../test/released/comparison/restarts');
+      const { withRestarts } = load<typeof import('../test/released/comparison/restarts')>(
+        '../test/released/comparison/restarts',
+      );
       return { 'CHANGELOG.md': withRestarts(read('CHANGELOG.md')) };
     },
   },

@@ -34,7 +34,13 @@ describe('a resolver', () => {
     const token = '${Token[TOKEN.1]}';
     const backups = Backups.toBucket(Bucket.s3({ name: token, region: token, secretName: token }));
     const { chart } = program(
-      { backups, labels: { team: token }, imagePullSecretNames: [token], tlsSecretName: token, priorityClassName: token },
+      {
+        backups,
+        labels: { team: token },
+        imagePullSecretNames: [token],
+        tlsSecretName: token,
+        priorityClassName: token,
+      },
       [{ resolve: (context) => context.value === token && context.replaceValue('resolved') }],
     );
     expect(JSON.stringify(chart.toJson()).match(/.{50}Token\[/g)).toBeNull();

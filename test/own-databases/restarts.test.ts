@@ -56,7 +56,6 @@ describe('reworded messages', () => {
     reword();
     expect(addedLines(reviewed(before), reviewed(production()))).toHaveLength(1);
     const text = textOfPlan(before, production());
-console.log(text);
     expect(text).toContain('cdk8s-stateful is updated');
     expect(text).not.toMatch(/restart|annotation/);
   });
@@ -88,7 +87,6 @@ describe('changed code', () => {
     const pods = podsOf(after).filter((pod) => !podsOf(before).includes(pod));
     expect(pods.map((pod) => pod.split(' {')[0])).toEqual(replaced);
     expect(2 * addedLines(reviewed(before), reviewed(after)).length).toBeLessThanOrEqual(10);
-console.log(textOfPlan(before, after));
     expect(textOfPlan(before, after)).not.toContain('annotation');
   });
 });
@@ -102,7 +100,6 @@ describe.each(['', 'standalone: true,'])('a parameter of PostgreSQL with { %s }'
     const [before, after] = [having({}), having({ work_mem: '16MB' })];
     expect(podsOf(after)).toEqual(podsOf(before));
     expect(addedLines(before, after)).toEqual(['parameters.work_mem: 16MB', "work_mem = '16MB'"]);
-console.log(textOfPlan(before, after));
     expect(textOfPlan(before, after)).toContain('parameters.work_mem: not set -> 16MB');
     for (const text of [textOfPlan(before, after), textOfPlan(after, before)]) {
       expect(text).toMatch(/reload +is enough for work_mem/);
@@ -112,7 +109,6 @@ console.log(textOfPlan(before, after));
 
   test('is told from one that needs a restart', () => {
     const text = textOfPlan(having({}), having({ work_mem: '16MB', max_connections: '200' }));
-console.log(text);
     expect(text).toMatch(/reload +is enough for work_mem\n +restart +is needed for max_connections/);
   });
 
@@ -129,7 +125,6 @@ console.log(text);
 
   test('is still checked, and counts for the losses', () => {
     const plan = planOf(asText(having({})), asText(having({ work_mem: '16Mi' })));
-console.log(planText(plan));
     expect(plan.exitCode).toBe(1);
     expect(planText(plan).replace(/\s+/g, ' ')).toContain("does not take a parameter: work_mem is '16Mi'");
     expect(losses(having({ synchronous_commit: 'off' }))).not.toEqual(losses(having({})));

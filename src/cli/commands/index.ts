@@ -253,7 +253,8 @@ const withUnitOptions = (command: Command): Command =>
     )
     .option(
       '--fetch',
-      'pull charts and remote bases from the network;' + ' `plan` contacts only addresses that the old version names, and installs its packages if they differ',
+      'pull charts and remote bases from the network;' +
+        ' `plan` contacts only addresses that the old version names, and installs its packages if they differ',
     )
     .option(
       '--no-render',

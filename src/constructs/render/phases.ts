@@ -62,7 +62,12 @@ export const renderedWithoutEdits = (object: ApiObject): any => RENDERINGS.get(o
 function renderingOf(object: ApiObject): Rendering {
   if (!RENDERINGS.has(object)) {
     const toJson = overrideToJson(object, () => render(object));
-    RENDERINGS.set(object, { patched: () => renderWithPatches(object, toJson), collected: [], edits: [], observers: [] });
+    RENDERINGS.set(object, {
+      patched: () => renderWithPatches(object, toJson),
+      collected: [],
+      edits: [],
+      observers: [],
+    });
     if (object.kind === 'Job') object.node.addValidation({ validate: () => tryPatches(object) });
   }
   return RENDERINGS.get(object)!;

@@ -1,5 +1,13 @@
 /** Gives the resolvers of an app what cdk8s does not: the strings that an edit adds, and tokens within our texts. */
-import { ApiObject, App, ImplicitTokenResolver, IResolver, LazyResolver, NumberStringUnionResolver, resolve } from 'cdk8s';
+import {
+  ApiObject,
+  App,
+  ImplicitTokenResolver,
+  IResolver,
+  LazyResolver,
+  NumberStringUnionResolver,
+  resolve,
+} from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { prependResolver } from './overrides';
 import { originOf } from '../../manifest/scripts';

@@ -128,10 +128,7 @@ interface SynthesisContext {
   readonly terminal: Progress;
 }
 
-function synthesizeBoth(
-  pair: AppPair,
-  context: SynthesisContext,
-): (Diagnostic | RefusedUnit)[] {
+function synthesizeBoth(pair: AppPair, context: SynthesisContext): (Diagnostic | RefusedUnit)[] {
   const { trees, mayRun, isFirst, terminal } = context;
   const { root, commit } = context.base;
   const app = latest(pair);

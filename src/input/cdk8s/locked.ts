@@ -33,7 +33,12 @@ export const upwardsFrom = (folder: string): string[] =>
  *
  * @param files those of the new version
  */
-export function differentLock({ folder }: App, oldTree: string, newTree: string, files: readonly string[]): string | undefined {
+export function differentLock(
+  { folder }: App,
+  oldTree: string,
+  newTree: string,
+  files: readonly string[],
+): string | undefined {
   const isLock = (path: string): boolean => existsSync(join(newTree, path));
   const nearest = upwardsFrom(folder)
     .map((above) => LOCKS.map((name) => posix.join(above, name)).filter(isLock))

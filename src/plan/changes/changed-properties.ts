@@ -20,8 +20,14 @@ export const changedProperties = perObject((change: SetChange): ChangedProperty[
   const requested = change.kind === 'refused' ? change.afterSteps?.after : change.after;
   const before = propertiesOf(change.before, change.surroundings.before);
   const after = requested && propertiesOf(requested, change.surroundings.after);
-  return before && after ? compareProperties(before, after) : [];
+  return before && after ? compareProperties(withoutFilled(before, after), withoutFilled(after, before)) : [];
 });
+
+/** Leaves out each empty struct that has fields in the other version, so that those are named. */
+function withoutFilled(own: Properties, other: Properties): Properties {
+  const isFilled = (path: string): boolean => [...other.keys()].some((key) => key.startsWith(`${path}.`));
+  return new Map([...own].filter(([path, value]) => value !== '{}' || !isFilled(path)));
+}
 
 function compareProperties(before: Properties, after: Properties): ChangedProperty[] {
   const changed = unique([...after.keys(), ...before.keys()]).filter((path) => before.get(path) !== after.get(path));

@@ -18,10 +18,12 @@ export const updatesLibrary = perObject((change: SetChange): boolean => {
   if (before.properties === undefined) return true;
   if (changedProperties(change).length > 0) return false;
   if (isPatched(applied.before!, surroundings.before) || isPatched(applied.after!, surroundings.after)) return false;
-  return surroundings.results.filter(({ outcome }) => outcome === 'configured').some(
-    (result) =>
-      result.after?.namespace === manifest.namespace && isPartOf(manifest, result.after) && changesScript(result),
-  );
+  return surroundings.results
+    .filter(({ outcome }) => outcome === 'configured')
+    .some(
+      (result) =>
+        result.after?.namespace === manifest.namespace && isPartOf(manifest, result.after) && changesScript(result),
+    );
 });
 
 function changesScript({ before, after }: Applied): boolean {

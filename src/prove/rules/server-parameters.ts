@@ -22,7 +22,9 @@ export const serverParameters = workloadRule({
         return found(id, workload, [...server.path, 'args'], {
           severity: isCertain ? 'error' : 'warning',
           message: `${subject} ${isCertain ? 'does' : 'may'} not ${isReloaded ? 'take a parameter' : 'start'}: ${text}`,
-          reason: isReloaded ? 'the server runs without a parameter that it cannot read' : 'the server exits at a parameter that it cannot read',
+          reason: isReloaded
+            ? 'the server runs without a parameter that it cannot read'
+            : 'the server exits at a parameter that it cannot read',
           advice,
         });
       }),

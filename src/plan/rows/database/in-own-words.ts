@@ -3,7 +3,7 @@
  * Headlines and failures stay as the rules have found them in the objects.
  */
 import { startedServerOf } from '../../../prove/verdict/started';
-import { databaseOf } from '../../../subject/database';
+import { databaseOf, readDatabase } from '../../../subject/database';
 import { isPatched } from '../../../subject/database/patched';
 import { changedFreely, changedProperties } from '../../changes/changed-properties';
 import type { Difference } from '../../changes/differences';
@@ -11,6 +11,7 @@ import { describeChanges } from '../../changes/generated';
 import { updatesLibrary } from '../../changes/library-update';
 import type { SetChange } from '../../changes/set-change';
 import type { SetPlan } from '../../report';
+import { detail } from '../../rules/details';
 
 const CONTAINER = 'spec\\.template\\.spec\\.(?:c|initC)ontainers';
 
@@ -53,7 +54,7 @@ export function inOwnWords(row: SetPlan, change: SetChange): SetPlan {
   const isTested = free.length === 0 && startedServerOf(change.manifest, surroundings.after) !== undefined;
   const own: SetPlan = { ...row, internal: { ...row.internal, isInOwnWords: true, ...(isTested && { isTested }) } };
   const properties = changedProperties(change);
-  if (updatesLibrary(change)) return { ...own, changes: describeUpdate(change) };
+  if (updatesLibrary(change)) return asUpdate(own, change);
   if (properties.length === 0) return own;
 
   const isWiredByLibrary =
@@ -71,7 +72,11 @@ export function inOwnWords(row: SetPlan, change: SetChange): SetPlan {
 }
 
 /** Other fields are still named: the program of an earlier release may have changed in the same merge. */
-function describeUpdate({ differences, surroundings }: SetChange): string[] {
+function asUpdate(row: SetPlan, { applied, differences, surroundings }: SetChange): SetPlan {
   const others = differences.filter(({ path }) => !OWN_ANNOTATION.test(path.join('.')));
-  return ['cdk8s-stateful is updated', ...describeChanges(others, surroundings.results)];
+  const changes = ['cdk8s-stateful is updated', ...describeChanges(others, surroundings.results)];
+  const hasNewScripts = readDatabase(applied.before!.raw)?.properties !== undefined;
+  if (row.consequences.length > 0 || !hasNewScripts) return { ...row, changes };
+  const details = [detail('effect', 'the code of the servers is the same, so they keep running')];
+  return { ...row, changes, consequences: [{ rule: 'configuration', headline: 'CHANGES', fails: false, details }] };
 }
