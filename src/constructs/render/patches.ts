@@ -54,7 +54,7 @@ export function watchRemovals(object: ApiObject, json: object, removed: readonly
     const findParent = (): any => keys.reduce((parent: any, key) => parent?.[key], json);
     const parent = findParent();
     if (Array.isArray(parent) || parent?.[field] !== undefined) return [];
-    if (REMOVABLE.test(path)) return () => void delete findParent()?.[field];
+    if (REMOVABLE.test(path)) return () => delete findParent()?.[field];
     return () => {
       // Edits replace the metadata, and move containers.
       if ((keys.includes('metadata') ? findParent() : parent)?.[field] === undefined) return;

@@ -197,7 +197,7 @@ interface PackageGap extends Required<Refusal> {
 function providePackages(pair: AppPair, name: string, context: SynthesisContext): PackageGap | undefined {
   const { base, trees, files, install, terminal } = context;
   const app = latest(pair);
-  const lock = pair.old && pair.new && differentLock(app, trees.old, trees.new, files);
+  const lock = pair.old && pair.new && differentLock(app, trees.old, trees.new, files.filter(isSource));
   if (lock === undefined) return undefined;
   const revision = base.commit.slice(0, 10);
   const command = installCommandFor(trees.old, lock);

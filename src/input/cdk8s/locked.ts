@@ -1,7 +1,6 @@
 import { existsSync, readFileSync } from 'fs';
 import { join, posix } from 'path';
 import { type App, dependenciesOf, PACKAGE, packageIn, parseJson } from './apps';
-import { isSource } from './stale';
 import { typed } from '../../manifest/api/typed';
 import type { NpmPackage } from '../../manifest/api/types';
 import { isBelow } from '../units/paths';
@@ -31,7 +30,7 @@ export const upwardsFrom = (folder: string): string[] =>
  * The lock file in which two versions of an app have different packages. In a repository with several projects, only
  * packages that the app names count.
  *
- * @param files those of the new version
+ * @param files the source files of the new version
  */
 export function differentLock(
   { folder }: App,
@@ -59,7 +58,7 @@ const LIBRARY = 'cdk8s-stateful';
 
 /** As a development dependency, it may also be only the checker. */
 const importsLibrary = (tree: string, folder: string, files: readonly string[]): boolean =>
-  files.some((name) => isBelow(folder, name) && isSource(name) && /["']cdk8s-stateful["']/.test(readText(tree, name)));
+  files.some((name) => isBelow(folder, name) && /["']cdk8s-stateful["']/.test(readText(tree, name)));
 
 /** A package of the app whose installed version is not that of the lock file. */
 export function outdatedPackage({ folder }: App, tree: string, lock: string): string | undefined {
