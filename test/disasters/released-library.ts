@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type * as present from '../../src';
-import type * as snapshots from '../../src/jest';
+import type * as snapshots from '../../src/library';
 
 const COMMITS = {
   '0.0.0': '9517e39',
@@ -29,7 +29,7 @@ export const releasedLibrary = (release: keyof typeof COMMITS): typeof present =
 export const libraryAt = (commit: string): typeof present => moduleAt(commit, 'src/index.ts');
 
 export const releasedSnapshots = (release: keyof typeof COMMITS): typeof snapshots =>
-  moduleAt(COMMITS[release], 'src/jest/index.ts');
+  moduleAt(COMMITS[release], 'src/library/index.ts');
 
 function moduleAt<Exports>(commit: string, entry: string): Exports {
   const folder = mkdtempSync(join(tmpdir(), 'released-'));
@@ -49,9 +49,9 @@ function moduleAt<Exports>(commit: string, entry: string): Exports {
       ],
       { cwd: ROOT, encoding: 'utf8', maxBuffer: 2 ** 28 },
     );
-    const released = { exports: {} };
+    const released = { exports: {}, require };
     // With this `require`, it shares cdk8s and cdk8s-plus with the tests.
-    new Function('module', 'require', '__dirname', code)(released, require, folder);
+    new Function('module', 'require', code)(released, require);
     return released.exports as Exports;
   } finally {
     rmSync(folder, { recursive: true });

@@ -414,19 +414,19 @@ export const EXPECTATIONS: readonly Expectation[] = [
   },
   {
     names: ['cdk8s-stateful@1.3.0'],
-    answers: ['-', 'nothing', '-'],
-    reason: 'The manifests of the sample stay the same. With declared databases, the servers may restart.',
+    answers: ['-', 'live', '-'],
+    reason: 'The pods of the sample stay the same. With declared databases, the servers may restart.',
   },
   {
     names: ['cdk8s-stateful@1.4.0'],
-    engines: ['valkey'],
+    engines: ['clickhouse', 'elasticsearch', 'etcd', 'opensearch'],
+    answers: ['-', 'live', '-'],
+    reason: 'The pods of the sample stay the same. With `Defaults.V1_4` or declared databases, they may restart.',
+  },
+  {
+    names: ['cdk8s-stateful@1.4.0'],
     answers: ['-', 'rolls', '-'],
-    reason: 'The start script changes.',
-  },
-  {
-    names: ['cdk8s-stateful@1.4.0'],
-    answers: ['-', 'nothing', '-'],
-    reason: 'The manifests of the sample stay the same. PostgreSQL with failover restarts.',
+    reason: 'The checksum of the scripts no longer covers their messages.',
   },
 ];
 

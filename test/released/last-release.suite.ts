@@ -32,7 +32,9 @@ const SAMPLES: Sample[] = Object.values(released.Defaults).flatMap((defaults) =>
 
 const stablePart = (table: object) => Object.entries(table).map(([loss, { writes, acts }]) => [loss, writes, acts]);
 
-test.each(SAMPLES)('$descriptor.name with defaults $defaults keeps its snapshots (%#)', (sample) => {
+const CASES = SAMPLES.map((sample) => [sample.descriptor.name, sample.defaults, sample] as const);
+
+test.each(CASES)('%s with defaults %s keeps its snapshots (%#)', (_name, _defaults, sample) => {
   const [before, after] = [released, present].map((library) => synthesizeSample(library, sample));
   expect(snapshots.overview(after)).toBe(stored.overview(before));
   expect(stablePart(snapshots.losses(after))).toEqual(stablePart(stored.losses(before)));
