@@ -14,7 +14,7 @@ const folder = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-'));
 const command = compiledInto(folder);
 const lib = join(folder, 'lib');
 const files = readdirSync(lib, { recursive: true, encoding: 'utf8' })
-  .filter((name) => name.endsWith('.js') && name !== 'index.js' && !name.startsWith('constructs'))
+  .filter((name) => name.endsWith('.js') && name !== 'index.js' && !/^(constructs|scripts)/.test(name))
   .sort();
 const texts = files.map((name) => readFileSync(join(lib, name), 'utf8'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -45,6 +45,11 @@ test('an ES module can import each export of the constructs by its name', () => 
   const env = { NODE_PATH: join(TESTDATA, '../node_modules') };
   const { stdout } = spawnSync(process.execPath, ['-e', program], { encoding: 'utf8', env });
   expect(JSON.parse(stdout)).toEqual(expect.arrayContaining(Object.keys(constructs)));
+});
+
+test('the scripts of pods are there with their comments', () => {
+  expect(readFileSync(join(lib, 'scripts/shared/await-turn.sh'), 'utf8')).toContain('# Variables');
+  expect(readFileSync(join(lib, 'scripts/mongodb/shrink.js'), 'utf8')).toMatch(/^\/\/ /);
 });
 
 test('the modules of a file share one scope, because calls within a scope are faster', () => {
