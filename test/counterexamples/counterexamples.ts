@@ -8,7 +8,7 @@ import { Scene, survives } from '../fixture/judge';
 import { synthesize } from '../fixture/program';
 import { SET } from '../fixture/target';
 import { pause } from '../nodes/processes';
-import { patroniRoles } from '../engines/postgresql/replication';
+import { type TimelineStep } from '../../src/prove/timeline';
 
 /** Seconds after which servers count as stuck. Each engine elects a leader in less than half of that. */
 const PATIENCE = 90;
@@ -63,33 +63,30 @@ async function compareEnd(scene: Scene, typist: Typist, { cell, isRefinedAway }:
   await followAdvice(scene, cell);
 }
 
-/** The model has no roles. A server that restarts comes back in a weaker one. */
-async function demoteFirstPod(database: Fixture, { cell, isRefinedAway }: Kind): Promise<void> {
+/** The model has no roles, and a primary can stay ready when it is cut off. It comes back as a replica. */
+async function demoteFirstPod(database: Fixture): Promise<void> {
   const [first] = database.pods;
-  const has = (fault: string) => cell.counterexample.timeline.steps.some(({ action }) => action.endsWith(fault));
-  const isTooStrong = async (): Promise<boolean> => {
-    // The counterexample names this condition: the pod misses writes.
-    if (has(' crashes') && !isRefinedAway) return (await patroniRoles(database)).at(-1) !== first;
-    // A primary can stay ready when it is cut off.
-    return (
-      has(' loses its readiness') &&
-      (await database.client.ask('leader')) !== '' &&
-      (await database.roles())[0] === first
-    );
-  };
-  for (let restarts = 0; restarts < 3 && (await isTooStrong()); restarts++) {
-    await database.cluster.delete(first, undefined, 15);
-    await database.settled();
-  }
+  if ((await database.client.ask('leader')) === '' || (await database.roles())[0] !== first) return;
+  await database.cluster.delete(first, undefined, 15);
+  await database.settled();
+}
+
+/**
+ * A counterexample in which the crashed pod stays stuck names its condition: that pod misses writes. A primary hands over
+ * within two seconds, so the crash comes first, which leads to the same state of the model.
+ */
+function stepsOf({ cell, isRefinedAway }: Kind): TimelineStep[] {
+  const comesFirst = ({ action }: TimelineStep): number => Number(!isRefinedAway && action.endsWith(' crashes'));
+  return [...cell.counterexample.timeline.steps].sort((a, b) => comesFirst(b) - comesFirst(a));
 }
 
 async function type(database: Fixture, event: string, kind: Kind): Promise<void> {
   const { timeline } = kind.cell.counterexample;
   await scaleTo(database, timeline.start.replicas);
   await database.settled();
-  await demoteFirstPod(database, kind);
+  if (timeline.steps.some(({ action }) => action.endsWith(' loses its readiness'))) await demoteFirstPod(database);
   const typist = new Typist(database);
-  const steps = timeline.steps.map((step) => ({ ...step, command: namespaced(step.command, database) }));
+  const steps = stepsOf(kind).map((step) => ({ ...step, command: namespaced(step.command, database) }));
   const cause = async (scene: Scene): Promise<void> => {
     for (const step of steps) {
       // The pods that have stopped fall behind.
