@@ -70,7 +70,7 @@ describe.each(ENGINES)('a changed script of $name', (descriptor) => {
         .map(({ metadata, data = {} }) => [metadata.name, Object.keys(data).filter((key) => !key.startsWith('.job-'))]);
     const mounted = variants.map(({ objects }) => scriptsIn(objects.filter(({ kind }) => kind === 'ConfigMap')));
     try {
-      for (const { origin } of mounted.flat()) code[origin!] += '\n';
+      for (const { origin } of mounted.flat()) code[origin!] += '\nx=1';
       variantsOf(descriptor).forEach(({ objects }, index) => {
         expect(keysOf(objects)).toEqual(keysOf(variants[index].objects));
         if (mounted[index].length > 0) expect(templatesOf(objects)).not.toEqual(templatesOf(variants[index].objects));
