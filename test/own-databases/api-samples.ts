@@ -157,6 +157,7 @@ export const VALUES: { readonly [key: string]: string } = {
   'time': "'2026-01-01T00:00:00Z'",
   'ConnectOptions.service': "'read-only'",
   'ConnectionSecretOptions.caFile': "'/etc/ca.crt'",
+  'ConnectionSecretOptions.pooled': 'true',
   'ImportOptions.databases': "{ shop: 'sample' }",
   'PostgresqlUpgrade.version': "'15'",
 };
