@@ -61,7 +61,7 @@ export const APPS: readonly Example[] = [
   {
     name: 'postgresql',
     description: 'PostgreSQL, a primary and two standbys',
-    limits: ['rollout/converges', 'rollout/recovers'],
+    limits: ['rollout/converges'],
     app: postgresql,
     replay: '--scenario restart-all',
   },

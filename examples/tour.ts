@@ -21,8 +21,8 @@ const NAME_WIDTH = Math.max(...[...APPS, ...REFUTED].map(({ name }) => name.leng
 const LABEL_WIDTH = 'REFUTED'.length;
 const DESCRIPTION_WIDTH = Math.max(...APPS.map(({ description }) => description.length));
 
-/** In the shop, Valkey with Sentinel has the first of these limits, and PostgreSQL with failover the others. */
-const FAILOVER_LIMITS = ['availability/quorum', 'rollout/converges', 'rollout/recovers'];
+/** In the shop, Valkey with Sentinel has the first of these limits, and PostgreSQL with failover the other. */
+const FAILOVER_LIMITS = ['availability/quorum', 'rollout/converges'];
 
 type Expected = Pick<Refuted, 'errors' | 'limits'>;
 type Say = (line: string) => void;

@@ -24,17 +24,16 @@ function synthesize(name: string, replicas: number, more: Partial<StatefulDataba
 }
 
 describe.each([3, 5])('with %d servers', (replicas) => {
-  const names = NAMES.filter((name) => replicas <= (VOTING[name].voting?.maxReplicas ?? replicas));
   // Prove them together, because databases that behave alike are explored once.
   const { sets } = proofOf(names.map((name) => ({ path: `${name}.yaml`, text: synthesize(name, replicas) })));
 
-  test.each(names)('%s is proved without warnings, and has only the expected limits', (name) => {
+  test.each(NAMES)('%s is proved without warnings, and has only the expected limits', (name) => {
     const own = sets.filter(({ where }) => where.file === `${name}.yaml`);
     expect(own.map(({ verdict }) => verdict)).toEqual(['PROVED']);
     expect(own.flatMap(({ diagnostics }) => diagnostics)).toEqual([]);
     expect(refutedRules(own, 'error')).toEqual([]);
     // With Parallel, the controller may replace a pod while another one is missing.
-    const known = VOTING[name].voting?.limits ?? ['availability/quorum'];
+    const known = ['availability/quorum'];
     expect(refutedRules(own, 'limit').filter((rule) => !known.includes(rule))).toEqual([]);
   });
 });

@@ -7,7 +7,7 @@ export const cassandra: Descriptor = {
   version: '5.0',
   since: '1.0.0',
   sample: { name: 'orders', replicas: 1, resources: { memory: { limit: Size.mebibytes(1366) } } },
-  voting: {},
+  voting: true,
   replicated: {
     accepted: ['4.1', '5.0.8'],
     refused: ['4.0.20', '3.11', '5', 'latest'],

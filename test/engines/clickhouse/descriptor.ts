@@ -7,7 +7,7 @@ export const clickhouse: Descriptor = {
   since: '1.0.0',
   sample: { name: 'facts' },
   hasBackups: false,
-  voting: {},
+  voting: true,
   replicated: {
     accepted: ['25.3', '25.8.1-alpine'],
     refused: ['24.8', '25', 'lts'],

@@ -8,7 +8,7 @@ export const elasticsearch: Descriptor = {
   sample: { name: 'search' },
   needsTls: true,
   modes: { open: { options: { configuration: { 'xpack.security.enabled': 'false' } }, isOpen: true } },
-  voting: {},
+  voting: true,
   replicated: {
     accepted: ['8.0.0', '9.2.3'],
     refused: ['7.17.29', '9', '9.2', 'latest'],

@@ -7,7 +7,7 @@ export const etcd: Descriptor = {
   since: '1.0.0',
   sample: { name: 'locks' },
   needsSecret: false,
-  voting: {},
+  voting: true,
   replicated: {
     accepted: ['3.6.0', '3.7.1', '4.0.0'],
     refused: ['3.5.15', '3.6', 'latest', ''],

@@ -14,7 +14,7 @@ export const kafka: Descriptor = {
   },
   needsTls: true,
   hasBackups: false,
-  voting: {},
+  voting: true,
   replicated: {
     accepted: ['4.0.0', '4.3.1'],
     refused: ['3.9.1', '4', '4.1', 'latest'],

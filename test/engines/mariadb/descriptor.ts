@@ -8,7 +8,7 @@ export const mariadb: Descriptor = {
   since: '1.0.0',
   sample: { name: 'shop', resources: { memory: { limit: Size.mebibytes(512) } } },
   modes: { asynchronous: { options: { asynchronous: true }, since: '1.1.0' } },
-  voting: {},
+  voting: true,
   replicated: {
     accepted: ['10.11', '11.8', '12.3.1'],
     refused: ['10.6', '10', 'lts'],

@@ -6,7 +6,7 @@ export const mongodb: Descriptor = {
   version: '8.0',
   since: '1.0.0',
   sample: { name: 'shop' },
-  voting: {},
+  voting: true,
   replicated: {
     accepted: ['7.0', '8.0.26-noble'],
     refused: ['6.0', '8', 'latest'],

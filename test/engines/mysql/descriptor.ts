@@ -12,7 +12,7 @@ export const mysql: Descriptor = {
     'asynchronous-alone': { options: { asynchronous: true }, replicas: 1 },
     'asynchronous-5.7': { options: { asynchronous: true, version: '5.7' } },
   },
-  voting: {},
+  voting: true,
   replicated: {
     accepted: ['8.4', '9.7.1', '9.7-oraclelinux9'],
     refused: ['8.0.36', '9', 'latest', 'lts'],

@@ -6,7 +6,7 @@ export const nats: Descriptor = {
   version: '2.14.2',
   since: '1.0.0',
   sample: { name: 'bus' },
-  voting: {},
+  voting: true,
   replicated: {
     accepted: ['2.11', '2.14.2-alpine'],
     refused: ['2.10.29', '2', 'alpine'],

@@ -8,7 +8,7 @@ export const opensearch: Descriptor = {
   sample: { name: 'search' },
   needsTls: true,
   modes: { open: { options: { configuration: { 'plugins.security.disabled': 'true' } }, isOpen: true } },
-  voting: {},
+  voting: true,
   replicated: {
     accepted: ['2.12.0', '2.19.4', '3.4.0'],
     refused: ['2.11.1', '3', '3.4', 'latest'],

@@ -7,9 +7,7 @@ export const rabbitmq: Descriptor = {
   version: '4.3',
   since: '1.0.0',
   sample: { name: 'work', resources: { memory: { limit: Size.mebibytes(1024) } } },
-  // A returning server waits for its last peers, even if they are gone for good. With five servers, that makes more
-  // states than a proof explores by default.
-  voting: { limits: ['availability/quorum', 'rollout/converges', 'rollout/recovers'], maxReplicas: 3 },
+  voting: true,
   replicated: {
     accepted: ['4.0', '4.1.4-management'],
     refused: ['3.13', 'management'],

@@ -20,7 +20,7 @@ export interface Descriptor {
   /** Options that lead to other scripts than the defaults do. */
   readonly modes?: { readonly [name: string]: Mode };
   /** For proved.test.ts, if the servers need each other to become ready. */
-  readonly voting?: Voting;
+  readonly voting?: true;
   /** For replicated.test.ts, if all servers have the same configuration. */
   readonly replicated?: Replicated;
   /** For application-databases.test.ts. */
@@ -35,13 +35,6 @@ export interface Mode {
   readonly isOpen?: boolean;
   /** The only number of servers that the mode accepts. */
   readonly replicas?: number;
-}
-
-interface Voting {
-  /** The guarantees that may have a known limit. @default ['availability/quorum'] */
-  readonly limits?: readonly string[];
-  /** The most servers that are proved. */
-  readonly maxReplicas?: number;
 }
 
 interface Replicated {
