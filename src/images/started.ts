@@ -22,4 +22,14 @@ export const STARTED: readonly string[] = [
   'etcd 3.7.1',
 ];
 
-export const PAUSES: ReadonlyMap<string, string> = new Map([]);
+/** By engine and change: how long three servers took no write, while one was down. */
+export const PAUSES: ReadonlyMap<string, string> = new Map([
+  ['etcd update', 'for 25 s'],
+  ['etcd scale-down', 'until the pod was back'],
+  ['postgresql update', 'for 3 s'],
+  ['postgresql scale-down', 'for 4 s'],
+  ['rabbitmq update', 'for 65 s'],
+  ['rabbitmq scale-down', 'until the pod was back'],
+  ['valkey update', 'for 15 s'],
+  ['valkey scale-down', 'until the pod was back'],
+]);
