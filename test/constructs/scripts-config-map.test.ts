@@ -7,6 +7,7 @@ import { commentedScripts } from '../../projenrc/scripts';
 import { Credentials, Defaults, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 import { SCRIPT_CODE } from '../../src/constructs/scripts/script-code';
 import { deployment } from '../connections/clients';
+import { snippet, textOf } from '../docs/manual';
 import { VARIANTS } from '../engines/synthesized-scripts';
 
 const DISABLED = { 'kustomize.toolkit.fluxcd.io/substitute': 'disabled' };
@@ -127,6 +128,18 @@ test('an app with a file for each object writes the same objects', () => {
   const folder = join(app.outdir, 'shop');
   const written = readdirSync(folder).flatMap((file) => loadAll(readFileSync(join(folder, file), 'utf8')));
   expect(new Set(written)).toEqual(new Set(loadAll(Yaml.stringify(...shop()))));
+});
+
+test('the files that the manual marks as generated have all scripts but the SQL of the accounts', () => {
+  const { outdir } = Testing.app();
+  const inFolder = new Proxy(App, { construct: (_, [props]) => new App({ ...props, outdir }) });
+  const code = snippet('how-to/update-the-library', 'new App');
+  const app: App = new Function('App', 'YamlOutputType', `return ${code}`)(inFolder, YamlOutputType);
+  addShop(new Chart(app, 'shop'), { name: 'orders' });
+  app.synth();
+  const marked = textOf('how-to/update-the-library').match(/[\w.-]+(?= linguist-generated)/g)!;
+  const withScripts = readdirSync(outdir).filter((file) => hasScript(readFileSync(join(outdir, file), 'utf8')));
+  expect(new Set(withScripts)).toEqual(new Set([...marked, 'ConfigMap.orders-accounts.k8s.yaml']));
 });
 
 test('earlier defaults keep their scripts in the commands, and the order of their objects', () => {

@@ -37,6 +37,11 @@ const COMMAND = /^([a-z][\w.-]* (?![=>^])|(db|rs)\.\w+\(|[A-Z]{4,} [A-Z\d])/;
 
 /** Phrases that only look like commands. */
 const NO_COMMANDS = [
+  // Processes in the pods of PostgreSQL.
+  'postgres -C',
+  'accounts.sh watch',
+  'member.py prepare',
+  'member.py update',
   // Words of reports, logs and certificates.
   'not decided here',
   'not checked',
