@@ -25,7 +25,7 @@ function synthesize(name: string, replicas: number, more: Partial<StatefulDataba
 
 describe.each([3, 5])('with %d servers', (replicas) => {
   // Prove them together, because databases that behave alike are explored once.
-  const { sets } = proofOf(names.map((name) => ({ path: `${name}.yaml`, text: synthesize(name, replicas) })));
+  const { sets } = proofOf(NAMES.map((name) => ({ path: `${name}.yaml`, text: synthesize(name, replicas) })));
 
   test.each(NAMES)('%s is proved without warnings, and has only the expected limits', (name) => {
     const own = sets.filter(({ where }) => where.file === `${name}.yaml`);

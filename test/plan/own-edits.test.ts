@@ -80,7 +80,7 @@ describe('a larger storage', () => {
 
   test('no tool deletes the claim of a server that leaves', () => {
     expect(rowsOf(database(GROWN), database({ ...GROWN, replicas: 2 }))).toContainEqual(
-      expect.stringMatching(/^REMOVED data-db-2 effect: it stays: Argo CD .* Flux .* Helm/),
+      expect.stringMatching(/^CHANGES db effect: data-db-2: it stays: Argo CD .* Flux .* Helm/),
     );
   });
 
