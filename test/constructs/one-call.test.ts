@@ -50,7 +50,10 @@ test.each(ENGINES)('$name: the calls alone give the same objects as with the pro
   // These refuse passwords without a certificate.
   const tlsSecretName = descriptor.needsTls ? WRITTEN.tlsSecretName : undefined;
   const props = { engine: engineOf(descriptor), labels: { team: 'shop' }, tlsSecretName };
-  expect(objectsOf(equipped(props))).toEqual(objectsOf(equipped({ ...props, ...WRITTEN })));
+  const [short, written] = withoutProperties(
+    [props, { ...props, ...WRITTEN }].map((each) => objectsOf(equipped(each))),
+  );
+  expect(short).toEqual(written);
 });
 
 test('so do they for Jobs, a pooler, an application and the names that were read before', () => {

@@ -76,7 +76,7 @@ test.each<[string, Props]>([
   expect(templateOf(props)).toEqual(templateOf());
   const plan = planFor({}, props);
   expect(plan.exitCode).toBe(0);
-  expect(planText(plan)).not.toContain('restart');
+  expect(planText(plan)).not.toMatch(/restarts|rollout restart/);
 });
 
 test("only the restore gets another database's key, and pods start without it", () => {

@@ -19,7 +19,7 @@ export interface Explored extends Pick<BoundedCell, 'internal'> {
   readonly set: Traits;
   readonly problem: Problem;
   readonly outcome: Outcome;
-  /** Why fewer replicas were explored, if they were. */
+  /** The reason why fewer replicas were explored, if they were. */
   readonly bounded?: string;
   /** Whether one run stands for all, because the pods outnumber the room on the nodes. */
   readonly isOverfull?: true;

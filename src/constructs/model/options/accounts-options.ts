@@ -93,7 +93,7 @@ export interface AccountsOptions {
   readonly scheduling?: TaskScheduling;
 }
 
-/** What a role may do in a database. */
+/** The rights of a role in a database. */
 export enum Access {
   /** Read all data, also in tables that are created later. */
   READ_ONLY = 'read-only',
