@@ -427,10 +427,12 @@ WriteStatus(sync) ==
   IN  IF replicas >= 0 /\ same THEN sync ELSE UpdateStatus(sync, revision, replicas)
 
 WalkReplicas(sync) == Walk(sync, "replicas", [place \in 1 .. Replicas |-> place - 1])
-WalkCondemned(sync) == Walk(Walk(sync, "claims of condemned", Descending(Condemned)), "condemned", Descending(Condemned))
+WalkCondemned(sync) ==
+  Walk(Walk(sync, "claims of condemned", Descending(Condemned)), "condemned", Descending(Condemned))
 
 UpdatePods(sync) ==
-  LET scaled == IF Parallel /\ ScalesDownFirst THEN WalkReplicas(WalkCondemned(sync)) ELSE WalkCondemned(WalkReplicas(sync))
+  LET scaled == IF Parallel /\ ScalesDownFirst THEN WalkReplicas(WalkCondemned(sync))
+                ELSE WalkCondemned(WalkReplicas(sync))
   IN  IF scaled.outcome = "go" /\ ~SeenSet.onDelete THEN RollingUpdate(scaled) ELSE scaled
 
 Requeue(sync) == [sync EXCEPT !.now = Wake(@)]

@@ -96,9 +96,12 @@ const AT_STAKE: { readonly [guarantee: string]: string } = {
   'availability/standby': 'the last standby',
 };
 
+/** Their groups expel a silent member, and let one go that stops in order, so the rest keeps its quorum. */
+const SHRINKING = ['mariadb', 'mysql'];
+
 function aboutDownMembers(subject: Subject, { guarantee }: Cell, occasion: Occasion | undefined): string | undefined {
-  const stake = AT_STAKE[guarantee];
-  if (stake === undefined) return undefined;
+  if (!(guarantee in AT_STAKE)) return undefined;
+  const stake = SHRINKING.includes(ownEngineOf(subject) ?? '') ? 'most of the copies' : AT_STAKE[guarantee];
   if (occasion === 'scale-down') return `a scale-down can take ${stake}: scale down only while all are ready`;
   if (occasion !== 'update' || replacesYoung(subject)) return undefined;
   if (subject.problem.recreates)
