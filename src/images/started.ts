@@ -26,6 +26,12 @@ export const STARTED: readonly string[] = [
 export const PAUSES: ReadonlyMap<string, string> = new Map([
   ['etcd update', 'for 25 s'],
   ['etcd scale-down', 'until the pod was back'],
+  ['mariadb update', 'for 2 s'],
+  ['mariadb scale-down', 'for 11 s'],
+  ['mongodb update', 'for 59 s'],
+  ['mongodb scale-down', 'until the pod was back'],
+  ['mysql update', 'for 8 s'],
+  ['mysql scale-down', 'for 8 s'],
   ['postgresql update', 'for 3 s'],
   ['postgresql scale-down', 'for 4 s'],
   ['rabbitmq update', 'for 65 s'],
