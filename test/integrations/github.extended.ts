@@ -213,7 +213,7 @@ test.each([
 });
 
 test('an update of a package is compared with the old one, also without fetch', async () => {
-  git('switch', '-qf', '--orphan', 'update');
+  git('switch', '-qf', '--orphan', 'other-packages');
   git('clean', '-qfdx');
   mkdirSync(join(repository, 'package'));
   const lock = (version: string, manifest: string): void => {
