@@ -17,9 +17,9 @@ test.each(ENGINES)('all manifests of $title stay as they are', (descriptor) => {
   }
 });
 
-/** Leaves out checksums, and what differs between split and whole lines. */
+/** Leaves out checksums, also those for placeholders among the properties, and what differs between split and whole lines. */
 function withoutTraces(key: string, value: any): unknown {
-  if (/^cdk8s-stateful\/(start|accounts)$/.test(key)) return undefined;
+  if (/^cdk8s-stateful\/(start|accounts|properties)$/.test(key)) return undefined;
   if (key === 'annotations' && SUBSTITUTE_ANNOTATION in value) return undefined;
   return typeof value === 'string' ? joinLines(value) : value;
 }
