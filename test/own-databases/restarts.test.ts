@@ -109,7 +109,7 @@ describe.each(['', 'standalone: true,'])('a parameter of PostgreSQL with { %s }'
 
   test('is told from one that needs a restart', () => {
     const text = textOfPlan(having({}), having({ work_mem: '16MB', max_connections: '200' }));
-    expect(text).toMatch(/reload +is enough for work_mem\n +restart +is needed for max_connections/);
+    expect(text).toMatch(/reload +is enough for work_mem\n +restart +applies max_connections/);
   });
 
   test.each([

@@ -103,7 +103,7 @@ function setReaders(change: SetChange): Readers | undefined {
     annotations: annotationsOf(manifest.raw),
     engine: ownEngineOf(change),
     isExplained: (config) => changedProperties(change).length > 0 && isPartOf(manifest, config),
-    hasOtherEffect: change.kind === 'refused' || run.created.length + run.deleted.length > 0,
+    hasOtherEffect: change.kind === 'refused' || 'isRemade' in change || run.created.length + run.deleted.length > 0,
   };
 }
 

@@ -52,6 +52,6 @@ function describeReload(before: GivenParameters, after: GivenParameters, changed
   const reloaded = changed.filter((name) => !restarting.includes(name));
   return [
     ...detailIf(reloaded.length > 0, 'reload', `is enough for ${reloaded.join(', ')}`),
-    ...detailIf(restarting.length > 0, 'restart', `is needed for ${restarting.join(', ')}`),
+    ...detailIf(restarting.length > 0, 'restart', `applies ${restarting.join(', ')}`),
   ];
 }
