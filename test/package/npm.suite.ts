@@ -230,9 +230,9 @@ describe('the tarball', () => {
     .split('\n')
     .map((file) => file.replace(/^package\//, ''));
 
-  test('contains the code, its types and its documentation, and nothing else', () => {
+  test('contains the code, its types, its scripts and its documentation, and nothing else', () => {
     const known =
-      /^(package\.json|README\.md|CHANGELOG\.md|SECURITY\.md|API\.md|LICENSE|\.jsii|lib\/.*\.(js|d\.ts)|vitest\/index\.(mjs|d\.mts)|node_modules\/(argparse|commander|js-yaml)\/.*|docs\/reference\/(guarantees\/.*\.md|settings\.schema\.json))$/;
+      /^(package\.json|README\.md|CHANGELOG\.md|SECURITY\.md|API\.md|LICENSE|\.jsii|lib\/.*\.(js|d\.ts)|lib\/scripts\/.*\.(sh|py|sql)|vitest\/index\.(mjs|d\.mts)|node_modules\/(argparse|commander|js-yaml)\/.*|docs\/reference\/(guarantees\/.*\.md|settings\.schema\.json))$/;
     expect(files.filter((file) => !known.test(file))).toEqual([]);
     expect(files).toEqual(
       expect.arrayContaining([
@@ -246,6 +246,7 @@ describe('the tarball', () => {
         'lib/cli/command-line.js',
         'lib/library/index.js',
         'lib/prover.js',
+        'lib/scripts/bucket/download.sh',
       ]),
     );
   });
