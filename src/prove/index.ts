@@ -222,7 +222,11 @@ function proveShard({ accepted, refused }: Admission, query: RunQuery, options: 
   const shapes = needsShapes ? accepted.map(({ subject }) => kinds.firstShapes(subject)) : [];
   // A set that the API server rejects has no shape, and forms a kind of its own.
   const isHere = shard === undefined ? () => true : isInShard(shard, [...shapes, ...refused.map(() => [])]);
-  explorer.expect?.([...new Set(shapes.filter((_, place) => isHere(place)))].flat().filter(isSmall));
+  explorer.expect?.(
+    unique(shapes.filter((_, place) => isHere(place)))
+      .flat()
+      .filter(isSmall),
+  );
 
   const applied = unique(accepted.filter(({ unit }) => unit.aside === undefined).map(({ manifests }) => manifests));
   const proved = accepted

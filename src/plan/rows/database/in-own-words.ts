@@ -2,6 +2,7 @@
  * Rewrites the row of a `StatefulDatabase` for its author, who has changed a property, and not a variable or a mount.
  * Headlines and failures stay as the rules have found them in the objects.
  */
+import { unique } from '../../../manifest/grouped';
 import { startedServerOf } from '../../../prove/verdict/started';
 import { databaseOf, readDatabase } from '../../../subject/database';
 import { isPatched } from '../../../subject/database/patched';
@@ -67,7 +68,7 @@ export function inOwnWords(row: SetPlan, change: SetChange): SetPlan {
   const others = change.differences.filter((difference) => !isExplained(difference));
   const changes = [...properties.map(({ words }) => words), ...describeChanges(others, surroundings.results)];
   if (!isWiredByLibrary || row.unknownForData === undefined) return { ...own, changes };
-  const unknown = [...new Set([...free, ...row.unknownForData.filter((part) => !WIRING_WORDS.includes(part))])];
+  const unknown = unique([...free, ...row.unknownForData.filter((part) => !WIRING_WORDS.includes(part))]);
   return { ...own, changes, unknownForData: unknown.length > 0 ? unknown : undefined };
 }
 
