@@ -3,8 +3,7 @@ import { writeFileSync } from 'fs';
 import { join } from 'path';
 import { read, ROOT } from './files';
 import { TOOL_VERSION } from '../src/base/version';
-import { ENGINES } from '../test/engines';
-import { engineDigest } from '../test/engines/shared/digest';
+import { engineDigests } from '../test/engines/shared/digest';
 
 const FILE = 'test/engines/full-run.json';
 
@@ -19,8 +18,7 @@ export const FULL_RUNS: readonly FullRun[] = JSON.parse(read(FILE));
 
 /** Lets the pages show the runs of the present manifests. */
 export function markFullRun(): void {
-  const manifests = ENGINES.map(({ name }) => engineDigest(`${name} `));
-  const run: FullRun = { version: TOOL_VERSION, manifests: manifests.sort() };
+  const run: FullRun = { version: TOOL_VERSION, manifests: engineDigests() };
   const earlier = FULL_RUNS.filter(({ version }) => version !== TOOL_VERSION);
   writeFileSync(join(ROOT, FILE), `${JSON.stringify([run, ...earlier], undefined, 2)}\n`);
 }

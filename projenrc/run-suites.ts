@@ -97,6 +97,9 @@ interface Outcome {
   readonly knownFaults?: number;
 }
 
+/** Loads the constructs only when it is called, because that takes seconds. */
+const presentManifests = (): string[] => require('../test/engines/shared/digest').engineDigests();
+
 /** With arguments, only some files have run, and each gets a result of its own. */
 function runAndRecord(suite: Suite, args: readonly string[], commit: string | undefined): Outcome {
   console.log(`\n=== ${suite.name}`);
@@ -113,7 +116,8 @@ function runAndRecord(suite: Suite, args: readonly string[], commit: string | un
   rmSync(folder, { recursive: true, force: true });
   const reason = whyNoResult(args, process.env, commit, cleanCommit(ROOT));
   if (reason === undefined) {
-    for (const facts of runs) recordResult(ROOT, { suite: suite.name, commit: commit!, ...facts });
+    const manifests = suite.needs.includes('nodes') ? presentManifests() : undefined;
+    for (const facts of runs) recordResult(ROOT, { suite: suite.name, commit: commit!, ...facts, manifests });
   }
   const note = reason === undefined ? '' : `; not recorded, because ${reason}`;
   const title = `${suite.name} (${minutes} min${note})`;

@@ -25,6 +25,8 @@ export interface SuiteResult {
   readonly minutes: number;
   /** The number of tests that failed on purpose. */
   readonly knownFaults?: number;
+  /** For a suite with servers, the digest of each engine's manifests at that commit: see test/engines/shared/digest.ts. */
+  readonly manifests?: readonly string[];
 }
 
 /** Undefined if git fails. */

@@ -28,3 +28,5 @@ export function engineDigest(server: string): string {
   manifests.push(chart.toJson());
   return createHash('sha256').update(JSON.stringify(manifests)).digest('hex').slice(0, 8);
 }
+
+export const engineDigests = (): string[] => ENGINES.map(({ name }) => engineDigest(`${name} `)).sort();
