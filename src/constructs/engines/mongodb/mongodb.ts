@@ -49,7 +49,7 @@ export interface MongodbOptions {
    * same as `database.addDatabase` with a Secret of your own. The running servers create the users, and never delete
    * them.
    *
-   * @default - none: only `root` can log in
+   * @default - none
    * @deprecated Write `addDatabase(name, { credentials })`, which adds the Deployment `<name>-accounts`.
    */
   readonly databases?: ApplicationDatabase[];

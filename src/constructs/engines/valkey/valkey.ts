@@ -45,11 +45,12 @@ export interface ValkeyOptions {
 
   /**
    * Applications, each with a user of its own. With the name `shop`, the user can use keys and channels that begin with
-   * `shop:`, and no others. `database(name).connect(workload)` gives the login to an application. A change
-   * restarts no server. `database.addDatabase` does the same, and generates the password.
+   * `shop:`, and no others. `database(name).connect(workload)` gives the login to an application. A new entry restarts
+   * the servers, unless the database has the Deployment of `accounts`.
    *
-   * @default - none: all clients log in with the password of the servers
-   * @deprecated Write `addDatabase(name, { credentials })`, which adds the Deployment `<name>-accounts`.
+   * @default - none
+   * @deprecated Write `addDatabase(name, { credentials, wholeServer: false })`, which adds the Deployment
+   * `<name>-accounts`.
    */
   readonly databases?: ApplicationDatabase[];
 
@@ -57,8 +58,8 @@ export interface ValkeyOptions {
    * Server settings, such as `{ 'maxmemory-policy': 'allkeys-lru' }`. They override the defaults of this library. A
    * change restarts the servers one by one.
    *
-   * @default - the defaults of Valkey, but with an append-only file. With a memory limit, `maxmemory` is 40% of it, and
-   * before `Defaults.V1_4` three quarters
+   * @default - the defaults of Valkey, but with an append-only file. With a memory limit, `maxmemory` is 40% of it, or
+   * three quarters before `Defaults.V1_4` without `cacheMemory`
    * @see https://valkey.io/topics/valkey.conf/
    */
   readonly configuration?: { [name: string]: string };
@@ -74,7 +75,7 @@ export interface ValkeyOptions {
   /**
    * Whether Sentinels replace a lost primary. Without them, ordinal 0 is always the primary, and any client can write
    * through the Service `<name>-read-write`; while that server is away, nobody can. Do not change it for a database
-   * that has replicas: another server than ordinal 0 may have the latest writes.
+   * that has replicas: a server other than ordinal 0 may have the latest writes.
    *
    * @default - true, unless the server is `standalone`
    */
@@ -84,7 +85,8 @@ export interface ValkeyOptions {
    * One server without Sentinel and without the code for replicas: the manifests are less than half as long. Clients
    * connect as with `sentinel: false`. A change between the two restarts the server, which keeps its data.
    *
-   * @default false - `replicas` can grow without a restart
+   * @default - true with `cacheMemory`, unless you write `sentinel`. Otherwise false: `replicas` can grow without a
+   * restart
    */
   readonly standalone?: boolean;
 
@@ -96,8 +98,8 @@ export interface ValkeyOptions {
   readonly primaryName?: string;
 
   /**
-   * The end of the host names that Sentinel answers with, such as `shop.svc.cluster.local`. Clients in other namespaces
-   * need it. Set it before the first start.
+   * The DNS suffix of the host names that Sentinel answers with, such as `shop.svc.cluster.local`. Clients in other
+   * namespaces need it if they ask Sentinel. Set it before the first start.
    *
    * @default - none: only pods of the same namespace can resolve the names
    */
