@@ -12,9 +12,9 @@ import { StatefulWorkload } from '../workload/stateful-workload';
 /**
  * Options of `Engine.custom`, for a server that runs in one container with one PVC.
  *
- * The container has the variables POD_NAME, with the name of its pod, and POD_HOST, with the DNS name for the other
- * servers. If `member` is set, MEMBERS has the list of all servers. Kubernetes expands variables in arguments:
- * `--name=$(POD_NAME)`.
+ * The container has the variables POD_NAME, with the name of its pod, and POD_HOST, with the DNS name by which the
+ * other servers reach it. If `member` is set, MEMBERS has the list of all servers. Kubernetes expands variables in
+ * arguments: `--name=$(POD_NAME)`.
  */
 export interface CustomEngineOptions {
   /** The name of the engine, for the label `app.kubernetes.io/name`: lower-case letters, digits and hyphens. */

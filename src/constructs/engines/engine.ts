@@ -26,21 +26,17 @@ import { madeBy } from '../validation/factory-call';
 /** The database engines that come with this library, and `custom` for any other server. */
 export class Engine {
   /**
-   * PostgreSQL with streaming replication: one server is the primary, at first ordinal 0, and the others are standbys.
+   * PostgreSQL with streaming replication: one server is the primary, and the others are standbys. With `failover`,
+   * which is the default from `Defaults.V1_4` on, a standby replaces a lost primary.
    *
-   * A Secret of your own has the keys `password` (of the superuser `postgres`) and `replication-password`. Clients
-   * write through the Service `<name>-read-write`. The Service `<name>-read-only` leads to any server that is ready, which
-   * may have stale data. With certificates, unencrypted connections are refused. `addDatabase` gives
-   * applications databases and roles of their own.
+   * `addDatabase` gives an application a database and a role of its own. The Service `<name>-read-write` leads to the
+   * primary, and `<name>-read-only` to any ready server, whose data may be stale.
    *
-   * With `Defaults.V1_4` or `failover`, a standby takes over when the primary is lost. Otherwise nobody can write while
-   * the primary is away, and if the primary loses its volume, it accepts no connections until somebody runs
-   * the command that its log names, which copies the data of a standby.
+   * A Secret of your own has the keys `password`, for the superuser `postgres`, and `replication-password`.
    *
-   * A backup is an SQL file with all databases and roles, written by `pg_dumpall`. Later releases can restore it, too.
-   * Only an `archive` also keeps what is written between two backups.
+   * Synthesis fails if the version is older than 14, or if there are more servers than `max_wal_senders`.
    *
-   * @throws if the version is older than 14, or if there are more servers than the primary has connections for
+   * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/reference/engines/postgresql.md
    */
   public static postgresql(options: PostgresqlOptions): DatabaseEngine {
     const engine = createPostgresql(options);
@@ -50,17 +46,19 @@ export class Engine {
 
   /**
    * Valkey with Sentinel: one primary and its replicas. Each pod also runs a Sentinel; together they replace a primary
-   * that is lost. With `sentinel: false`, ordinal 0 is always the primary, behind the Service `<name>-read-write`.
+   * that is lost. With `sentinel: false`, ordinal 0 is always the primary. For a cache, write `cacheMemory`.
    *
-   * A Secret of your own has the key `password`, for the servers and for Sentinel. Clients have to support Sentinel: they
-   * ask the Service `<name>-sentinel`, at port 26379, for the primary of `<name>`, and ask again when they lose the
-   * connection. Clients that only read, and accept stale data, can use `<name>-read-only`. `addDatabase` gives
-   * applications users with keys and channels of their own.
+   * `addDatabase` gives an application a user of its own, and `connect` gives it the address. Clients that only read,
+   * and accept stale data, can use the Service `<name>-read-only`.
    *
-   * The primary acknowledges a write before its replicas have it. Use the command `WAIT` for writes that must survive
-   * the loss of the primary.
+   * A Secret of your own has the key `password`, for the servers and for Sentinel.
    *
-   * @throws if the number of servers is even, or if the version is older than 7.2
+   * The primary acknowledges a write before its replicas have it. The command `WAIT` makes the loss of a write less
+   * likely, but does not rule it out.
+   *
+   * Synthesis fails if the version is older than 7.2, or if there are Sentinels and the number of servers is even.
+   *
+   * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/reference/engines/valkey.md
    */
   public static valkey(options: ValkeyOptions): DatabaseEngine {
     return madeBy('valkey', options, new Valkey(options));
@@ -69,7 +67,9 @@ export class Engine {
   /**
    * Redis, from its official image. Everything else is as for `Engine.valkey`.
    *
-   * @throws if there are Sentinels and the number of servers is even, or if the version is older than 6.2
+   * Synthesis fails if the version is older than 6.2, or if there are Sentinels and the number of servers is even.
+   *
+   * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/reference/engines/valkey.md
    */
   public static redis(options: ValkeyOptions): DatabaseEngine {
     return madeBy('redis', options, new Valkey(options, 'redis'));
@@ -77,14 +77,14 @@ export class Engine {
 
   /**
    * ZooKeeper: an ensemble of servers that elect a leader. Clients connect to the Service `<name>-client`, at port
-   * 2181, or at 2281 with certificates. The key of the certificate has to be in PKCS#8 format, which cert-manager
+   * 2181, or at 2281 with TLS. A certificate of your own needs a private key in PKCS#8 format, which cert-manager
    * writes with `privateKey.encoding: PKCS8`.
    *
-   * Choose the number of servers at the start. Every server has a list of all members, so adding one restarts them one
-   * by one, and meanwhile two parts of the ensemble could each find a majority. Servers therefore refuse to start with
-   * a longer list than before. Removing servers is safe if you remove at most two at a time.
+   * Choose the number of servers at the start: an ensemble cannot grow, and can shrink by at most two at a time.
    *
-   * @throws if the number of servers is even, or if a setting contains white space
+   * Synthesis fails if the number of servers is even, or if a setting contains white space.
+   *
+   * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/reference/engines/zookeeper.md
    */
   public static zookeeper(options: ZookeeperOptions = {}): DatabaseEngine {
     return madeBy('zookeeper', options, new Zookeeper(options));
@@ -92,31 +92,33 @@ export class Engine {
 
   /**
    * etcd: a cluster that elects a leader, for locks, configuration and other small data that clients have to agree on.
-   * Clients connect to the Service `<name>-client`, at port 2379. With certificates, clients need one from the same
-   * authority.
+   * Clients connect to the Service `<name>-client`, at port 2379. Set `isFormed` once the cluster runs.
    *
-   * There are no passwords: everybody who can reach the cluster can write, unless you use certificates or restrict
-   * `clients`.
+   * There are no passwords. Restrict access with `clients`, or with TLS: clients then need a certificate from the same
+   * CA.
    *
-   * @throws if the number of servers is even, or if the version is older than 3.6
+   * Synthesis fails if the version is older than 3.6, if the number of servers is even, or if there are `credentials`.
+   *
+   * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/reference/engines/etcd.md
    */
   public static etcd(options: EtcdOptions): DatabaseEngine {
     return madeBy('etcd', options, new Etcd(options));
   }
 
   /**
-   * Kafka without ZooKeeper. All servers store records, and you can add more at any time; the first three are also the
-   * controllers, which vote on the state of the cluster. Each record has three copies. Clients start at the Service
-   * `<name>-client`, at port 9092, and then connect to single servers, by names that resolve only in the same
-   * namespace.
+   * Kafka in KRaft mode. All servers are brokers, and the first three are also the controllers, so a cluster cannot
+   * scale between one server and three. Clients bootstrap from the Service `<name>-client`, at port 9092, and then
+   * connect to the brokers, by names that resolve only in the same namespace.
    *
-   * With a Secret that has the key `password`, clients have to log in: as `admin`, or as users that `admin` creates.
-   * That also requires certificates. Their key has to be in PKCS#8 format, which cert-manager writes with
-   * `privateKey.encoding: PKCS8`. Without a password, everybody who can reach the cluster can read and write, unless
-   * you restrict `clients`. With `credentials` and `addCertificate`, `addDatabase` gives applications users and topics of
-   * their own.
+   * Without `credentials`, everybody who can reach the cluster can read and write, and passwords cannot be added later.
+   * With them, clients have to log in, and from `Defaults.V1_4` on, `addDatabase` gives an application a user and a
+   * prefix for its topics.
    *
-   * @throws if the version is older than 4.0, or if there is a password and no certificate
+   * A Secret of your own has the key `password`, for the user `admin`.
+   *
+   * Synthesis fails if the version is older than 4.0, or if there are credentials and no certificate.
+   *
+   * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/reference/engines/kafka.md
    */
   public static kafka(options: KafkaOptions): DatabaseEngine {
     return madeBy('kafka', options, new Kafka(options));
@@ -124,29 +126,33 @@ export class Engine {
 
   /**
    * NATS with JetStream: servers that deliver messages, and store those of streams. Clients connect to the Service
-   * `<name>-client`, at port 4222. `addDatabase` gives applications accounts of their own.
+   * `<name>-client`, at port 4222. From `Defaults.V1_4` on, `addDatabase` gives an application an account of its own.
    *
-   * A Secret of your own has the keys `password`, for `application`, and `system-password`, for the administrators of the
-   * cluster. Passwords must not contain a single quote.
+   * A Secret of your own has the keys `password`, for the user `application`, and `system-password`, for the
+   * administrator `system`. Neither may contain a single quote.
    *
-   * Each stream chooses its number of copies. Create streams with three: a stream with one copy is lost with its
-   * server.
+   * Run at least three servers: a single one never becomes ready. Create streams with three replicas: a stream with one
+   * is lost with its server.
    *
-   * @throws if the number of servers is even, or if the version is older than 2.11
+   * Synthesis fails if the version is older than 2.11, or if the number of servers is even.
+   *
+   * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/reference/engines/nats.md
    */
   public static nats(options: NatsOptions): DatabaseEngine {
     return madeBy('nats', options, new Nats(options));
   }
 
   /**
-   * RabbitMQ: a cluster whose queues have three copies. Clients connect to the Service `<name>-client`, at port 5672,
-   * or at 5671 with certificates. The management page is at `<name>-management`, at port 15672. Both accept the user
-   * `admin`. `addDatabase` gives applications virtual hosts and users of their own.
+   * RabbitMQ: a cluster whose queues are quorum queues by default. Clients connect to the Service `<name>-client`, at
+   * port 5672, or at 5671 with TLS. The management UI is at `<name>-management`, at port 15672. From `Defaults.V1_4`
+   * on, `addDatabase` gives an application a virtual host and a user of its own.
    *
-   * A Secret of your own has the keys `password` and `erlang-cookie`. The cookie is the password between servers: letters
-   * and digits.
+   * A Secret of your own has the keys `password`, for the user `admin`, and `erlang-cookie`, the password between
+   * servers, of letters and digits.
    *
-   * @throws if the number of servers is even, or if the version is older than 4.0
+   * Synthesis fails if the version is older than 4.0, or if the number of servers is even.
+   *
+   * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/reference/engines/rabbitmq.md
    */
   public static rabbitmq(options: RabbitmqOptions): DatabaseEngine {
     return madeBy('rabbitmq', options, new Rabbitmq(options));
@@ -154,13 +160,17 @@ export class Engine {
 
   /**
    * MariaDB with Galera: every server has all data and accepts writes. A transaction is acknowledged after all servers
-   * have agreed on it. Clients connect to the Service `<name>-client`, at port 3306, as `root`, or as the roles of
-   * `databases`. If two servers change the same row at the same time, one transaction fails like a deadlock, and the
-   * client has to retry it.
+   * have agreed on it. Clients connect to the Service `<name>-client`, at port 3306. If two servers change the same row
+   * at the same time, one transaction fails with a deadlock error, and the client has to retry it. With `asynchronous`,
+   * MariaDB runs without Galera.
    *
-   * A Secret of your own has the key `password`.
+   * `addDatabase` gives an application a database and a user of its own.
    *
-   * @throws if the number of servers is even, or if the version is older than 10.11
+   * A Secret of your own has the key `password`, for the user `root`.
+   *
+   * With Galera, synthesis fails if the version is older than 10.11, or if the number of servers is even.
+   *
+   * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/reference/engines/mariadb.md
    */
   public static mariadb(options: MariadbOptions): DatabaseEngine {
     return madeBy(
@@ -172,30 +182,34 @@ export class Engine {
 
   /**
    * MongoDB: a replica set, which elects its primary. Clients connect to `mongodb://<name>-client/?replicaSet=<name>`,
-   * and learn the addresses of all servers there.
+   * and learn the addresses of all servers there. `addDatabase` gives an application a database and a user of its own.
    *
-   * A Secret of your own has the keys `password`, for the user `root`, and `keyfile`, the password between servers: 6 to
-   * 1024 characters of Base64.
+   * A Secret of your own has the keys `password`, for the user `root`, and `keyfile`, the password between servers: 6
+   * to 1024 characters of Base64. With metrics, it also needs `exporter-password`.
    *
-   * @throws if the number of servers is even or above 7, or if the version is older than 7.0
+   * Synthesis fails if the version is older than 7.0, or if the number of servers is even or above 7.
+   *
+   * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/reference/engines/mongodb.md
    */
   public static mongodb(options: MongodbOptions): DatabaseEngine {
     return madeBy('mongodb', options, new Mongodb(options));
   }
 
   /**
-   * ClickHouse with Keeper, which coordinates the copies and runs inside the first three servers. Clients connect to
+   * ClickHouse with Keeper, which coordinates replication and runs inside the first three servers. Clients connect to
    * the Service `<name>-client`, at port 9000, or to `<name>-http`, at port 8123, as `default`, or as the users of
-   * `databases`. To have a copy of a table on every server, create it with `ON CLUSTER <name>` and `ENGINE =
-   * ReplicatedMergeTree`.
+   * `databases`. With TLS, the ports are 9440 and 8443. To have a copy of a table on every server, create it with
+   * `ON CLUSTER <name>` and `ENGINE = ReplicatedMergeTree`.
    *
    * A Secret of your own has the keys `password` and `interserver-password`, the password between servers. Neither may
    * contain `<` or `&`, which some releases read as XML.
    *
    * Experimental: it has never been run against a server, and prints a warning at synthesis.
    *
+   * Synthesis fails if the version is older than 25.3.
+   *
    * @stability experimental
-   * @throws if the version is older than 25.3
+   * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/reference/engines/clickhouse.md
    */
   public static clickhouse(options: ClickhouseOptions): DatabaseEngine {
     return madeBy('clickhouse', options, new Clickhouse(options));
@@ -205,12 +219,16 @@ export class Engine {
    * MySQL with group replication: one primary takes all writes, and the servers elect another one if it is lost. A
    * transaction is acknowledged after a majority has received it. Clients connect to the Service `<name>-read-write`,
    * at port 3306, which always leads to the current primary. Clients that only read, and accept stale data, can use
-   * `<name>-read-only`, at port 3307. Both accept `root` and the roles of `databases`.
+   * `<name>-read-only`, at port 3307. With `asynchronous`, MySQL runs without a group.
    *
-   * A Secret of your own has the keys `password` and `replication-password`, which has 32 characters at most.
+   * `addDatabase` gives an application a database and a user of its own.
    *
-   * @throws if the number of servers is even or more than 9, if the version is older than 8.4, or if a memory limit is
-   * less than 1 GiB
+   * A Secret of your own has the keys `password`, for the user `root`, and `replication-password`, of at most 32 bytes.
+   *
+   * With a group, synthesis fails if the version is older than 8.4, if the number of servers is even or above 9, or if
+   * a memory limit is less than 1 GiB.
+   *
+   * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/reference/engines/mysql.md
    */
   public static mysql(options: MysqlOptions): DatabaseEngine {
     return madeBy(
@@ -221,17 +239,18 @@ export class Engine {
   }
 
   /**
-   * Cassandra: a cluster without a primary, with three copies of each row. Clients connect to the Service
-   * `<name>-client`, at port 9042, as `cassandra`, and then to the addresses of single servers, which only pods can
-   * reach. The data centre is `dc1`.
+   * Cassandra: a cluster without a primary, by default with three replicas of each row. Clients connect to the Service
+   * `<name>-client`, at port 9042, and then to the addresses of individual servers, which only pods can reach. The data
+   * centre is `dc1`. The option `databases` gives an application a keyspace and a role of its own.
    *
-   * A Secret of your own has the key `password`. With certificates, the key has to be in PKCS#8 format, which cert-manager
-   * writes with `privateKey.encoding: PKCS8`.
+   * A Secret of your own has the key `password`, for the user `cassandra`.
    *
    * Write and read with the consistency level `LOCAL_QUORUM`. With a lower one, a write that only one server has is
    * lost with that server.
    *
-   * @throws if the version is older than 4.1
+   * Synthesis fails if the version is older than 4.1.
+   *
+   * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/reference/engines/cassandra.md
    */
   public static cassandra(options: CassandraOptions): DatabaseEngine {
     return madeBy('cassandra', options, new Cassandra(options));
@@ -239,13 +258,14 @@ export class Engine {
 
   /**
    * OpenSearch: a cluster that indexes documents, with two copies of each. Clients connect to the Service
-   * `<name>-client`, at port 9200, with encryption, as `admin`.
+   * `<name>-client`, at port 9200, as `admin`, or as the users of `databases`. Set `isFormed` once the cluster runs.
    *
-   * Needs certificates and a Secret with the key `password`. The certificate needs a `commonName`, and its key has to
-   * be in PKCS#8 format, which cert-manager writes with `privateKey.encoding: PKCS8`. To give everybody who can reach
-   * it full access instead, write `configuration: { 'plugins.security.disabled': 'true' }`.
+   * It needs a certificate and credentials. A Secret of your own has the key `password`. To give everybody who can
+   * reach it full access instead, write `configuration: { 'plugins.security.disabled': 'true' }`.
    *
-   * @throws if the version is older than 2.12
+   * Synthesis fails if the version is older than 2.12.
+   *
+   * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/reference/engines/opensearch.md
    */
   public static opensearch(options: SearchOptions): DatabaseEngine {
     return madeBy('opensearch', options, new Search(OPENSEARCH, options));
@@ -253,12 +273,14 @@ export class Engine {
 
   /**
    * Elasticsearch: a cluster that indexes documents, with two copies of each. Clients connect to the Service
-   * `<name>-client`, at port 9200, with encryption, as `elastic`.
+   * `<name>-client`, at port 9200, as `elastic`, or as the users of `databases`. Set `isFormed` once the cluster runs.
    *
-   * Needs certificates and a Secret with the key `password`. To give everybody who can reach it full access instead,
-   * write `configuration: { 'xpack.security.enabled': 'false' }`.
+   * It needs a certificate and credentials. A Secret of your own has the key `password`. To give everybody who can
+   * reach it full access instead, write `configuration: { 'xpack.security.enabled': 'false' }`.
    *
-   * @throws if the version is older than 8.0
+   * Synthesis fails if the version is older than 8.0.
+   *
+   * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/reference/engines/opensearch.md
    */
   public static elasticsearch(options: SearchOptions): DatabaseEngine {
     return madeBy('elasticsearch', options, new Search(ELASTICSEARCH, options));
@@ -292,7 +314,7 @@ export class Engine {
    *
    * If that is not enough, extend `DatabaseEngine`.
    *
-   * @throws if `clientPort` or `metricsPort` is not one of the ports
+   * Synthesis fails if `clientPort`, or with metrics `metricsPort`, is not one of the `ports`.
    */
   public static custom(options: CustomEngineOptions): DatabaseEngine {
     return new CustomEngine(options);

@@ -42,9 +42,9 @@ export interface EtcdOptions {
   readonly version: string;
 
   /**
-   * Whether the cluster exists. A server without data then joins it instead of founding a new one. Set this once it
-   * runs: without it, you cannot add servers, and one that lost its volume does not replace itself. It restarts no
-   * server.
+   * Whether the cluster exists. A server without data then joins it instead of bootstrapping a new one. Set this once
+   * the cluster runs: without it, you cannot add servers, and one that lost its volume does not replace itself. It
+   * restarts no server.
    *
    * @default false
    */
@@ -54,7 +54,7 @@ export interface EtcdOptions {
    * Command line options, such as `{ 'quota-backend-bytes': '8589934592' }`. They override the defaults of this
    * library. A change restarts the servers one by one.
    *
-   * @default - the defaults of etcd, but history is dropped after an hour
+   * @default - the defaults of etcd, but revisions are compacted after an hour
    * @see https://etcd.io/docs/latest/op-guide/configuration/
    */
   readonly configuration?: { [name: string]: string };

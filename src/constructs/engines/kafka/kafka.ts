@@ -55,11 +55,12 @@ export interface KafkaOptions {
 
   /**
    * Applications, each with a user of its own. With the name `shop`, the user can use the topics, groups and
-   * transactions whose names begin with `shop.`, and no others. `database(name).connect(workload)` gives the
-   * login to an application.
+   * transactions whose names begin with `shop.`, and no others. `database(name).connect(workload)` gives the login to
+   * an application.
    *
-   * @default - none: clients log in as `admin`, or as users that `admin` creates, and have all rights
-   * @deprecated Write `Defaults.V1_4` and `addDatabase(name, { credentials })`, which restarts no server for a new entry.
+   * @default - none
+   * @deprecated Write `Defaults.V1_4` and `addDatabase(name, { credentials })`, which restarts no server for a new
+   * entry. Also write the servers' `credentials`: Kafka generates them by default only with `databases`.
    */
   readonly databases?: ApplicationDatabase[];
 
@@ -67,8 +68,8 @@ export interface KafkaOptions {
    * Settings in `server.properties`, such as `{ 'log.retention.hours': '24' }`. They override the defaults of this
    * library. A change restarts the servers one by one.
    *
-   * @default - the defaults of Kafka, but with three copies of each partition, two of which store a record before it is
-   * acknowledged
+   * @default - the defaults of Kafka, but with a replication factor of 3 and a `min.insync.replicas` of 2, if there are
+   * that many servers
    * @see https://kafka.apache.org/documentation/#configuration
    */
   readonly configuration?: { [name: string]: string };

@@ -2,17 +2,17 @@ import { ApplicationDatabase } from '../../model/contract/account-support';
 
 /** Options of `Engine.mariadb`. */
 export interface MariadbOptions {
-  /** The tag of the official image, such as '11.8': 10.11 or later. */
+  /** The tag of the official image, such as '11.8': 10.11 or later, and with `asynchronous` 10.5 or later. */
   readonly version: string;
 
   /**
    * Runs one primary, ordinal 0, and replicas that read its binary log, instead of Galera. Any number of servers and
-   * all kinds of tables work, from 10.5 on. There is no failover: writes stop while the primary is away, and replicas
+   * all kinds of tables work, from 10.5 on. There is no failover: writes stop while the primary is down, and replicas
    * may lack its last ones. Clients connect to the Service `<name>-read-write`, or read from any server at
    * `<name>-read-only`, both at port 3306. With replicas, the Secret also needs the key `replication-password`.
    *
-   * Binary logs are kept for 30 days, and with `Defaults.V1_4` in a fifth of the storage. Do not change this option for
-   * a database that exists.
+   * Binary logs are kept for 30 days, and with `Defaults.V1_4` take at most a fifth of the storage. Do not change this
+   * option for a database that exists.
    *
    * @default false
    */
@@ -22,7 +22,7 @@ export interface MariadbOptions {
    * Databases for applications, each with a role that has all rights in it, and none elsewhere: the same as
    * `database.addDatabase` with a Secret of your own. The running servers create them, and never delete them.
    *
-   * @default - none: only `root` can log in
+   * @default - none
    * @deprecated Write `addDatabase(name, { credentials })`, which adds the Deployment `<name>-accounts`.
    */
   readonly databases?: ApplicationDatabase[];
@@ -31,7 +31,8 @@ export interface MariadbOptions {
    * Server settings, such as `{ max_connections: '500' }`. They override the defaults of this library. A change
    * restarts the servers one by one.
    *
-   * @default - the defaults of MariaDB. With a memory limit, `innodb_buffer_pool_size` is half of it
+   * @default - the defaults of MariaDB, except those on the page of `Engine.mariadb`. With a memory limit,
+   * `innodb_buffer_pool_size` is half of it
    * @see https://mariadb.com/docs/server/server-management/variables-and-modes/server-system-variables
    */
   readonly configuration?: { [name: string]: string };

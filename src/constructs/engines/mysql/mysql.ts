@@ -64,19 +64,19 @@ listen primary
 
 /** Options of `Engine.mysql`. */
 export interface MysqlOptions {
-  /** The tag of the official image, such as '9.7': 8.4 or later. */
+  /** The tag of the official image, such as '9.7': 8.4 or later, and with `asynchronous` 5.7 or later. */
   readonly version: string;
 
   /**
    * Runs one primary, ordinal 0, and replicas that read its binary log, instead of a group. Any number of servers and
-   * all kinds of tables work, from 5.7 on. There is no failover: writes stop while the primary is away, and replicas
+   * all kinds of tables work, from 5.7 on. There is no failover: writes stop while the primary is down, and replicas
    * may lack its last ones. Clients connect to the Service `<name>-read-write`, or read from any server at
    * `<name>-read-only`, both at port 3306. With replicas, the Secret also needs the key `replication-password`.
    *
-   * With one replica, this is the small MySQL: one container, without a proxy and without group replication. Binary
-   * logs are kept for 30 days, and with `Defaults.V1_4` in a fifth of the storage.
-   * A group of one server can change to it, if you also write
-   * `podManagementPolicy: PodManagementPolicy.PARALLEL`. Do not change this option for any other database that exists.
+   * With `replicas: 1`, this is a plain MySQL server: one container, without a proxy and without group replication.
+   * Binary logs are kept for 30 days, and with `Defaults.V1_4` take at most a fifth of the storage. A group of one
+   * server can change to this mode, if you also write `podManagementPolicy: PodManagementPolicy.PARALLEL`. Do not
+   * change this option for any other database that exists.
    *
    * @default false
    */
@@ -86,7 +86,7 @@ export interface MysqlOptions {
    * Databases for applications, each with a role that has all rights in it, and none elsewhere: the same as
    * `database.addDatabase` with a Secret of your own. The running servers create them, and never delete them.
    *
-   * @default - none: only `root` can log in
+   * @default - none
    * @deprecated Write `addDatabase(name, { credentials })`, which adds the Deployment `<name>-accounts`.
    */
   readonly databases?: ApplicationDatabase[];
@@ -95,14 +95,15 @@ export interface MysqlOptions {
    * Server settings, such as `{ max_connections: '500' }`. They override the defaults of this library. A change
    * restarts the servers one by one.
    *
-   * @default - the defaults of MySQL. With a memory limit, caches that fit into it. Binary logs are kept for two days,
-   * and in a fifth of the storage, unless you set `binlog_expire_logs_seconds`
+   * @default - the defaults of MySQL, except those on the page of `Engine.mysql`. With a memory limit, the caches fit
+   * into it. The binary logs of a group are kept for two days, and take at most a fifth of the storage, unless you set
+   * `binlog_expire_logs_seconds`
    * @see https://dev.mysql.com/doc/refman/8.4/en/server-system-variables.html
    */
   readonly configuration?: { [name: string]: string };
 
   /**
-   * The image of HAProxy, which forwards clients to the primary.
+   * The image of HAProxy, which forwards clients to the primary. It does not run with `asynchronous`.
    *
    * @default 'haproxy:3.2'
    */

@@ -49,8 +49,9 @@ export interface NatsOptions {
    * Accounts for applications, each with a user and with JetStream. An account cannot see the subjects and streams of
    * others. `database(name).connect(workload)` gives the login to an application.
    *
-   * @default - none: all clients log in as `application`, and share one account
-   * @deprecated Write `Defaults.V1_4` and `addDatabase(name, { credentials })`, which restarts no server for a new entry.
+   * @default - none
+   * @deprecated Write `Defaults.V1_4` and `addDatabase(name, { credentials })`, which restarts no server for a new
+   * entry.
    */
   readonly databases?: ApplicationDatabase[];
 
@@ -58,7 +59,7 @@ export interface NatsOptions {
    * Server settings in the syntax of its configuration file, such as `{ max_payload: '8MB' }`. A change restarts the
    * servers one by one.
    *
-   * @default - the defaults of NATS
+   * @default - the defaults of NATS, but JetStream writes a message to disk before it is acknowledged
    * @see https://docs.nats.io/running-a-nats-service/configuration
    */
   readonly configuration?: { [name: string]: string };
@@ -72,8 +73,8 @@ export interface NatsOptions {
   readonly exporterImage?: string;
 
   /**
-   * An image with a shell, such as BusyBox, for the init container that completes the configuration. The image of the
-   * server has no shell.
+   * An image with a shell, for the init container that completes the configuration. Servers that reload accounts or
+   * certificates run in it too, so it then needs `nats-server`.
    *
    * @default - the image of the servers if its tag has `alpine`, otherwise `nats:<version>-alpine`
    */

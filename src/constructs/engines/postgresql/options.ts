@@ -14,7 +14,8 @@ export interface PostgresqlOptions {
 
   /**
    * Databases for applications, each with a role that owns it. Unlike `addDatabase`, they need no further pod, and
-   * change the default of `superuserAccess`. A new entry restarts the servers, unless the database has `accounts: {}`.
+   * change the default of `superuserAccess`. A new entry restarts the servers, unless the database has the Deployment
+   * of `accounts`.
    *
    * @default - none
    * @deprecated Write `addDatabase(name, { credentials })`, which adds the Deployment `<name>-accounts`. Also write
@@ -24,29 +25,31 @@ export interface PostgresqlOptions {
 
   /**
    * Whether the superuser `postgres` can log in over the network. If not, it can log in only within the pods of the
-   * servers, and backups use the read-only role `backup`. A change restarts no server. If a Job loads `initialData`,
-   * it can until you remove that property.
+   * servers, and dumps use the read-only role `backup`. A change restarts no server. If a Job loads `initialData`, the
+   * superuser has that access until you remove that property.
    *
    * @default - false with `databases` or with `Credentials.generated()`, otherwise true
    */
   readonly superuserAccess?: boolean;
 
   /**
-   * Replaces a lost primary by a standby within half a minute, without losing a committed write. `{}` is enough.
-   * Patroni does that: an init container brings it, and the servers get rights to use the API of Kubernetes. Each
-   * commit waits for one standby.
+   * Automatic failover with Patroni: a standby replaces a lost primary in about half a minute, without losing an
+   * acknowledged write. `{}` is enough. An init container copies Patroni into the pod, and the servers get a Role for
+   * the Kubernetes API. Each commit waits for one standby. If none is left, the primary commits alone.
    *
    * To add this option to a database that runs, stop all of its servers first. `plan` prints the commands.
    *
    * @default - `{}` from `Defaults.V1_4` on, unless the server is `standalone`. Before, none: ordinal 0 is always the
-   * primary, and while it is away, nobody can write
+   * primary, and while it is down, nobody can write
+   * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/reference/engines/postgresql.md#failover
    */
   readonly failover?: PostgresqlFailover;
 
   /**
    * One server in one container, without the code for standbys: the manifests are less than half as long. It cannot
-   * have more `replicas`, `failover` or an `archive`. From `Defaults.V1_4` on, removing this option adds failover,
-   * with the steps that `plan` prints, and only a restore leads back. Before, a change only restarts the server.
+   * have more `replicas`, `failover`, `upgradeFrom` or an `archive`, and its backups are dumps. From `Defaults.V1_4`
+   * on, removing this option adds failover, with the steps that `plan` prints, and only a restore leads back. Before, a
+   * change only restarts the server.
    *
    * @default false - `replicas` can grow without a restart
    */
@@ -54,8 +57,8 @@ export interface PostgresqlOptions {
 
   /**
    * Upgrades the data in place to the major release of `version`, with pg_upgrade. Nobody can write while the primary
-   * copies its data. If a check fails, the old release goes on, and the Job `<name>-initialize` fails. Each volume
-   * needs room for a second copy, because the old data stay.
+   * copies its data. If a check fails, the old release keeps running, and the Job `<name>-initialize-*` fails. Each
+   * volume needs room for a second copy, because the old data stay.
    *
    * @default - a server refuses the data of another major release
    * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/reference/engines/postgresql.md
@@ -75,15 +78,15 @@ export interface PostgresqlOptions {
   readonly archive?: kplus.IPersistentVolumeClaim;
 
   /**
-   * Server settings, such as `{ max_connections: '200' }`. They override the defaults of this library. A change
-   * is reloaded where possible, and otherwise restarts the servers one by one.
+   * Server settings, such as `{ max_connections: '200' }`. They override the defaults of this library. With failover or
+   * `Defaults.V1_4`, a change is reloaded where possible. Otherwise it restarts the servers one by one.
    *
    * Without failover, `{ synchronous_standby_names: 'ANY 1 (*)' }` makes each commit wait until a standby has it, so
    * that the loss of the primary loses no committed data. While no standby runs, nobody can write. The star means the
    * standbys of this database.
    *
    * @default - the defaults of PostgreSQL, but `wal_keep_size` is a tenth of the storage, and `max_wal_size` at most
-   * that. The larger `wal_keep_size` is, the longer a standby can be away and still catch up. With a memory limit,
+   * that. The larger `wal_keep_size` is, the longer a standby can be down and still catch up. With a memory limit,
    * `shared_buffers` is a quarter of it, and `effective_cache_size` three quarters
    * @see https://www.postgresql.org/docs/current/runtime-config.html
    */
@@ -102,15 +105,15 @@ export interface PostgresqlOptions {
 export interface PostgresqlFailover {
   /**
    * The image out of which an init container copies Patroni, such as a mirror of the default. It needs `patroni` 4.1 or
-   * later on its PATH, and glibc 2.33 or later. Its PostgreSQL is not used, so it serves each `version`.
-   * For backups to a bucket it also needs `pgbackrest`, and then may stand beside `image`.
+   * later on its PATH, and glibc 2.33 or later. Its PostgreSQL is not used, so it works with any `version`. Continuous
+   * backups copy `pgbackrest` out of it, and only with them can you set both this and `image`.
    *
    * @default 'percona/percona-distribution-postgresql:17.10-1'
    */
   readonly patroniImage?: string;
 
   /**
-   * An image for the servers that has Patroni 4.1 or later and Python on its PATH, so that nothing is copied. To get
+   * An image for the servers that has Patroni 4.1 or later and Python on its PATH, so that they are not copied. To get
    * one, build `integrations/patroni/Dockerfile` of this library.
    *
    * Its base has to be the tag that `version` names: the paths depend on the major version, and the order of text in
@@ -121,7 +124,7 @@ export interface PostgresqlFailover {
   readonly image?: string;
 }
 
-/** The release that the data of a PostgreSQL have before an upgrade. */
+/** The PostgreSQL release that an upgrade starts from. */
 export interface PostgresqlUpgrade {
   /** The major release, such as '17'. */
   readonly version: string;
@@ -130,7 +133,7 @@ export interface PostgresqlUpgrade {
    * An image with the programs and extensions of that release. They run within the new image, so both have to be of the
    * same release of Debian or Alpine.
    *
-   * @default - the official image, of the same system as the new one
+   * @default - the official image, with the same distribution as the new one
    */
   readonly image?: string;
 }

@@ -34,16 +34,19 @@ const MEMBERS = '/etc/rabbitmq-members';
 
 /** Options of `Engine.rabbitmq`. */
 export interface RabbitmqOptions {
-  /** The tag of the official image, such as '4.1' or '4.1.4-management': 4.0 or later, and not one with `alpine`. */
+  /**
+   * The tag of the official image, such as '4.1' or '4.1.4-management': 4.0 or later. One with `alpine` needs another
+   * `securityContext`.
+   */
   readonly version: string;
 
   /**
    * Virtual hosts for applications, each with a user that has all rights in it, and none elsewhere. They are created
-   * when servers start, and never deleted. `database(name).connect(workload)` gives the login to an
-   * application.
+   * when servers start, and never deleted. `database(name).connect(workload)` gives the login to an application.
    *
-   * @default - none: only `admin` can log in
-   * @deprecated Write `Defaults.V1_4` and `addDatabase(name, { credentials })`, which restarts no server for a new entry.
+   * @default - none
+   * @deprecated Write `Defaults.V1_4` and `addDatabase(name, { credentials })`, which restarts no server for a new
+   * entry.
    */
   readonly databases?: ApplicationDatabase[];
 

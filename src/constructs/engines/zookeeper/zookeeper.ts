@@ -49,7 +49,7 @@ export interface ZookeeperOptions {
    * The size of a second volume for the transaction log of each server. Every write waits for this log. The snapshots
    * are on the first volume.
    *
-   * @default - the size of the first volume
+   * @default - `initialStorage` if it is set, otherwise `storage`
    */
   readonly logStorage?: Size;
 
