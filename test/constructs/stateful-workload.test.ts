@@ -420,7 +420,7 @@ test('an error names the construct, the mistake, the consequence and the remedy'
 test('two claims with the same name are refused', () => {
   const workload = withWeb(Testing.chart());
   expect(() => workload.addClaim('www', { storage: Size.gibibytes(1) })).toThrow(
-    "test/web: there are two PVCs named 'www'",
+    "test/web: there are two volumeClaimTemplates named 'www'",
   );
 });
 

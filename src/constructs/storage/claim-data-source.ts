@@ -1,5 +1,5 @@
 /**
- * The initial contents of the volumes. Every PVC of the template gets its own copy, also PVCs that are added by
+ * The initial contents of the volumes. Every PVC of the template gets its own copy, including PVCs that are added by
  * later scaling.
  *
  * @see https://kubernetes.io/docs/concepts/storage/persistent-volumes/#volume-populators-and-data-sources

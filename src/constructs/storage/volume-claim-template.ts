@@ -7,9 +7,7 @@ import { overrideRendering } from '../render/overrides';
 import { refuse } from '../validation/refuse';
 import { requireLabels, requireName } from '../validation/require';
 
-/**
- * The PVC that each pod gets. Its properties cannot be changed once the StatefulSet exists.
- */
+/** Options of a volumeClaimTemplate. Once the StatefulSet exists, only `storage` can change, with `initialStorage`. */
 export interface VolumeClaimTemplateOptions {
   /**
    * The storage of each pod.

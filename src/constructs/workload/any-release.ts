@@ -1,5 +1,5 @@
 /**
- * Lets objects of one release of cdk8s-plus be used with those of another. This library is built for cdk8s-plus-28. The
+ * Lets you use objects of one release of cdk8s-plus with those of another. This library is built for cdk8s-plus-28. The
  * releases work together, but TypeScript says `Types have separate declarations of a private property`.
  */
 export class AnyRelease {

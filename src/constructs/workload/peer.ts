@@ -5,7 +5,7 @@ import { overrideRendering } from '../render/overrides';
 import { podSelectorOf, requirePod, workloadObject } from '../render/workloads';
 import { refuse } from '../validation/refuse';
 
-/** Makes a client for `clients` from a construct that is not of cdk8s-plus-28. */
+/** Makes a client for `clients` from a construct that is not from cdk8s-plus-28. */
 export class Peer {
   /**
    * The pods of any workload: of any release of cdk8s-plus, a `KubeDeployment`, a plain `ApiObject`, or an object of an

@@ -27,19 +27,19 @@ import { refuse } from '../validation/refuse';
  * Containers, volumes, connections, scheduling, Services and autoscalers of cdk8s-plus work with it. There are two
  * differences:
  *
- * - Names and selectors do not depend on the place in the tree, because a construct that moves must keep its PVCs.
- *   Only the names of NetworkPolicies that `connections` creates still do.
+ * - Names and selectors do not depend on the place in the tree, because a construct that moves must keep its PVCs. Only
+ *   the names of NetworkPolicies that `connections` creates still do.
  * - Containers that are added here get no resource requests or limits, no read-only root file system and no limit of 30
- *   seconds for their start, unless you write them. With a port, they get a startup probe that allows an hour. A
- *   container that is created elsewhere and attached keeps the defaults of cdk8s-plus.
+ *   seconds for their start, unless you write them. With a `portNumber`, they get a startup probe that allows an hour.
+ *   A container that is created elsewhere and attached keeps the defaults of cdk8s-plus.
  *
  * As in cdk8s-plus, pods may not run as root unless `securityContext` has `ensureNonRoot: false`, which also applies to
  * their containers. Containers that may not run as root fulfil the restricted Pod Security Standard: no privileges, no
  * capabilities, and the seccomp profile of the container runtime. Fields in the `securityContext` of a container take
  * precedence. If that asks for privileges or capabilities, it is used as it is.
  *
- * An object of another release of cdk8s-plus than 28, such as a `Volume`, `Probe`, `EnvFrom` or `Node`, is passed as
- * `AnyRelease.of(volume)`. So is this workload, to their `Service` or `connections`: `AnyRelease.of(workload)`.
+ * If you use a release of cdk8s-plus other than 28, wrap its `Volume`, `Probe`, `EnvFrom` or `Node` in
+ * `AnyRelease.of(...)`. Pass this workload to its `Service` or `connections` as `AnyRelease.of(workload)`.
  *
  * For everything else, `ApiObject.of(workload)` takes JSON patches, which are kept as written.
  *
@@ -95,7 +95,10 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   private readonly configMaps: kplus.ConfigMap[] = [];
   private readonly acceptances = new Map<string, string>();
 
-  /** @throws if the API server refuses a property, if the given version drops it, or if it would damage the data */
+  /**
+   * @throws if the API server refuses a property, if the version in `kubernetes` drops it, or if it would damage the
+   * data
+   */
   constructor(scope: Construct, id: string, props: StatefulWorkloadProps = {}) {
     super(scope, id, {
       ...props,
@@ -226,7 +229,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * container starts when this one has started and passed its startup probe, if it has one.
    *
    * @see https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/
-   * @throws if a container of that name exists, or if the given version is before 1.29
+   * @throws if a container of that name exists, or if the version in `kubernetes` is before 1.29
    */
   public addSidecar(container: kplus.ContainerProps): kplus.Container {
     const name = container.name ?? `sidecar-${this.initContainers.length}`;
@@ -251,14 +254,14 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   }
 
   /**
-   * Gives every pod its own PVC, which it keeps when it restarts or moves to another node.
+   * Adds a volumeClaimTemplate. Every pod gets its own PVC, which it keeps when it restarts or moves to another node.
    *
-   * PVCs are written in the order of their names: the API server rejects a change of their order.
+   * The templates are sorted by name, because the API server rejects a change of their order.
    *
    * @param name the name of the template; the PVCs are called `<name>-<set>-<ordinal>`
    * @param options the properties of each PVC
    * @returns a volume for containers: `container.mount('/var/lib/data', claim)`
-   * @throws if a PVC of that name exists
+   * @throws if a volumeClaimTemplate of that name exists
    */
   public addClaim(name: string, options: VolumeClaimTemplateOptions): VolumeClaimTemplate {
     const template = this.createClaim(name === 'data' ? (this._dataClaimName ?? name) : name, options);
@@ -444,9 +447,9 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     if (this.claimTemplates.some((template) => template.name === name)) {
       refuse(
         this,
-        `there are two PVCs named '${name}'`,
+        `there are two volumeClaimTemplates named '${name}'`,
         'a pod has only one volume of a name',
-        'Mount the PVC that the first call returned, or give the second another name',
+        'Mount the template that the first call returned, or give the second another name',
       );
     }
     if (options.volumeAttributesClassName !== undefined) {

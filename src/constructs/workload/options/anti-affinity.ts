@@ -7,7 +7,7 @@ interface AntiAffinityTerm {
 }
 
 /**
- * Whether two replicas may run on the same node, in the same zone or in another part of a topology.
+ * Whether two replicas may run on the same node, in the same zone or in another topology domain.
  *
  * @see https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/#inter-pod-affinity-and-anti-affinity
  */
@@ -22,8 +22,8 @@ export class AntiAffinity {
   public static readonly NONE = new AntiAffinity([]);
 
   /**
-   * Two replicas never run in the same part of the topology. With `Topology.ZONE`, replicas beyond the number of zones
-   * stay Pending: to spread them evenly instead, use `topologySpreadConstraints`.
+   * Two replicas never run in the same topology domain. With `Topology.ZONE`, replicas beyond the number of zones stay
+   * Pending: to spread them evenly instead, use `topologySpreadConstraints`.
    *
    * @param topology such as `Topology.ZONE`
    */
@@ -32,10 +32,10 @@ export class AntiAffinity {
   }
 
   /**
-   * Two replicas run in the same part of the topology only if the scheduler has no better node.
+   * Two replicas run in the same topology domain only if the scheduler has no better node.
    *
    * @param topology such as `Topology.ZONE`
-   * @param weight the importance beside other preferences, a whole number from 1 to 100; by default 100
+   * @param weight the weight relative to other preferences, a whole number from 1 to 100; by default 100
    * @throws if the weight is not such a number
    */
   public static preferredBy(topology: kplus.Topology, weight: number = 100): AntiAffinity {

@@ -2,12 +2,11 @@ import { intOrString } from './percent-or-absolute';
 import * as kplus from '../../kplus';
 import { madeBy } from '../../validation/factory-call';
 
-/**
- * Whether a pod that is not ready may be evicted while the PodDisruptionBudget is used up.
- */
+/** Whether a pod that is not ready may be evicted while too few pods are healthy. */
 export enum UnhealthyPodEvictionPolicy {
   /**
-   * Only if the PodDisruptionBudget allows it. A StatefulSet that cannot become healthy blocks the drain of its nodes.
+   * Only while as many pods are healthy as the PodDisruptionBudget requires. A StatefulSet that cannot become healthy
+   * blocks the drain of its nodes.
    */
   IF_HEALTHY_BUDGET = 'IfHealthyBudget',
 
@@ -28,7 +27,7 @@ export interface DisruptionBudgetOptions {
   readonly name?: string;
 
   /**
-   * Whether a pod that is not ready may be evicted while the PodDisruptionBudget is used up.
+   * Whether a pod that is not ready may be evicted while too few pods are healthy.
    *
    * @default - left to the API server: IfHealthyBudget
    * @see https://kubernetes.io/docs/tasks/run-application/configure-pdb/#unhealthy-pod-eviction-policy
@@ -57,7 +56,7 @@ export class DisruptionBudget {
     return madeBy('minAvailable', { value, ...options }, new DisruptionBudget('minAvailable', value, options));
   }
 
-  /** No PodDisruptionBudget. A drain may take all replicas at once. */
+  /** No PodDisruptionBudget. A drain may evict all replicas at once. */
   public static none(): DisruptionBudget {
     return madeBy('none', {}, new DisruptionBudget());
   }

@@ -19,6 +19,8 @@ export interface KubernetesVersionOptions {
  */
 export class KubernetesVersion {
   /**
+   * A version of Kubernetes, with the feature gates of the cluster.
+   *
    * @param version such as `1.35.2`, or `1.35` for its last known patch release
    * @param options settings that differ from the defaults of the version
    * @throws if the version is unknown, or does not have such a gate

@@ -102,7 +102,7 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
   readonly persistentVolumeClaimRetentionPolicy?: PersistentVolumeClaimRetentionPolicy;
 
   /**
-   * Whether two replicas may share a node or another part of a topology. For other placement rules use
+   * Whether two replicas may share a node or another topology domain. For other placement rules use
    * `workload.scheduling`: `tolerate`, `attract`, `colocate`.
    *
    * @default AntiAffinity.PREFERRED
@@ -126,7 +126,7 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
   readonly priorityClassName?: string;
 
   /**
-   * The names of existing Secrets with the logins of private registries, besides that of `dockerRegistryAuth`.
+   * The names of existing Secrets with the credentials for private registries, besides that of `dockerRegistryAuth`.
    *
    * @default - those of the service account
    */
@@ -188,8 +188,8 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
   /**
    * The clients that may connect to the replicas, on all ports. A NetworkPolicy blocks everybody else except the
    * replicas themselves; outgoing connections are not limited. Needs a network plug-in that enforces NetworkPolicies.
-   * Cannot be combined with `isolate`, which also blocks DNS and connections between the replicas. For a workload
-   * that is not of cdk8s-plus, write `Peer.of(deployment)`.
+   * Cannot be combined with `isolate`, which also blocks DNS and connections between the replicas. For a workload that
+   * is not from cdk8s-plus, write `Peer.of(deployment)`.
    *
    * @default - everybody may connect, without a NetworkPolicy
    * @see https://kubernetes.io/docs/concepts/services-networking/network-policies/

@@ -23,7 +23,7 @@ export enum NodeInclusionPolicy {
 }
 
 /**
- * Spreads the replicas evenly over zones, nodes or other parts of a topology.
+ * Spreads the replicas evenly over zones, nodes or other topology domains.
  *
  * @see https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/
  */
@@ -32,7 +32,7 @@ export interface TopologySpreadConstraint {
   readonly topology: kplus.Topology;
 
   /**
-   * The most by which the numbers of replicas in two parts of the topology may differ. At least 1.
+   * The maximum difference between the numbers of replicas in two topology domains. At least 1.
    *
    * @default 1
    */
@@ -46,22 +46,22 @@ export interface TopologySpreadConstraint {
   readonly whenUnsatisfiable?: WhenUnsatisfiable;
 
   /**
-   * The fewest parts of the topology, such as zones, to spread over. While there are fewer, replicas stay Pending. At
-   * least 1, and only with `DO_NOT_SCHEDULE`.
+   * The minimum number of topology domains, such as zones. While there are fewer, each gets at most `maxSkew` replicas,
+   * and the others stay Pending. At least 1, and only with `DO_NOT_SCHEDULE`.
    *
    * @default - left to the API server: 1
    */
   readonly minDomains?: number;
 
   /**
-   * Whether nodes count that the node affinity of the replica excludes.
+   * Whether the skew counts nodes that the replica's node affinity or node selector excludes.
    *
    * @default - left to the API server: Honor
    */
   readonly nodeAffinityPolicy?: NodeInclusionPolicy;
 
   /**
-   * Whether nodes count that have a taint which the replica does not tolerate.
+   * Whether the skew counts nodes with a taint that the replica does not tolerate.
    *
    * @default - left to the API server: Ignore
    */

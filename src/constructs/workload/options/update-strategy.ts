@@ -7,14 +7,14 @@ import { madeBy } from '../../validation/factory-call';
  */
 export interface RollingUpdateOptions {
   /**
-   * The lowest ordinal that is updated. Pods below it keep the old revision, also when they are recreated. At least 0.
+   * The lowest ordinal that is updated. Pods below it keep the old revision, even when they are recreated. At least 0.
    *
    * @default 0
    */
   readonly partition?: number;
 
   /**
-   * The most pods that may be unavailable at a time. At least 1.
+   * The maximum number of pods that may be unavailable at a time. At least 1.
    *
    * Needs the feature gate MaxUnavailableStatefulSet, which is on by default in 1.35.0 to 1.35.3 and from 1.37; without
    * it, pods are updated one at a time. If the workload has the property `kubernetes`, a version that would drop this
