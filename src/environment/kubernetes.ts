@@ -50,12 +50,15 @@ export function versionRemark(named: string | undefined): VersionRemark | undefi
 /** Options that select a version. */
 export interface KubernetesOptions {
   /**
-   * The version of the cluster: `1.34.4`, `v1.34.4`, or `1.34` for its last known patch release. @default KUBERNETES
+   * The version of the cluster: `1.34.4`, `v1.34.4`, or `1.34` for its last known patch release.
+   *
+   * @default '1.34'
    */
   readonly kubernetes?: string;
   /**
-   * Feature gates of the API server and the controller manager, such as `{ MaxUnavailableStatefulSet: true }`. @default
-   * - the defaults of the version
+   * Feature gates of the API server and the controller manager, such as `{ MaxUnavailableStatefulSet: true }`.
+   *
+   * @default - the defaults of the version
    */
   readonly featureGates?: Gates;
 }

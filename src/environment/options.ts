@@ -9,7 +9,7 @@ import type { ManifestFile } from '../manifest/read';
 /** Options that describe the cluster. */
 export interface ClusterOptions extends KubernetesOptions {
   /**
-   * A cluster profile: the bytes of a YAML file, and the path that its mistakes are reported with.
+   * A cluster profile: the bytes of a YAML file, and the path that error messages name.
    * @default - nodes and storage as the manifests need them
    * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/reference/cluster-profile.md
    */

@@ -7,11 +7,11 @@ import type { LossTable } from '../prove/losses/table';
 import { chosenSubject } from '../subject/chosen';
 
 /**
- * The fate of a database's acknowledged writes when a pod, a node, a volume, a zone or the cluster is lost.
+ * What happens to a database's acknowledged writes when a pod, a node, a volume, a zone or the cluster is lost.
  *
  * @param set the database, such as `db` or `prod/db`. Needed only if the chart has more than one StatefulSet
  * @param options the cluster
- * @throws if the set has no servers, or no engine of this library
+ * @throws if the StatefulSet has no servers, or no engine of this library
  */
 export function losses(provable: Provable, set?: string, options: ClusterOptions = {}): LossTable {
   return withInertErrors(() => {

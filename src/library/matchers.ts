@@ -12,6 +12,8 @@ import { text } from '../report/prove/text';
 import { replayedTokenText } from '../report/timeline/replayed-token';
 
 /**
+ * Expects every guarantee of every StatefulSet to be proved.
+ *
  * An inconclusive proof (bounded, vacuous, not modelled, unreadable) passes neither `toBeProved()` nor
  * `not.toBeProved()`: a test of a counterexample must not pass because the budget ran out.
  */
@@ -36,7 +38,12 @@ export function toBeProved(
   };
 }
 
-/** An invalid token, or one for another set, throws, also with `not`: a misspelt token must not make a test pass. */
+/**
+ * Expects the run of this token to break a guarantee.
+ *
+ * An invalid token, or one for another StatefulSet, throws, also with `not`: a misspelt token must not make a test
+ * pass.
+ */
 export function toBeRefutedBy(
   received: Provable,
   token: string,
@@ -50,7 +57,11 @@ export function toBeRefutedBy(
   return { pass, message: () => `${expectation}\n\n${replayedTokenText(replayed)}` };
 }
 
-/** As with `toBeProved`, an inconclusive answer passes neither way. */
+/**
+ * Expects an upgrade from `old` that is accepted, finishes and keeps all data.
+ *
+ * As with `toBeProved`, an inconclusive answer passes neither way.
+ */
 export function toUpgradeSafelyFrom(
   this: { readonly isNot?: boolean },
   received: Provable,
@@ -71,7 +82,11 @@ export function toUpgradeSafelyFrom(
   return { pass: isExpected !== (this.isNot ?? false), message };
 }
 
-/** Manifests that cannot be read, or that are empty, throw, also with `not`: they would seem to be equal. */
+/**
+ * Expects the same behaviour as `since`: only the text of the manifests may differ.
+ *
+ * Manifests that cannot be read, or that are empty, throw, also with `not`: they would seem to be equal.
+ */
 export function toChangeNothing(
   this: { readonly isNot?: boolean },
   received: Provable,

@@ -10,7 +10,7 @@ export interface OverviewOptions extends ClusterOptions {
    * Shows every property and patch of a database, and every field of other objects, so that each change of the program
    * changes the text. It leaves out what only the library decides, such as the images and rights of its own pods.
    *
-   * @default false - the chosen fields that earlier releases showed
+   * @default false - only selected fields
    */
   readonly complete?: boolean;
 }

@@ -5,11 +5,11 @@ import type { ProveOptions } from '../prove';
 export interface StatefulValidationProperties {
   /** The findings that fail the synthesis. @default avoidable */
   readonly failOn?: FailOn;
-  /** @default - all scenarios that apply */
+  /** The scenarios to check, such as `roll-image`. @default - all that apply */
   readonly scenarios?: string[];
-  /** The most faults in one run. @default 1 */
+  /** The maximum number of faults in one run. @default 1 */
   readonly faults?: number;
-  /** The version of the cluster, such as `'1.35.4'`. @default - the bundled version */
+  /** The version of the cluster, such as `'1.35.4'`. @default '1.34' */
   readonly kubernetes?: string;
   /**
    * Feature gates that are set in the cluster, such as `MaxUnavailableStatefulSet: true`.

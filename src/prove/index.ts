@@ -91,18 +91,19 @@ export const GUARANTEES: readonly { readonly id: string; readonly title: string 
 ].map(({ id, title }) => ({ id, title }));
 
 export interface ProveOptions extends ClusterOptions {
-  /** @default - all scenarios that apply to the set */
+  /** The scenarios to check, such as `roll-image`. @default - all that apply */
   readonly scenarios?: readonly string[];
-  /** @default - all guarantees */
+  /** The guarantees to check, such as `boot/completes`. @default - all */
   readonly guarantees?: readonly string[];
-  /** The most faults in one run. @default 1 */
+  /** The maximum number of faults in one run. @default 1 */
   readonly faults?: number;
-  /** The most states of one exploration; an answer that needs more is BOUNDED. @default MAX_STATES */
+  /** The maximum number of states of one exploration; an answer that needs more is BOUNDED. @default 1000000 */
   readonly maxStates?: number;
   /**
-   * Whether graphs of more than 200,000 states are reduced; no violation is lost
-   * (docs/explanation/how-the-search-works.md).
+   * Whether graphs of more than 200,000 states are reduced; no violation is lost.
+   *
    * @default true
+   * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/explanation/how-the-search-works.md
    */
   readonly reductions?: boolean;
   /**

@@ -26,8 +26,8 @@ export interface StatefulDatabaseProps {
   readonly engine: DatabaseEngine;
 
   /**
-   * The number of servers. At least 0; with 0 the database is stopped and keeps its data. The servers replicate each
-   * other. An engine that needs a majority accepts only odd numbers.
+   * The number of servers. At least 0; with 0 the database is stopped and keeps its data. An engine that needs a
+   * majority accepts only odd numbers.
    */
   readonly replicas: number;
 
@@ -44,8 +44,8 @@ export interface StatefulDatabaseProps {
 
   /**
    * The `storage` with which the database was created. The volumeClaimTemplate keeps this size, because the API server
-   * refuses any change of it, and so do the settings that follow the storage. The PVCs with the data become objects
-   * of the chart, and grow to `storage` without a restart.
+   * rejects any change of it. Settings that depend on the storage keep their values, too. The PVCs with the data become
+   * objects of the chart, and grow to `storage` without a restart.
    *
    * @default - the same as `storage`, and the chart has no PVCs
    * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/how-to/grow-claims.md
@@ -76,15 +76,15 @@ export interface StatefulDatabaseProps {
   readonly service?: GoverningService;
 
   /**
-   * The place of the data: `Claim.template({ labels })`, `Claim.existing(name)`, or `Claim.none()` for a cache.
+   * Where the data is stored: `Claim.template({ labels })`, `Claim.existing(name)`, or `Claim.none()` for a cache.
    *
    * @default - `Claim.template()`, and `Claim.none()` for a Valkey with `cacheMemory`
    */
   readonly claim?: Claim;
 
   /**
-   * The name of the template for the PVCs with the data, which are called `<claimName>-<name>-<ordinal>`. If you
-   * change it, the servers get new, empty PVCs.
+   * The name of the volumeClaimTemplate for the data. Its PVCs are called `<claimName>-<name>-<ordinal>`. If you change
+   * it, the servers get new, empty PVCs.
    *
    * @default 'data'
    */
@@ -116,8 +116,9 @@ export interface StatefulDatabaseProps {
 
   /**
    * The image and the nodes of the Deployment `<name>-accounts`, which needs to reach the API server. Generated
-   * passwords, `addDatabase`, `database` and `addPooler` bring it along. Write `accounts: {}` to have it for the engine's
-   * option `databases`, too: a new entry then restarts no server, and each role gets a Secret `<name>-login-<role>`.
+   * passwords, `addDatabase`, `database` and `addPooler` add it. With PostgreSQL, MySQL, MariaDB, MongoDB, Valkey and
+   * Redis, `accounts: {}` adds it for the engine's option `databases`, too: a new entry then restarts no server, and
+   * each role gets a Secret `<name>-login-<role>`.
    *
    * @default - the Deployment exists only where it is needed
    */
@@ -132,7 +133,8 @@ export interface StatefulDatabaseProps {
   readonly credentialsSecretName?: string;
 
   /**
-   * The keys of that Secret, if they are not those that the engine expects: `{ password: 'postgres-password' }`.
+   * The keys of the Secret `credentialsSecretName`, if they are not those that the engine expects:
+   * `{ password: 'postgres-password' }`.
    *
    * @default - the keys of the engine
    * @deprecated Write `credentials: Credentials.fromSecretName(name, keys)`, which gives the same manifests.
@@ -142,7 +144,7 @@ export interface StatefulDatabaseProps {
   /**
    * The name of an existing Secret with the certificate of the servers, in the namespace of the chart: `tls.crt`,
    * `tls.key` and `ca.crt`, as cert-manager writes them. The certificate must be valid for the names in
-   * `certificateNames`. Engines with `reloadsCertificates` take a renewed one by themselves. The others need a restart,
+   * `certificateNames`. Engines with `reloadsCertificates` load a renewed one by themselves. The others need a restart,
    * and have the annotation with which Reloader does that, if it is installed: https://github.com/stakater/Reloader
    *
    * @default - `<name>-certificate` with `addCertificate`. Otherwise none: connections are not encrypted
@@ -150,8 +152,8 @@ export interface StatefulDatabaseProps {
   readonly tlsSecretName?: string;
 
   /**
-   * The keys of that Secret, if they have other names: `{ 'tls.crt': 'cert.pem', 'tls.key': 'key.pem' }`. The servers
-   * get only the files that are named here.
+   * The keys of the Secret `tlsSecretName`, if they have other names:
+   * `{ 'tls.crt': 'cert.pem', 'tls.key': 'key.pem' }`. The servers get only the files that are named here.
    *
    * @default - `tls.crt`, `tls.key` and `ca.crt`
    */
@@ -190,7 +192,8 @@ export interface StatefulDatabaseProps {
    * The schedule and destination of backups, which the CronJob `<name>-backup` makes.
    *
    * @default - no backups: the data is lost if its volume is lost, or if somebody deletes it by mistake
-   * @deprecated Write `backups: Backups.toBucket(bucket)`, or `Backups.toClaim(claim)`, which gives the same CronJob.
+   * @deprecated Write `backups: Backups.toBucket(bucket)`, or `Backups.toClaim(claim)`, which gives the same CronJob,
+   * with a default `timeout` of 23 hours.
    */
   readonly backup?: BackupOptions;
 
@@ -204,18 +207,20 @@ export interface StatefulDatabaseProps {
 
   /**
    * Whether the servers create an empty database when all volumes are lost, as a cache should. If not, the Job
-   * `<name>-record` notes in a ConfigMap that the database exists, and they accept no connections until it is restored.
+   * `<name>-record-*` notes in a ConfigMap that the database exists, and empty servers accept no connections until it
+   * is restored. Even with `true`, PostgreSQL with failover waits until you delete Patroni's ConfigMaps.
    *
-   * @default - true before `Defaults.V1_3`. From then on false, except with `Claim.none()`, and for a database without
-   * `backups` whose retention policy deletes its PVCs, or that is a Valkey which evicts any key or saves none
+   * @default - true before `Defaults.V1_3`. From then on false, except with `Claim.none()` or an engine of your own.
+   * Without `backups`, it is also true if the retention policy deletes PVCs, and for a Valkey with an `allkeys-*`
+   * eviction policy or without persistence
    */
   readonly mayStartEmpty?: boolean;
 
   /**
-   * The clients that may connect: pods, namespaces or addresses. A NetworkPolicy allows clients the ports for clients,
-   * the servers all ports among themselves, and `metricsClients` the metrics port. Needs a network plug-in that enforces
+   * The clients that may connect: pods, namespaces or addresses. A NetworkPolicy admits them to the client ports, the
+   * servers to all ports, and `metricsClients` to the metrics port. Needs a network plug-in that enforces
    * NetworkPolicies. Workloads that you `connect`, or that use `clientEnvironment`, are clients, too, so an empty list
-   * is often enough. For a workload that is not of cdk8s-plus, write `Peer.of(deployment)`.
+   * is often enough. For a workload that is not from cdk8s-plus, write `Peer.of(deployment)`.
    *
    * @default - `[]` from `Defaults.V1_4` on. Before, everybody may connect, and only Cassandra and ClickHouse have a
    * NetworkPolicy, which closes the ports between servers
@@ -242,15 +247,15 @@ export interface StatefulDatabaseProps {
   readonly clientServices?: ClientServiceOptions;
 
   /**
-   * The names of existing Secrets with the logins of private registries, for the servers, backups and restores.
+   * The names of existing Secrets with the credentials for private registries, for the pods of the database.
    *
    * @default - those of the service account
    */
   readonly imagePullSecretNames?: string[];
 
   /**
-   * The service account of the servers, backups and restores. It gets no right, and its token is not mounted, unless
-   * the servers themselves use the API server: with PostgreSQL's `failover`, and with `Zones.fromNode`.
+   * The service account of the servers, backups and restores. It gets no RBAC permissions, and its token is not
+   * mounted, unless the servers themselves use the API server: with PostgreSQL's `failover`, and with `Zones.fromNode`.
    *
    * @default - the account `default` of the namespace; for servers that use the API server, one of their own
    */
@@ -268,7 +273,8 @@ export interface StatefulDatabaseProps {
    * The time that a server may take to start, including its recovery, before it is restarted. Engines without a startup
    * probe never restart a server that starts.
    *
-   * @default - a week, and an hour for etcd and ZooKeeper
+   * @default - a week, and an hour for etcd and ZooKeeper. In PostgreSQL with failover, it limits only the start of
+   * Patroni, by default to five minutes
    */
   readonly startupTimeout?: Duration;
 
@@ -282,7 +288,8 @@ export interface StatefulDatabaseProps {
   /**
    * Whether servers start one after the other or all at once.
    *
-   * @default - depends on the engine: on the servers that each one needs in order to become ready
+   * @default - Parallel if a server needs a majority or its former peers to become ready, and for PostgreSQL with
+   * failover. Otherwise OrderedReady
    */
   readonly podManagementPolicy?: kplus.PodManagementPolicy;
 
@@ -301,7 +308,7 @@ export interface StatefulDatabaseProps {
   readonly disruptionBudget?: DisruptionBudget;
 
   /**
-   * Whether two servers may share a node or another part of a topology.
+   * Whether two servers may share a node or another topology domain.
    *
    * @default - depends on the engine: AntiAffinity.REQUIRED for all engines of this library, because servers on one
    * node are lost together
@@ -316,9 +323,9 @@ export interface StatefulDatabaseProps {
   readonly topologySpreadConstraints?: TopologySpreadConstraint[];
 
   /**
-   * Tells each server its zone, so that the copies of the same data are placed in different zones. Only for engines
-   * that place copies on some of their servers, such as Kafka, and for PostgreSQL with `failover`. Except for
-   * PostgreSQL with `fromPodLabel`, a server that cannot learn its zone does not start.
+   * Tells each server its zone, so that the copies of the same data are placed in different zones. For Cassandra,
+   * Kafka, OpenSearch, Elasticsearch, and PostgreSQL with failover. Except for PostgreSQL with `fromPodLabel`, a server
+   * that cannot learn its zone does not start.
    *
    * @default - servers do not know their zones: with more servers than copies, one zone may have all copies
    */
@@ -346,8 +353,8 @@ export interface StatefulDatabaseProps {
   readonly terminationGracePeriod?: Duration;
 
   /**
-   * The user and groups of the servers. Needed if `image` uses other ones than the image of the engine.
-   * With `{}` and `Defaults.V1_3`, no pod of the database names an id, so that OpenShift can choose them.
+   * The user and groups of the servers. Needed if `image` has different ones from the image of the engine. With `{}`,
+   * from `Defaults.V1_3` on, no pod of the database sets a user or group id, so that OpenShift can choose them.
    *
    * @default - depends on the engine
    */

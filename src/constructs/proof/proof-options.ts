@@ -1,16 +1,14 @@
 import { KubernetesVersion } from '../workload/options/kubernetes-version';
 
-/**
- * The findings that fail a proof. Each value includes those before it.
- */
+/** The findings that fail a proof. From `ERROR` to `WARNING`, each value includes those before it. */
 export enum FailOn {
-  /** Problems that a change of the manifest avoids. */
+  /** Errors, and other findings that a change of the manifest avoids. */
   AVOIDABLE = 'avoidable',
 
-  /** Also errors that the author can correct without giving up a feature. */
+  /** Only errors: findings that the author can correct without giving up a feature. */
   ERROR = 'error',
 
-  /** Also guarantees that Kubernetes does not give to any set of this kind. */
+  /** Also guarantees that Kubernetes does not give to any StatefulSet of this kind. */
   LIMIT = 'limit',
 
   /** Also questions that the given manifests leave open. */
@@ -61,14 +59,15 @@ export interface ProofOptions {
   readonly guarantees?: string[];
 
   /**
-   * The most faults in one run. At least 0.
+   * The maximum number of faults in one run, from 0 to 100.
    *
    * @default 1
    */
   readonly faults?: number;
 
   /**
-   * The most states to explore for a scenario. A scenario with more is inconclusive, which fails. At least 1.
+   * The maximum number of states to explore for a scenario, at least 1. A scenario with more is inconclusive, which
+   * fails the proof.
    *
    * @default - 1,000,000, which takes a few seconds for each scenario
    */

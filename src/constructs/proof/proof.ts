@@ -15,8 +15,7 @@ export class Proof {
    * Makes the synthesis fail with the report of the command line if a guarantee is refuted or the proof is
    * inconclusive.
    *
-   * The proof takes longer than the synthesis: docs/how-to/prove-a-repository.md has measurements. Identical sets are
-   * proved once.
+   * The proof takes longer than the synthesis. Identical StatefulSets are proved once.
    *
    * @param scope an app for all its charts, a chart for itself and its nested charts, or a construct for its chart
    * @param options options of the proof

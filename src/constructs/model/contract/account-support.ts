@@ -38,8 +38,8 @@ export interface ApplicationDatabase {
   readonly name: string;
 
   /**
-   * The name of an existing Secret in the namespace of the chart. Its key `password` has the password of the role,
-   * which is set whenever servers start.
+   * The name of an existing Secret in the namespace of the chart. Its key `password` has the password of the role.
+   * MySQL, MariaDB, MongoDB, Valkey and Redis follow its changes. The other engines read it when a server starts.
    */
   readonly credentialsSecretName: string;
 

@@ -47,7 +47,7 @@ export abstract class DatabaseEngine {
   /** Whether the engine can use the certificates in `request.tls`. If not, asking for certificates is an error. */
   public readonly supportsTls: boolean = false;
 
-  /** Whether the servers take a renewed certificate by themselves. If not, Reloader is asked to restart them. */
+  /** Whether the servers load a renewed certificate by themselves. If not, Reloader is asked to restart them. */
   public readonly reloadsCertificates: boolean = false;
 
   /** Whether the engine places copies by `request.zones`. If not, asking for zones is an error. */
@@ -89,7 +89,7 @@ export abstract class DatabaseEngine {
   public abstract clientServices(request: DatabaseRequest): ClientService[];
 
   /**
-   * Adds the containers and the PVCs.
+   * Adds the containers and the volumeClaimTemplates.
    *
    * @param workload the StatefulSet, with its governing Service
    * @param request the options of the user
@@ -115,7 +115,7 @@ export abstract class DatabaseEngine {
   }
 
   /**
-   * Returns the task that writes a backup. The PVC for backups is mounted at `/backups`, and the variable KEEP has
+   * Returns the task that writes a backup. The volume for backups is mounted at `/backups`, and the variable KEEP has
    * the number of backups to keep. For `Backups.toBucket`, name the file like `$NAME-20260102T030000Z.gz`, in UTC.
    *
    * @param workload the StatefulSet
@@ -132,9 +132,9 @@ export abstract class DatabaseEngine {
   }
 
   /**
-   * Returns the task that restores a backup into an empty database. The PVC for backups is mounted at `/backups`, and
-   * the variable FILE has the file to restore. The task must not change a database that has data, and has to succeed if
-   * it runs again.
+   * Returns the task that restores a backup into an empty database. The volume with the backup is mounted at
+   * `/backups`, and the variable FILE has the file to restore. The task must not change a database that has data, and
+   * has to succeed if it runs again.
    *
    * @param workload the StatefulSet
    * @param _request the options of the user

@@ -10,7 +10,7 @@ export interface DatabaseRequest {
   /** The number of servers. */
   readonly replicas: number;
 
-  /** The size of the data volume of each server. */
+  /** The size of the data volume of each server: `initialStorage` if it is set, otherwise `storage`. */
   readonly storage: Size;
 
   /**
@@ -73,7 +73,7 @@ export interface DatabaseRequest {
   readonly metrics?: boolean;
 
   /**
-   * Whether a Job restores a backup into the new database.
+   * Whether a Job loads a backup or an import into the new database.
    *
    * @default false
    */
@@ -87,7 +87,8 @@ export interface DatabaseRequest {
   readonly mayStartEmpty?: boolean;
 
   /**
-   * Whether a record outside of the volumes shows that the database exists. Only engines of this library have one.
+   * Whether the database has a bootstrap marker, which records outside of the volumes that it exists. Only engines of
+   * this library have one.
    *
    * @default false
    */
@@ -96,14 +97,14 @@ export interface DatabaseRequest {
   /**
    * The PVC that backups are written to, for engines whose servers write them.
    *
-   * @default - there are no backups
+   * @default - there are no backups in a PVC
    */
   readonly backupClaim?: kplus.IPersistentVolumeClaim;
 
   /**
    * The PVC with the backup to restore, for engines whose servers read it.
    *
-   * @default - nothing is restored
+   * @default - nothing is restored from a PVC
    */
   readonly restoreClaim?: kplus.IPersistentVolumeClaim;
 
@@ -142,7 +143,7 @@ export interface DatabaseTask {
   readonly environment?: { [name: string]: kplus.EnvValue };
 
   /**
-   * More volumes, such as a ConfigMap with scripts. A backup or restore always has the PVC with the backups.
+   * More volumes, such as a ConfigMap with scripts. A backup or restore always has the volume at `/backups`.
    *
    * @default - none
    */
@@ -156,7 +157,8 @@ export interface DatabaseTask {
   readonly prepare?: DatabaseTask;
 
   /**
-   * More ports of the servers that the command connects to. With `clients`, the NetworkPolicy opens them to it.
+   * More ports of the servers that the command connects to. A NetworkPolicy that restricts the clients opens them to
+   * it.
    *
    * @default - only the ports for clients
    */

@@ -43,7 +43,8 @@ export class Claim {
   }
 
   /**
-   * The only server uses a PVC that exists. Give its size in `storage`: some settings of the engines follow it.
+   * An existing PVC, for a database with one server. Give its size in `storage`: some settings of the engines follow
+   * it.
    *
    * @param name the name of the PersistentVolumeClaim, in the namespace of the chart
    */

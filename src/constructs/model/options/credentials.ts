@@ -21,7 +21,7 @@ export interface ExternalSecretOptions {
   readonly remoteKey: string;
 
   /**
-   * The properties of that secret, if they are not called like the keys: `{ password: 'admin_password' }`.
+   * The properties of that secret, if their names differ from the keys: `{ password: 'admin_password' }`.
    *
    * @default - the keys that the engine or the role needs
    */
@@ -35,13 +35,11 @@ export interface ExternalSecretOptions {
   readonly refreshInterval?: Duration;
 }
 
-/**
- * The source of passwords, for the servers or for a role. No password is ever part of a manifest.
- */
+/** The source of passwords, for the servers or for a role. No manifest contains a password in plain text. */
 export class Credentials {
   /**
    * Random passwords, made in the cluster after the first apply. Their Secret is in no manifest and has no owner, so it
-   * outlives the database as the PVCs do, also if Argo CD or Flux prune.
+   * outlives the database as the PVCs do, even if Argo CD or Flux prune.
    */
   public static generated(): Credentials {
     return madeBy(

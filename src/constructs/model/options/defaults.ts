@@ -5,7 +5,7 @@ import { refuse, warn } from '../../validation/refuse';
  * A version of the defaults of a StatefulDatabase. A program keeps its version when the library is updated, and gets
  * better defaults only when it names a later one. `plan` says what that changes.
  *
- * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/reference/stateful-database.md
+ * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/how-to/earlier-defaults.md
  */
 export enum Defaults {
   /** The defaults of all releases up to 1.2. */
@@ -14,16 +14,17 @@ export enum Defaults {
   /**
    * Servers request CPU and memory. The other pods of the database follow the servers' nodes, pull secrets, user and
    * kinds of limits. All pods ask Istio and Linkerd for native sidecars. A Job records that the database exists, so
-   * that it does not start empty after the loss of its volumes. Migrations wait for their turn. Valkey has a plain
-   * address, and `addDatabase` gives all of its keys. Owners can do what applications expect, and no role of
-   * PostgreSQL enters a database without a grant.
+   * that it does not start empty after the loss of its volumes. Backups time out after 23 hours, and migrations wait
+   * for their turn. Connected clients of Valkey need no support for Sentinel, and `addDatabase` gives them all keys. In
+   * MySQL and MariaDB, owners can create triggers and functions. In PostgreSQL, a role needs a grant to connect to a
+   * database.
    */
   V1_3 = '1.3',
 
   /**
-   * Passwords are generated, and a NetworkPolicy admits only connected workloads and `clients`. PostgreSQL has failover
-   * from its first server on, unless it is `standalone`. Servers fit their memory and their volume while they are busy:
-   * caches and heaps leave room for copies and backups, and logs are limited by the storage.
+   * Passwords are generated, and a NetworkPolicy admits only connected workloads and `clients`. PostgreSQL has
+   * failover, even with one server, unless it is `standalone`. RabbitMQ, NATS and Kafka support `addDatabase`. Caches
+   * and heaps leave memory for replication and backups, and the size of logs follows `storage`.
    */
   V1_4 = '1.4',
 }

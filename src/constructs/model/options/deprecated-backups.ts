@@ -53,7 +53,7 @@ export interface BackupOptions {
 
   /**
    * A store that each backup is copied to from the PVC. Nothing is ever deleted there, so give the bucket a rule that
-   * deletes old objects.
+   * deletes old objects. That rule must not cover continuous backups.
    *
    * @default - none: backups are lost with the PVC
    */
@@ -84,7 +84,8 @@ export interface BackupOptions {
   /**
    * Requests and limits of the pod that makes the backup.
    *
-   * @default - requests of 100m CPU and 128 MiB, and no limits: dumping a large row may need many times its size
+   * @default - requests of 100m CPU and 128 MiB, and from `Defaults.V1_3` on the limits of the servers. Dumping a large
+   * row may need many times its size
    */
   readonly resources?: kplus.ContainerResources;
 
@@ -100,7 +101,7 @@ export interface BackupOptions {
  * The backup that a new database starts with.
  *
  * Only an empty database is filled; one with data is never touched. With PostgreSQL, MySQL, MariaDB, MongoDB and
- * Valkey, logins and migrations wait until the restore is whole, so applications can be in the same apply.
+ * Valkey, logins and migrations wait until the restore is complete, so applications can be in the same apply.
  *
  * @deprecated Write `InitialData`.
  */
@@ -111,8 +112,8 @@ export interface RestoreOptions {
   /**
    * The name of the backup file, such as `orders-20260102T030000Z.sql.gz`.
    *
-   * @default - the newest backup of a database with this name. The restore fails if that may be of a server that had
-   * started empty, or if databases in several namespaces have written backups under this name
+   * @default - the newest backup of a database with this name. The restore fails if that may come from a server that
+   * had started empty, or if databases in several namespaces have written backups under this name
    */
   readonly file?: string;
 

@@ -14,7 +14,7 @@ export interface NodeZonesOptions {
 /** The way in which a server learns its zone: the label `topology.kubernetes.io/zone` of its node. */
 export class Zones {
   /**
-   * From the label of the pod, to which Kubernetes 1.35 and later copies that of the node. Needs no rights.
+   * From the label of the pod, to which Kubernetes 1.35 and later copies that of the node. Needs no RBAC permissions.
    *
    * @see https://www.kubernetes.dev/resources/keps/4742/
    */
@@ -24,7 +24,8 @@ export class Zones {
 
   /**
    * From the node, with every version of Kubernetes. An init container asks the API server, so the chart needs a
-   * namespace, and gets a ClusterRole to read nodes. Only the init container has the token.
+   * namespace, and gets a ClusterRole to read nodes. Only the init container has the token, except in PostgreSQL, where
+   * Patroni needs it too.
    */
   public static fromNode(options: NodeZonesOptions = {}): Zones {
     return madeBy('fromNode', options, new Zones(options.image ?? CURL_IMAGE));
