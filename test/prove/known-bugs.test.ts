@@ -205,7 +205,7 @@ const BUGS: readonly Bug[] = [
     id: '#137409',
     where: '1.35.0 to 1.35.3, and up to 1.36 wherever MaxUnavailableStatefulSet is on',
     title:
-      'where maxUnavailable takes effect, broken pods use up the PodDisruptionBudget, so a Parallel StatefulSet does not recover either',
+      'where maxUnavailable takes effect, broken pods use up that allowance, so a Parallel StatefulSet does not recover either',
     shown: [
       {
         how: 'refuted',
