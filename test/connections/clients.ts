@@ -1,5 +1,5 @@
 /** A database with applications, and what their manifests say about each other. */
-import { ApiObject, Chart, Size } from 'cdk8s';
+import { ApiObject, Chart, Size, Testing } from 'cdk8s';
 import { Construct } from 'constructs';
 import { Credentials, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 
@@ -68,4 +68,21 @@ export function admitted(objects: any[], policyName = 'orders'): string[] {
     })
     .map(({ metadata }) => metadata.name)
     .sort();
+}
+
+/** The warnings of a program and its synthesis, in one text. */
+export function warningsOf(program: (chart: Chart) => unknown): string {
+  const spy = jest.spyOn(process, 'emitWarning').mockImplementation();
+  try {
+    manifestsOf(program);
+    return spy.mock.calls.map(([message]) => message).join('\n');
+  } finally {
+    spy.mockRestore();
+  }
+}
+
+export function manifestsOf(program: (chart: Chart) => unknown): any[] {
+  const chart = Testing.chart();
+  program(chart);
+  return Testing.synth(chart);
 }

@@ -90,6 +90,12 @@ afterEach(() =>
 );
 afterAll(() => sandbox.end());
 
+test.each(['C.utf8', 'de-DE'])('the database gets the declared locale %s', async (locale) => {
+  expect(await importOutput(DUMP, { shop: { ...SHOP.shop, locale } })).toMatch(/^0: /);
+  const query = "SELECT coalesce(datlocale, datcollate) FROM pg_database WHERE datname = 'shop'";
+  expect(await ask(TARGET, 'shop', query)).toBe(locale);
+});
+
 test.each([
   ['plain', DUMP],
   ['gzipped, with -C', `${DUMP} -C | gzip`],

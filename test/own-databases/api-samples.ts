@@ -150,6 +150,7 @@ export const VALUES: { readonly [key: string]: string } = {
   'issuerKind': "'ClusterIssuer'",
   'like': "'read-only'",
   'loadBalancerSourceRanges': "['10.0.0.0/8']",
+  'locale': "'C'",
   'oldestPasswordVersion': '3',
   'pointInTime': "'2026-01-01T00:00:00Z', objectStore: { path: 'a', secretName: 'a' }",
   'pooled': 'false',

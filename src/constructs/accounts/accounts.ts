@@ -4,11 +4,13 @@ import { AccountsDeployment } from './accounts-deployment';
 import { DatabaseRole } from './database-role';
 import { copiesSecretName, Declarations, declared, DeclaredDatabase, loginsOf, userPasswords } from './declarations';
 import {
+  parseLocale,
   refuseAccounts,
   requireAttribute,
   requireExtension,
   requireLevel,
   requireOneDatabase,
+  requirePublication,
   requireSoleUse,
 } from './engine-features';
 import { SharedLogins } from './shared-logins';
@@ -152,9 +154,20 @@ export class Accounts extends Construct implements Declarations {
         `Give one of them another name, or get the first one with database('${name}')`,
       );
     }
+    const locale = options.locale === undefined ? undefined : parseLocale(this.servers, support, options.locale);
+    const publications = [...new Set(options.publications)];
+    for (const publication of publications) requirePublication(this.servers, support, publication);
     const owner = this.ownerFor(name, options);
     const isWholeServer = options.wholeServer ?? (hasPrefixes && isOn(this.props, 'wholeServer') && !isOfEngine);
-    const database: DeclaredDatabase = { name, owner, extensions: new Map(), isOfEngine, isWholeServer };
+    const database: DeclaredDatabase = {
+      name,
+      owner,
+      extensions: new Map(),
+      locale,
+      publications,
+      isOfEngine,
+      isWholeServer,
+    };
     this.grant(owner, name, Access.OWNER);
     this.addAttributes(owner, options.attributes);
     for (const extension of options.extensions ?? []) this.addExtension(database, extension);

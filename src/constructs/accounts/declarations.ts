@@ -5,6 +5,7 @@ import { Login } from './login';
 import { SharedLogins } from './shared-logins';
 import { ConnectionSecret } from '../connections/connection-secret';
 import * as kplus from '../kplus';
+import { Locale } from '../model/contract/account-support';
 import { accountsName } from '../model/names';
 import { BoundSecret } from '../model/options/credentials';
 
@@ -13,6 +14,8 @@ export interface DeclaredDatabase {
   readonly owner: DatabaseRole;
   /** The lowest version of each extension, if one is declared. */
   readonly extensions: Map<string, string | undefined>;
+  readonly locale?: Locale;
+  readonly publications?: readonly string[];
   /** Whether it has all keys of a Valkey, and not only those with its prefix. */
   readonly isWholeServer?: boolean;
   /** Whether it is an entry of the engine's option `databases`. */
@@ -53,9 +56,18 @@ export function declared(accounts: Declarations): string {
   return lines([...rows, ...databases.flatMap(rowsOfDatabase), ...roles.flatMap(rowsOfRole)]);
 }
 
-function rowsOfDatabase({ name, owner, extensions, isWholeServer }: DeclaredDatabase): string[][] {
+function rowsOfDatabase({
+  name,
+  owner,
+  extensions,
+  locale,
+  publications = [],
+  isWholeServer,
+}: DeclaredDatabase): string[][] {
   const rows = [['database', name, owner.name]];
   if (isWholeServer) rows.push(['all-keys', name]);
+  if (locale) rows.push(['locale', name, locale.provider, locale.name]);
+  for (const publication of publications) rows.push(['publication', name, publication]);
   for (const [extension, version] of extensions) {
     rows.push(['extension', name, extension]);
     if (version !== undefined) rows.push(['version', name, extension, version]);

@@ -2,7 +2,7 @@
 import { Construct } from 'constructs';
 import { DatabaseRole } from './database-role';
 import { DeclaredDatabase } from './declarations';
-import { AccountSupport } from '../model/contract/account-support';
+import { AccountSupport, Locale } from '../model/contract/account-support';
 import { DatabaseEngine } from '../model/contract/database-engine';
 import { DatabaseRequest } from '../model/contract/request-and-tasks';
 import { Access, RoleAttribute } from '../model/options/accounts-options';
@@ -61,6 +61,27 @@ export function requireExtension(where: Construct, support: AccountSupport, name
   }
   requireAccountName(where, 'extension', name, engine, { maxLength: databases.maxLength });
   if (version !== undefined) requireAccountName(where, 'version', version, engine, {});
+}
+
+/** A language, with a script or a region. */
+const ICU_LOCALE = /^[a-z]{2,3}(-[A-Z][a-z]{3})?(-[A-Z]{2}|-\d{3})?$/;
+const LIBC_LOCALE = /^(C|[a-z]{2,3}_[A-Z]{2})(\.(UTF|utf)-?8)?(@[a-z]{1,20})?$/;
+
+export function parseLocale(where: Construct, support: AccountSupport, name: string): Locale {
+  const wrong = `a database has the locale '${name}'`;
+  if (!support.hasLocales) refuse(where, wrong, `${support.naming.engine} has no such option`, 'Leave locale out');
+  if (ICU_LOCALE.test(name)) return { provider: 'icu', name };
+  if (LIBC_LOCALE.test(name)) return { provider: 'libc', name };
+  const instead = "Write 'C', a UTF-8 locale of the image such as 'en_US.utf8', or a language tag such as 'de-DE'";
+  return refuse(where, wrong, 'it cannot be declared in that form', instead);
+}
+
+export function requirePublication(where: Construct, support: AccountSupport, name: string): void {
+  const { engine, databases } = support.naming;
+  if (!support.hasPublications) {
+    refuse(where, `a database has the publication '${name}'`, `${engine} has none`, 'Leave publications out');
+  }
+  requireAccountName(where, 'publication', name, engine, { maxLength: databases.maxLength });
 }
 
 export function requireAttribute(where: Construct, support: AccountSupport, attribute: RoleAttribute): void {

@@ -40,10 +40,11 @@ function refuseImport({ engine, scope }: Servers): never {
 /** The lines that engines/imports/steps.sh describes. */
 function describeTargets(declared: readonly OwnedDatabase[], { databases }: ImportSpec): string {
   const rows: string[][] = [];
-  for (const { name, owner, extensions } of declared) {
+  for (const { name, owner, extensions, locale } of declared) {
     if (databases !== undefined && !Object.hasOwn(databases, name)) continue;
     const source = databases === undefined ? [] : [databases[name]];
     rows.push(['database', name, owner.name, ...source]);
+    if (locale) rows.push(['locale', name, locale.provider, locale.name]);
     for (const extension of extensions.keys()) rows.push(['extension', name, extension]);
   }
   return rows.map((row) => row.join('\t')).join('\n');

@@ -13,10 +13,12 @@ export function warnOfUnmetNeeds(
   workload.node.addValidation({
     validate: () => {
       const extensions = databases.flatMap((database) => [...database.extensions.keys()]);
+      const locales = databases.flatMap(({ locale }) => locale ?? []);
+      const publications = databases.flatMap((database) => database.publications ?? []);
       const attributes = roles.flatMap(({ _attributes }) => [..._attributes]);
       const needs = [
         ...otherVersion(engine.image, request.image),
-        ...engine._unmetNeeds(request, { extensions, attributes }),
+        ...engine._unmetNeeds(request, { extensions, locales, publications, attributes }),
       ];
       for (const need of needs) warn(scope, ...need);
       return [];

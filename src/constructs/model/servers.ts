@@ -1,5 +1,6 @@
 import { ApiObject, ApiObjectMetadata } from 'cdk8s';
 import { Construct } from 'constructs';
+import { Locale } from './contract/account-support';
 import { SecretKey } from './contract/client';
 import { DatabaseEngine } from './contract/database-engine';
 import { EngineProfile } from './contract/engine-profile';
@@ -15,6 +16,7 @@ export interface OwnedDatabase {
   readonly name: string;
   readonly owner: { readonly name: string };
   readonly extensions: ReadonlyMap<string, unknown>;
+  readonly locale?: Locale;
 }
 
 /** The context that all features of a StatefulDatabase share. */

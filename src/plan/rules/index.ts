@@ -27,6 +27,8 @@ import { fileOwner } from './servers/file-owner';
 import { firstPods } from './servers/first-pods';
 import { lastingSettings } from './servers/lasting-settings';
 import { missingExtensions } from './database/extensions';
+import { changedLocales } from './database/locales';
+import { newPublications } from './database/publications';
 import { fixedLayout } from './database/fixed-layout';
 import { pooledClient } from './database/pooler';
 import { changedParameters } from './servers/parameters';
@@ -116,6 +118,8 @@ const RULES: readonly Rule[] = [
   ownMembers,
   fixedLayout,
   missingExtensions,
+  changedLocales,
+  newPublications,
   fileOwner,
   failover,
 

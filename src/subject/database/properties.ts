@@ -45,6 +45,10 @@ function itemsOf([kind, name, ...fields]: readonly string[], roles: ReadonlyMap<
       return [['addDatabase', fields[0] === name ? name : `${name} of ${fields[0]}`]];
     case 'all-keys':
       return [['wholeServer', name]];
+    case 'locale':
+      return [[`${name}.locale`, fields[1]]];
+    case 'publication':
+      return [[`${name}.publications`, fields[0]]];
     case 'extension':
       return [[`${name}.extensions`, fields[0]]];
     case 'version':

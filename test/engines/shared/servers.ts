@@ -71,7 +71,7 @@ const debian = (release: string, ...packages: readonly string[]): string =>
  * Installs programs from conda-forge into `programs/bin`. `mounted` is the path in the container, which their scripts
  * contain.
  */
-const conda = (mounted: string, ...packages: readonly string[]): string =>
+export const conda = (mounted: string, ...packages: readonly string[]): string =>
   `micromamba create --quiet --override-channels --channel conda-forge --prefix "$PWD/programs" --relocate-prefix ${mounted} ${packages.join(' ')}`;
 
 /**

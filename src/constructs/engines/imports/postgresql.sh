@@ -51,9 +51,12 @@ SQL
 
 create_database() {
   create_role "$owner"
-  IMPORTER_PASSWORD=$importer_password query -d postgres -v name="$database" -v owner="$owner" -v importer=$importer <<'SQL'
+  locale=$(targets locale | DATABASE=$database awk -F '\t' '$1 == ENVIRON["DATABASE"] { print $2, $3 }')
+  IMPORTER_PASSWORD=$importer_password query -d postgres -v name="$database" -v owner="$owner" -v importer=$importer -v locale="$locale" <<'SQL'
 \set password `printenv IMPORTER_PASSWORD`
-CREATE DATABASE :"name" OWNER :"owner";
+SELECT concat(format('CREATE DATABASE %I OWNER %I', :'name', :'owner'), ' TEMPLATE template0 ' ||
+  CASE locale[1] WHEN 'icu' THEN 'LOCALE_PROVIDER icu ICU_LOCALE ' ELSE 'LOCALE ' END || quote_literal(locale[2]))
+FROM string_to_array(:'locale', ' ') AS locale \gexec
 CREATE ROLE :importer LOGIN PASSWORD :'password' IN ROLE :"owner";
 ALTER ROLE :importer SET role = :'owner';
 ALTER ROLE :importer SET lc_messages = 'C';

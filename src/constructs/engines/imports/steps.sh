@@ -12,6 +12,7 @@
 #
 #   database   NAME  OWNER  [SOURCE]    either all or none have a SOURCE
 #   extension  DATABASE  NAME
+#   locale     DATABASE  libc|icu  NAME
 
 set -euo pipefail
 trap 'exit 143' TERM

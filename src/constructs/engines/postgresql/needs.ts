@@ -1,6 +1,6 @@
 /** The settings that PostgreSQL needs for a declaration or another setting. Adding them would restart a running database. */
 import { PostgresqlOptions } from './options';
-import { Declared, UnmetNeed } from '../../model/contract/account-support';
+import { Declared, Locale, UnmetNeed } from '../../model/contract/account-support';
 import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 import { RoleAttribute } from '../../model/options/accounts-options';
 import { needsCertificate, needsStandbys, otherVersion } from '../../toolkit/server/needs';
@@ -26,6 +26,7 @@ export function unmetNeeds(options: PostgresqlOptions, request: DatabaseRequest,
   const synchronous = standbys && !failover ? Number(/(\d+) *\(/.exec(standbys)?.[1] ?? 1) : 0;
   return [
     ...needsWalLevel(parameters.wal_level, declared),
+    ...declared.locales.flatMap((locale) => needsLocale(locale, version, request)),
     ...needsLibraries(parameters.shared_preload_libraries, declared),
     ...(ssl === 'on' && certificate === undefined ? needsCertificate(request, 'ssl') : []),
     ...needsStandbys(request, 'synchronous_standby_names', synchronous),
@@ -34,16 +35,30 @@ export function unmetNeeds(options: PostgresqlOptions, request: DatabaseRequest,
   ];
 }
 
-function needsWalLevel(level: string | undefined, { attributes }: Declared): UnmetNeed[] {
-  if (!attributes.includes(RoleAttribute.REPLICATION) || /logical/i.test(level ?? '') || hasPlaceholder(level ?? ''))
-    return [];
+function needsWalLevel(level: string | undefined, { attributes, publications }: Declared): UnmetNeed[] {
+  if (/logical/i.test(level ?? '') || hasPlaceholder(level ?? '')) return [];
+  const hasRole = attributes.includes(RoleAttribute.REPLICATION);
+  if (!hasRole && publications.length === 0) return [];
+  const cause = hasRole ? 'a role has the attribute REPLICATION' : 'a database has a publication';
   return [
     [
-      'a role has the attribute REPLICATION, and wal_level is not logical',
-      'it cannot create a slot: "logical decoding requires wal_level >= logical"',
+      `${cause}, and wal_level is not logical`,
+      'no client can create a slot: "logical decoding requires wal_level >= logical"',
       "Write parameters: { wal_level: 'logical' } in the options of the engine, which restarts the servers",
     ],
   ];
+}
+
+/** The Dockerfile of the official image generates only en_US.UTF-8. */
+function needsLocale({ provider, name }: Locale, version: string, { image }: DatabaseRequest): UnmetNeed[] {
+  const wrong = `a database has the locale '${name}'`;
+  const why = 'the database is not created';
+  if (provider === 'icu') {
+    return parseInt(version) < 15 ? [[`${wrong}, which needs PostgreSQL 15`, why, 'Write a later version']] : [];
+  }
+  if (!image.startsWith('postgres:') || /^(C$|C\.|en_US\.)/.test(name)) return [];
+  const tag = name.replace(/[.@].*/, '').replace('_', '-');
+  return [[`${wrong}, which the official image lacks`, why, `Write the locale of ICU: '${tag}'`]];
 }
 
 function needsLibraries(written: string | undefined, { extensions }: Declared): UnmetNeed[] {

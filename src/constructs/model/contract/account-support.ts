@@ -13,6 +13,8 @@ export interface AccountSupport {
   readonly access: readonly Access[];
   readonly hasExtensions?: boolean;
   readonly hasAttributes?: boolean;
+  readonly hasLocales?: boolean;
+  readonly hasPublications?: boolean;
   /** Whether a database is a prefix of keys, unless it has the whole server. */
   readonly hasPrefixes?: boolean;
   /** Whether a login leads to its database, and so to only one. */
@@ -23,9 +25,17 @@ export interface AccountSupport {
   readonly check: Pick<DatabaseTask, 'command' | 'environment' | 'image' | 'mounts'>;
 }
 
-/** The extensions of all databases, and the attributes of all roles. */
+/** The locale of a database, and the library that has it. */
+export interface Locale {
+  readonly provider: 'libc' | 'icu';
+  readonly name: string;
+}
+
+/** The extensions, locales and publications of all databases, and the attributes of all roles. */
 export interface Declared {
   readonly extensions: readonly string[];
+  readonly locales: readonly Locale[];
+  readonly publications: readonly string[];
   readonly attributes: readonly RoleAttribute[];
 }
 

@@ -48,6 +48,22 @@ export interface LogicalDatabaseOptions extends PasswordOptions {
   readonly extensions?: string[];
 
   /**
+   * The locale of a new PostgreSQL database, which decides the order of text: `C`, another locale that the image has,
+   * or a language tag of ICU, such as `de-DE`. An existing database cannot change it, so `plan` fails for an edit.
+   *
+   * @default - that of the servers: `en_US.utf8` with the official image
+   */
+  readonly locale?: string;
+
+  /**
+   * The names of PostgreSQL publications `FOR ALL TABLES`, for change data capture. They need `wal_level: 'logical'`,
+   * and are never dropped. A table with neither a primary key nor a replica identity then refuses updates and deletes.
+   *
+   * @default - none
+   */
+  readonly publications?: string[];
+
+  /**
    * Attributes of the owner in PostgreSQL. They outlive a rotation, and one that you remove here is revoked.
    *
    * @default - none

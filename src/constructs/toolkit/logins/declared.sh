@@ -2,6 +2,8 @@
 #
 #   database   NAME  OWNER
 #   all-keys   DATABASE             it has the whole server
+#   locale     DATABASE  libc|icu  NAME
+#   publication  DATABASE  NAME
 #   extension  DATABASE  NAME
 #   version    DATABASE  EXTENSION  LOWEST
 #   login      USER  ROLE  KEY      USER differs from ROLE from the second version of its password on

@@ -27,6 +27,8 @@ export function postgresqlAccounts(
     access: Object.values(Access),
     hasExtensions: true,
     hasAttributes: true,
+    hasLocales: true,
+    hasPublications: true,
     files: {
       'roles.sql': script('postgresql/accounts/roles.sql'),
       'grants.sql': script('postgresql/accounts/grants.sql'),

@@ -1,7 +1,8 @@
 #!/bin/sh
-# Tries each declared login, and whether the servers have applied the declared owner, extensions and access.
+# Tries each declared login, and whether the servers have applied the other declarations.
 # An old version of a password that still works counts as a failure, too. It reads the servers' records, because an
 # administrator may have revoked privileges since.
+# The column with the locale of ICU differs between releases, so it is read from JSON.
 #
 # Variables: those of libpq.
 
@@ -18,6 +19,13 @@ UNION ALL SELECT 'The extension ' || f[3] || ' is not updated.'
 FROM lines JOIN pg_extension ON f[1:3] = ARRAY['version', current_database()::text, extname::text]
 WHERE extversion <> f[4] AND NOT EXISTS (
   SELECT FROM pg_extension_update_paths(extname) WHERE (source, target) = (f[4], extversion) AND path IS NOT NULL)
+UNION ALL SELECT 'The publication ' || f[3] || ' is missing.' FROM lines
+WHERE f[1:2] = ARRAY['publication', current_database()::text] AND f[3] NOT IN (SELECT pubname FROM pg_publication)
+UNION ALL SELECT format('The database has the locale %s, and cannot change to %s. Declare the former, or none.', actual, f[4])
+FROM lines, pg_database AS base, to_jsonb(base) AS fields,
+  coalesce(fields ->> 'datlocale', fields ->> 'daticulocale', fields ->> 'datcollate') AS actual
+WHERE f[1:2] = ARRAY['locale', datname::text] AND datname = current_database()
+AND translate(actual, 'UTF-', 'utf') <> translate(f[4], 'UTF-', 'utf')
 UNION ALL SELECT rolname || ' lacks ' || f[3] || '.'
 FROM lines JOIN pg_roles ON f[1:2] = ARRAY['attribute', rolname::text]
 WHERE NOT EXISTS (SELECT FROM pg_options_to_table(rolconfig)

@@ -1,4 +1,4 @@
--- Gives the database of the connection its declared owner, extensions and grants.
+-- Gives the database of the connection its declared owner, extensions, publications and grants.
 
 #include declared.sql
 CREATE TEMP VIEW owner AS SELECT oid, rolname AS owner
@@ -61,6 +61,11 @@ DO $do$ DECLARE state record; BEGIN
 END $do$;
 
 #include extensions.sql
+
+-- The warning about wal_level would count as a failure. Synthesis has given it.
+SELECT 'SET client_min_messages = error', format('CREATE PUBLICATION %I FOR ALL TABLES', f[3]), 'RESET client_min_messages'
+FROM lines WHERE f[1:2] = ARRAY['publication', current_database()::text]
+AND f[3] NOT IN (SELECT pubname FROM pg_publication) \gexec
 
 -- By default, every role may enter every database. Roles that an administrator has created until now keep that right.
 \if :has_defaults

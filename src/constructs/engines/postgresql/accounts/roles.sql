@@ -38,5 +38,8 @@ END $do$;
 SELECT format('ALTER ROLE %I NOLOGIN PASSWORD NULL', rolname)
 FROM lines JOIN pg_roles ON rolname = f[2] WHERE f[1] = 'revoked' AND rolcanlogin \gexec
 
-SELECT format('CREATE DATABASE %I OWNER %I', f[2], f[3])
-FROM lines WHERE f[1] = 'database' AND f[2] NOT IN (SELECT datname FROM pg_database) \gexec
+-- Only template0 may be copied with another locale.
+SELECT concat(format('CREATE DATABASE %I OWNER %I', f[2], f[3]), (
+  SELECT format(' TEMPLATE template0 %s %L', CASE f[3] WHEN 'icu' THEN 'LOCALE_PROVIDER icu ICU_LOCALE' ELSE 'LOCALE' END, f[4])
+  FROM lines WHERE f[1:2] = ARRAY['locale', base.f[2]]))
+FROM lines AS base WHERE f[1] = 'database' AND f[2] NOT IN (SELECT datname FROM pg_database) \gexec
