@@ -351,7 +351,7 @@ export const FEATURES = {
     plan: [],
     manual: [
       [
-        "redo logs, Galera's cache, the oplog, `max_wal_size`",
+        "redo logs, Galera's cache, the oplog and MongoDB's checkpoints, `max_wal_size`",
         "the servers' defaults, and at most 1 GB of WAL",
         'follow `storage`',
       ],

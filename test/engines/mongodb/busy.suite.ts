@@ -1,14 +1,19 @@
 import { Size } from 'cdk8s';
 import { MONGODB } from './target';
-import { fallsBehind, importsDuringBackup, small } from '../../disasters/limits';
+import { fallsBehind, importsDuringBackup, small, withoutRestarts } from '../../disasters/limits';
 import { testBusy } from '../../disasters/suite';
 
-/** The server shortens its oplog only up to its last checkpoint, which it writes once in a minute. */
-const CHECKPOINT_PERIOD = 65;
+/** The server shortens its oplog only up to its last checkpoint, which it writes every ten seconds on this volume. */
+const PURGE_PERIOD = 30;
+const TWO_GIB = small({ props: { storage: Size.gibibytes(2) } });
 
-testBusy(MONGODB, 'a replica set', small({ props: { storage: Size.gibibytes(2) } }), [
-  fallsBehind(300, /too far behind to catch up/, CHECKPOINT_PERIOD),
+testBusy(MONGODB, 'a replica set', TWO_GIB, [fallsBehind(300, /too far behind to catch up/, PURGE_PERIOD)]);
+
+// A dump needs all writes of its time in the oplog, which has 205 MiB.
+testBusy(MONGODB, '300 MiB of data', TWO_GIB, [
+  importsDuringBackup(100, 300),
+  {
+    name: 'no volume fills while all data are replaced',
+    cause: ({ database }) => withoutRestarts(database, () => database.client.import(300, 300)),
+  },
 ]);
-
-// The writes of the last minutes need several times the room of the data: see "Limits" on the engine's page.
-testBusy(MONGODB, 'a larger volume', small({ props: { storage: Size.gibibytes(8) } }), [importsDuringBackup(300, 300)]);

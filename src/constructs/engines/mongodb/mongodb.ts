@@ -1,6 +1,6 @@
 import { Duration } from 'cdk8s';
 import { MONGODB_PROFILE } from './profile';
-import { cacheSize, oplogSize } from './sizes';
+import { cacheSize, checkpointPeriod, needsStorage, oplogSize } from './sizes';
 import { LEAVING_ANNOTATION } from '../../../manifest/annotations';
 import * as kplus from '../../kplus';
 import { AccountSupport, ApplicationDatabase, Naming, UnmetNeed } from '../../model/contract/account-support';
@@ -175,7 +175,7 @@ export class Mongodb extends SharedEngine {
   public _unmetNeeds(request: DatabaseRequest): UnmetNeed[] {
     const { configuration = {} } = this.options;
     const lacksFile = /TLS/.test(configuration['net.tls.mode']) && !('net.tls.certificateKeyFile' in configuration);
-    return lacksFile ? needsCertificate(request, 'net.tls.mode') : [];
+    return [...(lacksFile ? needsCertificate(request, 'net.tls.mode') : []), ...needsStorage(request)];
   }
 
   /** @internal */
@@ -245,6 +245,7 @@ export class Mongodb extends SharedEngine {
       ...(request.tls ? ENCRYPTION : {}),
       ...cacheSize(request),
       ...oplogSize(request),
+      ...checkpointPeriod(request),
       ...this.options.configuration,
     };
     return Object.entries(settings)

@@ -1,6 +1,7 @@
 /** The settings of MongoDB that follow the memory and the storage. */
 import { isOn } from '../../../defaults/features';
 import { DatabaseRequest } from '../../model/contract/request-and-tasks';
+import { UnmetNeed } from '../../model/contract/account-support';
 import { mebibytes, plannedMemory } from '../../toolkit/sizing/sizes';
 
 /** In GiB. MongoDB accepts no less. */
@@ -29,4 +30,21 @@ function cacheMebibytes(request: DatabaseRequest): number | undefined {
 export function oplogSize(request: DatabaseRequest): { [name: string]: string } {
   if (!isOn(request, 'logsFollowStorage')) return {};
   return { 'replication.oplogSizeMB': String(Math.ceil(mebibytes(request.storage) / 10)) };
+}
+
+/**
+ * The journal, the oplog and replaced pages are freed only at a checkpoint, so each holds the writes since the last one.
+ * From 10 GiB on, the server's own minute stays.
+ */
+export function checkpointPeriod(request: DatabaseRequest): { [name: string]: string } {
+  const gibibytes = mebibytes(request.storage) / 1024;
+  if (!isOn(request, 'logsFollowStorage') || gibibytes >= 10) return {};
+  return { 'storage.syncPeriodSecs': String(5 * Math.ceil(gibibytes)) };
+}
+
+export function needsStorage({ storage }: DatabaseRequest): UnmetNeed[] {
+  if (mebibytes(storage) >= 1024) return [];
+  const why =
+    'its journal and diagnostic data alone grow to about 500 MB, and the server crashes when its volume is full';
+  return [['MongoDB has less than 1 GiB of storage', why, 'Write storage: Size.gibibytes(2) or more']];
 }
