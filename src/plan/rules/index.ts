@@ -45,6 +45,8 @@ import { likelyMembers } from './servers/unknown-members';
 import { raisedPartition } from './pods/raised-partition';
 import { unevenSpread } from './pods/uneven-spread';
 import { createdSet, removedSet, renamedSet, withoutNamespace } from './lifecycle/new-and-removed-sets';
+import { sharedClusterName } from './database/cluster-name';
+import { oldMajority } from './database/old-majority';
 import { ownMembers } from './database/own-members';
 import { damagedScripts, databasePods } from './database/platform';
 import { isForced, refusedCreation, refusedMethod, refusedObject, refusedUpdate } from './lifecycle/refusal';
@@ -116,6 +118,8 @@ const RULES: readonly Rule[] = [
   rotations,
   newPasswords,
   ownMembers,
+  oldMajority,
+  sharedClusterName,
   fixedLayout,
   missingExtensions,
   changedLocales,
