@@ -2,13 +2,15 @@
 import { Node, NodeLabelQuery } from 'cdk8s-plus-28';
 import { POSTGRESQL } from './target';
 import { FIXED_PRIMARY } from './variants';
+import { untilLogged } from './waits';
 import { AntiAffinity } from '../../../src';
 import { diagnosisText } from '../../../src/report/diagnose/text';
 import { diagnosisOfText } from '../../diagnose/live';
 import { Fixture } from '../../fixture/fixture';
+import { pause } from '../../nodes/processes';
 
 let database: Fixture;
-afterAll(() => database?.end());
+afterEach(() => database?.end());
 
 test('diagnose names the nodes first, and its line lets the application start', async () => {
   database = new Fixture(POSTGRESQL, FIXED_PRIMARY);
@@ -34,4 +36,17 @@ test('diagnose names the nodes first, and its line lets the application start', 
   await database.settled();
   await cluster.until('the application runs', () => application.ready);
   await cluster.type('kubectl logs deployment/shop-accounts --all-containers');
+});
+
+test('a first start that waits for more nodes offers to give up no writes', async () => {
+  database = new Fixture(POSTGRESQL);
+  const { cluster } = database;
+  await cluster.type("kubectl cordon --selector='kubernetes.io/hostname notin (node-1)'");
+  database.apply();
+  await untilLogged(database, 'shop-0', 'prepare', /Starting\. This server waits/);
+  // A database that has run before refuses after 20 seconds.
+  await pause(30);
+  expect(cluster.pod('shop-0').log('prepare')).not.toContain('Refused');
+  await cluster.type('kubectl uncordon --selector=kubernetes.io/hostname');
+  await database.settled();
 });

@@ -72,6 +72,18 @@ def is_most_recent(own):
 def may_go_first(position):
     return not has_store() and is_most_recent(position) and (not silent_members() or OVERRIDE.exists())
 
+# The servers have a bootstrap marker, and it was not written yet: see may-found.sh.
+def is_new_database():
+    return Path('/etc/founding').exists() and not os.environ.get('FOUNDED_AT') and not has_store()
+
+# The other pods of a new database may still wait for a node or an image, which is no fault for ten minutes.
+def await_new_members():
+    print('Starting. This server waits until the other pods run.', flush=True)
+    for _ in range(300):
+        if not silent_members() or has_store() or OVERRIDE.exists():
+            return
+        time.sleep(2)
+
 # Without its store, Patroni promotes whichever member starts first. So all compare their WAL, and only the most recent
 # one starts before there is a primary.
 def await_turn(position):
@@ -83,6 +95,8 @@ def await_turn(position):
             refuse('no-primary-to-copy', labels=f"{settings['kubernetes']['scope_label']}={SCOPE}")
 
     publish_position(position)
+    if position == '0' and is_new_database():
+        await_new_members()
     print('Waiting for a primary, or until all servers have said how far their data go.', flush=True)
     wait_until(lambda: has_primary() or may_go_first(position), explain)
     is_first = may_go_first(position)
