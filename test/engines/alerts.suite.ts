@@ -164,6 +164,7 @@ describe.each<[string, DatabaseEngine, Sample[]]>([
       ['1 pg_replication_lag_seconds', 2, 90, BEHIND],
       ['0 pg_stat_replication_pg_wal_lsn_diff application_name="db-1"', 0, 2e9, BEHIND],
       ['0 pg_stat_replication_pg_wal_lsn_diff application_name="db-1"', 0, undefined, BEHIND],
+      ['0 pg_stat_replication_pg_wal_lsn_diff application_name="Debezium"', 0],
       ['0 pg_settings_max_connections server="socket"', 100],
       ['0 pg_stat_database_numbackends datname="a"', 45],
       ['0 pg_stat_database_numbackends datname="b"', 5, 45, CONNECTIONS],

@@ -67,6 +67,7 @@ export const USES: { readonly [struct: string]: string } = {
   PostgresqlDatabase: database('', "databases: [{ name: 'shop', credentialsSecretName: 'shop', FIELD }]"),
   PostgresqlFailover: database('', 'failover: { FIELD }'),
   PostgresqlUpgrade: database('', "upgradeFrom: { version: '16', FIELD }"),
+  DashboardOptions: `${database()} db.addDashboard({ FIELD })`,
   PrometheusOptions: `${database()} db.addAlerts({ FIELD })`,
   RestoreOptions: database(`restore: { claim: ${claim('a')}, FIELD }`, `archive: ${claim('b')}`),
   RollingUpdateOptions: workload(

@@ -7,11 +7,11 @@ import { dns1035Label } from '../../admission/names';
 import { LogicalDatabase } from '../accounts/logical-database';
 import * as kplus from '../kplus';
 import { LogicalDatabaseOptions } from '../model/options/accounts-options';
-import { CertificateOptions, PrometheusOptions } from '../model/options/add-on-options';
+import { CertificateOptions, DashboardOptions, PrometheusOptions } from '../model/options/add-on-options';
 import { PoolerOptions } from '../model/options/connect-options';
 import { remindOfDefaults, requireDefaults } from '../model/options/defaults';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
-import { createPrometheusRule, createServiceMonitor, metricsLabels } from '../monitoring/monitoring';
+import { createDashboard, createPrometheusRule, createServiceMonitor, metricsLabels } from '../monitoring/monitoring';
 import { refuse } from '../validation/refuse';
 import { requireName } from '../validation/require';
 import { ClientService, NamedServiceOptions } from '../workload/options/client-service';
@@ -149,6 +149,18 @@ export class StatefulDatabase extends Construct {
   public addAlerts(options: PrometheusOptions = {}): ApiObject {
     this.statefulDatabaseState.calls.set('addAlerts', options);
     return createPrometheusRule(() => this.statefulDatabaseState.parts.servers, options);
+  }
+
+  /**
+   * Adds a ConfigMap with a Grafana dashboard of this database: writes, lag, connections, disk, and the age of the last
+   * backup. It needs the metrics of `addMonitor`, kube-state-metrics and the kubelet.
+   *
+   * @param options the labels that your Grafana selects
+   * @returns the ConfigMap, for JSON patches
+   */
+  public addDashboard(options: DashboardOptions = {}): ApiObject {
+    this.statefulDatabaseState.calls.set('addDashboard', options);
+    return createDashboard(() => this.statefulDatabaseState.parts.servers, options);
   }
 
   /**

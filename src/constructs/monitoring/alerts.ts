@@ -1,9 +1,9 @@
 /** The alerts of a database, from the metrics of kube-state-metrics, the kubelet, cert-manager and its exporter. */
-import { Alert, type Series, Signals } from '../model/contract/engine-profile';
+import { CAPACITY_BYTES, cronJobsOf, FREE_BYTES, ON_CLAIM, selector, serverClaims, signalsOf } from './series';
+import { Alert } from '../model/contract/engine-profile';
 import { accountsName, POOLER } from '../model/names';
 import { Servers } from '../model/servers';
 import { objectsIn } from '../render/workloads';
-import { Task } from '../tasks/task';
 
 /** By the role of a CronJob. `for` is the time that a run may take. */
 const TASK_ALERTS: { readonly [role: string]: Omit<Alert, 'expr'> | undefined } = {
@@ -36,11 +36,6 @@ export function alertRules(servers: Servers): object[] {
   }));
 }
 
-function selector({ workload }: Servers, matchers: string): string {
-  const { namespace } = workload.metadata;
-  return namespace === undefined ? `{${matchers}}` : `{namespace="${namespace}", ${matchers}}`;
-}
-
 function serverAlerts(servers: Servers): Alert[] {
   const { name } = servers.workload;
   const set = selector(servers, `statefulset="${name}"`);
@@ -63,18 +58,14 @@ function serverAlerts(servers: Servers): Alert[] {
   ];
 }
 
-/** The claims of the servers include the archive. */
 function fillingVolumes(servers: Servers): string {
-  const { workload, request } = servers;
-  const onClaim = 'on (namespace, persistentvolumeclaim)';
-  const pods = selector(servers, `pod=~"${workload.name}-[0-9]+"`);
-  const claims = `kube_pod_spec_volumes_persistentvolumeclaims_info${pods}`;
-  const [free, capacity] = ['kubelet_volume_stats_available_bytes', 'kubelet_volume_stats_capacity_bytes'];
-  const ofServers = `${free} / ${capacity} < 0.25 and ${onClaim} ${claims}`;
+  const { request } = servers;
+  const ofServers = `${FREE_BYTES} / ${CAPACITY_BYTES} < 0.25 and ${ON_CLAIM} ${serverClaims(servers)}`;
   if (request.backupClaim === undefined) return ofServers;
   // The kubelet measures a volume only while a pod mounts it.
   const backups = `${selector(servers, `persistentvolumeclaim="${request.backupClaim.name}"`)}[25h]`;
-  return `${ofServers} or ${onClaim} last_over_time(${free}${backups}) / last_over_time(${capacity}${backups}) < 0.25`;
+  const lastFree = `last_over_time(${FREE_BYTES}${backups}) / last_over_time(${CAPACITY_BYTES}${backups})`;
+  return `${ofServers} or ${ON_CLAIM} ${lastFree} < 0.25`;
 }
 
 function accountAlerts(servers: Servers): Alert[] {
@@ -87,11 +78,9 @@ function accountAlerts(servers: Servers): Alert[] {
 function taskAlerts(servers: Servers): Alert[] {
   // The CronJobs of a stopped database are suspended on purpose.
   if (servers.props.replicas === 0) return [];
-  const cronJobs = objectsIn(servers.scope).filter(({ kind }) => kind === 'CronJob');
-  return cronJobs.flatMap(({ name, node }) => {
-    const alert = node.scope instanceof Task ? TASK_ALERTS[node.scope.role] : undefined;
+  return cronJobsOf(servers).flatMap(({ role, own }) => {
+    const alert = TASK_ALERTS[role];
     if (!alert) return [];
-    const own = selector(servers, `cronjob="${name}"`);
     // A CronJob that has never succeeded has no time of success.
     const lastSuccess = `(kube_cronjob_status_last_successful_time${own} or kube_cronjob_created${own})`;
     const causes = [
@@ -133,13 +122,6 @@ function certificateAlerts(servers: Servers): Alert[] {
   const issued = `certmanager_certificate_not_before_timestamp_seconds{name="${props.tlsSecretName}"}`;
   const expr = `kube_pod_container_state_started${containers} < scalar(max(${issued}))`;
   return [{ alert: 'DatabaseCertificateNotLoaded', expr, for: '1h', summary: 'a server has its old certificate' }];
-}
-
-function signalsOf(servers: Servers): Signals {
-  const { profile, props, workload } = servers;
-  const pods = `pod=~"${workload.name}-[0-9]+"`;
-  const series: Series = (name, matchers) => name + selector(servers, matchers ? `${pods}, ${matchers}` : pods);
-  return props.metrics ? profile.exporter.signals(series, props.replicas) : {};
 }
 
 function exporterAlerts(servers: Servers): Alert[] {

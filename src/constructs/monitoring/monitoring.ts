@@ -1,11 +1,12 @@
-/** Objects of a database for the Prometheus operator. Each is rendered after all calls of the user. */
-import { ApiObject } from 'cdk8s';
+/** Objects of a database for the Prometheus operator and Grafana. Each is rendered after all calls of the user. */
+import { ApiObject, Lazy } from 'cdk8s';
 import { alertRules } from './alerts';
+import { dashboard, dashboardName } from './dashboard';
 import { isOn } from '../../defaults/features';
-import { PrometheusOptions } from '../model/options/add-on-options';
+import { DashboardOptions, PrometheusOptions } from '../model/options/add-on-options';
 import { metadataOf, Servers } from '../model/servers';
 import { plainObject } from '../render/plain-object';
-import { refuse } from '../validation/refuse';
+import { refuse, warn } from '../validation/refuse';
 
 const MONITORING = 'monitoring.coreos.com/v1';
 
@@ -45,4 +46,30 @@ export function createServiceMonitor(servers: Servers, { labels }: PrometheusOpt
     selector: { matchLabels: metricsLabels(servers) ?? workload.matchLabels },
     endpoints: [{ port: 'metrics', relabelings: [onlyMetrics] }],
   }));
+}
+
+/** The label that the sidecar of Grafana's chart selects by default. */
+const DASHBOARD_LABELS = { grafana_dashboard: '1' };
+
+export function createDashboard(current: () => Servers, { labels = DASHBOARD_LABELS }: DashboardOptions): ApiObject {
+  const { scope, workload } = current();
+  const produce = (): object => {
+    const servers = current();
+    if (servers.props.metrics === undefined) {
+      warn(
+        scope,
+        'there is a dashboard, and no metrics',
+        'it shows no writes, lag or connections',
+        'Call addMonitor(), or write metrics: false',
+      );
+    }
+    return { [`${dashboardName(servers)}.json`]: `${JSON.stringify(dashboard(servers), undefined, 2)}\n` };
+  };
+  const metadata = { ...metadataOf(current(), labels), name: `${workload.name}-dashboard` };
+  return new ApiObject(scope, 'Dashboard', {
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata,
+    data: Lazy.any({ produce }),
+  });
 }

@@ -94,7 +94,7 @@ const enterpriseLinux = (): string => `
   ln -sf bash usr/bin/sh
   touch etc/passwd etc/group`;
 
-const GO = 'export GOTOOLCHAIN=go1.27.3';
+export const GO = 'export GOTOOLCHAIN=go1.27.3';
 const go = (program: string): string => `${GO}\nGOBIN="$PWD" go install ${program}`;
 /**
  * Builds the programs of etcd in a module that requires them, because `go install` refuses modules with `replace`
@@ -232,6 +232,8 @@ const STEPS = {
   'fake-gcs-server': () => go('github.com/fsouza/fake-gcs-server@v1.56.1'),
   'open-files': () => `echo '${OPEN_FILES}' | gcc -shared -fPIC -x c -o open-files.so -`,
   'promtool': () => debian('trixie', 'promtool'),
+  /** Debian's build lacks the discovery of Kubernetes. */
+  'prometheus': () => conda('/opt/prometheus', 'prometheus=2.34.0'),
   'helm': () => conda('/opt/helm', 'kubernetes-helm=4.2.0'),
   'flux-ssa': fluxSsa,
   'kubernetes-1.34': () => conda('/opt/kubernetes', 'kubernetes-server=1.34.3', 'kubernetes-client=1.34.3', 'etcd'),

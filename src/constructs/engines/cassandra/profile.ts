@@ -1,4 +1,8 @@
-import { EngineProfile } from '../../model/contract/engine-profile';
+import { EngineProfile, Series, Signals } from '../../model/contract/engine-profile';
+
+const signals = (series: Series): Signals => ({
+  writes: { of: 'requests', counters: [series('cassandra_client_request_count_total', 'cassandra_operation="write"')] },
+});
 
 export const CASSANDRA_PROFILE: EngineProfile = {
   requiresCredentials: true,
@@ -6,5 +10,5 @@ export const CASSANDRA_PROFILE: EngineProfile = {
   clients: { drivers: [], hasPooler: false },
   backups: { method: 'dumps', locksTables: false },
   restore: { checksFirst: false, isInMemory: false, importer: undefined },
-  exporter: { isMultiTarget: false, signals: () => ({}) },
+  exporter: { isMultiTarget: false, signals },
 };

@@ -1,9 +1,11 @@
-import { EngineProfile, MAX_LAG_SECONDS, Series, Signals } from '../../model/contract/engine-profile';
+import { delayGraph, EngineProfile, MAX_LAG_SECONDS, Series, Signals } from '../../model/contract/engine-profile';
 
 /** The tables system.metrics and system.asynchronous_metrics. */
 const signals = (series: Series): Signals => ({
   primary: `${series('ClickHouseMetrics_ReadonlyReplica')} == 0`,
   lag: `${series('ClickHouseAsyncMetrics_ReplicasMaxAbsoluteDelay')} > ${MAX_LAG_SECONDS}`,
+  writes: { of: 'rows', counters: [series('ClickHouseProfileEvents_InsertedRows')] },
+  delay: delayGraph('the slowest table', 's', series('ClickHouseAsyncMetrics_ReplicasMaxAbsoluteDelay')),
 });
 
 export const CLICKHOUSE_PROFILE: EngineProfile = {

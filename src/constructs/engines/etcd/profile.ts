@@ -1,10 +1,16 @@
-import { EngineProfile, Series, Signals } from '../../model/contract/engine-profile';
+import { delayGraph, EngineProfile, Series, Signals } from '../../model/contract/engine-profile';
 
 /** https://etcd.io/docs/v3.6/metrics/ */
-const signals = (series: Series): Signals => ({
-  primary: `${series('etcd_server_has_leader')} == 1`,
-  lag: `${series('etcd_server_proposals_committed_total')} - ${series('etcd_server_proposals_applied_total')} > 1000`,
-});
+function signals(series: Series): Signals {
+  const committed = series('etcd_server_proposals_committed_total');
+  const unapplied = `${committed} - ${series('etcd_server_proposals_applied_total')}`;
+  return {
+    primary: `${series('etcd_server_has_leader')} == 1`,
+    lag: `${unapplied} > 1000`,
+    writes: { of: 'proposals', counters: [committed] },
+    delay: delayGraph('entries to apply', 'short', unapplied),
+  };
+}
 
 export const ETCD_PROFILE: EngineProfile = {
   requiresCredentials: false,

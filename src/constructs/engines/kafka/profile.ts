@@ -1,4 +1,4 @@
-import { EngineProfile, Series, Signals } from '../../model/contract/engine-profile';
+import { delayGraph, EngineProfile, Series, Signals } from '../../model/contract/engine-profile';
 import { Driver } from '../../model/options/connect-options';
 
 /** The rules for kafka-broker in OpenTelemetry's Java agent. */
@@ -6,6 +6,8 @@ const signals = (series: Series): Signals => ({
   primary:
     `${series('kafka_controller_active_count')} == 1` +
     ` unless on (namespace) ${series('kafka_partition_offline')} > 0`,
+  writes: { of: 'messages', counters: [series('kafka_message_count_total')] },
+  delay: delayGraph('under-replicated partitions', 'short', series('kafka_partition_underReplicated')),
   failure: {
     alert: 'DatabaseCopiesBehind',
     expr: `${series('kafka_partition_underReplicated')} > 0`,

@@ -1,4 +1,11 @@
-import { BY_POD, EngineProfile, MAX_LAG_SECONDS, Series, Signals } from '../../model/contract/engine-profile';
+import {
+  BY_POD,
+  delayGraph,
+  EngineProfile,
+  MAX_LAG_SECONDS,
+  Series,
+  Signals,
+} from '../../model/contract/engine-profile';
 import { Driver } from '../../model/options/connect-options';
 import { script } from '../../scripts/script';
 
@@ -6,12 +13,15 @@ import { script } from '../../scripts/script';
 function signals(series: Series): Signals {
   const applied = (states: string): string => series('mongodb_members_optimeDate', `member_state=~"${states}"`);
   const newest = `max ${BY_POD} (${applied('PRIMARY')})`;
+  const behind = `${newest} - min ${BY_POD} (${applied('SECONDARY|RECOVERING')})`;
   const count = (types: string): string =>
     `sum ${BY_POD} (${series('mongodb_ss_connections', `conn_type=~"${types}"`)})`;
   return {
     primary: `${series('mongodb_myState')} == 1`,
-    lag: `${newest} - min ${BY_POD} (${applied('SECONDARY|RECOVERING')}) > ${1000 * MAX_LAG_SECONDS}`,
+    lag: `${behind} > ${1000 * MAX_LAG_SECONDS}`,
     connections: `${count('current')} / ${count('current|available')}`,
+    writes: { of: 'operations', counters: [series('mongodb_ss_opcounters', 'legacy_op_type=~"insert|update|delete"')] },
+    delay: delayGraph('the slowest secondary', 'ms', behind, 'namespace'),
   };
 }
 

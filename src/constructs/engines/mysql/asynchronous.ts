@@ -10,7 +10,7 @@ import {
   verifyTask,
 } from './dialects';
 import type { MariadbOptions } from './mariadb-options';
-import { MARIADB_PROFILE, MYSQL_PROFILE } from './profile';
+import { asynchronousProfile } from './profile';
 import {
   addMysqlExporter,
   backupScript,
@@ -118,7 +118,7 @@ export class AsynchronousMysql extends SharedEngine {
   constructor(name: keyof typeof PRODUCTS, options: MariadbOptions) {
     super(options.databases);
     this.applicationName = name;
-    this.profile = name === 'mysql' ? MYSQL_PROFILE : MARIADB_PROFILE;
+    this.profile = asynchronousProfile(name);
     this.product = PRODUCTS[name];
     this.options = options;
     this.image = `${name}:${options.version}`;

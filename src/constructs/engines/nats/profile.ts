@@ -5,6 +5,7 @@ import { Driver } from '../../model/options/connect-options';
 const signals = (series: Series): Signals => ({
   primary: series('jetstream_server_total_streams', 'is_meta_leader="true"'),
   connections: `${series('gnatsd_varz_connections')} / ${series('gnatsd_varz_max_connections')}`,
+  writes: { of: 'messages', counters: [series('gnatsd_varz_in_msgs')] },
 });
 
 export const NATS_PROFILE: EngineProfile = {

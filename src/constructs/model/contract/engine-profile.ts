@@ -38,7 +38,7 @@ export interface EngineProfile {
 /** Selects a series of all servers of the database. */
 export type Series = (name: string, matchers?: string) => string;
 
-/** The signs of trouble in the metrics, as PromQL. An engine lacks those that it has no series for. */
+/** What the alerts and the dashboard read in the metrics, as PromQL. An engine lacks those that it has no series for. */
 export interface Signals {
   /** Has a sample while the database can take writes. */
   readonly primary?: string;
@@ -50,6 +50,18 @@ export interface Signals {
   readonly unrestorable?: string;
   /** An alert for a failure that leaves all pods ready. */
   readonly failure?: Omit<Alert, 'for'>;
+  /** The counters that add up to the writes of a server, and what they count. */
+  readonly writes?: { readonly of: string; readonly counters: readonly string[] };
+  /** How far the replicas are behind. */
+  readonly delay?: Graph;
+}
+
+export interface Graph {
+  readonly title: string;
+  /** Grafana's name of the unit. */
+  readonly unit: 'none' | 'short' | 'bytes' | 's' | 'ms' | 'percentunit';
+  /** Its series have at most one label. */
+  readonly expr: string;
 }
 
 export interface Alert {
@@ -62,3 +74,10 @@ export interface Alert {
 
 export const MAX_LAG_SECONDS = 60;
 export const BY_POD = 'by (namespace, pod)';
+
+/** @param label the one that names the replica */
+export const delayGraph = (what: string, unit: Graph['unit'], values: string, label: string = 'pod'): Graph => ({
+  title: `Lag: ${what}`,
+  unit,
+  expr: `max by (${label}) (${values})`,
+});

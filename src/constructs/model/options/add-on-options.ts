@@ -9,6 +9,16 @@ export interface PrometheusOptions {
   readonly labels?: { [key: string]: string };
 }
 
+/** Options of `addDashboard`. */
+export interface DashboardOptions {
+  /**
+   * The labels by which Grafana's sidecar selects the ConfigMap. It silently ignores one without them.
+   *
+   * @default - `grafana_dashboard: '1'`, as kube-prometheus-stack expects
+   */
+  readonly labels?: { [key: string]: string };
+}
+
 /** Options of `addCertificate`. */
 export interface CertificateOptions {
   /** The name of an issuer of cert-manager with a private CA. Public ones do not sign the names of Services. */

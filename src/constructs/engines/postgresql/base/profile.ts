@@ -1,4 +1,11 @@
-import { BY_POD, EngineProfile, MAX_LAG_SECONDS, Series, Signals } from '../../../model/contract/engine-profile';
+import {
+  BY_POD,
+  delayGraph,
+  EngineProfile,
+  MAX_LAG_SECONDS,
+  Series,
+  Signals,
+} from '../../../model/contract/engine-profile';
 import { Driver } from '../../../model/options/connect-options';
 import { script } from '../../../scripts/script';
 import { ALERT_SESSION } from '../continuous/continuous-backups';
@@ -8,19 +15,26 @@ import { PORT } from '../paths';
 function signals(series: Series): Signals {
   const isStandby = series('pg_replication_is_replica');
   const bytesBehind = series('pg_stat_replication_pg_wal_lsn_diff');
+  // A standby connects under the name of its pod. A subscriber such as Debezium must not count in its place.
+  const streaming = series('pg_stat_replication_pg_wal_lsn_diff', 'application_name=~".+-[0-9]+"');
   const backends = `sum ${BY_POD} (${series('pg_stat_database_numbackends')})`;
   const standbys = `count by (namespace) (${isStandby} == 1)`;
   const lag = [
     `${series('pg_replication_lag_seconds')} > ${MAX_LAG_SECONDS}`,
     // A standby reports no lag if it has replayed all that it has received.
     `${bytesBehind} > 2^30`,
-    `(${standbys} unless ${standbys} <= count by (namespace) (${bytesBehind}))`,
+    `(${standbys} unless ${standbys} <= count by (namespace) (${streaming}))`,
   ];
   const sessions = series('pg_stat_activity_count', `application_name="${ALERT_SESSION}"`);
   return {
     primary: `${isStandby} == 0`,
     lag: lag.join(' or '),
     connections: `${backends} / max ${BY_POD} (${series('pg_settings_max_connections')})`,
+    writes: {
+      of: 'rows',
+      counters: ['inserted', 'updated', 'deleted'].map((how) => series(`pg_stat_database_tup_${how}`)),
+    },
+    delay: delayGraph('WAL to replay', 'bytes', bytesBehind, 'application_name'),
     // The state of the session is a label, too.
     unrestorable: `sum by (namespace) (${sessions}) > 0`,
     failure: {

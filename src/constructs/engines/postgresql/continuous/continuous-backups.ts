@@ -78,6 +78,7 @@ export class ContinuousBackups {
       ...restore,
       [PUSH]: script('postgresql/continuous/push.sh', values),
       'take-backups.sh': script('postgresql/continuous/take-backups.sh', loopValues),
+      'list-backups.sh': script('postgresql/continuous/list-backups.sh', REPOSITORY_VALUES),
     };
   }
 

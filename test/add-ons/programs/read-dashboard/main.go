@@ -1,0 +1,26 @@
+// Reads a dashboard from standard input with Grafana's SDK. It fails for a field that is unknown, missing or invalid.
+package main
+
+import (
+	"io"
+	"log"
+	"os"
+
+	"github.com/grafana/grafana-foundation-sdk/go/cog/plugins"
+	"github.com/grafana/grafana-foundation-sdk/go/dashboard"
+)
+
+func main() {
+	plugins.RegisterDefaultPlugins()
+	text, err := io.ReadAll(os.Stdin)
+	if err != nil {
+		log.Fatal(err)
+	}
+	var read dashboard.Dashboard
+	if err := read.UnmarshalJSONStrict(text); err != nil {
+		log.Fatal(err)
+	}
+	if err := read.Validate(); err != nil {
+		log.Fatal(err)
+	}
+}
