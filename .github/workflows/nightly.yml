@@ -334,6 +334,27 @@ jobs:
           init-shell: none
           post-cleanup: none
       - run: .ci/run production
+  add-ons:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    container:
+      image: node:20-bookworm
+      options: --privileged --init --volume /tmp --volume /dev:/dev
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+          fetch-depth: 0
+      - run: git config --global --add safe.directory '*'
+      - uses: actions/setup-go@v5
+        with:
+          go-version: "1.26"
+          cache: false
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+          post-cleanup: none
+      - run: .ci/run add-ons
   counterexamples:
     runs-on: ubuntu-24.04
     timeout-minutes: 225
@@ -635,6 +656,21 @@ jobs:
           init-shell: none
           post-cleanup: none
       - run: .ci/run edits --shard=${{ matrix.shard }}/3
+  kind-examples:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+          fetch-depth: 0
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 20
+      - uses: helm/kind-action@v1
+        with:
+          install_only: true
+      - run: .ci/run kind-examples
   kind:
     if: github.ref_type != 'tag'
     runs-on: ubuntu-24.04

@@ -10,6 +10,7 @@ jobs:
   pull-request:
     uses: ./.github/workflows/pull-request.yml
     permissions: {contents: read}
+  # Its job kind-examples runs the official images.
   nightly:
     uses: ./.github/workflows/nightly.yml
     permissions: {contents: read}
