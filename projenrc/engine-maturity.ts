@@ -1,18 +1,22 @@
 /** The table of docs/reference/status.md. Its cells come from the engines, their suites and the test results. */
-import { existsSync } from 'fs';
-import { join } from 'path';
 import { Testing } from 'cdk8s';
 import { databaseOf, engineLink } from './engine-features';
-import { ROOT } from './files';
+import { markdownTable } from './markdown-table';
+import { type Evidence, type Outcome, outcomeOf } from './release-results';
+import { suiteFiles } from './suite-files';
+import { SUITES } from './suites';
 import { unique } from '../src/manifest/grouped';
 import { ENGINES } from '../test/engines';
 import { type Descriptor, engineOf } from '../test/engines/shared/descriptor';
 import { isServerOf } from '../test/engines/shared/digest';
 import { recordedRuns } from '../test/nodes/record';
 
-export const MATURITY_HEADINGS: readonly string[] = [
+const HEADINGS = [
   'engine',
   'maturity',
+  'faults',
+  'limits',
+  'restore',
   'oldest supported version',
   'versions that have run',
 ];
@@ -40,18 +44,35 @@ function oldestVersion(engine: Descriptor): string {
   return `${major}.${NUMBERS.find((number) => accepts(engine, major, number))}`;
 }
 
-function maturityOf({ name }: Descriptor, versions: readonly string[]): string {
-  if (versions.length === 0) return 'experimental';
-  return existsSync(join(ROOT, 'test/engines', name, 'busy.suite.ts')) ? 'beta' : 'alpha';
+/** Undefined if the suite has no file for the engine. */
+function outcomeIn(suite: string, engine: string, evidence: Evidence): Outcome | undefined {
+  const file = suiteFiles(SUITES.find(({ name }) => name === suite)!).find((path) =>
+    path.split(/[/.]/).includes(engine),
+  );
+  return file === undefined ? undefined : outcomeOf(evidence, suite, file, [engine]);
 }
 
-export function maturityRows(): string[][] {
+/** The label, and the three results that it follows from. */
+export function maturityCells(engine: string, evidence: Evidence): string[] {
+  const outcomes = ['engine', 'busy', 'drill'].map((suite) => outcomeIn(suite, engine, evidence));
+  const cells = outcomes.map((outcome) => outcome ?? '');
+  if (outcomes.every((outcome) => outcome === 'passed')) return ['beta', ...cells];
+  return [outcomes[0] === 'passed' ? 'alpha' : 'experimental', ...cells];
+}
+
+export function maturityTable(evidence: Evidence): string {
   const passed = recordedRuns().filter(({ error }) => error === undefined);
   const servers = unique(passed.map(({ server }) => server));
-  return ENGINES.map((engine) => {
+  const rows = ENGINES.map((engine) => {
     const own = servers.filter((server) => isServerOf(engine, server));
     const versions = unique(own.map((server) => /\d[\d.]*/.exec(server)![0]));
     versions.sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
-    return [engineLink(engine, engine.title), maturityOf(engine, versions), oldestVersion(engine), versions.join(', ')];
+    return [
+      engineLink(engine, engine.title),
+      ...maturityCells(engine.name, evidence),
+      oldestVersion(engine),
+      versions.join(', '),
+    ];
   });
+  return `Release ${evidence.release.version}:\n\n${markdownTable(HEADINGS, rows)}`;
 }

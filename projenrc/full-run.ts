@@ -9,7 +9,7 @@ const FILE = 'test/engines/full-run.json';
 
 export interface FullRun {
   readonly version: string;
-  /** The digests of the manifests that this release writes. */
+  /** The digests of the manifests that this release writes. Since 1.5.0, they have the order of `ENGINES`. */
   readonly manifests: readonly string[];
 }
 

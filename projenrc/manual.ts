@@ -2,8 +2,12 @@
 import { Command } from 'commander';
 import { DRIVER_COLUMNS, driverRows } from './driver-rows';
 import { FEATURE_HEADINGS, featureRows } from './engine-features';
-import { MATURITY_HEADINGS, maturityRows } from './engine-maturity';
-import { type Files, read } from './files';
+import { maturityTable } from './engine-maturity';
+import { FULL_RUNS } from './full-run';
+import type { Evidence } from './release-results';
+import { committedResults } from './suite-results';
+import { areasTable } from './tested-areas';
+import { type Files, read, ROOT } from './files';
 import { markdownTable } from './markdown-table';
 import { COMMANDS, type Invocation } from '../src/cli/commands';
 import { featuresBetween } from '../src/defaults/features';
@@ -109,6 +113,8 @@ const defaultsTable = (from: string, to: string): string =>
     featuresBetween(from, to).flatMap(({ manual }) => manual),
   );
 
+const evidence = (): Evidence => ({ release: FULL_RUNS[0], results: committedResults(ROOT) });
+
 const TABLES: Readonly<Record<string, () => string>> = {
   commands: commandsTable,
   options: optionsTables,
@@ -120,7 +126,8 @@ const TABLES: Readonly<Record<string, () => string>> = {
   refusals: () => REFUSALS.map(refusalSection).join('\n\n'),
   drivers: () => markdownTable(DRIVER_COLUMNS, driverRows()),
   features: () => markdownTable(['engine', ...FEATURE_HEADINGS], featureRows()),
-  maturity: () => markdownTable(MATURITY_HEADINGS, maturityRows()),
+  maturity: () => maturityTable(evidence()),
+  areas: () => areasTable(evidence()),
 };
 
 /** The pages, with the present table between each `<!-- generated: NAME -->` and the next `<!-- end -->`. */

@@ -80,9 +80,12 @@ function forcedLosses(anomalies: Runs): string {
 }
 
 function summaryTable(results: Results, anomalies: Results): string {
-  const rows = byServer(results.runs).map(([server, own]) => [
+  const faults = (own: Runs): number => byEvent(inTables(own, 'engine', 'disasters')).length;
+  // An older version that was only upgraded has met no fault.
+  const servers = byServer(results.runs).filter(([, own]) => faults(own) > 0 || !own.every(hasPassed));
+  const rows = servers.map(([server, own]) => [
     server,
-    byEvent(inTables(own, 'engine', 'disasters')).length,
+    faults(own),
     countPassed(own),
     ...writeCells(own),
     forcedLosses(withServer(anomalies.runs, server)),
@@ -111,22 +114,21 @@ function downtimeCell(runs: Runs, name: string): string {
   return latest.pause === undefined ? 'not measured' : `${latest.pause.toFixed(0)} s`;
 }
 
-function downtimeTable(results: Results): string {
-  const rows = byServer(results.runs).map(([server, own]) => [
-    server,
-    ...Object.values(DOWNTIMES).map((event) => downtimeCell(own, event)),
-  ]);
-  return serversTable(results, ['server', ...Object.keys(DOWNTIMES)], rows);
+/** A release runs these suites only for some engines, so each server has the results of its own latest release. */
+function releasesTable(servers: readonly Results[], head: Cells, cellsOf: (runs: Runs) => Cells): string {
+  if (servers.length === 0) return NO_RUNS;
+  const rows = servers.map(({ version, runs }) => [runs[0].server, version, ...cellsOf(runs)]);
+  const all = servers.flatMap(({ runs }) => runs);
+  return withMissingEngines(markdownTable(['server', 'release', ...head], rows), all);
 }
 
-/** A release runs these suites only for some engines, so each server has the results of its own latest release. */
-function restartsTable(servers: readonly Results[]): string {
-  if (servers.length === 0) return NO_RUNS;
-  const rows = servers.map(({ version, runs }) => [runs[0].server, version, countPassed(runs), ...writeCells(runs)]);
-  const table = markdownTable(['server', 'release', 'runs that passed', ...WRITES], rows);
-  const all = servers.flatMap(({ runs }) => runs);
-  return withMissingEngines(table, all);
-}
+const downtimeTable = (servers: readonly Results[]): string =>
+  releasesTable(servers, Object.keys(DOWNTIMES), (runs) =>
+    Object.values(DOWNTIMES).map((event) => downtimeCell(runs, event)),
+  );
+
+const restartsTable = (servers: readonly Results[]): string =>
+  releasesTable(servers, ['runs that passed', ...WRITES], (runs) => [countPassed(runs), ...writeCells(runs)]);
 
 function disastersTable(results: Results): string {
   const { runs } = results;
@@ -220,7 +222,7 @@ export function recordBlocks(record: Runs, releases: readonly FullRun[]): { read
   const shown = unique([summary, disasters, ...restarts, failover, anomalies, edits].flatMap(({ runs }) => runs));
   return {
     summary: summaryTable(summary, anomalies),
-    downtime: downtimeTable(latest('engine')),
+    downtime: downtimeTable(latestOfEachServer(inTables(record, 'engine'), releases)),
     restarts: restartsTable(restarts),
     disasters: disastersTable(disasters),
     histories: historiesTable(disasters),

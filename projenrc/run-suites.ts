@@ -98,7 +98,12 @@ interface Outcome {
 }
 
 /** Loads the constructs only when it is called, because that takes seconds. */
-const presentManifests = (): string[] => require('../test/engines/shared/digest').engineDigests();
+function presentManifests(): string[] {
+  // Some of these programs get warnings on purpose.
+  process.removeAllListeners('warning');
+  // oxlint-disable-next-line typescript/no-require-imports
+  return require('../test/engines/shared/digest').engineDigests();
+}
 
 /** With arguments, only some files have run, and each gets a result of its own. */
 function runAndRecord(suite: Suite, args: readonly string[], commit: string | undefined): Outcome {
@@ -116,7 +121,7 @@ function runAndRecord(suite: Suite, args: readonly string[], commit: string | un
   rmSync(folder, { recursive: true, force: true });
   const reason = whyNoResult(args, process.env, commit, cleanCommit(ROOT));
   if (reason === undefined) {
-    const manifests = suite.needs.includes('nodes') ? presentManifests() : undefined;
+    const manifests = suite.needs.some((need) => need === 'nodes' || need === 'kind') ? presentManifests() : undefined;
     for (const facts of runs) recordResult(ROOT, { suite: suite.name, commit: commit!, ...facts, manifests });
   }
   const note = reason === undefined ? '' : `; not recorded, because ${reason}`;

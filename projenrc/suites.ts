@@ -18,7 +18,7 @@ export interface Suite {
   readonly isCompiled?: boolean;
   /** Whether it reads data from outside of the repository (test/outside-data.ts). GitHub's runners do not have them. */
   readonly hasOutsideData?: boolean;
-  /** Whether nobody has been able to run it yet. A release then does not wait for it. */
+  /** Whether a release does not wait for it, because it is long and nobody has been able to run it yet. */
   readonly isUntried?: boolean;
   /** Shell commands, which run before jest. */
   readonly commands?: readonly string[];
@@ -69,7 +69,7 @@ export const SUITES: readonly Suite[] = [
     commands: [
       'actionlint',
       'cd test/fixture/client && export CGO_ENABLED=0 && test -z "$(gofmt -l .)" && go vet -trimpath . && go test -trimpath .',
-      'test -z "$(gofmt -l test/application/drivers test/tools/flux-ssa)"',
+      'test -z "$(gofmt -l test/add-ons/programs test/application/drivers test/tools/flux-ssa)"',
     ],
   },
   {
@@ -232,7 +232,7 @@ export const SUITES: readonly Suite[] = [
     when: 'nightly',
     minutes: 220,
     needs: SERVERS,
-    files: ['engines/updates.suite.ts'],
+    files: ['updates/*.suite.ts'],
   },
   {
     name: 'thorough',
@@ -296,6 +296,15 @@ export const SUITES: readonly Suite[] = [
     minutes: 50,
     needs: ['nodes', 'go'],
     files: ['production/*.suite.ts'],
+  },
+  {
+    name: 'add-ons',
+    checks:
+      'the production example with cert-manager, Prometheus and kube-state-metrics, and [the daily commands](../docs/how-to/work-with-a-database.md), on real nodes',
+    when: 'nightly',
+    minutes: 25,
+    needs: ['nodes', 'go'],
+    files: ['add-ons/*.suite.ts'],
   },
   {
     name: 'counterexamples',
@@ -418,7 +427,7 @@ export const SUITES: readonly Suite[] = [
     when: 'nightly',
     minutes: 450,
     needs: [...SERVERS, 'argocd', 'redis'],
-    files: ['engines/!(updates).suite.ts', 'engines/!(postgresql)/!(busy|disasters|engine).suite.ts'],
+    files: ['engines/*.suite.ts', 'engines/!(postgresql)/!(busy|disasters|engine).suite.ts'],
     jobs: 8,
   },
   {
@@ -432,14 +441,22 @@ export const SUITES: readonly Suite[] = [
     jobs: 3,
   },
   {
+    name: 'kind-examples',
+    checks: 'the examples of the README and for production run in their official images, on kind. **It has never run**',
+    when: 'nightly',
+    minutes: 10,
+    needs: ['docker', 'kind', 'openssl'],
+    files: ['kind/examples.suite.ts'],
+  },
+  {
     name: 'kind',
     checks:
-      'each engine starts, rolls and restarts in its official image, the examples of the README and for production run, and the stand-ins are compared with their images, on kind. **It has never run**',
+      'each engine starts, rolls and restarts in its official image, and the stand-ins are compared with their images, on kind. **It has never run**',
     when: 'nightly',
     minutes: 100,
     needs: ['docker', 'kind'],
     isUntried: true,
-    files: ['kind/*.suite.ts'],
+    files: ['kind/images.suite.ts'],
     testMinutes: 45,
   },
   {

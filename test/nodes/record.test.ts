@@ -60,7 +60,7 @@ test('the downtime is that of the latest run', () => {
   const update = { ...power, event: UPDATE.name };
   const leader = { ...power, event: SLOW_LINKS.name, pause: 7 };
   const { downtime } = blocksOf([power, { ...power, pause: 28 }, leader, update, { ...update, error: 'lost' }]);
-  expect(downtime).toContain(`| ${server} | failed | 7 s | 28 s |`);
+  expect(downtime).toContain(`| ${server} | 1.4.0 | failed | 7 s | 28 s |`);
 });
 
 test('a table keeps the results of an earlier release until its suite has run again', () => {
@@ -99,4 +99,9 @@ test('an edit counts only on the page of edits', () => {
 
 test('an answer with a failed run is not bold', () => {
   expect(blocksOf([{ ...edit, error: 'stuck' }, edit]).edits).toContain('| - | live (a run failed) |');
+});
+
+test('a server that was only restarted has no row in the summary', () => {
+  const restart: Run = { ...disaster, table: 'restarts', server: 'etcd 3.6.0' };
+  expect(blocksOf([disaster, restart]).summary).not.toContain('3.6.0');
 });

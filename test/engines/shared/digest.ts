@@ -29,4 +29,4 @@ export function engineDigest(server: string): string {
   return createHash('sha256').update(JSON.stringify(manifests)).digest('hex').slice(0, 8);
 }
 
-export const engineDigests = (): string[] => ENGINES.map(({ name }) => engineDigest(`${name} `)).sort();
+export const engineDigests = (): string[] => ENGINES.map(({ name }) => engineDigest(`${name} `));

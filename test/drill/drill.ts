@@ -1,30 +1,9 @@
 /** Goal: after the loss of everything but the bucket, one apply brings back the rows and rights of an aged database. */
 import { awaitJob, outcomeOf, runJob } from './jobs';
-import { MONGODB_DRILL } from './mongodb';
-import { mysqlCommands } from './mysql';
-import { POSTGRESQL_DRILL } from './postgresql';
 import { applications, createSite, restoring, startBucket } from './site';
 import { DrillSubject } from './subject';
-import { VALKEY_DRILL } from './valkey';
-import { MARIADB } from '../engines/mariadb/target';
-import { MYSQL } from '../engines/mysql/target';
 import { backupsIn, endedAfter } from '../engines/shared/drill';
 import { Fixture } from '../fixture/fixture';
-import { hostOf, PODS } from '../fixture/target';
-import { Cluster } from '../nodes/cluster';
-
-const SUBJECTS: { readonly [name: string]: DrillSubject } = {
-  PostgreSQL: POSTGRESQL_DRILL,
-  MySQL: { target: MYSQL, ...mysqlCommands('mysql', 'shop-read-write') },
-  // Clients reach any server, so each has to have the same data.
-  MariaDB: { target: MARIADB, ...mysqlCommands('mariadb', 'shop-client', PODS.map(hostOf)) },
-  MongoDB: MONGODB_DRILL,
-  Valkey: VALKEY_DRILL,
-};
-
-let bucket: Cluster;
-beforeEach(() => void (bucket = startBucket()));
-afterEach(() => bucket.end());
 
 /** Runs a script once, in the latest pod with this prefix. Returns its output, or throws its error. */
 async function runIn({ cluster }: Fixture, prefix: string, script: string): Promise<string> {
@@ -89,8 +68,11 @@ async function recover(site: Fixture, subject: DrillSubject, description: string
   expect(await runIn(site, 'auditor', client.count)).toBe('1001');
 }
 
-test.each(Object.entries(SUBJECTS))('%s comes back from the bucket', async (_, subject) => {
-  let description = '';
-  await endedAfter(createSite(subject, bucket), async (lost) => void (description = await age(lost, subject)));
-  await endedAfter(createSite(subject, bucket), (rebuilt) => recover(rebuilt, subject, description));
-});
+export function testDrill(subject: DrillSubject): void {
+  test(`${subject.target.descriptor.title} comes back from the bucket`, () =>
+    endedAfter(startBucket(), async (bucket) => {
+      let description = '';
+      await endedAfter(createSite(subject, bucket), async (lost) => void (description = await age(lost, subject)));
+      await endedAfter(createSite(subject, bucket), (rebuilt) => recover(rebuilt, subject, description));
+    }));
+}

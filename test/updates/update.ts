@@ -1,6 +1,5 @@
 /** Goal: earlier defaults and other modes start, and survive an update of the library while clients write. */
-import { endedAfter } from './shared/drill';
-import { TARGETS } from './targets';
+import { endedAfter } from '../engines/shared/drill';
 import { updateLibrary } from '../disasters/operations';
 import { LAST_RELEASE, releasedLibrary, VERSIONS } from '../disasters/released-library';
 import { combine, Edit } from '../fixture/example';
@@ -46,7 +45,7 @@ function testUpdate(target: Target, variant: string, edit: Edit, release: Releas
   );
 }
 
-describe.each(TARGETS)('$descriptor.name', (target) => {
+export function testLastRelease(target: Target): void {
   const { name } = target.descriptor;
   const earlier = earlierDefaults(target);
 
@@ -58,18 +57,20 @@ describe.each(TARGETS)('$descriptor.name', (target) => {
       }));
     testUpdate(target, variant, edit, LAST_RELEASE);
   }
+}
 
-  describe('older releases', () => {
-    const first = combine(earlier, name === 'kafka' ? OPEN_KAFKA : {});
-    testUpdate(target, 'earlier defaults', first, '1.0.0', updateAndRevert);
-    for (const release of VERSIONS.slice(VERSIONS.indexOf('1.1.0'), -1)) {
-      testUpdate(target, 'earlier defaults', combine(earlier, ENCRYPTED), release);
-      const failover = { image: 'example.com/patroni:17' };
-      if (name === 'postgresql') testUpdate(target, 'failover', combine(earlier, { options: { failover } }), release);
-    }
-    // Its servers note no history and do not name themselves, and the guards have to work on their data.
-    for (const [mode, edit] of Object.entries(MODES[name] ?? {})) {
-      if (name !== 'postgresql' && edit !== standalone) testUpdate(target, mode, combine(earlier, edit), '1.2.0');
-    }
-  });
-});
+export function testOlderReleases(target: Target): void {
+  const { name } = target.descriptor;
+  const earlier = earlierDefaults(target);
+  const first = combine(earlier, name === 'kafka' ? OPEN_KAFKA : {});
+  testUpdate(target, 'earlier defaults', first, '1.0.0', updateAndRevert);
+  for (const release of VERSIONS.slice(VERSIONS.indexOf('1.1.0'), -1)) {
+    testUpdate(target, 'earlier defaults', combine(earlier, ENCRYPTED), release);
+    const failover = { image: 'example.com/patroni:17' };
+    if (name === 'postgresql') testUpdate(target, 'failover', combine(earlier, { options: { failover } }), release);
+  }
+  // Its servers note no history and do not name themselves, and the guards have to work on their data.
+  for (const [mode, edit] of Object.entries(MODES[name] ?? {})) {
+    if (name !== 'postgresql' && edit !== standalone) testUpdate(target, mode, combine(earlier, edit), '1.2.0');
+  }
+}

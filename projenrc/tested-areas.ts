@@ -1,0 +1,174 @@
+/** The last table of docs/reference/status.md. A row says what some test files try, and their results say whether they did. */
+import { globsToMatcher } from 'jest-util';
+import { markdownTable } from './markdown-table';
+import { type Evidence, type Outcome, outcomeOf } from './release-results';
+import { suiteFiles } from './suite-files';
+import { SUITES } from './suites';
+import { groupedBy } from '../src/manifest/grouped';
+import { ENGINES } from '../test/engines';
+
+interface Area {
+  readonly area: string;
+  readonly tested: string;
+  readonly untested: string;
+  /** Globs below `test`, without `.suite.ts`. */
+  readonly files: readonly string[];
+  /** The engines whose manifests these files run. Default: the one that the path names, or else all. */
+  readonly engines?: readonly string[];
+}
+
+const AREAS: readonly Area[] = [
+  {
+    area: 'official images',
+    tested:
+      'the examples of the README and for production, on kind. [A release waits for this suite](../../CONTRIBUTING.md#run-the-official-images)',
+    untested: 'PostGIS',
+    files: ['kind/examples'],
+    engines: ['postgresql'],
+  },
+  {
+    area: 'certificates under faults, network partitions, upgrades, full volumes',
+    tested: 'each engine but ClickHouse. Elasticsearch, Kafka and OpenSearch have [known issues](known-issues.md)',
+    untested: '',
+    files: ['engines/*/disasters'],
+  },
+  {
+    area: 'updates of the library',
+    tested: 'earlier defaults, other modes and older releases',
+    untested: '',
+    files: ['updates/*'],
+  },
+  {
+    area: 'clusters',
+    tested: 'PostgreSQL on one and on several real nodes',
+    untested: '**any cloud**, minikube, Docker Desktop, OpenShift, GKE Autopilot',
+    files: ['engines/postgresql/@(engine|one-node)'],
+  },
+  {
+    area: '[platforms](../how-to/run-on-your-platform.md)',
+    tested:
+      "PostgreSQL with Flux's variables, random user ids, Pod Security `restricted`, a quota, default-deny with kube-router, taints, and a mirror without a login",
+    untested: 'Istio, Linkerd, Karpenter, the cluster autoscaler, a cloud identity',
+    files: ['platforms/all-pods'],
+    engines: ['postgresql'],
+  },
+  {
+    area: 'IPv6 only',
+    tested:
+      'Cassandra, Galera, MongoDB, the MySQL group, RabbitMQ, Valkey without Sentinel and ZooKeeper, in network namespaces without a kubelet',
+    untested: 'the other engines',
+    files: ['engines/ipv6'],
+  },
+  {
+    area: 'a random user id',
+    tested: 'Cassandra, Galera, MongoDB, the MySQL group, PostgreSQL, RabbitMQ, Valkey and ZooKeeper',
+    untested: 'the other engines',
+    files: ['engines/random-user'],
+  },
+  {
+    area: '[`adopt`](../how-to/adopt-a-set.md)',
+    tested:
+      'each step and the rollback, while a client writes, for imitations of the charts of Elasticsearch, etcd, Kafka, MariaDB, MongoDB, MySQL, PostgreSQL, RabbitMQ, Redis and ZooKeeper. They include Galera, Sentinel, TLS and replicas. Helm and Argo CD are real',
+    untested:
+      "Bitnami's own charts and images, Flux's controllers, a Flux Kustomization, the removal of an Argo CD Application",
+    files: ['adopt/bench/*'],
+  },
+  {
+    area: '[buckets](backups.md#buckets)',
+    tested:
+      "dumps and continuous backups with MinIO (TLS, a private CA and the listed permissions), rclone's S3 server, Azurite (a key, and the listed SAS tokens) and fake-gcs-server",
+    untested:
+      "**any cloud's store**, a workload identity, the permissions of Google Cloud Storage. `Backups.toBucket` with Cassandra, RabbitMQ and the search engines",
+    files: ['imports/buckets', 'continuous/stores'],
+    engines: ['postgresql'],
+  },
+  {
+    area: '[continuous backups](continuous-backups.md)',
+    tested:
+      'pgBackRest 2.55.1 of Debian 13, on real nodes and under load: a store that is down, failovers, a major upgrade and the loss of the cluster',
+    untested: "the default image's pgBackRest, an endpoint with `http://`",
+    files: ['continuous/*', 'drill/continuous'],
+    engines: ['postgresql'],
+  },
+  {
+    area: '[runbooks](../how-to/recover-a-database.md)',
+    tested: 'those of PostgreSQL, from the production example',
+    untested: '',
+    files: ['runbooks/*'],
+    engines: ['postgresql'],
+  },
+  {
+    area: '[imports](../how-to/move-in-and-out.md)',
+    tested: 'dumps and running servers of PostgreSQL, MySQL, MariaDB and MongoDB',
+    untested: 'a managed service as the source, `mongodb+srv`',
+    files: ['imports/@(postgresql|mysql|mongodb|nodes)'],
+    engines: ['postgresql', 'mysql', 'mariadb', 'mongodb'],
+  },
+  {
+    area: '[drivers and migrations](../how-to/connect-an-application.md)',
+    tested: 'real drivers, owners and other namespaces',
+    untested: '',
+    files: ['application/*'],
+  },
+  {
+    area: 'certificates, alerts, [the dashboard](../how-to/work-with-a-database.md#add-a-dashboard)',
+    tested:
+      "PostgreSQL with cert-manager's controllers, Prometheus and kube-state-metrics. Grafana's SDK reads each dashboard",
+    untested:
+      "**Grafana itself**, the panels of other engines on real metrics, the Prometheus operator, cert-manager's webhook",
+    files: ['add-ons/*'],
+    engines: ['postgresql'],
+  },
+  {
+    area: 'ClickHouse',
+    tested:
+      'its configuration, replication, certificate checks and privileges, with the embedded engine `chdb-core` and ZooKeeper',
+    untested: 'a server, and the commands of its page',
+    files: ['engines/clickhouse/server'],
+  },
+  {
+    area: 'Elasticsearch, OpenSearch',
+    tested: 'servers without most modules and plugins of the images',
+    untested: "ingestion, lifecycles, Elasticsearch's data streams",
+    files: ['engines/*search/server'],
+  },
+  {
+    area: 'etcd',
+    tested: 'the commands that replace a membership, for scaling',
+    untested: 'the same commands after the loss of two of five servers',
+    files: ['engines/etcd/operation'],
+  },
+];
+
+function enginesOf(file: string): string[] {
+  const all = ENGINES.map(({ name }) => name);
+  const named = all.filter((name) => file.split(/[/.]/).includes(name));
+  return named.length > 0 ? named : all;
+}
+
+function resultCell(outcomes: readonly Outcome[]): string {
+  const groups = [...groupedBy([...outcomes].sort().reverse(), (outcome) => outcome)];
+  const texts = groups.map(([outcome, { length }]) => {
+    const text = groups.length > 1 ? `${length} ${outcome}` : outcome;
+    return outcome === 'failed' || outcome === 'not run' ? `**${text}**` : text;
+  });
+  return texts.join(', ');
+}
+
+export function areasTable(evidence: Evidence): string {
+  // A suite with `only` runs a part of each file.
+  const whole = SUITES.filter(({ only }) => only === undefined);
+  const all = whole.flatMap((suite) => suiteFiles(suite).map((file) => ({ suite: suite.name, file })));
+  const rows = AREAS.map(({ area, tested, untested, files, engines }) => {
+    const own = files.flatMap((glob) => {
+      const matches = globsToMatcher([`${glob}.suite.ts`]);
+      const found = all.filter(({ file }) => matches(file));
+      if (found.length === 0)
+        throw new Error(`No suite has a file ${glob}: correct the row "${area}" in ${__filename}.`);
+      return found;
+    });
+    const outcomes = own.map(({ suite, file }) => outcomeOf(evidence, suite, file, engines ?? enginesOf(file)));
+    return [area, tested, resultCell(outcomes), untested];
+  });
+  return markdownTable(['area', 'its tests', `their files, for ${evidence.release.version}`, 'has no test'], rows);
+}

@@ -1,0 +1,4 @@
+import { testDrill } from './drill';
+import { MONGODB_DRILL } from './mongodb';
+
+testDrill(MONGODB_DRILL);

@@ -1,0 +1,4 @@
+import { testLastRelease } from './update';
+import { MARIADB } from '../engines/mariadb/target';
+
+testLastRelease(MARIADB);

@@ -1,0 +1,4 @@
+import { testLastRelease } from './update';
+import { MONGODB } from '../engines/mongodb/target';
+
+testLastRelease(MONGODB);

@@ -1,0 +1,4 @@
+import { testLastRelease } from './update';
+import { MYSQL } from '../engines/mysql/target';
+
+testLastRelease(MYSQL);

@@ -1,0 +1,4 @@
+import { testLastRelease } from './update';
+import { POSTGRESQL } from '../engines/postgresql/target';
+
+testLastRelease(POSTGRESQL);

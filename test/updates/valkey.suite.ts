@@ -1,0 +1,4 @@
+import { testLastRelease } from './update';
+import { VALKEY } from '../engines/valkey/target';
+
+testLastRelease(VALKEY);
