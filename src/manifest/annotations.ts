@@ -36,6 +36,9 @@ export const SUBSTITUTE_ANNOTATION = 'kustomize.toolkit.fluxcd.io/substitute';
 /** On the Job of a migration: `CONFIGMAP/KEY`, which it writes when it has succeeded, and for which pods wait. */
 export const MIGRATION_ANNOTATION = 'cdk8s-stateful/migration';
 
+/** The beginning of that key for SQL files. It follows from the files, and not from the Job's image. */
+export const SQL_MIGRATION_KEY = 'migration-sql-';
+
 /** The beginning of the name of the variable by which a container waits for that key. */
 export const MIGRATED_VARIABLE = 'MIGRATED_';
 

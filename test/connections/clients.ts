@@ -18,7 +18,7 @@ export const template = (name: string, env?: any[], image = `${name}:1`) => ({
   spec: { containers: [{ name, image, env }] },
 });
 
-export const deployment = (chart: Chart, name = 'api', env?: any[], image?: string): ApiObject =>
+export const deployment = (chart: Construct, name = 'api', env?: any[], image?: string): ApiObject =>
   new ApiObject(chart, name, {
     apiVersion: 'apps/v1',
     kind: 'Deployment',

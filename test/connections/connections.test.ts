@@ -181,13 +181,11 @@ describe('another release of cdk8s-plus', () => {
     },
   );
 
-  test('Peer.of takes Pods, and refuses pods without labels', () => {
+  test('Peer.of takes Pods, and labels pods that have no label', () => {
     const [chart, other] = [chartIn(), chartIn()];
     deployment(chart);
     expect(listing(chart, plus33.Pods.select(chart, 'pods', { labels: { app: 'api' } }))).toEqual(['api']);
-    expect(() => listing(other, WORKLOADS['a Pod without labels'](other))).toThrow(
-      "the pods of the Pod 'api' have no labels",
-    );
+    expect(listing(other, WORKLOADS['a Pod without labels'](other))).toEqual(['api']);
   });
 
   test('AnyRelease.of gives the same manifests as cdk8s-plus-28', () => {

@@ -3,9 +3,21 @@ import { ENGINES } from '.';
 import { Script, scriptsIn } from './shared/scripts';
 import { variantsOf } from './shared/variants';
 import { sourceOf } from '../../projenrc/scripts';
+import { Engine } from '../../src';
+import { manifestsOf, orders } from '../connections/clients';
 
 export const VARIANTS = ENGINES.flatMap(variantsOf);
-export const ALL = VARIANTS.flatMap(({ objects }) => scriptsIn(objects));
+/** The scripts that only the options of one application bring. */
+const OF_APPLICATIONS = [Engine.postgresql({ version: '17' }), Engine.mysql({ version: '8.4' })].map((engine) =>
+  manifestsOf((chart) => {
+    const shop = orders(chart, { engine }).addDatabase('shop');
+    shop.addSqlMigration({ files: { seed: 'SELECT 1' } });
+    shop.addConnectionSecret('shop', { keys: { url: 'URL' } });
+  }),
+);
+export const ALL = [...VARIANTS.map(({ objects }) => objects), ...OF_APPLICATIONS].flatMap((objects) =>
+  scriptsIn(objects),
+);
 export const SCRIPTS = [...new Map(ALL.map((each) => [each.text, each])).values()].map((each) => ({
   ...each,
   name: each.origin ?? each.text,

@@ -15,6 +15,7 @@ const TLS = "tlsSecretName: 'tls'";
 /** `FIELD` stands for the field that is tried. */
 export const USES: { readonly [struct: string]: string } = {
   AccountsOptions: database('accounts: { FIELD }'),
+  ApplicationOptions: withShop("shop.connect(api, { url: 'URL', FIELD })", TLS),
   ApplicationDatabase: database('', "databases: [{ name: 'shop', credentialsSecretName: 'shop', FIELD }]"),
   AzureBucketOptions: database(
     "backups: Backups.toBucket(Bucket.azure({ name: 'bucket', account: 'shop', secretName: 'store', FIELD }))",
@@ -30,7 +31,9 @@ export const USES: { readonly [struct: string]: string } = {
   ClaimBackupOptions: database(`backups: Backups.toClaim(${claim('a')}, { FIELD })`),
   ClaimTemplateOptions: database('claim: Claim.template({ FIELD })'),
   ClientServiceOptions: database('clientServices: { type: ServiceType.LOAD_BALANCER, FIELD }'),
+  ConditionalSettings: withShop("shop.connect(api, { url: 'URL', withTls: { FIELD } })", TLS),
   ConnectOptions: withShop("db.addPooler(); shop.connect(api, { containers: ['first'], url: 'URL', FIELD })", TLS),
+  ConnectionSecretKeys: withShop("shop.addConnectionSecret('login', { keys: { FIELD } })"),
   ConnectionSecretOptions: withShop(
     "db.addPooler(); shop.addConnectionSecret('login', { caFile: '/ca.crt', FIELD })",
     TLS,
@@ -55,7 +58,7 @@ export const USES: { readonly [struct: string]: string } = {
   KubernetesVersionOptions: database("kubernetes: KubernetesVersion.of('1.34', { FIELD })"),
   LogicalDatabaseOptions: `${database()} db.addDatabase('shop', { FIELD })`,
   MigrateOptions: withShop("shop.migrate(api, { container: 'first', command: ['up'], FIELD })"),
-  MigrationOptions: withShop("shop.addMigration({ image: 'api:1', FIELD })"),
+  MigrationOptions: withShop("shop.addMigration({ image: 'api:1', url: 'URL', FIELD })"),
   NamedServiceOptions: `${database()} db.addService('old', { ports: [{ port: 5432 }], FIELD })`,
   NodeZonesOptions: database('zones: Zones.fromNode({ FIELD })'),
   ObjectStore: database(
@@ -76,10 +79,12 @@ export const USES: { readonly [struct: string]: string } = {
   S3BucketOptions: database(
     "backups: Backups.toBucket(Bucket.s3({ name: 'bucket', region: 'eu', secretName: 'store', FIELD }))",
   ),
+  SqlMigrationOptions: withShop("shop.addSqlMigration({ files: { 'a.sql': 'SELECT 1' }, FIELD })"),
   StatefulWorkloadProps: workload('FIELD'),
   TaskScheduling: database('accounts: { scheduling: { FIELD } }'),
   TopologySpreadConstraint: database('topologySpreadConstraints: [{ topology: Topology.ZONE, FIELD }]'),
   TrustBundle: `${database()} db.addCertificate({ issuerName: 'ca', trustBundle: { configMapName: 'a', FIELD } })`,
+  UrlOptions: withShop("shop.connect(api, { url: 'URL', FIELD })"),
   VariableNames: withShop("shop.connect(api, { containers: ['first'], variables: { host: 'HOST', FIELD } })", TLS),
   VerifyOptions: database(`backups: Backups.toBucket(${BUCKET}, { verify: { schedule: Cron.daily(), FIELD } })`),
   VolumeClaimTemplateOptions: workload(
@@ -88,10 +93,11 @@ export const USES: { readonly [struct: string]: string } = {
   ),
 };
 
-/** For the fields that need another engine than their struct has above. */
+/** For the fields that need another database than their struct has above. */
 export const OTHER_USES: { readonly [field: string]: string } = {
   history: database(`initialData: InitialData.fromBackups(${BUCKET}, { FIELD })`),
   time: database(`initialData: InitialData.fromBackups(${BUCKET}, { FIELD })`),
+  withoutTls: withShop('shop.connect(api, { FIELD })'),
   wholeServer: `${database("engine: Engine.valkey({ version: '9.1' })")} db.addDatabase('shop', { wholeServer: false, FIELD })`,
 };
 
@@ -107,6 +113,8 @@ export const VALUES: { readonly [key: string]: string } = {
   'AntiAffinity': 'AntiAffinity.NONE',
   'ApiObjectMetadata': "{ labels: { sample: 'a' } }",
   'ClaimRetention': 'ClaimRetention.DELETE',
+  'ConditionalSettings': "{ env: { SAMPLE: 'a' } }",
+  'ConnectionSecretKeys': "{ url: 'sample' }",
   'Credentials': "Credentials.fromSecretName('sample'), passwordVersion: 1",
   'Cron': 'Cron.weekly()',
   'DisruptionBudget': 'DisruptionBudget.none()',

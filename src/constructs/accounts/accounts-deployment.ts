@@ -1,6 +1,7 @@
 import { ApiObject, ApiObjectMetadataDefinition, Duration, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
 import {
+  connectionKeys,
   connectionSecrets,
   copiesSecretName,
   Declarations,
@@ -144,10 +145,14 @@ export class AccountsDeployment extends kplus.AbstractPod {
 
   private addCopier(): void {
     const { accounts, props } = this;
+    const produce = (): string => {
+      const name = connectionKeys(accounts) ? 'shared/copy-passwords-with-keys.sh' : 'shared/copy-passwords.sh';
+      return script(name, { token_folder: DEFAULT_TOKEN_FOLDER });
+    };
     this.add({
       name: 'passwords',
       image: props.accounts?.image ?? CURL_IMAGE,
-      command: ['sh', '-c', script('shared/copy-passwords.sh', { token_folder: DEFAULT_TOKEN_FOLDER })],
+      command: ['sh', '-c', Lazy.any({ produce })],
       envVariables: values({
         SECRET: Lazy.any({ produce: () => copiesSecretName(accounts) }),
         LABELS: JSON.stringify(secretLabels(accounts.setName, props.labels)),
@@ -176,6 +181,8 @@ export class AccountsDeployment extends kplus.AbstractPod {
       sources: sources(accounts),
     };
     if (accounts.connections.secrets.length > 0) files['connection-secrets'] = connectionSecrets(accounts);
+    const keys = connectionKeys(accounts);
+    if (keys) files['connection-keys'] = keys;
     if (accounts.sharedLogins.all.length > 0) files['shared-logins'] = sharedLogins(accounts);
     return files;
   }

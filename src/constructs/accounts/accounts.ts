@@ -221,6 +221,18 @@ export class Accounts extends Construct implements Declarations {
     requireLevel(this.servers, this.requireSupport(), access);
   }
 
+  public sqlRunner(): string {
+    return (
+      this.support?.sqlRunner ??
+      refuse(
+        this.servers,
+        `the engine ${this.props.engine.applicationName} cannot run SQL files`,
+        'that is only for PostgreSQL, MySQL and MariaDB',
+        "Write addMigration({ image, command }) with the engine's own client",
+      )
+    );
+  }
+
   public addExtension({ extensions }: DeclaredDatabase, name: string, version = extensions.get(name)): void {
     requireExtension(this.servers, this.requireSupport(), name, version);
     extensions.set(name, version);

@@ -102,13 +102,13 @@ export class DatabaseRole extends Construct {
   }
 
   /**
-   * Connects a workload with this role. Its containers get the address, the user, the password and the certificate of
-   * the authority, and its pods a rule in the NetworkPolicy.
+   * Connects a workload with this role. Its containers get the address, the user, the password and the CA
+   * certificate, and its pods a rule in the NetworkPolicy.
    *
    * @param workload a workload of any release of cdk8s-plus, a `KubeDeployment`, a plain `ApiObject`, or an object of
    * an included file or chart
-   * @param options a URL instead of the variables of the engine, or only some containers
-   * @throws if there is no workload
+   * @param options a URL or the application's own variables, its driver, and its settings for TLS
+   * @throws if the construct has no workload, or several
    */
   public connect(workload: IConstruct, options: ConnectOptions = {}): void {
     const { databaseName: database, user, secretName } = this;
@@ -120,8 +120,8 @@ export class DatabaseRole extends Construct {
    * and `uri`. It is written in the cluster once the login works, and keeps its name after a rotation.
    *
    * @param name the name of the Secret, in the namespace of the servers
-   * @param options the form of the URL
-   * @throws if the engine has no URLs
+   * @param options further keys, and the form of the URL
+   * @throws if the engine has no URLs, or if the servers have a certificate and `caFile` is missing
    */
   public addConnectionSecret(name: string, options: ConnectionSecretOptions = {}): void {
     const { databaseName: database, user, secretName } = this;

@@ -91,6 +91,11 @@ export function connectionSecrets({ connections }: Declarations): string {
   return lines(connections.secrets.map((secret) => secret.fields()));
 }
 
+/** The file with their further keys. accounts/copy-passwords-with-keys.sh describes it. */
+export function connectionKeys({ connections }: Declarations): string {
+  return lines(connections.secrets.flatMap((secret) => secret.keyRows()));
+}
+
 /** The file with the copies in other namespaces. accounts/share-logins.sh describes it. */
 export function sharedLogins(accounts: Declarations): string {
   return lines(accounts.sharedLogins.all.map(({ source, namespace, name }) => [source, namespace, name]));

@@ -11,13 +11,14 @@ import {
   ConnectOptions,
   MigrateOptions,
   MigrationOptions,
+  SqlMigrationOptions,
 } from '../model/options/connect-options';
 import { refuse } from '../validation/refuse';
 
 /**
  * A database within the servers of a StatefulDatabase, with the role that owns it. `addDatabase` declares one.
  *
- * The running servers apply all declarations. If you remove one, its database, role or extension stays.
+ * The running servers apply all declarations. If you remove one, its database, role, extension or publication stays.
  */
 export class LogicalDatabase extends Construct {
   /** @internal */
@@ -47,13 +48,13 @@ export class LogicalDatabase extends Construct {
   }
 
   /**
-   * Connects a workload as the owner. Its containers get the address, the user, the password and the certificate of the
-   * authority, and its pods a rule in the NetworkPolicy.
+   * Connects a workload as the owner. Its containers get the address, the user, the password and the CA
+   * certificate, and its pods a rule in the NetworkPolicy.
    *
    * @param workload a workload of any release of cdk8s-plus, a `KubeDeployment`, a plain `ApiObject`, or an object of
    * an included file or chart
-   * @param options a URL instead of the variables of the engine, or only some containers
-   * @throws if there is no workload
+   * @param options a URL or the application's own variables, its driver, and its settings for TLS
+   * @throws if the construct has no workload, or several
    */
   public connect(workload: IConstruct, options: ConnectOptions = {}): void {
     const { user, secretName } = this.owner;
@@ -65,8 +66,8 @@ export class LogicalDatabase extends Construct {
    * and `uri` of the owner. It is written in the cluster once the login works, and keeps its name after a rotation.
    *
    * @param name the name of the Secret, in the namespace of the servers
-   * @param options the form of the URL
-   * @throws if the engine has no URLs
+   * @param options further keys, and the form of the URL
+   * @throws if the engine has no URLs, or if the servers have a certificate and `caFile` is missing
    */
   public addConnectionSecret(name: string, options: ConnectionSecretOptions = {}): void {
     const { user, secretName } = this.owner;
@@ -75,7 +76,7 @@ export class LogicalDatabase extends Construct {
 
   /**
    * Adds a Job that runs once for each image of a workload, with its variables, volumes and other databases. It logs in
-   * with a role of its own that has the rights of the owner.
+   * with a role of its own that has the privileges of the owner.
    *
    * @param workload the application. Its new pods wait for the migration, unless that runs `afterRollout`
    * @param options the command of the migration
@@ -96,6 +97,19 @@ export class LogicalDatabase extends Construct {
   public addMigration(options: MigrationOptions): ApiObject {
     // In a program without types, the image may be missing.
     return this.addJob({ ...options, image: options.image ?? '' });
+  }
+
+  /**
+   * Adds a Job like that of `migrate`, which runs SQL files, such as a seed. It needs no image of yours. The database
+   * records each file, and runs it only once. The Job fails for a file that has changed since.
+   *
+   * @param options the files, and the workloads whose new pods wait for them
+   * @returns the Job, for JSON patches. In the manifest, its name ends with a checksum of its pod
+   * @throws unless the engine is PostgreSQL, MySQL or MariaDB, or if the files are too large
+   */
+  public addSqlMigration(options: SqlMigrationOptions): ApiObject {
+    const { files = {}, before, after, user } = options;
+    return this.addJob({ before, after, user, sql: { files, runner: this.accounts.sqlRunner() } });
   }
 
   /**
@@ -123,7 +137,7 @@ export class LogicalDatabase extends Construct {
    * Declares a further role.
    *
    * @param name the name of the role, which is the same in all databases of these servers
-   * @param options its rights in this database, and its password
+   * @param options its privileges in this database, and its password
    * @throws if the name is taken, or if the engine does not allow it
    */
   public addRole(name: string, options: DatabaseRoleOptions): DatabaseRole {

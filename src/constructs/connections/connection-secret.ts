@@ -1,12 +1,24 @@
 import { clientSettingsOf, requireDriver, requirePlainAddress } from './client-settings';
+import { requireForm, withOwnUrl } from './form';
 import { dnsSubdomain } from '../../admission/names';
-import { ClientSettings, Login } from '../model/contract/client';
+import { Client, ClientSettings, Login } from '../model/contract/client';
 import { LOGIN_KEYS } from '../model/names';
 import { ConnectionSecretOptions } from '../model/options/connect-options';
 import { Servers } from '../model/servers';
-import { urlAroundPassword } from '../toolkit/logins/variables';
+import { SETTING_NAMES, settingValues, urlAroundPassword } from '../toolkit/logins/variables';
 import { refuse } from '../validation/refuse';
 import { requireName } from '../validation/require';
+
+const KEY = /^\w[\w.-]{0,252}$/;
+/** The keys that each connection Secret has, by their setting. */
+const USUAL_KEYS: { readonly [setting: string]: string } = {
+  host: 'host',
+  port: 'port',
+  database: 'dbname',
+  user: 'username',
+  password: LOGIN_KEYS.password,
+  url: 'uri',
+};
 
 /** A Secret with address, login and URL, which the Deployment for accounts writes. */
 export class ConnectionSecret {
@@ -30,6 +42,8 @@ export class ConnectionSecret {
       const instead = "Use clientHost for the address, and the role's secretName for the login";
       refuse(scope, `${engine.applicationName} has no URL with a password`, `'${name}' would lack it`, instead);
     }
+    requireForm(scope, { ...options, url: USUAL_KEYS.url, variables: options.keys }, settings);
+    this.requireKeys();
     if (request.tls && options.caFile === undefined) {
       refuse(
         scope,
@@ -40,26 +54,58 @@ export class ConnectionSecret {
     }
   }
 
-  /** The host name has the namespace, so that a copy of the Secret works in any other. */
   public settings(): ClientSettings {
+    return clientSettingsOf(this.servers, this.client());
+  }
+
+  /** Its line of the file `connection-secrets`, which accounts/copy-passwords.sh describes. */
+  public fields(): string[] {
+    const { database, user } = this.login;
+    const settings = withOwnUrl(this.settings(), this.options, this.client());
+    return [this.name, user, settings.host, String(settings.port), database, ...urlAroundPassword(user, settings)];
+  }
+
+  /** Its lines of the file `connection-keys`, which accounts/copy-passwords-with-keys.sh describes. */
+  public keyRows(): string[][] {
+    const { keys = {} } = this.options;
+    const values = settingValues(this.client(), this.settings());
+    const rows = keys.url === undefined ? [] : [[this.name, keys.url, 'url']];
+    for (const setting of SETTING_NAMES) {
+      const [key, value] = [keys[setting], values[setting]];
+      if (key === undefined || value === undefined) continue;
+      rows.push(typeof value === 'string' ? [this.name, key, setting, value] : [this.name, key, setting]);
+    }
+    return rows;
+  }
+
+  /** The host name has the namespace, so that a copy of the Secret works in any other. */
+  private client(): Client {
     const { workload, request } = this.servers;
     const { database, user, secretName } = this.login;
     const { namespace } = workload.metadata;
     const domain = namespace === undefined ? '' : `.${namespace}.svc`;
-    return clientSettingsOf(this.servers, {
+    return {
       database,
       user,
       password: { secretName, key: LOGIN_KEYS.password },
       host: (service) => `${workload.name}-${this.service() ?? service}${domain}`,
       authority: request.tls && this.options.caFile,
       driver: this.options.driver,
-    });
+    };
   }
 
-  /** Its line of the file `connection-secrets`, which accounts/copy-passwords.sh describes. */
-  public fields(): string[] {
-    const { database, user } = this.login;
-    const settings = this.settings();
-    return [this.name, user, settings.host, String(settings.port), database, ...urlAroundPassword(user, settings)];
+  private requireKeys(): void {
+    const { scope } = this.servers;
+    const settings = ['url', ...SETTING_NAMES];
+    const taken = new Set([...Object.values(USUAL_KEYS), LOGIN_KEYS.urlPassword]);
+    for (const [setting, key] of Object.entries(this.options.keys ?? {})) {
+      if (key === undefined || key === USUAL_KEYS[setting]) continue;
+      const wrong = `the keys of the connection Secret '${this.name}' have ${setting}: '${key}'`;
+      if (!settings.includes(setting))
+        refuse(scope, wrong, 'there is no such setting', `Write any of ${settings.join(', ')}`);
+      if (!KEY.test(key)) refuse(scope, wrong, 'that cannot be a key', "Write letters, digits, '_', '-' and '.'");
+      if (taken.has(key)) refuse(scope, wrong, 'that key has another value', 'Write another key');
+      taken.add(key);
+    }
   }
 }

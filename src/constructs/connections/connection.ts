@@ -1,23 +1,16 @@
 import { ApiObject } from 'cdk8s';
 import { clientSettingsOf, requireDriver, requirePlainAddress, warnOfDriver } from './client-settings';
+import { conditionalVariables, Form, isForNode, requireForm, withOwnUrl } from './form';
+import { warnOfForm } from './form-warnings';
 import { AuthorityMount, CA_BUNDLE, trustInNode } from './node-trust';
 import { dnsSubdomain } from '../../admission/names';
 import { Client, ClientSettings, Login, SecretKey } from '../model/contract/client';
 import { LOGIN_KEYS } from '../model/names';
 import { ConnectOptions, Driver } from '../model/options/connect-options';
 import { certificateFile, Servers } from '../model/servers';
-import { labelFrom, shortHash } from '../render/names';
+import { labelFrom } from '../render/names';
 import { editRendered, Phase } from '../render/phases';
-import {
-  Container,
-  containersOf,
-  differ,
-  Pod,
-  podSelectorOf,
-  replaceByName,
-  requirePod,
-  Variable,
-} from '../render/workloads';
+import { Container, containersOf, differ, Pod, replaceByName, requirePod, Variable } from '../render/workloads';
 import {
   addDefaults,
   addVariables,
@@ -29,12 +22,7 @@ import {
 } from '../toolkit/logins/variables';
 import { refuse } from '../validation/refuse';
 import { requireName } from '../validation/require';
-
-/** For pods without labels, which a NetworkPolicy could not select. */
-const CLIENT_LABEL = 'cdk8s-stateful/client';
-
-/** The variables in which a container gets the settings. An empty form stands for those of the engine. */
-export type Form = Pick<ConnectOptions, 'url' | 'variables' | 'driver'>;
+import { labelPods } from '../workload/peer';
 
 /** The choices that are only known when the workload is rendered. */
 export interface Route {
@@ -69,7 +57,10 @@ export class Connection {
     this.authority = authority && (this.copy ? { secretName: this.copy, key: 'ca.crt' } : authority);
     const settings = this.settings();
     this.requireService(settings.port);
-    const needsServer = options.variables?.host !== undefined || (url !== undefined && options.driver !== undefined);
+    requireForm(object, options, settings);
+    const { host, address } = options.variables ?? {};
+    const needsServer =
+      (host ?? address ?? options.urlScheme) !== undefined || (url !== undefined && options.driver !== undefined);
     if (needsServer && options.service === undefined) requirePlainAddress(object, settings);
     if (url !== undefined && !settings.url) {
       refuse(
@@ -84,6 +75,11 @@ export class Connection {
 
   public settings(driver?: Driver): ClientSettings {
     return clientSettingsOf(this.servers, this.client(driver));
+  }
+
+  public warnOfOptions(): void {
+    const { object, options } = this;
+    warnOfForm(object, options, this.client(options.driver), this.settings(options.driver));
   }
 
   private client(driver: Driver | undefined): Client {
@@ -106,9 +102,12 @@ export class Connection {
     const forms = this.route.forms();
     if (forms.length === 0) return;
     const pod = requirePod(this.object, json);
-    const variables = uniqueVariables(forms.flatMap((form) => this.variables(form)));
+    const variables = uniqueVariables([
+      ...forms.flatMap((form) => variablesFrom(conditionalVariables(form, this.client(form.driver)))),
+      ...forms.flatMap((form) => this.variables(form)),
+    ]);
     const defaults = forms.flatMap((form) => this.driverDefaults(form));
-    const isNode = forms.some(({ driver }) => driver === Driver.NODE || driver === Driver.PRISMA);
+    const isNode = forms.some(isForNode);
     for (const container of this.chosenContainers(pod)) {
       addVariables(this.object, container, variables);
       addDefaults(container, defaults);
@@ -116,17 +115,17 @@ export class Connection {
       const mount = this.mountAuthority(pod, container, this.authority);
       if (isNode) trustInNode(this.servers, { object: this.object, pod, container }, mount);
     }
-    if (!podSelectorOf(json)) {
-      pod.metadata = { ...pod.metadata, labels: { [CLIENT_LABEL]: shortHash([json.kind, json.metadata.name]) } };
-    }
+    labelPods(json);
   }
 
-  private variables({ url, variables: names, driver }: Form): Variable[] {
-    const settings = this.settings(driver);
+  private variables(form: Form): Variable[] {
+    const { url, variables: names, driver } = form;
+    const settings = withOwnUrl(this.settings(driver), form, this.client(driver));
     if (url === undefined && !names) return variablesFrom(settings.variables);
     const named = namedVariables(names ?? {}, this.client(driver), settings);
     if (url === undefined) return named;
-    return [...urlVariables(url, this.login.user, this.secretKey(LOGIN_KEYS.urlPassword), settings), ...named];
+    const password = this.secretKey(settings.url!.isVerbatim ? LOGIN_KEYS.password : LOGIN_KEYS.urlPassword);
+    return [...urlVariables(url, this.login.user, password, settings), ...named];
   }
 
   private driverDefaults({ url, variables, driver }: Form): Variable[] {

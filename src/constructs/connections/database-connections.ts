@@ -1,8 +1,9 @@
 import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { hostsOf, warnOfAdvertisedHosts } from './client-settings';
-import { Connection, Form, Route } from './connection';
+import { Connection, Route } from './connection';
 import { ConnectionSecret } from './connection-secret';
+import { Form } from './form';
 import { Pooler } from './pooler';
 import { addressesIn, HandedOut, usersOf } from '../compat/client-environment';
 import * as kplus from '../kplus';
@@ -20,7 +21,7 @@ import { AppIndex, RenderedWorkload } from '../render/app-index';
 import { editRendered } from '../render/phases';
 import { differ, podOf, secretNamesOf, workloadObject } from '../render/workloads';
 import { refuse, warn } from '../validation/refuse';
-import { ingressRule, podsRule } from '../workload/peer';
+import { ingressRule, labelAtSynthesis, podsRule } from '../workload/peer';
 
 /** The workloads that use one StatefulDatabase. They may come in any order, so they are resolved when rendered. */
 export class DatabaseConnections {
@@ -40,7 +41,7 @@ export class DatabaseConnections {
     const service = (): string | undefined =>
       options.service ?? (this.pooler && options.pooled !== false ? POOLER : undefined);
     egress?.allowClient(object, () => this.targets());
-    this.add(login, object, options, { service, forms: () => [options] });
+    this.add(login, object, options, { service, forms: () => [options] }).warnOfOptions();
 
     forEachDerived(object, (migration) => {
       const { job, migrations } = migration;
@@ -65,11 +66,16 @@ export class DatabaseConnections {
       this.migrations.get(login.database) ??
       new Migrations(this.servers, login.database, application && workloadObject(application));
     this.migrations.set(login.database, migrations);
-    const { url } = options;
+    const { url, driver, urlScheme, urlParameters, withTls, withoutTls } = options;
+    const own: Form = { url, driver, urlScheme, urlParameters, withTls, withoutTls };
     const connect = (added: Migration): string => {
+      const forms = (): Form[] => (options.sql ? [{}] : this.formsOf(added, own));
       // Tools for migrations hold locks for a session, which a pooler does not keep.
-      const route: Route = { service: () => undefined, forms: () => this.formsOf(added, url), phase: 'complete' };
-      const { host, port } = this.add(login, added.job, { url, containers: [MIGRATE] }, route).settings();
+      const route: Route = { service: () => undefined, forms, phase: 'complete' };
+      const connection = this.add(login, added.job, { ...own, containers: [MIGRATE] }, route);
+      // A driver that comes from a workload has had its warning there.
+      if (driver !== undefined) connection.warnOfOptions();
+      const { host, port } = connection.settings();
       return `${host}:${port}`;
     };
     const migration = new Migration(migrations, options, connect);
@@ -113,9 +119,11 @@ export class DatabaseConnections {
    * @param isUnasked whether the policy comes from the defaults, so that the user may not know of it
    */
   public admitIn(policy: ApiObject, ports: readonly number[], listed: readonly IConstruct[], isUnasked: boolean): void {
-    const { workload, accounts } = this.servers;
+    const { scope, workload, accounts } = this.servers;
     this.policy = policy;
+    labelAtSynthesis(policy, () => this.usersOfSecrets());
     editRendered(policy, 'connect', ({ spec }) => {
+      if (this.secrets.length > 0) AppIndex.of(scope).noteSynthesis(scope);
       const connected = this.connections.map(({ object }) => object);
       const found = [...usersOf(this.environments()), ...connected, ...this.usersOfSecrets()];
       const admitsNobody = found.length === 0 && listed.length === 0;
@@ -142,7 +150,7 @@ export class DatabaseConnections {
   }
 
   /** A migration gets its own login under the names by which its workloads know the database. */
-  private formsOf(migration: Migration, url: string | undefined): Form[] {
+  private formsOf(migration: Migration, own: Form): Form[] {
     const { workloads, isDerived, migrations } = migration;
     const ofWorkloads = this.connections.filter(
       ({ object, login }) => workloads.includes(object) && login.database === migrations.database,
@@ -150,8 +158,9 @@ export class DatabaseConnections {
     const inherited = ofWorkloads
       .filter(({ object, options }) => !isDerived || (object === workloads[0] && migration.inherits(options)))
       .map(({ options }): Form => options);
-    const driver = inherited.at(0)?.driver;
-    if (!isDerived) return [{ driver }, ...(url === undefined ? inherited : [{ url, driver }])];
+    const driver = own.driver ?? inherited.at(0)?.driver;
+    if (!isDerived)
+      return own.url === undefined ? [{ ...own, driver }, ...inherited] : [{ driver }, { ...own, driver }];
     return inherited.length > 0 ? inherited : [{}];
   }
 
@@ -160,7 +169,6 @@ export class DatabaseConnections {
     if (this.secrets.length === 0) return [];
     const { scope, workload } = this.servers;
     const index = AppIndex.of(scope);
-    index.noteSynthesis(scope);
     const usersOfSecret = ({ name }: ConnectionSecret): RenderedWorkload[] =>
       index.workloadsWith(name).filter(({ json }) => secretNamesOf(podOf(json)).includes(name));
     const users = this.secrets.flatMap(usersOfSecret).map(({ object }) => object);

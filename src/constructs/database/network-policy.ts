@@ -9,7 +9,7 @@ import { metadataFor, plainObject } from '../render/plain-object';
 import type { TaskAccess } from '../tasks/database-tasks';
 import { refuse, warn } from '../validation/refuse';
 import { ClientService } from '../workload/options/client-service';
-import { Peer } from '../workload/peer';
+import { admit } from '../workload/peer';
 import type { StatefulWorkload } from '../workload/stateful-workload';
 
 /** The clients of the servers, and the ports that are open to them. */
@@ -56,21 +56,20 @@ function clientsOnlyPolicy({ scope, workload, props }: Servers, access: Database
   });
   const clientPorts = portNumbers.map((port) => kplus.NetworkPolicyPort.tcp(port));
   policy.addIngressRule(servers);
-  for (const client of clients) policy.addIngressRule(Peer.of(client), clientPorts);
+  for (const client of clients) admit(policy, client, portNumbers);
   for (const { role, ports } of access.tasks) {
     const more = ports.map((port) => kplus.NetworkPolicyPort.tcp(port));
     policy.addIngressRule(pods(`Task-${role}`, taskLabels(workload, role)), [...clientPorts, ...more]);
   }
   if (access.metricsPort !== undefined) {
-    const metricsPort = kplus.NetworkPolicyPort.tcp(access.metricsPort);
-    for (const collector of collectorsOf(scope, props)) policy.addIngressRule(collector, [metricsPort]);
+    for (const collector of collectorsOf(scope, props)) admit(policy, collector, [access.metricsPort]);
   }
   access.connections.admitIn(ApiObject.of(policy), portNumbers, clients, access.isClosedByDefault);
   if (access.isClosedByDefault) checkServiceType(scope, props.clientServices?.type);
 }
 
 function collectorsOf(scope: Construct, { engine, metricsClients }: Servers['props']): kplus.INetworkPolicyPeer[] {
-  if (metricsClients) return metricsClients.map((client) => Peer.of(client));
+  if (metricsClients) return metricsClients;
   if (profileOf(engine).exporter.isMultiTarget) {
     warn(
       scope,

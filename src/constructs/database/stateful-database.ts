@@ -28,7 +28,7 @@ import { StatefulWorkload } from '../workload/stateful-workload';
 export class StatefulDatabase extends Construct {
   /**
    * The host names that a certificate of the servers must be valid for: those of the Services, and a wildcard for the
-   * servers. Clients in other namespaces use longer names, such as `orders-read-write.shop.svc`, which you have to add.
+   * servers. `connect`, `addConnectionSecret`, `addPooler` and `addService` add their names, so read it after them.
    */
   public readonly certificateNames: string[] = [];
 
@@ -69,7 +69,7 @@ export class StatefulDatabase extends Construct {
    * them.
    *
    * @param name the name of the database
-   * @param options its extensions, its owner, and the password of the owner
+   * @param options its owner and the owner's password. For PostgreSQL, also its extensions, locale and publications
    * @throws if the engine cannot do that, or does not allow the names
    */
   public addDatabase(name: string, options: LogicalDatabaseOptions = {}): LogicalDatabase {
@@ -90,7 +90,7 @@ export class StatefulDatabase extends Construct {
 
   /**
    * Adds PgBouncer in front of the primary of PostgreSQL. All workloads that you `connect` then go through it, with the
-   * same roles and passwords. Migrations do not.
+   * same roles and passwords. Migrations do not, nor do workloads with `pooled: false` or a `service`.
    *
    * @param options the mode and the settings of the pool
    * @returns the Deployment, for JSON patches

@@ -3,8 +3,9 @@ import { allowGate, gateContainer, turnVariables } from './gate';
 import { derivedPod, MIGRATE, MigrationPod, ownPod, sourceContainer } from './migration-pod';
 import { MIGRATION_ROLE, Migrations } from './migrations';
 import { MigrationRequest, requireMigration } from './require-migration';
+import { SqlFiles } from './sql-files';
 import { isOn } from '../../defaults/features';
-import { MIGRATED_VARIABLE, MIGRATION_ANNOTATION } from '../../manifest/annotations';
+import { MIGRATED_VARIABLE, MIGRATION_ANNOTATION, SQL_MIGRATION_KEY } from '../../manifest/annotations';
 import { ConnectOptions } from '../model/options/connect-options';
 import { curlContainer } from '../pods/supporting-pod';
 import { jobStem, nameJob, shortHash } from '../render/names';
@@ -22,6 +23,7 @@ export class Migration {
   public readonly workloads: readonly ApiObject[];
   public readonly isDerived: boolean;
   private readonly after: readonly ApiObject[];
+  private readonly sql?: SqlFiles;
   /** The gate needs further rights, so programs of 1.2 do not get it. */
   private readonly hasGate: boolean;
   /** The application may have a volume `token` itself. */
@@ -39,8 +41,9 @@ export class Migration {
     requireMigration(migrations, options, before, this.after);
     if (props.claim?._isEphemeral) warnOfLostTables(migrations);
     this.workloads = [...before, ...this.after];
-    this.isDerived = options.image === undefined;
-    this.hasGate = this.isDerived || this.after.length > 0 || isOn(props, 'migrationGate');
+    this.sql = options.sql && new SqlFiles(migrations, options.sql);
+    this.isDerived = options.image === undefined && !this.sql;
+    this.hasGate = options.image === undefined || this.after.length > 0 || isOn(props, 'migrationGate');
     this.tokenVolume = this.isDerived ? 'migration-token' : TOKEN_VOLUME.name;
 
     const job = this.createJob();
@@ -70,7 +73,9 @@ export class Migration {
     const { migrations } = this;
     const { name: configMap, namespace, labels } = migrations.metadata;
     const origin =
-      this.options.image ?? [this.workloads[0].node.path, this.options.container].filter(Boolean).join('/');
+      this.sql?.checksum ??
+      this.options.image ??
+      [this.workloads[0].node.path, this.options.container].filter(Boolean).join('/');
     const id = this.keyOf(origin);
     if (migrations.node.tryFindChild(id)) {
       refuse(
@@ -89,11 +94,13 @@ export class Migration {
       spec: { template: { metadata: { labels }, spec: Lazy.any({ produce: () => this.podSpec() }) } },
     });
     job.addDependency(...migrations.prerequisites);
+    if (this.sql) job.addDependency(this.sql.configMap);
     return job;
   }
 
   /** The key of its mark. The image of a workload is known only at synthesis. */
   private key(): string {
+    if (this.sql) return SQL_MIGRATION_KEY + this.sql.checksum;
     return this.keyOf(this.options.image ?? sourceContainer(this.workloads[0], this.options).image);
   }
 
@@ -105,6 +112,7 @@ export class Migration {
 
   private userPod(): MigrationPod {
     const { options, workloads, migrations } = this;
+    if (this.sql) return this.sql.pod();
     if (options.image === undefined) return derivedPod(options, workloads[0]);
     return ownPod(options.image, options, workloads.at(0), migrations.servers.props);
   }

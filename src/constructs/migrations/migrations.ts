@@ -34,6 +34,8 @@ export class Migrations extends Construct {
   public readonly currentJobs: ApiObject[];
   /** Undefined if the Jobs can mount that of the servers. */
   public readonly scripts?: ScriptsConfigMap;
+  /** The names of the SQL files of all migrations. */
+  public readonly sqlFiles = new Set<string>();
   private hasRoleAtServers = false;
   private readonly rights = new Map<string, Right>();
 

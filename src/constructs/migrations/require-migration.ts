@@ -7,7 +7,7 @@ import { refuse } from '../validation/refuse';
 /** @throws if the migration could not run, or if it or a workload would wait forever */
 export function requireMigration(
   migrations: Migrations,
-  { image, command, args }: MigrationRequest,
+  { image, command, args, sql }: MigrationRequest,
   before: readonly ApiObject[],
   after: readonly ApiObject[],
 ): void {
@@ -16,10 +16,10 @@ export function requireMigration(
       migrations,
       `the image of a migration is '${image}'`,
       'no pod could start',
-      "Write one such as 'shop:42', or use migrate(workload, { args })",
+      "Write one such as 'shop:42', or use migrate(workload, { args }) or addSqlMigration({ files })",
     );
   }
-  if ((image ?? command ?? args) === undefined) {
+  if ((image ?? command ?? args ?? sql) === undefined) {
     const why = 'it would run the application, and never end';
     refuse(migrations, 'a migration has neither command nor args', why, "Write them, such as args: ['migrate']");
   }
@@ -53,7 +53,14 @@ function requireRollout(workload: ApiObject, namespace: string | undefined): voi
   );
 }
 
-/** A migration of either kind. Without an image, it is derived from the `container` of its first workload. */
+export interface SqlRequest {
+  readonly files: { readonly [name: string]: string };
+  /** The engine's script. */
+  readonly runner: string;
+}
+
+/** A migration of any kind. Without an image or SQL, it is derived from the `container` of its first workload. */
 export interface MigrationRequest extends Partial<MigrationOptions> {
   readonly container?: string;
+  readonly sql?: SqlRequest;
 }

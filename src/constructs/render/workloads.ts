@@ -115,7 +115,8 @@ export function workloadObject(construct: IConstruct): ApiObject {
     `this construct has ${found.length} workloads (${found.map(({ kind, name }) => `${kind} ${name}`).join(', ')})`,
     'not all of them may need the database',
     'Pass one of them. Of an Include or a Helm chart, write ' +
-      `.apiObjects.find(({ kind, name }) => kind === '${found[0].kind}' && name === '${found[0].name}')!`,
+      `.apiObjects.find(({ kind, name }) => kind === '${found[0].kind}' && name === '${found[0].name}')!. ` +
+      'In clients, Peer.allOf admits all',
   );
 }
 

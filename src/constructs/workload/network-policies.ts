@@ -1,4 +1,4 @@
-import { Peer } from './peer';
+import { admit } from './peer';
 import * as kplus from '../kplus';
 import { metadataFor } from '../render/plain-object';
 
@@ -18,10 +18,9 @@ export function isolated(workload: kplus.Workload): void {
 
 /** Lets only the clients and the replicas themselves connect: members of a cluster have to reach each other. */
 export function closedTo(workload: kplus.Workload, clients: readonly kplus.INetworkPolicyPeer[]): void {
-  const rules = [workload, ...clients].map((client) => ({ peer: Peer.of(client) }));
-  new kplus.NetworkPolicy(workload, 'Clients', {
+  const policy = new kplus.NetworkPolicy(workload, 'Clients', {
     metadata: metadataFor(workload, `${workload.name}-clients`),
     selector: workload,
-    ingress: { rules },
   });
+  for (const client of [workload, ...clients]) admit(policy, client);
 }

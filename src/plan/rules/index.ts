@@ -34,6 +34,7 @@ import { pooledClient } from './database/pooler';
 import { changedParameters } from './servers/parameters';
 import { logins } from './database/logins';
 import { newPasswords, rotations } from './database/rotations';
+import { unencryptedClients } from './database/unencrypted-clients';
 import { secondWriter } from './database/second-writer';
 import { continuousBackups } from './database/continuous-backups';
 import { dumps, initialData } from './database/dumps';
@@ -113,6 +114,7 @@ const RULES: readonly Rule[] = [
   engineSettings,
   lastingSettings,
   certificates,
+  unencryptedClients,
   collation,
   logins,
   rotations,

@@ -2,6 +2,7 @@ import { writePolicies } from './database-advice';
 import { placedContainers, podRule } from './pod-rule';
 import { addressesOf, blockOn, isSameWorkload, networkOf, routeOf, serviceAt } from './routes';
 import type { Diagnostic, Sentence } from '../../manifest/diagnostic';
+import { fieldAt } from '../../manifest/json';
 import type { Manifests } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 import { declaredReplicas } from '../../manifest/workloads';
@@ -116,12 +117,25 @@ function checkClients(target: PodGroup, subject: Subject, manifests: Manifests):
   return findings;
 }
 
+/** The labels that Helm charts change with each release. */
+const OF_RELEASE = ['app.kubernetes.io/version', 'helm.sh/chart', 'chart', 'version'];
+
+/** The labels that outlast an upgrade. A selector cannot change. */
+function lastingLabels({ labels, written }: PodTemplate): [key: string, value: string][] {
+  const all = Object.entries(labels);
+  const selected = all.filter(([key]) => fieldAt(written.raw, ['spec', 'selector', 'matchLabels', key]) !== undefined);
+  return selected.length > 0 ? selected : all.filter(([key]) => !OF_RELEASE.includes(key));
+}
+
 /** The line that lets an application through to the servers or the pooler of a database. */
-export function adviseClient({ labels, written }: PodTemplate, block: Block, target: PodTemplate): Sentence {
+export function adviseClient(pods: PodTemplate, block: Block, target: PodTemplate): Sentence {
+  const { written } = pods;
   const hasClientList =
     block.direction === 'ingress' && block.policies.some(({ name }) => name === target.written.name);
   if (!hasClientList) return `${writePolicies(block)}; a workload without connect() needs a policy of its own`;
-  const entries = Object.entries(labels).map(([key, value]) => `'${key}': '${value}'`);
+  const entries = lastingLabels(pods).map(([key, value]) => `'${key}': '${value}'`);
+  // An empty selector would admit all pods.
+  if (entries.length === 0) return 'add Peer.of(workload) to clients of the StatefulDatabase';
   const options = [`labels: { ${entries.join(', ')} }`];
   if (written.namespace !== target.written.namespace) {
     options.push(

@@ -19,7 +19,7 @@ export interface Login {
 export function readRows(
   set: Pods,
   manifests: Manifests,
-  file: 'declared' | 'sources' | 'connection-secrets',
+  file: 'declared' | 'sources' | 'connection-secrets' | 'connection-keys' | 'shared-logins',
 ): string[][] {
   for (const { kind, name } of configReferences(set.manifest.object.spec.template.spec)) {
     const config = configNamed(manifests, set.namespace, kind, name);

@@ -25,6 +25,9 @@ function accountProperties(set: Pods, manifests: Manifests): Property[] {
   for (const [name, ...fields] of readRows(set, manifests, 'connection-secrets')) {
     if (name !== '') items.push(['addConnectionSecret', `${name} ${hiddenText(fields.join())}`]);
   }
+  for (const [name, key, setting] of readRows(set, manifests, 'connection-keys')) {
+    if (name !== '') items.push([`${name}.keys`, `${setting} as ${key}`]);
+  }
   const lists = [...groupedBy(items, ([path]) => path)];
   return [
     ...lists.map(([path, own]): Property => [path, listText(unique(own.map(([, item]) => item)))]),

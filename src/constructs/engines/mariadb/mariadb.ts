@@ -130,7 +130,7 @@ export class Mariadb extends SharedEngine {
   }
 
   public clientSettings(_workload: StatefulWorkload, _request: DatabaseRequest, client: Client): ClientSettings {
-    return mysqlSettings(client.host('client'), client);
+    return mysqlSettings(this.applicationName, client.host('client'), client);
   }
 
   private settings(workload: StatefulWorkload, request: DatabaseRequest): { [name: string]: string } {

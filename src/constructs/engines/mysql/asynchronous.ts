@@ -209,7 +209,7 @@ export class AsynchronousMysql extends SharedEngine {
   }
 
   public clientSettings(_workload: StatefulWorkload, _request: DatabaseRequest, client: Client): ClientSettings {
-    return mysqlSettings(client.host('read-write'), client);
+    return mysqlSettings(this.applicationName, client.host('read-write'), client);
   }
 
   private task(workload: StatefulWorkload, request: DatabaseRequest, text: string, service: string): DatabaseTask {

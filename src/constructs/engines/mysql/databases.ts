@@ -19,7 +19,7 @@ export const MARIADB_NAMING: Naming = {
 };
 
 /** Connection settings for an application, in the variables that MySQL clients read. */
-export const mysqlSettings = (host: string, client: Client): ClientSettings => ({
+export const mysqlSettings = (server: string, host: string, client: Client): ClientSettings => ({
   host,
   port: 3306,
   variables: {
@@ -30,8 +30,22 @@ export const mysqlSettings = (host: string, client: Client): ClientSettings => (
     MYSQL_PASSWORD: client.password,
     MYSQL_CA_FILE: client.authority,
   },
-  url: { scheme: 'mysql', path: [client.database], parameters: urlParameters(client) },
+  url: { ...urlOf(server, client), path: [client.database] },
 });
+
+/** @param server `mysql` or `mariadb`. Each has a JDBC driver of its own */
+function urlOf(server: string, client: Client): UrlParts {
+  const { driver, authority } = client;
+  if (driver !== Driver.JDBC) return { scheme: 'mysql', parameters: urlParameters(client) };
+  const connectTimeout = '10000';
+  if (server === 'mariadb') {
+    const parameters = { sslMode: authority && 'verify-full', serverSslCert: authority, connectTimeout };
+    return { scheme: 'jdbc:mariadb', parameters, isVerbatim: true };
+  }
+  // Connector/J reads a CA only from a key store.
+  const toVerify = "sslMode: 'VERIFY_IDENTITY', trustCertificateKeyStoreUrl: 'file:PATH_OF_A_JKS_WITH_THE_CA'";
+  return { scheme: 'jdbc:mysql', parameters: { sslMode: authority && 'REQUIRED', connectTimeout }, toVerify };
+}
 
 function urlParameters({ driver, authority }: Client): UrlParts['parameters'] {
   if (driver === Driver.PRISMA) {

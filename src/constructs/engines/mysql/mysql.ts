@@ -236,7 +236,7 @@ export class Mysql extends SharedEngine {
   }
 
   public clientSettings(_workload: StatefulWorkload, _request: DatabaseRequest, client: Client): ClientSettings {
-    return mysqlSettings(client.host('read-write'), client);
+    return mysqlSettings(this.applicationName, client.host('read-write'), client);
   }
 
   private settings(workload: StatefulWorkload, request: DatabaseRequest): { [name: string]: string } {

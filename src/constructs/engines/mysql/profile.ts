@@ -51,7 +51,7 @@ const importer = (client: string, dump: string): EngineProfile['restore']['impor
 export const MYSQL_PROFILE: EngineProfile = {
   requiresCredentials: true,
   server: { memory: 512, awaitsLostData: false, restartsForCertificate: false },
-  clients: { drivers: [Driver.NODE, Driver.PRISMA], hasPooler: false },
+  clients: { drivers: [Driver.NODE, Driver.PRISMA, Driver.JDBC], hasPooler: false },
   backups: { method: 'dumps', locksTables: true },
   restore: { checksFirst: true, isInMemory: false, importer: importer('mysql', 'mysqldump') },
   exporter: { isMultiTarget: true, signals },

@@ -26,6 +26,7 @@ export const mysqlAccounts = (
 ): AccountSupport => ({
   ...facts,
   access: Object.values(Access),
+  sqlRunner: script('mysql/migrate.sh', { client }),
   check: clientTask(workload, request, script('mysql/check.sh', { client }), service),
 });
 

@@ -17,6 +17,7 @@ export function postgresqlSettings(request: DatabaseRequest, client: Client): Cl
   return {
     host,
     port: PORT,
+    sslMode: sslmode ?? 'disable',
     variables: {
       PGHOST: host,
       PGPORT: String(PORT),

@@ -237,6 +237,7 @@ export class Valkey extends SharedEngine {
   public clientSettings({ name }: StatefulWorkload, request: DatabaseRequest, client: Client): ClientSettings {
     const { primaryName = name } = this.options;
     const scheme = request.tls ? 'rediss' : 'redis';
+    const defaultUser = 'default';
     const login = {
       REDIS_PREFIX: `${client.database}:`,
       REDIS_USERNAME: client.user,
@@ -250,13 +251,25 @@ export class Valkey extends SharedEngine {
     };
     if (this.hasSentinel && (!this.hasProxy(request) || client.service === 'sentinel')) {
       const url = { scheme: `${scheme}+sentinel`, path: [primaryName, '0'] };
-      return { host: sentinel.REDIS_SENTINEL_HOST, port: SENTINEL_PORT, variables: { ...sentinel, ...login }, url };
+      return {
+        host: sentinel.REDIS_SENTINEL_HOST,
+        port: SENTINEL_PORT,
+        variables: { ...sentinel, ...login },
+        url,
+        defaultUser,
+      };
     }
     const host = client.host('read-write');
     const address = { REDIS_HOST: host, REDIS_PORT: String(PORT) };
     // An application that asks the Sentinels goes on doing so when the proxy is added.
     const hasBoth = this.hasSentinel && client.service === undefined;
-    return { host, port: PORT, variables: { ...address, ...(hasBoth && sentinel), ...login }, url: { scheme } };
+    return {
+      host,
+      port: PORT,
+      variables: { ...address, ...(hasBoth && sentinel), ...login },
+      url: { scheme },
+      defaultUser,
+    };
   }
 
   public addMetrics(workload: StatefulWorkload, request: DatabaseRequest): number {

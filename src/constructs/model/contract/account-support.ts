@@ -19,6 +19,8 @@ export interface AccountSupport {
   readonly hasPrefixes?: boolean;
   /** Whether a login leads to its database, and so to only one. */
   readonly hasOneDatabasePerRole?: boolean;
+  /** The script that runs `run_files` of toolkit/logins/run-files.sh, for an engine with SQL. */
+  readonly sqlRunner?: string;
   /** Further files in /accounts. They are there only while databases are declared, and change in running pods. */
   readonly files?: { readonly [name: string]: string };
   /** Runs `check_logins` of toolkit/logins/check-logins.sh. It gets no password of the administrator. */

@@ -27,12 +27,20 @@ export interface UrlParts {
   readonly scheme: string;
   readonly path?: readonly string[];
   readonly parameters?: { readonly [name: string]: string | undefined };
+  /** Whether the driver does not decode the password. */
+  readonly isVerbatim?: boolean;
+  /** For a driver that cannot verify the servers with this URL: the parameters that it needs, as TypeScript. */
+  readonly toVerify?: string;
 }
 
 /** The settings of a client, as the drivers of an engine expect them. */
 export interface ClientSettings {
   readonly host: string;
   readonly port: number;
+  /** The `sslmode` of libpq, for an engine whose drivers have one. */
+  readonly sslMode?: string;
+  /** The user for whom the servers take a client that sends only a password. */
+  readonly defaultUser?: string;
   /**
    * The names to which the servers send a client, if these resolve only in their namespace. A certificate has to name
    * each, because Node and OpenSSL match no wildcard with a single dot, such as `*.events-headless`.

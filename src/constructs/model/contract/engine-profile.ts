@@ -12,7 +12,7 @@ export interface EngineProfile {
     /** Whether it restarts itself for a renewed certificate, and may put that off. */
     readonly restartsForCertificate: boolean;
   };
-  /** `drivers` are those that have run against it: test/application/drivers.suite.ts. */
+  /** `drivers` are those that have run against it: test/application/drivers.suite.ts, and test/applications. */
   readonly clients: { readonly drivers: readonly Driver[]; readonly hasPooler: boolean };
   readonly backups: {
     /** For a bucket. The servers themselves write `snapshots` to a shared PVC, and `continuous` backups to the bucket. */

@@ -13,7 +13,7 @@ export interface PasswordOptions {
 
   /**
    * Raise it by one to rotate the password without a failed request. From version 2 on, the role logs in as
-   * `<role>_v<version>`, with the same rights and a password of its own. Connected workloads roll out with the new
+   * `<role>_v<version>`, with the same privileges and a password of its own. Connected workloads roll out with the new
    * login, while their old pods keep the previous one.
    *
    * If you provide the password, give each version a Secret of its own.
@@ -74,7 +74,7 @@ export interface LogicalDatabaseOptions extends PasswordOptions {
    * For Valkey and Redis: whether the database has all keys and channels, as libraries expect. It then has to be the
    * only one. Otherwise it has those that begin with its name and a colon.
    *
-   * @default - true from `Defaults.V1_3` on
+   * @default - true from `Defaults.V1_3` on, and false before
    */
   readonly wholeServer?: boolean;
 }
@@ -95,7 +95,8 @@ export interface DatabaseRoleOptions extends PasswordOptions {
 /** Options of the Deployment `<name>-accounts`, which hands the passwords to the servers and tries each login. */
 export interface AccountsOptions {
   /**
-   * An image with a shell and curl, for the requests to the API server. The Job `<name>-record` runs it, too.
+   * An image with a shell and curl, for the requests to the API server. The Job `<name>-record` and the helper
+   * containers of migrations run it, too.
    *
    * @default 'curlimages/curl:8.16.0'
    */
@@ -109,7 +110,7 @@ export interface AccountsOptions {
   readonly scheduling?: TaskScheduling;
 }
 
-/** The rights of a role in a database. */
+/** The privileges of a role in a database. */
 export enum Access {
   /** Read all data, also in tables that are created later. */
   READ_ONLY = 'read-only',

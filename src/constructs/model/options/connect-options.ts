@@ -4,15 +4,15 @@ import * as kplus from '../../kplus';
 /** A family of drivers that need their own form of the URL, or of the settings for TLS. */
 export enum Driver {
   /**
-   * node-postgres, postgres.js, mysql2, ioredis, node-redis, amqplib, nats.js, KafkaJS, and the libraries that use them. With TLS, the container
-   * gets `NODE_EXTRA_CA_CERTS`, so the process trusts the CA of the servers for all hosts.
+   * node-postgres, postgres.js, mysql2, ioredis, node-redis, amqplib, nats.js, KafkaJS, and the libraries that use them.
+   * With TLS, the container gets `NODE_EXTRA_CA_CERTS`, so the process trusts the CA of the servers for all hosts.
    */
   NODE = 'node',
 
   /** Prisma's client and its command line. The container gets `NODE_EXTRA_CA_CERTS`, too. */
   PRISMA = 'prisma',
 
-  /** The JDBC driver of PostgreSQL. */
+  /** The JDBC driver of PostgreSQL, MySQL or MariaDB. That of MySQL needs a trust store to verify a certificate. */
   JDBC = 'jdbc',
 }
 
@@ -31,6 +31,13 @@ export interface VariableNames {
    * @default - none
    */
   readonly port?: string;
+
+  /**
+   * The variable for `HOST:PORT`.
+   *
+   * @default - none
+   */
+  readonly address?: string;
 
   /**
    * The variable for the name of the database.
@@ -59,13 +66,83 @@ export interface VariableNames {
    * @default - none
    */
   readonly caFile?: string;
+
+  /**
+   * The variable for whether to encrypt: `true` while the servers have a certificate, and otherwise `false`.
+   *
+   * @default - none
+   */
+  readonly tls?: string;
+
+  /**
+   * The variable for PostgreSQL's `sslmode`: `verify-full` while the servers have a certificate, and otherwise `disable`.
+   *
+   * @default - none
+   */
+  readonly sslMode?: string;
+}
+
+/** Further keys of a connection Secret, by the names that a chart reads. Each has the value of such a variable. */
+export interface ConnectionSecretKeys extends VariableNames {
+  /**
+   * The key for the URL with user and password.
+   *
+   * @default - only `uri`
+   */
+  readonly url?: string;
+}
+
+/** Changes to a connection URL. */
+export interface UrlOptions {
+  /**
+   * The scheme, such as `postgres` or `postgresql+psycopg`.
+   *
+   * @default - that of the engine and the driver
+   */
+  readonly urlScheme?: string;
+
+  /**
+   * Further parameters, such as `{ application_name: 'shop' }`. Each replaces one of the same name, and an empty value
+   * removes it. `{caFile}` in a value stands for the path of the CA certificate.
+   *
+   * @default - only those of the engine and the driver
+   */
+  readonly urlParameters?: { [name: string]: string };
+}
+
+/** Settings that an application gets only with TLS, or only without it. */
+export interface ConditionalSettings extends UrlOptions {
+  /**
+   * Environment variables with their values. `{caFile}` in a value stands for the path of the CA certificate.
+   *
+   * @default - none
+   */
+  readonly env?: { [name: string]: string };
+}
+
+/** Options for an application that does not read the usual settings of its driver. */
+export interface ApplicationOptions extends UrlOptions {
+  /**
+   * Further settings while the servers have a certificate. Write `{}` for an application that needs none, if synthesis
+   * warns of it.
+   *
+   * @default - none
+   */
+  readonly withTls?: ConditionalSettings;
+
+  /**
+   * Further settings while the servers have no certificate.
+   *
+   * @default - none
+   */
+  readonly withoutTls?: ConditionalSettings;
 }
 
 /** How a workload gets its connection settings. */
-export interface ConnectOptions {
+export interface ConnectOptions extends ApplicationOptions {
   /**
-   * The name of a variable, such as `DATABASE_URL`, that gets a URL with user and password. The workload then gets none
-   * of the engine's other variables, so it can connect to several databases.
+   * The name of a variable, such as `DATABASE_URL`, that gets a URL with user and password. It replaces the engine's
+   * variables, so the workload can connect to several databases. The password also is in `<name>_PASSWORD`.
    *
    * @default - no URL, but the variables that the drivers of the engine read, such as `PGHOST` and `PGPASSWORD`
    */
@@ -116,8 +193,15 @@ export interface ConnectOptions {
   readonly pooled?: boolean;
 }
 
-/** The address and the URL in a connection Secret. */
-export interface ConnectionSecretOptions {
+/** The keys, the address and the URL of a connection Secret. */
+export interface ConnectionSecretOptions extends UrlOptions {
+  /**
+   * Further keys, such as `{ url: 'mongo-uri' }` or `{ password: 'REDIS_PASSWORD' }`.
+   *
+   * @default - only the usual keys
+   */
+  readonly keys?: ConnectionSecretKeys;
+
   /**
    * The family of the driver that reads the URL.
    *
@@ -200,7 +284,7 @@ export interface MigrateOptions {
 }
 
 /** A migration with an image of its own. */
-export interface MigrationOptions {
+export interface MigrationOptions extends ApplicationOptions {
   /** The image. The migration runs once for each image, so use a new tag or a digest for each release. */
   readonly image: string;
 
@@ -220,7 +304,7 @@ export interface MigrationOptions {
 
   /**
    * The workloads whose new pods start only after the migration has succeeded. The Job gets the security context, the
-   * Secrets for registries and the choice of nodes from the first one.
+   * image pull Secrets and the choice of nodes from the first one.
    *
    * @default - no workload waits
    */
@@ -241,6 +325,13 @@ export interface MigrationOptions {
   readonly url?: string;
 
   /**
+   * The family of the tool's driver.
+   *
+   * @default - the one with which its first workload connects to this database
+   */
+  readonly driver?: Driver;
+
+  /**
    * Further environment variables.
    *
    * @default - none
@@ -253,6 +344,36 @@ export interface MigrationOptions {
    * @default - none
    */
   readonly resources?: kplus.ContainerResources;
+
+  /**
+   * The name of the role that the migration logs in with.
+   *
+   * @default - `<database>_migration`
+   */
+  readonly user?: string;
+}
+
+/** A migration of SQL files, which the client in the servers' image runs. */
+export interface SqlMigrationOptions {
+  /**
+   * The SQL by the name of its file, such as `{ '1-seed.sql': readFileSync('seed.sql', 'utf8') }`. Each file runs once,
+   * in the order of the names, with `2` before `10`. Together they may take 240 KiB of a ConfigMap.
+   */
+  readonly files: { [name: string]: string };
+
+  /**
+   * The workloads whose new pods start only after all files have run.
+   *
+   * @default - no workload waits
+   */
+  readonly before?: IConstruct[];
+
+  /**
+   * The Deployments and StatefulSets whose rollouts have to end first, such as one that creates the tables for a seed.
+   *
+   * @default - it waits for no rollout
+   */
+  readonly after?: IConstruct[];
 
   /**
    * The name of the role that the migration logs in with.

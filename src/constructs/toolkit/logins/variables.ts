@@ -6,8 +6,18 @@ import { Container, Variable } from '../../render/workloads';
 import { refuse } from '../../validation/refuse';
 import { literal } from '../../workload/container-parts';
 
-const VARIABLE_NAME = /^[A-Za-z_][\w.-]*$/;
-const SETTING_NAMES = ['host', 'port', 'database', 'user', 'password', 'caFile'] as const;
+export const VARIABLE_NAME = /^[A-Za-z_][\w.-]*$/;
+export const SETTING_NAMES = [
+  'host',
+  'port',
+  'address',
+  'database',
+  'user',
+  'password',
+  'caFile',
+  'tls',
+  'sslMode',
+] as const;
 
 export function variable(name: string, source: string | SecretKey): Variable {
   return typeof source === 'string'
@@ -20,10 +30,18 @@ export function variablesFrom(sources: ClientSettings['variables']): Variable[] 
   return Object.entries(sources).flatMap(([name, source]) => (source === undefined ? [] : variable(name, source)));
 }
 
+/** The value of each setting that an application can name. */
+export function settingValues(
+  { database, user, password, authority }: Client,
+  { host, port, sslMode }: ClientSettings,
+): Record<keyof VariableNames, string | SecretKey | undefined> {
+  const encryption = { caFile: authority, tls: String(authority !== undefined), sslMode };
+  return { host, port: String(port), address: `${host}:${port}`, database, user, password, ...encryption };
+}
+
 /** The settings for which the application has a name. */
-export function namedVariables(names: VariableNames, client: Client, { host, port }: ClientSettings): Variable[] {
-  const { database, user, password, authority } = client;
-  const sources = { host, port: String(port), database, user, password, caFile: authority };
+export function namedVariables(names: VariableNames, client: Client, settings: ClientSettings): Variable[] {
+  const sources = settingValues(client, settings);
   return SETTING_NAMES.flatMap((setting) => {
     const name = names[setting];
     const source = sources[setting];
@@ -45,7 +63,7 @@ export function environmentOf(settings: ClientSettings): { [name: string]: kplus
 /**
  * A variable with a URL, after one with its password.
  *
- * @param password percent-encoded, because the kubelet inserts it as it is
+ * @param password encoded as the driver expects, because the kubelet inserts it as it is
  */
 export function urlVariables(name: string, user: string, password: SecretKey, settings: ClientSettings): Variable[] {
   const [start, end] = urlAroundPassword(user, settings);
@@ -114,7 +132,7 @@ export function urlAroundPassword(user: string, { host, port, url }: ClientSetti
   // A query may have slashes (RFC 3986, section 3.4), and some drivers do not decode the paths in it.
   const query = Object.entries(parameters)
     .filter(([, value]) => value !== undefined)
-    .map(([key, value]) => `${key}=${encodeURIComponent(value!).replaceAll('%2F', '/')}`)
+    .map(([key, value]) => `${encodeURIComponent(key)}=${encodeURIComponent(value!).replaceAll('%2F', '/')}`)
     .join('&');
   // JDBC takes the login only as parameters: https://jdbc.postgresql.org/documentation/use/
   if (scheme.startsWith('jdbc:')) {

@@ -1,19 +1,23 @@
 /** Workloads that get the password of a new login, and keep the name of the old one, as many Helm charts do. */
+import { settingsReadBy } from './login-keys';
 import { kindAndName, type WrittenObject } from '../../../manifest/objects';
 import { podSpec, WORKLOAD_KINDS } from '../../../manifest/workloads';
 import { valuesOf } from '../../../subject/names/configs';
-import { configReferences, isKeyRead } from '../../../subject/names/references';
+import { configReferences } from '../../../subject/names/references';
 import type { Login } from '../../../subject/database/accounts';
 import type { Edit } from '../../changes/own-database';
 import type { ClusterState } from '../../live';
 import type { Detail } from '../../report';
 import { detail, listed } from '../details';
 
-export function describeFixedUsers(old: Login, next: Login, { namespace, surroundings: { live } }: Edit): Detail[] {
+export function describeFixedUsers(old: Login, next: Login, change: Edit): Detail[] {
+  const { namespace } = change;
+  const { live } = change.surroundings;
   const secrets = next.connectionSecrets.concat(next.secret ?? []);
   const workloads = new Set(secrets.flatMap((secret) => live.after.mentioning(WORKLOAD_KINDS, namespace, secret)));
   const lockedOut = [...workloads].filter(
-    (workload) => readsOnlyPassword(workload, secrets) && keepsUser(textOf(workload, live.after), old, next),
+    (workload) =>
+      hasOnlyPassword(settingsReadBy(workload, secrets, change)) && keepsUser(textOf(workload, live.after), old, next),
   );
   if (lockedOut.length === 0) return [];
   const who = `${listed(lockedOut.map(kindAndName))} ${lockedOut.length === 1 ? 'gets' : 'get'}`;
@@ -27,12 +31,8 @@ export function describeFixedUsers(old: Login, next: Login, { namespace, surroun
   ];
 }
 
-function readsOnlyPassword({ raw }: WrittenObject, secrets: readonly string[]): boolean {
-  const references = configReferences(podSpec(raw)).filter(
-    ({ kind, name }) => kind === 'Secret' && secrets.includes(name),
-  );
-  return isKeyRead('password', references) && !isKeyRead('username', references) && !isKeyRead('uri', references);
-}
+const hasOnlyPassword = (settings: ReadonlySet<string>): boolean =>
+  settings.has('password') && !settings.has('user') && !settings.has('url');
 
 /** The pod, and the ConfigMaps and Secrets that it reads. */
 function textOf({ raw, namespace }: WrittenObject, cluster: ClusterState): string {

@@ -44,7 +44,7 @@ function losesAccess(client: PodTemplate, change: Edit): boolean {
 }
 
 /** The Services for clients, without the headless ones. They may also select a role. */
-function servicesOf({ after, namespace, surroundings }: Edit): WrittenObject[] {
+export function servicesOf({ after, namespace, surroundings }: Edit): WrittenObject[] {
   const { matchLabels = {} } = after.manifest.object.spec.selector;
   return surroundings.after.services.filter((service) => {
     const { clusterIP, selector = {} } = serviceSpec(service);

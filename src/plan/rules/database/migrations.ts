@@ -4,7 +4,7 @@ import { configReferences } from '../../../subject/names/references';
 import { resultsOfKinds } from '../../apply/neighbours';
 import type { Consequence, Detail } from '../../report';
 import { detail, listed, warning } from '../details';
-import { MIGRATION_ANNOTATION } from '../../../manifest/annotations';
+import { MIGRATION_ANNOTATION, SQL_MIGRATION_KEY } from '../../../manifest/annotations';
 import { annotationOf } from '../../../manifest/metadata';
 import { kindAndName, type WrittenObject } from '../../../manifest/objects';
 import { isWorkload, podSpec, WORKLOAD_KINDS } from '../../../manifest/workloads';
@@ -59,7 +59,7 @@ function runsImage({ raw }: WrittenObject, image: string): boolean {
 function isRetagged({ after: job }: Applied, results: readonly Applied[]): boolean {
   if (job?.kind !== 'Job') return false;
   const key = keyWrittenBy(job);
-  if (key === '') return false;
+  if (key === '' || key.includes(`/${SQL_MIGRATION_KEY}`)) return false;
   const earlier = resultsOfKinds(results, job.namespace, ['Job']).find(
     ({ before }) => keyWrittenBy(before) === key,
   )?.before;

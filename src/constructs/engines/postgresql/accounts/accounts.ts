@@ -29,6 +29,7 @@ export function postgresqlAccounts(
     hasAttributes: true,
     hasLocales: true,
     hasPublications: true,
+    sqlRunner: script('postgresql/accounts/migrate.sh'),
     files: {
       'roles.sql': script('postgresql/accounts/roles.sql'),
       'grants.sql': script('postgresql/accounts/grants.sql'),
