@@ -349,6 +349,15 @@ export const SUITES: readonly Suite[] = [
     files: ['application/*.suite.ts'],
   },
   {
+    name: 'applications',
+    checks:
+      '[Miniflux, Gitea, Synapse, WordPress and Liquibase](applications/README.md) work with their recipes, on real nodes',
+    when: 'nightly',
+    minutes: 20,
+    needs: ['nodes', 'go', 'java', 'python'],
+    files: ['applications/*.suite.ts'],
+  },
+  {
     name: 'lives',
     checks: '[a real application goes through lives that are drawn at random](lives/README.md), on real nodes',
     when: 'nightly',

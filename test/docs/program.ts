@@ -4,6 +4,7 @@ import * as cdk8s from 'cdk8s';
 import * as ts from 'typescript';
 import * as library from '../../src';
 import * as kplus from '../../src/constructs/kplus';
+import { applicationIn } from '../applications/application';
 
 const SOURCES: { readonly [name: string]: string } = {
   'cdk8s-stateful': '../../src',
@@ -29,7 +30,16 @@ export function synthesized(program: string, namespace = 'shop'): any[] {
   const chart = new cdk8s.Chart(app, 'shop', { namespace });
   const backups = kplus.PersistentVolumeClaim.fromClaimName(chart, 'claim', 'backups');
   const bucket = library.Bucket.s3({ name: 'shop-backups', region: 'eu-central-1', secretName: 'store' });
-  runProgram(program, { ...cdk8s, ...kplus, ...library, app, chart, backups, bucket });
+  runProgram(program, {
+    ...cdk8s,
+    ...kplus,
+    ...library,
+    app,
+    chart,
+    backups,
+    bucket,
+    application: applicationIn(chart),
+  });
   return chart.toJson();
 }
 
