@@ -220,7 +220,8 @@ export interface StatefulDatabaseProps {
    * The clients that may connect: pods, namespaces or addresses. A NetworkPolicy admits them to the client ports, the
    * servers to all ports, and `metricsClients` to the metrics port. Needs a network plug-in that enforces
    * NetworkPolicies. Workloads that you `connect`, or that use `clientEnvironment`, are clients, too, so an empty list
-   * is often enough. For a workload that is not from cdk8s-plus, write `Peer.of(deployment)`.
+   * is often enough. For a workload that is not from cdk8s-plus, write `Peer.of(deployment)`, and for a whole chart
+   * `Peer.allOf(chart)`.
    *
    * @default - `[]` from `Defaults.V1_4` on. Before, everybody may connect, and only Cassandra and ClickHouse have a
    * NetworkPolicy, which closes the ports between servers

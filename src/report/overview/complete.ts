@@ -5,6 +5,7 @@
 import { fieldLines, objectLines } from './fields';
 import { factsOfObject, titleOf } from './objects';
 import { type Fact, lossesOf } from './workloads';
+import { MIGRATION_ANNOTATION, SQL_MIGRATION_KEY } from '../../manifest/annotations';
 import { groupedBy } from '../../manifest/grouped';
 import { objectOrEmpty } from '../../manifest/json';
 import type { Manifests, WrittenObject } from '../../manifest/objects';
@@ -13,7 +14,7 @@ import type { Subject } from '../../subject';
 import { databaseOf } from '../../subject/database';
 import { isMigration, ownerAmong } from '../../subject/database/parts';
 import { propertiesOf } from '../../subject/database/properties';
-import { annotationsOf } from '../../manifest/metadata';
+import { annotationOf, annotationsOf } from '../../manifest/metadata';
 
 export function completeOverviewText(sets: readonly Subject[], manifests: Manifests): string {
   const databases = sets.filter((set) => databaseOf(set)?.properties !== undefined);
@@ -65,11 +66,18 @@ function serverLines({ manifest: { raw } }: Subject): string[] {
 /** The library adds and changes these for its own needs. */
 const IMPLIED_KINDS = /^(?:ConfigMap|ServiceAccount|(?:Cluster)?Role(?:Binding)?)$/;
 
+/** The container for SQL files is the library's, so their checksum stands for it. */
+function migrationContainers({ raw }: WrittenObject): object[] {
+  const files = annotationOf(raw, MIGRATION_ANNOTATION)?.split(`/${SQL_MIGRATION_KEY}`).at(1);
+  const containers = allContainers(podSpec(raw)).filter(({ name }) => name === 'migrate');
+  return files === undefined ? containers : containers.map(({ name, env }) => ({ name, env, files }));
+}
+
 function describePart(object: WrittenObject): string[] {
   const { kind, raw } = object;
   if (IMPLIED_KINDS.test(kind)) return [];
   if (kind.endsWith('Secret')) return [paragraph(titleOf(object), objectLines(raw))];
-  const containers = isMigration(object) ? allContainers(podSpec(raw)).filter(({ name }) => name === 'migrate') : [];
+  const containers = isMigration(object) ? migrationContainers(object) : [];
   const fields = fieldLines({ annotations: annotationsOf(raw), containers });
   return [paragraph(titleOf(object), [...factLines(factsOfObject(object)).sort(), ...fields])];
 }
