@@ -8,15 +8,32 @@ import { temporaryFolder } from '../cli/fake';
 const folder = temporaryFolder();
 const IRSA = { AWS_WEB_IDENTITY_TOKEN_FILE: '/token' };
 
+/** @param help the exit status of pgBackRest when it is asked about an option */
+function optionOf(name: string, keyType: string, variables: object, help = 0): string {
+  const settings = `repo1-type=s3\nrepo1-s3-region=eu-central-2\nrepo1-s3-key-type=${keyType}\nkeys=${folder()}\n`;
+  writeFileSync(join(folder(), 'backups.ini'), settings);
+  const script = `${sourceOf('postgresql/continuous/repository.sh')}
+    pgbackrest() { return ${help}; }; use_bucket backups; echo "$PGBACKREST_REPO1_S3_${name}"`;
+  const env = { PATH: process.env.PATH, configuration: folder(), copy_folder: folder(), ...variables };
+  return execFileSync('sh', ['-ec', script], { env, encoding: 'utf8' }).trim();
+}
+
 test.each([
   ['auto', IRSA, 'web-id'],
   ['auto', { AWS_CONTAINER_CREDENTIALS_FULL_URI: 'http://localhost/credentials' }, 'pod-id'],
   ['auto', {}, ''],
   ['shared', IRSA, ''],
 ])('the key type %s with %o', (written, variables, override) => {
-  writeFileSync(join(folder(), 'backups.ini'), `repo1-type=s3\nrepo1-s3-key-type=${written}\nkeys=${folder()}\n`);
-  const script = `${sourceOf('postgresql/continuous/repository.sh')}
-    use_bucket backups; echo "$PGBACKREST_REPO1_S3_KEY_TYPE"`;
-  const env = { PATH: process.env.PATH, configuration: folder(), copy_folder: folder(), ...variables };
-  expect(execFileSync('sh', ['-ec', script], { env, encoding: 'utf8' }).trim()).toBe(override);
+  expect(optionOf('KEY_TYPE', written, variables)).toBe(override);
+});
+
+test.each([
+  [IRSA, 'sts.eu-central-2.amazonaws.com'],
+  [{ ...IRSA, AWS_REGION: 'us-gov-west-1' }, 'sts.us-gov-west-1.amazonaws.com'],
+  [{ ...IRSA, AWS_REGION: 'cn-north-1' }, 'sts.cn-north-1.amazonaws.com.cn'],
+  [{ AWS_REGION: 'eu-west-1' }, ''],
+])('with %o, STS is at "%s"', (variables, host) => expect(optionOf('STS_HOST', 'auto', variables)).toBe(host));
+
+test('a pgBackRest that lacks the option for STS does not get it', () => {
+  expect(optionOf('STS_HOST', 'auto', IRSA, 31)).toBe('');
 });

@@ -59,7 +59,7 @@ function withPatroni(image: Image): Image {
   return { ...image, environment, programs, build: `${image.build}\n${run}`, stopSignal: 'SIGTERM' };
 }
 
-/** The pgBackRest of Debian 13, with its own loader and libraries. It is 2.55.1, where Percona has 2.58.0. */
+/** The pgBackRest of Debian 13, with its own loader and libraries. It is 2.55.1, where Percona has 2.59.0. */
 function pgbackrestFolder(): string {
   const build = `mkdir /opt/pgbackrest; cd /opt/pgbackrest
     cp -L /usr/bin/pgbackrest /etc/ssl/certs/ca-certificates.crt $(ldd /usr/bin/pgbackrest | grep -o '/[^ ]*') .
@@ -70,8 +70,8 @@ function pgbackrestFolder(): string {
 
 /** https://github.com/percona/percona-docker, without its PostgreSQL. Red Hat compiles `lib64` into its Python. */
 const percona = (): Image =>
-  standIn('percona/percona-distribution-postgresql:17.10-1', {
-    system: installed('enterprise-linux-9'),
+  standIn('percona/percona-distribution-postgresql:17.11.1-1', {
+    system: installed('patroni-4.1.5'),
     folders: { '/opt/pgbackrest': pgbackrestFolder() },
     build: `ln -s /opt/pgbackrest/pgbackrest /usr/bin; mkdir -p /etc/pki/tls/certs
       ln -s /opt/pgbackrest/ca-certificates.crt /etc/pki/tls/certs/ca-bundle.crt`,

@@ -81,7 +81,7 @@ export const conda = (mounted: string, ...packages: readonly string[]): string =
 const enterpriseLinux = (): string => `
   ${conda('/usr', 'sysroot_linux-64=2.34 bash coreutils sed python=3.12 psycopg2 psutil pyyaml')}
   PYTHONHOME=$PWD/programs programs/bin/python -m pip install --quiet --no-deps --root-user-action=ignore --target pure \\
-    patroni==4.1.3 click prettytable python-dateutil six urllib3 wcwidth ydiff==1.4.2
+    patroni==4.1.5 click prettytable python-dateutil six urllib3 wcwidth ydiff==1.4.2
   mkdir -p dev etc proc tmp usr/lib/python3.12
   mv programs/bin usr/bin
   mv programs/lib usr/lib64
@@ -186,7 +186,7 @@ const STEPS = {
   'node': () => conda('/opt/node', 'nodejs=24'),
   'java': () => conda('/opt/java', 'openjdk=24.0.2'),
   'debian-12': () => debian('bookworm'),
-  'enterprise-linux-9': enterpriseLinux,
+  'patroni-4.1.5': enterpriseLinux,
   'debian-13': () => debian('trixie'),
   'kube-router': () => go('github.com/cloudnativelabs/kube-router/v2/cmd/kube-router@v2.1.0'),
   'coredns': () => conda('/opt/coredns', 'coredns'),

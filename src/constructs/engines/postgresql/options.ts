@@ -108,7 +108,7 @@ export interface PostgresqlFailover {
    * later on its PATH, and glibc 2.33 or later. Its PostgreSQL is not used, so it works with any `version`. Continuous
    * backups copy `pgbackrest` out of it, and only with them can you set both this and `image`.
    *
-   * @default 'percona/percona-distribution-postgresql:17.10-1'
+   * @default 'percona/percona-distribution-postgresql:17.11.1-1'
    */
   readonly patroniImage?: string;
 

@@ -6,10 +6,7 @@ import { PATRONI_IMAGE } from '../server/patroni-copy';
 
 export const COPY_FOLDER = '/pgbackrest';
 
-/**
- * Brings pgBackRest to any image: `copy` runs first, and fills the volume of `mount`. The default image has release
- * 2.58.0.
- */
+/** Brings pgBackRest to any image: `copy` runs first, and fills the volume of `mount`. */
 export function copyPgbackrest(
   workload: StatefulWorkload,
   image: string = PATRONI_IMAGE,

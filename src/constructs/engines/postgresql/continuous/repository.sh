@@ -20,6 +20,16 @@ pass_file() {
     export "PGBACKREST_REPO1_$2=$copy"
 }
 
+# Opt-in regions, GovCloud and China accept no token of the global STS. EKS sets AWS_REGION to that of the cluster, for
+# which a private VPC has its endpoint. Releases before 2.59 lack the option, and would warn at each call.
+pass_web_identity() {
+  export PGBACKREST_REPO1_S3_KEY_TYPE=web-id
+  pgbackrest help repo-ls repo-s3-sts-host > /dev/null 2>&1 || return 0
+  sts_host=sts.${AWS_REGION:-$(setting repo1-s3-region)}.amazonaws.com
+  case $sts_host in sts.cn-*) sts_host=$sts_host.cn ;; esac
+  export PGBACKREST_REPO1_S3_STS_HOST="$sts_host"
+}
+
 # pgBackRest names an option that is missing.
 pass_login() {
   case $(setting repo1-type),$(setting repo1-s3-key-type) in
@@ -27,7 +37,7 @@ pass_login() {
     s3,auto)
       # EKS sets these variables, for Pod Identity and for IRSA.
       if [ -n "${AWS_CONTAINER_CREDENTIALS_FULL_URI:-}" ]; then export PGBACKREST_REPO1_S3_KEY_TYPE=pod-id; fi
-      if [ -n "${AWS_WEB_IDENTITY_TOKEN_FILE:-}" ]; then export PGBACKREST_REPO1_S3_KEY_TYPE=web-id; fi
+      if [ -n "${AWS_WEB_IDENTITY_TOKEN_FILE:-}" ]; then pass_web_identity; fi
       ;;
     gcs,) pass_file key.json GCS_KEY ;;
     azure,)

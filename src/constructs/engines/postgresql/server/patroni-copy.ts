@@ -4,10 +4,10 @@ import { StatefulWorkload } from '../../../workload/stateful-workload';
 import { ContainerParts } from '../container-parts';
 
 /**
- * Has Patroni 4.1.3: https://github.com/percona/postgres-packaging/blob/17.10/versions.sh. Percona's manual has a
- * digest for each architecture, and none for all of them.
+ * Release 3.1.0 of Percona's operator names this tag, with a digest for each architecture and none for all of them. It
+ * has Patroni 4.1.5 and pgBackRest 2.59.0: https://github.com/percona/postgres-packaging/blob/17.11/versions.sh
  */
-export const PATRONI_IMAGE = 'percona/percona-distribution-postgresql:17.10-1';
+export const PATRONI_IMAGE = 'percona/percona-distribution-postgresql:17.11.1-1';
 
 const FOLDER = '/patroni';
 /** First on the default PATH of containers. The official image installs nothing there. */
