@@ -23,11 +23,22 @@ export const IMPORT_REFUSALS: readonly Refusal[] = [
     ],
   },
   {
+    id: 'import-obstacles',
+    problem: 'The import has not begun, and $NAME is empty. The log lists all obstacles. The first of $count: $reason',
+    steps: [
+      {
+        text: 'With PostgreSQL, declare a missing extension in addDatabase, or leave a schema out with excludeSchemas.',
+      },
+      {
+        text: `Otherwise grant the privileges or change the objects at the source, or import a dump without them. ${TRY_AGAIN}`,
+      },
+    ],
+  },
+  {
     id: 'import-failed',
     problem: 'The import into $database has failed, and $NAME is empty again. The first error: $reason',
     steps: [
-      { text: 'For an extension that needs a superuser, add it to the extensions of addDatabase.' },
-      { text: `Otherwise correct the dump, the URL or the privileges at the source. ${TRY_AGAIN}` },
+      { text: `Correct the dump, the URL or the privileges at the source. ${TRY_AGAIN}` },
       { text: 'To start with an empty database, remove initialData.' },
     ],
   },

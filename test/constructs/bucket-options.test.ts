@@ -96,6 +96,17 @@ test.each<[string, Props, Props]>([
     dump('a', { databases: { old: 'shop' } }),
     dump('a', { databases: { shop: 'old' } }),
   ],
+  [
+    'the excludeSchemas of initialData have ""',
+    dump('a', { excludeSchemas: [''] }),
+    dump('a', { excludeSchemas: ['a b'] }),
+  ],
+  [
+    'initialData has excludeSchemas',
+    { ...dump('a', { excludeSchemas: ['a'] }), ...VALKEY },
+    dump('a', { excludeSchemas: [] }),
+  ],
+  ["the image of initialData is ''", dump('a', { image: '' }), dump('a', { image: 'postgres:17' })],
   ['the source of', dump('a', { databases: { shop: 'a\nb' } }), dump('a', { databases: { shop: 'a b' } })],
   ["the urlSecretName of initialData is ''", server({}), server({ urlSecretName: 'old' })],
   [

@@ -50,7 +50,8 @@ const CAUSES = {
   'the bucket of continuous backups': `continuous-bucket-unreadable continuous-backup-fails continuous-backups-exist
     continuous-backup-missing continuous-histories-differ continuous-other-image continuous-restore-fails
     continuous-wal-incomplete continuous-backup-needed continuous-volume-full pgbackrest-not-copied`,
-  'the source of an import': 'import-file-unusable import-url-unusable import-databases-differ import-failed',
+  'the source of an import':
+    'import-file-unusable import-url-unusable import-databases-differ import-obstacles import-failed',
   'the content of an image or a Secret':
     'patroni-not-copied kafka-password password-missing secret-name-taken connection-secret-taken entry-missing',
   'the nodes or the API server': `pod-without-zone node-not-read node-without-zone record-not-written secret-not-read

@@ -1,27 +1,30 @@
-/** Goal: an archive of mongodump, and a server without root, bring their collections and nothing else. */
+/** Goal: an archive of mongodump, and a server of an earlier release without root, bring their collections and nothing else. */
 import { dirname, join } from 'node:path';
-import { FROM_SERVER, fromFile, importing } from './program';
+import { FROM_SERVER, fromFile, importing, obstaclesIn } from './program';
 import { Entries, loopbackAddress, Sandbox } from './sandbox';
 import { Engine, InitialData } from '../../src';
+import { authority } from '../engines/shared/authority';
 import { installed } from '../engines/shared/servers';
 import { backedUp, backupClaim, synthesized } from '../engines/shared/synthesized';
 
 const [SOURCE, TARGET] = [loopbackAddress(), loopbackAddress()];
 const CLIENTS = installed('mongodb-clients');
-const PROGRAMS = [join(installed('mongodb-8.0'), 'programs/bin'), CLIENTS, join(CLIENTS, 'node_modules/.bin')];
+const PROGRAMS = [CLIENTS, join(CLIENTS, 'node_modules/.bin')];
 const sandbox = new Sandbox([...PROGRAMS, dirname(process.execPath)], '/', { GLIBC_TUNABLES: 'glibc.pthread.rseq=1' });
+const CERTIFICATE = authority(`IP:${SOURCE}`);
 const DUMP = `mongodump --quiet --host=${SOURCE} -u root -p secret --authenticationDatabase=admin --archive`;
 
 const ask = (host: string, database: string, code: string): Promise<string> =>
   sandbox.run(`mongosh --quiet "mongodb://root:secret@${host}/${database}?authSource=admin" --eval '${code}'`);
 
-async function startServer(host: string): Promise<void> {
+async function startServer(host: string, release: 'mongodb-7.0' | 'mongodb-8.0'): Promise<void> {
   const initiate = `rs.initiate({ _id: "db", members: [{ _id: 0, host: "${host}" }] });
     while (!db.hello().isWritablePrimary) sleep(100); db.createUser({ user: "root", pwd: "secret", roles: ["root"] })`;
   await sandbox.start(
     `mkdir ${host}; umask 077; echo secretkey > ${host}/key
-    exec mongod --dbpath=${host} --bind_ip=${host} --unixSocketPrefix=/tmp/${host} --replSet=db --keyFile=${host}/key \\
-      --wiredTigerCacheSizeGB=0.25 --oplogSize=10 --logpath=${host}/log`,
+    exec ${installed(release)}/programs/bin/mongod --dbpath=${host} --bind_ip=${host} --unixSocketPrefix=/tmp/${host} --replSet=db --keyFile=${host}/key \\
+      --wiredTigerCacheSizeGB=0.25 --oplogSize=10 --logpath=${host}/log \\
+      --tlsMode=allowTLS --tlsCertificateKeyFile=tls.pem --tlsCAFile=ca.crt --tlsAllowConnectionsWithoutCertificates`,
     `: < /dev/tcp/${host}/27017`,
   );
   await sandbox.run(`mongosh --quiet mongodb://%2Ftmp%2F${host}%2Fmongodb-27017.sock/admin --eval '${initiate}'`);
@@ -56,7 +59,9 @@ async function expectImported(log: string): Promise<void> {
 }
 
 beforeAll(async () => {
-  await Promise.all([SOURCE, TARGET].map(startServer));
+  sandbox.write('tls.pem', CERTIFICATE['tls.crt'] + CERTIFICATE['tls.key']);
+  sandbox.write('ca.crt', CERTIFICATE['ca.crt']);
+  await Promise.all([startServer(SOURCE, 'mongodb-7.0'), startServer(TARGET, 'mongodb-8.0')]);
   content = await ask(
     SOURCE,
     'old-shop',
@@ -96,6 +101,28 @@ test('a server, by a user that only reads, after a wrong password, and a later r
   const log = await runImport(FROM_SERVER, { old: { url } });
   expect(await runImport(FROM_SERVER)).toMatch(/^0: .*is restored already/s);
   await expectImported(log);
+});
+
+test('an archive: all collections that the server would refuse are named at once', async () => {
+  const log = await importOutput(`${DUMP} --db=old-shop | LC_ALL=C sed 's/"unique"/"vendor"/; s/"[$]limit"/"$cloud"/'`);
+  expect(obstaclesIn(log).sort()).toEqual([
+    expect.stringMatching(/^few: .*\$cloud/),
+    expect.stringMatching(/^orders: .*vendor/),
+  ]);
+  expect(log).toMatch(/^1: (?!.*Importing).*import-obstacles/s);
+  expect(await ask(TARGET, 'shop', TAKE_REST)).toBe('root');
+});
+
+test('a server with a CA: all collections that the user cannot read are named at once', async () => {
+  const lister = `const privileges = [{ resource: { db: "old-shop", collection: "" }, actions: ["listCollections"] }];
+    db.createRole({ role: "lister", privileges, roles: [] }); db.createUser({ user: "guest", pwd: "a", roles: ["lister"] })`;
+  await ask(SOURCE, 'old-shop', lister);
+  const source = InitialData.fromServer({ urlSecretName: 'old', caConfigMapName: 'ca' });
+  const log = await runImport(source, { old: { url: `mongodb://guest:a@${SOURCE}/old-shop` }, ca: CERTIFICATE });
+  await ask(SOURCE, 'old-shop', 'db.dropUser("guest"); db.dropRole("lister")');
+  expect(obstaclesIn(log).sort()).toEqual(
+    ['checked', 'orders'].map((name) => `${name}: the user of the URL lacks find or listIndexes`),
+  );
 });
 
 // Last, because it leaves more than the other tests.

@@ -1,10 +1,14 @@
 /** Goal: the dumps of MySQL and MariaDB, and a server without root, end up as the owner's objects, or not at all. */
-import { Declared, FROM_SERVER, fromFile, importing } from './program';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { Declared, FROM_SERVER, fromFile, importing, obstaclesIn } from './program';
 import { Entries, loopbackAddress, Sandbox } from './sandbox';
 import { Engine, InitialData } from '../../src';
 import { authority } from '../engines/shared/authority';
 import { installed } from '../engines/shared/servers';
 import { backedUp, backupClaim, synthesized } from '../engines/shared/synthesized';
+
+const VARIABLES = { MYSQL_PWD: 'secret', HOSTNAME: 'pod' };
 
 const PRODUCTS = [
   {
@@ -15,15 +19,25 @@ const PRODUCTS = [
     install: 'mysqld --no-defaults --initialize-insecure',
     server: 'mysqld --no-defaults --mysqlx=OFF --secure-file-priv=NULL --gtid-mode=ON --enforce-gtid-consistency=ON',
     position: 'GTID_PURGED',
+    earlier: () => new Sandbox([join(installed('mysql-8.0'), 'programs/bin')], '/', VARIABLES),
+    // Only the source has these: a tablespace, and two functions that 9.7 lacks.
+    tolerated: 'CREATE TABLESPACE theirs; ALTER TABLE orders TABLESPACE theirs',
+    lacking: `CREATE TABLE hashed (id int PRIMARY KEY, hash text AS (MD5(id))); CREATE TABLE packed (id int, hash text AS (SHA1(id)))`,
   },
   {
     client: 'mariadb',
     dump: 'mariadb-dump --skip-ssl --master-data --gtid',
     engine: Engine.mariadb({ version: '11.8', asynchronous: true }),
     system: 'trixie',
-    install: 'mariadb-install-db --no-defaults --skip-test-db --auth-root-authentication-method=normal',
+    install:
+      'mariadb-install-db --no-defaults --skip-name-resolve --skip-test-db --auth-root-authentication-method=normal',
     server: 'mariadbd --no-defaults',
     position: 'gtid_slave_pos',
+    earlier: () => new Sandbox([], installed('bookworm'), VARIABLES),
+    tolerated: 'ALTER TABLE changes ENGINE = Aria',
+    // Only the source has this database.
+    lacking: `CREATE SEQUENCE billing.ids; CREATE TABLE hashed (id int DEFAULT NEXTVAL(billing.ids));
+      CREATE TABLE packed (id int DEFAULT NEXTVAL(billing.ids)); GRANT ALL ON billing.* TO reader`,
   },
 ] as const;
 
@@ -56,7 +70,7 @@ const DEFINERS = ['views WHERE table', 'triggers WHERE trigger', 'routines WHERE
   .map((each) => `SELECT DISTINCT definer FROM information_schema.${each}_schema = DATABASE();`)
   .join('');
 
-describe.each(PRODUCTS)('$client', ({ client, dump, engine, system, install, server, position }) => {
+describe.each(PRODUCTS)('$client', ({ client, dump, engine, system, install, server, position, ...other }) => {
   const [SOURCE, TARGET] = [loopbackAddress(), loopbackAddress()];
   const DUMP = `${dump} -h ${SOURCE} -u root --routines --events`;
   const URL = `mysql://legacy:p%40ss%2Fword@${SOURCE}:3306/old-shop`;
@@ -66,11 +80,11 @@ describe.each(PRODUCTS)('$client', ({ client, dump, engine, system, install, ser
   const ask = (host: string, sql: string, database = 'mysql'): Promise<string> =>
     sandbox.run(`${client} -h ${host} -u root -NB --default-character-set=utf8mb4 ${database} << 'END'\n${sql}\nEND`);
 
-  async function startServer(host: string, options = ''): Promise<void> {
+  async function startServer(host: string, options = '', machine = sandbox): Promise<void> {
     const own = `--datadir=/tmp/${host} --innodb-buffer-pool-size=32M --innodb-flush-log-at-trx-commit=0`;
-    sandbox.write('root.sql', "CREATE USER IF NOT EXISTS root@'%' IDENTIFIED BY 'secret';\n");
+    machine.write('root.sql', "CREATE USER IF NOT EXISTS root@'%' IDENTIFIED BY 'secret';\n");
     const rest = `GRANT ALL ON *.* TO root@'%' WITH GRANT OPTION;\nDROP USER IF EXISTS root@'127.0.0.1';`;
-    await sandbox.start(
+    await machine.start(
       `${install} ${own}; echo "${rest}" | cat root.sql - > ${host}.sql
       exec ${server} ${own} --bind-address=${host} --socket=/tmp/${host}.sock --skip-name-resolve --log-bin=log \\
         --sync-binlog=0 --server-id=1 --log-bin-trust-function-creators --performance-schema=OFF \\
@@ -106,7 +120,7 @@ describe.each(PRODUCTS)('$client', ({ client, dump, engine, system, install, ser
   }
 
   beforeAll(async () => {
-    sandbox = new Sandbox([], installed(system), { MYSQL_PWD: 'secret', HOSTNAME: 'pod' });
+    sandbox = new Sandbox([], installed(system), VARIABLES);
     for (const [name, text] of Object.entries(CERTIFICATE)) sandbox.write(name, text);
     await startServer(SOURCE, '--ssl-cert=/tmp/tls.crt --ssl-key=/tmp/tls.key');
     await startServer(TARGET);
@@ -162,7 +176,7 @@ describe.each(PRODUCTS)('$client', ({ client, dump, engine, system, install, ser
   ])('a dump has only the privileges of the owner: %s for %s', async (error, statement) => {
     sandbox.write('statement', `${statement}\n`);
     const log = await importOutput(`${DUMP} old-shop | cat - statement`);
-    expect(log).toMatch(new RegExp(`^1: .*import-failed.*first error: ${error}`, 's'));
+    expect(log).toMatch(new RegExp(`^1: .*import-(failed|obstacles).*The first.*: ${error}`, 's'));
     await sandbox.run('test ! -e escaped');
     expect(await describeTarget()).toBe('');
   });
@@ -191,6 +205,60 @@ describe.each(PRODUCTS)('$client', ({ client, dump, engine, system, install, ser
     const old = { url: URL };
     expect(await runImport(source, { old, ca: authority('DNS:other') })).toMatch(/^1: .*import-failed.*SSL/s);
     await expectImported(await runImport(source, { old, ca: CERTIFICATE }));
+  });
+
+  describe('an earlier release, with only the documented privileges', () => {
+    const EARLIER = loopbackAddress();
+    const old = { url: `mysql://reader:secret@${EARLIER}/old-shop` };
+    let machine: Sandbox;
+    const change = (sql: string) =>
+      machine.run(`${client} -h ${EARLIER} -u root --default-character-set=utf8mb4 << 'END'\n${sql}\nEND`);
+
+    async function importItsDump(): Promise<string> {
+      await machine.run(`${DUMP.replace(SOURCE, EARLIER)} old-shop > dump`);
+      sandbox.write('backups/earlier', readFileSync(join(machine.folder, 'dump')));
+      return runImport(fromFile('earlier'));
+    }
+
+    beforeAll(async () => {
+      machine = other.earlier();
+      for (const [name, text] of Object.entries(CERTIFICATE)) machine.write(name, text);
+      await startServer(EARLIER, '--ssl-cert=/tmp/tls.crt --ssl-key=/tmp/tls.key', machine);
+      await change(`CREATE USER reader IDENTIFIED BY 'secret'; ${SOURCE_SQL.replace(/legacy (?=FUNCTION|PROCEDURE)/g, 'reader ')}
+        GRANT SELECT, SHOW VIEW, TRIGGER, EVENT ON \`old-shop\`.* TO reader; ${other.tolerated}`);
+    });
+    afterAll(() => machine.end());
+
+    test('its dump', async () => expectImported(await importItsDump()));
+
+    test('the server', async () => {
+      const log = await runImport(FROM_SERVER, { old });
+      expect(log).not.toMatch(/error/i);
+      await expectImported(log);
+    });
+
+    if (client === 'mysql') {
+      test('a certificate of another name needs VERIFY_CA in the URL', async () => {
+        const source = InitialData.fromServer({ urlSecretName: 'old', caConfigMapName: 'ca' });
+        expect(await runImport(source, { old, ca: CERTIFICATE })).toMatch(/^1: .*import-failed.*SSL/s);
+        await expectImported(
+          await runImport(source, { old: { url: `${old.url}?ssl-mode=VERIFY_CA` }, ca: CERTIFICATE }),
+        );
+      });
+    }
+
+    test('all obstacles are named at once', async () => {
+      await change(`USE old-shop\n${other.lacking}; INSERT INTO hashed (id) VALUES (1);
+        REVOKE SHOW VIEW ON \`old-shop\`.* FROM reader`);
+      const ofTables = ['hashed', 'packed'].map((name) => expect.stringContaining(`TABLE \`${name}\`: ERROR`));
+      const [ofDump, ofServer] = [await importItsDump(), await runImport(FROM_SERVER, { old })];
+      expect([ofDump, ofServer].map(obstaclesIn)).toEqual([
+        ofTables,
+        [expect.stringContaining('SHOW VIEW command denied'), ...ofTables],
+      ]);
+      expect(ofServer).toMatch(/^1: (?!.*Importing).*import-obstacles/s);
+      expect(await describeTarget()).toBe('');
+    });
   });
 
   // Last, because it leaves more than the other tests.

@@ -1,7 +1,7 @@
 /** Goal: the dumps that people have, and a server without a superuser, end up as the owner's tables, or not at all. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Declared, FROM_SERVER, fromFile, importing } from './program';
+import { Declared, FROM_SERVER, fromFile, importing, obstaclesIn } from './program';
 import { Entries, loopbackAddress, Sandbox } from './sandbox';
 import { Engine, InitialData } from '../../src';
 import { snippet } from '../docs/manual';
@@ -23,18 +23,18 @@ const DUMP = `pg_dump -h ${SOURCE} old-shop`;
 const ask = (host: string, database: string, sql: string): Promise<string> =>
   sandbox.run(`PGDATABASE=${database} psql -XAtq -v ON_ERROR_STOP=1 -h ${host} << 'END'\n${sql}\nEND`);
 
-const startServer = (host: string, options = ''): Promise<void> =>
+const startServer = (host: string, options = '', programs = PROGRAMS): Promise<void> =>
   sandbox.start(
-    `initdb -D ${host} -U postgres -E UTF8 --no-sync --auth=scram-sha-256 --pwfile=<(echo secret)
+    `PATH=${programs}:$PATH; initdb -D ${host} -U postgres -E UTF8 --no-sync --auth=scram-sha-256 --pwfile=<(echo secret)
     echo 'host all all all scram-sha-256' >> ${host}/pg_hba.conf; install -m 600 tls.* ${host}
     exec postgres -D ${host} -h ${host} -k '' -c fsync=off -c dynamic_shared_memory_type=mmap ${options}`,
     `pg_isready -h ${host}`,
   );
 
-const runImport = (initialData: InitialData, declared = SHOP, entries: Entries = {}): Promise<string> =>
+const runImport = (initialData: InitialData, declared = SHOP, entries: Entries = {}, variables = {}): Promise<string> =>
   sandbox.runJob(importing(Engine.postgresql({ version: '17' }), initialData, declared), 'restore', {
     entries,
-    variables: { PGHOST: TARGET },
+    variables: { PGHOST: TARGET, ...variables },
   });
 
 async function importOutput(command: string, declared = SHOP): Promise<string> {
@@ -113,7 +113,7 @@ test('pg_dumpall of two databases needs both declared, or a choice', async () =>
   expect(await describeTarget()).toBe('');
   const log = await runImport(fromFile('dump', { databases: { shop: 'old-shop' } }));
   await expectImported(log);
-  expect(log).toContain('Left out: ALTER DATABASE "old-shop" SET "app.token"');
+  expect(log).toContain('Left out: the setting app.token');
   expect(log).toContain('Left out: CREATE EVENT TRIGGER watching');
 });
 
@@ -167,9 +167,11 @@ test.each([
   expect(await describeTarget()).toBe('');
 });
 
-test('a failed import leaves the database empty, and succeeds with the advised extension', async () => {
+test('an obstacle leaves the database empty, and succeeds with the advised extension', async () => {
   const log = await importOutput(DUMP, { shop: { user: 'app' } });
-  expect(log).toMatch(/^1: .*import-failed.*permission denied to create extension "earthdistance"/s);
+  expect(log).toMatch(
+    /^1: .*extension earthdistance, which needs a superuser.*import-obstacles.* of 1: .*public.orders/s,
+  );
   expect(await describeTarget()).toBe('');
   await expectImported(await runImport(fromFile('dump')));
 });
@@ -182,7 +184,9 @@ test.each([
   ['permission denied to alter role', 'RESET ROLE; alter role app SUPERUSER;'],
 ])('a dump has only the privileges of the owner: %s', async (error, statement) => {
   sandbox.write('statement', `${statement}\n`);
-  expect(await importOutput(`${DUMP} | cat - statement`)).toMatch(new RegExp(`^1: .*import-failed.*${error}`, 's'));
+  expect(await importOutput(`${DUMP} | cat - statement`)).toMatch(
+    new RegExp(`^1: .*import-(failed|obstacles).*${error}`, 's'),
+  );
   await sandbox.run('test ! -e escaped');
   expect(await describeTarget()).toBe('');
 });
@@ -220,6 +224,15 @@ test('a server is verified against the named CA, whatever the URL says', async (
   await expectImported(await runImport(source, SHOP, { old, ca: CERTIFICATE }));
 });
 
+test('a certificate without the host name needs verify-ca in the URL, which still verifies the CA', async () => {
+  const source = InitialData.fromServer({ urlSecretName: 'old', caConfigMapName: 'ca' });
+  const url = `${URL.replace(SOURCE, 'other.test')}?hostaddr=${SOURCE}`;
+  expect(await runImport(source, SHOP, { old: { url }, ca: CERTIFICATE })).toContain('does not match host name');
+  const old = { url: `${url}&sslmode=verify-ca` };
+  expect(await runImport(source, SHOP, { old, ca: authority('DNS:other') })).toContain('certificate verify failed');
+  await expectImported(await runImport(source, SHOP, { old, ca: CERTIFICATE }));
+});
+
 test.each([
   [/entry-missing.*urlSecretName.* entry url /, ''],
   [/import-url-unusable/, `jdbc:${URL}`],
@@ -243,4 +256,70 @@ test('a later run needs no source, and changes nothing', async () => {
   await ask(TARGET, 'postgres', 'COMMENT ON DATABASE postgres IS NULL');
   expect(await importOutput(DUMP)).toMatch(/^0: .*db has data, so initialData has no effect/s);
   expect(await ask(TARGET, 'shop', 'SELECT count(*) FROM orders')).toBe('5');
+});
+
+describe('PostgreSQL 14 of a provider', () => {
+  const PROVIDER = loopbackAddress();
+  const OLD_PROGRAMS = join(installed('postgresql-of-provider'), 'programs/bin');
+  const OLD_DUMP = `${OLD_PROGRAMS}/pg_dump -h ${PROVIDER} hosted`;
+  const ENTRIES = { old: { url: `postgres://legacy:secret@${PROVIDER}/hosted` } };
+  const PLAIN = { shop: { user: 'app' } };
+  const excludeSchemas = ['Their Own'];
+  const OF_SCHEMA = [
+    'CREATE FUNCTION "Their Own".fast: permission denied for language internal',
+    'CREATE TABLE "Their Own".runs: schema "jobs" does not exist',
+    'CREATE VIEW "Their Own".slow: relation "public.pg_stat_statements" does not exist',
+  ];
+
+  async function expectMoved(log: string): Promise<void> {
+    expect(log).toMatch(/^0: (?!.*hunter2).*shop has 1 tables/s);
+    expect(log.match(/(?<=^Left out: )[^,\n]*/gm)!.sort()).toEqual([
+      expect.stringMatching(/^CREATE SERVER "?reports/),
+      expect.stringMatching(/^CREATE USER MAPPING FOR "?legacy/),
+      'the extension pg_stat_statements',
+      'the extension postgres_fdw',
+      'the extension provider',
+      'the rows of jobs.job',
+      'the schemas Their Own',
+      'the setting default_transaction_read_only',
+      'the setting log_statement',
+    ]);
+    const next = `SET ROLE app; INSERT INTO "user" DEFAULT VALUES RETURNING id; SELECT name FROM "user" WHERE name = 'ADA';
+      TABLE share; SHOW timezone; SELECT roles FROM pg_policies`;
+    expect(await ask(TARGET, 'shop', next)).toBe('3\nAda\n50\nEurope/Zurich\n{web}');
+  }
+
+  beforeAll(async () => {
+    await startServer(PROVIDER, '', OLD_PROGRAMS);
+    await ask(PROVIDER, 'postgres', readFileSync(join(__dirname, 'postgresql-provider.sql'), 'utf8'));
+  });
+
+  test('a server: all obstacles are named at once, and the advice removes them', async () => {
+    const log = await runImport(FROM_SERVER, { shop: { extensions: ['provider'] } }, ENTRIES, { STORAGE: '1' });
+    expect(obstaclesIn(log)).toEqual([
+      expect.stringContaining('The extension provider is declared, and the image of the servers lacks it.'),
+      ...OF_SCHEMA,
+      '"Their Own".secrets: the user of the URL lacks SELECT',
+      '"Their Own".tenants: the user of the URL is subject to its row-level security',
+    ]);
+    expect(log).toMatch(/^1: (?!.*Importing).*WARNING: hosted has \d+ MiB.*import-obstacles.*The first of 6/s);
+    expect(await describeTarget()).toBe('');
+    await expectMoved(
+      await runImport(InitialData.fromServer({ urlSecretName: 'old', excludeSchemas }), PLAIN, ENTRIES),
+    );
+  });
+
+  test.each(['-Fc', '-C --quote-all-identifiers --inserts'])('a dump with %s', async (options) => {
+    const unquoted = (lines: string[]) => lines.map((line) => line.replaceAll('"', ''));
+    expect(unquoted(obstaclesIn(await importOutput(`${OLD_DUMP} ${options}`, PLAIN)))).toEqual(unquoted(OF_SCHEMA));
+    await expectMoved(await runImport(fromFile('dump', { excludeSchemas }), PLAIN));
+  });
+
+  test('its programs are too old for an import, and for a later source', async () => {
+    const log = await runImport(FROM_SERVER, SHOP, { old: { url: URL } }, { PATH: `${OLD_PROGRAMS}:/usr/bin` });
+    expect(obstaclesIn(log)).toEqual([
+      expect.stringMatching(/14\.5 cannot keep a dump from running commands\. Write image: 'postgres:17'/),
+      expect.stringContaining('The source has PostgreSQL 17, which pg_dump 14 cannot read.'),
+    ]);
+  });
 });

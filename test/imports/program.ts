@@ -25,3 +25,5 @@ export function importing(engine: DatabaseEngine, initialData: InitialData, decl
   for (const [name, options] of Object.entries(declared)) database.addDatabase(name, options);
   return Testing.synth(chart);
 }
+
+export const obstaclesIn = (log: string): string[] => log.match(/(?<=^Obstacle in \S+: ).*/gm) ?? [log];

@@ -1,10 +1,10 @@
 import { Construct } from 'constructs';
-import { isContinuousSource, RestoreSpec } from './backup-model';
+import { isContinuousSource, isImport, RestoreSpec } from './backup-model';
 import { checkScratchClaim, requireClaim } from './check-backups';
 import { checkBucket, checkPath } from './check-bucket';
 import { dnsLabel, dnsSubdomain } from '../../admission/names';
 import { DatabaseEngine } from '../model/contract/database-engine';
-import { FromServerOptions, InitialData } from '../model/options/initial-data';
+import { FromServerOptions, ImportOptions, InitialData } from '../model/options/initial-data';
 import { fillPlaceholders, hasPlaceholder } from '../validation/placeholders';
 import { refuse } from '../validation/refuse';
 import { requireName } from '../validation/require';
@@ -20,6 +20,7 @@ export function checkInitialData(where: Construct, initialData: InitialData, eng
     );
   }
   const spec = initialData._spec;
+  if (isImport(spec)) checkImport(where, spec, engine);
   if (spec.source === 'server') return checkServer(where, spec);
   const isInClaim = 'claim' in spec;
   if (isInClaim) requireClaim(where, 'initialData', spec.claim!);
@@ -30,6 +31,20 @@ export function checkInitialData(where: Construct, initialData: InitialData, eng
   if (!isInClaim) checkScratchClaim(where, 'initialData', spec.scratchClaim, engine, isContinuous);
   checkValues(where, spec);
   checkCombination(where, spec, isContinuous);
+}
+
+function checkImport(where: Construct, { excludeSchemas = [], image }: ImportOptions, engine: DatabaseEngine): void {
+  if (image !== undefined && !/^\S+$/.test(fillPlaceholders(image))) {
+    refuse(where, `the image of initialData is '${image}'`, 'the Job could not start', 'Name one, or leave it out');
+  }
+  if (excludeSchemas.length > 0 && engine.applicationName !== 'postgresql') {
+    const why = 'only PostgreSQL has schemas within a database';
+    refuse(where, 'initialData has excludeSchemas', why, 'Leave it out, and choose with the option databases');
+  }
+  const invalid = excludeSchemas.find((name) => !/^\P{Cc}+$/u.test(name));
+  if (invalid === undefined) return;
+  const wrong = `the excludeSchemas of initialData have ${JSON.stringify(invalid)}`;
+  refuse(where, wrong, 'no schema has that name', 'Write its name in the source, without quotes');
 }
 
 function checkServer(where: Construct, options: FromServerOptions): void {

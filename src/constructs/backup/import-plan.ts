@@ -1,10 +1,10 @@
 /** The Job that imports a dump or a server into the declared databases. */
-import { Lazy } from 'cdk8s';
+import { Lazy, SizeRoundingBehavior } from 'cdk8s';
 import { ImportSpec } from './backup-model';
 import { entryMount, mountDumps } from './mounts';
 import { TaskPlan } from '../model/contract/task-plan';
 import { OwnedDatabase, Servers } from '../model/servers';
-import { explain, refuse } from '../validation/refuse';
+import { explain, refuse, warn } from '../validation/refuse';
 import { literal } from '../workload/container-parts';
 
 /** The import connects to the servers as a restore does. */
@@ -14,8 +14,10 @@ export function planImport(servers: Servers, spec: ImportSpec): TaskPlan {
   scope.node.addValidation({ validate: () => findMistakes(accounts.databases, spec) });
   // Databases are declared after the construction.
   const targets = Lazy.any({ produce: () => literal(describeTargets(accounts.databases, spec)) });
-  const task = { ...engine.restore(workload, request), command: ['bash', '-c', text()] };
+  const task = { ...engine.restore(workload, request), image: spec.image, command: ['bash', '-c', text()] };
+  warnOfOldPsql(servers, spec);
   const variables: { [name: string]: string } = { TARGETS: targets };
+  if (spec.excludeSchemas?.length) variables.EXCLUDED_SCHEMAS = literal(spec.excludeSchemas.join('\n'));
   if (spec.source === 'dump') {
     const mount = mountDumps(scope, 'restore', spec.claim, { readOnly: spec.claim && true });
     return { role: 'restore', task, variables, mounts: [mount] };
@@ -23,9 +25,22 @@ export function planImport(servers: Servers, spec: ImportSpec): TaskPlan {
   const url = entryMount(scope, 'restore', 'source-url', { secretName: spec.urlSecretName })!;
   const authority = entryMount(scope, 'restore', 'source-ca', { caConfigMapName: spec.caConfigMapName });
   variables.URL_FILE = `${url.path}/${spec.urlSecretKey ?? 'url'}`;
+  variables.STORAGE = String(servers.props.storage.toMebibytes({ rounding: SizeRoundingBehavior.FLOOR }));
   if (authority) variables.CA_FOLDER = authority.path;
   const mounts = authority ? [url, authority] : [url];
   return { role: 'restore', task, variables, mounts, sourcePort: spec.egressPort ?? port };
+}
+
+/** These images of PostGIS are built on Debian 11, for which the official image ended before psql got `\restrict`. */
+function warnOfOldPsql({ request, scope }: Servers, { image = request.image }: ImportSpec): void {
+  const version = /(?:^|\/)postgis\/postgis:(1[3-7])-3\.[0-5](?:@|$)/.exec(image)?.[1];
+  if (version === undefined) return;
+  warn(
+    scope,
+    `the import runs in the image ${image}`,
+    'its psql is too old to keep a dump from running commands, so the import would refuse to begin',
+    `Write image: 'postgres:${version}' in the options of initialData`,
+  );
 }
 
 function refuseImport({ engine, scope }: Servers): never {

@@ -212,13 +212,20 @@ const STEPS = {
   'mysql-5.7': () => conda('/opt/mysql', 'mysql=5.7'),
   /** The release that most charts have installed. */
   'mysql-8.0': () => conda('/opt/mysql', 'mysql-server=8.0.33', 'mysql-client=8.0.33'),
-  /** The previous long-term release. */
   'postgresql-on-host': () => conda(join(CACHE, 'postgresql-on-host/programs'), 'postgresql=17.10'),
   /** Like PostGIS, the extension `maps` needs a superuser, and has a table whose further rows are in each dump. */
   'postgresql-with-maps': () => `${conda(join(CACHE, 'postgresql-with-maps/programs'), 'postgresql=17.10')}
     echo "default_version = '1'" > programs/share/extension/maps.control
     echo "CREATE TABLE projections (id serial); SELECT pg_extension_config_dump('projections', '');
       SELECT pg_extension_config_dump('projections_id_seq', '');" > programs/share/extension/maps--1.sql`,
+  /** It has an extension that no other server has. Its psql is older than the command `restrict`. */
+  'postgresql-of-provider': () => `${conda(join(CACHE, 'postgresql-of-provider/programs'), 'postgresql=14.5')}
+    echo "default_version = '1'" > programs/share/extension/provider.control
+    echo "CREATE SCHEMA jobs; CREATE TABLE jobs.job (id serial); CREATE FUNCTION jobs.run() RETURNS int RETURN 1;
+      SELECT pg_extension_config_dump('jobs.job', ''); SELECT pg_extension_config_dump('jobs.job_id_seq', '');
+      ALTER TABLE jobs.job ENABLE ROW LEVEL SECURITY; CREATE POLICY own ON jobs.job USING (false);
+    " > programs/share/extension/provider--1.sql`,
+  /** The previous long-term release. */
   'mysql-8.4': () => conda('/opt/mysql', 'mysql-server=8.4.2', 'mysql-client=8.4.2'),
   'rabbitmq': () => debian('sid', 'rabbitmq-server', 'curl', 'python3'),
   /** Its data is below /var, as in https://github.com/docker-library/rabbitmq */

@@ -18,6 +18,6 @@ read_dump() {
     504b0304 | 28b52ffd | 425a68* | fd377a58 | 04224d18) refuse_file 'it is compressed, and not with gzip' ;;
     52434c4f) refuse_file 'it is encrypted' ;;
   esac
-  sources=$(list_dumped) || refuse_file 'it is truncated or damaged, or is no dump of this engine'
+  sources=$(list_dumped) || refuse_file 'it is truncated or damaged, or is no dump that this release of the engine can read'
   if [ -z "$sources" ]; then refuse_file 'it has no tables'; fi
 }

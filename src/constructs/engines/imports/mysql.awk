@@ -12,6 +12,8 @@ function is_wanted() { return wanted != "" && (database == wanted || database ==
 function keep(text) { if (is_wanted()) print text }
 
 is_skipping { is_skipping = !/;$/; next }
+# Some errors need a row, such as that of a group for a table without a primary key.
+is_trial && !is_routine && /^(INSERT|REPLACE) / && has_rows[database, quoted_name($0)]++ { is_skipping = !/;$/; next }
 /^(INSERT |REPLACE INTO `|[(])/ { keep($0); next }
 { start = tolower(substr($0, 1, 80)); sub(/^\/[*]m?![0-9]+ ?/, "", start) }
 start ~ /^delimiter / { is_routine = $2 != ";" }
@@ -34,6 +36,7 @@ start ~ /^(create table if not exists|replace into) mysql[.]/ { is_skipping = !/
 # A group and Galera limit the size of a transaction.
 start ~ /^set .*autocommit ?= ?0;$/ { sub(/0;$/, "1;") }
 /^CREATE TABLE / && database !~ /^(mysql|sys|information_schema|performance_schema|restored)$/ { count_table() }
+/^[)] / && is_wanted() && sub(/ \/[*]!50100 TABLESPACE `[^`]*` [*]\//, "") { note("Left out: the tablespaces of tables") }
 /^[)] ENGINE=(MyISAM|Aria)/ && is_wanted() {
   sub(/MyISAM|Aria/, "InnoDB"); gsub(/ (PAGE_CHECKSUM=.|TRANSACTIONAL=.|ROW_FORMAT=(FIXED|PAGE))/, "")
   note("Tables of MyISAM and Aria get InnoDB, which replication and backups need.")

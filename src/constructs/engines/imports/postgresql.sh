@@ -3,34 +3,50 @@
 # extensions. Foreign SQL runs in the session of a temporary login that acts as the owner, and psql runs none of its
 # backslash commands.
 #
-# Variables: those of steps.sh and libpq.
+# Variables: EXCLUDED_SCHEMAS with one in each line, and those of steps.sh and libpq.
 
 #include ../postgresql/dumps/attempt.sh
 #include ../postgresql/dumps/lock-logins.sh
 #include steps.sh
+#include postgresql-check.sh
 importer=cdk8s_stateful_import
-POLICIES=$(mktemp)
-export POLICIES
 
 filter=$(cat << 'AWK'
 #include postgresql.awk
 AWK
 )
 
-# The variables for this database must not reach the source. Options in the URL take precedence over variables.
-dump_server() (
+# at_source PROGRAM... The variables for this database must not reach the source. Options in the URL take precedence over
+# variables. Some certificates lack the host name, such as those of Cloud SQL, so the URL may ask for verify-ca.
+at_source() (
   unset "${!PG@}"
   export PGUSER=$url_user PGPASSWORD=$url_password PGDATABASE=$source_database PGCONNECT_TIMEOUT=30
-  if [ -n "$authority" ]; then url_options="${url_options:+$url_options&}sslmode=verify-full&sslrootcert=$authority"; fi
-  pg_dump -w --create --no-subscriptions --lock-wait-timeout=5min "--dbname=postgresql://$url_hosts?$url_options"
+  if [[ "&$url_options&" = *'&sslmode=verify-ca&'* ]]; then mode=verify-ca; else mode=verify-full; fi
+  if [ -n "$authority" ]; then url_options="${url_options:+$url_options&}sslmode=$mode&sslrootcert=$authority"; fi
+  "$@" "--dbname=postgresql://$url_hosts?$url_options"
 )
+
+# After the check, only tables of extensions that are left out can be unreadable.
+dump_server() {
+  local excluded
+  mapfile -t excluded < <(
+    sed '/^$/d; s/"/""/g; s/.*/--exclude-schema="&"/' <<< "${EXCLUDED_SCHEMAS:-}"
+    cut -f 1 "$work/unreadable" | sed -n '/[.]/s/^/--exclude-table=/p'
+  )
+  at_source pg_dump -w --create --no-subscriptions --lock-wait-timeout=5min ${IS_TRIAL:+--schema-only} "${excluded[@]}"
+}
+
+filter_sql() {
+  local name=${database:-}
+  WANTED=$1 WORK=${work:-/dev/null} TARGET="\"${name//\"/\"\"}\"" LC_ALL=C awk "$filter"
+}
 
 # print_sql DATABASE. The signatures are those of the formats custom and tar.
 print_sql() {
   case $INITIAL_DATA,${signature:-} in
-    server,*) dump_server | WANTED='*' LC_ALL=C awk "$filter" ;;
-    *,5047444d | *,746f632e) print_file | { pg_restore --create -f - && cat > /dev/null; } | WANTED=$1 LC_ALL=C awk "$filter" ;;
-    *) print_file | WANTED=$1 LC_ALL=C awk "$filter" ;;
+    server,*) dump_server | filter_sql '*' ;;
+    *,5047444d | *,746f632e) print_file | { pg_restore --create ${IS_TRIAL:+--schema-only} -f - && cat > /dev/null; } | filter_sql "$1" ;;
+    *) print_file | filter_sql "$1" ;;
   esac
 }
 list_dumped() { print_sql ''; }
@@ -64,18 +80,26 @@ SQL
 }
 drop_importer() { query -d postgres -c "DROP ROLE IF EXISTS $importer"; }
 
+declared_extensions() { targets extension | DATABASE=$database awk -F '\t' '$1 == ENVIRON["DATABASE"] { print $2 }'; }
+
 # In the schemas that they have in the dump. No foreign statement has run yet that their scripts could call.
 create_extensions() {
-  declared=$(targets extension | DATABASE=$database awk -F '\t' '$1 == ENVIRON["DATABASE"] { print $2 }')
+  declared=$(declared_extensions)
   if [ -z "$declared" ]; then return 0; fi
-  dumped=$(print_sql "$source_database" 2> /dev/null | sed -n '/^CREATE TABLE /q; /^CREATE EXTENSION /p') || true
+  dumped=$(IS_TRIAL=yes NOTES=/dev/null print_sql "$source_database" 2> /dev/null | sed -n '/^CREATE TABLE /q; /^CREATE EXTENSION /p') || true
   in_database -v declared="$declared" -v dumped="$dumped" <<'SQL'
 SELECT CASE WHEN schema <> 'pg_catalog' THEN format('CREATE SCHEMA IF NOT EXISTS %I AUTHORIZATION %I', schema, :'owner') END,
   format('CREATE EXTENSION IF NOT EXISTS %I SCHEMA %I CASCADE', name, schema)
 FROM regexp_matches(:'dumped', '^CREATE EXTENSION IF NOT EXISTS (\S+) WITH SCHEMA (.+);$', 'gn') AS found,
   unnest(parse_ident(found[1]), parse_ident(found[2])) AS parsed (name, schema)
-WHERE name = ANY (string_to_array(:'declared', chr(10))) \gexec
+WHERE name = ANY (string_to_array(:'declared', chr(10))) AND name IN (SELECT name FROM pg_available_extensions) \gexec
 SQL
+}
+
+prepare_database() {
+  importer_password=$(new_password)
+  create_database
+  create_extensions
 }
 
 # change_extension_tables FORMAT. A dump has rows for some tables of extensions, such as spatial_ref_sys of PostGIS.
@@ -86,14 +110,16 @@ FROM pg_extension JOIN pg_class ON pg_class.oid = ANY (extconfig) \gexec
 SQL
 }
 
-# A policy needs its roles.
-load_policies() {
-  until errors=$(as_owner --single-transaction < "$POLICIES" 2>&1); do
-    role=$(sed -n 's/.*ERROR:  role "\(.*\)" does not exist$/\1/p' <<< "$errors")
-    if [ -z "$role" ]; then echo "$errors"; return 1; fi
-    create_role "$role"
-    echo "A policy names the role $role, which is created without a login."
-  done
+# Neither a value nor its error reaches the log: applications keep secrets in settings.
+load_settings() {
+  as_owner -v ON_ERROR_STOP=0 < "$work/settings" 2> /dev/null
+  query -d postgres -v database="$database" -v names="$(cat "$work/setting-names")" <<'SQL'
+SELECT format(CASE WHEN lower(name) IN (
+  SELECT lower(split_part(unnest(setconfig), '=', 1)) FROM pg_db_role_setting JOIN pg_database ON setdatabase = pg_database.oid
+  WHERE datname = :'database' AND setrole = 0
+) THEN 'Kept the setting %s.' ELSE 'Left out: the setting %s, which needs a superuser or is not valid here' END, name)
+FROM unnest(string_to_array(:'names', chr(10))) AS name;
+SQL
 }
 
 # Policies do not hold for the owner of a table. They are not forced here, because the application may have been the
@@ -111,16 +137,14 @@ SQL
 }
 
 import_database() {
-  importer_password=$(new_password)
-  create_database
-  create_extensions
+  prepare_database
   change_extension_tables 'GRANT %s ON %s TO %I'
-  true > "$POLICIES"
   print_sql "$source_database" | as_owner
-  load_policies
+  as_owner --single-transaction < "$work/policies"
   warn_of_row_security
   as_owner <<< 'SET client_min_messages = error; ANALYZE;'
   change_extension_tables 'REVOKE %s ON %s FROM %I'
+  load_settings
   drop_importer
 }
 

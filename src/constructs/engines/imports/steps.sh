@@ -3,12 +3,15 @@
 #
 #   list_dumped       prints the databases in FILE that have tables, and fails unless it is a complete dump
 #   begin_import      makes the state `unfinished`, deletes what an earlier attempt has left, and shuts clients out
+#   check_database    prints a line for each obstacle to the next step, and leaves nothing in the server
 #   import_database   loads $source_database into $database, for $owner
 #   count_imported    prints the number of tables in $database
 #   abandon_import    deletes the data, and makes the state `empty`, unless another attempt has begun since
 #
-# Variables: NAME, INITIAL_DATA (`dump` or `server`), those of file.sh or url.sh, and TARGETS, with these lines and tabs
-# between their fields:
+# The steps for one database share the folder $work.
+#
+# Variables: NAME, INITIAL_DATA (`dump` or `server`), those of file.sh or url.sh, for a server STORAGE in MiB, and TARGETS,
+# with these lines and tabs between their fields:
 #
 #   database   NAME  OWNER  [SOURCE]    either all or none have a SOURCE
 #   extension  DATABASE  NAME
@@ -20,6 +23,7 @@ trap 'exit 143' TERM
 #include ../../toolkit/dumps/exit-if-restored.sh
 #include file.sh
 #include url.sh
+export NOTES=/dev/null
 
 targets() { sed -n "s/^$1\t//p" <<< "$TARGETS"; }
 new_password() { od -An -N 16 -tx1 /dev/urandom | tr -d ' \n'; }
@@ -43,7 +47,29 @@ pair_databases() {
     }'
 }
 
+# warn_of_size MIB. It is no obstacle, because a copy lacks the free space within the files of its source.
+warn_of_size() {
+  if [ "$1" -le "$STORAGE" ]; then return 0; fi
+  echo "WARNING: $source_database has $1 MiB at the source, and the storage of $NAME is $STORAGE MiB." >&2
+}
+
+find_obstacles() {
+  echo "Checking $source_database of $FILE."
+  check_database > "$work/obstacles"
+  while IFS= read -r obstacle; do echo "$source_database: $obstacle"; done < "$work/obstacles" >> "$scratch/obstacles"
+}
+
+exit_if_obstacles() {
+  if [ ! -s "$scratch/obstacles" ]; then return 0; fi
+  sed 's/^/Obstacle in /' "$scratch/obstacles"
+  count=$(wc -l < "$scratch/obstacles") reason=$(head -n 1 "$scratch/obstacles" | cut -c 1-500)
+  abandon_import
+  refuse import-obstacles
+  exit 1
+}
+
 import_tables() {
+  echo "Importing $source_database of $FILE into $database, for its owner $owner. Roles and grants are left out."
   import_database
   count=$(count_imported)
   if [ "$count" = 0 ]; then echo "ERROR: $source_database has no tables that the import can read."; return 1; fi
@@ -51,11 +77,24 @@ import_tables() {
 }
 
 fail_import() {
-  reason=$(grep -a -m 1 -E 'ERROR|[Ee]rror:|Failed:' "$log" || tail -n 1 "$log")
+  reason=$(grep -a -m 1 -E 'ERROR|[Ee]rror:|Failed:' "$work/log" || tail -n 1 "$work/log")
   reason=${reason:0:500}
   abandon_import
   refuse import-failed
   exit 1
+}
+
+# for_pairs STEP ends the Job if that fails for a database.
+for_pairs() {
+  local number=0
+  while IFS=$'\t' read -r database owner source_database; do
+    work=$scratch/$((++number))
+    NOTES=$work/notes
+    mkdir -p "$work"
+    # In the background, because `set -e` has no effect before `||`.
+    { "$1" < /dev/null 2>&1 | tee "$work/log"; } &
+    wait "$!" || fail_import
+  done <<< "$pairs"
 }
 
 # import_data SCHEME... gets those that a URL may have.
@@ -69,13 +108,10 @@ import_data() {
   fi
   if [ "$state" = unfinished ]; then echo 'An earlier attempt was interrupted. Beginning again.'; fi
   begin_import
-  log=$(mktemp)
-  while IFS=$'\t' read -r database owner source_database; do
-    echo "Importing $source_database of $FILE into $database, for its owner $owner. Roles and grants are left out."
-    # In the background, because `set -e` has no effect before `||`.
-    { import_tables < /dev/null 2>&1 | tee "$log"; } &
-    wait "$!" || fail_import
-  done <<< "$pairs"
+  scratch=$(mktemp -d)
+  for_pairs find_obstacles
+  exit_if_obstacles
+  for_pairs import_tables
   finish_attempt
   state=$(restore_state)
   if [ "$state" != "restored $FILE" ]; then

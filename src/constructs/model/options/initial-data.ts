@@ -79,7 +79,7 @@ export interface FromBackupsOptions extends BackupChoiceOptions {
   readonly scratchClaim?: kplus.IPersistentVolumeClaim;
 }
 
-/** Options of an import, which loads other people's data into the databases of `addDatabase`. */
+/** Options of an import, which loads a dump or a server into the databases of `addDatabase`. */
 export interface ImportOptions extends InitialDataOptions {
   /**
    * For each declared database that is imported, its name in the source: `{ shop: 'shop_production' }`.
@@ -88,6 +88,21 @@ export interface ImportOptions extends InitialDataOptions {
    * import fails if a dump has one that is not declared
    */
   readonly databases?: { [declaredName: string]: string };
+
+  /**
+   * For PostgreSQL, schemas to leave out with all that they contain, such as those of a provider.
+   *
+   * @default - none
+   */
+  readonly excludeSchemas?: string[];
+
+  /**
+   * The image with the client programs, such as `postgres:17`, if those of the servers' image are too old. PostgreSQL
+   * needs a `psql` of August 2025 or later, such as 17.6.
+   *
+   * @default - the image of the servers
+   */
+  readonly image?: string;
 }
 
 /** Options of `InitialData.fromDump`. */
@@ -117,7 +132,7 @@ export interface FromServerOptions extends ImportOptions {
 
   /**
    * The name of an existing ConfigMap whose entry `ca.crt` has the CA of the source. The import then requires TLS, and
-   * verifies the host name.
+   * verifies the host name, unless the URL has PostgreSQL's `sslmode=verify-ca` or MySQL's `ssl-mode=VERIFY_CA`.
    *
    * @default - PostgreSQL and MongoDB follow the URL. MySQL and MariaDB use TLS if it is offered, and verify nothing
    */

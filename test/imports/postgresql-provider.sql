@@ -1,0 +1,31 @@
+-- A database of a provider: its extensions, a schema of its own, and an application that may not read everything.
+CREATE ROLE legacy LOGIN PASSWORD 'secret';
+CREATE ROLE web;
+CREATE DATABASE hosted OWNER legacy;
+\connect hosted
+CREATE EXTENSION provider;
+INSERT INTO jobs.job DEFAULT VALUES;
+CREATE EXTENSION pg_stat_statements;
+CREATE EXTENSION postgres_fdw;
+CREATE SERVER reports FOREIGN DATA WRAPPER postgres_fdw;
+CREATE USER MAPPING FOR legacy SERVER reports OPTIONS (password 'hunter2');
+CREATE SCHEMA "Their Own";
+COMMENT ON SCHEMA "Their Own" IS 'of the provider';
+CREATE EXTENSION citext SCHEMA "Their Own";
+CREATE TABLE "Their Own".secrets (id int PRIMARY KEY);
+CREATE TABLE "Their Own".runs (id int PRIMARY KEY DEFAULT jobs.run());
+CREATE VIEW "Their Own".slow AS SELECT query FROM pg_stat_statements;
+CREATE FUNCTION "Their Own".fast(int) RETURNS int LANGUAGE internal AS 'int4abs';
+CREATE TABLE "Their Own".tenants (id int);
+ALTER TABLE "Their Own".tenants ENABLE ROW LEVEL SECURITY;
+GRANT USAGE ON SCHEMA "Their Own" TO legacy;
+GRANT SELECT ON "Their Own".runs, "Their Own".tenants TO legacy;
+ALTER DATABASE hosted SET log_statement = 'ddl';
+SET ROLE legacy;
+CREATE TABLE "user" (id int GENERATED ALWAYS AS IDENTITY, name "Their Own".citext);
+INSERT INTO "user" (name) VALUES ('Ada'), ('Grace');
+CREATE POLICY first ON "user" TO web USING (id = 1);
+CREATE MATERIALIZED VIEW share AS SELECT 100 / count(*) AS percent FROM "user";
+ALTER DATABASE hosted SET search_path = "$user", public, "Their Own";
+ALTER DATABASE hosted SET timezone = 'Europe/Zurich';
+ALTER DATABASE hosted SET default_transaction_read_only = on;
