@@ -200,6 +200,22 @@ describe('a migration', () => {
     expect(text).toContain('Exit 0');
   });
 
+  test('waits for a long import, and is stuck once that has failed', () => {
+    const { labels } = JSON.parse(JSON.stringify(backupTemplate.metadata).replaceAll('backup', 'restore'));
+    const metadata = { name: 'db-restore-1', namespace: 'shop', labels };
+    const restore = {
+      apiVersion: 'batch/v1',
+      kind: 'Job',
+      metadata,
+      spec: { template: { ...backupTemplate, metadata: { labels } } },
+    };
+    const text = answerBeside({ ...restore, status: { active: 1 } }, 'wait');
+    expect(text.match(/gets no login before db is restored/g)).toHaveLength(2);
+    expect(text).not.toContain('STUCK');
+    const failed = { ...restore, status: { conditions: [{ type: 'Failed', status: 'True' }] } };
+    expect(answerBeside(failed, 'wait')).toMatch(/STUCK.*repair Job db-restore-1 first/);
+  });
+
   test('that has begun may wait for the locks of the backup', () => {
     expect(answerBeside(taskPod('dump', backupTemplate), 'migrate')).toMatch(/^UNDECIDED .*pod dump.*lock/);
   });

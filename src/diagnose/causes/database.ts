@@ -73,7 +73,7 @@ function unfinishedRestore({ live, workload }: ExistingPod, set: string): JsonOb
 }
 
 /** No login works and no migration runs until a restore is whole. Its Job has a diagnosis of its own. */
-function awaitedRestore(context: ExistingPod, set: string): Cause | undefined {
+export function awaitedRestore(context: ExistingPod, set: string): Cause | undefined {
   const job = unfinishedRestore(context, set);
   if (job === undefined) return continuousRestore(context, set);
   const cause: Cause = {

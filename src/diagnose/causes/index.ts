@@ -10,7 +10,7 @@ import { lostNode, podFinalizer, silentNode, stopping } from './deletion';
 import { endedByNode, unknownState } from './ended';
 import { images } from './images';
 import { withLog } from './logs';
-import { migrationBesideBackup } from './migration';
+import { migrationAwaitsRestore, migrationBesideBackup } from './migration';
 import { readiness } from './probes';
 import { scheduling } from './scheduling';
 import { volumes } from './volumes';
@@ -40,6 +40,7 @@ const RULES: readonly CauseRule[] = [
   notCreated,
   crashes,
   unknownState,
+  migrationAwaitsRestore,
   migrationBesideBackup,
   serverAwaitsRestore,
   initContainer,

@@ -1,6 +1,7 @@
 /** Migrations that wait, and pods that wait for one. Keys of ConfigMaps order them, and nobody may add one by hand. */
 import { manualRemedy, readOnlyStep } from './advice';
 import type { Cause, CauseRule, ExistingPod } from './cause';
+import { awaitedRestore } from './database';
 import { kubectl } from '../../advice/kubectl';
 import { CURRENT_MIGRATION_VARIABLE, MIGRATED_VARIABLE, MIGRATION_LOCK_VARIABLE } from '../../manifest/annotations';
 import type { JsonObject } from '../../manifest/json';
@@ -33,6 +34,12 @@ function variablesFrom(pod: JsonObject, configMap: string): string[] {
 
 const isRunning = (pod: JsonObject): boolean =>
   !hasEnded(pod) && liveContainers(pod).some(({ runsSince }) => runsSince !== undefined);
+
+export const migrationAwaitsRestore: CauseRule = (context) => {
+  const set = databaseOfTask(context.pod, 'migration');
+  const gate = liveContainers(context.pod).find(({ name }) => name === MIGRATION_GATE);
+  return set === undefined || gate?.runsSince === undefined ? undefined : awaitedRestore(context, set);
+};
 
 /** The backup has a diagnosis of its own. */
 export const migrationBesideBackup: CauseRule = ({ live, workload, pod }) => {
@@ -75,7 +82,7 @@ function migrationPods({ live, workload }: ExistingPod, configMap: string): Json
 /** The Job of the migration writes the key. A key that is added by hand would start the pod on the old tables. */
 function awaited(context: ExistingPod, configMap: string, evidence: readonly Evidence[]): Cause {
   for (const pod of migrationPods(context, configMap)) {
-    const cause = migrationBesideBackup({ ...context, pod });
+    const cause = migrationAwaitsRestore({ ...context, pod }) ?? migrationBesideBackup({ ...context, pod });
     if (cause !== undefined) return { ...cause, evidence };
   }
   const pods = '--selector=app.kubernetes.io/name=migration';
