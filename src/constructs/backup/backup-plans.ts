@@ -46,6 +46,7 @@ export function planBackups(servers: Servers, policy: BackupPolicy): TaskPlan[] 
       resources: verify.resources ?? request.resources,
       timeout: timeout ?? TIMEOUT,
       schedule: { cron: verify.schedule, suspend },
+      scratchStorage: verify.storage,
       isOffline: true,
       retries: 1,
     },

@@ -1,5 +1,6 @@
 import { ApiObject, Size } from 'cdk8s';
 import { bindClaim } from './bind-claim';
+import { claimScratch } from './scratch-claim';
 import { Task } from './task';
 import { isOn } from '../../defaults/features';
 import { BackupModel } from '../backup/backup-model';
@@ -78,6 +79,7 @@ function createTask(servers: Servers, plan: TaskPlan): ApiObject {
   keepVariablePatches(task, props);
   if (engine._isBuiltIn && request.tls) keepCertificatesForPatches(workload, task);
   if (transfer) keepTransferVariables(task);
+  if (plan.scratchStorage) claimScratch(servers, ApiObject.of(task), plan.scratchStorage);
   pods.add(ApiObject.of(task), { role, destination: destinationOf(plan, servers) });
   // The databases of an import are known only when it is rendered.
   const isCompletedLater = isOn(props, 'podsFollowServers') || (role === 'restore' && initialData !== undefined);

@@ -1,4 +1,4 @@
-import { Cron, Duration } from 'cdk8s';
+import { Cron, Duration, Size } from 'cdk8s';
 import { DatabaseTask } from './request-and-tasks';
 import * as kplus from '../../kplus';
 import { TaskScheduling } from '../options/backups';
@@ -24,6 +24,8 @@ export interface TaskPlan extends Pick<TaskProps, 'role' | 'scheduling' | 'timeo
   readonly download?: Transfer;
   readonly upload?: Transfer;
   readonly resources?: kplus.ContainerResources;
+  /** For a CronJob, the size of a PVC in place of its `emptyDir` called `scratch`. */
+  readonly scratchStorage?: Size;
   readonly schedule?: TaskSchedule;
 }
 

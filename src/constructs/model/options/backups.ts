@@ -1,4 +1,4 @@
-import { Cron, Duration } from 'cdk8s';
+import { Cron, Duration, Size } from 'cdk8s';
 import { Bucket } from './bucket';
 import * as kplus from '../../kplus';
 import { madeBy } from '../../validation/factory-call';
@@ -20,7 +20,7 @@ export interface BackupsOptions {
   readonly verify?: VerifyOptions;
 
   /**
-   * The time after which a backup or a verification fails, with all of its attempts.
+   * The time after which a backup or a verification fails, with all of its attempts. A continuous backup goes on.
    *
    * @default - 23 hours
    */
@@ -28,7 +28,8 @@ export interface BackupsOptions {
 
   /**
    * Requests and limits of the pod that makes the backup. A dump for a bucket is on the disk of the node until it is
-   * uploaded, so request `ephemeralStorage` for a large one.
+   * uploaded, so request `ephemeralStorage` for a large one. The primary itself takes a continuous backup, and this pod
+   * only waits for it.
    *
    * @default - requests of 100m CPU and 128 MiB
    */
@@ -140,19 +141,26 @@ export interface TaskScheduling {
 
 /**
  * A regular test of the newest backup. A CronJob restores it into a scratch server in its own pod, checks it, and fails
- * if it is damaged, has no data or does not load. With an object store, it tests the copy there.
+ * if it is damaged, has no data or does not load. With a bucket, it tests the copy there.
  */
 export interface VerifyOptions {
   /** The schedule, such as `Cron.weekly()`. */
   readonly schedule: Cron;
 
   /**
-   * Requests and limits of the scratch server. Its data are on the disk of the node, so request `ephemeralStorage` for
-   * a large database.
+   * Requests and limits of the scratch server.
    *
    * @default - those of a server
    */
   readonly resources?: kplus.ContainerResources;
+
+  /**
+   * The size of an ephemeral PVC of the database's storage class, for the restored data and a downloaded dump. It lasts
+   * as long as its pod, and the CronJob keeps the pods of its last success and its last failure.
+   *
+   * @default - an `emptyDir`, on the disk of the node
+   */
+  readonly storage?: Size;
 
   /**
    * The name of a Secret with a key that can only list and read the bucket. It has the same entries as that of the bucket.

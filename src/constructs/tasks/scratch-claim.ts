@@ -1,0 +1,23 @@
+import { ApiObject, Size, SizeRoundingBehavior } from 'cdk8s';
+import { Servers } from '../model/servers';
+import { editRendered } from '../render/phases';
+import { requirePod } from '../render/workloads';
+import { requireWhole } from '../validation/require';
+
+/** Makes the volume `scratch` of a CronJob a generic ephemeral volume, which cdk8s-plus does not have. */
+export function claimScratch({ props, scope }: Servers, cronJob: ApiObject, size: Size): void {
+  const mebibytes = size.toMebibytes({ rounding: SizeRoundingBehavior.FLOOR });
+  requireWhole(scope, 'the storage of verify in MiB', mebibytes, 1);
+  const spec = {
+    accessModes: ['ReadWriteOnce'],
+    resources: { requests: { storage: `${mebibytes}Mi` } },
+    storageClassName: props.storageClassName,
+  };
+  const scratch = { name: 'scratch', ephemeral: { volumeClaimTemplate: { spec } } };
+  editRendered(cronJob, 'complete', (json) => {
+    const pod = requirePod(cronJob, json).spec;
+    pod.volumes = pod.volumes!.map((volume) => (volume.name === scratch.name ? scratch : volume));
+    // Each pod that has ended keeps its PVC.
+    json.spec.successfulJobsHistoryLimit ??= 1;
+  });
+}
