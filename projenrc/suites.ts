@@ -269,7 +269,7 @@ export const SUITES: readonly Suite[] = [
     when: 'nightly',
     minutes: 15,
     needs: ['nodes', 'go', 'flux'],
-    files: ['platforms/@(readme|all-pods).suite.ts'],
+    files: ['platforms/@(readme|all-pods|outside).suite.ts'],
   },
   {
     name: 'guides',

@@ -161,16 +161,6 @@ describe('a NetworkPolicy that the program does not mention', () => {
     expect(warningsOf(() => objectsOf(create({ clients })))).toBe('');
     expect(warningsOf(() => objectsOf(create({ clients: [] })))).toBe('');
   });
-
-  test('is named beside a Service for outside clients', () => {
-    const clientServices = { type: kplus.ServiceType.LOAD_BALANCER };
-    expect(warningsOf(() => connected({ clientServices }))).toContain('NetworkPolicyIpBlock.ipv4');
-    const named = { type: kplus.ServiceType.NODE_PORT, ports: [{ port: 5432 }] };
-    expect(warningsOf(() => create().addService('outside', named))).toContain('the type NodePort');
-    const clients = [kplus.NetworkPolicyIpBlock.ipv4(Testing.chart(), 'office', '10.0.0.0/8')];
-    expect(warningsOf(() => connected({ clientServices, clients }))).toBe('');
-    expect(JSON.stringify(find(connected({ clientServices, clients }), 'NetworkPolicy'))).toContain('10.0.0.0/8');
-  });
 });
 
 test.each([

@@ -177,7 +177,7 @@ export const EXPECTATIONS: readonly Expectation[] = [
     reason: 'The pod template has the logins. Under another name, the application does not find its data.',
   },
   {
-    names: ['defaultDeny', 'disruptionBudget', 'repair'],
+    names: ['clientServicesByName', 'defaultDeny', 'disruptionBudget', 'evictableJobs', 'repair'],
     answers: ['live', '-', 'live'],
     reason: 'Only objects beside the StatefulSet change.',
   },

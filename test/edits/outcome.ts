@@ -21,7 +21,8 @@ function manifests({ engine: descriptor, name, row, isOption }: Edited, value: u
   const chart = new Chart(Testing.app(), 'test', { namespace: 'shop' });
   try {
     const engine = engineOf(descriptor, { ...row.options, ...(isOption && value !== undefined && { [name]: value }) });
-    const filled = typeof value === 'string' ? value.replace('IMAGE', engine.image) : value;
+    const given = typeof value === 'function' ? value(engine) : value;
+    const filled = typeof given === 'string' ? given.replace('IMAGE', engine.image) : given;
     const own = value === undefined ? {} : { ...row.along, ...(!isOption && { [name]: filled }) };
     new StatefulDatabase(chart, 'db', {
       engine,

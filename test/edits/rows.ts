@@ -6,6 +6,7 @@ import {
   Claim,
   ClaimRetention,
   Credentials,
+  DatabaseEngine,
   Defaults,
   DisruptionBudget,
   GoverningService,
@@ -21,7 +22,7 @@ import type { Descriptor } from '../engines/shared/descriptor';
 import { backupClaim } from '../engines/shared/synthesized';
 
 export interface Row {
-  /** The first is added and removed. The second, if there is one, replaces the first. */
+  /** The first is added and removed. The second, if there is one, replaces the first. A function gets the engine. */
   readonly values: readonly [unknown, unknown?];
   /** A property that is always there can only change. */
   readonly isRequired?: true;
@@ -81,6 +82,10 @@ export const PROPERTIES: { readonly [Name in Exclude<keyof StatefulDatabaseProps
   clients: { values: [[], [kplus.NetworkPolicyIpBlock.ipv4(Testing.chart(), 'office', '10.0.0.0/8')]] },
   defaultDeny: { values: [true] },
   clientServices: { values: [{ annotations: { a: '1' } }, { type: kplus.ServiceType.LOAD_BALANCER }] },
+  clientServicesByName: {
+    values: [(engine: DatabaseEngine) => ({ [engine.clientServices({} as any)[0].name]: { annotations: { a: '1' } } })],
+  },
+  evictableJobs: { values: [true], props: { defaults: Defaults.V1_4 } },
   metrics: { values: [true] },
   metricsClients: {
     values: [[], [kplus.NetworkPolicyIpBlock.ipv4(Testing.chart(), 'prometheus', '10.0.0.0/8')]],

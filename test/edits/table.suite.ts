@@ -17,7 +17,8 @@ import { Fixture } from '../fixture/fixture';
 import { ENCRYPTED } from '../fixture/program';
 
 /** Other suites have these rows. */
-const LEFT_OUT = /^(replicas|databases|defaults|mayStartEmpty|upgradeFrom|restore|isFormed|\w+Image)$/;
+const LEFT_OUT =
+  /^(replicas|clientServicesByName|databases|defaults|mayStartEmpty|upgradeFrom|restore|isFormed|\w+Image)$/;
 
 /** The rows with this answer that need no other properties. Those that all engines share run with PostgreSQL. */
 function plainRows(descriptor: Descriptor, answer: string): string[] {

@@ -120,6 +120,7 @@ export const VALUES: { readonly [key: string]: string } = {
   'DisruptionBudget': 'DisruptionBudget.none()',
   'Driver': 'Driver.JDBC',
   'Duration': 'Duration.days(2)',
+  'ExternalTrafficPolicy': 'ExternalTrafficPolicy.LOCAL',
   'GoverningService': "GoverningService.existing('sample')",
   'IConstruct[]': "[new Deployment(chart, 'worker', { containers: [{ image: 'api:1' }] })]",
   'ObjectStore': "{ path: 'a', secretName: 'a' }",

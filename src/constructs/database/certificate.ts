@@ -10,9 +10,12 @@ import { requireName } from '../validation/require';
 import { requireFreeNames } from '../workload/taken-names';
 
 const CERT_MANAGER = 'cert-manager.io/v1';
+const ID = 'IssuedCertificate';
 
 /** Ten years. cert-manager takes no larger unit than hours. */
 const CA_DURATION = '87600h';
+
+export const hasCertificate = (database: Construct): boolean => database.node.tryFindChild(ID) !== undefined;
 
 /** @param current gives the servers, which a later call may create anew */
 export function createCertificate(current: () => Servers, options: CertificateOptions | undefined): ApiObject {
@@ -38,7 +41,7 @@ export function createCertificate(current: () => Servers, options: CertificateOp
   if (trustBundle) requireName(scope, 'trustBundle.configMapName', trustBundle.configMapName, dnsSubdomain);
   servers.trustBundle = trustBundle;
   const metadata = { ...metadataOf(servers), name: props.tlsSecretName };
-  return plainObject(scope, 'IssuedCertificate', CERT_MANAGER, 'Certificate', metadata, () => ({
+  return plainObject(scope, ID, CERT_MANAGER, 'Certificate', metadata, () => ({
     secretName: props.tlsSecretName,
     issuerRef: { name: issuerName, kind: issuerKind },
     // OpenSearch needs a common name, and servers in Java a key in PKCS#8.

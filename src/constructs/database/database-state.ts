@@ -9,7 +9,7 @@ import { annotateProperties, Calls } from './properties/annotate';
 
 /** The parts of a StatefulDatabase, which can be created anew until the program uses one. */
 export class DatabaseState {
-  public readonly options: PartsOptions;
+  private readonly options: PartsOptions;
   public readonly calls: Calls = new Map();
   public parts: DatabaseParts;
   /** Whether the program may hold or have changed one of the parts. */

@@ -65,7 +65,6 @@ function clientsOnlyPolicy({ scope, workload, props }: Servers, access: Database
     for (const collector of collectorsOf(scope, props)) admit(policy, collector, [access.metricsPort]);
   }
   access.connections.admitIn(ApiObject.of(policy), portNumbers, clients, access.isClosedByDefault);
-  if (access.isClosedByDefault) checkServiceType(scope, props.clientServices?.type);
 }
 
 function collectorsOf(scope: Construct, { engine, metricsClients }: Servers['props']): kplus.INetworkPolicyPeer[] {
@@ -79,17 +78,6 @@ function collectorsOf(scope: Construct, { engine, metricsClients }: Servers['pro
     );
   }
   return [kplus.Pods.all(scope, 'Collectors', { namespaces: kplus.Namespaces.all(scope, 'Namespaces') })];
-}
-
-/** For a database that has a NetworkPolicy although the program names no `clients`. */
-export function checkServiceType(scope: Construct, type: kplus.ServiceType | undefined): void {
-  if (type !== kplus.ServiceType.LOAD_BALANCER && type !== kplus.ServiceType.NODE_PORT) return;
-  warn(
-    scope,
-    `a Service has the type ${type}, and clients is not set`,
-    'the NetworkPolicy admits no address outside of the cluster',
-    "Name the addresses: clients: [NetworkPolicyIpBlock.ipv4(chart, 'office', '10.0.0.0/8')]",
-  );
 }
 
 const LAST_PORT = 65535;

@@ -1,6 +1,7 @@
 /** Creates the objects that follow from the properties of a StatefulDatabase. */
 import { ApiObject } from 'cdk8s';
 import { Construct, IConstruct } from 'constructs';
+import { addClientServices } from './client-services';
 import { addNetworkPolicy } from './network-policy';
 import { requireQuorum } from './quorum';
 import { createRequest } from './request';
@@ -21,7 +22,7 @@ import { resolveEmbeddedTokens } from '../render/resolvers';
 import { createTasks } from '../tasks/database-tasks';
 import { checkEmptyStart, FoundingRecord } from '../tasks/founding-record';
 import { requireWhole } from '../validation/require';
-import { clientService, metricsService } from '../workload/services';
+import { metricsService } from '../workload/services';
 import { warnOfUnmetNeeds } from './unmet-needs';
 
 export interface DatabaseParts {
@@ -60,12 +61,8 @@ export function createParts(scope: Construct, props: StatefulDatabaseProps, opti
   const request = createRequest(scope, props, accounts, model);
   addEngine(scope, workload, props, request);
 
-  const services = engine.clientServices(request);
-  for (const service of services) clientService(scope, workload, service, props.clientServices);
-  const hosts = [`*.${workload.serviceName}`, ...services.map((service) => `${workload.name}-${service.name}`)];
-  certificateNames.push(...hosts.filter((host) => !certificateNames.includes(host)));
-
   const servers = { scope, props, accounts, pods, workload, engine, profile, request, certificateNames, backups };
+  const services = addClientServices(servers);
   const connections = new DatabaseConnections(servers);
   accounts.connections = connections;
 

@@ -1,8 +1,8 @@
 import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 import { createCertificate } from './certificate';
+import { serveOutside, serviceOfEngine } from './client-services';
 import { DatabaseState } from './database-state';
-import { checkServiceType } from './network-policy';
 import { dns1035Label } from '../../admission/names';
 import { LogicalDatabase } from '../accounts/logical-database';
 import * as kplus from '../kplus';
@@ -12,9 +12,8 @@ import { PoolerOptions } from '../model/options/connect-options';
 import { remindOfDefaults, requireDefaults } from '../model/options/defaults';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { createDashboard, createPrometheusRule, createServiceMonitor, metricsLabels } from '../monitoring/monitoring';
-import { refuse } from '../validation/refuse';
 import { requireName } from '../validation/require';
-import { ClientService, NamedServiceOptions } from '../workload/options/client-service';
+import { NamedServiceOptions } from '../workload/options/client-service';
 import { namedService } from '../workload/services';
 import { StatefulWorkload } from '../workload/stateful-workload';
 
@@ -170,7 +169,8 @@ export class StatefulDatabase extends Construct {
    * @throws if the engine has no such Service
    */
   public clientHost(service: string): string {
-    return `${this.statefulDatabaseState.parts.servers.workload.name}-${this.serviceOfEngine(service).name}`;
+    const { servers } = this.statefulDatabaseState.parts;
+    return `${servers.workload.name}-${serviceOfEngine(servers, service).name}`;
   }
 
   /**
@@ -185,16 +185,16 @@ export class StatefulDatabase extends Construct {
   public addService(name: string, options: NamedServiceOptions): ApiObject {
     this.statefulDatabaseState.calls.set(`addService.${name}`, options);
     requireName(this, 'the name of a Service', name, dns1035Label);
-    if (this.statefulDatabaseState.options.isClosedByDefault) checkServiceType(this, options.type);
-    const like = options.like === undefined ? undefined : this.serviceOfEngine(options.like);
+    const { servers } = this.statefulDatabaseState.use();
+    const like = options.like === undefined ? undefined : serviceOfEngine(servers, options.like);
     const namesake = this.node.children
       .filter(ApiObject.isApiObject)
       .find((each) => each.kind === 'Service' && each.name === name);
     if (namesake) this.node.tryRemoveChild(namesake.node.id);
-    const { servers } = this.statefulDatabaseState.use();
     const labels = { ...servers.props.labels, ...options.labels };
     if (name === `${servers.workload.name}-metrics`) Object.assign(labels, metricsLabels(servers));
     if (!this.certificateNames.includes(name) && !name.endsWith('-metrics')) this.certificateNames.push(name);
+    serveOutside(servers, options);
     return namedService(this, `NamedService-${name}`, name, this.workload, like, { ...options, labels });
   }
 
@@ -219,19 +219,5 @@ export class StatefulDatabase extends Construct {
    */
   public accept(rule: string, reason: string): void {
     this.workload.accept(rule, reason);
-  }
-
-  private serviceOfEngine(name: string): ClientService {
-    const { engine, request } = this.statefulDatabaseState.parts.servers;
-    const services = engine.clientServices(request);
-    return (
-      services.find((each) => each.name === name) ??
-      refuse(
-        this,
-        `the engine ${engine.applicationName} has no Service '${name}'`,
-        'clients could not resolve the name',
-        `Write one of ${services.map((each) => each.name).join(', ')}`,
-      )
-    );
   }
 }

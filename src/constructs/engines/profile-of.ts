@@ -37,6 +37,7 @@ export function profileOf(engine: DatabaseEngine): EngineProfile {
   const { clients, exporter, restore, server } = NAMESAKES.get(engine.applicationName) ?? {};
   return {
     requiresCredentials: false,
+    discoveryService: undefined,
     server: server ?? { memory: 256, awaitsLostData: false, restartsForCertificate: false },
     clients: clients ?? { drivers: [], hasPooler: false },
     backups: { method: 'dumps', locksTables: false },

@@ -248,6 +248,14 @@ export interface StatefulDatabaseProps {
   readonly clientServices?: ClientServiceOptions;
 
   /**
+   * Options for single Services, by their suffix: `{ 'read-write': { type: ServiceType.LOAD_BALANCER } }`. Each replaces
+   * that of `clientServices`, and annotations are merged.
+   *
+   * @default - all Services have `clientServices`
+   */
+  readonly clientServicesByName?: { [service: string]: ClientServiceOptions };
+
+  /**
    * The names of existing Secrets with the credentials for private registries, for the pods of the database.
    *
    * @default - those of the service account
@@ -338,6 +346,14 @@ export interface StatefulDatabaseProps {
    * @default - the default class of the cluster
    */
   readonly priorityClassName?: string;
+
+  /**
+   * Leaves out the annotations with which `Defaults.V1_4` keeps autoscalers from evicting running backups, restores and
+   * migrations. GKE Autopilot takes one of them as a request for an extended run time, and raises the pod's requests.
+   *
+   * @default false
+   */
+  readonly evictableJobs?: boolean;
 
   /**
    * The version of the cluster. Properties that this version would silently drop are refused.

@@ -1,6 +1,6 @@
 import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
-import { protectFromDisruption } from './disruptions';
+import { ignoreDisruptions, protectFromAutoscalers } from './disruptions';
 import { EgressPolicies } from './egress-policies';
 import { askForNativeSidecars, joinMesh } from './meshes';
 import { completeResources } from './resources';
@@ -78,7 +78,9 @@ export class DatabasePods implements Pods {
       if (isOn(props, 'nativeSidecars')) askForNativeSidecars(pod, props.kubernetes);
       if (!isOn(props, 'protectedJobs')) return;
       pod.metadata = { ...pod.metadata, labels: { ...props.labels, ...pod.metadata?.labels } };
-      if (work === 'job' && !isIdle) protectFromDisruption(json, pod);
+      if (work !== 'job' || isIdle) return;
+      if (!props.evictableJobs) protectFromAutoscalers(pod);
+      ignoreDisruptions(json, pod);
     });
     if (isOn(props, 'scriptsConfigMap')) (scripts ?? this.sharedScripts()).add(object);
   }

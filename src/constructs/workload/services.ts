@@ -48,8 +48,10 @@ export function namedService(
   name: string,
   workload: kplus.Workload,
   like: ClientService | undefined,
-  { type = kplus.ServiceType.CLUSTER_IP, annotations, loadBalancerSourceRanges, labels, ports }: NamedServiceOptions,
+  options: NamedServiceOptions,
 ): ApiObject {
+  const { type = kplus.ServiceType.CLUSTER_IP, externalTrafficPolicy, loadBalancerSourceRanges } = options;
+  const { annotations, labels, ports } = options;
   if (type === kplus.ServiceType.EXTERNAL_NAME) {
     refuse(
       scope,
@@ -66,6 +68,14 @@ export function namedService(
       'Write type: ServiceType.LOAD_BALANCER, or restrict access with clients',
     );
   }
+  if (externalTrafficPolicy && type === kplus.ServiceType.CLUSTER_IP) {
+    refuse(
+      scope,
+      `the Service ${name} has an externalTrafficPolicy, and the type ${type}`,
+      'the API server accepts it only for a load balancer or a node port',
+      'Write type: ServiceType.LOAD_BALANCER, or leave externalTrafficPolicy out',
+    );
+  }
   // The controller sets this label on every pod: https://kubernetes.io/docs/reference/labels-annotations-taints/
   const ordinal0: { [key: string]: string } = like?.onlyOrdinal0
     ? { 'statefulset.kubernetes.io/pod-name': `${workload.name}-0` }
@@ -73,6 +83,7 @@ export function namedService(
   return plainService(scope, id, { ...metadataFor(workload, name, labels), annotations }, () => ({
     type,
     loadBalancerSourceRanges,
+    externalTrafficPolicy,
     selector: { ...workload.matchLabels, ...ordinal0, ...like?.roleLabels },
     ports: ports.map(({ targetPort, ...port }) => ({ ...port, targetPort: targetPortOf(port.port, targetPort, like) })),
   }));

@@ -6,6 +6,7 @@ const signals = (series: Series): Signals => ({
 
 export const CASSANDRA_PROFILE: EngineProfile = {
   requiresCredentials: true,
+  discoveryService: 'client',
   server: { memory: 2048, awaitsLostData: false, restartsForCertificate: false },
   clients: { drivers: [], hasPooler: false },
   backups: { method: 'dumps', locksTables: false },

@@ -10,6 +10,7 @@ const signals = (series: Series): Signals => ({
 
 export const CLICKHOUSE_PROFILE: EngineProfile = {
   requiresCredentials: true,
+  discoveryService: undefined,
   server: { memory: 1024, awaitsLostData: false, restartsForCertificate: false },
   clients: { drivers: [], hasPooler: false },
   backups: { method: 'none', locksTables: false },

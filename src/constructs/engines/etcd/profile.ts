@@ -14,6 +14,7 @@ function signals(series: Series): Signals {
 
 export const ETCD_PROFILE: EngineProfile = {
   requiresCredentials: false,
+  discoveryService: undefined,
   server: { memory: 256, awaitsLostData: false, restartsForCertificate: false },
   clients: { drivers: [], hasPooler: false },
   backups: { method: 'dumps', locksTables: false },

@@ -17,6 +17,7 @@ const signals = (series: Series): Signals => ({
 
 export const KAFKA_PROFILE: EngineProfile = {
   requiresCredentials: false,
+  discoveryService: 'client',
   server: { memory: 1024, awaitsLostData: false, restartsForCertificate: true },
   clients: { drivers: [Driver.NODE], hasPooler: false },
   backups: { method: 'none', locksTables: false },

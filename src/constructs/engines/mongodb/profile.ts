@@ -27,6 +27,7 @@ function signals(series: Series): Signals {
 
 export const MONGODB_PROFILE: EngineProfile = {
   requiresCredentials: true,
+  discoveryService: 'client',
   server: { memory: 512, awaitsLostData: false, restartsForCertificate: false },
   clients: { drivers: [Driver.NODE], hasPooler: false },
   backups: { method: 'dumps', locksTables: false },

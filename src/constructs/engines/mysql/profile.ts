@@ -50,6 +50,7 @@ const importer = (client: string, dump: string): EngineProfile['restore']['impor
 
 export const MYSQL_PROFILE: EngineProfile = {
   requiresCredentials: true,
+  discoveryService: undefined,
   server: { memory: 512, awaitsLostData: false, restartsForCertificate: false },
   clients: { drivers: [Driver.NODE, Driver.PRISMA, Driver.JDBC], hasPooler: false },
   backups: { method: 'dumps', locksTables: true },

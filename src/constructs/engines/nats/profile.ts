@@ -10,6 +10,7 @@ const signals = (series: Series): Signals => ({
 
 export const NATS_PROFILE: EngineProfile = {
   requiresCredentials: true,
+  discoveryService: undefined,
   server: { memory: 256, awaitsLostData: false, restartsForCertificate: false },
   clients: { drivers: [Driver.NODE], hasPooler: false },
   backups: { method: 'dumps', locksTables: false },

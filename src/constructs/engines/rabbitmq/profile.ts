@@ -15,6 +15,7 @@ const signals = (series: Series): Signals => ({
 
 export const RABBITMQ_PROFILE: EngineProfile = {
   requiresCredentials: true,
+  discoveryService: undefined,
   server: { memory: 256, awaitsLostData: false, restartsForCertificate: false },
   clients: { drivers: [Driver.NODE], hasPooler: false },
   backups: { method: 'dumps', locksTables: false },

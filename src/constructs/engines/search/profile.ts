@@ -19,6 +19,7 @@ function signals(series: Series): Signals {
 
 export const SEARCH_PROFILE: EngineProfile = {
   requiresCredentials: true,
+  discoveryService: undefined,
   server: { memory: 2048, awaitsLostData: false, restartsForCertificate: false },
   clients: { drivers: [], hasPooler: false },
   backups: { method: 'snapshots', locksTables: false },

@@ -14,6 +14,7 @@ function signals(series: Series): Signals {
 
 export const VALKEY_PROFILE: EngineProfile = {
   requiresCredentials: true,
+  discoveryService: 'sentinel',
   server: { memory: 256, awaitsLostData: false, restartsForCertificate: false },
   clients: { drivers: [Driver.NODE], hasPooler: false },
   backups: { method: 'dumps', locksTables: false },

@@ -10,6 +10,7 @@ const signals = (series: Series, replicas: number): Signals => ({
 
 export const ZOOKEEPER_PROFILE: EngineProfile = {
   requiresCredentials: false,
+  discoveryService: undefined,
   server: { memory: 512, awaitsLostData: false, restartsForCertificate: false },
   clients: { drivers: [], hasPooler: false },
   backups: { method: 'dumps', locksTables: false },

@@ -4,6 +4,8 @@ import { Driver } from '../options/connect-options';
 export interface EngineProfile {
   /** Whether it refuses a database without `credentials`. */
   readonly requiresCredentials: boolean;
+  /** The Service at which clients only learn the names of the members, to which they then connect. */
+  readonly discoveryService: string | undefined;
   readonly server: {
     /** The default request, in MiB. */
     readonly memory: number;

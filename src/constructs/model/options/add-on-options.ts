@@ -19,7 +19,7 @@ export interface DashboardOptions {
   readonly labels?: { [key: string]: string };
 }
 
-/** Options of `addCertificate`. */
+/** Options of `addCertificate`. For a host name outside of the cluster, write `dnsNames` in the options of its Service. */
 export interface CertificateOptions {
   /** The name of an issuer of cert-manager with a private CA. Public ones do not sign the names of Services. */
   readonly issuerName: string;

@@ -39,8 +39,18 @@ export interface ClientService {
   readonly roleLabels?: { [key: string]: string };
 }
 
+/** The way of a connection from outside of the cluster to a server. */
+export enum ExternalTrafficPolicy {
+  /** Only the node of the server accepts it. The NetworkPolicy sees the address of the client. */
+  LOCAL = 'Local',
+  /** Any node accepts it, and forwards it. The NetworkPolicy sees an address of that node. */
+  CLUSTER = 'Cluster',
+}
+
 /**
  * How clients reach the Services of a database.
+ *
+ * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/how-to/connect-from-outside.md
  */
 export interface ClientServiceOptions {
   /**
@@ -64,13 +74,28 @@ export interface ClientServiceOptions {
    * @default - all
    */
   readonly loadBalancerSourceRanges?: string[];
+
+  /**
+   * For a load balancer or a node port. Write `LOCAL` so that the address blocks in `clients` match the clients.
+   *
+   * @default - left to the API server: `CLUSTER`
+   */
+  readonly externalTrafficPolicy?: ExternalTrafficPolicy;
+
+  /**
+   * Further host names under which clients reach the Services, such as `orders.example.com`. They are added to
+   * `certificateNames`, and so to the Certificate of `addCertificate`. No DNS record is created.
+   *
+   * @default - none
+   */
+  readonly dnsNames?: string[];
 }
 
 /**
  * A Service of a database under a name of your choice.
  */
 export interface NamedServiceOptions extends ClientServiceOptions {
-  /** The ports. `targetPort` is that of the servers, if it is another than `port`. */
+  /** The ports. `targetPort` is that of the servers, if it differs from `port`. */
   readonly ports: kplus.ServicePort[];
 
   /**

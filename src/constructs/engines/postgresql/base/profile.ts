@@ -49,6 +49,7 @@ const importer = { text: () => script('imports/postgresql.sh'), port: PORT };
 
 export const POSTGRESQL_PROFILE: EngineProfile = {
   requiresCredentials: true,
+  discoveryService: undefined,
   server: { memory: 256, awaitsLostData: false, restartsForCertificate: false },
   clients: { drivers: [Driver.NODE, Driver.PRISMA, Driver.JDBC], hasPooler: true },
   backups: { method: 'dumps', locksTables: true },
