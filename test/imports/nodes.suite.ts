@@ -1,8 +1,11 @@
 /** Goal: the steps of the guide lead to the application's next write, on real nodes. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { Backups, Bucket, InitialData, StatefulDatabaseProps } from '../../src';
 import { ADDRESS, Store, withTestStore } from '../continuous/store';
 import { diagnosisOfText } from '../diagnose/live';
 import { snippet } from '../docs/manual';
+import { changed } from '../docs/page';
 import { awaitJob, outcomeOf, runJob } from '../drill/jobs';
 import { MONGODB_DRILL } from '../drill/mongodb';
 import { mysqlCommands } from '../drill/mysql';
@@ -39,6 +42,10 @@ const SECRETS = {
 };
 /** For a program that declares the database itself. */
 const CONNECTION = edited(application(), /^const shop = .*\n/m, '');
+const FROM_SERVER = changed(
+  snippet('how-to/move-in-and-out', 'from-dump'),
+  snippet('how-to/move-in-and-out', 'from-server'),
+);
 const STANDALONE = "version: '17', standalone: true }";
 
 let elsewhere: Cluster;
@@ -74,7 +81,8 @@ describe('PostgreSQL', () => {
 
   beforeAll(async () => {
     live = createFixture(POSTGRESQL, { name: 'live' });
-    await deploy(live, inStore(snippet('reference/backups', 'dumps')) + application('live'));
+    const program = edited(snippet('reference/backups', 'dumps'), 'Cron.weekly()', '$&, storage: Size.gibibytes(1)');
+    await deploy(live, inStore(program) + application('live'));
     await expectNextWrite(live, rows);
     const { stdout } = await live.cluster.exec(live.cluster.podsNamed('api-')[0].name, 'main', [
       'printenv',
@@ -87,8 +95,8 @@ describe('PostgreSQL', () => {
   test('imports a server into three with failover, behind defaultDeny, and moves out again', async () => {
     const deny = "new NetworkPolicy(chart, 'deny', { ingress: { default: 'DENY' }, egress: { default: 'DENY' } });";
     const bucket = `Bucket.s3(${JSON.stringify(bucketAt('imported')._spec)})`;
-    const properties = `defaultDeny: true, backups: Backups.toBucket(${bucket}, { verify: { schedule: Cron.weekly() } })`;
-    const program = deny + withProperty(snippet('how-to/move-in-and-out', 'from-server'), properties) + CONNECTION;
+    const properties = `defaultDeny: true, backups: Backups.toBucket(${bucket}, { verify: { schedule: Cron.weekly(), storage: Size.gibibytes(1) } })`;
+    const program = deny + withProperty(FROM_SERVER, properties) + CONNECTION;
     await endedAfter(createSite(), async (site) => {
       const { cluster } = site;
       const createSecret = (text: string) =>
@@ -142,8 +150,8 @@ describe('PostgreSQL', () => {
 
   test('comes back under another name from nothing but the encrypted dumps', async () => {
     expect(await runJob(live, 'backup')).toMatch(/^succeeded.*Uploaded live-\w+\.sql\.gz\.enc/s);
-    expect(await runJob(live, 'verify')).toMatch(/^succeeded.*Verified live-.*1 tables with 1 rows/s);
     expect(listClaims(live)).toBe('data-live-0 Bound,');
+    expect(await runJob(live, 'verify')).toMatch(/^succeeded.*Verified live-.*1 tables with 1 rows/s);
     await live.cluster.type('kubectl delete statefulset live; kubectl delete pvc --all --wait=false');
     const program = edited(inStore(snippet('how-to/move-in-and-out', 'staging')), "version: '17' }", STANDALONE);
     await endedAfter(createSite(), async (site) => {
@@ -190,6 +198,22 @@ describe.each([
         expect(listClaims(site)).toContain('backups Bound');
       },
     );
+  });
+});
+
+test('a group of MySQL names each table without a primary key', () => {
+  const initialData = InitialData.fromDumpInClaim(backupClaim(), 'shop.sql');
+  return endedAfter(createFixture(MYSQL, { replicas: 1, initialData }, declareShop), async (site) => {
+    const tables = ['a', 'b'].map(
+      (name) => `CREATE TABLE \`${name}\` (id int);\nINSERT INTO \`${name}\` VALUES (1);\n`,
+    );
+    writeFileSync(join(site.cluster.claim('backups'), 'shop.sql'), `${tables.join('')}-- Dump completed\n`);
+    site.apply();
+    const follow = snippet('how-to/move-in-and-out', 'follow', { orders: 'shop' });
+    await site.cluster.until('the import is refused', async () =>
+      (await site.cluster.type(follow)).includes('Refused'),
+    );
+    expect(await site.cluster.type(follow)).toMatch(/`a`: ERROR 3098.*primary key\.\n.*`b`: ERROR 3098/);
   });
 });
 
