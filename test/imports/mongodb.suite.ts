@@ -104,10 +104,12 @@ test('a server, by a user that only reads, after a wrong password, and a later r
 });
 
 test('an archive: all collections that the server would refuse are named at once', async () => {
-  const log = await importOutput(`${DUMP} --db=old-shop | LC_ALL=C sed 's/"unique"/"vendor"/; s/"[$]limit"/"$cloud"/'`);
+  const log = await importOutput(
+    `${DUMP} --db=old-shop | LC_ALL=C sed 's/"item":{"[$]numberInt":"1"}/"item":"ofTheirOwnVendor"/; s/"[$]limit"/"$cloud"/'`,
+  );
   expect(obstaclesIn(log).sort()).toEqual([
     expect.stringMatching(/^few: .*\$cloud/),
-    expect.stringMatching(/^orders: .*vendor/),
+    expect.stringMatching(/^orders: .*ofTheirOwnVendor/),
   ]);
   expect(log).toMatch(/^1: (?!.*Importing).*import-obstacles/s);
   expect(await ask(TARGET, 'shop', TAKE_REST)).toBe('root');

@@ -29,8 +29,7 @@ const PRODUCTS = [
     dump: 'mariadb-dump --skip-ssl --master-data --gtid',
     engine: Engine.mariadb({ version: '11.8', asynchronous: true }),
     system: 'trixie',
-    install:
-      'mariadb-install-db --no-defaults --skip-name-resolve --skip-test-db --auth-root-authentication-method=normal',
+    install: 'mariadb-install-db --no-defaults --force --skip-test-db --auth-root-authentication-method=normal',
     server: 'mariadbd --no-defaults',
     position: 'gtid_slave_pos',
     earlier: () => new Sandbox([], installed('bookworm'), VARIABLES),

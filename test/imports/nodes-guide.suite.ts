@@ -1,30 +1,14 @@
 /** Goal: the steps of the guide lead to the application's next write, on real nodes. */
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { Backups, Bucket, InitialData, StatefulDatabaseProps } from '../../src';
-import { ADDRESS, Store, withTestStore } from '../continuous/store';
+import { bucketAt, createFixture, elsewhere, listClaims } from './nodes';
+import { Backups, Bucket } from '../../src';
+import { withTestStore } from '../continuous/store';
 import { diagnosisOfText } from '../diagnose/live';
 import { snippet } from '../docs/manual';
 import { changed } from '../docs/page';
-import { awaitJob, outcomeOf, runJob } from '../drill/jobs';
-import { MONGODB_DRILL } from '../drill/mongodb';
-import { mysqlCommands } from '../drill/mysql';
-import { VALKEY_DRILL } from '../drill/valkey';
-import { ETCD } from '../engines/etcd/target';
-import { MARIADB } from '../engines/mariadb/target';
-import { MONGODB } from '../engines/mongodb/target';
-import { MYSQL } from '../engines/mysql/target';
-import { NATS } from '../engines/nats/target';
+import { outcomeOf, runJob } from '../drill/jobs';
 import { POSTGRESQL } from '../engines/postgresql/target';
 import { endedAfter } from '../engines/shared/drill';
-import { backupClaim } from '../engines/shared/synthesized';
-import { toolImage } from '../engines/shared/tool-images';
-import { VALKEY } from '../engines/valkey/target';
-import { ZOOKEEPER } from '../engines/zookeeper/target';
-import { Edit } from '../fixture/example';
-import { Fixture, Target } from '../fixture/fixture';
-import { checkSet } from '../fixture/history';
-import { Cluster } from '../nodes/cluster';
+import { Fixture } from '../fixture/fixture';
 import { liveObjects } from '../refusals/advice';
 import {
   application,
@@ -36,10 +20,6 @@ import {
   withProperty,
 } from '../runbooks/production';
 
-const SECRETS = {
-  'bucket-key': { AWS_ACCESS_KEY_ID: 'key\n', AWS_SECRET_ACCESS_KEY: 'secret\n' },
-  'backup-passphrase': { passphrase: 'long enough\n' },
-};
 /** For a program that declares the database itself. */
 const CONNECTION = edited(application(), /^const shop = .*\n/m, '');
 const FROM_SERVER = changed(
@@ -48,25 +28,7 @@ const FROM_SERVER = changed(
 );
 const STANDALONE = "version: '17', standalone: true }";
 
-let elsewhere: Cluster;
-let store: Store;
-beforeAll(() => {
-  elsewhere = new Cluster({ imageOf: (name) => toolImage(name)! });
-  store = new Store(elsewhere);
-});
-afterAll(() => elsewhere.end());
-
-const bucketAt = (path: string): Bucket =>
-  Bucket.s3({ name: 'shop-backups', path, secretName: 'bucket-key', ...ADDRESS });
 const inStore = (program: string): string => withTestStore(edited(program, "name: 'backups'", "name: 'shop-backups'"));
-const listClaims = ({ cluster }: Fixture): string =>
-  cluster.kubectl(['get', 'pvc', '--output=jsonpath={range .items[*]}{.metadata.name} {.status.phase},{end}']);
-
-function createFixture(target: Target, props: Partial<StatefulDatabaseProps>, declare?: Edit['declare']): Fixture {
-  const site = new Fixture(target, { props, declare, secrets: SECRETS });
-  store.connect(site.cluster);
-  return site;
-}
 
 function createSite(): Fixture {
   const site = createFixture(POSTGRESQL, { name: 'orders' });
@@ -161,85 +123,3 @@ describe('PostgreSQL', () => {
     });
   });
 });
-
-const declareShop: Edit['declare'] = (servers) => servers.addDatabase('shop');
-
-/** A second database starts from the dump of an aged one, and takes the next write. Its claim is bound at once. */
-describe.each([
-  ['MariaDB', 'import', MARIADB, mysqlCommands('mariadb', 'shop-client')],
-  ['MySQL', 'import', MYSQL, mysqlCommands('mysql', 'shop-read-write')],
-  ['MongoDB', 'import', MONGODB, MONGODB_DRILL],
-  ['Valkey', 'restore', VALKEY, VALKEY_DRILL],
-] as const)('%s', (name, way, target: Target, { client, server }) => {
-  test(`${way} of an encrypted dump`, async () => {
-    const bucket = bucketAt(name);
-    const options = { encryptionSecretName: 'backup-passphrase' };
-    let file = '';
-    await endedAfter(
-      createFixture(target, { replicas: 1, backups: Backups.toBucket(bucket, options) }, declareShop),
-      async (old) => {
-        await old.start();
-        expect(await old.asApplication(client.migrate)).toMatchObject({ status: 0 });
-        await old.ask(0, server.age);
-        const outcome = await runJob(old, 'backup');
-        file = /Uploaded (\S+) to/.exec(outcome)?.[1] ?? outcome;
-      },
-    );
-    const backups = Backups.toClaim(backupClaim());
-    const initialData =
-      way === 'import' ? InitialData.fromDump(bucket, file, options) : InitialData.fromBackups(bucket, options);
-    await endedAfter(
-      createFixture(target, { replicas: name === 'MongoDB' ? 1 : 3, initialData, backups }, declareShop),
-      async (site) => {
-        site.cluster.provision('backups', 64);
-        await site.start();
-        expect(await site.asApplication(client.write)).toMatchObject({ status: 0, stdout: '1001\n' });
-        await awaitJob(site, 'bind');
-        expect(listClaims(site)).toContain('backups Bound');
-      },
-    );
-  });
-});
-
-test('a group of MySQL names each table without a primary key', () => {
-  const initialData = InitialData.fromDumpInClaim(backupClaim(), 'shop.sql');
-  return endedAfter(createFixture(MYSQL, { replicas: 1, initialData }, declareShop), async (site) => {
-    const tables = ['a', 'b'].map(
-      (name) => `CREATE TABLE \`${name}\` (id int);\nINSERT INTO \`${name}\` VALUES (1);\n`,
-    );
-    writeFileSync(join(site.cluster.claim('backups'), 'shop.sql'), `${tables.join('')}-- Dump completed\n`);
-    site.apply();
-    const follow = snippet('how-to/move-in-and-out', 'follow', { orders: 'shop' });
-    await site.cluster.until('the import is refused', async () =>
-      (await site.cluster.type(follow)).includes('Refused'),
-    );
-    expect(await site.cluster.type(follow)).toMatch(/`a`: ERROR 3098.*primary key\.\n.*`b`: ERROR 3098/);
-  });
-});
-
-test.each(Object.entries({ NATS, etcd: ETCD, ZooKeeper: ZOOKEEPER }))(
-  '%s comes back from the bucket, and a later Job changes nothing',
-  async (name, target) => {
-    const bucket = bucketAt(name);
-    const replicas = name === 'NATS' ? 3 : 1;
-    const lost = createFixture(target, { replicas, backups: Backups.toBucket(bucket) });
-    await endedAfter(lost, async () => {
-      await lost.deploy();
-      await lost.stop(await lost.record());
-      expect(await runJob(lost, 'backup')).toMatch(/^succeeded.*Uploaded/s);
-    });
-    await endedAfter(
-      createFixture(target, { replicas, initialData: InitialData.fromBackups(bucket) }),
-      async (site) => {
-        await site.deploy();
-        await awaitJob(site, 'restore');
-        await site.cluster.type('kubectl delete job --selector app.kubernetes.io/name=restore --cascade=foreground');
-        site.apply();
-        expect(await outcomeOf(site, 'shop-restore')).toMatch(/^succeeded.*(restored already|has no effect)/s);
-        const elements = await site.client.ask<number[]>('elements', {});
-        expect(elements).not.toEqual([]);
-        expect(checkSet(lost.calls, elements)).toEqual({ lost: [], foreign: [] });
-      },
-    );
-  },
-);
