@@ -177,6 +177,12 @@ export const EXPECTATIONS: readonly Expectation[] = [
     reason: 'The pod template has the logins. Under another name, the application does not find its data.',
   },
   {
+    names: ['evictableJobs'],
+    engines: ['clickhouse', 'kafka'],
+    answers: ['-', '-', '-'],
+    reason: 'These engines have no backups.',
+  },
+  {
     names: ['clientServicesByName', 'defaultDeny', 'disruptionBudget', 'evictableJobs', 'repair'],
     answers: ['live', '-', 'live'],
     reason: 'Only objects beside the StatefulSet change.',

@@ -85,7 +85,7 @@ export const PROPERTIES: { readonly [Name in Exclude<keyof StatefulDatabaseProps
   clientServicesByName: {
     values: [(engine: DatabaseEngine) => ({ [engine.clientServices({} as any)[0].name]: { annotations: { a: '1' } } })],
   },
-  evictableJobs: { values: [true], props: { defaults: Defaults.V1_4 } },
+  evictableJobs: { values: [true], props: { defaults: Defaults.V1_4, backups: Backups.toClaim(backupClaim()) } },
   metrics: { values: [true] },
   metricsClients: {
     values: [[], [kplus.NetworkPolicyIpBlock.ipv4(Testing.chart(), 'prometheus', '10.0.0.0/8')]],

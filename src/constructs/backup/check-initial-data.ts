@@ -3,6 +3,7 @@ import { isContinuousSource, isImport, RestoreSpec } from './backup-model';
 import { checkScratchClaim, requireClaim } from './check-backups';
 import { checkBucket, checkPath } from './check-bucket';
 import { dnsLabel, dnsSubdomain } from '../../admission/names';
+import { profileOf } from '../engines/profile-of';
 import { DatabaseEngine } from '../model/contract/database-engine';
 import { FromServerOptions, ImportOptions, InitialData } from '../model/options/initial-data';
 import { fillPlaceholders, hasPlaceholder } from '../validation/placeholders';
@@ -37,7 +38,7 @@ function checkImport(where: Construct, { excludeSchemas = [], image }: ImportOpt
   if (image !== undefined && !/^\S+$/.test(fillPlaceholders(image))) {
     refuse(where, `the image of initialData is '${image}'`, 'the Job could not start', 'Name one, or leave it out');
   }
-  if (excludeSchemas.length > 0 && engine.applicationName !== 'postgresql') {
+  if (excludeSchemas.length > 0 && !profileOf(engine).restore.importer?.hasSchemas) {
     const why = 'only PostgreSQL has schemas within a database';
     refuse(where, 'initialData has excludeSchemas', why, 'Leave it out, and choose with the option databases');
   }

@@ -34,7 +34,7 @@ export const MONGODB_PROFILE: EngineProfile = {
   restore: {
     checksFirst: true,
     isInMemory: false,
-    importer: { text: () => script('imports/mongodb.sh'), port: 27017 },
+    importer: { text: () => script('imports/mongodb.sh'), port: 27017, hasSchemas: false },
   },
   exporter: { isMultiTarget: false, signals },
 };

@@ -46,6 +46,7 @@ function mariadbSignals(series: Series): Signals {
 const importer = (client: string, dump: string): EngineProfile['restore']['importer'] => ({
   text: () => script('imports/mysql.sh', { client, dump, ...OWN_ACCOUNTS }),
   port: 3306,
+  hasSchemas: false,
 });
 
 export const MYSQL_PROFILE: EngineProfile = {

@@ -27,8 +27,8 @@ export interface EngineProfile {
     readonly checksFirst: boolean;
     /** Whether it loads all data into its own pod. */
     readonly isInMemory: boolean;
-    /** The script that imports a dump or a server, and the default port of such a server. */
-    readonly importer: { readonly text: () => string; readonly port: number } | undefined;
+    /** The script that imports a dump or a server, the default port of such a server, and whether it can exclude schemas. */
+    readonly importer: { readonly text: () => string; readonly port: number; readonly hasSchemas: boolean } | undefined;
   };
   readonly exporter: {
     /** Whether it connects to any target that a request names: https://prometheus.io/docs/guides/multi-target-exporter/ */

@@ -45,7 +45,7 @@ function signals(series: Series): Signals {
   };
 }
 
-const importer = { text: () => script('imports/postgresql.sh'), port: PORT };
+const importer = { text: () => script('imports/postgresql.sh'), port: PORT, hasSchemas: true };
 
 export const POSTGRESQL_PROFILE: EngineProfile = {
   requiresCredentials: true,
