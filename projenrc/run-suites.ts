@@ -101,8 +101,7 @@ interface Outcome {
 function presentManifests(): string[] {
   // Some of these programs get warnings on purpose.
   process.removeAllListeners('warning');
-  // oxlint-disable-next-line typescript/no-require-imports
-  return require('../test/engines/shared/digest').engineDigests();
+  return module.require('../test/engines/shared/digest').engineDigests();
 }
 
 /** With arguments, only some files have run, and each gets a result of its own. */
