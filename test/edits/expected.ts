@@ -67,7 +67,7 @@ export const EXPECTATIONS: readonly Expectation[] = [
     reason: 'A replica cannot follow while only one side has a password.',
   },
   {
-    names: ['backup', 'backups', 'initialData', 'restore'],
+    names: ['backup', 'backups', 'evictableJobs', 'initialData', 'restore'],
     engines: ['clickhouse', 'kafka'],
     answers: ['-', '-', '-'],
     reason: 'These engines have no backups.',
@@ -175,12 +175,6 @@ export const EXPECTATIONS: readonly Expectation[] = [
     names: ['databases'],
     answers: ['rolls', '`accounts`', 'rolls'],
     reason: 'The pod template has the logins. Under another name, the application does not find its data.',
-  },
-  {
-    names: ['evictableJobs'],
-    engines: ['clickhouse', 'kafka'],
-    answers: ['-', '-', '-'],
-    reason: 'These engines have no backups.',
   },
   {
     names: ['clientServicesByName', 'defaultDeny', 'disruptionBudget', 'evictableJobs', 'repair'],

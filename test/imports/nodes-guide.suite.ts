@@ -1,6 +1,5 @@
 /** Goal: the steps of the guide lead to the application's next write, on real nodes. */
 import { bucketAt, createFixture, elsewhere, listClaims } from './nodes';
-import { Backups, Bucket } from '../../src';
 import { withTestStore } from '../continuous/store';
 import { diagnosisOfText } from '../diagnose/live';
 import { snippet } from '../docs/manual';
