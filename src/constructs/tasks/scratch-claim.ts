@@ -15,7 +15,7 @@ export function claimScratch({ props, scope }: Servers, cronJob: ApiObject, size
   };
   const scratch = { name: 'scratch', ephemeral: { volumeClaimTemplate: { spec } } };
   editRendered(cronJob, 'complete', (json) => {
-    const pod = requirePod(cronJob, json).spec;
+    const pod: { volumes?: { name: string }[] } = requirePod(cronJob, json).spec;
     pod.volumes = pod.volumes!.map((volume) => (volume.name === scratch.name ? scratch : volume));
     // Each pod that has ended keeps its PVC.
     json.spec.successfulJobsHistoryLimit ??= 1;
