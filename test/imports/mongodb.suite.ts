@@ -71,6 +71,9 @@ beforeAll(async () => {
     db.createView("few", "orders", [{ $limit: 5 }]);
     db.createRole({ role: "clerk", privileges: [], roles: ["read"] });
     db.createUser({ user: "legacy", pwd: "p@ss/word", roles: ["clerk"] });
+    const privileges = [{ resource: { db: "old-shop", collection: "" }, actions: ["listCollections"] }];
+    db.createRole({ role: "lister", privileges, roles: [] });
+    db.createUser({ user: "guest", pwd: "a", roles: ["lister"] });
     db.getSiblingDB("billing").invoices.insertOne({ _id: 7 });
     JSON.stringify(${CONTENT})`,
   );
@@ -116,12 +119,8 @@ test('an archive: all collections that the server would refuse are named at once
 });
 
 test('a server with a CA: all collections that the user cannot read are named at once', async () => {
-  const lister = `const privileges = [{ resource: { db: "old-shop", collection: "" }, actions: ["listCollections"] }];
-    db.createRole({ role: "lister", privileges, roles: [] }); db.createUser({ user: "guest", pwd: "a", roles: ["lister"] })`;
-  await ask(SOURCE, 'old-shop', lister);
   const source = InitialData.fromServer({ urlSecretName: 'old', caConfigMapName: 'ca' });
   const log = await runImport(source, { old: { url: `mongodb://guest:a@${SOURCE}/old-shop` }, ca: CERTIFICATE });
-  await ask(SOURCE, 'old-shop', 'db.dropUser("guest"); db.dropRole("lister")');
   expect(obstaclesIn(log).sort()).toEqual(
     ['checked', 'orders'].map((name) => `${name}: the user of the URL lacks find or listIndexes`),
   );
@@ -134,6 +133,6 @@ test('unlike an import, a restore brings all databases, users and roles', async 
   expect(await sandbox.runJob(objects, 'backup', { variables: { HOST: SOURCE } })).toMatch(/^0: .*Wrote db-/s);
   expect(await runImport(InitialData.fromBackupsInClaim(backupClaim()))).toMatch(/^0: .*Restored db-/s);
   expect(await ask(TARGET, 'old-shop', `print(JSON.stringify(${CONTENT})); ${TAKE_REST}`)).toBe(
-    `${content}\nbilling,old-shop,restored,legacy,root,clerk`,
+    `${content}\nbilling,old-shop,restored,guest,legacy,root,clerk,lister`,
   );
 });
