@@ -14,6 +14,10 @@ const RECIPES = [
 const MARIADB = { engine: Engine.mariadb({ version: '11.8', asynchronous: true }), replicas: 1 };
 const CA_FILE = '/etc/db-authority/ca.crt';
 
+/** A command that lets Liquibase connect with one part of its URL replaced. */
+const historyWith = (part: string, replacement: string): string =>
+  `liquibase --log-level=severe history "--url=$(echo "$LIQUIBASE_COMMAND_URL" | sed 's|${part}|${replacement}|')"`;
+
 /** A call of WordPress's XML-RPC interface. */
 function call(method: string, fields: { readonly [name: string]: string }): string {
   const members = Object.entries(fields).map(
@@ -94,22 +98,23 @@ describe.each([
     await expectWrites('encrypted');
   });
 
-  test('they refuse another CA', async () => {
+  test('they verify the servers', async () => {
     const other = authority('DNS:other')['ca.crt'];
     const load = 'php -d display_errors=1 -r \'define("WP_DEBUG", true); require "/usr/share/wordpress/wp-load.php";\'';
     const php = await site.shell('wordpress', `echo "$1" > other.crt; SSL_CERT_FILE=other.crt ${load}`, other);
     expect(php.stdout).toContain('certificate verify failed');
 
-    const url = isGroup
-      ? `rm -f ca.jks; keytool -importcert -noprompt -storetype JKS -keystore ca.jks -storepass unused -file "$2"
-        edit='s|sslMode=REQUIRED|sslMode=VERIFY_IDENTITY\\&trustCertificateKeyStoreUrl=file%3A/tmp/ca.jks|'`
-      : `edit="s|${CA_FILE}|$2|"`;
-    const script = `echo "$1" > other.crt; ${url}
-      liquibase --log-level=severe history "--url=$(echo "$LIQUIBASE_COMMAND_URL" | sed "$edit")"`;
-    expect((await site.shell('api', script, other, CA_FILE)).stdout).toContain('executed successfully');
-    expect((await site.shell('api', script, other, '/tmp/other.crt')).stdout).toMatch(
-      /CertPath|PKIX|signature|Self signed/i,
-    );
+    if (isGroup) {
+      const script = `echo "$1" > other.crt; rm -f ca.jks
+        keytool -importcert -noprompt -storetype JKS -keystore ca.jks -storepass unused -file "$2"
+        ${historyWith('sslMode=REQUIRED', 'sslMode=VERIFY_IDENTITY\\&trustCertificateKeyStoreUrl=file%3A/tmp/ca.jks')}`;
+      expect((await site.shell('api', script, other, CA_FILE)).stdout).toContain('executed successfully');
+      expect((await site.shell('api', script, other, 'other.crt')).stdout).toMatch(/CertPath|PKIX|signature/i);
+    } else {
+      // This driver takes another CA if the server proves that it knows the password. It checks the name only under ours.
+      const { stdout } = await site.shell('api', historyWith('db-read-write', site.cluster.pod('db-0').address));
+      expect(stdout).toMatch(/hostname verification failed|This verification can be disabled/);
+    }
   });
 
   test('an SQL file that fails leaves nothing, and a changed one does not run', async () => {
