@@ -30,9 +30,9 @@ export type PlanInput = UnitVersion;
 export interface PlanOptions extends ClusterOptions {
   /** Consequences that the user accepts, with the reason. @default - none */
   readonly accept?: readonly Acceptance[];
-  /** With `warning`, warnings fail too. @default - only certain accidents fail */
+  /** With `warning`, warnings fail too. @default - warnings do not fail */
   readonly failOn?: FailOn;
-  /** CRDs in files outside of all units. @default - only the units have CRDs */
+  /** CRDs from outside of the compared manifests. @default - only those among the manifests */
   readonly definitions?: Definitions;
 }
 

@@ -149,7 +149,8 @@ export class LogicalDatabase extends Construct {
   }
 
   /**
-   * Declares a role that can read all data of this database, and change none.
+   * Declares a role that can read all data of this database, and change none. Not for RabbitMQ, NATS, Kafka and Redis
+   * 6.2.
    *
    * @param name the name of the role
    * @param options its password

@@ -18,8 +18,8 @@ import { namedService } from '../workload/services';
 import { StatefulWorkload } from '../workload/stateful-workload';
 
 /**
- * A database: servers that replicate each other, a PVC for each server, Services for clients, and a
- * PodDisruptionBudget. The engine chooses safe settings; to override one, set the property of that name.
+ * A database: replicated servers, a PVC for each server, Services for clients, and a PodDisruptionBudget. The engine
+ * chooses safe settings; to override one, set the property of that name.
  *
  * `ApiObject.of(database)` is the StatefulSet, for JSON patches. `database.workload` accepts sidecars, tolerations and
  * everything else that a StatefulWorkload has.
@@ -56,7 +56,7 @@ export class StatefulDatabase extends Construct {
   }
 
   /**
-   * The StatefulSet with its governing Service. Other releases of cdk8s-plus than 28 take it as
+   * The StatefulSet with its governing Service. Releases of cdk8s-plus other than 28 take it as
    * `AnyRelease.of(database.workload)`.
    */
   public get workload(): StatefulWorkload {
@@ -66,6 +66,9 @@ export class StatefulDatabase extends Construct {
   /**
    * Declares a database with a role that owns it. The running servers create both, without a restart, and never drop
    * them.
+   *
+   * For PostgreSQL, MySQL, MariaDB, MongoDB, Valkey and Redis, and from `Defaults.V1_4` on for RabbitMQ, NATS and
+   * Kafka.
    *
    * @param name the name of the database
    * @param options its owner and the owner's password. For PostgreSQL, also its extensions, locale and publications
@@ -88,8 +91,8 @@ export class StatefulDatabase extends Construct {
   }
 
   /**
-   * Adds PgBouncer in front of the primary of PostgreSQL. All workloads that you `connect` then go through it, with the
-   * same roles and passwords. Migrations do not, nor do workloads with `pooled: false` or a `service`.
+   * Adds PgBouncer in front of the primary of PostgreSQL. By default, workloads that you `connect` then go through it,
+   * with the same roles and passwords. Migrations do not, nor do workloads with `pooled: false` or a `service`.
    *
    * @param options the mode and the settings of the pool
    * @returns the Deployment, for JSON patches
@@ -180,7 +183,7 @@ export class StatefulDatabase extends Construct {
    * @param name the whole name of the Service
    * @param options its ports, and the servers that it leads to
    * @returns the Service, for JSON patches
-   * @throws if the name is not valid, or if the engine has no Service as in `like`
+   * @throws if the name is not valid, or if the engine lacks the Service that `like` names
    */
   public addService(name: string, options: NamedServiceOptions): ApiObject {
     this.statefulDatabaseState.calls.set(`addService.${name}`, options);

@@ -95,7 +95,7 @@ export interface DatabaseRoleOptions extends PasswordOptions {
 /** Options of the Deployment `<name>-accounts`, which hands the passwords to the servers and tries each login. */
 export interface AccountsOptions {
   /**
-   * An image with a shell and curl, for the requests to the API server. The Job `<name>-record` and the helper
+   * An image with a shell and curl, for the requests to the API server. The Job `<name>-record-*` and the helper
    * containers of migrations run it, too.
    *
    * @default 'curlimages/curl:8.16.0'
@@ -115,7 +115,7 @@ export enum Access {
   /** Read all data, also in tables that are created later. */
   READ_ONLY = 'read-only',
 
-  /** Read and change all data, but not the schema. */
+  /** Read and change all data, but not the schema. In MongoDB, it can also create and drop collections and indexes. */
   READ_WRITE = 'read-write',
 
   /** Everything that the owner of the database may do, such as migrations. New objects belong to the owner. */

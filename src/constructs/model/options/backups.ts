@@ -20,7 +20,8 @@ export interface BackupsOptions {
   readonly verify?: VerifyOptions;
 
   /**
-   * The time after which a backup or a verification fails, with all of its attempts. A continuous backup goes on.
+   * The time after which a backup or a verification fails, with all of its attempts. A continuous backup runs in the
+   * primary, and goes on when its Job has timed out.
    *
    * @default - 23 hours
    */
@@ -88,7 +89,7 @@ export interface ClaimBackupOptions extends BackupsOptions {
 export class Backups {
   /**
    * Backups that need only a bucket. PostgreSQL with failover backs up continuously, and can be restored to any time
-   * within `retention`. All other databases write a dump at each run.
+   * within `retention`. The others write a dump at each run. Kafka and ClickHouse have no backups.
    */
   public static toBucket(bucket: Bucket, options: BucketBackupOptions = {}): Backups {
     return madeBy('toBucket', { bucket, ...options }, new Backups(options, bucket));
@@ -127,14 +128,14 @@ export interface TaskScheduling {
   /**
    * The labels that the node must have.
    *
-   * @default - any node
+   * @default - from `Defaults.V1_3` on, those that the servers require. Before, any node
    */
   readonly attract?: kplus.LabeledNode;
 
   /**
    * The taints that the node may have.
    *
-   * @default - none
+   * @default - from `Defaults.V1_3` on, those that the servers tolerate. Before, none
    */
   readonly tolerate?: kplus.TaintedNode;
 }

@@ -15,12 +15,13 @@ export interface BucketOptions {
   /**
    * The name of an existing Secret with the key. The method of each store names its entries.
    *
-   * @default - none: the pods use their workload identity
+   * @default - none: the pods use their workload identity. Continuous backups to Azure need a Secret
    */
   readonly secretName?: string;
 
   /**
-   * The name of an existing ServiceAccount with a workload identity for the bucket.
+   * The name of an existing ServiceAccount with a workload identity for the bucket. With continuous backups, the
+   * servers run with it.
    *
    * @default - the `serviceAccount` of the database
    */

@@ -341,7 +341,7 @@ export interface MigrationOptions extends ApplicationOptions {
   /**
    * Requests and limits of the migration.
    *
-   * @default - none
+   * @default - from `Defaults.V1_3` on, requests of 100m CPU and 128 MiB, and the limits of the servers. Before, none
    */
   readonly resources?: kplus.ContainerResources;
 
@@ -420,7 +420,7 @@ export interface PoolerOptions {
   /**
    * Requests and limits of PgBouncer.
    *
-   * @default - 10 millicores and 64 MiB, with a limit of 256 MiB
+   * @default - requests of 10m CPU and 64 MiB, with a limit of 256 MiB
    */
   readonly resources?: kplus.ContainerResources;
 

@@ -46,9 +46,9 @@ export interface BackupChoiceOptions extends InitialDataOptions {
 
   /**
    * One dump, such as `orders-20260102T030000Z.sql.gz`, in place of `name`, `namespace` and `time`. This is also how
-   * PostgreSQL with failover restores a dump from a bucket.
+   * PostgreSQL with failover restores a dump from a bucket. An engine of your own requires it.
    *
-   * @default - the newest backup. The restore fails if that may be of a server that had started empty
+   * @default - the newest backup. The restore fails if that may come from a server that had started empty
    */
   readonly file?: string;
 }
