@@ -99,10 +99,23 @@ const AREAS: readonly Area[] = [
   },
   {
     area: '[imports](../how-to/move-in-and-out.md)',
-    tested: 'dumps and running servers of PostgreSQL, MySQL, MariaDB and MongoDB',
+    tested: 'dumps and running servers of older releases of PostgreSQL, MySQL, MariaDB and MongoDB',
     untested: 'a managed service as the source, `mongodb+srv`',
-    files: ['imports/@(postgresql|mysql|mongodb|nodes)'],
+    files: ['imports/@(postgresql|mysql|mongodb|nodes-*)'],
     engines: ['postgresql', 'mysql', 'mariadb', 'mongodb'],
+  },
+  {
+    area: '[applications](../how-to/run-an-application.md)',
+    tested: 'Gitea, Liquibase, Miniflux, Synapse and WordPress',
+    untested: 'their images and charts',
+    files: ['applications/*'],
+  },
+  {
+    area: '[outside clients](../how-to/connect-from-outside.md)',
+    tested: 'PostgreSQL through node ports',
+    untested: 'a load balancer, external-dns',
+    files: ['platforms/outside'],
+    engines: ['postgresql'],
   },
   {
     area: '[drivers and migrations](../how-to/connect-an-application.md)',

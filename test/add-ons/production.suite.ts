@@ -117,14 +117,12 @@ test('the label and Patroni name the primary', async () => {
   const labels = await cluster.type(snippet('how-to/work-with-a-database', 'roles'));
   expect(labels.match(/^\S+(?= .* primary$)/gm)).toEqual([roles.primary]);
   const members = await cluster.type(snippet('how-to/work-with-a-database', 'lag'));
-  console.log(labels, members);
   expect(members).toMatch(new RegExp(`${roles.primary} .*Leader`));
   expect(members).toMatch(/Receive LSN.*Lag.*Replay LSN.*Lag[^]*(Sync|Quorum) Standby/);
 });
 
 test('the times of a restore lie within the life of the database', async () => {
   const output = await site.cluster.type(snippet('how-to/work-with-a-database', 'restore-times'));
-  console.log(output);
   const line = /^The history \S+ has backups since (\S+), and WAL until (\S+)\.\n$/;
   expect(output).toMatch(line);
   const times = [began, ...line.exec(output)!.slice(1).map(Date.parse), Date.now()];
@@ -169,7 +167,6 @@ test('the panels and alerts show the writes, connections and lag of a busy datab
     expect(connections[primary]).toBeGreaterThan(0.8);
     expect(connections[other]).toBeLessThan(0.2);
     expect((await alerts()).sort()).toEqual(['DatabaseConnectionsNearLimit', 'DatabaseCopiesBehind']);
-    console.log(writes, lag, connections);
   });
 });
 

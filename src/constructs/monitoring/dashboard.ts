@@ -4,7 +4,6 @@
  *
  * @see https://grafana.com/docs/grafana/latest/dashboards/build-dashboards/view-dashboard-json-model/
  */
-import { createHash } from 'crypto';
 import {
   CAPACITY_BYTES,
   cronJobsOf,
@@ -17,11 +16,11 @@ import {
 } from './series';
 import { Graph } from '../model/contract/engine-profile';
 import { Servers } from '../model/servers';
+import { hashOfText } from '../render/names';
 
 const DATASOURCE = { type: 'prometheus', uid: '$datasource' };
 /** In the units of Grafana's grid. */
 const [WIDTH, STAT_HEIGHT, GRAPH_HEIGHT] = [24, 4, 8];
-const MAX_UID_LENGTH = 40;
 
 /** A panel with one present value. */
 interface Stat extends Graph {
@@ -45,7 +44,8 @@ export function dashboard(database: Servers): object {
   const name = dashboardName(servers);
   const panels = [...stats(servers).map(statPanel), ...graphs(servers).map(graphPanel)];
   return {
-    uid: createHash('sha256').update(`cdk8s-stateful/${name}`).digest('hex').slice(0, MAX_UID_LENGTH),
+    // It may have only 40 characters.
+    uid: `cdk8s-stateful-${hashOfText(name)}`,
     title: `Database ${name}`,
     tags: ['cdk8s-stateful', servers.engine.applicationName],
     schemaVersion: 39,

@@ -2,6 +2,7 @@
 package main
 
 import (
+	"encoding/json"
 	"io"
 	"log"
 	"os"
@@ -16,8 +17,12 @@ func main() {
 	if err != nil {
 		log.Fatal(err)
 	}
+	// For a valid dashboard, the strict reader returns an empty list of errors, and keeps no panel.
+	if err := new(dashboard.Dashboard).UnmarshalJSONStrict(text); err != nil && err.Error() != "" {
+		log.Fatal(err)
+	}
 	var read dashboard.Dashboard
-	if err := read.UnmarshalJSONStrict(text); err != nil {
+	if err := json.Unmarshal(text, &read); err != nil {
 		log.Fatal(err)
 	}
 	if err := read.Validate(); err != nil {
