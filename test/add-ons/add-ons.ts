@@ -98,9 +98,8 @@ export async function startAddOns(cluster: Cluster, objects: readonly any[]): Pr
 
 /** The present values of a query, by the values of their labels. */
 export async function query(cluster: Cluster, expr: string): Promise<Record<string, number>> {
-  const command = ['/opt/prometheus/bin/promtool', 'query', '--format=json', 'instant', 'http://127.0.0.1:9090', expr];
-  const { status, stdout, stderr } = await cluster.exec(ADD_ONS, 'prometheus', command);
-  if (status !== 0) throw new Error(`${expr}: ${stderr}`);
-  const samples: any[] = JSON.parse(stdout);
+  const prometheus = `/api/v1/namespaces/${cluster.namespace}/pods/${ADD_ONS}:9090/proxy`;
+  const answer = await cluster.type(`kubectl get --raw "${prometheus}/api/v1/query?query=${encodeURIComponent(expr)}"`);
+  const samples: any[] = JSON.parse(answer).data.result;
   return Object.fromEntries(samples.map(({ metric, value }) => [Object.values(metric).join(), Number(value[1])]));
 }
