@@ -47,7 +47,7 @@ export function dashboard(database: Servers): object {
     // It may have only 40 characters.
     uid: `cdk8s-stateful-${hashOfText(name)}`,
     title: `Database ${name}`,
-    tags: ['cdk8s-stateful', servers.engine.applicationName],
+    tags: ['cdk8s-stateful'],
     schemaVersion: 39,
     refresh: '30s',
     time: { from: 'now-1h', to: 'now' },

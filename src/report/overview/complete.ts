@@ -14,6 +14,7 @@ import type { Subject } from '../../subject';
 import { databaseOf } from '../../subject/database';
 import { isMigration, ownerAmong } from '../../subject/database/parts';
 import { propertiesOf } from '../../subject/database/properties';
+import type { JsonObject } from '../../manifest/json';
 import { annotationOf, annotationsOf } from '../../manifest/metadata';
 
 export function completeOverviewText(sets: readonly Subject[], manifests: Manifests): string {
@@ -67,7 +68,7 @@ function serverLines({ manifest: { raw } }: Subject): string[] {
 const IMPLIED_KINDS = /^(?:ConfigMap|ServiceAccount|(?:Cluster)?Role(?:Binding)?)$/;
 
 /** The container for SQL files is the library's, so their checksum stands for it. */
-function migrationContainers({ raw }: WrittenObject): object[] {
+function migrationContainers({ raw }: WrittenObject): JsonObject[] {
   const files = annotationOf(raw, MIGRATION_ANNOTATION)?.split(`/${SQL_MIGRATION_KEY}`).at(1);
   const containers = allContainers(podSpec(raw)).filter(({ name }) => name === 'migrate');
   return files === undefined ? containers : containers.map(({ name, env }) => ({ name, env, files }));
