@@ -7,14 +7,13 @@ import { factsOfObject, titleOf } from './objects';
 import { type Fact, lossesOf } from './workloads';
 import { MIGRATION_ANNOTATION, SQL_MIGRATION_KEY } from '../../manifest/annotations';
 import { groupedBy } from '../../manifest/grouped';
-import { objectOrEmpty } from '../../manifest/json';
+import { type JsonObject, objectOrEmpty } from '../../manifest/json';
 import type { Manifests, WrittenObject } from '../../manifest/objects';
 import { allContainers, podSpec } from '../../manifest/workloads';
 import type { Subject } from '../../subject';
 import { databaseOf } from '../../subject/database';
 import { isMigration, ownerAmong } from '../../subject/database/parts';
 import { propertiesOf } from '../../subject/database/properties';
-import type { JsonObject } from '../../manifest/json';
 import { annotationOf, annotationsOf } from '../../manifest/metadata';
 
 export function completeOverviewText(sets: readonly Subject[], manifests: Manifests): string {
