@@ -79,25 +79,17 @@ function forcedLosses(anomalies: Runs): string {
   return lost === 0 ? '' : `**${lost}**`;
 }
 
-function summaryTable(results: Results, anomalies: Results): string {
-  const faults = (own: Runs): number => byEvent(inTables(own, 'engine', 'disasters')).length;
+function summaryTable(servers: readonly Results[], anomalies: Results): string {
+  const faults = (runs: Runs): number => byEvent(inTables(runs, 'engine', 'disasters', 'busy')).length;
+  const head = ['kinds of fault', 'runs that passed', ...WRITES, `lost in forced tests of ${anomalies.version}`];
   // An older version that was only upgraded has met no fault.
-  const servers = byServer(results.runs).filter(([, own]) => faults(own) > 0 || !own.every(hasPassed));
-  const rows = servers.map(([server, own]) => [
-    server,
-    faults(own),
-    countPassed(own),
-    ...writeCells(own),
-    forcedLosses(withServer(anomalies.runs, server)),
+  const tested = servers.filter(({ runs }) => faults(runs) > 0);
+  return releasesTable(tested, head, (runs) => [
+    faults(runs),
+    countPassed(runs),
+    ...writeCells(runs),
+    forcedLosses(withServer(anomalies.runs, runs[0].server)),
   ]);
-  const head = [
-    'server',
-    'kinds of fault',
-    'runs that passed',
-    ...WRITES,
-    `lost in forced tests of ${anomalies.version}`,
-  ];
-  return serversTable(results, head, rows);
 }
 
 /** The step of the suite `engine` that each column shows. */
@@ -215,14 +207,16 @@ const latestOfEachServer = (record: Runs, releases: readonly FullRun[]): Results
 export function recordBlocks(record: Runs, releases: readonly FullRun[]): { readonly [name: string]: string } {
   const latest = (...tables: Run['table'][]): Results => latestResults(inTables(record, ...tables), releases);
   // The edits have their own page, and the anomalies are meant to lose writes.
-  const summary = latest('engine', 'disasters', 'busy', 'restarts', 'failover');
+  const judged = inTables(record, 'engine', 'disasters', 'busy', 'restarts', 'failover');
+  const summary = latestOfEachServer(judged, releases);
+  const downtimes = inTables(record, 'engine').filter(({ event }) => Object.values(DOWNTIMES).includes(event));
   const disasters = latest('engine', 'disasters');
   const restarts = latestOfEachServer(inTables(record, 'restarts'), releases);
   const [failover, anomalies, edits] = [latest('failover'), latest('anomalies'), latest('edits')];
-  const shown = unique([summary, disasters, ...restarts, failover, anomalies, edits].flatMap(({ runs }) => runs));
+  const shown = unique([...summary, disasters, ...restarts, failover, anomalies, edits].flatMap(({ runs }) => runs));
   return {
     summary: summaryTable(summary, anomalies),
-    downtime: downtimeTable(latestOfEachServer(inTables(record, 'engine'), releases)),
+    downtime: downtimeTable(latestOfEachServer(downtimes, releases)),
     restarts: restartsTable(restarts),
     disasters: disastersTable(disasters),
     histories: historiesTable(disasters),
@@ -232,7 +226,7 @@ export function recordBlocks(record: Runs, releases: readonly FullRun[]): { read
     merges: mergesTable(edits),
     edits: editsTable(shown),
     failures: failuresTable(shown),
-    conditions: describeConditions(summary),
+    conditions: describeConditions(latestResults(judged, releases)),
   };
 }
 

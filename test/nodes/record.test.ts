@@ -73,7 +73,7 @@ test('a table keeps the results of an earlier release until its suite has run ag
     ...earlier.map((each) => ({ ...each, manifests: 'of 1.3.0' })),
     disaster,
   ]);
-  expect(summary).toMatch(/release 1\.4\.0.*forced tests of 1\.3\.0.*\| 1 of 1 \| 10 \| 0 \| \*\*7\*\* \|/s);
+  expect(summary).toMatch(/forced tests of 1\.3\.0.*1\.4\.0.*\| 1 of 1 \| 10 \| 0 \| \*\*7\*\* \|/s);
   expect(merges).toMatch(/release 1\.3\.0.*0 of 1/s);
   expect(failures).toContain('of an edit');
   expect(failures).not.toContain('of a disaster');
@@ -87,7 +87,7 @@ test('the restarts of one server in a release keep the earlier results of the ot
 });
 
 test('the summary names its release, and the engines without a run', () => {
-  expect(blocksOf([disaster]).summary).toMatch(/release \d+\.\d+.*Not run: .*Elasticsearch, Kafka, .* ZooKeeper/s);
+  expect(blocksOf([disaster]).summary).toMatch(/\| 1\.4\.0 \|.*Not run: .*Elasticsearch, Kafka, .* ZooKeeper/s);
 });
 
 test('an edit counts only on the page of edits', () => {
