@@ -90,7 +90,9 @@ const isInOneNamespace = ({ text }: Snippet): boolean => !text.startsWith('for (
 /** The examples of the queues need `Defaults.V1_4`, which no release has. The programs of their engines have `databases`. */
 const runsWithEarlierDefaults = ({ page }: Snippet): boolean =>
   !/^reference\/engines\/(kafka|nats|rabbitmq)$/.test(page);
-const BLOCKS = snippets('', 'typescript').filter(isInOneNamespace).filter(runsWithEarlierDefaults);
+/** The recipes need options of `connect` that no release has. */
+const isNoRecipe = ({ page }: Snippet): boolean => page !== 'how-to/run-an-application';
+const BLOCKS = snippets('', 'typescript').filter(isInOneNamespace).filter(runsWithEarlierDefaults).filter(isNoRecipe);
 
 export const PROGRAMS: readonly Program[] = [
   ...ENGINES.flatMap((descriptor) =>

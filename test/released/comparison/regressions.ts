@@ -60,10 +60,15 @@ function findPod(objects: any[], { id, namespace }: Client): Pod | undefined {
   return listPods(objects).find((pod) => pod.id === id && pod.namespace === namespace);
 }
 
+/** A release may take a newer tag of a helper's image. */
+const NEWER_TAGS: { readonly [image: string]: string } = {
+  'percona/percona-distribution-postgresql:17.10-1': 'percona/percona-distribution-postgresql:17.11.1-1',
+};
+
 function listImages(objects: any[]): string[] {
   return listPods(objects)
     .flatMap(({ spec }) => [...(spec.initContainers ?? []), ...spec.containers])
-    .map(({ image }) => `image: ${image}`);
+    .map(({ image }) => `image: ${NEWER_TAGS[image] ?? image}`);
 }
 
 function listDeadlines(objects: any[]): string[] {
