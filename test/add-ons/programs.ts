@@ -1,7 +1,7 @@
 /** The programs of a cluster's add-ons, from the Go module proxy. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { GO, installedBy } from '../engines/shared/servers';
+import { GO, go, installedBy } from '../engines/shared/servers';
 
 const CERT_MANAGER = 'github.com/cert-manager/cert-manager';
 
@@ -17,7 +17,7 @@ const STEPS = {
   'read-dashboard': around('read-dashboard', 'github.com/grafana/grafana-foundation-sdk/go@v0.0.22'),
   'cert-manager': `${around('cert-manager', `${CERT_MANAGER}@v1.21.3`)}
     mkdir crds; cp "$(go list -m -f '{{.Dir}}' ${CERT_MANAGER})"/deploy/crds/cert-manager.io_* crds`,
-  'kube-state-metrics': `${GO}\nGOBIN="$PWD" go install k8s.io/kube-state-metrics/v2@v2.19.1`,
+  'kube-state-metrics': go('k8s.io/kube-state-metrics/v2@v2.19.1'),
 };
 
 /** Returns the folder with the program of this name. */

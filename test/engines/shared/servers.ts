@@ -95,7 +95,7 @@ const enterpriseLinux = (): string => `
   touch etc/passwd etc/group`;
 
 export const GO = 'export GOTOOLCHAIN=go1.27.3';
-const go = (program: string): string => `${GO}\nGOBIN="$PWD" go install ${program}`;
+export const go = (program: string): string => `${GO}\nGOBIN="$PWD" go install ${program}`;
 /**
  * Builds the programs of etcd in a module that requires them, because `go install` refuses modules with `replace`
  * directives.

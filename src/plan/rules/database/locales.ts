@@ -3,7 +3,7 @@ import type { Manifests } from '../../../manifest/objects';
 import { readRows } from '../../../subject/database/accounts';
 import type { Pods } from '../../../subject/pods';
 import type { Consequence, Detail } from '../../report';
-import { detail } from '../details';
+import { breaks, detail } from '../details';
 import { ruleFor } from '../rule';
 
 /** Each declared database, with its locale if it names one. */
@@ -37,5 +37,5 @@ export const changedLocales = ruleFor(['updated', 'unchanged'], (change): Conseq
   const details = [...readLocales(change.after, change.surroundings.after)]
     .filter(([database, locale]) => before.has(database) && normalized(before.get(database)) !== normalized(locale))
     .flatMap(([database, locale]) => describeChange(database, before.get(database), locale));
-  return details.length === 0 ? undefined : { rule: 'accounts', headline: 'BREAKS', fails: true, details };
+  return details.length === 0 ? undefined : breaks('accounts', details);
 });
