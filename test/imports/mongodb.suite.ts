@@ -14,8 +14,9 @@ const sandbox = new Sandbox([...PROGRAMS, dirname(process.execPath)], '/', { GLI
 const CERTIFICATE = authority(`IP:${SOURCE}`);
 const DUMP = `mongodump --quiet --host=${SOURCE} -u root -p secret --authenticationDatabase=admin --archive`;
 
-const ask = (host: string, database: string, code: string): Promise<string> =>
-  sandbox.run(`mongosh --quiet "mongodb://root:secret@${host}/${database}?authSource=admin" --eval '${code}'`);
+const shell = (host: string, database: string, code: string): string =>
+  `mongosh --quiet "mongodb://root:secret@${host}/${database}?authSource=admin" --eval '${code}'`;
+const ask = (host: string, database: string, code: string): Promise<string> => sandbox.run(shell(host, database, code));
 
 async function startServer(host: string, release: 'mongodb-7.0' | 'mongodb-8.0'): Promise<void> {
   const initiate = `rs.initiate({ _id: "db", members: [{ _id: 0, host: "${host}" }] });
@@ -126,7 +127,7 @@ test('a server with a CA: all collections that the user cannot read are named at
   );
 });
 
-// Last, because it leaves more than the other tests.
+// The restores are last, because they leave users and roles.
 test('unlike an import, a restore brings all databases, users and roles', async () => {
   const engine = Engine.mongodb({ version: '8.0' });
   const objects = synthesized({ name: 'db', engine, replicas: 1, credentialsSecretName: 'a', ...backedUp() });
@@ -134,5 +135,21 @@ test('unlike an import, a restore brings all databases, users and roles', async 
   expect(await runImport(InitialData.fromBackupsInClaim(backupClaim()))).toMatch(/^0: .*Restored db-/s);
   expect(await ask(TARGET, 'old-shop', `print(JSON.stringify(${CONTENT})); ${TAKE_REST}`)).toBe(
     `${content}\nbilling,old-shop,restored,guest,legacy,root,clerk,lister`,
+  );
+});
+
+test('a restore replays the changes of views, roles and users during the dump', async () => {
+  await ask(SOURCE, 'billing', 'db.invoices.insertOne({ scan: "x".repeat(2 ** 21) })');
+  const changes = `db.few.drop(); db.createView("fewer", "orders", [{ $limit: 2 }]);
+    db.createCollection("visits", { timeseries: { timeField: "at" } }); db.visits.insertOne({ at: new Date() });
+    db.createRole({ role: "auditor", privileges: [], roles: [] }); db.dropRole("lister"); db.dropUser("guest")`;
+  // The full pipe holds mongodump in the middle of the scan.
+  await sandbox.run(`${DUMP} --oplog | { head -c 1M; ${shell(SOURCE, 'old-shop', changes)} >&2 < /dev/null; cat; } |
+    gzip > "$(find backups -name 'db-*.archive.gz')"`);
+  expect(await runImport(InitialData.fromBackupsInClaim(backupClaim()))).toMatch(/^0: .*Restored db-/s);
+  const counts = '["few", "fewer", "visits"].map((name) => db[name].countDocuments()).join()';
+  const rolesOfRoot = 'db.getSiblingDB("admin").getUser("root").roles.map(({ role }) => role).join()';
+  expect(await ask(TARGET, 'old-shop', `print(${counts}, ${rolesOfRoot}); ${TAKE_REST}`)).toBe(
+    '0,2,1 root\nbilling,old-shop,restored,legacy,root,auditor,clerk',
   );
 });

@@ -16,6 +16,21 @@ function lock() {
   }
 }
 
+// applyOps checks each entry of the oplog like a direct write, and the role root may not write to system.views or
+// system.roles. https://jira.mongodb.org/browse/SERVER-25994
+function beforeLoad() {
+  lock();
+  admin.grantRolesToUser('root', ['__system']);
+}
+
+function afterLoad() {
+  if (!restored.backup.findOne({ _id: 'attempt', pod })) return;
+  admin.revokeRolesFromUser('root', ['__system']);
+  // The oplog has removed the placeholder of a user that was dropped during the dump.
+  const users = admin.system.users.distinct('_id');
+  restored.waitingUsers.deleteMany({ _id: { $nin: users } });
+}
+
 // mongorestore adds users with the same command.
 function open() {
   if (!hasWaitingUsers()) return;
@@ -25,5 +40,5 @@ function open() {
   restored.waitingUsers.drop();
 }
 
-const steps = { state: () => print(restoreState()), begin, deleteData, lock, finish, open };
+const steps = { state: () => print(restoreState()), begin, deleteData, beforeLoad, afterLoad, finish, open };
 steps[STEP]();

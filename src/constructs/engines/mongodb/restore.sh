@@ -16,8 +16,9 @@ END
 restore() { tool mongorestore --uri="$ADDRESS" --stopOnError --gzip --archive="$FOLDER/$FILE" "$@"; }
 load_backup() {
   restore --nsInclude=admin.system.users --nsFrom=admin.system.users --nsTo=restored.waitingUsers
-  STEP=lock run_script
+  STEP=beforeLoad run_script
   load_archive
+  STEP=afterLoad run_script
 }
 open_logins() { STEP=open run_script; }
 
