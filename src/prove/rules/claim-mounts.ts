@@ -22,6 +22,7 @@ export const claimMounts = workloadRule({
   title: 'a container mounts every PVC',
   aboutData: true,
   check: (subject, manifests) => {
+    if (podOf(subject).containers.length === 0) return [];
     const forgotten = storesOf(subject, manifests).flatMap((store) => {
       const claim = forgottenClaim(subject, store);
       return claim === undefined ? [] : [{ store, claim }];

@@ -87,7 +87,7 @@ function hasDefault(counted: string, near: Manifests): boolean {
 
 /** The property that gives the servers the limits that a quota counts. None if they have them. */
 function limitsProperty({ manifest }: Subject, resourceQuota: WrittenObject): string[] {
-  const { requests = {}, limits = {} } = manifest.object.spec.template.spec.containers[0].resources ?? {};
+  const { requests = {}, limits = {} } = manifest.object.spec.template.spec.containers.at(0)?.resources ?? {};
   const counted = hardLimits(resourceQuota).map(([resource]) => resource);
   const lacksLimit = (resource: string) => counted.includes(`limits.${resource}`) && limits[resource] === undefined;
   if (!lacksLimit('cpu') && !lacksLimit('memory')) return [];

@@ -64,7 +64,8 @@ export interface Database extends DatabaseFacts {
 export const readDatabase = perObject((set: JsonObject): Database | undefined => {
   const annotations: Partial<StringMap> = annotationsOf(set);
   const engine = annotations[keys.ENGINE_ANNOTATION];
-  if (engine === undefined) return undefined;
+  // The rules of a database read its server, and older API servers store a StatefulSet without containers.
+  if (engine === undefined || podSpec(set).containers.length === 0) return undefined;
   const lines = (key: string): string[] => annotations[key]?.split('\n') ?? [];
   const properties = annotations[keys.PROPERTIES_ANNOTATION];
   return {

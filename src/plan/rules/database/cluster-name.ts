@@ -12,7 +12,7 @@ import { ruleFor } from '../rule';
 
 function clusterNameOf({ raw }: WrittenObject): string | undefined {
   if (readDatabase(raw)?.engine !== 'opensearch') return undefined;
-  return podSpec(raw).containers?.[0].env?.find(({ name }) => name === 'cluster.name')?.value;
+  return podSpec(raw).containers[0].env?.find(({ name }) => name === 'cluster.name')?.value;
 }
 
 function newObjects({ results, otherUnits }: Surroundings, kind: string): WrittenObject[] {

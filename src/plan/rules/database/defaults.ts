@@ -42,6 +42,7 @@ function limitOf(set: Subject, manifests: Manifests, name: string): string {
 }
 
 function describeLimits({ before, after, surroundings }: Edit): Detail[] {
+  if ([before, after].some((set) => serverPods(set).spec.containers.length === 0)) return [];
   return LIMITS.flatMap((name) => {
     const [from, to] = [limitOf(before, surroundings.before, name), limitOf(after, surroundings.after, name)];
     return from === to ? [] : [detail('limit', `${name}: ${from} -> ${to}`)];
