@@ -115,8 +115,9 @@ export const SUITES: readonly Suite[] = [
     name: 'releases',
     checks: '[programs get nothing that they did not ask for](released/README.md#programs), compared with each release',
     when: 'commit',
-    minutes: 3,
+    minutes: 4,
     needs: ['kustomize'],
+    isParallel: true,
     files: ['released/*.suite.ts'],
   },
   {
@@ -143,6 +144,7 @@ export const SUITES: readonly Suite[] = [
     when: 'commit',
     minutes: 2,
     needs: ['busybox', 'curl', 'flux', 'openssl', 'python'],
+    isParallel: true,
     files: ['platforms/@(substitution|copy-passwords|no-proxy).suite.ts'],
   },
   {

@@ -102,7 +102,7 @@ jobs:
       - run: .ci/run extended
   releases:
     runs-on: ubuntu-24.04
-    timeout-minutes: 24
+    timeout-minutes: 27
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
