@@ -18,14 +18,19 @@ function lock() {
 
 // applyOps checks each entry of the oplog like a direct write, and the role root may not write to system.views or
 // system.roles. https://jira.mongodb.org/browse/SERVER-25994
+const REPLAY_ROLE = 'cdk8s-stateful-replay';
+
 function beforeLoad() {
   lock();
-  admin.grantRolesToUser('root', ['__system']);
+  const actions = ['insert', 'update', 'remove', 'createCollection', 'dropCollection'];
+  const privileges = [{ resource: { anyResource: true }, actions }];
+  if (!admin.getRole(REPLAY_ROLE)) admin.createRole({ role: REPLAY_ROLE, privileges, roles: [] });
+  admin.grantRolesToUser('root', [REPLAY_ROLE]);
 }
 
 function afterLoad() {
   if (!restored.backup.findOne({ _id: 'attempt', pod })) return;
-  admin.revokeRolesFromUser('root', ['__system']);
+  admin.dropRole(REPLAY_ROLE);
   // The oplog has removed the placeholder of a user that was dropped during the dump.
   const users = admin.system.users.distinct('_id');
   restored.waitingUsers.deleteMany({ _id: { $nin: users } });
