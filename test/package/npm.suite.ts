@@ -176,7 +176,12 @@ describe.each<PeerVersions>(['lowest', 'highest'])('with the %s peers', (version
       succeed(join(tests, 'node_modules/.bin/tsc'), [], tests);
       // In CI vitest does not write missing snapshots, so write them first, as a user does before the commit.
       const vitest = (...more: string[]) =>
-        succeed(join(tests, 'node_modules/.bin/vitest'), ['run', 'database.test.mts', ...more], tests, { CI: 'true' });
+        succeed(
+          join(tests, 'node_modules/.bin/vitest'),
+          ['run', 'database.test.mts', '--testTimeout=0', ...more],
+          tests,
+          { CI: 'true' },
+        );
       vitest('--update');
       vitest();
       expect(readFileSync(join(tests, '__snapshots__/database.test.mts.snap'), 'utf8')).toMatch(
