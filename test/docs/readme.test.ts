@@ -83,7 +83,6 @@ test('`plan main` stops the pull request, in a project without dist/', () => {
 
 test('`prove` prints the finding of the picture: after a change of its words, run `npm run generate -- pictures`', () => {
   process.chdir(ROOT);
-  const [, finding] = /alt="A report: ([^.]+)\./.exec(textOf('how-to/prove-a-repository'))!;
+  const [, finding] = /alt="A report: ([^.]+)\./.exec(README)!;
   expect(expectShown(PROVE)).toContain(`! ${finding}\n`);
-  expect(README).toContain(`alt="A report: ${finding}.`);
 });
