@@ -25,3 +25,15 @@ test.each(sampled(2, ENGINES))('$name', (engine) => {
   const report = prove({ ...read(empty), files: 1 }, { kubernetes: '1.28' });
   expect(JSON.stringify(report.sets)).toContain('containers: Required value');
 });
+
+test.each(sampled(2, ENGINES))('$name with only a sidecar', (engine) => {
+  const chart = Testing.chart();
+  addExample(chart, engine);
+  const objects = Testing.synth(chart);
+  const pod = objects.find(({ kind }) => kind === 'StatefulSet').spec.template.spec;
+  pod.initContainers = [{ name: 'sidecar', image: pod.containers[0].image, restartPolicy: 'Always' }];
+  pod.containers = [];
+
+  const report = prove({ ...read(asText(objects)), files: 1 }, { kubernetes: '1.30' });
+  expect(JSON.stringify(report.sets)).toContain('containers: Required value');
+});

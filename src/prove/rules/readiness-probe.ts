@@ -57,13 +57,13 @@ function wrongPorts(workload: Pods, manifests: Manifests): Diagnostic[] {
 }
 
 function unprobed(subject: Subject, manifests: Manifests): Diagnostic[] {
+  const { containers } = podOf(subject);
   const gates = podOf(subject).readinessGates ?? [];
-  const running = runningContainers(subject);
-  const isProbed = running.some(
+  const isProbed = runningContainers(subject).some(
     ({ container }) => container.readinessProbe !== undefined || container.startupProbe !== undefined,
   );
-  if (running.length === 0 || isProbed || gates.length > 0 || maxReplicas(subject, manifests) < 2) return [];
-  const path = podOf(subject).containers.length === 1 ? [...POD, 'containers', 0] : [...POD, 'containers'];
+  if (containers.length === 0 || isProbed || gates.length > 0 || maxReplicas(subject, manifests) < 2) return [];
+  const path = containers.length === 1 ? [...POD, 'containers', 0] : [...POD, 'containers'];
   return [
     found(id, subject, path, {
       severity: 'warning',
@@ -71,9 +71,7 @@ function unprobed(subject: Subject, manifests: Manifests): Diagnostic[] {
       reason: subject.parallel
         ? 'ready then means that a process started, so an update goes on while the member before it cannot serve yet'
         : 'ready then means that a process started, so the order of pods proves nothing about the members in them',
-      advice:
-        'write a readinessProbe that asks the member itself' +
-        `${exampleProbe('readinessProbe', subject, podOf(subject).containers[0])}`,
+      advice: `write a readinessProbe that asks the member itself${exampleProbe('readinessProbe', subject, containers[0])}`,
     }),
   ];
 }
