@@ -11,14 +11,14 @@ export interface Evidence {
   readonly results: readonly SuiteResult[];
 }
 
-/** The latest run of a file, for the manifests of these engines. A result without a file is one of the whole suite. */
+/** The latest run of a file, for the manifests of these engines. */
 export function outcomeOf(
   { release, results }: Evidence,
   suite: string,
   file: string,
   engines: readonly string[],
 ): Outcome {
-  const own = results.filter((each) => each.suite === suite && (each.file ?? file) === file);
+  const own = results.filter((each) => each.suite === suite && (each.files ?? [each.file]).includes(file));
   const latest = own.sort((a, b) => a.date.localeCompare(b.date)).at(-1);
   if (latest === undefined) return 'not run';
   if (latest.result === 'failed') return 'failed';

@@ -11,7 +11,7 @@ import { provide } from './install';
 import { countKnownFaults, fileResults, type JestResults, requireRun, resultsOfWhole, toMinutes } from './jest-results';
 import { DATA_VARIABLE } from './needs';
 import { Failure, run, runMain } from './shell';
-import { cleanCommit, recordResult } from './suite-results';
+import { cleanCommit, hasServers, recordResult } from './suite-results';
 import type { Suite } from './suites';
 
 const OFFLINE = ['unshare', '--net', 'sh', '-c', 'ip link set lo up && exec "$@"', 'sh'];
@@ -120,7 +120,7 @@ function runAndRecord(suite: Suite, args: readonly string[], commit: string | un
   rmSync(folder, { recursive: true, force: true });
   const reason = whyNoResult(args, process.env, commit, cleanCommit(ROOT));
   if (reason === undefined) {
-    const manifests = suite.needs.some((need) => need === 'nodes' || need === 'kind') ? presentManifests() : undefined;
+    const manifests = hasServers(suite) ? presentManifests() : undefined;
     for (const facts of runs) recordResult(ROOT, { suite: suite.name, commit: commit!, ...facts, manifests });
   }
   const note = reason === undefined ? '' : `; not recorded, because ${reason}`;

@@ -18,6 +18,8 @@ export interface SuiteResult {
   readonly suite: string;
   /** A path below `test`, if only some files of the suite ran. */
   readonly file?: string;
+  /** For a whole run of a suite with servers, the files that it had at that commit. */
+  readonly files?: readonly string[];
   readonly commit: string;
   /** The end of the run, in ISO 8601. */
   readonly date: string;
@@ -59,13 +61,22 @@ export function appendLine(file: string, result: object): void {
   appendFileSync(file, lineOf(result));
 }
 
+export const hasServers = ({ needs }: Suite): boolean => needs.includes('nodes') || needs.includes('kind');
+
+/** The status page reads the results of suites with servers file by file, and a file that was added later has not run. */
+function withFiles(root: string, suite: Suite, whole: SuiteResult): SuiteResult {
+  if (whole.files !== undefined || !hasServers(suite)) return whole;
+  const paths = git(root, 'ls-tree', '-r', '--name-only', `${whole.commit}:test`)?.split('\n') ?? [];
+  return { ...whole, files: suiteFiles(suite).filter((path) => paths.includes(path)) };
+}
+
 /** The last whole run, and the last run of each file that has run since. `results` has the newest first. */
-function latestOf(suite: Suite, results: readonly SuiteResult[]): SuiteResult[] {
+function latestOf(root: string, suite: Suite, results: readonly SuiteResult[]): SuiteResult[] {
   const own = results.filter((result) => result.suite === suite.name);
   const whole = own.find(({ file }) => file === undefined);
   const later = own.filter(({ date }) => whole === undefined || date > whole.date);
   const parts = suiteFiles(suite).flatMap((path) => later.find(({ file }) => file === path) ?? []);
-  return whole === undefined ? parts : [whole, ...parts];
+  return whole === undefined ? parts : [withFiles(root, suite, whole), ...parts];
 }
 
 /** Copies the latest results of these suites, and all new events, into the repository. Commits of other branches do not count. */
@@ -74,7 +85,7 @@ export function collectResults(root: string, suites: readonly Suite[]): void {
     git(root, 'merge-base', '--is-ancestor', commit, 'HEAD') !== undefined;
   const results = [...committedResults(root), ...resultsIn(join(root, LOCAL)).filter(isInHistory)];
   results.sort((a, b) => b.date.localeCompare(a.date));
-  const latest = suites.flatMap((suite) => latestOf(suite, results));
+  const latest = suites.flatMap((suite) => latestOf(root, suite, results));
   writeFileSync(join(root, COMMITTED), latest.map(lineOf).join(''));
 
   const known = new Set(resultsIn(join(root, RECORD)).map(lineOf));

@@ -7,6 +7,7 @@ import { chooseRuns } from '../projenrc/choose-suites';
 import { read, repositoryFiles, ROOT } from '../projenrc/files';
 import { provide } from '../projenrc/install';
 import { fileResults, requireRun, resultsOfWhole } from '../projenrc/jest-results';
+import { outcomeOf } from '../projenrc/release-results';
 import { dataFolder, summaryOf, whyNoResult } from '../projenrc/run-suites';
 import { suiteFiles } from '../projenrc/suite-files';
 import { appendLine, cleanCommit, collectResults, committedResults, recordResult } from '../projenrc/suite-results';
@@ -192,6 +193,18 @@ describe('results of suites', () => {
     expect(cellOf('spin')).toBe(`**failed**, 2026-01-04, ${commit}, 1 min`);
     record(5, 'passed', promela);
     expect(cellOf('spin')).toBe(`**failed**, 2026-01-04, ${commit}, 1 min; 1 of 2 files passed since 2026-01-05`);
+  });
+
+  test('of a whole run do not count for a file that was added later', () => {
+    const files = ['drill/mysql.suite.ts', 'drill/valkey.suite.ts'];
+    mkdirSync(join(folder(), 'test/drill'));
+    writeFileSync(join(folder(), 'test', files[0]), '');
+    git('add', '.');
+    git('commit', '--message=Second');
+    recordResult(folder(), { suite: 'drill', commit: cleanCommit(folder())!, date: '1', result: 'passed', minutes: 1 });
+    collectResults(folder(), SUITES);
+    const evidence = { release: { version: '9.0.0', manifests: [] }, results: committedResults(folder()) };
+    expect(files.map((path) => outcomeOf(evidence, 'drill', path, []))).toEqual(['passed', 'not run']);
   });
 
   test('count a file as passed only if a test ran in it, and none failed', () => {

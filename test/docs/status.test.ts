@@ -1,6 +1,8 @@
 /** Goal: no label of the status page is better than the recorded results. */
 import { maturityCells } from '../../projenrc/engine-maturity';
+import { suiteFiles } from '../../projenrc/suite-files';
 import type { SuiteResult } from '../../projenrc/suite-results';
+import { SUITES } from '../../projenrc/suites';
 import { areasTable } from '../../projenrc/tested-areas';
 import { ENGINES } from '../engines';
 
@@ -14,7 +16,9 @@ const passed = (suite: string, more: Partial<SuiteResult> = {}): SuiteResult => 
   manifests: release.manifests,
   ...more,
 });
-const ALL = ['engine', 'busy', 'drill'].map((suite) => passed(suite));
+const ALL = ['engine', 'busy', 'drill'].map((suite) =>
+  passed(suite, { files: suiteFiles(SUITES.find(({ name }) => name === suite)!) }),
+);
 const later = (suite: string, file: string, more: Partial<SuiteResult>) => [
   ...ALL,
   passed(suite, { file, date: '2', ...more }),
