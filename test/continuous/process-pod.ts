@@ -1,7 +1,7 @@
 /** The containers of a synthesized pod, as processes in one stand-in. There is no kubelet and no API server. */
 import { ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { chmodSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { chmodSync, closeSync, mkdirSync, mkdtempSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expand } from '../../src/subject/names/expand';
 import { postgresqlImage } from '../engines/postgresql/images';
@@ -75,7 +75,7 @@ export class ProcessPod {
   }
 
   /** Runs the command of a container, or a line of sh with its variables. */
-  public run(container: string, script?: string): Promise<Ended> {
+  public async run(container: string, script?: string): Promise<Ended> {
     const { command, args = [] } = this.container(container);
     const variables = this.variablesOf(container);
     const own = [...command, ...args].map((word) => expand(word, (name) => variables[name]));
@@ -83,12 +83,17 @@ export class ProcessPod {
     const enter = [`--target=${this.init}`, '--all', '--root', '--wd', `--setuid=${user}`, `--setgid=${user}`];
     const environment = Object.entries(variables).map((entry) => entry.join('='));
     const words = script === undefined ? own : ['sh', '-ec', script];
-    const child = spawn('nsenter', [...enter, 'env', '-i', ...environment, ...words], { stdio: 'pipe' });
-    child.stdin.end();
-    let output = '';
-    for (const stream of [child.stdout, child.stderr]) stream.on('data', (text) => (output += text));
-    // A process in the background may keep the streams open.
-    return new Promise((resolve) => child.on('exit', (status) => setTimeout(() => resolve({ status, output }), 100)));
+    // Unlike a pipe, a file has all of the output at the exit, even if a process in the background keeps it open.
+    const file = join(mkdtempSync(join(this.around.folder, 'run-')), 'output');
+    const log = openSync(file, 'a');
+    // The test may remove the folder before the process ends.
+    const reader = openSync(file, 'r');
+    const child = spawn('nsenter', [...enter, 'env', '-i', ...environment, ...words], { stdio: ['ignore', log, log] });
+    closeSync(log);
+    const [status] = await once(child, 'exit');
+    const output = readFileSync(reader, 'utf8');
+    closeSync(reader);
+    return { status, output };
   }
 
   /** Kills all of its processes. */
