@@ -40,7 +40,7 @@ async function loseVolume(objects: any[]): Promise<void> {
   cluster.loseClaim('data-shop-0');
   database.apply(objects);
   cluster.bringBack('shop-0');
-  await database.settled();
+  await cluster.rolledOut('shop');
 }
 
 describe('PostgreSQL', () => {
@@ -216,6 +216,7 @@ test.each([
   const restoring = program({ restore: { claim: backupClaim(), file }, backup: { ...backup, keep: 1 } });
   await loseVolume(restoring);
   expect(await runTask(cluster, restoring, 'restore')).toMatch(/^0:/);
+  await database.settled();
   expect(await database.ask(0, server.describe)).toBe(description);
   expect(await asOwner(client.write)).toBe('1001');
   expect(await runTask(cluster, restoring, 'backup')).toMatch(/^0:/);

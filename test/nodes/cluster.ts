@@ -157,8 +157,8 @@ export class Cluster {
     return stdout;
   }
 
-  /** Waits until the set has all of its pods and no others, each is ready with the current template, and its logins work. */
-  public async settled(name: string): Promise<void> {
+  /** Waits until the set has all of its pods and no others, and each is ready with the current template. */
+  public async rolledOut(name: string): Promise<void> {
     const generation = Number(
       await this.type(`kubectl get statefulset ${name} --output=jsonpath={.metadata.generation}`),
     );
@@ -173,6 +173,11 @@ export class Cluster {
         )
       );
     });
+  }
+
+  /** Also waits until its logins work, which is only after a restore that the program asks for. */
+  public async settled(name: string): Promise<void> {
+    await this.rolledOut(name);
     const accounts = (
       await this.type(`kubectl get deployment ${name}-accounts --ignore-not-found --output=name`)
     ).trim();
