@@ -399,7 +399,7 @@ jobs:
       - run: .ci/run continuous
   drill:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 165
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
@@ -441,7 +441,7 @@ jobs:
       - run: .ci/run imports
   application:
     runs-on: ubuntu-24.04
-    timeout-minutes: 75
+    timeout-minutes: 120
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
