@@ -80,12 +80,11 @@ function forcedLosses(anomalies: Runs): string {
 }
 
 function summaryTable(servers: readonly Results[], anomalies: Results): string {
-  const faults = (runs: Runs): number => byEvent(inTables(runs, 'engine', 'disasters', 'busy')).length;
-  const head = ['kinds of fault', 'runs that passed', ...WRITES, `lost in forced tests of ${anomalies.version}`];
+  const head = ['tests', 'runs that passed', ...WRITES, `lost in forced tests of ${anomalies.version}`];
   // An older version that was only upgraded has met no fault.
-  const tested = servers.filter(({ runs }) => faults(runs) > 0);
+  const tested = servers.filter(({ runs }) => inTables(runs, 'engine', 'disasters', 'busy').length > 0);
   return releasesTable(tested, head, (runs) => [
-    faults(runs),
+    byEvent(runs).length,
     countPassed(runs),
     ...writeCells(runs),
     forcedLosses(withServer(anomalies.runs, runs[0].server)),

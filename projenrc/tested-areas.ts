@@ -74,6 +74,13 @@ const AREAS: readonly Area[] = [
     files: ['adopt/bench/*'],
   },
   {
+    area: 'backups of 1.2.0',
+    tested: 'restores of PostgreSQL, MySQL and MariaDB',
+    untested: '',
+    files: ['drill/incidents'],
+    engines: ['postgresql', 'mysql', 'mariadb'],
+  },
+  {
     area: '[buckets](backups.md#buckets)',
     tested:
       "dumps and continuous backups with MinIO (TLS, a private CA and the listed permissions), rclone's S3 server, Azurite (a key, and the listed SAS tokens) and fake-gcs-server",

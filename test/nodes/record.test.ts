@@ -50,6 +50,11 @@ test('a failed run stays after a run that passed', () => {
   expect(failures).toContain('writes are lost');
 });
 
+test('the summary counts the tests whose runs it counts', () => {
+  const update: Run = { ...disaster, table: 'restarts', event: UPDATE.name };
+  expect(blocksOf([disaster, disaster, update]).summary).toContain('| 1.4.0 | 2 | 3 of 3 |');
+});
+
 test('the summary shows the latest loss of a test that forces one', () => {
   const anomaly: Run = { ...disaster, table: 'anomalies', lost: 125 };
   expect(blocksOf([disaster, { ...anomaly, lost: 7 }, anomaly]).summary).toContain('| 1 of 1 | 10 | 0 | **125** |');
