@@ -1,4 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
 import { rmSync, statfsSync } from 'node:fs';
 import { join } from 'node:path';
 import { Claims, claimsOf } from './claims';
@@ -309,7 +310,7 @@ export class Cluster {
   public fillClaim(name: string, free: number): () => void {
     const { bavail, blocks, bsize } = statfsSync(this.claim(name));
     // No server looks into this folder.
-    const file = join(this.claim(name), 'lost+found', 'ballast');
+    const file = join(this.claim(name), 'lost+found', `ballast-${randomUUID()}`);
     const { status, stderr } = spawnSync('fallocate', [
       '--length',
       String(Math.max(1, Math.floor(bavail - free * blocks)) * bsize),

@@ -2,6 +2,8 @@
  * Goal: each runbook about servers leads from the production example to the application's next write. The tests of a
  * group go on with one database.
  */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import {
   application,
   askAsApi,
@@ -98,15 +100,21 @@ describe('with failover', () => {
 
   test('Free a full volume', async () => {
     const { primary, synchronous, other } = await rolesOf(site);
+    const claims = [primary, synchronous, other].map((pod) => `data-${pod}`);
+    const fill = () => claims.map((claim) => site.cluster.fillClaim(claim, 0));
+    const hasReserve = (claim: string) => existsSync(join(site.cluster.claim(claim), 'wal-reserve'));
+    await site.cluster.until('each server has its reserve', () => claims.every(hasReserve));
     // The storage of these nodes cannot grow a volume. The removal of the ballast stands in for that.
-    const growers = [primary, synchronous, other].map((pod) => site.cluster.fillClaim(`data-${pod}`, 0));
+    const growers = fill();
+    await site.cluster.until('each has freed it', () => !claims.some(hasReserve));
+    growers.push(...fill());
     await site.cluster.until('the primary has crashed', async () => {
       const { stderr } = await execute(site.cluster, primary, 'SELECT txid_current(); SELECT pg_switch_wal()');
       return stderr.includes('connection');
     });
     const usage = await type(snippet('how-to/recover-a-database', 'kubectl exec orders-0 -c postgresql -- df'));
-    expect(usage).toContain('100% /var/lib/postgresql');
     for (const grow of growers) grow();
+    expect(usage).toContain('100% /var/lib/postgresql');
     await rolesOf(site);
   });
 
