@@ -92,14 +92,14 @@ const AREAS: readonly Area[] = [
   {
     area: '[continuous backups](continuous-backups.md)',
     tested:
-      'pgBackRest 2.55.1 of Debian 13, on real nodes and under load: a store that is down, failovers, a major upgrade and the loss of the cluster',
+      'pgBackRest 2.55.1 of Debian 13, under load: a store that is down, failovers, a major upgrade and the loss of the cluster',
     untested: "the default image's pgBackRest, an endpoint with `http://`",
     files: ['continuous/*', 'drill/continuous'],
     engines: ['postgresql'],
   },
   {
     area: '[runbooks](../how-to/recover-a-database.md)',
-    tested: 'those of PostgreSQL, from the production example',
+    tested: 'PostgreSQL, from the production example',
     untested: '',
     files: ['runbooks/*'],
     engines: ['postgresql'],
