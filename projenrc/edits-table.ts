@@ -1,12 +1,17 @@
-/** The table of docs/reference/edits.md. It shows the expected answers, and never asks `plan`. */
+/** The tables of docs/reference/edits.md. They show the expected answers, and never ask `plan`. */
 import { type Cells, markdownTable } from './markdown-table';
 import { groupedBy } from '../src/manifest/grouped';
 import { COLUMNS, type Expectation, EXPECTATIONS, findExpectation } from '../test/edits/expected';
+import { LATEST_EXPECTATIONS } from '../test/edits/latest-defaults';
 import { rowNames } from '../test/edits/rows';
 import { ENGINES } from '../test/engines';
 import type { Descriptor } from '../test/engines/shared/descriptor';
 import { isServerOf } from '../test/engines/shared/digest';
 import type { Run } from '../test/nodes/record';
+
+const HEADINGS = ['property, or option of the engine', 'engines', ...COLUMNS, 'why'];
+
+const inCode = (names: readonly string[]): string => names.map((name) => `\`${name}\``).join(', ');
 
 function describeEngines(engines: readonly Descriptor[]): string {
   if (engines.length === ENGINES.length) return 'all';
@@ -30,12 +35,25 @@ function answerCells(expectation: Expectation, name: string, runs: readonly Run[
 
 export function editsTable(runs: readonly Run[]): string {
   const rows: Cells[] = [];
-  for (const expectation of EXPECTATIONS.filter(({ isDeprecated }) => !isDeprecated)) {
+  const shown = EXPECTATIONS.filter(
+    ({ isDeprecated, answers }) => !isDeprecated && answers.some((each) => each !== '-'),
+  );
+  for (const expectation of shown) {
     const groups = groupedBy(expectation.names, (name) => answerCells(expectation, name, runs).join(' | '));
     for (const [cells, names] of groups) {
-      rows.push([names.map((name) => `\`${name}\``).join(', '), cells, expectation.reason]);
+      rows.push([inCode(names), cells, expectation.reason]);
     }
   }
   rows.sort(([a], [b]) => String(a).localeCompare(String(b), 'en'));
-  return markdownTable(['property, or option of the engine', 'engines', ...COLUMNS, 'why'], rows);
+  return markdownTable(HEADINGS, rows);
+}
+
+export function latestEditsTable(): string {
+  const rows = LATEST_EXPECTATIONS.map(({ names, engines, answers, reason }) => [
+    inCode(names),
+    describeEngines(ENGINES.filter(({ name }) => engines?.includes(name) ?? true)),
+    ...answers,
+    reason,
+  ]);
+  return markdownTable(HEADINGS, rows);
 }

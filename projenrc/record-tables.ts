@@ -1,6 +1,6 @@
 /** The tables of test results. Each shows the latest release for which its suites ran. */
 import { pausesCode, pausesTable } from './counterexample-pauses';
-import { editsTable } from './edits-table';
+import { editsTable, latestEditsTable } from './edits-table';
 import { type Files, read } from './files';
 import { FULL_RUNS, type FullRun } from './full-run';
 import { type Cells, markdownTable } from './markdown-table';
@@ -224,6 +224,7 @@ export function recordBlocks(record: Runs, releases: readonly FullRun[]): { read
     counterexamples: pausesTable(record),
     merges: mergesTable(edits),
     edits: editsTable(shown),
+    latestEdits: latestEditsTable(),
     failures: failuresTable(shown),
     conditions: describeConditions(latestResults(judged, releases)),
   };

@@ -3,8 +3,9 @@ import { readdirSync, readFileSync } from 'fs';
 import { join } from 'path';
 import * as ts from 'typescript';
 import { EXPECTATIONS, findExpectation } from './expected';
-import { planRow, versionsOf } from './outcome';
-import { OPTIONS, PROPERTIES, rowNames } from './rows';
+import { latestExpectation, latestRow } from './latest-defaults';
+import { outcome, planRow, versionsOf } from './outcome';
+import { LIBRARY_ROWS, OPTIONS, PROPERTIES, rowNames } from './rows';
 import { planText } from '../../src/report/plan/text';
 import { IS_THOROUGH } from '../breadth';
 import { ENGINES } from '../engines';
@@ -48,6 +49,18 @@ describe.each(ENGINES)('plan gives the expected answers for $name', (engine) => 
   const names = engine.name === 'postgresql' || IS_THOROUGH ? rowNames(engine) : ['replicas'];
 
   test.each(names)('%s', (name) => expect(planRow(engine, name)).toEqual(findExpectation(engine, name).answers));
+});
+
+const WITH_LATEST = ENGINES.filter(({ name }) => name === 'postgresql' || IS_THOROUGH);
+
+describe.each(WITH_LATEST)('plan gives the expected answers for $name with the latest defaults', (engine) => {
+  const own = rowNames(engine).filter((name) => name !== 'defaults' && !LIBRARY_ROWS.has(name));
+  const differs = (name: string) => latestExpectation(engine, name) !== findExpectation(engine, name);
+
+  test.each(IS_THOROUGH ? own : own.filter(differs))('%s', (name) => {
+    const answers = versionsOf(engine, name, latestRow(engine, name)).map(([before, after]) => outcome(before, after));
+    expect(answers).toEqual(latestExpectation(engine, name).answers);
+  });
 });
 
 test('the steps that add failover do not wait for themselves', () => {

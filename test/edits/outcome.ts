@@ -54,8 +54,12 @@ export function outcome(old: string | undefined, written: string | undefined): s
 }
 
 /** The old and the new manifests when the property is added, changed and removed. */
-export function versionsOf(engine: Descriptor, name: string): [string | undefined, string | undefined][] {
-  const edited = { engine, name, isOption: !(name in PROPERTIES), row: rowOf(engine, name) };
+export function versionsOf(
+  engine: Descriptor,
+  name: string,
+  row = rowOf(engine, name),
+): [string | undefined, string | undefined][] {
+  const edited = { engine, name, isOption: !(name in PROPERTIES), row };
   const { values, isRequired } = edited.row;
   const [without, first, second] = [
     isRequired ? undefined : manifests(edited, undefined),
