@@ -1,7 +1,5 @@
 /** The releases whose results the pages show, so that a later fix empties no table. */
-import { writeFileSync } from 'fs';
-import { join } from 'path';
-import { read, ROOT } from './files';
+import { type Files, read } from './files';
 import { TOOL_VERSION } from '../src/base/version';
 import { engineDigests } from '../test/engines/shared/digest';
 
@@ -16,9 +14,9 @@ export interface FullRun {
 /** The latest first. */
 export const FULL_RUNS: readonly FullRun[] = JSON.parse(read(FILE));
 
-/** Lets the pages show the runs of the present manifests. */
-export function markFullRun(): void {
+/** With this file, the pages show the runs of the present manifests. */
+export function fullRunFile(): Files {
   const run: FullRun = { version: TOOL_VERSION, manifests: engineDigests() };
   const earlier = FULL_RUNS.filter(({ version }) => version !== TOOL_VERSION);
-  writeFileSync(join(ROOT, FILE), `${JSON.stringify([run, ...earlier], undefined, 2)}\n`);
+  return { [FILE]: `${JSON.stringify([run, ...earlier], undefined, 2)}\n` };
 }

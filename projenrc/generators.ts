@@ -14,6 +14,8 @@ interface Generator {
   readonly files: () => Files;
   /** Whether it takes minutes. `--check` then compares its files only if it is named. */
   readonly isSlow?: boolean;
+  /** Whether it runs only if it is named. */
+  readonly isOnRequest?: boolean;
 }
 
 /** Writes its files itself. `--check` leaves it out. */
@@ -107,7 +109,7 @@ export const GENERATORS: readonly (Generator | Rewriter)[] = [
       'test/package/surface.txt': `${load<typeof import('../test/package/surface')>('../test/package/surface').surface().join('\n')}\n`,
     }),
   },
-  { name: 'full-run', isOnRequest: true, rewrite: () => load<typeof import('./full-run')>('./full-run').markFullRun() },
+  { name: 'full-run', isOnRequest: true, files: () => load<typeof import('./full-run')>('./full-run').fullRunFile() },
   {
     name: 'record',
     files: () => {
