@@ -121,7 +121,7 @@ export interface RestoreOptions {
    * The namespace of the database whose backups are restored, if several databases with this name have written to the
    * PVC or the path. Not with `file`. Backups name their namespace from 1.4.0 on.
    *
-   * @default - the only one. With several, the restore fails and lists them
+   * @default - the only one, or this database's own if all others are older. Otherwise the restore fails and lists them
    */
   readonly fromNamespace?: string;
 

@@ -33,7 +33,7 @@ export interface BackupChoiceOptions extends InitialDataOptions {
   /**
    * For dumps, the namespace of that database, if several with its name have written to the same place.
    *
-   * @default - the only one. With several, the restore fails and lists them
+   * @default - the only one, or this database's own if all others are older. Otherwise the restore fails and lists them
    */
   readonly namespace?: string;
 
@@ -59,7 +59,7 @@ export interface FromBackupsOptions extends BackupChoiceOptions {
    * For continuous backups, the history, if several databases with that name have written to the bucket at the same
    * time.
    *
-   * @default - the only one. With several, the restore fails and lists them
+   * @default - the last one with a backup from before `time`. If that is in doubt, the restore fails and lists them
    */
   readonly history?: string;
 
@@ -164,7 +164,7 @@ export type InitialDataSpec =
 
 /**
  * The data that a new database starts with. A database that has data is never touched. With PostgreSQL, MySQL, MariaDB,
- * MongoDB and Valkey, no client gets in before the data are complete.
+ * MongoDB and Valkey, applications cannot log in before the data are complete, except as the administrator.
  *
  * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/how-to/move-in-and-out.md
  */
