@@ -18,7 +18,7 @@ const HEADINGS = [
   'limits',
   'restore',
   'oldest supported version',
-  'versions that have run',
+  'versions run by any release',
 ];
 
 const LAST_NUMBER = 99;

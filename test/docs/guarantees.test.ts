@@ -130,7 +130,9 @@ const severitiesOf = (id: string): string[] =>
 
 /** Rules that see the same mistake: the page has to say so. */
 const alsoReportedAs = (page: string): string[] =>
-  [...page.matchAll(/also reported as\s+\[([a-z-]+\/[a-z-]+)\]/g)].map(([, id]) => id);
+  [...page.matchAll(/also reported as\s[^]*?\.\s/g)].flatMap(([sentence]) =>
+    [...sentence.matchAll(/\[([a-z-]+\/[a-z-]+)\]/g)].map(([, id]) => id),
+  );
 
 test('every rule has a page, and every page a rule', () => {
   const names = GUARANTEES.map(({ id }) => `${id.replace('/', '-')}.md`);
