@@ -72,7 +72,7 @@ describe.each(Object.entries(INSTALL_COMMANDS))('with %s', (_, install) => {
     ['GitLab', onGitlab],
   ])('the larger volume fails the job of %s', async (_name, runJob) => {
     const { status, log } = await runJob(origin, 'larger');
-    expect(log).toMatch(/^REJECTED +db +volumeClaimTemplate data: 10Gi -> 20Gi$/m);
+    expect(log).toMatch(/^REJECTED +db +storage: 10Gi -> 20Gi$/m);
     expect(status).toBe(1);
   });
 
