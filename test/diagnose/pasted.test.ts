@@ -351,3 +351,18 @@ test('a bare CR ends a line', () => {
   const events = `${STARTED}  Warning  BackOff  5s  kubelet  Back-off restarting failed container\n`;
   expect(answerTo(events.replaceAll('\n', '\r'))).toMatch(/^STUCK .*keeps crashing/);
 });
+
+test.each(['account-missing', 'webhook-down'])('%s has no pod, and is not asked again for all objects', (name) => {
+  const conditions = [{ type: 'Ready', status: 'Unknown', message: 'Kubelet stopped posting node status.' }];
+  const lost = {
+    apiVersion: 'v1',
+    kind: 'Node',
+    metadata: { name: 'other', uid: 'uid-other' },
+    status: { conditions },
+  };
+  const { objects } = recordingOf(name);
+  expect(objects.map(({ kind }) => kind)).not.toContain('Pod');
+  const diagnosis = diagnosisOf([...objects, lost]);
+  expect(diagnosisText(diagnosis)).toContain('Node other Ready=Unknown');
+  expect(diagnosis.missing).toEqual([]);
+});

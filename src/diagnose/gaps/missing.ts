@@ -117,7 +117,9 @@ export function missingFor(live: LiveObjects, diagnosed: readonly Diagnosed[]): 
 /** For messages and warnings that are left undecided, unless the input has whole objects already. */
 export function missingForText(live: LiveObjects, answers: readonly WorkloadDiagnosis[]): Missing[] {
   const open = answers.find(({ state }) => state === 'UNDECIDED');
-  const isWhole = ['Pod', 'Event'].every((kind) => live.ofKind(kind).some(({ raw }) => uidOf(raw) !== ''));
+  const hasWhole = (kind: string): boolean => live.ofKind(kind).some(({ raw }) => uidOf(raw) !== '');
+  // A command that lists revisions or ReplicaSets also lists pods, so there are none.
+  const isWhole = hasWhole('Event') && ['Pod', 'ControllerRevision', 'ReplicaSet'].some(hasWhole);
   if (open === undefined || isWhole) return [];
   return [{ kinds: ['Pod', 'Event'], assumed: 'the message is still true', command: listAllCommand(open.namespace) }];
 }
