@@ -66,7 +66,9 @@ const EVENTS: { readonly [event: string]: Event } = {
 /** By event. An action in words has its command in the remedy of its example. */
 function runbookOf({ manifest, namespace }: Scene): Map<string, string> {
   const stdin = () => Buffer.from(JSON.stringify({ ...manifest, metadata: { name: 'db', namespace } }));
-  const [{ cells }] = JSON.parse(runCli(['prove', '-', '--output', 'json'], CORE, { stdin }).out).sets;
+  const { out, error } = runCli(['prove', '-', '--output', 'json'], CORE, { stdin });
+  expect(error).toBe('');
+  const [{ cells }] = JSON.parse(out).sets;
   return new Map(
     cells
       .filter(({ diagnostic }: any) => diagnostic?.runbook)
@@ -84,7 +86,7 @@ function runbookOf({ manifest, namespace }: Scene): Map<string, string> {
 test.concurrent.each(Object.entries(EVENTS))(
   '%s',
   async (name, { happen, ended }) => {
-    const scene = new Scene(bench, name.replace(/\W+/g, '-'));
+    const scene = new Scene(bench, name.toLowerCase().replace(/\W+/g, '-'));
     await scene.open();
     await scene.ownNodes({}, {}, {});
     await scene.run(SET);

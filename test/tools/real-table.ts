@@ -168,7 +168,7 @@ export async function dropNamespace(tools: Tools): Promise<void> {
   await tools.bench.apply(yamlOf([other]));
   await upgrade();
   await tools.until(other, (live) => live === undefined);
-  expect(planText(plan)).toMatch(/^DATA LOSS Namespace doomed[^]*claim data is deleted with its data/);
+  expect(planText(plan)).toMatch(/^DATA LOSS Namespace doomed[^]*PVC data is deleted with its data/);
 }
 
 export async function dropDefinition(tools: Tools): Promise<void> {
@@ -199,5 +199,5 @@ export async function dropDefinition(tools: Tools): Promise<void> {
   await pause(45);
   await upgrade();
   await tools.until(owned, (live) => live === undefined);
-  expect(planText(plan)).toMatch(/^DATA LOSS CustomResourceDefinition[^]*Cluster db: its claim.*db-1/);
+  expect(planText(plan)).toMatch(/^DATA LOSS CustomResourceDefinition[^]*Cluster db: its PVC.*db-1/);
 }

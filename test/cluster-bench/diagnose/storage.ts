@@ -208,7 +208,7 @@ export const STORAGE: Situations = {
   },
   'claim-held-by-a-pod': {
     make: heldClaim((scene) => scene.create('pods', { metadata: { name: 'debug' }, spec: holder(scene) })),
-    says: /^STUCK .*ReadWriteOncePod claim data-db-0 the pod debug uses/,
+    says: /^STUCK .*ReadWriteOncePod PVC data-db-0 the pod debug uses/,
   },
   'claim-held-by-a-job': {
     make: heldClaim((scene) =>
@@ -217,7 +217,7 @@ export const STORAGE: Situations = {
         spec: { template: { spec: holder(scene) } },
       }),
     ),
-    says: /^STUCK .*ReadWriteOncePod claim data-db-0 the pod backup-\w+ uses/,
+    says: /^STUCK .*ReadWriteOncePod PVC data-db-0 the pod backup-\w+ uses/,
   },
   'claim-missing': {
     make: async (scene) => {
@@ -227,7 +227,7 @@ export const STORAGE: Situations = {
       });
       await scene.shows(UNSCHEDULABLE);
     },
-    says: /^STUCK {2}deployment\/db .*whose claim data does not exist/,
+    says: /^STUCK {2}deployment\/db .*whose PVC data does not exist/,
     person: [
       [/the PersistentVolumeClaim data/, (scene) => scene.create('persistentvolumeclaims', claimOf('standard'))],
     ],
@@ -315,7 +315,7 @@ export const STORAGE: Situations = {
       await scene.change(ONE);
       await scene.shows(/is being deleted/);
     },
-    says: /^STUCK .*old claim data-db-0 is stuck in Terminating/,
+    says: /^STUCK .*old PVC data-db-0 is stuck in Terminating/,
     replacesVolume: true,
   },
   'file-system-grows': {
