@@ -768,8 +768,8 @@ describe('the folder crds of a chart', () => {
   test.each<[keyof typeof CHARTS, keyof typeof TOOLS, string[], string]>([
     ['a new field', 'Flux', ['WAITS queues.example.com'], 'write upgrade.crds: CreateReplace in HelmRelease blog'],
     ['a new field in use', 'Flux', ['REJECTED main', 'WAITS queues.example.com'], 'unknown field "spec.mode"'],
-    ['a new field in use', 'CreateReplace', [], 'Only the schema was checked for Queue main'],
-    ['a new field in use', 'Skip', [], 'Not checked: Queue main'],
+    ['a new field in use', 'CreateReplace', ['CHANGES main'], 'Only the schema was checked for Queue main'],
+    ['a new field in use', 'Skip', ['CHANGES main'], 'Not checked: Queue main'],
     ['a new kind in use', 'Flux', [], 'Only the schema was checked for Topic main'],
     ['a new kind in use', 'helmfile', ['REJECTED topics.example.com'], 'no matches for kind "Topic"'],
     ['a dropped version', 'CreateReplace', ['REJECTED queues.example.com'], '"v1": must appear in spec.versions'],
@@ -788,7 +788,7 @@ describe('the folder crds of a chart', () => {
   test('a definition that the repository applies itself does not wait', () => {
     const own = { 'definitions/queue.yaml': WIDER['crds/queue.yaml'] };
     merge({ ...TOOLS.Flux('1.0.0'), ...own }, TOOLS.Flux(versionOf('a new field in use')));
-    expect(fetching()).toMatchObject({ rows: [], exitCode: 0 });
+    expect(fetching()).toMatchObject({ rows: ['CHANGES main'], exitCode: 0 });
   });
 });
 
