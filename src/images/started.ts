@@ -34,7 +34,7 @@ export const PAUSES: ReadonlyMap<string, string> = new Map([
   ['mysql scale-down', 'for 8 s'],
   ['postgresql update', 'for 3 s'],
   ['postgresql scale-down', 'for 4 s'],
-  ['rabbitmq update', 'for 65 s'],
+  ['rabbitmq update', 'for 72 s'],
   ['rabbitmq scale-down', 'until the pod was back'],
   ['valkey update', 'for 15 s'],
   ['valkey scale-down', 'until the pod was back'],
