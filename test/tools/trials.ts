@@ -71,6 +71,8 @@ const asLabels = ({ annotations }: Manifest): Manifest => ({ labels: annotations
 const helmHook = (events: string): Manifest => annotated('helm.sh/hook', events);
 export const KEEP = annotated('helm.sh/resource-policy', 'keep');
 const options = (...syncOptions: string[]): Manifest => ({ spec: { syncPolicy: { syncOptions } } });
+/** A forced apply does not wait for the finalizer of a PVC, so its sync may fail after the deletion. The next one creates it. */
+const RETRIES: Manifest = { spec: { syncPolicy: { retry: { limit: 5, backoff: { duration: '2s' } } } } };
 const remediation = (fields: Manifest): Manifest => ({ spec: { upgrade: { remediation: fields } } });
 
 const changed = (object: Manifest): Manifest => merged(object, { metadata: { labels: { version: 'new' } } });
@@ -292,7 +294,7 @@ export const TRIALS: readonly Trial[] = [
       both([claim()], [changed(claim(argo('ServerSideApply=true')))]),
       'updated',
     ],
-    ['argo-force', refuse(argo('Force=true')), 'recreated'],
+    ['argo-force', refuse(argo('Force=true'), RETRIES), 'recreated'],
     ['argo-refused', refuseAmongOthers(options('Force=true')), 'as it was', { others: ['updated', 'deleted'] }],
     [
       'argo-refused, with Force on the server side',
