@@ -32,8 +32,8 @@ jobs:
     # Fails before anything is pushed if the first version has not been published by hand.
     - run: npm view cdk8s-stateful version
     - run: npm ci --no-audit --no-fund
-    - name: The labels of the status page are those of these manifests
-      run: npm run -s generate -- --check full-run
+    # Fails if the labels of the status page are those of other manifests.
+    - run: npm run -s generate -- --check full-run
     - run: npm sbom --omit dev --sbom-format cyclonedx > "$RUNNER_TEMP/sbom.cdx.json"
     - uses: docker/setup-qemu-action@v3
     - uses: docker/setup-buildx-action@v3
