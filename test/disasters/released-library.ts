@@ -12,6 +12,7 @@ const COMMITS = {
   '1.2.0': 'a29c1f21',
   '1.3.0': '51bdb540',
   '1.4.0': 'd10d04de',
+  '1.5.0': '019051fa',
 };
 const ROOT = join(__dirname, '../..');
 

@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { format } from 'pretty-format';
 import { frozenObjects, frozenText } from './frozen';
-import { overview, scriptSerializer } from '../../src/jest';
+import { guarantees, overview, scriptSerializer } from '../../src/jest';
 import { temporaryFolder } from '../cli/fake';
 
 const folder = temporaryFolder();
@@ -21,7 +21,7 @@ function presentObjects(release: string): any[] {
   return exported.objects;
 }
 
-describe.each(['1.2.0', '1.3.0', '1.4.0'])('release %s', (release) => {
+describe.each(['1.2.0', '1.3.0', '1.4.0', '1.5.0'])('release %s', (release) => {
   const stored = (name: string): string => frozenText(pathOf(release, `${name}.gz`));
   const released = releasedObjects(release);
   const present = presentObjects(release);
@@ -47,8 +47,26 @@ describe.each(['1.2.0', '1.3.0', '1.4.0'])('release %s', (release) => {
   });
 });
 
-test.each(['1.3.0', '1.4.0'])('`overview` prints the manifests of %s as it did', (release) => {
+test.each(['1.3.0', '1.4.0', '1.5.0'])('`overview` prints the manifests of %s as it did', (release) => {
   expect(overview(releasedObjects(release))).toBe(readFileSync(pathOf(release, 'overview.txt'), 'utf8'));
+});
+
+describe('release 1.5.0', () => {
+  const released = releasedObjects('1.5.0');
+  const present = presentObjects('1.5.0');
+
+  test('the complete `overview` reads its annotation of properties', () => {
+    expect(overview(released, { complete: true })).toBe(frozenText(pathOf('1.5.0', 'overview-complete.txt.gz')));
+  });
+
+  test('its snapshot of `guarantees` still matches', () => {
+    expect(String(guarantees(present))).toBe(readFileSync(pathOf('1.5.0', 'guarantees.txt'), 'utf8'));
+  });
+
+  test('SQL files keep the names and checksums under which its databases have recorded them', () => {
+    const indexOf = (objects: any[]): string => objects.find(({ data }) => data?.['.index']).data['.index'];
+    expect(indexOf(present)).toBe(indexOf(released));
+  });
 });
 
 describe('the record that 1.3.0 wrote of a database', () => {

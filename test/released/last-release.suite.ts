@@ -36,13 +36,9 @@ const CASES = SAMPLES.map((sample) => [sample.descriptor.name, sample.defaults, 
 
 test.each(CASES)('%s with defaults %s keeps its snapshots (%#)', (_name, _defaults, sample) => {
   const [before, after] = [released, present].map((library) => synthesizeSample(library, sample));
-  // The changelog names the newer tag of Patroni's image.
-  const overview = stored.overview(before).replaceAll('postgresql:17.10-1', 'postgresql:17.11.1-1');
-  expect(snapshots.overview(after)).toBe(overview);
+  expect(snapshots.overview(after)).toBe(stored.overview(before));
   expect(stablePart(snapshots.losses(after))).toEqual(stablePart(stored.losses(before)));
-  // 1.4.0 is the last release with a hash in this line.
-  const timeline = stored.timeline(before, 'roll-image').replace(/create db-\w{6,}/, 'create revision 2');
-  expect(snapshots.timeline(after, 'roll-image')).toBe(timeline);
+  expect(snapshots.timeline(after, 'roll-image')).toBe(stored.timeline(before, 'roll-image'));
 });
 
 test.each(['bootstrap', 'rollback'])('the timeline of %s has no hash', (scenario) => {

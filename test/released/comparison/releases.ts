@@ -3,7 +3,7 @@ import { findObjections, findOverviewChanges } from './objections';
 import { findRegressions } from './regressions';
 import { Program, Release, synthesize, Variation } from './synthesis';
 import * as library from '../../../src';
-import { releasedLibrary, releasedSurface, VERSIONS } from '../../disasters/released-library';
+import { LAST_RELEASE, releasedLibrary, releasedSurface, VERSIONS } from '../../disasters/released-library';
 
 export const RELEASES: Release[] = VERSIONS.map((version) => ({
   version,
@@ -11,7 +11,7 @@ export const RELEASES: Release[] = VERSIONS.map((version) => ({
   surface: releasedSurface(version),
 }));
 /** A plan takes longer than the comparison. test/engines/updates.test.ts plans the samples of all releases. */
-export const PLANNED = RELEASES.slice(-2);
+export const PLANNED = RELEASES.filter(({ version }) => ['1.3.0', LAST_RELEASE].includes(version));
 const PRESENT: Release = { version: 'present', library };
 
 /** The first has no StatefulSet, and the API server would reject the second. */
