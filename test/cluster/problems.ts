@@ -60,3 +60,6 @@ export function randomFrom(seed: number): (below: number) => number {
     return Math.floor((state / 2 ** 32) * below);
   };
 }
+
+/** For seeds that count up: with `randomFrom`, neighbouring seeds begin with nearly the same number. */
+export const scatteredRandom = (seed: number): ((below: number) => number) => randomFrom(Math.imul(seed, 0x9e3779b1));

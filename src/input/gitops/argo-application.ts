@@ -101,7 +101,8 @@ function sourceTargets(source: ArgoSource, context: ApplicationContext): Target[
     const target = [describeBranch(origin), declared.target].filter(Boolean).join(' in ');
     const reads = [...declared.reads, ...overrideFiles(local.folder, name)];
     if (source.plugin !== undefined) reads.push(...reader.filesBelow(local.folder));
-    for (const { path } of source.helm?.fileParameters ?? []) reads.push(joined(local.folder, path));
+    const place = { root: reader.repository, folder: local.folder, reader };
+    reads.push(...parameterFiles(source.helm).flatMap((file) => helmFilePath(file, sources, place) ?? []));
     for (const file of overrideFiles(local.folder, name)) {
       const error = syntaxError(file, reader.textAt(file) ?? '');
       if (error !== undefined) return [unparsableTarget({ ...declared, target, reads }, error)];
@@ -219,7 +220,7 @@ function resolveRefFile(file: string, sources: readonly ArgoSource[], reader: Re
 
 /** The files of the working tree from which a fetched chart gets values. */
 function localValueFiles({ helm }: ArgoSource, sources: readonly ArgoSource[], reader: Reader): string[] {
-  const references = (helm?.valueFiles ?? []).filter((file) => file.startsWith('$'));
+  const references = [...(helm?.valueFiles ?? []), ...parameterFiles(helm)].filter((file) => file.startsWith('$'));
   const paths = references.flatMap((file) => resolveRefFile(file, sources, reader) ?? []);
   return expandGlobs(paths, reader);
 }
@@ -241,25 +242,35 @@ function expandGlobs(paths: readonly string[], { exists, filesBelow }: Reader): 
   });
 }
 
+const parameterFiles = (helm: ArgoHelm | undefined): string[] => (helm?.fileParameters ?? []).map(({ path }) => path);
+
+interface ChartPlace {
+  /** The folder with the content of the source. */
+  readonly root: string;
+  readonly folder: string;
+  readonly reader: Reader;
+}
+
 /** `/path` starts at the root of the source. Files behind a URL, such as `secrets://`, are not read. */
+function helmFilePath(file: string, sources: readonly ArgoSource[], place: ChartPlace): string | undefined {
+  if (file.includes('://')) return undefined;
+  if (file.startsWith('$')) return resolveRefFile(file, sources, place.reader);
+  return file.startsWith('/') ? pathInSource(place.root, file) : joined(place.folder, file);
+}
+
 function valueFiles(
   helm: ArgoHelm,
   sources: readonly ArgoSource[],
-  { root, folder, reader }: { root: string; folder: string; reader: Reader },
+  place: ChartPlace,
 ): Pick<ChartOptions, 'values' | 'unknown'> {
-  const pathOf = (file: string): string | undefined => {
-    if (file.includes('://')) return undefined;
-    if (file.startsWith('$')) return resolveRefFile(file, sources, reader);
-    return file.startsWith('/') ? pathInSource(root, file) : joined(folder, file);
-  };
   const paths: string[] = [];
   const unknown: string[] = [];
   for (const file of helm.valueFiles ?? []) {
-    const path = pathOf(file);
+    const path = helmFilePath(file, sources, place);
     if (path === undefined) unknown.push(file);
     else paths.push(path);
   }
-  const values = expandGlobs(paths, reader);
-  for (const { path } of helm.fileParameters ?? []) unknown.push(path);
+  const values = expandGlobs(paths, place.reader);
+  unknown.push(...parameterFiles(helm));
   return unknown.length === 0 ? { values } : { values, unknown };
 }

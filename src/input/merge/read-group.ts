@@ -41,9 +41,14 @@ export function readGroup(group: Group, { isRemoved, isNamed, isCommit }: Compar
   const reads = results.flatMap(({ read }, at) =>
     read === undefined ? [] : [inNamespace(read, units[at].declared?.namespace)],
   );
-  const isOwn = ({ where }: Diagnostic): boolean =>
-    !isCommit || units[0].kind !== 'plain' || where === undefined || side.isChanged(where.file);
-  const own = reads.flatMap(({ diagnostics }) => diagnostics).filter(isOwn);
+  // Only the files of a plain folder are independent: any other unit is affected by a finding in an unchanged file.
+  const ownFindings = (findingsOf: (result: UnitResult) => readonly Diagnostic[] | undefined): Diagnostic[] =>
+    results.flatMap((result, at) => {
+      const findings = findingsOf(result) ?? [];
+      if (!isCommit || units[at].kind !== 'plain' || result.read === undefined) return findings;
+      return findings.filter(({ where }) => where === undefined || side.isChanged(where.file));
+    });
+  const own = ownFindings(({ read }) => read?.diagnostics);
   const mayBeForeign = isCommit && !isNamed && isLoose(group);
   const found = mayBeForeign ? own.map((diagnostic) => excuseOtherProgram(diagnostic, side)) : own;
   const isLeftOut = ({ rule, internal }: Diagnostic): boolean =>
@@ -53,7 +58,7 @@ export function readGroup(group: Group, { isRemoved, isNamed, isCommit }: Compar
   const result = {
     isRendered: results.every(({ read, targets }) => read !== undefined || targets !== undefined),
     unchangedSecrets: unchangedSecrets.map(({ reference }) => reference),
-    leftOut: [...results.flatMap(({ leftOut = [] }) => leftOut).filter(isOwn), ...found.filter(isLeftOut)],
+    leftOut: [...ownFindings(({ leftOut }) => leftOut), ...found.filter(isLeftOut)],
     gaps,
     regenerated: results.flatMap(({ regenerated = [] }) => regenerated),
     refusal:
