@@ -94,6 +94,8 @@ export interface Detail {
     readonly steps?: readonly Step[];
     /** For a detail that says that something stays: its lines if the Namespace goes, such as `data-db-0 is deleted`. */
     readonly ifDeleted?: readonly Sentence[];
+    /** The PVCs that it names as staying. */
+    readonly claims?: readonly string[];
   };
 }
 

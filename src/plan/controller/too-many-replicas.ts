@@ -5,7 +5,7 @@ import type { Diagnostic } from '../../manifest/diagnostic';
 import { declaredReplicas } from '../../manifest/workloads';
 
 /** The pods of a whole cluster (Kubernetes, "Considerations for large clusters"). */
-const MAX_REPLICAS = 150_000;
+export const MAX_REPLICAS = 150_000;
 
 export function tooManyReplicas(set: Applied): Diagnostic | undefined {
   const versions = [set.storedBefore, set.requested, set.storedAfter];

@@ -35,7 +35,7 @@ export function claimsStay(claims: readonly string[], { label = 'claims', prefix
   const subject = `${prefix}${listed(claims)}`;
   const [stay, are] = claims.length === 1 ? ['stays', 'is'] : ['stay', 'are'];
   const kept = detail(label, `${subject} ${stay}${suffix}`);
-  return [unlessDeleted(kept, `${subject} ${are} deleted`)];
+  return [{ ...kept, internal: { ifDeleted: [`${subject} ${are} deleted`], claims } }];
 }
 
 /** The names of all claims of these ordinals. */
@@ -66,3 +66,7 @@ export const breaks = (rule: Consequence['rule'], details: readonly Detail[]): C
   fails: true,
   details,
 });
+
+/** Completes "the backups that", for a retention in days. */
+export const notNeededFor = (days: number): string =>
+  days === 1 ? 'the last day does not need' : `the last ${days} days do not need`;

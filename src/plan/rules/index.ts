@@ -60,6 +60,7 @@ import { lateMigration, staleMigration } from './database/migrations';
 import { removedApplier, removedWithContents } from './lifecycle/contents';
 import type { ObjectChange } from '../changes/object-change';
 import { emptied, lostClaims, missingClaims } from './claims/lost-claims';
+import { unusedClaims } from './claims/unused-claims';
 import { foreignClaim } from './claims/foreign-claim';
 import { grownClaim } from './claims/grown-claim';
 import { cronJob, newJob } from './pods/jobs';
@@ -101,7 +102,7 @@ const RULES: readonly Rule[] = [
   // Claims and their data.
   objectRule(lostClaims),
   objectRule(removedWithContents),
-  objectRule(emptied),
+  emptied,
   dataLoss,
   erasedData,
   secondWriter,
@@ -208,7 +209,15 @@ const applyRules = (rules: readonly Rule[], change: Change): Consequence[] =>
   rules.flatMap((rule) => rule(change) ?? []);
 
 /** These come last, and add what no rule above has said more exactly. */
-const GENERAL_RULES = [leftClaims, otherUser, otherVersion, storageSettings, newFindings, newRestrictions];
+const GENERAL_RULES = [
+  leftClaims,
+  unusedClaims,
+  otherUser,
+  otherVersion,
+  storageSettings,
+  newFindings,
+  newRestrictions,
+];
 
 function withGeneralRules(rules: readonly Rule[], change: Change): Consequence[] {
   const found = applyRules(rules, change);

@@ -5,7 +5,7 @@
 import { type Pruned } from './pruning';
 import { dataOfClaim, isDeletedWithClaim, type StorageObjects } from './volumes';
 import { type Claim, followData, type WorkloadData } from './workload-data';
-import { type Mount, mountsOf } from './mounts';
+import { claimNamed, claimNamesOf, type Mount, mountsOf } from './mounts';
 import { volumeSpec } from '../../manifest/claims';
 import { groupedByAll } from '../../manifest/grouped';
 import { deepMerge } from '../../manifest/json';
@@ -26,6 +26,8 @@ export interface Storage {
   readonly dataOf: (workload: Applied) => WorkloadData | undefined;
   /** The entries of `workloads` that mounted the claim. */
   readonly usersOf: (claim: Claim) => readonly WorkloadData[];
+  /** Whether any pod mounts this PVC after the change, or its volume under another name. */
+  readonly isStillMounted: (namespace: string, name: string) => boolean;
   readonly outcomeOf: (claim: Applied) => DataOutcome | undefined;
   readonly before: StorageObjects;
   readonly after: StorageObjects;
@@ -93,6 +95,14 @@ export function storageOf(sync: Sync, pruned: Pruned, borrowed: Pick<Storage, 'b
     return new Set(mounts.map(({ data }) => data));
   });
   const isMounted = ({ manifest }: Claim) => mountedData().has(dataOfClaim(manifest, before));
+  const mountedNames = once(() => {
+    const remaining = allWorkloads.filter((workload) => workload.after !== undefined || !pruned.isPruned(workload));
+    return new Set(remaining.map(latestOf).flatMap((workload) => qualifiedClaimNames(workload, after)));
+  });
+  function isStillMounted(namespace: string, name: string): boolean {
+    const claim = byManifest.get(claimNamed(before.claims, namespace, name)!);
+    return mountedNames().has(`${namespace}/${name}`) || (claim !== undefined && isMounted(claim));
+  }
   const context = { sync, pruned, before, after, byManifest, isMounted };
   const workloads = affectedWorkloads(allWorkloads, claims).map((workload) =>
     followData(workload, allWorkloads, context),
@@ -121,6 +131,7 @@ export function storageOf(sync: Sync, pruned: Pruned, borrowed: Pick<Storage, 'b
     claimOf,
     dataOf: (workload) => byWorkload.get(workload.before),
     usersOf: (claim) => users.get(claim) ?? [],
+    isStillMounted,
     outcomeOf,
   };
 }
@@ -130,3 +141,8 @@ function newMounts(workload: Applied, pruned: Pruned, storage: StorageObjects): 
   if (workload.after === undefined && pruned.isPruned(workload)) return [];
   return mountsOf(latestOf(workload), storage);
 }
+
+const qualifiedClaimNames = (workload: WrittenObject, storage: StorageObjects): string[] =>
+  mountsOf(workload, storage)
+    .flatMap((mount) => claimNamesOf(mount, workload))
+    .map((name) => `${workload.namespace}/${name}`);

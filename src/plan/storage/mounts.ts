@@ -1,11 +1,13 @@
 /** The volumes that the containers of a workload mount, and the data behind them. */
 import { SYSTEM_FOLDERS } from '../../prove/rules/data-fate';
 import { type DataKey, dataOfClaim, dataOfSource, type StorageObjects } from './volumes';
-import type { Volume } from '../../manifest/api/types';
+import type { Container, Volume, VolumeMount } from '../../manifest/api/types';
 import { objectName } from '../../manifest/metadata';
 import type { WrittenObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 import { allContainers, claimTemplates, podSpec } from '../../manifest/workloads';
+import { typed } from '../../manifest/api/typed';
+import { MAX_REPLICAS } from '../controller/too-many-replicas';
 
 export interface Mount {
   readonly container: string;
@@ -45,6 +47,11 @@ function mountSource(volume: Volume, namespace: string, storage: StorageObjects)
   return { claim, data, isGenerated };
 }
 
+const mountsAndDevices = ({ volumeMounts = [], volumeDevices = [] }: Container): VolumeMount[] => [
+  ...volumeMounts,
+  ...volumeDevices.map(({ name, devicePath }) => ({ name, mountPath: devicePath })),
+];
+
 /** @param pod with the defaults, if these are known */
 export function mountsOf(workload: WrittenObject, storage: StorageObjects, pod = podSpec(workload.raw)): Mount[] {
   const { kind, namespace, name, raw } = workload;
@@ -54,9 +61,9 @@ export function mountsOf(workload: WrittenObject, storage: StorageObjects, pod =
     const data = `template ${namespace}/${name}/${template}`;
     sources.set(template, { data, isGenerated: false, prefix: `${template}-${name}-` });
   }
-  return allContainers(pod).flatMap(({ name: container, volumeMounts = [] }) =>
-    volumeMounts.map((mount) => ({
-      container,
+  return allContainers(pod).flatMap((container) =>
+    mountsAndDevices(container).map((mount) => ({
+      container: container.name,
       path: `/${withoutSlashes(mount.mountPath)}`,
       folder: withoutSlashes(mount.subPath || mount.subPathExpr || ''),
       isReadOnly: mount.readOnly === true,
@@ -64,6 +71,14 @@ export function mountsOf(workload: WrittenObject, storage: StorageObjects, pod =
       ...sources.get(mount.name),
     })),
   );
+}
+
+/** The PVCs behind a mount of this workload: one for each pod if the mount has a claim template. */
+export function claimNamesOf({ claim, prefix }: Mount, workload: WrittenObject): string[] {
+  if (prefix === undefined) return claim === undefined ? [] : [claim];
+  const { replicas = 1, ordinals } = typed(workload.raw, 'StatefulSet').spec ?? {};
+  const first = ordinals?.start ?? 0;
+  return Array.from({ length: Math.min(replicas, MAX_REPLICAS) }, (_, index) => `${prefix}${first + index}`);
 }
 
 export const isOfClaim = ({ claim, prefix }: Mount): boolean => claim !== undefined || prefix !== undefined;

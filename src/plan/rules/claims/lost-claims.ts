@@ -12,6 +12,7 @@ import { claimsStay, detail, detailIf, listed } from '../details';
 import type { Storage } from '../../storage';
 import type { Claim, Replacement, WorkloadData } from '../../storage/workload-data';
 import type { Mount } from '../../storage/mounts';
+import type { Change } from '../rule';
 
 const manifestsOf = (claims: readonly Claim[]): WrittenObject[] => claims.map(({ manifest }) => manifest);
 
@@ -30,10 +31,25 @@ function reportedOn({ workload, successor }: WorkloadData): Applied | undefined 
 
 const reportedBy = perObject(({ workloads }: Storage) => groupedBy(workloads, reportedOn));
 
+/** The object whose row has the replaced volumes of a workload. */
+const emptiedOn = (data: WorkloadData): Applied | undefined => reportedOn(data) ?? data.successor;
+
+const emptiedBy = perObject(({ workloads }: Storage) => groupedBy(workloads, emptiedOn));
+
+/**
+ * The replacements that `emptied` reports. Between StatefulSets, `renamedSet` has the claim templates, and `newVolume`
+ * has the PVCs that an updated StatefulSet leaves behind.
+ */
+export function reportedReplacements(data: WorkloadData): readonly Replacement[] {
+  if (reportedOn(data) !== undefined) return data.replaced;
+  const isRenamed = data.successor !== data.workload;
+  return data.replaced.filter(({ before, claim }) => claim?.losesData || (isRenamed && before.claim !== undefined));
+}
+
 /** Another volume, or another folder, is mounted in the place of a claim. */
-export function emptied({ applied, storage }: ObjectChange): Consequence | undefined {
-  const own = (reportedBy(storage).get(applied) ?? []).filter((data) => !isOfSets(data));
-  const all = own.flatMap((data) => data.replaced).filter((replacement) => !isMoveToBucket(applied, replacement));
+export function emptied({ applied, surroundings: { storage } }: Change): Consequence | undefined {
+  const own = emptiedBy(storage).get(applied) ?? [];
+  const all = own.flatMap(reportedReplacements).filter((replacement) => !isMoveToBucket(applied, replacement));
   const replaced = all.filter(({ mayBeCopy }) => !mayBeCopy);
   if (all.length === 0) return undefined;
   if (replaced.length === 0)
@@ -48,13 +64,13 @@ export function emptied({ applied, storage }: ObjectChange): Consequence | undef
   const isMoved = before.data === after.data;
   const deletion = lost.length > 0 ? storage.pruned.deletionOf(lost[0].applied) : undefined;
 
-  const details = [detail('data', ...unique(replaced.map(replacementText)))];
+  const details = [detail('data', ...unique(all.map(replacementText)))];
   if (deletion) details.push(detail('deleted', lossBy(deletion, deletedText(lost))), ...deletionCause(deletion));
   if (!isMoved) details.push(...claimsStay(namesOf(kept), { suffix: ' behind' }));
   const advice = isMoved ? 'move the data there, or keep the old subPath' : 'copy the data, or keep the old PVC';
   details.push(detail('first', advice));
   if (deletion?.cause) details.push(...waysToKeep(deletion, manifestsOf(lost)));
-  const internal = { claims: replaced.flatMap((replacement) => replacement.before.claim ?? []) };
+  const internal = { claims: all.flatMap((replacement) => replacement.before.claim ?? []) };
   if (lost.length > 0) return { rule: 'data-loss', headline: 'DATA LOSS', fails: true, details, internal };
   return { rule: 'new-volume', headline: 'BREAKS', fails: true, details, internal };
 }
@@ -64,10 +80,6 @@ function isMoveToBucket({ after: workload }: Applied, { after, claim }: Replacem
   if (workload?.kind !== 'CronJob' || databaseName(readTemplate(workload)) === '') return false;
   return after.claim === undefined && !claim?.losesData;
 }
-
-/** Both are StatefulSets, for which `newVolume` reports the replacement. */
-const isOfSets = ({ workload, successor }: WorkloadData): boolean =>
-  isSet(workload) && (successor === undefined || isSet(successor));
 
 function replacementText({ before, after, mayBeCopy, isExisting }: Replacement): string {
   const name = before.claim ?? `${before.prefix!}0`;

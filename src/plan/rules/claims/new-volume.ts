@@ -63,14 +63,16 @@ export const otherVolume = (mounts: readonly string[], claims: readonly string[]
 export const newVolume = ruleFor(['updated'], (change) => {
   const pods = podNames(change.before);
   const newMounts = mountsOf(change.after, pods);
-  const { replaced: replacements = [] } = change.surroundings.storage.dataOf(change.applied) ?? {};
+  const { replaced: replacements = [], used = [] } = change.surroundings.storage.dataOf(change.applied) ?? {};
   // The volume in the place of a claim may be mounted at another path.
   const newPath = (path: string) =>
     replacements.find(({ before }) => isSamePath(before.path, path))?.after.path ?? path;
   const mountsAt = (path: string) => newMounts.filter((mount) => isSamePath(mount.path, newPath(path)));
   const stillUsed = new Set(newMounts.flatMap(({ claims }) => claims));
+  // A deleted PVC does not stay behind: lost-claims.ts reports it.
+  const deleted = used.filter(({ losesData }) => losesData).map(({ manifest }) => manifest.name);
   const abandoned = mountsOf(change.before, pods).filter(
-    ({ claims }) => claims.length > 0 && !claims.some((claim) => stillUsed.has(claim)),
+    ({ claims }) => claims.length > 0 && !claims.some((claim) => stillUsed.has(claim) || deleted.includes(claim)),
   );
   const emptied = abandoned.filter(({ path }) => mountsAt(path).some((mount) => isNew(mount, change)));
   const emptyMounts = emptied.flatMap(({ path }) => mountsAt(path));

@@ -122,7 +122,7 @@ function describeMove(change: ServerChange, { after }: ContainerPair, from: Data
         'data',
         `the server starts without its data: it looks in ${to.path}, which is in no volume that outlives the pod`,
       ),
-      ...claimsStay(claims, { suffix: ' behind' }),
+      ...leftBehind(change, claims),
       detail('instead', `mount the volume so that it holds ${to.path}`),
     ];
   }
@@ -147,6 +147,15 @@ function describeMove(change: ServerChange, { after }: ContainerPair, from: Data
   ];
 }
 
+/** A deleted PVC does not stay: claims/lost-claims.ts reports it. */
+function leftBehind({ before, surroundings: { storage } }: ServerChange, claims: readonly string[]): Detail[] {
+  const deleted = storage.claims.filter(
+    ({ losesData, manifest }) => losesData && manifest.namespace === before.namespace,
+  );
+  const kept = claims.filter((name) => !deleted.some(({ manifest }) => manifest.name === name));
+  return claimsStay(kept, { suffix: ' behind' });
+}
+
 const oldClaims = ({ before, set }: ServerChange, volume = ''): readonly string[] =>
   claimsBehind(before, volume, set === undefined ? [] : podNames(set.before));
 
@@ -161,7 +170,7 @@ function unmounted(change: ServerChange, { before, after }: ContainerPair): Deta
       `the server starts without what is in ${listed(lasting.map(({ mountPath }) => mountPath))}:` +
         ' it has no persistent volume any more',
     ),
-    ...claimsStay(claims, { suffix: ' behind' }),
+    ...leftBehind(change, claims),
     detail('instead', 'keep the mount, or copy the data first'),
   ];
 }
