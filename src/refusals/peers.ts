@@ -19,6 +19,7 @@ export const PEER_REFUSALS: readonly Refusal[] = [
   },
   {
     id: 'take-over-waits',
+    awaitsPeers: true,
     problem:
       'The primary is not accepting connections, because its volume is empty or behind $ahead. ' +
       'Still newer writes may be on servers that do not answer: $silent.',
@@ -42,6 +43,7 @@ export const PEER_REFUSALS: readonly Refusal[] = [
   },
   {
     id: 'replicas-silent',
+    awaitsPeers: true,
     problem:
       'The primary is not accepting connections, because it may lack the data of servers that do not answer: $silent.',
     steps: [
@@ -89,6 +91,7 @@ export const PEER_REFUSALS: readonly Refusal[] = [
   },
   {
     id: 'members-silent',
+    awaitsPeers: true,
     problem:
       'No server accepts connections. None that answers has more data than $POD_NAME, ' +
       'but newer writes may be on servers that do not answer: $silent.',
@@ -102,6 +105,7 @@ export const PEER_REFUSALS: readonly Refusal[] = [
   },
   {
     id: 'empty-voter',
+    awaitsPeers: true,
     problem:
       '$POD_NAME has no data, so its vote could elect a server that lacks writes. ' +
       'It waits until these have a leader, or say that they are new too: $silent.',
@@ -117,6 +121,7 @@ export const PEER_REFUSALS: readonly Refusal[] = [
   },
   {
     id: 'no-successor',
+    awaitsPeers: true,
     problem:
       '$POD_NAME was the primary. It accepts no connections until a majority of the Sentinels confirms or replaces it.',
     steps: [
@@ -129,6 +134,7 @@ export const PEER_REFUSALS: readonly Refusal[] = [
   },
   {
     id: 'sentinels-silent',
+    awaitsPeers: true,
     problem:
       '$POD_NAME has no data, and does not join yet. ' +
       'A later primary may be known only to servers that do not answer: $silent.',
@@ -166,6 +172,7 @@ export const PEER_REFUSALS: readonly Refusal[] = [
   },
   {
     id: 'no-primary-to-copy',
+    awaitsPeers: true,
     problem: '$POD_NAME has no data. It waits for a primary to copy, or until all servers say that they have none.',
     steps: [
       { text: 'Bring the other servers back:', command: 'kubectl describe pod -l $labels' },
@@ -191,6 +198,7 @@ export const PEER_REFUSALS: readonly Refusal[] = [
   },
   {
     id: 'etcd-empty-member',
+    awaitsPeers: true,
     problem: '$POD_NAME has no data, and does not start: the other servers have no leader, and are not all new.',
     steps: [
       { text: 'Bring the other servers back.' },

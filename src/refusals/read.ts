@@ -43,7 +43,7 @@ export function readRefusal(output: string): PrintedRefusal | undefined {
     text: fill(text, values),
     command: command && fill(command, plainValues),
   }));
-  return { id, problem, steps, namespace, endsByItself: known.endsByItself, keepsServing: known.keepsServing };
+  return { ...known, problem, steps, namespace };
 }
 
 const fill = (text: string, values: ReadonlyMap<string, string>): string =>

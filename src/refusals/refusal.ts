@@ -10,6 +10,8 @@ export interface Refusal {
   readonly steps: readonly RefusalStep[];
   /** Set if the script is repairing the problem, so that nothing is stuck. */
   readonly endsByItself?: true;
+  /** Set if a server also says this in a healthy start, while the other servers are slow to come up. */
+  readonly awaitsPeers?: true;
   /** Set if the server only leaves a change out, so that this explains no other symptom. */
   readonly keepsServing?: true;
 }

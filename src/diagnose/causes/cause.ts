@@ -25,6 +25,8 @@ export interface Cause {
   readonly isUndecided?: true;
   /** Present if the pod may only be slow: the time until which it counts as progressing, unless it is undecided. */
   readonly movesUntil?: number;
+  /** The pods whose ordinary work ends the cause, such as a migration. The pod progresses while all of them do. */
+  readonly awaits?: readonly JsonObject[];
   /** A command that shows more, such as the log. It comes before all other steps, which may discard the log. */
   readonly look?: Step;
   readonly remedy?: Remedy;

@@ -39,11 +39,15 @@ function hasRequiredAntiAffinity(pod: ExistingPod['pod']): boolean {
   return antiAffinity.requiredDuringSchedulingIgnoredDuringExecution !== undefined;
 }
 
+const podsBeside = ({ live, workload }: ExistingPod): JsonObject[] =>
+  live.ofKind('Pod', workload.namespace).map(({ raw }) => raw);
+
+const serversOf = (context: ExistingPod, set: string): JsonObject[] =>
+  podsBeside(context).filter((pod) => controllerIn(ownersOf(pod))?.name === set);
+
 /** The name of a server of the set that the scheduler cannot place. */
-function unplacedServer({ live, workload }: ExistingPod, set: string): string | undefined {
-  const pods = live.ofKind('Pod', workload.namespace).map(({ raw }) => raw);
-  const servers = pods.filter((pod) => controllerIn(ownersOf(pod))?.name === set);
-  const unplaced = servers.find((pod) => conditionOf(pod, 'PodScheduled')?.status === 'False');
+function unplacedServer(context: ExistingPod, set: string): string | undefined {
+  const unplaced = serversOf(context, set).find((pod) => conditionOf(pod, 'PodScheduled')?.status === 'False');
   return unplaced && objectName(unplaced);
 }
 
@@ -60,6 +64,7 @@ export const accountsAwaitServers: CauseRule = (context) => {
     which: `which is not ready before it can log in to ${set}`,
     why: `${server} has no node, and a new database can refuse connections until it has a second server`,
     evidence: [],
+    awaits: serversOf(context, set),
     remedy: manualRemedy(`repair StatefulSet ${set} first`),
   };
 };
@@ -143,7 +148,10 @@ export function generatedSecret(
       ? `with Credentials.generated(), ${writer}; create it only if the cdk8s app names it as yours`
       : `${writer}, and that of a login once the servers accept it; do not create it by hand`;
   const which = `whose Secret ${secret} is not written yet`;
-  const cause: Cause = { id: 'configuration', stage: 'start', which, why, evidence };
+  const writers = podsBeside(context).filter((pod) => databaseOfTask(pod, 'accounts') === set && pod !== context.pod);
+  const needsServers = writers.length > 0 && secret.startsWith(`${set}-login-`);
+  const awaits = [...writers, ...(needsServers ? serversOf(context, set) : [])];
+  const cause: Cause = { id: 'configuration', stage: 'start', which, why, evidence, awaits };
   const obstacle = findObstacle(context, set);
   if (obstacle !== undefined) return { ...cause, remedy: manualRemedy(`repair ${obstacle} first`) };
   const logs = kubectl(context.workload, ['logs', `deployment/${set}-accounts`, '--all-containers']);

@@ -20,6 +20,8 @@ import { eventsAbout } from '../live/events';
 import type { LiveObjects } from '../live/objects';
 import type { Workload } from '../live/workload';
 import type { Evidence } from '../report';
+import { objectName } from '../../manifest/metadata';
+import { withAwaitedPods } from './awaited-pods';
 
 /**
  * Only the first cause of a pod counts, so the rules are in the order in which they block it: a pod that is stuck in
@@ -73,6 +75,9 @@ export function causeOf(context: PodContext, refusal?: Evidence): Cause | undefi
     return (refusal && refused(context, refusal)) ?? keptClaim(context) ?? lostVolume(context) ?? unbound(context);
   }
   const existing = { ...context, pod };
-  const cause = firstAnswer(RULES, existing);
+  const cause = withAwaitedPods(existing, firstAnswer(RULES, existing), (awaited) => {
+    const own = { ...contextOf(context.live, context.workload, objectName(awaited), awaited), pod: awaited };
+    return { context: own, cause: firstAnswer(RULES, own) };
+  });
   return cause && withLog(existing, cause);
 }

@@ -11,6 +11,8 @@ import { MIGRATION_GATE } from '../live/own-pods';
 import { hasEnded, liveContainers } from '../live/pod';
 import type { Evidence } from '../report';
 import { databaseOfTask } from '../../subject/database/parts';
+import { RECENT } from '../live/clock';
+import { createdAt } from '../live/metadata';
 
 /** Undefined if the pod needs this ConfigMap for something else than a migration. */
 export function migrationCause(
@@ -79,6 +81,10 @@ function migrationPods({ live, workload }: ExistingPod, configMap: string): Json
   });
 }
 
+/** Leaves out the pods of earlier migrations, which ended before the waiting pod was applied. */
+const latestAttempts = (pods: readonly JsonObject[], waiting: ExistingPod): JsonObject[] =>
+  pods.filter((pod) => !hasEnded(pod) || createdAt(pod) > createdAt(waiting.pod) - RECENT);
+
 /** The Job of the migration writes the key. A key that is added by hand would start the pod on the old tables. */
 function awaited(context: ExistingPod, configMap: string, evidence: readonly Evidence[]): Cause {
   for (const pod of migrationPods(context, configMap)) {
@@ -92,6 +98,7 @@ function awaited(context: ExistingPod, configMap: string, evidence: readonly Evi
     which: 'whose migration has not succeeded yet',
     why: `its Job then writes a key of the ConfigMap ${configMap}; do not add that by hand`,
     evidence,
+    awaits: latestAttempts(migrationPods(context, configMap), context),
     look: readOnlyStep(kubectl(context.workload, ['logs', pods, '--container=migrate', '--prefix', '--ignore-errors'])),
   };
 }

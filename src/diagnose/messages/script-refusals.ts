@@ -16,6 +16,7 @@ import { readinessChangedAt } from '../live/status';
 import { durationText } from '../live/time';
 import type { Workload } from '../live/workload';
 import type { Findings } from '../report';
+import { isFirstStart } from '../live/first-start';
 
 interface RefusingPod {
   readonly context: ExistingPod;
@@ -43,6 +44,9 @@ export function withRefusals(live: LiveObjects, workload: Workload, found: Findi
   const refusing = all.filter(({ refusal }) => !refusal.endsByItself && !refusal.keepsServing);
   if (all.length === 0) return found;
   if (refusing.length === 0) return withNotes(found, all);
+
+  const starting = whilePeersStart(refusing, contexts, found);
+  if (starting !== undefined) return starting;
 
   const [{ context, container, refusal, hasExited, age }] = refusing;
   const distinct = [...groupedBy(refusing, (pod) => `${pod.context.name} ${pod.refusal.id}`).values()].map(
@@ -84,6 +88,41 @@ export function withRefusals(live: LiveObjects, workload: Workload, found: Findi
     steps,
     described,
     ...(proof && { proof }),
+  };
+}
+
+/** The findings for servers that only wait for peers on their way up. The steps of these refusals can lose writes. */
+function whilePeersStart(
+  refusing: readonly RefusingPod[],
+  pods: readonly ExistingPod[],
+  found: Findings,
+): Findings | undefined {
+  if (!refusing.every(({ refusal, hasExited }) => refusal.awaitsPeers && !hasExited)) return undefined;
+  if (pods.some(hasOwnFault)) return undefined;
+  const [{ context, container, refusal }] = refusing;
+  const { live, workload } = context;
+  const waiting = {
+    what: 'waits for the servers to find each other',
+    steps: [logStep(context, container)],
+    described: pods.map(({ name }) => name),
+    ...(found.proof && { proof: { states: found.proof.states, everyOrder: found.proof.everyOrder } }),
+  };
+  const said = `${context.name} has waited for the other servers (${refusal.id})`;
+  if (isFirstStart(live, workload)) {
+    const isUndated = live.atMost - live.now >= PATIENCE;
+    return { ...waiting, state: isUndated ? 'UNDECIDED' : 'MOVES', why: [`${said}, which is usual in a first start`] };
+  }
+  const saidAt = live.now - Math.min(...refusing.map(({ age = 0 }) => age));
+  const isComingUp = ({ pod }: ExistingPod): boolean => {
+    const since = serverContainer(pod)?.runsSince ?? NaN;
+    return (podPhase(pod) === 'Pending' && found.state !== 'STUCK') || (since > saidAt && live.now - since < PATIENCE);
+  };
+  const peer = pods.find(isComingUp);
+  if (peer === undefined || isReady(context.pod)) return undefined;
+  return {
+    ...waiting,
+    state: 'UNDECIDED',
+    why: [`${said}, and ${peer.name} is only just starting: ask again in a minute`],
   };
 }
 

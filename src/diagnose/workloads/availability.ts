@@ -15,6 +15,7 @@ import { isReady, serverContainer } from '../live/pod';
 import { readinessChangedAt, setStatus } from '../live/status';
 import type { Workload } from '../live/workload';
 import type { Findings } from '../report';
+import { isFirstStart } from '../live/first-start';
 
 /** The labels of constructs/engines/postgresql/failover/patroni.ts. */
 const PATRONI_SCOPE = 'cdk8s-stateful/cluster';
@@ -28,8 +29,8 @@ export function withAvailability(live: LiveObjects, workload: Workload, found: F
   if (set === undefined || !isServerSet(workload) || live.applied.length > 0) return found;
   const isStopped = setSpec(set).replicas === 0 || isTerminating(set);
   const isPartial = pods.length === 0 || pods.length < (setStatus(set).replicas ?? Infinity);
-  const isFirstStart = found.state === 'MOVES' && live.now - createdAt(set) < PATIENCE;
-  if (isStopped || isPartial || isFirstStart) return found;
+  const isNew = found.state === 'MOVES' && (live.now - createdAt(set) < PATIENCE || isFirstStart(live, workload));
+  if (isStopped || isPartial || isNew) return found;
   const sign = signOfNoPrimary(live, workload);
   return sign === undefined ? withLostCopies(workload, found) : withoutPrimary(live, workload, found, sign);
 }
