@@ -1,3 +1,4 @@
+import { execFileSync } from 'child_process';
 import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from 'fs';
 import { tmpdir } from 'os';
 import { dirname, join } from 'path';
@@ -42,4 +43,18 @@ test('ignores the moments of a checkout, and a folder without an app', () => {
   write('main.ts', 300);
   rmSync(join(folder, 'cdk8s.yaml'));
   expect(found()).toEqual([]);
+});
+
+test('ignores a slow checkout of committed manifests, until a source changes', () => {
+  const git = (...args: string[]) =>
+    execFileSync('git', ['-c', 'user.name=Test', '-c', 'user.email=test@example.invalid', ...args], { cwd: folder });
+  git('init', '--quiet');
+  git('add', '--force', '.');
+  git('commit', '--quiet', '--no-gpg-sign', '--message=Synthesize');
+  write('main.ts', 300);
+  expect(found()).toEqual([]);
+  write('main.ts', 300, 'edited');
+  expect(found()).toHaveLength(1);
+  git('commit', '--quiet', '--no-gpg-sign', '--all', '--message=Forget to synthesize');
+  expect(found()).toHaveLength(1);
 });

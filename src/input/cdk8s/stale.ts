@@ -8,8 +8,10 @@ import { STALE_OUTPUT } from '../../manifest/findings';
 import { groupedBy } from '../../manifest/grouped';
 import { searchableText } from '../units/file-content';
 import { isBelow, withSlashes } from '../units/paths';
+import { once } from '../../manifest/once';
+import { unchangedSinceCommitOf } from '../git/unchanged-files';
 
-/** git writes the files of a checkout within moments, in the order of their names. */
+/** A copy or an unpacked archive gets its files within moments. For a checkout, which can be slow, git is asked. */
 const MOMENT_MS = 500;
 
 const SOURCE = /\.(?:[cm]?[jt]s|py|go|java)$/;
@@ -31,9 +33,10 @@ export function staleOutputs(paths: readonly string[]): Diagnostic[] {
     );
     if (manifests.length === 0 || app.output === app.folder) return [];
     const synthesizedAt = Math.max(...manifests.map(changedAt));
-    const newer = [app.file, ...sourcesIn(app.folder, app)].find(
-      (file) => basename(file) !== PACKAGE && changedAt(file) > synthesizedAt + MOMENT_MS,
-    );
+    const committed = once(() => unchangedSinceCommitOf(app.output, app.folder));
+    const newer = [app.file, ...sourcesIn(app.folder, app)]
+      .filter((file) => basename(file) !== PACKAGE && changedAt(file) > synthesizedAt + MOMENT_MS)
+      .find((file) => !committed().has(posix.relative(app.folder, file)));
     if (newer === undefined) return [];
     return [
       {
