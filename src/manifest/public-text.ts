@@ -1,6 +1,10 @@
 /** Decides whether a value that a user has written may be shown in a report, a snapshot or an annotation. */
 
-const SECRET_NAME = /pass|pwd|secret|token|key|auth|cred|salt|cookie|jaas|conninfo|dsn|url|uri|hook|pin\b|seed/i;
+const SECRET_NAME = new RegExp(
+  'pass|pwd|pw(?![a-z])|psk|secret|token|key|auth|cred|salt|pepper|cookie|jaas|conninfo|dsn|url|uri|hook|pin\\b|seed|' +
+    'jwt|hmac|bearer|licen[cs]e|rename.command',
+  'i',
+);
 
 /** Numbers, switches, quantities, schedules, and short names and paths. Any other text may have a secret in it. */
 const PLAIN_WORD = /^(?:[a-zA-Z]{0,16}|v?\d{1,6}[a-zA-Z%]{0,3}|[a-z]{1,12}\d{1,2})$/;

@@ -39,6 +39,7 @@ import {
 } from '../toolkit/logins/application-databases';
 import { refuse } from '../validation/refuse';
 import { StatefulWorkload } from '../workload/stateful-workload';
+import { requireSamePassword } from './same-password';
 
 /**
  * The passwords, databases and roles of a StatefulDatabase.
@@ -264,9 +265,11 @@ export class Accounts extends Construct implements Declarations {
 
   /** The role of this name, if there is one and the options say nothing of its password. Otherwise a new role. */
   private ownerFor(database: string, options: LogicalDatabaseOptions): DatabaseRole {
-    const { user = database, credentials, passwordVersion, oldestPasswordVersion } = options;
-    const hasPassword = (credentials ?? passwordVersion ?? oldestPasswordVersion) !== undefined;
-    return (hasPassword ? undefined : this.role(user)) ?? this.addRole(database, user, options);
+    const { user = database } = options;
+    const owner = this.role(user);
+    if (owner === undefined) return this.addRole(database, user, options);
+    requireSamePassword(this.servers, owner, database, options);
+    return owner;
   }
 
   private role(name: string): DatabaseRole | undefined {

@@ -76,6 +76,13 @@ export class DatabaseRole extends Construct {
   /** @internal */
   public readonly _attributes = new Set<RoleAttribute>();
 
+  /**
+   * The options with which the role was declared, with their defaults.
+   *
+   * @internal
+   */
+  public readonly _password: Required<PasswordOptions>;
+
   private readonly accounts: RoleScope;
 
   private constructor(accounts: RoleScope, database: string, name: string, options: PasswordOptions) {
@@ -84,6 +91,7 @@ export class DatabaseRole extends Construct {
     const { credentials = Credentials.generated(), passwordVersion: version = 1 } = options;
     const { oldestPasswordVersion: oldest = Math.max(1, version - 1) } = options;
     requireVersions(this, version, oldest);
+    this._password = { credentials, passwordVersion: version, oldestPasswordVersion: oldest };
     const users = Array.from({ length: version }, (_, index) => (index === 0 ? name : `${name}_v${index + 1}`));
     const secretOf = (user: string): string => `${accounts.setName}-login-${slugOf(user)}`;
     this.name = name;

@@ -6,7 +6,7 @@ import { Servers } from '../model/servers';
 import { refuse, warn } from '../validation/refuse';
 import { requireName } from '../validation/require';
 import { ClientService, ClientServiceOptions, NamedServiceOptions } from '../workload/options/client-service';
-import { Peer } from '../workload/peer';
+import { addressBlockOf } from '../workload/peer';
 import { clientService } from '../workload/services';
 
 /** The annotations of external-dns that name a Service. */
@@ -85,7 +85,7 @@ function requireHostName({ scope }: Servers, name: string): void {
 
 function warnOfPolicy({ props, scope }: Servers, { externalTrafficPolicy, type }: ClientServiceOptions): void {
   if (!(props.clients ?? props.defaultDeny)) return;
-  const blocks = (props.clients ?? []).flatMap((client) => Peer.of(client).toNetworkPolicyPeerConfig().ipBlock ?? []);
+  const blocks = (props.clients ?? []).flatMap((client) => addressBlockOf(client) ?? []);
   if (blocks.length === 0) {
     warn(
       scope,

@@ -6,6 +6,7 @@ import * as kplus from '../kplus';
 import { overrideRendering } from '../render/overrides';
 import { refuse } from '../validation/refuse';
 import { requireLabels, requireName } from '../validation/require';
+import { requireWholeSize } from '../validation/whole-size';
 
 /** Options of a volumeClaimTemplate. Once the StatefulSet exists, only `storage` can change, with `initialStorage`. */
 export interface VolumeClaimTemplateOptions {
@@ -117,6 +118,8 @@ export class VolumeClaimTemplate extends Construct implements kplus.IStorage {
         "Use at most 63 lower-case letters, digits and hyphens, such as 'data'",
       );
     }
+    requireWholeSize(this, 'storage', options.storage);
+    requireWholeSize(this, 'initialStorage', options.initialStorage);
     if (options.storage.toKibibytes() <= 0) {
       refuse(
         this,

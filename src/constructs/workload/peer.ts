@@ -64,6 +64,10 @@ class ScopePeer implements kplus.INetworkPolicyPeer {
   }
 }
 
+/** Undefined for a client that selects pods. */
+export const addressBlockOf = (client: IConstruct): kplus.NetworkPolicyIpBlock | undefined =>
+  client instanceof ScopePeer ? undefined : Peer.of(client).toNetworkPolicyPeerConfig().ipBlock;
+
 /** @param ports of TCP. Default: all */
 export function admit(policy: kplus.NetworkPolicy, client: IConstruct, ports: readonly number[] = []): void {
   if (!(client instanceof ScopePeer)) {

@@ -2,9 +2,10 @@
 import type { SetChange } from './set-change';
 import { unique } from '../../manifest/grouped';
 import { perObject } from '../../manifest/per-object';
-import { CALLED, itemsIn, type Properties } from '../../manifest/properties';
+import { CALLED, itemsIn, type Properties, propertyName } from '../../manifest/properties';
 import { databaseOf } from '../../subject/database';
 import { propertiesOf } from '../../subject/database/properties';
+import { hiddenText } from '../../manifest/public-text';
 
 export interface ChangedProperty {
   /** The first part of its path, such as `backups`. */
@@ -30,16 +31,23 @@ function withoutFilled(own: Properties, other: Properties): Properties {
 }
 
 function compareProperties(before: Properties, after: Properties): ChangedProperty[] {
-  const changed = unique([...after.keys(), ...before.keys()]).filter((path) => before.get(path) !== after.get(path));
+  const changed = unique([...after.keys(), ...before.keys()]).filter(
+    (path) => !isSameValue(before.get(path), after.get(path)),
+  );
   const isWhole = (path: string): boolean => before.has(path) !== after.has(path);
   const isInWhole = (path: string): boolean =>
     [...path.matchAll(/\./g)].some(({ index }) => isWhole(path.slice(0, index)));
   return changed
     .filter((path) => !isInWhole(path))
-    .map((path) => ({ name: nameOf(path), words: describe(path, before.get(path), after.get(path)) }));
+    .map((path) => ({ name: propertyName(path), words: describe(path, before.get(path), after.get(path)) }));
 }
 
-const nameOf = (path: string): string => path.split('.')[0];
+/** An earlier release may have shown a value, or an item of a list, that is hidden now. */
+function isSameValue(before: string | undefined, after: string | undefined): boolean {
+  if (before === undefined || after === undefined) return false;
+  const [old, next] = [before, after].map((value) => itemsIn(value) ?? [value]);
+  return old.length === next.length && old.every((item, index) => [item, hiddenText(item)].includes(next[index]));
+}
 
 function describe(path: string, before: string | undefined, after: string | undefined): string {
   if (before === CALLED || after === CALLED) return `${path}() ${after === CALLED ? 'added' : 'removed'}`;
@@ -67,7 +75,7 @@ const PASSED_ON = [
 export function changedFreely(change: SetChange): string[] {
   const names =
     change.kind === 'created'
-      ? [...(databaseOf(change)?.properties?.keys() ?? [])].map(nameOf)
+      ? [...(databaseOf(change)?.properties?.keys() ?? [])].map(propertyName)
       : changedProperties(change).map(({ name }) => name);
   return PASSED_ON.filter((name) => names.includes(name));
 }

@@ -7,7 +7,7 @@ import type { StringMap } from '../../manifest/api/types';
 import type { JsonObject } from '../../manifest/json';
 import { annotationsOf } from '../../manifest/metadata';
 import { perObject } from '../../manifest/per-object';
-import { type Properties, parseProperties } from '../../manifest/properties';
+import { type Properties, parseProperties, withinLimit } from '../../manifest/properties';
 import { podSpec } from '../../manifest/workloads';
 
 export interface ContinuousBackups {
@@ -84,7 +84,8 @@ export const readDatabase = perObject((set: JsonObject): Database | undefined =>
     continuousBackups: assignments(lines(keys.CONTINUOUS_BACKUPS_ANNOTATION)),
     continuousSource: assignments(lines(keys.CONTINUOUS_SOURCE_ANNOTATION)),
     startDigest: annotations[keys.START_ANNOTATION],
-    properties: properties === undefined ? undefined : parseProperties(properties),
+    // Release 1.5.0 wrote properties of any size.
+    properties: properties === undefined ? undefined : withinLimit(parseProperties(properties)),
   };
 });
 

@@ -3,7 +3,7 @@ import { Lazy } from 'cdk8s';
 import { describeFields, describeValue, keyText, Property } from './describe-value';
 import { watchEdits } from './later-edits';
 import { PROPERTIES_ANNOTATION } from '../../../manifest/annotations';
-import { CALLED, formatProperties } from '../../../manifest/properties';
+import { CALLED, formatProperties, withinLimit } from '../../../manifest/properties';
 import { Servers } from '../../model/servers';
 import { StatefulDatabaseProps } from '../../model/stateful-database-props';
 import { factoryCallOf } from '../../validation/factory-call';
@@ -83,6 +83,6 @@ export function annotateProperties(servers: Servers, props: StatefulDatabaseProp
       ]),
     ...laterEdits(),
   ];
-  const produce = (): string => formatProperties(new Map(describe()));
+  const produce = (): string => formatProperties(withinLimit(new Map(describe())));
   servers.workload.metadata.addAnnotation(PROPERTIES_ANNOTATION, Lazy.any({ produce }));
 }

@@ -22,11 +22,13 @@ export function confinePatroniToken(workload: StatefulWorkload): void {
   // After the user's patches, which address mounts and volumes by index, and may bring a token themselves.
   editRendered(set, 'connect', (json) => {
     const pod = requirePod(set, json);
+    const taken = (pod.spec.volumes ?? []).map(({ name }) => name);
+    const [token, noToken] = [TOKEN, NO_TOKEN].map((volume) => ({ ...volume, name: freeName(volume.name, taken) }));
     const volumes = new Set<{ name: string }>();
     for (const container of containersOf(pod).filter(({ name }) => names.includes(name))) {
       const { name, volumeMounts = [] } = container;
       if (volumeMounts.some(({ mountPath }) => mountPath.startsWith(DEFAULT_TOKEN_FOLDER))) continue;
-      const volume = CLIENTS.includes(name) ? TOKEN : NO_TOKEN;
+      const volume = CLIENTS.includes(name) ? token : noToken;
       container.volumeMounts = [
         ...volumeMounts,
         { mountPath: DEFAULT_TOKEN_FOLDER, name: volume.name, readOnly: true },
@@ -35,4 +37,11 @@ export function confinePatroniToken(workload: StatefulWorkload): void {
     }
     pod.spec.volumes = [...(pod.spec.volumes ?? []), ...volumes];
   });
+}
+
+/** A sidecar of the user may have a volume of this name already. */
+function freeName(wanted: string, taken: readonly string[]): string {
+  let name = wanted;
+  for (let number = 2; taken.includes(name); number++) name = `${wanted}-${number}`;
+  return name;
 }
