@@ -1,5 +1,5 @@
 import { type Difference, differencesOf, isInPodTemplate, isVersionLabel } from './differences';
-import { PROPERTIES_ANNOTATION, START_ANNOTATION } from '../../manifest/annotations';
+import { MIGRATED_VARIABLE, PROPERTIES_ANNOTATION, START_ANNOTATION } from '../../manifest/annotations';
 import { fieldAt, isObject, type Json, objectOrEmpty } from '../../manifest/json';
 import { isPublicText } from '../../manifest/public-text';
 
@@ -64,6 +64,10 @@ const WORDS: readonly Words[] = [
   {
     path: /^spec\.persistentVolumeClaimRetentionPolicy\.(.+)$/,
     words: ([when], difference) => `${when} ${fromTo(difference)}`,
+  },
+  {
+    path: new RegExp(`^${CONTAINER}\\.env\\.${MIGRATED_VARIABLE}\\d+(?:\\.valueFrom\\..*)?$`),
+    words: () => 'the migration that it waits for',
   },
   {
     path: new RegExp(`^${CONTAINER}\\.env\\.(.+?)(?:\\.value(?:From\\..*)?)?$`),

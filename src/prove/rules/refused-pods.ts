@@ -105,6 +105,11 @@ const tryToCreate = perObject((subject: Subject): Attempt | undefined => {
 const MAX_LABEL = 63;
 /** A dash, and a hash of 32 bits in decimal. */
 const MAX_REVISION_SUFFIX = 11;
+const MAX_NAME = MAX_LABEL - MAX_REVISION_SUFFIX;
+
+const SHORTER_NAME =
+  `write a metadata.name of at most ${MAX_NAME} characters, also if cdk8s or a chart generates the name:` +
+  ' a label of each pod has the name and a hash. Another name gives the pods other PVCs';
 
 /**
  * Whether the pod is accepted with every revision. It was already admitted with a short one
@@ -134,7 +139,10 @@ function diagnosticOf({ name, manifest, kubernetes: { version } }: Subject, { er
     reason:
       `Kubernetes ${version} takes the StatefulSet and refuses its pods; the controller tries again for ever,` +
       ' and only events show it',
-    advice: 'change the field as the API server says',
+    advice:
+      path.join('.') === 'metadata.name' && name.length > MAX_NAME
+        ? SHORTER_NAME
+        : 'change the field as the API server says',
     where: manifest.at(...path),
   };
 }

@@ -38,18 +38,25 @@ function adviceFor(losses: readonly Loss[], table: LossTable): string {
 
 export const LOSS_HEADING = ['lost', 'acknowledged writes', 'who acts', 'better'];
 
-/** The cells below `LOSS_HEADING`, each with its evidence in brackets. */
+const EVIDENCE = { record: 'tested on servers', search: 'simulated', reasoning: 'not tested' };
+
+/** The cells below `LOSS_HEADING`, each with its evidence in parentheses. */
 export function lossCells(table: LossTable): string[][] {
   return LOSSES.map((loss) => {
     const { writes, why, acts, recovery, better = '', basis } = table[loss];
     const reason = why === undefined ? '' : `${writes === 'kept' ? '' : ':'} ${why}`;
-    return [lossText(loss), `${writes}${reason} [${basis.writes}]`, `${acts}: ${recovery} [${basis.acts}]`, better];
+    return [
+      lossText(loss),
+      `${writes}${reason} (${EVIDENCE[basis.writes]})`,
+      `${acts}: ${recovery} (${EVIDENCE[basis.acts]})`,
+      better,
+    ];
   });
 }
 
 export const BASIS_LEGEND =
-  'In the tests of cdk8s-stateful, [search] ran these scripts through all orders of faults, and [record] ran real' +
-  ' servers. [reasoning] is not tested.';
+  'These tests belong to cdk8s-stateful. A simulation runs the scripts of the pods through all orders of faults,' +
+  ' with modelled servers.';
 
 /** Four columns do not fit into a terminal, so each cell has a line. */
 export function lossLines(table: LossTable | undefined): string[] {

@@ -82,16 +82,19 @@ function titleOf({ object, row }: Part): string | undefined {
   return ROLES.has(roleOf(raw)) && row.outcome !== 'configured' ? undefined : TITLES.get(kind);
 }
 
-const VERBS = ['adds', 'removes', 'replaces', 'updates'] as const;
+const VERBS = ['adds', 'removes', 'replaces', 'reruns', 'updates'] as const;
 
-function verbOf({ row: { outcome, restarts } }: Part): (typeof VERBS)[number] {
-  if (outcome === 'created') return 'adds';
+function verbOf({ object, row: { outcome, restarts } }: Part, parts: readonly Part[]): (typeof VERBS)[number] {
+  // A Job cannot be updated, so it gets another name when its pod changes.
+  const isEarlierJob = (other: Part): boolean =>
+    other.object.kind === 'Job' && other.row.outcome === 'left' && roleOf(other.object.raw) === roleOf(object.raw);
+  if (outcome === 'created') return object.kind === 'Job' && parts.some(isEarlierJob) ? 'reruns' : 'adds';
   if (outcome === 'left') return 'removes';
   return restarts === undefined ? 'updates' : 'replaces';
 }
 
 function describeParts(parts: readonly Part[]): Detail[] {
-  const byVerb = groupedBy(parts, verbOf);
+  const byVerb = groupedBy(parts, (part) => verbOf(part, parts));
   return VERBS.flatMap((verb) => {
     const titles = unique((byVerb.get(verb) ?? []).flatMap((part) => titleOf(part) ?? []));
     return detailIf(titles.length > 0, verb, titles.join(', '));

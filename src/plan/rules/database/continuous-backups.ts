@@ -1,6 +1,6 @@
 /** A change of PostgreSQL's continuous backups, or of the backups from which it starts. */
 import type { Consequence, Detail } from '../../report';
-import { detail, warning } from '../details';
+import { detail, notNeededFor, warning } from '../details';
 import { ruleFor } from '../rule';
 import { type ContinuousBackups, type Database, databaseOf } from '../../../subject/database';
 
@@ -18,7 +18,7 @@ function lowerRetention(old: Partial<Database>, next: Partial<Database>): Detail
   const [before, after] = [old.continuousBackups, next.continuousBackups];
   if (before === undefined || before.place !== after?.place) return [];
   if (!(Number(after?.retention) < Number(before.retention ?? Infinity))) return [];
-  return [detail('expires', `the next backup deletes those that the last ${after?.retention} days do not need`)];
+  return [detail('expires', `the next backup deletes the backups that ${notNeededFor(Number(after?.retention))}`)];
 }
 
 /** Users may expect a time to rewind the running database. */

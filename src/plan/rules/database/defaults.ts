@@ -11,6 +11,8 @@ import { databaseFacts, type Edit } from '../../changes/own-database';
 import type { Consequence, Detail } from '../../report';
 import { detail } from '../details';
 import { ownEngineOf } from '../../../subject/database';
+import { READINESS_ANNOTATION } from '../../../manifest/annotations';
+import { annotationOf, labelsOf } from '../../../manifest/metadata';
 
 /** The version of a set without the annotation. */
 const [FIRST_VERSION] = VERSIONS;
@@ -55,12 +57,22 @@ export const defaults = ruleFor(['updated'], (change): Consequence | undefined =
   const after = facts.after.defaults ?? FIRST_VERSION;
   if (before === after) return undefined;
   const engine = ownEngineOf(change.after)!;
-  const details = [
+  const features = [
     detail('defaults', `${before} -> ${after}`),
     ...addedBetween(before, after, engine).map((line) => detail('adds', line)),
     ...addedBetween(after, before, engine).map((line) => detail('removes', line)),
+  ];
+  const details = [
+    ...(hadDefaults(change.before, engine) ? features : []),
     ...describeLimits(change),
     ...describeLostClients(change),
   ];
-  return { rule: 'defaults', headline: 'CHANGES', fails: false, details };
+  return details.length === 0 ? undefined : { rule: 'defaults', headline: 'CHANGES', fails: false, details };
 });
+
+/** False for a hand-written StatefulSet. Releases before 1.2.0 wrote the readiness and the labels, but not the engine. */
+function hadDefaults(set: Subject, engine: string): boolean {
+  const { raw } = set.manifest;
+  if (ownEngineOf(set) !== undefined) return true;
+  return annotationOf(raw, READINESS_ANNOTATION) !== undefined && labelsOf(raw)['app.kubernetes.io/name'] === engine;
+}

@@ -5,7 +5,7 @@ import { findResult } from '../../apply/neighbours';
 import type { Edit } from '../../changes/own-database';
 import type { CreatedSet } from '../../changes/set-change';
 import type { Consequence, Detail } from '../../report';
-import { detail, detailIf, warning } from '../details';
+import { detail, detailIf, notNeededFor, warning } from '../details';
 import { ruleFor } from '../rule';
 
 /** Without the Jobs that have left the manifests, and only wait until somebody prunes them. */
@@ -22,7 +22,7 @@ export const dumps = ruleFor(['updated', 'unchanged'], (change): Consequence | u
   const details = before === undefined ? [] : describeMove(before, after);
   const hasDumpsThere = before === undefined ? hadObjectStore(change) : before.place === after.place;
   if (hasDumpsThere && Number(after.retention) < Number(before?.retention ?? Infinity)) {
-    const text = `the next backup deletes the dumps in ${after.place} that the last ${after.retention} days do not need`;
+    const text = `the next backup deletes the dumps in ${after.place} that ${notNeededFor(Number(after.retention))}`;
     return warning('dumps', [detail('expires', text), ...details]);
   }
   return details.length === 0 ? undefined : { rule: 'dumps', headline: 'CHANGES', fails: false, details };
