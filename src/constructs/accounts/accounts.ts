@@ -19,7 +19,7 @@ import { CREDENTIALS_ANNOTATION, DATABASES_ANNOTATION } from '../../manifest/ann
 import { adaptCredentials } from '../compat/credentials-properties';
 import { DatabaseConnections } from '../connections/database-connections';
 import * as kplus from '../kplus';
-import { AccountSupport } from '../model/contract/account-support';
+import { AccountSupport, SqlRunner } from '../model/contract/account-support';
 import { SecretKey } from '../model/contract/client';
 import { DatabaseRequest } from '../model/contract/request-and-tasks';
 import { ACCOUNTS_ROLE, accountsName } from '../model/names';
@@ -222,7 +222,7 @@ export class Accounts extends Construct implements Declarations {
     requireLevel(this.servers, this.requireSupport(), access);
   }
 
-  public sqlRunner(): string {
+  public sqlRunner(): SqlRunner {
     return (
       this.support?.sqlRunner ??
       refuse(

@@ -3,6 +3,7 @@ import { Migrations } from './migrations';
 import { MigrationOptions } from '../model/options/connect-options';
 import { differ } from '../render/workloads';
 import { refuse } from '../validation/refuse';
+import { SqlRunner } from '../model/contract/account-support';
 
 /** @throws if the migration could not run, or if it or a workload would wait forever */
 export function requireMigration(
@@ -55,8 +56,7 @@ function requireRollout(workload: ApiObject, namespace: string | undefined): voi
 
 export interface SqlRequest {
   readonly files: { readonly [name: string]: string };
-  /** The engine's script. */
-  readonly runner: string;
+  readonly runner: SqlRunner;
 }
 
 /** A migration of any kind. Without an image or SQL, it is derived from the `container` of its first workload. */

@@ -1,25 +1,24 @@
-/** The SQL files of a migration: their checks, their ConfigMap, and the container that runs them. */
+/** The SQL files of a migration: their ConfigMap, and the container that runs them. */
 import { ApiObject } from 'cdk8s';
 import { MIGRATE, MigrationPod } from './migration-pod';
 import { Migrations } from './migrations';
 import { SqlRequest } from './require-migration';
+import { requireSqlFile, SqlFile, warnOfContent, warnOfFolder, WRITE_FILES } from './sql/checks';
+import { byRunOrder, recordedName } from './sql/names';
+import { prepareSql } from './sql/prepare';
+import { isUpMigration, SQL_INDEX } from '../../manifest/sql-files';
 import { curlContainer } from '../pods/supporting-pod';
 import { hashOfText, shortHash } from '../render/names';
 import { refuse } from '../validation/refuse';
 
-/** toolkit/logins/run-files.sh writes such a name into SQL as it is. */
-const FILE_NAME = /^\w[\w.-]{0,199}$/;
 /** `kubectl apply` copies an object into an annotation, and those may have 256 KiB. */
 const MAX_KIB = 240;
-/** Flux and Helm would replace these in the text of a manifest, and YAML has no control characters. */
-const NEEDS_BASE64 = /\$[{$]|\{\{|[^\P{Cc}\t\n]/u;
+/** Flux and Helm would replace these in the text of a manifest, and kubectl's YAML takes no control characters. */
+const NEEDS_BASE64 = /\$[{$]|\{\{|[^\P{Cc}\t\n]|[\p{Cs}\u2028\u2029\ufeff\ufffe\uffff]/u;
 
 type Entries = { [key: string]: string };
 
-/** Sorts 2 before 10, without regard to the locale. */
-const sortKey = (name: string): string => `${name.replace(/\d+/g, (digits) => digits.padStart(20, '0'))} ${name}`;
-
-/** Git may check a file out with either kind of line break. */
+/** Of the whole text, as databases have recorded it since 1.5.0. Git may check out either kind of line break. */
 const checksumOf = (text: string): string => hashOfText(text.replaceAll('\r\n', '\n'));
 
 export class SqlFiles {
@@ -32,15 +31,16 @@ export class SqlFiles {
     private readonly migrations: Migrations,
     private readonly request: SqlRequest,
   ) {
-    const files = Object.entries(request.files).sort(([a], [b]) => (sortKey(a) < sortKey(b) ? -1 : 1));
-    this.requireFiles(files);
-    const index = files.map(([name, text]) => `${name} ${checksumOf(text)}\n`).join('');
-    const data: Entries = { '.index': index };
+    const files = this.readFiles();
+    const index = files.map(({ name, text }) => `${name} ${checksumOf(text)}\n`).join('');
+    const inParts = files.flatMap(({ name, commitsInParts }) => (commitsInParts ? `${name}\n` : [])).join('');
+    const data: Entries = { [SQL_INDEX]: index };
     let binaryData: Entries | undefined;
-    for (const [name, text] of files) {
-      if (NEEDS_BASE64.test(text)) (binaryData ??= {})[name] = Buffer.from(text).toString('base64');
-      else data[name] = text;
+    for (const { name, sql } of files) {
+      if (NEEDS_BASE64.test(sql)) (binaryData ??= {})[name] = Buffer.from(sql).toString('base64');
+      else data[name] = sql;
     }
+    if (inParts !== '') data['.in-parts'] = inParts;
     this.requireSize({ ...data, ...binaryData });
     this.checksum = shortHash(index);
     const metadata = { ...migrations.metadata, name: `${migrations.metadata.name}-${this.checksum}` };
@@ -53,35 +53,40 @@ export class SqlFiles {
     const { servers } = this.migrations;
     const { runner } = this.request;
     const container = {
-      ...curlContainer(servers, MIGRATE, runner, {}),
+      ...curlContainer(servers, MIGRATE, runner.script, {}),
       image: servers.request.image,
       volumeMounts: [{ name: 'sql', mountPath: '/sql', readOnly: true }],
     };
     return { container, volumes: [{ name: 'sql', configMap: { name: this.configMap.name } }] };
   }
 
-  private requireFiles(files: readonly [name: string, text: string][]): void {
+  /** The files that run, in their order. */
+  private readFiles(): SqlFile[] {
     const { migrations } = this;
-    const instead = "Write files: { 'seed.sql': readFileSync('seed.sql', 'utf8') }";
-    if (files.length === 0) refuse(migrations, 'a migration has no files', 'it would do nothing', instead);
-    for (const [name, text] of files) {
-      const wrong = `a migration has the file '${name}'`;
-      if (!FILE_NAME.test(name)) {
-        refuse(
-          migrations,
-          wrong,
-          'its name is a key of a ConfigMap',
-          "Write at most 200 letters, digits, '_', '-' and '.', without a folder",
-        );
-      }
-      if (typeof text !== 'string' || /^\S+\.sql$/.test(text) || text.includes('\0')) {
-        refuse(migrations, wrong, 'its value is not the text of SQL statements', instead);
-      }
-      if (migrations.sqlFiles.has(name)) {
-        refuse(migrations, `two migrations have the file '${name}'`, 'the database runs each name once', 'Rename one');
-      }
-      migrations.sqlFiles.add(name);
-    }
+    const { files: texts, runner } = this.request;
+    const files = Object.keys(texts)
+      .filter(isUpMigration)
+      .map((path) => {
+        const [name, text] = [recordedName(path), texts[path]];
+        requireSqlFile(migrations, name, text);
+        if (migrations.sqlFiles.has(name)) {
+          refuse(
+            migrations,
+            `two migrations have the file '${name}'`,
+            'the database runs each name once',
+            'Rename one',
+          );
+        }
+        migrations.sqlFiles.add(name);
+        // A text that is far too large is refused before it is parsed.
+        if (text.length > 10 * MAX_KIB * 1024) this.requireSize({ [name]: text });
+        return { name, text, ...prepareSql(text, runner.dialect, texts[`${path}.conf`]) };
+      });
+    if (files.length === 0) refuse(migrations, 'a migration has no files to run', 'it would do nothing', WRITE_FILES);
+    files.sort((a, b) => byRunOrder(a.name, b.name));
+    for (const file of files) warnOfContent(migrations, file, runner.dialect);
+    warnOfFolder(migrations, files);
+    return files;
   }
 
   private requireSize(entries: Entries): void {

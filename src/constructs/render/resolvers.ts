@@ -51,6 +51,8 @@ export function editAndResolve(object: ApiObject, json: object, edit: (json: any
 
 /** A string token of the AWS CDK or of the CDK for Terraform. */
 const TOKEN = /\$\{(?:Tf)?Token\[[^\]]+\]\}/g;
+export const hasToken = (text: string): boolean => text.search(TOKEN) >= 0;
+
 const DATABASES = new WeakSet<IConstruct>();
 
 const EMBEDDED_TOKENS: IResolver = {

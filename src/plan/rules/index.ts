@@ -57,6 +57,7 @@ import { setScaling } from './pods/set-scaling';
 import { lostSelectors } from './pods/set-selectors';
 import { notApplied, recreatedSet } from './lifecycle/sync';
 import { lateMigration, staleMigration } from './database/migrations';
+import { changedSqlFiles } from './database/sql-files';
 import { removedApplier, removedWithContents } from './lifecycle/contents';
 import type { ObjectChange } from '../changes/object-change';
 import { emptied, lostClaims, missingClaims } from './claims/lost-claims';
@@ -182,6 +183,7 @@ const RULES: readonly Rule[] = [
   accountsDeployment,
   changedParameters,
   pooledClient,
+  objectRule(changedSqlFiles),
   objectRule(({ applied, surroundings }) => staleMigration(applied, surroundings.results)),
   configuration,
   lostSelectors,

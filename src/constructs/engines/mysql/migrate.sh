@@ -14,11 +14,12 @@ sql() {
 }
 
 recorded_checksum() { sql -e "SELECT checksum FROM cdk8s_stateful_migrations WHERE name = '$name'"; }
+record() { sql -e "REPLACE INTO cdk8s_stateful_migrations (name, checksum) VALUES ('$name', '$1'); COMMIT"; }
 
 # An open comment at the end of the file would swallow the commit without an error, so the last statement confirms it.
 run_file() {
-  record="INSERT INTO cdk8s_stateful_migrations (name, checksum) VALUES ('$name', '$checksum'); COMMIT; SELECT '$checksum';"
-  last=$({ cat "/sql/$name" && printf '\n;\n%s\n' "$record"; } | sql --init-command='SET autocommit = 0' | tail -n 1)
+  ending="REPLACE INTO cdk8s_stateful_migrations (name, checksum) VALUES ('$name', '$checksum'); COMMIT; SELECT '$checksum';"
+  last=$({ cat "/sql/$name" && printf '\n;\n%s\n' "$ending"; } | sql --init-command='SET autocommit = 0' | tail -n 1)
   if [ "$last" != "$checksum" ]; then echo "$name did not run to its end." >&2; return 1; fi
 }
 

@@ -26,7 +26,7 @@ export const mysqlAccounts = (
 ): AccountSupport => ({
   ...facts,
   access: Object.values(Access),
-  sqlRunner: script('mysql/migrate.sh', { client }),
+  sqlRunner: { script: script('mysql/migrate.sh', { client }), dialect: 'mysql' },
   check: clientTask(workload, request, script('mysql/check.sh', { client }), service),
 });
 

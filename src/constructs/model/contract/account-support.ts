@@ -20,7 +20,7 @@ export interface AccountSupport {
   /** Whether a login leads to its database, and so to only one. */
   readonly hasOneDatabasePerRole?: boolean;
   /** The script that runs `run_files` of toolkit/logins/run-files.sh, for an engine with SQL. */
-  readonly sqlRunner?: string;
+  readonly sqlRunner?: SqlRunner;
   /** Further files in /accounts. They are there only while databases are declared, and change in running pods. */
   readonly files?: { readonly [name: string]: string };
   /** Runs `check_logins` of toolkit/logins/check-logins.sh. It gets no password of the administrator. */
@@ -79,4 +79,11 @@ export interface Names {
   readonly without?: string;
   /** The allowed pattern, and its description for the error message. */
   readonly only?: { readonly pattern: RegExp; readonly description: string };
+}
+
+export type SqlDialect = 'postgresql' | 'mysql';
+
+export interface SqlRunner {
+  readonly script: string;
+  readonly dialect: SqlDialect;
 }

@@ -358,6 +358,8 @@ export interface SqlMigrationOptions {
   /**
    * The SQL by the name of its file, such as `{ '1-seed.sql': readFileSync('seed.sql', 'utf8') }`. Each file runs once,
    * in the order of the names, with `2` before `10`. Together they may take 240 KiB of a ConfigMap.
+   *
+   * The files may be a folder of Flyway, dbmate, goose, golang-migrate or Prisma. Down migrations do not run.
    */
   readonly files: { [name: string]: string };
 

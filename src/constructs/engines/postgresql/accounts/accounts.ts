@@ -29,7 +29,7 @@ export function postgresqlAccounts(
     hasAttributes: true,
     hasLocales: true,
     hasPublications: true,
-    sqlRunner: script('postgresql/accounts/migrate.sh'),
+    sqlRunner: { script: script('postgresql/accounts/migrate.sh'), dialect: 'postgresql' },
     files: {
       'roles.sql': script('postgresql/accounts/roles.sql'),
       'grants.sql': script('postgresql/accounts/grants.sql'),

@@ -1,0 +1,99 @@
+/** Splits a SQL file as psql and mysql do, far enough to know the kind of each statement. */
+import { SqlDialect } from '../../model/contract/account-support';
+
+export interface Statement {
+  /** In capitals, with single spaces, without comments, and with `?` for each quoted text. `\q` for a command of psql. */
+  readonly words: string;
+  /** Whether it has U+FFFD outside of its comments, which a decoder writes for bytes that are not UTF-8. */
+  readonly isGarbled: boolean;
+}
+
+interface Syntax {
+  readonly lineComment: RegExp;
+  readonly quoted: RegExp;
+  readonly nestsComments: boolean;
+}
+
+/** An open quote reaches to the end of the file. */
+const SYNTAX: Readonly<Record<SqlDialect, Syntax>> = {
+  postgresql: {
+    lineComment: /--[^\r\n]*/y,
+    quoted: /[eE]'(?:[^'\\]+|\\.|'')*'?|'[^']*'?|"[^"]*"?|(\$(?:[\p{L}_][\p{L}\d_]*)?\$).*?(?:\1|$)/suy,
+    nestsComments: true,
+  },
+  mysql: {
+    // The server runs the text of a comment that begins with `/*!`, so only its marks are skipped.
+    lineComment: /(?:--(?=\s|$)|#)[^\n]*|\/\*M?!\d*|\*\//y,
+    quoted: /'(?:[^'\\]+|\\.)*'?|"(?:[^"\\]+|\\.)*"?|`[^`]*`?/sy,
+    nestsComments: false,
+  },
+};
+
+const SPACE = /\s+/y;
+const WORD = /\w[\w$]*|./sy;
+const CLIENT_COMMAND = /\\[^\r\n]*/y;
+const COPY_DATA = /.*?(?:\n\\\.(?=\s|$)|$)/sy;
+
+export function statementsOf(text: string, dialect: SqlDialect): Statement[] {
+  const { lineComment, quoted, nestsComments } = SYNTAX[dialect];
+  const statements: Statement[] = [];
+  let words: string[] = [];
+  let isGarbled = false;
+  let at = 0;
+
+  function skip(pattern: RegExp): string | undefined {
+    pattern.lastIndex = at;
+    const token = pattern.exec(text)?.[0];
+    at += token?.length ?? 0;
+    return token;
+  }
+
+  function take(pattern: RegExp): string | undefined {
+    const token = skip(pattern);
+    isGarbled ||= token?.includes('\ufffd') ?? false;
+    return token;
+  }
+
+  function endStatement(): void {
+    if (words[0] === 'COPY' && words.includes('STDIN')) take(COPY_DATA);
+    if (words.length > 0) statements.push({ words: words.join(' '), isGarbled });
+    words = [];
+    isGarbled = false;
+  }
+
+  while (at < text.length) {
+    if (skip(SPACE) ?? skip(lineComment)) continue;
+    if (text.startsWith('/*', at)) {
+      at = endOfComment(text, at, nestsComments);
+    } else if (take(quoted)) {
+      words.push('?');
+    } else if (dialect === 'postgresql' && text[at] === '\\') {
+      endStatement();
+      words.push(take(CLIENT_COMMAND)!.split(/\s/)[0]);
+      endStatement();
+    } else {
+      const word = take(WORD)!;
+      if (word === ';' && !isInAtomicBody(words)) endStatement();
+      else words.push(word.toUpperCase());
+    }
+  }
+  endStatement();
+  return statements;
+}
+
+/** The body of a function in standard SQL, `BEGIN ATOMIC ...; END`, has semicolons outside of quotes. */
+function isInAtomicBody(words: readonly string[]): boolean {
+  const hasBody = words[0] === 'CREATE' && words[words.indexOf('ATOMIC') - 1] === 'BEGIN';
+  return hasBody && !(words.at(-1) === 'END' && [';', 'ATOMIC'].includes(words.at(-2)!));
+}
+
+function endOfComment(text: string, start: number, isNested: boolean): number {
+  const marks = isNested ? /\/\*|\*\//g : /\*\//g;
+  marks.lastIndex = start + 2;
+  for (let depth = 1; depth > 0;) {
+    const mark = marks.exec(text);
+    if (mark === null) return text.length;
+    depth += mark[0] === '/*' ? 1 : -1;
+  }
+  return marks.lastIndex;
+}
