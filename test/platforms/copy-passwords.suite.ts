@@ -172,3 +172,13 @@ test('without the right to watch, it polls for a new password', async () => {
   await until(() => api.get('db-login-reports').password === 'second');
   expect(isReady()).toBe(true);
 });
+
+test("a connection Secret has the password encoded, except for MariaDB's JDBC driver", async () => {
+  const row = (driver: string) =>
+    `${driver}\tshop\tdb\t3306\tshop\tjdbc:${driver}://db?password=\t&initSql=SET @a="1"\n`;
+  write('accounts/connection-secrets', row('mysql') + row('mariadb'));
+  await start();
+  await until(isReady);
+  expect(api.get('mysql').uri).toContain('password=of%20shop&');
+  expect(api.get('mariadb').uri).toBe('jdbc:mariadb://db?password=of shop&initSql=SET @a="1"');
+});

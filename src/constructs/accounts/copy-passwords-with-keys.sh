@@ -27,7 +27,7 @@ write_connection_secrets() {
       pending=yes is_refused=yes
       continue
     fi
-    url=$url_start$(url_encode < "/logins/$key")$url_end
+    url=$url_start$(encode_for "$url_start" "$url_end" < "/logins/$key")$url_end
     further=$(further_fields)
     write_secret "$secret" "$data" "$fields" "$(text_field host "$server")" "$(text_field port "$port")" \
       "$(text_field dbname "$database")" "$(text_field uri "$url")" "$further"

@@ -30,7 +30,7 @@ write_connection_secrets() {
       continue
     fi
     write_secret "$secret" "$data" "$fields" "$(text_field host "$server")" "$(text_field port "$port")" \
-      "$(text_field dbname "$database")" "$(text_field uri "$url_start$(url_encode < "/logins/$key")$url_end")"
+      "$(text_field dbname "$database")" "$(text_field uri "$url_start$(encode_for "$url_start" "$url_end" < "/logins/$key")$url_end")"
   done < /accounts/connection-secrets
 }
 

@@ -76,5 +76,12 @@ url_encode() {
     printf plain ? "%c" : "%%%02X", $i + 0
   } }'
 }
+# encode_for URL_START URL_END. MariaDB's JDBC driver decodes nothing, but an ampersand would begin a parameter.
+encode_for() {
+  case ${1%%//*}//$2 in
+    jdbc*:mariadb:*//'&'* | jdbc:mysql*permitMysqlScheme=*) sed 's/&/%26/g' ;;
+    *) url_encode ;;
+  esac
+}
 
 text_field() { echo "$1 $(printf %s "$2" | encode)"; }

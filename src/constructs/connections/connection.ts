@@ -57,7 +57,7 @@ export class Connection {
     this.authority = authority && (this.copy ? { secretName: this.copy, key: 'ca.crt' } : authority);
     const settings = this.settings();
     this.requireService(settings.port);
-    requireForm(object, options, settings);
+    requireForm(object, options, this.settings(options.driver));
     const { host, address } = options.variables ?? {};
     const needsServer =
       (host ?? address ?? options.urlScheme) !== undefined || (url !== undefined && options.driver !== undefined);

@@ -1,6 +1,6 @@
 /** The form in which an application takes its settings: its own names, its own URL, and its own words for TLS. */
 import { IConstruct } from 'constructs';
-import { Client, ClientSettings } from '../model/contract/client';
+import { Client, ClientSettings, UrlParts } from '../model/contract/client';
 import {
   ApplicationOptions,
   ConditionalSettings,
@@ -8,8 +8,8 @@ import {
   Driver,
   UrlOptions,
 } from '../model/options/connect-options';
-import { VARIABLE_NAME } from '../toolkit/logins/variables';
-import { refuse } from '../validation/refuse';
+import { encodeSeparators, VARIABLE_NAME } from '../toolkit/logins/variables';
+import { refuse, warn } from '../validation/refuse';
 
 /** An empty form stands for the variables of the engine. */
 export type Form = ApplicationOptions & Pick<ConnectOptions, 'url' | 'variables' | 'driver'>;
@@ -45,17 +45,37 @@ export function withOwnUrl(settings: ClientSettings, form: Form, client: Client)
     ...url.parameters,
     ...Object.fromEntries(own.map(([name, value]) => [name, value || undefined])),
   };
-  return { ...settings, url: { ...url, scheme, parameters } };
+  return { ...settings, url: { ...url, scheme, parameters, isVerbatim: isForMariadbJdbc({ scheme, parameters }) } };
+}
+
+/** The scheme chooses the driver, whatever the engine is. */
+const isForMariadbJdbc = ({ scheme, parameters }: UrlParts): boolean =>
+  /^jdbc:(.+:)?mariadb/.test(scheme) || (scheme.startsWith('jdbc:mysql') && Boolean(parameters?.permitMysqlScheme));
+
+function checkVerbatimValues(where: IConstruct, url: UrlParts): void {
+  if (!isForMariadbJdbc(url)) return;
+  for (const [name, value = ''] of Object.entries(url.parameters ?? {})) {
+    if (encodeSeparators(value) === value) continue;
+    warn(
+      where,
+      `urlParameters has '${name}' with an ampersand, a tab or a line end`,
+      "the URL has that character percent-encoded, and MariaDB's JDBC driver does not decode it",
+      "Write the value without that character, or set it in the application's own connection properties",
+    );
+  }
 }
 
 /** Also checks the settings that do not apply yet, so that a new certificate brings no error. */
-export function requireForm(where: IConstruct, form: Form, { sslMode }: ClientSettings): void {
+export function requireForm(where: IConstruct, form: Form, { sslMode, url: parts }: ClientSettings): void {
   const { url, variables = {}, withTls = {}, withoutTls = {} } = form;
   if (variables.sslMode !== undefined && sslMode === undefined) {
     const instead = 'Write tls for true or false. For other words, connect with withTls and withoutTls';
     refuse(where, `sslMode is '${variables.sslMode}'`, 'only PostgreSQL has that setting', instead);
   }
   for (const options of [form, withTls, withoutTls]) requireUrlOptions(where, options, url);
+  for (const { urlScheme = form.urlScheme ?? parts?.scheme ?? '', urlParameters } of [withTls, withoutTls]) {
+    checkVerbatimValues(where, { scheme: urlScheme, parameters: { ...form.urlParameters, ...urlParameters } });
+  }
   const taken = [...Object.values(variables), url, url && `${url}_PASSWORD`];
   for (const { env = {} } of [withTls, withoutTls]) {
     requireTexts(where, 'env', env);

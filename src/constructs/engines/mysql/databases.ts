@@ -40,7 +40,7 @@ function urlOf(server: string, client: Client): UrlParts {
   const connectTimeout = '10000';
   if (server === 'mariadb') {
     const parameters = { sslMode: authority && 'verify-full', serverSslCert: authority, connectTimeout };
-    return { scheme: 'jdbc:mariadb', parameters, isVerbatim: true };
+    return { scheme: 'jdbc:mariadb', parameters };
   }
   // Connector/J reads a CA only from a key store.
   const toVerify = "sslMode: 'VERIFY_IDENTITY', trustCertificateKeyStoreUrl: 'file:PATH_OF_A_JKS_WITH_THE_CA'";

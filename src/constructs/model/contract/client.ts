@@ -27,7 +27,7 @@ export interface UrlParts {
   readonly scheme: string;
   readonly path?: readonly string[];
   readonly parameters?: { readonly [name: string]: string | undefined };
-  /** Whether the driver does not decode the password. */
+  /** Whether the driver decodes neither the login nor the parameters. */
   readonly isVerbatim?: boolean;
   /** For a driver that cannot verify the servers with this URL: the parameters that it needs, as TypeScript. */
   readonly toVerify?: string;

@@ -67,7 +67,7 @@ export function environmentOf(settings: ClientSettings): { [name: string]: kplus
  */
 export function urlVariables(name: string, user: string, password: SecretKey, settings: ClientSettings): Variable[] {
   const [start, end] = urlAroundPassword(user, settings);
-  return [variable(`${name}_PASSWORD`, password), { name, value: `${start}$(${name}_PASSWORD)${end}` }];
+  return [variable(`${name}_PASSWORD`, password), { name, value: `${start}$(${name}_PASSWORD)${literal(end)}` }];
 }
 
 /**
@@ -127,19 +127,28 @@ export function requireVariableNames(object: ApiObject, { url, variables = {} }:
 
 /** The text of a connection URL before and after its password, which only the cluster knows. */
 export function urlAroundPassword(user: string, { host, port, url }: ClientSettings): [start: string, end: string] {
-  const { scheme, path = [], parameters = {} } = url!;
+  const { scheme, path = [], parameters = {}, isVerbatim } = url!;
   const address = [`${host}:${port}`, ...path.map(encodeName)].join('/');
-  // A query may have slashes (RFC 3986, section 3.4), and some drivers do not decode the paths in it.
+  const encode = isVerbatim ? encodeSeparators : encodeValue;
   const query = Object.entries(parameters)
     .filter(([, value]) => value !== undefined)
-    .map(([key, value]) => `${encodeURIComponent(key)}=${encodeURIComponent(value!).replaceAll('%2F', '/')}`)
+    .map(([key, value]) => `${encodeURIComponent(key)}=${encode(value!)}`)
     .join('&');
   // JDBC takes the login only as parameters: https://jdbc.postgresql.org/documentation/use/
   if (scheme.startsWith('jdbc:')) {
-    return [`${scheme}://${address}?password=`, `&user=${encodeName(user)}${query && `&${query}`}`];
+    return [
+      `${scheme}://${address}?password=`,
+      `&user=${isVerbatim ? encodeSeparators(user) : encodeName(user)}${query && `&${query}`}`,
+    ];
   }
   return [`${scheme}://${encodeName(user)}:`, `@${address}${query && `?${query}`}`];
 }
+
+/** A query may have slashes (RFC 3986, section 3.4), and some drivers do not decode the paths in it. */
+const encodeValue = (value: string): string => encodeURIComponent(value).replaceAll('%2F', '/');
+
+/** For a driver that decodes nothing. These characters would end the value, or its field in `connection-secrets`. */
+export const encodeSeparators = (value: string): string => value.replace(/[&\t\r\n]/g, encodeURIComponent);
 
 /** Keeps a placeholder such as `${STAGE}`, which Flux fills in later. */
 const encodeName = (name: string): string => encodeURIComponent(name).replace(/%24%7B(\w+)%7D/g, '$${$1}');
