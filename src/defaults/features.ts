@@ -93,13 +93,17 @@ export const FEATURES = {
   },
   clientTimeouts: {
     since: '1.3',
-    plan: [["a timeout for clients, no entry without a grant, and the owner's settings for migrations", POSTGRESQL]],
+    plan: [
+      ["a timeout for clients, no entry without a grant, and the owner's settings for migrations", POSTGRESQL],
+      ['a timeout for clients', ['mongodb']],
+    ],
     manual: [
       [
         'clients of PostgreSQL',
         'have no timeout',
         "get one of 10 seconds for connecting. The pooler ignores a driver's `statement_timeout`, and does not refuse it",
       ],
+      ['clients of MongoDB', 'can wait 40 seconds for a lost primary', 'get `connectTimeoutMS=5000` in their URL'],
     ],
   },
   ownerPrivileges: {

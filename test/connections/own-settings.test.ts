@@ -135,3 +135,36 @@ test('plan names the workloads that do not learn of a certificate', () => {
   expect(untold.match(/(?<=Deployment )[\w-]+/g)!.sort()).toEqual(['address', 'chart-password', 'own-names']);
   expect(text).toMatch(/the pods of Deployment chart-uri keep the connection Secret without TLS.*Exit 0/);
 });
+
+describe("MariaDB's JDBC driver, which decodes nothing,", () => {
+  const urlParameters = { connectionTimeZone: '+01:00', initSql: "SET @a='$(HOME) 5%'" };
+  const jdbc = { url, driver: Driver.JDBC, urlParameters, withTls: {} };
+
+  test.each([
+    [{}, MARIADB],
+    [{ urlScheme: 'jdbc:mariadb:sequential' }, MYSQL],
+    [{ urlScheme: 'jdbc:mysql', withTls: { urlParameters: { permitMysqlScheme: 'true' } } }, MARIADB],
+  ])('gets values as they are with %j', (options, props) => {
+    expect(connected({ ...jdbc, ...options }, props).URL).toContain("=+01:00&initSql=SET @a='$$(HOME) 5%'");
+  });
+
+  test("differs from MySQL's driver", () => {
+    expect(connected({ ...jdbc, urlScheme: 'jdbc:mysql' }, MARIADB).URL).toContain('=%2B01%3A00&');
+  });
+
+  test.each([
+    ['a&b', 'a%26b'],
+    ['a\nb', 'a%0Ab'],
+  ])('cannot get %j', (initSql, written) => {
+    const options = { ...jdbc, urlParameters: { initSql } };
+    expect(warningsOf(program(options, MARIADB))).toContain("urlParameters has 'initSql'");
+    expect(connected(options, MARIADB).URL).toContain(`initSql=${written}`);
+  });
+});
+
+test('a client of MongoDB gives up a lost primary, unless it has a timeout of its own', () => {
+  const props = { engine: Engine.mongodb({ version: '8.0' }) };
+  expect(connected({}, props).MONGODB_URI).toMatch(/&connectTimeoutMS=5000$/);
+  expect(connected({ url }, props).URL).toMatch(/&connectTimeoutMS=5000$/);
+  expect(connected({ url, urlParameters: { connectTimeoutMS: '9' } }, props).URL).toMatch(/admin&connectTimeoutMS=9$/);
+});

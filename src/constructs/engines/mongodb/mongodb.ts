@@ -1,6 +1,7 @@
 import { Duration } from 'cdk8s';
 import { MONGODB_PROFILE } from './profile';
 import { cacheSize, checkpointPeriod, needsStorage, oplogSize } from './sizes';
+import { isOn } from '../../../defaults/features';
 import { LEAVING_ANNOTATION } from '../../../manifest/annotations';
 import * as kplus from '../../kplus';
 import { AccountSupport, ApplicationDatabase, Naming, UnmetNeed } from '../../model/contract/account-support';
@@ -198,9 +199,15 @@ export class Mongodb extends SharedEngine {
   }
 
   /** User and password are separate variables, because special characters in a URI would have to be escaped. */
-  public clientSettings({ name }: StatefulWorkload, { tls }: DatabaseRequest, client: Client): ClientSettings {
+  public clientSettings({ name }: StatefulWorkload, request: DatabaseRequest, client: Client): ClientSettings {
     const host = client.host('client');
-    const parameters = { replicaSet: name, authSource: 'admin', tls: tls && 'true', tlsCAFile: client.authority };
+    const parameters = {
+      replicaSet: name,
+      authSource: 'admin',
+      tls: request.tls && 'true',
+      tlsCAFile: client.authority,
+      connectTimeoutMS: isOn(request, 'clientTimeouts') ? CONNECT_TIMEOUT_MS : undefined,
+    };
     const options = Object.entries(parameters)
       .filter(([, value]) => value)
       .map((entry) => entry.join('='))
@@ -253,6 +260,12 @@ export class Mongodb extends SharedEngine {
       .join('');
   }
 }
+
+/**
+ * A driver ends the operations on a silent server after this time plus its heartbeat of ten seconds. The default is up
+ * to 30 seconds, long after the election.
+ */
+const CONNECT_TIMEOUT_MS = '5000';
 
 /** https://www.mongodb.com/docs/manual/tutorial/configure-ssl/ */
 const ENCRYPTION: { readonly [name: string]: string } = {
