@@ -111,6 +111,7 @@ export const PLAN_RULES = [
   'engine-version',
   'engine-setting',
   'file-owner',
+  'taken-claim',
   'failover',
   'missing-configuration',
   'lost-items',

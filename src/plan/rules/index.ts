@@ -1,5 +1,6 @@
 /** The one list of rules, for StatefulSets and all other objects, and the order of their consequences. */
 import { leftClaims } from './claims/left-claims';
+import { takenClaim } from './claims/taken-claim';
 import { secondUser } from './claims/second-user';
 import { accountsDeployment } from './database/accounts-deployment';
 import { withNamespaceFate } from './lifecycle/deleted-namespace';
@@ -107,6 +108,7 @@ const RULES: readonly Rule[] = [
   dataLoss,
   erasedData,
   secondWriter,
+  takenClaim,
   lostProtection,
   removedDatabase,
 
