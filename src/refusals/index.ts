@@ -2,6 +2,7 @@ import { ACCOUNT_REFUSALS } from './accounts';
 import { BACKUP_REFUSALS } from './backups';
 import { CONTINUOUS_REFUSALS } from './continuous';
 import { IMPORT_REFUSALS } from './imports';
+import { OTHER_DATA_REFUSALS } from './other-data';
 import { PEER_REFUSALS } from './peers';
 import { RECORD_REFUSALS } from './record';
 import type { Refusal } from './refusal';
@@ -11,6 +12,7 @@ export const REFUSALS: readonly Refusal[] = [
   ...RECORD_REFUSALS,
   ...PEER_REFUSALS,
   ...SERVER_REFUSALS,
+  ...OTHER_DATA_REFUSALS,
   ...ACCOUNT_REFUSALS,
   ...BACKUP_REFUSALS,
   ...IMPORT_REFUSALS,

@@ -42,6 +42,7 @@ const CAUSES = {
   'an edit during a recovery':
     'failover-during-recovery postgresql-not-standalone upgrade-before-primary backup-before-restore',
   'a value that only the server can judge': 'parameter-rejected',
+  'the files of another workload, of whose PVC plan warns': 'other-data mysql-other-data valkey-snapshot-only',
   'an earlier merge': 'upgrade-taken-back failover-upgrade-taken-back migration-not-current',
   'the data or the backups': `upgrade-failed failover-upgrade-failed restore-target-has-data backup-missing backup-damaged
     backup-histories-differ backup-not-restorable archive-no-base-backup archive-histories-differ archive-incomplete

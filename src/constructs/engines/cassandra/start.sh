@@ -6,23 +6,29 @@
 # these files, a server has the name in the arguments and the rack of the image.
 #
 # Variables: POD_NAME, POD_IP, DATABASE (prefix of pod names), SERVICE, PASSWORD, COPIES, NEW_CLUSTER_NAME unless the
-# user chose a name, CERTIFICATES with encryption, JAVA_AGENT with metrics, and those of read-zone.sh. Arguments: lines
+# user chose a name, CERTIFICATES with encryption, METRICS_AGENT with metrics, and those of read-zone.sh. Arguments: lines
 # of cassandra.yaml. Values: replicas_file.
 
 set -eu
 umask 077
 #include ../../scripts/library/refuse.sh
 #include ../../toolkit/bootstrap/may-found.sh
+#include ../../toolkit/bootstrap/refuse-other-data.sh
 #include ../../toolkit/server/supervise.sh
 #include ../../toolkit/tls/watch-certificates.sh
 #include ../../toolkit/tls/write-keystore.sh
 trap 'exit 1' TERM
 storage=/var/lib/cassandra
+# The official image uses the same directories, which create_database would delete. Bitnami's image has them in `data`.
+any_exists "$storage/member" "$storage/cluster-name" || refuse_other_data "$storage" system_schema
 ordinal="${POD_NAME##*-}"
 here=$(dirname "$0")
 replicas=$(cat "$replicas_file")
 racks=
 #include ../../toolkit/server/read-zone.sh
+
+# Pods of releases before 1.6.0 have the path in JAVA_AGENT, which nodetool passes to Java as its main class.
+case ${JAVA_AGENT:-} in /*) METRICS_AGENT=$JAVA_AGENT; unset JAVA_AGENT ;; esac
 
 # jvm-server.options of the distribution turns IPv6 off. Later options win.
 case $POD_IP in *:*) export JVM_EXTRA_OPTS="-Djava.net.preferIPv4Stack=false ${JVM_EXTRA_OPTS:-}" ;; esac
@@ -197,5 +203,5 @@ if [ "$replicas" -gt 1 ]; then watch_seeds & fi
 export JVM_EXTRA_OPTS="$java_names ${JVM_EXTRA_OPTS:-}"
 if [ -n "${DATABASES:-}" ]; then bash "$here/databases.sh" & fi
 while true; do python3 "$here/agent.py" || sleep 1; done &
-if [ -n "${JAVA_AGENT:-}" ]; then export JVM_EXTRA_OPTS="-javaagent:$JAVA_AGENT $JVM_EXTRA_OPTS"; fi
+if [ -n "${METRICS_AGENT:-}" ]; then export JVM_EXTRA_OPTS="-javaagent:$METRICS_AGENT $JVM_EXTRA_OPTS"; fi
 supervise start_server

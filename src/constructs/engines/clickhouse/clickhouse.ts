@@ -118,7 +118,11 @@ export class Clickhouse extends SharedEngine {
     );
     const ports = portsOf(request);
     const command = ['clickhouse-server', '--config-file=/etc/clickhouse-server/config.xml'];
-    const start = script('clickhouse/start.sh', { data_folder: IMAGE.dataPath, client_port: ports.client });
+    const start = script('clickhouse/start.sh', {
+      data_folder: IMAGE.dataPath,
+      client_port: ports.client,
+      has_own_path: this.options.configuration?.path === undefined ? '' : 'yes',
+    });
     const server = addServer(workload, request, {
       name: 'clickhouse',
       command: request.recorded ? ['bash', '-c', start, 'start', ...command] : command,

@@ -1,8 +1,13 @@
 #!/bin/bash
-# Starts the server of a recorded database with the arguments. Variables: POD_NAME. Values: data_folder, client_port.
+# Starts the server of a recorded database with the arguments.
+#
+# Variables: POD_NAME. Values: data_folder, client_port, has_own_path (empty unless the user has chosen the directory).
 
 set -eu
 #include ../../toolkit/bootstrap/join-or-found.sh
+#include ../../toolkit/bootstrap/refuse-other-data.sh
 #include ../../scripts/library/is-open.sh
+# Bitnami's image keeps its data in the directory `data` of the volume.
+if [ -z "$has_own_path" ] && [ ! -d "$data_folder/metadata" ]; then refuse_other_data "$data_folder" 'metadata/*.sql'; fi
 join_or_found "$data_folder" is_open "${POD_NAME%-*}-client" "$client_port"
 exec "$@"

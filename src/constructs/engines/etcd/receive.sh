@@ -8,6 +8,7 @@
 
 set -eu
 #include busybox.sh
+#include ../../scripts/library/refuse.sh
 #include data.sh
 if has_data || [ "$STATE" != new ]; then exit 0; fi
 get() { etcdctl --endpoints=http://127.0.0.1:2377 --command-timeout=1m get --print-value-only "$1"; }

@@ -9,6 +9,7 @@ set -eu
 umask 077
 #include ../../scripts/library/refuse.sh
 #include ../../toolkit/bootstrap/may-found.sh
+#include ../../toolkit/bootstrap/refuse-other-data.sh
 #include ../../toolkit/bootstrap/empty-voter.sh
 #include ../../toolkit/server/supervise.sh
 #include ../../scripts/library/save.sh
@@ -20,8 +21,12 @@ properties=/tmp/server.properties
 #include ../../toolkit/server/java-names.sh
 export KAFKA_OPTS="$java_names ${KAFKA_OPTS:-}"
 
-# Controllers with different voter lists could each form a majority, and lose each other's writes.
+# The official image keeps its logs at the root of the volume, and Bitnami's image in `data`.
 known=/var/lib/kafka/data/controllers
+first_log=$(printf '%s\n' "$@" | sed -n 's/^log\.dirs=\([^,]*\).*/\1/p' | tail -n 1)
+any_exists "$known" "$first_log/meta.properties" || refuse_other_data /var/lib/kafka/data meta.properties
+
+# Controllers with different voter lists could each form a majority, and lose each other's writes.
 if [ -s "$known" ] && [ "$(cat "$known")" != "$CONTROLLERS" ]; then
   known_controllers=$(cat "$known")
   refuse kafka-controllers-changed

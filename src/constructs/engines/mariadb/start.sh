@@ -16,7 +16,10 @@ umask 077
 #include ../mysql/members.sh
 #include ../../scripts/library/refuse.sh
 #include ../../toolkit/bootstrap/may-found.sh
+#include ../mysql/other-data.sh
 data=/var/lib/mysql/data
+# A state transfer empties the directory, so the marker files of a member count as its data.
+any_exists "$data"/{mysql,sst_in_progress,grastate.dat} /var/lib/mysql/{copying,guarded} || refuse_other_data "$data"
 replicas=$(cat "$replicas_file")
 #include allowlist.sh
 hosts=$(hosts)

@@ -9,6 +9,7 @@ set -eu
 umask 077
 #include ../../scripts/library/refuse.sh
 #include ../../toolkit/bootstrap/may-found.sh
+#include ../../toolkit/bootstrap/refuse-other-data.sh
 #include ../../toolkit/bootstrap/empty-voter.sh
 #include ../../toolkit/tls/watch-certificates.sh
 #include ../../toolkit/tls/write-keystore.sh
@@ -44,6 +45,17 @@ until timeout 5 getent ahosts "$HOST" | grep -qwF "$POD_IP"; do
 done
 
 delete_stale_data
+
+# The official image keeps its data at the root of the volume, and Bitnami's image in data/db. mongod does not create its
+# directory, so a wrong storage.dbPath stops it anyway.
+db_path=$data_folder
+for option; do
+  case $option in
+    --config=*) db_path=$(sed -n 's/^storage\.dbPath: *//p' "${option#*=}" | tr -d "\"'") ;;
+    --dbpath=*) db_path=${option#*=}; break ;;
+  esac
+done
+if [ -d "$db_path" ] && [ ! -e "$db_path/WiredTiger" ]; then refuse_other_data "$db_path" WiredTiger; fi
 
 # storage.dbPath can name a folder within the volume.
 has_data() { [ -n "$(find "$data_folder" -name WiredTiger -print -quit 2> /dev/null)" ]; }

@@ -11,6 +11,7 @@ set -eo pipefail
 #include ../../toolkit/server/supervise.sh
 #include ../../scripts/library/refuse.sh
 #include ../../toolkit/bootstrap/may-found.sh
+#include other-data.sh
 #include passwords.sh
 #include asynchronous-logs.sh
 here=$(dirname "$0") ordinal=${POD_NAME##*-} new=$DATA.new binary_log=mysql-bin
@@ -90,6 +91,7 @@ if [ -d "$DATA.outdated" ]; then
 fi
 
 if [ ! -d "$DATA/mysql" ]; then
+  refuse_other_data "$DATA"
   build_data print_data "$@"
   if [ "$ordinal" = 0 ]; then echo new > "$new/closed"; sync "$new/closed"; fi
   # Fails if the folder has other files.

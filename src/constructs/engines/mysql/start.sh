@@ -9,6 +9,8 @@ umask 077
 #include ../../toolkit/tls/watch-certificates.sh
 #include ../../toolkit/logins/accounts.sh
 #include ../../toolkit/server/supervise.sh
+#include ../../scripts/library/refuse.sh
+#include other-data.sh
 #include passwords.sh
 #include system-user.sh
 here=$(dirname "$0")
@@ -20,6 +22,16 @@ set -- --no-defaults --socket=/var/run/mysqld/mysqld.sock "--server-id=$((${POD_
 
 # PID 1 ignores SIGTERM unless it has a handler.
 trap 'exit 143' TERM
+
+# Bitnami's image uses the same directory. Its data lack the plugin, so the server would upgrade them and never be ready.
+# The table of plugins is in mysql.ibd. The name of a built-in account shows that this file is not encrypted.
+lacks_group_plugin() {
+  [[ $* != *group_replication.so* ]] && grep -qsaF mysql.infoschema "$data/mysql.ibd" &&
+    ! grep -qaF group_replication.so "$data/mysql.ibd"
+}
+if [ ! -e "$data/mysql.ibd" ] && ! any_exists "$data"/*'#clone'* || lacks_group_plugin "$@"; then
+  refuse_other_data "$data"
+fi
 
 if [ ! -d "$data" ]; then
   for_replication=$(admin_password replication-password "$REPLICATION_PASSWORD")

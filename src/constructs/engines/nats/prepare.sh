@@ -11,6 +11,15 @@
 set -eu
 umask 077
 #include ../../toolkit/bootstrap/join-or-found.sh
+#include ../../toolkit/bootstrap/refuse-other-data.sh
+# Streams of another server are in another directory, or in accounts that this server lacks. The user's configuration,
+# whose lines have a colon, can replace the directory or the system account.
+own_store=$DATA/jetstream/jetstream
+if ! grep -qE '^(accounts|cluster): ' "$1"; then own_store=$own_store/SYSTEM; fi
+if [ ! -d "$own_store" ] && ! grep -qE '^(jetstream|store_?dir): ' "$1"; then
+  refuse_other_data "$DATA" 'jetstream/*/streams/*/meta.inf'
+fi
+
 # A server greets each client. The proxy of a mesh would accept the connection without a server, too.
 is_cluster_ready() { sleep 1 | timeout 3 nc "$(hostname | sed 's/[0-9]*$/client/')" "$client_port" | grep -q ^INFO; }
 join_or_found "$DATA" is_cluster_ready

@@ -9,6 +9,7 @@
 set -euo pipefail
 #include ../../scripts/library/refuse.sh
 #include ../../toolkit/bootstrap/may-found.sh
+#include ../../toolkit/bootstrap/refuse-other-data.sh
 #include ../../toolkit/bootstrap/empty-voter.sh
 
 #include ../../scripts/library/namespace-flag.sh
@@ -42,10 +43,13 @@ if needs_ipv6; then
   set_tool_flags "$plain_flags"
 fi
 
-# Repairs the files that the server does not sync, and with which it never starts again if a power cut left them empty.
-# A server that has no copy of its feature flags, and has not joined yet, was never ready, and starts anew.
 data=${RABBITMQ_MNESIA_BASE:-$HOME/mnesia}/$RABBITMQ_NODENAME
 joining=$HOME/joining features=$data-feature_flags copy=$HOME/feature-flags
+# A server opens only the directory with its node name. Bitnami's chart has that directory at the root of the volume.
+any_exists "${RABBITMQ_MNESIA_DIR:-$data}" "$joining" "$copy" || refuse_other_data "$HOME" 'msg_stores schema.DAT'
+
+# Repairs the files that the server does not sync, and with which it never starts again if a power cut left them empty.
+# A server that has no copy of its feature flags, and has not joined yet, was never ready, and starts anew.
 if [ -d "$data" ] && ! grep -qsF '].' "$features"; then
   if [ -s "$copy" ]; then cp "$copy" "$features"; elif [ -e "$joining" ]; then rm -rf "$data" "$features"; fi
 fi

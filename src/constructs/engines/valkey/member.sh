@@ -6,6 +6,7 @@
 #include set-aside.sh
 #include waiting-server.sh
 #include ../../toolkit/bootstrap/may-found.sh
+#include other-data.sh
 
 # configure NAME VALUE repeats until the server takes the setting.
 configure() { until [ "$(send_command 127.0.0.1 6379 config set "$@")" = OK ]; do sleep 1; done; }

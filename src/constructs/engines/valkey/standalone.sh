@@ -7,6 +7,8 @@
 #include server.sh
 #include ../../scripts/library/refuse.sh
 #include ../../toolkit/bootstrap/may-found.sh
+#include other-data.sh
+check_other_data "$@"
 # A volume from a chart has only the files of the server.
 find "$DATA" -maxdepth 1 -name primary -o -name '*.rdb' -o -name 'appendonly*' | grep -q . || may_found || exit 1
 apply_accounts() { apply_users 6379; }

@@ -112,6 +112,7 @@ watch_primary() {
   done
 }
 
+if [ ! -e "$closed" ]; then check_other_data "$@"; fi
 if [ "$me" = "$primary" ]; then
   await_replicas
   begin_run

@@ -150,6 +150,7 @@ if [ -e "$DATA/primary" ]; then
   views=$(query_views "$(saved_view)")
   primary=$(echo "${views:-0 $(cat "$DATA/primary")}" | awk 'NR == 1 { print $2 }')
 else
+  check_other_data "$@"
   join
 fi
 rm -f "$override"

@@ -9,6 +9,7 @@ set -eu
 umask 077
 #include ../../scripts/library/refuse.sh
 #include ../../toolkit/bootstrap/may-found.sh
+#include ../../toolkit/bootstrap/refuse-other-data.sh
 #include ../../toolkit/bootstrap/empty-voter.sh
 #include ../../toolkit/server/own-name.sh
 #include ../../scripts/library/save.sh
@@ -17,6 +18,13 @@ umask 077
 #include ../../toolkit/tls/write-keystore.sh
 ordinal="${POD_NAME##*-}"
 export ZOO_MY_ID=$((ordinal + 1))
+
+data=$ZOO_DATA_DIR log=${ZOO_DATA_LOG_DIR:-/datalog}
+for setting in ${ZOO_CFG_EXTRA:-}; do
+  case $setting in dataDir=*) data=${setting#*=} ;; dataLogDir=*) log=${setting#*=} ;; esac
+done
+# Bitnami's image keeps its data in the directory `data` of the volume.
+any_exists "$data/version-2" "$ZOO_DATA_DIR/ensemble-size" || refuse_other_data "$ZOO_DATA_DIR" 'version-2/snapshot.*'
 
 # While the ensemble grows, servers with the old and with the new member list could each form a majority.
 set -- $ZOO_SERVERS
@@ -28,10 +36,6 @@ if [ -s "$known" ] && [ "$(cat "$known")" -lt $# ]; then
 fi
 grep -qsx $# "$known" || echo $# | save "$known"
 
-data=$ZOO_DATA_DIR log=${ZOO_DATA_LOG_DIR:-/datalog}
-for setting in ${ZOO_CFG_EXTRA:-}; do
-  case $setting in dataDir=*) data=${setting#*=} ;; dataLogDir=*) log=${setting#*=} ;; esac
-done
 # The entry point writes this file only if it is missing, and a power cut can leave it empty.
 echo "$ZOO_MY_ID" > "$ZOO_DATA_DIR/myid"
 # A power cut can undo the renaming of currentEpoch.tmp. The server then reads that file.

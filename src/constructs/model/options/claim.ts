@@ -44,7 +44,7 @@ export class Claim {
 
   /**
    * An existing PVC, for a database with one server. Give its size in `storage`: some settings of the engines follow
-   * it.
+   * it. The server refuses to start if the PVC has data of its engine in another directory than its own.
    *
    * @param name the name of the PersistentVolumeClaim, in the namespace of the chart
    */
