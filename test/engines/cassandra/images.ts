@@ -49,7 +49,7 @@ const RIGHTS = [
  * Replacements for the scripts of the distribution, for its files from Maven and PyPI:
  * https://github.com/apache/cassandra/tree/cassandra-5.0/bin
  */
-const TOOL = `exec java -Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dlevel=OFF ${RIGHTS} -Dcassandra.config=file:///tmp/cassandra.yaml -cp '/etc/cassandra:/opt/cassandra/lib/*' org.apache.cassandra.tools`;
+const TOOL = `exec java $JAVA_AGENT -Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dlevel=OFF ${RIGHTS} -Dcassandra.config=file:///tmp/cassandra.yaml -cp '/etc/cassandra:/opt/cassandra/lib/*' org.apache.cassandra.tools`;
 const PROGRAMS = {
   cassandra: `properties=
 while getopts fD: option; do if [ "$option" = D ]; then properties="$properties -D$OPTARG"; fi; done

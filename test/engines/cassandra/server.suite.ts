@@ -83,6 +83,12 @@ describe('with odd names and passwords', () => {
     }
   });
 
+  test('nodetool works beside the agent for metrics', async () => {
+    expect(await database.cluster.exec('shop-0', 'cassandra', ['nodetool', 'status'], 300)).toMatchObject({
+      status: 0,
+    });
+  });
+
   test('clients log in only with the password in the Secret', async () => {
     expect(await login(database, '-p "$PASSWORD"')).toContain('shop');
     expect(await login(database, '-p cassandra')).toContain('Bad credentials');

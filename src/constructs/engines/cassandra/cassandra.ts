@@ -164,7 +164,11 @@ export class Cassandra extends SharedEngine {
   }
 
   public addMetrics(workload: StatefulWorkload, _request: DatabaseRequest): number {
-    return addJavaAgent(workload, { image: this.options.exporterImage, system: 'experimental-cassandra' });
+    return addJavaAgent(workload, {
+      image: this.options.exporterImage,
+      system: 'experimental-cassandra',
+      variable: 'METRICS_AGENT',
+    });
   }
 
   public backup(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {

@@ -196,7 +196,11 @@ export class Kafka extends QueueEngine {
   }
 
   public addMetrics(workload: StatefulWorkload, _request: DatabaseRequest): number {
-    return addJavaAgent(workload, { image: this.options.exporterImage, system: 'experimental-kafka-broker' });
+    return addJavaAgent(workload, {
+      image: this.options.exporterImage,
+      system: 'experimental-kafka-broker',
+      variable: 'JAVA_AGENT',
+    });
   }
 
   public backup(workload: StatefulWorkload, _request: DatabaseRequest): DatabaseTask {

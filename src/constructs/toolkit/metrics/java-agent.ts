@@ -11,16 +11,18 @@ export interface JavaAgent {
   readonly image?: string;
   /** The name of the server in OpenTelemetry, such as `kafka-broker`. */
   readonly system: string;
+  /** The variable with the path of the agent. The launch scripts of the image must not read it. */
+  readonly variable: string;
 }
 
 /**
  * Adds an agent to a server that has metrics only in JMX. The start script of the server loads the agent from the path
- * in JAVA_AGENT. JAVA_TOOL_OPTIONS would load it into every Java tool in the pod, and they would all need its port.
+ * in `variable`. JAVA_TOOL_OPTIONS would load it into every Java tool in the pod, and they would all need its port.
  *
  * @see https://github.com/open-telemetry/opentelemetry-operator/tree/main/autoinstrumentation/java
  * @returns the port that serves the metrics
  */
-export function addJavaAgent(workload: StatefulWorkload, { image, system }: JavaAgent): number {
+export function addJavaAgent(workload: StatefulWorkload, { image, system, variable }: JavaAgent): number {
   const volume = kplus.Volume.fromEmptyDir(workload, 'Agent', 'agent');
   workload.addInitContainer({
     name: 'metrics',
@@ -33,7 +35,7 @@ export function addJavaAgent(workload: StatefulWorkload, { image, system }: Java
   const [server] = workload.containers;
   server.mount(FOLDER, volume, { readOnly: true });
   server.addPort({ number: PORT, name: 'metrics' });
-  const variables = values({ JAVA_AGENT: `${FOLDER}/javaagent.jar`, ...settings(system) });
+  const variables = values({ [variable]: `${FOLDER}/javaagent.jar`, ...settings(system) });
   for (const [name, value] of Object.entries(variables)) server.env.addVariable(name, value);
   return PORT;
 }
