@@ -280,6 +280,10 @@ describe.each<[string, DatabaseEngine, Sample[]]>([
     [
       ['0 rabbitmq_process_max_fds', 1024],
       ['0 rabbitmq_process_open_fds', 50, 1000, CONNECTIONS],
+      ['0 erlang_vm_port_limit', 65536],
+      ['1 rabbitmq_process_max_fds', 1048576],
+      ['1 rabbitmq_process_open_fds', 1000, 64000, CONNECTIONS],
+      ['1 erlang_vm_port_limit', 65536],
     ],
   ],
   [

@@ -156,6 +156,7 @@ test.each(['4.0', '4.3'])(
       expect(log).toContain('disk resource limit alarm set');
       expect(statfsSync(cluster.claim('data-shop-0')).bfree).toBeGreaterThan(0);
       expect(await database.ask(0, metrics(15692))).toMatch(/^rabbitmq_alarms_free_disk_space_watermark 1$/m);
+      expect(await database.ask(0, metrics(15692))).toMatch(/^erlang_vm_port_limit 65536$/m);
       await database.ask(0, 'rabbitmqctl delete_queue large');
       await asAdmin(database, amqp('declare orders'));
       await asAdmin(database, publish('orders'));

@@ -1,9 +1,17 @@
 import { EngineProfile, Series, Signals } from '../../model/contract/engine-profile';
 import { Driver } from '../../model/options/connect-options';
 
-/** Only file descriptors limit connections: https://www.rabbitmq.com/docs/networking#open-file-handle-limit */
+/**
+ * Each connection takes a file descriptor and a port of Erlang, of which rabbitmq-env allows 65,536. This is the smaller
+ * limit: https://www.rabbitmq.com/docs/networking#open-file-handle-limit
+ */
+function connectionLimit(series: Series): string {
+  const files = series('rabbitmq_process_max_fds');
+  return `(${series('erlang_vm_port_limit')} < ${files} or ${files})`;
+}
+
 const signals = (series: Series): Signals => ({
-  connections: `${series('rabbitmq_process_open_fds')} / ${series('rabbitmq_process_max_fds')}`,
+  connections: `${series('rabbitmq_process_open_fds')} / ${connectionLimit(series)}`,
   writes: { of: 'messages', counters: [series('rabbitmq_global_messages_received_total')] },
   failure: {
     alert: 'DatabasePublishersBlocked',
