@@ -9,7 +9,7 @@ import { taskContainer } from './shared/task-container';
 import { Engine } from '../../src';
 
 const FILE = 'db-20260102T030000Z.rdb';
-const PATH = `${join(installed('rclone'), 'programs/bin')}:${process.env.PATH}`;
+const PATH = `${installed('rclone-1.75')}:${process.env.PATH}`;
 const root = mkdtempSync(join(tmpdir(), 'store-'));
 const [served, claim, empty] = ['served', 'claim', 'empty'].map((name) => join(root, name));
 let server: ChildProcess;

@@ -17,7 +17,7 @@ import { renderContainer } from '../workload/render-container';
 import { requireFreeNames } from '../workload/taken-names';
 
 /** Debian with PgBouncer, and the user 998: https://github.com/cloudnative-pg/pgbouncer-containers */
-export const POOLER_IMAGE = 'ghcr.io/cloudnative-pg/pgbouncer:1.25.2';
+export const POOLER_IMAGE = 'ghcr.io/cloudnative-pg/pgbouncer:1.26.1';
 const POOLER_USER = 998;
 
 const SETTINGS = '/settings';

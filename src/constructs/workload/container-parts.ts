@@ -47,4 +47,4 @@ export const CURL_IMAGE = 'curlimages/curl:8.16.0';
 /** https://github.com/docker-library/haproxy */
 export const HAPROXY_IMAGE = 'haproxy:3.2';
 
-export const RCLONE_IMAGE = 'rclone/rclone:1.73.3';
+export const RCLONE_IMAGE = 'rclone/rclone:1.75.2';

@@ -49,6 +49,6 @@ export const elasticsearchImage = (name: string): Image =>
   (name.includes('exporter')
     ? exporter('elasticsearch_exporter')
     : standIn(
-        'docker.elastic.co/elasticsearch/elasticsearch:9.1.0',
+        'docker.elastic.co/elasticsearch/elasticsearch:9.5.2',
         image(installed(name.endsWith(':8.19.0') ? 'elasticsearch-8.19' : 'elasticsearch')),
       ));

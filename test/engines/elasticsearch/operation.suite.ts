@@ -3,7 +3,7 @@ import { Engine } from '../../../src';
 import { testSearchOperation } from '../search/operation';
 
 testSearchOperation({
-  engine: Engine.elasticsearch({ version: '9.1.0' }),
+  engine: Engine.elasticsearch({ version: '9.5.2' }),
   imageOf: elasticsearchImage,
   login: 'elastic:$ELASTIC_PASSWORD',
   hasDataStreams: false,

@@ -4,7 +4,7 @@ import { Target } from '../../fixture/fixture';
 
 export const ELASTICSEARCH: Target = {
   descriptor: elasticsearch,
-  server: 'Elasticsearch 9.1.0',
+  server: 'Elasticsearch 9.5.2',
   earlierVersions: ['8.19.0'],
   imageOf: elasticsearchImage,
   memory: 1024,

@@ -39,5 +39,5 @@ export function natsImage(name: string): Image {
   if (!name.startsWith('nats:'))
     return toolImage(name) ?? (name.startsWith('natsio/nats-box') ? box() : exporter('prometheus-nats-exporter'));
   const folders = { '/usr/local/bin': installed(name.startsWith('nats:2.11.0') ? 'nats-2.11' : 'nats') };
-  return standIn(name.endsWith('-alpine') ? 'nats:2.14.2-alpine' : 'nats:2.14.2', { ...BUSYBOX, folders });
+  return standIn(name.endsWith('-alpine') ? 'nats:2.14.7-alpine' : 'nats:2.14.7', { ...BUSYBOX, folders });
 }

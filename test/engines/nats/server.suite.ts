@@ -94,7 +94,7 @@ describe('with odd names and passwords', () => {
       {
         kind: 'Pod',
         metadata: { name: 'stranger' },
-        spec: { containers: [{ name: 'stranger', image: 'nats:2.14.2', command }] },
+        spec: { containers: [{ name: 'stranger', image: 'nats:2.14.7', command }] },
       },
     ]);
     const isMember = async (): Promise<boolean> =>

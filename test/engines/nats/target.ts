@@ -4,7 +4,7 @@ import { Target } from '../../fixture/fixture';
 
 export const NATS: Target = {
   descriptor: nats,
-  server: 'NATS 2.14.2',
+  server: 'NATS 2.14.7',
   earlierVersions: ['2.11.0'],
   imageOf: natsImage,
   memory: 512,

@@ -81,17 +81,19 @@ const percona = (): Image =>
   });
 
 /** https://github.com/cloudnative-pg/pgbouncer-containers, with the package of Debian in place of that of PGDG. */
-const PGBOUNCER: Image = {
+const pgbouncer = (): Image => ({
+  // Only Debian unstable has 1.26.
+  system: installed('sid'),
   packages: ['pgbouncer'],
   users: { pgbouncer: 998 },
   user: 998,
   build: 'ln -s /usr/sbin/pgbouncer /usr/bin/pgbouncer',
-};
+});
 
 /** The stand-in for an image that the manifests name. */
 export function postgresqlImage(name: string): Image {
   if (name.includes('percona')) return percona();
-  if (name.includes('pgbouncer')) return standIn('ghcr.io/cloudnative-pg/pgbouncer:1.25.2', PGBOUNCER);
+  if (name.includes('pgbouncer')) return standIn('ghcr.io/cloudnative-pg/pgbouncer:1.26.1', pgbouncer());
   if (name === 'postgres:16') return official('16', RELEASE_16);
   const other = toolImage(name) ?? (name.includes('exporter') ? exporter('postgres_exporter') : undefined);
   if (other) return other;

@@ -1,4 +1,5 @@
 # What the official images contain, read from their Dockerfiles. `source` is a repository on GitHub and its commit.
+# The commits of PgBouncer, rclone, redis_exporter, NATS and Elasticsearch are those of earlier tags.
 # An image has more programs than its list: add one only if the Dockerfile or the base image provides it.
 # Variables that only identify a download are left out. The suite `kind` compares each entry with the real image.
 programs:
@@ -44,7 +45,7 @@ images:
     programs: [*rpm, patroni pgbackrest python3.12]
     env: PATH=/pgdata:/usr/pgsql-17/bin:$PATH PGDATA=/data/db PGROOT=/usr/pgsql-17 OS_VER=el9 container=oci
     volumes: /backrestrepo /data/db /pgconf /pgdata /pgwal /sshd
-  ghcr.io/cloudnative-pg/pgbouncer:1.25.2:
+  ghcr.io/cloudnative-pg/pgbouncer:1.26.1:
     source: cloudnative-pg/pgbouncer-containers@7b391dfa
     programs: [*debian, openssl pg_isready pgbouncer psql]
   valkey/valkey:9.1:
@@ -86,8 +87,8 @@ images:
     programs: etcd etcdctl etcdutl
     env: SSL_CERT_FILE=/etc/ssl/certs/ca-certificates.crt
     workdir: /var/lib/etcd/
-  nats:2.14.2: { source: nats-io/nats-docker@aa0caa57, programs: nats-server, env: 'PATH=$PATH:/' }
-  nats:2.14.2-alpine: { source: nats-io/nats-docker@aa0caa57, programs: [*alpine, nats-server] }
+  nats:2.14.7: { source: nats-io/nats-docker@aa0caa57, programs: nats-server, env: 'PATH=$PATH:/' }
+  nats:2.14.7-alpine: { source: nats-io/nats-docker@aa0caa57, programs: [*alpine, nats-server] }
   natsio/nats-box:0.19.2:
     source: nats-io/nats-box@5135f4ac
     programs: [*alpine, nats]
@@ -133,7 +134,7 @@ images:
       PATH=$PATH:/usr/share/opensearch/jdk/bin:/usr/share/opensearch/bin JAVA_HOME=/usr/share/opensearch/jdk
       LD_LIBRARY_PATH=/usr/share/opensearch/plugins/opensearch-knn/lib
     workdir: /usr/share/opensearch
-  docker.elastic.co/elasticsearch/elasticsearch:9.1.0:
+  docker.elastic.co/elasticsearch/elasticsearch:9.5.2:
     source: elastic/dockerfiles@e25a4db7
     programs:
       - [*rpm, docker-entrypoint.sh find tini xargs elasticsearch elasticsearch-cli elasticsearch-env]
@@ -150,7 +151,7 @@ images:
     source: docker-library/haproxy@ec437dd2
     programs: [*debian, haproxy openssl socat]
     workdir: /var/lib/haproxy
-  rclone/rclone:1.73.3:
+  rclone/rclone:1.75.2:
     source: rclone/rclone@64ab1ac3
     programs: [*alpine, rclone]
     env: XDG_CONFIG_HOME=/config
@@ -160,7 +161,7 @@ images:
   quay.io/prometheuscommunity/elasticsearch-exporter:v1.9.0:
     { source: prometheus-community/elasticsearch_exporter@9bc4295d, programs: [*busybox, elasticsearch_exporter] }
   prom/mysqld-exporter:v0.18.0: { source: prometheus/mysqld_exporter@55c0976b, programs: [*busybox, mysqld_exporter] }
-  oliver006/redis_exporter:v1.74.0-alpine: { source: oliver006/redis_exporter@cd5941f1, programs: *alpine }
+  oliver006/redis_exporter:v1.88.0-alpine: { source: oliver006/redis_exporter@cd5941f1, programs: *alpine }
   percona/mongodb_exporter:0.47.2: { source: percona/mongodb_exporter@12667a15, programs: [] }
   natsio/prometheus-nats-exporter:0.20.1: { source: nats-io/prometheus-nats-exporter@2fdbfd7e, programs: [] }
   ghcr.io/open-telemetry/opentelemetry-operator/autoinstrumentation-java:2.30.0:

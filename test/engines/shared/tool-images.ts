@@ -39,9 +39,10 @@ export function toolImage(name: string): Image | undefined {
   if (name.includes('haproxy')) return standIn('haproxy:3.2', { ...HAPROXY, system: installed('sid') });
   if (name.includes('/curl:')) return standIn('curlimages/curl:8.16.0', CURL);
   if (!name.startsWith('rclone/rclone')) return undefined;
-  return standIn('rclone/rclone:1.73.3', {
+  const programs = name.includes(':1.75.') ? installed('rclone-1.75') : join(installed('rclone'), 'programs/bin');
+  return standIn('rclone/rclone:1.75.2', {
     ...BUSYBOX,
-    folders: { '/opt/rclone': join(installed('rclone'), 'programs') },
+    folders: { '/opt/rclone/bin': programs },
     build: `ln -s /opt/rclone/bin/rclone /usr/local/bin; ${BUSYBOX.build}`,
     entrypoint: ['rclone'],
   });

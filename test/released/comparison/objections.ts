@@ -1,3 +1,4 @@
+import { withNewerTags } from './regressions';
 import { overview } from '../../../src/jest';
 import { affectedBy } from '../../../src/plan/report';
 import { planOf } from '../../plan/manifests';
@@ -15,7 +16,7 @@ export function findObjections(before: readonly object[], after: readonly object
 
 /** One line for each change of a stored snapshot of `overview`. */
 export function findOverviewChanges(before: object[], after: object[]): string[] {
-  const [stored, present] = [before, after].map((objects) => overview(objects).split('\n'));
+  const [stored, present] = [before, after].map((objects) => withNewerTags(overview(objects)).split('\n'));
   return [
     ...stored.filter((line) => !present.includes(line)).map((line) => `overview: lacks ${line.trim()}`),
     ...present.filter((line) => !stored.includes(line)).map((line) => `overview: adds ${line.trim()}`),

@@ -52,10 +52,6 @@ const ACCEPTED: readonly { readonly pattern: RegExp; readonly reason: string }[]
     pattern: /^1\.2\.0 right: (\S+)-(accounts may (create|get|patch)|pooler may get) secrets\/\1-pooler-logins /,
     reason: "The pooler reads this Secret instead of the one with the administrator's password.",
   },
-  {
-    pattern: /^1\.3\.0 overview: (lacks|adds) .*percona-distribution-postgresql:17\.(10|11\.1)-1\b/,
-    reason: 'Only the pgBackRest of the newer tag can use IRSA in every region.',
-  },
 ];
 
 interface Run {

@@ -37,7 +37,7 @@ const IMAGE = officialImage('clickhouse/clickhouse-server');
  * @stability experimental
  */
 export interface ClickhouseOptions {
-  /** The tag of the official image, such as '25.8' or '25.8-alpine': 25.3 or later, with two numbers at least. */
+  /** The tag of the official image, such as '26.8' or '26.8-alpine': 25.3 or later, with two numbers at least. */
   readonly version: string;
 
   /**
@@ -109,7 +109,7 @@ export class Clickhouse extends SharedEngine {
       since: [25, 3],
       parts: 2,
       why: 'a tag that names no release moves to the next one, and older ones are not maintained any more',
-      example: '25.8',
+      example: '26.8',
     });
     const credentials = requireCredentials(workload, request, 'ClickHouse', ['password', 'interserver-password']);
     process.emitWarning(

@@ -42,7 +42,7 @@ const ROUTES = '# prepare.sh: authorization and routes';
 
 /** Options of `Engine.nats`. */
 export interface NatsOptions {
-  /** The tag of the official image, such as '2.14.2' or '2.14-alpine': 2.11 or later. */
+  /** The tag of the official image, such as '2.14.7' or '2.14-alpine': 2.11 or later. */
   readonly version: string;
 
   /**
@@ -133,7 +133,7 @@ export class Nats extends QueueEngine {
       version: this.options.version,
       since: [2, 11],
       why: 'before 2.11 a server without a majority is never ready, and a tag without a release moves to the next one',
-      example: '2.14.2',
+      example: '2.14.7',
     });
     checkSingleServer(workload, request);
     const credentials = credentialsOf(workload, request);

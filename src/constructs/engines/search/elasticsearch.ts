@@ -13,7 +13,7 @@ export const ELASTICSEARCH: SearchProduct = {
   name: 'Elasticsearch',
   image: 'docker.elastic.co/elasticsearch/elasticsearch',
   since: [8, 0],
-  example: '9.2.3',
+  example: '9.5.2',
   founders: 'cluster.initial_master_nodes',
   javaOptions: 'ES_JAVA_OPTS',
   propertyPrefix: 'es',

@@ -41,7 +41,7 @@ export const CERTIFICATES = 'certificates';
 
 /** Options of `Engine.opensearch` and `Engine.elasticsearch`. */
 export interface SearchOptions {
-  /** The tag of the image, such as '3.4.0' of OpenSearch or '9.2.3' of Elasticsearch, with all three numbers. */
+  /** The tag of the image, such as '3.4.0' of OpenSearch or '9.5.2' of Elasticsearch, with all three numbers. */
   readonly version: string;
 
   /**

@@ -123,7 +123,7 @@ export interface ValkeyOptions {
   /**
    * The image of the exporter, which runs if metrics are enabled. It needs a shell.
    *
-   * @default 'oliver006/redis_exporter:v1.74.0-alpine'
+   * @default 'oliver006/redis_exporter:v1.88.0-alpine'
    * @see https://github.com/oliver006/redis_exporter
    */
   readonly exporterImage?: string;
@@ -274,7 +274,7 @@ export class Valkey extends SharedEngine {
 
   public addMetrics(workload: StatefulWorkload, request: DatabaseRequest): number {
     return addExporter(workload, request, {
-      image: this.options.exporterImage ?? 'oliver006/redis_exporter:v1.74.0-alpine',
+      image: this.options.exporterImage ?? 'oliver006/redis_exporter:v1.88.0-alpine',
       command: ['sh', '-c', script('valkey/exporter.sh')],
       envVariables: {
         ...values(

@@ -429,7 +429,7 @@ export interface PoolerOptions {
   /**
    * An image with `sh`, and `pgbouncer` 1.21 or later on its path.
    *
-   * @default 'ghcr.io/cloudnative-pg/pgbouncer:1.25.2'
+   * @default 'ghcr.io/cloudnative-pg/pgbouncer:1.26.1'
    */
   readonly image?: string;
 }
