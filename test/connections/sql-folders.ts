@@ -43,7 +43,8 @@ export function foldersFor(dialect: keyof typeof DIALECTS): { tool: string; file
       files: {
         '20260101_create.sql': `-- migrate:up\n${CREATE}\n-- migrate:down\n${DROP}`.replaceAll('\n', '\r\n'),
         '20260102_index.sql': `-- migrate:up transaction:false\n${index}-- migrate:down\n`,
-        '20260103_two.sql': `-- migrate:up\n${procedure}\n-- migrate:down\n${DROP}-- migrate:up\nCALL twice();\n-- migrate:down\n`,
+        '20260103_procedure.sql': `-- migrate:up\n${procedure}\n-- migrate:down\n${DROP}`,
+        '20260104_call.sql': '-- migrate:up\nCALL twice();\n-- migrate:down\n',
       },
       expected: 'pq',
     },

@@ -24,7 +24,7 @@ const SERVERS = [
     engine: 'postgresql',
     version: '17',
     open: () =>
-      new Sandbox([join(installed('postgresql-17.10'), 'programs/bin')], '/', {
+      new Sandbox([join(installed('postgresql-on-host'), 'programs/bin')], '/', {
         PGHOST: HOST,
         PGUSER: 'app',
         PGDATABASE: 'shop',
@@ -68,10 +68,7 @@ describe.each(SERVERS)('$engine', ({ engine, version, open, start, reset, ask })
   afterAll(() => sandbox.end());
 
   /** Runs the container `migrate`. It rejects with the output if the container fails. */
-  function migrate(
-    files: Files,
-    { Credentials, Defaults, Engine, StatefulDatabase } = process.env.OLD ? released : present,
-  ): Promise<string> {
+  function migrate(files: Files, { Credentials, Defaults, Engine, StatefulDatabase } = present): Promise<string> {
     // With these defaults, the script is in the command.
     const props = {
       defaults: Defaults.V1_3,

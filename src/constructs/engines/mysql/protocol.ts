@@ -1,3 +1,4 @@
+import { SQL_DIALECT } from './sql-dialect';
 import { Duration } from 'cdk8s';
 import { isOn } from '../../../defaults/features';
 import * as kplus from '../../kplus';
@@ -26,7 +27,7 @@ export const mysqlAccounts = (
 ): AccountSupport => ({
   ...facts,
   access: Object.values(Access),
-  sqlRunner: { script: script('mysql/migrate.sh', { client }), dialect: 'mysql' },
+  sqlRunner: { script: script('mysql/migrate.sh', { client }), dialect: SQL_DIALECT },
   check: clientTask(workload, request, script('mysql/check.sh', { client }), service),
 });
 

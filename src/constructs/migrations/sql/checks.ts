@@ -86,7 +86,8 @@ export function warnOfContent(where: IConstruct, { name, sql, statements }: SqlF
     );
   }
   // In MySQL, the handlers of a procedure have such statements too.
-  if (dialect === 'mysql' && statements.some(({ words }) => /^(?:CREATE|DELIMITER) .*\bBEGIN\b/.test(words))) return;
+  if (dialect.hasUnquotedBodies && statements.some(({ words }) => /^(?:CREATE|DELIMITER) .*\bBEGIN\b/.test(words)))
+    return;
   if (statements.some(isRollback)) {
     say(
       'has a ROLLBACK',

@@ -17,9 +17,9 @@ export function prepareSql(text: string, dialect: SqlDialect, settings = ''): Pr
   const plain = text.includes('\n') ? withoutBom : withoutBom.replaceAll('\r', '\n');
   const sql = upSections(plain);
   const statements = statementsOf(sql, dialect);
-  if (dialect === 'mysql') return forMysql(sql, statements);
+  if (!dialect.hasTransactionalDdl) return withImplicitCommits(sql, statements);
   const isAsked = asksForNoTransaction(plain) || /^executeInTransaction *= *false/m.test(settings);
-  return forPostgresql(sql, statements, isAsked);
+  return withTransactionalDdl(sql, statements, isAsked);
 }
 
 const matches =
@@ -48,7 +48,7 @@ export function hasSeveralTransactions(statements: readonly Statement[]): boolea
 }
 
 /** The Job begins a transaction, so a first COMMIT lets each later statement commit by itself. */
-function forPostgresql(sql: string, statements: readonly Statement[], isAsked: boolean): PreparedSql {
+function withTransactionalDdl(sql: string, statements: readonly Statement[], isAsked: boolean): PreparedSql {
   const end = statements.findIndex(endsTransaction);
   const inTransaction = end < 0 ? statements : statements.slice(0, end);
   const needsCommit = isAsked || inTransaction.some(refusesTransaction);
@@ -66,7 +66,7 @@ const beginsCompound = matches(/^CREATE\b.{0,100}?\b(?:PROCEDURE|FUNCTION|TRIGGE
 const WHOLE_FILE = '@@end-of-file@@';
 
 /** Tools without DELIMITER send a file as a whole, and the server finds the end of a compound statement. */
-function forMysql(sql: string, statements: readonly Statement[]): PreparedSql {
+function withImplicitCommits(sql: string, statements: readonly Statement[]): PreparedSql {
   const isWhole = statements.some(beginsCompound) && !/^[ \t]*DELIMITER\s/im.test(sql);
   const changes = statements.filter((statement) => !changesNothing(statement));
   return {

@@ -8,34 +8,13 @@ export interface Statement {
   readonly isGarbled: boolean;
 }
 
-interface Syntax {
-  readonly lineComment: RegExp;
-  readonly quoted: RegExp;
-  readonly nestsComments: boolean;
-}
-
-/** An open quote reaches to the end of the file. */
-const SYNTAX: Readonly<Record<SqlDialect, Syntax>> = {
-  postgresql: {
-    lineComment: /--[^\r\n]*/y,
-    quoted: /[eE]'(?:[^'\\]+|\\.|'')*'?|'[^']*'?|"[^"]*"?|(\$(?:[\p{L}_][\p{L}\d_]*)?\$).*?(?:\1|$)/suy,
-    nestsComments: true,
-  },
-  mysql: {
-    // The server runs the text of a comment that begins with `/*!`, so only its marks are skipped.
-    lineComment: /(?:--(?=\s|$)|#)[^\n]*|\/\*M?!\d*|\*\//y,
-    quoted: /'(?:[^'\\]+|\\.)*'?|"(?:[^"\\]+|\\.)*"?|`[^`]*`?/sy,
-    nestsComments: false,
-  },
-};
-
 const SPACE = /\s+/y;
 const WORD = /\w[\w$]*|./sy;
 const CLIENT_COMMAND = /\\[^\r\n]*/y;
 const COPY_DATA = /.*?(?:\n\\\.(?=\s|$)|$)/sy;
 
 export function statementsOf(text: string, dialect: SqlDialect): Statement[] {
-  const { lineComment, quoted, nestsComments } = SYNTAX[dialect];
+  const { lineComment, quoted, nestsComments, hasBackslashCommands } = dialect;
   const statements: Statement[] = [];
   let words: string[] = [];
   let isGarbled = false;
@@ -67,7 +46,7 @@ export function statementsOf(text: string, dialect: SqlDialect): Statement[] {
       at = endOfComment(text, at, nestsComments);
     } else if (take(quoted)) {
       words.push('?');
-    } else if (dialect === 'postgresql' && text[at] === '\\') {
+    } else if (hasBackslashCommands && text[at] === '\\') {
       endStatement();
       words.push(take(CLIENT_COMMAND)!.split(/\s/)[0]);
       endStatement();

@@ -81,7 +81,18 @@ export interface Names {
   readonly only?: { readonly pattern: RegExp; readonly description: string };
 }
 
-export type SqlDialect = 'postgresql' | 'mysql';
+/** How the client of an engine reads a file. The patterns are sticky. */
+export interface SqlDialect {
+  readonly lineComment: RegExp;
+  /** An open quote reaches to the end of the file. */
+  readonly quoted: RegExp;
+  readonly nestsComments: boolean;
+  readonly hasBackslashCommands: boolean;
+  /** Whether a change of the schema can be rolled back. */
+  readonly hasTransactionalDdl: boolean;
+  /** Whether the body of a procedure stands outside of quotes, so that its statements look like statements of the file. */
+  readonly hasUnquotedBodies: boolean;
+}
 
 export interface SqlRunner {
   readonly script: string;

@@ -1,3 +1,4 @@
+import { SQL_DIALECT } from './sql-dialect';
 import { isOn } from '../../../../defaults/features';
 import { AccountSupport, ApplicationDatabase } from '../../../model/contract/account-support';
 import { DatabaseRequest } from '../../../model/contract/request-and-tasks';
@@ -29,7 +30,7 @@ export function postgresqlAccounts(
     hasAttributes: true,
     hasLocales: true,
     hasPublications: true,
-    sqlRunner: { script: script('postgresql/accounts/migrate.sh'), dialect: 'postgresql' },
+    sqlRunner: { script: script('postgresql/accounts/migrate.sh'), dialect: SQL_DIALECT },
     files: {
       'roles.sql': script('postgresql/accounts/roles.sql'),
       'grants.sql': script('postgresql/accounts/grants.sql'),
