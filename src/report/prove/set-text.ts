@@ -22,6 +22,9 @@ export interface SetOutcome {
   readonly accepted: readonly Finding[];
 }
 
+const saysTheSame = ({ diagnostic: a }: Finding, { diagnostic: b }: Finding): boolean =>
+  a.message === b.message && a.advice === b.advice && a.where?.line === b.where?.line;
+
 export function outcomeOf(set: SetReport, failOn: FailOn): SetOutcome {
   const all = findings(set);
   const failing = all.filter((finding) => finding.cell?.everySet !== true && fails(finding, failOn));
@@ -41,6 +44,8 @@ export function outcomeOf(set: SetReport, failOn: FailOn): SetOutcome {
           finding.label !== 'ACCEPTED' &&
           (finding.label !== 'LIMIT' || finding.diagnostic.avoidable === true),
       )
+      // One mistake can refute several guarantees.
+      .filter((finding, index, kept) => kept.findIndex((other) => saysTheSame(finding, other)) === index)
       .sort((a, b) => dataFirst(a, b) || Number(isFormal(a)) - Number(isFormal(b))),
     accepted: all.filter(({ label }) => label === 'ACCEPTED'),
   };
