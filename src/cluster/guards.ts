@@ -175,6 +175,16 @@ export const GUARDS: readonly Guard[] = [
     shownBy: { parallel: true, claims: 1, whenScaledDelete: true },
   },
   {
+    // Without it, a refusal looks like an interrupted sync, and the other deletions of its batch look like faults.
+    name: 'the order guard refuses a deletion, which ends the sync after its batch',
+    class: 'other',
+    where: 'order-guard.ts:isHeldByGuard',
+    upstream: 'none: it is a ValidatingAdmissionPolicy',
+    fires: ({ orderGuard = false }) => orderGuard,
+    shownBy: { orderGuard: true, parallel: true },
+    dropped: ({ orderGuard: _, ...problem }) => problem,
+  },
+  {
     name: 'a pod is ready when others are, such as a majority or its predecessor',
     class: 'other',
     where: 'kubelet.ts:canBeReady',

@@ -74,6 +74,7 @@ export const problem = {
   evictsUnhealthy: 0,
   autoscalesFrom: 0,
   autoscalesTo: 0,
+  orderGuard: 0,
   /** How many edits the script has: `editKind` and `editArgument`. */
   edits: 0,
   /** How many groups of steps there are: `groupKind` and `groupObject`. */

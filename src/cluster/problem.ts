@@ -221,6 +221,8 @@ export interface Problem extends StepSwitches {
   readonly autoscalesTo: number;
   /** For replays: the state also has the numbers of revisions, on which no step depends. */
   readonly revisions: boolean;
+  /** The API server enforces the order guard (order-guard.ts). Absent otherwise, as in certificates of 1.5.0. */
+  readonly orderGuard?: boolean;
   /** The active reductions, as bits of reductions.ts. */
   readonly reductions: number;
 }

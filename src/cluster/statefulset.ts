@@ -12,6 +12,7 @@ import {
 import * as f from './fields';
 import { isInOrder, updateStatefulPod } from './identity';
 import { found, podAt, problem, syncing, world } from './module-state';
+import { isHeldByGuard, refuseDeletion } from './order-guard';
 import { adoptOrphanRevisions, findRevisions, truncateHistory } from './revisions';
 import { get, put, recordEvent } from './row';
 import { isReady, isSteady, recreates, secondsUntilCheck, writeStatus } from './status';
@@ -88,7 +89,7 @@ function createStatefulPod(i: number): Outcome {
 }
 
 function deleteStatefulPod(p: number): Answer {
-  const answered = deletePod(p);
+  const answered = problem.orderGuard === 1 && isHeldByGuard(p) ? refuseDeletion(p) : deletePod(p);
   const done = answered === DONE || (answered === NOT_FOUND && problem.deleteOfMissingPodIsDone === 1);
   recordEvent(eventOf(done ? POD_DELETED : POD_NOT_DELETED, p));
   return done ? DONE : answered;

@@ -23,6 +23,8 @@ export const RELEASE_POD = 11;
 /** Repairs a pod's identity or volumes. */
 export const UPDATE_POD = 12;
 export const ADOPT_REVISION = 13;
+/** Only in replays: a DELETE_POD that the order guard has refused. */
+export const GUARDED_DELETION = 14;
 
 /** @param object the number of the pod, claim or revision; 0 for the status */
 export const writeOf = (kind: number, object: number): number => (kind << 8) | object;
@@ -47,6 +49,8 @@ export const NOT_FOUND = 3 as const;
 export const CONFLICT = 4 as const;
 /** Anything else: forbidden, timed out, an internal error. */
 export const FAILED = 5 as const;
+/** 403: the order guard refuses the deletion of a pod. */
+export const GUARDED = 6 as const;
 
 export type Answer =
   | typeof DONE
@@ -54,7 +58,8 @@ export type Answer =
   | typeof INVALID
   | typeof NOT_FOUND
   | typeof CONFLICT
-  | typeof FAILED;
+  | typeof FAILED
+  | typeof GUARDED;
 
 /** An error that the API server returns regardless of the state. */
 export interface PlannedError {

@@ -83,6 +83,8 @@ export interface Cluster {
    * (crio.conf(5): image_volumes).
    */
   readonly hasCriO: boolean;
+  /** Whether the profile says that the policies of the guards are installed. */
+  readonly hasGuardPolicies: boolean;
 }
 
 /** The annotation of a Namespace with the users that OpenShift gives to its pods. */
@@ -101,6 +103,7 @@ export function clusterOf(profile: ClusterProfile | undefined, manifests: Manife
   const ownClaims = manifests.claims.filter((claim) => !isLikeTemplate(claim, manifests));
   return {
     isOpenShift,
+    hasGuardPolicies: profile?.guardPolicies ?? false,
     hasCriO: isOpenShift || (nodeObjects.length > 0 && nodeObjects.every(runsCriO)),
     nodes: nodes.length === 0 ? undefined : nodes,
     storageClasses: unionByName(profileClasses(profile), manifests.storageClasses.map(readStorageClass)),

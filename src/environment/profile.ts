@@ -112,6 +112,8 @@ export interface ClusterProfile {
   readonly nodes?: readonly ProfileNode[];
   readonly storageClasses?: readonly ProfileStorageClass[];
   readonly volumes?: readonly ProfileVolume[];
+  /** Whether the cluster has the policies of the guards for all namespaces. */
+  readonly guardPolicies?: boolean;
   /** The location of a field in the file. */
   readonly at: At;
 }
@@ -185,6 +187,7 @@ const profile: FieldReader<Omit<ClusterProfile, 'at'>> = record('a cluster profi
   nodes: absent(listOf('nodes', MAX_NODES, node)),
   storageClasses: absent(listOf('storage classes', MAX_STORAGE_CLASSES, storageClass)),
   volumes: absent(listOf('volumes', MAX_VOLUMES, volume)),
+  guardPolicies: absent(flagOf('guardPolicies')),
 });
 
 /** Reads the description of a cluster. Never throws. */

@@ -151,6 +151,8 @@ export const PLAN_RULES = [
   'migration',
   'losses',
   'protection',
+  'guards',
+  'protected',
   'malformed',
   'start',
   'finding',

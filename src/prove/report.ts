@@ -177,6 +177,8 @@ export interface Statement {
   readonly text: Sentence;
   /** For a limit of a StatefulDatabase: its effect on real servers. Snapshots leave it out, because it is measured anew. */
   readonly measured?: Sentence;
+  /** For a limit: the code that removes it. Snapshots leave it out, because it is no answer. */
+  readonly removedBy?: Sentence;
   /** The events that a proof leaves out, because they break the guarantee whatever the manifest says. */
   readonly exceptions?: readonly Sentence[];
   /** For texts only: see `INTERNAL` in report/json.ts. */
@@ -188,6 +190,8 @@ export interface Statement {
 
 /** The proved guarantees and limits of a set. Failures, suggestions and accepted findings are not repeated here. */
 export interface Summary {
+  /** Present if policies keep the API server from deleting its PVCs. That is read from the manifests, and not explored. */
+  readonly deletionProtection?: true;
   readonly statements: readonly Statement[];
   /** The states of the explorations that proved something. */
   readonly states: number;

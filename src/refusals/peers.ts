@@ -1,4 +1,10 @@
 import type { Refusal, RefusalStep } from './refusal';
+import { RELEASE } from '../manifest/guards/names';
+
+/** A script cannot see deletion protection, and the annotation does no harm without it. */
+const DELETE_DATA =
+  `kubectl annotate pvc data-$POD_NAME ${RELEASE} && ` +
+  'kubectl delete pvc data-$POD_NAME --wait=false && kubectl delete pod $POD_NAME';
 
 const EXEC = 'kubectl exec $POD_NAME --';
 
@@ -67,7 +73,7 @@ export const PEER_REFUSALS: readonly Refusal[] = [
       { text: 'Save what you need of its data, with a dump or a snapshot of its volume.' },
       {
         text: 'Then delete its data. It copies another server:',
-        command: 'kubectl delete pvc data-$POD_NAME --wait=false && kubectl delete pod $POD_NAME',
+        command: DELETE_DATA,
       },
     ],
   },
@@ -166,7 +172,7 @@ export const PEER_REFUSALS: readonly Refusal[] = [
       { text: 'Raise `replicas` to its former value.' },
       {
         text: 'Or start with an empty database:',
-        command: 'kubectl delete pvc data-$POD_NAME --wait=false && kubectl delete pod $POD_NAME',
+        command: DELETE_DATA,
       },
     ],
   },

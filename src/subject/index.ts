@@ -1,3 +1,4 @@
+import { guardsOf, type GuardStates } from './guards';
 import { findsPeers, type Names, namesOf } from './names';
 import type { ClaimTemplate } from './pods';
 import { quorumOf, Readiness, readinessOf, votersOf } from './readiness';
@@ -49,6 +50,7 @@ export interface Subject extends Placed, Traits {
   readonly isBlockedByCronJob: boolean;
   readonly autoscaler?: ManifestObject<HorizontalPodAutoscaler>;
   readonly cluster: Cluster;
+  readonly guards: GuardStates;
 }
 
 /** Abbreviations in kubectl's order (apis/core/v1/helper/helpers.go:GetAccessModesAsString). */
@@ -83,6 +85,7 @@ export function subjectOf(
   const quorum = quorumOf(set, readiness);
   const replicas = replicasOf(set, autoscaler);
   const problem = problemOf(set, replicas, readiness, { ...surroundings, names }, kubernetes);
+  const guards = guardsOf(set, kubernetes, manifests, cluster);
   const [container] = spec.template.spec.containers;
   return {
     manifest: set,
@@ -110,7 +113,8 @@ export function subjectOf(
     autoscales: autoscaler?.object.spec,
     cluster,
     ...placementOf(set, kubernetes, cluster, replicas),
-    problem,
+    guards,
+    problem: guards.order === 'on' ? { ...problem, orderGuard: true } : problem,
   };
 }
 

@@ -63,6 +63,8 @@ const FIELDS = record({
   /** From the autoscaler; null without one. */
   minReplicas: nullable(count),
   maxReplicas: nullable(count),
+  /** Where the policies of the order guard are. Null without that guard. */
+  orderGuard: added(nullable(oneOf('manifests', 'cluster profile')), null),
 });
 
 const OBJECT = record({ kind: text, namespace: text, name: text, sha256: text });
@@ -160,6 +162,7 @@ const PROBLEM: Shape<Problem> = record<Problem>({
   placement: PLACEMENT,
   names: whole<Names>(0, NAMES_NEVER),
   budget: whole<Budget>(0, SEVERAL_BUDGETS),
+  orderGuard: optional(flag),
   reductions: whole(0, ALL_REDUCTIONS),
 });
 

@@ -50,6 +50,7 @@ function undisturbed(header: Header, set: SetFields, voters: number): Undisturbe
     autoscalesTo: 0,
     revisions: false,
     reductions: PLAIN,
+    orderGuard: set.orderGuard === null ? undefined : true,
   };
 }
 
@@ -89,6 +90,8 @@ export function differences(header: Header, claim: Claim, problem: Problem): str
       ...expected,
       faults: asFew(verdict, expected.faults, problem.faults),
       partition: Math.min(expected.partition, beyond),
+      // A window without the order guard has more runs, so its proof holds with the guard too.
+      ...(verdict === 'PROVED' && expected.everyStart && { orderGuard: undefined }),
     };
     return (Object.keys(wanted) as (keyof Undisturbed)[]).filter(
       (field) => JSON.stringify(problem[field]) !== JSON.stringify(wanted[field]),

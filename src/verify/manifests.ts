@@ -5,6 +5,9 @@ import { versionIn } from '../kubernetes/version';
 import type { Json } from '../manifest/json';
 import type { ManifestObject, Manifests, StatefulSet, WrittenManifests } from '../manifest/objects';
 import { scales } from '../manifest/scale-target';
+import { ORDER_GUARD_LABEL } from '../manifest/guards/names';
+import { bindsOrderGuard } from '../manifest/guards/recognize';
+import { labelsOf } from '../manifest/metadata';
 
 /** A digest as hexadecimal digits. */
 export type Digest = (bytes: Uint8Array) => string;
@@ -47,7 +50,7 @@ export function otherObjects(
 function fieldsOf(
   { object: { spec }, raw, name, namespace }: ManifestObject<StatefulSet>,
   { autoscalers }: Manifests,
-): SetFields {
+): Omit<SetFields, 'orderGuard'> {
   const autoscaler = autoscalers.find((each) => scales(each, { namespace, name }));
   const written = raw.spec as { readonly replicas?: Json } | undefined;
   const rolling = spec.updateStrategy.rollingUpdate;
@@ -68,6 +71,16 @@ function fieldsOf(
   };
 }
 
+/** No manifest shows whether the cluster has the policies, so the output names that source. */
+function orderGuardOf(
+  set: ManifestObject<StatefulSet>,
+  { others }: Manifests,
+  certified: SetFields,
+): SetFields['orderGuard'] {
+  if (certified.orderGuard === null || labelsOf(set.raw)[ORDER_GUARD_LABEL] !== 'true') return null;
+  return certified.orderGuard === 'cluster profile' || bindsOrderGuard(others, set) ? certified.orderGuard : null;
+}
+
 /** The certified fields that these manifests do not confirm. */
 export function otherFields({ kubernetes, featureGates, sets }: Header, written: WrittenManifests): string[] {
   const { manifests } = admitted(written, {
@@ -77,7 +90,7 @@ export function otherFields({ kubernetes, featureGates, sets }: Header, written:
   return sets.flatMap(({ namespace, name, fields }) => {
     const set = manifests.statefulSets.find((each) => each.namespace === namespace && each.name === name);
     if (set === undefined) return [`StatefulSet ${namespace}/${name} is not in these manifests`];
-    const found = fieldsOf(set, manifests);
+    const found = { ...fieldsOf(set, manifests), orderGuard: orderGuardOf(set, manifests, fields) };
     return (Object.keys(fields) as (keyof SetFields)[])
       .filter((field) => found[field] !== fields[field])
       .map(

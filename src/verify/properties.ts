@@ -55,7 +55,11 @@ const create: Property = (step) =>
 const terminate: Property = (step) => {
   if (!byController(step)) return 'silent';
   const condemned = ordinals(step).filter((i) => i >= step.before(f.REPLICAS) && exists(step.before, i));
-  return all(condemned.filter((i) => leaves(step, i)).map((i) => i === Math.max(...condemned)));
+  // Under Parallel, the order guard orders only the ready pods of a StatefulSet that keeps some replicas.
+  const isOnlyGuarded = step.problem.parallel && step.problem.orderGuard;
+  const hasTurn = (i: number): boolean =>
+    !isOnlyGuarded || (step.before(f.ready(i)) === 1 && step.before(f.REPLICAS) > 0);
+  return all(condemned.filter((i) => leaves(step, i) && hasTurn(i)).map((i) => i === Math.max(...condemned)));
 };
 
 /**

@@ -4,6 +4,7 @@ import { ENGINES } from '../../images';
 import { isValidReference } from '../../images/reference';
 import { UsageError } from '../../input/usage-error';
 import { nearest } from '../../manifest/nearest';
+import { guardsText } from '../../report/guards-text';
 import { imageText } from '../../report/image-text';
 import type { Core } from '../core';
 import type { Terminal } from '../output/terminal';
@@ -18,6 +19,7 @@ export function explainCommand(words: readonly string[], core: Core, terminal: T
 }
 
 function page(rule: string, core: Core): string {
+  if (rule === 'guards') return guardsText();
   const ids = core.guarantees.map(({ id }) => id);
   const image = !ids.includes(rule) && isValidReference(rule) ? imageText(rule) : undefined;
   if (image !== undefined) return image;

@@ -227,7 +227,10 @@ function addMerge(root: Command, { terminal, end }: Invocation): void {
 function addExplain(root: Command, { core, terminal, end }: Invocation): void {
   configure(root.command('explain'), terminal)
     .description('show what a rule means, how it breaks and how to fix it; without a rule, list all of them')
-    .argument('[rule...]', 'the id of a rule, such as storage/kept, the text of an event or error, or an image')
+    .argument(
+      '[rule...]',
+      'the id of a rule, such as storage/kept, the text of an event or error, an image, or `guards` for their policies',
+    )
     .action((words: string[]) => end(load.explain().explainCommand(words, core(), terminal)));
 }
 

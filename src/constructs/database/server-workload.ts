@@ -50,6 +50,7 @@ export function createServerWorkload(scope: Construct, name: string, props: Stat
     terminationGracePeriod: props.terminationGracePeriod ?? engine.terminationGracePeriod,
     securityContext: props.securityContext ?? engine.securityContext,
     readinessModel: engine.readinessModel,
+    guards: props.guards,
     kubernetes: props.kubernetes,
   });
   workload._dataClaimName = props.claimName;

@@ -17,6 +17,7 @@ import { GoverningService } from '../workload/options/governing-service';
 import { KubernetesVersion } from '../workload/options/kubernetes-version';
 import { TopologySpreadConstraint } from '../workload/options/topology-spread';
 import { UpdateStrategy } from '../workload/options/update-strategy';
+import { Guards } from '../workload/options/guards';
 
 /**
  * Properties of a StatefulDatabase.
@@ -354,6 +355,13 @@ export interface StatefulDatabaseProps {
    * @default false
    */
   readonly evictableJobs?: boolean;
+
+  /**
+   * Lets the API server enforce the order of updates and scale-downs, and refuse to delete the PVCs.
+   *
+   * @default - no guards
+   */
+  readonly guards?: Guards;
 
   /**
    * The version of the cluster. Properties that this version would silently drop are refused.

@@ -6,6 +6,7 @@ import { warnOfImageUsers } from './checks/image-user';
 import { register, synthesisErrors } from './checks/synthesis-checks';
 import { checksum, requireFiles } from './configuration-files';
 import { isSidecar, patientStartup, restrictedContext, withoutStatelessDefaults } from './container-defaults';
+import { addGuards } from './guards';
 import { closedTo, isolated } from './network-policies';
 import { AntiAffinity } from './options/anti-affinity';
 import { DisruptionBudget } from './options/disruption-budget';
@@ -137,6 +138,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     (props.antiAffinity ?? AntiAffinity.PREFERRED)._applyTo(this.scheduling);
     if (this.isolate) isolated(this);
     if (props.clients) closedTo(this, props.clients);
+    if (props.guards) addGuards(this, props);
     for (const container of props.containers ?? []) this.addContainer(container);
     for (const container of props.initContainers ?? []) this.addInitContainer(container);
     register(this);

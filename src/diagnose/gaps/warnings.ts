@@ -8,6 +8,7 @@ import { hasEnded, liveContainers, nodeNameOf } from '../live/pod';
 import { ownerByName } from '../live/sketches';
 import { commonStatus, readinessChangedAt } from '../live/status';
 import { workloadOfEvent } from '../live/workload';
+import { isOfOrderGuard } from '../workloads/order-guard';
 
 /** The event reports a success, a retry that follows at once, or something that stops no pod. */
 const HARMLESS = [
@@ -43,6 +44,7 @@ const PROGRESS = ['Scheduled', 'Started', 'Killing', 'ProvisioningSucceeded', 'S
 export function isAccountedFor(live: LiveObjects, event: LiveEvent, isTroubled: (about: Named) => boolean): boolean {
   const { about, reason, last } = event;
   if (HARMLESS.includes(reason)) return true;
+  if (isOfOrderGuard(event)) return live.find(about.kind, about.name, about.namespace) !== undefined;
   if (!Object.hasOwn(UNDERSTOOD, about.kind) || !UNDERSTOOD[about.kind].includes(reason)) return false;
   // After `--then`, the causes decide which events still hold.
   if (isTroubled(about) || live.applied.length > 0) return true;

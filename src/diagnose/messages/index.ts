@@ -1,4 +1,5 @@
 /** Errors of helm and kubectl, and lines of logs, that people paste. They name no pod. */
+import { protectedObject, unwatchedSet } from './guards';
 import { refusedClaim, refusedObject, refusedSet } from './refusals';
 import { anyOf, inSequence } from '../../base/patterns';
 import { groupedBy } from '../../manifest/grouped';
@@ -8,6 +9,9 @@ import type { PastedLine } from '../live/pasted-line';
 import type { Findings, State, WorkloadDiagnosis } from '../report';
 import { TROUBLED, repairSteps } from '../report';
 import { LOG_LINES } from './server-logs';
+import { kubectl } from '../../advice/kubectl';
+import { RELEASE } from '../../manifest/guards/names';
+import { WATCH_NAME } from '../../manifest/guards/objects';
 
 type MessageDiagnosis = Findings & Partial<Pick<WorkloadDiagnosis, 'kind' | 'name'>>;
 
@@ -32,6 +36,16 @@ const MESSAGES: readonly Message[] = [
         steps: refusalSteps(refusal, refusal.namespace ?? namespace),
       };
     },
+  },
+  {
+    pattern:
+      /deletion protection: ([\w.-]+) .{0,500}?kubectl annotate (pvc|serviceaccount) (\w[\w.-]*) \S+ -n (\w[\w-]*)/,
+    answer: ([, name, kind, released, namespace]) =>
+      protectedObject(name, kubectl({ namespace }, ['annotate', kind, released, RELEASE])),
+  },
+  {
+    pattern: new RegExp(`binding '(\\w[\\w.-]{0,250}${WATCH_NAME})' denied request`),
+    answer: ([, binding]) => unwatchedSet(binding),
   },
   ...LOG_LINES.map(({ pattern, which, remedy }): Message => ({
     pattern,

@@ -2,6 +2,16 @@ import type { Model } from './model';
 import { when } from './text';
 import { hasConflicts, hasFaults, refuses } from './variables';
 
+/** Whether the order guard refuses to delete pod p: cluster/order-guard.ts. */
+function heldByGuard({ problem }: Model): string {
+  const available = problem.minReady ? 'before_available' : 'before_ready';
+  const objections = Array.from(
+    { length: problem.slots },
+    (_, j) => `((${j} < replicas || ${j} <= p) -> !${available}[${j}] : before_phase[${j}] != ABSENT)`,
+  );
+  return `before_ready[p] && replicas > 0 && (${objections.join(' || ')})`;
+}
+
 /** The API server's handling of writes: cluster/apiserver.ts. */
 export function apiserver(model: Model): string {
   const { problem, rolls, owners, claimsGo, collecting, leftovers, peers, waits, queue } = model;
@@ -84,7 +94,7 @@ inline create_pod(p) {
 
 inline delete_pod(p) {
   ${received(`if
-  :: phase[p] == ABSENT -> answer = NOT_FOUND
+  :: phase[p] == ABSENT -> answer = NOT_FOUND${problem.orderGuard ? `\n  :: ${heldByGuard(model)} -> answer = REFUSED` : ''}
   :: else -> take_away(p); answer = DONE
   fi`)}
 }

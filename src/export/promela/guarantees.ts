@@ -49,7 +49,8 @@ export function syncGuarantees({ watched, problem, rolls }: Model): string {
   order_terminate = 1;
   ${forEach(
     '0',
-    'i >= replicas && before_phase[i] != ABSENT && !before_deleting[i] && (phase[i] == ABSENT || deleting[i])',
+    'i >= replicas && before_phase[i] != ABSENT && !before_deleting[i] && (phase[i] == ABSENT || deleting[i])' +
+      (problem.orderGuard && problem.parallel ? ' && before_ready[i] && replicas > 0' : ''),
     `j = i + 1;
     do
     :: j < SLOTS -> order_terminate = order_terminate && before_phase[j] == ABSENT; j++

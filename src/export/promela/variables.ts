@@ -221,6 +221,7 @@ export const refuses = ({ problem }: Model): boolean => problem.faults > 0;
 /** Whether the pods before a sync are needed: for a fresh cache, and for the guarantees of a sync. */
 export const comparesPods = ({ problem, watched }: Model): boolean =>
   !problem.staleCaches ||
+  problem.orderGuard === true ||
   ['order/create', 'order/terminate', 'order/update', 'availability/quorum', 'availability/standby'].some((id) =>
     watched.has(id),
   );

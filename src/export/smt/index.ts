@@ -187,6 +187,10 @@ function convergencePart(relation: Relation): string {
 const UNCOVERED: readonly Uncovered[] = [
   RECREATE,
   [
+    ({ orderGuard = false }) => orderGuard,
+    'the order guard has no proof for every replica count: choose --promela or --tla',
+  ],
+  [
     ({ parallel, onDelete, maxUnavailable, replacesUnavailableFirst }) =>
       parallel && !onDelete && maxUnavailable > 0 && replacesUnavailableFirst,
     'from Kubernetes 1.37 on, a Parallel set replaces unavailable pods first: write --kubernetes 1.36, or choose --promela or --tla',

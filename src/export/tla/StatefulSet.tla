@@ -19,6 +19,7 @@ MinReady == FALSE                 \* minReadySeconds is above 0
 NoGracePeriod == FALSE            \* terminationGracePeriodSeconds is 0, so every delete is a force delete
 WhenScaledDelete == FALSE         \* persistentVolumeClaimRetentionPolicy.whenScaled is Delete at the start
 WhenDeletedDelete == FALSE        \* persistentVolumeClaimRetentionPolicy.whenDeleted is Delete at the start
+OrderGuard == FALSE               \* the API server enforces the order guard
 
 \* The pods. Each template that the scenario uses is one revision; 0 is the first.
 Revisions == 0 .. 1               \* all revisions
@@ -220,9 +221,16 @@ CreatePod(sync, i, revision) ==
       ELSE [sent EXCEPT !.now = Wake([@ EXCEPT !.pods[i] = [NoPod EXCEPT !.phase = "Pending", !.revision = revision]]),
                         !.created = @ \union {i}]
 
+\* The order guard refuses to delete a ready pod, unless the wanted pods and those below it are available, and no others
+\* exist. It sees the pods as they were before the sync, and lets a scale-down to zero pass.
+Held(i) ==
+  /\ OrderGuard /\ pods[i].ready /\ set.replicas > 0
+  /\ \E j \in Ordinals : IF j < set.replicas \/ j <= i THEN ~pods[j].available ELSE pods[j].phase # "Absent"
+
 SendDelete(sync, i) ==
   LET sent == Send(sync, "delete pod", i)
   IN  IF sent.answer # "done" THEN sent
+      ELSE IF Held(i) THEN [sent EXCEPT !.answer = "failed"]
       ELSE IF sent.now.pods[i].phase = "Absent" THEN [sent EXCEPT !.answer = "missing"]
       ELSE [sent EXCEPT !.now = DeletePod(@, i)]
 
@@ -714,8 +722,11 @@ Deleted(i) ==
   /\ pods[i].phase # "Absent" /\ ~pods[i].deleting
   /\ pods'[i].phase = "Absent" \/ pods'[i].deleting
 
+HasTurn(i) == OrderGuard /\ Parallel => pods[i].ready /\ set.replicas > 0
+
 TerminatesInOrder ==
-  \A i \in Ordinals : i >= set.replicas /\ Deleted(i) => \A j \in Ordinals : j > i => pods[j].phase = "Absent"
+  \A i \in Ordinals :
+    i >= set.replicas /\ Deleted(i) /\ HasTurn(i) => \A j \in Ordinals : j > i => pods[j].phase = "Absent"
 
 OrderTerminate == [][TerminatesInOrder \/ ~BySync]_vars
 

@@ -6,6 +6,7 @@ import type { JsonObject } from '../../manifest/json';
 import type { WrittenObject } from '../../manifest/objects';
 import { apiGroup, isKind } from '../../manifest/registered';
 import type { Outcome, PlanError } from '../report';
+import { BINDING_KIND, POLICY_KIND } from '../../manifest/guards/objects';
 
 /** The API server's answer for one object. */
 
@@ -53,7 +54,9 @@ export function identityOf(object: WrittenObject): string {
 }
 
 export const hasNamespace = (kind: string): boolean =>
-  isAdmittedKind(kind) ? !isClusterScoped(kind) : !['ClusterRole', 'ClusterRoleBinding'].includes(kind);
+  isAdmittedKind(kind)
+    ? !isClusterScoped(kind)
+    : !['ClusterRole', 'ClusterRoleBinding', POLICY_KIND, BINDING_KIND].includes(kind);
 
 /** The object as it was written last. */
 export const latestOf = ({ before, after }: Applied): WrittenObject => (after ?? before)!;

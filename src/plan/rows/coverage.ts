@@ -12,12 +12,14 @@ import { resourceOf, settingsOf } from '../../operators';
 import { findResult } from '../apply/neighbours';
 import { isPartOf } from '../../subject/database/parts';
 import { type WrittenObject } from '../../manifest/objects';
+import { guardPoliciesIn, isMarker } from '../../manifest/guards/recognize';
 
 export function isChecked(change: ObjectChange): boolean {
   const { applied, surroundings } = change;
   const latest = latestOf(applied);
   if (applied.pins !== undefined) return applied.pins.isKnown;
   if (applied.outcome === 'unchanged' || isPolicyOfClients(latest, surroundings.results)) return true;
+  if (isMarker(latest) || guardPoliciesIn(surroundings.after.others).has(latest)) return true;
   if (applied.outcome === 'configured' && settingsOf(latest)) return unknownFields(change)?.length === 0;
   if (isModelled(latest)) return !hasUnknownReader(applied, surroundings.results);
   if (applied.outcome === 'left' && isDefinition(latest)) return true;

@@ -1,6 +1,6 @@
 import { unique } from '../../manifest/grouped';
 import type { Cell } from '../../prove/report';
-import { describeLimit, isLimit, type Occasion, textWithPause } from '../../prove/summary/limits';
+import { describeLimit, isLimit, type Occasion, fullText } from '../../prove/summary/limits';
 import type { Subject } from '../../subject';
 import type { SetChange } from '../changes/set-change';
 import type { Consequence } from '../report';
@@ -12,7 +12,7 @@ export function withLimits(consequences: readonly Consequence[], change: SetChan
   if (update?.kind !== 'updated' || update.isByHand) return consequences;
   const { before, after, ofAnyRollout, ofAnyScaleDown } = update;
   const withCautions = (consequence: Consequence, cells: readonly Cell[], occasion: Occasion): Consequence => {
-    const texts = unique(cells.filter(isLimit).map((cell) => textWithPause(describeLimit(after, cell, occasion))));
+    const texts = unique(cells.filter(isLimit).map((cell) => fullText(describeLimit(after, cell, occasion))));
     return { ...consequence, details: [...consequence.details, ...texts.map((text) => detail('caution', text))] };
   };
   return consequences.map((consequence) => {

@@ -66,6 +66,7 @@ import { unusedClaims } from './claims/unused-claims';
 import { foreignClaim } from './claims/foreign-claim';
 import { grownClaim } from './claims/grown-claim';
 import { cronJob, newJob } from './pods/jobs';
+import { changedGuards, refusedDeletion, removedPolicy } from './lifecycle/guards';
 import { newWorkload } from './lifecycle/new-workload';
 import { pinnedVolume } from './claims/pinned-volume';
 import { recreatedObject } from './lifecycle/recreated';
@@ -111,6 +112,9 @@ const RULES: readonly Rule[] = [
   takenClaim,
   lostProtection,
   removedDatabase,
+  changedGuards,
+  objectRule(removedPolicy),
+  objectRule(refusedDeletion),
 
   // Servers.
   dataPlace,

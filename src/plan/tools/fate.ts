@@ -24,6 +24,8 @@ export interface Stay {
   readonly unless?: Sentence;
   /** Another unit has it after the change. */
   readonly isMoved?: true;
+  /** The tool tries to delete it, and the API server refuses because of the marker of this name. */
+  readonly protectedBy?: string;
 }
 
 export type Fate = Deletion | Stay;

@@ -32,6 +32,8 @@ import { planSet } from '../rows/set-plan';
 import { storageOf } from '../storage';
 import { syncOf } from '../tools';
 import { withParts } from '../rows/database/parts';
+import { withDeletionProtection } from '../tools/protected';
+import { hasAdmissionPolicies } from '../../subject/guards';
 
 interface UnitContext {
   readonly kubernetes: Kubernetes;
@@ -66,7 +68,10 @@ export function applyUnit(unit: PlanUnit, context: UnitContext): AppliedUnit {
     findClass: otherUnits.findClass,
     drift: autoscalerDrift(before, kubernetes),
   });
-  const sync = syncOf(appliers, results, otherUnits);
+  const asked = syncOf(appliers, results, otherUnits);
+  const sync = hasAdmissionPolicies(kubernetes)
+    ? withDeletionProtection(asked, context.profile?.guardPolicies ?? false)
+    : asked;
   return { unit, context, sync, pruned: prunedIn(sync), tryManifest, diagnostics };
 }
 

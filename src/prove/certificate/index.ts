@@ -144,6 +144,8 @@ export function digestsOf({ others: _, ...modelled }: WrittenManifests, sha256: 
 export function fieldsOf({
   replicas,
   autoscaler,
+  guards,
+  cluster,
   manifest: {
     object: { spec },
   },
@@ -166,5 +168,6 @@ export function fieldsOf({
     terminationGracePeriodSeconds: spec.template.spec.terminationGracePeriodSeconds ?? null,
     minReplicas: autoscaler?.object.spec.minReplicas ?? null,
     maxReplicas: autoscaler?.object.spec.maxReplicas ?? null,
+    ...(guards.order === 'on' && { orderGuard: cluster.hasGuardPolicies ? 'cluster profile' : 'manifests' }),
   };
 }

@@ -66,8 +66,9 @@ function windowOf(subject: Subject): ExploredProblem {
     title: `${where(subject)}: every replica count, any number of faults`,
     problem: windowProblem(subject),
     set: subject.problem,
-    guarantees: promisedOf(subject).flatMap(({ id, everyReplicaCount }) =>
-      everyReplicaCount === 'two ordinals' ? [id] : [],
+    // The window leaves the order guard out, and with it the guarantees that rest on that guard.
+    guarantees: promisedOf({ ...subject, problem: { ...subject.problem, orderGuard: false } }).flatMap(
+      ({ id, everyReplicaCount }) => (everyReplicaCount === 'two ordinals' ? [id] : []),
     ),
   };
 }

@@ -46,6 +46,7 @@ import { networkPolicy } from './network-policy';
 import { newVolume } from './new-volume';
 import { openshiftUser } from './openshift-user';
 import { overwrittenFields } from './overwritten-fields';
+import { guards } from './guards';
 import { partition } from './partition';
 import { peerNames } from './peer-names';
 import { forServersOnly } from './pod-rule';
@@ -169,6 +170,7 @@ export const STATIC_RULES: readonly StaticRule[] = [
   members,
   memberId,
   partition,
+  guards,
   gracePeriod,
   preStop,
   byHand,

@@ -4,6 +4,7 @@ import * as f from '../../cluster/fields';
 import { canBeReady } from '../../cluster/kubelet';
 import type { Model } from '../../cluster/model';
 import { problem } from '../../cluster/module-state';
+import { isHeldByGuard } from '../../cluster/order-guard';
 import { BINDS_WITH_POD } from '../../cluster/placement';
 import { get, read } from '../../cluster/row';
 import { isVolumeLeft } from '../../cluster/scheduler';
@@ -26,6 +27,8 @@ export const UNRESOLVED = 5;
 export const LEFT_BEHIND = 6;
 /** A pod waits for a deleted claim that is not created again. */
 export const CLAIM_GONE = 7;
+/** The order guard keeps the controller from the deletion that would remove or repair a broken pod. */
+export const HELD = 8;
 
 export const CAUSES = [
   WAITS,
@@ -36,6 +39,7 @@ export const CAUSES = [
   UNRESOLVED,
   LEFT_BEHIND,
   CLAIM_GONE,
+  HELD,
 ] as const;
 export type Cause = (typeof CAUSES)[number];
 
@@ -73,5 +77,19 @@ export function causeIn(model: Model, rows: Int32Array, offset: number): Cause {
   if (some(slots, lacksVolume)) return UNBOUND;
   if (problem.nodes > 0 && some(slots, isPending)) return UNSCHEDULABLE;
   if (some(slots, waitsForNames)) return UNRESOLVED;
-  return WAITS;
+  return problem.orderGuard === 1 && waitsForGuard() ? HELD : WAITS;
+}
+
+/** Whether the next pod of the controller is held, and no running pod waits for its peers, which is another cause. */
+function waitsForGuard(): boolean {
+  const { slots, parallel } = problem;
+  if (some(slots, (i) => get(f.phase(i)) === f.RUNNING && get(f.ready(i)) === 0)) return false;
+  const replicas = get(f.REPLICAS);
+  // Under OrderedReady, the controller itself waits for the wanted pods.
+  if (parallel === 0 && some(replicas, (i) => get(f.available(i)) === 0)) return false;
+  for (let i = slots - 1; i >= 0; i--) {
+    const isOutdated = get(f.ON_DELETE) === 0 && i >= get(f.PARTITION) && get(f.revision(i)) !== get(f.TEMPLATE);
+    if (get(f.phase(i)) !== f.ABSENT && (i >= replicas || isOutdated)) return isHeldByGuard(i);
+  }
+  return false;
 }

@@ -4,6 +4,7 @@ import { NAMES_NEVER, READY_PRIMARY } from '../../cluster/problem';
 import { podName, type Subject } from '../../subject';
 import { namesIn } from '../../subject/surroundings';
 import { EVERY_COUNT, type Topic } from '../report';
+import { ownEngineOf } from '../../subject/database';
 
 export interface Clause {
   readonly topic: Topic;
@@ -15,8 +16,8 @@ export interface Clause {
   readonly text: string;
   /** The same with the names of the pods. */
   readonly named?: string;
-  /** An event that breaks it on real servers, and that the model lacks. */
-  readonly unless?: string;
+  /** The events that break it on real servers, and that the model lacks. */
+  readonly unless?: readonly string[];
 }
 
 /** Reasons to say less than the cells of one guarantee would allow. */
@@ -60,7 +61,13 @@ function aboutOrder(subject: Subject): Clause[] {
       named: replicas > 1 ? `starts ${podsFrom(subject, 0, replicas - 1)}, one at a time` : undefined,
     },
     { topic, guarantee: 'order/update', ...updateOrder(subject) },
-    { topic, guarantee: 'order/terminate', text: 'scales down from the highest ordinal' },
+    {
+      topic,
+      guarantee: 'order/terminate',
+      text: subject.parallel
+        ? 'scales down one ready pod at a time, from the top, unless to zero'
+        : 'scales down from the highest ordinal',
+    },
   ];
   // The scenarios of a single pod test no order.
   return replicas > 1 ? clauses : clauses.map((clause) => ({ ...clause, scenarios: [EVERY_COUNT] }));
@@ -119,7 +126,7 @@ function aboutRollouts({ onDelete, notDecided, readiness, replicas }: Subject): 
   const guarantee = 'rollout/converges';
   // In the model, any standby that runs can take over. Patroni first has to make it synchronous.
   const unless =
-    readiness.model === READY_PRIMARY && replicas > 1 ? 'a primary lost with no synchronous standby' : undefined;
+    readiness.model === READY_PRIMARY && replicas > 1 ? ['a primary lost with no synchronous standby'] : undefined;
   return [
     { topic, guarantee, scenarios: [EVERY_COUNT, ...UPDATES], applies: !onDelete, text: 'updates finish' },
     { topic, guarantee, scenarios: [EVERY_COUNT, ...SCALE_DOWNS], text: 'scale-downs finish', unless },
@@ -127,12 +134,27 @@ function aboutRollouts({ onDelete, notDecided, readiness, replicas }: Subject): 
   ];
 }
 
-function aboutDisruption({ onDelete, notDecided }: Subject): Clause[] {
-  const update = { topic: 'rollout', scenarios: [EVERY_COUNT, ...UPDATES], applies: !onDelete } as const;
+/** The probes of these engines pass on a server that is cut off from the other servers. */
+const READY_WHEN_CUT_OFF = ['mongodb', 'rabbitmq', 'redis', 'valkey'];
+
+/** The order guard knows a pod only by the readiness that the status of its StatefulSet has counted. */
+const unseenByGuard = (subject: Subject): string[] => [
+  'a failure that the status does not show yet',
+  ...(READY_WHEN_CUT_OFF.includes(ownEngineOf(subject) ?? '') ? ['a server that is cut off and stays ready'] : []),
+];
+
+function aboutDisruption(subject: Subject): Clause[] {
+  const { onDelete, notDecided, guards } = subject;
+  const isGuarded = guards.order === 'on';
+  const unless = isGuarded ? unseenByGuard(subject) : [];
+  const update = { topic: 'rollout', scenarios: [EVERY_COUNT, ...UPDATES], applies: !onDelete, unless } as const;
+  const scaleDown = { topic: 'rollout', scenarios: SCALE_DOWNS, applies: isGuarded, unless } as const;
   const drain = { topic: 'drain', scenarios: DRAINS, applies: notDecided.length === 0 } as const;
   return [
     { ...update, guarantee: 'availability/quorum', text: 'updates leave a majority ready' },
     { ...update, guarantee: 'availability/standby', text: 'updates leave a standby ready' },
+    { ...scaleDown, guarantee: 'availability/quorum', text: 'scale-downs to a majority leave it ready' },
+    { ...scaleDown, guarantee: 'availability/standby', text: 'scale-downs to two or more leave a standby ready' },
     { ...drain, guarantee: 'availability/drainable', text: 'every node can be drained' },
     { ...drain, guarantee: 'availability/quorum', text: 'drains leave a majority ready' },
     { ...drain, guarantee: 'availability/standby', text: 'drains leave a standby ready' },

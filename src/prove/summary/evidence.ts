@@ -1,5 +1,6 @@
 /** Decides from the cells of a guarantee whether the list may call it proved. */
 import { NODE_GIVEN_UP } from '../question/guarantees/guarantee';
+import { FAILURE_IN_SCALE_DOWN } from '../question/guarantees/guarded';
 import { type Cell, EVERY_COUNT } from '../report';
 
 export const UPDATES: readonly string[] = ['roll-image', 'bad-roll-then-fix', 'rollback', 'roll-young', 'canary'];
@@ -14,9 +15,10 @@ export const DRAINS: readonly string[] = ['drain-each-node'];
 export const STALE_CACHES = 'stale controller caches';
 
 /** For a counterexample that takes more than an ordinary fault: its event. */
-export function exceptionOf({ verdict, guarantee, scenario, everySet }: Cell): string | undefined {
+export function exceptionOf({ verdict, guarantee, scenario, everySet, diagnostic }: Cell): string | undefined {
   if (verdict !== 'REFUTED' || !everySet) return undefined;
   if (NODE_GIVEN_UP.includes(scenario)) return 'a pod replaced by force';
+  if (diagnostic.runbook?.event === FAILURE_IN_SCALE_DOWN) return FAILURE_IN_SCALE_DOWN;
   switch (scenario) {
     case 'stale-caches':
       return STALE_CACHES;

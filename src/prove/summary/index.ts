@@ -27,6 +27,7 @@ export function summaryOf(subject: Subject, { cells, internal }: SetReport, quer
     ],
     states: statesOf(cells),
     faults: query.faults,
+    ...(subject.guards.deletionProtection === 'on' && { deletionProtection: true }),
     ...(!subject.hasKnownNodes && { assumesNodes: true }),
     ...(query.scenarios.length < SCENARIOS.length && { scenarios: query.scenarios }),
   };
@@ -36,7 +37,7 @@ function ifProved({ topic, guarantee, scenarios, text, named, unless }: Clause, 
   if (!areProved(cells.filter(({ scenario }) => scenarios?.includes(scenario) ?? true))) return [];
   // Each proof of order assumes fresh caches, also for a set to which the scenario with stale ones does not apply.
   const exceptions = topic === 'order' ? [STALE_CACHES] : unique(cells.flatMap((cell) => exceptionOf(cell) ?? []));
-  if (unless !== undefined) exceptions.push(unless);
+  if (unless !== undefined) exceptions.push(...unless);
   return [
     {
       topic,

@@ -9,6 +9,7 @@ import { replacesYoung } from '../question/scenarios';
 import type { Cell, RefutedCell, Statement, Topic } from '../report';
 import { PAUSES } from '../../images/started';
 import { ownEngineOf } from '../../subject/database';
+import { hasAdmissionPolicies, takesSeveralPods } from '../../subject/guards';
 
 /** The change during which a guarantee breaks. */
 export type Occasion = 'update' | 'scale-down' | 'drain';
@@ -52,11 +53,18 @@ export function describeLimit(subject: Subject, cell: RefutedCell, occasion: Occ
   if (waitsForPeers(subject, cell)) {
     return subject.readiness.model === READY_PEERS
       ? { topic, status: 'unknown', guarantee, text: aboutPeers(cell, occasion) }
-      : { topic, status: 'limit', guarantee, text: aboutPrimary(cell) };
+      : {
+          topic,
+          status: 'limit',
+          guarantee,
+          text: aboutPrimary(cell),
+          ...(guarantee !== 'rollout/recovers' && byGuard(subject)),
+        };
   }
   const limit = { topic, status: 'limit', guarantee } as const;
-  const text = aboutDownMembers(subject, cell, occasion) ?? aboutBrokenImage(cell);
-  if (text !== undefined) return { ...limit, text, ...measuredPause(subject, cell, occasion) };
+  const text = aboutDownMembers(subject, cell, occasion) ?? aboutBrokenImage(subject, cell);
+  const removal = guarantee in AT_STAKE && byGuard(subject);
+  if (text !== undefined) return { ...limit, text, ...measuredPause(subject, cell, occasion), ...removal };
   const finding = [diagnostic.message, diagnostic.advice].filter(Boolean).join(': ');
   return { ...limit, text: finding, internal: { general: withoutName(finding, subject) } };
 }
@@ -85,10 +93,12 @@ function aboutPeers({ guarantee }: Cell, occasion: Occasion | undefined): string
   return 'a pod may wait for a peer that does not run: then bring that peer back';
 }
 
-const aboutBrokenImage = ({ guarantee, diagnostic }: RefutedCell): string | undefined =>
-  guarantee === 'rollout/recovers' && diagnostic.runbook !== undefined
-    ? 'pods with a broken image can stay after its fix is applied: then delete them'
-    : undefined;
+function aboutBrokenImage({ guards }: Subject, { guarantee, diagnostic }: RefutedCell): string | undefined {
+  if (guarantee !== 'rollout/recovers' || diagnostic.runbook === undefined) return undefined;
+  return guards.order === 'on'
+    ? 'a broken pod can hold up its own fix: then delete that pod'
+    : 'pods with a broken image can stay after its fix is applied: then delete them';
+}
 
 /** The members that each guarantee about ready pods protects. */
 const AT_STAKE: { readonly [guarantee: string]: string } = {
@@ -130,4 +140,16 @@ function measuredPause(
   return pause !== undefined && isAsTested ? { measured: `In our test, writes paused ${pause}` } : {};
 }
 
-export const textWithPause = ({ text, measured }: Statement): string => (measured ? `${text}. ${measured}` : text);
+/** The order guard removes the limits about pods that are down, where it can be used. */
+function byGuard(subject: Subject): Pick<Statement, 'removedBy'> {
+  if (subject.guards.order !== 'off' || !hasAdmissionPolicies(subject.kubernetes) || takesSeveralPods(subject.manifest))
+    return {};
+  const line = 'guards: { order: true }';
+  return { removedBy: ownEngineOf(subject) === undefined ? `${line} (for YAML, see explain guards)` : line };
+}
+
+export const removalOf = ({ removedBy }: Statement): string => (removedBy ? `. To prevent it, add ${removedBy}` : '');
+
+/** With the measured pause, and the code that removes the limit. */
+export const fullText = (statement: Statement): string =>
+  [statement.text, statement.measured].filter(Boolean).join('. ') + removalOf(statement);

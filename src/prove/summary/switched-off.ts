@@ -15,7 +15,8 @@ export function switchedOff(subject: Subject, notPromised: { readonly [guarantee
   const add = (topic: Topic, guarantee: string, words: string): void => {
     if (guarantee in notPromised) statements.push(off(topic, guarantee, `${words}: ${notPromised[guarantee]}`));
   };
-  if (replicas > 1) add('order', 'order/create', 'starts and scales down in any order');
+  if (replicas > 1)
+    add('order', 'order/create', problem.orderGuard ? 'starts in any order' : 'starts and scales down in any order');
   add('order', 'order/update', 'updates several pods together');
   add('storage', 'storage/sticky', 'the pods have no PVCs of their own');
   if (problem.claims > 0) add('storage', 'storage/single-writer', 'a volume can have several writers');

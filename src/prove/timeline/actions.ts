@@ -9,6 +9,7 @@ import {
   CREATE_POD,
   CREATE_REVISION,
   DELETE_POD,
+  GUARDED_DELETION,
   UPDATE_CLAIM,
   UPDATE_REVISION,
   UPDATE_STATUS,
@@ -64,6 +65,8 @@ function writeAction({ names }: Scene, made: number): string[] {
       return [`create ${names.pod(object)}`];
     case DELETE_POD:
       return [`delete ${names.pod(object)}`];
+    case GUARDED_DELETION:
+      return [`cannot delete ${names.pod(object)}: the order guard refuses`];
     case ADOPT_POD:
       return [`adopt ${names.pod(object)}`];
     case UPDATE_CLAIM:

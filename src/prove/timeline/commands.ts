@@ -3,6 +3,7 @@ import { kubectl } from '../../advice/kubectl';
 import { choiceOf, objectOf } from '../../cluster/label';
 import * as p from '../../cluster/problem';
 import type { Edit, EditKind } from '../../cluster/problem';
+import { afterRelease } from '../../advice/release';
 
 /** Edits whose object is chosen by the label. */
 const OF_ANY: readonly EditKind[] = [
@@ -31,7 +32,10 @@ export const isFault = ({ kind }: Edit): boolean => kind === p.EDIT_LOSE_ANY_NOD
 /** The command for this edit. */
 export function commandOf(scene: Scene, edit: Edit): string {
   const words = clusterCommand(scene, edit);
-  return words === undefined ? kubectl(scene.subject, argumentsOf(scene, edit)) : `kubectl ${words}`;
+  if (words !== undefined) return `kubectl ${words}`;
+  const release =
+    edit.kind === p.EDIT_DELETE_ANY_CLAIM ? afterRelease(scene.subject, scene.names.claims(edit.argument)) : '';
+  return release + kubectl(scene.subject, argumentsOf(scene, edit));
 }
 
 const RELEASED = '$(kubectl get pv -o jsonpath=\'{.items[?(@.status.phase=="Released")].metadata.name}\')';

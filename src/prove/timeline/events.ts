@@ -29,6 +29,7 @@ import {
   CREATE_CLAIM,
   CREATE_POD,
   DELETE_POD,
+  GUARDED_DELETION,
   kindOf,
   objectOfWrite,
 } from '../../cluster/write';
@@ -81,6 +82,8 @@ function controllerEvents({ subject, names }: Scene, made: number, refused: bool
       return [podEvent(subject, 'create', pod, error)];
     case DELETE_POD:
       return [podEvent(subject, 'delete', pod, error)];
+    case GUARDED_DELETION:
+      return [podEvent(subject, 'delete', pod, `pods "${pod}" is forbidden: ... order guard: ${pod} waits`)];
     case CLAIM_IS_BEING_DELETED:
       return [
         podEvent(

@@ -8,17 +8,21 @@ import {
   choiceOf,
 } from '../../cluster/label';
 import type { Model } from '../../cluster/model';
-import { begin, read, write, writes } from '../../cluster/row';
+import { answerTo, begin, read, write, writes } from '../../cluster/row';
 import { sync } from '../../cluster/statefulset';
 import {
   ANY,
   CONFLICT,
+  DELETE_POD,
   EVERY_WRITE,
   FAILED,
+  GUARDED,
+  GUARDED_DELETION,
   UPDATE_STATUS,
   kindOf,
   objectOfWrite,
   withErrors,
+  writeOf,
 } from '../../cluster/write';
 
 interface Sync {
@@ -34,8 +38,13 @@ export function repeatSync(model: Model, before: Int32Array, label: number): Syn
   read(model, before, 0);
   begin();
   const whole = syncOf(actorOf(label), choice);
-  return { made: Array.from({ length: writes() }, (_, w) => write(w)), whole };
+  return { made: Array.from({ length: writes() }, (_, w) => shownWrite(w)), whole };
 }
+
+const shownWrite = (index: number): number =>
+  answerTo(index) === GUARDED && kindOf(write(index)) === DELETE_POD
+    ? writeOf(GUARDED_DELETION, objectOfWrite(write(index)))
+    : write(index);
 
 /** @returns whether the sync was completed */
 function syncOf(actor: number, choice: number): boolean {

@@ -13,7 +13,7 @@ import {
 } from '../../prove/report';
 import { counted, wrap } from '../format/layout';
 import type { Palette } from '../format/palette';
-import { textWithPause } from '../../prove/summary/limits';
+import { fullText, removalOf } from '../../prove/summary/limits';
 
 export interface ListLine {
   readonly status: Status;
@@ -32,13 +32,14 @@ const generalText = ({ text, internal }: Statement): string => internal?.general
 export const listKeyOf = (set: SetReport): string =>
   statementsOf(set)
     .map((statement) => `${generalText(statement)} ${statement.exceptions ?? ''} ${statement.measured ?? ''}`)
+    .concat(protectionOf([set]))
     .join('\n');
 
 /** The proofs first, with one line for each topic. Each other statement has a line of its own. */
 export function listLines(sets: readonly SetReport[]): ListLine[] {
   const statements =
     sets.length === 1
-      ? statementsOf(sets[0]).map((each) => ({ ...each, text: textWithPause(each) }))
+      ? statementsOf(sets[0]).map((each) => ({ ...each, text: fullText(each) }))
       : sharedStatements(sets);
   return STATUSES.flatMap((status) =>
     TOPICS.flatMap((topic) => {
@@ -54,10 +55,11 @@ function sharedStatements(sets: readonly SetReport[]): ListLine[] {
   const all = sets.flatMap((set) => statementsOf(set).map((statement) => ({ set, statement })));
   return [...groupedBy(all, ({ statement }) => generalText(statement))].map(([text, group]) => {
     const [{ statement }] = group;
-    if (group.length === sets.length) return { ...statement, text };
+    const removal = group.every((each) => each.statement.removedBy === statement.removedBy) ? removalOf(statement) : '';
+    if (group.length === sets.length) return { ...statement, text: text + removal };
     if (statement.status === 'proved') return { ...statement, text: `${text} (${group.length} of ${sets.length})` };
     const meant = group.map(({ set }) => set);
-    return { ...statement, text: `${text} (${listed(titlesOf(meant, sets), 2)})` };
+    return { ...statement, text: `${text} (${listed(titlesOf(meant, sets), 2)})${removal}` };
   });
 }
 
@@ -68,7 +70,14 @@ export function scopeOf(sets: readonly SetReport[]): string[] {
   const proved = sets.flatMap(statementsOf).filter(({ status }) => status === 'proved');
   if (summary === undefined || proved.length === 0) return [];
   const where = sets.length === 1 ? `over ${counted(summary.states, 'state')} of a model` : 'in a model';
-  return [`Proved ${where}, ${boundsOf(summary, proved)}.`, ...exceptionsOf(proved)];
+  return [`Proved ${where}, ${boundsOf(summary, proved)}.`, ...exceptionsOf(proved), ...protectionOf(sets)];
+}
+
+export function protectionOf(sets: readonly SetReport[]): string[] {
+  const count = sets.filter(({ summary }) => summary?.deletionProtection).length;
+  if (count === 0) return [];
+  const share = count === sets.length ? '' : ` (${count} of ${sets.length})`;
+  return [`Deletion protection${share}: the API server refuses to delete the PVCs and their namespace.`];
 }
 
 export function boundsOf({ faults, assumesNodes, scenarios }: Summary, proved: readonly Statement[]): string {

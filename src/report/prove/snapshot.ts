@@ -1,4 +1,4 @@
-import { boundsOf, leadOf } from './guarantee-list';
+import { boundsOf, leadOf, protectionOf } from './guarantee-list';
 import { nameOf, outcomeOf } from './set-text';
 import type { FailOn } from '../../manifest/diagnostic';
 import { unique } from '../../manifest/grouped';
@@ -20,7 +20,7 @@ function setLines(set: SetReport, failOn: FailOn): string[] {
   const { statements } = set.summary;
   const proved = statements.filter((statement) => statement.status === 'proved');
   const bounds = proved.length === 0 ? [] : [`  Proved in a model, ${boundsOf(set.summary, proved)}.`];
-  return [head, ...statements.map(statementLine), ...bounds];
+  return [head, ...statements.map(statementLine), ...bounds, ...protectionOf([set]).map((line) => `  ${line}`)];
 }
 
 function statementLine(statement: Statement): string {

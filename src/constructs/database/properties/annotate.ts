@@ -29,6 +29,7 @@ const NAMES: readonly (keyof StatefulDatabaseProps)[] = [
   'defaults',
   'disruptionBudget',
   'evictableJobs',
+  'guards',
   'image',
   'imagePullSecretNames',
   'initialData',

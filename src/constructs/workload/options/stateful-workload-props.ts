@@ -8,6 +8,7 @@ import { TopologySpreadConstraint } from './topology-spread';
 import { UpdateStrategy } from './update-strategy';
 import * as kplus from '../../kplus';
 import { PersistentVolumeClaimRetentionPolicy } from '../../storage/claim-retention';
+import { Guards } from './guards';
 
 /**
  * Properties of a StatefulWorkload.
@@ -210,6 +211,13 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
    * @default - derived from the images and their probes
    */
   readonly readinessModel?: ReadinessModel;
+
+  /**
+   * Lets the API server enforce the order of updates and scale-downs, and refuse to delete the PVCs.
+   *
+   * @default - no guards
+   */
+  readonly guards?: Guards;
 
   /**
    * The version of the cluster. Properties that this version would silently drop are refused.

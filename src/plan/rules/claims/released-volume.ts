@@ -8,8 +8,10 @@ import { command, merge, recipe } from '../../recipes/steps';
 import type { Consequence, Detail } from '../../report';
 import { isDeletedWithClaim, volumeOf } from '../../storage/volumes';
 import { detail } from '../details';
+import { releaseClaims } from '../../../advice/release';
+import { listsClaim, markersIn } from '../../../manifest/guards/recognize';
 
-export function releasedVolume({ applied, storage }: ObjectChange): Consequence | undefined {
+export function releasedVolume({ applied, storage, surroundings }: ObjectChange): Consequence | undefined {
   const claim = latestOf(applied);
   if (applied.outcome !== 'created' || !isKind(claim, 'PersistentVolumeClaim')) return undefined;
   const volume = volumeOf(claim, storage.after)?.name;
@@ -18,7 +20,11 @@ export function releasedVolume({ applied, storage }: ObjectChange): Consequence 
   if (oldClaim === undefined) return undefined;
 
   const why = `${claim.name} waits: volume ${volume} stays reserved for PVC ${oldClaim.namespace}/${oldClaim.name}`;
-  const advice = isDeletedWithClaim(claim, storage.after) ? retainFirst(volume) : handOver(volume, oldClaim, claim);
+  const markers = markersIn(surroundings.before.others).get(oldClaim.namespace) ?? [];
+  const isProtected = markers.some((marker) => listsClaim(marker, oldClaim.name));
+  const advice = isDeletedWithClaim(claim, storage.after)
+    ? retainFirst(volume)
+    : handOver(volume, oldClaim, claim, isProtected);
   return { rule: 'stuck', headline: 'STUCK', fails: true, details: [detail('stuck', why), advice] };
 }
 
@@ -26,9 +32,10 @@ export function releasedVolume({ applied, storage }: ObjectChange): Consequence 
 const retainFirst = (volume: string): Detail =>
   detail('instead', `merge persistentVolumeReclaimPolicy: Retain for ${volume} first, and keep it in this change`);
 
-const handOver = (volume: string, from: WrittenObject, to: WrittenObject): Detail =>
+const handOver = (volume: string, from: WrittenObject, to: WrittenObject, isProtected: boolean): Detail =>
   recipe('instead', [
     merge('merge', to, `pvc ${to.name}`),
+    ...(isProtected ? [command(releaseClaims(from, [from.name]))] : []),
     command(kubectl(from, `delete pvc ${from.name} --ignore-not-found`)),
     command(`kubectl patch pv ${volume} --type merge --patch '{"spec":{"claimRef":null}}'`),
   ]);

@@ -11,6 +11,7 @@ import { ordinalsOf } from '../../controller/run';
 import { recipe } from '../../recipes/steps';
 import { breaks, detail, ordinalClaims } from '../details';
 import { ruleFor } from '../rule';
+import { releaseClaims } from '../../../advice/release';
 
 export const oldMajority = ruleFor(['updated'], (change) => {
   const { before, after, surroundings } = change;
@@ -27,7 +28,12 @@ export const oldMajority = ruleFor(['updated'], (change) => {
     recipe('instead', [
       {
         words: 'before the merge, delete those PVCs if there are any',
-        commands: [kubectl(after, `delete pvc ${ordinalClaims(change, returning).join(' ')} --ignore-not-found`)],
+        commands: [
+          ...(before.guards.deletionProtection === 'off'
+            ? []
+            : [releaseClaims(after, ordinalClaims(change, returning))]),
+          kubectl(after, `delete pvc ${ordinalClaims(change, returning).join(' ')} --ignore-not-found`),
+        ],
       },
       { words: 'merge' },
     ]),

@@ -55,7 +55,7 @@ export function keptClaim({ applied, storage, surroundings }: ObjectChange): Con
   const claim = storage.claimOf(applied);
   if (claim === undefined || isInDeletedNamespace(claim.manifest, storage)) return undefined;
   const removal = surroundings.sync.fateOf(applied);
-  if (removal === undefined || removal.isDeleted) return undefined;
+  if (removal === undefined || removal.isDeleted || removal.protectedBy) return undefined;
   const wouldLoseData = isDeletedWithClaim(claim.manifest, storage.before);
   return keptObject(removal, { effect: 'it stays', hasData: wouldLoseData });
 }

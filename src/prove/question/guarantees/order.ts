@@ -42,6 +42,10 @@ export const orderCreate: Monitor = {
   },
 };
 
+/** The order guard does not order the deletion of an unready pod, or a scale-down to zero. */
+const isLeftToParallel = (i: number): boolean =>
+  problem.orderGuard === 1 && problem.parallel === 1 && (get(f.ready(i)) === 0 || get(f.REPLICAS) === 0);
+
 /** Scale-down deletes the highest ordinal first, and each is fully gone before the next is deleted. */
 export const orderTerminate: Monitor = {
   guarantee: 'order/terminate',
@@ -49,7 +53,7 @@ export const orderTerminate: Monitor = {
     if (!isSync(label)) return SILENT;
     let result: StepResult = SILENT;
     for (let i = get(f.REPLICAS); i < problem.slots; i++) {
-      if (!isTaken(i)) continue;
+      if (!isTaken(i) || isLeftToParallel(i)) continue;
       result = EXERCISED;
       for (let j = i + 1; j < problem.slots; j++) if (get(f.phase(j)) !== f.ABSENT) return VIOLATED;
     }
@@ -133,8 +137,10 @@ export const ORDER_TERMINATE: Guarantee = {
   id: 'order/terminate',
   title: 'scale-down deletes the highest ordinal first, and each pod object is gone before the next is deleted',
   monitor: orderTerminate,
-  notPromised: onlyOrdered,
+  // Of two pods, a scale-down takes one pod or all pods, so the order guard has nothing to order.
+  notPromised: (set) => (set.problem.orderGuard && set.replicas > 2 ? undefined : onlyOrdered(set)),
   everyReplicaCount: 'two ordinals',
+  onlyTheseReplicas: ({ parallel }) => (parallel ? 'it rests on the order guard' : undefined),
   explain: (subject, scenario) =>
     staleCacheViolation(subject, scenario) ??
     unexpected('order/terminate', 'a pod is deleted while one above it still exists'),

@@ -1,10 +1,11 @@
 import { bootDeadlock } from './boot';
 import { type Ending, type Explanation, type Guarantee, POLICY, lastPod } from './guarantee';
+import { crashesInHandover, fixIsHeld, scaleDownIsHeld } from './guarded';
 import { RETAIN } from './storage';
 import { kubectl } from '../../../advice/kubectl';
-import { READY_MAJORITY, remembersPeers } from '../../../cluster/problem';
+import { READY_MAJORITY, READY_PRIMARY, remembersPeers } from '../../../cluster/problem';
 import { type Subject, podName } from '../../../subject';
-import { CLAIM_GONE, LOST_NODE } from '../../search/causes';
+import { CLAIM_GONE, HELD, LOST_NODE } from '../../search/causes';
 import type { Scenario } from '../scenarios';
 
 export const CONVERGES: Guarantee = {
@@ -30,6 +31,7 @@ function notConverged(
 ): Explanation {
   if (cause === LOST_NODE) return neverCollected(subject);
   if (cause === CLAIM_GONE) return claimTakenAway(subject, slot);
+  if (cause === HELD) return scaleDownIsHeld(subject);
   if (!subject.parallel && unhealthyCondemned > 1) return scaleDownBlocked(subject);
   if (subject.problem.whenScaledDelete && scenario.name === 'rescale-during-termination') {
     const claim = `${subject.claims[0].name}-${lastPod(subject)}`;
@@ -48,6 +50,9 @@ function notConverged(
       remedy: kubectl(subject, `annotate statefulset ${subject.name} touched="$(date +%s)" --overwrite`),
     };
   }
+  const { orderGuard, readiness } = subject.problem;
+  const scalesDown = ['scale-down', 'retention-changes'].includes(scenario.name);
+  if (orderGuard && subject.parallel && readiness === READY_PRIMARY && scalesDown) return crashesInHandover(subject);
   if (remembersPeers(subject.readiness.model) || (subject.readiness.model === READY_MAJORITY && !subject.parallel)) {
     return bootDeadlock(subject, scenario);
   }
@@ -156,6 +161,7 @@ const createAndDeleteForEver = (subject: Subject): Explanation => ({
  * waits for the new ones.
  */
 function notRecovered(subject: Subject, scenario: Scenario, ending: Ending): Explanation {
+  if (ending.cause === HELD) return fixIsHeld(subject, ending.slot);
   const needsQuorum = subject.readiness.model === READY_MAJORITY;
   if (subject.parallel && subject.problem.maxUnavailable > 0) return budgetUsedUp(subject);
   if (subject.parallel && !needsQuorum) return notConverged(subject, scenario, ending);

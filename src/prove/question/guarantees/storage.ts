@@ -20,6 +20,7 @@ import { LEFT_BEHIND, UNBOUND } from '../../search/causes';
 import { EXERCISED, type Monitor, SILENT, type StepResult, VIOLATED } from '../../search/monitor';
 import type { Obstacle } from '../../timeline/obstacle';
 import type { Scenario } from '../scenarios';
+import { afterRelease } from '../../../advice/release';
 
 const WHEN_SCALED = ['spec', 'persistentVolumeClaimRetentionPolicy', 'whenScaled'];
 
@@ -269,8 +270,13 @@ export const RELEASED: Guarantee = {
     runbook: {
       event: 'the StatefulSet is deleted just after it was made',
       effect: 'a PVC can be left behind',
-      action: kubectl(subject, `delete pvc ${subject.claims[0].name}-${podName(subject, 0)}`),
+      action: firstClaimDeletion(subject),
     },
-    remedy: kubectl(subject, `delete pvc ${subject.claims[0].name}-${podName(subject, 0)}`),
+    remedy: firstClaimDeletion(subject),
   }),
 };
+
+function firstClaimDeletion(subject: Subject): string {
+  const claim = `${subject.claims[0].name}-${podName(subject, 0)}`;
+  return afterRelease(subject, [claim]) + kubectl(subject, `delete pvc ${claim}`);
+}

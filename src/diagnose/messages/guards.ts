@@ -1,0 +1,33 @@
+/** Answers to the errors with which the guards refuse a request of kubectl or of a GitOps tool. */
+import { CLUSTER, kubectl } from '../../advice/kubectl';
+import type { Findings } from '../report';
+
+export const protectedObject = (name: string, release: string): Findings & { readonly name: string } => ({
+  name,
+  state: 'STUCK',
+  what: 'is not deleted, because it has deletion protection',
+  why: ['the data are untouched. If the deletion is a mistake, take back the change that asks for it'],
+  steps: [
+    { first: 'make sure that nobody needs the data', commands: [release], cost: 'the next attempt deletes the data' },
+    { words: 'repeat the deletion, or let your tool retry it' },
+  ],
+});
+
+export const unwatchedSet = (binding: string): Findings => ({
+  state: 'STUCK',
+  what: 'is refused, because the order guard cannot see this StatefulSet',
+  why: [
+    'the API server stops watching StatefulSets when the last binding for them is deleted (kubernetes#130887).' +
+      ' A restart of the API server repairs that',
+  ],
+  steps: [
+    {
+      first: 'if the API server cannot be restarted, remove the order guard from the manifests',
+      commands: [
+        kubectl(CLUSTER, ['delete', 'validatingadmissionpolicybinding', binding, binding.replace(/-watch$/, '')]),
+      ],
+      cost: 'updates no longer wait for pods that are down',
+    },
+    { words: 'apply the change again' },
+  ],
+});

@@ -1,0 +1,19 @@
+/** The labels and annotations by which objects ask for the guards. Clusters keep them, so they never change. */
+
+/** ValidatingAdmissionPolicy is stable from this minor version of Kubernetes on. */
+export const GUARDS_SINCE = 30;
+
+/** A label of a StatefulSet, with the value `true`. */
+export const ORDER_GUARD_LABEL = 'cdk8s-stateful/order-guard';
+
+/** A label of the ServiceAccount that marks PVCs as protected. Its value is the name of their StatefulSet. */
+export const PROTECTION_LABEL = 'cdk8s-stateful/deletion-protection';
+
+/** An annotation of that marker: the names of the PVCs, between spaces. `data-db-*` stands for each ordinal. */
+export const PROTECTED_CLAIMS = 'cdk8s-stateful/protected-pvcs';
+
+/** An annotation with the value `true`. It releases one PVC, or on the marker all of its PVCs and their namespace. */
+export const RELEASE_ANNOTATION = 'cdk8s-stateful/may-be-deleted';
+
+/** The arguments of `kubectl annotate KIND NAME` that release an object. */
+export const RELEASE = `${RELEASE_ANNOTATION}=true`;

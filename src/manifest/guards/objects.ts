@@ -1,0 +1,117 @@
+/** The objects of the guards: for one StatefulSet, or once for all StatefulSets of a cluster that ask for them. */
+import { PROTECTED_CLAIMS, PROTECTION_LABEL } from './names';
+import {
+  DELETIONS_POLICY,
+  GUARDED,
+  OF_ANY_SET,
+  PROTECTION_POLICY,
+  rule,
+  STATUS_POLICY,
+  WATCH_POLICY,
+} from './policies';
+import type { StringMap } from '../api/types';
+import type { JsonObject } from '../json';
+import { objectName } from '../metadata';
+import { claimNames, claimTemplates, podSpec } from '../workloads';
+
+export const POLICY_KIND = 'ValidatingAdmissionPolicy';
+export const BINDING_KIND = 'ValidatingAdmissionPolicyBinding';
+export const NAMESPACE_LABEL = 'kubernetes.io/metadata.name';
+
+export interface GuardedSet {
+  readonly name: string;
+  /** Absent if the namespace is chosen when the manifests are applied. */
+  readonly namespace?: string;
+  readonly matchLabels: StringMap;
+}
+
+export interface GuardObject {
+  readonly apiVersion: string;
+  readonly kind: string;
+  readonly metadata: { readonly name: string; readonly labels?: StringMap; readonly annotations?: StringMap };
+  readonly [field: string]: unknown;
+}
+
+/** Argo CD, Flux and Helm keep such an object when it leaves the manifests, and when they uninstall them. */
+const KEPT: StringMap = {
+  'argocd.argoproj.io/compare-options': 'IgnoreExtraneous',
+  'argocd.argoproj.io/sync-options': 'Prune=false,Delete=false',
+  'helm.sh/resource-policy': 'keep',
+  'kustomize.toolkit.fluxcd.io/prune': 'disabled',
+};
+
+interface Binding {
+  readonly paramRef: JsonObject;
+  readonly matchResources?: JsonObject;
+  readonly isKept?: true;
+}
+
+function policyAndBinding(set: GuardedSet | undefined, job: string, spec: JsonObject, binding: Binding): GuardObject[] {
+  const apiVersion = 'admissionregistration.k8s.io/v1';
+  const name = [set?.namespace, set?.name ?? 'cdk8s-stateful', job].filter(Boolean).join('.');
+  const metadata = { name, ...(binding.isKept && { annotations: KEPT }) };
+  const paramRef = { parameterNotFoundAction: 'Allow', ...binding.paramRef };
+  const { matchResources } = binding;
+  return [
+    { apiVersion, kind: POLICY_KIND, metadata, spec },
+    {
+      apiVersion,
+      kind: BINDING_KIND,
+      metadata,
+      spec: { policyName: name, validationActions: ['Deny'], paramRef, matchResources },
+    },
+  ];
+}
+
+/** The end of the name of WATCH_POLICY. If its parameter is missing, that name is all that the API server explains. */
+export const WATCH_NAME = 'order-guard-watch';
+
+/** @param set absent for the policies of a whole cluster */
+export function orderGuardObjects(set?: GuardedSet): GuardObject[] {
+  const namespaceSelector =
+    set?.namespace === undefined ? undefined : { matchLabels: { [NAMESPACE_LABEL]: set.namespace } };
+  const pods = set && { matchLabels: set.matchLabels };
+  const updatesOf = (resource: string): JsonObject | undefined =>
+    set && { namespaceSelector, resourceRules: [{ ...rule('apps', 'UPDATE', resource), resourceNames: [set.name] }] };
+  return [
+    ...policyAndBinding(set, 'order-guard', DELETIONS_POLICY, {
+      paramRef: set ? { name: set.name } : { selector: GUARDED },
+      matchResources: set && { namespaceSelector, objectSelector: pods },
+    }),
+    ...policyAndBinding(set, 'order-guard-status', STATUS_POLICY, {
+      paramRef: { selector: pods ?? OF_ANY_SET },
+      matchResources: updatesOf('statefulsets/status'),
+    }),
+    ...policyAndBinding(set, WATCH_NAME, WATCH_POLICY, {
+      paramRef: { ...(set ? { name: set.name } : { selector: {} }), parameterNotFoundAction: 'Deny' },
+      matchResources: updatesOf('statefulsets'),
+      isKept: true,
+    }),
+  ];
+}
+
+/** @param set absent for the policy of a whole cluster. The marker decides the namespace in both cases */
+export function protectionObjects(set?: GuardedSet): GuardObject[] {
+  const selector = set
+    ? { matchLabels: { [PROTECTION_LABEL]: set.name } }
+    : { matchExpressions: [{ key: PROTECTION_LABEL, operator: 'Exists' }] };
+  return policyAndBinding(set, 'deletion-protection', PROTECTION_POLICY, { paramRef: { selector }, isKept: true });
+}
+
+/** The PVCs of a StatefulSet, as its marker lists them. */
+export const claimPatternsOf = (set: JsonObject): string[] => [
+  ...claimTemplates(set).map((template) => `${objectName(template)}-${objectName(set)}-*`),
+  ...claimNames(podSpec(set)),
+];
+
+/** No pod uses this ServiceAccount, and it has no permissions. */
+export const protectionMarker = (set: string, claims: string): GuardObject => ({
+  apiVersion: 'v1',
+  kind: 'ServiceAccount',
+  metadata: {
+    name: `${set}-deletion-protection`,
+    labels: { [PROTECTION_LABEL]: set },
+    annotations: { ...KEPT, [PROTECTED_CLAIMS]: claims },
+  },
+  automountServiceAccountToken: false,
+});

@@ -1,0 +1,160 @@
+/**
+ * The ValidatingAdmissionPolicies of the guards. They name no object: bindings choose the StatefulSets. The checker
+ * recognizes a guard by this content, so a later release that changes an expression has to recognize both forms.
+ * docs/explanation/guards.md has the reasons for the design, and cluster/order-guard.ts is its model.
+ */
+import { ORDER_GUARD_LABEL, PROTECTED_CLAIMS, PROTECTION_LABEL, RELEASE, RELEASE_ANNOTATION } from './names';
+import type { JsonObject } from '../json';
+
+const inOneLine = (expression: string): string => expression.replace(/\s+/g, ' ');
+
+const named = (expressions: Readonly<Record<string, string>>): JsonObject[] =>
+  Object.entries(expressions).map(([name, expression]) => ({ name, expression: inOneLine(expression) }));
+
+const validation = (expression: string, message: string): JsonObject => ({
+  expression: inOneLine(expression),
+  messageExpression: inOneLine(message),
+  reason: 'Forbidden',
+});
+
+export const rule = (group: string, operation: string, ...resources: string[]): JsonObject => ({
+  apiGroups: [group],
+  apiVersions: ['v1'],
+  operations: [operation],
+  resources,
+});
+
+export const GUARDED = { matchLabels: { [ORDER_GUARD_LABEL]: 'true' } };
+export const OF_ANY_SET = { matchExpressions: [{ key: 'statefulset.kubernetes.io/pod-name', operator: 'Exists' }] };
+const STATEFUL_SET = { apiVersion: 'apps/v1', kind: 'StatefulSet' };
+
+const slotOf = (pod: string, set: string): string =>
+  `int(${pod}.metadata.name.substring(${pod}.metadata.name.lastIndexOf('-') + 1)) - ${set}.spec.?ordinals.?start.orValue(0)`;
+
+/** The status is that of the present spec, and counts each of its pods as available. */
+const allowsDeletion = (set: string): string =>
+  `${set}.status.?observedGeneration.orValue(0) == ${set}.metadata.generation &&
+   ${set}.status.?availableReplicas.orValue(0) == ${set}.status.replicas && ${set}.status.replicas >= ${set}.spec.replicas`;
+
+const STALE_COPY = `the API server has an outdated copy of the StatefulSet. If that lasts (kubernetes#130887),
+  restart the API server`;
+
+/** The controller deletes a ready pod only while the status of its StatefulSet allows that. */
+export const DELETIONS_POLICY: JsonObject = {
+  failurePolicy: 'Ignore',
+  paramKind: STATEFUL_SET,
+  matchConstraints: { objectSelector: OF_ANY_SET, resourceRules: [rule('', 'DELETE', 'pods')] },
+  matchConditions: named({
+    // Without --use-service-account-credentials, all controllers have the second name. The garbage collector and the
+    // namespace controller then differ by their propagation policy, and the eviction for a taint by its condition.
+    'by-the-controller': `request.userInfo.username in
+      ['system:serviceaccount:kube-system:statefulset-controller', 'system:kube-controller-manager'] &&
+      !has(request.options.propagationPolicy) &&
+      !oldObject.status.?conditions.orValue([]).exists(c, c.?reason.orValue('') == 'DeletionByTaintManager' && c.status == 'True')`,
+    'ready': `!has(oldObject.metadata.deletionTimestamp) && oldObject.status.phase == 'Running' &&
+      oldObject.status.?conditions.orValue([]).exists(c, c.type == 'Ready' && c.status == 'True')`,
+    'of-this-set': `params.spec.updateStrategy.type != 'Recreate' &&
+      oldObject.metadata.?ownerReferences.orValue([]).exists(o, o.kind == 'StatefulSet' && o.name == params.metadata.name)`,
+  }),
+  variables: named({
+    slot: slotOf('oldObject', 'params'),
+    isFree: `params.spec.replicas == 0 || params.metadata.?labels[?'${ORDER_GUARD_LABEL}'].orValue('') != 'true'`,
+    isCondemned: 'variables.slot < 0 || variables.slot >= params.spec.replicas',
+    isOutdated: `oldObject.metadata.labels[?'controller-revision-hash'].orValue('') != params.status.?updateRevision.orValue('') &&
+      params.status.?updatedReplicas.orValue(0) < params.status.replicas &&
+      variables.slot >= params.spec.updateStrategy.?rollingUpdate.?partition.orValue(0)`,
+    waits: `'order guard: ' + oldObject.metadata.name + ' waits'`,
+  }),
+  validations: [
+    validation(
+      `variables.isFree || (${allowsDeletion('params')})`,
+      `variables.waits + ' until all pods of ' + params.metadata.name + ' are ready'`,
+    ),
+    validation(
+      `variables.isFree || variables.slot < 0 ||
+       params.status.replicas == (variables.isCondemned ? variables.slot + 1 : params.spec.replicas)`,
+      `variables.waits + ' until the scale-down has removed the pods above it, and no pod below it is missing'`,
+    ),
+    // A copy that gives the controller no reason for this deletion is outdated, so its status says nothing.
+    validation(
+      `oldObject.metadata.ownerReferences.exists(o, o.uid == params.metadata.uid) && params.status.replicas > 0 &&
+       (variables.isCondemned || variables.isOutdated)`,
+      `variables.waits + ', because ${STALE_COPY}, or delete the pods yourself, one at a time'`,
+    ),
+  ],
+};
+
+/**
+ * The status counts a terminating pod as available until its probe fails (computeReplicaStatus). So a status that newly
+ * allows a deletion is refused while a pod terminates. A policy for deletions could not look at the pods instead: it has
+ * parameters of one kind, and pods do not show a scale-down to zero.
+ */
+export const STATUS_POLICY: JsonObject = {
+  failurePolicy: 'Ignore',
+  paramKind: { apiVersion: 'v1', kind: 'Pod' },
+  matchConstraints: { objectSelector: GUARDED, resourceRules: [rule('apps', 'UPDATE', 'statefulsets/status')] },
+  matchConditions: named({
+    'terminating': `has(params.metadata.deletionTimestamp) &&
+      params.metadata.?ownerReferences.orValue([]).exists(o, o.uid == object.metadata.uid)`,
+    'newly-allows-a-deletion': `object.spec.replicas > 0 && ${allowsDeletion('object')} &&
+      !(${allowsDeletion('oldObject')} && oldObject.status.replicas == object.status.replicas)`,
+  }),
+  validations: [
+    // A higher pod is gone already, and the API server's cache is late.
+    validation(
+      `${slotOf('params', 'object')} >= object.status.replicas`,
+      `'order guard: the status waits until ' + params.metadata.name + ' has stopped'`,
+    ),
+  ],
+};
+
+/**
+ * When the last binding with StatefulSets as parameters goes, the API server stops watching them until it restarts
+ * (kubernetes#130887). Tools keep this policy and its binding, which prevents that. If it has happened all the same,
+ * DELETIONS_POLICY would not see a newer StatefulSet, so this policy refuses the updates of that StatefulSet.
+ */
+export const WATCH_POLICY: JsonObject = {
+  failurePolicy: 'Fail',
+  paramKind: STATEFUL_SET,
+  matchConstraints: { objectSelector: GUARDED, resourceRules: [rule('apps', 'UPDATE', 'statefulsets')] },
+  validations: [
+    validation(
+      'params.metadata.name != object.metadata.name || params.metadata.uid == oldObject.metadata.uid',
+      `'order guard: ${STALE_COPY}, or delete this binding and go on without the guard'`,
+    ),
+  ],
+};
+
+const isReleased = (object: string): string =>
+  `${object}.metadata.?annotations[?'${RELEASE_ANNOTATION}'].orValue('') == 'true'`;
+
+/**
+ * The parameter is a ServiceAccount, because app teams may create that kind, and the API server always watches it. The
+ * request to delete a Namespace counts as a request in that namespace, so it finds the same parameters.
+ */
+export const PROTECTION_POLICY: JsonObject = {
+  failurePolicy: 'Fail',
+  paramKind: { apiVersion: 'v1', kind: 'ServiceAccount' },
+  matchConstraints: { resourceRules: [rule('', 'DELETE', 'namespaces', 'persistentvolumeclaims', 'serviceaccounts')] },
+  matchConditions: named({ 'not-released': `!(${isReleased('params')})` }),
+  variables: named({
+    name: 'oldObject.metadata.name',
+    claims: `params.metadata.?annotations[?'${PROTECTED_CLAIMS}'].orValue('')`,
+    isListed: `variables.claims.split(' ').exists(c, c == variables.name ||
+      (variables.name.matches('-[0-9]+$') && c == variables.name.substring(0, variables.name.lastIndexOf('-')) + '-*'))`,
+    owner: `'StatefulSet ' + params.metadata.?labels[?'${PROTECTION_LABEL}'].orValue('')`,
+    release: `' ${RELEASE} -n ' + params.metadata.namespace`,
+  }),
+  validations: [
+    validation(
+      `request.resource.resource != 'persistentvolumeclaims' || !variables.isListed || ${isReleased('oldObject')}`,
+      `'deletion protection: ' + variables.name + ' has data of ' + variables.owner +
+       '. To delete it on purpose, first run: kubectl annotate pvc ' + variables.name + variables.release`,
+    ),
+    validation(
+      `request.resource.resource != 'namespaces' && (oldObject.metadata.uid != params.metadata.uid || ${isReleased('oldObject')})`,
+      `'deletion protection: ' + variables.name + ' is needed to keep the PVCs ' + variables.claims + ' of ' + variables.owner +
+       '. To give them up on purpose, first run: kubectl annotate serviceaccount ' + params.metadata.name + variables.release`,
+    ),
+  ],
+};

@@ -1,0 +1,39 @@
+/** The output of `explain guards`: manifests that kubectl can apply, with the instructions as comments. */
+import { ORDER_GUARD_LABEL } from '../manifest/guards/names';
+import { orderGuardObjects, protectionMarker, protectionObjects } from '../manifest/guards/objects';
+
+export function guardsText(): string {
+  const instructions = [
+    'The policies of both guards, for a whole cluster. Apply them once: they affect only StatefulSets that ask for a guard.',
+    'If they are not beside those manifests, write guardPolicies: true in the cluster profile.',
+    '',
+    `For the order guard, give the StatefulSet itself the label ${ORDER_GUARD_LABEL}: "true".`,
+    'For deletion protection, add this marker to its namespace. Here, the StatefulSet db has the volumeClaimTemplate data.',
+    '',
+    ...yamlLines(protectionMarker('db', 'data-db-*')).map((line) => `  ${line}`),
+  ];
+  const objects = [...orderGuardObjects(), ...protectionObjects()];
+  const lines = [
+    ...instructions.map((line) => `# ${line}`.trimEnd()),
+    ...objects.flatMap((object) => ['---', ...yamlLines(object)]),
+  ];
+  return `${lines.join('\n')}\n`;
+}
+
+const isNested = (value: unknown): value is object =>
+  typeof value === 'object' &&
+  value !== null &&
+  Object.values(value).some((item) => !Array.isArray(value) || isNested(item));
+
+/** The command line does not load cdk8s, which has the YAML writer. JSON is YAML, so only the layout is left to do. */
+function yamlLines(object: object): string[] {
+  if (Array.isArray(object)) {
+    return object.flatMap((item) => yamlLines(item).map((line, index) => `${index === 0 ? '-' : ' '} ${line}`));
+  }
+  return Object.entries(object).flatMap(([key, value]) => {
+    if (value === undefined) return [];
+    if (isNested(value)) return [`${key}:`, ...yamlLines(value).map((line) => `  ${line}`)];
+    const isPlain = typeof value === 'string' && /^(?!true$)[a-z][\w./-]*$/i.test(value);
+    return `${key}: ${isPlain ? value : JSON.stringify(value)}`;
+  });
+}
