@@ -497,6 +497,15 @@ export const SUITES: readonly Suite[] = [
     testMinutes: 3,
   },
   {
+    name: 'guards',
+    checks:
+      '[the guards](../docs/explanation/guards.md#tests) on real API servers from 1.30 on, in races, and under real databases',
+    when: 'nightly',
+    minutes: 50,
+    needs: ['nodes', 'go', 'helm'],
+    files: ['guards/*.suite.ts'],
+  },
+  {
     name: 'failover',
     checks: '[PostgreSQL with failover](engines/README.md#postgresql-with-failover), on real nodes',
     when: 'nightly',

@@ -778,6 +778,27 @@ jobs:
           init-shell: none
           post-cleanup: none
       - run: .ci/run cluster
+  guards:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 165
+    container:
+      image: node:20-bookworm
+      options: --privileged --init --volume /tmp --volume /dev:/dev
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+          fetch-depth: 0
+      - run: git config --global --add safe.directory '*'
+      - uses: actions/setup-go@v5
+        with:
+          go-version: "1.26"
+          cache: false
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+          post-cleanup: none
+      - run: .ci/run guards
   failover:
     runs-on: ubuntu-24.04
     timeout-minutes: 195

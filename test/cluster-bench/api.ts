@@ -32,6 +32,8 @@ export interface Change {
 
 const NOT_FOUND = 404;
 const CONFLICT = 409;
+const INVALID = 422;
+const TOO_MANY = 429;
 
 const STRATEGIC_MERGE = 'application/strategic-merge-patch+json';
 
@@ -59,6 +61,16 @@ export class Api {
 
   public async patch(path: string, change: object): Promise<void> {
     await this.ask('PATCH', path, change, [NOT_FOUND, CONFLICT]);
+  }
+
+  /** Returns without an error if a PodDisruptionBudget refuses, or if the pod is gone. */
+  public async evict(namespace: string, name: string): Promise<void> {
+    const eviction = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name } };
+    await this.ask('POST', `/api/v1/namespaces/${namespace}/pods/${name}/eviction`, eviction, [
+      NOT_FOUND,
+      CONFLICT,
+      TOO_MANY,
+    ]);
   }
 
   public async delete(path: string, uid: string): Promise<void> {
@@ -118,6 +130,8 @@ export class Api {
         asked.setHeader('Content-Length', Buffer.byteLength(sent)).end(sent);
       },
     );
+    // A patch with the UID of a pod that has been replaced meanwhile.
+    if (method === 'PATCH' && status === INVALID && text.includes('metadata.uid')) return undefined;
     if (status >= 400 && !expected.includes(status)) throw new Error(`${method} ${path}: ${status} ${text}`);
     // Health checks answer in plain text.
     return text === 'ok' ? text : JSON.parse(text);

@@ -8,11 +8,26 @@ import { soundCondition } from './pod-faults';
 import { Script, ScriptedNodes } from './scripted-nodes';
 import { Volumes } from './volumes';
 import type { Gates } from '../../src/kubernetes/gates';
-import { installed } from '../engines/shared/servers';
+import { conda, installed, installedBy } from '../engines/shared/servers';
 import { pause, resultOf } from '../nodes/processes';
 
 /** Seconds until a wait fails. Most waits end in a few seconds. */
 const TIMEOUT = 60;
+
+export interface Distribution {
+  /** A release that conda-forge has. @default 1.34 */
+  readonly version?: string;
+  /** Whether each controller has its own ServiceAccount. @default false */
+  readonly hasControllerAccounts?: boolean;
+}
+
+const installKubernetes = (version?: string): string =>
+  version === undefined
+    ? installed('kubernetes-1.34')
+    : installedBy(
+        `kubernetes-${version}`,
+        conda('/opt/kubernetes', `kubernetes-server=${version}`, `kubernetes-client=${version}`, 'etcd'),
+      );
 
 /** A real Kubernetes control plane, on which tests type what the product advises. Nodes, containers and disks are scripted. */
 export class Bench {
@@ -30,13 +45,13 @@ export class Bench {
     return bench;
   }
 
-  public static async withoutNodes(script: Script, gates: Gates = {}): Promise<Bench> {
+  public static async withoutNodes(script: Script, gates: Gates = {}, distribution: Distribution = {}): Promise<Bench> {
     const bench = new Bench(
-      join(installed('kubernetes-1.34'), 'programs', 'bin'),
+      join(installKubernetes(distribution.version), 'programs', 'bin'),
       mkdtempSync(join(tmpdir(), 'control-plane-')),
     );
     try {
-      await bench.start(script, gates);
+      await bench.start(script, gates, distribution);
       return bench;
     } catch (error) {
       await bench.end();
@@ -134,8 +149,8 @@ export class Bench {
     );
   }
 
-  private async start(script: Script, gates: Gates): Promise<void> {
-    this.controlPlane = await startControlPlane(this.programs, this.folder, gates);
+  private async start(script: Script, gates: Gates, distribution: Distribution): Promise<void> {
+    this.controlPlane = await startControlPlane(this.programs, this.folder, gates, distribution.hasControllerAccounts);
     this.ends.push(() => this.controlPlane.end());
     const { api, certificate } = this.controlPlane;
     this.nodes = new ScriptedNodes(api, certificate, script);

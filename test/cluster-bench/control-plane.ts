@@ -23,11 +23,22 @@ export interface ControlPlane {
  * @param programs the folder with the programs of Kubernetes and etcd
  * @param folder an empty folder, for data, certificates and logs
  */
-export async function startControlPlane(programs: string, folder: string, gates: Gates): Promise<ControlPlane> {
+export async function startControlPlane(
+  programs: string,
+  folder: string,
+  gates: Gates,
+  hasControllerAccounts = false,
+): Promise<ControlPlane> {
   const ports = await freePorts(3);
   const kubeconfig = join(folder, 'pki/kubeconfig');
   // The scripted nodes run in the process of the test, so they renew no lease while it computes a plan.
-  const env = { PATH: `${programs}:${process.env.PATH}`, KUBECONFIG: kubeconfig, HOME: folder, NODE_GRACE: '1h' };
+  const env = {
+    PATH: `${programs}:${process.env.PATH}`,
+    KUBECONFIG: kubeconfig,
+    HOME: folder,
+    NODE_GRACE: '1h',
+    CONTROLLER_ACCOUNTS: String(hasControllerAccounts),
+  };
   const flags = Object.entries(gates).map(([name, isOn]) => `--feature-gates=${name}=${isOn}`);
   const script = spawnTied(
     ['bash', join(__dirname, '../nodes/machine/control-plane.sh'), folder, '127.0.0.1', ...ports.map(String), ...flags],

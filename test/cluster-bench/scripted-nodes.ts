@@ -158,7 +158,12 @@ export class ScriptedNodes {
       if (pod.metadata.deletionTimestamp !== undefined) {
         // `kubectl delete` waits for ever if the pod is replaced between its first look and its watch.
         await pause(STOP_SECONDS);
-        if (!programOf(pod).hangs || find('ConfigMap', 'remedy')) await this.api.delete(path, uid);
+        if (programOf(pod).hangs && !find('ConfigMap', 'remedy')) continue;
+        // A kubelet reports that the containers have stopped before it removes the pod (status_manager.go:syncPod).
+        const conditions = [{ type: 'Ready', status: 'False', lastTransitionTime: now() }];
+        if (current() !== undefined)
+          await this.api.patch(`${path}/status`, { metadata: { uid }, status: { conditions } });
+        await this.api.delete(path, uid);
         continue;
       }
       const claim = find(

@@ -64,7 +64,7 @@ async function compareEnd(scene: Scene, typist: Typist, { cell, isRefinedAway }:
 }
 
 /** The model has no roles, and a primary can stay ready when it is cut off. It comes back as a replica. */
-async function demoteFirstPod(database: Fixture): Promise<void> {
+export async function demoteFirstPod(database: Fixture): Promise<void> {
   const [first] = database.pods;
   if ((await database.client.ask('leader')) === '' || (await database.roles())[0] !== first) return;
   await database.cluster.delete(first, undefined, 15);

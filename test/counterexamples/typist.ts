@@ -30,9 +30,14 @@ export class Typist {
     } else if (actor === 'fault') {
       await this.cause(action);
     } else {
-      for (const line of this.commands.splice(0)) await this.database.cluster.type(line);
+      await this.typeCommands();
       for (const part of action.split(', ')) await this.database.cluster.until(part, () => this.hasHappened(part));
     }
+  }
+
+  /** Types the commands of the steps so far. */
+  public async typeCommands(): Promise<void> {
+    for (const line of this.commands.splice(0)) await this.database.cluster.type(line);
   }
 
   /** Waits until the pods that the steps have deleted run no more. */

@@ -182,6 +182,12 @@ export const EXPECTATIONS: readonly Expectation[] = [
     reason: 'Only objects beside the StatefulSet change.',
   },
   {
+    names: ['guards'],
+    answers: ['live', '-', 'live'],
+    reason:
+      'Only admission policies and a label of the StatefulSet change. Deletion protection stays until you release it.',
+  },
+  {
     names: ['defaults', 'mayStartEmpty'],
     answers: ['rolls', '-', 'rolls'],
     reason: 'The pods mount the bootstrap marker.',

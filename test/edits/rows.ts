@@ -85,6 +85,7 @@ export const PROPERTIES: { readonly [Name in Exclude<keyof StatefulDatabaseProps
   clientServicesByName: {
     values: [(engine: DatabaseEngine) => ({ [engine.clientServices({} as any)[0].name]: { annotations: { a: '1' } } })],
   },
+  guards: { values: [{ order: true, deletionProtection: true }] },
   evictableJobs: { values: [true], props: { defaults: Defaults.V1_4, backups: Backups.toClaim(backupClaim()) } },
   metrics: { values: [true] },
   metricsClients: {

@@ -115,6 +115,19 @@ const SAFETY: readonly (readonly [name: string, change: Partial<Problem>, broken
     ['availability/quorum', 'order/update'],
   ],
   [
+    'the order guard',
+    parallel({
+      ...ROLL,
+      orderGuard: true,
+      claims: 0,
+      edits: [
+        { kind: EDIT_TEMPLATE, argument: 1 },
+        { kind: EDIT_REPLICAS, argument: 2 },
+      ],
+    }),
+    ['order/create'],
+  ],
+  [
     'a canary and a scale-down of 1.38',
     parallel({
       ...ROLL,

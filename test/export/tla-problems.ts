@@ -85,6 +85,14 @@ export const PROBLEMS: readonly (readonly [name: string, problem: Problem])[] = 
     edits: [...roll.edits, edit(p.EDIT_REPLICAS, 2)],
     faults: 2,
   },
+  OrderGuard: {
+    ...roll,
+    parallel: true,
+    orderGuard: true,
+    claims: 0,
+    edits: [...roll.edits, edit(p.EDIT_REPLICAS, 1), edit(p.EDIT_REPLICAS, 0)],
+    faults,
+  },
   OnDeleteSince37: {
     ...two,
     templates: 2,

@@ -116,10 +116,15 @@ export class Cluster {
     return [...this.pods.values()].filter(({ name, stopping }) => name.startsWith(prefix) && !stopping);
   }
 
-  /** Deletes the objects that only the old manifests have. */
+  /** Deletes the objects that only the old manifests have, except for those of the guards that tools keep. */
   public prune(old: readonly any[], present: readonly any[]): void {
     const kept = present.map(idOf);
-    const pruned = old.map(idOf).filter((id) => !kept.includes(id));
+    const isPrunable = ({ metadata }: any) =>
+      metadata.annotations?.['argocd.argoproj.io/compare-options'] !== 'IgnoreExtraneous';
+    const pruned = old
+      .filter(isPrunable)
+      .map(idOf)
+      .filter((id) => !kept.includes(id));
     if (pruned.length > 0) this.kubectl(['delete', '--ignore-not-found', '--wait=false', ...pruned]);
   }
 

@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { Machine } from './machine';
 import { Result, resultOf, spawnTied } from './processes';
+import { PROTECTION_LABEL, RELEASE } from '../../src/manifest/guards/names';
 
 /** A name that no other namespace has. It tells which process uses it. */
 export const newNamespaceName = (): string =>
@@ -108,6 +109,7 @@ export class Namespace {
   }
 
   private delete(name: string): void {
+    this.kubectl(['annotate', 'serviceaccount', `--namespace=${name}`, `--selector=${PROTECTION_LABEL}`, RELEASE]);
     this.kubectl(['delete', 'namespace', name, '--wait=false', '--ignore-not-found']);
     this.kubectl(['delete', 'pods', `--namespace=${name}`, '--all', '--force', '--wait=false']);
   }

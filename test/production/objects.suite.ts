@@ -17,7 +17,10 @@ const rows: number[] = [];
 
 const idOf = ({ kind, metadata }: any): string => `${kind} ${metadata.name.replace(/-[0-9a-f]{8}$/, '')}`;
 const SERVERS_ACCOUNT = 'ServiceAccount orders';
-const IDS = builtIn(synthesized(PROGRAM)).map(idOf);
+/** test/guards/policies.suite.ts deletes the objects of the guards. */
+const IDS = builtIn(synthesized(PROGRAM))
+  .map(idOf)
+  .filter((id) => !/order-guard|deletion-protection/.test(id));
 
 /** In seconds: until the kubelet or the API server's cache of tokens has noticed, and until Patroni's lock has expired. */
 const ABSENCE: { readonly [what: string]: number | undefined } = {

@@ -13,6 +13,7 @@ import {
   expectNextWrite,
   objectsOf,
   rolesOf,
+  RELEASE_PVCS,
 } from './production';
 import { Store, withTestStore } from '../continuous/store';
 import { snippet } from '../docs/manual';
@@ -96,7 +97,7 @@ test('All volumes are lost', async () => {
   await expectNextWrite(site, rows);
   await archive();
   await awaitJob(site, 'record');
-  await cluster.type('kubectl delete pvc,pod --selector=app.kubernetes.io/instance=orders');
+  await cluster.type(`${RELEASE_PVCS} && kubectl delete pvc,pod --selector=app.kubernetes.io/instance=orders`);
   await untilLogged(site, 'orders-0', 'prepare', /Refused \(no-primary-to-copy\)/);
   site.apply(objectsOf(site, RESTORING));
   await cluster.type(snippet('how-to/recover-a-database', 'no-primary-to-copy'));
@@ -149,6 +150,6 @@ test('Restore a backup: a dropped table comes back', async () => {
   await deploy(site, EXAMPLE + equipped, 'orders-restored');
   await untilBackedUp('orders-restored');
   await deploy(site, BUCKET + equipped, 'orders-restored');
-  await cluster.type('kubectl delete pvc --selector=app.kubernetes.io/instance=orders');
+  await cluster.type(`${RELEASE_PVCS} && kubectl delete pvc --selector=app.kubernetes.io/instance=orders`);
   await expectNextWrite(site, rows);
 });

@@ -14,6 +14,9 @@ export const EXAMPLE = withTestStore(snippet('how-to/run-a-database', 'const buc
 export const EARLIER_EXAMPLE = snippet('how-to/earlier-backups', 'const backups');
 export const WITH_ARCHIVE = changed(EARLIER_EXAMPLE, snippet('how-to/earlier-backups', 'add-archive'));
 
+/** The example has deletion protection, so a test that stages the loss of volumes begins with this command. */
+export const RELEASE_PVCS = 'kubectl annotate pvc --all cdk8s-stateful/may-be-deleted=true';
+
 /** Replaces a text that has to be there. */
 export function edited(program: string, before: string | RegExp, after: string): string {
   expect(program).toMatch(before);

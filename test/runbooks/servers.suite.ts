@@ -16,6 +16,7 @@ import {
   objectsOf,
   rolesOf,
   WITH_ARCHIVE,
+  RELEASE_PVCS,
 } from './production';
 import { Store } from '../continuous/store';
 import { snippet } from '../docs/manual';
@@ -238,7 +239,7 @@ describe('without failover, which these runbooks require', () => {
     expect(await type(snippet('how-to/earlier-defaults', 'kubectl describe'))).toContain('Pending');
     await type(snippet('how-to/earlier-defaults', 'replicas-silent'));
     await expectNextWrite(site, rows);
-    await type('kubectl delete pvc/data-orders-2 pod/orders-2');
+    await type(`${RELEASE_PVCS} && kubectl delete pvc/data-orders-2 pod/orders-2`);
   });
 
   test('Replace a lost primary, and Rejoin a server that has diverged', async () => {
@@ -267,7 +268,7 @@ describe('without failover, which these runbooks require', () => {
     await backUp(site);
     for (let loss = 0; loss < 2; loss++) {
       await expectNextWrite(site, rows);
-      await type('kubectl delete pvc,pod --selector=app.kubernetes.io/instance=orders');
+      await type(`${RELEASE_PVCS} && kubectl delete pvc,pod --selector=app.kubernetes.io/instance=orders`);
       await untilLogged(site, 'orders-0', 'postgresql', /Refused \(data-only-in-archive\)/);
       await type(snippet('how-to/earlier-backups', 'archive-has-data'));
       await untilReplicated();

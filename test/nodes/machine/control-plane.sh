@@ -2,7 +2,8 @@
 # control-plane.sh FOLDER ADDRESS PORT ETCD_PORT ETCD_PEER_PORT [FLAG...]
 # Runs etcd, the API server, the controller manager and the scheduler of the PATH, until one of them ends. The last three
 # get the flags. FOLDER/pki/kubeconfig is that of an administrator, and the logs are in FOLDER/log.
-# NODE_GRACE is the time after which a silent node counts as lost.
+# NODE_GRACE is the time after which a silent node counts as lost. With CONTROLLER_ACCOUNTS=true, each controller has
+# a ServiceAccount, as under kubeadm; otherwise all controllers share the user of the controller manager.
 set -euo pipefail
 folder=$1 address=$2 port=$3 store=http://127.0.0.1:$4 peers=http://127.0.0.1:$5
 shift 5
@@ -27,6 +28,8 @@ users: [{name: admin, user: {token: $token}}]
 contexts: [{name: test, context: {cluster: test, user: admin}}]
 current-context: test
 YAML
+echo "$token-manager,system:kube-controller-manager,manager,system:masters" >>"$pki/tokens.csv"
+sed "s/$token/&-manager/" "$KUBECONFIG" >"$pki/manager"
 
 start etcd --data-dir="$folder/etcd" --unsafe-no-fsync --log-level=warn --listen-client-urls="$store" \
   --advertise-client-urls="$store" --listen-peer-urls="$peers"
@@ -44,7 +47,8 @@ until kubectl get --raw /readyz >/dev/null 2>&1; do
   [ "$(jobs -r | wc -l)" = 2 ]
   sleep 0.25
 done
-start kube-controller-manager --kubeconfig="$KUBECONFIG" --leader-elect=false --secure-port=0 \
+start kube-controller-manager --kubeconfig="$pki/manager" --leader-elect=false --secure-port=0 \
+  --use-service-account-credentials="${CONTROLLER_ACCOUNTS:-false}" \
   --service-account-private-key-file="$pki/tls.key" --root-ca-file="$pki/tls.crt" \
   --kube-api-qps=200 --kube-api-burst=400 --pvclaimbinder-sync-period=2s \
   --node-monitor-grace-period="${NODE_GRACE:-50s}" "$@"

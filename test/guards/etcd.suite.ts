@@ -1,0 +1,4 @@
+import { typeWithGuards } from './servers';
+import { ETCD } from '../engines/etcd/target';
+
+typeWithGuards(ETCD);

@@ -1,0 +1,190 @@
+/** Goal: the constructs write the guards, and the checker counts on them only where they are enforced. */
+import { writeFileSync } from 'fs';
+import { join } from 'path';
+import { PercentOrAbsolute } from 'cdk8s-plus-28';
+import { BOTH, guarded, namespaceObject, textOf } from './program';
+import {
+  Defaults,
+  KubernetesVersion,
+  ClaimRetention,
+  ReadinessModel,
+  StatefulWorkloadProps,
+  UpdateStrategy,
+} from '../../src';
+import { CORE } from '../../src/cli/core';
+import { affectedBy } from '../../src/plan/report';
+import { prove, ProveOptions } from '../../src/prove';
+import { planText } from '../../src/report/plan/text';
+import { runCli, temporaryFolder } from '../cli/fake';
+import { manifestsOf, orders } from '../connections/clients';
+import { snippet } from '../docs/manual';
+import { changed, planOf } from '../plan/manifests';
+import { profile, read } from '../prove/manifests';
+
+const folder = temporaryFolder();
+const voters = (props: StatefulWorkloadProps = {}): any[] =>
+  guarded('shop', { readinessModel: ReadinessModel.MAJORITY, ...props });
+const GUARDED = textOf(voters());
+const UNGUARDED = textOf(voters({ guards: undefined }));
+const WITHOUT_POLICIES = textOf(voters({ guards: { ...BOTH, installedPolicies: true } }));
+const [, ...EXPLAIN] = /cdk8s-stateful (\S+) (\S+)/.exec(snippet('how-to/guard-a-database', 'policies'))!;
+const POLICIES = runCli(EXPLAIN, CORE).out;
+
+describe('synthesis', () => {
+  test('the guards change no pod of a database', () => {
+    const [before, after] = [undefined, BOTH].map((guards) =>
+      manifestsOf((chart) => orders(chart, { defaults: Defaults.V1_4, guards }).addCertificate()).flatMap(
+        ({ spec }) => spec?.template ?? [],
+      ),
+    );
+    expect(after).toEqual(before);
+  });
+
+  test('with installed policies, all objects are in the namespace', () => {
+    const objects = voters({ guards: { ...BOTH, installedPolicies: true } });
+    expect(objects.filter(({ metadata }) => metadata.namespace !== 'shop')).toEqual([]);
+    expect(textOf(voters({ guards: { installedPolicies: true } }))).toBe(UNGUARDED);
+  });
+
+  test.each<[string, StatefulWorkloadProps]>([
+    ['needs Kubernetes 1.30', { kubernetes: KubernetesVersion.of('1.29') }],
+    [
+      'another maxUnavailable',
+      { updateStrategy: UpdateStrategy.rollingUpdate({ maxUnavailable: PercentOrAbsolute.absolute(2) }) },
+    ],
+    ['deletes PVCs', { persistentVolumeClaimRetentionPolicy: { whenScaled: ClaimRetention.DELETE } }],
+  ])('refuses with "%s"', (message, props) => expect(() => voters(props)).toThrow(message));
+});
+
+describe('prove', () => {
+  function judge(text: string, options: ProveOptions = {}) {
+    const guarantees = ['availability/quorum', 'hygiene/guards'];
+    const [{ cells, diagnostics, summary }] = prove(read(text), {
+      scenarios: ['roll-image'],
+      guarantees,
+      ...options,
+    }).sets;
+    return {
+      update: cells.find(({ scenario }) => scenario === 'roll-image')!.verdict,
+      findings: diagnostics.length,
+      isProtected: summary!.deletionProtection,
+    };
+  }
+
+  test.each<[string, string, ProveOptions?]>([
+    ['its own policies', GUARDED],
+    ['renamed and reworded policies', GUARDED.replaceAll('shop.db.', 'team-').replaceAll('until all pods of', 'for')],
+    ['the policies of `explain`', `${WITHOUT_POLICIES}\n---\n${POLICIES}`],
+    ['the cluster profile', WITHOUT_POLICIES, profile('guardPolicies: true')],
+  ])('counts on %s', (_, text, options = {}) => {
+    expect(judge(text, options)).toEqual({ update: 'PROVED', findings: 0, isProtected: true });
+  });
+
+  test.each([
+    ['"Deny"]', '"Warn"]'],
+    ['params.spec.replicas == 0', 'params.spec.replicas >= 0'],
+    ['"kubernetes.io/metadata.name":"shop"', '"kubernetes.io/metadata.name":"other"'],
+    ['"resourceNames":["db"]', '"resourceNames":["other"]'],
+    ['"paramRef":{"name":"db"', '"paramRef":{"namespace":"other","name":"db"'],
+    ['"objectSelector":{"matchLabels":{"app', '"objectSelector":{"matchLabels":{"other'],
+    ['"policyName":"shop.db.order-guard-status"', '"policyName":"other"'],
+  ])('does not count on an order guard in which %s became %s', (from, to) => {
+    expect(judge(changed(GUARDED, from, to))).toEqual({ update: 'REFUTED', findings: 1, isProtected: true });
+  });
+
+  test('does not count on missing policies, on Kubernetes 1.29, or on a marker for other PVCs', () => {
+    expect(judge(WITHOUT_POLICIES)).toEqual({ update: 'REFUTED', findings: 2 });
+    expect(judge(GUARDED, { kubernetes: '1.29' })).toEqual({ update: 'REFUTED', findings: 2 });
+    expect(judge(changed(GUARDED, 'data-db-*', 'data-db-0'))).toEqual({ update: 'PROVED', findings: 1 });
+  });
+
+  test.each(['1.30', '1.37', '1.38'])('on %s, the line that a limit names removes that limit', (kubernetes) => {
+    const options = {
+      kubernetes,
+      guarantees: ['availability/quorum'],
+      scenarios: ['roll-image', 'canary', 'scale-down'],
+    };
+    const [without, withGuard] = [UNGUARDED, GUARDED].map((text) =>
+      prove(read(text), options).sets[0].summary!.statements.filter(({ status }) => status === 'limit'),
+    );
+    expect(without).not.toEqual([]);
+    for (const { removedBy } of without) expect(removedBy).toContain('guards: { order: true }');
+    expect(withGuard).toEqual([]);
+  });
+
+  test('the only limit of a guarded PostgreSQL is the cost of the guard', () => {
+    const text = textOf(manifestsOf((chart) => orders(chart, { defaults: Defaults.V1_4, guards: BOTH })));
+    const { exitCode, sets } = prove(read(text), {});
+    const limits = sets[0].summary!.statements.filter(({ status }) => status === 'limit' || status === 'unknown');
+    expect({ exitCode, limits }).toMatchObject({
+      exitCode: 0,
+      limits: [{ text: expect.stringContaining('its own fix') }],
+    });
+  });
+
+  test('a certificate holds, and is not about the same StatefulSet without its policies', () => {
+    const [file, certificate] = ['db.yaml', 'db.certificate'].map((name) => join(folder(), name));
+    writeFileSync(file, GUARDED);
+    runCli(
+      ['prove', file, '--scenario', 'scale-down', '--scenario', 'bad-roll-then-fix', '--certificate', certificate],
+      CORE,
+    );
+    expect(runCli(['verify', certificate, file], CORE)).toMatchObject({
+      exitCode: 0,
+      out: expect.stringContaining('order/terminate'),
+    });
+    writeFileSync(file, WITHOUT_POLICIES);
+    expect(runCli(['verify', certificate, file], CORE)).toMatchObject({
+      exitCode: 1,
+      out: expect.stringContaining('orderGuard of'),
+    });
+  });
+});
+
+describe('plan', () => {
+  const rulesOf = (old: string, next: string): string[] =>
+    affectedBy(planOf(old, next)).flatMap(({ name, consequences }) =>
+      consequences.map(({ headline, rule }) => `${headline} ${name}/${rule}`),
+    );
+  const inNamespace = (text: string): string => `${textOf([namespaceObject('shop')])}\n---\n${text}`;
+
+  test('adding the guards restarts nothing, and leaves nothing unchecked', () => {
+    expect(rulesOf(UNGUARDED, GUARDED)).toEqual(['CHANGES db/guards']);
+    expect(planOf(UNGUARDED, GUARDED).coverage.unchecked).toBe(0);
+  });
+
+  test('warns of a removed or weakened guard, and says that deletion protection stays', () => {
+    expect(planText(planOf(GUARDED, UNGUARDED))).toMatch(/^WARNING.*loses +the order guard.*annotate serviceaccount/s);
+    expect(rulesOf(GUARDED, GUARDED.replaceAll('"Deny"]', '"Warn"]'))).toEqual([
+      'WARNING db/guards',
+      'CHANGES db/finding',
+    ]);
+    expect(rulesOf(POLICIES, '')).toContain('WARNING cdk8s-stateful.order-guard/guards');
+  });
+
+  test('says that the deletion of the Namespace is refused, and not that data are lost', () => {
+    const rules = rulesOf(inNamespace(GUARDED), '');
+    expect(rules).toContain('REJECTED shop/protected');
+    expect(rules.join()).not.toContain('DATA LOSS');
+  });
+
+  test.each([
+    ['without policies', WITHOUT_POLICIES, ''],
+    ['if the protection comes with the same merge', UNGUARDED, GUARDED],
+    [
+      'if the merge releases it',
+      GUARDED,
+      changed(GUARDED, '"cdk8s-stateful/protected-pvcs"', '"cdk8s-stateful/may-be-deleted":"true",$&'),
+    ],
+  ])('still reports the loss %s', (_, old, next) => {
+    expect(rulesOf(inNamespace(old), next).join()).toContain('DATA LOSS');
+  });
+
+  test('a guarded update has no caution about pods that are down', () => {
+    const [without, withGuard] = [UNGUARDED, GUARDED].map((text) =>
+      planText(planOf(text, changed(text, 'server:1', 'server:1.1'))),
+    );
+    expect(without).toContain('caution');
+    expect(withGuard).toMatch(/^ROLLS(?!.*caution)/s);
+  });
+});

@@ -1,0 +1,4 @@
+import { typeWithGuards } from './servers';
+import { MONGODB } from '../engines/mongodb/target';
+
+typeWithGuards(MONGODB);

@@ -1,0 +1,4 @@
+import { typeWithGuards } from './servers';
+import { POSTGRESQL } from '../engines/postgresql/target';
+
+typeWithGuards(POSTGRESQL);

@@ -1,0 +1,124 @@
+/** The StatefulSet `db` of one namespace on a real control plane, with a record of the controller's deletions. */
+import { Bench, Distribution, isReady } from '../cluster-bench/bench';
+import { soundCondition } from '../cluster-bench/pod-faults';
+import { pause } from '../nodes/processes';
+
+/** The UIDs of the pods whose probe fails. */
+const sick = new Set<string>();
+
+export async function startBench(distribution: Distribution): Promise<Bench> {
+  const bench = await Bench.withoutNodes(
+    (pod, around) => (sick.has(pod.metadata.uid) ? { stage: 'running' } : soundCondition(pod, around)),
+    {},
+    distribution,
+  );
+  await addNode(bench, 'node-0');
+  return bench;
+}
+
+export const addNode = (bench: Bench, name: string): Promise<void> =>
+  bench.nodes.add(name, { 'topology.kubernetes.io/zone': 'zone-a' }, { cpu: '64', memory: '64Gi', pods: '500' });
+
+export interface Deletion {
+  readonly pod: string;
+  /** The longest time for which another pod had been down, in milliseconds. Undefined if all others were ready. */
+  readonly otherWasDown?: number;
+}
+
+export class Stage {
+  /** The deletions of ready pods, without evictions and without `deleteByHand`. */
+  public readonly deletions: Deletion[] = [];
+  private readonly downSince = new Map<string, number>();
+  private readonly byHand = new Set<string>();
+  private pods = new Map<string, any>();
+  private readonly watcher = (): void => this.look();
+
+  constructor(
+    public readonly bench: Bench,
+    public readonly namespace: string,
+  ) {
+    bench.nodes.watchers.add(this.watcher);
+    this.look();
+  }
+
+  public end(): void {
+    this.bench.nodes.watchers.delete(this.watcher);
+  }
+
+  public kubectl(args: string): Promise<string> {
+    return this.bench.type(`kubectl -n ${this.namespace} ${args}`);
+  }
+
+  public pod(ordinal: number): any {
+    return this.pods.get(`db-${ordinal}`);
+  }
+
+  public get size(): number {
+    return this.pods.size;
+  }
+
+  public edit(spec: object): Promise<void> {
+    return this.bench.api.patch(`/apis/apps/v1/namespaces/${this.namespace}/statefulsets/db`, { spec });
+  }
+
+  public setImage(tag: string | number): Promise<void> {
+    return this.edit({ template: { spec: { containers: [{ name: 'server', image: `example.com/server:${tag}` }] } } });
+  }
+
+  public setSick(ordinal: number, isSick: boolean): void {
+    const uid = this.pod(ordinal)?.metadata.uid;
+    if (isSick) sick.add(uid);
+    else sick.delete(uid);
+  }
+
+  public async takeDown(ordinal: number): Promise<void> {
+    this.setSick(ordinal, true);
+    await this.until(`db-${ordinal} is not ready`, () => !isReady(this.pod(ordinal)));
+  }
+
+  public async deleteByHand(ordinal: number): Promise<void> {
+    this.byHand.add(this.pod(ordinal).metadata.uid);
+    await this.kubectl(`delete pod db-${ordinal} --wait=false`);
+  }
+
+  /** Waits until the controller has been refused several times with such a message. */
+  public refused(message: RegExp): Promise<void> {
+    return this.until(`a refusal matches ${message}`, async () => {
+      const { items } = await this.bench.api.get(
+        `/api/v1/namespaces/${this.namespace}/events?fieldSelector=reason=FailedDelete`,
+      );
+      return items.some((event: any) => message.test(event.message) && event.count > 4);
+    });
+  }
+
+  public settled(): Promise<void> {
+    return this.bench.settled(this.namespace);
+  }
+
+  public async until(what: string, isSo: () => boolean | Promise<boolean>): Promise<void> {
+    for (const end = Date.now() + 60_000; !(await isSo()); await pause(0.2)) {
+      if (Date.now() > end)
+        throw new Error(
+          `not so: ${what}\n${await this.kubectl('get pods')}${await this.kubectl('events --types=Warning')}`,
+        );
+    }
+  }
+
+  private look(): void {
+    const before = this.pods;
+    this.pods = new Map(this.bench.nodes.all('Pod', this.namespace).map((pod) => [pod.metadata.name, pod]));
+    for (const [name, pod] of this.pods) {
+      const wasReady = before.has(name) && isReady(before.get(name));
+      const isEvicted = pod.status.conditions?.some(({ type }: any) => type === 'DisruptionTarget');
+      if (wasReady && pod.metadata.deletionTimestamp && !isEvicted && !this.byHand.has(pod.metadata.uid)) {
+        // A missing pod above this one has been scaled away.
+        const times = [...this.downSince].flatMap(([other, since]) =>
+          other < name || this.pods.has(other) ? Date.now() - since : [],
+        );
+        this.deletions.push({ pod: name, otherWasDown: times.length > 0 ? Math.max(...times) : undefined });
+      }
+      if (isReady(pod)) this.downSince.delete(name);
+      else if (!this.downSince.has(name)) this.downSince.set(name, Date.now());
+    }
+  }
+}
