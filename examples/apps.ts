@@ -1,5 +1,6 @@
 import type { App } from 'cdk8s';
 import { app as etcd } from './etcd/main';
+import { app as guarded } from './guarded/main';
 import { app as mysql } from './mysql/main';
 import { app as mysqlStateful } from './mysql-stateful/main';
 import { app as postgresql } from './postgresql/main';
@@ -65,4 +66,5 @@ export const APPS: readonly Example[] = [
     app: postgresql,
     replay: '--scenario restart-all',
   },
+  { name: 'guarded', description: 'PostgreSQL with the order guard and deletion protection', app: guarded },
 ];
