@@ -11,6 +11,7 @@ import { policyOf } from '../backup/backup-plans';
 import { restoreJobOf } from '../backup/initial-data-plan';
 import { adaptBackup } from '../compat/backup-property';
 import { keepVariablePatches } from '../compat/later-variables';
+import { keepArgumentPatches } from '../compat/parameter-arguments';
 import { adaptRestore } from '../compat/restore-property';
 import { DatabaseConnections } from '../connections/database-connections';
 import { profileOf } from '../engines/profile-of';
@@ -55,6 +56,7 @@ export function createParts(scope: Construct, props: StatefulDatabaseProps, opti
   resolveEmbeddedTokens(scope);
   const workload = createServerWorkload(scope, name, props);
   scope.node.defaultChild = workload;
+  keepArgumentPatches(workload);
   keepVariablePatches(workload, props);
   const pods = new DatabasePods(scope, workload, props);
   const accounts = new Accounts(scope, workload, props, pods);

@@ -59,6 +59,12 @@ export function observeRendered(object: ApiObject, observe: (json: any) => void)
 /** The object as its author wrote it. Edits may call this for any object, without a cycle. */
 export const renderedWithoutEdits = (object: ApiObject): any => RENDERINGS.get(object)?.patched() ?? object.toJson();
 
+/** All JSON patches of an object, in their order. */
+export const allPatchesOf = (object: ApiObject): JsonPatch[] => [
+  ...patchesOf(object),
+  ...renderingOf(object).collected.flat(),
+];
+
 function renderingOf(object: ApiObject): Rendering {
   if (!RENDERINGS.has(object)) {
     const toJson = overrideToJson(object, () => render(object));
@@ -80,10 +86,10 @@ function tryPatches(job: ApiObject): string[] {
 }
 
 function render(object: ApiObject): object {
-  const { patched, collected, edits, observers } = renderingOf(object);
+  const { patched, edits, observers } = renderingOf(object);
   // A copy, because the result may share values with the object's patches.
   const json = JSON.parse(JSON.stringify(patched()));
-  const operations = [...patchesOf(object), ...collected.flat()].map((patch) => patch._toJson());
+  const operations = allPatchesOf(object).map((patch) => patch._toJson());
   const removed = operations.filter(({ op }) => op === 'remove').map(({ path }) => path);
   const checkRemovals = watchRemovals(object, json, removed);
   for (const { edit } of edits) {

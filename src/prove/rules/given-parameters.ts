@@ -39,16 +39,20 @@ export function givenParameters(workload: Pods, manifests: Manifests): GivenPara
     const values = new Map(DIALECTS[product].read(words, files));
     const given = { container, path, product, values, atStart: values };
     const file = isOwn ? files.get(`/etc/postgresql-configuration/${PARAMETERS_KEY}`) : undefined;
-    return file === undefined ? given : withReloaded(given, parseParameters(file));
+    const hasArguments = patroniSettings(workload) === undefined;
+    // Only the postgresql.conf of the data directory includes that file.
+    if (file === undefined || (hasArguments && values.has('config_file'))) return given;
+    return withReloaded(given, parseParameters(file), hasArguments);
   });
 }
 
-function withReloaded(given: GivenParameters, lines: readonly ParameterLine[]): GivenParameters {
+/** @param hasArguments whether the given values are arguments, which override the file, and not defaults of Patroni */
+function withReloaded(given: GivenParameters, lines: readonly ParameterLine[], hasArguments: boolean): GivenParameters {
   const values = new Map(given.values);
   const reloaded = new Set<string>();
   for (const [written, value] of lines) {
     const [name] = withUnderscores([written, '']);
-    if (value !== undefined) {
+    if (value !== undefined && !(hasArguments && given.values.has(name))) {
       values.set(name, value);
       reloaded.add(name);
     } else if (values.delete(name)) {
@@ -69,9 +73,14 @@ export function settingsWithParameters(workload: Pods, manifests: Manifests, con
 /** The scripts of a StatefulDatabase pass their arguments on. Those of Galera have no dashes, and Patroni has JSON. */
 function ownArguments(workload: Pods, { name, args = [] }: Container): readonly string[] {
   if (name === 'mariadb') return args.map((word) => word.replace(/^(--)?/, '--'));
-  const variables = podOf(workload).initContainers?.flatMap(({ env = [] }) => env);
-  const patroni = variables?.find((variable) => variable.name === 'SETTINGS')?.value;
+  const patroni = patroniSettings(workload);
   return patroni === undefined ? args : patroniArguments(yamlValue(patroni));
+}
+
+/** The configuration that a StatefulDatabase gives to Patroni, as JSON. */
+export function patroniSettings(workload: Pods): string | undefined {
+  const variables = podOf(workload).initContainers?.flatMap(({ env = [] }) => env);
+  return variables?.find((variable) => variable.name === 'SETTINGS')?.value;
 }
 
 /** Finds each map `parameters`. An empty value stands for one with a variable. */
