@@ -42,6 +42,12 @@ const mayKnow = (name: string, parameters: Parameters): boolean => {
   return UNLISTED.test(plain) || parameters.has(plain);
 };
 
+/** The number that a value in lower case stands for, or NaN. */
+export function parseInteger(word: string): number {
+  const [, digits, suffix = ''] = NUMBER.exec(word) ?? [];
+  return Number(digits) * 1024 ** SUFFIXES.indexOf(suffix);
+}
+
 function checkValue(value: string, parameter: Parameter): Objection | undefined {
   const word = value.toLowerCase();
   // The value may be the next argument.
@@ -51,14 +57,14 @@ function checkValue(value: string, parameter: Parameter): Objection | undefined 
     return isKnown ? undefined : notOneOf(parameter.values);
   }
   if (parameter.type !== 'integer') return undefined;
-  const [, digits, suffix = ''] = NUMBER.exec(word) ?? [];
-  if (digits === undefined) {
+  const number = parseInteger(word);
+  if (Number.isNaN(number)) {
     return {
       problem: 'which is no whole number',
       advice: 'write digits, and for a size one of the letters K, M and G',
     };
   }
-  const objection = checkRange(Number(digits) * 1024 ** SUFFIXES.indexOf(suffix), parameter);
+  const objection = checkRange(number, parameter);
   return objection && { ...objection, isAdjusted: true };
 }
 

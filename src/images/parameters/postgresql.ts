@@ -20,6 +20,8 @@ const QUANTITY = /^([+-]?(?:0x[\da-f]+|(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?))\s
 /** A value may be any beginning of these that is not ambiguous. */
 const BOOLEANS = ['on', 'off', 'true', 'false', 'yes', 'no', '1', '0'];
 
+export const isFalse = (value = ''): boolean => /^(off?|f|fa|fal|fals|false|no?|0)$/i.test(value);
+
 /** These depend on the options with which a server was compiled. */
 const OPTIONAL_VALUES = ['lz4', 'zstd', 'io_uring'];
 
@@ -65,7 +67,7 @@ function checkNumber(value: string, parameter: Parameter): Objection | undefined
 const unitsLike = (unit: string): ReadonlyMap<string, number> => (unit.endsWith('B') ? BYTES : MICROSECONDS);
 
 /** The value in the unit of its parameter, or NaN. */
-function parseNumber(value: string, baseUnit = ''): number {
+export function parseNumber(value: string, baseUnit = ''): number {
   const [, digits, unit] = QUANTITY.exec(value.trim()) ?? [];
   const number = /^0[0-7]+$/.test(digits) ? parseInt(digits, 8) : Number(digits);
   if (!unit) return number;

@@ -32,6 +32,7 @@ import { changedLocales } from './database/locales';
 import { newPublications } from './database/publications';
 import { fixedLayout } from './database/fixed-layout';
 import { pooledClient } from './database/pooler';
+import { harmfulFirstParameters, harmfulParameters } from './servers/harmful-parameters';
 import { changedParameters } from './servers/parameters';
 import { logins } from './database/logins';
 import { newPasswords, rotations } from './database/rotations';
@@ -187,6 +188,8 @@ const RULES: readonly Rule[] = [
   initialData,
   defaults,
   accountsDeployment,
+  harmfulParameters,
+  harmfulFirstParameters,
   changedParameters,
   pooledClient,
   objectRule(changedSqlFiles),

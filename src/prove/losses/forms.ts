@@ -1,4 +1,5 @@
 /** The ways in which our engines keep writes. They are read from the pods, so manifests of 1.2.0 have them too. */
+import { isFalse as isOff } from '../../images/parameters/postgresql';
 import { QUORUM_ANNOTATION } from '../../manifest/annotations';
 import type { Sentence } from '../../manifest/diagnostic';
 import type { Manifests } from '../../manifest/objects';
@@ -51,8 +52,6 @@ interface Server {
 
 const ASYNCHRONOUS = 'replication is asynchronous';
 const FOLLOW_LOG = 'follow the log of the emptied server';
-
-const isOff = (value = ''): boolean => ['off', 'false', 'no', '0'].includes(value);
 
 const settingGap = (name: string, value?: string): Gap => ({
   why: `${name} is ${value}`,
@@ -174,7 +173,9 @@ export function readForm(subject: Subject, manifests: Manifests): Form | undefin
   const patroni = initContainers.flatMap(({ env = [] }) => env).find(({ name }) => name === 'SETTINGS')?.value;
   const configurations = [...files].filter(([path]) => path.endsWith('.conf')).map(([, text]) => text);
   const args = (own.args ?? []).join('\n').replace(/^(--[\w-]+)\n(?!--)/gm, '$1=');
-  const lines = [args, ...configurations, patroni?.replace(/[{},]/g, '\n') ?? ''].join('\n');
+  // The arguments of PostgreSQL override its files. Valkey includes the user's file after its arguments.
+  const sources = engine === 'postgresql' ? [...configurations, args] : [args, ...configurations];
+  const lines = [...sources, patroni?.replace(/[{},]/g, '\n') ?? ''].join('\n');
   const server = {
     hasVoters: metadata.annotations?.[QUORUM_ANNOTATION] !== undefined,
     hasPatroni: patroni !== undefined,
@@ -189,7 +190,7 @@ const OWN_SCRIPT = /From cdk8s-stateful,|KEEPER_IDENTITY/;
 
 /** Reads `--name=value`, `name: value`, `name value` and `"name":"value"`. */
 function lastValue(lines: string, name: string): string | undefined {
-  const pattern = new RegExp(`^[-" ]*${name.replace(/[_.]/g, '[-_.]')}"?[=: ]+(.*)$`, 'gim');
+  const pattern = new RegExp(`^[-" ]*(?:loose[-_])?${name.replace(/[_.]/g, '[-_.]')}"?[=: ]+(.*)$`, 'gim');
   const value = [...lines.matchAll(pattern)].at(-1)?.[1];
   return value?.replace(/["']/g, '').trim().toLowerCase();
 }

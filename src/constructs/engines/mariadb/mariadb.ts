@@ -2,7 +2,7 @@ import { Duration } from 'cdk8s';
 import { isOn } from '../../../defaults/features';
 import { LEAVING_ANNOTATION } from '../../../manifest/annotations';
 import * as kplus from '../../kplus';
-import { AccountSupport } from '../../model/contract/account-support';
+import { AccountSupport, UnmetNeed } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
 import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
 import { PINNED, REPLICAS_FILE, script, SCRIPTS } from '../../scripts/script';
@@ -12,6 +12,7 @@ import { clientPorts, officialImage, requireSocketUser } from '../../toolkit/ima
 import { requireRelease } from '../../toolkit/images/release';
 import { ACCOUNTS, accountsVolume, requireCredentials } from '../../toolkit/logins/credentials';
 import { addServer, CERTIFICATES } from '../../toolkit/server/server';
+import { harmfulSettings } from '../../toolkit/server/needs';
 import { userSettings } from '../../toolkit/server/user-variables';
 import { plannedMemory } from '../../toolkit/sizing/sizes';
 import { values } from '../../workload/container-parts';
@@ -102,6 +103,12 @@ export class Mariadb extends SharedEngine {
     server.mount(ACCOUNTS, accountsVolume(workload, request, ['password'], ['replicas']), { readOnly: true });
     // A server that shuts down leaves the cluster, whose majority shrinks with it.
     workload.metadata.addAnnotation(LEAVING_ANNOTATION, 'any');
+  }
+
+  /** @internal */
+  public _unmetNeeds(request: DatabaseRequest): UnmetNeed[] {
+    const settings = Object.entries(this.options.configuration ?? {});
+    return harmfulSettings(this.applicationName, request, settings, { hasFailover: true });
   }
 
   /** @internal */

@@ -21,7 +21,7 @@ import { values } from '../../workload/container-parts';
 import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';
-import { needsCertificate } from '../../toolkit/server/needs';
+import { harmfulSettings, needsCertificate } from '../../toolkit/server/needs';
 
 const IMAGE = officialImage('mongo');
 const PORT = clientPorts('mongo').client;
@@ -176,7 +176,11 @@ export class Mongodb extends SharedEngine {
   public _unmetNeeds(request: DatabaseRequest): UnmetNeed[] {
     const { configuration = {} } = this.options;
     const lacksFile = /TLS/.test(configuration['net.tls.mode']) && !('net.tls.certificateKeyFile' in configuration);
-    return [...(lacksFile ? needsCertificate(request, 'net.tls.mode') : []), ...needsStorage(request)];
+    return [
+      ...(lacksFile ? needsCertificate(request, 'net.tls.mode') : []),
+      ...needsStorage(request),
+      ...harmfulSettings(this.applicationName, request, Object.entries(configuration)),
+    ];
   }
 
   /** @internal */

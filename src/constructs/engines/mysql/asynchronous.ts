@@ -26,7 +26,7 @@ import {
 import { connectionReserve, findSetting, logBytes, logFileSize, redoLog } from './sizes';
 import { isOn } from '../../../defaults/features';
 import * as kplus from '../../kplus';
-import { AccountSupport, Naming } from '../../model/contract/account-support';
+import { AccountSupport, Naming, UnmetNeed } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
 import { EngineProfile } from '../../model/contract/engine-profile';
 import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
@@ -37,6 +37,7 @@ import { clientPorts, officialImage } from '../../toolkit/images/official-image'
 import { isAtLeast, requireRelease } from '../../toolkit/images/release';
 import { ACCOUNTS, accountsVolume, requireCredentials } from '../../toolkit/logins/credentials';
 import { addServer } from '../../toolkit/server/server';
+import { harmfulSettings } from '../../toolkit/server/needs';
 import { userSettings } from '../../toolkit/server/user-variables';
 import { plannedMemory } from '../../toolkit/sizing/sizes';
 import { refuse } from '../../validation/refuse';
@@ -177,6 +178,12 @@ export class AsynchronousMysql extends SharedEngine {
       ...probes(alive, hasReplicas ? ready : script('mysql/asynchronous-ready-alone.sh', { admin })),
     });
     server.mount(ACCOUNTS, accountsVolume(workload, request, keys, ['replicas']), { readOnly: true });
+  }
+
+  /** @internal */
+  public _unmetNeeds(request: DatabaseRequest): UnmetNeed[] {
+    const settings = Object.entries(this.options.configuration ?? {});
+    return harmfulSettings(this.applicationName, request, settings);
   }
 
   /** @internal */

@@ -17,7 +17,7 @@ import {
 import { connectionReserve, logBytes, logFileSize, redoLog } from './sizes';
 import { LEAVING_ANNOTATION } from '../../../manifest/annotations';
 import * as kplus from '../../kplus';
-import { AccountSupport, ApplicationDatabase } from '../../model/contract/account-support';
+import { AccountSupport, ApplicationDatabase, UnmetNeed } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
 import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
 import { PINNED, REPLICAS_FILE, script, SCRIPTS } from '../../scripts/script';
@@ -27,6 +27,7 @@ import { clientPorts, officialImage, requireSocketUser } from '../../toolkit/ima
 import { requireRelease } from '../../toolkit/images/release';
 import { ACCOUNTS, accountsVolume, requireCredentials } from '../../toolkit/logins/credentials';
 import { addServer, CERTIFICATES, identityOf } from '../../toolkit/server/server';
+import { harmfulSettings } from '../../toolkit/server/needs';
 import { userSettings } from '../../toolkit/server/user-variables';
 import { refuse } from '../../validation/refuse';
 import { HAPROXY_IMAGE, SMALL, UNPRIVILEGED, values } from '../../workload/container-parts';
@@ -204,6 +205,12 @@ export class Mysql extends SharedEngine {
         securityContext: UNPRIVILEGED,
       })
       .mount(SCRIPTS, files.volume, { readOnly: true });
+  }
+
+  /** @internal */
+  public _unmetNeeds(request: DatabaseRequest): UnmetNeed[] {
+    const settings = Object.entries(this.options.configuration ?? {});
+    return harmfulSettings(this.applicationName, request, settings, { hasFailover: true });
   }
 
   /** @internal */

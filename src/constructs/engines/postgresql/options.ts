@@ -8,7 +8,7 @@ export interface PostgresqlOptions {
    * 14.
    *
    * It should also name the Debian release: another release sorts text differently, and breaks existing indexes. A
-   * major version alone, such as '17', means '17-trixie'.
+   * version alone, such as '17' or '17.10', gets '-trixie', except a minor version that is older than that release.
    */
   readonly version: string;
 

@@ -6,6 +6,7 @@ import { memorySettings } from './memory';
 import { VALKEY_PROFILE } from './profile';
 import { addProxy, PROXY_PORT } from './proxy';
 import { isOn } from '../../../defaults/features';
+import { parseLines } from '../../../images/parameters/dialect';
 import * as kplus from '../../kplus';
 import { AccountSupport, ApplicationDatabase, UnmetNeed } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
@@ -25,7 +26,7 @@ import { values } from '../../workload/container-parts';
 import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';
-import { needsCertificate, needsStandbys } from '../../toolkit/server/needs';
+import { harmfulSettings, needsCertificate, needsStandbys } from '../../toolkit/server/needs';
 
 const METRICS_PORT = 9121;
 
@@ -216,11 +217,13 @@ export class Valkey extends SharedEngine {
 
   /** @internal */
   public _unmetNeeds(request: DatabaseRequest): UnmetNeed[] {
-    const { configuration = {} } = this.options;
+    const { configuration = {}, configurationLines = [] } = this.options;
+    const settings = [...Object.entries(configuration), ...parseLines(configurationLines.join('\n'))];
     const lacksFile = Number(configuration['tls-port']) > 0 && !('tls-cert-file' in configuration);
     return [
       ...(lacksFile ? needsCertificate(request, 'tls-port') : []),
       ...needsStandbys(request, 'min-replicas-to-write', Number(configuration['min-replicas-to-write'])),
+      ...harmfulSettings(this.applicationName, request, settings, { hasFailover: this.hasSentinel }),
     ];
   }
 

@@ -1,5 +1,7 @@
 /** The needs that several engines have. */
 import { engineOf } from '../../../images';
+import { findHazards } from '../../../images/hazards';
+import { Setup } from '../../../images/hazards/hazard';
 import { versionOf } from '../../../images/reference';
 import { valueSince } from '../../../images/versions';
 import { UnmetNeed } from '../../model/contract/account-support';
@@ -49,3 +51,17 @@ export const needsStandbys = ({ replicas }: DatabaseRequest, setting: string, co
         ],
       ]
     : [];
+
+/** For the settings that harm failover, backups or durability. Programs in JavaScript may pass any type of value. */
+export function harmfulSettings(
+  engine: string,
+  { replicas, image }: DatabaseRequest,
+  settings: readonly (readonly [string, unknown])[],
+  facts: Pick<Setup, 'hasFailover' | 'archivesWal'> = {},
+): UnmetNeed[] {
+  const assignments = settings
+    .filter(([, value]) => ['string', 'number', 'boolean'].includes(typeof value))
+    .map(([name, value]) => [name, String(value)] as const);
+  const hazards = findHazards(engine, assignments, { isOwn: true, hasReplicas: replicas > 1, image, ...facts });
+  return hazards.map(({ text, harm, advice }) => [text, harm, advice[0].toUpperCase() + advice.slice(1)]);
+}

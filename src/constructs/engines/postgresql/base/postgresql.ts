@@ -1,4 +1,5 @@
 import { Duration, Size } from 'cdk8s';
+import { officialTag } from './official-tag';
 import { POSTGRESQL_PROFILE } from './profile';
 import { LOCAL_SUPERUSER_ANNOTATION } from '../../../../manifest/annotations';
 import { PARAMETERS_KEY } from '../../../../manifest/parameters-file';
@@ -14,6 +15,7 @@ import { checkTag } from '../../../toolkit/images/release';
 import { ACCOUNTS, accountsVolume } from '../../../toolkit/logins/credentials';
 import { addExporter } from '../../../toolkit/metrics/exporter';
 import { configuration } from '../../../toolkit/server/configuration';
+import { harmfulSettings } from '../../../toolkit/server/needs';
 import { userSettings } from '../../../toolkit/server/user-variables';
 import { mountCertificates } from '../../../toolkit/tls/certificates';
 import { hasPlaceholder } from '../../../validation/placeholders';
@@ -48,12 +50,6 @@ const METRICS_PORT = 9187;
 
 /** The oldest release that still gets fixes: https://www.postgresql.org/support/versioning/ */
 const OLDEST_VERSION = 14;
-
-/**
- * The Debian release for tags that name none. Such tags move to the next release, which sorts text differently, and
- * breaks existing indexes.
- */
-const DEBIAN = 'trixie';
 
 const [DEBIAN_USER, ALPINE_USER] = ['postgres', 'postgres:alpine'].map(
   (image) => officialImage(image).securityContext.user,
@@ -92,8 +88,7 @@ export abstract class Postgresql extends SharedEngine {
 
   constructor(protected readonly options: PostgresqlOptions) {
     super(options.databases);
-    const tag = /^\d+$/.test(options.version) ? `${options.version}-${DEBIAN}` : options.version;
-    this.image = options.failover?.image ?? `postgres:${tag}`;
+    this.image = options.failover?.image ?? `postgres:${officialTag(options.version)}`;
     this.securityContext = officialImage(isAlpine(options.version) ? 'postgres:alpine' : 'postgres').securityContext;
   }
 
@@ -238,7 +233,14 @@ export abstract class Postgresql extends SharedEngine {
 
   /** @internal */
   public _unmetNeeds(request: DatabaseRequest, declared: Declared): UnmetNeed[] {
-    return unmetNeeds(this.options, request, declared);
+    const { parameters = {}, failover, archive } = this.options;
+    const isContinuous = this.profile.backups.method === 'continuous' && request.backups !== undefined;
+    const archivesWal = archive !== undefined || isContinuous;
+    const facts = { hasFailover: failover !== undefined, archivesWal };
+    return [
+      ...unmetNeeds(this.options, request, declared),
+      ...harmfulSettings(this.applicationName, request, Object.entries(parameters), facts),
+    ];
   }
 
   /** @internal */
