@@ -16,6 +16,7 @@ addresses() {
 
 # Prints the statements that make the table equal to a list. The table is never empty in between: that would allow all.
 allowlist_sql() {
+  echo 'SET sql_safe_updates = 0;'
   echo "INSERT IGNORE INTO mysql.wsrep_allowlist VALUES ('${1//,/\'),(\'}');"
   echo "DELETE FROM mysql.wsrep_allowlist WHERE NOT FIND_IN_SET(ip, '$1');"
 }

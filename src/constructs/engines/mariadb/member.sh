@@ -8,9 +8,10 @@
 server=$1 first=$2
 #include allowlist.sh
 #include ../mysql/members.sh
+#include ../mysql/own-session.sh
 
 # Each server has a list of its own, and can change it without a majority.
-local_sql() { timeout 10 mariadb -NBe "SET wsrep_on = OFF, sql_log_bin = OFF; $1" 2> /dev/null; }
+local_sql() { timeout 10 mariadb -NBe "$own_session, wsrep_on = OFF, sql_log_bin = OFF; $1" 2> /dev/null; }
 
 is_peer_running() {
   for host in $(hosts); do

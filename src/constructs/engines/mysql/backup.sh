@@ -11,6 +11,8 @@
 #include ../../scripts/library/await-server.sh
 #include ../../toolkit/dumps/await-migrations.sh
 #include yield-to-migrations.sh
+# With ANSI_QUOTES, only a server with that mode could read the grants.
+own_session="$own_session, sql_mode = ''"
 
 await_server query 'SELECT 1'
 state=$(restore_state)
@@ -36,7 +38,8 @@ began=$(query "SET time_zone = '+00:00'; SELECT COALESCE(DATE_FORMAT(MIN(create_
 
 roles=
 if [ "$client" = mysql ]; then
-  dump=(mysqldump --set-gtid-purged=OFF --no-tablespaces)
+  # mariadb-dump lifts the time limit by itself. Old releases of mysqldump lack the option.
+  dump=(mysqldump --set-gtid-purged=OFF --no-tablespaces "--loose-init-command=$own_session")
   # Roles are locked users. They come first, because another user may have one as its default.
   accounts=$(query "$users ORDER BY account_locked DESC")
   # Password hashes contain bytes that are not valid text.

@@ -7,10 +7,11 @@
 set -u
 client=$1 failed=0 single="'" double='"'
 #include ../../toolkit/logins/declared.sh
+#include own-session.sh
 
 # sql WHAT STATEMENTS. In these SQL modes, only quotes need escaping. MariaDB would print a failed statement.
 sql() {
-  if output=$("$client" -NBr --binary-mode --default-character-set=utf8mb4 2>&1 <<< "SET sql_log_off = ON,
+  if output=$("$client" -NBr --binary-mode --default-character-set=utf8mb4 2>&1 <<< "$own_session, sql_log_off = ON,
     lock_wait_timeout = 10, sql_mode = 'ANSI_QUOTES,NO_BACKSLASH_ESCAPES' /*M! , wsrep_sync_wait = 1 */;
     $2"); then return 0; fi
   fail "$1" "$(grep ^ERROR <<< "$output")"
@@ -43,7 +44,7 @@ if password=$(cat /accounts/admin/replication-password 2> /dev/null); then
   fi
 fi
 
-query() { "$client" -NBr --binary-mode --default-character-set=utf8mb4 -e "$1"; }
+query() { "$client" -NBr --binary-mode --default-character-set=utf8mb4 -e "$own_session; $1"; }
 
 # The entry point of the official images does this, and does not run. It comes before the restore and the logins, which
 # may need the zones.
@@ -53,7 +54,7 @@ load_time_zones() {
   if [ "$(query "SELECT COUNT(*) FROM mysql.time_zone_name WHERE name = 'UTC'")" != 0 ]; then return; fi
   converter=$(command -v mariadb-tzinfo-to-sql || command -v mysql_tzinfo_to_sql)
   if [ -z "$converter" ] || [ ! -d /usr/share/zoneinfo ]; then echo 'The image has no time zones.' >&2; return; fi
-  "$converter" /usr/share/zoneinfo 2> /dev/null | "$client" mysql > /dev/null ||
+  "$converter" /usr/share/zoneinfo 2> /dev/null | "$client" "--init-command=$own_session" mysql > /dev/null ||
     fail 'The table of time zones' 'it cannot be loaded.'
 }
 if [ -n "$(declared defaults)" ]; then load_time_zones; fi

@@ -33,7 +33,8 @@ load_backup() {
   forget_declared_access
   # Views and routines may need the rights of their definers.
   sed -n '/^GRANT .*\.\* TO /p' <<< "$accounts" | run_client
-  print_part data | run_client > /dev/null
+  # A table can be older than that setting.
+  { echo '/*!80013 SET sql_require_primary_key = OFF */;'; print_part data; } | run_client > /dev/null
   while IFS= read -r line; do
     case $line in '' | CREATE*) ;; *) apply_grant "$line" ;; esac
   done <<< "$accounts"

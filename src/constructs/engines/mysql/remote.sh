@@ -2,7 +2,9 @@
 #
 # Variables: PASSWORD. Values: client, dump. Needs passwords.sh.
 
+#include own-session.sh
 remote_options=(--no-defaults -u root)
+if [ "$client" = mysql ]; then remote_options+=("--loose-init-command=$own_session"); fi
 # The certificate may have other names only.
 if [ -e /certificates ] && [ "$client" = mysql ]; then remote_options+=(--ssl-mode=REQUIRED); fi
 if [ -e /certificates ] && [ "$client" != mysql ]; then remote_options+=(--ssl --skip-ssl-verify-server-cert); fi

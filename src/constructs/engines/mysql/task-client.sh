@@ -2,10 +2,11 @@
 #
 # Values: client, exporter_account, local_user.
 
+#include own-session.sh
 # A Service leads each connection to another server of Galera, which has to have the writes of the one before.
 run_client() {
   "$client" "${options[@]}" -NBr --binary-mode --max-allowed-packet=1G \
-    '--init-command=SET @unused = 0 /*M! , wsrep_sync_wait = 1 */' "$@"
+    "--init-command=$own_session /*M! , wsrep_sync_wait = 1 */" "$@"
 }
 query() { run_client <<< "$1"; }
 #include restore-state.sh
