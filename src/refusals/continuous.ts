@@ -23,6 +23,19 @@ export const CONTINUOUS_REFUSALS: readonly Refusal[] = [
     ],
   },
   {
+    id: 'continuous-backup-aborted',
+    problem: 'The last backup of $NAME has failed, and a restore needs an earlier backup. The error: $error',
+    steps: [
+      {
+        text: 'Find the cause in the log of the primary, and remove it:',
+        command: 'kubectl logs service/$NAME-read-write -c postgresql --tail=100',
+      },
+      { text: 'Take a backup, or wait for the next. This report ends when a backup succeeds.' },
+    ],
+    keepsServing: true,
+    summary: 'has failed its last backup',
+  },
+  {
     id: 'continuous-backup-needed',
     problem: 'The bucket lacks $lacking, so the latest writes cannot be restored. The primary is taking a backup.',
     steps: [{ text: 'Wait for it. If files were deleted, remove the cause, such as a lifecycle rule of the bucket.' }],

@@ -12,8 +12,10 @@ export interface Refusal {
   readonly endsByItself?: true;
   /** Set if a server also says this in a healthy start, while the other servers are slow to come up. */
   readonly awaitsPeers?: true;
-  /** Set if the server only leaves a change out, so that this explains no other symptom. */
+  /** Set if the server goes on, so that this explains no other symptom. */
   readonly keepsServing?: true;
+  /** With `keepsServing`, the words after the name of the pod. By default, it "leaves a change out". */
+  readonly summary?: string;
 }
 
 export interface RefusalStep {

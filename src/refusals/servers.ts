@@ -1,5 +1,7 @@
 import type { Refusal } from './refusal';
 
+const DROP_SLOT = `kubectl exec $pod -c postgresql -- psql -U postgres -c "SELECT pg_drop_replication_slot('$slot')"`;
+
 const DELETE_POD = 'kubectl delete pod $POD_NAME';
 
 /** Refusals of servers whose settings do not fit their volume or their node. */
@@ -127,6 +129,37 @@ export const SERVER_REFUSALS: readonly Refusal[] = [
     problem: 'PostgreSQL rejects a parameter, and runs with its former value or its default:$reasons',
     steps: [{ text: 'Correct or remove it in the parameters of the engine, and apply that. No restart is needed.' }],
     keepsServing: true,
+  },
+  {
+    id: 'parameter-overridden',
+    problem: 'ALTER SYSTEM has set $overridden on this server, so the value in the parameters has no effect.',
+    steps: [
+      {
+        text: 'Write the same value in the parameters of the engine, or remove the setting of this server:',
+        command: "kubectl exec $pod -c postgresql -- psql -U postgres -c 'ALTER SYSTEM RESET $overridden'",
+      },
+    ],
+    keepsServing: true,
+  },
+  {
+    id: 'slot-behind',
+    problem: 'The logical slot $slot has used over half of the WAL that it may keep. At the limit, it is lost.',
+    steps: [
+      { text: 'Start or repair its subscriber. For more time, grow the PVCs, or raise your max_slot_wal_keep_size.' },
+      { text: 'If no subscriber needs the slot any more, drop it:', command: DROP_SLOT },
+    ],
+    keepsServing: true,
+    summary: 'has a logical slot that is far behind',
+  },
+  {
+    id: 'slot-lost',
+    problem: 'The logical slot $slot is lost, so its subscriber gets no more changes.',
+    steps: [
+      { text: 'Drop the slot:', command: DROP_SLOT },
+      { text: 'Let the subscriber create a new slot, and copy all data again: it has missed changes.' },
+    ],
+    keepsServing: true,
+    summary: 'has lost a logical slot',
   },
   {
     id: 'kafka-copies-away',

@@ -211,11 +211,12 @@ onLoopback('a wrong key is reported, and a new key or passphrase needs no restar
   expect(expectFailure(await primary.runJob('backup'))).toMatch(/403.*continuous-backup-fails/s);
   useKey(primary, 'secret');
   await primary.archive(2);
+  expectSuccess(await primary.runJob('backup'));
   await until('the report ends', async () => (await refusal()) === '');
 
   await pause(1);
   writeFileSync(primary.pod.path('/etc/backups-keys/passphrase'), 'another');
-  await primary.untilBackedUp(2);
+  await primary.untilBackedUp(3);
   await primary.archive(3);
   expect(primary.history).not.toBe(history);
   expect(await outcomeOf(loopback, from({ encryptionSecretName: 'other-passphrase' }))).toBe('1 2 3');

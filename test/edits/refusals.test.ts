@@ -43,6 +43,7 @@ const CAUSES = {
     'failover-during-recovery postgresql-not-standalone upgrade-before-primary backup-before-restore',
   'a value that only the server can judge': 'parameter-rejected',
   'the files of another workload, of whose PVC plan warns': 'other-data mysql-other-data valkey-snapshot-only',
+  'a subscriber, or a statement of an administrator': 'slot-behind slot-lost parameter-overridden',
   'an earlier merge': 'upgrade-taken-back failover-upgrade-taken-back migration-not-current',
   'the data or the backups': `upgrade-failed failover-upgrade-failed restore-target-has-data backup-missing backup-damaged
     backup-histories-differ backup-not-restorable archive-no-base-backup archive-histories-differ archive-incomplete
@@ -50,7 +51,8 @@ const CAUSES = {
     backup-encrypted backup-not-encrypted`,
   'the bucket of continuous backups': `continuous-bucket-unreadable continuous-backup-fails continuous-backups-exist
     continuous-backup-missing continuous-histories-differ continuous-other-image continuous-restore-fails
-    continuous-wal-incomplete continuous-backup-needed continuous-volume-full pgbackrest-not-copied`,
+    continuous-wal-incomplete continuous-backup-needed continuous-volume-full pgbackrest-not-copied
+    continuous-backup-aborted`,
   'the source of an import':
     'import-file-unusable import-url-unusable import-databases-differ import-obstacles import-failed',
   'the content of an image or a Secret':

@@ -27,6 +27,7 @@ export function alertRules(servers: Servers): object[] {
     restoreAlerts,
     bucketAlerts,
     poolerAlerts,
+    slotAlerts,
   ];
   const alerts = parts.flatMap((alertsOf) => alertsOf(servers));
   return alerts.map(({ summary, isCritical, ...rule }) => ({
@@ -111,6 +112,12 @@ function poolerAlerts(servers: Servers): Alert[] {
   const pooler = selector(servers, `deployment="${servers.workload.name}-${POOLER}"`);
   const expr = `kube_deployment_status_replicas_available${pooler} == 0 and kube_deployment_spec_replicas${pooler} > 0`;
   return [{ alert: 'DatabasePoolerDown', expr, for: '2m', summary: 'no pooler is ready', isCritical: true }];
+}
+
+function slotAlerts(servers: Servers): Alert[] {
+  const { endangeredSlot: expr } = signalsOf(servers);
+  const summary = 'a logical slot has used half of the WAL that it may keep, or is lost';
+  return expr === undefined ? [] : [{ alert: 'DatabaseSlotBehind', expr, for: '2m', summary }];
 }
 
 function certificateAlerts(servers: Servers): Alert[] {

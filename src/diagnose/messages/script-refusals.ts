@@ -135,7 +135,7 @@ function withNotes(found: Findings, all: readonly RefusingPod[]): Findings {
   if (age !== undefined) why.push(`${context.name} last said so ${durationText(age)} ago`);
   return {
     state: (age ?? 0) > REPORT_PERIOD ? 'UNDECIDED' : 'STUCK',
-    what: `serves its clients, but ${context.name} leaves a change out (${refusal.id})`,
+    what: `serves its clients, but ${context.name} ${refusal.summary ?? 'leaves a change out'} (${refusal.id})`,
     why,
     steps: refusalSteps(refusal, context.workload.namespace),
     described: all.map((pod) => pod.context.name),

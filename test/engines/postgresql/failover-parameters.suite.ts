@@ -5,7 +5,7 @@ import { isReloadable } from '../../../src/constructs/engines/postgresql/server/
 import { diagnosisOfText } from '../../diagnose/live';
 import { Fixture, FixtureProps } from '../../fixture/fixture';
 import { pause } from '../../nodes/processes';
-import { liveObjects } from '../../refusals/advice';
+import { followDiagnosis, liveObjects } from '../../refusals/advice';
 
 const PREFIX = String.raw`it's \ "$user" # %m`;
 const SHOWN = ['work_mem', 'wal_sender_timeout', 'log_line_prefix'];
@@ -72,5 +72,20 @@ describe.each<[string, FixtureProps, string]>([
     // The event of a standalone server counts for some more minutes.
     if (!props.options) await poll('diagnose is content', async () => !(await diagnosis()).includes('16Mi'));
     expect(await starts()).toEqual(before);
+  });
+
+  test('diagnose shows that ALTER SYSTEM overrides a parameter, and its command ends that', async () => {
+    database.apply(edit({ work_mem: '16MB' }));
+    await ask(database.cluster, database.pods[0], "ALTER SYSTEM SET work_mem = '9MB'");
+    await poll('it is in effect', async () => (await askAll('SHOW work_mem'))[0] === '9MB');
+    await followDiagnosis(database.cluster, /RESET work_mem/);
+    await untilAllHave(`16MB|${defaultTimeout}`);
+  });
+
+  test('a spelling that only PostgreSQL knows takes effect, or is reported', async () => {
+    database.apply(edit({ log_min_error_statement: 'debug', jit: 'off' }));
+    await poll('the other applies', async () => (await askAll('SHOW jit')).every((value) => value === 'off'));
+    if (props.options) expect(await askAll('SHOW log_min_error_statement')).toEqual(['debug2']);
+    else await poll('diagnose names it', async () => (await diagnosis()).includes('log_min_error_statement'));
   });
 });

@@ -15,7 +15,7 @@ const SCRIPTS = {
   'passfile.sh': script('postgresql/server/passfile.sh'),
   'start.sh': script('postgresql/fixed-primary/start.sh'),
   'alive.sh': script('postgresql/fixed-primary/alive.sh'),
-  'ready.sh': script('postgresql/fixed-primary/ready.sh'),
+  'ready.sh': script('postgresql/fixed-primary/ready.sh', { slot_report_file: '/dev/shm/slot.refusal' }),
   'take-over.sh': script('postgresql/fixed-primary/take-over.sh'),
   'accounts.sh': accountsScript({} as any),
 };
@@ -258,7 +258,7 @@ test.each([
   ['18.1', '/var/lib/postgresql', '/var/lib/postgresql/18/docker'],
 ])('PostgreSQL %s mounts its volume at %s and has its data in %s', (version, mount, data) => {
   const [server] = podOf(database({ version })).containers;
-  expect(server.image).toBe(`postgres:${version}${/^\d+$/.test(version) ? '-trixie' : ''}`);
+  expect(server.image).toBe(`postgres:${version}${version.includes('-') ? '' : '-trixie'}`);
   expect(server.volumeMounts[0]).toEqual({ mountPath: mount, name: 'data' });
   expect(server.env[1]).toEqual({ name: 'PGDATA', value: data });
 });
@@ -566,4 +566,14 @@ test.each([
     { mountPath: '/backups', name: 'backups' },
     { mountPath: '/archive', name: volume },
   ]);
+});
+
+test.each([
+  ['17.10', '17.10-trixie'],
+  ['18.0', '18.0-trixie'],
+  ['17.5', '17.5'],
+  ['16.9', '16.9'],
+  ['17.10-bookworm', '17.10-bookworm'],
+])('the version %s has the tag %s, with the C library of its plain tag', (version, tag) => {
+  expect(Engine.postgresql({ version }).image).toBe(`postgres:${tag}`);
 });

@@ -76,6 +76,7 @@ FROM string_to_array(:'locale', ' ') AS locale \gexec
 CREATE ROLE :importer LOGIN PASSWORD :'password' IN ROLE :"owner";
 ALTER ROLE :importer SET role = :'owner';
 ALTER ROLE :importer SET lc_messages = 'C';
+ALTER ROLE :importer SET temp_file_limit = -1;
 SQL
 }
 drop_importer() { query -d postgres -c "DROP ROLE IF EXISTS $importer"; }

@@ -9,6 +9,8 @@ export const REPLICAS_FILE = `${CONFIGURATION}/replicas`;
 export const SIZES_FILE = `${CONFIGURATION}/sizes.conf`;
 /** The setting that follows the free space of the volume. See slot-limit.sh. */
 export const SLOT_LIMIT_FILE = '/dev/shm/slot-limit.conf';
+/** The refusal about a logical slot. See watch-slots.sh. */
+export const SLOT_REPORT_FILE = '/dev/shm/slot.refusal';
 export const CERTIFICATES = '/etc/postgresql-certificates';
 export const ARCHIVE = '/archive';
 /** A volume in memory, for files with passwords. */

@@ -50,6 +50,8 @@ export interface Signals {
   readonly connections?: string;
   /** Has a sample while continuous backups could not be restored. */
   readonly unrestorable?: string;
+  /** Has a sample while a logical slot is lost, or has used half of the WAL that it may keep. */
+  readonly endangeredSlot?: string;
   /** An alert for a failure that leaves all pods ready. */
   readonly failure?: Omit<Alert, 'for'>;
   /** The counters that add up to the writes of a server, and what they count. */

@@ -7,13 +7,14 @@ import { script } from '../../../scripts/script';
 import { values } from '../../../workload/container-parts';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
 import { POSTGRESQL_NAMING } from '../databases';
-import { CERTIFICATES, CONFIGURATION, PORT, SLOT_LIMIT_FILE } from '../paths';
+import { CERTIFICATES, CONFIGURATION, PORT, SLOT_LIMIT_FILE, SLOT_REPORT_FILE } from '../paths';
 
 /** The script that applies the accounts in the pod of a server. */
 export const accountsScript = (request: DatabaseRequest): string =>
   script('postgresql/accounts/accounts.sh', {
     files: `${CONFIGURATION}/*.conf ${CERTIFICATES}/tls.crt`,
     slot_limit_file: SLOT_LIMIT_FILE,
+    slot_report_file: SLOT_REPORT_FILE,
     uses_reserve: String(isOn(request, 'postgresqlReservedConnections')),
   });
 

@@ -8,6 +8,8 @@
 
 set -eu
 #include ../../../toolkit/logins/check-logins.sh
+#include ../server/own-session.sh
+export PGOPTIONS="$own_session"
 
 log_in() {
   lacks=$(PGUSER=$user PGDATABASE=$database PGPASSWORD=$password psql -X -A -t -q -w -v ON_ERROR_STOP=1 <<'SQL'
@@ -26,6 +28,7 @@ FROM lines, pg_database AS base, to_jsonb(base) AS fields,
   coalesce(fields ->> 'datlocale', fields ->> 'daticulocale', fields ->> 'datcollate') AS actual
 WHERE f[1:2] = ARRAY['locale', datname::text] AND datname = current_database()
 AND translate(actual, 'UTF-', 'utf') <> translate(f[4], 'UTF-', 'utf')
+AND f[4] IS DISTINCT FROM current_setting('cdk8s_stateful.locale', true)
 UNION ALL SELECT rolname || ' lacks ' || f[3] || '.'
 FROM lines JOIN pg_roles ON f[1:2] = ARRAY['attribute', rolname::text]
 WHERE NOT EXISTS (SELECT FROM pg_options_to_table(rolconfig)

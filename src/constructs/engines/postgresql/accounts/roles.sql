@@ -43,3 +43,15 @@ SELECT concat(format('CREATE DATABASE %I OWNER %I', f[2], f[3]), (
   SELECT format(' TEMPLATE template0 %s %L', CASE f[3] WHEN 'icu' THEN 'LOCALE_PROVIDER icu ICU_LOCALE' ELSE 'LOCALE' END, f[4])
   FROM lines WHERE f[1:2] = ARRAY['locale', base.f[2]]))
 FROM lines AS base WHERE f[1] = 'database' AND f[2] NOT IN (SELECT datname FROM pg_database) \gexec
+
+-- From 16 on, the server stores the canonical form of a tag of ICU, such as `he` for `iw`. A collation shows that form,
+-- and the setting cdk8s_stateful.locale tells check.sh that the database has the declared locale.
+CREATE TEMP VIEW other_tags AS SELECT datname, f[4] AS declared, stored
+FROM lines JOIN pg_database AS base ON f[1:3] = ARRAY['locale', datname::text, 'icu'], to_jsonb(base) AS fields,
+  coalesce(fields ->> 'datlocale', fields ->> 'daticulocale') AS stored
+WHERE stored <> f[4];
+SELECT DISTINCT format('CREATE COLLATION pg_temp.%1$I (provider = icu, locale = %1$L)', declared) FROM other_tags \gexec
+SELECT format('ALTER DATABASE %I SET cdk8s_stateful.locale = %L', datname, declared)
+FROM other_tags JOIN pg_collation AS trial ON collname = declared AND collnamespace = pg_my_temp_schema(),
+  to_jsonb(trial) AS fields
+WHERE stored = coalesce(fields ->> 'colllocale', fields ->> 'colliculocale') \gexec

@@ -11,7 +11,7 @@ import { script } from '../../../scripts/script';
 import { ALERT_SESSION } from '../continuous/continuous-backups';
 import { PORT } from '../paths';
 
-/** prometheus-community/postgres_exporter: collector/pg_replication.go, pg_stat_database.go and queries.go */
+/** prometheus-community/postgres_exporter: collector/pg_replication*.go, pg_stat_database.go and queries.go */
 function signals(series: Series): Signals {
   const isStandby = series('pg_replication_is_replica');
   const bytesBehind = series('pg_stat_replication_pg_wal_lsn_diff');
@@ -26,6 +26,10 @@ function signals(series: Series): Signals {
     `(${standbys} unless ${standbys} <= count by (namespace) (${streaming}))`,
   ];
   const sessions = series('pg_stat_activity_count', `application_name="${ALERT_SESSION}"`);
+  const slotRoom = series('pg_replication_slot_safe_wal_size_bytes', 'slot_type="logical"');
+  const lostSlots = series('pg_replication_slot_wal_status', 'slot_type="logical", wal_status="lost"');
+  const slotLimit = `max ${BY_POD} (${series('pg_settings_max_slot_wal_keep_size_bytes')})`;
+  const lateSlots = `2 * ${slotRoom} < on (namespace, pod) group_left () ${slotLimit}`;
   return {
     primary: `${isStandby} == 0`,
     lag: lag.join(' or '),
@@ -37,6 +41,7 @@ function signals(series: Series): Signals {
     delay: delayGraph('WAL to replay', 'bytes', bytesBehind, 'application_name'),
     // The state of the session is a label, too.
     unrestorable: `sum by (namespace) (${sessions}) > 0`,
+    endangeredSlot: `count by (namespace, slot_name) (${lateSlots} or ${lostSlots})`,
     failure: {
       alert: 'DatabaseArchiveFails',
       expr: `increase(${series('pg_stat_archiver_failed_count')}[5m]) > 0`,

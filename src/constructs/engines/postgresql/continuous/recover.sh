@@ -4,10 +4,11 @@
 
 #include ../archive/replay-wal.sh
 
-# Reads the lines of list_histories into `histories`.
+# Reads the lines of list_histories into `histories`. With its default timeout, pgBackRest retries for nine minutes.
 read_histories() {
-  if ! histories=$(list_histories); then
-    place=$(setting place)
+  place=$(setting place)
+  echo "Listing the backups in the bucket $place." >&2
+  if ! histories=$(export PGBACKREST_IO_TIMEOUT=10; list_histories); then
     refuse continuous-bucket-unreadable
     exit 1
   fi

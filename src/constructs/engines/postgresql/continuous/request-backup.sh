@@ -7,10 +7,15 @@
 set -eu
 #include ../../../scripts/library/refuse.sh
 #include ../../../scripts/library/await-server.sh
+#include ../server/own-session.sh
+#include ../server/lift-limits.sh
+#include refuse-aborted-backup.sh
 PGPASSWORD=$(printf %s "$PGPASSWORD")
-export PGDATABASE=postgres PGOPTIONS='-c statement_timeout=0' PGAPPNAME="$request_name"
+export PGDATABASE=postgres PGOPTIONS="$own_session"
 
 await_server pg_isready
+lift_limits
+export PGAPPNAME="$request_name"
 echo "Asking the primary of $NAME for a backup."
 read_report="convert_from(pg_read_binary_file('$report_file', 0, 1048576, true), 'SQL_ASCII')"
 # Each round commits, so that the session holds back no vacuum. Keepalives notice a lost node.
@@ -24,6 +29,9 @@ SELECT $read_report;
 SQL
 )
 printf '%s\n' "$report" | sed 1d
-if printf '%s\n' "$report" | head -n 1 | grep -q succeeded; then exit 0; fi
-refuse continuous-backup-fails
+case $(printf '%s\n' "$report" | head -n 1) in
+  *succeeded) exit 0 ;;
+  *aborted) refuse_aborted_backup "$report" ;;
+  *) refuse continuous-backup-fails ;;
+esac
 exit 1

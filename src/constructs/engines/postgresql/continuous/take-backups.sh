@@ -13,7 +13,9 @@ set +e
 #include c-library.sh
 #include check-bucket.sh
 #include reserve.sh
-export PGHOST="$socket" PGUSER=postgres PGDATABASE=postgres PGOPTIONS='-c statement_timeout=0 -c synchronous_commit=local'
+#include refuse-aborted-backup.sh
+#include ../server/lift-limits.sh
+export PGHOST="$socket" PGUSER=postgres PGDATABASE=postgres PGOPTIONS="$own_session -c synchronous_commit=local"
 NAME=${PRIMARY%-0}
 # Half a day less than a week, so that a daily schedule keeps its weekday.
 full_interval=$((156 * 3600))
@@ -39,6 +41,8 @@ replace_lost_info() {
 create_stanza() { pgbackrest stanza-create || { sleep 5; pgbackrest stanza-create; } || replace_lost_info; }
 
 back_up() {
+  # The session of pgBackRest is idle while it copies the files.
+  lift_limits
   kind=${repair:-incr}
   if [ "$kind" = full ]; then create_stanza || return; fi
   fulls=$(full_backups "$history") || return
@@ -52,13 +56,23 @@ back_up() {
   list_histories | describe_histories
 }
 
+# The result is `failed` if the bucket is at fault, and `aborted` for any other cause.
 back_up_and_report() {
-  if (use_own_history && back_up) > "$memory/backup.log" 2>&1; then result=succeeded; else result=failed; fi
+  if (use_own_history && back_up) > "$memory/backup.log" 2>&1; then
+    result=succeeded
+  elif [ "$is_failing" = f ] && check_bucket > /dev/null 2>&1; then
+    result=aborted
+  else
+    result=failed
+  fi
   { echo "$began $result"; grep -v 'command begin' "$memory/backup.log"; } > "$memory/report"
   sed 1d "$memory/report"
   cp "$memory/report" "$PGDATA/$report_file.new" && mv "$PGDATA/$report_file.new" "$PGDATA/$report_file"
   [ "$result" = succeeded ]
 }
+
+# The report is on the volume, so a failure outlasts a restart.
+has_failed_backup() { head -n 1 "$PGDATA/$report_file" 2> /dev/null | grep -qv succeeded; }
 
 # It fails on a standby.
 observe() {
@@ -91,7 +105,7 @@ alert_file=$memory/alert
 hold_alert_session() {
   while sleep 5; do
     [ -e "$alert_file" ] || continue
-    while [ -e "$alert_file" ] && echo 'SELECT;'; do sleep 5; done | PGAPPNAME=$alert_name sql
+    while [ -e "$alert_file" ] && echo 'SELECT;'; do sleep 5; done | (lift_limits; PGAPPNAME=$alert_name sql)
   done > /dev/null 2>&1
 }
 
@@ -100,6 +114,9 @@ refusal_file=$memory/backup-refusal refusal=''
 report() {
   if [ "$is_failing$has_failed" != ff ]; then
     refuse continuous-backup-fails
+    echo "$refusal" > "$refusal_file"
+  elif has_failed_backup; then
+    refuse_aborted_backup "$(cat "$PGDATA/$report_file")"
     echo "$refusal" > "$refusal_file"
   elif [ -n "$repair" ]; then
     { refuse continuous-backup-needed; } 2> /dev/null
@@ -118,6 +135,8 @@ began=0 repairs=0 retry_at=0 check_at=0 alert_until=0 checked='' repair='' has_f
 while sleep 5; do
   if ! observe; then
     withdraw_report
+    # A standby does not learn of the next backup that succeeds.
+    if has_failed_backup && is_streaming 2> /dev/null; then rm "$PGDATA/$report_file"; fi
     if [ -n "$checked" ]; then rm -f "$alert_file"; fi
     checked='' repair='' has_failed=f
     continue
@@ -134,7 +153,8 @@ while sleep 5; do
   fi
   if [ "$is_requested" = t ] || { [ -n "$repair" ] && [ "$now" -ge "$retry_at" ]; }; then
     began=$exact_now
-    if back_up_and_report; then repair='' has_failed=f repairs=$((repairs + 1)); else has_failed=t; fi
+    if back_up_and_report; then repair='' has_failed=f repairs=$((repairs + 1)); fi
+    if [ "$result" = failed ]; then has_failed=t; fi
     # If something deletes each new backup, the pauses grow.
     check_at=0 retry_at=$(($(date +%s) + retry_interval * (repairs > 1 ? repairs * repairs : 1)))
   fi

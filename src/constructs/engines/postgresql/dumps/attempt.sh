@@ -5,9 +5,11 @@
 
 set -eu
 PGPASSWORD=$(printf %s "$PGPASSWORD" | tr -d '\r')
+#include ../server/own-session.sh
+#include ../server/lift-limits.sh
 # The dump brings the settings of roles and databases, which must neither limit the restore, nor make the superuser run
 # a function of their owner.
-export PGAPPNAME=restore PGOPTIONS='-c statement_timeout=0 -c client_min_messages=warning -c search_path=pg_catalog'
+export PGAPPNAME=restore PGOPTIONS="$own_session -c password_encryption=scram-sha-256"
 #include restore-state.sh
 attempt="restoring in $(uname -n)"
 
@@ -88,3 +90,4 @@ open_logins() { true; }
 
 echo "Waiting for $PGHOST."
 until pg_isready -q; do sleep 2; done
+lift_limits -d postgres

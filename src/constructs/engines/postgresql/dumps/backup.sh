@@ -19,8 +19,12 @@ PGPASSWORD=$(printf %s "$PGPASSWORD" | tr -d '\r')
 #include restore-state.sh
 #include yield-to-migrations.sh
 #include backup-archive.sh
+#include ../server/own-session.sh
+#include ../server/lift-limits.sh
+export PGOPTIONS="$own_session -c default_transaction_read_only=on ${PGOPTIONS:-}"
 
 await_server pg_isready
+lift_limits -d postgres
 state=$(restore_state)
 require_restored "$state"
 identifier=$(query -d postgres -c 'SELECT system_identifier FROM pg_control_system()')

@@ -5,6 +5,8 @@
 #include attempt.sh
 #include load.sh
 #include ../../../toolkit/dumps/restore-steps.sh
+# An index is sorted in temporary files. Only a superuser may set this.
+PGOPTIONS="$PGOPTIONS -c temp_file_limit=-1"
 
 # A declared owner that the dump lacks is a new declaration, as in roles.sql.
 list_new_owners() {

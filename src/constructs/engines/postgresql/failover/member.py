@@ -11,7 +11,7 @@
 # Values: SIZES_FILE, SLOT_LIMIT_FILE, PEER_TIMEOUT, REFUSAL_ANNOTATION, DECLARED_FILE, ACCEPTED_FILE, and those
 # of the included files.
 
-import contextlib, hashlib, shutil, signal, socket
+import contextlib, hashlib, logging, shutil, signal, socket
 
 #include store.py
 #include follow-primary.py
@@ -204,11 +204,26 @@ def read_parameters(file):
     text = Path(file).read_text(encoding='utf-8') if Path(file).exists() else ''
     return {name: re.sub(r"(['\\])\1", r'\1', value) for name, value in re.findall(r"(?m)^(\w+) = '(.*)'$", text)}
 
+# Patroni knows fewer spellings than PostgreSQL, and leaves such a parameter out with only a line in its log.
+def unknown_to_patroni(assignments):
+    if not assignments:
+        return []
+    # The user's image may have Patroni in another Python, or a release with other arguments.
+    with contextlib.suppress(ImportError, TypeError):
+        from patroni.postgresql.validator import transform_postgresql_parameter_value as transform
+
+        logging.disable()
+        version = int(re.search(r'\d+', subprocess.check_output(['postgres', '-V'], text=True))[0]) * 10000
+        return [name for name, value in assignments if transform(version, name, value, {name}) is None]
+    return []
+
 # Sets the user's parameters that need no restart. `replaced`, which Patroni ignores, has the values to which removed
 # ones return. Call it before set_sizes, because such a value can be an outdated size.
 def set_reloadable_parameters():
     if read_parameters(DECLARED_FILE) or Path(ACCEPTED_FILE).exists():
-        subprocess.run(['sh', HERE / 'patroni.sh', 'parameters'], check=False)
+        changed = read_parameters(DECLARED_FILE).items() - read_parameters(ACCEPTED_FILE).items()
+        environment = {**os.environ, 'UNKNOWN_TO_PATRONI': ' '.join(unknown_to_patroni(changed))}
+        subprocess.run(['sh', HERE / 'patroni.sh', 'parameters'], env=environment, check=False)
     server = settings['postgresql']
     restored = {**server['parameters'], **settings.get('replaced', {})}
     defaults = {name: value for name, value in restored.items() if value is not None}

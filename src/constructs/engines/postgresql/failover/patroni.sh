@@ -7,6 +7,7 @@
 #include ../server/accept-parameters.sh
 if [ "${1:-}" = parameters ]; then accept_parameters; exit; fi
 #include ../server/any-user.sh
+#include ../server/own-session.sh
 here=$(dirname "$0")
 # The facts that `member.py update` depends on.
 FURTHER_STATE="current_setting('primary_conninfo'), current_setting('synchronous_standby_names'),
@@ -22,4 +23,5 @@ launcher=${PATRONICTL_CONFIG_FILE%/*}/run-patroni.py
 cat > "$launcher" << 'END'
 #include run-patroni.py
 END
+export OWN_SESSION="$own_session"
 exec "$python" "$launcher" "$PATRONICTL_CONFIG_FILE"

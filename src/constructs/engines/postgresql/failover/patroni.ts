@@ -1,5 +1,6 @@
 import { ApiObject, Duration, JsonPatch } from 'cdk8s';
 import { allowPatroni } from './patroni-rights';
+import { warnOfSpellings } from './patroni-spellings';
 import { confinePatroniToken } from './patroni-token';
 import {
   CERTIFICATES_VOLUME,
@@ -25,7 +26,16 @@ import { ContainerParts } from '../container-parts';
 import { planContinuousBackups } from '../continuous/continuous-tasks';
 import { PostgresqlFailover } from '../options';
 import { logSizes, PEER_TIMEOUT, slotSize } from '../parameters';
-import { CERTIFICATES, CONFIGURATION, MEMORY, PORT, REPLICAS_FILE, SIZES_FILE, SLOT_LIMIT_FILE } from '../paths';
+import {
+  CERTIFICATES,
+  CONFIGURATION,
+  MEMORY,
+  PORT,
+  REPLICAS_FILE,
+  SIZES_FILE,
+  SLOT_LIMIT_FILE,
+  SLOT_REPORT_FILE,
+} from '../paths';
 import { addPatroniCopy } from '../server/patroni-copy';
 import { PARAMETER_FILES, SplitParameters, splitParameters } from '../server/reload';
 import { serverScripts } from '../server/scripts';
@@ -143,6 +153,7 @@ export class Patroni extends Postgresql {
     if (failover.image !== undefined) requireOwnImage(workload, request.image);
     const mounts = continuous?.addCopy(this.options, common) ?? [];
     requireParameters(workload, Object.keys(this.options.parameters ?? {}));
+    warnOfSpellings(workload, this.options, SHARED_PARAMETERS);
     allowPatroni(workload, request.replicas);
     workload.podMetadata.addLabel(SCOPE_LABEL, workload.name);
     workload.metadata.addAnnotation(LEAVING_ANNOTATION, 'any');
@@ -221,6 +232,7 @@ export class Patroni extends Postgresql {
       'watch-member.sh': script('postgresql/failover/watch-member.sh', {
         scope_label: SCOPE_LABEL,
         slot_limit_file: SLOT_LIMIT_FILE,
+        slot_report_file: SLOT_REPORT_FILE,
         rejection_file: PARAMETER_FILES.rejection_file,
       }),
       'create-replica.sh': script('postgresql/failover/create-replica.sh'),

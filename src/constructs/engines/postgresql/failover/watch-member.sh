@@ -2,7 +2,7 @@
 # Runs beside Patroni, and does what that leaves to an administrator: it rebuilds a standby whose WAL the primary no
 # longer has, drops the replication slots that no member can use, and reports why this member cannot work.
 #
-# Variables: those of library.sh. Values: scope_label, slot_limit_file, rejection_file.
+# Variables: those of library.sh. Values: scope_label, slot_limit_file, slot_report_file, rejection_file.
 
 . "$(dirname "$0")/library.sh"
 set +e
@@ -131,9 +131,10 @@ lacks_marker() {
 # The probes are Patroni's own, and print no refusal. So it goes into an annotation of the pod.
 publish_refusal() {
   current=${last_refusal:+$refusal}
-  # That of take-backups.sh.
-  if [ -z "$current" ]; then current=$(cat "$memory/backup-refusal" 2> /dev/null); fi
-  if [ -z "$current" ]; then current=$(cat "$rejection_file" 2> /dev/null); fi
+  # The refusals of the other loops, with the most urgent first.
+  for report in "$memory/backup-refusal" "$slot_report_file" "$rejection_file"; do
+    if [ -z "$current" ]; then current=$(cat "$report" 2> /dev/null); fi
+  done
   if [ "$current" != "$published" ] && python3 "$here/member.py" report "$current"; then published=$current; fi
 }
 withdraw_refusal() { if [ -n "${last_refusal:-}" ]; then clear_refusal; publish_refusal; fi; }

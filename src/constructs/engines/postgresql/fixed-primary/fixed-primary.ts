@@ -8,7 +8,7 @@ import { startupAttempts } from '../../../toolkit/server/server';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
 import { Postgresql, primaryConnection } from '../base/postgresql';
 import { ContainerParts } from '../container-parts';
-import { PORT, REPLICAS_FILE } from '../paths';
+import { PORT, REPLICAS_FILE, SLOT_REPORT_FILE } from '../paths';
 import { serverScripts } from '../server/scripts';
 
 /** PostgreSQL whose primary is always ordinal 0: the form without `failover`, before `Defaults.V1_4`. */
@@ -63,7 +63,7 @@ export class FixedPrimaryPostgresql extends Postgresql {
       ...serverScripts(this.options),
       'start.sh': script('postgresql/fixed-primary/start.sh'),
       'alive.sh': script('postgresql/fixed-primary/alive.sh'),
-      'ready.sh': script('postgresql/fixed-primary/ready.sh'),
+      'ready.sh': script('postgresql/fixed-primary/ready.sh', { slot_report_file: SLOT_REPORT_FILE }),
       'take-over.sh': script('postgresql/fixed-primary/take-over.sh'),
       ...(this.options.archive && { 'recover.sh': script('postgresql/archive/recover.sh') }),
     };

@@ -2,15 +2,17 @@
 # Succeeds if the server can accept clients. A standby is ready while it streams from the primary, and while there is no
 # primary. It is not ready if the primary runs and it cannot follow, or if the network has cut it off.
 #
-# Values: replicas_file.
+# Values: slot_report_file.
 
 . "$(dirname "$0")/library.sh"
 #include ../../../toolkit/bootstrap/closed-probe.sh
+#include ../server/report-by-probe.sh
 if [ -e "$(closed_file)" ]; then
   is_accepting -t 0 -h 127.0.0.1 -p "$closed_port"
   probe_closed
 fi
 is_accepting -t 0 -h 127.0.0.1
+report_by_probe "$slot_report_file"
 if [ "$POD_NAME" = "$PRIMARY" ]; then exit 0; fi
 
 local="host=$socket user=postgres dbname=postgres"

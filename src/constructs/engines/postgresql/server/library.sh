@@ -10,6 +10,7 @@ umask 077
 #include ../../../toolkit/bootstrap/may-found.sh
 #include archive-evidence.sh
 #include other-releases.sh
+#include own-session.sh
 here=${0%/*}
 memory=${PASSFILE%/*}
 # On Debian, the clients that come first on the PATH are a Perl script, which takes five times the processor time.
@@ -29,7 +30,7 @@ run_interruptible() { "$@" & child=$!; wait "$child"; child=; }
 # Connect as a role that exists, or the server would log a refused login.
 is_accepting() { pg_isready -q -U replicator "$@"; }
 
-sql() { psql -X -A -t -q -w -v ON_ERROR_STOP=1 "$@"; }
+sql() { PGOPTIONS="$own_session ${PGOPTIONS:-}" psql -X -A -t -q -w -v ON_ERROR_STOP=1 "$@"; }
 
 is_streaming() {
   [ "$(sql -d "host=$socket user=postgres dbname=postgres" -c "SELECT count(*) FROM pg_stat_wal_receiver WHERE status = 'streaming'")" = 1 ]

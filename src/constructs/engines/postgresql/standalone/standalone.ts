@@ -1,5 +1,6 @@
 import { Duration } from 'cdk8s';
 import { isOn } from '../../../../defaults/features';
+import { formatParameters } from '../../../../manifest/parameters-file';
 import * as kplus from '../../../kplus';
 import { DatabaseRequest } from '../../../model/contract/request-and-tasks';
 import { PINNED, script } from '../../../scripts/script';
@@ -8,7 +9,7 @@ import { AntiAffinity } from '../../../workload/options/anti-affinity';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
 import { Postgresql } from '../base/postgresql';
 import { ContainerParts } from '../container-parts';
-import { PORT } from '../paths';
+import { PORT, SLOT_REPORT_FILE } from '../paths';
 import { PARAMETER_FILES, SplitParameters, splitParameters } from '../server/reload';
 
 /** One PostgreSQL server in one container, without the code for standbys. See `PostgresqlOptions.standalone`. */
@@ -46,6 +47,11 @@ export class StandalonePostgresql extends Postgresql {
   /** The library's own parameters are arguments, which no file can override. */
   protected userParameters(workload: StatefulWorkload, request: DatabaseRequest): SplitParameters {
     if (!isOn(request, 'standaloneReload')) return super.userParameters(workload, request);
+    // Only the postgresql.conf of the data directory includes the reloaded file. Running pods still mount its key.
+    const { parameters = {} } = this.options;
+    if (Object.keys(parameters).some((name) => /^config[-_]file$/i.test(name))) {
+      return { atStart: parameters, file: formatParameters([]) };
+    }
     return splitParameters(this.options, ['listen_addresses', ...Object.keys(this.parameters(request, {}))], []);
   }
 
@@ -73,6 +79,6 @@ export class StandalonePostgresql extends Postgresql {
 /** A server with a full volume still answers reads, which earlier defaults do not take away. */
 function readinessCommand(request: DatabaseRequest): string[] {
   if (!isOn(request, 'fullVolumeReadiness')) return ['pg_isready', '--username=postgres', '--timeout=0'];
-  const { rejection_file } = PARAMETER_FILES;
-  return ['sh', '-c', script('postgresql/standalone/standalone-ready.sh', { rejection_file })];
+  const files = { rejection_file: PARAMETER_FILES.rejection_file, slot_report_file: SLOT_REPORT_FILE };
+  return ['sh', '-c', script('postgresql/standalone/standalone-ready.sh', files)];
 }

@@ -5,8 +5,9 @@
 
 set -eu
 #include ../../../scripts/library/refuse.sh
+#include ../server/own-session.sh
 PGPASSWORD=$(printf %s "$PGPASSWORD")
-export PGDATABASE=postgres PGCONNECT_TIMEOUT=5
+export PGDATABASE=postgres PGCONNECT_TIMEOUT=5 PGOPTIONS="$own_session"
 echo "Waiting until $PGHOST has release $NEW_RELEASE."
 query="SELECT current_setting('server_version_num')::int / 10000, current_setting('upgrade.failed', true)"
 while true; do

@@ -10,6 +10,7 @@ PATH=$path_of_image
 . "$(dirname "$0")/library.sh"
 #include ../../../scripts/library/refuse.sh
 #include ../server/create-cluster.sh
+#include ../server/lift-limits.sh
 kept=$VOLUME/kept
 
 # Chooses the programs anew, after the folders have moved.
@@ -106,6 +107,9 @@ run_pg_upgrade() {
   # This also fails if the new release lacks a setting that the manifest has.
   new_options=$(PGDATA=$kept/building && print_options "$@")
   cd "$kept" || exit
+  # Both servers read settings of the user.
+  export PGOPTIONS="$own_session -c idle_session_timeout=0"
+  if [ "$OLD_RELEASE" -ge 17 ]; then PGOPTIONS="$PGOPTIONS -c transaction_timeout=0"; fi
   pg_upgrade --old-bindir="$old_programs/bin" --new-bindir="${server%/*}" --username=postgres --socketdir="$memory" \
     --old-datadir="$OLD_PGDATA" --new-datadir="$kept/building" \
     --old-options="$old_options" --new-options="$new_options"
@@ -133,8 +137,10 @@ build_upgrade() {
 }
 
 # pg_upgrade carries no statistics over before 18, and from then on not all of them.
-analyze() {
+analyze() (
   until [ "$(sql -h "$socket" -U postgres -c 'SELECT pg_is_in_recovery()' 2> /dev/null)" = f ]; do sleep 1; done
   if [ "$NEW_RELEASE" -ge 18 ]; then how=--analyze-only; else how=--analyze-in-stages; fi
-  PGOPTIONS='-c synchronous_commit=local' vacuumdb -h "$socket" -U postgres --all "$how" && rm "$kept/analyze"
-}
+  PGOPTIONS="$own_session -c synchronous_commit=local"
+  lift_limits -h "$socket" -U postgres
+  vacuumdb -h "$socket" -U postgres --all "$how" && rm "$kept/analyze"
+)

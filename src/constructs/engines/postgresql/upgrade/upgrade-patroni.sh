@@ -43,6 +43,10 @@ case $action in
     python3 "$here/upgrade.py" configure "$libraries"
     PATH=$path_of_image python3 "$here/upgrade.py" watch "$release" "$$" "$@" &
     if [ -e "$kept/analyze" ] && [ "$release" = "$NEW_RELEASE" ]; then analyze & fi
+    # The output of pg_upgrade went to the log of an earlier container.
+    if [ -e "$kept/update_extensions.sql" ] && [ "$release" = "$NEW_RELEASE" ]; then
+      echo "The upgrade has left extensions at their old versions. Run $kept/update_extensions.sql on the primary."
+    fi
     exec sh "$here/patroni.sh"
     ;;
   build)

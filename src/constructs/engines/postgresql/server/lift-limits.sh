@@ -1,0 +1,9 @@
+# Needs the variables of libpq, and a server that answers. lift_limits [OPTION of psql...] adds to PGOPTIONS, so that no
+# time limit ends the later sessions. It asks the server, which refuses a session with a name that its release lacks.
+# lock_timeout stays: in a migration, it protects the queries that would wait behind it.
+
+lift_limits() {
+  export PGOPTIONS="${PGOPTIONS:-} -c statement_timeout=0 -c idle_in_transaction_session_timeout=0"
+  PGOPTIONS="$PGOPTIONS $(psql -X -A -t -q -w "$@" -c "SELECT '-c ' || name || '=' || boot_val FROM pg_catalog.pg_settings
+    WHERE name IN ('idle_session_timeout', 'transaction_timeout', 'restrict_nonsystem_relation_kind')" 2> /dev/null || true)"
+}
