@@ -228,6 +228,19 @@ const ACCESS: readonly Hazard[] = [
     harm: 'it delays each connection, so probes and health checks time out',
   },
   {
+    names: 'ignore_system_indexes',
+    when: isTrue,
+    needs: ['isOwn'],
+    harm: 'each query scans the catalogs and gets warnings, which the scripts take for errors',
+  },
+  {
+    names: 'client_min_messages',
+    when: matches(/^debug/),
+    needs: ['isOwn'],
+    harm: 'each new session gets messages, which the scripts take for errors',
+    advice: 'use SET in the session that needs it',
+  },
+  {
     names: 'superuser_reserved_connections',
     when: isBelow(1),
     needs: ['isOwn'],
