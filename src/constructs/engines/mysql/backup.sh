@@ -38,8 +38,9 @@ began=$(query "SET time_zone = '+00:00'; SELECT COALESCE(DATE_FORMAT(MIN(create_
 
 roles=
 if [ "$client" = mysql ]; then
+  dump=(mysqldump --set-gtid-purged=OFF --no-tablespaces)
   # mariadb-dump lifts the time limit by itself. Old releases of mysqldump lack the option.
-  dump=(mysqldump --set-gtid-purged=OFF --no-tablespaces "--loose-init-command=$own_session")
+  if [[ $(mysqldump --help) = *--init-command* ]]; then dump+=("--init-command=$own_session"); fi
   # Roles are locked users. They come first, because another user may have one as its default.
   accounts=$(query "$users ORDER BY account_locked DESC")
   # Password hashes contain bytes that are not valid text.

@@ -4,7 +4,6 @@
 
 #include own-session.sh
 remote_options=(--no-defaults -u root)
-if [ "$client" = mysql ]; then remote_options+=("--loose-init-command=$own_session"); fi
 # The certificate may have other names only.
 if [ -e /certificates ] && [ "$client" = mysql ]; then remote_options+=(--ssl-mode=REQUIRED); fi
 if [ -e /certificates ] && [ "$client" != mysql ]; then remote_options+=(--ssl --skip-ssl-verify-server-cert); fi
@@ -17,6 +16,7 @@ remote_sql() {
 
 # remote_dump HOST OPTION...
 remote_dump() {
+  if [[ $("$dump" --no-defaults --help) = *--init-command* ]]; then set -- "$@" "--init-command=$own_session"; fi
   MYSQL_PWD=$(admin_password password "$PASSWORD") "$dump" "${remote_options[@]}" -h "$@" --all-databases \
     --single-transaction --routines --events --hex-blob --max-allowed-packet=1G
 }
