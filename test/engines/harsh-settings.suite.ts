@@ -3,11 +3,12 @@ import { Size } from 'cdk8s';
 import { MARIADB } from './mariadb/target';
 import { MONGODB } from './mongodb/target';
 import { MYSQL } from './mysql/target';
-import { Application, testHarshDatabase } from './shared/harsh';
+import { Application, awaitMigration, testHarshDatabase } from './shared/harsh';
 import { backedUp } from './shared/synthesized';
 import { VALKEY } from './valkey/target';
 import { findHazards } from '../../src/images/hazards';
 import { isProduct, parametersOf } from '../../src/images/parameters/table';
+import { Edit } from '../fixture/example';
 import { Fixture, Target } from '../fixture/fixture';
 
 type Settings = { readonly [name: string]: string };
@@ -42,6 +43,14 @@ function sqlApplication(client: string): Application {
     sum: run('SELECT SUM(id) FROM numbers'),
   };
 }
+
+const SLOW_MIGRATION: Edit = {
+  declare: (servers) => {
+    const shop = servers.addDatabase('shop');
+    shop.addSqlMigration({ files: { '1-slow.sql': 'SELECT SLEEP(1) UNION ALL SELECT SLEEP(1);' } });
+    return shop;
+  },
+};
 
 const SQL_SESSIONS = {
   sql_mode: 'ANSI,NO_BACKSLASH_ESCAPES,TRADITIONAL,PAD_CHAR_TO_FULL_LENGTH',
@@ -94,15 +103,17 @@ describe.each<[string, Target, Settings, Application, { asynchronous?: true }]>(
 ])('%s', (_, target, settings, application, mode) => {
   const configuration = { ...shortestTimeouts(target), ...settings };
   const props = { ...backedUp(), storage: Size.gibibytes(2), replicas: mode.asynchronous ? 2 : 3 };
+  const hasSql = 'sql_mode' in settings;
   // This gets a warning only with replicas, and the restored copy has none.
-  const ofCopy = 'sql_mode' in settings ? { autocommit: 'OFF' } : {};
+  const ofCopy = hasSql ? { autocommit: 'OFF' } : {};
 
   testHarshDatabase(() => new Fixture(target, { props, options: { ...mode, configuration } }), {
     application,
     findPrimary: mode.asynchronous ? undefined : async (database) => (await database.roles())[0],
     start: async (database) => {
       expect(Object.entries(settings).filter((entry) => isWarned(target.descriptor.name, ...entry))).toEqual([]);
-      await database.start();
+      await database.start(hasSql ? SLOW_MIGRATION : {});
+      if (hasSql) await awaitMigration(database);
       return { options: { configuration: { ...configuration, ...ofCopy } } };
     },
   });

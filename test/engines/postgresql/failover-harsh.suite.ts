@@ -2,9 +2,10 @@
 import { harshParameters, LIST_SETTINGS, MILD_SESSION } from './harsh-parameters';
 import { ask } from './sql';
 import { POSTGRESQL } from './target';
+import { LogicalDatabase, StatefulDatabase } from '../../../src';
 import { Edit } from '../../fixture/example';
 import { Fixture } from '../../fixture/fixture';
-import { testHarshDatabase } from '../shared/harsh';
+import { awaitMigration, testHarshDatabase } from '../shared/harsh';
 import { backedUp } from '../shared/synthesized';
 
 const psql = (sql: string) => `${MILD_SESSION} PGCONNECT_TIMEOUT=3 psql -XAtq -c "${sql}"`;
@@ -16,16 +17,26 @@ const application = {
   sum: psql('SELECT sum(id) FROM numbers'),
 };
 
+/** The server stores this locale as `he`. */
+const declare = (servers: StatefulDatabase): LogicalDatabase => servers.addDatabase('later', { locale: 'iw' });
+
+function declareWithMigration(servers: StatefulDatabase): LogicalDatabase {
+  const later = declare(servers);
+  later.addSqlMigration({ files: { '1-slow.sql': 'SELECT pg_sleep(2);' } });
+  return later;
+}
+
 async function start(database: Fixture): Promise<Edit> {
   await database.start();
   const parameters = harshParameters(await ask(database.cluster, database.pods[0], LIST_SETTINGS));
   expect(Object.keys(parameters).length).toBeGreaterThan(80);
-  await database.deploy({ options: { parameters } });
+  // The migration has to write. The restored copy gets this parameter too.
+  const options = { parameters: { ...parameters, default_transaction_read_only: 'off' } };
+  await database.deploy({ options });
   for (const pod of database.pods) await database.ask(pod, `${psql('SHOW work_mem')} | grep -x 64kB`);
-  // The server stores this locale as `he`.
-  const edit: Edit = { options: { parameters }, declare: (servers) => servers.addDatabase('later', { locale: 'iw' }) };
-  await database.deploy(edit);
-  return edit;
+  await database.deploy({ options, declare: declareWithMigration });
+  await awaitMigration(database);
+  return { options: { parameters }, declare };
 }
 
 async function findPrimary({ cluster, name }: Fixture): Promise<string> {

@@ -21,8 +21,12 @@ export interface HarshDatabase {
   readonly findPrimary?: (database: Fixture) => Promise<string>;
 }
 
-export const askAsApplication = (database: Fixture, command: string): Promise<string> =>
+const askAsApplication = (database: Fixture, command: string): Promise<string> =>
   database.cluster.untilSucceeds(command, () => database.asApplication(command, 60), 2);
+
+/** Waits until the Job of the only migration has succeeded. */
+export const awaitMigration = ({ cluster }: Fixture): Promise<string> =>
+  cluster.type('kubectl wait job -l app.kubernetes.io/name=migration --for=condition=Complete --timeout=2m');
 
 /** Defines the tests, which share one database. */
 export function testHarshDatabase(create: () => Fixture, { start, application, findPrimary }: HarshDatabase): void {

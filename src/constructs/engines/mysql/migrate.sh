@@ -5,6 +5,7 @@
 
 set -eu
 #include ../../toolkit/logins/run-files.sh
+#include own-session.sh
 if [ "$client" = mysql ]; then verify=--ssl-mode=VERIFY_IDENTITY; else verify=--ssl-verify-server-cert; fi
 
 sql() {
@@ -19,7 +20,7 @@ record() { sql -e "REPLACE INTO cdk8s_stateful_migrations (name, checksum) VALUE
 # An open comment at the end of the file would swallow the commit without an error, so the last statement confirms it.
 run_file() {
   ending="REPLACE INTO cdk8s_stateful_migrations (name, checksum) VALUES ('$name', '$checksum'); COMMIT; SELECT '$checksum';"
-  last=$({ cat "/sql/$name" && printf '\n;\n%s\n' "$ending"; } | sql --init-command='SET autocommit = 0' | tail -n 1)
+  last=$({ cat "/sql/$name" && printf '\n;\n%s\n' "$ending"; } | sql "--init-command=$own_session, autocommit = 0" | tail -n 1)
   if [ "$last" != "$checksum" ]; then echo "$name did not run to its end." >&2; return 1; fi
 }
 

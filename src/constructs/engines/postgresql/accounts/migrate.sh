@@ -5,6 +5,8 @@
 
 set -eu
 #include ../../../toolkit/logins/run-files.sh
+#include ../server/lift-limits.sh
+lift_limits
 export PGCLIENTENCODING=UTF8
 sql() { psql -X -A -t -q -w -v ON_ERROR_STOP=1 "$@"; }
 

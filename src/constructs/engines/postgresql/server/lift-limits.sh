@@ -3,7 +3,8 @@
 # lock_timeout stays: in a migration, it protects the queries that would wait behind it.
 
 lift_limits() {
-  export PGOPTIONS="${PGOPTIONS:-} -c statement_timeout=0 -c idle_in_transaction_session_timeout=0"
-  PGOPTIONS="$PGOPTIONS $(psql -X -A -t -q -w "$@" -c "SELECT '-c ' || name || '=' || boot_val FROM pg_catalog.pg_settings
-    WHERE name IN ('idle_session_timeout', 'transaction_timeout', 'restrict_nonsystem_relation_kind')" 2> /dev/null || true)"
+  lifted=$(PGOPTIONS="${PGOPTIONS:-} -c statement_timeout=0" psql -X -A -t -q -w "$@" -c "SELECT '-c ' || name || '=' || boot_val
+    FROM pg_catalog.pg_settings WHERE name IN ('statement_timeout', 'transaction_timeout', 'idle_session_timeout',
+      'idle_in_transaction_session_timeout', 'restrict_nonsystem_relation_kind')" 2> /dev/null) || return 0
+  export PGOPTIONS="${PGOPTIONS:-} $lifted"
 }
