@@ -228,6 +228,13 @@ const ACCESS: readonly Hazard[] = [
     harm: 'it delays each connection, so probes and health checks time out',
   },
   {
+    names: 'temp_file_limit',
+    when: isBelow(4096, 'kB'),
+    needs: ['isOwn'],
+    harm: 'the queries of health checks and backups fail as soon as they exceed work_mem',
+    advice: 'write at least 4MB. A number without a unit means kB',
+  },
+  {
     names: 'ignore_system_indexes',
     when: isTrue,
     needs: ['isOwn'],

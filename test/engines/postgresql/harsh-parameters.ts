@@ -19,7 +19,7 @@ const CHOSEN = {
   datestyle: 'German, DMY',
   timezone: 'Pacific/Kiritimati',
   extra_float_digits: '-15',
-  temp_file_limit: '0',
+  temp_file_limit: '4MB',
   work_mem: '64kB',
   maintenance_work_mem: '1MB',
   restrict_nonsystem_relation_kind: 'view',
