@@ -1,6 +1,6 @@
 # A query for one line with three fields: the state of this server in its group; the primary, or "-" without a reachable
 # majority, because the others may have elected another one; and the transactions that the server has executed or
-# received.
+# received. It needs an empty sql_mode: other modes pad the fields, or keep the line ends.
 
 members=performance_schema.replication_group_members
 state_query="SELECT MEMBER_STATE,

@@ -23,7 +23,7 @@ local_sql() { mysql -NB <<< "$own_session, sql_mode = ''; $1"; }
 # The answer begins with the id of its sender, because DNS may lead to another pod.
 query_peer() {
   MYSQL_PWD=$password timeout 10 mysql --no-defaults -u replication --connect-timeout=3 -h "$1" -P 3307 \
-    -NBe "SELECT @@server_id,${state_query#SELECT}" 2> /dev/null
+    -NBe "SET sql_mode = ''; SELECT @@server_id,${state_query#SELECT}" 2> /dev/null
 }
 address_of() { timeout 3 getent hosts "$1" | { read -r found _ && echo "$found"; }; }
 
