@@ -212,6 +212,25 @@ test.each([
   expect(status).toBe(1);
 });
 
+test.each([
+  ['throws', "throw new Error('a mistake');"],
+  ['imports a missing file', "require('./typo');"],
+  ['reads a missing file', "require('fs').readFileSync('seed.sql');"],
+  ['writes nothing', ''],
+])('the job fails if the base synthesizes, and the pull request %s', async (title, main) => {
+  git('switch', '-qf', '--orphan', title.replaceAll(' ', '-'));
+  git('clean', '-qfdx');
+  writeJson('cdk8s.yaml', { app: 'node main.js' });
+  writeFileSync(join(repository, '.gitignore'), 'dist\n');
+  writeFileSync(join(repository, 'set.txt'), SET);
+  writeFileSync(join(repository, 'main.js'), "require('fs').cpSync('set.txt', 'dist/db.k8s.yaml');");
+  git('add', '.');
+  git('commit', '-qm', 'Run a database');
+  writeFileSync(join(repository, 'main.js'), main);
+  const { status, log } = await runStep({}, { base: { sha: git('rev-parse', 'HEAD') } });
+  expect({ status, log }).toEqual({ status: 1, log: expect.stringMatching(/^REJECTED +cdk8s app/m) });
+});
+
 test('an update of a package is compared with the old one, also without fetch', async () => {
   git('switch', '-qf', '--orphan', 'other-packages');
   git('clean', '-qfdx');

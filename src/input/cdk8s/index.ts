@@ -177,7 +177,9 @@ function synthesizeBoth(pair: AppPair, context: SynthesisContext): (Diagnostic |
     const { command, folder, reason, isKilled, lacksOutput } = failures.new;
     const error = `${command} fails in the present files: ${reason}`;
     const workedBefore = pair.old !== undefined && failures.old === undefined && gap === undefined;
-    if (!workedBefore || isKilled || lacksOutput || NOT_AVAILABLE.test(reason)) {
+    // A CI job has installed the packages of each version, in a checkout without ignored files.
+    const mayBeLocal = context.install === undefined && (lacksOutput || MISSING.test(reason));
+    if (!workedBefore || isKilled || mayBeLocal || FAILED_DOWNLOAD.test(reason)) {
       return leftOut(error, `correct it, and see that this works: ${commandInFolder(folder, command)}`);
     }
     return refused(error);
@@ -220,8 +222,9 @@ function providePackages(pair: AppPair, name: string, context: SynthesisContext)
   return { reason: `${command} fails at ${revision}: ${failure}`, advice: byHand(app), preventsRun: true };
 }
 
-/** The copy lacks the files that git ignores, a new package may not be installed, and a download can fail. */
-const NOT_AVAILABLE = /cannot find (?:module|package)|not ?found|ENOENT|ECONN|EAI_AGAIN|dial tcp/i;
+/** The copy lacks the files that git ignores, and a new package may not be installed. */
+const MISSING = /cannot find (?:module|package)|not ?found|ENOENT/i;
+const FAILED_DOWNLOAD = /ENOTFOUND|ECONN|EAI_AGAIN|dial tcp/i;
 
 function synthesizePair(pair: AppPair, trees: Synthesized['trees']): Partial<Record<keyof AppPair, Failure>> {
   const present = (['old', 'new'] as const).filter((version) => pair[version] !== undefined);
