@@ -254,7 +254,7 @@ export const SUITES: readonly Suite[] = [
     minutes: 15,
     needs: ['nodes'],
     isCompiled: true,
-    files: ['package/@(tutorial|init).suite.ts', 'docs/first-database.suite.ts'],
+    files: ['package/@(tutorial|init|runners).suite.ts', 'docs/first-database.suite.ts'],
   },
   {
     name: 'jobs',

@@ -1,0 +1,24 @@
+/** Goal: the README's project gets a working test by following the manual, within the runner's default time limit. */
+import { copyFileSync, writeFileSync } from 'fs';
+import { basename, join } from 'path';
+import { emptyFolder, pack } from './packed';
+import { INSTALL_COMMANDS, typeIn } from './readme-project';
+import { snippet, snippets } from '../docs/manual';
+
+const tarball = pack();
+const MAIN = snippets('README', 'typescript').at(-1)!.text.replace('const chart', 'export $&');
+
+test.each([
+  ['jest', 'npx jest'],
+  ['vitest', 'npx vitest run'],
+])('%s passes, and fails when an answer changes', (runner, command) => {
+  const folder = emptyFolder();
+  const type = (lines: string): string => typeIn(folder, `set -e; unset CI GITHUB_ACTIONS; ${lines}`);
+  copyFileSync(tarball, join(folder, basename(tarball)));
+  writeFileSync(join(folder, 'main.ts'), MAIN);
+  type([snippet('README', 'npm init'), INSTALL_COMMANDS.npm, 'npm run synth'].join('\n'));
+  type(snippet('how-to/prove-in-tests', runner));
+  writeFileSync(join(folder, 'main.ts'), MAIN.replace('replicas: 1', 'replicas: 3'));
+  expect(() => type(command)).toThrow('drains leave a standby ready');
+  type('echo {} > tsconfig.json; npx tsc main.ts --module node16 --ignoreConfig');
+});
