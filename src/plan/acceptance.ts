@@ -1,5 +1,5 @@
 /** Consequences that the user accepts, with a reason. */
-import { type Affected, affectedBy, type Consequence, type Plan } from './report';
+import { type Affected, affectedBy, type Consequence, type Plan, qualifiedName } from './report';
 import { RequestError } from '../base/request';
 import type { Diagnostic, Location } from '../manifest/diagnostic';
 import { unusedAcceptance } from '../prove/verdict/accept';
@@ -65,8 +65,8 @@ function unusedWarning({ id, where }: Acceptance): Diagnostic {
 }
 
 function matchesNothing({ id }: Acceptance, affected: readonly Affected[]): RequestError {
-  const known = affected.flatMap(({ name, consequences }) =>
-    consequences.filter(({ fails }) => fails).map(({ rule }) => `${name}/${rule}`),
+  const known = affected.flatMap((object) =>
+    object.consequences.filter(({ fails }) => fails).map(({ rule }) => `${qualifiedName(object)}/${rule}`),
   );
   const there = known.length === 0 ? 'there is nothing to accept' : `there are ${known.join(', ')}`;
   return new RequestError(`--accept ${id} matches nothing; ${there}`);

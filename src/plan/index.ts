@@ -3,6 +3,7 @@
  * deletions and retries of the tool that applies (tools/), the cluster that all units leave (live/), the actions of the
  * StatefulSet controller (controller/), and the consequences for data and clients (rules/).
  */
+import { markNamesakes } from './namesakes';
 import { type Acceptance, applyAcceptances } from './acceptance';
 import { definedGroup, type Definitions, definitionsIn, type Schemas, schemasIn } from './apply/custom';
 import { buildLiveCluster } from './live';
@@ -80,7 +81,7 @@ export function planOfUnits(
   const objectRows = unitPlans
     .flatMap((unit) => unit.objects)
     .map((row) => (row.unchecked && isFollowed?.(row) ? asChecked(row) : row));
-  const rows = { sets: setRows, objects: [...objectRows, ...releaseRows] };
+  const rows = { sets: markNamesakes(setRows), objects: markNamesakes([...objectRows, ...releaseRows]) };
   const { sets, objects, unused } = applyAcceptances(rows, options.accept ?? [], options.failOn === 'warning');
 
   const unchecked = objects.filter((row) => row.unchecked).length;

@@ -153,6 +153,7 @@ export const PLAN_RULES = [
   'protection',
   'guards',
   'protected',
+  'stated',
   'malformed',
   'start',
   'finding',
@@ -245,8 +246,20 @@ export interface SetPlan {
     readonly isInOwnWords?: true;
     /** The library wrote the pods, and its tests start them. Texts raise no doubt about that start. */
     readonly isTested?: true;
+    /** Another namespace has an object of this kind and name. */
+    readonly needsNamespace?: true;
+    /** Another unit has an object of this kind, namespace and name. */
+    readonly needsUnit?: true;
   };
 }
+
+/** `orders`, or `production/orders` if another namespace has that name too. */
+export const qualifiedName = ({
+  name,
+  namespace,
+  internal,
+}: Pick<Affected, 'name' | 'namespace' | 'internal'>): string =>
+  internal?.needsNamespace ? `${namespace}/${name}` : name;
 
 /** An object with consequences, of any kind. Outputs show all of them alike. */
 export type Affected = Pick<

@@ -4,7 +4,7 @@ import { notCheckedLines } from './not-checked';
 import { momentsOf, rowsOf } from './rows';
 import { type LabelledSteps, labelledSteps } from './steps';
 import { exitLine, hasUnknownStart, idsToAccept, planNotes } from './summary';
-import { changesText, detailsOf, titleOf } from './text';
+import { changesText, detailsOf, shortTitle, titleOf } from './text';
 import { verdictOf, worstFirst, worstOf } from './verdict';
 import type { Step } from '../../advice/step';
 import { EXIT } from '../../manifest/exit-code';
@@ -62,9 +62,10 @@ const onlyRestarts = ({ consequences }: Affected): boolean =>
   consequences.every(({ headline }) => headline === 'ROLLS');
 
 function oneLine(plan: Plan, restarted: readonly Affected[]): string {
-  const restarts = restarted.map(({ kind, name, changes, consequences }) => {
+  const restarts = restarted.map((object) => {
+    const { changes, consequences } = object;
     const details = detailsOf(consequences).map(({ label, lines }) => `${labelText(label)}: ${lines.join(', ')}`);
-    return `${titleOf({ kind, name })}: ${changesText(changes)} (${details.join('; ')}).`;
+    return `${shortTitle(object)}: ${changesText(changes)} (${details.join('; ')}).`;
   });
   const sentences = [...restarts, ...notCheckedLines(plan)];
   const rows = [...plan.sets, ...plan.objects];

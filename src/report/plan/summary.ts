@@ -6,7 +6,7 @@ import { momentsOf } from './rows';
 import { thousands } from '../../base/format';
 import { EXIT } from '../../manifest/exit-code';
 import type { Headline, ObjectPlan, Plan, SetPlan } from '../../plan/report';
-import { affectedBy, failsRun, isSerious } from '../../plan/report';
+import { affectedBy, failsRun, isSerious, qualifiedName } from '../../plan/report';
 import { counted, presentWidth, wrap } from '../format/layout';
 import type { Palette } from '../format/palette';
 import { exitColour } from '../format/text-options';
@@ -74,8 +74,8 @@ function passedText(plan: Plan): string {
 /** Each consequence that fails is accepted on its own. */
 export const idsToAccept = (plan: Plan): string[] =>
   unique(
-    affectedBy(plan).flatMap(({ name, consequences }) =>
-      consequences.filter(failsRun).map(({ rule }) => `${name}/${rule}`),
+    affectedBy(plan).flatMap((object) =>
+      object.consequences.filter(failsRun).map(({ rule }) => `${qualifiedName(object)}/${rule}`),
     ),
   );
 

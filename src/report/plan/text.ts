@@ -1,7 +1,7 @@
 import { labelText } from './labels';
 import { rowsOf } from './rows';
 import { planSummary } from './summary';
-import { affectedBy, failsRun } from '../../plan/report';
+import { affectedBy, failsRun, qualifiedName } from '../../plan/report';
 import type { Affected, Consequence, Detail, Plan } from '../../plan/report';
 import { presentWidth, wrap } from '../format/layout';
 import { PLAIN, type Palette } from '../format/palette';
@@ -42,8 +42,16 @@ function affectedLines(affected: Affected, width: number, palette: Palette): str
 }
 
 /** An object of the same name can be in several units. */
-export const titleOf = ({ kind, name, unit }: Pick<Affected, 'kind' | 'name' | 'unit'>): string =>
-  `${kind === undefined ? '' : `${kind} `}${name}${unit === undefined ? '' : ` (${unit})`}`;
+export const titleOf = ({
+  kind,
+  unit,
+  ...named
+}: Pick<Affected, 'kind' | 'name' | 'namespace' | 'unit' | 'internal'>): string =>
+  `${kind === undefined ? '' : `${kind} `}${qualifiedName(named)}${unit === undefined ? '' : ` (${unit})`}`;
+
+/** For a heading: with the unit only if another unit has the same object. */
+export const shortTitle = (affected: Affected): string =>
+  titleOf(affected.internal?.needsUnit ? affected : { ...affected, unit: undefined });
 
 /** A consequence in one line. */
 export function headlineOf(

@@ -1,7 +1,7 @@
 /** The result of a plan in a few words, for the heading of a comment. */
 import { effectsText } from './effects';
 import { notCheckedLines } from './not-checked';
-import { titleOf } from './text';
+import { shortTitle } from './text';
 import { EXIT } from '../../manifest/exit-code';
 import {
   type Affected,
@@ -44,15 +44,15 @@ const PREDICATES: { readonly [headline in Headline]?: string } = {
   'REMOVED': 'is removed',
 };
 
-const shortTitle = ({ kind, name }: Affected): string => titleOf({ kind, name });
-
 const MOST_LOSSES = 2;
 
 /** Such as `orders loses its backups`, for the warnings about lost protection. */
 function lossesText(affected: readonly Affected[]): string {
-  const all = affected.flatMap(({ name, consequences }) =>
-    consequences.flatMap((each) =>
-      isOpenWarning(each) && !each.fails && each.internal?.summary ? `${name} ${each.internal.summary}` : [],
+  const all = affected.flatMap((object) =>
+    object.consequences.flatMap((each) =>
+      isOpenWarning(each) && !each.fails && each.internal?.summary
+        ? `${shortTitle({ ...object, kind: undefined })} ${each.internal.summary}`
+        : [],
     ),
   );
   const losses = unique(all);
