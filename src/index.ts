@@ -58,6 +58,7 @@ export * from './constructs/workload/options/anti-affinity';
 export * from './constructs/workload/options/client-service';
 export * from './constructs/workload/options/disruption-budget';
 export * from './constructs/workload/options/governing-service';
+export * from './constructs/workload/options/guarantee';
 export * from './constructs/workload/options/guards';
 export * from './constructs/workload/options/kubernetes-version';
 export * from './constructs/workload/options/readiness-model';

@@ -53,6 +53,7 @@ function copyFields(chosen: object): void {
 /** Sets the constants that the step functions read. Only `use` (row.ts) calls this: it knows which are set. */
 export function setConstants(chosen: Problem): void {
   copyFields(chosen);
+  problem.statedPods = chosen.statedPods ?? 0;
   problem.orderGuard = Number(chosen.orderGuard ?? false);
   problem.voters = votingSlots(chosen);
   problem.nodes = chosen.nodes ? chosen.placement.zones.length : 0;

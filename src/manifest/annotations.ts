@@ -12,6 +12,9 @@ export const QUORUM_ANNOTATION = 'cdk8s-stateful/quorum';
 /** Findings that the author accepts: `<rule>: <reason>`, one per line. */
 export const ACCEPT_ANNOTATION = 'cdk8s-stateful/accept';
 
+/** The guarantees that the author states, one per line. See stated.ts. */
+export const GUARANTEES_ANNOTATION = 'cdk8s-stateful/guarantees';
+
 /** Files that running servers apply by themselves, with commas between them: `CONFIGMAP` or `CONFIGMAP/KEY`. */
 export const APPLIED_LIVE_ANNOTATION = 'cdk8s-stateful/applied-live';
 

@@ -38,8 +38,11 @@ export type FailOn = 'avoidable' | Severity;
 export const FAIL_ON: readonly FailOn[] = ['avoidable', ...SEVERITIES];
 
 /** Whether a finding fails a run. */
-export function failsOn(failOn: FailOn, { severity, avoidable }: Pick<Diagnostic, 'severity' | 'avoidable'>): boolean {
-  if (failOn === 'avoidable') return severity === 'error' || avoidable === true;
+export function failsOn(
+  failOn: FailOn,
+  { severity, avoidable, required }: Pick<Diagnostic, 'severity' | 'avoidable' | 'required'>,
+): boolean {
+  if (failOn === 'avoidable') return severity === 'error' || avoidable === true || required === true;
   return SEVERITIES.indexOf(severity) <= SEVERITIES.indexOf(failOn);
 }
 
@@ -76,6 +79,8 @@ export interface Diagnostic {
   readonly where?: Location;
   /** Present for a limit that a change of the manifest avoids. */
   readonly avoidable?: true;
+  /** Present for a finding that fails the run only because the user has named its guarantee. */
+  readonly required?: true;
   /** Present for a limit that no manifest avoids. */
   readonly runbook?: Runbook;
   /** For texts only: see `INTERNAL` in report/json.ts. */

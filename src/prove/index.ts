@@ -295,7 +295,7 @@ function reportOn(
     files: input.files,
     ...(input.passedOver ? { passedOver: input.passedOver } : {}),
     objects: input.objects,
-    ...statisticsOf(shapes, questions - shapes.length),
+    ...statisticsOf(shapes, Math.max(0, questions - shapes.length)),
     ...(shard === undefined
       ? {}
       : {

@@ -157,7 +157,7 @@ export interface AcceptedFinding extends Diagnostic, Accepted {}
 export type DataFate = 'lost' | 'claim not mounted' | 'not known' | 'unknown program' | 'no loss found';
 
 /** The headings of a summary, in its order. */
-export const TOPICS = ['order', 'identity', 'storage', 'start', 'rollout', 'drain'] as const;
+export const TOPICS = ['stated', 'order', 'identity', 'storage', 'start', 'rollout', 'drain'] as const;
 export type Topic = (typeof TOPICS)[number];
 
 /**

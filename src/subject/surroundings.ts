@@ -92,7 +92,7 @@ export function surroundingsOf(set: ManifestObject<StatefulSet>, manifests: Mani
     services: near.services,
     budgets,
     sharesBudget: budgets.some(({ object: { spec } }) =>
-      workloadIndex(near)(spec.selector).some((workload) => workload !== set),
+      workloadIndex(near)(spec.selector).some(({ kind, name }) => kind !== set.kind || name !== set.name),
     ),
     isBlockedByCronJob: budgets.some(
       ({ object: { spec } }) => needsScale(spec) && cronJobIndex(near)(spec.selector).length > 0,

@@ -63,6 +63,8 @@ const FIELDS = record({
   /** From the autoscaler; null without one. */
   minReplicas: nullable(count),
   maxReplicas: nullable(count),
+  /** The annotation with the stated guarantees. */
+  stated: added(nullable(text), null),
   /** Where the policies of the order guard are. Null without that guard. */
   orderGuard: added(nullable(oneOf('manifests', 'cluster profile')), null),
 });
@@ -163,6 +165,7 @@ const PROBLEM: Shape<Problem> = record<Problem>({
   names: whole<Names>(0, NAMES_NEVER),
   budget: whole<Budget>(0, SEVERAL_BUDGETS),
   orderGuard: optional(flag),
+  statedPods: optional(count),
   reductions: whole(0, ALL_REDUCTIONS),
 });
 

@@ -71,6 +71,7 @@ const any: Sign = () => true;
 export const ENDS: ReadonlyMap<string, Sign> = new Map([
   ['boot/completes', any],
   ['boot/restarts', any],
+  ['stated/starts-from-nothing', any],
   ['rollout/converges', any],
   ['rollout/recovers', any],
   ['placement/schedulable', pendingPod],

@@ -1,3 +1,5 @@
+import { statedScenario } from './stated';
+import { isStated } from '../manifest/stated';
 import type { Claim, Header, SetFields } from './certificate';
 import { smallerSets } from './cutoffs';
 import { SCENARIOS, type Undisturbed } from './scenarios';
@@ -72,7 +74,7 @@ const asSmall = (verdict: Claim['verdict'], own: number, replicas: number): numb
 export function differences(header: Header, claim: Claim, problem: Problem): string[] | undefined {
   const { set, scenario, verdict } = claim;
   const { fields } = header.sets[set];
-  const known = SCENARIOS.get(scenario);
+  const known = isStated(claim.guarantee) ? statedScenario(fields, claim, problem) : SCENARIOS.get(scenario);
   if (known === undefined) return undefined;
   // A problem of placing alone has the replicas after a scale-up.
   const initial = problem.onlyPlacing ? problem.peers : problem.replicas;

@@ -1,3 +1,4 @@
+import { GUARANTEES_ANNOTATION } from '../manifest/annotations';
 import type { CertifiedObject, Header, SetFields } from './certificate';
 import { admitted } from '../admission/admitted';
 import { defaultGates } from '../kubernetes/gates';
@@ -48,7 +49,7 @@ export function otherObjects(
 
 /** The fields of a set that its problems depend on, as the API server of the version stores them. */
 function fieldsOf(
-  { object: { spec }, raw, name, namespace }: ManifestObject<StatefulSet>,
+  { object: { spec, metadata }, raw, name, namespace }: ManifestObject<StatefulSet>,
   { autoscalers }: Manifests,
 ): Omit<SetFields, 'orderGuard'> {
   const autoscaler = autoscalers.find((each) => scales(each, { namespace, name }));
@@ -66,6 +67,7 @@ function fieldsOf(
     whenScaled: spec.persistentVolumeClaimRetentionPolicy?.whenScaled ?? null,
     whenDeleted: spec.persistentVolumeClaimRetentionPolicy?.whenDeleted ?? null,
     terminationGracePeriodSeconds: spec.template.spec.terminationGracePeriodSeconds ?? null,
+    stated: metadata.annotations?.[GUARANTEES_ANNOTATION] || null,
     minReplicas: autoscaler?.object.spec.minReplicas ?? null,
     maxReplicas: autoscaler?.object.spec.maxReplicas ?? null,
   };

@@ -190,6 +190,38 @@ const standby: Property = (step) => {
   return is.length > 1 ? 'held' : 'broken';
 };
 
+/** After the controller or a drain has stopped a ready pod, the stated number of pods is ready. */
+const leastReady: Property = (step) => {
+  if (!byController(step) && step.actor !== EVICTION) return 'silent';
+  const [was, is] = [step.before, step.after].map((state) => ordinals(step).filter((i) => state(f.ready(i)) === 1));
+  return was.every((i) => is.includes(i)) ? 'silent' : all([is.length >= step.problem.statedPods!]);
+};
+
+/** No claim with data is deleted, whatever the retention policy says. */
+const allKept: Property = (step) => {
+  const { before, after } = step;
+  const stays = (values: Values, k: number): boolean =>
+    values(f.claim(k)) !== f.CLAIM_ABSENT && values(f.claimDeleting(k)) === 0;
+  const withData = (i: number): number[] =>
+    claimsAt(step, i).filter((k) => before(f.claimData(k)) === 1 && stays(before, k));
+  if (
+    !ordinals(step)
+      .flatMap(withData)
+      .every((k) => stays(after, k))
+  )
+    return 'broken';
+  return ordinals(step).some((i) => exists(before, i) && !exists(after, i) && withData(i).length > 0)
+    ? 'held'
+    : 'silent';
+};
+
+/** No more than the stated number of pods has left the first template. */
+const mostUpdated: Property = (step) => {
+  if (!ordinals(step).some((i) => isCreated(step, i))) return 'silent';
+  const updated = ordinals(step).filter((i) => exists(step.after, i) && step.after(f.revision(i)) > 0);
+  return all([updated.length <= step.problem.statedPods!]);
+};
+
 /** The properties by guarantee. No other guarantee of steps is verified. */
 export const PROPERTIES: ReadonlyMap<string, Property> = new Map([
   ['order/create', create],
@@ -201,4 +233,10 @@ export const PROPERTIES: ReadonlyMap<string, Property> = new Map([
   ['storage/kept', kept],
   ['availability/quorum', quorum],
   ['availability/standby', standby],
+  ['stated/starts-in-order', create],
+  ['stated/updates-in-order', update],
+  ['stated/scales-down-in-order', terminate],
+  ['stated/at-least-ready', leastReady],
+  ['stated/keeps-volumes', allKept],
+  ['stated/updates-at-most', mostUpdated],
 ]);

@@ -4,14 +4,15 @@ import { App } from 'cdk8s';
 import * as ts from 'typescript';
 import { blocksOf } from './page';
 import { readManifests } from '../../src/manifest/read';
+import { toBeProved } from '../../src/library/matchers';
 import { prove } from '../../src/prove';
 import { text } from '../../src/report/prove/text';
 import { refusals } from '../constructs/support';
 
 const page = readFileSync(join(__dirname, '..', '..', 'docs', 'how-to', 'write-a-workload.md'), 'utf8');
-const program = blocksOf(page)
-  .find(({ language }) => language === 'typescript')!
-  .text.replace('app.synth();', '');
+const [raft, program] = blocksOf(page)
+  .filter(({ language }) => language === 'typescript')
+  .map((block) => block.text.replace('app.synth();', ''));
 
 /** Runs the program of the page against the sources. */
 function appOf(source: string): App {
@@ -66,4 +67,46 @@ test.each([
 ])('with %j changed to %j it is refused', (before, after, message) => {
   expect(program).toContain(before);
   expect(() => appOf(program.replace(before, after)).synthYaml()).toThrow(message);
+});
+
+describe('the Raft server', () => {
+  const tested = (source: string) => toBeProved.call({}, appOf(source).charts[0]);
+  const LIBRARY = "require('cdk8s-stateful')";
+
+  test('has at most 40 lines, and passes its test', () => {
+    expect(raft.split('\n').length).toBeLessThanOrEqual(40);
+    expect(tested(raft).pass).toBe(true);
+  });
+
+  test.each([
+    [
+      'guards: { order: true },',
+      '',
+      /"at least 2 ready.*fix add guards: \{ order: true \}.* fault .*> \d+ statefulset-controller delete raft-2/,
+    ],
+    [
+      'replicas: 3,',
+      `$& disruptionBudget: ${LIBRARY}.DisruptionBudget.none(),`,
+      /"at least 2 ready.*fix add a PodDisruptionBudget.*kubectl drain.*kubectl drain/,
+    ],
+    [
+      /replicas: 3(.*)\[0, 1, 2\]/s,
+      'replicas: 2$1[0, 1]',
+      /"at least 2 ready.*fix write replicas: 3.*> 1 statefulset-controller delete raft-1/,
+    ],
+    [
+      'replicas: 3,',
+      "$& persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Delete' },",
+      /"keeps volumes.*fix write whenDeleted: Retain.*kubectl delete statefulset.*data-raft-0/,
+    ],
+    [
+      'raft.require(',
+      "require('cdk8s').ApiObject.of(raft).addJsonPatch(require('cdk8s').JsonPatch.replace('/spec/podManagementPolicy', 'OrderedReady')); $&",
+      /"starts from nothing.*fix write podManagementPolicy: Parallel.*raft-0 waits for a majority/,
+    ],
+  ])('fails its test with %s changed to %j', (before, after, expected) => {
+    const { pass, message } = tested(raft.replace(before, after));
+    expect(message().replace(/\s+/g, ' ')).toMatch(expected);
+    expect(pass).toBe(false);
+  });
 });

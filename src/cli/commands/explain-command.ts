@@ -1,3 +1,4 @@
+import { isStated } from '../../manifest/stated';
 import { readFileSync } from 'fs';
 import { join } from 'path';
 import { ENGINES } from '../../images';
@@ -14,12 +15,14 @@ const PAGES = join(PACKAGE_FOLDER, 'docs', 'reference', 'guarantees');
 
 /** `explain`: the page of a rule, of the one that a message is about, or of an image; or the list of all rules. */
 export function explainCommand(words: readonly string[], core: Core, terminal: Terminal): number {
-  terminal.out(words.length === 0 ? list(core) : page(words.join(' '), core));
+  terminal.out(words.length === 0 ? table(core.guarantees) : page(words.join(' '), core));
   return 0;
 }
 
 function page(rule: string, core: Core): string {
   if (rule === 'guards') return guardsText();
+  if (rule === 'scenarios') return table(core.scenarios.map(({ name, title }) => ({ id: name, title })));
+  if (rule === 'stated' || isStated(rule)) return readFileSync(join(PAGES, 'stated.md'), 'utf8');
   const ids = core.guarantees.map(({ id }) => id);
   const image = !ids.includes(rule) && isValidReference(rule) ? imageText(rule) : undefined;
   if (image !== undefined) return image;
@@ -51,9 +54,9 @@ function page(rule: string, core: Core): string {
   return readFileSync(join(PAGES, `${rule.replace('/', '-')}.md`), 'utf8');
 }
 
-function list({ guarantees }: Core): string {
-  const width = Math.max(...guarantees.map(({ id }) => id.length));
-  return guarantees.map(({ id, title }) => `${id.padEnd(width)}  ${title}\n`).join('');
+function table(rows: Core['guarantees']): string {
+  const width = Math.max(...rows.map(({ id }) => id.length));
+  return rows.map(({ id, title }) => `${id.padEnd(width)}  ${title}\n`).join('');
 }
 
 /** The rules that a message is about, the likeliest first. */

@@ -2,12 +2,6 @@
 import { LIVE_KINDS } from '../../diagnose/live/kinds';
 import { EXIT } from '../../manifest/exit-code';
 
-export const UNITS = `Manifests that are applied together are proved together, as one unit:
-  a kustomization that no other one uses, a Helm chart with its values, whatever Flux or Argo CD
-  point at, and all other manifests, directory by directory if they define an object twice.
-  kustomize (or kubectl) and helm render them without a network; --no-render runs neither.
-`;
-
 type Meanings = { readonly [code in keyof typeof EXIT]?: string };
 
 const exitCodes = (meanings: Meanings): string => {

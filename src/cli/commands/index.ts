@@ -53,8 +53,12 @@ function addProve(root: Command, { core, terminal, end }: Invocation): void {
       .argument('<path...>', PATHS),
   )
     .option('--output <format>', REPORT_OUTPUT, collect)
-    .option('--scenario <name>', 'only this scenario (repeatable)', collect)
-    .option('--guarantee <id>', 'only this guarantee (repeatable)', collect)
+    .option('--scenario <name>', 'only this scenario (repeatable); `explain scenarios` lists them', collect)
+    .option(
+      '--guarantee <id>',
+      'only this guarantee, which has to be proved (repeatable); `explain` lists them',
+      collect,
+    )
     .option('--faults <number>', 'the most faults in one run (default: 1)')
     .option('--max-states <number>', 'the most states of one exploration; an answer that needs more is BOUNDED')
     .option('--no-reductions', 'disable state-space reductions')
@@ -75,18 +79,7 @@ function addProve(root: Command, { core, terminal, end }: Invocation): void {
     )
     .option('--verbose', 'list every guarantee, scenario and state count')
     .option('--runbook', 'list the incidents that no manifest prevents, with the commands for them')
-    .addHelpText(
-      'after',
-      () =>
-        `\n${help.UNITS}\n${names(
-          'Scenarios',
-          core().scenarios.map((scenario) => [scenario.name, scenario.title]),
-        )}` +
-        `\n${names(
-          'Guarantees',
-          core().guarantees.map((guarantee) => [guarantee.id, guarantee.title]),
-        )}\n${help.PROVE_EXIT_CODES}`,
-    )
+    .addHelpText('after', `\n${help.PROVE_EXIT_CODES}`)
     .action((paths: string[], flags: ProveFlags) =>
       end(load.prove().proveCommand(paths, withSettings(flags, paths, terminal), core(), terminal)),
     );
@@ -229,7 +222,7 @@ function addExplain(root: Command, { core, terminal, end }: Invocation): void {
     .description('show what a rule means, how it breaks and how to fix it; without a rule, list all of them')
     .argument(
       '[rule...]',
-      'the id of a rule, such as storage/kept, the text of an event or error, an image, or `guards` for their policies',
+      'the id of a rule, such as storage/kept, the text of an event or error, an image, or one of scenarios, stated and guards',
     )
     .action((words: string[]) => end(load.explain().explainCommand(words, core(), terminal)));
 }

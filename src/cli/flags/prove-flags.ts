@@ -63,9 +63,8 @@ export function replayCommandOf(
 }
 
 export function proveOptions(flags: ProveFlags, core: Core): ProveOptions {
-  const failOn = knownNames('severity', FAIL_ON, [flags.failOn ?? 'avoidable'])[0] as FailOn;
   return {
-    failOn,
+    ...(flags.failOn !== undefined && { failOn: knownNames('severity', FAIL_ON, [flags.failOn])[0] as FailOn }),
     ...clusterOptions(flags),
     ...(flags.scenario
       ? {

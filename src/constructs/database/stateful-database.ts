@@ -1,3 +1,4 @@
+import { Guarantee } from '../workload/options/guarantee';
 import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 import { createCertificate } from './certificate';
@@ -222,5 +223,15 @@ export class StatefulDatabase extends Construct {
    */
   public accept(rule: string, reason: string): void {
     this.workload.accept(rule, reason);
+  }
+
+  /**
+   * States guarantees in an annotation of the StatefulSet, which restarts no pod. `prove` and `toBeProved` fail unless
+   * they are proved, and `plan` fails a change that breaks them.
+   *
+   * @param guarantees such as `Guarantee.atLeastReady(2)`
+   */
+  public require(...guarantees: Guarantee[]): void {
+    this.workload.require(...guarantees);
   }
 }

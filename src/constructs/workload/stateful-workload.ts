@@ -1,3 +1,4 @@
+import { Guarantee } from './options/guarantee';
 import { ApiObject, ApiObjectMetadataDefinition, Size } from 'cdk8s';
 import { Construct } from 'constructs';
 import { checkProps } from './checks/construction-checks';
@@ -15,7 +16,12 @@ import { StatefulWorkloadProps } from './options/stateful-workload-props';
 import { podSpec } from './pod-spec';
 import { headlessService } from './services';
 import { selectorOf } from './workload-selector';
-import { ACCEPT_ANNOTATION, CONFIGURATION_ANNOTATION, READINESS_ANNOTATION } from '../../manifest/annotations';
+import {
+  ACCEPT_ANNOTATION,
+  CONFIGURATION_ANNOTATION,
+  GUARANTEES_ANNOTATION,
+  READINESS_ANNOTATION,
+} from '../../manifest/annotations';
 import * as kplus from '../kplus';
 import { metadataFor, plainObject } from '../render/plain-object';
 import { grownClaims } from '../storage/grown-claims';
@@ -358,6 +364,26 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     }
     this.acceptances.set(rule, reason.trim());
     this.metadata.addAnnotation(ACCEPT_ANNOTATION, [...this.acceptances].map((entry) => entry.join(': ')).join('\n'));
+  }
+
+  /**
+   * States guarantees in an annotation of the StatefulSet, which restarts no pod. `prove` and `toBeProved` fail unless
+   * they are proved, and `plan` fails a change that breaks them.
+   *
+   * @param guarantees such as `Guarantee.atLeastReady(2)`
+   */
+  public require(...guarantees: Guarantee[]): void {
+    if (guarantees.some((guarantee) => typeof guarantee?.text !== 'string')) {
+      refuse(
+        this,
+        'an argument of require is no Guarantee',
+        'it cannot be checked',
+        'Write require(Guarantee.keepsVolumes())',
+      );
+    }
+    const earlier: string[] = this.metadata.toJson().annotations?.[GUARANTEES_ANNOTATION]?.split('\n') ?? [];
+    const lines = new Set([...earlier, ...guarantees.map(({ text }) => text)]);
+    if (lines.size > 0) this.metadata.addAnnotation(GUARANTEES_ANNOTATION, [...lines].join('\n'));
   }
 
   /**

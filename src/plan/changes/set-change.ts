@@ -26,7 +26,6 @@ import { roomIn } from '../../prove/rules/quota';
 import { refusedPods, wereRefusedBefore } from '../../prove/rules/refused-pods';
 import type { Explorations } from '../../prove/verdict/explorations';
 import { type Subject, subjectOf } from '../../subject';
-import { surroundingsOf } from '../../subject/surroundings';
 
 interface AnyChange {
   readonly name: string;
@@ -192,12 +191,7 @@ function subjectIn(
   stored: JsonObject,
 ): Subject {
   const set = { ...withDefaults<StatefulSet>(manifest, stored), raw: stored };
-  const manifests = surroundings[version];
-  const subject = subjectOf(set, surroundings.kubernetes, manifests, surroundings.cluster);
-  if (!subject.sharesBudget) return subject;
-  // The stored set is a copy, to which the written one would be another workload.
-  const written = nearby(manifests, set.namespace).statefulSets.find(({ name }) => name === set.name);
-  return { ...subject, sharesBudget: surroundingsOf(written ?? set, manifests).sharesBudget };
+  return subjectOf(set, surroundings.kubernetes, surroundings[version], surroundings.cluster);
 }
 
 const runOf = (change: ControllerInput): MaybeRun => (fitsModel(change) ? { run: run(change) } : {});

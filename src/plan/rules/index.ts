@@ -1,4 +1,5 @@
 /** The one list of rules, for StatefulSets and all other objects, and the order of their consequences. */
+import { statedGuarantees } from './pods/stated-guarantees';
 import { leftClaims } from './claims/left-claims';
 import { takenClaim } from './claims/taken-claim';
 import { secondUser } from './claims/second-user';
@@ -113,6 +114,7 @@ const RULES: readonly Rule[] = [
   takenClaim,
   lostProtection,
   removedDatabase,
+  statedGuarantees,
   changedGuards,
   objectRule(removedPolicy),
   objectRule(refusedDeletion),

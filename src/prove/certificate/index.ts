@@ -1,3 +1,4 @@
+import { GUARANTEES_ANNOTATION } from '../../manifest/annotations';
 import { type Numbers, numbers } from './numbers';
 import { progressOf } from './progress';
 import { writeRun } from './runs';
@@ -147,7 +148,7 @@ export function fieldsOf({
   guards,
   cluster,
   manifest: {
-    object: { spec },
+    object: { spec, metadata },
   },
 }: Subject) {
   const {
@@ -168,6 +169,7 @@ export function fieldsOf({
     terminationGracePeriodSeconds: spec.template.spec.terminationGracePeriodSeconds ?? null,
     minReplicas: autoscaler?.object.spec.minReplicas ?? null,
     maxReplicas: autoscaler?.object.spec.maxReplicas ?? null,
+    ...(metadata.annotations?.[GUARANTEES_ANNOTATION] && { stated: metadata.annotations[GUARANTEES_ANNOTATION] }),
     ...(guards.order === 'on' && { orderGuard: cluster.hasGuardPolicies ? 'cluster profile' : 'manifests' }),
   };
 }

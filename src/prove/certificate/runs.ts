@@ -2,7 +2,7 @@ import type { Numbers } from './numbers';
 import { takerOf } from '../../cluster/label';
 import { modelOf } from '../../cluster/model';
 import type { Problem } from '../../cluster/problem';
-import { GUARANTEES } from '../question/guarantees';
+import { EXPLORABLE } from '../question/guarantees';
 import type { Run } from '../search/run';
 import { type FairGraph, type FairStep, returningStates, fairGraphFrom } from '../search/stuck';
 import type { Answer } from '../verdict/decision';
@@ -55,7 +55,7 @@ export function loopOf(problem: Problem, { first, steps: run }: Run): Run['steps
 
 /** Guarantees without a monitor are about how runs end. */
 const isEnd = (id: string): boolean =>
-  GUARANTEES.some((guarantee) => guarantee.id === id && guarantee.monitor === undefined);
+  EXPLORABLE.some((guarantee) => guarantee.id === id && guarantee.monitor === undefined);
 
 /**
  * Writes the run that refutes an answer: its first state, and for each step the label and the next state, as

@@ -2,7 +2,7 @@ import { bytesOf, crc32, fixed, readerOf, textOf, varint } from './bytes';
 import { RequestError } from '../../base/request';
 import { actorOf, choiceOf, label, objectOf } from '../../cluster/label';
 import type { Problem } from '../../cluster/problem';
-import { GUARANTEES } from '../question/guarantees';
+import { EXPLORABLE } from '../question/guarantees';
 import { SCENARIOS } from '../question/scenarios';
 import { EVERY_COUNT } from '../report';
 
@@ -127,7 +127,7 @@ export function readToken(token: string): PinnedRun {
 const byNumber = (names: readonly string[]): ReadonlyMap<number, string> =>
   new Map(names.map((name) => [numberOf(name), name]));
 const SCENARIO_OF = byNumber(TOKEN_SCENARIOS);
-const GUARANTEE_OF = byNumber(GUARANTEES.map(({ id }) => id));
+const GUARANTEE_OF = byNumber(EXPLORABLE.map(({ id }) => id));
 
 /** Decodes the bytes; undefined where they are not a run. */
 function pinnedIn(bytes: readonly number[]): PinnedRun | undefined {

@@ -2,6 +2,7 @@
  * Chooses the problems to explore. In: the traits of a set and the query of the run. Out: questions, each a problem for
  * the explorer with the guarantees to check, in the order of the report. ../verdict interprets the outcomes.
  */
+import { STATED } from './guarantees/stated';
 import { cutoffOf, isModelled } from './cutoffs';
 import { GUARANTEES, promisedOf } from './guarantees';
 import type { Guarantee } from './guarantees/guarantee';
@@ -31,7 +32,7 @@ export interface Question {
 
 /** The requested guarantees that apply to a set. */
 export const promised = (set: Traits, { guarantees }: Pick<RunQuery, 'guarantees'>): Guarantee[] =>
-  promisedOf(set).filter(({ id }) => guarantees.includes(id));
+  [...promisedOf(set), ...STATED].filter(({ id }) => guarantees.includes(id));
 
 /** A window, and the guarantees that it proves for every replica count. */
 export interface WindowQuestion extends Question {

@@ -62,6 +62,8 @@ export interface Scenario {
   /** Why the scenario does not apply to a set, if it does not. */
   readonly excludes?: (set: Traits) => string | undefined;
   readonly change: (set: Traits, faults: number) => Partial<Problem>;
+  /** Present if its guarantee counts pods, so that no cut-off and no smaller StatefulSet says anything about it. */
+  readonly isExact?: true;
   /** Guarantees that are explored apart, in a problem about them; undefined where it does not apply to a set. */
   readonly apart?: (set: Traits) => Pick<Scenario, 'title' | 'converges' | 'tests' | 'change'> | undefined;
 }
@@ -81,7 +83,7 @@ export const mostModelledReplicas = ({ readiness }: Pick<Traits, 'readiness'>): 
   (readiness.model === READY_PEERS ? MAX_REMEMBERED : MAX_SLOTS) - 2;
 const MAX_REMEMBERED = 30;
 
-const edit = (kind: EditKind, argument = 0): Edit => ({ kind, argument });
+export const edit = (kind: EditKind, argument = 0): Edit => ({ kind, argument });
 const CONVERGES = 'rollout/converges';
 
 const NEEDS_ALL = 'a majority needs all replicas';

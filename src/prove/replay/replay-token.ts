@@ -1,3 +1,5 @@
+import { isStated, statedBy } from '../../manifest/stated';
+import { statedScenarios } from '../question/stated';
 import { RequestError } from '../../base/request';
 import { FAULT_INTERRUPTED, FAULT_REFUSED, USER, actorOf, isSync, objectOf } from '../../cluster/label';
 import { modelOf } from '../../cluster/model';
@@ -11,7 +13,7 @@ import { type Refutation, counterexampleOf, sceneOf } from '../counterexample';
 import { lastRowOf, startAt, taken } from '../counterexample/minimise/goal';
 import { type PinnedRun, digestOf, readToken } from '../counterexample/token';
 import { cutoffOf, isModelled, subjectOfCutoff } from '../question/cutoffs';
-import { GUARANTEES } from '../question/guarantees';
+import { EXPLORABLE } from '../question/guarantees';
 import { SCENARIOS, type Scenario, mostModelledReplicas, partsOf, problemOf } from '../question/scenarios';
 import { exactWindow } from '../question/window';
 import type { Counterexample } from '../report';
@@ -114,8 +116,22 @@ function scenarioOf({ scenario, guarantee }: PinnedRun, subject: Subject): Scena
   );
 }
 
+function statedSetting(written: Subject, { guarantee, scenario: name, replicas, faults, digest }: PinnedRun): Setting {
+  const subject = replicas === 0 ? written : subjectWith(written, replicas);
+  const settings = statedBy(subject.manifest.raw)
+    .stated.flatMap((stated) => (stated.id === guarantee ? statedScenarios(stated, subject) : []))
+    .filter((scenario) => scenario.name === name && isModelled(subject, scenario, faults))
+    .map((scenario) => ({
+      subject: subjectOfCutoff(subject, scenario, faults),
+      problem: cutoffOf(subject, scenario, faults) ?? problemOf(subject, scenario, faults),
+    }));
+  const gone = `the run of this token breaks nothing here: this StatefulSet has no ${guarantee} for the scenario ${name}`;
+  return settings.find(({ problem }) => digestOf(problem) === digest) ?? settings.at(0) ?? { gone };
+}
+
 function settingOf(subject: Subject, pinned: PinnedRun): Setting {
-  const guarantee = GUARANTEES.find(({ id }) => id === pinned.guarantee)!;
+  if (isStated(pinned.guarantee)) return statedSetting(subject, pinned);
+  const guarantee = EXPLORABLE.find(({ id }) => id === pinned.guarantee)!;
   const scenario = scenarioOf(pinned, subject);
   const why = guarantee.notPromised?.(subject);
   if (why !== undefined) {
@@ -169,7 +185,7 @@ function judged(
   const model = modelOf(problem);
   const first = startsOf(model)[pinned.start];
   if (first === undefined) return { gone: `${IMPOSSIBLE}: the StatefulSet does not start where it starts` };
-  const guarantee = GUARANTEES.find(({ id }) => id === pinned.guarantee)!;
+  const guarantee = EXPLORABLE.find(({ id }) => id === pinned.guarantee)!;
   const { run, violated } = taken(model, startAt(first), pinned.labels, guarantee.monitor);
   const scenario = scenarioOf(pinned, subject);
   const isWhole = run.steps.length === pinned.labels.length;

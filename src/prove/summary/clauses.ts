@@ -73,13 +73,15 @@ function aboutOrder(subject: Subject): Clause[] {
   return replicas > 1 ? clauses : clauses.map((clause) => ({ ...clause, scenarios: [EVERY_COUNT] }));
 }
 
+export const takesUnreadyFirst = ({ parallel, problem }: Subject): boolean =>
+  parallel && problem.replacesUnavailableFirst && problem.maxUnavailable > 0;
+
 function updateOrder(subject: Subject): Pick<Clause, 'text' | 'named'> {
-  const { replicas, partition, onDelete, parallel, problem } = subject;
+  const { replicas, partition, onDelete } = subject;
   if (onDelete) return { text: 'updates a pod only when it is deleted (OnDelete)' };
-  const takesUnready = parallel && problem.replacesUnavailableFirst && problem.maxUnavailable > 0;
   const how = [
     'one at a time',
-    ...(takesUnready ? ['but unready pods first'] : []),
+    ...(takesUnreadyFirst(subject) ? ['but unready pods first'] : []),
     ...(partition > 0 ? ['and none below the partition'] : []),
   ].join(', ');
   return {
@@ -138,7 +140,7 @@ function aboutRollouts({ onDelete, notDecided, readiness, replicas }: Subject): 
 const READY_WHEN_CUT_OFF = ['mongodb', 'rabbitmq', 'redis', 'valkey'];
 
 /** The order guard knows a pod only by the readiness that the status of its StatefulSet has counted. */
-const unseenByGuard = (subject: Subject): string[] => [
+export const unseenByGuard = (subject: Subject): string[] => [
   'a failure that the status does not show yet',
   ...(READY_WHEN_CUT_OFF.includes(ownEngineOf(subject) ?? '') ? ['a server that is cut off and stays ready'] : []),
 ];

@@ -9,7 +9,12 @@ import type { RunQuery } from '../question';
 import { SCENARIOS } from '../question/scenarios';
 import type { Cell, SetReport, Statement, Summary } from '../report';
 
-export function summaryOf(subject: Subject, { cells, internal }: SetReport, query: RunQuery): Summary {
+export function summaryOf(
+  subject: Subject,
+  { cells, internal }: SetReport,
+  query: RunQuery,
+  stated: readonly Statement[] = [],
+): Summary {
   const { mayNotStart = false, data, notPromised } = internal!;
   const byGuarantee = groupedBy(cells, ({ guarantee }) => guarantee);
   const cellsOf = (guarantee: string): readonly Cell[] => byGuarantee.get(guarantee) ?? [];
@@ -21,6 +26,7 @@ export function summaryOf(subject: Subject, { cells, internal }: SetReport, quer
   });
   return {
     statements: [
+      ...stated,
       ...clauses.flatMap((clause) => ifProved(clause, cellsOf(clause.guarantee))),
       ...switchedOff(subject, notPromised).filter(({ guarantee }) => query.guarantees.includes(guarantee)),
       ...limitsOf(subject, cells),

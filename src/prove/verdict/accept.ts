@@ -1,5 +1,5 @@
 import { ACCEPT_ANNOTATION } from '../../manifest/annotations';
-import type { Diagnostic, Location, Severity } from '../../manifest/diagnostic';
+import type { Diagnostic, FailOn, Location, Severity } from '../../manifest/diagnostic';
 import { isNamed } from '../../manifest/named';
 import type { Pods } from '../../subject/pods';
 import type { Accepted, Cell } from '../report';
@@ -15,6 +15,7 @@ export interface Acceptance {
 
 /** The acceptances and severities of a run, besides the annotations of the sets. */
 export interface Judgement {
+  readonly failOn?: FailOn;
   readonly accept?: readonly Acceptance[];
   /** Severities by rule, which replace those of its findings. */
   readonly severities?: { readonly [rule: string]: Severity };

@@ -71,6 +71,7 @@ function overfull(set: Traits, scenario: Scenario, explorer: SetExplorer): Explo
 
 /** The largest complete exploration of fewer replicas, unless an incomplete one has found a violation. */
 function countUp(own: Explored, scenario: Scenario, explorer: SetExplorer, limit: string): Explored {
+  if (scenario.isExact) return own;
   const smaller = smallerOnes(own, scenario, explorer);
   const complete = smaller.filter(({ outcome }) => outcome.exploration.frontier === 0).at(-1);
   const last = smaller.at(-1) ?? own;

@@ -21,6 +21,8 @@ export interface KindDecisions {
 
 /** Results that all sets of a kind share: a repository of a thousand sets has a few dozen kinds. */
 export interface Kinds {
+  /** For stated guarantees, which are no traits of a kind. */
+  readonly explorations: Explorations;
   /** The shapes that the proof of a set begins with; the same list for all sets of a kind. */
   readonly firstShapes: (subject: Subject) => readonly Shape[];
   /** The guarantees that are not promised to a set, each with its reason. */
@@ -33,6 +35,7 @@ export interface Kinds {
 
 export function kindsOf(query: RunQuery, explorations: Explorations): Kinds {
   const kinds: Kinds = {
+    explorations,
     firstShapes: perKind((set) =>
       firstQuestions(set, query).map(({ problem, guarantees }) =>
         shapeOf(problem, guarantees, query.maxStates, query.reduces),

@@ -1,3 +1,5 @@
+import { namedCell, switchedOffCell } from './named';
+import { proveStated, type StatedDoubts } from './stated';
 import { neverStarts } from '.';
 import { judgeStart } from './pod-start';
 import { type Acceptance, acceptedBy, judged, judgedCell, type Judgement } from './accept';
@@ -51,7 +53,7 @@ export function proveSet(
   manifests: Manifests,
   query: RunQuery,
   kinds: Kinds,
-  { accept = [], severities = {} }: Judgement,
+  { accept = [], severities = {}, failOn }: Judgement,
   units: readonly Manifests[],
 ): ProvedSet {
   const { reasons, notes: unreadLines } = acceptedBy(subject, accept);
@@ -60,12 +62,39 @@ export function proveSet(
   const obstacle = read.obstacles.find(({ rule, severity }) => severity === 'error' && !reasons.has(rule));
   const explored = obstacle === undefined ? exploreScenarios(subject, query, kinds) : notExplored(obstacle);
   const hasPeers = subject.replicas > 1 || subject.autoscaler !== undefined;
-  const { cells, diagnostics, accepted, used } = judgeFindings(
-    hasPeers ? read : forOnePod(read),
-    hasPeers ? explored : forOnePod(explored),
+  const internal: SetReport['internal'] = {
+    ...(needsFirstServer(subject, manifests) && { needsFirstServer: true }),
+    notPromised: kinds.notPromised(subject),
+    data: dataFateOf(subject, manifests),
+    ...(subject.notDecided.length === 0 ? {} : { notDecided: subject.notDecided }),
+    ...preconditions(subject, manifests, query, read),
+  };
+  const areNamed = query.guarantees.length < ALL_GUARANTEES;
+  const stated =
+    areNamed || obstacle !== undefined
+      ? []
+      : proveStated(subject, { query, explorations: kinds.explorations }, doubtsOf(internal));
+  const found = [...read.cells, ...explored.cells];
+  // With `--fail-on`, a guarantee that does not apply only explains why nothing is proved.
+  const switchedOff =
+    areNamed && (failOn === undefined || found.length === 0) ? Object.entries(internal.notPromised) : [];
+  const {
+    cells: judgedCells,
+    diagnostics,
+    accepted,
+    used,
+  } = judgeFindings(
+    [
+      ...stated.flatMap((result) => result.cells),
+      ...switchedOff.map(([id, why]) => switchedOffCell(subject, id, why, failOn === undefined)),
+      ...(hasPeers ? found : forOnePod(found)),
+    ],
+    read,
     reasons,
     severities,
   );
+  const isRequired = ({ guarantee }: Cell): boolean => failOn === undefined && !Object.hasOwn(severities, guarantee);
+  const cells = areNamed ? judgedCells.map((cell) => namedCell(cell, isRequired(cell))) : judgedCells;
 
   const isDecided = decidedRules(subject, query, cells, obstacle !== undefined);
   const unused = unusedOf(reasons, (rule) => used.has(rule) || (isRule(rule) && !isDecided(rule)));
@@ -96,21 +125,30 @@ export function proveSet(
     ],
     ...(remarks.length === 0 ? {} : { remarks }),
     ...(losses && { losses }),
-    internal: {
-      ...(needsFirstServer(subject, manifests) && { needsFirstServer: true }),
-      notPromised: kinds.notPromised(subject),
-      data: dataFateOf(subject, manifests),
-      ...(subject.notDecided.length === 0 ? {} : { notDecided: subject.notDecided }),
-      ...preconditions(subject, manifests, query, read),
-    },
+    internal,
   };
   return {
-    report: { ...report, summary: summaryOf(subject, report, query) },
-    answers: explored.answers,
+    report: {
+      ...report,
+      summary: summaryOf(
+        subject,
+        report,
+        query,
+        stated.flatMap(({ statement }) => statement ?? []),
+      ),
+    },
+    answers: [...explored.answers, ...stated.flatMap(({ answers }) => answers)],
     questions: explored.questions,
     needed: accept.filter(({ rule, set }) => isNamed(subject, set) && (used.has(rule) || !isDecided(rule))),
   };
 }
+
+const doubtsOf = ({ mayNotStart, notDecided, data }: NonNullable<SetReport['internal']>): StatedDoubts => ({
+  'stated/starts-from-nothing': mayNotStart
+    ? 'another finding may keep the pods from starting'
+    : notDecided?.map((what) => `not decided here: ${what}`)[0],
+  'stated/keeps-volumes': data === 'lost' || data === 'claim not mounted' ? 'the data are not on the PVCs' : undefined,
+});
 
 const FOR_TRIAL = 'fewer suggestions, because a name, a label or the path says dev, test or demo';
 
@@ -179,13 +217,10 @@ const notExplored = ({ rule }: Diagnostic): Explored => ({
 const FOR_PEERS: readonly string[] = ['network/governing-service', 'rollout/converges', 'rollout/recovers'];
 
 /** Turns failures of these rules into suggestions. */
-function forOnePod<T extends Pick<Findings, 'cells'>>(found: T): T {
+function forOnePod(cells: readonly Cell[]): Cell[] {
   const isForPeers = ({ guarantee, diagnostic }: Cell): boolean =>
     FOR_PEERS.includes(guarantee) && diagnostic !== undefined && failsOn('avoidable', diagnostic);
-  return {
-    ...found,
-    cells: found.cells.map((cell) => (isForPeers(cell) ? judgedCell(cell, { [cell.guarantee]: 'warning' }) : cell)),
-  };
+  return cells.map((cell) => (isForPeers(cell) ? judgedCell(cell, { [cell.guarantee]: 'warning' }) : cell));
 }
 
 interface JudgedFindings extends Pick<SetReport, 'cells' | 'diagnostics'> {
@@ -196,12 +231,12 @@ interface JudgedFindings extends Pick<SetReport, 'cells' | 'diagnostics'> {
 
 /** Step 3: the severities and acceptances of the author. */
 function judgeFindings(
+  found: readonly Cell[],
   read: Findings,
-  explored: Explored,
   reasons: ReadonlyMap<string, Accepted>,
   severities: Judgement['severities'] & object,
 ): JudgedFindings {
-  const cells = [...read.cells, ...explored.cells].map((each): Cell => {
+  const cells = found.map((each): Cell => {
     const cell = judgedCell(each, severities);
     const reason = reasons.get(cell.guarantee);
     return cell.verdict === 'REFUTED' && reason !== undefined ? { ...cell, ...reason } : cell;
@@ -292,7 +327,8 @@ const WORST_FIRST: readonly Verdict[] = ['REFUTED', 'NOT MODELLED', 'BOUNDED', '
 
 /** Limits of the manifest and accepted findings do not affect the verdict, but stay in the report. */
 const counts = (cell: Cell): boolean =>
-  cell.verdict !== 'REFUTED' || (cell.accepted === undefined && cell.severity === 'error');
+  cell.verdict !== 'REFUTED' ||
+  (cell.accepted === undefined && (cell.severity === 'error' || cell.diagnostic.required === true));
 
 const worstOf = (cells: readonly Cell[]): Verdict =>
   WORST_FIRST.find((verdict) => cells.some((cell) => cell.verdict === verdict && counts(cell))) ?? 'PROVED';

@@ -35,7 +35,7 @@ export const listKeyOf = (set: SetReport): string =>
     .concat(protectionOf([set]))
     .join('\n');
 
-/** The proofs first, with one line for each topic. Each other statement has a line of its own. */
+/** The proofs first, with one line for each topic. A stated guarantee and each other statement has a line of its own. */
 export function listLines(sets: readonly SetReport[]): ListLine[] {
   const statements =
     sets.length === 1
@@ -44,7 +44,7 @@ export function listLines(sets: readonly SetReport[]): ListLine[] {
   return STATUSES.flatMap((status) =>
     TOPICS.flatMap((topic) => {
       const texts = statements.filter((each) => each.status === status && each.topic === topic).map(({ text }) => text);
-      const lines = status === 'proved' && texts.length > 0 ? [texts.join('; ')] : texts;
+      const lines = status === 'proved' && topic !== 'stated' && texts.length > 0 ? [texts.join('; ')] : texts;
       return lines.map((text) => ({ status, topic, text }));
     }),
   );

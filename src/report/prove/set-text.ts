@@ -67,8 +67,14 @@ function byRemedy(failing: readonly Finding[]): (readonly Finding[])[] {
   );
   const remedyOf = ({ diagnostic: { reason, advice, message, avoidable, where } }: Finding): string =>
     JSON.stringify(avoidable ? [where?.file, where?.line] : reason === undefined ? [message] : [reason, advice]);
-  return [...groupedBy(sorted, remedyOf).values()];
+  const leaderOf = (finding: Finding): Finding => sorted.find((other) => standsFor(other, finding)) ?? finding;
+  return [...groupedBy(sorted, (finding) => remedyOf(leaderOf(finding))).values()];
 }
+
+/** Whether a refuted stated guarantee is about the same mistake as another finding. */
+const standsFor = ({ diagnostic: stated }: Finding, { diagnostic: other }: Finding): boolean =>
+  (stated.rule === 'stated/keeps-volumes' && other.rule === 'storage/kept') ||
+  (stated.rule === 'stated/starts-from-nothing' && other.reason === stated.reason);
 
 export const nameOf = ({ namespace, name }: Pick<SetReport, 'namespace' | 'name'>): string =>
   namespace === 'default' ? name : `${namespace}/${name}`;

@@ -210,7 +210,10 @@ function meaning({ exitCode, sets }: Report, labels: readonly string[]): string 
   }
   if (exitCode !== EXIT.passed) return MEANING[exitCode] ?? 'unknown';
   if (!sets.some(({ cells }) => cells.some(({ verdict }) => verdict === 'PROVED'))) {
-    return 'nothing is refuted, but nothing is proved either';
+    const isRefuted = sets.some(({ cells }) => cells.some(({ verdict }) => verdict === 'REFUTED'));
+    return isRefuted
+      ? 'nothing is proved, and what is refuted above does not fail this run'
+      : 'nothing is refuted, but nothing is proved either';
   }
   const hasExceptions = sets.some(({ cells }) => cells.some(({ everySet }) => everySet));
   return !hasExceptions && labels.every((label) => label === 'PROVED')

@@ -12,6 +12,7 @@ import { type Scenario, mostModelledReplicas, problemOf } from '../scenarios';
 
 /** The smaller problem, if the scenario has one for this set and its own is not small already. */
 export function cutoffOf(set: Traits, scenario: Scenario, faults: number): Problem | undefined {
+  if (scenario.isExact) return undefined;
   if (set.replicas <= MOST_EXPLORED)
     return isUnrestricted(set.placement) ? undefined : onFewerNodes(set, scenario, faults);
   const { nodes, replicas } = problemOf(set, scenario, faults);

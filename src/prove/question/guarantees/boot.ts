@@ -52,14 +52,14 @@ export function bootDeadlock(subject: Subject, scenario: Scenario): Explanation 
 }
 
 /** Pods that wait for each other do so in nearly every scenario, so only those of boot/* are named. */
-const whenScenario = ({ converges, title }: Scenario): string =>
-  converges?.startsWith('boot/') ? `when ${title}` : 'again';
+const whenScenario = ({ name, title }: Scenario): string =>
+  ['bootstrap', 'restart-all'].includes(name) ? `when ${title}` : 'again';
 
 /** Members that start together must find each other before they are ready. */
 const andFound = ({ problem: { names } }: Subject): string =>
   names === NAMES_PUBLISHED ? '' : ', and publishNotReadyAddresses: true in its Service';
 
-const ON_LIVE_SET =
+export const ON_LIVE_SET =
   '(the field cannot be changed on a live StatefulSet: kubectl delete statefulset --cascade=orphan, then apply)';
 
 /** The advice for pods that wait for others which OrderedReady holds back, and the command for a live set. */

@@ -1,3 +1,4 @@
+import { STATED } from './stated';
 import { DRAINABLE, QUORUM } from './availability';
 import { BOOTS, RESTARTS } from './boot';
 import type { Guarantee } from './guarantee';
@@ -37,9 +38,12 @@ export const GUARANTEES: readonly Guarantee[] = [
   DRAINABLE,
 ];
 
+/** With the guarantees that are explored only for a StatefulSet that states them. */
+export const EXPLORABLE: readonly Guarantee[] = [...GUARANTEES, ...STATED];
+
 /** The monitors of these guarantees. */
 export const monitorsFor = (ids: readonly string[]): Monitor[] =>
-  GUARANTEES.flatMap(({ id, monitor }) => (monitor !== undefined && ids.includes(id) ? [monitor] : []));
+  EXPLORABLE.flatMap(({ id, monitor }) => (monitor !== undefined && ids.includes(id) ? [monitor] : []));
 
 /** The guarantee that a stuck run with this cause refutes; undefined for a cause that refutes rollout/converges. */
 export const guaranteeOf = (cause: Cause): Guarantee | undefined =>

@@ -13,7 +13,7 @@ const isAvailable = (i: number): boolean =>
   get(f.phase(i)) === f.RUNNING && get(f.available(i)) === 1 && get(f.deleting(i)) === 0;
 
 /** Whether a step creates the pod. */
-const isCreated = (i: number): boolean => changes(f.phase(i)) && get(f.phase(i)) === f.ABSENT;
+export const isCreated = (i: number): boolean => changes(f.phase(i)) && get(f.phase(i)) === f.ABSENT;
 
 /** Whether a step deletes or removes a pod that was not terminating. */
 const isTaken = (i: number): boolean =>

@@ -59,13 +59,13 @@ export const STICKY: Guarantee = {
 };
 
 /** Whether a step requests or completes the deletion of a claim; a request cannot be undone. */
-const isDeleted = (k: number): boolean =>
+export const isDeleted = (k: number): boolean =>
   (changes(f.claimDeleting(k)) || changes(f.claim(k))) &&
   get(f.claimDeleting(k)) === 0 &&
   (now(f.claimDeleting(k)) === 1 || now(f.claim(k)) === f.CLAIM_ABSENT);
 
 /** Whether a step removes the pod. */
-const isRemoved = (i: number): boolean => changes(f.phase(i)) && now(f.phase(i)) === f.ABSENT;
+export const isRemoved = (i: number): boolean => changes(f.phase(i)) && now(f.phase(i)) === f.ABSENT;
 
 /** Whether the ordinal is unwanted and the policy allows the deletion. An autoscaler does not express a wish. */
 function mayBeDeleted(i: number, k: number): boolean {

@@ -1,0 +1,82 @@
+/** The guarantees that an author can state in an annotation. Manifests store these words, so they never change. */
+import { GUARANTEES_ANNOTATION } from './annotations';
+import { unique } from './grouped';
+import type { JsonObject } from './json';
+import { annotationsOf } from './metadata';
+
+export const OPERATIONS = ['update', 'scale-down', 'drain'] as const;
+export type Operation = (typeof OPERATIONS)[number];
+
+/** The line of each guarantee, in which N stands for a number of pods. */
+export const STATED_LINES = {
+  'stated/starts-in-order': 'starts in order',
+  'stated/updates-in-order': 'updates in order',
+  'stated/scales-down-in-order': 'scales down in order',
+  'stated/at-least-ready': 'at least N ready',
+  'stated/keeps-volumes': 'keeps volumes',
+  'stated/updates-at-most': 'updates at most N',
+  'stated/starts-from-nothing': 'starts from nothing',
+} as const;
+export type StatedId = keyof typeof STATED_LINES;
+
+/** The rule of a line that is no guarantee. */
+export const UNKNOWN_STATED = 'stated/unknown';
+
+export const isStated = (rule: string): boolean => rule === UNKNOWN_STATED || Object.hasOwn(STATED_LINES, rule);
+
+export const MOST_STATED_PODS = 9999;
+/** Each line is explored by itself. */
+export const MOST_STATED_LINES = 20;
+
+export interface Stated {
+  readonly id: StatedId;
+  /** Present if its line has an N. */
+  readonly pods?: number;
+  /** Present for `stated/at-least-ready`. */
+  readonly during?: readonly Operation[];
+}
+
+export const statedText = ({ id, pods, during }: Stated): string =>
+  STATED_LINES[id].replace('N', String(pods)) + (during === undefined ? '' : ` during ${during.join(', ')}`);
+
+/** Case, spaces, commas and dashes do not matter, so `- keepsVolumes()` is understood too. */
+const compact = (words: string): string => words.toLowerCase().replace(/[\s,_()]|-(?!\d)|\.$|\band\b|\bpods?\b/g, '');
+
+function readLine(line: string): Stated | undefined {
+  const [head, operations, ...rest] = compact(line).split('during');
+  const number = /[1-9]\d*/.exec(head)?.[0];
+  const id = (Object.keys(STATED_LINES) as StatedId[]).find(
+    (each) => compact(STATED_LINES[each].replace('N', number ?? '1')) === head,
+  );
+  const pods = number === undefined ? undefined : Number(number);
+  if (id === undefined || rest.length > 0 || (pods ?? 0) > MOST_STATED_PODS) return undefined;
+  if (id !== 'stated/at-least-ready') return operations === undefined ? { id, pods } : undefined;
+  if (operations !== undefined && !/^(?:(?:update|scaledown|drain)s?)+$/.test(operations)) return undefined;
+  return { id, pods, during: OPERATIONS.filter((each) => operations?.includes(compact(each)) ?? true) };
+}
+
+export interface StatedLines {
+  readonly stated: readonly Stated[];
+  readonly unknown: readonly string[];
+}
+
+export function readStated(annotation: string): StatedLines {
+  const lines = unique(
+    annotation
+      .split(/[\r\n]/)
+      .flatMap((line) => line.split('#')[0].split(';'))
+      .map((line) => line.trim()),
+  ).filter(Boolean);
+  const read = lines.map(readLine);
+  return { stated: read.flatMap((each) => each ?? []), unknown: lines.filter((_, at) => read[at] === undefined) };
+}
+
+export const statedBy = (set: JsonObject): StatedLines => readStated(annotationsOf(set)[GUARANTEES_ANNOTATION] ?? '');
+
+/** Whether these guarantees promise at least as much as another guarantee. */
+export function implies(all: readonly Stated[], { id, pods = 0, during = [] }: Stated): boolean {
+  const isAsStrict = ({ pods: other = 0 }: Stated): boolean =>
+    id === 'stated/updates-at-most' ? other <= pods : other >= pods;
+  const strict = all.filter((each) => each.id === id && isAsStrict(each));
+  return strict.length > 0 && during.every((operation) => strict.some((each) => each.during?.includes(operation)));
+}

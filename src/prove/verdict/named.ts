@@ -1,0 +1,56 @@
+/** A guarantee that the user names is proved, or the run fails. */
+import type { Subject } from '../../subject';
+import { type Cell, STATIC } from '../report';
+import { exceptionOf } from '../summary/evidence';
+
+export const undecidedCell = (guarantee: string, why: string): Cell => ({
+  guarantee,
+  scenario: 'all',
+  verdict: 'NOT MODELLED',
+  claim: why,
+  severity: 'error',
+  witnesses: [],
+});
+
+/**
+ * Lets a limit of Kubernetes count. The exceptions of a tick stay exceptions, unless their scenario is named too.
+ *
+ * @param isRequired false if `--fail-on` or the severities of the settings decide what fails
+ */
+export function namedCell(cell: Cell, isRequired: boolean): Cell {
+  if (cell.verdict !== 'REFUTED' || cell.accepted !== undefined || exceptionOf(cell) !== undefined) return cell;
+  const { everySet: _, ...counted } = cell;
+  return isRequired && cell.severity !== 'error'
+    ? { ...counted, diagnostic: { ...cell.diagnostic, required: true } }
+    : counted;
+}
+
+const ORDERED = 'write podManagementPolicy: OrderedReady, if each pod can become ready without the pods above it';
+
+/** The field that switches each guarantee off, and what to write instead. */
+const SWITCHES: { readonly [guarantee: string]: readonly [field: string, advice: string] | undefined } = {
+  'order/create': ['podManagementPolicy', ORDERED],
+  'order/terminate': ['podManagementPolicy', ORDERED],
+  'order/update': ['updateStrategy', 'use the updateStrategy RollingUpdate, without maxUnavailable'],
+};
+
+/** @param why the reason for which the guarantee is not promised */
+export function switchedOffCell(
+  { name, manifest }: Subject,
+  guarantee: string,
+  why: string,
+  isRequired: boolean,
+): Cell {
+  const [field, advice] = SWITCHES[guarantee] ?? [];
+  if (field === undefined || !isRequired) return undecidedCell(guarantee, `it does not apply, because ${why}`);
+  const message = `${guarantee} is switched off for ${name}, because ${why}`;
+  return {
+    guarantee,
+    scenario: STATIC,
+    verdict: 'REFUTED',
+    claim: `By reading the manifests: no field switches ${guarantee} off.`,
+    severity: 'error',
+    witnesses: [],
+    diagnostic: { rule: guarantee, severity: 'error', message, advice, where: manifest.at('spec', field) },
+  };
+}

@@ -1,0 +1,247 @@
+/** Goal: each stated guarantee catches its mutants, the printed change repairs them, and `verify` and `plan` agree. */
+import { writeFileSync } from 'fs';
+import { join } from 'path';
+import { load } from 'js-yaml';
+import { read } from './manifests';
+import { Defaults, Guarantee, Operation } from '../../src';
+import { CORE } from '../../src/cli/core';
+import { overview } from '../../src/library/overview';
+import { readStated, statedText } from '../../src/manifest/stated';
+import { affectedBy } from '../../src/plan/report';
+import { prove, ProveOptions, replayToken } from '../../src/prove';
+import { text } from '../../src/report/prove/text';
+import { verboseText } from '../../src/report/prove/verbose';
+import { runCli, temporaryFolder } from '../cli/fake';
+import { manifestsOf, orders } from '../connections/clients';
+import { snippet } from '../docs/manual';
+import { guarded, textOf } from '../guards/program';
+import { planOf } from '../plan/manifests';
+
+const folder = temporaryFolder();
+const ANNOTATION = 'cdk8s-stateful/guarantees';
+
+/** Fields of the StatefulSet's spec, and of the objects around it. */
+type Variant = { guard?: boolean; budget?: number; votes?: boolean; range?: number[]; [field: string]: unknown };
+
+function manifests(lines: string, { guard = false, budget = 1, votes, range, ...spec }: Variant = {}): string {
+  const objects = guarded('shop', { guards: { order: guard } });
+  const set = objects.find(({ kind }) => kind === 'StatefulSet');
+  Object.assign(set.spec, { podManagementPolicy: 'OrderedReady', ...spec });
+  set.metadata.annotations = { [ANNOTATION]: lines, 'cdk8s-stateful/readiness': votes ? 'majority' : 'self' };
+  objects.find(({ kind }) => kind === 'PodDisruptionBudget').spec.maxUnavailable = budget;
+  if (range) {
+    const scaleTargetRef = { apiVersion: 'apps/v1', kind: 'StatefulSet', name: 'db' };
+    objects.push({
+      apiVersion: 'autoscaling/v2',
+      kind: 'HorizontalPodAutoscaler',
+      metadata: { name: 'db', namespace: 'shop' },
+      spec: { scaleTargetRef, minReplicas: range[0], maxReplicas: range[1] },
+    });
+  }
+  return textOf(objects.filter(({ kind }) => budget > 0 || kind !== 'PodDisruptionBudget'));
+}
+
+const PARALLEL = { podManagementPolicy: 'Parallel' };
+const rolling = (rollingUpdate: object) => ({ updateStrategy: { type: 'RollingUpdate', rollingUpdate } });
+const retention = (policy: object) => ({ persistentVolumeClaimRetentionPolicy: policy });
+const refutedIn = (yaml: string, options: ProveOptions = {}) =>
+  prove(read(yaml), options).sets[0].cells.filter(
+    ({ guarantee, verdict }) => guarantee.startsWith('stated/') && verdict === 'REFUTED',
+  );
+
+describe.each<[line: string, mutant: Variant, scenario: string, advice: string, repair: Variant, kubernetes?: string]>([
+  [
+    'starts in order',
+    PARALLEL,
+    'bootstrap',
+    'write podManagementPolicy: OrderedReady',
+    { podManagementPolicy: 'OrderedReady' },
+  ],
+  ['updates in order', rolling({ maxUnavailable: 2 }), 'roll-image', 'use the updateStrategy', rolling({}), '1.37'],
+  [
+    'updates in order',
+    { ...PARALLEL, minReadySeconds: 5 },
+    'roll-image',
+    'remove minReadySeconds',
+    { minReadySeconds: 0 },
+    '1.33',
+  ],
+  ['scales down in order', { ...PARALLEL, votes: true }, 'scale-down', 'add guards', { guard: true }],
+  ['scales down in order', { ...PARALLEL, replicas: 2 }, 'scale-down', 'add guards', { guard: true }],
+  ['at least 2 ready during update', PARALLEL, 'roll-image', 'add guards', { guard: true }],
+  ['at least 2 ready during update', PARALLEL, 'roll-image', 'write replicas: 5', { replicas: 5 }, '1.29'],
+  ['at least 2 ready during scale-down', PARALLEL, 'scale-down', 'add guards', { guard: true }],
+  ['at least 2 ready during drain', { budget: 2 }, 'drain-each-node', 'limit the PodDisruptionBudget', { budget: 1 }],
+  [
+    'at least 6 ready during drain',
+    { replicas: 7, budget: 2 },
+    'drain-each-node',
+    'limit the PodDisruptionBudget',
+    { budget: 1 },
+  ],
+  ['at least 3 ready during update', {}, 'roll-image', 'write replicas: 4', { replicas: 4 }],
+  [
+    'at least 2 ready during update',
+    { range: [2, 4] },
+    'roll-image',
+    'write minReplicas: 3',
+    { range: [3, 4], replicas: undefined },
+  ],
+  ['keeps volumes', retention({ whenScaled: 'Delete' }), 'scale-down', 'write whenScaled: Retain', retention({})],
+  [
+    'keeps volumes',
+    retention({ whenDeleted: 'Delete' }),
+    'delete-and-recreate',
+    'write whenDeleted: Retain',
+    retention({}),
+  ],
+  ['updates at most 1', rolling({ partition: 1 }), 'roll-image', 'write partition: 2', rolling({ partition: 2 })],
+  [
+    'updates at most 1',
+    { ...rolling({ partition: 2 }), range: [3, 4] },
+    'roll-image',
+    'write partition: 3',
+    rolling({ partition: 3 }),
+  ],
+  ['starts from nothing', { votes: true }, 'bootstrap', 'write podManagementPolicy: Parallel', PARALLEL],
+])('"%s" with %j', (line, mutant, scenario, advice, repair, kubernetes = '1.34') => {
+  const [broken, repaired] = [mutant, { ...mutant, ...repair }].map((variant) => manifests(line, variant));
+
+  test('is refuted by a run that its token repeats, and proved after the printed change', () => {
+    const [cell] = refutedIn(broken, { kubernetes });
+    expect([cell.scenario, cell.diagnostic!.advice]).toEqual([
+      scenario,
+      expect.stringMatching(`^${advice}.*it is proved$`),
+    ]);
+    const replayed = replayToken(read(broken), { kubernetes, token: cell.counterexample!.token! });
+    expect([replayed.sameProblem, replayed.gone]).toEqual([true, undefined]);
+    const [first] = prove(read(repaired), { kubernetes }).sets[0].summary!.statements;
+    expect(first).toMatchObject({ topic: 'stated', status: 'proved', text: line });
+  });
+
+  test('has certificates for both answers', () => {
+    const [file, certificate] = ['db.yaml', 'db.certificate'].map((name) => join(folder(), name));
+    for (const yaml of [broken, repaired]) {
+      const proof = CORE.proveWithAnswers(read(yaml), { kubernetes, scenarios: [scenario] });
+      const answers = proof.answers.filter(({ answer }) => answer.guarantee.startsWith('stated/'));
+      writeFileSync(file, yaml);
+      runCli(['prove', file, '--certificate', certificate], {
+        ...CORE,
+        proveWithAnswers: () => ({ ...proof, answers }),
+      });
+      const { exitCode, out } = runCli(['verify', certificate, file], CORE);
+      expect(out).not.toMatch(/wrong|not verified/i);
+      expect([exitCode, out]).toEqual([0, expect.stringContaining('stated/')]);
+    }
+  });
+});
+
+test.each<[string, Variant, RegExp]>([
+  ['starts in order', { ...PARALLEL, votes: true }, /^no change .* would break "starts from nothing"/],
+  ['at least 2 ready', { ...PARALLEL, votes: true, budget: 0 }, /^add a PodDisruptionBudget .*, and add guards/],
+  ['updates in order', { updateStrategy: { type: 'OnDelete' } }, /^use the updateStrategy RollingUpdate/],
+  ['keeps volume', {}, /^write one of these/],
+])('"%s" with %j has the advice %s', (line, variant, advice) => {
+  expect(refutedIn(manifests(line, variant))[0].diagnostic!.advice).toMatch(advice);
+});
+
+describe('the annotation', () => {
+  const documented = (load(snippet('reference/guarantees/stated', 'annotation')) as any).metadata.annotations[
+    ANNOTATION
+  ];
+
+  test('of the manual leads the list of a pass', () => {
+    expect(text(prove(read(manifests(documented))))).toMatch(
+      /PASSED.*\n.*✓ stated +at least 2 ready.*\n.*keeps volumes\n.*updates in order\n/,
+    );
+  });
+
+  test('of a database has the same lines, changes no pod, and shows in its snapshot', () => {
+    const [before, after] = [false, true].map((states) =>
+      manifestsOf((chart) => {
+        const database = orders(chart, { defaults: Defaults.V1_4 });
+        if (!states) return;
+        database.require(Guarantee.atLeastReady(2), Guarantee.keepsVolumes());
+        database.require(Guarantee.keepsVolumes(), Guarantee.updatesInOrder());
+      }),
+    );
+    expect(after.find(({ kind }) => kind === 'StatefulSet').metadata.annotations[ANNOTATION]).toBe(documented.trim());
+    expect(after.map(({ spec }) => spec)).toEqual(before.map(({ spec }) => spec));
+    expect(overview(after, { complete: true })).not.toBe(overview(before, { complete: true }));
+  });
+
+  test('is read in other spellings', () => {
+    const { stated, unknown } = readStated(
+      '\ufeff- keepsVolumes()\r\n\r\n\tAt least 2 pods ready during drains and updates. # why',
+    );
+    expect([stated.map(statedText), unknown]).toEqual([['keeps volumes', 'at least 2 ready during update, drain'], []]);
+  });
+
+  test.each([
+    'at least 0 ready',
+    'at least -2 ready',
+    'at least 1.5 ready',
+    'at least ready',
+    'at least 2 ready during',
+    'at least 2 ready during update, lunch',
+    'keeps volumes during update',
+  ])('has no guarantee in "%s"', (line) => expect(readStated(line)).toEqual({ stated: [], unknown: [line] }));
+
+  test('gets no line that cannot be checked', () => {
+    expect(() => Guarantee.atLeastReady(1.5)).toThrow('whole number');
+    expect(() => Guarantee.atLeastReady(2, { during: [] })).toThrow('Operation.UPDATE');
+    expect(Guarantee.atLeastReady(2, { during: [Operation.UPDATE] }).text).toBe('at least 2 ready during update');
+  });
+});
+
+describe('plan', () => {
+  const READY = 'at least 2 ready';
+  test.each<[string, string, string, string[]]>([
+    ['fewer replicas', manifests(READY), manifests(READY, { replicas: 2 }), ['BREAKS']],
+    ['a wider budget', manifests(READY), manifests(READY, { budget: 2 }), ['BREAKS']],
+    ['a removed budget', manifests(READY), manifests(READY, { budget: 0 }), ['BREAKS']],
+    ['a removed guard', manifests(READY, { ...PARALLEL, guard: true }), manifests(READY, PARALLEL), ['BREAKS']],
+    ['a new StatefulSet that breaks it', '', manifests(READY, PARALLEL), ['BREAKS']],
+    ['a removed guarantee', manifests(READY), manifests(''), ['WARNING']],
+    ['a weaker guarantee', manifests(READY), manifests(`${READY} during update`), ['WARNING']],
+    ['a stronger guarantee', manifests('at least 1 ready'), manifests(READY), ['CHANGES']],
+    ['more replicas', manifests(READY), manifests(READY, { replicas: 4 }), []],
+    ['a guarantee that was refuted before', manifests(READY, { budget: 2 }), manifests(READY, { budget: 3 }), []],
+  ])('judges %s', (_, old, next, headlines) => {
+    const found = affectedBy(planOf(old, next)).flatMap(({ consequences }) =>
+      consequences.filter(({ rule }) => rule === 'stated'),
+    );
+    expect(found.map(({ headline }) => headline)).toEqual(headlines);
+  });
+});
+
+describe('a named guarantee', () => {
+  const VOTERS = read(manifests('', { ...PARALLEL, votes: true }));
+  const DATABASE = read(textOf(manifestsOf((chart) => orders(chart, { defaults: Defaults.V1_4 }))));
+  const QUORUM = { guarantees: ['availability/quorum'], scenarios: ['roll-image'] };
+  const where = { file: 'cdk8s-stateful.yaml', line: 1, column: 1 };
+
+  test.each<[object, number]>([
+    [QUORUM, 1],
+    [{ ...QUORUM, failOn: 'avoidable' }, 0],
+    [{ ...QUORUM, severities: { 'availability/quorum': 'warning' } }, 0],
+    [{ ...QUORUM, accept: [{ rule: 'availability/quorum', reason: 'updates are watched', where }] }, 0],
+    [{ guarantees: ['identity/at-most-one'] }, 0],
+    [{ guarantees: ['identity/at-most-one'], scenarios: ['force-deletion'] }, 1],
+    [{ guarantees: ['order/create', 'storage/kept'] }, 1],
+    [{ guarantees: ['availability/standby', 'storage/kept'] }, 3],
+  ])('with %j, the exit code is %d', (options, exitCode) => {
+    const report = prove(VOTERS, options);
+    expect(report.exitCode).toBe(exitCode);
+    expect(text(report, options).includes('PASSED')).toBe(exitCode === 0);
+    expect(verboseText(report, options)).not.toContain('nothing is refuted');
+  });
+
+  test.each([undefined, 'limit'] as const)('a limit of every such database fails with failOn %s', (failOn) => {
+    expect(prove(DATABASE, { guarantees: ['availability/standby'], failOn }).exitCode).toBe(1);
+  });
+
+  test.each([undefined, 'error'] as const)('the field that switches it off is named with failOn %s', (failOn) => {
+    expect(text(prove(VOTERS, { guarantees: ['order/create'], failOn }))).toContain('podManagementPolicy is Parallel');
+  });
+});
