@@ -12,6 +12,7 @@ import {
   problem,
   roomOn,
   spreadCounted,
+  spreadSkipsCordoned,
   spreadDomain,
   spreadMinDomains,
   spreadSkew,
@@ -143,7 +144,8 @@ function usePlacement(placement: Placement): void {
   problem.staticVolumes = Number(staticVolumes);
   problem.singleNode = Number(singleNode);
   problem.toleratesUnreachable = Number(toleratesUnreachable);
-  spread.forEach(({ domain, maxSkew, minDomains, counted }, s) => {
+  spread.forEach(({ domain, maxSkew, minDomains, counted, skipsCordoned = false }, s) => {
+    spreadSkipsCordoned[s] = Number(skipsCordoned);
     spreadDomain[s] = domain;
     spreadSkew[s] = maxSkew;
     spreadMinDomains[s] = minDomains;

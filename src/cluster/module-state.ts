@@ -112,6 +112,7 @@ export const nodesOfPlace = new Int32Array(MAX_PLACES);
 export const spreadDomain = new Int32Array(MAX_SPREADS);
 export const spreadSkew = new Int32Array(MAX_SPREADS);
 export const spreadMinDomains = new Int32Array(MAX_SPREADS);
+export const spreadSkipsCordoned = new Int32Array(MAX_SPREADS);
 export const spreadCounted = new Int32Array(MAX_SPREADS);
 
 /** The most edits that a script may have. */

@@ -28,6 +28,8 @@ export interface Spread {
    * (podtopologyspread/common.go:matchNodeInclusionPolicies).
    */
   readonly counted: number;
+  /** With nodeTaintsPolicy: Honor, a cordoned node and its pods do not count. Absent otherwise, as in older certificates. */
+  readonly skipsCordoned?: boolean;
 }
 
 /**

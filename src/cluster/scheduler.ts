@@ -10,6 +10,7 @@ import {
   spreadDomain,
   spreadMinDomains,
   spreadSkew,
+  spreadSkipsCordoned,
   zoneOf,
 } from './module-state';
 import { BINDS_AT_ONCE, BINDS_NEVER, BINDS_WITH_POD, BY_NODE, BY_ZONE } from './placement';
@@ -47,10 +48,14 @@ export function isApart(i: number, n: number, domain: number): boolean {
   return true;
 }
 
+const isSkipped = (s: number, m: number): boolean => spreadSkipsCordoned[s] === 1 && get(f.DRAINING) === m + 1;
+
 /** Pods in the domain of a node. Terminating ones do not count (podtopologyspread/common.go:countPodsMatchSelector). */
-function countInDomain(domain: number, n: number): number {
+function countInDomain(s: number, n: number): number {
+  const domain = spreadDomain[s];
   let count = 0;
   for (let j = 0; j < problem.slots; j++) {
+    if (get(f.node(j)) > 0 && isSkipped(s, get(f.node(j)) - 1)) continue;
     if (get(f.node(j)) > 0 && get(f.deleting(j)) === 0 && areTogether(domain, get(f.node(j)) - 1, n)) count++;
   }
   return count;
@@ -60,7 +65,7 @@ function countInDomain(domain: number, n: number): number {
  * Whether node m counts for a constraint, even if unreachable or cordoned: nodeTaintsPolicy ignores taints by default.
  */
 const counts = (s: number, m: number): boolean =>
-  ((spreadCounted[s] >>> m) & 1) === 1 && get(f.nodeState(m)) !== f.NODE_GONE;
+  ((spreadCounted[s] >>> m) & 1) === 1 && get(f.nodeState(m)) !== f.NODE_GONE && !isSkipped(s, m);
 
 /** How many domains count for a constraint: the first node of each is counted. */
 function domainsOf(s: number): number {
@@ -81,13 +86,12 @@ function domainsOf(s: number): number {
 function leastIn(s: number): number {
   if (domainsOf(s) < spreadMinDomains[s]) return 0;
   let least = problem.slots;
-  for (let m = 0; m < problem.nodes; m++) if (counts(s, m)) least = Math.min(least, countInDomain(spreadDomain[s], m));
+  for (let m = 0; m < problem.nodes; m++) if (counts(s, m)) least = Math.min(least, countInDomain(s, m));
   return least;
 }
 
 /** podtopologyspread/filtering.go:Filter. */
-export const isSpread = (n: number, s: number): boolean =>
-  countInDomain(spreadDomain[s], n) + 1 - leastIn(s) <= spreadSkew[s];
+export const isSpread = (n: number, s: number): boolean => countInDomain(s, n) + 1 - leastIn(s) <= spreadSkew[s];
 
 /** Whether a static volume is available: no claim has it or had it (pv_controller.go:findBestMatchForClaim). */
 function isFree(place: number): boolean {

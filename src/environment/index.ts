@@ -26,6 +26,8 @@ export interface ClusterNode {
   readonly labels: Labels;
   readonly taints: readonly Taint[];
   readonly allocatable: { readonly [resource: string]: Quantity };
+  /** Present for a Node object with a status, which lists each device and each size of huge pages that it has. */
+  readonly listsDevices?: true;
   /** An assumed node: every label other than those of node and zone has whatever value a selector needs. */
   readonly anyLabels?: true;
 }
@@ -83,6 +85,8 @@ export interface Cluster {
    * (crio.conf(5): image_volumes).
    */
   readonly hasCriO: boolean;
+  /** Present if a profile describes nodes, classes or volumes. */
+  readonly isFromProfile?: true;
   /** Whether the profile says that the policies of the guards are installed. */
   readonly hasGuardPolicies: boolean;
 }
@@ -103,6 +107,7 @@ export function clusterOf(profile: ClusterProfile | undefined, manifests: Manife
   const ownClaims = manifests.claims.filter((claim) => !isLikeTemplate(claim, manifests));
   return {
     isOpenShift,
+    ...((profile?.nodes ?? profile?.storageClasses ?? profile?.volumes) && { isFromProfile: true }),
     hasGuardPolicies: profile?.guardPolicies ?? false,
     hasCriO: isOpenShift || (nodeObjects.length > 0 && nodeObjects.every(runsCriO)),
     nodes: nodes.length === 0 ? undefined : nodes,
@@ -157,6 +162,7 @@ function readNode({ name, raw }: WrittenObject): ClusterNode {
     labels: nodeLabels(name, undefined, labelsOf(raw)),
     taints,
     allocatable: Object.fromEntries(resources.map(([resource, amount]) => [resource, quantityOf(amount)])),
+    ...(resources.length > 0 && { listsDevices: true }),
   };
 }
 

@@ -109,7 +109,13 @@ const PLACEMENT = record<Placement>({
   zones: list(whole(0, MAX_NODES), MAX_NODES),
   room: list(count, MAX_NODES),
   spread: list(
-    record<Spread>({ domain: whole(0, BY_ZONE), maxSkew: count, minDomains: count, counted: count }),
+    record<Spread>({
+      domain: whole(0, BY_ZONE),
+      maxSkew: count,
+      minDomains: count,
+      counted: count,
+      skipsCordoned: optional(flag),
+    }),
     MOST_SPREADS,
   ),
   binding: whole(0, BINDS_NEVER),
@@ -176,6 +182,10 @@ const HEADER = record({
   featureGates: mapOf(flag),
   faults: count,
   objects: list(OBJECT, MOST),
+  /** The Nodes and PersistentVolumes among the manifests. Absent up to 1.5.0. */
+  clusterObjects: optional(list(OBJECT, MOST)),
+  /** Whether a cluster profile has described nodes, classes or volumes. Absent up to 1.5.0. */
+  hasProfile: optional(flag),
   sets: list(record({ namespace: text, name: text, fields: FIELDS }), MOST),
   problems: list(PROBLEM, MOST),
   proofs: list(PROOF, MOST),

@@ -1,8 +1,16 @@
 /** The scenarios of stated guarantees, written independently of the prover from docs/reference/guarantees/stated.md. */
 import type { Claim, SetFields } from './certificate';
 import { type Scenario, SCENARIOS, type Undisturbed } from './scenarios';
-import { desiredHealthy } from '../cluster/disruption';
-import { EDIT_DRAIN_ANY_NODE, EDIT_REPLICAS, MAX_UNAVAILABLE, NO_BUDGET, type Problem } from '../cluster/problem';
+import {
+  EDIT_DRAIN_ANY_NODE,
+  EDIT_REPLICAS,
+  MAX_UNAVAILABLE,
+  MAX_UNAVAILABLE_PERCENT,
+  MIN_AVAILABLE,
+  MIN_AVAILABLE_PERCENT,
+  NO_BUDGET,
+  type Problem,
+} from '../cluster/problem';
 import { readStated, type Stated } from '../manifest/stated';
 
 const FIVE = 5;
@@ -23,6 +31,13 @@ function scaleDowns({ id, pods = 0 }: Stated, base: Undisturbed, { minReplicas }
   return [pods, Math.max(pods, majority)].map((lowest) => scaled(base, Math.min(lowest, replicas - 1)));
 }
 
+function allowedEvictions({ budget, budgetAmount, replicas }: Problem): number {
+  if (budget === NO_BUDGET) return replicas;
+  const isPercent = budget === MIN_AVAILABLE_PERCENT || budget === MAX_UNAVAILABLE_PERCENT;
+  const pods = isPercent ? Math.ceil((replicas * budgetAmount) / 100) : budgetAmount;
+  return budget === MIN_AVAILABLE || budget === MIN_AVAILABLE_PERCENT ? replicas - pods : pods;
+}
+
 /** A proof needs one drain more than the budget allows evictions. Five pods stand for more if it allows one. */
 function drains(
   pods: number,
@@ -31,7 +46,7 @@ function drains(
   { verdict }: Claim,
   problem: Problem,
 ): Partial<Problem> {
-  const allowed = problem.budget === NO_BUDGET ? base.replicas : base.replicas - desiredHealthy(base.replicas, problem);
+  const allowed = allowedEvictions(problem);
   const length = verdict === 'PROVED' ? allowed + 1 : problem.edits.length;
   const isCutOff = verdict === 'PROVED' && base.replicas < set.replicas;
   const isSpared = problem.budget === MAX_UNAVAILABLE && allowed === 1 && pods < set.replicas;

@@ -22,7 +22,10 @@ export function assumedNodes(own: OwnPods, cluster: Cluster, replicas: number): 
   );
   const zoneNames = [...new Set([...requiredValues([ZONE, OLD_ZONE], own.pod, terms), ...classZones])];
   const zonesOfVolumes = new Set(terms.flatMap((term) => namesInTerm(term, [ZONE, OLD_ZONE]))).size;
-  const nodes = Math.min(MAX_NODES, Math.max(replicas + 1, names.length, zonesOfVolumes));
+  // A zone with two pods needs a second node, or its node could never be drained.
+  const required = zonesNeeded(own, cluster, 0);
+  const forDrains = replicas > required ? 2 * required : 0;
+  const nodes = Math.min(MAX_NODES, Math.max(replicas + 1, names.length, zonesOfVolumes, forDrains));
   // Pods that need a node each must not lose nodes to a zone that they may not use.
   const usable = keepsApartBy(HOSTNAME, own, cluster) ? new Set(namesAsked(own.pod, [ZONE, OLD_ZONE])).size : 0;
   const usual = Math.min(Math.floor(nodes / NODES_PER_ZONE), usable || Infinity);

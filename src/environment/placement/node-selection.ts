@@ -1,4 +1,5 @@
 /** Which nodes a pod or a volume can use: component-helpers, scheduling/corev1/nodeaffinity/nodeaffinity.go. */
+import { groupedBy } from '../../manifest/grouped';
 import { toleratesNode } from './tolerations';
 import type { ClusterNode } from '..';
 import type { NodeSelectorRequirement, NodeSelectorTerm, PodSpec } from '../../manifest/api/types';
@@ -17,7 +18,25 @@ export function isSelected(pod: PodSpec, node: ClusterNode): boolean {
     if (!matchesLabel(node, { key, operator: 'In', values: [value] })) return false;
   }
   const terms = nodeTermsOf(pod);
-  return terms === undefined || matchesTerms(terms, node);
+  return (
+    terms === undefined || terms.some((term) => matchesTerms([term], node) && (!node.anyLabels || canBeMet(pod, term)))
+  );
+}
+
+/** An assumed node has the labels that a pod asks for, but only one value for each label. */
+function canBeMet({ nodeSelector = {} }: PodSpec, { matchExpressions = [] }: NodeSelectorTerm): boolean {
+  return [...groupedBy(matchExpressions, ({ key }) => key)].every(([key, requirements]) => {
+    const named = requirements.flatMap(({ values = [] }) => values);
+    const neighbours = named
+      .map(parseInt64)
+      .flatMap((value) => (typeof value === 'bigint' ? [`${value - 1n}`, `${value + 1n}`] : []));
+    const candidates = Object.hasOwn(nodeSelector, key)
+      ? [nodeSelector[key]]
+      : [undefined, 'any other value', ...named, ...neighbours];
+    return candidates.some((value) =>
+      requirements.every(({ operator, values = [] }) => meets(value, operator, values)),
+    );
+  });
 }
 
 /** The terms of the required node affinity, if there is one. */

@@ -6,11 +6,17 @@ import { quantityOf } from '../../manifest/quantity';
 /** Amounts of resources, in units of 10^-9. */
 type Amounts = ReadonlyMap<string, bigint>;
 
-/** Resources that the node does not list are unlimited. */
+/** A Node object has none of a device that it does not list. Other resources that a node does not list are unlimited. */
+function allocatableOn({ allocatable, listsDevices }: ClusterNode, wanted: Amounts): ClusterNode['allocatable'] {
+  if (!listsDevices) return allocatable;
+  const devices = [...wanted.keys()].filter((resource) => resource.includes('/') || isHugePages(resource));
+  return { ...Object.fromEntries(devices.map((resource) => [resource, quantityOf(0)])), ...allocatable };
+}
+
 export function roomOn(node: ClusterNode, pod: PodSpec, max: number): number {
   const wanted = requestsOf(pod);
   let room = usesHostPorts(pod) ? Math.min(max, 1) : max;
-  for (const [resource, { nanos }] of Object.entries(node.allocatable)) {
+  for (const [resource, { nanos }] of Object.entries(allocatableOn(node, wanted))) {
     const request = resource === 'pods' ? 1n : inUnits(resource, wanted.get(resource) ?? 0n);
     if (request > 0n) room = Math.min(room, Number(inUnits(resource, nanos) / request));
   }
@@ -22,12 +28,12 @@ export function roomOn(node: ClusterNode, pod: PodSpec, max: number): number {
  * lacks them (noderesources/fit.go:fitsRequest).
  */
 export function lackingOn(
-  { allocatable }: ClusterNode,
+  node: ClusterNode,
   pod: PodSpec,
   others: number,
 ): { readonly resources: readonly string[]; readonly tooSmall: boolean } {
-  const { pods, ...stated } = allocatable;
   const wanted = requestsOf(pod);
+  const { pods, ...stated } = allocatableOn(node, wanted);
   const short = (resource: string, nanos: bigint, count: bigint): boolean => {
     const request = inUnits(resource, wanted.get(resource) ?? 0n);
     return request > 0n && request * count > inUnits(resource, nanos);

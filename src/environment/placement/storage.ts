@@ -56,7 +56,10 @@ export function storageOf(
       notes.push(`the ${volumes.length} volumes of storage class ${className} that are there already`);
     }
     const storage = provisionedStorage(knownClass, claim, nodes);
-    return refusalBy(knownClass, claim) === undefined ? storage : { ...storage, binding: BINDS_NEVER, places: [] };
+    const isNowhere = cluster.nodes !== undefined && provisioningPlaces(knownClass, cluster.nodes).length === 0;
+    return refusalBy(knownClass, claim) === undefined && !isNowhere
+      ? storage
+      : { ...storage, binding: BINDS_NEVER, places: [] };
   }
   if (cluster.assumesStorage && classVolumes.length === 0) {
     const storage = provisionedStorage(assumedClass(namedClass, knownClass, claim), claim, nodes);
@@ -135,7 +138,9 @@ function provisioningPlaces(
     allowedTopologies.some(
       (term) =>
         Object.keys(term).length > 0 &&
-        Object.entries(term).every(([key, values]) => values.includes(node.labels[key])),
+        Object.entries(term).every(
+          ([key, values]) => values.includes(node.labels[key]) || (node.anyLabels && !(key in node.labels)),
+        ),
     );
   const places = new Map<string, number>();
   nodes.forEach((node, index) => {
@@ -156,7 +161,11 @@ const allowedZones = (topologies: StorageClass['allowedTopologies']): string[] =
   topologies.flatMap((term) => (Object.hasOwn(term, ZONE) ? [...term[ZONE]] : []));
 
 /** component-helpers, storage/volume/pv_helpers.go:FindMatchingVolume, CheckAccessModes. */
-function fits(volume: Volume, claim: PersistentVolumeClaimSpec, isOwnClaim: (claim: string) => boolean): boolean {
+export function fits(
+  volume: Volume,
+  claim: PersistentVolumeClaimSpec,
+  isOwnClaim: (claim: string) => boolean,
+): boolean {
   const { resources, volumeMode, accessModes = [], selector } = claim;
   return (
     (volume.claim === undefined || isOwnClaim(volume.claim)) &&

@@ -42,3 +42,6 @@ export function toleratesForEver(pod: PodSpec, taint: Taint): boolean {
 
 /** The taint of an unreachable node (nodelifecycle, node_lifecycle_controller.go:UnreachableTaintTemplate). */
 export const UNREACHABLE: Taint = { key: 'node.kubernetes.io/unreachable', value: '', effect: 'NoExecute' };
+
+/** The taint of a node that is being drained (scheduler, plugins/nodeunschedulable). */
+export const CORDONED: Taint = { key: 'node.kubernetes.io/unschedulable', value: '', effect: 'NoSchedule' };

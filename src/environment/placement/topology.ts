@@ -5,7 +5,7 @@
 import { nodeMask } from './node-mask';
 import { isSelected, mayRunOn, nodeTermsOf } from './node-selection';
 import { affinitySelectsOwnPods, OwnPods, Selection, selectsOwnPods } from './own-pods';
-import { toleratesNode } from './tolerations';
+import { CORDONED, toleratesNode } from './tolerations';
 import type { Cluster, ClusterNode } from '..';
 import { BY_NODE, BY_ZONE, type Spread } from '../../cluster/placement';
 import type { NodeSelectorTerm, PodAffinityTerm, PodSpec, TopologySpreadConstraint } from '../../manifest/api/types';
@@ -43,7 +43,13 @@ export function topologyOf(own: OwnPods, nodes: readonly ClusterNode[], cluster:
     if (domain === undefined) continue;
     isCounted.push((node) => eligible(node) && counts(constraint, pod, node));
     const counted = nodeMask(nodes, isCounted.at(-1)!);
-    spread.push({ domain, maxSkew: constraint.maxSkew, minDomains: constraint.minDomains || 1, counted });
+    spread.push({
+      domain,
+      maxSkew: constraint.maxSkew,
+      minDomains: constraint.minDomains || 1,
+      counted,
+      ...(constraint.nodeTaintsPolicy === 'Honor' && !toleratesNode(pod, [CORDONED]) && { skipsCordoned: true }),
+    });
   }
   return { eligible, apart, spread, isCounted };
 }

@@ -152,11 +152,13 @@ export const ORDER_TERMINATE: Guarantee = {
  */
 function onlyOneAtATime({
   replicas,
-  problem: { maxUnavailable, maxUnavailableIsPercent, recreates },
+  problem: { maxUnavailable, maxUnavailableIsPercent, recreates, budgetsFromPartition, partition },
 }: Traits): string | undefined {
   if (recreates) return 'updateStrategy is Recreate';
   const budget = maxUnavailableIsPercent ? Math.floor((maxUnavailable * replicas) / 100) : maxUnavailable;
-  return budget > 1 ? `maxUnavailable lets ${budget} pods be replaced at once` : undefined;
+  const when =
+    maxUnavailableIsPercent && budgetsFromPartition && partition > 0 ? ' when the partition is lowered to 0' : '';
+  return budget > 1 ? `maxUnavailable lets ${budget} pods be replaced at once${when}` : undefined;
 }
 
 export const ORDER_UPDATE: Guarantee = {
