@@ -30,16 +30,19 @@ function canonical(value: Json | undefined): string {
  * and there must be no others.
  */
 export function otherObjects(
-  { objects }: Header,
-  { others: _, ...modelled }: WrittenManifests,
+  { objects, clusterObjects }: Header,
+  { others, ...modelled }: WrittenManifests,
   sha256: Digest,
 ): string[] {
+  const ofCluster = others.filter(
+    ({ apiVersion, kind }) => clusterObjects && apiVersion === 'v1' && (kind === 'Node' || kind === 'PersistentVolume'),
+  );
   const here = new Map(
-    Object.values(modelled)
+    [...Object.values(modelled), ofCluster]
       .flat()
       .map((object) => [nameOf(object), sha256(new TextEncoder().encode(canonical(object.raw)))]),
   );
-  const there = new Map(objects.map((object) => [nameOf(object), object.sha256]));
+  const there = new Map([...objects, ...(clusterObjects ?? [])].map((object) => [nameOf(object), object.sha256]));
   const otherwise = (name: string): string =>
     !here.has(name) ? 'is missing' : there.has(name) ? 'has changed' : 'is not in the certificate';
   return [...new Set([...there.keys(), ...here.keys()])]

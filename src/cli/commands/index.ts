@@ -70,7 +70,7 @@ function addProve(root: Command, { core, terminal, end }: Invocation): void {
       '--cache <directory>',
       "keep results in this directory, and reuse those of earlier runs (default: in the user's cache directory; none in CI)",
     )
-    .option('--no-cache', 'neither read nor write a cache')
+    .option('--no-cache', 'compute each result anew, and write no cache')
     .option('--shard <i/n>', 'prove only the i-th of n parts; `merge` combines their reports')
     .option(
       '--fail-on <what>',

@@ -36,11 +36,12 @@ export function explorerFor(flags: ExplorerFlags, machine: Machine): RunExplorer
   const folder = cacheFolderIn(flags.cache, machine.cacheFolder);
   const cache = folder === undefined ? undefined : machine.openCache(folder);
   const work = sharedWork(bounds, workers, machine);
-  const read = (key: string): Outcome | undefined => knownOutcome(key) ?? cache?.read(key);
+  const isFresh = flags.cache === false;
+  const read = (key: string): Outcome | undefined => (isFresh ? undefined : (knownOutcome(key) ?? cache?.read(key)));
   let cached = 0;
   let isWhole = true;
   return {
-    recall: recallKnown(cache?.recall),
+    recall: isFresh ? undefined : recallKnown(cache?.recall),
     ...(cache === undefined ? {} : { runs: cache.runs }),
     expect: (expected) => {
       const shapes = new Map(expected.map((shape) => [shapeText(shape), shape]));

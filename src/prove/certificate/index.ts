@@ -7,7 +7,7 @@ import { thousands } from '../../base/format';
 import { RequestError } from '../../base/request';
 import type { Problem } from '../../cluster/problem';
 import type { Json } from '../../manifest/json';
-import type { WrittenManifests } from '../../manifest/objects';
+import type { WrittenManifests, WrittenObject } from '../../manifest/objects';
 import type { Subject } from '../../subject';
 import type { Report } from '../report';
 import { explore } from '../search/explore';
@@ -69,6 +69,13 @@ export function certificateOf(
     featureGates: report.featureGates,
     faults,
     objects: digestsOf(manifests, sha256),
+    clusterObjects: digestsOfAll(
+      manifests.others.filter(
+        ({ apiVersion, kind }) => apiVersion === 'v1' && ['Node', 'PersistentVolume'].includes(kind),
+      ),
+      sha256,
+    ),
+    hasProfile: sets.some(({ cluster }) => cluster.isFromProfile),
     sets: sets.map((subject) => ({ namespace: subject.namespace, name: subject.name, fields: fieldsOf(subject) })),
     problems: problems.map((text): Problem => JSON.parse(text)),
     proofs: writeProofs(
@@ -130,13 +137,15 @@ const canonical = (value: Json): string =>
   );
 
 /**
- * The objects that a proof can depend on, each with the digest of its fields as written. Other kinds are left out: no
- * proof reads them, and the digest of a Secret would allow its password to be guessed.
+ * The objects that a proof can depend on, each with the digest of its fields as written. Nodes and volumes have a
+ * list of their own. Other kinds are left out: the digest of a Secret would allow its password to be guessed.
  */
-export function digestsOf({ others: _, ...modelled }: WrittenManifests, sha256: Digest) {
+export const digestsOf = ({ others: _, ...modelled }: WrittenManifests, sha256: Digest) =>
+  digestsOfAll(Object.values(modelled).flat(), sha256);
+
+function digestsOfAll(objects: readonly WrittenObject[], sha256: Digest) {
   const digest = (raw: Json): string => sha256(new TextEncoder().encode(canonical(raw)));
-  return Object.values(modelled)
-    .flat()
+  return objects
     .map(({ kind, namespace, name, raw }) => ({ kind, namespace, name, sha256: digest(raw) }))
     .sort((a, b) => (JSON.stringify(a) < JSON.stringify(b) ? -1 : 1));
 }
