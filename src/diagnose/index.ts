@@ -37,6 +37,7 @@ import { withAvailability } from './workloads/availability';
 import { withDataLoss } from './workloads/deleted-claims';
 import { workloadDiagnosis } from './workloads/diagnosis';
 import { withKills } from './workloads/kills';
+import { withMissingPods } from './workloads/missing-pods';
 import { withOrderGuard } from './workloads/order-guard';
 import { withStaleTokens } from './workloads/stale-tokens';
 import { TOOL_VERSION } from '../base/version';
@@ -133,6 +134,7 @@ type Amendment = (live: LiveObjects, workload: Workload, found: Findings, output
 /** What the causes of single pods do not show. Each gets the findings of the one before. */
 const AMENDMENTS: readonly Amendment[] = [
   withOrderGuard,
+  withMissingPods,
   withDisagreement,
   withRefusals,
   withAvailability,
