@@ -168,6 +168,10 @@ export const constructVariants = (): Variant[] => [
   ...Object.entries(ENGINES).flatMap(([title, engine]) =>
     each(title, DATABASE_CHOICES, (props, replicas) => database({ ...props, engine, replicas })),
   ),
+  ...Object.entries(ENGINES).map(([title, engine]) => ({
+    title: `${title}, guarded, 3`,
+    objects: () => database({ engine, replicas: 3, guards: { order: true } }),
+  })),
   ...Object.values(ReadinessModel).flatMap((readinessModel) => [
     ...BOTH.flatMap((hasClaim) =>
       each(

@@ -164,7 +164,8 @@ export type Topic = (typeof TOPICS)[number];
  * - `proved`: no run breaks it, and some run tested it.
  * - `off`: the manifest does without the guarantee.
  * - `limit`: there is a counterexample that does not fail the run. The text says what to do.
- * - `unknown`: the same, but it is not known whether the real servers do as badly as their readiness model.
+ * - `unknown`: the same, but it is not known whether the real servers do as badly as their readiness model. Or it
+ *   is proved in the model, and holds only under a condition that the model leaves out.
  */
 export const STATUSES = ['proved', 'off', 'limit', 'unknown'] as const;
 export type Status = (typeof STATUSES)[number];
@@ -177,6 +178,12 @@ export interface Statement {
   readonly text: Sentence;
   /** For a limit of a StatefulDatabase: its effect on real servers. Snapshots leave it out, because it is measured anew. */
   readonly measured?: Sentence;
+  /** The words after "only if", with which `text` ends. */
+  readonly condition?: Sentence;
+  /** Words after a tick: what it means in detail, or the guess on which it rests. Snapshots keep the shorter text. */
+  readonly detail?: Sentence;
+  /** Present for a tick that is read from the manifests, and not explored. */
+  readonly isRead?: true;
   /** For a limit: the code that removes it. Snapshots leave it out, because it is no answer. */
   readonly removedBy?: Sentence;
   /** The events that a proof leaves out, because they break the guarantee whatever the manifest says. */

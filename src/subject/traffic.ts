@@ -2,6 +2,7 @@
  * Finds the NetworkPolicy that stops a connection. Whatever the files do not decide, such as the pods in a block of
  * addresses, counts as allowed. https://kubernetes.io/docs/concepts/services-networking/network-policies/
  */
+import { podSpec } from '../manifest/workloads';
 import type { PodTemplate } from './pod-groups';
 import { typed } from '../manifest/api/typed';
 import type { NetworkPolicyPeer, NetworkPolicyPort, NetworkPolicySpec } from '../manifest/api/types';
@@ -76,9 +77,11 @@ function covers({ port, endPort }: NetworkPolicyPort, wanted: Port): boolean {
 }
 
 /** Whether a rule opens one of the ports. Without any, they are not known. */
-function opens({ ports }: Rule, wanted: readonly Port[]): boolean {
+function opens({ ports }: Rule, wanted: readonly Port[], protocols: readonly string[] = ['TCP']): boolean {
   if (ports.length === 0 || wanted.length === 0) return true;
-  return ports.some((entry) => wanted.some((port) => covers(entry, port)));
+  return ports.some(
+    (entry) => protocols.includes(entry.protocol || 'TCP') && wanted.some((port) => covers(entry, port)),
+  );
 }
 
 const hasPeer = ({ peers }: Rule, matches: (peer: NetworkPolicyPeer) => boolean): boolean =>
@@ -111,19 +114,32 @@ export function blockBetween(
   ports: readonly Port[],
   manifests: Manifests,
 ): Block | undefined {
+  const protocols = [
+    'TCP',
+    ...podSpec(to.written.raw)
+      .containers.flatMap((container) => container.ports ?? [])
+      .flatMap(({ protocol }) => protocol ?? []),
+  ];
   const blockAt = (pod: PodTemplate, direction: Direction, other: PodTemplate) =>
     findBlock(
       pod,
       direction,
       manifests,
-      (rule) => opens(rule, ports) && hasPeer(rule, (peer) => maySelect(peer, other, pod, manifests)),
+      (rule) => opens(rule, ports, protocols) && hasPeer(rule, (peer) => maySelect(peer, other, pod, manifests)),
     );
   return blockAt(from, 'egress', to) ?? blockAt(to, 'ingress', from);
 }
 
 export function blockToDns(pod: PodTemplate, manifests: Manifests): Block | undefined {
   const isElsewhere = (peer: NetworkPolicyPeer) => isAddressBlock(peer) || peer.namespaceSelector !== undefined;
-  return findBlock(pod, 'egress', manifests, (rule) => opens(rule, DNS_PORTS) && hasPeer(rule, isElsewhere));
+  // Resolvers ask over UDP, unless the pod has this option (resolv.conf(5)).
+  const protocol = podSpec(pod.written.raw).dnsConfig?.options?.some(({ name }) => name === 'use-vc') ? 'TCP' : 'UDP';
+  return findBlock(
+    pod,
+    'egress',
+    manifests,
+    (rule) => opens(rule, DNS_PORTS, [protocol]) && hasPeer(rule, isElsewhere),
+  );
 }
 
 /** The API server is outside of the pod network. Only some plugins let a selector name its pods. */

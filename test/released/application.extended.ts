@@ -59,8 +59,12 @@ describe('release 1.5.0', () => {
     expect(overview(released, { complete: true })).toBe(frozenText(pathOf('1.5.0', 'overview-complete.txt.gz')));
   });
 
-  test('its snapshot of `guarantees` still matches', () => {
-    expect(String(guarantees(present))).toBe(readFileSync(pathOf('1.5.0', 'guarantees.txt'), 'utf8'));
+  test('its snapshot of `guarantees` still matches, but for the tick that was false', () => {
+    const corrected = /(?:, except with| or) a broken image at the first install$/gm;
+    expect(String(guarantees(present)).match(corrected)).toHaveLength(2);
+    expect(String(guarantees(present)).replace(corrected, '')).toBe(
+      readFileSync(pathOf('1.5.0', 'guarantees.txt'), 'utf8'),
+    );
   });
 
   test('SQL files keep the names and checksums under which its databases have recorded them', () => {

@@ -77,7 +77,7 @@ export const networkPolicy: StaticRule = {
           `the members of StatefulSet ${subject.name} cannot ` +
           `${hasPeers ? 'look each other up' : 'talk to each other'}:` +
           ` the NetworkPolicy ${policy.name} selects them,` +
-          ` and nothing allows ${hasPeers ? 'DNS' : 'traffic between them'}`,
+          ` and nothing allows ${hasPeers ? 'DNS over UDP' : 'traffic between them'}`,
         reason: 'once a policy selects a pod, only traffic that some policy lists gets through, on both ends',
         advice: isDatabase(subject)
           ? writePolicies(block)

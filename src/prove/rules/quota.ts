@@ -28,11 +28,11 @@ export const quota = podRule({
       const refusal = withoutAmount(pods, subject, resourceQuota, manifests);
       if (refusal !== undefined) return refusal;
       if (pods.role !== SERVERS) return noRoomBesideServers(pods, subject, resourceQuota, manifests) ?? [];
-      return tooSmall(subject, resourceQuota, needsOf(subject), maxReplicas(subject, manifests)) ?? [];
+      return tooSmall(subject, resourceQuota, needsOf(subject, manifests), maxReplicas(subject, manifests)) ?? [];
     }),
 });
 
-const resourceQuotas = ofKind('v1 ResourceQuota');
+export const resourceQuotas = ofKind('v1 ResourceQuota');
 const limitRanges = ofKind('v1 LimitRange');
 
 const quotasFor = ({ namespace }: Subject, manifests: Manifests): WrittenObject[] =>
@@ -43,7 +43,7 @@ function hasScopes(raw: JsonObject): boolean {
   return scopes.length > 0 || scopeSelector !== undefined;
 }
 
-function hardLimits({ raw }: WrittenObject): [string, Quantity][] {
+export function hardLimits({ raw }: WrittenObject): [string, Quantity][] {
   const hard = typed(raw, 'ResourceQuota').spec?.hard ?? {};
   return Object.entries(hard).flatMap(([resource, amount]): [string, Quantity][] => {
     const quantity = parseQuantity(String(amount));
@@ -156,7 +156,7 @@ function boundsOf(resourceQuota: WrittenObject, needs: Needs): Bound[] {
 export function roomIn(subject: Subject, manifests: Manifests): number | undefined {
   const quotas = quotasFor(subject, manifests);
   if (quotas.length === 0) return undefined;
-  const needs = needsOf(subject);
+  const needs = needsOf(subject, manifests);
   const rooms = quotas.flatMap((object) => boundsOf(object, needs)).map(({ room }) => Number(room));
   return rooms.length === 0 ? undefined : Math.min(...rooms);
 }
@@ -201,7 +201,7 @@ function noRoomBesideServers(
   manifests: Manifests,
 ): Diagnostic | undefined {
   const helpers = helperPods(subject, manifests);
-  const serverNeeds = needsOf(subject);
+  const serverNeeds = needsOf(subject, manifests);
   for (const [resource, hard] of hardLimits(resourceQuota)) {
     const need = ({ spec, replicas }: PodGroup) => (podNeeds(spec).get(resource) ?? 0n) * BigInt(replicas);
     const ofServers = (serverNeeds.get(resource) ?? 0n) * BigInt(subject.replicas);

@@ -1,5 +1,6 @@
+import { serviceSelects } from '../../manifest/selector';
 import type { Pods } from '../../subject/pods';
-import { exampleProbe, found, maxReplicas, POD, podOf, runningContainers, workloadTitle } from './pods';
+import { exampleProbe, found, maxReplicas, POD, podLabels, podOf, runningContainers, workloadTitle } from './pods';
 import type { StaticRule } from './rule';
 import { listenerInsteadOf } from './servers';
 import type { Diagnostic } from '../../manifest/diagnostic';
@@ -18,7 +19,11 @@ export const readinessProbe: StaticRule = {
   title: 'a probe decides when a pod is ready',
   aboutService: true,
   checkWorkload: wrongPorts,
-  check: (subject, manifests) => [...wrongPorts(subject, manifests), ...unprobed(subject, manifests)],
+  check: (subject, manifests) => [
+    ...wrongPorts(subject, manifests),
+    ...unprobed(subject, manifests),
+    ...ignoredProbe(subject),
+  ],
 };
 
 /**
@@ -56,7 +61,7 @@ function wrongPorts(workload: Pods, manifests: Manifests): Diagnostic[] {
   );
 }
 
-function unprobed(subject: Subject, manifests: Manifests): Diagnostic[] {
+export function unprobed(subject: Subject, manifests: Manifests): Diagnostic[] {
   const { containers } = podOf(subject);
   const gates = podOf(subject).readinessGates ?? [];
   const isProbed = runningContainers(subject).some(
@@ -74,4 +79,25 @@ function unprobed(subject: Subject, manifests: Manifests): Diagnostic[] {
       advice: `write a readinessProbe that asks the member itself${exampleProbe('readinessProbe', subject, containers[0])}`,
     }),
   ];
+}
+
+/** A Service with its own address is for clients, unless the pods use it to find each other. */
+function ignoredProbe(subject: Subject): Diagnostic[] {
+  const { services, replicas, names, manifest } = subject;
+  if (replicas < 2 || podOf(subject).containers.every((container) => container.readinessProbe === undefined)) return [];
+  const own = services.filter(
+    ({ object: { spec } }) => spec.clusterIP !== 'None' && serviceSelects(spec.selector, podLabels(subject)),
+  );
+  // Beside a Service of ready pods, a Service of all pods is a choice.
+  if (own.some(({ object: { spec } }) => !spec.publishNotReadyAddresses)) return [];
+  return own
+    .filter(({ name }) => name !== manifest.object.spec.serviceName && name !== names.ownService)
+    .map((service) => ({
+      rule: id,
+      severity: 'warning',
+      message: `Service ${service.name} sends clients to pods of StatefulSet ${subject.name} that are not ready`,
+      reason: 'with publishNotReadyAddresses, a pod gets requests while it starts and stops',
+      advice: 'remove publishNotReadyAddresses from this Service; only the headless Service needs it',
+      where: service.at('spec', 'publishNotReadyAddresses'),
+    }));
 }

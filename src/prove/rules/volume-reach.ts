@@ -1,3 +1,4 @@
+import { wrongVolumeModes } from './volume-mode';
 import { volumeClaims } from './data-mounts';
 import { found, podOf, workloadTitle } from './pods';
 import type { Finding } from './pods';
@@ -20,7 +21,7 @@ export const volumeReach = workloadRule({
   check: (subject, manifests) => {
     const claims = volumeClaims(subject, manifests).filter(({ claim }) => !claimSpec(claim).volumeName);
     const classes = claims.map(({ claim }) => classOf(subject, claim));
-    return classes.flatMap((storageClass, index) => {
+    const ofClasses = classes.flatMap((storageClass, index) => {
       // Several templates with one class give one finding.
       const finding =
         storageClass === undefined || classes.indexOf(storageClass) < index
@@ -29,6 +30,7 @@ export const volumeReach = workloadRule({
       if (finding === undefined) return [];
       return [found(id, subject, claims[index].path, finding)];
     });
+    return [...wrongVolumeModes(id, subject), ...ofClasses];
   },
 });
 

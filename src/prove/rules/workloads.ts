@@ -29,7 +29,7 @@ export interface Workload {
  * The workloads of one namespace, without Helm hooks, which are temporary (helm.sh/docs/topics/charts_hooks): the test
  * pod of Helm's scaffold has the labels of the release.
  */
-const workloadsIn = perObject(({ statefulSets, others }: Manifests): Workload[] => {
+export const workloadsIn = perObject(({ statefulSets, others }: Manifests): Workload[] => {
   const sets = statefulSets.map((written): Workload => {
     const { kind, name } = written;
     const { spec } = written.object;

@@ -1,6 +1,8 @@
 /** The words for each guarantee that is proved. Users have them in snapshots: change them only if they are wrong. */
-import { DRAINS, SCALE_DOWNS, UPDATES } from './evidence';
-import { NAMES_NEVER, READY_PRIMARY } from '../../cluster/problem';
+import { serviceOfReadyPeers } from './conditions/namespace';
+import { hasStandbys } from '../question/guarantees/standby';
+import { DRAINS, LATE_STATUS, NO_STANDBY, SCALE_DOWNS, UPDATES } from './evidence';
+import { NAMES_NEVER, READY_PRIMARY, READY_SELF } from '../../cluster/problem';
 import { podName, type Subject } from '../../subject';
 import { namesIn } from '../../subject/surroundings';
 import { EVERY_COUNT, type Topic } from '../report';
@@ -16,6 +18,7 @@ export interface Clause {
   readonly text: string;
   /** The same with the names of the pods. */
   readonly named?: string;
+  readonly detail?: string;
   /** The events that break it on real servers, and that the model lacks. */
   readonly unless?: readonly string[];
 }
@@ -58,19 +61,40 @@ function aboutOrder(subject: Subject): Clause[] {
       topic,
       guarantee: 'order/create',
       text: 'starts from the lowest ordinal up, one at a time',
+      detail: 'each after the pod below it is ready',
       named: replicas > 1 ? `starts ${podsFrom(subject, 0, replicas - 1)}, one at a time` : undefined,
     },
-    { topic, guarantee: 'order/update', ...updateOrder(subject) },
+    {
+      topic,
+      guarantee: 'order/update',
+      ...updateOrder(subject),
+      unless: overlapsUpdates(subject) ? ['a second update, which does not wait for the pod that is down'] : [],
+    },
     {
       topic,
       guarantee: 'order/terminate',
       text: subject.parallel
         ? 'scales down one ready pod at a time, from the top, unless to zero'
         : 'scales down from the highest ordinal',
+      detail: `${subject.parallel ? '' : 'each pod after the pods above it are gone; '}deleting the StatefulSet has no order`,
     },
   ];
   // The scenarios of a single pod test no order.
   return replicas > 1 ? clauses : clauses.map((clause) => ({ ...clause, scenarios: [EVERY_COUNT] }));
+}
+
+/** For members that vote or have standbys, a limit says the same, with its effect. */
+const overlapsUpdates = (subject: Subject): boolean => {
+  const { parallel, onDelete, replicas, problem, quorum } = subject;
+  const waits = !parallel || onDelete || problem.orderGuard || problem.maxUnavailable > 0;
+  return !waits && replicas > 1 && quorum === undefined && !hasStandbys(subject);
+};
+
+/** Beside a tick that is false if a probe needs other pods. */
+export function readinessGuess({ readiness, replicas }: Subject): string | undefined {
+  return readiness.isGuessed && replicas > 1
+    ? 'assuming that readiness needs no other pod: state that with readinessModel, or the annotation cdk8s-stateful/readiness'
+    : undefined;
 }
 
 export const takesUnreadyFirst = ({ parallel, problem }: Subject): boolean =>
@@ -100,39 +124,70 @@ function aboutIdentity({ manifest, services }: Subject): Clause[] {
   ];
 }
 
-function aboutStorage({ problem: { whenScaledDelete, whenDeletedDelete } }: Subject, doubts: Doubts): Clause[] {
+function aboutStorage(
+  { problem: { whenScaledDelete, whenDeletedDelete }, placement, replicas, cluster }: Subject,
+  doubts: Doubts,
+): Clause[] {
+  const canSwap = placement.staticVolumes && replicas > 1 && cluster.volumes.every(({ claim }) => claim === undefined);
   const topic = 'storage';
   const kept = whenDeletedDelete || doubts.deletion ? 'a scale-down keeps PVCs' : 'scale-down and deletion keep PVCs';
   return [
-    { topic, guarantee: 'storage/sticky', text: 'each pod gets its own PVC back' },
+    {
+      topic,
+      guarantee: 'storage/sticky',
+      text: 'each pod gets its own PVC back',
+      unless: canSwap
+        ? ['PVCs and PersistentVolumes that are created again, which pair up in any order without a claimRef']
+        : [],
+    },
     { topic, guarantee: 'storage/single-writer', text: 'one node per volume' },
     { topic, guarantee: 'storage/kept', applies: !whenScaledDelete, text: kept },
   ];
 }
 
-function aboutStart({ replicas, notDecided }: Subject, doubts: Doubts): Clause[] {
+function aboutStart(subject: Subject, doubts: Doubts): Clause[] {
+  const { replicas, notDecided } = subject;
+  const detail = readinessGuess(subject);
   if (notDecided.length > 0) return [];
   const topic = 'start';
   return [
     { topic, guarantee: 'placement/schedulable', scenarios: ['placement'], text: 'pods fit' },
     { topic, guarantee: 'storage/binds', scenarios: ['placement'], text: 'PVCs bind' },
-    { topic, guarantee: 'network/peers', applies: replicas > 1 && !doubts.service, text: 'peers resolve' },
-    { topic, guarantee: 'boot/completes', text: 'starts from nothing' },
-    { topic, guarantee: 'boot/restarts', text: 'restarts after a full stop' },
+    {
+      topic,
+      guarantee: 'network/peers',
+      applies: replicas > 1 && !doubts.service && !serviceOfReadyPeers(subject),
+      text: 'peers resolve',
+    },
+    { topic, guarantee: 'boot/completes', text: 'starts from nothing', detail },
+    { topic, guarantee: 'boot/restarts', text: 'restarts after a full stop', detail },
   ];
 }
 
-function aboutRollouts({ onDelete, notDecided, readiness, replicas }: Subject): Clause[] {
+/** The controller corrects only the highest pod, which waits for the broken pods below it (updateStatefulSet). */
+const needsWorkingInstall = (subject: Subject): boolean =>
+  subject.readiness.model !== READY_SELF &&
+  subject.replicas > 1 &&
+  !takesUnreadyFirst(subject) &&
+  !subject.problem.recreates;
+
+function aboutRollouts(subject: Subject): Clause[] {
+  const { onDelete, notDecided, readiness, replicas } = subject;
   if (notDecided.length > 0) return [];
   const topic = 'rollout';
   const guarantee = 'rollout/converges';
   // In the model, any standby that runs can take over. Patroni first has to make it synchronous.
-  const unless =
-    readiness.model === READY_PRIMARY && replicas > 1 ? ['a primary lost with no synchronous standby'] : undefined;
+  const unless = readiness.model === READY_PRIMARY && replicas > 1 ? [NO_STANDBY] : [];
+  const fromStart = needsWorkingInstall(subject) ? ['a broken image at the first install'] : [];
   return [
     { topic, guarantee, scenarios: [EVERY_COUNT, ...UPDATES], applies: !onDelete, text: 'updates finish' },
     { topic, guarantee, scenarios: [EVERY_COUNT, ...SCALE_DOWNS], text: 'scale-downs finish', unless },
-    { topic, guarantee: 'rollout/recovers', text: 'a corrected image replaces a broken one', unless },
+    {
+      topic,
+      guarantee: 'rollout/recovers',
+      text: 'a corrected image replaces a broken one',
+      unless: [...unless, ...fromStart],
+    },
   ];
 }
 
@@ -141,7 +196,7 @@ const READY_WHEN_CUT_OFF = ['mongodb', 'rabbitmq', 'redis', 'valkey'];
 
 /** The order guard knows a pod only by the readiness that the status of its StatefulSet has counted. */
 export const unseenByGuard = (subject: Subject): string[] => [
-  'a failure that the status does not show yet',
+  LATE_STATUS,
   ...(READY_WHEN_CUT_OFF.includes(ownEngineOf(subject) ?? '') ? ['a server that is cut off and stays ready'] : []),
 ];
 

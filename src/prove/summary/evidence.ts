@@ -13,21 +13,41 @@ export const SCALE_DOWNS: readonly string[] = [
 export const DRAINS: readonly string[] = ['drain-each-node'];
 
 export const STALE_CACHES = 'stale controller caches';
+export const LATE_STATUS = 'a failure that the status does not show yet';
+export const LATER_FAILURE = 'a pod that fails after another pod was stopped';
+export const NO_STANDBY = 'a primary lost with no synchronous standby';
+const FORCED = 'a pod replaced by force';
+const UNREACHABLE = 'an unreachable node';
+const DELETED_CLAIM = 'a deleted PVC';
+const TWO_UNHEALTHY = 'two unhealthy pods in a scale-down';
+
+/** The exceptions that no manifest avoids. A short report has one sentence for all of them. */
+export const UNAVOIDABLE: readonly string[] = [
+  STALE_CACHES,
+  LATE_STATUS,
+  LATER_FAILURE,
+  NO_STANDBY,
+  FORCED,
+  UNREACHABLE,
+  DELETED_CLAIM,
+  TWO_UNHEALTHY,
+  FAILURE_IN_SCALE_DOWN,
+];
 
 /** For a counterexample that takes more than an ordinary fault: its event. */
 export function exceptionOf({ verdict, guarantee, scenario, everySet, diagnostic }: Cell): string | undefined {
   if (verdict !== 'REFUTED' || !everySet) return undefined;
-  if (NODE_GIVEN_UP.includes(scenario)) return 'a pod replaced by force';
+  if (NODE_GIVEN_UP.includes(scenario)) return FORCED;
   if (diagnostic.runbook?.event === FAILURE_IN_SCALE_DOWN) return FAILURE_IN_SCALE_DOWN;
   switch (scenario) {
     case 'stale-caches':
       return STALE_CACHES;
     case 'node-lost':
-      return 'an unreachable node';
+      return UNREACHABLE;
     case 'claim-deleted':
-      return 'a deleted PVC';
+      return DELETED_CLAIM;
     case EVERY_COUNT:
-      return guarantee === 'rollout/converges' ? 'two unhealthy pods in a scale-down' : undefined;
+      return guarantee === 'rollout/converges' ? TWO_UNHEALTHY : undefined;
     default:
       return undefined;
   }

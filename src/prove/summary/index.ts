@@ -1,4 +1,5 @@
 /** Turns the cells of a set into the short list that a pass shows. */
+import type { ConditionOf } from './conditions';
 import { type Clause, clausesFor } from './clauses';
 import { areProved, exceptionOf, STALE_CACHES, statesOf } from './evidence';
 import { limitsOf } from './limits';
@@ -7,12 +8,13 @@ import { groupedBy, unique } from '../../manifest/grouped';
 import type { Subject } from '../../subject';
 import type { RunQuery } from '../question';
 import { SCENARIOS } from '../question/scenarios';
-import type { Cell, SetReport, Statement, Summary } from '../report';
+import { type Cell, type SetReport, STATIC, type Statement, type Summary } from '../report';
 
 export function summaryOf(
   subject: Subject,
   { cells, internal }: SetReport,
   query: RunQuery,
+  conditionOf: ConditionOf = () => undefined,
   stated: readonly Statement[] = [],
 ): Summary {
   const { mayNotStart = false, data, notPromised } = internal!;
@@ -27,7 +29,9 @@ export function summaryOf(
   return {
     statements: [
       ...stated,
-      ...clauses.flatMap((clause) => ifProved(clause, cellsOf(clause.guarantee))),
+      ...clauses
+        .flatMap((clause) => ifProved(clause, cellsOf(clause.guarantee)))
+        .map((tick) => withCondition(tick, conditionOf(tick))),
       ...switchedOff(subject, notPromised).filter(({ guarantee }) => query.guarantees.includes(guarantee)),
       ...limitsOf(subject, cells),
     ],
@@ -39,7 +43,10 @@ export function summaryOf(
   };
 }
 
-function ifProved({ topic, guarantee, scenarios, text, named, unless }: Clause, cells: readonly Cell[]): Statement[] {
+function ifProved(
+  { topic, guarantee, scenarios, text, named, unless, detail }: Clause,
+  cells: readonly Cell[],
+): Statement[] {
   if (!areProved(cells.filter(({ scenario }) => scenarios?.includes(scenario) ?? true))) return [];
   // Each proof of order assumes fresh caches, also for a set to which the scenario with stale ones does not apply.
   const exceptions = topic === 'order' ? [STALE_CACHES] : unique(cells.flatMap((cell) => exceptionOf(cell) ?? []));
@@ -50,8 +57,16 @@ function ifProved({ topic, guarantee, scenarios, text, named, unless }: Clause, 
       status: 'proved',
       guarantee,
       text: named ?? text,
+      ...(detail && { detail }),
+      ...(cells.every(({ scenario }) => scenario === STATIC) && { isRead: true }),
       ...(exceptions.length > 0 && { exceptions }),
       ...(named !== undefined && { internal: { general: text } }),
     },
   ];
+}
+
+function withCondition(tick: Statement, condition: string | undefined): Statement {
+  if (condition === undefined) return tick;
+  const { topic, guarantee, text, internal } = tick;
+  return { topic, status: 'unknown', guarantee, text: `${internal?.general ?? text}, only if ${condition}`, condition };
 }

@@ -1,17 +1,18 @@
 /** The tick of a stated guarantee: the author's words, with the events that the proof leaves out. */
-import { takesUnreadyFirst, unseenByGuard } from './clauses';
-import { STALE_CACHES } from './evidence';
+import { plural } from '../../base/format';
+import { readinessGuess, takesUnreadyFirst, unseenByGuard } from './clauses';
+import { LATER_FAILURE, STALE_CACHES } from './evidence';
 import { type Stated, statedText } from '../../manifest/stated';
 import type { Subject } from '../../subject';
 import type { Statement } from '../report';
 
-function exceptionsOf({ id, during = [] }: Stated, subject: Subject): string[] {
+function exceptionsOf({ id, pods = 0, during = [] }: Stated, subject: Subject): string[] {
   switch (id) {
     case 'stated/at-least-ready':
       return [
-        'a pod that fails after another pod was stopped',
+        LATER_FAILURE,
         ...(during.includes('scale-down')
-          ? [`a scale-down below that number${subject.quorum ? ' or a majority' : ''}`]
+          ? [`a scale-down below ${plural(Math.max(pods, Math.floor((subject.quorum ?? 0) / 2) + 1), 'pod')}`]
           : []),
         ...(subject.guards.order === 'on' ? unseenByGuard(subject) : []),
       ];
@@ -29,12 +30,14 @@ function exceptionsOf({ id, during = [] }: Stated, subject: Subject): string[] {
 }
 
 export function statedStatement(stated: Stated, subject: Subject): Statement {
+  const detail = ['stated/starts-from-nothing', 'stated/at-least-ready'].includes(stated.id) && readinessGuess(subject);
   const exceptions = exceptionsOf(stated, subject);
   return {
     topic: 'stated',
     status: 'proved',
     guarantee: stated.id,
     text: statedText(stated),
+    ...(detail && { detail }),
     ...(exceptions.length > 0 && { exceptions }),
   };
 }

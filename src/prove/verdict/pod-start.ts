@@ -1,4 +1,5 @@
 /** The one judgement of the pods of any workload: they start, they cannot start, or that is not known. */
+import { volumeReach } from '../rules/volume-reach';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import type { Manifests } from '../../manifest/objects';
 import { allContainers } from '../../manifest/workloads';
@@ -25,7 +26,9 @@ export interface StartJudgement {
 const START_RULES = new Set(STATIC_RULES.filter(({ aboutStart }) => aboutStart).map(({ id }) => id));
 
 /** Rules whose errors stop a pod, and whose warnings are about something else. */
-const STOPPING_RULES = new Set([...OBSTACLES, imageTag, members, quota, sharedClaim, nameLength].map(({ id }) => id));
+const STOPPING_RULES = new Set(
+  [...OBSTACLES, imageTag, members, quota, sharedClaim, nameLength, volumeReach].map(({ id }) => id),
+);
 
 export const isAboutStart = ({ rule, severity }: Diagnostic): boolean =>
   START_RULES.has(rule) || (severity === 'error' && STOPPING_RULES.has(rule));

@@ -1,5 +1,7 @@
 import { namedCell, switchedOffCell } from './named';
-import { proveStated, type StatedDoubts } from './stated';
+import { proveStated } from './stated';
+import { doubtsOf } from './stated/doubts';
+import { conditionsOf } from '../summary/conditions';
 import { neverStarts } from '.';
 import { judgeStart } from './pod-start';
 import { type Acceptance, acceptedBy, judged, judgedCell, type Judgement } from './accept';
@@ -69,11 +71,12 @@ export function proveSet(
     ...(subject.notDecided.length === 0 ? {} : { notDecided: subject.notDecided }),
     ...preconditions(subject, manifests, query, read),
   };
+  const conditionOf = conditionsOf(subject, manifests);
   const areNamed = query.guarantees.length < ALL_GUARANTEES;
   const stated =
     areNamed || obstacle !== undefined
       ? []
-      : proveStated(subject, { query, explorations: kinds.explorations }, doubtsOf(internal));
+      : proveStated(subject, { query, explorations: kinds.explorations }, doubtsOf(internal, conditionOf));
   const found = [...read.cells, ...explored.cells];
   // With `--fail-on`, a guarantee that does not apply only explains why nothing is proved.
   const switchedOff =
@@ -134,6 +137,7 @@ export function proveSet(
         subject,
         report,
         query,
+        conditionOf,
         stated.flatMap(({ statement }) => statement ?? []),
       ),
     },
@@ -142,13 +146,6 @@ export function proveSet(
     needed: accept.filter(({ rule, set }) => isNamed(subject, set) && (used.has(rule) || !isDecided(rule))),
   };
 }
-
-const doubtsOf = ({ mayNotStart, notDecided, data }: NonNullable<SetReport['internal']>): StatedDoubts => ({
-  'stated/starts-from-nothing': mayNotStart
-    ? 'another finding may keep the pods from starting'
-    : notDecided?.map((what) => `not decided here: ${what}`)[0],
-  'stated/keeps-volumes': data === 'lost' || data === 'claim not mounted' ? 'the data are not on the PVCs' : undefined,
-});
 
 const FOR_TRIAL = 'fewer suggestions, because a name, a label or the path says dev, test or demo';
 

@@ -10,7 +10,7 @@ import { firstFew } from '../format/first-few';
 import { PLAIN } from '../format/palette';
 import { harmless } from '../format/safe';
 import { replayOf, type TextOptions } from '../format/text-options';
-import { assurances } from '../prove/assurances';
+import { assurances, testedStart } from '../prove/assurances';
 import { place } from '../prove/finding';
 import { fails, type Finding, findingOf, findings } from '../prove/findings';
 import { listLines, MARKS, scopeOf } from '../prove/guarantee-list';
@@ -135,8 +135,13 @@ function guaranteesView(set: SetReport, sameList: string | undefined): Guarantee
   const beyond = [assurances([set])].filter((text) => text !== '');
   if (sameList !== undefined) return { lines: [], notes: [sameList, ...beyond] };
   return {
-    lines: listLines([set]).map(({ status, topic, text }) => ({ ...LOOKS[status], mark: MARKS[status], topic, text })),
-    notes: [...scopeOf([set]), ...beyond],
+    lines: listLines([set], true).map(({ status, topic, text }) => ({
+      ...LOOKS[status],
+      mark: MARKS[status],
+      topic,
+      text,
+    })),
+    notes: [...scopeOf([set], true), ...testedStart([set]), ...beyond],
   };
 }
 

@@ -44,14 +44,22 @@ const keepData = (sets: Sets): boolean =>
   sets.every(({ internal }) => internal?.data === 'no loss found' || internal?.data === 'unknown program');
 
 /** None beside a finding that doubts the start. A place for its data is a precondition of a server. */
-function aboutStart(all: Sets): string[] {
-  const sets = withProof(all, 'boot/completes').filter(({ internal }) => internal?.preconditionsMet !== undefined);
-  const started = [...new Set(sets.flatMap(({ internal }) => internal!.started ?? []))];
-  const others = sets.filter(({ internal }) => internal!.started === undefined);
+const startingSets = (all: Sets): Sets =>
+  withProof(all, 'boot/completes').filter(({ internal }) => internal?.preconditionsMet !== undefined);
+
+const aboutStart = (all: Sets): string[] =>
+  aboutPrograms(
+    startingSets(all).filter(({ internal }) => internal!.started === undefined),
+    all,
+  );
+
+/** For the long reports. */
+export function testedStart(all: Sets): string[] {
+  const started = unique(startingSets(all).flatMap(({ internal }) => internal!.started ?? []));
   const tested =
     `${inProse(started)} ${started.length > 1 ? 'have' : 'has'} started from this construct in the tests` +
     ' of cdk8s-stateful: on real nodes, with a stand-in for the image, and without your options.';
-  return [...(started.length > 0 ? [tested] : []), ...aboutPrograms(others, all)];
+  return started.length > 0 ? [tested] : [];
 }
 
 function aboutPrograms(sets: Sets, all: Sets): string[] {

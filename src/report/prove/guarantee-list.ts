@@ -1,4 +1,5 @@
 /** The list of what was proved, for one set or several. Every format shows these lines. */
+import { UNAVOIDABLE } from '../../prove/summary/evidence';
 import { listed, titlesOf } from './titles';
 import { inProse } from '../../base/format';
 import { groupedBy, groupedByAll, unique } from '../../manifest/grouped';
@@ -31,30 +32,53 @@ const generalText = ({ text, internal }: Statement): string => internal?.general
 /** Equal for sets whose lists differ only in the names and the number of pods. */
 export const listKeyOf = (set: SetReport): string =>
   statementsOf(set)
-    .map((statement) => `${generalText(statement)} ${statement.exceptions ?? ''} ${statement.measured ?? ''}`)
+    .map((statement) => `${generalText(statement)} ${statement.exceptions ?? ''} ${statement.detail ?? ''}`)
     .concat(protectionOf([set]))
     .join('\n');
 
 /** The proofs first, with one line for each topic. A stated guarantee and each other statement has a line of its own. */
-export function listLines(sets: readonly SetReport[]): ListLine[] {
-  const statements =
-    sets.length === 1
-      ? statementsOf(sets[0]).map((each) => ({ ...each, text: fullText(each) }))
-      : sharedStatements(sets);
-  return STATUSES.flatMap((status) =>
-    TOPICS.flatMap((topic) => {
-      const texts = statements.filter((each) => each.status === status && each.topic === topic).map(({ text }) => text);
-      const lines = status === 'proved' && topic !== 'stated' && texts.length > 0 ? [texts.join('; ')] : texts;
-      return lines.map((text) => ({ status, topic, text }));
-    }),
-  );
+export function listLines(sets: readonly SetReport[], isVerbose = false): ListLine[] {
+  const statements = shownStatements(sets, isVerbose).filter(({ isRead }) => !isRead);
+  return STATUSES.flatMap((status) => {
+    const ofStatus = statements.filter((each) => each.status === status);
+    const lines = TOPICS.flatMap((topic) => {
+      const own = ofStatus.filter((each) => each.topic === topic && each.condition === undefined);
+      const isJoined = status === 'proved' && topic !== 'stated' && own.length > 0;
+      // Neighbours with the same detail have it once, behind the last of them.
+      const texts = own.map(({ text, detail }, at) =>
+        detail === undefined || (isJoined && detail === own[at + 1]?.detail) ? text : `${text} (${detail})`,
+      );
+      return (isJoined ? [texts.join('; ')] : texts).map((text) => ({ status, topic, text }));
+    });
+    return [...lines, ...conditionLines(ofStatus)];
+  });
 }
 
+/** One line for each condition, with all claims that need it. */
+function conditionLines(statements: readonly Statement[]): ListLine[] {
+  const parts = statements
+    .filter(({ condition }) => condition !== undefined)
+    .map(({ status, topic, text, condition }) => {
+      const [claim, sets] = text.split(`, only if ${condition}`);
+      return { status, topic, claim, proviso: `only if ${condition}${sets}` };
+    });
+  return [...groupedBy(parts, ({ proviso }) => proviso)].map(([proviso, same]) => ({
+    status: same[0].status,
+    topic: same[0].topic,
+    text: `${same.map(({ claim }) => claim).join('; ')}. That holds ${proviso}`,
+  }));
+}
+
+const shownStatements = (sets: readonly SetReport[], isVerbose: boolean): Statement[] =>
+  sets.length === 1
+    ? statementsOf(sets[0]).map((each) => ({ ...each, text: isVerbose ? fullText(each) : each.text + removalOf(each) }))
+    : sharedStatements(sets);
+
 /** Each statement once. Unless it holds for all sets, a proof counts its sets, and any other statement names them. */
-function sharedStatements(sets: readonly SetReport[]): ListLine[] {
+function sharedStatements(sets: readonly SetReport[]): Statement[] {
   const all = sets.flatMap((set) => statementsOf(set).map((statement) => ({ set, statement })));
   return [...groupedBy(all, ({ statement }) => generalText(statement))].map(([text, group]) => {
-    const [{ statement }] = group;
+    const { statement } = group.find((each) => each.statement.detail !== undefined) ?? group[0];
     const removal = group.every((each) => each.statement.removedBy === statement.removedBy) ? removalOf(statement) : '';
     if (group.length === sets.length) return { ...statement, text: text + removal };
     if (statement.status === 'proved') return { ...statement, text: `${text} (${group.length} of ${sets.length})` };
@@ -64,13 +88,20 @@ function sharedStatements(sets: readonly SetReport[]): ListLine[] {
 }
 
 /** The bounds and the exceptions of the proofs, as sentences. None if nothing was explored. */
-export function scopeOf(sets: readonly SetReport[]): string[] {
+export function scopeOf(sets: readonly SetReport[], isVerbose = false): string[] {
+  const read = shownStatements(sets, false).flatMap(({ isRead, text }) => (isRead ? text : []));
+  const readLines = read.length === 0 ? [] : [`Read from the manifests: ${read.join('; ')}.`];
   const explored = sets.flatMap((set) => set.summary ?? []).filter(({ states }) => states > 0);
   const summary = explored.find(({ assumesNodes }) => assumesNodes) ?? explored.at(0);
   const proved = sets.flatMap(statementsOf).filter(({ status }) => status === 'proved');
-  if (summary === undefined || proved.length === 0) return [];
+  if (summary === undefined || proved.length === 0) return readLines;
   const where = sets.length === 1 ? `over ${counted(summary.states, 'state')} of a model` : 'in a model';
-  return [`Proved ${where}, ${boundsOf(summary, proved)}.`, ...exceptionsOf(proved), ...protectionOf(sets)];
+  return [
+    `Proved ${where}, ${boundsOf(summary, proved)}.`,
+    ...exceptionsOf(proved, isVerbose),
+    ...readLines,
+    ...protectionOf(sets),
+  ];
 }
 
 export function protectionOf(sets: readonly SetReport[]): string[] {
@@ -89,22 +120,26 @@ export function boundsOf({ faults, assumesNodes, scenarios }: Summary, proved: r
 }
 
 /** Such as `Exceptions: a pod replaced by force (identity, storage).` */
-function exceptionsOf(proved: readonly Statement[]): string[] {
+function exceptionsOf(proved: readonly Statement[], isVerbose: boolean): string[] {
   const byEvent = groupedByAll(proved, ({ exceptions = [] }) => exceptions);
   const topicsOf = (event: string): string => unique(byEvent.get(event)!.map(({ topic }) => topic)).join(', ');
-  const parts = [...groupedBy([...byEvent.keys()], topicsOf)].map(
-    ([topics, events]) => `${events.join(', ')} (${topics})`,
-  );
-  return parts.length === 0 ? [] : [`Exceptions: ${parts.join('; ')}.`];
+  const shown = [...byEvent.keys()].filter((event) => isVerbose || !UNAVOIDABLE.includes(event));
+  const parts = [...groupedBy(shown, topicsOf)].map(([topics, events]) => `${events.join(', ')} (${topics})`);
+  return [
+    ...(parts.length === 0 ? [] : [`Exceptions: ${parts.join('; ')}.`]),
+    ...(shown.length < byEvent.size ? [ASSUMED] : []),
+  ];
 }
+
+const ASSUMED = 'Events that no manifest prevents, such as a node that never returns, are left out: see --verbose.';
 
 export const leadOf = ({ status, topic }: ListLine): string => `  ${MARKS[status]} ${topic.padEnd(10)}`;
 
-export function listText(sets: readonly SetReport[], { good, faint, doubtful }: Palette): string[] {
+export function listText(sets: readonly SetReport[], { good, faint, doubtful }: Palette, isVerbose = false): string[] {
   const paints = { proved: good, off: faint, limit: doubtful, unknown: doubtful };
-  const lines = listLines(sets).flatMap((line) => {
+  const lines = listLines(sets, isVerbose).flatMap((line) => {
     const [first, ...rest] = wrap(line.text, leadOf(line));
     return [first.replace(MARKS[line.status], (mark) => paints[line.status](mark)), ...rest];
   });
-  return [...lines, ...scopeOf(sets).flatMap((sentence) => wrap(sentence, '  ', '    '))];
+  return [...lines, ...scopeOf(sets, isVerbose).flatMap((sentence) => wrap(sentence, '  ', '    '))];
 }

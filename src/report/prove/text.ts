@@ -169,6 +169,11 @@ function meaningOf({ exitCode, diagnostics }: Report, sets: Report['sets'], fail
     const which = doubtful.length > 1 ? counted(doubtful.length, 'StatefulSet') : doubtful[0].name;
     return `nothing fails, but the pods of ${which} may not work`;
   }
+  const hasConditions = sets.some(({ summary: list }) =>
+    list?.statements.some(({ condition }) => condition !== undefined),
+  );
+  if (exitCode === EXIT.passed && names.length === 0 && hasConditions)
+    return 'nothing fails, but check the conditions that are marked with ?';
   if (names.length === 0) return MEANING[exitCode] ?? 'unknown';
   return (
     `nothing fails, but the data of ${names.length > 1 ? counted(names.length, 'StatefulSet') : names[0]} can be` +

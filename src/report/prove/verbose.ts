@@ -1,3 +1,4 @@
+import { testedStart } from './assurances';
 import { longFinding, place, repeatedFinding, shortFinding, unavoidableLimits, warning } from './finding';
 import { fails, findingOf, findings, type Finding, worstRule } from './findings';
 import { listText } from './guarantee-list';
@@ -55,7 +56,12 @@ function setText(set: SetReport, settings: Settings): string[] {
   );
   return [
     ...heading(set, settings.palette),
-    ...(outcomeOf(set, settings.failOn).status === 'PASSED' ? paragraph(listText([set], settings.palette)) : []),
+    ...(outcomeOf(set, settings.failOn).status === 'PASSED'
+      ? paragraph([
+          ...listText([set], settings.palette, true),
+          ...testedStart([set]).flatMap((sentence) => wrap(sentence, '  ')),
+        ])
+      : []),
     ...matrix(set, settings.palette),
     '',
     ...lossLines(set.losses),

@@ -2,6 +2,7 @@
  * Compares the names that the pods of a set use with those that will resolve. A pod has a name only under the Service
  * of its serviceName (specification of DNS-based service discovery, 2.4; endpointslice, utils.go:podToEndpoint).
  */
+import { serviceSelects } from '../../manifest/selector';
 import type { SetContext } from './environment';
 import { type PodName, podNamesIn } from './hosts';
 import { type PodText, textsOfPod } from './texts';
@@ -31,6 +32,8 @@ export interface Names {
   readonly usesPeers: boolean;
   /** Whether it has the name of a pod under the governing Service, also its own. */
   readonly usesGoverning: boolean;
+  /** A Service of these pods that they use as a host, if they have no names of single peers. */
+  readonly ownService?: string;
   readonly unresolved: readonly UnresolvedName[];
   /** A cluster name that the pods use although they do not ask the cluster's DNS. */
   readonly notAsked?: { readonly written: string; readonly where: () => Location };
@@ -50,7 +53,8 @@ export function namesOf(context: SetContext): Names {
   const usesGoverning = names.some(
     (name) => name.set === set.name && name.domain[0] === (set.object.spec.serviceName ?? ''),
   );
-  return { usesPeers, usesGoverning, unresolved, notAsked };
+  const ownService = usesPeers ? undefined : ownServiceIn(all, context);
+  return { usesPeers, usesGoverning, ownService, unresolved, notAsked };
 }
 
 /** Whether the pods find each other by the names that the manifests contain. */
@@ -182,4 +186,16 @@ function serviceNameIn(
     if (found !== undefined) return { written: found, in: text };
   }
   return undefined;
+}
+
+function ownServiceIn(all: readonly PodText[], { set, manifests }: SetContext): string | undefined {
+  if (set.object.spec.replicas < 2) return undefined;
+  const hosts = new Set(
+    all.flatMap(({ text }) => [...text.matchAll(SERVICE_HOST)].map(([, url, plain]) => url ?? plain)),
+  );
+  const used = nearby(manifests, set.namespace).services.filter(
+    ({ name, object: { spec } }) =>
+      hosts.has(name) && serviceSelects(spec.selector, set.object.spec.template.metadata?.labels),
+  );
+  return (used.find(({ object: { spec } }) => spec.publishNotReadyAddresses) ?? used.at(0))?.name;
 }

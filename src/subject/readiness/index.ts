@@ -29,6 +29,8 @@ export interface Readiness {
   readonly wait?: Wait;
   /** Present if releases up to 1.4.0 took READY_PEERS instead, as their tokens still do. */
   readonly isRefined?: true;
+  /** Present if a probe could need other pods, and nothing says whether it does. */
+  readonly isGuessed?: true;
   /** The value of an annotation that is not a known model. */
   readonly unknown?: string;
 }
@@ -48,6 +50,7 @@ interface Need {
   readonly model: ReadinessModel;
   readonly why: string;
   readonly byAddress?: true;
+  readonly isGuessed?: boolean;
 }
 
 /** Quotes what the probe does. */
@@ -80,6 +83,7 @@ function probeNeed(engine: Engine, set: StatefulSet, container: Container, which
   if (row === undefined) {
     return {
       model: READY_SELF,
+      isGuessed: !text.startsWith('tcp '),
       why: text.startsWith('tcp ')
         ? `${probe} only connects to port ${text.slice('tcp '.length)}`
         : `${probe} is not known to ask for others`,
@@ -145,12 +149,16 @@ export function readinessOf(set: ManifestObject<StatefulSet>, manifests: Manifes
     ...set.object.spec.template.spec.containers.flatMap((container) => containerNeeds(set.object, container)),
     ...copyNeeds(set.object),
   ];
+  const isProbed = set.object.spec.template.spec.containers.some(
+    ({ readinessProbe, startupProbe }) => readinessProbe ?? startupProbe,
+  );
   const need = needs.reduce((most, each) => (rankOf(each) > rankOf(most) ? each : most), needs[0] ?? NOTHING);
   return {
     model: need.model,
     text: `${MODELS[rankOf(need)][0]} (${need.why})`,
     peersByName: need.model !== READY_SELF && need.byAddress === undefined,
     unknown: annotated,
+    ...((need.isGuessed || (need === NOTHING && isProbed)) && { isGuessed: true }),
   };
 }
 

@@ -1,4 +1,6 @@
 /** Rollouts: the pods that are replaced, those that wait for it, and rollouts that never end. */
+import { restartsTogether } from './restarts-together';
+import { unprobed } from '../../../prove/rules/readiness-probe';
 import { engineIn } from '../servers/members';
 import { ruleForRun } from '../rule';
 import { isPlaceholder } from '../../../admission/placeholder';
@@ -76,6 +78,15 @@ export const setRollout = ruleForRun(['updated'], (change) => {
         'keeps',
         `${listPods(name, kept)} at the old revision (partition ${after.partition})`,
       ),
+      ...detailIf(
+        replaced.length > 1 &&
+          !after.problem.recreates &&
+          !after.problem.minReady &&
+          unprobed(after, change.surroundings.after).length > 0,
+        'caution',
+        'without a readiness probe, the next pod stops as soon as the new container runs',
+      ),
+      ...restartsTogether(change),
       ...onlyFormatting(change),
       ...ifPodsFail(change),
     ],

@@ -1,4 +1,11 @@
 /** Stated guarantees that a change breaks, removes or adds. */
+import { GUARANTEES_ANNOTATION } from '../../../manifest/annotations';
+import { annotationOf } from '../../../manifest/metadata';
+import { nearby } from '../../../manifest/nearby';
+import type { Manifests } from '../../../manifest/objects';
+import { dataFateOf } from '../../../prove/rules/data-fate';
+import { conditionsOf } from '../../../prove/summary/conditions';
+import { doubtsOf } from '../../../prove/verdict/stated/doubts';
 import { implies, type Stated, statedBy, statedText } from '../../../manifest/stated';
 import { SCENARIOS } from '../../../prove/question/scenarios';
 import { MAX_STATES } from '../../../prove/question/work';
@@ -27,19 +34,25 @@ const findingsOf = (results: readonly StatedResult[]) =>
 const undecidedOf = (results: readonly StatedResult[]): string[] =>
   results.flatMap(({ stated, cells }) => (stated && cells.some(isOpen) ? quoted(stated) : []));
 
-/** A budget or a policy that leaves the manifests no longer helps. */
-function pruned(after: Subject, surroundings: Surroundings): Subject {
-  if (statedOf(after).length === 0) return after;
-  return subjectOf(after.manifest, surroundings.kubernetes, afterPruning(surroundings), surroundings.cluster);
+function proveAmong(
+  manifests: Manifests,
+  { manifest }: Subject,
+  { kubernetes, cluster, explorations }: Surroundings,
+): StatedResult[] {
+  const written = nearby(manifests, manifest.namespace).statefulSets.find(({ name }) => name === manifest.name);
+  const subject = subjectOf(written ?? manifest, kubernetes, manifests, cluster);
+  const known = { notPromised: {}, notDecided: subject.notDecided, data: dataFateOf(subject, manifests) };
+  return proveStated(subject, { query: QUERY, explorations }, doubtsOf(known, conditionsOf(subject, manifests)));
 }
 
 export const statedGuarantees = ruleFor(['created', 'updated', 'unchanged'], (change) => {
   const { surroundings, after } = change;
   const before = change.kind === 'created' ? undefined : change.before;
-  const run = { query: QUERY, explorations: surroundings.explorations };
-  const results = proveStated(pruned(after, surroundings), run);
+  const statesAny = annotationOf(after.manifest.raw, GUARANTEES_ANNOTATION) !== undefined;
+  // A budget or a policy that leaves the manifests no longer helps.
+  const results = statesAny ? proveAmong(afterPruning(surroundings), after, surroundings) : [];
   const isWhole = results.every(({ statement }) => statement !== undefined);
-  const earlier = before === undefined || isWhole ? [] : proveStated(before, run);
+  const earlier = before === undefined || isWhole ? [] : proveAmong(surroundings.before, before, surroundings);
   const old = before === undefined ? [] : statedOf(before);
 
   const broken = findingsOf(results)

@@ -1,4 +1,5 @@
 /** The cells and statements for the guarantees that a StatefulSet states. */
+import type { DoubtOf } from './doubts';
 import { undecidedCell } from '../named';
 import { decideStated, isProved, isRefuted, type StatedAnswer, type StatedRun } from './decide';
 import { remedyFor, STARTS } from './remedy';
@@ -26,10 +27,7 @@ export interface StatedResult {
   readonly statement?: Statement;
 }
 
-/** Reasons for which a proof in the model would mislead. */
-export type StatedDoubts = { readonly [id in Stated['id']]?: string };
-
-export function proveStated(subject: Subject, run: StatedRun, doubts: StatedDoubts = {}): StatedResult[] {
+export function proveStated(subject: Subject, run: StatedRun, doubtOf: DoubtOf): StatedResult[] {
   const { stated, unknown } = statedBy(subject.manifest.raw);
   const mistakes = [
     ...(stated.length > MOST_STATED_LINES ? [tooMany()] : unknown.slice(0, MOST_STATED_LINES).map(unknownLine)),
@@ -47,7 +45,7 @@ export function proveStated(subject: Subject, run: StatedRun, doubts: StatedDoub
         : decideStated(each, subject, run);
     const others = stated.filter((other) => other !== each);
     const remedy = isRefuted(answer) ? remedyFor(each, others, subject, run) : undefined;
-    return resultOf(subject, each, { ...answer, undecided: answer.undecided ?? doubts[each.id] }, remedy);
+    return resultOf(subject, each, { ...answer, undecided: answer.undecided ?? doubtOf(each) }, remedy);
   });
 }
 
