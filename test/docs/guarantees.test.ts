@@ -136,13 +136,13 @@ const alsoReportedAs = (page: string): string[] =>
 
 test('every rule has a page, and every page a rule', () => {
   const names = GUARANTEES.map(({ id }) => `${id.replace('/', '-')}.md`);
-  expect(readdirSync(FOLDER).sort()).toEqual([...names, 'README.md'].sort());
+  expect(readdirSync(FOLDER).sort()).toEqual([...names, 'README.md', 'stated.md'].sort());
 });
 
 test('each block of these pages is a manifest that the tests below prove, or one that a command reads', () => {
   const commands = snippets('reference/guarantees/', 'console');
   const unread = [...snippets('reference/guarantees/', 'yaml'), ...snippets('reference/guarantees/', 'diff')]
-    .filter(({ name }) => !['broken', 'fixed', 'near-miss', 'sound'].includes(name))
+    .filter(({ name }) => !['broken', 'fixed', 'near-miss', 'sound', 'annotation'].includes(name))
     .filter(({ page, name }) => !commands.some((each) => each.page === page && each.text.includes(`${name}.yaml`)));
   expect(unread).toEqual([]);
 });

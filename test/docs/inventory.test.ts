@@ -44,7 +44,8 @@ const OF_SUITES = [
   ]),
 ];
 
-const withoutComment = ({ kind, text }: Snippet): string => (kind === 'console' ? text.replace(/ +#.*/, '') : text);
+const withoutComment = ({ kind, text }: Snippet): string =>
+  kind === 'console' ? text.replace(/ +#.*/, '') : text.trimEnd();
 const RUN = new Set([...CALLS.flatMap(takenBy).map(withoutComment), ...OF_SUITES]);
 const isRun = (each: Snippet): boolean =>
   RUN.has(withoutComment(each)) ||

@@ -1,4 +1,5 @@
 /** The alerts of a database, from the metrics of kube-state-metrics, the kubelet, cert-manager and its exporter. */
+import { runbookAnnotations } from './runbook';
 import { CAPACITY_BYTES, cronJobsOf, FREE_BYTES, ON_CLAIM, selector, serverClaims, signalsOf } from './series';
 import { Alert } from '../model/contract/engine-profile';
 import { accountsName, POOLER } from '../model/names';
@@ -14,7 +15,7 @@ const TASK_ALERTS: { readonly [role: string]: Omit<Alert, 'expr'> | undefined } 
 };
 
 /** The rules of a group of Prometheus. */
-export function alertRules(servers: Servers): object[] {
+export function alertRules(servers: Servers, runbookUrl: string | undefined): object[] {
   // Programs patch rules by their index, so new alerts come last.
   const parts = [
     serverAlerts,
@@ -33,7 +34,10 @@ export function alertRules(servers: Servers): object[] {
   return alerts.map(({ summary, isCritical, ...rule }) => ({
     ...rule,
     labels: { severity: isCritical ? 'critical' : 'warning' },
-    annotations: { summary: `Database ${servers.workload.name}: ${summary}.` },
+    annotations: {
+      summary: `Database ${servers.workload.name}: ${summary}.`,
+      ...runbookAnnotations(rule.alert, servers.workload.metadata.namespace, runbookUrl),
+    },
   }));
 }
 

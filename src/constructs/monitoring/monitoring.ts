@@ -19,10 +19,18 @@ export function metricsLabels({ props, workload }: Servers): { [key: string]: st
 }
 
 /** @param current gives the servers, which a later call may create anew */
-export function createPrometheusRule(current: () => Servers, { labels }: PrometheusOptions): ApiObject {
+export function createPrometheusRule(current: () => Servers, { labels, runbookUrl }: PrometheusOptions): ApiObject {
   const servers = current();
+  if (runbookUrl !== undefined && !/^https?:\/\/[^\s#{}]+$/.test(runbookUrl)) {
+    refuse(
+      servers.scope,
+      `runbookUrl is '${runbookUrl}'`,
+      'the alerts would not lead to their sections',
+      "Write the address of a page, without '#', such as 'https://wiki.example.com/on-call'",
+    );
+  }
   return plainObject(servers.scope, 'Alerts', MONITORING, 'PrometheusRule', metadataOf(servers, labels), () => ({
-    groups: [{ name: servers.workload.name, rules: alertRules(current()) }],
+    groups: [{ name: servers.workload.name, rules: alertRules(current(), runbookUrl) }],
   }));
 }
 

@@ -7,6 +7,14 @@ export interface PrometheusOptions {
    * @default - only those of the database
    */
   readonly labels?: { [key: string]: string };
+
+  /**
+   * Only for `addAlerts`: the address of your copy of the manual's page "On call". The `runbook_url` of each alert is
+   * this address with the anchor of its section.
+   *
+   * @default - the page in the repository of this library
+   */
+  readonly runbookUrl?: string;
 }
 
 /** Options of `addDashboard`. */
