@@ -196,7 +196,7 @@ test('steps: a plain nats has its streams again after the refusal', () => {
       const objects = database('nats', options, { name, replicas: 3 });
       const run = (command: string) => {
         const script = `export HOME=/tmp; nats-server -js -sd ${directory} -l /tmp/log &
-          until /opt/natscli/nats stream ${command}; do sleep 1; done; kill -INT $!; wait`;
+          until /opt/natscli/nats --no-context --server=127.0.0.1 stream ${command}; do sleep 1; done; kill -INT $!; wait`;
         return runFormer(cluster, objects, script, `data-${name}-0`);
       };
       await run('add orders --subjects orders --defaults');
