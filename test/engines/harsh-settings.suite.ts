@@ -53,7 +53,7 @@ const SLOW_MIGRATION: Edit = {
 };
 
 const SQL_SESSIONS = {
-  sql_mode: 'ANSI,NO_BACKSLASH_ESCAPES,TRADITIONAL,PAD_CHAR_TO_FULL_LENGTH',
+  sql_mode: 'ANSI,NO_BACKSLASH_ESCAPES,TRADITIONAL',
   transaction_isolation: 'SERIALIZABLE',
   completion_type: 'RELEASE',
   group_concat_max_len: '4',

@@ -160,6 +160,12 @@ const SESSIONS: readonly Hazard[] = [
     harm: 'it also holds on the primary, where passwords, migrations and restores have to write',
     advice: 'leave it out, and give the application Access.READ_ONLY',
   },
+  {
+    names: 'sql_mode',
+    when: matches(/pad_char_to_full_length|empty_string_is_null|oracle/),
+    harm: 'that mode changes the answers of system tables, on which accounts, restores and a group rely',
+    advice: "set PAD_CHAR_TO_FULL_LENGTH, EMPTY_STRING_IS_NULL or ORACLE only in the application's sessions",
+  },
   { names: 'offline_mode skip_networking', when: isOn, harm: 'the pods can be ready while no client gets in' },
   { names: 'skip_grant_tables', when: isOn, harm: 'no password is checked, and no account can be changed' },
   {

@@ -15,7 +15,7 @@ const SCRAPE = String.raw`bash -c 'exec 3<> /dev/tcp/127.0.0.1/9187; printf "GET
 
 /** Evaluates the alert with the present samples of the real exporter. */
 async function expectAlerts(database: Fixture, firing: string[]): Promise<void> {
-  const samples = (await database.ask(0, SCRAPE)).matchAll(/^(pg_\w*slot\w*)(?:\{(.*)\})? (\S+)$/gm);
+  const samples = (await database.ask(0, SCRAPE)).matchAll(/^(pg_\w*slot\w*)(?:\{(.*)\})? (-?\d\S*)$/gm);
   const target = `namespace="${database.cluster.namespace}",pod="${database.pods[0]}"`;
   const series = [...samples].map(([, name, labels = '', value]) => [`${name}{${target},${labels}}`, Number(value)]);
   const [{ rules }] = database.objects.find(({ kind }) => kind === 'PrometheusRule').spec.groups;

@@ -3,8 +3,6 @@
 # Values: client, exporter_account, local_user.
 
 #include own-session.sh
-# That mode would pad the names of users. The others stay, because a dump may have been written for them.
-own_session="$own_session, sql_mode = REPLACE(@@sql_mode, 'PAD_CHAR_TO_FULL_LENGTH', '')"
 
 # A Service leads each connection to another server of Galera, which has to have the writes of the one before.
 run_client() {
