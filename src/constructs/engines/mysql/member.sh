@@ -19,7 +19,7 @@ umask 077
 override=/var/lib/mysql/first container=mysql
 
 # Pass SQL on stdin: arguments show in the process list.
-local_sql() { mysql -NB <<< "$own_session, sql_mode = ''; $1"; }
+local_sql() { mysql -NB "--init-command=$own_session, sql_mode = ''" <<< "$1"; }
 # The answer begins with the id of its sender, because DNS may lead to another pod.
 query_peer() {
   MYSQL_PWD=$password timeout 10 mysql --no-defaults -u replication --connect-timeout=3 -h "$1" -P 3307 \

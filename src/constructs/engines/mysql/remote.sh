@@ -16,7 +16,9 @@ remote_sql() {
 
 # remote_dump HOST OPTION...
 remote_dump() {
-  if [[ $("$dump" --no-defaults --help) = *--init-command* ]]; then set -- "$@" "--init-command=$own_session"; fi
+  if [[ $client = mysql && $("$dump" --no-defaults --help) = *--init-command* ]]; then
+    set -- "$@" "--init-command=$own_session"
+  fi
   MYSQL_PWD=$(admin_password password "$PASSWORD") "$dump" "${remote_options[@]}" -h "$@" --all-databases \
     --single-transaction --routines --events --hex-blob --max-allowed-packet=1G
 }

@@ -131,7 +131,7 @@ withdraw_report() { if [ -e "$refusal_file" ]; then clear_refusal; rm "$refusal_
 rm -f "$alert_file"
 keep_reserve &
 hold_alert_session &
-began=0 repairs=0 retry_at=0 check_at=0 alert_until=0 checked='' repair='' has_failed=f was_whole=f
+began=0 repairs=0 retry_at=0 check_at=0 alert_until=0 checked='' repair='' result='' has_failed=f was_whole=f
 while sleep 5; do
   if ! observe; then
     withdraw_report
