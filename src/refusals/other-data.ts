@@ -5,13 +5,13 @@ const PROBLEM =
 
 const GO_BACK: RefusalStep = {
   text:
-    'To get the data back as they were, remove this StatefulSet but keep its PVCs, and run the former workload again. ' +
+    'To go back instead, remove this StatefulSet but keep its PVCs, and run the former workload again. ' +
     'For a Bitnami release, `cdk8s-stateful adopt` then prints the steps that move it.',
 };
 
 const NEW_DATABASE: RefusalStep = {
   text:
-    'For a new database, write another `name` and leave `claim` out, so that it gets new PVCs. PostgreSQL, MySQL, ' +
+    'Or, for a new database, write another `name` and leave `claim` out, so that it gets new PVCs. PostgreSQL, MySQL, ' +
     'MariaDB and MongoDB can copy the former workload with `initialData: InitialData.fromServer`.',
 };
 
