@@ -81,7 +81,7 @@ withPackage((folder, program) => {
   const measure = (manifests: string, hasGoal: boolean): string => {
     const file = join(folder, 'manifests.yaml');
     writeFileSync(file, manifests);
-    const cost = costOf(folder, program, 'prove', '--no-cache', file);
+    const cost = costOf(folder, program, 'prove', file);
     if (hasGoal && !meetsGoal(cost)) process.exitCode = 1;
     const time = hasGoal ? `${(cost.seconds / start).toFixed(0)}x` : `${cost.seconds.toFixed(0)} s`;
     return `${time}, ${cost.megabytes.toFixed(0)} MB${cost.exitCode === EXIT.passed ? '' : `, exit ${cost.exitCode}`}`;

@@ -13,7 +13,7 @@ export interface Sample {
   readonly defaults: present.Defaults;
 }
 
-/** A database with its logins, and for PostgreSQL with a pooler and a migration. */
+/** A database with its logins, a migration if it has logins, and for PostgreSQL a pooler. */
 export function synthesizeSample(library: Library, { descriptor, mode, defaults }: Sample): any[] {
   const { options, isOpen, replicas = 3 } = mode;
   const chart = new Chart(Testing.app(), 'chart', { namespace: 'shop' });
@@ -27,10 +27,8 @@ export function synthesizeSample(library: Library, { descriptor, mode, defaults 
     storage: Size.gibibytes(10),
     ...(!isOpen && secretsOf(descriptor)),
   });
-  if (isPostgresql) {
-    database.addPooler();
-    database.database('shop').addMigration({ image: 'shop:1' });
-  }
+  if (isPostgresql) database.addPooler();
+  if (hasLogins) database.database('shop').addMigration({ image: 'shop:1' });
   return Testing.synth(chart);
 }
 
