@@ -49,6 +49,13 @@ const budgetIndex = perObject(({ disruptionBudgets }: Manifests) =>
   selectorIndex(disruptionBudgets, ({ object: { spec } }) => spec.selector),
 );
 
+const serviceIndex = perObject(({ services }: Manifests) =>
+  selectorIndex(services, ({ object: { spec } }) => serviceSelector(spec.selector)),
+);
+
+export const servicesSelecting = (set: ManifestObject<StatefulSet>, manifests: Manifests): ManifestObject<Service>[] =>
+  serviceIndex(nearby(manifests, set.namespace))(templateLabels(set));
+
 /** The objects with `spec.template`, also custom resources, by the labels of their pods. */
 const workloadIndex = perObject(({ statefulSets, others }: Manifests) => {
   const workloads = [...statefulSets, ...others]

@@ -52,7 +52,7 @@ function undisturbed(header: Header, set: SetFields, voters: number): Undisturbe
     autoscalesTo: 0,
     revisions: false,
     reductions: PLAIN,
-    orderGuard: set.orderGuard === null ? undefined : true,
+    orderGuard: set.orderGuard ? true : undefined,
   };
 }
 

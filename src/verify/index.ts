@@ -4,7 +4,7 @@ import { type Shown, shownBy } from './closure';
 import { countObjection } from './cutoffs';
 import { ENDS } from './ends';
 import { differences } from './expected';
-import { type Digest, otherFields, otherObjects } from './manifests';
+import { describesCluster, type Digest, otherFields, otherObjects } from './manifests';
 import { PROPERTIES } from './properties';
 import { BrokenCertificate } from './shape';
 import { releaseIn } from '../kubernetes/version';
@@ -31,6 +31,8 @@ export interface Verification {
   readonly claims: readonly VerifiedClaim[];
   /** Differences from the given manifests. Absent if none were given. */
   readonly otherwise?: readonly string[];
+  /** Present if the proof or the manifests have nodes or volumes of which the certificate has no digest. */
+  readonly lacksCluster?: true;
   /** StatefulSets without any statement, such as those of another shard. */
   readonly unclaimed: readonly string[];
   /** 0 every statement holds, 1 something is wrong, 3 something is not verified, or a set has no statement. */
@@ -137,6 +139,7 @@ export function verify(content: Uint8Array, sha256: Digest, manifests?: WrittenM
     certificate,
     claims,
     unclaimed,
+    ...((certificate.hasProfile ?? manifests?.others.some(describesCluster)) && { lacksCluster: true }),
     ...(otherwise === undefined ? {} : { otherwise }),
     exitCode: exitCodeOf(claims, otherwise ?? [], unclaimed),
   };

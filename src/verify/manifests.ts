@@ -4,7 +4,7 @@ import { admitted } from '../admission/admitted';
 import { defaultGates } from '../kubernetes/gates';
 import { versionIn } from '../kubernetes/version';
 import type { Json } from '../manifest/json';
-import type { ManifestObject, Manifests, StatefulSet, WrittenManifests } from '../manifest/objects';
+import type { ManifestObject, Manifests, StatefulSet, WrittenManifests, WrittenObject } from '../manifest/objects';
 import { scales } from '../manifest/scale-target';
 import { ORDER_GUARD_LABEL } from '../manifest/guards/names';
 import { bindsOrderGuard } from '../manifest/guards/recognize';
@@ -14,6 +14,9 @@ import { labelsOf } from '../manifest/metadata';
 export type Digest = (bytes: Uint8Array) => string;
 
 const nameOf = ({ kind, namespace, name }: Omit<CertifiedObject, 'sha256'>): string => `${kind} ${namespace}/${name}`;
+
+export const describesCluster = ({ apiVersion, kind }: WrittenObject): boolean =>
+  apiVersion === 'v1' && (kind === 'Node' || kind === 'PersistentVolume');
 
 /** JSON with sorted keys, so that the digest does not depend on the spelling of a manifest. */
 function canonical(value: Json | undefined): string {
@@ -34,9 +37,7 @@ export function otherObjects(
   { others, ...modelled }: WrittenManifests,
   sha256: Digest,
 ): string[] {
-  const ofCluster = others.filter(
-    ({ apiVersion, kind }) => clusterObjects && apiVersion === 'v1' && (kind === 'Node' || kind === 'PersistentVolume'),
-  );
+  const ofCluster = clusterObjects === undefined ? [] : others.filter(describesCluster);
   const here = new Map(
     [...Object.values(modelled), ofCluster]
       .flat()

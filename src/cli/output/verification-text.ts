@@ -35,7 +35,7 @@ export function verificationText(file: string, verification: Verification): stri
     ]),
     '',
     ...wrap(ON_TRUST, ''),
-    ...comparison(otherwise, certificate.hasProfile),
+    ...comparison(otherwise, verification),
     ...unclaimed.flatMap((name) => wrap(`The certificate states nothing about StatefulSet ${name}.`, '')),
     '',
     ...wrap(conclusion(claims, exitCode), ''),
@@ -48,20 +48,25 @@ const ON_TRUST =
   'where pods and volumes can be, and that fewer replicas, nodes or PVCs stand for more,' +
   ' also for every replica count.';
 
-function comparison(otherwise: readonly string[] | undefined, hasProfile: boolean | undefined): string[] {
+function comparison(
+  otherwise: readonly string[] | undefined,
+  { lacksCluster, certificate: { hasProfile } }: Verification,
+): string[] {
   if (otherwise === undefined)
     return wrap(
       'Not compared with any manifests: name them after the file to check that the certificate is about them.',
       '',
     );
-  if (otherwise.length === 0 && hasProfile !== false) {
+  if (otherwise.length === 0 && lacksCluster) {
     const why = hasProfile ? 'they come from a cluster profile' : 'its release did not record them';
     return wrap(
       `The objects of the certificate match these manifests. Its nodes and volumes are not compared, because ${why}.`,
       '',
     );
   }
-  if (otherwise.length === 0) return ['The certificate is about these manifests.'];
+  const caveat =
+    hasProfile === undefined ? ['Its release did not record whether the proof had described nodes or volumes.'] : [];
+  if (otherwise.length === 0) return ['The certificate is about these manifests.', ...caveat];
   return ['The certificate is about other manifests:', ...otherwise.flatMap((what) => wrap(what, '  '))];
 }
 

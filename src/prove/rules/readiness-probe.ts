@@ -1,6 +1,6 @@
-import { serviceSelects } from '../../manifest/selector';
+import { servicesSelecting } from '../../subject/surroundings';
 import type { Pods } from '../../subject/pods';
-import { exampleProbe, found, maxReplicas, POD, podLabels, podOf, runningContainers, workloadTitle } from './pods';
+import { exampleProbe, found, maxReplicas, POD, podOf, runningContainers, workloadTitle } from './pods';
 import type { StaticRule } from './rule';
 import { listenerInsteadOf } from './servers';
 import type { Diagnostic } from '../../manifest/diagnostic';
@@ -22,7 +22,7 @@ export const readinessProbe: StaticRule = {
   check: (subject, manifests) => [
     ...wrongPorts(subject, manifests),
     ...unprobed(subject, manifests),
-    ...ignoredProbe(subject),
+    ...ignoredProbe(subject, manifests),
   ],
 };
 
@@ -82,12 +82,10 @@ export function unprobed(subject: Subject, manifests: Manifests): Diagnostic[] {
 }
 
 /** A Service with its own address is for clients, unless the pods use it to find each other. */
-function ignoredProbe(subject: Subject): Diagnostic[] {
-  const { services, replicas, names, manifest } = subject;
+function ignoredProbe(subject: Subject, manifests: Manifests): Diagnostic[] {
+  const { replicas, names, manifest } = subject;
   if (replicas < 2 || podOf(subject).containers.every((container) => container.readinessProbe === undefined)) return [];
-  const own = services.filter(
-    ({ object: { spec } }) => spec.clusterIP !== 'None' && serviceSelects(spec.selector, podLabels(subject)),
-  );
+  const own = servicesSelecting(manifest, manifests).filter(({ object: { spec } }) => spec.clusterIP !== 'None');
   // Beside a Service of ready pods, a Service of all pods is a choice.
   if (own.some(({ object: { spec } }) => !spec.publishNotReadyAddresses)) return [];
   return own

@@ -12,6 +12,10 @@ export const undecidedCell = (guarantee: string, why: string): Cell => ({
   witnesses: [],
 });
 
+/** These guarantees are about the pods of the manifest. Other scenarios add pods or take nodes away, and only suggest. */
+export const isSuggestion = ({ guarantee, scenario }: Cell): boolean =>
+  ['placement/schedulable', 'storage/binds'].includes(guarantee) && scenario !== 'placement';
+
 /**
  * Lets a limit of Kubernetes count. The exceptions of a tick stay exceptions, unless their scenario is named too.
  *

@@ -1,4 +1,4 @@
-import { namedCell, switchedOffCell } from './named';
+import { isSuggestion, namedCell, switchedOffCell } from './named';
 import { proveStated } from './stated';
 import { doubtsOf } from './stated/doubts';
 import { conditionsOf } from '../summary/conditions';
@@ -80,7 +80,9 @@ export function proveSet(
   const found = [...read.cells, ...explored.cells];
   // With `--fail-on`, a guarantee that does not apply only explains why nothing is proved.
   const switchedOff =
-    areNamed && (failOn === undefined || found.length === 0) ? Object.entries(internal.notPromised) : [];
+    areNamed && (failOn === undefined || found.length === 0)
+      ? Object.entries(internal.notPromised).filter(([id]) => !found.some(({ guarantee }) => guarantee === id))
+      : [];
   const {
     cells: judgedCells,
     diagnostics,
@@ -97,7 +99,9 @@ export function proveSet(
     severities,
   );
   const isRequired = ({ guarantee }: Cell): boolean => failOn === undefined && !Object.hasOwn(severities, guarantee);
-  const cells = areNamed ? judgedCells.map((cell) => namedCell(cell, isRequired(cell))) : judgedCells;
+  const isAsked = (cell: Cell): boolean =>
+    areNamed && (query.scenarios.length < SCENARIOS.length || !isSuggestion(cell));
+  const cells = judgedCells.map((cell) => (isAsked(cell) ? namedCell(cell, isRequired(cell)) : cell));
 
   const isDecided = decidedRules(subject, query, cells, obstacle !== undefined);
   const unused = unusedOf(reasons, (rule) => used.has(rule) || (isRule(rule) && !isDecided(rule)));

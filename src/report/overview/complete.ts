@@ -64,7 +64,7 @@ function serverLines({ manifest: { raw } }: Subject): string[] {
 }
 
 /** The library adds and changes these for its own needs. */
-const IMPLIED_KINDS = /^(?:ConfigMap|ServiceAccount|(?:Cluster)?Role(?:Binding)?)$/;
+const IMPLIED_KINDS = /^(?:ConfigMap|ServiceAccount|(?:(?:Cluster)?Role|ValidatingAdmissionPolicy)(?:Binding)?)$/;
 
 /** The container for SQL files is the library's, so their checksum stands for it. */
 function migrationContainers({ raw }: WrittenObject): JsonObject[] {

@@ -78,7 +78,9 @@ const shownStatements = (sets: readonly SetReport[], isVerbose: boolean): Statem
 function sharedStatements(sets: readonly SetReport[]): Statement[] {
   const all = sets.flatMap((set) => statementsOf(set).map((statement) => ({ set, statement })));
   return [...groupedBy(all, ({ statement }) => generalText(statement))].map(([text, group]) => {
-    const { statement } = group.find((each) => each.statement.detail !== undefined) ?? group[0];
+    // A list for several StatefulSets is long enough without the details of the order, but it keeps each guess.
+    const guess = group.find((each) => each.statement.topic !== 'order' && each.statement.detail !== undefined);
+    const statement = { ...group[0].statement, detail: guess?.statement.detail };
     const removal = group.every((each) => each.statement.removedBy === statement.removedBy) ? removalOf(statement) : '';
     if (group.length === sets.length) return { ...statement, text: text + removal };
     if (statement.status === 'proved') return { ...statement, text: `${text} (${group.length} of ${sets.length})` };

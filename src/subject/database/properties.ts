@@ -1,3 +1,4 @@
+import { statedBy, statedText } from '../../manifest/stated';
 import { databaseOf } from '.';
 import { readLogins, readRows } from './accounts';
 import { groupedBy, unique } from '../../manifest/grouped';
@@ -10,10 +11,24 @@ import { hiddenText } from '../../manifest/public-text';
 export function propertiesOf(set: Pods, manifests: Manifests): Properties | undefined {
   const written = databaseOf(set)?.properties;
   // Overlays often patch the replicas.
-  return written && new Map([...written, ['replicas', String(set.replicas)], ...accountProperties(set, manifests)]);
+  return (
+    written &&
+    new Map([
+      ...written,
+      ['replicas', String(set.replicas)],
+      ...accountProperties(set, manifests),
+      ...statedProperties(set),
+    ])
+  );
 }
 
 type Property = readonly [path: string, value: string];
+
+function statedProperties({ manifest }: Pods): Property[] {
+  // Commas separate the items of a list.
+  const lines = statedBy(manifest.raw).stated.map((stated) => statedText(stated).replaceAll(', ', ' and '));
+  return lines.length === 0 ? [] : [['require', listText(lines)]];
+}
 
 function accountProperties(set: Pods, manifests: Manifests): Property[] {
   const logins = readLogins(set, manifests).filter(({ isCurrent }) => isCurrent);

@@ -2,7 +2,6 @@
  * Compares the names that the pods of a set use with those that will resolve. A pod has a name only under the Service
  * of its serviceName (specification of DNS-based service discovery, 2.4; endpointslice, utils.go:podToEndpoint).
  */
-import { serviceSelects } from '../../manifest/selector';
 import type { SetContext } from './environment';
 import { type PodName, podNamesIn } from './hosts';
 import { type PodText, textsOfPod } from './texts';
@@ -11,7 +10,7 @@ import { metadataOf } from '../../manifest/metadata';
 import { nearby } from '../../manifest/nearby';
 import type { ManifestObject, Manifests, StatefulSet } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
-import { autoscalersOf } from '../surroundings';
+import { autoscalersOf, servicesSelecting } from '../surroundings';
 
 /** A name that does not resolve for the pods that use it. */
 export interface UnresolvedName {
@@ -193,9 +192,6 @@ function ownServiceIn(all: readonly PodText[], { set, manifests }: SetContext): 
   const hosts = new Set(
     all.flatMap(({ text }) => [...text.matchAll(SERVICE_HOST)].map(([, url, plain]) => url ?? plain)),
   );
-  const used = nearby(manifests, set.namespace).services.filter(
-    ({ name, object: { spec } }) =>
-      hosts.has(name) && serviceSelects(spec.selector, set.object.spec.template.metadata?.labels),
-  );
+  const used = servicesSelecting(set, manifests).filter(({ name }) => hosts.has(name));
   return (used.find(({ object: { spec } }) => spec.publishNotReadyAddresses) ?? used.at(0))?.name;
 }

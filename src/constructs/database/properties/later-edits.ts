@@ -7,7 +7,7 @@ import * as kplus from '../../kplus';
 import { Servers } from '../../model/servers';
 import { entriesOfMetadata, observePatches, patchesOf } from '../../render/overrides';
 import { StatefulWorkload } from '../../workload/stateful-workload';
-import { ACCEPT_ANNOTATION, GUARANTEES_ANNOTATION } from '../../../manifest/annotations';
+import { ACCEPT_ANNOTATION } from '../../../manifest/annotations';
 
 /** Call it when the library has written the servers. Returns a function that lists what the program has added since. */
 export function watchEdits({ scope, workload }: Servers): () => Property[] {
@@ -56,7 +56,7 @@ const mountText = ({ name }: kplus.Volume, options: object): string =>
 function metadataOf({ metadata, podMetadata }: StatefulWorkload): Part[] {
   return Object.entries({ metadata, podMetadata }).flatMap(([name, definition]) =>
     Object.entries(entriesOfMetadata(definition))
-      .filter(([key]) => !key.startsWith('cdk8s-stateful/') || [ACCEPT_ANNOTATION, GUARANTEES_ANNOTATION].includes(key))
+      .filter(([key]) => !key.startsWith('cdk8s-stateful/') || key === ACCEPT_ANNOTATION)
       .map(([key, value]): Part => [`${name}.${key}`, value]),
   );
 }
