@@ -186,7 +186,7 @@ test('input that cannot be read becomes a finding of the report', () => {
 test('only the options given reach the prover', () => {
   const core = fakeCore();
   runCli(['prove', manifest()], core);
-  expect(core.options).toEqual({ failOn: 'avoidable' });
+  expect(core.options).toEqual({});
   runCli(
     [
       'prove',
@@ -227,7 +227,7 @@ test('version and gates reach prover and replay', () => {
   ];
   const options = { kubernetes: 'v1.31.2', featureGates: { PodIndexLabel: false, MaxUnavailableStatefulSet: false } };
   runCli(['prove', manifest(), ...gates], core);
-  expect(core.options).toEqual({ failOn: 'avoidable', ...options });
+  expect(core.options).toEqual(options);
   runCli(['replay', manifest(), '--scenario', 'bootstrap', ...gates], core);
   expect(core.replayOptions).toEqual({ scenario: 'bootstrap', ...options });
 });
@@ -242,7 +242,7 @@ describe('a cluster profile', () => {
     const core = fakeCore();
     const cluster = { path: profile('nodes: [{name: a}]'), bytes: expect.anything() };
     runCli(['prove', manifest(), '--cluster', at('cluster.yaml')], core);
-    expect(core.options).toEqual({ failOn: 'avoidable', cluster });
+    expect(core.options).toEqual({ cluster });
     runCli(['replay', manifest(), '--scenario', 'bootstrap', '--cluster', at('cluster.yaml')], core);
     expect(core.replayOptions).toEqual({ scenario: 'bootstrap', cluster });
   });
@@ -316,10 +316,11 @@ describe('a cluster profile', () => {
   });
 });
 
-test('help names every scenario, every guarantee and every exit code', () => {
+test('help fits two screens, and `explain` lists the scenarios and guarantees', () => {
   const { out } = runCli(['prove', '--help']);
-  expect(out).toContain('  roll-image  a new image\n');
-  expect(out).toContain('  order/create  a pod is created only when its predecessors are ready\n');
+  expect(out.split('\n').length).toBeLessThanOrEqual(60);
+  expect(runCli(['explain', 'scenarios']).out).toContain('roll-image  a new image\n');
+  expect(runCli(['explain']).out).toContain('order/create  a pod is created only when its predecessors are ready\n');
   expect(out).toContain('  3   not everything could be decided');
 });
 

@@ -93,7 +93,8 @@ describe('the file', () => {
 
   test('may be empty', () => {
     settings('# nothing yet\n');
-    expect(asked('.')).toMatchObject({ error: '', failOn: 'avoidable' });
+    expect(asked('.')).toMatchObject({ error: '' });
+    expect(asked('.')).not.toHaveProperty('failOn');
   });
 
   test('is neither a manifest nor an output', () => {
@@ -310,8 +311,9 @@ describe('an accepted finding', () => {
 describe('a severity', () => {
   test('decides what fails', () => {
     const exitCode = () => runCli(['prove', '.', ...READ.slice(0, -2)], CORE).exitCode;
+    settings('failOn: avoidable\n');
     expect(exitCode()).toBe(0);
-    settings('severities: {hygiene/resources: error}\n');
+    settings('failOn: avoidable\nseverities: {hygiene/resources: error}\n');
     expect(exitCode()).toBe(1);
     settings('failOn: question\n');
     expect(exitCode()).toBe(1);

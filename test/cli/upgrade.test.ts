@@ -29,7 +29,6 @@ test('new findings are listed with the version that brings them', () => {
 
 test('guarantees that are no longer promised are listed with the reason', () => {
   const text = told('1.36..1.37', 'updateStrategy: {rollingUpdate: {maxUnavailable: 2}}', {
-    guarantees: ['order/update'],
     scenarios: ['roll-image'],
     faults: 0,
   });

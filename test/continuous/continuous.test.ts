@@ -174,8 +174,8 @@ test('the table of losses and the overview know it', () => {
 test.each<[string, Props, Props]>([
   ['after the rollout, a full backup goes to s3://backups/production/orders.pgbackrest', { backups: undefined }, {}],
   ['if the cluster is lost: writes latest lost -> all lost', {}, { backups: undefined }],
-  ['deletes those that the last 7 days do not need', days(14), days(7)],
-  ['deletes those that the last 14 days do not need', {}, days(14)],
+  ['deletes the backups that the last 7 days do not need', days(14), days(7)],
+  ['deletes the backups that the last 14 days do not need', {}, days(14)],
   ['the move to s3://backups/orders.pgbackrest begins', {}, to(Bucket.s3({ ...S3, secretName: 'store' }))],
   ['another passphrase begins a new history', {}, to(BUCKET, { encryptionSecretName: 'key' })],
   ['the upgrade begins a new history', {}, { engine: postgresql({ version: '18', upgradeFrom: { version: '17' } }) }],

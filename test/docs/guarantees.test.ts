@@ -71,7 +71,10 @@ function ranOnce(page: string, args: readonly string[]): Ran {
 /** What is said of one of the page's manifests, with the arguments that stand behind the name of the broken one. */
 function reportOn(page: string, name: string, guarantees: readonly string[] = []): Report {
   const args = blocksOf(page).find((block) => ['broken', 'sound'].includes(block.name))!.args;
-  return ranOnce(page, ['prove', `${name}.yaml`, ...args, ...guarantees.flatMap((id) => ['--guarantee', id])]).report!;
+  // These rules are named to save time, and keep their severities.
+  const named =
+    guarantees.length === 0 ? [] : ['--fail-on', 'avoidable', ...guarantees.flatMap((id) => ['--guarantee', id])];
+  return ranOnce(page, ['prove', `${name}.yaml`, ...named, ...args]).report!;
 }
 
 const READ = GUARANTEES.map(({ id }) => id).filter((id) => !EXPLORED.some((explored) => explored.id === id));

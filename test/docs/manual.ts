@@ -49,6 +49,7 @@ const NO_COMMANDS = [
   'also in',
   'if bad',
   'may wait',
+  'order guard',
   'database space exceeded',
   'inconsistent with current leader',
   'ambiguous selector',
@@ -65,6 +66,9 @@ const NO_COMMANDS = [
   'helm upgrade',
   'helm upgrade --take-ownership',
   'helm uninstall',
+  'export const chart',
+  'CREATE INDEX CONCURRENTLY',
+  'DROP TABLE',
   'ALTER ROLE',
   'ALTER SYSTEM',
   'SENTINEL FAILOVER',
@@ -141,14 +145,14 @@ export function snippets(pages: string, kind: string, start = ''): Snippet[] {
 /** The text of a page, for a test that runs all of its blocks. */
 export const wholePage = textOf;
 
-/** Joins blocks of TypeScript to programs: a block continues the one before, unless it names an engine. */
+/** Joins blocks of TypeScript to programs: a block continues the one before, unless it names an engine or creates an app. */
 export function programsOf(blocks: readonly Snippet[]): { page: string; text: string }[] {
   const programs: { page: string; text: string }[] = [];
   for (const { page, text } of blocks) {
     // An indented block is a quote, which adopt.test.ts compares with the program of `adopt`.
     if (text.startsWith(' ')) continue;
     const last = programs.at(-1);
-    if (last?.page === page && !text.includes('engine: ')) last.text += text;
+    if (last?.page === page && !/engine: |new App\(/.test(text)) last.text += text;
     else programs.push({ page, text });
   }
   return programs;

@@ -3,7 +3,7 @@ import { ApiObject, Chart, JsonPatch, Size, Testing, Yaml } from 'cdk8s';
 import { Credentials, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 import * as kplus from '../../src/constructs/kplus';
 import { prove } from '../../src/prove';
-import { assurances } from '../../src/report/prove/assurances';
+import { assurances, testedStart } from '../../src/report/prove/assurances';
 import { text as reportText } from '../../src/report/prove/text';
 import { planOf } from '../plan/manifests';
 import { read } from '../prove/manifests';
@@ -27,7 +27,10 @@ function manifests(props: Partial<StatefulDatabaseProps>, edit?: Edit, name = 'd
   return Yaml.stringify(...Testing.synth(chart));
 }
 
-const said = (text: string): string => assurances(prove(read(text), {}).sets);
+function said(text: string): string {
+  const { sets } = prove(read(text), {});
+  return [...testedStart(sets), assurances(sets)].join(' ');
+}
 const patch =
   (path: string, value: unknown): Edit =>
   ({ workload }) =>

@@ -17,6 +17,8 @@ export const USES: { readonly [struct: string]: string } = {
   AccountsOptions: database('accounts: { FIELD }'),
   ApplicationOptions: withShop("shop.connect(api, { url: 'URL', FIELD })", TLS),
   ApplicationDatabase: database('', "databases: [{ name: 'shop', credentialsSecretName: 'shop', FIELD }]"),
+  AtLeastReadyOptions: `${database()} db.require(Guarantee.atLeastReady(2, { FIELD }))`,
+  Guards: database('guards: { FIELD }'),
   AzureBucketOptions: database(
     "backups: Backups.toBucket(Bucket.azure({ name: 'bucket', account: 'shop', secretName: 'store', FIELD }))",
   ),
@@ -122,6 +124,9 @@ export const VALUES: { readonly [key: string]: string } = {
   'Duration': 'Duration.days(2)',
   'ExternalTrafficPolicy': 'ExternalTrafficPolicy.LOCAL',
   'GoverningService': "GoverningService.existing('sample')",
+  'Guards': '{ order: true }',
+  'Operation[]': '[Operation.DRAIN]',
+  'runbookUrl': "'https://example.com'",
   'IConstruct[]': "[new Deployment(chart, 'worker', { containers: [{ image: 'api:1' }] })]",
   'ObjectStore': "{ path: 'a', secretName: 'a' }",
   'PersistentVolumeClaimRetentionPolicy': '{ whenDeleted: ClaimRetention.DELETE }',

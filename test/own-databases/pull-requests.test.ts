@@ -116,7 +116,9 @@ test.each([
   ],
 ])('the fix for %s is TypeScript, and works', (mistake, wrong, fix) => {
   const answerTo = (property: string): string => {
-    const after = manifestsOf(changed(PRODUCTION, 'metricsClients', `${property}, metricsClients`));
+    const after = manifestsOf(
+      changed(changed(PRODUCTION, ', deletionProtection: true', ''), 'metricsClients', `${property}, metricsClients`),
+    );
     return JSON.stringify([
       planOf(BEFORE, after).sets[0].consequences,
       prove(read(after), { guarantees: STATIC_RULES.map(({ id }) => id) }).sets[0].diagnostics,

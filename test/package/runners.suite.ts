@@ -9,15 +9,15 @@ const tarball = pack();
 const MAIN = snippets('README', 'typescript').at(-1)!.text.replace('const chart', 'export $&');
 
 test.each([
-  ['jest', 'npx jest'],
-  ['vitest', 'npx vitest run'],
-])('%s passes, and fails when an answer changes', (runner, command) => {
+  ['npx jest', snippet('how-to/prove-in-tests', 'jest')],
+  ['npx vitest run', snippet('how-to/prove-in-tests', 'vitest')],
+])('%s passes, and fails when an answer changes', (command, recipe) => {
   const folder = emptyFolder();
   const type = (lines: string): string => typeIn(folder, `set -e; unset CI GITHUB_ACTIONS; ${lines}`);
   copyFileSync(tarball, join(folder, basename(tarball)));
   writeFileSync(join(folder, 'main.ts'), MAIN);
   type([snippet('README', 'npm init'), INSTALL_COMMANDS.npm, 'npm run synth'].join('\n'));
-  type(snippet('how-to/prove-in-tests', runner));
+  type(recipe);
   writeFileSync(join(folder, 'main.ts'), MAIN.replace('replicas: 1', 'replicas: 3'));
   expect(() => type(command)).toThrow('drains leave a standby ready');
   type('echo {} > tsconfig.json; npx tsc main.ts --module node16 --ignoreConfig');

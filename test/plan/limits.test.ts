@@ -10,7 +10,8 @@ const voters = (spec: string, replicas: number, tag = 1, quorum = 'majority'): s
   web(spec, { replicas, image: `example.com/db:1.${tag}`, annotations: `cdk8s-stateful/quorum: ${quorum}` }) + BUDGET;
 
 const UPDATE = expect.stringMatching(/^an update does not wait .* the majority: update only while all are ready/);
-const SCALE_DOWN = 'a scale-down can take the majority: scale down only while all are ready';
+const SCALE_DOWN =
+  'a scale-down can take the majority: scale down only while all are ready. To prevent it, add guards: { order: true } (for YAML, see explain guards)';
 const FIRST = 'majority-of-first-3';
 
 test.each([

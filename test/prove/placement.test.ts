@@ -453,7 +453,12 @@ describe('topology spread', () => {
     [spread(`${HOST}, ${OWN}`).replace('maxSkew: 1', 'maxSkew: 4'), 'abcd', [{ ...ofAll, maxSkew: 4 }], []],
     // Nodes that the affinity excludes do not count and tainted nodes do, unless the constraint sets another policy.
     [spread(`${HOST}, ${OWN}`, ''), 'ab', [ofAll], []],
-    [spread(`${HOST}, ${OWN}, nodeTaintsPolicy: Honor`, ''), 'ab', [{ ...ofAll, counted: 'ab' }], []],
+    [
+      spread(`${HOST}, ${OWN}, nodeTaintsPolicy: Honor`, ''),
+      'ab',
+      [{ ...ofAll, counted: 'ab', skipsCordoned: true }],
+      [],
+    ],
     [
       spread(`${HOST}, ${OWN}`, `${TOLERATE}\n      nodeSelector: {rack: "1"}`),
       'ac',

@@ -51,7 +51,7 @@ const OF_ORDERED_SETS = [
 ];
 
 describe('verdicts', () => {
-  test('an ordinary set has only the limits that every set has, which fail a run only if their scenario is requested', () => {
+  test('an ordinary set has only the limits that every set has, which fail a run only if their scenario or guarantee is requested', () => {
     expect(refutedIn(web())).toEqual([]);
     expect(
       cellsOf(web())
@@ -59,9 +59,12 @@ describe('verdicts', () => {
         .map(textOfCell),
     ).toEqual(OF_ORDERED_SETS);
     expect(reportOn(web())).toMatchObject({ exitCode: 0, sets: [{ verdict: 'PROVED' }] });
-    const exitOf = (options: object): number =>
-      prove(read(web()), { failOn: 'limit', guarantees: ['rollout/recovers'], ...options }).exitCode;
-    expect([exitOf({}), exitOf({ scenarios: ['bad-roll-then-fix'] })]).toEqual([0, 1]);
+    const exitOf = (options: object): number => prove(read(web()), { failOn: 'limit', ...options }).exitCode;
+    expect([
+      exitOf({}),
+      exitOf({ scenarios: ['bad-roll-then-fix'] }),
+      exitOf({ guarantees: ['rollout/recovers'] }),
+    ]).toEqual([0, 1, 1]);
   });
 
   test('under Parallel a set recovers from a bad image, and order is not guaranteed', () => {

@@ -30,7 +30,7 @@ const UPDATES = {
 };
 
 test('it costs the majority in each update, and recovers from a broken image', () => {
-  const { exitCode, sets } = prove(INPUT, UPDATES);
+  const { exitCode, sets } = prove(INPUT, { ...UPDATES, failOn: 'avoidable' });
   expect(exitCode).toBe(0);
   expect(JSON.stringify(sets[0].summary)).toContain('each update takes the majority, because Recreate stops all pods');
   expect(new Set(sets[0].cells.map(({ guarantee, verdict }) => `${guarantee} ${verdict}`))).toEqual(

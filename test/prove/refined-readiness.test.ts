@@ -36,7 +36,10 @@ test.each([
 
 test('the proof for PostgreSQL names the event that its model lacks', () => {
   const [{ summary }] = prove(inputOf(ENGINES.PostgreSQL), { scenarios: ['bad-roll-then-fix'], guarantees }).sets;
-  expect(summary!.statements[0].exceptions).toEqual(['a primary lost with no synchronous standby']);
+  expect(summary!.statements[0].exceptions).toEqual([
+    'a primary lost with no synchronous standby',
+    'a broken image at the first install',
+  ]);
 });
 
 test.each(['PostgreSQL', 'RabbitMQ 4.3'] as const)('a token of 1.4.0 for %s replays its own problem', (engine) => {

@@ -1,4 +1,5 @@
 /** Goal: each tick of a pass stands for its own proof, and goes with it. mutants.thorough.ts breaks the reconciler. */
+import { outcomeOf } from '../../src/report/prove/set-text';
 import { APART, profile, read, subjectIn, web } from './manifests';
 import { prove, type ProveOptions } from '../../src/prove';
 import { GUARANTEES } from '../../src/prove/question/guarantees';
@@ -177,10 +178,12 @@ test.each([
   expect(summaryFor(standbys(replicas), options).statements).toMatchObject([{ topic: 'rollout', status }]);
 });
 
-test('the last standby does not fail --fail-on limit', () => {
+test('the last standby does not fail --fail-on limit unless its guarantee is named', () => {
   const { exitCode, sets } = prove(read(standbys(3)), { guarantees: ['availability/standby'], failOn: 'limit' });
   expect(textsOf(sets[0].summary!, 'limit')).toHaveLength(2);
-  expect(exitCode).toBe(0);
+  expect(exitCode).toBe(1);
+  const { failing } = outcomeOf(prove(read(standbys(3))).sets[0], 'limit');
+  expect(failing.flat().map(({ diagnostic }) => diagnostic.rule)).not.toContain('availability/standby');
 });
 
 test.each([

@@ -16,16 +16,18 @@ const folder = temporaryFolder();
 const reportOn = (manifests: string) => prove(read(manifests), {});
 const flat = (printed: string): string => printed.replace(/\s+/g, ' ');
 
-const LIST = flat(`✓ order starts web-0, web-1, web-2, one at a time; updates web-2, web-1, web-0, one at a time;
-    scales down from the highest ordinal
-  ✓ identity each pod keeps its name; no pod runs twice; each pod has a DNS name
+const LIST = flat(`✓ order starts web-0, web-1, web-2, one at a time (each after the pod below it is ready);
+    updates web-2, web-1, web-0, one at a time;
+    scales down from the highest ordinal (each pod after the pods above it are gone; deleting the StatefulSet has no order)
+  ✓ identity no pod runs twice
   ✓ storage each pod gets its own PVC back; one node per volume; scale-down and deletion keep PVCs
   ✓ start pods fit; PVCs bind; starts from nothing; restarts after a full stop
+    (assuming that readiness needs no other pod: state that with readinessModel, or the annotation cdk8s-stateful/readiness)
   ✓ rollout updates finish; scale-downs finish
   ✓ drain every node can be drained
   ! rollout pods with a broken image can stay after its fix is applied: then delete them
-  Proved over N states of a model, with enough nodes and up to 1 fault (none in a drain).
-  Exceptions: stale controller caches (order); a pod replaced by force (identity, storage);
+  Proved over N states of a model, with enough nodes and up to 1 fault (none in a drain).`);
+const EXCEPTIONS = flat(`Exceptions: stale controller caches (order); a pod replaced by force (identity, storage);
     two unhealthy pods in a scale-down, an unreachable node, a deleted PVC (rollout).`);
 
 function manifestFile(): string {
@@ -81,9 +83,14 @@ test.each<[string, () => string | Promise<string>]>([
   ['the page', () => ofPage(web())],
   ['the plugin', () => ofPlugin()],
   ['Proof.inSynth', ofSynthesis],
-])('%s has the list once', async (_, print) => {
+])('%s has the list once', async (format, print) => {
   const printed = flat(await print()).replace(/over [\d,]+ states/g, 'over N states');
-  expect(printed).toContain(LIST);
+  const exceptions = ['--verbose', 'the page'].includes(format)
+    ? EXCEPTIONS
+    : 'Events that no manifest prevents, such as a node that never returns, are left out: see --verbose.';
+  expect(printed).toContain(
+    `${LIST} ${exceptions} Read from the manifests: each pod keeps its name; each pod has a DNS name.`,
+  );
   expect(printed.match(/✓ order/g)).toHaveLength(1);
 });
 
@@ -115,7 +122,7 @@ test('the bounds are those of the run', () => {
 // Users keep this text. A change of it fails their tests.
 test('the snapshot', () => {
   expect(guarantees(web('podManagementPolicy: Parallel'))).toBe(`web: PASSED
-  ✓ order     updates web-2, web-1, web-0, one at a time, except with stale controller caches
+  ✓ order     updates web-2, web-1, web-0, one at a time, except with stale controller caches or a second update, which does not wait for the pod that is down
   ✓ identity  each pod keeps its name
   ✓ identity  no pod runs twice, except with a pod replaced by force
   ✓ identity  each pod has a DNS name

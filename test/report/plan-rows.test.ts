@@ -21,7 +21,7 @@ test('the same change in several units is shown once, with what differs', () => 
     const old = changed(inNamespace(name), 'replicas: 3', `replicas: ${name === 'dev' ? 1 : 3}`);
     return [old, rolled(old)];
   });
-  expect(text).toMatch(/^ROLLS     db \(prod\)  image server:1\.0 -> 1\.1\n/);
+  expect(text).toMatch(/^ROLLS     prod\/db \(prod\)  image server:1\.0 -> 1\.1\n/);
   expect(text).toContain('  also in   staging\n  also in   dev: restarts db-0; nothing serves while db-0 restarts\n');
   expect(text).toContain('Plan: 3 rolling.');
 });

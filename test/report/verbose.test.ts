@@ -246,7 +246,7 @@ test('a guarantee that is proved except for a limit counts as proved', () => {
       .trimEnd()
       .split('\n')
       .at(-1);
-  expect(ending(limit)).toBe('Exit 0: nothing is refuted, but nothing is proved either.');
+  expect(ending(limit)).toBe('Exit 0: nothing is proved, and what is refuted above does not fail this run.');
   expect(ending(limit, cell(limit.guarantee, 'every replica count'))).toBe(
     'Exit 0: proved, except for what is named above.',
   );

@@ -1,3 +1,4 @@
+import { guardsText } from '../../../src/report/guards-text';
 import { parse, parseAllDocuments, stringify } from 'yaml';
 import { IF_RUNNING } from '../../../src/prove/rules/running-set';
 
@@ -120,6 +121,10 @@ const FIELDS: { readonly [field: string]: (parts: Parts, value: any) => void } =
 
 /** Advice that is more than a field and a value. */
 const SPECIAL_ADVICE: readonly (readonly [advice: RegExp, does: (parts: Parts, found: RegExpExecArray) => void])[] = [
+  [
+    /explain guards/,
+    ({ objects }) => objects.push(...parseAllDocuments(guardsText()).flatMap((document) => document.toJS() ?? [])),
+  ],
   [
     /^(?:call|write) (\w\S*) in the place of (\S+)/,
     ({ spec }, [, successor, program]) => {

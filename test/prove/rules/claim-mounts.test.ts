@@ -29,6 +29,7 @@ describe(rule, () => {
       findings(
         changed(
           [DATA, ''],
+          ['accessModes:', 'volumeMode: Block, accessModes:'],
           [
             '        volumeMounts:\n',
             '        volumeDevices: [{name: data, devicePath: /dev/data}]\n        volumeMounts:\n',

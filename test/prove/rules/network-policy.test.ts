@@ -39,7 +39,7 @@ it.each([
   '{podSelector: {}, ingress: [{ports: [{port: peers}]}]}',
   '{podSelector: {}, ingress: [{from: [{namespaceSelector: {matchLabels: {team: data}}}]}]}',
   '{podSelector: {}, policyTypes: [Egress], egress: [{}]}',
-  '{podSelector: {}, policyTypes: [Egress], egress: [{to: [{podSelector: {}}]}, {to: [{namespaceSelector: {}}], ports: [{port: 53}]}]}',
+  '{podSelector: {}, policyTypes: [Egress], egress: [{to: [{podSelector: {}}]}, {to: [{namespaceSelector: {}}], ports: [{port: 53, protocol: UDP}]}]}',
 ])('accepts the NetworkPolicy %s', (spec) => {
   expect(cut(peers + policy(spec))).toEqual([]);
 });

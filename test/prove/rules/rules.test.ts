@@ -18,6 +18,8 @@ const NOT_RULES = [
   'flow',
   'given-parameters',
   'index',
+  'limit-defaults',
+  'volume-mode',
   'made-secrets',
   'pods',
   'quota-needs',
