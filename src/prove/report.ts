@@ -61,6 +61,9 @@ export type OpenCell = BoundedCell | VacuousCell | NotModelledCell;
 export const isOpen = (cell: Cell): cell is OpenCell =>
   cell.verdict === 'BOUNDED' || cell.verdict === 'VACUOUS' || cell.verdict === 'NOT MODELLED';
 
+/** Whether a refutation fails no run, because no manifest avoids it and nobody has asked for its guarantee. */
+export const isExcused = ({ everySet, isNamed }: Cell): boolean => everySet === true && !isNamed;
+
 interface CommonFields<V extends Verdict> {
   readonly guarantee: string;
   /** The scenario's name, EVERY_COUNT, STATIC, or `all` for a set that no scenario tests. */
@@ -74,7 +77,7 @@ interface CommonFields<V extends Verdict> {
 }
 
 /** Fields that only some cells have. The others declare them absent, so that any cell can be asked for them. */
-type OwnField = 'exploration' | 'bounded' | 'counterexample' | 'diagnostic' | 'everySet' | keyof Accepted;
+type OwnField = 'exploration' | 'bounded' | 'counterexample' | 'diagnostic' | 'everySet' | 'isNamed' | keyof Accepted;
 type CellOf<V extends Verdict, Own> = CommonFields<V> &
   Own & { readonly [field in Exclude<OwnField, keyof Own>]?: undefined };
 
@@ -108,6 +111,8 @@ export type RefutedByRun = CellOf<
     readonly diagnostic: Diagnostic;
     /** Every set of this kind has this limit, whatever its manifest. */
     readonly everySet?: true;
+    /** Beside it: the user has named the guarantee, so this limit counts all the same. */
+    readonly isNamed?: true;
   }
 >;
 
@@ -190,7 +195,7 @@ export interface Statement {
   readonly exceptions?: readonly Sentence[];
   /** For texts only: see `INTERNAL` in report/json.ts. */
   readonly internal?: {
-    /** The text without the names of the set and its pods, for a list about several sets. */
+    /** The text without its condition and the names of the set and its pods, for a list about several sets. */
     readonly general: Sentence;
   };
 }
@@ -228,7 +233,7 @@ export interface SetReport {
   /** The worst verdict, for the summary line. */
   readonly verdict: Verdict;
   readonly cells: readonly Cell[];
-  /** Present if there are no cells: whether only hygiene rules were requested, which never have cells. */
+  /** Present if nothing was read or explored for a cell: whether only hygiene rules were requested, which never have cells. */
   readonly onlyHygiene?: boolean;
   /** Static findings (hygiene) of this set. */
   readonly diagnostics: readonly Diagnostic[];

@@ -158,7 +158,15 @@ test('a green run has at most twenty lines, and names serious suggestions in ful
   write(Object.fromEntries(manyManifests(5).map((text, at) => [`apps/${at}.yaml`, text])));
   expect(prove('.').out.trimEnd().split('\n').length).toBeLessThanOrEqual(20);
   write({ 'apps/0.yaml': withoutPeers(ONE_POD).replace('registry.example/app0:1.0', 'postgres:17') });
-  const { out } = prove('.', '--guarantee', 'hygiene/data-volume', '--guarantee', 'network/governing-service');
+  const { out } = prove(
+    '.',
+    '--guarantee',
+    'hygiene/data-volume',
+    '--guarantee',
+    'network/governing-service',
+    '--fail-on',
+    'avoidable',
+  );
   expect(out).toMatch(
     /no volume that outlives its pod[^]*smaller suggestions, in --verbose: network\/governing-service/,
   );

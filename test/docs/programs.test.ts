@@ -1,9 +1,11 @@
 /** Goal: each TypeScript block of the README and the docs runs, and the API server accepts what it synthesizes. */
 import { writeFileSync } from 'fs';
 import * as cdk8s from 'cdk8s';
-import { programsOf, snippet, snippets } from './manual';
+import { programsOf, snippet, snippets, textOf } from './manual';
 import { changed } from './page';
 import { objectsOfProgram, runProgram, synthesized } from './program';
+import { requestsOf } from '../../src/environment/placement/room';
+import { quantityOf } from '../../src/manifest/quantity';
 import { losses } from '../../src/jest';
 import { temporaryFolder } from '../cli/fake';
 import { refusals } from '../constructs/support';
@@ -84,4 +86,19 @@ test.each(PROGRAMS.filter(isTest))('the tests of $page pass', ({ text }) => {
     expect.stringContaining('✓ order'),
     expect.stringContaining('orders-2'),
   ]);
+});
+
+test('the production example requests what its page says', () => {
+  const workloads = synthesized(snippet('how-to/run-a-database', 'const bucket')).filter(({ spec }) => spec?.replicas);
+  const total = (resource: string, unit: string): string =>
+    workloads
+      .reduce(
+        (sum, { spec }) =>
+          sum + spec.replicas * Number(requestsOf(spec.template.spec).get(resource)! / quantityOf(unit).nanos),
+        0,
+      )
+      .toLocaleString('en');
+  expect(textOf('how-to/run-a-database').match(/requests \S+ of CPU and \S+ MiB/)![0]).toBe(
+    `requests ${total('cpu', '1m')}m of CPU and ${total('memory', '1Mi')} MiB`,
+  );
 });

@@ -1,3 +1,4 @@
+import { entriesOfMetadata } from '../render/overrides';
 import { Guarantee } from './options/guarantee';
 import { ApiObject, ApiObjectMetadataDefinition, Size } from 'cdk8s';
 import { Construct } from 'constructs';
@@ -381,7 +382,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
         'Write require(Guarantee.keepsVolumes())',
       );
     }
-    const earlier: string[] = this.metadata.toJson().annotations?.[GUARANTEES_ANNOTATION]?.split('\n') ?? [];
+    const earlier: string[] = Reflect.get(entriesOfMetadata(this.metadata), GUARANTEES_ANNOTATION)?.split('\n') ?? [];
     const lines = new Set([...earlier, ...guarantees.map(({ text }) => text)]);
     if (lines.size > 0) this.metadata.addAnnotation(GUARANTEES_ANNOTATION, [...lines].join('\n'));
   }

@@ -68,5 +68,12 @@ function ifProved(
 function withCondition(tick: Statement, condition: string | undefined): Statement {
   if (condition === undefined) return tick;
   const { topic, guarantee, text, internal } = tick;
-  return { topic, status: 'unknown', guarantee, text: `${internal?.general ?? text}, only if ${condition}`, condition };
+  return {
+    topic,
+    status: 'unknown',
+    guarantee,
+    text: `${internal?.general ?? text}, only if ${condition}`,
+    condition,
+    internal: { general: internal?.general ?? text },
+  };
 }

@@ -1,7 +1,7 @@
 import { failsOn } from '../../manifest/diagnostic';
 import type { Diagnostic, FailOn } from '../../manifest/diagnostic';
 import { ADMITTED, NOT_RENDERED, REMOVED_API } from '../../manifest/findings';
-import { type Cell, type SetReport, isOpen } from '../report';
+import { type Cell, type SetReport, isExcused, isOpen } from '../report';
 
 /**
  * The exit code of `prove`: 2 for unreadable input, otherwise 1 if something is refuted or the API server rejects it,
@@ -16,7 +16,7 @@ export function exitCodeOf(diagnostics: readonly Diagnostic[], all: readonly Set
   if (unreadable) return 2;
   const isRefuted = (cell: Cell) =>
     cell.verdict === 'INVALID' ||
-    (cell.verdict === 'REFUTED' && cell.accepted === undefined && !cell.everySet && failsOn(failOn, cell.diagnostic));
+    (cell.verdict === 'REFUTED' && cell.accepted === undefined && !isExcused(cell) && failsOn(failOn, cell.diagnostic));
   const isFound = (diagnostic: Diagnostic) => failsOn(failOn, diagnostic);
   if (diagnostics.some(isFound) || sets.some((set) => set.diagnostics.some(isFound) || set.cells.some(isRefuted))) {
     return 1;

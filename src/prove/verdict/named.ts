@@ -23,7 +23,7 @@ export const isSuggestion = ({ guarantee, scenario }: Cell): boolean =>
  */
 export function namedCell(cell: Cell, isRequired: boolean): Cell {
   if (cell.verdict !== 'REFUTED' || cell.accepted !== undefined || exceptionOf(cell) !== undefined) return cell;
-  const { everySet: _, ...counted } = cell;
+  const counted: typeof cell = cell.everySet ? { ...cell, isNamed: true } : cell;
   return isRequired && cell.severity !== 'error'
     ? { ...counted, diagnostic: { ...cell.diagnostic, required: true } }
     : counted;

@@ -119,7 +119,7 @@ export function proveSet(
     cluster: subject.clusterText,
     verdict: obstacle !== undefined && worstOf(cells) === 'PROVED' ? 'REFUTED' : worstOf(cells),
     cells,
-    ...(cells.length > 0 ? {} : { onlyHygiene: query.guarantees.length > 0 && query.guarantees.every(isHygiene) }),
+    ...(found.length > 0 ? {} : { onlyHygiene: query.guarantees.length > 0 && query.guarantees.every(isHygiene) }),
     diagnostics,
     ...(accepted.length === 0 ? {} : { accepted }),
     notes: [

@@ -2,6 +2,8 @@
  * The overview that misses no change of the program. A database has its properties and their effects, without the
  * scripts, helper images and rights that the library chooses. Any other object has all of its fields.
  */
+import { guardPoliciesIn } from '../../manifest/guards/recognize';
+import { hiddenText } from '../../manifest/public-text';
 import { fieldLines, objectLines } from './fields';
 import { factsOfObject, titleOf } from './objects';
 import { type Fact, lossesOf } from './workloads';
@@ -24,6 +26,8 @@ export function completeOverviewText(sets: readonly Subject[], manifests: Manife
     objects.filter((object) => !written.includes(object)),
     ownerAmong(written),
   );
+  const policies = guardPoliciesIn(manifests.others);
+  const others = byOwner.get(undefined) ?? [];
   return [
     ...databases.flatMap((set) => [
       paragraph(
@@ -33,8 +37,23 @@ export function completeOverviewText(sets: readonly Subject[], manifests: Manife
       paragraph(titleOf(set.manifest), [...serverLines(set), ...factLines(lossesOf(set, manifests))]),
       ...(byOwner.get(set.manifest) ?? []).flatMap(describePart).sort(),
     ]),
-    ...(byOwner.get(undefined) ?? []).map((object) => paragraph(titleOf(object), objectLines(object.raw))).sort(),
+    ...others
+      .filter((object) => !policies.has(object))
+      .map(describeWhole)
+      .sort(),
+    ...guardPolicyLines(others.filter((object) => policies.has(object))),
   ].join('\n');
+}
+
+const describeWhole = (object: WrittenObject): string => paragraph(titleOf(object), objectLines(object.raw));
+
+/** The library writes the expressions of a guard. A checksum still shows each patch. */
+function guardPolicyLines(objects: readonly WrittenObject[]): string[] {
+  if (objects.length === 0) return [];
+  const names = [...new Set(objects.map(({ name }) => name))].sort();
+  return [
+    `Admission policies and bindings ${names.join(', ')}: ${hiddenText(objects.map(describeWhole).sort().join())}`,
+  ];
 }
 
 const paragraph = (title: string, lines: readonly string[]): string =>
@@ -64,7 +83,7 @@ function serverLines({ manifest: { raw } }: Subject): string[] {
 }
 
 /** The library adds and changes these for its own needs. */
-const IMPLIED_KINDS = /^(?:ConfigMap|ServiceAccount|(?:(?:Cluster)?Role|ValidatingAdmissionPolicy)(?:Binding)?)$/;
+const IMPLIED_KINDS = /^(?:ConfigMap|ServiceAccount|(?:Cluster)?Role(?:Binding)?)$/;
 
 /** The container for SQL files is the library's, so their checksum stands for it. */
 function migrationContainers({ raw }: WrittenObject): JsonObject[] {
@@ -76,7 +95,7 @@ function migrationContainers({ raw }: WrittenObject): JsonObject[] {
 function describePart(object: WrittenObject): string[] {
   const { kind, raw } = object;
   if (IMPLIED_KINDS.test(kind)) return [];
-  if (kind.endsWith('Secret')) return [paragraph(titleOf(object), objectLines(raw))];
+  if (kind.endsWith('Secret')) return [describeWhole(object)];
   const containers = isMigration(object) ? migrationContainers(object) : [];
   const fields = fieldLines({ annotations: annotationsOf(raw), containers });
   return [paragraph(titleOf(object), [...factLines(factsOfObject(object)).sort(), ...fields])];

@@ -32,7 +32,10 @@ const generalText = ({ text, internal }: Statement): string => internal?.general
 /** Equal for sets whose lists differ only in the names and the number of pods. */
 export const listKeyOf = (set: SetReport): string =>
   statementsOf(set)
-    .map((statement) => `${generalText(statement)} ${statement.exceptions ?? ''} ${statement.detail ?? ''}`)
+    .map(
+      (statement) =>
+        `${generalText(statement)} ${statement.exceptions ?? ''} ${statement.detail ?? statement.condition ?? ''}`,
+    )
     .concat(protectionOf([set]))
     .join('\n');
 
@@ -42,7 +45,7 @@ export function listLines(sets: readonly SetReport[], isVerbose = false): ListLi
   return STATUSES.flatMap((status) => {
     const ofStatus = statements.filter((each) => each.status === status);
     const lines = TOPICS.flatMap((topic) => {
-      const own = ofStatus.filter((each) => each.topic === topic && each.condition === undefined);
+      const own = ofStatus.filter((each) => each.topic === topic);
       const isJoined = status === 'proved' && topic !== 'stated' && own.length > 0;
       // Neighbours with the same detail have it once, behind the last of them.
       const texts = own.map(({ text, detail }, at) =>
@@ -50,33 +53,43 @@ export function listLines(sets: readonly SetReport[], isVerbose = false): ListLi
       );
       return (isJoined ? [texts.join('; ')] : texts).map((text) => ({ status, topic, text }));
     });
-    return [...lines, ...conditionLines(ofStatus)];
+    return status === 'unknown' ? [...lines, ...conditionLines(sets)] : lines;
   });
 }
 
 /** One line for each condition, with all claims that need it. */
-function conditionLines(statements: readonly Statement[]): ListLine[] {
-  const parts = statements
-    .filter(({ condition }) => condition !== undefined)
-    .map(({ status, topic, text, condition }) => {
-      const [claim, sets] = text.split(`, only if ${condition}`);
-      return { status, topic, claim, proviso: `only if ${condition}${sets}` };
-    });
-  return [...groupedBy(parts, ({ proviso }) => proviso)].map(([proviso, same]) => ({
-    status: same[0].status,
-    topic: same[0].topic,
-    text: `${same.map(({ claim }) => claim).join('; ')}. That holds ${proviso}`,
-  }));
+function conditionLines(sets: readonly SetReport[]): ListLine[] {
+  const all = sets.flatMap((set) =>
+    statementsOf(set)
+      .filter(({ condition }) => condition !== undefined)
+      .map((statement) => ({ set, statement })),
+  );
+  return [...groupedBy(all, ({ statement }) => statement.condition)].map(([condition, group]) => {
+    const claims = unique(group.map(({ statement }) => generalText(statement)));
+    const meant = unique(group.map(({ set }) => set));
+    const names = meant.length === sets.length ? '' : ` (${listed(titlesOf(meant, sets), 2)})`;
+    return {
+      status: 'unknown',
+      topic: group[0].statement.topic,
+      text: `${claims.join('; ')}${names}. That holds only if ${condition}`,
+    };
+  });
 }
+
+const withoutCondition = (set: SetReport): Statement[] =>
+  statementsOf(set).filter(({ condition }) => condition === undefined);
 
 const shownStatements = (sets: readonly SetReport[], isVerbose: boolean): Statement[] =>
   sets.length === 1
-    ? statementsOf(sets[0]).map((each) => ({ ...each, text: isVerbose ? fullText(each) : each.text + removalOf(each) }))
+    ? withoutCondition(sets[0]).map((each) => ({
+        ...each,
+        text: isVerbose ? fullText(each) : each.text + removalOf(each),
+      }))
     : sharedStatements(sets);
 
 /** Each statement once. Unless it holds for all sets, a proof counts its sets, and any other statement names them. */
 function sharedStatements(sets: readonly SetReport[]): Statement[] {
-  const all = sets.flatMap((set) => statementsOf(set).map((statement) => ({ set, statement })));
+  const all = sets.flatMap((set) => withoutCondition(set).map((statement) => ({ set, statement })));
   return [...groupedBy(all, ({ statement }) => generalText(statement))].map(([text, group]) => {
     // A list for several StatefulSets is long enough without the details of the order, but it keeps each guess.
     const guess = group.find((each) => each.statement.topic !== 'order' && each.statement.detail !== undefined);

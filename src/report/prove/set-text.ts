@@ -7,7 +7,7 @@ import { worstLosses } from './losses';
 import { isOnlyHygiene } from './matrix';
 import type { FailOn } from '../../manifest/diagnostic';
 import { groupedBy } from '../../manifest/grouped';
-import { type BoundedCell, isOpen, type OpenCell, type SetReport } from '../../prove/report';
+import { type BoundedCell, isExcused, isOpen, type OpenCell, type SetReport } from '../../prove/report';
 import { counted, presentWidth, wrap } from '../format/layout';
 
 /** The result for a set, with its findings sorted by what they ask of the user. */
@@ -27,7 +27,7 @@ const saysTheSame = ({ diagnostic: a }: Finding, { diagnostic: b }: Finding): bo
 
 export function outcomeOf(set: SetReport, failOn: FailOn): SetOutcome {
   const all = findings(set);
-  const failing = all.filter((finding) => finding.cell?.everySet !== true && fails(finding, failOn));
+  const failing = all.filter((finding) => !(finding.cell && isExcused(finding.cell)) && fails(finding, failOn));
   const open = set.cells.filter(isOpen);
   // A suggestion that proposes the same change as a failure adds nothing.
   const changes = new Set(failing.flatMap((finding) => changeOf(finding) ?? []));

@@ -30,7 +30,8 @@ export function sharing(
           : { ...cell, claim: `As for ${earlier.set}.`, witnesses: [], sameAs: earlier.index };
       }
       // Runs that can fail a check stay, because `merge` shows them.
-      if (cell.verdict !== 'REFUTED' || !cell.everySet || cell.counterexample.token === undefined) return cell;
+      if (cell.verdict !== 'REFUTED' || !cell.everySet || cell.isNamed || cell.counterexample.token === undefined)
+        return cell;
       const { ending, stuck, kubectlSays, remedy, token } = cell.counterexample;
       const timeline = tokens.has(token) ? undefined : cell.counterexample.timeline;
       tokens.add(token);

@@ -15,7 +15,7 @@ check_other_data() {
   given_settings=$(printf '%s %s\n' "$@" | sed 's/^--//'; cat "$lines_file" 2> /dev/null || true)
   directory=$(configured dir "$DATA") log_name=$(configured appendfilename appendonly.aof)
   snapshot=$directory/$(configured dbfilename dump.rdb)
-  own_pod=${POD_NAME:-$(uname -n)} has_log=no
+  own_pod=$(printenv POD_NAME || uname -n) has_log=no
   if any_exists "$directory/$log_name" "$directory/$(configured appenddirname appendonlydir)/$log_name.manifest"; then
     has_log=yes
   fi
