@@ -13,7 +13,16 @@ export interface Sample {
   readonly defaults: present.Defaults;
 }
 
-/** A database with its logins, a migration if it has logins, and for PostgreSQL a pooler. */
+/** Only some engines and modes have the roles that a migration needs. */
+function addMigrationIfSupported(database: present.StatefulDatabase): void {
+  try {
+    database.database('shop').addMigration({ image: 'shop:1' });
+  } catch (error) {
+    if (!String(error).includes('they would not exist')) throw error;
+  }
+}
+
+/** A database with its logins, a migration if it can have one, and for PostgreSQL a pooler. */
 export function synthesizeSample(library: Library, { descriptor, mode, defaults }: Sample): any[] {
   const { options, isOpen, replicas = 3 } = mode;
   const chart = new Chart(Testing.app(), 'chart', { namespace: 'shop' });
@@ -28,7 +37,7 @@ export function synthesizeSample(library: Library, { descriptor, mode, defaults 
     ...(!isOpen && secretsOf(descriptor)),
   });
   if (isPostgresql) database.addPooler();
-  if (hasLogins) database.database('shop').addMigration({ image: 'shop:1' });
+  if (hasLogins) addMigrationIfSupported(database);
   return Testing.synth(chart);
 }
 
