@@ -72,6 +72,20 @@ function scriptTexts() {
   return Object.fromEntries(names.map((name) => [name, textOf(PATHS.get(name))]));
 }
 
+/** Each included shell file: as it is written, its code with its own includes, and the code of the scripts that have it. */
+function shellParts() {
+  const partsOf = (path) => includesOf(path).flatMap((part) => [part, ...partsOf(part)]);
+  const scripts = scriptFiles().map((path) => ({ parts: partsOf(path), code: textOf(path) }));
+  return scriptFiles()
+    .filter((path) => path.endsWith('.sh') && !readSource(path).startsWith('#!'))
+    .map((path) => ({
+      path,
+      source: readSource(path),
+      code: textOf(path),
+      scripts: scripts.filter(({ parts }) => parts.includes(path)).map(({ code }) => code),
+    }));
+}
+
 /** Expands `#include`, and keeps the comments, for the scripts that users read. */
 function commentedText(path, folder) {
   const expand = (_line, _indent, included) => commentedText(resolved(path, included), folder).replace(/^#!.*\n/, '');
@@ -89,4 +103,4 @@ function adoptScriptTexts() {
   return Object.fromEntries(scripts.map((path) => [path, commentedText(path, ADOPT_FOLDER)]));
 }
 
-module.exports = { adoptScriptTexts, commentedScripts, scriptTexts, sourceOf };
+module.exports = { adoptScriptTexts, commentedScripts, scriptTexts, shellParts, sourceOf };

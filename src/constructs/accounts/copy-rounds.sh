@@ -1,4 +1,7 @@
 # The loop of copy-passwords.sh. The including script defines write_connection_secrets.
+#
+# Uses the variables SECRET, tab and token_folder, and the functions api, clear_refusal, encode, random_password,
+# read_copies, read_secret, read_source, refuse, text_field, url_encode, value_of and write_secret.
 
 copy_passwords() {
   : > /logins/read

@@ -1,4 +1,6 @@
 # Reads and writes Secrets for copy-passwords.sh.
+#
+# Uses the variables LABELS and token_folder.
 
 set -eu
 export LC_ALL=C

@@ -2,6 +2,7 @@
 # in the store. Records are never encrypted, so that one path can have dumps of both kinds.
 #
 # Variables: those of store.sh. If the user has named them, KEY_FOLDER, ENCRYPTION_FOLDER and CA_FOLDER.
+# Also uses the variables RCLONE_CONFIG_STORE_ENDPOINT and STORE.
 
 #include ../../toolkit/dumps/store.sh
 #include ../../toolkit/dumps/newest-in-store.sh

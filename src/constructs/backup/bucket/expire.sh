@@ -1,5 +1,7 @@
 # expire_backups NEWEST deletes those dumps of its owner and history that no restore within RETENTION_DAYS needs. So the
 # last one from before that time stays, and with it always the newest. It follows connect.sh and `list_store`.
+# Also uses the variables FOLDER, POD_NAMESPACE, records and store, and the functions digits_of, fetch_records,
+# is_stored, list_owners, refuse, share_mark and stored_backups.
 
 # list_history NEWEST prints it and the earlier dumps that it continues. One without a record is of no history.
 list_history() {

@@ -1,4 +1,5 @@
 # Reads a dump. Variables: FOLDER, FILE.
+# Also uses the functions list_dumped and refuse.
 
 first_bytes() { head -c 4 | od -An -tx1 | tr -d ' \n'; }
 print_file() {

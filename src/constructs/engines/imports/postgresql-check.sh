@@ -1,4 +1,7 @@
 # check_database of postgresql.sh. It asks a server what its user cannot read, and loads the schema as a trial.
+#
+# Uses the variables INITIAL_DATA, database, source_database and work, and the functions as_owner, at_source,
+# create_role, declared_extensions, drop_importer, in_database, prepare_database, query and warn_of_size.
 
 describe_errors=$(cat << 'AWK'
 #include postgresql-errors.awk

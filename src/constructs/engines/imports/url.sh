@@ -1,6 +1,7 @@
 # Reads the URL of a server. Its password reaches neither the log nor a command line.
 #
 # Variables: URL_FILE, and CA_FOLDER if the user has named a CA.
+# Also uses the function refuse.
 
 #include ../../toolkit/dumps/entries.sh
 

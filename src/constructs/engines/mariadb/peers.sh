@@ -2,6 +2,7 @@
 # request `id`, and with POD UUID to the request `history` while it is a member.
 #
 # Variables: hosts, data, position (UUID:NUMBER, empty without data).
+# Also uses the variables POD_NAME and seqno.
 
 request() { socat -t 2 -T 2 - "TCP:$1:4569,connect-timeout=2" 2> /dev/null || true; }
 

@@ -1,4 +1,6 @@
 # Sets ADDRESS for a client of the replica set in another pod.
+#
+# Uses the variables HOST and NAME.
 
 # mongosh writes its logs to HOME.
 export HOME=/tmp

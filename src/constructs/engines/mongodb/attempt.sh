@@ -1,5 +1,6 @@
 # The steps of toolkit/dumps/restore-steps.sh that begin and end an attempt. It needs a /tmp/script.js with those of
 # attempt.js, and ends when the primary answers.
+# Also uses the variables NAME and state.
 
 restore_state() { STEP=state run_script; }
 begin_attempt() {

@@ -1,4 +1,5 @@
 # is_whole and load_archive, for a restore and a verification. They need a function `restore`, which runs mongorestore.
+# Also uses the variables FILE and FOLDER.
 
 is_whole() { gzip -t "$FOLDER/$FILE"; }
 

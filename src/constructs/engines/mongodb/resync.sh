@@ -2,6 +2,7 @@
 # https://www.mongodb.com/docs/manual/tutorial/resync-replica-set-member/
 #
 # Needs hello.sh, and `shell` of start.sh. Values: data_folder.
+# Also uses the variable here.
 
 #include ../../scripts/library/save.sh
 # It names the directory whose deletion has begun.

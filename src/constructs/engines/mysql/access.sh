@@ -2,6 +2,8 @@
 # so that a REVOKE stays. A record is written last, so an interrupted change is repeated.
 #
 # The access `unknown` is that of a user from before the records. The row without a login says that those are entered.
+#
+# Uses the variables client and tab, and the functions fail, query, sql and text.
 
 #include access-table.sh
 #include apply-grant.sh

@@ -2,6 +2,7 @@
 # purged one. A primary first records the size of each finished log, for `is_behind` in replica.sh.
 #
 # Variables: those of asynchronous-start.sh. Values: log_table.
+# Also uses the variables DATA, client, here and ordinal.
 
 #include binary-logs.sh
 local_sql() { "$client" -NB <<< "$1"; }

@@ -2,6 +2,7 @@
 # an offset in it. The file `closed` has the position at which the primary had stopped, or `new`.
 #
 # Values: those of `ReplicaDialect` in dialects.ts.
+# Also uses the variables DATA, SERVICE, client, here and replica.
 
 #include remote.sh
 closed=$DATA/closed

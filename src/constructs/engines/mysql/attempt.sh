@@ -1,5 +1,6 @@
 # The steps of toolkit/dumps/restore-steps.sh that begin and end an attempt. It needs connection.sh and lock-logins.sh, and
 # ends when the server answers.
+# Also uses the variables FILE, HOST, not_system and state, and the functions end_sessions, query and run_client.
 
 attempt="attempt of $HOSTNAME"
 

@@ -3,6 +3,7 @@
 # `fork_prefix` and the time, and whose number is one more than the count of its transactions.
 #
 # Variables: transactions (the GTID set of this server). Functions: local_sql.
+# Also uses the variable POD_NAME.
 
 fork_prefix=f04cf04c
 

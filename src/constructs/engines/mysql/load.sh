@@ -1,4 +1,5 @@
 # is_whole and load_backup, for a restore and a verification. They need task-client.sh.
+# Also uses the variables FILE and FOLDER, and the functions query and run_client.
 
 is_whole() { gzip -dc "$FOLDER/$FILE" | tail -n 1 | grep -q '^-- Dump completed'; }
 

@@ -1,4 +1,5 @@
 # Shuts all clients out of a restore. It needs task-client.sh.
+# Also uses the variable users, and the functions query and run_client.
 
 # end_sessions CONDITION
 end_sessions() {

@@ -1,6 +1,7 @@
 # Functions that reach another server of an asynchronous set as root.
 #
 # Variables: PASSWORD. Values: client, dump. Needs passwords.sh.
+# Also uses the function admin_password.
 
 #include own-session.sh
 remote_options=(--no-defaults -u root)

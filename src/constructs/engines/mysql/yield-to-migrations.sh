@@ -1,6 +1,7 @@
 # A dump locks the table that it reads. A migration would wait for that lock, and all queries of the table behind it.
 #
 # Values: write_service. Needs await-migrations.sh.
+# Also uses the variable NAME, and the functions choose_blocked and run_client.
 
 query_primary() { run_client -h "$NAME-$write_service" -P 3306 --connect-timeout=10 <<< "$1"; }
 

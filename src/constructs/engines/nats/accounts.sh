@@ -2,6 +2,7 @@
 #
 # Variables: NAME, FOLDER, NATS_URL, NATS_CA with encryption, PASSWORD (of `application`), and those of
 # `databaseVariables`, unless the accounts are declared.
+# Also uses the variable DATABASES.
 
 set -eu
 umask 077

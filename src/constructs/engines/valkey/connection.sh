@@ -1,6 +1,7 @@
 # The beginning of backups and restores, which need only a shell and the programs of the image.
 #
 # Variables: NAME (of the database), PASSWORD, CERTIFICATES (empty without encryption), FOLDER.
+# Also uses the variables cli_timeout and host.
 
 set -eu
 umask 077

@@ -2,6 +2,7 @@
 # fragmentation: if the size of the values changes, each old key that is still used keeps a page that new values cannot
 # use. So this lowers `maxmemory` for as long as there are such pages. `activedefrag` is not in every build of the server.
 # Needs common.sh.
+# Also uses the functions read_password, send_command and use_password.
 
 # wanted_maxmemory LIMIT CONFIGURED reads INFO MEMORY. All data can be replaced between two rounds, so they count twice,
 # unless the configured value leaves no room for that. It prints nothing for a change of less than a 64th of the limit.

@@ -1,4 +1,6 @@
 # The functions and variables for toolkit/bootstrap/fixed-primary.sh. Needs history.sh. Variables: is_cache.
+# Also uses the variables DATA, SERVICE, here, own_time, their_id and their_time, and the functions ask_history,
+# has_no_keys and read_history.
 
 take_over="sh $here/take-over.sh"
 is_new() { [ ! -e "$DATA/primary" ]; }

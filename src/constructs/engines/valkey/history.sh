@@ -4,6 +4,8 @@
 # The file `history` has ID TIME GAPS. ID names the database, and is 0 for one of a release before 1.3.0. GAPS lists
 # FROM-TO for the last starts of the primary: it lacks the writes of a replica whose TIME is within one. Other pods read
 # the note as the key pattern of a disabled user, because users may have renamed CONFIG.
+#
+# Uses the variables DATA and POD_NAME.
 
 history_user=cdk8s-stateful-history
 first_history='0 1 0-0'

@@ -1,6 +1,7 @@
 # The parts of a start that a server has if there can be others.
 #
 # Values: buffer_mib.
+# Also uses the variables DATA, me, password and primary.
 
 #include server.sh
 #include set-aside.sh

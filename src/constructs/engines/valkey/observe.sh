@@ -1,5 +1,8 @@
 # What a server with Sentinel can learn about the others. These functions only print. Each answer has to name its
 # sender, because DNS may lead to another pod.
+#
+# Uses the variables DATA, DATABASE, SERVICE and primary_name, and the functions first_epoch, is_waiting and
+# other_hosts.
 
 # The last view of this pod's Sentinel. It can be newer than that of each Sentinel that runs.
 saved_view() {

@@ -1,4 +1,6 @@
 # The accounts of a server or Sentinel that has peers.
+#
+# Uses the variables latest, password and tab, and the functions declared, other_hosts, quote and send_command.
 
 # saved_users FILE prints the users of the last start whose passwords have not arrived. That is so after an update from
 # a release before 1.2.0, whose pods have their users in variables.

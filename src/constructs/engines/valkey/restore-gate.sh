@@ -1,5 +1,7 @@
 # Keeps the declared users off until a restore is whole. The key `restored-from` cannot decide that alone, because a
 # cache may lose it later. So a file on the volume does: it is empty on a new one, and has a word during a restore.
+#
+# Uses the variable DATA, and the function send_command.
 
 gate=$DATA/awaits-restore
 awaits_restore() { [ -s "$gate" ] || { [ -e "$gate" ] && [ -n "$(declared restore)" ]; }; }

@@ -1,6 +1,7 @@
 # A server in this pod that loads FILE, for a restore and a verification. It needs `cli`.
 #
 # Variables: MODULES (the `loadmodule` lines of the user), DATABASES, CERTIFICATES (empty without encryption).
+# Also uses the variable FOLDER.
 
 #include modules.sh
 socket=/tmp/restore

@@ -1,6 +1,8 @@
 # The parts of a start that all servers have.
 #
 # Values: lines_file (the lines of the user, if there are any).
+# Also uses the variables CERTIFICATES, DATA and server, and the functions acl_rules, declared, listen_settings,
+# send_command, supervise, watch_accounts and watch_certificates.
 
 #include fit-memory.sh
 #include modules.sh

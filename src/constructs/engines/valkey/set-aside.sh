@@ -1,5 +1,6 @@
 # set_aside NAME keeps the present files of the server in a folder of that name, before a full copy replaces them. Hard
 # links need no time, and no space until then.
+# Also uses the variable DATA.
 
 set_aside() {
   aside=$DATA/set-aside/$1

@@ -1,6 +1,7 @@
 # The declared logins as ACL users. These are not replicated, so each server and each Sentinel applies them.
 #
 # Functions: `rights_of USER` prints the rules of a user. https://valkey.io/topics/acl/
+# Also uses the functions read_password and send_command.
 
 #include ../../toolkit/logins/accounts.sh
 

@@ -1,4 +1,6 @@
 # A server without data that runs while the real one waits. Other pods see it with `is_waiting`.
+#
+# Uses the variables me and waiting_port.
 
 start_waiting_server() {
   {

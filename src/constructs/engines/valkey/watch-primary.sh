@@ -1,5 +1,7 @@
 # Two loops beside a Sentinel. Both take the address of the primary from the replication link of this pod's server,
 # because DNS may still have that of a deleted pod.
+#
+# Uses the variables me and replicas, and the function sentinel.
 
 # In milliseconds. Sentinel counts the primary as down after the short timeout if this pod cannot reach it either, and
 # otherwise after the long one, which is its default. An unusual silence is longer than its ping period.

@@ -1,6 +1,7 @@
 # Sets `others` to the hosts of the other members, and defines `have_leader`. Only a leader opens the server port.
 #
 # Values: server_port.
+# Also uses the variables POD_NAME and ZOO_SERVERS.
 
 #include ../../scripts/library/is-open.sh
 others=

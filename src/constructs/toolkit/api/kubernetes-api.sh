@@ -2,6 +2,7 @@
 # curl on stdin, because arguments show in the process list.
 #
 # Variables: those that the kubelet sets for the API server. Values: token_folder.
+# Also uses the variables KUBERNETES_SERVICE_HOST and KUBERNETES_SERVICE_PORT.
 
 api() {
   host=$KUBERNETES_SERVICE_HOST

@@ -1,4 +1,6 @@
 # choose_donor [without POD...] sets `donor` to the replica with the most data, or ends the script.
+#
+# Uses the variables POD_NAME, closed and take_over.
 
 #include replicas.sh
 choose_donor() {

@@ -2,6 +2,7 @@
 # others, because the controller starts them only after it. Clients cannot connect.
 #
 # Variables: memory (see fixed-primary.sh). Needs print-refusal.sh.
+# Also uses the function print_refusal.
 
 probe_closed() {
   if [ -e "$memory/all-answered" ] && print_refusal; then exit 1; fi

@@ -6,6 +6,7 @@
 # Variables: POD_NAME, `others` (host names of the other voters). Functions: `have_leader` gets the hosts that are not
 # known to be empty. `announce_empty` sends "empty POD" to clients of empty_port until the first election, because other
 # voters may need the answer until then. Needs refuse.sh.
+# Also uses the function clear_refusal.
 
 #include ../../scripts/library/has-waited.sh
 #include may-found.sh

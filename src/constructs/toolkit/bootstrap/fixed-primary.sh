@@ -7,6 +7,7 @@
 #
 # Variables: POD_NAME, replicas_file, closed (a file on the volume, which an administrator deletes to open anyway),
 # memory (a folder that ends with the pod), take_over (the command of take-over.sh). Needs refuse.sh and may-found.sh.
+# Also uses the function may_found.
 
 #include replicas.sh
 #include ../../scripts/library/has-waited.sh

@@ -1,4 +1,5 @@
 # Compares the replicas with a closed primary. See fixed-primary.sh for the functions and variables that it needs.
+# Also uses the variables POD_NAME and replicas_file, and the functions ask_replica and refuse.
 
 # survey_replicas [POD...] asks all replicas but these. It sets `ahead` and `silent` to names of pods, `positions` to a
 # line HISTORY POSITION POD for each that is ahead, and `answers` to the number of answers.

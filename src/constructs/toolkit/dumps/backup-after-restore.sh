@@ -3,6 +3,7 @@
 # database may be in use, so removing `restore` has to bring the backups back.
 #
 # Variables: HAS_RESTORE (if the program has `restore`).
+# Also uses the function refuse.
 
 require_restored() {
   case $1,${HAS_RESTORE:-} in

@@ -2,6 +2,7 @@
 #
 # Variables, for the property initialData: INITIAL_DATA. Before a download also ONLY_CHECKS, and FILLED_FLAG, a file that
 # tells the download that it is not needed. Without INITIAL_DATA, it needs require-backup.sh.
+# Also uses the variable NAME, and the functions is_wanted, open_logins and restore_state.
 
 #include ../../scripts/library/await-server.sh
 

@@ -3,6 +3,7 @@
 #
 # Variables: ANY_HISTORY (for a verification, to which the earlier files do not matter), UNTIL (a time after which
 # backups do not count), and those of select-owner.sh.
+# Also uses the variables FILE and POD_NAMESPACE.
 
 #include backup-history.sh
 #include select-owner.sh

@@ -4,6 +4,7 @@
 # Variables: granted_file, and those of `databaseVariables`. Functions: `entry_state` prints `present` if the server has
 # the user and the database of the chosen entry, or `absent`, and fails if it cannot tell. `entry_key` prints its
 # declaration on one line.
+# Also uses the variable DATABASES.
 
 #include ../../scripts/library/save.sh
 

@@ -3,6 +3,7 @@
 # owner of a base backup.
 #
 # Variables: those of select-owner.sh.
+# Also uses the variable NAME, and the function refuse.
 
 #include ../../../toolkit/dumps/select-owner.sh
 

@@ -1,6 +1,7 @@
 # check_bucket tests on a primary that its history has a backup, and all WAL from there to the last archived segment. If
 # not, it prints the kind of backup that repairs this, and what is lacking. It fails if the store or the server does not
 # answer. It reads names and no contents: that is the job of verify.sh. Needs own-history.sh.
+# Also uses the variables PGDATA and memory, and the functions release_of_history, unarchived_wal and use_own_history.
 
 #include needed-wal.sh
 

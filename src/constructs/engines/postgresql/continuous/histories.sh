@@ -1,4 +1,5 @@
 # The histories in a bucket, from the names and times of its files, which need no passphrase. Needs repository.sh.
+# Also uses the function last_wal_file.
 
 # full_backups HISTORY prints the times at which its finished full backups began, the oldest first.
 full_backups() (

@@ -5,6 +5,7 @@
 # another namespace or cluster. A stanza has one passphrase, so a new one begins a history too.
 #
 # Values: restore_mark. Needs library.sh.
+# Also uses the variables PGBACKREST_REPO1_CIPHER_PASS, PGDATA and socket.
 
 #include repository.sh
 account=/var/run/secrets/kubernetes.io/serviceaccount

@@ -1,6 +1,7 @@
 # The steps of a restore and of a verification. They only read the bucket, and exit after a refusal.
 #
 # Variables: SCRATCH, POINT_IN_TIME (`latest`, or such as 2026-01-02T03:04:05Z), `history`. Needs repository.sh.
+# Also uses the functions describe_histories, last_wal_file, list_histories, refuse, segment_in and setting.
 
 #include ../archive/replay-wal.sh
 

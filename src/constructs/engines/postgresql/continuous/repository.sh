@@ -2,6 +2,7 @@
 # shop_17_3fa2b1c9: the namespace, the major version, and the checksum of own-history.sh.
 #
 # Values: configuration, copy_folder.
+# Also uses the variable AWS_REGION.
 
 #include ../../../scripts/library/print-text.sh
 PATH=$copy_folder/bin:$PATH

@@ -1,6 +1,7 @@
 # keep_reserve lets servers recover whose volumes have filled while the store was down. Only a primary archives, only a
 # checkpoint deletes WAL, and both need room. So each member keeps a file of a sixteenth of its volume, of 64 to 256 MiB,
 # and gives that up once the bucket takes WAL again. It deletes no WAL itself. Needs own-history.sh. Sizes are in KiB.
+# Also uses the variable PGDATA, and the functions unarchived_wal and use_own_history.
 
 #include upload.sh
 # Outside of PGDATA, so that no copy has it, and at the same place for each major version.

@@ -2,6 +2,7 @@
 # script defines list_new_owners, which prints an array of the databases whose owner the backup does not know.
 #
 # Variables: FILE, and those of libpq.
+# Also uses the variables PGHOST and state.
 
 set -eu
 PGPASSWORD=$(printf %s "$PGPASSWORD" | tr -d '\r')

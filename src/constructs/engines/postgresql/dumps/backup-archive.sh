@@ -1,4 +1,6 @@
 # The base backups in the archive, for backup.sh. Each history has a folder, named after its system identifier.
+#
+# Uses the variables ARCHIVE, KEEP and REPLICATION_PASSWORD, and the functions free_kilobytes and write_owner.
 
 #include ../server/first-segment.sh
 

@@ -1,4 +1,5 @@
 # is_whole and load_backup, for a restore and a verification. They need `query` of tables.sh.
+# Also uses the variables FILE and FOLDER.
 
 is_whole() {
   ending=$({ gzip -dc "$FOLDER/$FILE" || seq 5; } | tail -n 5)

@@ -1,5 +1,6 @@
 # A dump locks each table until it ends. A migration would wait for that lock, and all queries of its table behind it.
 # Needs await-migrations.sh.
+# Also uses the functions choose_blocked and query.
 
 dump_name=cdk8s-stateful-backup
 

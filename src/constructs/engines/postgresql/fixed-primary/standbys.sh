@@ -1,4 +1,5 @@
 # The functions and variables for toolkit/bootstrap/fixed-primary.sh. Needs library.sh.
+# Also uses the variables PGDATA, PRIMARY_CONNECTION, SERVICE, copied_at, here and identifier.
 
 closed=$(closed_file)
 take_over="sh $here/take-over.sh"

@@ -1,4 +1,5 @@
 # A new database must not hide an earlier one, whose base backups are in the archive. Needs refuse.sh.
+# Also uses the variable replicas_file.
 
 has_archived_database() {
   if [ -z "${ARCHIVE:-}" ] || ! ls -d "$ARCHIVE"/*/base-* > /dev/null 2>&1; then return 1; fi

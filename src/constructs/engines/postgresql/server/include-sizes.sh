@@ -1,4 +1,6 @@
 # Lets the data folder read the settings that follow the size of the claim: SIZES_FILE in paths.ts.
+#
+# Uses the variable PGDATA.
 
 #include ../../../scripts/library/save.sh
 line="include_if_exists '/etc/postgresql-configuration/sizes.conf'"

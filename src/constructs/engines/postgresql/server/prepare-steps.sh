@@ -1,6 +1,7 @@
 # What the preparation of a data folder needs with and without failover. Needs library.sh.
 #
 # Variables: VOLUME (mount path of the claim), POSTGRES_PASSWORD, REPLICATION_PASSWORD.
+# Also uses the variables here and memory.
 
 #include create-cluster.sh
 trap stop TERM INT

@@ -2,6 +2,7 @@
 # is about to fill the volume. sizes.conf includes the file; `parameters` and ALTER SYSTEM override it.
 #
 # Values: slot_limit_file.
+# Also uses the variable PGDATA, and the function sql.
 
 limit_slots() {
   while true; do

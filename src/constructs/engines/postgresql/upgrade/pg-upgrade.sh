@@ -4,6 +4,7 @@
 # deletes them. `upgraded` is a finished result that has not replaced the old data yet.
 #
 # Variables: VOLUME, NEW_RELEASE, and those of upgrade-library.sh. Values: old_programs.
+# Also uses the variables NEW_PGDATA, OLD_PGDATA, OLD_RELEASE, here, memory, own_session, server and socket.
 
 path_of_image=${PATH##*"$old_programs/bin:"}
 PATH=$path_of_image
