@@ -36,7 +36,7 @@ export class DatabaseRole extends Construct {
   /** The database for which the role was declared. */
   public readonly databaseName: string;
 
-  /** The name to log in with: that of the role, and from `passwordVersion` 2 on `<name>_v<version>`. */
+  /** The name to log in with: the name of the role, and from `passwordVersion` 2 on `<name>_v<version>`. */
   public readonly user: string;
 
   /**

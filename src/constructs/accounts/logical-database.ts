@@ -89,7 +89,7 @@ export class LogicalDatabase extends Construct {
   }
 
   /**
-   * Adds a Job like that of `migrate`, for a tool that has an image of its own.
+   * Adds a migration Job, as `migrate` does, for a tool that has an image of its own.
    *
    * @param options the program, and the workloads whose new pods wait for it
    * @returns the Job, for JSON patches. In the manifest, its name ends with a checksum of its pod
@@ -100,7 +100,7 @@ export class LogicalDatabase extends Construct {
   }
 
   /**
-   * Adds a Job like that of `migrate`, which runs SQL files, such as a seed. It needs no image of yours. The database
+   * Adds a migration Job that runs SQL files, such as a seed. It needs no image of yours. The database
    * records each file, and runs it only once. The Job fails for a file that has changed since.
    *
    * @param options the files, and the workloads whose new pods wait for them

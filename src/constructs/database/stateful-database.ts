@@ -27,8 +27,9 @@ import { StatefulWorkload } from '../workload/stateful-workload';
  */
 export class StatefulDatabase extends Construct {
   /**
-   * The host names that a certificate of the servers must be valid for: those of the Services, and a wildcard for the
-   * servers. `connect`, `addConnectionSecret`, `addPooler` and `addService` add their names, so read it after them.
+   * The host names that a certificate of the servers must be valid for: the names of the Services, and a wildcard for
+   * the servers. `connect`, `addConnectionSecret`, `addPooler` and `addService` add their names, so read this list
+   * after those calls.
    */
   public readonly certificateNames: string[] = [];
 
@@ -68,7 +69,7 @@ export class StatefulDatabase extends Construct {
    * Declares a database with a role that owns it. The running servers create both, without a restart, and never drop
    * them.
    *
-   * For PostgreSQL, MySQL, MariaDB, MongoDB, Valkey and Redis, and from `Defaults.V1_4` on for RabbitMQ, NATS and
+   * For PostgreSQL, MySQL, MariaDB, MongoDB, Valkey, Redis, RabbitMQ, NATS and
    * Kafka.
    *
    * @param name the name of the database
@@ -105,8 +106,8 @@ export class StatefulDatabase extends Construct {
   }
 
   /**
-   * Turns TLS on, with a Certificate of cert-manager. It has all `certificateNames`, also those of later calls. Without
-   * options, the database gets a CA of its own that lasts ten years, and keeps its key.
+   * Turns TLS on, with a Certificate of cert-manager. It has all `certificateNames`, including the names that later
+   * calls add. Without options, the database gets a CA of its own that lasts ten years, and keeps its key.
    *
    * Without `tlsSecretName`, the Secret is `<name>-certificate`, and this call has to come before any other use of the
    * database, except `addMonitor` and `addAlerts`.
@@ -178,8 +179,8 @@ export class StatefulDatabase extends Construct {
   }
 
   /**
-   * Adds a Service under a name that clients know already, such as that of a chart which the database replaces. If the
-   * database has a Service of this name, such as `<name>-metrics`, the new one takes its place.
+   * Adds a Service under a name that clients know already, such as the name from a chart which the database replaces.
+   * If the database has a Service of this name, such as `<name>-metrics`, the new Service takes its place.
    *
    * @param name the whole name of the Service
    * @param options its ports, and the servers that it leads to

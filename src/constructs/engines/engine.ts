@@ -27,7 +27,7 @@ import { madeBy } from '../validation/factory-call';
 export class Engine {
   /**
    * PostgreSQL with streaming replication: one server is the primary, and the others are standbys. With `failover`,
-   * which is the default from `Defaults.V1_4` on, a standby replaces a lost primary.
+   * which is the default, a standby replaces a lost primary.
    *
    * `addDatabase` gives an application a database and a role of its own. The Service `<name>-read-write` leads to the
    * primary, and `<name>-read-only` to any ready server, whose data may be stale.
@@ -111,7 +111,7 @@ export class Engine {
    * connect to the brokers, by names that resolve only in the same namespace.
    *
    * Without `credentials`, everybody who can reach the cluster can read and write, and passwords cannot be added later.
-   * With them, clients have to log in, and from `Defaults.V1_4` on, `addDatabase` gives an application a user and a
+   * With them, clients have to log in, and `addDatabase` gives an application a user and a
    * prefix for its topics.
    *
    * A Secret of your own has the key `password`, for the user `admin`.
@@ -125,14 +125,15 @@ export class Engine {
   }
 
   /**
-   * NATS with JetStream: servers that deliver messages, and store those of streams. Clients connect to the Service
-   * `<name>-client`, at port 4222. From `Defaults.V1_4` on, `addDatabase` gives an application an account of its own.
+   * NATS with JetStream: servers that deliver messages, and store the messages of streams. Clients connect to the
+   * Service `<name>-client`, at port 4222. `addDatabase` gives an application an account of
+   * its own.
    *
    * A Secret of your own has the keys `password`, for the user `application`, and `system-password`, for the
    * administrator `system`. Neither may contain a single quote.
    *
-   * Run at least three servers: a single one never becomes ready. Create streams with three replicas: a stream with one
-   * is lost with its server.
+   * Run at least three servers: a single server never becomes ready. Create streams with three replicas: a stream with
+   * one replica is lost with its server.
    *
    * Synthesis fails if the version is older than 2.11, or if the number of servers is even.
    *
@@ -144,8 +145,8 @@ export class Engine {
 
   /**
    * RabbitMQ: a cluster whose queues are quorum queues by default. Clients connect to the Service `<name>-client`, at
-   * port 5672, or at 5671 with TLS. The management UI is at `<name>-management`, at port 15672. From `Defaults.V1_4`
-   * on, `addDatabase` gives an application a virtual host and a user of its own.
+   * port 5672, or at 5671 with TLS. The management UI is at `<name>-management`, at port 15672. `addDatabase` gives an
+   * application a virtual host and a user of its own.
    *
    * A Secret of your own has the keys `password`, for the user `admin`, and `erlang-cookie`, the password between
    * servers, of letters and digits.

@@ -37,7 +37,9 @@ export interface StatefulDatabaseProps {
 
   /**
    * The version of the defaults. Write `Defaults.V1_4` for a new database: it generates the passwords, admits only
-   * connected workloads, and gives PostgreSQL failover. For a database that runs, `plan` lists what a change does.
+   * connected workloads, and gives PostgreSQL failover. For a database that runs, `plan` lists what a change does. The
+   * comments of the other properties describe `Defaults.V1_4`; docs/how-to/earlier-defaults.md lists what differs
+   * before it.
    *
    * @default - `Defaults.V1_2`, with a warning at synthesis
    */
@@ -62,7 +64,7 @@ export interface StatefulDatabaseProps {
 
   /**
    * The labels by which the StatefulSet, its Services and its PodDisruptionBudget select the pods. They cannot be
-   * changed once the StatefulSet exists. Write them to keep those of a StatefulSet that the database replaces.
+   * changed once the StatefulSet exists. Write them to keep the selector of a StatefulSet that the database replaces.
    *
    * @default - `app.kubernetes.io/name` with the engine, and `app.kubernetes.io/instance` with the name of the
    * StatefulSet
@@ -99,19 +101,19 @@ export interface StatefulDatabaseProps {
   readonly storageClassName?: string;
 
   /**
-   * Requests and limits of each server. From `Defaults.V1_3` on, all other containers of the database get the kinds of
+   * Requests and limits of each server. All other containers of the database get the kinds of
    * limits that you write here, as a ResourceQuota requires.
    *
-   * @default - from `Defaults.V1_3` on, requests of 100m CPU and, by engine, 256 MiB to 2 GiB. Before, none
+   * @default - requests of 100m CPU and, by engine, 256 MiB to 2 GiB
    */
   readonly resources?: kplus.ContainerResources;
 
   /**
-   * The passwords of the servers themselves, such as that of the administrator. With `Credentials.generated()`, the
+   * The passwords of the servers themselves, such as the administrator's password. With `Credentials.generated()`, the
    * first apply needs no Secret. The documentation of the engine lists the keys that any other Secret must have.
    *
-   * @default - those of `credentialsSecretName`. Without either, an engine that needs passwords gets
-   * `Credentials.generated()` from `Defaults.V1_4` on, and is refused before
+   * @default - the Secret of `credentialsSecretName`. Without either property, an engine that needs passwords gets
+   * `Credentials.generated()`
    */
   readonly credentials?: Credentials;
 
@@ -249,8 +251,8 @@ export interface StatefulDatabaseProps {
   readonly clientServices?: ClientServiceOptions;
 
   /**
-   * Options for single Services, by their suffix: `{ 'read-write': { type: ServiceType.LOAD_BALANCER } }`. Each replaces
-   * that of `clientServices`, and annotations are merged.
+   * Options for single Services, by their suffix: `{ 'read-write': { type: ServiceType.LOAD_BALANCER } }`. Each option
+   * replaces the same option of `clientServices`, and annotations are merged.
    *
    * @default - all Services have `clientServices`
    */
@@ -259,7 +261,7 @@ export interface StatefulDatabaseProps {
   /**
    * The names of existing Secrets with the credentials for private registries, for the pods of the database.
    *
-   * @default - those of the service account
+   * @default - the pull secrets of the service account
    */
   readonly imagePullSecretNames?: string[];
 
@@ -349,7 +351,7 @@ export interface StatefulDatabaseProps {
   readonly priorityClassName?: string;
 
   /**
-   * Leaves out the annotations with which `Defaults.V1_4` keeps autoscalers from evicting running backups, restores and
+   * Leaves out the annotations that keep autoscalers from evicting running backups, restores and
    * migrations. GKE Autopilot takes one of them as a request for an extended run time, and raises the pod's requests.
    *
    * @default false
@@ -378,8 +380,8 @@ export interface StatefulDatabaseProps {
   readonly terminationGracePeriod?: Duration;
 
   /**
-   * The user and groups of the servers. Needed if `image` has different ones from the image of the engine. With `{}`,
-   * from `Defaults.V1_3` on, no pod of the database sets a user or group id, so that OpenShift can choose them.
+   * The user and groups of the servers. Needed if `image` has another user or other groups than the image of the
+   * engine. With `{}`, no pod of the database sets a user or group id, so that OpenShift can choose them.
    *
    * @default - depends on the engine
    */
@@ -393,7 +395,7 @@ export interface StatefulDatabaseProps {
   readonly image?: string;
 
   /**
-   * Labels of all objects and of the pods. Before `Defaults.V1_4`, the pods of backups, restores and repairs lack them.
+   * Labels of all objects and of the pods.
    *
    * @default - only `app.kubernetes.io/name` and `app.kubernetes.io/instance`
    */

@@ -19,7 +19,7 @@ export enum FailOn {
 }
 
 /**
- * Options of a proof, the same as those of `cdk8s-stateful prove`.
+ * Options of a proof, the same as the options of `cdk8s-stateful prove`.
  */
 export interface ProofOptions {
   /**

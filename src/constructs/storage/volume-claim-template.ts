@@ -13,7 +13,7 @@ export interface VolumeClaimTemplateOptions {
   /**
    * The storage of each pod.
    *
-   * PVCs never shrink. To grow those of a StatefulSet that exists, write the old size in `initialStorage`.
+   * PVCs never shrink. To grow the PVCs of a StatefulSet that exists, write the old size in `initialStorage`.
    *
    * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/how-to/grow-claims.md
    */

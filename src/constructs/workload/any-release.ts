@@ -1,6 +1,7 @@
 /**
- * Lets you use objects of one release of cdk8s-plus with those of another. This library is built for cdk8s-plus-28. The
- * releases work together, but TypeScript says `Types have separate declarations of a private property`.
+ * Lets you use objects of one release of cdk8s-plus with objects of another release. This library is built for
+ * cdk8s-plus-28. The releases work together, but TypeScript says `Types have separate declarations of a private
+ * property`.
  */
 export class AnyRelease {
   /**

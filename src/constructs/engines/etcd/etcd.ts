@@ -60,8 +60,8 @@ export interface EtcdOptions {
   readonly configuration?: { [name: string]: string };
 
   /**
-   * The name of an existing Secret whose key `password` is that of the user `root`. Backups, and servers that join or
-   * leave, need it once you have run `etcdctl auth enable`.
+   * The name of an existing Secret whose key `password` holds the password of the user `root`. Backups, and servers
+   * that join or leave, need it once you have run `etcdctl auth enable`.
    *
    * @default - they do not log in
    */

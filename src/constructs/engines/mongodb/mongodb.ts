@@ -59,7 +59,7 @@ export interface MongodbOptions {
    * Server settings by their full names, such as `{ 'storage.oplogMinRetentionHours': '24' }`. They override the
    * defaults of this library. A change restarts the servers one by one.
    *
-   * @default - the defaults of MongoDB. The cache follows the memory, and with `Defaults.V1_4` the oplog the storage
+   * @default - the defaults of MongoDB. The cache follows the memory, and the oplog follows the storage
    * @see https://www.mongodb.com/docs/manual/reference/configuration-options/
    */
   readonly configuration?: { [name: string]: string };

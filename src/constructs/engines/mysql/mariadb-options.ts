@@ -8,10 +8,10 @@ export interface MariadbOptions {
   /**
    * Runs one primary, ordinal 0, and replicas that read its binary log, instead of Galera. Any number of servers and
    * all kinds of tables work, from 10.5 on. There is no failover: writes stop while the primary is down, and replicas
-   * may lack its last ones. Clients connect to the Service `<name>-read-write`, or read from any server at
+   * may lack its last writes. Clients connect to the Service `<name>-read-write`, or read from any server at
    * `<name>-read-only`, both at port 3306. With replicas, the Secret also needs the key `replication-password`.
    *
-   * Binary logs are kept for 30 days, and with `Defaults.V1_4` take at most a fifth of the storage. Do not change this
+   * Binary logs are kept for 30 days, and take at most a fifth of the storage. Do not change this
    * option for a database that exists.
    *
    * @default false

@@ -71,11 +71,11 @@ export interface MysqlOptions {
   /**
    * Runs one primary, ordinal 0, and replicas that read its binary log, instead of a group. Any number of servers and
    * all kinds of tables work, from 5.7 on. There is no failover: writes stop while the primary is down, and replicas
-   * may lack its last ones. Clients connect to the Service `<name>-read-write`, or read from any server at
+   * may lack its last writes. Clients connect to the Service `<name>-read-write`, or read from any server at
    * `<name>-read-only`, both at port 3306. With replicas, the Secret also needs the key `replication-password`.
    *
    * With `replicas: 1`, this is a plain MySQL server: one container, without a proxy and without group replication.
-   * Binary logs are kept for 30 days, and with `Defaults.V1_4` take at most a fifth of the storage. A group of one
+   * Binary logs are kept for 30 days, and take at most a fifth of the storage. A group of one
    * server can change to this mode, if you also write `podManagementPolicy: PodManagementPolicy.PARALLEL`. Do not
    * change this option for any other database that exists.
    *

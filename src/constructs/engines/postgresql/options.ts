@@ -47,9 +47,8 @@ export interface PostgresqlOptions {
 
   /**
    * One server in one container, without the code for standbys: the manifests are less than half as long. It cannot
-   * have more `replicas`, `failover`, `upgradeFrom` or an `archive`, and its backups are dumps. From `Defaults.V1_4`
-   * on, removing this option adds failover, with the steps that `plan` prints, and only a restore leads back. Before, a
-   * change only restarts the server.
+   * have more `replicas`, `failover`, `upgradeFrom` or an `archive`, and its backups are dumps. Removing this option
+   * adds failover, with the steps that `plan` prints, and only a restore leads back.
    *
    * @default false - `replicas` can grow without a restart
    */
@@ -78,8 +77,8 @@ export interface PostgresqlOptions {
   readonly archive?: kplus.IPersistentVolumeClaim;
 
   /**
-   * Server settings, such as `{ max_connections: '200' }`. They override the defaults of this library. With failover or
-   * `Defaults.V1_4`, a change is reloaded where possible. Otherwise it restarts the servers one by one.
+   * Server settings, such as `{ max_connections: '200' }`. They override the defaults of this library. A change is
+   * reloaded where possible. Otherwise it restarts the servers one by one.
    *
    * Without failover, `{ synchronous_standby_names: 'ANY 1 (*)' }` makes each commit wait until a standby has it, so
    * that the loss of the primary loses no committed data. While no standby runs, nobody can write. The star means the

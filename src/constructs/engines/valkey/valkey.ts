@@ -59,8 +59,8 @@ export interface ValkeyOptions {
    * Server settings, such as `{ 'maxmemory-policy': 'allkeys-lru' }`. They override the defaults of this library. A
    * change restarts the servers one by one.
    *
-   * @default - the defaults of Valkey, but with an append-only file. With a memory limit, `maxmemory` is 40% of it, or
-   * three quarters before `Defaults.V1_4` without `cacheMemory`
+   * @default - the defaults of Valkey, but with an append-only file. With a memory limit, `maxmemory` is 40% of that
+   * limit
    * @see https://valkey.io/topics/valkey.conf/
    */
   readonly configuration?: { [name: string]: string };
@@ -115,7 +115,7 @@ export interface ValkeyOptions {
   readonly authentication?: boolean;
 
   /**
-   * The image of HAProxy, which forwards clients to the primary. It runs with Sentinel, from `Defaults.V1_3` on.
+   * The image of HAProxy, which forwards clients to the primary. It runs with Sentinel.
    *
    * @default 'haproxy:3.2'
    */

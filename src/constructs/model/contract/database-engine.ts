@@ -61,8 +61,8 @@ export abstract class DatabaseEngine {
   public _withFailover?: DatabaseEngine;
 
   /**
-   * The number of voting servers, if only the first ones vote, such as the controllers of Kafka. A majority of them has
-   * to run.
+   * The number of voting servers, if only the first servers vote, such as the controllers of Kafka. A majority of them
+   * has to run.
    *
    * @param _request the options of the user
    * @returns undefined if all servers vote, or none

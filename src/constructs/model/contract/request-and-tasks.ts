@@ -45,7 +45,7 @@ export interface DatabaseRequest {
   readonly credentials?: kplus.ISecret;
 
   /**
-   * Whether that Secret is generated. It then has each key that the engine reads with `envValue`, except optional ones.
+   * Whether that Secret is generated. It then has each key that the engine reads with `envValue`, except optional keys.
    *
    * @default false
    */

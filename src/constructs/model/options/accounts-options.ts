@@ -30,7 +30,7 @@ export interface PasswordOptions {
   readonly oldestPasswordVersion?: number;
 }
 
-/** Options of `StatefulDatabase.addDatabase`. The password is that of the owner. */
+/** Options of `StatefulDatabase.addDatabase`. The password belongs to the owner. */
 export interface LogicalDatabaseOptions extends PasswordOptions {
   /**
    * The role that owns the database. Several databases can have the same owner.
@@ -51,7 +51,7 @@ export interface LogicalDatabaseOptions extends PasswordOptions {
    * The locale of a new PostgreSQL database, which decides the order of text: `C`, another locale that the image has,
    * or a language tag of ICU, such as `de-DE`. An existing database cannot change it, so `plan` fails for an edit.
    *
-   * @default - that of the servers: `en_US.utf8` with the official image
+   * @default - the locale of the servers: `en_US.utf8` with the official image
    */
   readonly locale?: string;
 
@@ -72,9 +72,9 @@ export interface LogicalDatabaseOptions extends PasswordOptions {
 
   /**
    * For Valkey and Redis: whether the database has all keys and channels, as libraries expect. It then has to be the
-   * only one. Otherwise it has those that begin with its name and a colon.
+   * only database. Otherwise it has the keys and channels that begin with its name and a colon.
    *
-   * @default - true from `Defaults.V1_3` on, and false before
+   * @default - true
    */
   readonly wholeServer?: boolean;
 }
@@ -105,7 +105,7 @@ export interface AccountsOptions {
   /**
    * The nodes that its pod may run on.
    *
-   * @default - from `Defaults.V1_3` on, those of the servers. Before, any node without taints
+   * @default - the nodes that the servers may run on
    */
   readonly scheduling?: TaskScheduling;
 }

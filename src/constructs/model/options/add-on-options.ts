@@ -1,10 +1,10 @@
 /** Options of the objects for the Prometheus operator. */
 export interface PrometheusOptions {
   /**
-   * The labels by which your Prometheus selects the object. It silently ignores one without them. With
+   * The labels by which your Prometheus selects the object. Prometheus silently ignores an object without them. With
    * kube-prometheus-stack, write `{ release: NAME }` with the name of its Helm release.
    *
-   * @default - only those of the database
+   * @default - only the labels of the database
    */
   readonly labels?: { [key: string]: string };
 
@@ -20,7 +20,7 @@ export interface PrometheusOptions {
 /** Options of `addDashboard`. */
 export interface DashboardOptions {
   /**
-   * The labels by which Grafana's sidecar selects the ConfigMap. It silently ignores one without them.
+   * The labels by which Grafana's sidecar selects the ConfigMap. Prometheus silently ignores an object without them.
    *
    * @default - `grafana_dashboard: '1'`, as kube-prometheus-stack expects
    */
@@ -29,7 +29,7 @@ export interface DashboardOptions {
 
 /** Options of `addCertificate`. For a host name outside of the cluster, write `dnsNames` in the options of its Service. */
 export interface CertificateOptions {
-  /** The name of an issuer of cert-manager with a private CA. Public ones do not sign the names of Services. */
+  /** The name of an issuer of cert-manager with a private CA. Public CAs do not sign the names of Services. */
   readonly issuerName: string;
 
   /**

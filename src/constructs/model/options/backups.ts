@@ -39,7 +39,7 @@ export interface BackupsOptions {
   /**
    * The nodes on which the backup may run.
    *
-   * @default - from `Defaults.V1_3` on, those of the servers
+   * @default - the nodes that the servers may run on
    */
   readonly scheduling?: TaskScheduling;
 }
@@ -128,14 +128,14 @@ export interface TaskScheduling {
   /**
    * The labels that the node must have.
    *
-   * @default - from `Defaults.V1_3` on, those that the servers require. Before, any node
+   * @default - the labels that the servers require
    */
   readonly attract?: kplus.LabeledNode;
 
   /**
    * The taints that the node may have.
    *
-   * @default - from `Defaults.V1_3` on, those that the servers tolerate. Before, none
+   * @default - the taints that the servers tolerate
    */
   readonly tolerate?: kplus.TaintedNode;
 }
@@ -151,7 +151,7 @@ export interface VerifyOptions {
   /**
    * Requests and limits of the scratch server.
    *
-   * @default - those of a server
+   * @default - the requests and limits of a server
    */
   readonly resources?: kplus.ContainerResources;
 
@@ -164,7 +164,8 @@ export interface VerifyOptions {
   readonly storage?: Size;
 
   /**
-   * The name of a Secret with a key that can only list and read the bucket. It has the same entries as that of the bucket.
+   * The name of a Secret with a key that can only list and read the bucket. It has the same entries as the Secret of
+   * the bucket.
    *
    * @default - the key of the bucket, which can also delete backups
    */

@@ -30,7 +30,7 @@ export interface BucketOptions {
   /**
    * The URL of the store, such as `https://minio.storage:9000`.
    *
-   * @default - that of the cloud
+   * @default - the endpoint of the cloud
    */
   readonly endpoint?: string;
 

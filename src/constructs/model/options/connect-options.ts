@@ -97,15 +97,15 @@ export interface UrlOptions {
   /**
    * The scheme, such as `postgres` or `postgresql+psycopg`.
    *
-   * @default - that of the engine and the driver
+   * @default - the scheme of the engine and the driver
    */
   readonly urlScheme?: string;
 
   /**
-   * Further parameters, such as `{ application_name: 'shop' }`. Each replaces one of the same name, and an empty value
-   * removes it. `{caFile}` in a value stands for the path of the CA certificate.
+   * Further parameters, such as `{ application_name: 'shop' }`. Each entry replaces a parameter of the same name, and
+   * an empty value removes it. `{caFile}` in a value stands for the path of the CA certificate.
    *
-   * @default - only those of the engine and the driver
+   * @default - only the parameters of the engine and the driver
    */
   readonly urlParameters?: { [name: string]: string };
 }
@@ -217,7 +217,7 @@ export interface ConnectionSecretOptions extends UrlOptions {
   readonly caFile?: string;
 
   /**
-   * Whether the address is that of the pooler, if `addPooler` adds one.
+   * Whether the address leads to the pooler, if `addPooler` adds a pooler.
    *
    * @default false - a chart often runs its migrations with the same Secret
    */
@@ -229,12 +229,12 @@ export interface MigrateOptions {
   /**
    * The command.
    *
-   * @default - that of the workload's container
+   * @default - the command of the workload's container
    */
   readonly command?: string[];
 
   /**
-   * The arguments of the command, in place of those of the workload. Write these, or a `command`.
+   * The arguments of the command, in place of the workload's arguments. Write these, or a `command`.
    *
    * @default - none
    */
@@ -262,7 +262,7 @@ export interface MigrateOptions {
   readonly otherWorkloads?: IConstruct[];
 
   /**
-   * Further environment variables. They replace those of the workload.
+   * Further environment variables. They replace the workload's variables of the same names.
    *
    * @default - none
    */
@@ -271,7 +271,7 @@ export interface MigrateOptions {
   /**
    * Requests and limits of the migration.
    *
-   * @default - those of the workload's container
+   * @default - the requests and limits of the workload's container
    */
   readonly resources?: kplus.ContainerResources;
 
@@ -298,7 +298,7 @@ export interface MigrationOptions extends ApplicationOptions {
   /**
    * The arguments of the command.
    *
-   * @default - those of the image
+   * @default - the arguments of the image
    */
   readonly args?: string[];
 
@@ -341,7 +341,7 @@ export interface MigrationOptions extends ApplicationOptions {
   /**
    * Requests and limits of the migration.
    *
-   * @default - from `Defaults.V1_3` on, requests of 100m CPU and 128 MiB, and the limits of the servers. Before, none
+   * @default - requests of 100m CPU and 128 MiB, and the limits of the servers
    */
   readonly resources?: kplus.ContainerResources;
 
@@ -414,7 +414,7 @@ export interface PoolerOptions {
   /**
    * Settings of PgBouncer, such as `{ default_pool_size: '10' }`. A change replaces its pods.
    *
-   * @default - those of PgBouncer, with 1000 clients for each pod
+   * @default - the defaults of PgBouncer, with 1000 clients for each pod
    * @see https://www.pgbouncer.org/config.html
    */
   readonly parameters?: { [name: string]: string };

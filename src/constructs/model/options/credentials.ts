@@ -30,7 +30,7 @@ export interface ExternalSecretOptions {
   /**
    * The time between two reads of the store.
    *
-   * @default - that of the operator: an hour
+   * @default - the default of the operator: an hour
    */
   readonly refreshInterval?: Duration;
 }

@@ -68,7 +68,7 @@ export interface BackupOptions {
   readonly keep?: number;
 
   /**
-   * The time after which a backup or a verification fails, with all of its attempts. Until then, no later one starts.
+   * The time after which a backup or a verification fails, with all of its attempts. Until then, no later run starts.
    *
    * @default - 23 hours. Before `Defaults.V1_3`, a backup has no limit
    */
@@ -92,7 +92,7 @@ export interface BackupOptions {
   /**
    * The nodes on which the backup may run.
    *
-   * @default - from `Defaults.V1_3` on, those of the servers. Before, any node without taints
+   * @default - from `Defaults.V1_3` on, the nodes that the servers may run on. Before, any node without taints
    */
   readonly scheduling?: TaskScheduling;
 }
@@ -138,7 +138,7 @@ export interface RestoreOptions {
   /**
    * Requests and limits of the pod that restores.
    *
-   * @default - requests of 100m CPU and 128 MiB. With `Defaults.V1_4`, Valkey and Redis get those of a server
+   * @default - requests of 100m CPU and 128 MiB. With `Defaults.V1_4`, Valkey and Redis get the resources of a server
    */
   readonly resources?: kplus.ContainerResources;
 
@@ -152,7 +152,7 @@ export interface RestoreOptions {
   /**
    * The nodes on which the restore may run.
    *
-   * @default - from `Defaults.V1_3` on, those of the servers. Before, any node without taints
+   * @default - from `Defaults.V1_3` on, the nodes that the servers may run on. Before, any node without taints
    */
   readonly scheduling?: TaskScheduling;
 }

@@ -7,16 +7,16 @@ import { madeBy } from '../../validation/factory-call';
 export interface InitialDataOptions {
   /**
    * Requests and limits of the pod. A dump from a bucket is on the disk of the node while it loads, so request
-   * `ephemeralStorage` for a large one.
+   * `ephemeralStorage` for a large dump.
    *
-   * @default - requests of 100m CPU and 128 MiB. With `Defaults.V1_4`, Valkey and Redis get those of a server
+   * @default - requests of 100m CPU and 128 MiB. Valkey and Redis get the resources of a server
    */
   readonly resources?: kplus.ContainerResources;
 
   /**
    * The nodes on which the pod may run.
    *
-   * @default - from `Defaults.V1_3` on, those of the servers
+   * @default - the nodes that the servers may run on
    */
   readonly scheduling?: TaskScheduling;
 }
@@ -90,15 +90,15 @@ export interface ImportOptions extends InitialDataOptions {
   readonly databases?: { [declaredName: string]: string };
 
   /**
-   * For PostgreSQL, schemas to leave out with all that they contain, such as those of a provider.
+   * For PostgreSQL, schemas to leave out with all that they contain, such as a provider's own schemas.
    *
    * @default - none
    */
   readonly excludeSchemas?: string[];
 
   /**
-   * The image with the client programs, such as `postgres:17`, if those of the servers' image are too old. PostgreSQL
-   * needs a `psql` of August 2025 or later, such as 17.6.
+   * The image with the client programs, such as `postgres:17`, if the programs in the servers' image are too old.
+   * PostgreSQL needs a `psql` of August 2025 or later, such as 17.6.
    *
    * @default - the image of the servers
    */
@@ -224,7 +224,7 @@ export class InitialData {
 
   /**
    * Dumps a running PostgreSQL, MySQL, MariaDB or MongoDB, and imports that as `fromDump` does. **Stop the writes to the
-   * source first**: later ones are not copied.
+   * source first**: later writes are not copied.
    */
   public static fromServer(options: FromServerOptions): InitialData {
     return madeBy('fromServer', options, new InitialData({ ...options, source: 'server' }));

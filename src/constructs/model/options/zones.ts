@@ -14,7 +14,8 @@ export interface NodeZonesOptions {
 /** The way in which a server learns its zone: the label `topology.kubernetes.io/zone` of its node. */
 export class Zones {
   /**
-   * From the label of the pod, to which Kubernetes 1.35 and later copies that of the node. Needs no RBAC permissions.
+   * From the label of the pod, to which Kubernetes 1.35 and later copies the label of the node. Needs no RBAC
+   * permissions.
    *
    * @see https://www.kubernetes.dev/resources/keps/4742/
    */

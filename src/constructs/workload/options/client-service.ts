@@ -95,7 +95,7 @@ export interface ClientServiceOptions {
  * A Service of a database under a name of your choice.
  */
 export interface NamedServiceOptions extends ClientServiceOptions {
-  /** The ports. `targetPort` is that of the servers, if it differs from `port`. */
+  /** The ports. `targetPort` is the port of the servers, if it differs from `port`. */
   readonly ports: kplus.ServicePort[];
 
   /**
@@ -106,7 +106,7 @@ export interface NamedServiceOptions extends ClientServiceOptions {
   readonly like?: string;
 
   /**
-   * Labels of the Service, beside those of the database.
+   * Labels of the Service, beside the labels of the database.
    *
    * @default - none
    */

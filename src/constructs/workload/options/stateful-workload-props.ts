@@ -127,9 +127,10 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
   readonly priorityClassName?: string;
 
   /**
-   * The names of existing Secrets with the credentials for private registries, besides that of `dockerRegistryAuth`.
+   * The names of existing Secrets with the credentials for private registries, besides the Secret of
+   * `dockerRegistryAuth`.
    *
-   * @default - those of the service account
+   * @default - the pull secrets of the service account
    */
   readonly imagePullSecretNames?: string[];
 

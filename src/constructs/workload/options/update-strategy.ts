@@ -43,7 +43,8 @@ export class UpdateStrategy {
   }
 
   /**
-   * Deletes all pods at once, and creates new ones when the last is gone, so that two versions never run together.
+   * Deletes all pods at once, and creates new pods when the last old pod is gone, so that two versions never run
+   * together.
    *
    * Each update is an outage, whatever the PodDisruptionBudget says. Needs Kubernetes 1.38, or 1.37 with the feature
    * gate StatefulSetRecreateStrategy. If the workload has the property `kubernetes`, another version is refused.
