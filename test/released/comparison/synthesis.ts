@@ -150,7 +150,8 @@ function kustomize(objects: any[]): any[] | Error {
     writeFileSync(join(folder, 'objects.yaml'), objects.map((object) => JSON.stringify(object)).join('\n---\n'));
     writeFileSync(
       join(folder, 'kustomization.yaml'),
-      JSON.stringify({ resources: ['objects.yaml'], secretGenerator: [...generators.values()] }),
+      // Jobs that differ only in their checksum are paired by their order, so kustomize must not sort them by name.
+      JSON.stringify({ resources: ['objects.yaml'], sortOptions: { order: 'fifo' }, secretGenerator: [...generators.values()] }),
     );
     return loadAll(execFileSync('kustomize', ['build', folder], { encoding: 'utf8', stdio: 'pipe' }));
   } catch (error: any) {

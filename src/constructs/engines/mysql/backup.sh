@@ -40,7 +40,7 @@ roles=
 if [ "$client" = mysql ]; then
   dump=(mysqldump --set-gtid-purged=OFF --no-tablespaces)
   # mariadb-dump lifts the time limit by itself. Old releases of mysqldump lack the option.
-  if [[ $(mysqldump --help) = *--init-command* ]]; then dump+=("--init-command=$own_session"); fi
+  if [[ $("${dump[0]}" --help) = *--init-command* ]]; then dump+=("--init-command=$own_session"); fi
   # Roles are locked users. They come first, because another user may have one as its default.
   accounts=$(query "$users ORDER BY account_locked DESC")
   # Password hashes contain bytes that are not valid text.
