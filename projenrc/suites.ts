@@ -497,6 +497,15 @@ export const SUITES: readonly Suite[] = [
     testMinutes: 3,
   },
   {
+    name: 'refuter',
+    checks: '[no tick of 40 generated cases is false](../conformance/README.md#refuter) on a real control plane',
+    when: 'nightly',
+    minutes: 8,
+    needs: ['micromamba', 'openssl'],
+    isCompiled: true,
+    commands: ['npm run -s conformance -- refute'],
+  },
+  {
     name: 'guards',
     checks:
       '[the guards](../docs/explanation/guards.md#tests) on real API servers from 1.30 on, in races, and under real databases',

@@ -151,7 +151,11 @@ function kustomize(objects: any[]): any[] | Error {
     writeFileSync(
       join(folder, 'kustomization.yaml'),
       // Jobs that differ only in their checksum are paired by their order, so kustomize must not sort them by name.
-      JSON.stringify({ resources: ['objects.yaml'], sortOptions: { order: 'fifo' }, secretGenerator: [...generators.values()] }),
+      JSON.stringify({
+        resources: ['objects.yaml'],
+        sortOptions: { order: 'fifo' },
+        secretGenerator: [...generators.values()],
+      }),
     );
     return loadAll(execFileSync('kustomize', ['build', folder], { encoding: 'utf8', stdio: 'pipe' }));
   } catch (error: any) {

@@ -1,0 +1,88 @@
+/** The objects of one case. Each case has its own namespace, nodes and StorageClass, so many share a control plane. */
+
+export const ZONE = 'topology.kubernetes.io/zone';
+export const HOST = 'kubernetes.io/hostname';
+export const SELECTOR = { matchLabels: { app: 'db' } };
+export const PROVISIONER = 'ebs.csi.aws.com';
+export const READINESS = 'cdk8s-stateful/readiness';
+
+export const imageOf = (tag: string): string => `example.com/store:${tag}`;
+
+export class Draft {
+  public readonly container: any = {
+    name: 'db',
+    image: imageOf('1'),
+    readinessProbe: { tcpSocket: { port: 7000 } },
+    resources: { requests: { cpu: '100m' } },
+    volumeMounts: [{ name: 'data', mountPath: '/data' }],
+  };
+  public readonly nodes: any[] = [];
+  /** The objects of the namespace, without the StatefulSet. */
+  public readonly others: any[] = [];
+  public readonly pod: any;
+  public readonly claim: any;
+  public readonly storageClass: any;
+  public readonly set: any;
+
+  constructor(public readonly name: string) {
+    this.pod = { nodeSelector: { pool: name }, containers: [this.container] };
+    this.claim = {
+      storageClassName: name,
+      accessModes: ['ReadWriteOnce'],
+      resources: { requests: { storage: '1Gi' } },
+    };
+    this.storageClass = {
+      apiVersion: 'storage.k8s.io/v1',
+      kind: 'StorageClass',
+      metadata: { name },
+      provisioner: PROVISIONER,
+      volumeBindingMode: 'WaitForFirstConsumer',
+    };
+    this.set = {
+      apiVersion: 'apps/v1',
+      kind: 'StatefulSet',
+      metadata: { name: 'db', namespace: name, labels: {}, annotations: { [READINESS]: 'self' } },
+      spec: {
+        serviceName: 'db',
+        replicas: 3,
+        selector: SELECTOR,
+        template: { metadata: { labels: SELECTOR.matchLabels }, spec: this.pod },
+        volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: this.claim }],
+      },
+    };
+    const service = { clusterIP: 'None', selector: SELECTOR.matchLabels, ports: [{ port: 7000 }] };
+    this.add('v1', 'Service', 'db', { ...service, publishNotReadyAddresses: true });
+    this.setNodes(3, 3);
+  }
+
+  public get replicas(): number {
+    return this.set.spec.replicas;
+  }
+
+  public get majority(): number {
+    return Math.floor(this.replicas / 2) + 1;
+  }
+
+  public get objects(): any[] {
+    return [...this.nodes, this.storageClass, ...this.others, this.set];
+  }
+
+  public add(apiVersion: string, kind: string, name: string, spec: object, labels: object = {}): void {
+    this.others.push({ apiVersion, kind, metadata: { name, namespace: this.name, labels }, spec });
+  }
+
+  public setNodes(count: number, zones: number): void {
+    this.nodes.length = 0;
+    for (let index = 0; index < count; index++) {
+      const name = `${this.name}-node-${index}`;
+      const labels = {
+        'pool': this.name,
+        [HOST]: name,
+        [ZONE]: `zone-${index % zones}`,
+        'kubernetes.io/arch': 'amd64',
+      };
+      const status = { allocatable: { cpu: '4', memory: '8Gi', pods: '110' } };
+      this.nodes.push({ apiVersion: 'v1', kind: 'Node', metadata: { name, labels }, spec: {}, status });
+    }
+  }
+}
