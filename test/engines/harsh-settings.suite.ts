@@ -52,6 +52,8 @@ const SLOW_MIGRATION: Edit = {
   },
 };
 
+const SAME_DATABASE: Edit = { declare: (servers) => servers.addDatabase('shop') };
+
 const SQL_SESSIONS = {
   sql_mode: 'ANSI,NO_BACKSLASH_ESCAPES,TRADITIONAL',
   transaction_isolation: 'SERIALIZABLE',
@@ -114,7 +116,7 @@ describe.each<[string, Target, Settings, Application, { asynchronous?: true }]>(
       expect(Object.entries(settings).filter((entry) => isWarned(target.descriptor.name, ...entry))).toEqual([]);
       await database.start(hasSql ? SLOW_MIGRATION : {});
       if (hasSql) await awaitMigration(database);
-      return { options: { configuration: { ...configuration, ...ofCopy } } };
+      return { ...(hasSql && SAME_DATABASE), options: { configuration: { ...configuration, ...ofCopy } } };
     },
   });
 });
