@@ -14,6 +14,8 @@ import { draftOf, GUARDED, traitsOf } from './refuter/traits';
 
 /** The cases that share a control plane. More would starve on two cores, and look stuck. */
 const AT_ONCE = 40;
+/** Larger explorations take minutes. They stay undecided, so they give no tick to refute. */
+const MAX_STATES = 100_000;
 const FOLDER = 'dist/refuter';
 
 interface Case {
@@ -37,7 +39,7 @@ function outputOf(command: string): string {
 }
 
 const answerOf = (checker: string, each: Case): Answer =>
-  JSON.parse(outputOf(`${checker} prove ${fileOf(each)} --output json`)).sets[0];
+  JSON.parse(outputOf(`${checker} prove ${fileOf(each)} --output json --max-states ${MAX_STATES}`)).sets[0];
 
 async function* resultsOf(checker: string, cases: readonly Case[]): AsyncGenerator<Result> {
   const policies = outputOf(`${checker} explain guards`);

@@ -43,7 +43,7 @@ export const FEATURES = {
       [
         'nodes of accounts, pooler, backup and restore',
         'any without taints, or their `scheduling`',
-        "those of the servers, or their `scheduling`. Accounts and pooler also have the servers' priority",
+        "the nodes of the servers, or their `scheduling`. Accounts and pooler also have the servers' priority",
       ],
       ['a migration without `before`', 'the user of its image, on any node', 'the user and the nodes of the servers'],
     ],
@@ -235,7 +235,7 @@ export const FEATURES = {
       [
         'the pods of backups, restores and repairs',
         'lack `labels`',
-        'have them. Like those of migrations, they are [protected from autoscalers](run-on-your-platform.md#autoscalers)',
+        'have them. Like the pods of migrations, they are [protected from autoscalers](run-on-your-platform.md#autoscalers)',
       ],
     ],
   },
@@ -451,7 +451,7 @@ export const FEATURES = {
     since: '1.4',
     plan: [],
     manual: [
-      ['the index of a variable in a JSON patch', 'may also be that of release 1.3.0', 'is that in the manifest'],
+      ['the index of a variable in a JSON patch', 'may also be the index in release 1.3.0', 'is the index in the manifest'],
     ],
   },
   constructAnnotation: {
