@@ -451,7 +451,11 @@ export const FEATURES = {
     since: '1.4',
     plan: [],
     manual: [
-      ['the index of a variable in a JSON patch', 'may also be the index in release 1.3.0', 'is the index in the manifest'],
+      [
+        'the index of a variable in a JSON patch',
+        'may also be the index in release 1.3.0',
+        'is the index in the manifest',
+      ],
     ],
   },
   constructAnnotation: {

@@ -358,3 +358,22 @@ test('a certificate is not about the same StatefulSet on other nodes', () => {
   certify('--cluster', profile);
   expect(verified()).toContain('not compared');
 });
+
+describe('cases in which a real control plane has refuted a tick (conformance/refute.ts)', () => {
+  const statementOn = (guarantee: string, manifests: string) =>
+    prove(read(manifests), { guarantees: [guarantee, 'placement/schedulable'] }).sets[0].summary!.statements.find(
+      (each) => each.guarantee === guarantee,
+    )!;
+
+  test('pods that do not fit do not start', () => {
+    const statuses = [2, 3].map((count) => statementOn('boot/completes', withPod(APART) + nodes(count)).status);
+    expect(statuses).toEqual(['unknown', 'proved']);
+  });
+
+  test('the pods below a partition keep the broken image of a first install', () => {
+    const exceptionsWith = (partition: number) =>
+      statementOn('rollout/recovers', web(`${PARALLEL}\n  updateStrategy: {rollingUpdate: {partition: ${partition}}}`))
+        .exceptions;
+    expect([1, 0].map(exceptionsWith)).toEqual([['a broken image at the first install'], undefined]);
+  });
+});

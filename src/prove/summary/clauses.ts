@@ -178,7 +178,9 @@ function aboutRollouts(subject: Subject): Clause[] {
   const guarantee = 'rollout/converges';
   // In the model, any standby that runs can take over. Patroni first has to make it synchronous.
   const unless = readiness.model === READY_PRIMARY && replicas > 1 ? [NO_STANDBY] : [];
-  const fromStart = needsWorkingInstall(subject) ? ['a broken image at the first install'] : [];
+  // No correction reaches the pods below a partition.
+  const keepsFirstImage = subject.partition > 0 || needsWorkingInstall(subject);
+  const fromStart = keepsFirstImage ? ['a broken image at the first install'] : [];
   return [
     { topic, guarantee, scenarios: [EVERY_COUNT, ...UPDATES], applies: !onDelete, text: 'updates finish' },
     { topic, guarantee, scenarios: [EVERY_COUNT, ...SCALE_DOWNS], text: 'scale-downs finish', unless },
