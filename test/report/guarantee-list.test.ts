@@ -87,7 +87,7 @@ test.each<[string, () => string | Promise<string>]>([
   const printed = flat(await print()).replace(/over [\d,]+ states/g, 'over N states');
   const exceptions = ['--verbose', 'the page'].includes(format)
     ? EXCEPTIONS
-    : 'Events that no manifest prevents, such as a node that never returns, are left out: see --verbose.';
+    : 'Events that no manifest prevents, such as a node that stays offline, are left out: see --verbose.';
   expect(printed).toContain(
     `${LIST} ${exceptions} Read from the manifests: each pod keeps its name; each pod has a DNS name.`,
   );

@@ -146,7 +146,7 @@ function exceptionsOf(proved: readonly Statement[], isVerbose: boolean): string[
   ];
 }
 
-const ASSUMED = 'Events that no manifest prevents, such as a node that never returns, are left out: see --verbose.';
+const ASSUMED = 'Events that no manifest prevents, such as a node that stays offline, are left out: see --verbose.';
 
 export const leadOf = ({ status, topic }: ListLine): string => `  ${MARKS[status]} ${topic.padEnd(10)}`;
 
