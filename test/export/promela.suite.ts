@@ -125,7 +125,8 @@ const SAFETY: readonly (readonly [name: string, change: Partial<Problem>, broken
         { kind: EDIT_REPLICAS, argument: 2 },
       ],
     }),
-    ['order/create'],
+    // If the scale-down comes first, the update takes one of the two members that are left.
+    ['availability/quorum', 'order/create'],
   ],
   [
     'a canary and a scale-down of 1.38',

@@ -56,20 +56,27 @@ test('each explored guarantee has a tick, but storage/released, which no Statefu
   expect(missing.map(({ id }) => id)).toEqual(['storage/released']);
 });
 
-test.each(TICKS)('without the proof of %s in %s, only "%s" goes', (guarantee, scenario, tick, manifest) => {
-  const [set] = prove(read(manifest), {}).sets;
-  const scenarios = SCENARIOS.map(({ name }) => name);
-  const query = { scenarios, guarantees: [], faults: 1, maxStates: 1, reduces: true };
-  const lostWith = (cells: readonly Cell[]): string[] => {
-    const left = textsOf(summaryOf(subjectIn(manifest), { ...set, cells }, query), 'proved');
-    return textsOf(set.summary!, 'proved').filter((text) => !left.includes(text));
-  };
-  const isMeant = (cell: Cell): boolean => cell.guarantee === guarantee && cell.scenario === scenario;
-  for (const verdict of ['REFUTED', 'VACUOUS', 'BOUNDED', 'NOT MODELLED']) {
-    expect(lostWith(set.cells.map((cell) => (isMeant(cell) ? ({ ...cell, verdict } as Cell) : cell)))).toEqual([tick]);
-  }
-  expect(lostWith(set.cells.filter((cell) => cell.guarantee !== guarantee))).toContain(tick);
-});
+test.each(TICKS)(
+  'without the proof of %s in %s, only "%s" and what rests on it go',
+  (guarantee, scenario, tick, manifest) => {
+    const [set] = prove(read(manifest), {}).sets;
+    const scenarios = SCENARIOS.map(({ name }) => name);
+    const query = { scenarios, guarantees: [], faults: 1, maxStates: 1, reduces: true };
+    const lostWith = (cells: readonly Cell[]): string[] => {
+      const left = textsOf(summaryOf(subjectIn(manifest), { ...set, cells }, query), 'proved');
+      return textsOf(set.summary!, 'proved').filter((text) => !left.includes(text));
+    };
+    const isMeant = (cell: Cell): boolean => cell.guarantee === guarantee && cell.scenario === scenario;
+    for (const verdict of ['REFUTED', 'VACUOUS', 'BOUNDED', 'NOT MODELLED']) {
+      // A pod without a node does not start either.
+      const starts =
+        scenario === 'placement' && verdict === 'REFUTED' ? ['starts from nothing', 'restarts after a full stop'] : [];
+      const cells = set.cells.map((cell) => (isMeant(cell) ? ({ ...cell, verdict } as Cell) : cell));
+      expect(lostWith(cells)).toEqual([tick, ...starts]);
+    }
+    expect(lostWith(set.cells.filter((cell) => cell.guarantee !== guarantee))).toContain(tick);
+  },
+);
 
 test.each<[tick: string, why: string, manifest: string, options?: ProveOptions]>([
   ['each pod keeps its name', 'hostNetwork', web('', { pod: 'hostNetwork: true' }), {}],
