@@ -83,8 +83,7 @@ const percona = (): Image =>
 /** https://github.com/cloudnative-pg/pgbouncer-containers, with the package of Debian in place of that of PGDG. */
 const pgbouncer = (): Image => ({
   // Only Debian unstable has 1.26.
-  system: installed('sid'),
-  packages: ['pgbouncer'],
+  system: installed('pgbouncer'),
   users: { pgbouncer: 998 },
   user: 998,
   build: 'ln -s /usr/sbin/pgbouncer /usr/bin/pgbouncer',
