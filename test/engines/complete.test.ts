@@ -28,7 +28,7 @@ test.each(ENGINES)('$name has a profile, facts about its image, and stored proof
 test.each(ENGINES.filter(({ name }) => name !== 'clickhouse'))(
   '$name has the files to run on nodes',
   ({ name, applications }) => {
-    const own = ['images.ts', 'target.ts', 'engine.suite.ts', 'disasters.suite.ts'];
+    const own = ['images.ts', 'target.ts', 'engine.suite.ts', 'disasters.suite.ts', `../../updates/${name}.suite.ts`];
     expect(own.filter((file) => !existsSync(join(__dirname, name, file)))).toEqual([]);
     const lists = ['engines/targets.ts', 'engines/shared/servers.ts', 'fixture/client/store.go'];
     if (applications) lists.push('fixture/client/connection.go');

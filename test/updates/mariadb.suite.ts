@@ -1,4 +1,5 @@
-import { testLastRelease } from './update';
+import { testLastRelease, testOlderReleases } from './update';
 import { MARIADB } from '../engines/mariadb/target';
 
 testLastRelease(MARIADB);
+testOlderReleases(MARIADB);

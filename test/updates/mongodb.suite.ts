@@ -1,4 +1,5 @@
-import { testLastRelease } from './update';
+import { testLastRelease, testOlderReleases } from './update';
 import { MONGODB } from '../engines/mongodb/target';
 
 testLastRelease(MONGODB);
+testOlderReleases(MONGODB);

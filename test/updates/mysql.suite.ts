@@ -1,4 +1,5 @@
-import { testLastRelease } from './update';
+import { testLastRelease, testOlderReleases } from './update';
 import { MYSQL } from '../engines/mysql/target';
 
 testLastRelease(MYSQL);
+testOlderReleases(MYSQL);

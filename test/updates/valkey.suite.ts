@@ -1,4 +1,5 @@
-import { testLastRelease } from './update';
+import { testLastRelease, testOlderReleases } from './update';
 import { VALKEY } from '../engines/valkey/target';
 
 testLastRelease(VALKEY);
+testOlderReleases(VALKEY);

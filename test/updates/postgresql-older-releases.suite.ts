@@ -1,0 +1,4 @@
+import { testOlderReleases } from './update';
+import { POSTGRESQL } from '../engines/postgresql/target';
+
+testOlderReleases(POSTGRESQL);

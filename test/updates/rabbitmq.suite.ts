@@ -1,0 +1,5 @@
+import { testLastRelease, testOlderReleases } from './update';
+import { RABBITMQ } from '../engines/rabbitmq/target';
+
+testLastRelease(RABBITMQ);
+testOlderReleases(RABBITMQ);
