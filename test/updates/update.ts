@@ -35,6 +35,16 @@ async function updateAndRevert(scene: Scene): Promise<void> {
   await database.deploy(objects);
 }
 
+/** Before its turn, a recreated pod has the old template, but already the new files. */
+async function recreatePods({ database, database: { cluster, pods }, recording }: Scene): Promise<void> {
+  cluster.apply(database.synthesize().filter(({ kind }) => kind === 'ConfigMap'));
+  for (const pod of [pods[0], pods.at(-1)!]) {
+    await cluster.delete(pod);
+    await database.settled();
+  }
+  await recording.moreWrites();
+}
+
 function testUpdate(target: Target, variant: string, edit: Edit, release: Release, cause = updateLibrary): void {
   const event = `${variant}: the library is updated from ${release}`;
   test(event, () =>
@@ -63,9 +73,13 @@ export function testOlderReleases(target: Target): void {
   const { name } = target.descriptor;
   const earlier = earlierDefaults(target);
   const first = combine(earlier, name === 'kafka' ? OPEN_KAFKA : {});
-  testUpdate(target, 'earlier defaults', first, '1.0.0', updateAndRevert);
+  const withRecreatedPods = (update: typeof updateLibrary) => async (scene: Scene) => {
+    if (name === 'postgresql') await recreatePods(scene);
+    await update(scene);
+  };
+  testUpdate(target, 'earlier defaults', first, '1.0.0', withRecreatedPods(updateAndRevert));
   for (const release of VERSIONS.slice(VERSIONS.indexOf('1.1.0'), -1)) {
-    testUpdate(target, 'earlier defaults', combine(earlier, ENCRYPTED), release);
+    testUpdate(target, 'earlier defaults', combine(earlier, ENCRYPTED), release, withRecreatedPods(updateLibrary));
     const failover = { image: 'example.com/patroni:17' };
     if (name === 'postgresql') testUpdate(target, 'failover', combine(earlier, { options: { failover } }), release);
   }

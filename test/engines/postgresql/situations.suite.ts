@@ -142,7 +142,10 @@ test.each([
   expect(missing).toMatchObject({ status: 1, stderr: expect.stringContaining('There is no backup none.sql.gz') });
 });
 
-test.each(RELEASES)('the library is updated from %s, even if a pod is recreated before its turn', async (release) => {
+// test/updates recreates the pods of the releases between these two.
+const OUTERMOST = [RELEASES[0], RELEASES.at(-1)!];
+
+test.each(OUTERMOST)('the library is updated from %s, even if a pod is recreated before its turn', async (release) => {
   const sample = { options: { version: '15' }, props: { name: 'orders', storage: Size.gibibytes(1) } };
   create(combine(earlierDefaults(POSTGRESQL), sample));
   await database.deploy(frozenObjects(join(__dirname, `testdata/released-${release}.yaml.gz`)));
