@@ -45,6 +45,14 @@ async function recreatePods({ database, database: { cluster, pods }, recording }
   await recording.moreWrites();
 }
 
+function testNewDatabase(target: Target, variant: string, edit: Edit): void {
+  test(`${variant}: a new database takes writes`, () =>
+    endedAfter(new Fixture(target, edit), async (database) => {
+      await database.start();
+      await survives(database, `${variant}: no fault`, ({ recording }) => recording.moreWrites());
+    }));
+}
+
 function testUpdate(target: Target, variant: string, edit: Edit, release: Release, cause = updateLibrary): void {
   const event = `${variant}: the library is updated from ${release}`;
   test(event, () =>
@@ -60,11 +68,8 @@ export function testLastRelease(target: Target): void {
   const earlier = earlierDefaults(target);
 
   for (const [variant, edit] of Object.entries({ 'earlier defaults': earlier, ...MODES[name] })) {
-    test(`${variant}: a new database takes writes`, () =>
-      endedAfter(new Fixture(target, edit), async (database) => {
-        await database.start();
-        await survives(database, `${variant}: no fault`, ({ recording }) => recording.moreWrites());
-      }));
+    // engines/mysql/asynchronous.suite.ts starts a new database of that mode.
+    if (edit !== asynchronous) testNewDatabase(target, variant, edit);
     testUpdate(target, variant, edit, LAST_RELEASE);
   }
 }
