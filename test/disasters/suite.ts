@@ -11,7 +11,7 @@ import { Edit } from '../fixture/example';
 import { Fixture, FixtureProps, Target } from '../fixture/fixture';
 import { survives } from '../fixture/judge';
 import { ENCRYPTED } from '../fixture/program';
-import { excuseKnownIssue, testKnownFault } from '../known-fault';
+import { excuseKnownIssue, KnownIssue, testKnownFault } from '../known-fault';
 import { pause } from '../nodes/processes';
 
 /** With a number of minutes, faults follow each other at random for that long. Otherwise each disaster happens once. */
@@ -28,8 +28,8 @@ function editFor({ earlierVersions }: Target, { startsWith }: Disaster): Edit {
   return {};
 }
 
-/** The symptom of each step that a known issue of the server fails now and then. */
-type KnownIssues = ReadonlyMap<Disaster, RegExp>;
+/** The steps that a known issue of the server fails now and then. */
+type KnownIssues = ReadonlyMap<Disaster, KnownIssue>;
 
 /** A database that the tests of a file share, until one of them fails. */
 function shareDatabase(

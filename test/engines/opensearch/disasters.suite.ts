@@ -1,6 +1,6 @@
 import { OPENSEARCH } from './target';
 import { NAMESAKE } from '../../disasters/intruders';
 import { testDisasters } from '../../disasters/suite';
+import { KNOWN_ISSUES } from '../../known-fault';
 
-// The known issue "OpenSearch tries to join another cluster".
-testDisasters(OPENSEARCH, new Map([[NAMESAKE, /^Error: not within \d+ seconds: shop is rolled out/]]));
+testDisasters(OPENSEARCH, new Map([[NAMESAKE, KNOWN_ISSUES.opensearchJoinsNamesake]]));

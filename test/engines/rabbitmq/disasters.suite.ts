@@ -1,6 +1,6 @@
 import { RABBITMQ } from './target';
 import { NAMESAKE } from '../../disasters/intruders';
 import { testDisasters } from '../../disasters/suite';
+import { KNOWN_ISSUES } from '../../known-fault';
 
-// The known issue "RabbitMQ stops acknowledging writes".
-testDisasters(RABBITMQ, new Map([[NAMESAKE, /^Error: not within \d+ seconds: \d+ more writes are answered/]]));
+testDisasters(RABBITMQ, new Map([[NAMESAKE, KNOWN_ISSUES.rabbitmqStopsAcknowledging]]));
