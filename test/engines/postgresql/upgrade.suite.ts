@@ -49,7 +49,7 @@ test.each([
   await untilRelease(database, from);
   const { stderr } = await cluster.run('shop-initialize');
   expect(stderr).toContain(`kubectl -n ${cluster.namespace} logs shop-0 -c upgrade`);
-  const readLog = snippet('reference/engines/postgresql', 'kubectl logs', { 'orders-0': 'shop-0' });
+  const readLog = snippet('how-to/earlier-defaults', 'kubectl logs', { 'orders-0': 'shop-0' });
   expect(await cluster.type(readLog)).toContain('public.odd.name');
 
   await write('DROP TABLE odd');
