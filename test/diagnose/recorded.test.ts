@@ -9,6 +9,9 @@ import { RECORDED, recordingOf } from './recordings';
 import { TESTDATA } from './situations';
 import { diagnosisText } from '../../src/report/diagnose/text';
 import { casesIn, expectAnswer } from '../answer';
+import { CONTAINERS } from '../cluster-bench/diagnose/containers';
+import { CONTROLLERS } from '../cluster-bench/diagnose/controllers';
+import { STORAGE } from '../cluster-bench/diagnose/storage';
 
 const firstLine = (text: string): string => text.split('\n')[0];
 
@@ -26,6 +29,18 @@ test.each(casesIn(RECORDED))('%s', (name) => {
   [whole, ...Object.values(parts)].forEach(expectValid);
   const lines = Object.entries(parts).map(([form, diagnosis]) => `${form}: ${firstLine(diagnosisText(diagnosis))}\n`);
   expectAnswer(join(RECORDED, name), `${diagnosisText(whole)}\n${lines.join('')}`);
+});
+
+const SITUATIONS = Object.entries({ ...STORAGE, ...CONTAINERS, ...CONTROLLERS });
+
+// Causes have no id, so the long test matches their words. This test notices a rewording first.
+test.each(SITUATIONS)('%s has the words that the test on the control plane looks for', (name, situation) => {
+  const { says, person = [] } = situation;
+  const diagnosis = diagnosisOf(recordingOf(name).objects);
+  expect(diagnosisText(diagnosis)).toMatch(says);
+  const steps = [...diagnosis.sets, ...diagnosis.workloads].flatMap((each) => each.steps);
+  const isUnknown = (missing: string) => !person.some(([words]) => words.test(missing));
+  expect(steps.filter(({ missing }) => missing !== undefined && isUnknown(missing))).toEqual([]);
 });
 
 /** The verb, the kind of object and the options of each command in the answers of a folder. */
