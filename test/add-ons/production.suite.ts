@@ -27,6 +27,7 @@ import {
   objectsOf,
   rolesOf,
 } from '../runbooks/production';
+import { BACKUPS_SINCE, HISTORY, pattern, WAL_UNTIL } from '../messages';
 
 const PROGRAM = EXAMPLE + snippet('how-to/work-with-a-database', 'dashboard') + application();
 
@@ -126,7 +127,7 @@ test('the label and Patroni name the primary', async () => {
 
 test('the times of a restore lie within the life of the database', async () => {
   const output = await site.cluster.type(snippet('how-to/work-with-a-database', 'restore-times'));
-  const line = /^The history \S+ has backups since (\S+), and WAL until (\S+)\.\n$/;
+  const line = pattern`^${HISTORY} \S+ has ${BACKUPS_SINCE} (\S+), ${WAL_UNTIL} (\S+)\.\n$`;
   expect(output).toMatch(line);
   const times = [began, ...line.exec(output)!.slice(1).map(Date.parse), Date.now()];
   expect(times).toEqual([...times].sort());

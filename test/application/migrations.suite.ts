@@ -8,6 +8,7 @@ import { ask } from '../engines/postgresql/sql';
 import { Cluster } from '../nodes/cluster';
 import { Pod } from '../nodes/pod';
 import { followDiagnosis } from '../refusals/advice';
+import { AWAITS_DECLARATIONS, AWAITS_ROLLOUT } from '../messages';
 
 let cluster: Cluster;
 beforeAll(() => void (cluster = new Cluster({ imageOf: serverImage })));
@@ -60,7 +61,7 @@ test('a migration waits for the extension of its commit, and succeeds at its fir
   // The server's loop for accounts stands still, as if the kubelet had not updated its files yet.
   cluster.pod('db-0').setFrozen(true, 'sleep');
   const [job] = apply({ extensions: ['pg_buffercache'], before: 'CREATE EXTENSION IF NOT EXISTS pg_buffercache' });
-  await podOf(job, (pod) => pod.log('wait').includes('Waiting for the declared'));
+  await podOf(job, (pod) => pod.log('wait').includes(AWAITS_DECLARATIONS));
   cluster.pod('db-0').setFrozen(false);
   await rolledOut(cluster, 'api');
   expect(cluster.podsNamed(job)).toHaveLength(1);
@@ -125,7 +126,7 @@ test('a migration that has lost the lock does not start beside its successor whe
 test('a migration with `after` begins when the old pods have ended', async () => {
   const [old] = cluster.podsNamed('api-');
   const [, job] = apply({ before: awaiting(2), after: 'DROP TABLE purchases' });
-  const following = await podOf(job, (pod) => pod.log('wait').includes('the rollout of deployments/api'));
+  const following = await podOf(job, (pod) => pod.log('wait').includes(`${AWAITS_ROLLOUT} deployments/api`));
   await sql('INSERT INTO signals VALUES (2)');
   await cluster.until('it begins', () => following.hasStarted('migrate'));
   expect(old.hasEnded).toBe(true);

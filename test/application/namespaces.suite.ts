@@ -6,6 +6,7 @@ import { Defaults, Engine } from '../../src';
 import { IDLE } from '../fixture/client';
 import { Cluster } from '../nodes/cluster';
 import { newNamespaceName } from '../nodes/namespace';
+import { NAMESPACE_MISSING } from '../messages';
 
 const NAMESPACES = { data: newNamespaceName(), red: newNamespaceName(), blue: newNamespaceName() };
 type Name = keyof typeof NAMESPACES;
@@ -45,7 +46,7 @@ test('a preview migrates and writes, while the namespace of another is missing',
   apply('data', 'red');
   const written = await asApi('red', '-c', 'INSERT INTO orders VALUES (1) RETURNING current_user');
   expect(written).toMatchObject({ status: 0, stdout: 'red\n' });
-  expect(clusters.data.podsNamed('db-accounts')[0].log('share')).toContain('Create that namespace');
+  expect(clusters.data.podsNamed('db-accounts')[0].log('share')).toContain(NAMESPACE_MISSING);
 });
 
 test('the other preview works as soon as its namespace and its chart are there', async () => {

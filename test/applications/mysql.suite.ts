@@ -5,6 +5,7 @@ import { Site } from './site';
 import { Engine, StatefulDatabase } from '../../src';
 import { snippet } from '../docs/manual';
 import { authority } from '../engines/shared/authority';
+import { FILE_CHANGED, FILE_RAN_BEFORE, pattern } from '../messages';
 
 const RECIPES = [
   snippet('how-to/run-an-application', 'mysql'),
@@ -121,8 +122,8 @@ describe.each([
     files = isGroup ? { ...SEEDS, ...BROKEN } : { ...SEEDS, '10-rows.sql': 'DELETE FROM words' };
     const objects = site.apply();
     files = SEEDS;
-    const reason = isGroup ? "at line 2: Table 'seeded.absent' doesn't exist" : '10-rows.sql has changed since it ran';
-    expect(await outcomeOfSeeds(site, objects)).toMatch(new RegExp(`^1: 2-table.sql has run before.*${reason}`, 's'));
+    const reason = isGroup ? "at line 2: Table 'seeded.absent' doesn't exist" : `10-rows.sql ${FILE_CHANGED}`;
+    expect(await outcomeOfSeeds(site, objects)).toMatch(pattern`^1: 2-table.sql ${FILE_RAN_BEFORE}.*${reason}`);
     expect(await sql('SELECT word FROM seeded.words')).toBe(TEXT);
   });
 

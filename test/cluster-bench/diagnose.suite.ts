@@ -13,6 +13,7 @@ import { RepairStep } from '../../src/diagnose/report';
 import { diagnosisText } from '../../src/report/diagnose/text';
 import { diagnosisOf, diagnosisOfText } from '../diagnose/live';
 import { RECORDED, Recording } from '../diagnose/recordings';
+import { APPLY_AGAIN, FIND_THE_FIELD, pattern } from '../messages';
 
 /**
  * Goal: the advice of `diagnose`, typed as it is printed, settles the workload on a real control plane, and does no
@@ -66,8 +67,8 @@ test.concurrent('the error of an update that changes a claim template', async ()
   const error = await apply().catch(({ message }) => message);
   const [pods, volumes] = [scene.pods.map(({ metadata }) => metadata.uid), scene.volumes];
   const person = [
-    [/^find the field/, async () => undefined],
-    [/^apply db again/, apply],
+    [pattern`^${FIND_THE_FIELD}`, async () => undefined],
+    [pattern`^apply db ${APPLY_AGAIN}`, apply],
   ] as const;
   const steps = stepsOf(diagnosisOfText(error));
   expect(steps.length).toBe(3);

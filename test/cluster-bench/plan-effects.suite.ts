@@ -8,6 +8,7 @@ import { Bench } from './bench';
 import { Trial, detailsOf } from './trial';
 import { planText } from '../../src/report/plan/text';
 import { SET, changed, planOf } from '../plan/manifests';
+import { DOWN_TOGETHER, pattern } from '../messages';
 
 const GATES = { MaxUnavailableStatefulSet: true };
 
@@ -103,7 +104,7 @@ test.concurrent.each(['Parallel', 'OrderedReady'])(
     const [line] = detailsOf(planOf(trial.old, trial.written, { featureGates: GATES })).find(
       ({ label }) => label === 'if bad',
     )!.lines;
-    expect(line).toMatch(/^db-1, db-2 are down together/);
+    expect(line).toMatch(pattern`^db-1, db-2 ${DOWN_TOGETHER}`);
     await trial.bench.apply(trial.written);
     await trial.bench
       .type(`until kubectl wait pod db-1 -n ${name} --for=jsonpath={.status.containerStatuses[0].ready}=false; do sleep 1; done

@@ -10,6 +10,15 @@ import { expectSuccess, Server, ServerProps, VERIFIED } from './server';
 import { Backups, Bucket, Engine, FromBackupsOptions, InitialData } from '../../src';
 import { endedAfter } from '../engines/shared/drill';
 import { pause } from '../nodes/processes';
+import {
+  BACKUPS_SINCE,
+  HISTORIES_TO_CHOOSE,
+  HISTORY,
+  LAST_TRANSACTION,
+  pattern,
+  RESTORE_PROGRESS,
+  TABLES_WITH,
+} from '../messages';
 
 const onLoopback = (title: string, check: (loopback: Loopback) => Promise<void>): void =>
   test.concurrent(title, async () => endedAfter(await Loopback.start(), check));
@@ -35,10 +44,10 @@ onLoopback('the first backup is full, the next incremental, and a verification r
   expect(primary.log).toContain('full backup size');
   await primary.archive(1);
   const log = expectSuccess(await primary.runJob('backup'));
-  expect(log).toMatch(/incr backup size.*The history shop_17_\w{8} has backups since 2/s);
+  expect(log).toMatch(pattern`incr backup size.*${HISTORY} shop_17_\w{8} has ${BACKUPS_SINCE} 2`);
   expect(log).not.toMatch(/WARN|secret|long one/);
   const [, lost] = await primary.archive(2, 3, 4);
-  expect(expectSuccess(await primary.runJob('verify'))).toContain(`${primary.history}: 1 tables with 4 rows.`);
+  expect(expectSuccess(await primary.runJob('verify'))).toContain(`${primary.history}: 1 ${TABLES_WITH} 4 rows.`);
 
   // OpenSSL begins each encrypted file like this. Bundles and block maps leave it out.
   const starts = loopback
@@ -96,7 +105,7 @@ onLoopback('a restore reaches a time, or says which one it can reach', async (lo
 
   await primary.stopLoop();
   rmSync(loopback.files(new RegExp(`${primary.history}.*${lost}-`))[0]);
-  const [, last] = /Its last transaction: (\S+Z)\./.exec(await refusalOf(loopback, other(own)))!;
+  const [, last] = pattern`${LAST_TRANSACTION} (\S+Z)\.`.exec(await refusalOf(loopback, other(own)))!;
   expect(await outcomeOf(loopback, other({ ...own, time: last }))).toBe('1 2');
 });
 
@@ -128,7 +137,7 @@ onLoopback('an empty server does not hide the backups of its database', async (l
   const primary = await Server.found(loopback);
   await primary.archive(1);
   await primary.pod.end();
-  expect(await refusalOf(loopback, {})).toMatch(/The history shop_17_.*Refused \(continuous-backups-exist\)/s);
+  expect(await refusalOf(loopback, {})).toMatch(pattern`${HISTORY} shop_17_.*Refused \(continuous-backups-exist\)`);
   expect(await outcomeOf(loopback, from({ name: 'other' }))).toBe('continuous-backups-exist');
 
   const elsewhere = Bucket.s3({ ...STORE, path: "a b/it's #1=$x", secretName: 'store' });
@@ -165,7 +174,7 @@ onLoopback('a restore asks which history, if a copy has backed up beside its sou
   await pause(1);
   await production.archive(2);
   await drill.archive(99);
-  const [, names] = /as history in initialData: (.*)/.exec(await refusalOf(loopback, from()))!;
+  const [, names] = pattern`${HISTORIES_TO_CHOOSE} ([^\n]*)`.exec(await refusalOf(loopback, from()))!;
   expect(names.split(' ').sort()).toEqual([production.history, drill.history].sort());
   expect(await outcomeOf(loopback, from({ history: production.history }))).toBe('1 2');
 });
@@ -181,11 +190,13 @@ onLoopback('a restore refuses a wrong key, a bucket of dumps, and another versio
 
   await (await Server.found(loopback)).archive(1);
   const engine = Engine.postgresql({ version: '18' });
-  expect(await refusalOf(loopback, { ...from(), engine })).toContain(
-    'needs PostgreSQL 17, and the image has PostgreSQL 18',
+  expect(await refusalOf(loopback, { ...from(), engine })).toMatch(
+    /Refused \(continuous-other-image\).*PostgreSQL 17.*PostgreSQL 18/,
   );
   const mutations = [['getconf GNU_LIBC_VERSION', 'false']] as const;
-  expect(await refusalOf(loopback, { ...from(), mutations })).toMatch(/needs glibc 2\.\d+, and the image has musl/);
+  expect(await refusalOf(loopback, { ...from(), mutations })).toMatch(
+    /Refused \(continuous-other-image\).*glibc 2\.\d+.*musl/,
+  );
 });
 
 onLoopback('a restore shows its progress, leaves no database if it fails, and goes on from there', async (loopback) => {
@@ -194,7 +205,7 @@ onLoopback('a restore shows its progress, leaves no database if it fails, and go
   const content = readFileSync(file);
   const server = await Server.create(loopback, { ...from(), mutations: [['while sleep 15', 'while sleep 0.1']] });
   writeFileSync(file, content.subarray(0, 100));
-  expect(expectFailure(await server.prepare())).toMatch(/Restored [\d.]+% of the files.*continuous-restore-fails/s);
+  expect(expectFailure(await server.prepare())).toMatch(pattern`[\d.]+% ${RESTORE_PROGRESS}.*continuous-restore-fails`);
   expect(await server.sh('ls "$PGDATA".restoring/data/PG_VERSION; test ! -e "$PGDATA"')).toContain('PG_VERSION');
   writeFileSync(file, content);
   expect(await server.outcome()).toBe('1 2 3');

@@ -10,6 +10,7 @@ import { Backups, Credentials, Defaults, Engine, StatefulDatabaseProps } from '.
 import { joinLines } from '../engines/shared/scripts';
 import { synthesized } from '../engines/shared/synthesized';
 import { Secrets } from '../nodes/cluster';
+import { BACKS_UP_TO_HISTORY, pattern } from '../messages';
 
 /** A change of the scripts or the settings in the manifests. */
 export type Mutation = readonly [before: string, after: string];
@@ -165,7 +166,7 @@ export class Server {
     await until(`${count} backups`, isDone).catch((error) => {
       throw new Error(`${error.message}\n${this.log}${readFileSync(this.pod.path('/tmp/server.log'), 'utf8')}`);
     });
-    this.history = [...this.log.matchAll(/Backing up to the history (\w+)/g)].at(-1)![1];
+    this.history = [...this.log.matchAll(new RegExp(pattern`${BACKS_UP_TO_HISTORY} (\w+)`, 'g'))].at(-1)![1];
   }
 
   /** The present time, as `initialData` takes it. */

@@ -9,6 +9,7 @@ import { synthesize } from '../fixture/program';
 import { SET } from '../fixture/target';
 import { pause } from '../nodes/processes';
 import { type TimelineStep } from '../../src/prove/timeline';
+import { LOSES_READINESS } from '../messages';
 
 /** Seconds after which servers count as stuck. Each engine elects a leader in less than half of that. */
 const PATIENCE = 90;
@@ -84,7 +85,7 @@ async function type(database: Fixture, event: string, kind: Kind): Promise<void>
   const { timeline } = kind.cell.counterexample;
   await scaleTo(database, timeline.start.replicas);
   await database.settled();
-  if (timeline.steps.some(({ action }) => action.endsWith(' loses its readiness'))) await demoteFirstPod(database);
+  if (timeline.steps.some(({ action }) => action.endsWith(LOSES_READINESS))) await demoteFirstPod(database);
   const typist = new Typist(database);
   const steps = stepsOf(kind).map((step) => ({ ...step, command: namespaced(step.command, database) }));
   const cause = async (scene: Scene): Promise<void> => {

@@ -1,6 +1,7 @@
 import type { TimelineStep } from '../../src/prove/timeline';
 import { Fixture } from '../fixture/fixture';
 import { Pod } from '../nodes/pod';
+import { LOSES_READINESS } from '../messages';
 
 /** Makes each `next` and `fixed` a new tag, so that one database can take several counterexamples. */
 let typists = 0;
@@ -79,7 +80,7 @@ export class Typist {
     pod.setCutOff(true);
     this.down.push(pod);
     if (action.endsWith(' crashes')) await database.kill(pod.name);
-    else if (action.endsWith(' loses its readiness')) await database.target.setProbeFailing?.(database, pod.name, true);
+    else if (action.endsWith(LOSES_READINESS)) await database.target.setProbeFailing?.(database, pod.name, true);
     else throw new Error(`cannot cause this fault: ${action}`);
     await database.cluster.until(`${pod.name} is not ready`, () => !pod.ready);
   }

@@ -75,7 +75,7 @@ export const REPORTS_FULL_VOLUME: Disaster = {
     const [primary] = await database.roles();
     const grow = cluster.fillClaim(`data-${primary}`, 0.002);
     await cluster.until('it is not ready', () => !cluster.areReady(primary));
-    expect(await diagnosisOf(database)).toContain('volume of this server is full');
+    expect(await diagnosisOf(database)).toContain('volume-full');
     grow();
   },
 };

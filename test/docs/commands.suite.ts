@@ -9,6 +9,7 @@ import { sampleRepository } from './repository';
 import { CORE } from '../../src/cli/core';
 import { renderedText } from '../adopt/releases';
 import { runCli, temporaryFolder } from '../cli/fake';
+import { pattern, SAME_IN_ALL_VERSIONS, WRITES_STOP } from '../messages';
 
 const built = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-'));
 const folder = temporaryFolder();
@@ -50,7 +51,10 @@ test.each([
   ]),
 ])('%s passes', (command) => {
   const { status, stdout } = type(command, sampleRepository(folder()));
-  expect({ status, stdout }).toEqual({ status: 0, stdout: expect.stringMatching(/^PASSED: db|the same in all 5/) });
+  expect({ status, stdout }).toEqual({
+    status: 0,
+    stdout: expect.stringMatching(pattern`^PASSED: db|${SAME_IN_ALL_VERSIONS} 5`),
+  });
 });
 
 test('pre-commit runs the hook of the last commit', () => {
@@ -90,7 +94,7 @@ test.each([
     expect(runCli(args, CORE, { stdin: () => Buffer.from(release) })).toMatchObject({
       error: '',
       exitCode: 0,
-      out: expect.stringContaining('WRITES STOP HERE'),
+      out: expect.stringContaining(WRITES_STOP),
     });
   } finally {
     process.chdir(ROOT);

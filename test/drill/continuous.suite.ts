@@ -18,6 +18,7 @@ import { Fixture } from '../fixture/fixture';
 import { checkSet } from '../fixture/history';
 import { Recording } from '../fixture/recording';
 import { Cluster } from '../nodes/cluster';
+import { BACKUPS_SINCE, HISTORY, pattern, RESTORED_FROM_HISTORY, VERIFIED_HISTORY } from '../messages';
 
 const BUCKET = Bucket.s3({ name: 'shop-backups', secretName: 'store', ...ADDRESS });
 const ENCRYPTED = { encryptionSecretName: 'passphrase' };
@@ -41,7 +42,7 @@ function createSite(edit: Edit): Fixture {
 }
 
 const untilBackedUp = (release: string): Promise<string> =>
-  untilLogged(site, 'shop-', 'postgresql', new RegExp(`The history \\S+_${release}_\\w+ has backups`));
+  untilLogged(site, 'shop-', 'postgresql', pattern`${HISTORY} \S+_${release}_\w+ has ${BACKUPS_SINCE}`);
 
 beforeAll(() => {
   elsewhere = new Cluster({ imageOf: (name) => toolImage(name)! });
@@ -69,7 +70,7 @@ test('while the store is down, the primary stops and a standby takes over. A ver
   await site.settled();
   store.setFrozen(false);
   await untilAnswer(site, successor, "SELECT count(*) FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready'", '0');
-  expect(await runJob(site, 'verify')).toMatch(/^succeeded.*Verified the history \S+_17_/s);
+  expect(await runJob(site, 'verify')).toMatch(pattern`^succeeded.*${VERIFIED_HISTORY} \S+_17_`);
   expect(await runJob(site, 'backup')).toMatch(/^succeeded.*incr backup size/s);
 });
 
@@ -93,12 +94,10 @@ test('after a failover and the loss of the cluster, one merge brings back all wr
 
   site = createSite(combine(UPGRADED, { props: { initialData: InitialData.fromBackups(BUCKET, ENCRYPTED) } }));
   await site.start();
-  expect(site.cluster.pod('shop-0').log('prepare')).toMatch(/Restored shop from the history \S+_18_/);
+  expect(site.cluster.pod('shop-0').log('prepare')).toMatch(pattern`shop ${RESTORED_FROM_HISTORY} \S+_18_`);
   const elements = await site.client.ask<number[]>('elements', {});
   expect(elements.length).toBeGreaterThan(100);
   expect(checkSet(calls, elements)).toEqual({ lost: [], foreign: [] });
   await untilBackedUp('18');
-  expect(await runJob(site, 'verify')).toMatch(
-    new RegExp(`^succeeded.*Verified the history ${site.cluster.namespace}_`, 's'),
-  );
+  expect(await runJob(site, 'verify')).toMatch(pattern`^succeeded.*${VERIFIED_HISTORY} ${site.cluster.namespace}_`);
 });

@@ -4,6 +4,7 @@ import { applications, createSite, restoring, startBucket } from './site';
 import { DrillSubject } from './subject';
 import { backupsIn, endedAfter } from '../engines/shared/drill';
 import { Fixture } from '../fixture/fixture';
+import { BEGINS_AGAIN, pattern, RESTORED_ALREADY } from '../messages';
 
 /** Runs a script once, in the latest pod with this prefix. Returns its output, or throws its error. */
 async function runIn({ cluster }: Fixture, prefix: string, script: string): Promise<string> {
@@ -44,7 +45,7 @@ async function interruptRestore(site: Fixture, { server }: DrillSubject): Promis
   expect((await site.run('shop-0', server.logIn)).status).not.toBe(0);
   expect(cluster.kubectl(['get', 'secrets', '--output=name'])).not.toContain('login');
   await cluster.delete(restore.name, 0);
-  expect(await outcomeOf(site, 'shop-restore')).toMatch(/^succeeded.*Beginning again.*Restored shop-/s);
+  expect(await outcomeOf(site, 'shop-restore')).toMatch(pattern`^succeeded.*${BEGINS_AGAIN}.*Restored shop-`);
 }
 
 async function recover(site: Fixture, subject: DrillSubject, description: string): Promise<void> {
@@ -64,7 +65,7 @@ async function recover(site: Fixture, subject: DrillSubject, description: string
   expect(await runJob(site, 'backup')).toMatch(/^succeeded/);
   await site.cluster.type('kubectl delete job --selector app.kubernetes.io/name=restore --cascade=foreground');
   site.apply(restoring());
-  expect(await outcomeOf(site, 'shop-restore')).toMatch(/^succeeded.*is restored already/s);
+  expect(await outcomeOf(site, 'shop-restore')).toMatch(pattern`^succeeded.*${RESTORED_ALREADY}`);
   expect(await runIn(site, 'auditor', client.count)).toBe('1001');
 }
 

@@ -16,6 +16,7 @@ import { backupClaim } from '../engines/shared/synthesized';
 import { Fixture, Target } from '../fixture/fixture';
 import { earlierDefaults } from '../fixture/program';
 import { Cluster } from '../nodes/cluster';
+import { BACKUP_IS_EMPTY, END_OF_ARCHIVE, pattern, RECOVERS_TO, RESTORED_ALREADY } from '../messages';
 
 const released = releasedLibrary('1.2.0');
 const backup = { schedule: Cron.daily(), claim: backupClaim(), keep: 2 };
@@ -60,7 +61,7 @@ describe('PostgreSQL', () => {
     await backUp(checked);
     await backUp(checked);
     expect(backupsIn(cluster)).toEqual([...good, expect.any(String)]);
-    expect(await runTask(cluster, checked, 'verify')).toMatch(/^1:.*has no data.*backup-not-restorable/s);
+    expect(await runTask(cluster, checked, 'verify')).toMatch(pattern`^1:.*${BACKUP_IS_EMPTY}.*backup-not-restorable`);
     truncateSync(join(cluster.claim('backups'), backupsIn(cluster)[2]), 500);
     expect(await runTask(cluster, checked, 'verify')).toMatch(/^1:.*backup-damaged/s);
 
@@ -112,7 +113,7 @@ describe('PostgreSQL', () => {
     const updated = program(props, { databases });
     await database.deploy(updated);
     for (const name of ['shop', 'stock']) await database.ask(0, `PGPASSWORD=secret psql -U ${name} -c ''`);
-    expect(await runTask(cluster, updated, 'restore')).toMatch(/^0:.*is restored already/s);
+    expect(await runTask(cluster, updated, 'restore')).toMatch(pattern`^0:.*${RESTORED_ALREADY}`);
     await sql("COMMENT ON DATABASE postgres IS 'restoring'");
     expect(await runTask(cluster, updated, 'restore')).toMatch(/^1:.*restore-target-has-data/s);
     expect(await backUp(updated)).toMatch(/^0:/);
@@ -151,7 +152,7 @@ describe('PostgreSQL', () => {
     const [backUpNow] = /kubectl .*/.exec(await runTask(cluster, verifying, 'verify'))!;
     await cluster.type(`${backUpNow} && kubectl wait job/shop-backup-now --for=condition=Complete --timeout=10m`);
     await expect(cluster.type(recover)).rejects.toThrow('archive-histories-differ');
-    expect(await cluster.type(`${recover} now`)).toContain('recovers to the end of the archive');
+    expect(await cluster.type(`${recover} now`)).toContain(`${RECOVERS_TO} ${END_OF_ARCHIVE}`);
   });
 
   test('an upgrade continues the history, so the earlier dumps and their archive rotate out', async () => {

@@ -1,4 +1,5 @@
 import { DrillSubject, withInput } from './subject';
+import { TABLES_WITH } from '../messages';
 
 const age = (program: string): string => `
 CREATE TABLE changes (id int PRIMARY KEY);
@@ -72,6 +73,6 @@ export function mysqlCommands(
       'ACCOUNT LOCK',
       "'former'@'%'\tdef\tshop",
     ],
-    verified: '3 tables with 102000 rows',
+    verified: `3 ${TABLES_WITH} 102000 rows`,
   };
 }

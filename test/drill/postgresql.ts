@@ -1,5 +1,6 @@
 import { DrillSubject, withInput } from './subject';
 import { POSTGRESQL } from '../engines/postgresql/target';
+import { TABLES_WITH } from '../messages';
 
 const PSQL = 'psql -XAtqw -v ON_ERROR_STOP=1';
 const asSuperuser = (sql: string): string => withInput(`${PSQL} -U postgres -d shop`, sql);
@@ -41,5 +42,5 @@ export const POSTGRESQL_DRILL: DrillSubject = {
     logIn: `PGPASSWORD=secret ${PSQL} -h 127.0.0.1 -U auditor -d shop -c 'SELECT 1'`,
   },
   described: ['GRANT SELECT(id) ON TABLE public.orders TO clerk', 'CREATE TRIGGER noted', 'gin_trgm_ops', 'ü€😀1000'],
-  verified: '4 tables with 2002 rows',
+  verified: `4 ${TABLES_WITH} 2002 rows`,
 };

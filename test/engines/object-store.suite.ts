@@ -7,6 +7,7 @@ import { installed } from './shared/servers';
 import { backedUp, backupClaim, synthesized } from './shared/synthesized';
 import { taskContainer } from './shared/task-container';
 import { Engine } from '../../src';
+import { pattern } from '../messages';
 
 const FILE = 'db-20260102T030000Z.rdb';
 const PATH = `${installed('rclone-1.75')}:${process.env.PATH}`;
@@ -69,7 +70,7 @@ test('a backup reaches the store and comes back, although the keys end with a ne
 
 test('the download of a file that the store lacks fails, and lists the store', () => {
   expect(run('restore', { FOLDER: empty, FILE: 'none.rdb' })).toMatch(
-    new RegExp(`^1:.*There is no backup none.rdb in the store.*\n${FILE}\n$`, 's'),
+    pattern`^1:.*Refused \(backup-missing\).*none\.rdb.*\n${FILE}\n$`,
   );
 });
 

@@ -13,6 +13,7 @@ import { outputOf, withDatabase } from './shared/steps';
 import { valkeyCommand } from './valkey/sentinel';
 import { VALKEY } from './valkey/target';
 import { Access, Credentials } from '../../src';
+import { ACCOUNTS_APPLIED, APPLICATIONS_APPLIED, PASSWORD_APPLIED, pattern } from '../messages';
 
 describe('PostgreSQL', () => {
   const sql = (text: string): string => `psql -XAtq -U postgres my_shop -c "${text}"`;
@@ -42,7 +43,7 @@ describe.each([
       GRANT SELECT (id) ON items TO clerk; CREATE ROLE staff; GRANT staff TO clerk; SET DEFAULT ROLE staff ${to} clerk`),
     privileges: (user) => `{ ${sql(`SHOW GRANTS FOR ${user}; ${defaultRoles(user)}`)}\n} | grep -v USAGE`,
     revoked: /DELETE|ALL PRIVILEGES/,
-    applied: /The accounts are as declared/,
+    applied: pattern`${ACCOUNTS_APPLIED}`,
   });
 });
 
@@ -56,7 +57,7 @@ describe('MongoDB', () => {
       db.updateUser("clerk", { roles: ["items"] })`),
     privileges: (user) => shell(`db.getUser("${user}").roles`),
     revoked: /readWrite/,
-    applied: /The accounts are as declared/,
+    applied: pattern`${ACCOUNTS_APPLIED}`,
   });
 });
 
@@ -84,7 +85,7 @@ describe('Cassandra', () => {
       revoke: cql('REVOKE MODIFY ON KEYSPACE my_shop FROM clerk'),
       privileges: (user) => cql(`LIST ALL PERMISSIONS OF ${user}`),
       revoked: /MODIFY/,
-      applied: /Keyspaces of applications are there/,
+      applied: pattern`${APPLICATIONS_APPLIED}`,
     },
     (password) => `cqlsh -u clerk -p ${password} 127.0.0.1 -e exit`,
   );
@@ -99,7 +100,7 @@ describe('Kafka', () => {
       revoke: `${tool('acls')} --remove --force --topic my_shop. --resource-pattern-type prefixed`,
       privileges: (user) => `${tool('acls')} --list --principal User:${user}`,
       revoked: /TOPIC/,
-      applied: /clerk has the password/,
+      applied: pattern`clerk ${PASSWORD_APPLIED}`,
     },
     (password) =>
       `sed 's/"admin"/"clerk"/; s/'"$PASSWORD"'/${password}/' /tmp/admin.properties > /tmp/clerk.properties
@@ -115,7 +116,7 @@ describe('RabbitMQ', () => {
       revoke: `${control} set_permissions -p my_shop clerk '' '' orders`,
       privileges: (user) => `${control} list_user_permissions ${user}`,
       revoked: /\.\*/,
-      applied: /Virtual hosts of applications are there/,
+      applied: pattern`${APPLICATIONS_APPLIED}`,
     },
     (password) => `${control} authenticate_user clerk ${password}`,
   );
@@ -149,7 +150,7 @@ describe.each([
       revoke: `${put(`${roles}/application-clerk`, role)}; ${put(`${users}/clerk`, user)}`,
       privileges: (name) => `${get(`${roles}/application-${name}`)}; ${get(`${users}/${name}`)}`,
       revoked: /my_shop/,
-      applied: /clerk has the password/,
+      applied: pattern`clerk ${PASSWORD_APPLIED}`,
     },
     (password) => get('_cluster/health', `clerk:${password}`),
   );

@@ -4,6 +4,7 @@ import { tmpdir } from 'os';
 import { join } from 'path';
 import { KINDS, exportedOf } from './smt-kinds';
 import { withDefinition } from './smt-reader';
+import { STAYS_IN_WINDOW } from '../messages';
 
 /**
  * Goal: z3 and cvc5 give the expected answer to every query of an exported file, and another one if a guard is wrong. A solver that is not installed fails the suite.
@@ -180,7 +181,7 @@ describe.each(SOLVERS.map((solver) => [solver[0], solver] as const))('%s', (_, s
 
   test('finds that a window with a state less is left', () => {
     const text = exportedOf('wrong', { claims: 0 });
-    const asked = onlyQuery(text, 'window: fault-failed does not leave it');
+    const asked = onlyQuery(text, `window: fault-failed ${STAYS_IN_WINDOW}`);
     const failed = /\(define-fun (pod-\d+) [^\n]*\n  \(and \(= \(phase x\) Failed\)/.exec(text)![1];
     const without = withDefinition(
       withDefinition(asked, failed, '(= (phase x) Failed)', 'false'),
@@ -188,6 +189,6 @@ describe.each(SOLVERS.map((solver) => [solver[0], solver] as const))('%s', (_, s
       '(= (next-phase x) Failed)',
       'false',
     );
-    expect(answersOf(solver, without)).toEqual(['window: fault-failed does not leave it: expect unsat, answered sat']);
+    expect(answersOf(solver, without)).toEqual([`window: fault-failed ${STAYS_IN_WINDOW}: expect unsat, answered sat`]);
   });
 });

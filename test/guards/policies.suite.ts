@@ -11,6 +11,7 @@ import { pause } from '../nodes/processes';
 import { prove } from '../../src/prove';
 import { read } from '../prove/manifests';
 import { diagnosisOfText } from '../diagnose/live';
+import { ORDER_GUARD_WAITS, pattern } from '../messages';
 
 /** Both user names of the controller, each with the policies of a StatefulSet and with those of a platform team. */
 const DISTRIBUTIONS = [
@@ -23,7 +24,7 @@ const DISTRIBUTIONS = [
 ];
 
 const IN_ORDER = [{ pod: 'db-2' }, { pod: 'db-1' }, { pod: 'db-0' }];
-const NOT_READY = /until all pods/;
+const NOT_READY = pattern`${ORDER_GUARD_WAITS}`;
 /** The API server compiles changed policies once in a second. */
 const RELOAD = 3;
 

@@ -19,6 +19,7 @@ import * as kplus from '../../src/constructs/kplus';
 import { snippet } from '../docs/manual';
 import { installed } from '../engines/shared/servers';
 import { backedUp, synthesized } from '../engines/shared/synthesized';
+import { pattern, RESTORED_ALREADY } from '../messages';
 
 const programsOf = (name: 'rclone' | 'postgresql-on-host'): string => join(installed(name), 'programs/bin');
 const sandbox = new Sandbox(['/tmp/busybox', programsOf('rclone'), programsOf('postgresql-on-host'), MINIO_PROGRAMS]);
@@ -194,7 +195,9 @@ test('histories and owners protect a restore, and its options choose', async () 
   const time = new Date(Date.now() - 3 * 864e5).toISOString();
   expect(await download({ time })).toMatch(/^0: /);
   expect(await takeDownloaded()).toBe(fileOfAge(3));
-  expect(await download({ time: '2020-01-01T00:00:00Z' })).toMatch(/^1: .*no backup of db up to 2020-01-01T/s);
+  expect(await download({ time: '2020-01-01T00:00:00Z' })).toMatch(
+    /^1: .*Refused \(backup-missing\).* db .*2020-01-01T/s,
+  );
   dump(1, 'restored c', 'staging');
   await upload({}, { variables: { POD_NAMESPACE: 'staging' } });
   expect(await download()).toMatch(/^1: .*backup-owners-differ/s);
@@ -307,7 +310,7 @@ describe('with PostgreSQL', () => {
     const initialData = from(stores.MinIO.bucket(path));
     expect(await start(initialData)).toMatch(new RegExp(`^0: .*(Restored|Imported) ${file}`, 's'));
     expect(await ask('TABLE items', 'shop')).toBe('1');
-    expect(await start(initialData, { key: {} })).toMatch(/^0: .*is restored already/s);
+    expect(await start(initialData, { key: {} })).toMatch(pattern`^0: .*${RESTORED_ALREADY}`);
     await ask('DROP DATABASE shop', 'postgres');
     await ask('COMMENT ON DATABASE postgres IS NULL', 'postgres');
   });

@@ -6,6 +6,7 @@ import { Engine, InitialData } from '../../src';
 import { authority } from '../engines/shared/authority';
 import { installed } from '../engines/shared/servers';
 import { backedUp, backupClaim, synthesized } from '../engines/shared/synthesized';
+import { CANNOT_LIST, DUMP_TRUNCATED, pattern, RESTORED_ALREADY, USER_OF_URL } from '../messages';
 
 const [SOURCE, TARGET] = [loopbackAddress(), loopbackAddress()];
 const CLIENTS = installed('mongodb-clients');
@@ -93,7 +94,7 @@ test('a gzipped archive of all databases, as this library writes it, needs a cho
 
 test('a truncated archive is refused, and a damaged one leaves nothing', async () => {
   await sandbox.run(`${DUMP} --db=old-shop > whole`);
-  expect(await importOutput('head -c -100 whole')).toMatch(/^1: .*import-file-unusable.*it is truncated/s);
+  expect(await importOutput('head -c -100 whole')).toMatch(pattern`^1: .*import-file-unusable.*${DUMP_TRUNCATED}`);
   expect(await importOutput("LC_ALL=C sed 's/😀99/😀xx/' whole")).toMatch(/^1: .*import-failed.*CRC mismatch/s);
   expect(await ask(TARGET, 'shop', TAKE_REST)).toBe('root');
 });
@@ -103,7 +104,7 @@ test('a server, by a user that only reads, after a wrong password, and a later r
   const wrong = await runImport(FROM_SERVER, { old: { url: url.replace('p%40ss', 'hunter2') } });
   expect(wrong).toMatch(/^1: (?!.*hunter2).*import-failed.*Authentication ?[Ff]ailed/s);
   const log = await runImport(FROM_SERVER, { old: { url } });
-  expect(await runImport(FROM_SERVER)).toMatch(/^0: .*is restored already/s);
+  expect(await runImport(FROM_SERVER)).toMatch(pattern`^0: .*${RESTORED_ALREADY}`);
   await expectImported(log);
 });
 
@@ -123,7 +124,7 @@ test('a server with a CA: all collections that the user cannot read are named at
   const source = InitialData.fromServer({ urlSecretName: 'old', caConfigMapName: 'ca' });
   const log = await runImport(source, { old: { url: `mongodb://guest:a@${SOURCE}/old-shop` }, ca: CERTIFICATE });
   expect(obstaclesIn(log).sort()).toEqual(
-    ['checked', 'orders'].map((name) => `${name}: the user of the URL lacks find or listIndexes`),
+    ['checked', 'orders'].map((name) => `${name}: ${USER_OF_URL} ${CANNOT_LIST}`),
   );
 });
 

@@ -7,6 +7,7 @@ import { Engine, InitialData } from '../../src';
 import { authority } from '../engines/shared/authority';
 import { installed } from '../engines/shared/servers';
 import { backedUp, backupClaim, synthesized } from '../engines/shared/synthesized';
+import { BEGINS_AGAIN, DUMP_TRUNCATED, pattern, RESTORED_ALREADY } from '../messages';
 
 const VARIABLES = { MYSQL_PWD: 'secret', HOSTNAME: 'pod' };
 
@@ -163,7 +164,7 @@ describe.each(PRODUCTS)('$client', ({ client, dump, engine, system, install, ser
 
   test('a truncated dump is refused', async () => {
     const log = await importOutput(`${DUMP} old-shop > whole; sed '/^INSERT/q' whole`);
-    expect(log).toMatch(/^1: .*import-file-unusable.*it is truncated/s);
+    expect(log).toMatch(pattern`^1: .*import-file-unusable.*${DUMP_TRUNCATED}`);
   });
 
   test.each([
@@ -187,7 +188,7 @@ describe.each(PRODUCTS)('$client', ({ client, dump, engine, system, install, ser
     sandbox.killLatest();
     await interrupted;
     const log = await importOutput(`${DUMP} old-shop`);
-    expect(log).toContain('Beginning again');
+    expect(log).toContain(BEGINS_AGAIN);
     await expectImported(log);
   });
 
@@ -196,7 +197,7 @@ describe.each(PRODUCTS)('$client', ({ client, dump, engine, system, install, ser
     expect(wrong).toMatch(/^1: (?!.*hunter2).*import-failed.*Access denied/s);
     expect(await describeTarget()).toBe('');
     await expectImported(await runImport(FROM_SERVER, { old: { url: `${URL}?reconnect=true\n` } }));
-    expect(await runImport(FROM_SERVER)).toMatch(/^0: .*is restored already/s);
+    expect(await runImport(FROM_SERVER)).toMatch(pattern`^0: .*${RESTORED_ALREADY}`);
   });
 
   test('a server is verified against the named CA', async () => {

@@ -18,6 +18,7 @@ import {
   objectsOf,
   withProperty,
 } from '../runbooks/production';
+import { NO_LOGIN_BEFORE_RESTORE, pattern, RESTORED_ALREADY, TABLES_WITH } from '../messages';
 
 /** For a program that declares the database itself. */
 const CONNECTION = edited(application(), /^const shop = .*\n/m, '');
@@ -71,8 +72,9 @@ describe('PostgreSQL', () => {
       expect(await outcomeOf(site, 'orders-restore')).toMatch(/^failed.*import-failed.*password authentication/s);
       expect(cluster.kubectl(['get', 'secrets', '--output=name'])).not.toContain('login');
       const diagnosis = JSON.stringify(diagnosisOfText(await liveObjects(cluster)).workloads);
-      expect(diagnosis).toMatch(/The import into shop has failed.*password authentication/);
-      expect(diagnosis).toContain('gets no login before orders is restored');
+      expect(diagnosis).toContain('(import-failed)');
+      expect(diagnosis).toContain('password authentication');
+      expect(diagnosis).toContain(`${NO_LOGIN_BEFORE_RESTORE} orders`);
 
       await createSecret(url);
       await cluster.type(snippet('how-to/move-in-and-out', 'try-again'));
@@ -81,13 +83,13 @@ describe('PostgreSQL', () => {
       expect(await cluster.type(snippet('how-to/move-in-and-out', 'follow'))).toMatch(/Imported postgres\S+\n/);
       expect(await askAsApi(site, "SELECT tableowner FROM pg_tables WHERE tablename = 'items'")).toBe('shop');
       expect(await runJob(site, 'backup')).toMatch(/^succeeded/);
-      expect(await runJob(site, 'verify')).toMatch(/^succeeded.*1 tables with 2 rows/s);
+      expect(await runJob(site, 'verify')).toMatch(pattern`^succeeded.*1 ${TABLES_WITH} 2 rows`);
 
       await cluster.type(
         `kubectl delete secret old-database; ${snippet('how-to/move-in-and-out', 'try-again').trim()} --cascade=foreground`,
       );
       site.apply(objectsOf(site, program));
-      expect(await outcomeOf(site, 'orders-restore')).toMatch(/^succeeded.*is restored already/s);
+      expect(await outcomeOf(site, 'orders-restore')).toMatch(pattern`^succeeded.*${RESTORED_ALREADY}`);
 
       const load = `kubectl exec -i orders-0 -c postgresql -- pg_restore --no-owner --no-acl -f - < shop.dump`;
       const moveOut = `cd "$(mktemp -d)"; ${snippet('how-to/move-in-and-out', 'move-out').trim()}; ${load}; rm -r "$PWD"`;
@@ -112,7 +114,7 @@ describe('PostgreSQL', () => {
   test('comes back under another name from nothing but the encrypted dumps', async () => {
     expect(await runJob(live, 'backup')).toMatch(/^succeeded.*Uploaded live-\w+\.sql\.gz\.enc/s);
     expect(listClaims(live)).toBe('data-live-0 Bound,');
-    expect(await runJob(live, 'verify')).toMatch(/^succeeded.*Verified live-.*1 tables with 1 rows/s);
+    expect(await runJob(live, 'verify')).toMatch(pattern`^succeeded.*Verified live-.*1 ${TABLES_WITH} 1 rows`);
     await live.cluster.type('kubectl delete statefulset live; kubectl delete pvc --all --wait=false');
     const program = edited(inStore(snippet('how-to/move-in-and-out', 'staging')), "version: '17' }", STANDALONE);
     await endedAfter(createSite(), async (site) => {

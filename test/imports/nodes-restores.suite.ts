@@ -7,6 +7,7 @@ import { NATS } from '../engines/nats/target';
 import { endedAfter } from '../engines/shared/drill';
 import { ZOOKEEPER } from '../engines/zookeeper/target';
 import { checkSet } from '../fixture/history';
+import { INITIAL_DATA_IGNORED, pattern, RESTORED_ALREADY } from '../messages';
 
 test.each(Object.entries({ NATS, etcd: ETCD, ZooKeeper: ZOOKEEPER }))(
   '%s comes back from the bucket, and a later Job changes nothing',
@@ -26,7 +27,9 @@ test.each(Object.entries({ NATS, etcd: ETCD, ZooKeeper: ZOOKEEPER }))(
         await awaitJob(site, 'restore');
         await site.cluster.type('kubectl delete job --selector app.kubernetes.io/name=restore --cascade=foreground');
         site.apply();
-        expect(await outcomeOf(site, 'shop-restore')).toMatch(/^succeeded.*(restored already|has no effect)/s);
+        expect(await outcomeOf(site, 'shop-restore')).toMatch(
+          pattern`^succeeded.*(${RESTORED_ALREADY}|${INITIAL_DATA_IGNORED})`,
+        );
         const elements = await site.client.ask<number[]>('elements', {});
         expect(elements).not.toEqual([]);
         expect(checkSet(lost.calls, elements)).toEqual({ lost: [], foreign: [] });

@@ -7,6 +7,23 @@ import { Engine, InitialData } from '../../src';
 import { snippet } from '../docs/manual';
 import { authority } from '../engines/shared/authority';
 import { installed } from '../engines/shared/servers';
+import {
+  BEGINS_AGAIN,
+  CANNOT_SELECT,
+  IMAGE_LACKS_EXTENSION,
+  INITIAL_DATA_IGNORED,
+  NEEDS_SUPERUSER,
+  OBSTACLE_COUNT,
+  pattern,
+  PSQL_TOO_OLD,
+  RESTORED_ALREADY,
+  ROW_SECURITY_LOST,
+  ROWS_HIDDEN,
+  SETTING_LEFT_OUT,
+  SOURCE_RELEASE,
+  SOURCE_WITHOUT_TABLES,
+  USER_OF_URL,
+} from '../messages';
 
 const [SOURCE, TARGET] = [loopbackAddress(), loopbackAddress()];
 const PROGRAMS = join(installed('postgresql-with-maps'), 'programs/bin');
@@ -64,7 +81,7 @@ const describeTarget = (): Promise<string> =>
 
 async function expectImported(log: string): Promise<void> {
   expect(log).toMatch(/^0: .*shop has 2 tables/s);
-  expect(log).toMatch(/WARNING: Row-level security does not apply to app\b.*\n  public\.orders\n/);
+  expect(log).toMatch(pattern`${ROW_SECURITY_LOST} app\b[^\n]*\n  public\.orders\n`);
   expect(log).not.toMatch(/hunter2|p@ss|p%40ss/);
   expect(await ask(TARGET, 'shop', CONTENT)).toBe(await ask(SOURCE, 'old-shop', CONTENT));
   expect(await ask(TARGET, 'shop', `${OWNERS}; SELECT has_table_privilege('app', 'projections', 'INSERT')`)).toBe(
@@ -113,7 +130,7 @@ test('pg_dumpall of two databases needs both declared, or a choice', async () =>
   expect(await describeTarget()).toBe('');
   const log = await runImport(fromFile('dump', { databases: { shop: 'old-shop' } }));
   await expectImported(log);
-  expect(log).toContain('Left out: the setting app.token');
+  expect(log).toContain(`${SETTING_LEFT_OUT} app.token`);
   expect(log).toContain('Left out: CREATE EVENT TRIGGER watching');
 });
 
@@ -170,7 +187,7 @@ test.each([
 test('an obstacle leaves the database empty, and succeeds with the advised extension', async () => {
   const log = await importOutput(DUMP, { shop: { user: 'app' } });
   expect(log).toMatch(
-    /^1: .*extension earthdistance, which needs a superuser.*import-obstacles.* of 1: .*public.orders/s,
+    pattern`^1: .*earthdistance, ${NEEDS_SUPERUSER}.*import-obstacles.*${OBSTACLE_COUNT} 1: .*public.orders`,
   );
   expect(await describeTarget()).toBe('');
   await expectImported(await runImport(fromFile('dump')));
@@ -200,7 +217,7 @@ test('during an import no client gets in, and an interrupted one begins again', 
   await expect(sandbox.run(logIn)).rejects.toThrow('not permitted to log in');
   sandbox.killLatest();
   await interrupted;
-  expect(await importOutput(DUMP)).toMatch(/^0: .*Beginning again/s);
+  expect(await importOutput(DUMP)).toMatch(pattern`^0: .*${BEGINS_AGAIN}`);
   expect(await sandbox.run(logIn)).toBe('1000');
 });
 
@@ -240,7 +257,7 @@ test.each([
   [/import-url-unusable/, 'postgres://legacy:hunter2'],
   [/import-failed.*password authentication failed/s, `postgres://legacy:hunter2@${SOURCE}/old-shop`],
   [/import-failed.*no password supplied/s, `postgres://postgres@${SOURCE}/old-shop`],
-  [/import-failed.*postgres has no tables/s, URL.replace('old-shop', 'postgres')],
+  [pattern`import-failed.*postgres ${SOURCE_WITHOUT_TABLES}`, URL.replace('old-shop', 'postgres')],
 ])('%s for the URL %s', async (refusal, url) => {
   const log = await runImport(FROM_SERVER, SHOP, { old: { url } });
   expect(log).toMatch(refusal);
@@ -251,10 +268,10 @@ test.each([
 test('a later run needs no source, and changes nothing', async () => {
   await expectImported(await runImport(FROM_SERVER, SHOP, { old: { url: URL } }));
   await ask(TARGET, 'shop', 'DELETE FROM orders WHERE id > 5');
-  expect(await runImport(FROM_SERVER)).toMatch(/^0: .*is restored already/s);
-  expect(await runImport(fromFile('gone'))).toMatch(/^0: .*is restored already/s);
+  expect(await runImport(FROM_SERVER)).toMatch(pattern`^0: .*${RESTORED_ALREADY}`);
+  expect(await runImport(fromFile('gone'))).toMatch(pattern`^0: .*${RESTORED_ALREADY}`);
   await ask(TARGET, 'postgres', 'COMMENT ON DATABASE postgres IS NULL');
-  expect(await importOutput(DUMP)).toMatch(/^0: .*db has data, so initialData has no effect/s);
+  expect(await importOutput(DUMP)).toMatch(pattern`^0: .*db ${INITIAL_DATA_IGNORED}`);
   expect(await ask(TARGET, 'shop', 'SELECT count(*) FROM orders')).toBe('5');
 });
 
@@ -297,12 +314,14 @@ describe('PostgreSQL 14 of a provider', () => {
   test('a server: all obstacles are named at once, and the advice removes them', async () => {
     const log = await runImport(FROM_SERVER, { shop: { extensions: ['provider'] } }, ENTRIES, { STORAGE: '1' });
     expect(obstaclesIn(log)).toEqual([
-      expect.stringContaining('The extension provider is declared, and the image of the servers lacks it.'),
+      expect.stringContaining(`provider ${IMAGE_LACKS_EXTENSION}`),
       ...OF_SCHEMA,
-      '"Their Own".secrets: the user of the URL lacks SELECT',
-      '"Their Own".tenants: the user of the URL is subject to its row-level security',
+      `"Their Own".secrets: ${USER_OF_URL} ${CANNOT_SELECT}`,
+      `"Their Own".tenants: ${USER_OF_URL} ${ROWS_HIDDEN}`,
     ]);
-    expect(log).toMatch(/^1: (?!.*Importing).*WARNING: hosted has \d+ MiB.*import-obstacles.*The first of 6/s);
+    expect(log).toMatch(
+      pattern`^1: (?!.*Importing).*WARNING: hosted has \d+ MiB.*import-obstacles.*${OBSTACLE_COUNT} 6`,
+    );
     expect(await describeTarget()).toBe('');
     await expectMoved(
       await runImport(InitialData.fromServer({ urlSecretName: 'old', excludeSchemas }), PLAIN, ENTRIES),
@@ -318,8 +337,8 @@ describe('PostgreSQL 14 of a provider', () => {
   test('its programs are too old for an import, and for a later source', async () => {
     const log = await runImport(FROM_SERVER, SHOP, { old: { url: URL } }, { PATH: `${OLD_PROGRAMS}:/usr/bin` });
     expect(obstaclesIn(log)).toEqual([
-      expect.stringMatching(/14\.5 cannot keep a dump from running commands\. Write image: 'postgres:17'/),
-      expect.stringContaining('The source has PostgreSQL 17, which pg_dump 14 cannot read.'),
+      expect.stringMatching(pattern`14\.5 ${PSQL_TOO_OLD}.*image: 'postgres:17'`),
+      expect.stringMatching(pattern`${SOURCE_RELEASE} 17\b.*pg_dump 14\b`),
     ]);
   });
 });

@@ -13,6 +13,7 @@ import {
   yaml,
 } from './merge/repository';
 import { inScratchRepository } from '../cli/scratch-repository';
+import { BROKEN_BEFORE, FILE_NOT_THERE } from '../messages';
 
 inScratchRepository();
 
@@ -101,14 +102,14 @@ test.each<[string, Files, Files, string]>([
 
 test('the repair of such a merge does not fail, and blames the old version', () => {
   merge({ ...FLUX, ...BUILT, 'blog/app.yaml': 'kind: A\n\tb: c' }, BUILT);
-  expect(plan()).toMatchObject({ exitCode: 3, rows: [], text: expect.stringContaining('in the old version') });
+  expect(plan()).toMatchObject({ exitCode: 3, rows: [], text: expect.stringContaining(BROKEN_BEFORE) });
 });
 
 test('a new kustomization that no tool applies gets a warning if it names a missing file', () => {
   merge({ 'README.md': 'text' }, { ...BUILT, 'blog/kustomization.yaml': 'resources: [app.yaml, claim.yaml]' });
   expect(plan()).toMatchObject({
     exitCode: 0,
-    diagnostics: [{ severity: 'warning', message: expect.stringContaining('names claim.yaml, which is not there') }],
+    diagnostics: [{ severity: 'warning', message: expect.stringContaining(`claim.yaml, ${FILE_NOT_THERE}`) }],
   });
 });
 

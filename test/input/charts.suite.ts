@@ -23,6 +23,17 @@ import { runCli } from '../cli/fake';
 import { git, inScratchRepository } from '../cli/scratch-repository';
 import { manyManifests } from '../cli/sets';
 import { frozenText } from '../released/frozen';
+import {
+  ADDRESS_IS_NEW,
+  DELETED_WITH_DATA,
+  EFFECTS_UNKNOWN,
+  FLUX_SUBSTITUTES,
+  INVALID_TAG,
+  PARTLY_CHECKED,
+  pattern,
+  VALUES_ENCRYPTED,
+  VALUES_OF,
+} from '../messages';
 
 const folder = inScratchRepository();
 let server: ChartServer;
@@ -220,13 +231,13 @@ describe.each(Object.entries(FORMS))('a bump in %s', (_name, form) => {
     expect([closed.exitCode, closed.text, closed.last, server.requests()]).toEqual([
       0,
       expect.stringMatching(/Not checked: .*--fetch/),
-      expect.stringMatching(/^Exit 0: (the effects of what is not checked|.*and a part not checked)/),
+      expect.stringMatching(pattern`^Exit 0: (${EFFECTS_UNKNOWN}|.*${PARTLY_CHECKED})`),
       [],
     ]);
     const opened = fetching();
     expect([opened.exitCode, opened.text, opened.notChecked]).toEqual([
       1,
-      expect.stringContaining('posts is deleted with its data'),
+      expect.stringContaining(`posts ${DELETED_WITH_DATA}`),
       undefined,
     ]);
     expect(
@@ -410,7 +421,7 @@ describe('values', () => {
     merge(secret('a'), secret('b'));
     expect(fetching()).toMatchObject({
       exitCode: 0,
-      text: expect.stringContaining('Not checked: the values of Secret values, because they are encrypted'),
+      text: expect.stringContaining(`Not checked: ${VALUES_OF} Secret values, because ${VALUES_ENCRYPTED}`),
       last: expect.stringContaining('not known'),
     });
   });
@@ -449,7 +460,7 @@ test('a dependency that only the new version has in its folder is not "CREATED"'
     { env: { ...process.env, HOME: join(folder(), '.git') } },
   );
   expect(plan()).toMatchObject({ rows: [], last: expect.stringContaining('not known') });
-  expect(fetching().text).toContain('posts is deleted with its data');
+  expect(fetching().text).toContain(`posts ${DELETED_WITH_DATA}`);
 });
 
 describe('a change cannot steer the runner', () => {
@@ -461,7 +472,7 @@ describe('a change cannot steer the runner', () => {
     expect(fetching()).toMatchObject({
       exitCode: 0,
       rows: [],
-      text: expect.stringContaining(`because the old version does not name ${http(other)}`),
+      text: expect.stringContaining(`${ADDRESS_IS_NEW} ${http(other)}`),
     });
     expect(runCli(['prove', '.'], CORE, { environment: { CI: 'true' } }).out).toContain('--fetch');
     expect(other.requests()).toEqual([]);
@@ -533,7 +544,7 @@ describe('a change cannot steer the runner', () => {
         helmRelease({ chartRef: { kind: 'OCIRepository', name: 'vendor' } }),
       );
     merge(pulled({ tag: '1.0.0' }), pulled(ref));
-    expect(fetching().text).toContain('is not a tag or a digest');
+    expect(fetching().text).toContain(INVALID_TAG);
   });
 
   test('by the first cdk8s app of a repository', () => {
@@ -797,10 +808,10 @@ test('the substitution of Flux is seen in the output of kustomize, with its anno
   const applier = (spec: object): Files => ({ 'cluster/apps.yaml': yaml(kustomization('apps', './apps', spec)) });
   const files = { 'apps/db.yaml': released, 'apps/kustomization.yaml': 'resources: [db.yaml]\n' };
   merge({ ...files, ...applier({}) }, applier({ postBuild: { substitute: { STAGE: 'test' } } }));
-  expect(plan()).toMatchObject({ exitCode: 1, text: expect.stringContaining('postBuild of Flux') });
+  expect(plan()).toMatchObject({ exitCode: 1, text: expect.stringContaining(FLUX_SUBSTITUTES) });
   writeFileSync(
     'apps/kustomization.yaml',
     'resources: [db.yaml]\ncommonAnnotations: {kustomize.toolkit.fluxcd.io/substitute: disabled}\n',
   );
-  expect(plan().text).not.toContain('postBuild of Flux');
+  expect(plan().text).not.toContain(FLUX_SUBSTITUTES);
 });

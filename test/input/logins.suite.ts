@@ -9,6 +9,7 @@ import { type ChartServer, startChartServer } from './merge/chart-server';
 import { createFetcher } from '../../src/input/fetch';
 import type { Source } from '../../src/input/fetch/source';
 import { programsOutside } from '../../src/input/render/program';
+import { HOST_SILENT, PROXY_REFUSES_LOGIN } from '../messages';
 
 const folder = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-'));
 const certificate = join(folder, 'tls.crt');
@@ -112,7 +113,7 @@ describe.each(['index', 'registry'])('for a chart from the %s', (kind) => {
 
   test('a server that hangs up is named', () => {
     plain.mode({ status: 0 });
-    expect(pull(`http://${plain.host}`, kind)).toContain(`${plain.host} does not answer`);
+    expect(pull(`http://${plain.host}`, kind)).toContain(`${plain.host} ${HOST_SILENT}`);
   });
 });
 
@@ -196,6 +197,6 @@ describe('through a SOCKS proxy', () => {
     };
     server.mode({ login });
     expect(pullWith('word')).toBe('fetched');
-    expect(pullWith('wrong')).toContain('the SOCKS proxy refuses its login');
+    expect(pullWith('wrong')).toContain(PROXY_REFUSES_LOGIN);
   });
 });

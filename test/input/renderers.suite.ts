@@ -5,6 +5,7 @@ import type { Report } from '../../src/prove/report';
 import { runCli } from '../cli/fake';
 import { git, inScratchRepository, write } from '../cli/scratch-repository';
 import { manyManifests } from '../cli/sets';
+import { SET_SWITCHED_OFF } from '../messages';
 
 inScratchRepository();
 
@@ -179,7 +180,7 @@ describe('a chart', () => {
       'db/Chart.yaml': chart('db'),
       'db/templates/set.yaml': `{{ if .Values.on }}\n${SET}{{ end }}\n`,
     });
-    expect([exitCode, diagnostics[0].message]).toEqual([0, expect.stringContaining('switch it off')]);
+    expect([exitCode, diagnostics[0].message]).toEqual([0, expect.stringContaining(SET_SWITCHED_OFF)]);
   });
 
   test('need not request cpu or memory in its own values, and its users do', () => {

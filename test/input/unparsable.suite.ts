@@ -4,6 +4,7 @@ import { CORE } from '../../src/cli/core';
 import { type Ran, runCli } from '../cli/fake';
 import { git, inScratchRepository, write } from '../cli/scratch-repository';
 import { manyManifests } from '../cli/sets';
+import { IS_TEMPLATE, LEFT_OUT, pattern } from '../messages';
 
 type Files = Readonly<Record<string, string>>;
 
@@ -134,8 +135,8 @@ test.each([
 });
 
 test.each([
-  ['a template', 'namespace: {{ name }}-prod\nresources: [../base]\n', /it is a template/],
-  ['a missing base', 'resources: [../bas]\n', /\.\.\/bas is left out/],
+  ['a template', 'namespace: {{ name }}-prod\nresources: [../base]\n', pattern`${IS_TEMPLATE}`],
+  ['a missing base', 'resources: [../bas]\n', pattern`\.\./bas ${LEFT_OUT}`],
 ])('a kustomization with %s is named, and fails nothing', (_, text, expected) => {
   write({ ...KUSTOMIZE, 'prod/kustomization.yaml': text });
   expect(prove()).toMatchObject({ exitCode: 0, out: expect.stringMatching(expected) });
@@ -150,5 +151,5 @@ test('a JSON manifest that PowerShell wrote is not skipped', () => {
 test.each(['db/dist', 'db/dist/db.k8s.yaml'])('an app with only a script does not pass without %s', (path) => {
   write(SCRIPT);
   rmSync(path, { recursive: true });
-  expect(prove()).toMatchObject({ exitCode: 3, out: expect.stringContaining('run cd db && npm run synth') });
+  expect(prove()).toMatchObject({ exitCode: 3, out: expect.stringContaining('cd db && npm run synth') });
 });

@@ -17,6 +17,7 @@ import { pause } from '../nodes/processes';
 import { Cluster } from '../nodes/cluster';
 import { planOf } from '../plan/manifests';
 import { advisedCommands } from '../refusals/advice';
+import { MERGE_REPLICAS_LAST } from '../messages';
 
 const SETS = ['db', 'cache'] as const;
 /** The orders of about the last five seconds, for a set that may lose its latest writes. */
@@ -113,7 +114,7 @@ export class Life {
     const advice = stops.flatMap(({ details }) => details);
     const [, version] = /write oldestPasswordVersion: (\d+)/.exec(advice.flatMap(({ lines }) => lines).join()) ?? [];
     if (version) return this.mergeInTwo({ ...program, advisedVersion: Number(version) }, program);
-    const needsTwoMerges = advice.some(({ lines }) => lines[0].startsWith('merge the rest first'));
+    const needsTwoMerges = advice.some(({ lines }) => lines[0].startsWith(MERGE_REPLICAS_LAST));
     if (needsTwoMerges) return this.mergeReplicasLast(program);
     expect(stops.filter(({ details }) => !details.some(({ commands }) => commands))).toEqual([]);
     await this.follow(advice.filter(({ label }) => label === 'first'));

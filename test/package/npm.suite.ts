@@ -8,6 +8,7 @@ import { run, succeed } from './shell';
 import { toolProgram } from '../../projenrc/tools';
 import { renderedText } from '../adopt/releases';
 import { snippet } from '../docs/manual';
+import { NOTHING_REFUTED } from '../messages';
 
 // Installs the packed package as users do, with different peer versions, module systems and compiler settings.
 const tarball = pack();
@@ -51,7 +52,7 @@ test('proved', () => {
   expect(chart).toBeProved({ scenarios: ['bootstrap'] });
   expect(chart).toUpgradeSafelyFrom(chart);
   expect(timeline(chart, 'bootstrap')).toMatchSnapshot();
-  expect(() => expect(chart).not.toBeProved({ scenarios: ['bootstrap'] })).toThrow('expected a guarantee to be refuted');
+  expect(() => expect(chart).not.toBeProved({ scenarios: ['bootstrap'] })).toThrow('${NOTHING_REFUTED}');
 });
 `;
 

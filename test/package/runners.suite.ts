@@ -4,6 +4,7 @@ import { basename, join } from 'path';
 import { emptyFolder, pack } from './packed';
 import { INSTALL_COMMANDS, typeIn } from './readme-project';
 import { snippet, snippets } from '../docs/manual';
+import { STANDBY_SURVIVES_DRAINS } from '../messages';
 
 const tarball = pack();
 const MAIN = snippets('README', 'typescript').at(-1)!.text.replace('const chart', 'export $&');
@@ -19,6 +20,6 @@ test.each([
   type([snippet('README', 'npm init'), INSTALL_COMMANDS.npm, 'npm run synth'].join('\n'));
   type(recipe);
   writeFileSync(join(folder, 'main.ts'), MAIN.replace('replicas: 1', 'replicas: 3'));
-  expect(() => type(command)).toThrow('drains leave a standby ready');
+  expect(() => type(command)).toThrow(STANDBY_SURVIVES_DRAINS);
   type('echo {} > tsconfig.json; npx tsc main.ts --module node16 --ignoreConfig');
 });

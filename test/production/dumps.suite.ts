@@ -6,6 +6,7 @@ import { POSTGRESQL } from '../engines/postgresql/target';
 import { untilLogged } from '../engines/postgresql/waits';
 import { endedAfter } from '../engines/shared/drill';
 import { Fixture } from '../fixture/fixture';
+import { DUMP_GIVES_WAY, pattern } from '../messages';
 
 const ENGINES = [
   {
@@ -39,6 +40,6 @@ test.each(ENGINES)('$target.server', ({ target, client, sessions }) =>
     const change = `${client} 'ALTER TABLE disasters_bulk ADD note text'`;
     expect(await database.asApplication(change)).toMatchObject({ status: 0 });
     backup.throttle();
-    await untilLogged(database, backup.name, 'backup', /gives way to a migration[^]*Wrote shop-/);
+    await untilLogged(database, backup.name, 'backup', pattern`${DUMP_GIVES_WAY}.*Wrote shop-`);
   }),
 );

@@ -20,6 +20,7 @@ import { explore } from '../../src/prove/search/explore';
 import { isAtRest } from '../../src/prove/search/stuck';
 import { endsOf } from '../../src/prove/verdict/every-count/ends';
 import type { Subject } from '../../src/subject';
+import { SCALE_DOWN_BLOCKED } from '../messages';
 
 /**
  * Goal: a verdict for every replica count holds for each count. Method: the verdicts of windows are compared with those of whole sets of two to four replicas with
@@ -213,7 +214,7 @@ describe('the report for every replica count', () => {
     expect([refuted.verdict, refuted.severity, refuted.diagnostic?.message]).toEqual([
       'REFUTED',
       'limit',
-      'two unhealthy pods above the wanted number block the scale-down of web',
+      expect.stringContaining(`${SCALE_DOWN_BLOCKED} web`),
     ]);
     expect(refuted.counterexample?.timeline.steps.map(({ action }) => action)).toMatchInlineSnapshot(`
 [

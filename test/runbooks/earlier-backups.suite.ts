@@ -25,6 +25,7 @@ import { endedAfter } from '../engines/shared/drill';
 import { Fixture } from '../fixture/fixture';
 import { readSecret } from '../fixture/secrets';
 import { Cluster } from '../nodes/cluster';
+import { pattern, TABLES_WITH } from '../messages';
 
 let site: Fixture;
 let rows: number[];
@@ -48,7 +49,7 @@ test('Move to a bucket', async () => {
   const claim = EARLIER_EXAMPLE.slice(0, EARLIER_EXAMPLE.indexOf('const orders'));
   await deploy(site, claim + EXAMPLE + application());
   await untilLogged(site, 'orders-', 'postgresql', /expire command end: completed/);
-  expect(await runJob(site, 'verify')).toMatch(/^succeeded.*1 tables with 1 rows/s);
+  expect(await runJob(site, 'verify')).toMatch(pattern`^succeeded.*1 ${TABLES_WITH} 1 rows`);
   await expectNextWrite(site, rows);
 });
 

@@ -10,6 +10,7 @@ import { snippet } from '../docs/manual';
 import { ask } from '../engines/postgresql/sql';
 import { untilAnswer } from '../engines/postgresql/waits';
 import { Fixture } from '../fixture/fixture';
+import { ARCHIVE_ENDS_AT, END_OF_ARCHIVE, pattern, RECOVERY_RUNS, REPLAY_ENDED_AT, REPLAY_PROGRESS } from '../messages';
 
 const STORED = join(__dirname, '../released/1.3.0/backups');
 const [SECOND, THIRD, FOURTH, FIFTH] = readFileSync(join(STORED, 'commits.tsv'), 'utf8')
@@ -61,7 +62,7 @@ test('an archive with a missing or damaged file is refused, until that is put ba
   await expect(recover('2001-01-01')).rejects.toThrow('(archive-no-base-backup)');
   await expect(recover('yesterweek')).rejects.toThrow('invalid input syntax');
   expect(site.cluster.pod('orders-again-0')).toMatchObject({ restarts: 0, ready: true });
-  expect(await recover('latest')).toMatch(/the end of the archive, whose last transaction ended at \d{4}-/);
+  expect(await recover('latest')).toMatch(pattern`${END_OF_ARCHIVE}, ${ARCHIVE_ENDS_AT} \d{4}-`);
   await expectRows(1, 2, 3, 4, 5);
   await expect(recover()).rejects.toThrow('(restore-target-has-data)');
 });
@@ -71,7 +72,7 @@ test('the time in the refusal recovers everything before a gap', async () => {
   rmSync(archived(THIRD.file));
   const refusal = await recover().catch(String);
   await expect(recover(FOURTH.timeAfter)).rejects.toThrow('(archive-incomplete)');
-  await recover(/The last transaction ended at (\S+)/.exec(refusal)![1]);
+  await recover(pattern`${REPLAY_ENDED_AT} (\S+)`.exec(refusal)![1]);
   await expectRows(1, 2);
 });
 
@@ -83,9 +84,9 @@ test('a slow replay shows its progress, excludes a second one, and can be repeat
   execFileSync('mkfifo', [pipe]);
   const output = join(site.cluster.claim('orders-archive'), 'output');
   const slow = recover(`> ${output} 2>&1`).catch(() => 'interrupted');
-  const hasProgress = () => site.cluster.type(`grep 'The replay has reached' ${output}`).then(Boolean, () => false);
+  const hasProgress = () => site.cluster.type(`grep '${REPLAY_PROGRESS}' ${output}`).then(Boolean, () => false);
   await site.cluster.until('it shows its progress', hasProgress);
-  await expect(recover()).rejects.toThrow('Another recovery is running');
+  await expect(recover()).rejects.toThrow(RECOVERY_RUNS);
   await site.cluster.type('kubectl delete pod orders-again-0');
   expect(await slow).toBe('interrupted');
 

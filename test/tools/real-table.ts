@@ -17,6 +17,7 @@ import { type Plan, planOfUnits } from '../../src/plan';
 import { planText } from '../../src/report/plan/text';
 import { detailsOf } from '../cluster-bench/trial';
 import { pause } from '../nodes/processes';
+import { DELETED_WITH_DATA, pattern } from '../messages';
 
 /** Deploys one side of a trial, and returns once the tool has finished. */
 type Deploy = (tools: Tools, trial: Trial, side: 'old' | 'new') => Promise<unknown>;
@@ -168,7 +169,7 @@ export async function dropNamespace(tools: Tools): Promise<void> {
   await tools.bench.apply(yamlOf([other]));
   await upgrade();
   await tools.until(other, (live) => live === undefined);
-  expect(planText(plan)).toMatch(/^DATA LOSS Namespace doomed[^]*PVC data is deleted with its data/);
+  expect(planText(plan)).toMatch(pattern`^DATA LOSS Namespace doomed.*PVC data ${DELETED_WITH_DATA}`);
 }
 
 export async function dropDefinition(tools: Tools): Promise<void> {

@@ -5,6 +5,7 @@
 import { type Manifest, type Version, applierOf, inNamespace, merged, sideOf } from './versions';
 import { type Plan, planOfUnits } from '../../src/plan';
 import type { Controller } from '../../src/plan/tools/table';
+import { NOT_CREATED_AGAIN, OBJECT_STAYS } from '../messages';
 
 /** The state of an object after the change. */
 export type Result = 'as it was' | 'updated' | 'deleted' | 'recreated';
@@ -354,7 +355,7 @@ export function predicted(trial: Trial): Result {
     .join('\n');
   const has = (rule: string): boolean => consequences.some((each) => each.rule === rule);
   if (outcome === 'left')
-    return (data === undefined ? !lines.includes('it stays') : data === 'deleted') ? 'deleted' : 'as it was';
-  if (has('recreated')) return lines.includes('cannot create it again') ? 'deleted' : 'recreated';
+    return (data === undefined ? !lines.includes(OBJECT_STAYS) : data === 'deleted') ? 'deleted' : 'as it was';
+  if (has('recreated')) return lines.includes(NOT_CREATED_AGAIN) ? 'deleted' : 'recreated';
   return has('rejected') || has('waiting') || outcome === 'unchanged' ? 'as it was' : 'updated';
 }

@@ -5,6 +5,15 @@ import { SCENARIOS, problemOf } from '../../src/prove/question/scenarios';
 import * as checker from '../../src/verify';
 import { readCertificate } from '../../src/verify/certificate';
 import { read, subjectIn, web } from '../prove/manifests';
+import {
+  IMPOSSIBLE_STEP,
+  NO_GOOD_END,
+  pattern,
+  START_MISSING,
+  STATES_UNREACHABLE,
+  STEP_BREAKS_GUARANTEE,
+  SUCCESSOR_MISSING,
+} from '../messages';
 
 /**
  * Goal: the checker refuses proofs of a prover with a bug. With the same bug in its own steps, it sees that the guarantee is violated, which shows that its
@@ -45,9 +54,8 @@ const whyOf = ({ verify }: Pick<typeof checker, 'verify'>, content: Uint8Array):
   return found === 'verified' ? undefined : `${found}: ${why}`;
 };
 
-const UNPROVED = 'not verified: it does not show that runs come to a good end';
-const NOT_ITS_STATES =
-  /^wrong: (a step from state \d+ leads to a state that is missing|a state that the problem starts from is missing|\d+ of its states cannot be reached)$/;
+const UNPROVED = `not verified: ${NO_GOOD_END}`;
+const NOT_ITS_STATES = pattern`^wrong: (.* \d+ ${SUCCESSOR_MISSING}|${START_MISSING}|\d+ ${STATES_UNREACHABLE})$`;
 
 const CONTROLLER = 'src/cluster/statefulset.ts';
 const MISTAKES: [
@@ -135,7 +143,7 @@ test.each(MISTAKES)(
     // If failed pods stay, the states are the same, but some of them are never left.
     expect(whyOf(checker, content)).toEqual(isEnd ? UNPROVED : expect.stringMatching(NOT_ITS_STATES));
     expect(whyOf(programWith('src/verify/index.ts', mutant), content)).toBe(
-      isEnd ? UNPROVED : 'wrong: a step breaks it',
+      isEnd ? UNPROVED : `wrong: ${STEP_BREAKS_GUARANTEE}`,
     );
     expect(whyOf(checker, proved(writer, manifest, scenario, guarantee))).toBeUndefined();
   },
@@ -156,7 +164,7 @@ test.each([
 ])(
   'the checker finds the violation if a limit of Kubernetes is called proved: %s in %s',
   (guarantee, scenario, manifest) => {
-    expect(whyOf(checker, proved(writer, manifest, scenario, guarantee))).toBe('wrong: a step breaks it');
+    expect(whyOf(checker, proved(writer, manifest, scenario, guarantee))).toBe(`wrong: ${STEP_BREAKS_GUARANTEE}`);
   },
 );
 
@@ -176,7 +184,7 @@ test('the checker refuses a proof of an explorer that loses every hundredth stat
     wrong,
   });
   expect(whyOf(checker, proved(forgetful, web(), 'bootstrap', 'order/create'))).toMatch(
-    /^wrong: a step from state \d+ leads to a state that is missing$/,
+    pattern`^wrong: .* \d+ ${SUCCESSOR_MISSING}$`,
   );
 });
 
@@ -190,7 +198,7 @@ test('the checker refuses a refutation of a reconciler with a bug', () => {
   const claims = checker.verify(content, sha256).claims;
   expect(claims.map(({ verdict }) => verdict)).toContain('REFUTED');
   expect(claims.map(({ found, why }) => `${found}: ${why}`)).toEqual(
-    claims.map(() => expect.stringMatching(/^wrong: the model cannot take its step \d+$/)),
+    claims.map(() => expect.stringMatching(pattern`^wrong: ${IMPOSSIBLE_STEP} \d+$`)),
   );
 });
 
@@ -217,5 +225,5 @@ test('only a checker with the same bug accepts a run that never ends because of 
   expect(readCertificate(content).runs.map(({ loop }) => loop)).toEqual([expect.any(Number)]);
   expect(readCertificate(content).runs[0].loop).toBeGreaterThan(1);
   expect(resultsOf(programWith('src/verify/index.ts', mutant))).toEqual(['REFUTED verified: undefined']);
-  expect(resultsOf(checker)).toEqual([expect.stringMatching(/^REFUTED wrong: the model cannot take its step \d+$/)]);
+  expect(resultsOf(checker)).toEqual([expect.stringMatching(pattern`^REFUTED wrong: ${IMPOSSIBLE_STEP} \d+$`)]);
 });

@@ -9,6 +9,7 @@ import { prove } from '../../src/prove';
 import { emptyFolder } from '../package/packed';
 import { changed, read, SET } from '../plan/manifests';
 import { HOSTILE, error, report, set } from '../report/fixture';
+import { AFTER_CHANGE, AWAITS_MAJORITY, BEFORE_CHANGE, pattern } from '../messages';
 
 /** Goal: the report shows a run, which keys and links step through, and runs no other code. */
 const folder = emptyFolder();
@@ -52,7 +53,7 @@ inBrowser('the page of a report', (open) => {
   test('shows the moment at which it breaks, and goes back and on by keys, clicks and links', async () => {
     const { page, complaints } = await open(refuted);
     const shown = page.locator('article').first().locator(SHOWN);
-    expect(await shown.innerText()).toMatch(/start db-0[^]*db-0 waits for a majority/);
+    expect(await shown.innerText()).toMatch(pattern`start db-0.*db-0 ${AWAITS_MAJORITY}`);
     await page.keyboard.press('ArrowLeft');
     expect(await shown.innerText()).toContain('give db-0 a node');
     await page.locator('article').first().locator('a', { hasText: 'bind data-db-0' }).click();
@@ -66,8 +67,8 @@ inBrowser('the page of a report', (open) => {
 
   test('two behaviours go step by step together', async () => {
     const { page, complaints } = await open(planned);
-    const pair = page.locator('article', { has: page.getByText('before the change') }).first();
-    expect(await pair.locator('h4').allInnerTexts()).toEqual(['before the change', 'after the change']);
+    const pair = page.locator('article', { has: page.getByText(BEFORE_CHANGE) }).first();
+    expect(await pair.locator('h4').allInnerTexts()).toEqual([BEFORE_CHANGE, AFTER_CHANGE]);
     await pair.locator('a', { hasText: 'kubectl scale' }).last().click();
     expect(await pair.locator(SHOWN).allInnerTexts()).toEqual([
       expect.stringContaining('kubectl scale'),

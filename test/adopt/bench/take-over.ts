@@ -14,6 +14,14 @@ import { Cluster } from '../../nodes/cluster';
 import { newNamespaceName } from '../../nodes/namespace';
 import { pause } from '../../nodes/processes';
 import { rendering } from '../releases';
+import {
+  COMMIT_REMOVAL,
+  GIVE_OBJECTS_BACK,
+  pattern,
+  REVERT_COMMITS,
+  TAKE_DATABASE_OUT,
+  TO_REPOSITORY,
+} from '../../messages';
 
 /** An image whose containers do not start. */
 const BROKEN = 'broken:1';
@@ -280,11 +288,11 @@ class TakeOver implements Adopted {
 
   /** Does what the words of a step ask of a person. Those about other tools than the owner ask for nothing here. */
   private async follow(words: string): Promise<unknown> {
-    if (/Take the database out|^Commit the removal/.test(words)) return this.owner.dropDatabase();
-    if (/^Give the objects back|^Revert your commits/.test(words)) {
+    if (pattern`${TAKE_DATABASE_OUT}|^${COMMIT_REMOVAL}`.test(words)) return this.owner.dropDatabase();
+    if (pattern`^${GIVE_OBJECTS_BACK}|^${REVERT_COMMITS}`.test(words)) {
       return this.owner.restoreDatabase((text) => text.replaceAll('docker.io/bitnami/', 'docker.io/bitnamilegacy/'));
     }
-    const files = /^Commit (.*) to the repository/.exec(words)?.[1].split(' and ');
+    const files = pattern`^Commit ([^\n]*) ${TO_REPOSITORY}`.exec(words)?.[1].split(' and ');
     return files && this.type(`cd ${OUT}; kubectl apply -f ${files.join(' -f ')}`);
   }
 

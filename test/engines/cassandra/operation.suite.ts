@@ -21,6 +21,7 @@ import {
 } from '../shared/drill';
 import { renew, withOpenssl } from '../shared/renewal';
 import { backedUp, backupClaim, synthesized } from '../shared/synthesized';
+import { AGENT_SILENT, pattern, RACK_STAYS, RANGES_REPAIRED, RESTORED_ALREADY } from '../../messages';
 
 const [FIRST, RENEWED] = withRenewal(
   'DNS:*.orders-headless, DNS:orders-client, DNS:*.again-headless, DNS:again-client, DNS:localhost',
@@ -141,7 +142,7 @@ describe('two servers with certificates, in two zones', () => {
     execFileSync('sh', ['-c', 'rm data/stock/missed-*/*-big-* && rm -f commitlog/*'], {
       cwd: cluster.claim('data-orders-1'),
     });
-    expect(await runTask(cluster, objects, 'repair')).toMatch(/^1: .*orders-1 does not answer/s);
+    expect(await runTask(cluster, objects, 'repair')).toMatch(pattern`^1: .*orders-1 ${AGENT_SILENT}`);
     cluster.bringBack('orders-1');
     await cluster.settled('orders');
     const files = async () =>
@@ -154,7 +155,7 @@ describe('two servers with certificates, in two zones', () => {
       );
     expect(await files()).toBe(0);
     expect(await runTask(cluster, objects, 'repair')).toBe(
-      '0: Repaired the ranges of orders-0.\nRepaired the ranges of orders-1.',
+      `0: ${RANGES_REPAIRED} orders-0.\n${RANGES_REPAIRED} orders-1.`,
     );
     expect(await files()).toBeGreaterThan(0);
   });
@@ -187,9 +188,13 @@ describe('two servers with certificates, in two zones', () => {
       join(cluster.claim('backups'), 'cut.tar'),
       readFileSync(join(cluster.claim('backups'), file)).subarray(0, 20480),
     );
-    expect(await runTask(cluster, restoring('orders', 'cut.tar'), 'restore')).toMatch(/^1: .*cut.tar is incomplete/);
+    expect(await runTask(cluster, restoring('orders', 'cut.tar'), 'restore')).toMatch(
+      /^1: .*Refused \(backup-damaged\).*cut\.tar/,
+    );
     cluster.loseClaim('backups');
-    expect(await runTask(cluster, restoring('orders'), 'restore')).toMatch(/^1: .*orders has data/s);
+    expect(await runTask(cluster, restoring('orders'), 'restore')).toMatch(
+      /^1: .*Refused \(restore-target-has-data\)/s,
+    );
     await stop(cluster, objects);
 
     const again = restoring('again');
@@ -197,7 +202,7 @@ describe('two servers with certificates, in two zones', () => {
     expect(await runTask(cluster, again, 'restore')).toMatch(new RegExp(`^0: .*Restored ${file}`, 's'));
     await hasAll('again-1');
     expect(await cql(cluster, 'again-0', 'SELECT ttl(name) FROM "Shop".items WHERE id = 1;')).toMatch(/\n8\d{4}\n/);
-    expect(await runTask(cluster, again, 'restore')).toMatch(/^0: .*is restored already/s);
+    expect(await runTask(cluster, again, 'restore')).toMatch(pattern`^0: .*${RESTORED_ALREADY}`);
 
     // As after a Job that was interrupted.
     writeFileSync(join(cluster.claim('data-again-0'), 'restored'), `${file}, not all`);
@@ -241,6 +246,6 @@ test('a cluster of release 1.0.0 keeps its name and rack, which a new server tak
       expect(await cql(cluster, pod, 'SELECT cluster_name, rack FROM system.local; SELECT a FROM shop.t;')).toMatch(
         /\norders\|rack1\n.*\n7\n/s,
       );
-      expect(cluster.pod(pod).log('cassandra')).toContain('racks cannot be changed');
+      expect(cluster.pod(pod).log('cassandra')).toContain(RACK_STAYS);
     }
   }));

@@ -19,6 +19,7 @@ import {
 } from '../shared/drill';
 import { renew } from '../shared/renewal';
 import { backedUp, backupClaim, synthesized } from '../shared/synthesized';
+import { pattern, RESTORED_ALREADY } from '../../messages';
 
 const [FIRST, RENEWED] = withRenewal(
   'DNS:*.locks-headless, DNS:locks-client, DNS:*.again-headless, DNS:again-client, DNS:localhost',
@@ -90,10 +91,14 @@ test.each([
         join(cluster.claim('backups'), 'cut.db'),
         readFileSync(join(cluster.claim('backups'), file)).subarray(0, 2000000),
       );
-      expect(await runTask(cluster, restoring('again', 'cut.db'), 'restore')).toMatch(/^1: .*cut.db is incomplete/);
+      expect(await runTask(cluster, restoring('again', 'cut.db'), 'restore')).toMatch(
+        /^1: .*Refused \(backup-damaged\).*cut\.db/,
+      );
       if (objectStore) cluster.loseClaim('backups');
       await deploy(cluster, restoring('locks'));
-      expect(await runTask(cluster, restoring('locks'), 'restore')).toMatch(/^1: .*locks has data/s);
+      expect(await runTask(cluster, restoring('locks'), 'restore')).toMatch(
+        /^1: .*Refused \(restore-target-has-data\)/s,
+      );
       expect(await etcdctl('locks-1', '--user=shop:1234 get shop/later --print-value-only')).toBe('1');
       await stop(cluster, old);
 
@@ -107,13 +112,13 @@ test.each([
         /"Revision" : 10000000\d\d/,
       );
       expect(await etcdctl('again-0', 'get shop/new 2>&1 || true')).toMatch(/user name is empty|permission denied/);
-      expect(await runTask(cluster, again, 'restore')).toMatch(/^0: .*is restored already/s);
+      expect(await runTask(cluster, again, 'restore')).toMatch(pattern`^0: .*${RESTORED_ALREADY}`);
 
       // A server that loses its volume later must not get the old data.
       await cluster.powerOff('again-1');
       cluster.loseClaim('data-again-1');
       cluster.bringBack('again-1');
-      expect(await runTask(cluster, again, 'restore')).toMatch(/^1: .*again has data/s);
+      expect(await runTask(cluster, again, 'restore')).toMatch(/^1: .*Refused \(restore-target-has-data\)/s);
     }),
 );
 

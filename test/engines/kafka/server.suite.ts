@@ -277,7 +277,7 @@ async function loseLastLeader(database: Fixture): Promise<void> {
   cluster.loseClaim('data-shop-3');
   cluster.bringBack('shop-0', 'shop-3');
   await cluster.until('it waits', () =>
-    logOf(database, 'shop-3').includes('would lead orders-0. It waits to compare the copies of: shop-1.'),
+    /Refused \(kafka-copies-away\).* orders-0\b.*: shop-1\./.test(logOf(database, 'shop-3')),
   );
 }
 

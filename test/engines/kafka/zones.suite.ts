@@ -51,13 +51,13 @@ test('where the control plane copies the label, the rack of a broker is the zone
 
 test('without that label, the server does not start, and names the other way', () =>
   withKafka(Zones.fromPodLabel(), false, async (cluster) => {
-    expect(await logged(cluster, 'kafka', /This pod has no label.*\n.*/)).toContain('Zones.fromNode()');
+    expect(await logged(cluster, 'kafka', /Refused \(pod-without-zone\).*\n.*/)).toContain('Zones.fromNode()');
     expect(cluster.pod('events-0').ready).toBe(false);
   }));
 
 test('an init container waits until its node has a zone, and the server has no token', () =>
   withKafka(Zones.fromNode(), false, async (cluster, label) => {
-    await logged(cluster, 'zone', /has no label topology.kubernetes.io\/zone/);
+    await logged(cluster, 'zone', /Refused \(node-without-zone\).* topology.kubernetes.io\/zone/);
     label();
     await expectRackOfNode(cluster);
     const paths = cluster.pod('events-0').spec.containers[0].volumeMounts.map(({ mountPath }: any) => mountPath);

@@ -21,6 +21,7 @@ import {
   withDatabase,
 } from '../shared/steps';
 import { backedUp, backupClaim } from '../shared/synthesized';
+import { NO_MEMBER_REMOVED, pattern, RESTORED_ALREADY, STEPPED_DOWN } from '../../messages';
 
 const ODD_PASSWORDS: FixtureProps = {
   props: { ...OWN_CREDENTIALS, ...backedUp() },
@@ -105,9 +106,12 @@ describe('with odd passwords', () => {
     writeFileSync(pathOf(half), readFileSync(pathOf(file)).subarray(0, -100));
     expect(await restore('none.archive.gz')).toMatchObject({
       status: 1,
-      stderr: expect.stringContaining('There is no backup none.archive.gz'),
+      stderr: expect.stringMatching(/Refused \(backup-missing\).*none\.archive\.gz/),
     });
-    expect(await restore(half)).toMatchObject({ status: 1, stderr: expect.stringContaining(`${half} is incomplete`) });
+    expect(await restore(half)).toMatchObject({
+      status: 1,
+      stderr: expect.stringMatching(pattern`Refused \(backup-damaged\).*${half}`),
+    });
 
     const cut = restore();
     await cluster.until('a part is restored', () =>
@@ -125,11 +129,11 @@ describe('with odd passwords', () => {
     const [left, right] = [db.left, db.right].map(each => each.find().sort({ _id: 1 }).toArray().map(({ _id }) => _id));
     print(db.list.findOne({ what: "ü€😀" })._id, db.list.getIndexes().length, left.join() === right.join(), left.length >= ${answered}, left.every((_id, index) => _id === index + 1))'`;
     expect(await copy.ask(0, read)).toBe('7 2 true true true');
-    expect(await restore()).toMatchObject({ status: 0, stdout: expect.stringContaining('is restored already') });
+    expect(await restore()).toMatchObject({ status: 0, stdout: expect.stringContaining(RESTORED_ALREADY) });
     renameSync(pathOf(file), pathOf(other));
     expect(await restore(other)).toMatchObject({
       status: 1,
-      stderr: expect.stringContaining(`again has data. Restore ${other} to a new database`),
+      stderr: expect.stringMatching(pattern`Refused \(restore-target-has-data\).*${other}`),
     });
   });
 
@@ -210,9 +214,9 @@ test('servers can be removed by hand, with the steps in the documentation', () =
         database.cluster.type(
           snippet('reference/engines/mongodb', 'kubectl exec shop-0 -c', { 'sh 1': `sh ${replicas}` }),
         );
-      await expect(shrink('0')).rejects.toThrow('No member was removed');
+      await expect(shrink('0')).rejects.toThrow(NO_MEMBER_REMOVED);
       await database.ask(4, mongosh('if (!db.hello().isWritablePrimary) db.adminCommand({ replSetStepUp: 1 })', ALONE));
-      expect(await shrink('3')).toMatch(/shop-4\.\S+ has stepped down/);
+      expect(await shrink('3')).toMatch(pattern`shop-4\.\S+ ${STEPPED_DOWN}`);
       expect(await database.ask(0, mongosh('print(rs.conf().members.length)'))).toBe('3');
       await database.deploy({ props: { replicas: 3 } });
     }),

@@ -3,6 +3,7 @@ import { Disaster } from '../../disasters/disaster';
 import { backsUpWithoutConnections, fallsBehind, REPORTS_FULL_VOLUME, small } from '../../disasters/limits';
 import { testBusy } from '../../disasters/suite';
 import { Target } from '../../fixture/fixture';
+import { BINARY_LOG_PURGED, pattern } from '../../messages';
 
 export const clientOf = ({ descriptor }: Target): string =>
   `MYSQL_PWD=$MYSQL_PASSWORD ${descriptor.name} -h $MYSQL_HOST -u $MYSQL_USER $MYSQL_DATABASE`;
@@ -21,7 +22,7 @@ export function testAsynchronous(target: Target): void {
   const options = { asynchronous: true, configuration: { max_connections: '50' } };
   const form: Target = { ...target, serverPort: undefined, linearizable: undefined, hasStandbys: true };
   testBusy(form, 'asynchronous', small({ options, props: { replicas: 2 } }), [
-    fallsBehind(150, /needs a binary log that the primary has purged/),
+    fallsBehind(150, pattern`${BINARY_LOG_PURGED}`),
     BOUNDED_LOGS,
     backsUpWithoutConnections(50, `${clientOf(target)} -e 'DO SLEEP(900)'`, 'max_user_connections'),
     REPORTS_FULL_VOLUME,

@@ -6,6 +6,7 @@ import { commandsOfRefusal } from '../../refusals/advice';
 import { metrics } from '../shared/exporter';
 import { applyCopy, backUp, outputOf, OWN_CREDENTIALS } from '../shared/steps';
 import { backedUp } from '../shared/synthesized';
+import { pattern, RESTORED_ALREADY } from '../../messages';
 
 /** With a backup. In a GRANT, an unescaped underscore in `my_shop` would also match `my-shop`. */
 export const ODD_NAMES: FixtureProps = {
@@ -96,15 +97,15 @@ CREATE USER auditor@'%' IDENTIFIED BY 'secret'; GRANT reading TO auditor@'%'; SE
     const result = await database.cluster.run('again-restore', undefined, { FILE });
     return `${result.status}: ${outputOf(result)}`;
   };
-  expect(await restore('none.sql.gz')).toMatch(/^1: .*There is no backup none.sql.gz/s);
+  expect(await restore('none.sql.gz')).toMatch(/^1: .*Refused \(backup-missing\).*none\.sql\.gz/s);
   expect(await restore()).toMatch(/^0: .*Restored shop-\S+$/s);
   await copy.settled();
   const read = (login: string, columns: string) =>
     copy.ask(0, `${login} "an old 'one'" -NBe 'SELECT ${columns} FROM t, v'`);
   expect(await read(client, 't.a, HEX(b), HEX(c), v.a, f()')).toBe('7\t00FF0A\tC3BCE282ACF09F9880\t8\t5');
   expect(await read(`MYSQL_PWD=secret ${client} -h again-0.again-headless -u auditor`, 't.a')).toBe('7');
-  expect(await restore()).toMatch(/^0: .*is restored already/s);
-  expect(await restore((await backUp(database)).file)).toMatch(/^1: .*again has data/s);
+  expect(await restore()).toMatch(pattern`^0: .*${RESTORED_ALREADY}`);
+  expect(await restore((await backUp(database)).file)).toMatch(/^1: .*Refused \(restore-target-has-data\)/s);
   await asRoot(database, "DROP USER auditor@'%'; DROP ROLE reading");
 }
 

@@ -13,6 +13,7 @@ import { httpGet } from '../shared/exporter';
 import { applyCopy, askClient, OWN_CREDENTIALS, withDatabase } from '../shared/steps';
 import { toStore } from '../shared/stored-backup';
 import { backupClaim } from '../shared/synthesized';
+import { ACCOUNTS_UNDECLARED, pattern, RESTORED_ALREADY } from '../../messages';
 
 const PASSWORDS = { 'password': 'a "pass\\word"', 'system-password': '1234' };
 const DATABASES = [
@@ -185,15 +186,15 @@ test.each([
     cluster.loseClaim('backups');
     const restore = { claim: backupClaim(), file, objectStore };
     expect(await runTask(cluster, database.synthesize({ props: { restore } }), 'restore')).toMatch(
-      /^1: .*shop has data/s,
+      /^1: .*Refused \(restore-target-has-data\)/s,
     );
     const copy = applyCopy(database, restore, { props: { replicas: 3 }, options: { databases: [] } });
     await copy.settled();
-    expect(await runTask(cluster, copy.objects, 'restore')).toMatch(/^1: .*does not have: shop\./s);
+    expect(await runTask(cluster, copy.objects, 'restore')).toMatch(pattern`^1: .*${ACCOUNTS_UNDECLARED} shop\.`);
     await copy.deploy({ options: { databases: DATABASES } });
     expect(await runTask(cluster, copy.objects, 'restore')).toMatch(/^0: .*Restored shop-/s);
     expect(await ask(copy, 'nats consumer next ORDERS clerk --raw')).toBe('first');
     expect(await ask(copy, 'nats kv get settings colour --raw', SHARED)).toBe('blue');
-    expect(await runTask(cluster, copy.objects, 'restore')).toMatch(/^0: .*is restored already/s);
+    expect(await runTask(cluster, copy.objects, 'restore')).toMatch(pattern`^0: .*${RESTORED_ALREADY}`);
   }),
 );

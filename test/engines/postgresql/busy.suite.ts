@@ -19,8 +19,14 @@ import { Fixture } from '../../fixture/fixture';
 import { pause } from '../../nodes/processes';
 import { commandsOfRefusal } from '../../refusals/advice';
 import { withDatabase } from '../shared/steps';
-
-const COPIES = 'replaces its data by a copy';
+import {
+  AWAITS_BACKUP,
+  CANNOT_CATCH_UP,
+  DUMP_GIVES_WAY,
+  DUMP_WAITS,
+  KEEPS_DATA_UNTIL_COPIED,
+  REPLACES_DATA,
+} from '../../messages';
 
 /** Each segment has 16 MiB. `wal_keep_size` holds 6 of them, and a slot 21. */
 async function skipSegments({ cluster }: Fixture, primary: string, count: number): Promise<void> {
@@ -44,7 +50,7 @@ const WITHIN_SLOT: Disaster = {
     await skipSegments(database, primary, 12);
     cluster.bringBack(standby);
     await database.settled();
-    expect(serverLog(database, standby)).not.toContain(COPIES);
+    expect(serverLog(database, standby)).not.toContain(REPLACES_DATA);
   },
 };
 
@@ -57,7 +63,7 @@ const FORMER_PRIMARY: Disaster = {
     await skipSegments(database, successor, 26);
     cluster.bringBack(former);
     await database.settled();
-    expect(serverLog(database, former)).toContain('keeps its data until it has a new copy');
+    expect(serverLog(database, former)).toContain(KEEPS_DATA_UNTIL_COPIED);
   },
 };
 
@@ -71,11 +77,11 @@ const WITHOUT_ROOM: Disaster = {
     cluster.bringBack(standbys[0]);
     const [reinit] = await commandsOfRefusal(cluster, 'standby-without-room', standbys[0]);
     await untilDiagnosed(database, 'names the refusal', (text) => text.includes('standby-without-room'));
-    expect(serverLog(database, standbys[0])).not.toContain(COPIES);
+    expect(serverLog(database, standbys[0])).not.toContain(REPLACES_DATA);
     cluster.bringBack(standbys[1]);
     await cluster.type(reinit);
     await database.settled();
-    expect(serverLog(database, standbys[1])).toContain(COPIES);
+    expect(serverLog(database, standbys[1])).toContain(REPLACES_DATA);
     for (const grow of growths) grow();
   },
 };
@@ -85,7 +91,7 @@ const FULL_VOLUME: Disaster = {
   cause: async ({ database, database: { cluster } }) => {
     const [primary] = await patroniRoles(database);
     const grow = cluster.fillClaim(`data-${primary}`, 0.002);
-    await untilDiagnosed(database, 'names the volume', (text) => text.includes('volume of this server is full'));
+    await untilDiagnosed(database, 'names the volume', (text) => text.includes('volume-full'));
     grow();
     await untilDiagnosed(database, 'no longer names it', (text) => !text.includes('volume-full'));
   },
@@ -123,7 +129,7 @@ const BEHIND_FIXED_PRIMARY: Disaster = {
     cluster.bringBack('shop-1', 'shop-2');
     for (const standby of ['shop-1', 'shop-2']) {
       await cluster.until(`${standby} copies`, () =>
-        serverLog(database, standby).includes('cannot catch up with shop-0'),
+        serverLog(database, standby).includes(`${CANNOT_CATCH_UP} shop-0`),
       );
     }
     grow();
@@ -152,20 +158,20 @@ const TURNS: Disaster = {
     const sleeper = await hasSession("wait_event = 'PgSleep' AND usename = 'shop_migration'");
     cluster.provision('backups', 500);
     await cluster.type('kubectl create job slow --from=cronjob/shop-backup');
-    await untilLogged('slow', 'backup', 'Waiting for a migration');
+    await untilLogged('slow', 'backup', DUMP_WAITS);
     cluster.podsNamed('slow')[0].throttle('1mbit');
     await ask(cluster, 'shop-0', `SELECT pg_cancel_backend(${sleeper})`);
     await hasSession("query ~ '^COPY public.*bulk'");
 
     await database.deploy(migrating('ALTER TABLE disasters_bulk ADD IF NOT EXISTS note text'));
-    await untilLogged('shop-shop-migrate', 'wait', 'the running backup');
+    await untilLogged('shop-shop-migrate', 'wait', AWAITS_BACKUP);
 
     const password = await cluster.type(
       "kubectl get secret -o go-template='{{.data.password | base64decode}}' " + migrationSecret(database),
     );
     const early = `PGUSER=shop_migration PGPASSWORD='${password}' psql -c 'BEGIN; LOCK disasters_bulk; COMMIT'`;
     expect(await database.asApplication(early)).toMatchObject({ status: 0 });
-    await untilLogged('slow', 'backup', 'gives way to a migration');
+    await untilLogged('slow', 'backup', DUMP_GIVES_WAY);
     cluster.podsNamed('slow')[0].throttle();
     await untilLogged('slow', 'backup', 'Wrote shop-');
     await untilLogged('shop-shop-migrate', 'migrate', 'ALTER TABLE');

@@ -9,6 +9,7 @@ import { ENCRYPTED } from '../../fixture/program';
 import { renewCertificate } from '../../fixture/secrets';
 import { PODS } from '../../fixture/target';
 import { Cluster } from '../../nodes/cluster';
+import { NO_PATRONI, pattern } from '../../messages';
 
 const OWN_IMAGE = { options: { failover: { image: 'example.com/patroni:17' } } };
 const PGVECTOR = { props: { image: 'pgvector/pgvector:pg17-trixie' } };
@@ -52,7 +53,7 @@ test('a source without Patroni stops the rollout at its first pod, and says what
   survivesWithPatroni(database, 'patroniImage has no Patroni', async () => {
     database.apply({ options: { failover: { patroniImage: 'postgres:17-trixie' } } });
     const message = () => JSON.stringify(cluster.pods.get('shop-2')?.status ?? '');
-    await cluster.until('the pod says why', () => /no patroni on its PATH.*failover\.patroniImage/.test(message()));
+    await cluster.until('the pod says why', () => pattern`${NO_PATRONI}.*failover\.patroniImage`.test(message()));
     database.apply();
     await cluster.type('kubectl delete pod shop-2 --ignore-not-found');
   }));

@@ -12,6 +12,7 @@ import { PODS } from '../../fixture/target';
 import { Cluster } from '../../nodes/cluster';
 import { pause } from '../../nodes/processes';
 import { backedUp, backupClaim } from '../shared/synthesized';
+import { BASE_BACKUP_COPIED } from '../../messages';
 
 let database: Fixture;
 let cluster: Cluster;
@@ -49,7 +50,7 @@ test('a promoted standby archives the segment that the lost primary could not', 
   await database.start({ options, props: { ...backedUp(), replicas: 2 } });
   const [first] = await database.roles();
   await ask(cluster, first, 'CREATE TABLE t (id int); INSERT INTO t VALUES (1)', 'shop');
-  expect((await cluster.run('shop-backup')).stdout).toContain('Copied the files');
+  expect((await cluster.run('shop-backup')).stdout).toContain(BASE_BACKUP_COPIED);
   await database.run(
     first,
     'for each in /proc/[0-9]*; do if grep -qa "postgres: .*archive[r]" $each/cmdline; then kill -STOP ${each#/proc/}; fi; done',

@@ -8,6 +8,7 @@ import { Size, Testing } from 'cdk8s';
 import * as present from '../../../src';
 import { releasedLibrary } from '../../disasters/released-library';
 import { installed } from '../shared/servers';
+import { ACCESS_WAITS } from '../../messages';
 
 const { READ_ONLY, READ_WRITE, OWNER } = present.Access;
 const LIBRARIES = { present, '1.2.0': releasedLibrary('1.2.0'), '1.3.0': releasedLibrary('1.3.0') };
@@ -183,7 +184,7 @@ test('a new role gets the table of a migration that is under way', async () => {
   const errors = tryApply({ roles: { other: READ_ONLY } });
   migration.stdin.end('COMMIT;\n');
   await once(migration, 'exit');
-  expect(errors).toContain('waits for a transaction that creates tables');
+  expect(errors).toContain(ACCESS_WAITS);
   apply({ roles: { other: READ_ONLY } });
   expect(tables('other')).toBe('cards items later');
 });

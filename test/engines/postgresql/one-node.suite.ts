@@ -8,6 +8,7 @@ import { diagnosisText } from '../../../src/report/diagnose/text';
 import { diagnosisOfText } from '../../diagnose/live';
 import { Fixture } from '../../fixture/fixture';
 import { pause } from '../../nodes/processes';
+import { AWAITS_OTHER_PODS, pattern, TOO_FEW_NODES } from '../../messages';
 
 let database: Fixture;
 afterEach(() => database?.end());
@@ -29,7 +30,7 @@ test('diagnose names the nodes first, and its line lets the application start', 
   await cluster.until('shop-0 is ready', () => cluster.areReady('shop-0'));
   await cluster.until('shop-1 finds no node', () => live().includes('anti-affinity rules'));
   const answer = diagnosisText(diagnosisOfText(live())).replace(/\s+/g, ' ');
-  expect(answer).toMatch(/^STUCK shop [^.]*the 3 servers cannot all be placed.*antiAffinity: AntiAffinity\.PREFERRED/);
+  expect(answer).toMatch(pattern`^STUCK shop [^.]* 3 ${TOO_FEW_NODES}.*antiAffinity: AntiAffinity\.PREFERRED`);
   expect(answer).not.toContain('create secret');
   database.apply({ props: { antiAffinity: AntiAffinity.PREFERRED } });
   await cluster.type(/kubectl delete pod \S+ -n \S+/.exec(answer)![0]);
@@ -43,7 +44,7 @@ test('a first start that waits for more nodes offers to give up no writes', asyn
   const { cluster } = database;
   await cluster.type("kubectl cordon --selector='kubernetes.io/hostname notin (node-1)'");
   database.apply();
-  await untilLogged(database, 'shop-0', 'prepare', /Starting\. This server waits/);
+  await untilLogged(database, 'shop-0', 'prepare', pattern`${AWAITS_OTHER_PODS}`);
   // A database that has run before refuses after 20 seconds.
   await pause(30);
   expect(cluster.pod('shop-0').log('prepare')).not.toContain('Refused');

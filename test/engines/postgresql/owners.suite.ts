@@ -13,6 +13,7 @@ import { Fixture } from '../../fixture/fixture';
 import { earlierDefaults } from '../../fixture/program';
 import { Cluster } from '../../nodes/cluster';
 import { backupClaim } from '../shared/synthesized';
+import { HAND_OVER_WITH, OWNER_STAYS, pattern } from '../../messages';
 
 const BY_HAND = `CREATE ROLE migrator LOGIN; CREATE ROLE tenant; GRANT tenant TO shop;
   ALTER ROLE shop CONNECTION LIMIT 20; ALTER ROLE shop SET statement_timeout = '9s'; ALTER ROLE shop IN DATABASE stock SET role = tenant;
@@ -64,7 +65,7 @@ test('the update from 1.1.0 leaves the catalog as it is, and adds no pod', async
   const before = await catalog();
   expect(before).toContain('ALTER TABLE public.notes OWNER TO migrator;');
   await database.deploy();
-  await untilLogged(database, 'shop-0', 'postgresql', /shop belongs to migrator/);
+  await untilLogged(database, 'shop-0', 'postgresql', pattern`shop ${OWNER_STAYS} migrator`);
   expect(await catalog()).toEqual(before);
   expect([await visibleRows(), await sql(FIND)]).toEqual(['1', '']);
   expect([...cluster.pods.keys()]).toEqual(['shop-0']);
@@ -108,6 +109,6 @@ test('the changelog finds and repairs what 1.2.0 has done, and the logins count 
 test('another declared owner takes nothing from one that was chosen by hand, until the statement of the log runs', async () => {
   await database.deploy(ownedBy('keeper'));
   expect(await ownerOfNotes()).toBe('migrator');
-  await sql(/with all objects: (ALTER DATABASE shop .*)/.exec(cluster.pod('shop-0').log('postgresql'))![1]);
+  await sql(pattern`${HAND_OVER_WITH} (ALTER DATABASE shop [^\n]*)`.exec(cluster.pod('shop-0').log('postgresql'))![1]);
   await cluster.until('keeper has the table', async () => (await ownerOfNotes()) === 'keeper');
 });

@@ -19,6 +19,7 @@ import { authority } from '../shared/authority';
 import { backupsIn } from '../shared/drill';
 import { RELEASES } from '../shared/releases';
 import { backedUp, backupClaim } from '../shared/synthesized';
+import { INIT_FILES_IGNORED, pattern } from '../../messages';
 
 const FIXED_PAIR = combine(FIXED_PRIMARY, TWO_SERVERS);
 
@@ -100,7 +101,7 @@ test('a standby that waits for the primary ends on SIGTERM', async () => {
 test('files for the entry point of the image are reported, because they would not be run', async () => {
   create(ONE_SERVER, (image) => ({ ...image, build: `${image.build}; touch /docker-entrypoint-initdb.d/tables.sql` }));
   database.apply();
-  await untilLogged(database, 'shop-0', 'prepare', /which nobody would run/);
+  await untilLogged(database, 'shop-0', 'prepare', pattern`${INIT_FILES_IGNORED}`);
 });
 
 test('a fixed primary starts, replicates and makes backups with the tools of the Alpine image', async () => {
@@ -139,7 +140,10 @@ test.each([
     status: 0,
   });
   const missing = await cluster.run('again-restore', undefined, { FILE: 'none.sql.gz' });
-  expect(missing).toMatchObject({ status: 1, stderr: expect.stringContaining('There is no backup none.sql.gz') });
+  expect(missing).toMatchObject({
+    status: 1,
+    stderr: expect.stringMatching(/Refused \(backup-missing\).*none\.sql\.gz/),
+  });
 });
 
 // test/updates recreates the pods of the releases between these two.

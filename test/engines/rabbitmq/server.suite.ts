@@ -25,6 +25,7 @@ import {
   withDatabase,
 } from '../shared/steps';
 import { storeBackup, toStore } from '../shared/stored-backup';
+import { pattern, PEERS_NOT_ENCRYPTED, RESTORED_ALREADY } from '../../messages';
 
 const ODD_NAMES: FixtureProps = {
   props: OWN_CREDENTIALS,
@@ -264,7 +265,7 @@ test('definitions are restored from an object store, only to an empty cluster, a
         ),
       ).toBe('Success\n'.repeat(3));
       expect(await run('rabbitmqctl --silent list_users | cut -f 1 | sort | xargs')).toBe('admin another clerk shop\n');
-      expect(await runTask(cluster, copy.objects, 'restore')).toMatch(/^0: .*is restored already/s);
+      expect(await runTask(cluster, copy.objects, 'restore')).toMatch(pattern`^0: .*${RESTORED_ALREADY}`);
     },
   ));
 
@@ -308,7 +309,7 @@ test('two servers that lost their volumes do not found a second cluster while th
 test('a certificate that is only for the Services still serves clients, and the log names what it lacks', () => {
   const secrets = { certificate: authority('DNS:shop-client') };
   return withDatabase(RABBITMQ, { secrets, props: { ...ENCRYPTED.props, replicas: 1 } }, async (database) => {
-    expect(logOf(database, 'shop-0')).toMatch(/is not encrypted.* for the name \*\.shop-headless,/);
+    expect(logOf(database, 'shop-0')).toMatch(pattern`${PEERS_NOT_ENCRYPTED}[^\n]* \*\.shop-headless,`);
     expect(await shownAt(database.cluster, 'shop-0', 5671)).toBe(secrets.certificate['tls.crt']);
   });
 });

@@ -18,6 +18,7 @@ import {
 import { metrics } from '../shared/exporter';
 import { renew } from '../shared/renewal';
 import { backedUp, backupClaim, synthesized } from '../shared/synthesized';
+import { pattern, RESTORED_ALREADY } from '../../messages';
 
 /** OpenSearch or Elasticsearch. */
 interface Product {
@@ -161,8 +162,12 @@ export function testSearchOperation({ engine, imageOf, login, hasDataStreams }: 
       join(cluster.claim('backups'), 'cut.tar'),
       readFileSync(join(cluster.claim('backups'), file)).subarray(0, 20480),
     );
-    expect(await runTask(cluster, restoring('search', 'cut.tar'), 'restore')).toMatch(/^1: .*cut.tar is incomplete/s);
-    expect(await runTask(cluster, restoring('search'), 'restore')).toMatch(/^1: .*search has data/s);
+    expect(await runTask(cluster, restoring('search', 'cut.tar'), 'restore')).toMatch(
+      /^1: .*Refused \(backup-damaged\).*cut\.tar/s,
+    );
+    expect(await runTask(cluster, restoring('search'), 'restore')).toMatch(
+      /^1: .*Refused \(restore-target-has-data\)/s,
+    );
     await stop(cluster, objects);
     cluster.loseClaim('backups');
 
@@ -182,7 +187,7 @@ export function testSearchOperation({ engine, imageOf, login, hasDataStreams }: 
     expect(await get('shop-2/_mapping')).toMatchObject({
       'shop-2': { mappings: { properties: { size: { type: 'short' } } } },
     });
-    expect(await runTask(cluster, again, 'restore')).toMatch(/^0: .*is restored already/s);
+    expect(await runTask(cluster, again, 'restore')).toMatch(pattern`^0: .*${RESTORED_ALREADY}`);
 
     // As after a Job that was interrupted.
     await request('again-0', 'PUT', '_cluster/settings', { persistent: { 'cluster.metadata.restored': null } });

@@ -2,6 +2,7 @@ import { VALKEY } from './target';
 import { readSecret } from '../../fixture/secrets';
 import { PODS } from '../../fixture/target';
 import { Application, changeCredentials, testAccounts, testUnderArgoCd, undisturbed } from '../shared/accounts';
+import { PASSWORD_IN_FORCE } from '../../messages';
 
 /** Runs a command on the primary, with the variables of `connect`. `awk` fails for any answer but a number. */
 const cli = (command: string) => `export REDISCLI_AUTH="$REDIS_PASSWORD"
@@ -25,7 +26,7 @@ describe('with kubectl', () =>
       const ping = async (password: string) =>
         (await database.run(2, `REDISCLI_AUTH='${password}' valkey-cli ping`)).stdout.trim();
       const hasChanged = (pod: string) =>
-        ['valkey', 'sentinel'].every((name) => cluster.pod(pod).log(name).includes('The new password is in force.'));
+        ['valkey', 'sentinel'].every((name) => cluster.pod(pod).log(name).includes(PASSWORD_IN_FORCE));
       await undisturbed(database, async () => {
         changeCredentials(database, { password: changed });
         await cluster.until('all have changed it', () => PODS.every(hasChanged));

@@ -25,6 +25,7 @@ import {
   withDatabase,
 } from '../shared/steps';
 import { backedUp } from '../shared/synthesized';
+import { pattern, PROMOTED_WITHOUT_SWITCHOVER, RESTORED_ALREADY } from '../../messages';
 
 const ODD_PASSWORDS: FixtureProps = {
   props: OWN_CREDENTIALS,
@@ -223,7 +224,7 @@ test('a replica that was left alone takes over after the command in its log', ()
     const { cluster } = database;
     await makeFirstAReplica(database);
     await keepsEarlierWrites(database, async () => cluster.type(await scaleDownWithoutHandover(database)));
-    expect(cluster.pod('shop-0').log('valkey')).toContain('without a switchover, so this server is promoted');
+    expect(cluster.pod('shop-0').log('valkey')).toContain(PROMOTED_WITHOUT_SWITCHOVER);
   }));
 
 test('with certificates, the exporter works, and a backup is restored only once, with no password in arguments', () => {
@@ -245,9 +246,12 @@ test('with certificates, the exporter works, and a backup is restored only once,
     const calls = readFileSync(join(database.cluster.claim('backups'), 'arguments'), 'utf8');
     expect(calls).toContain('migrate');
     expect(calls).not.toContain('pass\\word');
-    expect(await runTask(cluster, copy.objects, 'restore')).toMatch(/^0: .*is restored already/s);
+    expect(await runTask(cluster, copy.objects, 'restore')).toMatch(pattern`^0: .*${RESTORED_ALREADY}`);
     const missing = await cluster.run('again-restore', undefined, { FILE: 'none.rdb' });
-    expect(missing).toMatchObject({ status: 1, stderr: expect.stringContaining('There is no backup none.rdb') });
+    expect(missing).toMatchObject({
+      status: 1,
+      stderr: expect.stringMatching(/Refused \(backup-missing\).*none\.rdb/),
+    });
   });
 });
 

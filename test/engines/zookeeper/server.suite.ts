@@ -11,6 +11,7 @@ import { runTask } from '../shared/drill';
 import { renew } from '../shared/renewal';
 import { applyCopy, replaceVolumes, shellQuote, withDatabase } from '../shared/steps';
 import { storeBackup, toStore } from '../shared/stored-backup';
+import { pattern, RESTORED_ALREADY } from '../../messages';
 
 const CLIENT = 'zkCli.sh -waitforconnection -server 127.0.0.1:2181';
 
@@ -81,7 +82,9 @@ test('a server that lost only its transaction log does not start, and the steps 
       'it has started or refused',
       () => cluster.areReady('shop-2') || (cluster.pods.get('shop-2')?.restarts ?? 0) > 0,
     );
-    expect(cluster.pod('shop-2').log('zookeeper')).toContain('delete the PVCs data-shop-2 and datalog-shop-2');
+    expect(cluster.pod('shop-2').log('zookeeper')).toMatch(
+      /Refused \(zookeeper-log-lost\).*data-shop-2.*datalog-shop-2/s,
+    );
     await replaceVolumes(database, 'shop-2');
     await expectNode(database, 'kept');
   }));
@@ -140,7 +143,7 @@ test.each([
       await run('shop-0', 'create /later');
 
       database.apply({ props: { restore } });
-      expect(await runTask(cluster, database.objects, 'restore')).toMatch(/^1: .*shop has data/s);
+      expect(await runTask(cluster, database.objects, 'restore')).toMatch(/^1: .*Refused \(restore-target-has-data\)/s);
       await database.settled();
       expect(await run('shop-0', 'ls /')).toContain('[later, queue, shop, zookeeper]');
 
@@ -153,7 +156,7 @@ test.each([
       );
 
       await cluster.delete(last, 0);
-      expect(await runTask(cluster, copy.objects, 'restore')).toMatch(/^0: .*is restored already/s);
+      expect(await runTask(cluster, copy.objects, 'restore')).toMatch(pattern`^0: .*${RESTORED_ALREADY}`);
       expect(await run(last, 'ls /queue')).toContain('[job-0000000001]');
     });
   },
