@@ -1,13 +1,12 @@
 /** The tables of docs/reference/edits.md. They show the expected answers, and never ask `plan`. */
 import { type Cells, markdownTable } from './markdown-table';
+import type { Measurements } from './results/measurements';
 import { groupedBy } from '../src/manifest/grouped';
 import { COLUMNS, type Expectation, EXPECTATIONS, findExpectation } from '../test/edits/expected';
 import { LATEST_EXPECTATIONS } from '../test/edits/latest-defaults';
 import { rowNames } from '../test/edits/rows';
 import { ENGINES } from '../test/engines';
-import type { Descriptor } from '../test/engines/shared/descriptor';
-import { isServerOf } from '../test/engines/shared/digest';
-import type { Run } from '../test/nodes/record';
+import { type Descriptor, isServerOf } from '../test/engines/shared/descriptor';
 
 const HEADINGS = ['property, or option of the engine', 'engines', ...COLUMNS, 'why'];
 
@@ -21,25 +20,24 @@ function describeEngines(engines: readonly Descriptor[]): string {
 }
 
 /** The engines that an expectation is about, and its answers for one property. */
-function answerCells(expectation: Expectation, name: string, runs: readonly Run[]): string[] {
+function answerCells(expectation: Expectation, name: string, { edits }: Measurements): string[] {
   const candidates = ENGINES.filter((engine) => rowNames(engine).includes(name));
   const engines = candidates.filter((engine) => findExpectation(engine, name) === expectation);
-  const ownRuns = runs.filter(({ server }) => engines.some((engine) => isServerOf(engine, server)));
+  const servers = Object.keys(edits).filter((server) => engines.some((engine) => isServerOf(engine, server)));
   const answers = expectation.answers.map((answer, index) => {
-    const tried = ownRuns.filter(({ cells }) => cells?.includes(`${name} ${COLUMNS[index]}`));
-    if (answer === '-' || tried.length === 0) return answer;
-    return tried.every(({ error }) => error === undefined) ? `**${answer}**` : `${answer} (a run failed)`;
+    const hasPassed = servers.some((server) => edits[server].includes(`${name} ${COLUMNS[index]}`));
+    return answer !== '-' && hasPassed ? `**${answer}**` : answer;
   });
   return [describeEngines(engines), ...answers];
 }
 
-export function editsTable(runs: readonly Run[]): string {
+export function editsTable(measurements: Measurements): string {
   const rows: Cells[] = [];
   const shown = EXPECTATIONS.filter(
     ({ isDeprecated, answers }) => !isDeprecated && answers.some((each) => each !== '-'),
   );
   for (const expectation of shown) {
-    const groups = groupedBy(expectation.names, (name) => answerCells(expectation, name, runs).join(' | '));
+    const groups = groupedBy(expectation.names, (name) => answerCells(expectation, name, measurements).join(' | '));
     for (const [cells, names] of groups) {
       rows.push([inCode(names), cells, expectation.reason]);
     }

@@ -1,11 +1,9 @@
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'fs';
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'fs';
 import { tmpdir } from 'os';
 import { join } from 'path';
 import { type Files, globsOfTestsWith, read, ROOT, testMatch } from './files';
 import { Failure, run } from './shell';
-import { collectResults, committedResults } from './suite-results';
-import { SUITES } from './suites';
-import { withSuitesTable } from './suites-table';
+import { withSuitesTable } from './suites/table';
 import { toolProgram } from './tools';
 
 /** Returns its files, so that `--check` can compare them without writing. */
@@ -39,13 +37,6 @@ function inTemporaryFolder(make: (folder: string) => Files): Files {
   }
 }
 
-const suitesPage = (): string => withSuitesTable(read('test/README.md'), committedResults(ROOT));
-
-function rewriteResults(): void {
-  collectResults(ROOT, SUITES);
-  writeFileSync(join(ROOT, 'test/README.md'), suitesPage());
-}
-
 /** The files of `npx projen`, without its installation of packages. */
 const projectFiles = (): Files =>
   inTemporaryFolder((folder) => {
@@ -57,7 +48,8 @@ const projectFiles = (): Files =>
     });
     const written = (path: string): string => readFileSync(join(folder, path), 'utf8');
     const paths: string[] = ['package.json', '.npmignore', ...JSON.parse(written('.projen/files.json')).files];
-    return { ...Object.fromEntries(paths.map((path) => [path, written(path)])), 'test/README.md': suitesPage() };
+    const suitesPage = withSuitesTable(read('test/README.md'));
+    return { ...Object.fromEntries(paths.map((path) => [path, written(path)])), 'test/README.md': suitesPage };
   });
 
 const apiPage = (): Files =>
@@ -73,7 +65,11 @@ const apiPage = (): Files =>
 
 /** In the order of their dependencies. */
 export const GENERATORS: readonly (Generator | Rewriter)[] = [
-  { name: 'results', rewrite: rewriteResults },
+  {
+    name: 'results',
+    isOnRequest: true,
+    files: () => load<typeof import('./results/collect')>('./results/collect').resultFiles(),
+  },
   { name: 'project', files: projectFiles },
   {
     name: 'types',
@@ -109,13 +105,11 @@ export const GENERATORS: readonly (Generator | Rewriter)[] = [
       'test/package/surface.txt': `${load<typeof import('../test/package/surface')>('../test/package/surface').surface().join('\n')}\n`,
     }),
   },
-  { name: 'full-run', isOnRequest: true, files: () => load<typeof import('./full-run')>('./full-run').fullRunFile() },
   {
-    name: 'record',
-    files: () => {
-      const { recordPages, startedCode } = load<typeof import('./record-tables')>('./record-tables');
-      return { ...recordPages(), 'src/images/started.ts': startedCode() };
-    },
+    name: 'started',
+    files: () => ({
+      'src/images/started.ts': load<typeof import('./results/started-code')>('./results/started-code').startedCode(),
+    }),
   },
   { name: 'manual', files: () => load<typeof import('./manual')>('./manual').manualPages() },
   {

@@ -1,14 +1,16 @@
-/** The tables of the manual that are made from the code. */
+/** The tables of the manual that are made from the code and from the results of the tests. */
 import { Command } from 'commander';
 import { DRIVER_COLUMNS, driverRows } from './driver-rows';
+import { editsTable, latestEditsTable } from './edits-table';
 import { FEATURE_HEADINGS, featureRows } from './engine-features';
-import { maturityTable } from './engine-maturity';
-import { FULL_RUNS } from './full-run';
-import type { Evidence } from './release-results';
-import { committedResults } from './suite-results';
-import { areasTable } from './tested-areas';
 import { type Files, read, ROOT } from './files';
 import { markdownTable } from './markdown-table';
+import { pausesTable } from './results/counterexample-pauses';
+import { maturityTable } from './results/engine-maturity';
+import { committedMeasurements } from './results/measurements';
+import { committedRelease } from './results/release';
+import { downtimeTable, forcedLossesTable, suitesTable, writesTable } from './results/result-tables';
+import { areasTable } from './results/tested-areas';
 import { COMMANDS, type Invocation } from '../src/cli/commands';
 import { featuresBetween } from '../src/defaults/features';
 import { GUARANTEES } from '../src/prove';
@@ -19,13 +21,19 @@ import { placeholderFor, type Refusal, VARIABLE } from '../src/refusals/refusal'
 
 type Row = readonly string[];
 
-const COMMAND_LINE = 'docs/reference/command-line.md';
-const CONNECT = 'docs/how-to/connect-an-application.md';
-const DEFAULTS = 'docs/how-to/earlier-defaults.md';
-const ENGINES = 'docs/reference/engines.md';
-const REFUSAL_PAGE = 'docs/reference/refusals.md';
 const RULES = 'docs/reference/guarantees/README.md';
-const STATUS = 'docs/reference/status.md';
+const PAGES = [
+  'docs/explanation/high-availability.md',
+  'docs/how-to/connect-an-application.md',
+  'docs/how-to/earlier-defaults.md',
+  'docs/reference/command-line.md',
+  'docs/reference/edits.md',
+  'docs/reference/engines.md',
+  'docs/reference/readiness.md',
+  'docs/reference/refusals.md',
+  'docs/reference/status.md',
+  RULES,
+];
 
 const code = (text: string): string => `\`${text}\``;
 function commands(): readonly Command[] {
@@ -114,8 +122,6 @@ const defaultsTable = (from: string, to: string): string =>
     featuresBetween(from, to).flatMap(({ manual }) => manual),
   );
 
-const evidence = (): Evidence => ({ release: FULL_RUNS[0], results: committedResults(ROOT) });
-
 const TABLES: Readonly<Record<string, () => string>> = {
   commands: commandsTable,
   options: optionsTables,
@@ -127,14 +133,21 @@ const TABLES: Readonly<Record<string, () => string>> = {
   refusals: () => REFUSALS.map(refusalSection).join('\n\n'),
   drivers: () => markdownTable(DRIVER_COLUMNS, driverRows()),
   features: () => markdownTable(['engine', ...FEATURE_HEADINGS], featureRows()),
-  maturity: () => maturityTable(evidence()),
-  areas: () => areasTable(evidence()),
+  maturity: () => maturityTable(committedRelease(ROOT), committedMeasurements()),
+  suites: () => suitesTable(committedRelease(ROOT)),
+  writes: () => writesTable(committedRelease(ROOT)),
+  forcedLosses: () => forcedLossesTable(committedMeasurements()),
+  downtime: () => downtimeTable(committedMeasurements()),
+  counterexamples: () => pausesTable(committedMeasurements()),
+  edits: () => editsTable(committedMeasurements()),
+  latestEdits: latestEditsTable,
+  areas: areasTable,
 };
 
 /** The pages, with the present table between each `<!-- generated: NAME -->` and the next `<!-- end -->`. */
 export const manualPages = (): Files =>
   Object.fromEntries(
-    [COMMAND_LINE, CONNECT, DEFAULTS, ENGINES, REFUSAL_PAGE, RULES, STATUS].map((path) => [
+    PAGES.map((path) => [
       path,
       read(path).replace(
         /(<!-- generated: (\w+) -->)[^]*?(<!-- end -->)/g,

@@ -58,7 +58,6 @@ export const NEEDS = {
   },
   openssl: debian('openssl'),
   python: { programs: ['python3', 'pip3'], debian: ['python3-pip', 'python3-venv'] },
-  qemu: debian('qemu-system-x86', 'qemu-system-x86_64'),
   redis: conda('redis-server=8.8.0', 'redis-server'),
   shellcheck: conda('shellcheck=0.11.0', 'shellcheck'),
   spin: debian('spin'),

@@ -1,27 +1,33 @@
 import { type Project, YamlFile } from 'projen';
-import { type Need, NEEDS } from './needs';
-import { type Suite, SUITES } from './suites';
+import { type Need, type NeedName, NEEDS } from './needs';
+import { COMMIT } from './suites/commit';
+import { GATE, KIND, KIND_EXAMPLES } from './suites/gate';
+import type { Part, Suite } from './suites/part';
+import { POOL } from './suites/pool';
+import { RUNS } from './suites/runs';
 
 /** Nodes need namespaces, cgroups, loop devices, and a /tmp that is not itself an overlay. */
 const DEBIAN = { image: 'node:20-bookworm', options: '--privileged --init --volume /tmp --volume /dev:/dev' };
 
-function jobOf({ name, needs, isUntried, minutes, jobs = 1 }: Suite): object {
+/** GitHub ends every job after six hours. */
+const LONGEST_JOB = 360;
+/** No file of the pool begins after this time, which leaves room for the longest file. */
+const POOL_MINUTES = 180;
+
+const needsOf = (parts: readonly Part[]): NeedName[] => parts.flatMap(({ needs }) => needs);
+
+function jobOf(needs: readonly NeedName[], plannedMinutes: number, ...steps: object[]): object {
   // kind needs the runner's own Docker engine.
   const isInContainer = !needs.includes('docker');
   const needsMicromamba = needs.some(
     (need) => need === 'micromamba' || need === 'nodes' || (NEEDS[need] as Need).conda !== undefined,
   );
-  const shards = Array.from({ length: jobs }, (_, index) => index + 1);
   return {
-    // release.yml calls the workflows for a tag.
-    ...(isUntried && { if: "github.ref_type != 'tag'" }),
     'runs-on': 'ubuntu-24.04',
-    // Shards are uneven. GitHub ends every job after six hours.
-    'timeout-minutes': Math.min(360, 15 + Math.ceil((3 * minutes) / jobs)),
+    'timeout-minutes': Math.min(LONGEST_JOB, 15 + 3 * plannedMinutes),
     ...(isInContainer && { container: DEBIAN }),
-    ...(jobs > 1 && { strategy: { 'fail-fast': false, 'matrix': { shard: shards } } }),
     'steps': [
-      // Many suites build earlier releases from the history.
+      // Many tests build earlier releases from the history.
       { uses: 'actions/checkout@v5', with: { 'persist-credentials': false, 'fetch-depth': 0 } },
       // In the container, the checkout belongs to another user.
       isInContainer
@@ -34,27 +40,54 @@ function jobOf({ name, needs, isUntried, minutes, jobs = 1 }: Suite): object {
         ? [{ uses: 'mamba-org/setup-micromamba@v2', with: { 'init-shell': 'none', 'post-cleanup': 'none' } }]
         : []),
       ...(needs.includes('kind') ? [{ uses: 'helm/kind-action@v1', with: { install_only: true } }] : []),
-      { run: `.ci/run ${name}${jobs > 1 ? ` --shard=\${{ matrix.shard }}/${jobs}` : ''}` },
+      ...steps,
     ],
   };
 }
 
-/** Writes a workflow for each value of `when`, with a job for each suite. release.yml calls both. */
+const jobOfSuite = ({ name, parts, minutes }: Suite): object =>
+  jobOf(needsOf(parts), minutes, { run: `.ci/run ${name}` });
+
+/** The cache tells the next run which files have had their turn, also after a failure. */
+function poolJob(): object {
+  const cache = { path: RUNS, key: 'pool-${{ github.run_id }}-${{ github.run_attempt }}' };
+  return jobOf(
+    needsOf(POOL),
+    POOL_MINUTES,
+    { uses: 'actions/cache/restore@v4', with: { ...cache, 'restore-keys': 'pool-' } },
+    { run: `.ci/run pool ${POOL_MINUTES}` },
+    { if: 'always()', uses: 'actions/cache/save@v4', with: cache },
+  );
+}
+
+/** Writes the workflows of the tests. release.yml calls the gate and the pool. */
 export function addWorkflows(project: Project): void {
-  const workflow = (name: string, when: Suite['when'], on: object): YamlFile =>
+  const workflow = (name: string, on: object, jobs: object): YamlFile =>
     new YamlFile(project, `.github/workflows/${name}.yml`, {
-      obj: {
-        name,
-        on: { ...on, workflow_call: {} },
-        permissions: { contents: 'read' },
-        jobs: Object.fromEntries(
-          SUITES.filter((suite) => suite.when === when && !suite.hasOutsideData).map((suite) => [
-            suite.name,
-            jobOf(suite),
-          ]),
-        ),
-      },
+      obj: { name, on, permissions: { contents: 'read' }, jobs },
     });
-  workflow('pull-request', 'commit', { pull_request: {}, push: { branches: ['main'] } });
-  workflow('nightly', 'nightly', { schedule: [{ cron: '17 2 * * *' }], workflow_dispatch: {} });
+  const onRequest = { workflow_call: {}, workflow_dispatch: {} };
+  const parts = COMMIT.parts.filter(({ hasOutsideData }) => !hasOutsideData);
+  workflow(
+    'pull-request',
+    { pull_request: {}, push: { branches: ['main'] } },
+    Object.fromEntries(parts.map(({ name, needs }) => [name, jobOf(needs, 10, { run: `.ci/run ${name}` })])),
+  );
+  workflow(
+    'gate',
+    onRequest,
+    Object.fromEntries([...GATE, KIND_EXAMPLES].map((suite) => [suite.name, jobOfSuite(suite)])),
+  );
+  workflow('pool', onRequest, { pool: poolJob() });
+  workflow(
+    'nightly',
+    { schedule: [{ cron: '17 2 * * *' }], workflow_dispatch: {} },
+    {
+      gate: { uses: './.github/workflows/gate.yml' },
+      pool: { uses: './.github/workflows/pool.yml' },
+      kind: jobOfSuite(KIND),
+      // Fails when Kubernetes has a release that is newer than the recorded releases.
+      upstream: jobOf(['go'], 2, { run: 'npm ci --no-audit --no-fund && npm run -s conformance -- releases' }),
+    },
+  );
 }

@@ -1,4 +1,4 @@
-import { KNOWN_FAULT } from '../projenrc/jest-results';
+import { KNOWN_FAULT } from '../projenrc/suites/jest-results';
 
 /**
  * Defines a test of the right behaviour, which fails on purpose until the product is mended. Unlike `test.failing`, it

@@ -3,22 +3,17 @@ import { posix } from 'path';
 import * as ts from 'typescript';
 import { sourceTexts } from './source-text';
 import { read, repositoryFiles } from '../projenrc/files';
+import { COMMIT } from '../projenrc/suites/commit';
+import { filesOf } from '../projenrc/suites/part';
 
 const ADVICE =
   'Match the id of the refusal or the rule, the exit code, or a field of the JSON. If the message has none, use a ' +
   'constant of test/messages.ts. If another program prints these words, add them to FOREIGN in long-tests.check.ts.';
 
 const LONG_TEST = /^test\/.*\.(suite|thorough)\.ts$/;
-const RUNS_WITH_EACH_COMMIT = [
-  'test/released/',
-  'test/input/units.',
-  'test/manifest/public.',
-  'test/prove/rollout-status.',
-  'test/platforms/substitution.',
-  'test/platforms/copy-passwords.',
-  'test/platforms/no-proxy.',
-  'test/engines/alerts.',
-];
+const RUNS_WITH_EACH_COMMIT = COMMIT.parts
+  .filter(({ only }) => only === undefined)
+  .flatMap((part) => filesOf({ part }).map((file) => `test/${file}`));
 
 /** Helpers whose patterns a quick test also applies. */
 const COMPARED_WITH_EACH_COMMIT = [
@@ -66,8 +61,7 @@ const MATCHERS = [
 /** The long tests, and all files of test that they import. */
 function longTestsAndHelpers(): string[] {
   const all = new Set(repositoryFiles().filter((path) => path.startsWith('test/')));
-  const isLong = (path: string) =>
-    LONG_TEST.test(path) && !RUNS_WITH_EACH_COMMIT.some((prefix) => path.startsWith(prefix));
+  const isLong = (path: string) => LONG_TEST.test(path) && !RUNS_WITH_EACH_COMMIT.includes(path);
   const found = new Set([...all].filter(isLong));
   // The loop also visits the files that it adds.
   for (const path of found) {

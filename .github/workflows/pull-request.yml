@@ -6,13 +6,12 @@ on:
   push:
     branches:
       - main
-  workflow_call: {}
 permissions:
   contents: read
 jobs:
   generated:
     runs-on: ubuntu-24.04
-    timeout-minutes: 21
+    timeout-minutes: 45
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
@@ -25,7 +24,7 @@ jobs:
       - run: .ci/run generated
   check:
     runs-on: ubuntu-24.04
-    timeout-minutes: 21
+    timeout-minutes: 45
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
@@ -42,7 +41,7 @@ jobs:
       - run: .ci/run check
   lint:
     runs-on: ubuntu-24.04
-    timeout-minutes: 24
+    timeout-minutes: 45
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
@@ -63,7 +62,7 @@ jobs:
       - run: .ci/run lint
   readme:
     runs-on: ubuntu-24.04
-    timeout-minutes: 30
+    timeout-minutes: 45
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
@@ -76,7 +75,7 @@ jobs:
       - run: .ci/run readme
   slow:
     runs-on: ubuntu-24.04
-    timeout-minutes: 48
+    timeout-minutes: 45
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
@@ -89,7 +88,7 @@ jobs:
       - run: .ci/run slow
   extended:
     runs-on: ubuntu-24.04
-    timeout-minutes: 21
+    timeout-minutes: 45
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
@@ -99,44 +98,14 @@ jobs:
           persist-credentials: false
           fetch-depth: 0
       - run: git config --global --add safe.directory '*'
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+          post-cleanup: none
       - run: .ci/run extended
-  releases:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 27
-    container:
-      image: node:20-bookworm
-      options: --privileged --init --volume /tmp --volume /dev:/dev
-    steps:
-      - uses: actions/checkout@v5
-        with:
-          persist-credentials: false
-          fetch-depth: 0
-      - run: git config --global --add safe.directory '*'
-      - uses: mamba-org/setup-micromamba@v2
-        with:
-          init-shell: none
-          post-cleanup: none
-      - run: .ci/run releases
-  scripts:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 21
-    container:
-      image: node:20-bookworm
-      options: --privileged --init --volume /tmp --volume /dev:/dev
-    steps:
-      - uses: actions/checkout@v5
-        with:
-          persist-credentials: false
-          fetch-depth: 0
-      - run: git config --global --add safe.directory '*'
-      - uses: mamba-org/setup-micromamba@v2
-        with:
-          init-shell: none
-          post-cleanup: none
-      - run: .ci/run scripts
   start:
     runs-on: ubuntu-24.04
-    timeout-minutes: 39
+    timeout-minutes: 45
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev

@@ -7,15 +7,16 @@ on:
     tags: ['v*.*.*']
 permissions: {}
 jobs:
-  pull-request:
-    uses: ./.github/workflows/pull-request.yml
+  # The suites of the gate, and kind-examples, which runs the official images.
+  gate:
+    uses: ./.github/workflows/gate.yml
     permissions: {contents: read}
-  # Its job kind-examples runs the official images.
-  nightly:
-    uses: ./.github/workflows/nightly.yml
+  # The files that have waited longest. Their turn depends on the date, so the release does not wait for them.
+  pool:
+    uses: ./.github/workflows/pool.yml
     permissions: {contents: read}
   publish:
-    needs: [pull-request, nightly]
+    needs: [gate]
     runs-on: ubuntu-24.04
     environment: npm
     permissions: {contents: write, id-token: write, packages: write}
@@ -32,8 +33,8 @@ jobs:
     # Fails before anything is pushed if the first version has not been published by hand.
     - run: npm view cdk8s-stateful version
     - run: npm ci --no-audit --no-fund
-    # Fails if the labels of the status page are those of other manifests.
-    - run: npm run -s generate -- --check full-run
+    # Fails if the status page shows the results of another release.
+    - run: test "$GITHUB_REF_NAME" = "v$(node -p "require('./test/results.json').version")"
     - run: npm sbom --omit dev --sbom-format cyclonedx > "$RUNNER_TEMP/sbom.cdx.json"
     - uses: docker/setup-qemu-action@v3
     - uses: docker/setup-buildx-action@v3

@@ -1,4 +1,4 @@
-// Made from test/engines/record.jsonl by `npm run generate -- record`.
+// Made from test/measurements.json by `npm run generate -- started`.
 
 /** The servers that have run from the manifests of a StatefulDatabase on real nodes, in stand-ins for their images. */
 export const STARTED: readonly string[] = [

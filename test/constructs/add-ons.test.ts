@@ -57,7 +57,7 @@ test.each([false, true])(
   },
 );
 
-// test/engines/alerts.suite.ts evaluates them.
+// test/engines/alerts.extended.ts evaluates them.
 test('only a running database with backups has an alert for them', () => {
   const backup = { schedule: Cron.daily(), claim: backupClaim() };
   const hasAlert = (props: object) => JSON.stringify(database(props).addAlerts().toJson()).includes('BackupMissing');

@@ -6,7 +6,7 @@ import { Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
  * Changes of user code must not lose data. Pods find their claims by name, Services find pods by label, and the API server refuses a new selector or
  * claim template for an existing set. So none of these may depend on the path or id of the construct, or on the version of this library.
  *
- * stability.test.ts tests the same for a StatefulWorkload alone. `npm run suite -- plus` tests other versions of cdk8s,
+ * stability.test.ts tests the same for a StatefulWorkload alone. `npm run suite -- package/plus` tests other versions of cdk8s,
  * constructs and cdk8s-plus.
  */
 const DATABASES: [string, StatefulDatabaseProps][] = [

@@ -6,7 +6,7 @@ export interface DisasterScene extends Scene {
 }
 
 export interface Disaster extends EventOptions {
-  /** Its test, and its row in test/engines/README.md. */
+  /** The title of its test. */
   readonly name: string;
   readonly cause: (scene: DisasterScene) => Promise<unknown>;
   /** Whether it needs a new database, which the next ones keep. */

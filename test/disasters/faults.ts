@@ -91,7 +91,7 @@ export const LOST_VOLUME: Disaster = {
   },
 };
 
-/** Those of the suite `engine`. */
+/** The faults of each `engine.suite.ts`. */
 export const COMMON: readonly Disaster[] = [
   LONG_READERS,
   SLOW_LINKS,
@@ -104,7 +104,7 @@ export const COMMON: readonly Disaster[] = [
   LOST_VOLUME,
 ];
 
-/** Those of the suite `disasters`. */
+/** The faults of each `disasters.suite.ts`. */
 export const FURTHER: readonly Disaster[] = [
   {
     name: 'two of three lose power',

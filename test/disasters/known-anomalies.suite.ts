@@ -33,7 +33,7 @@ async function judged(
   const event = expect.getState().currentTestName!;
   let judgement!: Judgement;
   await endedAfter(new Fixture({ ...target, durable: options }, { losesUnsynced: true }), (database) =>
-    recorded({ table: 'anomalies', server: target.server, event }, database.cluster, async (measured) => {
+    recorded({ table: 'anomalies', server: target.server, event }, async (measured) => {
       await database.start();
       const recording = await database.record(workers);
       await cause(database);

@@ -1,4 +1,4 @@
-/** Steps of the suite `busy` that several engines share. */
+/** Steps of `busy.suite.ts` that several engines share. */
 import { Size } from 'cdk8s';
 import { Disaster } from './disaster';
 import { diagnosisOfText } from '../diagnose/live';

@@ -74,19 +74,19 @@ function shareDatabase(
 }
 
 /**
- * Defines the suite `engine`, with the example as it stands on the page.
+ * Defines an `engine.suite.ts`, with the example as it stands on the page.
  *
  * @param own the steps of this engine alone, which come last. One with the name of a common step replaces that
  */
 export function testEngine(target: Target, own: readonly Disaster[] = []): void {
   const { start, define } = shareDatabase(target, 'engine', { losesUnsynced: true });
   const common = [QUIET, UPDATE, ...faults.COMMON].filter(({ name }) => !own.some((each) => each.name === name));
-  // The suite `start` has this database, and no time to build the controller of NetworkPolicies.
+  // The part `start` has this database, and no time to build the controller of NetworkPolicies.
   test('the example starts', () => start({}, false));
   for (const disaster of [...common, ...own]) define(disaster);
 }
 
-/** Defines a part of the suite `busy`. Its example has an edit that lets little data reach a limit. */
+/** Defines a part of a `busy.suite.ts`. Its example has an edit that lets little data reach a limit. */
 export function testBusy(target: Target, title: string, edit: Edit, steps: readonly Disaster[]): void {
   describe(title, () => {
     const { define } = shareDatabase(target, 'busy', edit);
@@ -94,7 +94,7 @@ export function testBusy(target: Target, title: string, edit: Edit, steps: reado
   });
 }
 
-/** Defines the suite `disasters`, with certificates. */
+/** Defines a `disasters.suite.ts`, with certificates. */
 export function testDisasters(target: Target, knownIssues?: KnownIssues): void {
   const { suffer, define } = shareDatabase(target, 'disasters', { ...ENCRYPTED, losesUnsynced: true }, knownIssues);
   if (MINUTES > 0) {

@@ -1,11 +1,11 @@
 /**
  * Goal: a test runs each code block and command of the manual. Method: read what the tests take
- * from the pages through manual.ts. suites.test.ts checks that each file of tests is part of a suite.
+ * from the pages through manual.ts. suites/order.test.ts checks that each file of tests is part of a suite.
  */
 import { isCalled, pageNames, type Snippet, snippetsOf, textOf } from './manual';
 import { blocksOf } from './page';
 import { read, repositoryFiles } from '../../projenrc/files';
-import { SUITES } from '../../projenrc/suites';
+import { chooseSteps, PARTS } from '../../projenrc/suites/choose';
 
 /** The commands that nothing runs: the page, the beginning of the command, and the reason. */
 const NOT_RUN = [
@@ -34,20 +34,24 @@ const CALLS = repositoryFiles()
   .filter((path) => /^test\/.*\.ts$/.test(path))
   .flatMap((path) => read(path).match(CALL) ?? []);
 
-/** `.ci/run` begins with the first two, and each suite is a command too. */
+/** `.ci/run` begins with the first two. */
 const OF_SUITES = [
   'npm ci',
   'npm run compile',
-  ...SUITES.flatMap(({ name, commands = [] }) => [
-    `npm run suite -- ${name}`,
-    ...commands.flatMap((command) => command.split(' && ')),
-  ]),
+  ...PARTS.flatMap(({ commands = [] }) => commands.flatMap((command) => command.split(' && '))),
 ];
+
+/** Whether a command names tests of the gate or the pool. */
+function namesSteps({ text }: Snippet): boolean {
+  const name = /^npm run suite -- (\S+)$/.exec(text.trim())?.[1];
+  return name !== undefined && chooseSteps([name]).length > 0;
+}
 
 const withoutComment = ({ kind, text }: Snippet): string =>
   kind === 'console' ? text.replace(/ +#.*/, '') : text.trimEnd();
 const RUN = new Set([...CALLS.flatMap(takenBy).map(withoutComment), ...OF_SUITES]);
 const isRun = (each: Snippet): boolean =>
+  namesSteps(each) ||
   RUN.has(withoutComment(each)) ||
   withoutComment(each)
     .split(' && ')

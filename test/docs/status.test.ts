@@ -1,48 +1,40 @@
-/** Goal: no label of the status page is better than the recorded results. */
-import { maturityCells } from '../../projenrc/engine-maturity';
-import { suiteFiles } from '../../projenrc/suite-files';
-import type { SuiteResult } from '../../projenrc/suite-results';
-import { SUITES } from '../../projenrc/suites';
-import { areasTable } from '../../projenrc/tested-areas';
-import { ENGINES } from '../engines';
+/** Goal: the status page says nothing that the results of the release do not show. */
+import { labelOf } from '../../projenrc/results/engine-maturity';
+import type { Release, SuiteResult } from '../../projenrc/results/release';
+import { suitesTable, writesTable } from '../../projenrc/results/result-tables';
 
-const release = { version: '9.0.0', manifests: ENGINES.map(({ name }) => `of ${name}`) };
 const passed = (suite: string, more: Partial<SuiteResult> = {}): SuiteResult => ({
   suite,
-  commit: '',
-  date: '1',
+  commit: 'abcd1234',
   result: 'passed',
   minutes: 1,
-  manifests: release.manifests,
   ...more,
 });
-const ALL = ['engine', 'busy', 'drill'].map((suite) =>
-  passed(suite, { files: suiteFiles(SUITES.find(({ name }) => name === suite)!) }),
-);
-const later = (suite: string, file: string, more: Partial<SuiteResult>) => [
-  ...ALL,
-  passed(suite, { file, date: '2', ...more }),
-];
+const releaseOf = (...suites: SuiteResult[]): Release => ({ version: '9.0.0', suites });
+const [FAULTS, LIMITS, RESTORES, ALPHA] = ['faults', 'limits', 'restores', 'alpha'].map((suite) => passed(suite));
 
 test.each<[string, string, SuiteResult[]]>([
-  ['mysql', 'beta,passed,passed,passed', ALL],
-  ['mysql', 'experimental,not run,not run,not run', []],
-  ['mysql', 'experimental,not run,passed,passed', ALL.slice(1)],
-  ['mysql', 'alpha,passed,failed,passed', later('busy', 'engines/mysql/busy.suite.ts', { result: 'failed' })],
-  ['mysql', 'beta,passed,passed,passed', later('busy', 'engines/valkey/busy.suite.ts', { result: 'failed' })],
-  ['mysql', 'alpha,passed,passed,earlier', later('drill', 'drill/mysql.suite.ts', { manifests: ['of valkey'] })],
-  ['mysql', 'beta,passed,passed,passed', later('drill', 'drill/mysql.suite.ts', { manifests: ['of mysql'] })],
-  ['kafka', 'alpha,passed,,', ALL],
-  ['clickhouse', 'experimental,,,', ALL],
-])('%s is %s', (engine, cells, results) => expect(maturityCells(engine, { release, results }).join()).toBe(cells));
+  ['mysql', 'beta', [FAULTS, LIMITS, RESTORES]],
+  ['mysql', 'alpha', [FAULTS, LIMITS]],
+  ['mysql', 'alpha', [FAULTS, passed('limits', { result: 'failed' }), RESTORES]],
+  ['mysql', 'experimental', [LIMITS, RESTORES, ALPHA]],
+  ['kafka', 'alpha', [FAULTS, LIMITS, RESTORES, ALPHA]],
+  ['kafka', 'experimental', [FAULTS, LIMITS, RESTORES]],
+  ['clickhouse', 'experimental', [FAULTS, LIMITS, RESTORES, ALPHA]],
+])('%s is %s', (engine, label, suites) => expect(labelOf(releaseOf(...suites), engine)).toBe(label));
 
-test('a row counts the results of its files', () => {
-  const results = [
-    passed('runbooks', { file: 'runbooks/backups.suite.ts' }),
-    passed('runbooks', { file: 'runbooks/replay.suite.ts', manifests: undefined }),
-    passed('runbooks', { file: 'runbooks/servers.suite.ts', result: 'failed' }),
-  ];
-  const table = areasTable({ release, results });
-  expect(table).toMatch(/runbooks.*\| 1 passed, \*\*1 not run\*\*, \*\*1 failed\*\*, 1 earlier \|/);
-  expect(table).toMatch(/official images.*\| \*\*not run\*\* \|/);
+test('each suite has a row, also a suite that failed or has not run', () => {
+  const table = suitesTable(
+    releaseOf(FAULTS, passed('model', { result: 'failed' }), passed('tools', { flaky: ['input'] })),
+  );
+  expect(table).toContain('| `faults` | passed | abcd1234 | 1 |');
+  expect(table).toContain('| `model` | **failed** |');
+  expect(table).toContain('| `tools` | passed, in part on a second try |');
+  expect(table).toContain('| `kind-examples` | **not run** |');
+});
+
+test('the writes of all suites add up, and an engine without any is named', () => {
+  const writes = [{ server: 'etcd 3.7.1', events: 2, acknowledged: 20, lost: 1 }];
+  const table = writesTable(releaseOf(passed('alpha', { writes }), passed('pool', { writes })));
+  expect(table).toMatch(/\| etcd 3\.7\.1 \| 4 \| 40 \| 2 \|.*Not run: .*Elasticsearch, Kafka, /s);
 });

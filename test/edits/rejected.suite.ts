@@ -29,7 +29,6 @@ test.each(EDITED)('$descriptor.name', ({ descriptor, server, imageOf }) =>
     );
     return recorded(
       { table: 'edits', server, event: 'refused edits', cells: edits.map(({ cell }) => cell) },
-      cluster,
       async () => {
         expect(edits.length).toBeGreaterThan(0);
         for (const { cell, versions } of edits) {

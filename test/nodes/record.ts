@@ -1,10 +1,4 @@
-import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
-import { availableParallelism, loadavg } from 'node:os';
-import { join } from 'node:path';
-import { Cluster } from './cluster';
-import { engineDigest } from '../engines/shared/digest';
-import { appendLine, LOCAL_RECORD, RECORD } from '../../projenrc/suite-results';
+import { appendFileSync } from 'node:fs';
 
 /** What one event did to a database. */
 export interface Measurement {
@@ -21,7 +15,7 @@ export interface Measurement {
 }
 
 export interface Event {
-  /** The table of test/engines/README.md, or docs/reference/edits.md. */
+  /** The kind of test, which decides where the manual quotes it: see projenrc/results/measurements.ts. */
   readonly table: 'engine' | 'busy' | 'disasters' | 'failover' | 'restarts' | 'anomalies' | 'edits' | 'counterexamples';
   /** The engine with the version that runs: 'etcd 3.7.1'. */
   readonly server: string;
@@ -30,69 +24,26 @@ export interface Event {
   readonly cells?: readonly string[];
 }
 
-/** One line of the record. */
-export interface Run extends Event, Measurement {
-  readonly date: string;
-  /** It ends with `-dirty` if `src` or `test` had changes. A rebase replaces it in the history. */
-  readonly commit: string;
-  /** From `engineDigest`. The pages show a run if test/engines/full-run.json has it. */
-  readonly manifests?: string;
-  /** Of the last minute. */
-  readonly load: number;
-  readonly cores: number;
-  readonly kubernetes?: string;
-  /** The images that were stand-ins. */
-  readonly standIns?: readonly string[];
-  /** The first line of the error, if it failed. */
-  readonly error?: string;
+export interface Observation extends Event, Measurement {
+  readonly hasFailed?: true;
 }
 
-const ROOT = join(__dirname, '../..');
-const git = (...args: string[]): string => execFileSync('git', args, { cwd: ROOT, encoding: 'utf8' }).trim();
-
-/** The oldest first. */
-export const recordedRuns = (): Run[] =>
-  readFileSync(join(ROOT, RECORD), 'utf8')
-    .split('\n')
-    .filter((line) => line !== '')
-    .map((line) => JSON.parse(line) as Run)
-    .sort((a, b) => a.date.localeCompare(b.date));
-
-/** Runs an event, and notes it whether it passes or fails. `npm run generate -- results` adds the notes to the record. */
+/** Runs an event, and tells `npm run suite` what happened, whether the event passes or fails. */
 export async function recorded(
   event: Event,
-  cluster: Cluster,
   run: (measured: (facts: Measurement) => void) => Promise<void>,
 ): Promise<void> {
-  const commit =
-    git('rev-parse', '--short', 'HEAD') + (git('status', '--porcelain', 'src', 'test') === '' ? '' : '-dirty');
-  const manifests = engineDigest(event.server);
-  let facts: Measurement & { error?: string } = {};
+  let facts: Measurement & { hasFailed?: true } = {};
   try {
     await run((more) => {
       facts = { ...facts, ...more };
     });
   } catch (error) {
-    const first =
-      String(error)
-        .split('\n')
-        .find((line) => /\w/.test(line.replace('Error:', ''))) ?? 'failed';
-    // Without colours, and without the folders of this machine.
-    facts.error = first.replace(/\u001b\[\d+m|(?<= )\/\S*\//g, '').slice(0, 200);
+    facts.hasFailed = true;
     throw error;
   } finally {
-    const line: Run = {
-      date: new Date().toISOString().slice(0, 16),
-      commit,
-      ...event,
-      manifests,
-      ...facts,
-      load: Math.round(loadavg()[0]),
-      cores: availableParallelism(),
-      kubernetes: cluster.version,
-      standIns: cluster.standIns,
-    };
-    appendLine(join(ROOT, LOCAL_RECORD), line);
+    const observation: Observation = { ...event, ...facts };
+    if (process.env.OBSERVATIONS) appendFileSync(process.env.OBSERVATIONS, `${JSON.stringify(observation)}\n`);
     process.stdout.write(`${event.server}, ${event.event}: ${JSON.stringify(facts)}\n`);
   }
 }

@@ -17,6 +17,7 @@ import { losses } from '../../src/jest';
 import { readProvable } from '../../src/library/charts';
 import { plan } from '../../src/plan';
 import { prove } from '../../src/prove';
+import { committedMeasurements, FAILOVER_LOSS_EVENTS, isEvent, LOSS_EVENTS } from '../../projenrc/results/measurements';
 import { RECORDED, SEARCHED } from '../../src/prove/losses/evidence';
 import { LOSSES } from '../../src/prove/losses/table';
 import { proveView } from '../../src/report/html/prove-view';
@@ -26,7 +27,6 @@ import { text } from '../../src/report/prove/text';
 import { ENGINES } from '../engines';
 import { engineOf, secretsOf } from '../engines/shared/descriptor';
 import { backupClaim } from '../engines/shared/synthesized';
-import { recordedRuns } from '../nodes/record';
 
 type Props = Partial<StatefulDatabaseProps>;
 
@@ -130,30 +130,17 @@ test('a custom engine has none, whatever its name', () => {
   expect(() => losses(database('etcd', {}, { engine }))).toThrow('are not known');
 });
 
-const DISASTERS = {
-  pod: 'the pod of the leader is deleted',
-  node: 'the leader loses power',
-  volume: 'a volume is lost while another server is behind',
-};
-const FAILOVERS = {
-  pod: 'the primary is killed, and starts again',
-  node: 'the node of the primary is lost',
-  volume: 'the primary is killed, and its volume is lost',
-};
-
 test.each(Object.entries(RECORDED))('the latest runs of %s have the results of the table', (form, recorded) => {
   const [name] = form.split(' ');
-  const events: { [loss: string]: string } = form === name ? DISASTERS : FAILOVERS;
-  const ofEngine = recordedRuns().filter(({ server }) => server.toLowerCase().startsWith(`${name} `));
+  const events: { [loss: string]: string } = form === name ? LOSS_EVENTS : FAILOVER_LOSS_EVENTS;
+  const ofEngine = committedMeasurements().events.filter(({ server }) => server.toLowerCase().startsWith(`${name} `));
   // The example of PostgreSQL has failover.
   const runs = ofEngine.filter((run) => form !== 'postgresql' || run.table !== 'engine');
   const configuration = name === 'kafka' ? { 'log.flush.interval.messages': '1' } : undefined;
   const table = losses(database(name, form === name ? { configuration } : { failover }));
   for (const loss of recorded) {
-    const { lost, error, isByHand } = runs
-      .filter(({ event }) => event === events[loss] || event.startsWith(`${events[loss]} while the others`))
-      .at(-1)!;
-    expect({ lost, error }).toEqual({ lost: 0 });
+    const { lost, hasFailed, isByHand } = runs.filter(({ event }) => isEvent(event, events[loss])).at(-1)!;
+    expect({ lost, hasFailed }).toEqual({ lost: 0 });
     expect(table[loss]).toMatchObject({ writes: 'kept', basis: { writes: 'record' } });
     if (table[loss].basis.acts === 'record') expect(table[loss].acts).toBe(isByHand ? 'you' : 'nobody');
   }

@@ -48,7 +48,7 @@ export async function startArgoCd(
       .some((address) => !address!.internal)
   ) {
     throw new Error(
-      'Argo CD would serve its metrics to the network. Run `npm run suite -- tools`, which has only loopback.',
+      'Argo CD would serve its metrics to the network. Run `npm run suite -- gitops`, which has only loopback.',
     );
   }
   await bench.type('kubectl apply -f -', yamlOf(CONFIGURATION));

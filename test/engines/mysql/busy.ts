@@ -1,4 +1,4 @@
-/** Steps of the suite `busy` for MySQL and MariaDB. */
+/** Steps of `busy.suite.ts` for MySQL and MariaDB. */
 import { Disaster } from '../../disasters/disaster';
 import { backsUpWithoutConnections, fallsBehind, REPORTS_FULL_VOLUME, small } from '../../disasters/limits';
 import { testBusy } from '../../disasters/suite';

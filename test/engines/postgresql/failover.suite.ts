@@ -1,6 +1,6 @@
 /**
  * Goal: with `failover`, no answered write is lost, and two servers never accept writes together. One database goes
- * through the events that the suites `engine` and `disasters` lack.
+ * through the events that engine.suite.ts and disasters.suite.ts lack.
  */
 import { onFourNodes, startNodes, stopNodes, successorOf, survivesWithPatroni } from './failover';
 import { patroniRoles } from './replication';

@@ -73,3 +73,7 @@ export const secretsOf = (
   credentialsSecretName: needsSecret ? name : undefined,
   tlsSecretName: needsTls ? 'certificate' : undefined,
 });
+
+/** @param server as the results name it, such as `etcd 3.7.1` or `MySQL 8.4, asynchronous` */
+export const isServerOf = ({ name }: Descriptor, server: string): boolean =>
+  server.toLowerCase().startsWith(`${name} `);

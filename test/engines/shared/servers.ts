@@ -241,7 +241,12 @@ const STEPS = {
   'azurite': () => 'npm install --prefix . --silent --no-audit --no-fund --ignore-scripts azurite@3.37.0',
   'fake-gcs-server': () => go('github.com/fsouza/fake-gcs-server@v1.56.1'),
   'open-files': () => `echo '${OPEN_FILES}' | gcc -shared -fPIC -x c -o open-files.so -`,
-  'promtool': () => debian('trixie', 'promtool'),
+  /** Only unpacked, because the package would start a server. Its own lists of packages need no root. */
+  'promtool': () => `mkdir -p apt/partial
+    for command in update 'download prometheus'; do
+      apt-get -qq -o Dir::State::Lists="$PWD/apt" -o Dir::Cache="$PWD/apt" -o APT::Sandbox::User=root $command
+    done
+    dpkg-deb --extract prometheus_*.deb . && rm -r apt prometheus_*.deb`,
   /** Debian's build lacks the discovery of Kubernetes. */
   'prometheus': () => conda('/opt/prometheus', 'prometheus=2.34.0'),
   'helm': () => conda('/opt/helm', 'kubernetes-helm=4.2.0'),

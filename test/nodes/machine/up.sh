@@ -23,8 +23,10 @@ pid=$(child_of $!)
 namespace=$(readlink "/proc/$pid/ns/pid")
 echo "$pid $namespace" >"$run/pid"
 if [ $# = 1 ]; then
+  # With the lock, the next cluster waits until this cluster is removed.
   # shellcheck disable=SC2016
-  setsid sh -c 'tail --pid="$0" -f /dev/null; [ ! -e "/proc/$1" ] || exec bash "$2"' "$1" "$pid" "$here/down.sh" \
+  setsid sh -c 'tail --pid="$0" -f /dev/null; exec 9>"$3"; flock 9; [ ! -e "/proc/$1" ] || exec bash "$2"' \
+    "$1" "$pid" "$here/down.sh" "$run.lock" \
     >/dev/null 2>&1 </dev/null 9>&- &
 fi
 

@@ -1,11 +1,8 @@
-/** The last table of docs/reference/status.md. A row says what some test files try, and their results say whether they did. */
-import { globsToMatcher } from 'jest-util';
-import { markdownTable } from './markdown-table';
-import { type Evidence, type Outcome, outcomeOf } from './release-results';
-import { suiteFiles } from './suite-files';
-import { SUITES } from './suites';
-import { groupedBy } from '../src/manifest/grouped';
-import { ENGINES } from '../test/engines';
+/** The last table of docs/reference/status.md. A row says what some test files try, and in which suite they run. */
+import { unique } from '../../src/manifest/grouped';
+import { markdownTable } from '../markdown-table';
+import { SUITES } from '../suites/gate';
+import { filesMatching, filesOf } from '../suites/part';
 
 interface Area {
   readonly area: string;
@@ -13,8 +10,6 @@ interface Area {
   readonly untested: string;
   /** Globs below `test`, without `.suite.ts`. */
   readonly files: readonly string[];
-  /** The engines whose manifests these files run. Default: the one that the path names, or else all. */
-  readonly engines?: readonly string[];
 }
 
 const AREAS: readonly Area[] = [
@@ -24,7 +19,6 @@ const AREAS: readonly Area[] = [
       'the examples of the README and for production, on kind. [A release waits for this suite](../../CONTRIBUTING.md#run-the-official-images)',
     untested: 'PostGIS',
     files: ['kind/examples'],
-    engines: ['postgresql'],
   },
   {
     area: 'certificates under faults, network partitions, upgrades, full volumes',
@@ -50,7 +44,6 @@ const AREAS: readonly Area[] = [
       "PostgreSQL with Flux's variables, random user ids, Pod Security `restricted`, a quota, default-deny with kube-router, taints, and a mirror without a login",
     untested: 'Istio, Linkerd, Karpenter, the cluster autoscaler, a cloud identity',
     files: ['platforms/all-pods'],
-    engines: ['postgresql'],
   },
   {
     area: 'IPv6 only',
@@ -78,7 +71,6 @@ const AREAS: readonly Area[] = [
     tested: 'restores of PostgreSQL, MySQL and MariaDB',
     untested: '',
     files: ['drill/incidents'],
-    engines: ['postgresql', 'mysql', 'mariadb'],
   },
   {
     area: '[buckets](backups.md#buckets)',
@@ -87,7 +79,6 @@ const AREAS: readonly Area[] = [
     untested:
       "**any cloud's store**, a workload identity, the permissions of Google Cloud Storage. `Backups.toBucket` with Cassandra, RabbitMQ and the search engines",
     files: ['imports/buckets', 'continuous/stores'],
-    engines: ['postgresql'],
   },
   {
     area: '[continuous backups](continuous-backups.md)',
@@ -95,21 +86,18 @@ const AREAS: readonly Area[] = [
       'pgBackRest 2.55.1 of Debian 13, under load: a store that is down, failovers, a major upgrade and the loss of the cluster',
     untested: "the default image's pgBackRest, an endpoint with `http://`",
     files: ['continuous/*', 'drill/continuous'],
-    engines: ['postgresql'],
   },
   {
     area: '[runbooks](../how-to/recover-a-database.md)',
     tested: 'PostgreSQL, from the production example',
     untested: '',
     files: ['runbooks/*'],
-    engines: ['postgresql'],
   },
   {
     area: '[imports](../how-to/move-in-and-out.md)',
     tested: 'dumps and running servers of older releases of PostgreSQL, MySQL, MariaDB and MongoDB',
     untested: 'a managed service as the source, `mongodb+srv`',
     files: ['imports/@(postgresql|mysql|mongodb|nodes-*)'],
-    engines: ['postgresql', 'mysql', 'mariadb', 'mongodb'],
   },
   {
     area: '[applications](../how-to/run-an-application.md)',
@@ -122,7 +110,6 @@ const AREAS: readonly Area[] = [
     tested: 'PostgreSQL through node ports',
     untested: 'a load balancer, external-dns',
     files: ['platforms/outside'],
-    engines: ['postgresql'],
   },
   {
     area: '[drivers and migrations](../how-to/connect-an-application.md)',
@@ -137,7 +124,6 @@ const AREAS: readonly Area[] = [
     untested:
       "**Grafana itself**, the panels of other engines on real metrics, the Prometheus operator, cert-manager's webhook",
     files: ['add-ons/*'],
-    engines: ['postgresql'],
   },
   {
     area: 'ClickHouse',
@@ -160,35 +146,20 @@ const AREAS: readonly Area[] = [
   },
 ];
 
-function enginesOf(file: string): string[] {
-  const all = ENGINES.map(({ name }) => name);
-  const named = all.filter((name) => file.split(/[/.]/).includes(name));
-  return named.length > 0 ? named : all;
+/** The suite that runs every test of a file, or else the pool. */
+function placeOf(file: string): string {
+  const suite = SUITES.find(({ parts }) => parts.some((part) => !part.only && filesOf({ part }).includes(file)));
+  return `\`${suite?.name ?? 'pool'}\``;
 }
 
-function resultCell(outcomes: readonly Outcome[]): string {
-  const groups = [...groupedBy([...outcomes].sort().reverse(), (outcome) => outcome)];
-  const texts = groups.map(([outcome, { length }]) => {
-    const text = groups.length > 1 ? `${length} ${outcome}` : outcome;
-    return outcome === 'failed' || outcome === 'not run' ? `**${text}**` : text;
-  });
-  return texts.join(', ');
-}
-
-export function areasTable(evidence: Evidence): string {
-  // A suite with `only` runs a part of each file.
-  const whole = SUITES.filter(({ only }) => only === undefined);
-  const all = whole.flatMap((suite) => suiteFiles(suite).map((file) => ({ suite: suite.name, file })));
-  const rows = AREAS.map(({ area, tested, untested, files, engines }) => {
-    const own = files.flatMap((glob) => {
-      const matches = globsToMatcher([`${glob}.suite.ts`]);
-      const found = all.filter(({ file }) => matches(file));
-      if (found.length === 0)
-        throw new Error(`No suite has a file ${glob}: correct the row "${area}" in ${__filename}.`);
-      return found;
+export function areasTable(): string {
+  const rows = AREAS.map(({ area, tested, untested, files }) => {
+    const places = files.flatMap((glob) => {
+      const found = filesMatching([`${glob}.suite.ts`]);
+      if (found.length === 0) throw new Error(`No file matches ${glob}: correct the row "${area}" in ${__filename}.`);
+      return found.map(placeOf);
     });
-    const outcomes = own.map(({ suite, file }) => outcomeOf(evidence, suite, file, engines ?? enginesOf(file)));
-    return [area, tested, resultCell(outcomes), untested];
+    return [area, tested, unique(places).sort().join(', '), untested];
   });
-  return markdownTable(['area', 'its tests', `their files, for ${evidence.release.version}`, 'has no test'], rows);
+  return markdownTable(['area', 'its tests', 'run in', 'has no test'], rows);
 }

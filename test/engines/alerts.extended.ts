@@ -1,7 +1,19 @@
+/** Goal: Prometheus accepts each alert, and the alert fires for its fault and for no other. */
 import { Chart, Cron, Size, Testing } from 'cdk8s';
 import { expectFiring, type Series } from './shared/promtool';
 import { backupClaim } from './shared/synthesized';
-import { Credentials, type DatabaseEngine, Defaults, Engine, InitialData, StatefulDatabase } from '../../src';
+import { ALERT_SESSION } from '../../src/constructs/engines/postgresql/continuous/continuous-backups';
+import { SECTIONS } from '../../src/constructs/monitoring/runbook';
+import {
+  Backups,
+  Bucket,
+  Credentials,
+  type DatabaseEngine,
+  Defaults,
+  Engine,
+  InitialData,
+  StatefulDatabase,
+} from '../../src';
 
 const backup = {
   schedule: Cron.daily(),
@@ -72,7 +84,7 @@ const HEALTHY: Series = {
   [RENEWED]: 500,
 };
 
-test.each<[string, Series, string[]]>([
+const FAULTS: [title: string, changes: Series, firing: string[]][] = [
   ['a healthy database', {}, []],
   ['one server down', { [READY]: 2 }, ['DatabaseServerNotReady']],
   ['two servers down', { [READY]: 1 }, ['DatabaseServerNotReady', 'DatabaseMajorityNotReady']],
@@ -139,8 +151,46 @@ test.each<[string, Series, string[]]>([
   ],
   ['a renewed certificate', { [RENEWED]: 2000 }, ['DatabaseCertificateNotLoaded']],
   ['no certificate', { [RENEWED]: undefined }, []],
-])('the alerts for %s', (_, changes, firing) => {
+];
+
+test.each(FAULTS)('the alerts for %s', (_, changes, firing) => {
   expectFiring(RULES, { ...HEALTHY, ...changes }, firing, NOW);
+});
+
+const POOLER = '{namespace="shop", deployment="db-pooler"}';
+const [POOLERS, READY_POOLERS] = [
+  `kube_deployment_spec_replicas${POOLER}`,
+  `kube_deployment_status_replicas_available${POOLER}`,
+];
+const SESSIONS = (name: string): string =>
+  `pg_stat_activity_count{namespace="shop", service="db-metrics", pod="db-0", application_name="${name}"}`;
+
+const PRODUCTION_FAULTS: typeof FAULTS = [
+  ['one ready pooler', { [POOLERS]: 2, [READY_POOLERS]: 1 }, []],
+  ['no ready pooler', { [POOLERS]: 2, [READY_POOLERS]: 0 }, ['DatabasePoolerDown']],
+  ['a pooler that is scaled to zero', { [POOLERS]: 0, [READY_POOLERS]: 0 }, []],
+  ['the session that reports a gap in the bucket', { [SESSIONS(ALERT_SESSION)]: 1 }, ['DatabaseNotRestorable']],
+  ['another session', { [SESSIONS('psql')]: 1 }, []],
+];
+
+test.each(PRODUCTION_FAULTS)('the alerts of a pooler and a bucket for %s', (_, changes, firing) => {
+  const database = new StatefulDatabase(new Chart(Testing.app(), 'shop', { namespace: 'shop' }), 'db', {
+    defaults: Defaults.V1_4,
+    engine: Engine.postgresql({ version: '17' }),
+    replicas: 1,
+    storage: Size.gibibytes(10),
+    metrics: true,
+    backups: Backups.toBucket(Bucket.s3({ name: 'backups', path: 'production', region: 'eu', secretName: 'store' })),
+  });
+  database.addDatabase('shop');
+  database.addPooler();
+  database.addMonitor();
+  const healthy = {
+    'kube_statefulset_replicas{namespace="shop", statefulset="db"}': 1,
+    'up{namespace="shop", service="db-metrics", pod="db-0"}': 1,
+    'pg_replication_is_replica{namespace="shop", service="db-metrics", pod="db-0"}': 0,
+  };
+  expectFiring(database.addAlerts().toJson().spec, { ...healthy, ...changes }, firing, 20);
 });
 
 const [NO_PRIMARY, BEHIND, CONNECTIONS] = ['DatabaseNoPrimary', 'DatabaseCopiesBehind', 'DatabaseConnectionsNearLimit'];
@@ -153,7 +203,7 @@ const MYSQL_CONNECTIONS: Sample[] = [
   ['0 mysql_global_status_threads_connected', 100, 140, CONNECTIONS],
 ];
 
-describe.each<[string, DatabaseEngine, Sample[]]>([
+const METRICS: [title: string, engine: DatabaseEngine, samples: Sample[]][] = [
   [
     'PostgreSQL',
     Engine.postgresql({ version: '17' }),
@@ -298,7 +348,9 @@ describe.each<[string, DatabaseEngine, Sample[]]>([
       ['0 ClickHouseAsyncMetrics_ReplicasMaxAbsoluteDelay', 0, 90, BEHIND],
     ],
   ],
-])('the metrics of %s', (title, engine, samples) => {
+];
+
+describe.each(METRICS)('the metrics of %s', (title, engine, samples) => {
   const chart = new Chart(Testing.app(), 'shop', { namespace: 'shop' });
   const common = { replicas: 3, storage: Size.gibibytes(10), metrics: true, tlsSecretName: 'certificate' };
   const database = new StatefulDatabase(chart, 'db', { ...common, engine, ...(title !== 'etcd' && existing) });
@@ -326,4 +378,12 @@ describe.each<[string, DatabaseEngine, Sample[]]>([
   test.each([0, undefined])('are absent, and show no lost primary, if up is %s', (up) => {
     expectAlerts([['0 up', up]], ['DatabaseMetricsAbsent']);
   });
+});
+
+test('each alert fires in one of these tests', () => {
+  const fired = [
+    ...[...FAULTS, ...PRODUCTION_FAULTS].flatMap(([, , firing]) => firing),
+    ...METRICS.flatMap(([, , samples]) => samples.map(([, , , alert]) => alert)),
+  ];
+  expect(SECTIONS.flatMap(({ alerts }) => alerts).filter((alert) => !fired.includes(alert))).toEqual([]);
 });

@@ -1,0 +1,106 @@
+/** The results of the latest release that has any. The labels of the engines and the status page follow from them. */
+import { readFileSync } from 'fs';
+import { join } from 'path';
+import { groupedBy } from '../../src/manifest/grouped';
+import { SUITES } from '../suites/gate';
+import { nameOf, stepsOf, type Suite } from '../suites/part';
+import { POOL } from '../suites/pool';
+import { latestRun, type Result, type Run } from '../suites/runs';
+
+export const RESULTS = 'test/results.json';
+
+/** The writes of clients to one server, during the events of a suite. */
+export interface Writes {
+  readonly server: string;
+  readonly events: number;
+  readonly acknowledged: number;
+  readonly lost: number;
+}
+
+export interface SuiteResult {
+  /** A suite, or `pool` for the files of the pool that have run with this version. */
+  readonly suite: string;
+  /** If its steps ran at several commits, the commit of the earliest run. */
+  readonly commit: string;
+  readonly result: Result;
+  readonly minutes: number;
+  /** The steps that passed after they had failed at the same commit. */
+  readonly flaky?: readonly string[];
+  readonly writes?: readonly Writes[];
+}
+
+export interface Release {
+  readonly version: string;
+  readonly suites: readonly SuiteResult[];
+}
+
+export const committedRelease = (root: string): Release => JSON.parse(readFileSync(join(root, RESULTS), 'utf8'));
+
+export const resultOf = ({ suites }: Release, name: string): Result | 'not run' =>
+  suites.find(({ suite }) => suite === name)?.result ?? 'not run';
+
+export const sumOf = <Item>(items: readonly Item[], valueOf: (item: Item) => number | undefined): number =>
+  items.reduce((total, item) => total + (valueOf(item) ?? 0), 0);
+
+function writesIn(runs: readonly Run[]): Writes[] {
+  // The tests of anomalies are meant to lose writes.
+  const judged = runs
+    .flatMap(({ observations }) => observations)
+    .filter(({ table, lost }) => table !== 'anomalies' && lost !== undefined);
+  return [...groupedBy(judged, ({ server }) => server)].map(([server, own]) => ({
+    server,
+    events: own.length,
+    acknowledged: sumOf(own, ({ answered }) => answered),
+    lost: sumOf(own, ({ lost }) => lost),
+  }));
+}
+
+function summarize(suite: string, latest: readonly Run[], all: readonly Run[]): SuiteResult {
+  const hasFailedBefore = ({ step, commit }: Run): boolean =>
+    all.some((run) => run.step === step && run.commit === commit && run.result === 'failed');
+  const flaky = latest.filter((run) => run.result === 'passed' && hasFailedBefore(run));
+  // A second try does not hide the writes that the first try lost.
+  const firstTries = all.filter(
+    (run) => run.result === 'failed' && flaky.some(({ step, commit }) => step === run.step && commit === run.commit),
+  );
+  const writes = writesIn([...firstTries, ...latest]);
+  return {
+    suite,
+    commit: all.find((run) => latest.includes(run))!.commit,
+    result: latest.every(({ result }) => result === 'passed') ? 'passed' : 'failed',
+    minutes: Number(sumOf(latest, ({ minutes }) => minutes).toFixed(1)),
+    ...(flaky.length > 0 && { flaky: flaky.map(({ step }) => step) }),
+    ...(writes.length > 0 && { writes }),
+  };
+}
+
+const latestRuns = ({ parts }: Pick<Suite, 'parts'>, runs: readonly Run[]): (Run | undefined)[] =>
+  parts.flatMap(stepsOf).map((step) => latestRun(runs, nameOf(step)));
+
+/** A suite has passed only if each of its steps has. Undefined while some steps have not run, and none has failed. */
+function suiteResult(suite: Suite, runs: readonly Run[]): SuiteResult | undefined {
+  const latest = latestRuns(suite, runs);
+  const done = latest.filter((run) => run !== undefined);
+  const isDecided = done.length === latest.length || done.some(({ result }) => result === 'failed');
+  return isDecided ? summarize(suite.name, done, runs) : undefined;
+}
+
+function poolResult(runs: readonly Run[]): SuiteResult | undefined {
+  const done = latestRuns({ parts: POOL }, runs).filter((run) => run !== undefined);
+  return done.length === 0 ? undefined : summarize('pool', done, runs);
+}
+
+/**
+ * The results of a version. A suite that these runs do not decide keeps its committed result of the same version.
+ *
+ * @param runs the runs of that version, the oldest first
+ */
+export function releaseAfter(committed: Release, version: string, runs: readonly Run[]): Release {
+  const kept = (name: string): SuiteResult | undefined =>
+    committed.version === version ? committed.suites.find(({ suite }) => suite === name) : undefined;
+  const results = [
+    ...SUITES.map((suite) => suiteResult(suite, runs) ?? kept(suite.name)),
+    poolResult(runs) ?? kept('pool'),
+  ];
+  return { version, suites: results.filter((result) => result !== undefined) };
+}

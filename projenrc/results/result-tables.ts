@@ -1,0 +1,64 @@
+/** The tables of the manual that show the results of a release, and measured downtimes. */
+import { DOWNTIMES, type Measurements, type QuotedEvent } from './measurements';
+import { type Release, sumOf } from './release';
+import { inProse } from '../../src/base/format';
+import { groupedBy } from '../../src/manifest/grouped';
+import { ENGINES } from '../../test/engines';
+import { isServerOf } from '../../test/engines/shared/descriptor';
+import { type Cells, markdownTable } from '../markdown-table';
+import { SUITES } from '../suites/gate';
+
+export const byServer = <Row extends { readonly server: string }>(rows: readonly Row[]): [string, readonly Row[]][] =>
+  [...groupedBy(rows, ({ server }) => server)].sort(([a], [b]) => a.localeCompare(b, 'en'));
+
+/** A table whose rows begin with a server, and the engines that it lacks. */
+function serversTable(head: Cells, rows: readonly Cells[]): string {
+  const table = markdownTable(['server', ...head], rows);
+  const missing = ENGINES.filter((engine) => !rows.some(([server]) => isServerOf(engine, String(server))));
+  return missing.length === 0 ? table : `${table}\n\nNot run: ${inProse(missing.map(({ title }) => title))}.`;
+}
+
+export function suitesTable({ version, suites }: Release): string {
+  const rows = [...SUITES.map(({ name }) => name), 'pool'].map((name) => {
+    const own = suites.find(({ suite }) => suite === name);
+    if (own === undefined) return [`\`${name}\``, '**not run**', '', ''];
+    const passed = own.flaky === undefined ? 'passed' : 'passed, in part on a second try';
+    return [`\`${name}\``, own.result === 'passed' ? passed : '**failed**', own.commit, own.minutes];
+  });
+  return markdownTable(['suite', `result for ${version}`, 'commit', 'minutes'], rows);
+}
+
+export function writesTable({ suites }: Release): string {
+  const rows = byServer(suites.flatMap(({ writes = [] }) => writes)).map(([server, own]) => [
+    server,
+    sumOf(own, ({ events }) => events),
+    sumOf(own, ({ acknowledged }) => acknowledged),
+    sumOf(own, ({ lost }) => lost),
+  ]);
+  return serversTable(['events', 'writes acknowledged', 'lost'], rows);
+}
+
+function downtimeCell(event: QuotedEvent | undefined): string {
+  if (event === undefined) return 'not run';
+  if (event.hasFailed) return 'failed';
+  return event.pause === undefined ? 'not measured' : `${event.pause.toFixed(0)} s`;
+}
+
+export function downtimeTable({ events }: Measurements): string {
+  const names = Object.values(DOWNTIMES);
+  const shown = events.filter(({ table, event }) => table === 'engine' && names.includes(event));
+  const rows = byServer(shown).map(([server, own]) => [
+    server,
+    inProse([...groupedBy(own, ({ version }) => version).keys()]),
+    ...names.map((name) => downtimeCell(own.find(({ event }) => event === name))),
+  ]);
+  return serversTable(['release', ...Object.keys(DOWNTIMES)], rows);
+}
+
+export function forcedLossesTable({ events }: Measurements): string {
+  const losses = events.filter(({ table, lost = 0 }) => table === 'anomalies' && lost > 0);
+  return markdownTable(
+    ['test', 'release', 'writes lost'],
+    losses.map(({ event, version, lost }) => [event, version, lost!]),
+  );
+}
