@@ -25,6 +25,11 @@ test.each(REFUSALS)('$id', (refusal) => {
   expect(commandsIn(`${output}other output`.replace(/\s+/g, ' '))).toEqual(printed);
 });
 
+test('a new primary whose replicas find no nodes names the remedy', () => {
+  const output = print(REFUSALS.find(({ id }) => id === 'replicas-silent')!);
+  expect(output).toContain('antiAffinity: AntiAffinity.PREFERRED');
+});
+
 test('each id is listed once, and a script uses it', () => {
   const used = Object.values(SCRIPT_CODE)
     .join('\n')

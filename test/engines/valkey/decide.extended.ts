@@ -52,6 +52,19 @@ test.each([
   expect(decide('rejoin', 'db-0', views, peers(states), 3)).toBe(expected);
 });
 
+// A Sentinel that still calls the address of the last pod reports no fault at first, and then replaces the primary.
+test.each([
+  ['a1', 100, 'confirmed'],
+  ['a1', 3000, 'wait'],
+  ['', 100, 'wait'],
+])('a restarted primary whose Sentinel peer has the run id "%s" and %d ms of silence: %s', (id, silence, expected) => {
+  const answer = `ip db-0 config-epoch 3 flags master runid '${id}' last-ok-ping-reply ${silence}`;
+  const sentinel = `send_command() { case $* in *announce-ip) echo "$1" ;; *) printf '%s\\n' ${answer} ;; esac; }`;
+  const code = `${sourceOf('valkey/observe.sh')}\n${sentinel}\nprimary_name=db\nview_of db-1`;
+  const view = execFileSync('sh', ['-euc', code], { encoding: 'utf8' }).trim();
+  expect(decide('rejoin', 'db-0', `3 db-0 master self; ${view}`, peers('eligible silent'), 3)).toBe(expected);
+});
+
 test.each([
   ['db-1 1000', 0, 'stand'],
   ['db-1 999; db-2 1001', 419, 'yield db-2'],
