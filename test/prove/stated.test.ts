@@ -245,3 +245,10 @@ describe('a named guarantee', () => {
     expect(text(prove(VOTERS, { guarantees: ['order/create'], failOn }))).toContain('podManagementPolicy is Parallel');
   });
 });
+
+test('with an autoscaler, the exception names the lowest size that was explored', () => {
+  const yaml = manifests('at least 2 ready during scale-down', { replicas: 4, range: [3, 4] });
+  const [tick] = prove(read(yaml), {}).sets[0].summary!.statements;
+  expect(tick).toMatchObject({ guarantee: 'stated/at-least-ready', status: 'proved' });
+  expect(tick.exceptions).toContain('a scale-down below 3 pods');
+});

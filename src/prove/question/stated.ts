@@ -39,10 +39,15 @@ function drained(set: Traits, pods: number): Partial<Problem> {
   };
 }
 
-function disruptions(operation: Operation, pods: number, { replicas, quorum, autoscales }: Traits): Scenario[] {
+/** The lowest size to which a guarantee of so many ready pods covers a scale-down. */
+export const lowestSize = (pods: number, { quorum, autoscales }: Traits): number =>
+  autoscales?.minReplicas ?? Math.max(pods, quorum === undefined ? 0 : Math.floor(quorum / 2) + 1);
+
+function disruptions(operation: Operation, pods: number, traits: Traits): Scenario[] {
+  const { replicas, autoscales } = traits;
   if (operation === 'update') return UPDATES.map((each) => (each.name === 'rollback' ? WHOLE_ROLLBACK : each));
   if (operation === 'drain') return [{ ...named('drain-each-node'), change: (set) => drained(set, pods) }];
-  const lowest = autoscales?.minReplicas ?? Math.max(pods, quorum === undefined ? 0 : Math.floor(quorum / 2) + 1);
+  const lowest = lowestSize(pods, traits);
   if (lowest < replicas) return [scaledTo(lowest)];
   return [autoscales === undefined ? scaledTo(replicas - 1) : scaledTo(replicas + 1, replicas)];
 }

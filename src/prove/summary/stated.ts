@@ -4,6 +4,7 @@ import { readinessGuess, takesUnreadyFirst, unseenByGuard } from './clauses';
 import { LATER_FAILURE, STALE_CACHES } from './evidence';
 import { type Stated, statedText } from '../../manifest/stated';
 import type { Subject } from '../../subject';
+import { lowestSize } from '../question/stated';
 import type { Statement } from '../report';
 
 function exceptionsOf({ id, pods = 0, during = [] }: Stated, subject: Subject): string[] {
@@ -11,9 +12,7 @@ function exceptionsOf({ id, pods = 0, during = [] }: Stated, subject: Subject): 
     case 'stated/at-least-ready':
       return [
         LATER_FAILURE,
-        ...(during.includes('scale-down')
-          ? [`a scale-down below ${plural(Math.max(pods, Math.floor((subject.quorum ?? 0) / 2) + 1), 'pod')}`]
-          : []),
+        ...(during.includes('scale-down') ? [`a scale-down below ${plural(lowestSize(pods, subject), 'pod')}`] : []),
         ...(subject.guards.order === 'on' ? unseenByGuard(subject) : []),
       ];
     case 'stated/keeps-volumes':
