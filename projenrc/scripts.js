@@ -75,14 +75,14 @@ function scriptTexts() {
 /** Each included shell file: as it is written, its code with its own includes, and the code of the scripts that have it. */
 function shellParts() {
   const partsOf = (path) => includesOf(path).flatMap((part) => [part, ...partsOf(part)]);
-  const scripts = scriptFiles().map((path) => ({ parts: partsOf(path), code: textOf(path) }));
-  return scriptFiles()
-    .filter((path) => path.endsWith('.sh') && !readSource(path).startsWith('#!'))
-    .map((path) => ({
+  const scripts = scriptFiles().map((path) => ({ path, parts: partsOf(path), code: textOf(path) }));
+  return scripts
+    .filter(({ path }) => path.endsWith('.sh') && !readSource(path).startsWith('#!'))
+    .map(({ path, code }) => ({
       path,
       source: readSource(path),
-      code: textOf(path),
-      scripts: scripts.filter(({ parts }) => parts.includes(path)).map(({ code }) => code),
+      code,
+      scripts: scripts.filter(({ parts }) => parts.includes(path)).map((script) => script.code),
     }));
 }
 

@@ -1,11 +1,12 @@
 /** Goal: each tick of a pass stands for its own proof, and goes with it. mutants.thorough.ts breaks the reconciler. */
 import { outcomeOf } from '../../src/report/prove/set-text';
-import { APART, profile, read, subjectIn, web } from './manifests';
+import { admittedBy, APART, profile, read, subjectIn, web } from './manifests';
 import { prove, type ProveOptions } from '../../src/prove';
 import { GUARANTEES } from '../../src/prove/question/guarantees';
 import { SCENARIOS } from '../../src/prove/question/scenarios';
 import type { Cell, Status, Summary } from '../../src/prove/report';
 import { summaryOf } from '../../src/prove/summary';
+import { conditionsOf } from '../../src/prove/summary/conditions';
 
 const PARALLEL = 'podManagementPolicy: Parallel';
 const PUBLISHED = 'clusterIP: None, publishNotReadyAddresses: true';
@@ -62,8 +63,10 @@ test.each(TICKS)(
     const [set] = prove(read(manifest), {}).sets;
     const scenarios = SCENARIOS.map(({ name }) => name);
     const query = { scenarios, guarantees: [], faults: 1, maxStates: 1, reduces: true };
+    const subject = subjectIn(manifest);
     const lostWith = (cells: readonly Cell[]): string[] => {
-      const left = textsOf(summaryOf(subjectIn(manifest), { ...set, cells }, query), 'proved');
+      const conditionOf = conditionsOf(subject, admittedBy(manifest), cells);
+      const left = textsOf(summaryOf(subject, { ...set, cells }, query, conditionOf), 'proved');
       return textsOf(set.summary!, 'proved').filter((text) => !left.includes(text));
     };
     const isMeant = (cell: Cell): boolean => cell.guarantee === guarantee && cell.scenario === scenario;

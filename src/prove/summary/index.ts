@@ -14,7 +14,7 @@ export function summaryOf(
   subject: Subject,
   { cells, internal }: SetReport,
   query: RunQuery,
-  conditionOf: ConditionOf = () => undefined,
+  conditionOf: ConditionOf,
   stated: readonly Statement[] = [],
 ): Summary {
   const { mayNotStart = false, data, notPromised } = internal!;
@@ -31,7 +31,7 @@ export function summaryOf(
       ...stated,
       ...clauses
         .flatMap((clause) => ifProved(clause, cellsOf(clause.guarantee)))
-        .map((tick) => withCondition(tick, placementCondition(tick, cells) ?? conditionOf(tick))),
+        .map((tick) => withCondition(tick, conditionOf(tick))),
       ...switchedOff(subject, notPromised).filter(({ guarantee }) => query.guarantees.includes(guarantee)),
       ...limitsOf(subject, cells),
     ],
@@ -63,12 +63,6 @@ function ifProved(
       ...(named !== undefined && { internal: { general: text } }),
     },
   ];
-}
-
-/** The scenarios of a start give each pod a node. Only the scenario `placement` shows whether there is one. */
-function placementCondition({ guarantee }: Statement, cells: readonly Cell[]): string | undefined {
-  const strandsPod = ({ scenario, verdict }: Cell): boolean => scenario === 'placement' && verdict === 'REFUTED';
-  return guarantee.startsWith('boot/') && cells.some(strandsPod) ? 'each pod gets a node and its volumes' : undefined;
 }
 
 function withCondition(tick: Statement, condition: string | undefined): Statement {

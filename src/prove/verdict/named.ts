@@ -1,7 +1,17 @@
 /** A guarantee that the user names is proved, or the run fails. */
+import type { Judgement } from './accept';
+import type { FailOn } from '../../manifest/diagnostic';
 import type { Subject } from '../../subject';
+import type { RunQuery } from '../question';
+import { GUARANTEES } from '../question/guarantees';
+import { SCENARIOS } from '../question/scenarios';
 import { type Cell, STATIC } from '../report';
+import { STATIC_RULES } from '../rules';
 import { exceptionOf } from '../summary/evidence';
+
+/** A query that names no guarantee has all of them. */
+export const areNamed = ({ guarantees }: RunQuery): boolean =>
+  guarantees.length < GUARANTEES.length + STATIC_RULES.length;
 
 export const undecidedCell = (guarantee: string, why: string): Cell => ({
   guarantee,
@@ -13,7 +23,7 @@ export const undecidedCell = (guarantee: string, why: string): Cell => ({
 });
 
 /** These guarantees are about the pods of the manifest. Other scenarios add pods or take nodes away, and only suggest. */
-export const isSuggestion = ({ guarantee, scenario }: Cell): boolean =>
+const isSuggestion = ({ guarantee, scenario }: Cell): boolean =>
   ['placement/schedulable', 'storage/binds'].includes(guarantee) && scenario !== 'placement';
 
 /**
@@ -21,12 +31,32 @@ export const isSuggestion = ({ guarantee, scenario }: Cell): boolean =>
  *
  * @param isRequired false if `--fail-on` or the severities of the settings decide what fails
  */
-export function namedCell(cell: Cell, isRequired: boolean): Cell {
+function namedCell(cell: Cell, isRequired: boolean): Cell {
   if (cell.verdict !== 'REFUTED' || cell.accepted !== undefined || exceptionOf(cell) !== undefined) return cell;
   const counted: typeof cell = cell.everySet ? { ...cell, isNamed: true } : cell;
   return isRequired && cell.severity !== 'error'
     ? { ...counted, diagnostic: { ...cell.diagnostic, required: true } }
     : counted;
+}
+
+/** The cells of a run that names its guarantees. */
+export function namedCells(cells: readonly Cell[], query: RunQuery, { failOn, severities = {} }: Judgement): Cell[] {
+  const isAsked = (cell: Cell): boolean => query.scenarios.length < SCENARIOS.length || !isSuggestion(cell);
+  const isRequired = ({ guarantee }: Cell): boolean => failOn === undefined && !Object.hasOwn(severities, guarantee);
+  return cells.map((cell) => (isAsked(cell) ? namedCell(cell, isRequired(cell)) : cell));
+}
+
+/** A cell for each named guarantee that does not apply. With `--fail-on`, they only explain why nothing is proved. */
+export function switchedOffCells(
+  subject: Subject,
+  notPromised: { readonly [guarantee: string]: string },
+  found: readonly Cell[],
+  failOn: FailOn | undefined,
+): Cell[] {
+  if (failOn !== undefined && found.length > 0) return [];
+  return Object.entries(notPromised)
+    .filter(([id]) => !found.some(({ guarantee }) => guarantee === id))
+    .map(([id, why]) => switchedOffCell(subject, id, why, failOn === undefined));
 }
 
 const ORDERED = 'write podManagementPolicy: OrderedReady, if each pod can become ready without the pods above it';
@@ -39,7 +69,7 @@ const SWITCHES: { readonly [guarantee: string]: readonly [field: string, advice:
 };
 
 /** @param why the reason for which the guarantee is not promised */
-export function switchedOffCell(
+function switchedOffCell(
   { name, manifest }: Subject,
   guarantee: string,
   why: string,

@@ -1,4 +1,4 @@
-import { isSuggestion, namedCell, switchedOffCell } from './named';
+import { areNamed, namedCells, switchedOffCells } from './named';
 import { proveStated } from './stated';
 import { doubtsOf } from './stated/doubts';
 import { conditionsOf } from '../summary/conditions';
@@ -71,18 +71,12 @@ export function proveSet(
     ...(subject.notDecided.length === 0 ? {} : { notDecided: subject.notDecided }),
     ...preconditions(subject, manifests, query, read),
   };
-  const conditionOf = conditionsOf(subject, manifests);
-  const areNamed = query.guarantees.length < ALL_GUARANTEES;
+  const conditionOf = conditionsOf(subject, manifests, explored.cells);
   const stated =
-    areNamed || obstacle !== undefined
+    areNamed(query) || obstacle !== undefined
       ? []
       : proveStated(subject, { query, explorations: kinds.explorations }, doubtsOf(internal, conditionOf));
   const found = [...read.cells, ...explored.cells];
-  // With `--fail-on`, a guarantee that does not apply only explains why nothing is proved.
-  const switchedOff =
-    areNamed && (failOn === undefined || found.length === 0)
-      ? Object.entries(internal.notPromised).filter(([id]) => !found.some(({ guarantee }) => guarantee === id))
-      : [];
   const {
     cells: judgedCells,
     diagnostics,
@@ -91,17 +85,14 @@ export function proveSet(
   } = judgeFindings(
     [
       ...stated.flatMap((result) => result.cells),
-      ...switchedOff.map(([id, why]) => switchedOffCell(subject, id, why, failOn === undefined)),
+      ...(areNamed(query) ? switchedOffCells(subject, internal.notPromised, found, failOn) : []),
       ...(hasPeers ? found : forOnePod(found)),
     ],
     read,
     reasons,
     severities,
   );
-  const isRequired = ({ guarantee }: Cell): boolean => failOn === undefined && !Object.hasOwn(severities, guarantee);
-  const isAsked = (cell: Cell): boolean =>
-    areNamed && (query.scenarios.length < SCENARIOS.length || !isSuggestion(cell));
-  const cells = judgedCells.map((cell) => (isAsked(cell) ? namedCell(cell, isRequired(cell)) : cell));
+  const cells = areNamed(query) ? namedCells(judgedCells, query, { failOn, severities }) : judgedCells;
 
   const isDecided = decidedRules(subject, query, cells, obstacle !== undefined);
   const unused = unusedOf(reasons, (rule) => used.has(rule) || (isRule(rule) && !isDecided(rule)));
@@ -281,17 +272,14 @@ const unusedOf = (reasons: ReadonlyMap<string, Accepted>, isNeeded: (rule: strin
     acceptedAt !== undefined || isNeeded(rule) ? [] : [`nothing was found to accept for ${rule}: ${accepted}`],
   );
 
-/** The number of guarantees when none is selected. */
-const ALL_GUARANTEES = GUARANTEES.length + STATIC_RULES.length;
-
 /**
  * Reports guarantees that no scenario tested, once each. Not with only some scenarios selected, unless guarantees are
  * selected as well; and not where no scenario could begin.
  */
 function vacuousCells(subject: Subject, cells: readonly Cell[], query: RunQuery): Cell[] {
-  if (query.scenarios.length < SCENARIOS.length && query.guarantees.length === ALL_GUARANTEES) return [];
+  if (query.scenarios.length < SCENARIOS.length && !areNamed(query)) return [];
   if (cells.some((cell) => neverStarts(cell, subject))) return [];
-  const named = query.guarantees.length < ALL_GUARANTEES;
+  const named = areNamed(query);
   const untested = promised(subject, query).filter(
     ({ id, monitor }) => (named || monitor !== undefined) && !cells.some((cell) => cell.guarantee === id),
   );

@@ -8,7 +8,7 @@ import { fieldLines, objectLines } from './fields';
 import { factsOfObject, titleOf } from './objects';
 import { type Fact, lossesOf } from './workloads';
 import { MIGRATION_ANNOTATION, SQL_MIGRATION_KEY } from '../../manifest/annotations';
-import { groupedBy } from '../../manifest/grouped';
+import { groupedBy, unique } from '../../manifest/grouped';
 import { type JsonObject, objectOrEmpty } from '../../manifest/json';
 import type { Manifests, WrittenObject } from '../../manifest/objects';
 import { allContainers, podSpec } from '../../manifest/workloads';
@@ -50,7 +50,7 @@ const describeWhole = (object: WrittenObject): string => paragraph(titleOf(objec
 /** The library writes the expressions of a guard. A checksum still shows each patch. */
 function guardPolicyLines(objects: readonly WrittenObject[]): string[] {
   if (objects.length === 0) return [];
-  const names = [...new Set(objects.map(({ name }) => name))].sort();
+  const names = unique(objects.map(({ name }) => name)).sort();
   return [
     `Admission policies and bindings ${names.join(', ')}: ${hiddenText(objects.map(describeWhole).sort().join())}`,
   ];
