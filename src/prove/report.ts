@@ -197,6 +197,8 @@ export interface Statement {
   readonly internal?: {
     /** The text without its condition and the names of the set and its pods, for a list about several sets. */
     readonly general: Sentence;
+    /** Present for a tick that is newer than the snapshots which users have stored. */
+    readonly isNotInSnapshots?: true;
   };
 }
 
@@ -262,6 +264,8 @@ export interface SetReport {
     readonly started?: string;
     /** Present if a rule has found something that may keep the pods from starting. */
     readonly mayNotStart?: true;
+    /** Present if something that no scenario explores may leave no room for more pods. */
+    readonly mayLackRoom?: true;
     /** Present for a StatefulDatabase that takes no writes without its ordinal 0. */
     readonly needsFirstServer?: true;
     /** Absent in the shard reports of 1.1.0. */

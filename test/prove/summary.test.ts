@@ -40,6 +40,7 @@ const TICKS: [guarantee: string, scenario: string, tick: string, manifest: strin
   ['boot/restarts', 'restart-all', 'restarts after a full stop', web()],
   ['rollout/converges', 'rollback', 'updates finish', web()],
   ['rollout/converges', 'scale-down', 'scale-downs finish', web()],
+  ['rollout/converges', 'scale-up', 'scale-ups finish', web()],
   ['rollout/recovers', 'bad-roll-then-fix', 'a corrected image replaces a broken one', VOTERS],
   [
     'availability/quorum',
@@ -75,7 +76,8 @@ test.each(TICKS)(
       const starts =
         scenario === 'placement' && verdict === 'REFUTED' ? ['starts from nothing', 'restarts after a full stop'] : [];
       const cells = set.cells.map((cell) => (isMeant(cell) ? ({ ...cell, verdict } as Cell) : cell));
-      expect(lostWith(cells)).toEqual([tick, ...starts]);
+      const scaleUps = scenario === 'placement' ? ['scale-ups finish'] : [];
+      expect(lostWith(cells)).toEqual([tick, ...starts, ...scaleUps]);
     }
     expect(lostWith(set.cells.filter((cell) => cell.guarantee !== guarantee))).toContain(tick);
   },
@@ -115,6 +117,9 @@ test.each<[tick: string, why: string, manifest: string, options?: ProveOptions]>
   ],
   ['scale-down and deletion keep PVCs', 'no deletion explored', web(), { scenarios: ['bootstrap'] }],
   ['drains leave a standby ready', 'no budget', standbys(3).replace(ONE, ''), {}],
+  ['scale-ups finish', 'one pod', web('', { replicas: 1 }), {}],
+  ['scale-ups finish', 'voters', VOTERS, {}],
+  ['scale-ups finish', 'whenScaled', web('persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}'), {}],
   ['updates finish', 'OnDelete', web('updateStrategy: {type: OnDelete}'), {}],
 ])('"%s" is not said with %s', (tick, _, manifest, options) => {
   expect(TICKS.map(([, , text]) => text)).toContain(tick);

@@ -275,6 +275,25 @@ test.each<[claim: string, cause: string, values: [any, any], make: (value: any) 
   expect(text(reports[0]).replace(/\s+/g, ' ')).toContain(cause);
 });
 
+test.each<[room: string, make: (pods: number) => string]>([
+  ['nodes', (pods) => withPod(APART) + nodes(pods)],
+  ['a quota of pods', (pods) => web() + quota(`hard: {pods: ${pods}}`)],
+  ['a quota of PVCs', (pods) => web() + quota(`hard: {persistentvolumeclaims: ${pods}}`)],
+  [
+    'the processors that another pod leaves',
+    (pods) =>
+      inContainer('resources: {requests: {cpu: 1}}') +
+      nodes(2) +
+      stranger('app: tool', `resources: {requests: {cpu: ${12 - 2 * pods}}}`),
+  ],
+])('scale-ups finish only with %s for two more pods', (_, make) => {
+  const hasTick = (pods: number): boolean =>
+    prove(read(make(pods)), { scenarios: ['placement', 'scale-up'] }).sets[0].summary!.statements.some(
+      (each) => each.status === 'proved' && each.text === 'scale-ups finish',
+    );
+  expect([4, 5].map(hasTick)).toEqual([false, true]);
+});
+
 describe.each(['1.34', '1.37'])('on Kubernetes %s', (kubernetes) => {
   test.each(['self', 'majority', 'ordinal-0'])(
     'the exception for a broken first install of %s agrees with the explorer',

@@ -23,12 +23,12 @@ const LIST = flat(`✓ order starts web-0, web-1, web-2, one at a time (each aft
   ✓ storage each pod gets its own PVC back; one node per volume; scale-down and deletion keep PVCs
   ✓ start pods fit; PVCs bind; starts from nothing; restarts after a full stop
     (assuming that readiness needs no other pod: state that with readinessModel, or the annotation cdk8s-stateful/readiness)
-  ✓ rollout updates finish; scale-downs finish
+  ✓ rollout updates finish; scale-downs finish; scale-ups finish
   ✓ drain every node can be drained
   ! rollout pods with a broken image can stay after its fix is applied: then delete them
   Proved over N states of a model, with enough nodes and up to 1 fault (none in a drain).`);
 const EXCEPTIONS = flat(`Exceptions: stale controller caches (order); a pod replaced by force (identity, storage);
-    two unhealthy pods in a scale-down, an unreachable node, a deleted PVC (rollout).`);
+    two unhealthy pods in a scale-down, an unreachable node, a deleted PVC, no room for more than two new pods (rollout).`);
 
 function manifestFile(): string {
   const path = join(folder(), 'web.yaml');

@@ -86,6 +86,9 @@ const MAX_REMEMBERED = 30;
 export const edit = (kind: EditKind, argument = 0): Edit => ({ kind, argument });
 const CONVERGES = 'rollout/converges';
 
+/** By the scenario `scale-up`. */
+export const ADDED_REPLICAS = 2;
+
 const NEEDS_ALL = 'a majority needs all replicas';
 export const needsPods = (set: Traits) => (set.replicas === 0 ? 'replicas is 0' : undefined);
 export const needsRollingUpdate = (set: Traits) => (set.onDelete ? 'updateStrategy is OnDelete' : needsPods(set));
@@ -226,10 +229,10 @@ export const SCENARIOS: readonly Scenario[] = [
     name: 'scale-up',
     title: 'two replicas are added',
     converges: CONVERGES,
-    change: ({ replicas }) => ({ slots: replicas + 2, edits: [edit(EDIT_REPLICAS, replicas + 2)] }),
+    change: ({ replicas }) => ({ slots: replicas + ADDED_REPLICAS, edits: [edit(EDIT_REPLICAS, replicas + ADDED_REPLICAS)] }),
     // If the nodes are assumed, or restrict nothing, there is one for every pod.
     apart: ({ hasKnownNodes, placement, replicas }) =>
-      !hasKnownNodes || isUnrestricted(placement, 0, replicas + 2)
+      !hasKnownNodes || isUnrestricted(placement, 0, replicas + ADDED_REPLICAS)
         ? undefined
         : {
             title: 'two replicas are added, and need a node and a volume',
@@ -239,8 +242,8 @@ export const SCENARIOS: readonly Scenario[] = [
               ...withNodes(set),
               onlyPlacing: true,
               settled: false,
-              slots: set.replicas + 2,
-              replicas: set.replicas + 2,
+              slots: set.replicas + ADDED_REPLICAS,
+              replicas: set.replicas + ADDED_REPLICAS,
               faults: 0,
             }),
           },

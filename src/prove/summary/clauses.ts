@@ -1,7 +1,7 @@
 /** The words for each guarantee that is proved. Users have them in snapshots: change them only if they are wrong. */
 import { serviceOfReadyPeers } from './conditions/namespace';
 import { hasStandbys } from '../question/guarantees/standby';
-import { DRAINS, LATE_STATUS, NO_STANDBY, SCALE_DOWNS, UPDATES } from './evidence';
+import { DRAINS, LATE_STATUS, NO_ROOM, NO_STANDBY, SCALE_DOWNS, SCALE_UPS, UPDATES } from './evidence';
 import { NAMES_NEVER, READY_PRIMARY, READY_SELF } from '../../cluster/problem';
 import { podName, type Subject } from '../../subject';
 import { namesIn } from '../../subject/surroundings';
@@ -21,6 +21,8 @@ export interface Clause {
   readonly detail?: string;
   /** The events that break it on real servers, and that the model lacks. */
   readonly unless?: readonly string[];
+  /** Snapshots leave it out, so that those of releases without this tick still match. */
+  readonly isNotInSnapshots?: true;
 }
 
 /** Reasons to say less than the cells of one guarantee would allow. */
@@ -33,6 +35,8 @@ export interface Doubts {
   readonly service: boolean;
   /** The deletion of the set was not explored. No proof for every replica count covers it. */
   readonly deletion: boolean;
+  /** Two more pods may find no node, volume or quota. */
+  readonly room: boolean;
 }
 
 export const clausesFor = (subject: Subject, doubts: Doubts): Clause[] =>
@@ -40,7 +44,7 @@ export const clausesFor = (subject: Subject, doubts: Doubts): Clause[] =>
     ...aboutOrder(subject),
     ...aboutIdentity(subject),
     ...(doubts.data ? [] : aboutStorage(subject, doubts)),
-    ...(doubts.start ? [] : [...aboutStart(subject, doubts), ...aboutRollouts(subject)]),
+    ...(doubts.start ? [] : [...aboutStart(subject, doubts), ...aboutRollouts(subject, doubts)]),
     ...aboutDisruption(subject),
   ].filter(({ applies = true }) => applies);
 
@@ -171,7 +175,11 @@ const needsWorkingInstall = (subject: Subject): boolean =>
   !takesUnreadyFirst(subject) &&
   !subject.problem.recreates;
 
-function aboutRollouts(subject: Subject): Clause[] {
+/** A single server is not meant to get others. Voters have to admit a new member, which the model leaves out. */
+const takesNewPods = ({ replicas, autoscales, quorum }: Subject): boolean =>
+  (replicas > 1 || autoscales !== undefined) && quorum === undefined;
+
+function aboutRollouts(subject: Subject, doubts: Doubts): Clause[] {
   const { onDelete, notDecided, readiness, replicas } = subject;
   if (notDecided.length > 0) return [];
   const topic = 'rollout';
@@ -184,6 +192,15 @@ function aboutRollouts(subject: Subject): Clause[] {
   return [
     { topic, guarantee, scenarios: [EVERY_COUNT, ...UPDATES], applies: !onDelete, text: 'updates finish' },
     { topic, guarantee, scenarios: [EVERY_COUNT, ...SCALE_DOWNS], text: 'scale-downs finish', unless },
+    {
+      topic,
+      guarantee,
+      scenarios: SCALE_UPS,
+      applies: takesNewPods(subject) && !doubts.room,
+      text: 'scale-ups finish',
+      unless: [...unless, NO_ROOM],
+      isNotInSnapshots: true,
+    },
     {
       topic,
       guarantee: 'rollout/recovers',

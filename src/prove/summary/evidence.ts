@@ -10,12 +10,14 @@ export const SCALE_DOWNS: readonly string[] = [
   'retention-changes',
   'autoscale',
 ];
+export const SCALE_UPS: readonly string[] = ['scale-up', 'rescale-during-termination', 'autoscale'];
 export const DRAINS: readonly string[] = ['drain-each-node'];
 
 export const STALE_CACHES = 'stale controller caches';
 export const LATE_STATUS = 'a failure that the status does not show yet';
 export const LATER_FAILURE = 'a pod that fails after another pod was stopped';
 export const NO_STANDBY = 'a primary lost with no synchronous standby';
+export const NO_ROOM = 'no room for more than two new pods';
 const FORCED = 'a pod replaced by force';
 const UNREACHABLE = 'an unreachable node';
 const DELETED_CLAIM = 'a deleted PVC';
@@ -27,6 +29,7 @@ export const UNAVOIDABLE: readonly string[] = [
   LATE_STATUS,
   LATER_FAILURE,
   NO_STANDBY,
+  NO_ROOM,
   FORCED,
   UNREACHABLE,
   DELETED_CLAIM,

@@ -17,7 +17,7 @@ export function summaryOf(
   conditionOf: ConditionOf,
   stated: readonly Statement[] = [],
 ): Summary {
-  const { mayNotStart = false, data, notPromised } = internal!;
+  const { mayNotStart = false, mayLackRoom = false, data, notPromised } = internal!;
   const byGuarantee = groupedBy(cells, ({ guarantee }) => guarantee);
   const cellsOf = (guarantee: string): readonly Cell[] => byGuarantee.get(guarantee) ?? [];
   const clauses = clausesFor(subject, {
@@ -25,6 +25,7 @@ export function summaryOf(
     data: data !== 'no loss found' && data !== 'unknown program',
     service: !areProved(cellsOf('network/governing-service')),
     deletion: !cellsOf('storage/kept').some(({ scenario }) => scenario === 'delete'),
+    room: mayLackRoom || cells.some(doubtsNewPods),
   });
   return {
     statements: [
@@ -43,8 +44,13 @@ export function summaryOf(
   };
 }
 
+const doubtsNewPods = ({ guarantee, scenario, verdict }: Cell): boolean =>
+  ['placement/schedulable', 'storage/binds'].includes(guarantee) &&
+  ['placement', 'scale-up'].includes(scenario) &&
+  verdict !== 'PROVED';
+
 function ifProved(
-  { topic, guarantee, scenarios, text, named, unless, detail }: Clause,
+  { topic, guarantee, scenarios, text, named, unless, detail, isNotInSnapshots }: Clause,
   cells: readonly Cell[],
 ): Statement[] {
   if (!areProved(cells.filter(({ scenario }) => scenarios?.includes(scenario) ?? true))) return [];
@@ -60,7 +66,7 @@ function ifProved(
       ...(detail && { detail }),
       ...(cells.every(({ scenario }) => scenario === STATIC) && { isRead: true }),
       ...(exceptions.length > 0 && { exceptions }),
-      ...(named !== undefined && { internal: { general: text } }),
+      ...((named !== undefined || isNotInSnapshots) && { internal: { general: text, isNotInSnapshots } }),
     },
   ];
 }
@@ -74,6 +80,6 @@ function withCondition(tick: Statement, condition: string | undefined): Statemen
     guarantee,
     text: `${internal?.general ?? text}, only if ${condition}`,
     condition,
-    internal: { general: internal?.general ?? text },
+    internal: { ...internal, general: internal?.general ?? text },
   };
 }

@@ -38,6 +38,7 @@ import { OBSTACLES, STATIC_RULES } from '../rules';
 import { dataFateOf } from '../rules/data-fate';
 import { unformedCluster } from '../rules/replication';
 import { summaryOf } from '../summary';
+import { mayLackRoomToGrow } from '../summary/room-to-grow';
 
 /** The report of one set, with its evidence. */
 export interface ProvedSet {
@@ -66,6 +67,7 @@ export function proveSet(
   const hasPeers = subject.replicas > 1 || subject.autoscaler !== undefined;
   const internal: SetReport['internal'] = {
     ...(needsFirstServer(subject, manifests) && { needsFirstServer: true }),
+    ...(mayLackRoomToGrow(subject, manifests) && { mayLackRoom: true }),
     notPromised: kinds.notPromised(subject),
     data: dataFateOf(subject, manifests),
     ...(subject.notDecided.length === 0 ? {} : { notDecided: subject.notDecided }),

@@ -17,7 +17,7 @@ function setLines(set: SetReport, failOn: FailOn): string[] {
   const rules = unique(failing.flat().map(({ diagnostic }) => diagnostic.rule));
   const head = `${nameOf(set)}: ${[status, ...rules].join(', ')}`;
   if (set.summary === undefined) return [head];
-  const { statements } = set.summary;
+  const statements = set.summary.statements.filter(({ internal }) => !internal?.isNotInSnapshots);
   const proved = statements.filter((statement) => statement.status === 'proved');
   const bounds = proved.length === 0 ? [] : [`  Proved in a model, ${boundsOf(set.summary, proved)}.`];
   return [head, ...statements.map(statementLine), ...bounds, ...protectionOf([set]).map((line) => `  ${line}`)];

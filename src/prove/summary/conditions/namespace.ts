@@ -56,7 +56,7 @@ export const sharedQuota: Condition = {
           ({ pod, written, replicas = 1 }) =>
             [
               new Map([...podNeeds(pod), ...claimNeeds(claimTemplates(written.raw), subject.cluster)]),
-              replicas,
+              written === subject.manifest ? subject.replicas : replicas,
             ] as const,
         ),
       ];
