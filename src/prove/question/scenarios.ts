@@ -229,7 +229,10 @@ export const SCENARIOS: readonly Scenario[] = [
     name: 'scale-up',
     title: 'two replicas are added',
     converges: CONVERGES,
-    change: ({ replicas }) => ({ slots: replicas + ADDED_REPLICAS, edits: [edit(EDIT_REPLICAS, replicas + ADDED_REPLICAS)] }),
+    change: ({ replicas }) => ({
+      slots: replicas + ADDED_REPLICAS,
+      edits: [edit(EDIT_REPLICAS, replicas + ADDED_REPLICAS)],
+    }),
     // If the nodes are assumed, or restrict nothing, there is one for every pod.
     apart: ({ hasKnownNodes, placement, replicas }) =>
       !hasKnownNodes || isUnrestricted(placement, 0, replicas + ADDED_REPLICAS)

@@ -69,12 +69,7 @@ const SWITCHES: { readonly [guarantee: string]: readonly [field: string, advice:
 };
 
 /** @param why the reason for which the guarantee is not promised */
-function switchedOffCell(
-  { name, manifest }: Subject,
-  guarantee: string,
-  why: string,
-  isRequired: boolean,
-): Cell {
+function switchedOffCell({ name, manifest }: Subject, guarantee: string, why: string, isRequired: boolean): Cell {
   const [field, advice] = SWITCHES[guarantee] ?? [];
   if (field === undefined || !isRequired) return undecidedCell(guarantee, `it does not apply, because ${why}`);
   const message = `${guarantee} is switched off for ${name}, because ${why}`;
