@@ -1,106 +1,130 @@
 /**
- * `refute [--seed N] [--cases N] [--checker COMMAND] [--control COMMAND]` looks for false ticks on a real control plane:
- * see README.md. The checker runs as a command, and only after the play.
+ * `refute [--seed N] [--cases N] [--kubernetes VERSION] [--checker COMMAND] [--control COMMAND]` looks for false ticks and
+ * false counterexamples on a real control plane: see README.md.
  */
-import { spawnSync } from 'node:child_process';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { dump } from 'js-yaml';
 import { concluded } from './recordings';
-import { playAll } from './refuter/cluster';
-import { Answer, falseTicks, refutations } from './refuter/judge';
-import { Violation } from './refuter/play';
-import { draftOf, GUARDED, traitsOf } from './refuter/traits';
+import { Checker, fileOf } from './refuter/checker';
+import { traitsOf } from './refuter/traits';
+import { Case, FALSE_TICK, Result, Setting, tryAll } from './refuter/trial';
+import { groupedBy } from '../src/manifest/grouped';
+import { installKubernetes } from '../test/cluster-bench/bench';
 
-/** The cases that share a control plane. More would starve on two cores, and look stuck. */
-const AT_ONCE = 40;
-/** Larger explorations take minutes. They stay undecided, so they give no tick to refute. */
-const MAX_STATES = 100_000;
-const FOLDER = 'dist/refuter';
+const USUAL_CASES = 40;
+/** The cases that share a control plane. The scheduler looks at the nodes of all of them for each pod. */
+const AT_ONCE = 50;
+/** Nodes and delays are chosen at random, so a mismatch need not show in each play. */
+const REPETITIONS = 3;
 
-interface Case {
-  readonly name: string;
-  readonly traits: readonly string[];
-}
+const titleOf = ({ name, traits }: Case): string => `${fileOf(name)} (${traits.join(', ')})`;
 
-interface Result extends Case {
-  readonly violations: readonly Violation[];
-  readonly answer: Answer;
-  readonly wrong: readonly string[];
-}
-
-const fileOf = ({ name }: Case): string => `${FOLDER}/${name}.yaml`;
-const titleOf = (each: Case): string => `${fileOf(each)} (${each.traits.join(', ')})`;
-
-function outputOf(command: string): string {
-  const { stdout, stderr } = spawnSync(command, { shell: true, encoding: 'utf8', maxBuffer: 2 ** 28 });
-  if (stdout === '') throw new Error(`${command} gave no answer. Has \`npm run compile\` run?\n${stderr}`);
-  return stdout;
-}
-
-const answerOf = (checker: string, each: Case): Answer =>
-  JSON.parse(outputOf(`${checker} prove ${fileOf(each)} --output json --max-states ${MAX_STATES}`)).sets[0];
-
-async function* resultsOf(checker: string, cases: readonly Case[]): AsyncGenerator<Result> {
-  const policies = outputOf(`${checker} explain guards`);
+async function resultsOf(
+  setting: Setting,
+  cases: readonly Case[],
+  report?: (result: Result) => void,
+): Promise<Result[]> {
+  const results: Result[] = [];
   for (let first = 0; first < cases.length; first += AT_ONCE) {
     const batch = cases.slice(first, first + AT_ONCE);
     console.error(`Playing cases ${first + 1} to ${first + batch.length} of ${cases.length}.`);
-    const drafts = batch.map(({ name, traits }) => draftOf(name, traits));
-    for (const [index, violations] of (await playAll(drafts, policies)).entries()) {
-      const each = batch[index];
-      const documents = drafts[index].objects.map((object) => dump(object, { noRefs: true, flowLevel: 5 }));
-      writeFileSync(fileOf(each), [...documents, ...(each.traits.includes(GUARDED) ? [policies] : [])].join('---\n'));
-      const answer = answerOf(checker, each);
-      yield { ...each, violations, answer, wrong: falseTicks(answer, violations) };
-    }
+    await tryAll(setting, batch, (result) => {
+      results.push(result);
+      report?.(result);
+    });
   }
+  return results;
 }
 
-/** Plays the case without each of its traits, and then with only the traits that the false tick has needed. */
-async function shrink(checker: string, found: Result): Promise<Case> {
-  const { name, traits } = found;
-  const repeats = ({ wrong }: Result): boolean => wrong.includes(found.wrong[0]);
-  const smaller = traits.map((trait, index) => ({
-    name: `${name}-without-${index}`,
-    traits: traits.filter((each) => each !== trait),
-  }));
-  const repeating: Case[] = [];
-  for await (const result of resultsOf(checker, smaller)) if (repeats(result)) repeating.push(result);
-  if (repeating.length > 1) {
-    const needed = traits.filter((trait) => repeating.every((each) => each.traits.includes(trait)));
-    for await (const result of resultsOf(checker, [{ name: `${name}-shrunk`, traits: needed }]))
-      if (repeats(result)) return result;
-  }
-  return repeating[0] ?? found;
+/** Plays each case several times. Returns the mismatches of all these plays, by the name of the case. */
+async function mismatchesOf(setting: Setting, cases: readonly Case[]): Promise<Map<string, string[]>> {
+  const copies = cases.flatMap(({ name, traits, suspected }) =>
+    Array.from({ length: REPETITIONS }, (_, index) => ({ name: `${name}-again-${index}`, traits, suspected })),
+  );
+  const mismatches = new Map<string, string[]>(cases.map(({ name }) => [name, []]));
+  for (const { name, found } of await resultsOf({ ...setting, control: undefined }, copies))
+    mismatches.get(name.replace(/-again-\d+$/, ''))!.push(...found.mismatches);
+  return mismatches;
+}
+
+/** Plays the case without each of its traits, and then with only the traits that the mismatch has needed. */
+async function shrunk(setting: Setting, { name, traits }: Case, mismatch: string): Promise<Case | undefined> {
+  const repeating = async (cases: readonly Case[]): Promise<Case[]> => {
+    const mismatches = await mismatchesOf(
+      setting,
+      cases.map((each) => ({ ...each, suspected: [mismatch] })),
+    );
+    return cases.filter((each) => mismatches.get(each.name)!.includes(mismatch));
+  };
+  const smaller = await repeating(
+    traits.map((trait, index) => ({
+      name: `${name}-without-${index}`,
+      traits: traits.filter((each) => each !== trait),
+    })),
+  );
+  const needed = traits.filter((trait) => smaller.every((each) => each.traits.includes(trait)));
+  const [smallest] = smaller.length > 1 ? await repeating([{ name: `${name}-shrunk`, traits: needed }]) : [];
+  const found = smallest ?? smaller.at(0);
+  return found && { ...found, name: `${found.name}-again-0` };
+}
+
+function print({ found, ofControl, ...each }: Result): void {
+  const lines = [
+    ...found.mismatches,
+    ...found.remarks,
+    ...(ofControl?.mismatches ?? []).map((line) => `control: ${line}`),
+  ];
+  console.log([`${titleOf(each)}: ${found.ticks} ticks, ${found.replays.length} replays`, ...lines].join('\n  '));
+}
+
+function printTotals(results: readonly Result[]): void {
+  const ticks = results.reduce((sum, { found }) => sum + found.ticks, 0);
+  const outcomes = results.flatMap(({ found }) => found.replays.map(({ outcome }) => outcome));
+  const counts = [...groupedBy(outcomes, (outcome) => outcome)].map(([outcome, all]) => `${all.length} ${outcome}`);
+  console.log(`${results.length} cases with ${ticks} ticks. Replays: ${counts.join(', ') || 'none'}.`);
+}
+
+/**
+ * A tick is false if a second play contradicts it too. A counterexample is false if no replay breaks its guarantee.
+ *
+ * @param again the mismatches of all repetitions
+ */
+function isConfirmed(mismatch: string, again: readonly string[]): boolean {
+  const count = again.filter((each) => each === mismatch).length;
+  return mismatch.startsWith(FALSE_TICK) ? count > 0 : count >= REPETITIONS;
 }
 
 async function main(): Promise<number> {
   const text = { type: 'string' } as const;
-  const { values } = parseArgs({ options: { seed: text, cases: text, checker: text, control: text } });
-  const { seed = '1', cases: count = `${AT_ONCE}`, checker = 'node lib/cli/index.js', control } = values;
+  const { values } = parseArgs({
+    options: { seed: text, cases: text, kubernetes: text, checker: text, control: text },
+  });
+  const { seed = '1', cases: count = `${USUAL_CASES}`, kubernetes } = values;
   if (!/^\d+ \d+$/.test(`${seed} ${count}`)) throw new Error('--seed and --cases take whole numbers.');
+  const checker = new Checker(values.checker ?? 'node lib/cli/index.js', kubernetes);
+  const control = values.control === undefined ? undefined : new Checker(values.control, kubernetes);
+  const programs = join(installKubernetes(kubernetes), 'programs', 'bin');
+  const setting = { checker, control, policies: checker.policies(), programs };
   const seeds = Array.from({ length: Number(count) }, (_, index) => Number(seed) + index);
   const cases = seeds.map((each) => ({ name: `case-${each}`, traits: traitsOf(each) }));
-  mkdirSync(FOLDER, { recursive: true });
-  const mismatches: Result[] = [];
-  const seen: boolean[] = [];
-  for await (const result of resultsOf(checker, cases)) {
-    const refuted = refutations(result.answer, result.violations);
-    const ofControl = control === undefined ? [] : falseTicks(answerOf(control, result), result.violations);
-    const lines = [
-      ...result.wrong.map((line) => `FALSE TICK  ${line}`),
-      ...ofControl.map((line) => `control     ${line}`),
-      ...[...refuted].flatMap(([id, isSeen]) => (isSeen ? [] : [`not seen    the counterexample of ${id}`])),
-    ];
-    if (lines.length > 0) console.log([titleOf(result), ...lines].join('\n  '));
-    if (result.wrong.length > 0) mismatches.push(result);
-    seen.push(...refuted.values());
+  const results = await resultsOf(setting, cases, print);
+  printTotals(results);
+
+  const suspects = results.filter(({ found }) => found.mismatches.length > 0);
+  const again = await mismatchesOf(
+    setting,
+    suspects.map((each) => ({ ...each, suspected: each.found.mismatches })),
+  );
+  const confirmed = suspects.flatMap((suspect) => {
+    const mismatch = suspect.found.mismatches.find((each) => isConfirmed(each, again.get(suspect.name)!));
+    console.log(`${mismatch ? 'CONFIRMED' : 'not repeated'}: ${titleOf(suspect)}`);
+    return mismatch === undefined ? [] : [{ suspect, mismatch }];
+  });
+  if (confirmed.length > 0) {
+    const [{ suspect, mismatch }] = confirmed;
+    console.log(`The first mismatch, shrunk: ${titleOf((await shrunk(setting, suspect, mismatch)) ?? suspect)}`);
   }
-  console.log(`The plays broke ${seen.filter(Boolean).length} of the ${seen.length} guarantees that fail a run.`);
-  if (mismatches.length > 0)
-    console.log(`The first mismatch, shrunk: ${titleOf(await shrink(checker, mismatches[0]))}`);
-  return concluded(cases.length, mismatches.length);
+  return concluded(results.length, confirmed.length);
 }
 
 main().then(

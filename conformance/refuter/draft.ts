@@ -2,9 +2,12 @@
 
 export const ZONE = 'topology.kubernetes.io/zone';
 export const HOST = 'kubernetes.io/hostname';
-export const SELECTOR = { matchLabels: { app: 'db' } };
+export const SELECTOR = { matchLabels: { app: 'db', role: 'server' } };
+/** It selects clients too. */
+export const OF_APP = { matchLabels: { app: 'db' } };
 export const PROVISIONER = 'ebs.csi.aws.com';
 export const READINESS = 'cdk8s-stateful/readiness';
+export const ORDER_GUARD = 'cdk8s-stateful/order-guard';
 
 export const imageOf = (tag: string): string => `example.com/store:${tag}`;
 
@@ -17,7 +20,7 @@ export class Draft {
     volumeMounts: [{ name: 'data', mountPath: '/data' }],
   };
   public readonly nodes: any[] = [];
-  /** The objects of the namespace, without the StatefulSet. */
+  /** All objects but the Nodes, the StorageClass and the StatefulSet. */
   public readonly others: any[] = [];
   public readonly pod: any;
   public readonly claim: any;
@@ -61,6 +64,23 @@ export class Draft {
 
   public get majority(): number {
     return Math.floor(this.replicas / 2) + 1;
+  }
+
+  /** Whether a pod is ready only with a majority of the pods. */
+  public get votes(): boolean {
+    return this.set.metadata.annotations[READINESS] === 'majority';
+  }
+
+  public get isGuarded(): boolean {
+    return ORDER_GUARD in this.set.metadata.labels;
+  }
+
+  public get autoscales(): boolean {
+    return this.others.some(({ kind }) => kind === 'HorizontalPodAutoscaler');
+  }
+
+  public zoneOf(node?: string): string | undefined {
+    return this.nodes.find(({ metadata }) => metadata.name === node)?.metadata.labels[ZONE];
   }
 
   public get objects(): any[] {

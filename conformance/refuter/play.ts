@@ -1,206 +1,210 @@
-/** Plays out the ticks of one case, and notes each event that contradicts the words of a tick. It knows no report. */
-import { BROKEN, ordinalOf, Stage } from './stage';
-import { CANARIES, LEAST_READY } from './traits';
+/** Plays out the ticks of one case: what a user does in the life of a StatefulSet. It knows no report. */
+import { imageOf } from './draft';
+import { BROKEN, hasNode, isTerminating, Stage } from './stage';
+import { Violation, Witness } from './witness';
 import { isReady } from '../../test/cluster-bench/bench';
 
-export interface Violation {
-  /** At least one of these guarantees is false. */
-  readonly guarantees: readonly string[];
-  /** A word of the tick, if a guarantee has several ticks. */
-  readonly word?: string;
-  /** Words of an exception that covers the event. */
-  readonly exception?: string;
-  readonly event: string;
-}
-
-type Operation = 'update' | 'scale-down' | 'drain';
-
-/** Seconds for which Kubernetes can do harm beside a pod that is down. */
-const HOLD = 4;
+const CONVERGES = ['rollout/converges'];
+/** The tick for scale-ups covers so many new pods. */
+const ADDED_PODS = 2;
 
 export class Play {
-  private readonly violations: Violation[] = [];
+  private readonly witness: Witness;
 
-  constructor(private readonly stage: Stage) {}
+  constructor(private readonly stage: Stage) {
+    this.witness = new Witness(stage);
+  }
 
   /** Each act begins with a settled StatefulSet, so the play ends with the first act that gets stuck. */
   public async run(): Promise<Violation[]> {
-    const { stage } = this;
-    const hasAutoscaler = stage.draft.others.some(({ kind }) => kind === 'HorizontalPodAutoscaler');
+    const { stage, witness } = this;
     const acts = [
       () => this.start(),
-      () => this.drainOnce('a drain'),
+      () => this.drainOnce(),
       () => this.drainTwice(),
-      () => this.update('an update beside a failed pod', () => this.besideFailedPod(() => stage.setImage('2'))),
+      () => this.updateBesideFailedPod(),
+      () => this.updateTwice(),
       () => this.stopEverything(),
       () => this.scaleDown(),
-      async () => !hasAutoscaler || this.drainOnce("a drain at the autoscaler's minimum"),
+      async () => !stage.draft.autoscales || this.drainAtMinimum(),
       () => this.updateFewerPods(),
-      () => this.scaleUp(),
+      () => this.scaleUp(stage.draft.replicas),
+      async () => stage.draft.votes || this.addPodsForAWhile(),
       () => this.breakAndUninstall(),
       () => this.installBroken(),
     ];
     for (const act of acts) {
       const canGoOn = await act();
-      stage.onCreation = stage.onStop = undefined;
+      witness.operation = undefined;
       if (!canGoOn) break;
     }
-    return this.violations;
-  }
-
-  private note(event: string, guarantees: readonly string[], more: Partial<Violation> = {}): void {
-    this.violations.push(...guarantees.map((guarantee) => ({ event, guarantees: [guarantee], ...more })));
+    // The scheduler would try a pending pod again after each change of another case.
+    if (!stage.pods.every(hasNode)) await stage.uninstall();
+    return witness.violations;
   }
 
   private async finishes(what: string, guarantees: readonly string[], more: Partial<Violation> = {}): Promise<boolean> {
     if (await this.stage.settles()) return true;
-    const cause = this.stage.pods.some(({ spec }) => !spec.nodeName) ? ', with a pod that gets no node' : '';
-    this.note(`${what} does not finish${cause}`, guarantees, more);
+    this.witness.noteStuck(what, guarantees, more);
     return false;
   }
 
-  private watchCreations(): void {
-    this.stage.onCreation = (pod) => {
-      const below = this.stage.pods.filter((each) => ordinalOf(each) < ordinalOf(pod) && isReady(each));
-      if (below.length < ordinalOf(pod))
-        this.note('a pod is created above a pod that is not ready', ['order/create', 'stated/starts-in-order']);
-    };
+  /** Only these pods are up during the work. The others have failed, or are slow to start. */
+  private async withOnly(isUp: (pod: any) => boolean, work: () => Promise<unknown>): Promise<void> {
+    const { stage } = this;
+    const { script } = stage.kubelets;
+    stage.kubelets.script = (pod) => stage.usualStateOf(pod, isUp);
+    await work();
+    stage.kubelets.script = script;
   }
 
-  private watchStops(word: Operation, checkOrder?: (above: any[]) => void): void {
-    const { stage } = this;
-    stage.onStop = (pod) => {
-      const ready = stage.pods.filter(isReady).length;
-      const event = `too few pods stay ready in the ${word}`;
-      if (ready < stage.draft.majority) this.note(event, ['availability/quorum'], { word });
-      if (ready < LEAST_READY) this.note(event, ['stated/at-least-ready'], { word });
-      checkOrder?.(stage.pods.filter((each) => ordinalOf(each) > ordinalOf(pod)));
-    };
+  /** Tells the present pods from their successors. */
+  private presentPods(): (pod: any) => boolean {
+    const uids = this.stage.pods.map(({ metadata }) => metadata.uid);
+    return ({ metadata }) => uids.includes(metadata.uid);
   }
 
   private async start(): Promise<boolean> {
-    const { stage } = this;
-    this.watchCreations();
-    await stage.install('1');
-    if (await stage.settles()) return true;
-    const hasNodes = stage.pods.every(({ spec }) => spec.nodeName);
-    const event = hasNodes ? 'the first start does not finish' : 'a pod gets no node at the first start';
-    this.note(event, ['boot/completes', 'stated/starts-from-nothing']);
-    if (!hasNodes) this.violations.push({ event, guarantees: ['placement/schedulable', 'storage/binds'] });
+    this.witness.operation = 'start';
+    await this.stage.install();
+    if (await this.finishes('the first start', ['boot/completes', 'stated/starts-from-nothing'])) return true;
+    this.witness.notePending('a pod gets no node at the first start');
     return false;
   }
 
-  /** Evicts as `kubectl drain` does, until the pods that were on the nodes are gone. */
-  private async drain(nodes: readonly string[], seconds?: number): Promise<boolean> {
-    const { stage } = this;
-    for (const node of nodes) await stage.cordon(node, true);
-    const uids = stage.pods.filter(({ spec }) => nodes.includes(spec.nodeName)).map(({ metadata }) => metadata.uid);
-    return stage.reaches(async () => {
-      const left = stage.pods.filter(({ metadata }) => uids.includes(metadata.uid));
-      for (const pod of left.filter(({ metadata }) => !metadata.deletionTimestamp)) await stage.evict(pod);
-      return left.length === 0;
-    }, seconds);
-  }
-
-  private async drainOnce(what: string): Promise<boolean> {
-    const { stage } = this;
+  private async drain(what: string): Promise<boolean> {
+    const { stage, witness } = this;
     const node = stage.pods[0].spec.nodeName;
-    if (stage.pods.length === stage.draft.replicas) this.watchStops('drain');
-    if (await this.drain([node])) {
-      await stage.settles(HOLD);
+    if (await stage.drains(node)) {
+      await stage.reaches(() => stage.isSettled());
       if (stage.pods.some(({ spec }) => spec.nodeName === node))
-        this.note('a pod returns to the drained node', ['availability/drainable']);
-    } else this.note(`${what} does not finish`, ['availability/drainable']);
+        witness.note('a pod returns to the drained node', ['availability/drainable']);
+    } else witness.note(`${what} does not finish`, ['availability/drainable']);
     await stage.cordon(node, false);
     return stage.settles();
   }
 
-  /** A budget may hold the second drain up for good, so only the ready pods count. */
+  private drainOnce(): Promise<boolean> {
+    this.witness.operation = 'drain';
+    return this.drain('a drain');
+  }
+
+  private async drainAtMinimum(): Promise<boolean> {
+    await this.stage.rests();
+    return this.drain("a drain at the autoscaler's minimum");
+  }
+
+  /** The evicted pods are slow to start. A budget may hold a drain up meanwhile, so only the ready pods count. */
   private async drainTwice(): Promise<boolean> {
-    const nodes = [...new Set<string>(this.stage.pods.map(({ spec }) => spec.nodeName))].slice(-2);
-    this.watchStops('drain');
-    await this.drain(nodes, HOLD);
-    for (const node of nodes) await this.stage.cordon(node, false);
-    return this.stage.settles();
-  }
-
-  private async besideFailedPod(edit: () => Promise<void>): Promise<void> {
     const { stage } = this;
-    stage.failed = stage.pods[0].metadata.uid;
-    await stage.reaches(() => stage.counts(stage.pods.length - 1));
-    await edit();
-    await stage.settles(HOLD);
-    stage.failed = undefined;
-  }
-
-  private async update(what: string, edit: () => Promise<void>): Promise<boolean> {
-    const { stage } = this;
-    this.watchStops('update', (above) => {
-      if (!above.every((pod) => isReady(pod) && stage.isUpdated(pod)))
-        this.note('a pod is replaced before the pods above it', ['order/update', 'stated/updates-in-order']);
+    const nodes = [stage.pods.at(-1).spec.nodeName];
+    this.witness.operation = 'drain';
+    await this.withOnly(this.presentPods(), async () => {
+      const next = (await stage.drains(nodes[0])) && stage.pods.find(isReady)?.spec.nodeName;
+      if (!next) return;
+      nodes.push(next);
+      await stage.drains(next);
     });
-    await edit();
-    const isFinished = await this.finishes(what, ['rollout/converges'], { word: 'update' });
-    if (stage.pods.filter((pod) => stage.isUpdated(pod)).length > CANARIES)
-      this.note('an update reaches more pods than the canary', ['stated/updates-at-most']);
-    return isFinished;
+    for (const node of nodes) await stage.cordon(node, false);
+    return stage.settles();
+  }
+
+  private besideFailedPod(edit: () => Promise<void>): Promise<void> {
+    const { stage } = this;
+    const failed = stage.pods[0].metadata.uid;
+    return this.withOnly(
+      ({ metadata }) => metadata.uid !== failed,
+      async () => {
+        await stage.reaches(() => stage.counts(stage.pods.length - 1));
+        await edit();
+        await stage.rests();
+      },
+    );
+  }
+
+  private async updateBesideFailedPod(): Promise<boolean> {
+    this.witness.operation = 'update';
+    await this.besideFailedPod(() => this.stage.setImage(imageOf('2')));
+    return this.finishes('an update beside a failed pod', CONVERGES, { word: 'update' });
+  }
+
+  /** The image is taken back after the highest pod has got it, while the pod below it is slow to start. */
+  private async updateTwice(): Promise<boolean> {
+    const { stage } = this;
+    const isOld = this.presentPods();
+    this.witness.operation = 'update';
+    await this.withOnly(
+      (pod) => isOld(pod) || stage.slotOf(pod) === stage.draft.replicas - 1,
+      async () => {
+        for (const tag of ['3', '2']) {
+          await stage.setImage(imageOf(tag));
+          await stage.rests();
+        }
+      },
+    );
+    return this.finishes('a second update', CONVERGES, { word: 'update' });
   }
 
   private async stopEverything(): Promise<boolean> {
-    await this.stage.stopAll();
+    const { stage } = this;
+    const isOld = this.presentPods();
+    await Promise.all(stage.pods.map(({ metadata }) => stage.deletePod(metadata.name)));
+    await stage.reaches(() => stage.pods.filter(isOld).every(isTerminating));
     return this.finishes('the start after a full stop', ['boot/restarts', 'stated/starts-from-nothing']);
-  }
-
-  private async checkClaims(before: readonly string[], operation: string): Promise<void> {
-    if (!(await this.stage.reaches(() => before.some((uid) => !this.stage.claims.includes(uid)), HOLD))) return;
-    this.note(`the ${operation} deletes a PVC`, ['storage/kept'], { word: operation });
-    this.note(`the ${operation} deletes a PVC`, ['stated/keeps-volumes']);
   }
 
   private async scaleDown(): Promise<boolean> {
     const { stage } = this;
-    const { claims } = stage;
-    this.watchStops('scale-down', (above) => {
-      if (above.length > 0)
-        this.note('a pod stops before the pods above it are gone', ['order/terminate', 'stated/scales-down-in-order']);
-    });
-    await this.besideFailedPod(() => stage.scale(stage.draft.majority));
-    const isFinished = await this.finishes('a scale-down', ['rollout/converges'], { word: 'scale-down' });
-    await this.checkClaims(claims, 'scale-down');
+    this.witness.operation = 'scale-down';
+    await this.besideFailedPod(() => stage.edit({ replicas: stage.draft.majority }));
+    const isFinished = await this.finishes('a scale-down', CONVERGES, { word: 'scale-down' });
+    // For the garbage collector.
+    await stage.rests();
     return isFinished;
   }
 
   private async updateFewerPods(): Promise<boolean> {
-    await this.stage.setImage('3');
-    return this.finishes('an update after a scale-down', ['rollout/converges'], { word: 'update' });
+    await this.stage.setImage(imageOf('4'));
+    return this.finishes('an update after a scale-down', CONVERGES, { word: 'update' });
   }
 
-  private async scaleUp(): Promise<boolean> {
-    this.watchCreations();
-    await this.stage.scale(this.stage.draft.replicas);
-    return this.finishes('a scale-up', ['placement/schedulable']);
+  private async scaleUp(replicas: number): Promise<boolean> {
+    const isWritten = replicas === this.stage.draft.replicas;
+    this.witness.operation = 'start';
+    await this.stage.edit({ replicas });
+    const what = isWritten ? 'a scale-up to the written replicas' : 'a scale-up beyond the written replicas';
+    if (await this.finishes(what, CONVERGES, { word: 'scale-up' })) return true;
+    if (isWritten) this.witness.notePending('a pod gets no node at a scale-up');
+    return false;
+  }
+
+  private async addPodsForAWhile(): Promise<boolean> {
+    const { replicas } = this.stage.draft;
+    await this.scaleUp(replicas + ADDED_PODS);
+    this.witness.operation = undefined;
+    await this.stage.edit({ replicas });
+    return this.stage.settles();
   }
 
   private async correctImage(what: string, exception?: string): Promise<boolean> {
-    await this.stage.settles(HOLD);
-    await this.stage.setImage('4');
+    await this.stage.rests();
+    await this.stage.setImage(imageOf('5'));
     return this.finishes(what, ['rollout/recovers'], { exception });
   }
 
   /** The deletion also ends an update that is stuck. */
   private async breakAndUninstall(): Promise<boolean> {
     const { stage } = this;
-    await stage.setImage(BROKEN);
+    await stage.setImage(imageOf(BROKEN));
     const recovers = await this.correctImage('the correction of a broken update');
-    const { claims } = stage;
+    this.witness.operation = 'deletion';
     await stage.uninstall();
-    const isGone = await stage.reaches(() => stage.pods.length === 0);
-    await this.checkClaims(claims, 'deletion');
-    return recovers && isGone;
+    await stage.rests();
+    return recovers && stage.pods.length === 0;
   }
 
   private async installBroken(): Promise<boolean> {
-    await this.stage.install(BROKEN);
+    await this.stage.install(({ template }) => (template.spec.containers[0].image = imageOf(BROKEN)));
     return this.correctImage('the correction of a broken first install', 'first install');
   }
 }

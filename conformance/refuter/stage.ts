@@ -1,139 +1,218 @@
-/** One case on a real control plane: its pods as a watch reports them, and what a user can do to them. */
-import { Draft, imageOf, READINESS } from './draft';
-import { Bench, isReady } from '../../test/cluster-bench/bench';
-import { Condition } from '../../test/cluster-bench/pod-faults';
-import { pause } from '../../test/nodes/processes';
+/** One case on a real control plane: its objects as watches report them, and what a user can do to them. */
+import { Client } from './client';
+import { Draft, imageOf } from './draft';
+import { Kubelets, State } from './kubelets';
+import type { Plane } from './plane';
+import { Rest } from './rest';
+import { createAll, setUp, volumeToProvision } from './setup';
+import type { Change } from '../../test/cluster-bench/api';
+import { isReady } from '../../test/cluster-bench/bench';
 
-/** Seconds without a change of a pod, after which an operation is stuck. The scheduler backs off for up to ten. */
-const STUCK = 20;
 export const BROKEN = 'broken';
 
-export const ordinalOf = (pod: any): number => Number(pod.metadata.name.slice('db-'.length));
-const hasTag = (pod: any, tag: string): boolean => pod.spec.containers[0].image === imageOf(tag);
+export const isTerminating = (object: any): boolean => object.metadata.deletionTimestamp !== undefined;
+export const hasNode = (pod: any): boolean => pod.spec.nodeName !== undefined;
+const imageIn = ({ containers }: any): string => containers[0].image;
 
 export class Stage {
-  public onCreation?: (pod: any) => void;
-  /** Called when a ready pod begins to terminate. */
-  public onStop?: (pod: any) => void;
-  /** The UID of a pod whose server is down. */
-  public failed?: string;
-  private readonly byName = new Map<string, any>();
-  private changedAt = 0;
-  private replicas: number;
-  private tag = '1';
+  public readonly client: Client;
+  public readonly kubelets: Kubelets;
+  /** Each gets a change, and the object as it was before. */
+  public readonly watchers: ((change: Change, before: any) => void)[] = [];
+  /** The StatefulSet as the last edit has left it. */
+  public set: any;
+  /** By kind and name. */
+  private readonly objects = new Map<string, any>();
+  private readonly rest: Rest;
+  private wake?: () => void;
 
   constructor(
-    private readonly bench: Bench,
+    plane: Plane,
     public readonly draft: Draft,
   ) {
-    this.replicas = draft.replicas;
+    const awaitsVolume = (): boolean =>
+      this.all('PersistentVolumeClaim').some((claim) => volumeToProvision(draft, claim));
+    this.rest = new Rest(() => plane.nextBeat(), awaitsVolume);
+    this.client = new Client(plane, this.rest);
+    this.kubelets = new Kubelets(
+      this.client,
+      () => this.all('Pod'),
+      (pod) => this.usualStateOf(pod),
+    );
+    plane.watchers.set(draft.name, (change) => this.see(change));
   }
 
+  /** The pods of the StatefulSet, in the order of their ordinals. */
   public get pods(): any[] {
-    return [...this.byName.values()].sort((a, b) => ordinalOf(a) - ordinalOf(b));
+    return this.all('Pod')
+      .filter((pod) => this.isOwn(pod))
+      .sort((a, b) => this.slotOf(a) - this.slotOf(b));
   }
 
-  public get claims(): string[] {
-    return this.bench.nodes
-      .all('PersistentVolumeClaim', this.draft.name)
-      .flatMap(({ metadata }) => (metadata.deletionTimestamp ? [] : [metadata.uid]));
+  public all(kind: string): any[] {
+    return [...this.objects.values()].filter((object) => object.kind === kind);
+  }
+
+  public find(kind: string, name: string): any {
+    return this.objects.get(`${kind} ${name}`);
+  }
+
+  /** Whether a pod or a PVC is of the StatefulSet. */
+  public isOwn({ metadata }: any): boolean {
+    return /db-\d+$/.test(metadata.name);
+  }
+
+  /** The ordinal of a pod or a PVC, counted from 0. */
+  public slotOf({ metadata }: any): number {
+    return Number(metadata.name.split('-').at(-1)) - (this.draft.set.spec.ordinals?.start ?? 0);
   }
 
   public isUpdated(pod: any): boolean {
-    return hasTag(pod, this.tag);
+    return imageIn(pod.spec) === imageIn(this.set.spec.template.spec);
   }
 
-  public see(type: string, pod: any): void {
-    const { name, deletionTimestamp } = pod.metadata;
-    if (!name.startsWith('db-')) return;
-    const before = this.byName.get(name);
-    // The scheduler rewrites its message whenever a node of another case changes.
-    if (type !== 'MODIFIED' || pod.spec.nodeName) this.changedAt = Date.now();
-    if (type === 'DELETED') this.byName.delete(name);
-    else this.byName.set(name, pod);
-    if (type === 'ADDED') this.onCreation?.(pod);
-    else if (deletionTimestamp && isReady(before)) this.onStop?.(pod);
-  }
-
-  /** What the kubelet reports. */
-  public conditionOf(pod: any): Condition {
+  /** What a pod does if nothing holds it up. A kubelet waits for readiness gates, and no controller sets them here. */
+  public usualStateOf(pod: any, isUp: (pod: any) => boolean = () => true): State | undefined {
+    if (isTerminating(pod)) return 'stopped';
+    if (!this.isOwn(pod)) return 'ready';
+    if (imageIn(pod.spec) === imageOf(BROKEN)) return undefined;
     const works = (each: any): boolean =>
-      each.spec.nodeName &&
-      !each.metadata.deletionTimestamp &&
-      each.metadata.uid !== this.failed &&
-      !hasTag(each, BROKEN);
-    const votes = this.draft.set.metadata.annotations[READINESS] === 'majority' && this.byName.has(pod.metadata.name);
-    const hasPeers = !votes || this.pods.filter(works).length >= this.draft.majority;
-    return { stage: works(pod) && hasPeers ? 'ready' : 'running' };
+      hasNode(each) && !isTerminating(each) && imageIn(each.spec) !== imageOf(BROKEN) && isUp(each);
+    const hasPeers = !this.draft.votes || this.pods.filter(works).length >= this.draft.majority;
+    return works(pod) && hasPeers && pod.spec.readinessGates === undefined ? 'ready' : 'running';
   }
 
-  /** Returns false once no pod has changed for these seconds. */
-  public async reaches(isSo: () => boolean | Promise<boolean>, seconds = STUCK): Promise<boolean> {
-    for (this.changedAt = Date.now(); !(await isSo()); await pause(0.5)) {
-      if (this.bench.nodes.fault) throw this.bench.nodes.fault;
-      if (Date.now() - this.changedAt > seconds * 1000) return false;
+  /** Returns once the watches show the objects, and the controller has counted the quotas. */
+  public async setUp(): Promise<void> {
+    await setUp(this.client, this.draft);
+    const watched = this.draft.objects.filter(({ kind }) => ['Node', 'Pod', 'ResourceQuota'].includes(kind));
+    const isSeen = ({ kind, metadata }: any): boolean =>
+      kind === 'ResourceQuota' ? this.find(kind, metadata.name)?.status.used : this.find(kind, metadata.name);
+    await this.until(() => watched.every(isSeen));
+  }
+
+  /** Asks after each change of the case, and returns false if the case comes to rest first. */
+  public async reaches(isSo: () => boolean | Promise<boolean>): Promise<boolean> {
+    for (;;) {
+      const changed = new Promise<'change'>((resolve) => (this.wake = () => resolve('change')));
+      this.kubelets.tend();
+      if (await isSo()) return true;
+      if ((await Promise.race([changed, this.rest.next()])) !== 'change') return false;
     }
-    return true;
   }
 
-  public settles(seconds?: number): Promise<boolean> {
-    const partition = this.draft.set.spec.updateStrategy?.rollingUpdate.partition ?? 0;
-    const isDone = (pod: any, index: number): boolean =>
-      ordinalOf(pod) === index && isReady(pod) && (index < partition || this.isUpdated(pod));
-    return this.reaches(
-      () => this.pods.length === this.replicas && this.pods.every(isDone) && this.counts(this.replicas),
-      seconds,
+  /** For something that is sure to come. */
+  public async until(isSo: () => boolean): Promise<void> {
+    while (!isSo()) await new Promise<void>((resolve) => (this.wake = resolve));
+  }
+
+  public async rests(): Promise<void> {
+    await this.reaches(() => false);
+  }
+
+  /** Whether the controller has seen the last edit, and so many available pods. */
+  public counts(available: number): boolean {
+    const { metadata, status } = this.find('StatefulSet', 'db') ?? {};
+    return (
+      metadata?.uid === this.set.metadata.uid &&
+      status.observedGeneration === this.set.metadata.generation &&
+      status.availableReplicas === available
     );
   }
 
-  /** Whether the controller has seen that so many pods are available. Ticks except its stale caches. */
-  public async counts(available: number): Promise<boolean> {
-    return (await this.bench.api.get(`${this.sets}/db`)).status.availableReplicas === available;
+  public isSettled(): boolean {
+    const { replicas, updateStrategy } = this.set.spec;
+    const partition = updateStrategy.type === 'OnDelete' ? replicas : (updateStrategy.rollingUpdate?.partition ?? 0);
+    const isDone = (pod: any, index: number): boolean =>
+      this.slotOf(pod) === index && isReady(pod) && (index < partition || this.isUpdated(pod));
+    return this.pods.length === replicas && this.pods.every(isDone) && this.counts(replicas);
   }
 
-  public async install(tag: string): Promise<void> {
-    [this.tag, this.replicas] = [tag, this.draft.replicas];
+  /** After a refused write, the controller backs off for longer than a rest takes. So an annotation wakes it once. */
+  public async settles(): Promise<boolean> {
+    if (await this.reaches(() => this.isSettled())) return true;
+    const annotations = { 'example.com/woken': new Date().toISOString() };
+    await this.patch(this.setPath, { metadata: { annotations } });
+    return this.reaches(() => this.isSettled());
+  }
+
+  public async install(change: (spec: any) => unknown = () => undefined): Promise<void> {
     const set = structuredClone(this.draft.set);
-    set.spec.template.spec.containers[0].image = imageOf(tag);
-    await this.bench.api.create(this.sets, set);
+    change(set.spec);
+    await createAll(this.client, [set]);
+    this.set = await this.client.ask((api) => api.get(this.setPath));
   }
 
-  public async uninstall(): Promise<void> {
-    const { metadata } = await this.bench.api.get(`${this.sets}/db`);
-    await this.bench.api.delete(`${this.sets}/db`, metadata.uid);
+  public uninstall(): Promise<void> {
+    return this.client.ask((api) => api.deleteGracefully(this.setPath));
   }
 
-  public setImage(tag: string): Promise<void> {
-    this.tag = tag;
-    const template = { spec: { containers: [{ name: 'db', image: imageOf(tag) }] } };
-    return this.bench.api.patch(`${this.sets}/db`, { spec: { template } });
+  public async edit(spec: object): Promise<void> {
+    await this.patch(this.setPath, { spec });
+    this.set = await this.client.ask((api) => api.get(this.setPath));
   }
 
-  public scale(replicas: number): Promise<void> {
-    this.replicas = replicas;
-    return this.bench.api.patch(`${this.sets}/db`, { spec: { replicas } });
+  public setImage(image: string): Promise<void> {
+    return this.edit({ template: { spec: { containers: [{ name: 'db', image }] } } });
   }
 
-  public async stopAll(): Promise<void> {
-    const names = this.pods.map(({ metadata }) => metadata.name).join(' ');
-    await this.bench.type(`kubectl -n ${this.draft.name} delete pod ${names} --wait=false`);
-    await this.reaches(() => !this.pods.some(isReady));
+  public change(resource: 'pods' | 'persistentvolumeclaims', name: string, change: object): Promise<void> {
+    return this.patch(`/api/v1/namespaces/${this.draft.name}/${resource}/${name}`, change);
   }
 
-  public cordon(node: string, unschedulable: boolean): Promise<void> {
-    return this.bench.api.patch(`/api/v1/nodes/${node}`, { spec: { unschedulable } });
+  public deletePod(name: string): Promise<void> {
+    return this.client.ask((api) => api.deleteGracefully(`/api/v1/namespaces/${this.draft.name}/pods/${name}`));
+  }
+
+  /** Returns once the node controller has set or removed the taint of the cordon. */
+  public async cordon(node: string, unschedulable: boolean): Promise<void> {
+    await this.patch(`/api/v1/nodes/${node}`, { spec: { unschedulable } });
+    const isTainted = (): boolean =>
+      (this.find('Node', node).spec.taints ?? []).some(({ key }: any) => key === 'node.kubernetes.io/unschedulable');
+    await this.until(() => isTainted() === unschedulable);
   }
 
   /** Returns without an error if budgets refuse. */
-  public async evict(pod: any): Promise<void> {
+  public async evict(name: string): Promise<void> {
     try {
-      await this.bench.api.evict(this.draft.name, pod.metadata.name);
+      await this.client.ask((api) => api.evict(this.draft.name, name));
     } catch (error) {
       if (!String(error).includes('more than one PodDisruptionBudget')) throw error;
     }
   }
 
-  private get sets(): string {
-    return `/apis/apps/v1/namespaces/${this.draft.name}/statefulsets`;
+  /** Evicts as `kubectl drain` does, until the pods that were on the node are gone. The node stays cordoned. */
+  public async drains(node: string): Promise<boolean> {
+    await this.cordon(node, true);
+    const uids = this.pods.filter(({ spec }) => spec.nodeName === node).map(({ metadata }) => metadata.uid);
+    const left = (): any[] => this.pods.filter(({ metadata }) => uids.includes(metadata.uid));
+    return this.reaches(async () => {
+      for (const pod of left().filter((each) => !isTerminating(each))) await this.evict(pod.metadata.name);
+      return left().length === 0;
+    });
+  }
+
+  private get setPath(): string {
+    return `/apis/apps/v1/namespaces/${this.draft.name}/statefulsets/db`;
+  }
+
+  private patch(path: string, change: object): Promise<void> {
+    return this.client.ask((api) => api.patch(path, change));
+  }
+
+  private see(change: Change): void {
+    const { type, object } = change;
+    const key = `${object.kind} ${object.metadata.name}`;
+    const before = this.objects.get(key);
+    if (type === 'DELETED') this.objects.delete(key);
+    else this.objects.set(key, object);
+    const volume = object.kind === 'PersistentVolumeClaim' && volumeToProvision(this.draft, object);
+    if (volume) this.client.inBackground(createAll(this.client, [volume]));
+    for (const watcher of this.watchers) watcher(change, before);
+    // The scheduler rewrites its message whenever a node of another case changes.
+    if (type === 'MODIFIED' && object.kind === 'Pod' && !hasNode(object) && !isTerminating(object)) return;
+    this.rest.noteChange();
+    this.kubelets.tend();
+    this.wake?.();
   }
 }

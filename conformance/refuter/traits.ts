@@ -1,10 +1,9 @@
 /** Generates cases. A case is a list of traits, and each trait edits the draft. No trait says what it leads to. */
 import { createHash } from 'node:crypto';
-import { Draft, HOST, READINESS, SELECTOR, ZONE } from './draft';
+import { Draft, HOST, OF_APP, ORDER_GUARD, READINESS, SELECTOR, ZONE } from './draft';
 
 type Edit = (draft: Draft) => unknown;
 
-export const GUARDED = 'order guard';
 /** The numbers in the stated guarantees. */
 export const LEAST_READY = 2;
 export const CANARIES = 1;
@@ -36,7 +35,7 @@ const resources =
 const budget =
   (fields: object, name = 'db'): Edit =>
   (draft) =>
-    draft.add('policy/v1', 'PodDisruptionBudget', name, { selector: SELECTOR, ...fields });
+    draft.add('policy/v1', 'PodDisruptionBudget', name, { selector: OF_APP, ...fields });
 const spread = (topologyKey: string, fields: object = {}): Edit =>
   inPod({
     topologySpreadConstraints: [
@@ -85,18 +84,56 @@ function autoscaler(draft: Draft): void {
 
 function client(draft: Draft): void {
   const containers = [{ name: 'client', image: 'example.com/client:1' }];
-  draft.add('v1', 'Pod', 'client', { nodeSelector: draft.pod.nodeSelector, containers }, SELECTOR.matchLabels);
+  draft.add('v1', 'Pod', 'client', { nodeSelector: draft.pod.nodeSelector, containers }, OF_APP.matchLabels);
+}
+
+function withoutClaims({ set, container }: Draft): void {
+  delete set.spec.volumeClaimTemplates;
+  delete container.volumeMounts;
+}
+
+function secondClaim({ set, container, claim }: Draft): void {
+  set.spec.volumeClaimTemplates.push({ metadata: { name: 'log' }, spec: claim });
+  container.volumeMounts.push({ name: 'log', mountPath: '/log' });
+}
+
+const onShare = (index: number): object => ({ nfs: { server: 'nas.example.com', path: `/${index}` } });
+
+function addVolumes({ name, storageClass, claim, others }: Draft, count: number, placeOf = onShare): void {
+  storageClass.provisioner = 'kubernetes.io/no-provisioner';
+  const spec = { storageClassName: name, accessModes: claim.accessModes, capacity: claim.resources.requests };
+  for (let index = 0; index < count; index++) {
+    const metadata = { name: `${name}-volume-${index}` };
+    others.push({ apiVersion: 'v1', kind: 'PersistentVolume', metadata, spec: { ...spec, ...placeOf(index) } });
+  }
+}
+
+/** One more than the pods need, on one node after the other. */
+function localVolumes(draft: Draft): void {
+  addVolumes(draft, draft.replicas + 1, (index) => {
+    const values = [draft.nodes[index % draft.nodes.length].metadata.name];
+    const nodeSelectorTerms = [{ matchExpressions: [{ key: HOST, operator: 'In', values }] }];
+    return { local: { path: `/disks/${index}` }, nodeAffinity: { required: { nodeSelectorTerms } } };
+  });
+}
+
+function takenVolume(draft: Draft): void {
+  addVolumes(draft, draft.replicas);
+  draft.add('v1', 'PersistentVolumeClaim', 'backup', { ...draft.claim, volumeName: `${draft.name}-volume-0` });
 }
 
 /** With the chance in percent, a case gets one trait of a group. Later groups build on earlier groups. */
 const GROUPS: readonly (readonly [chance: number, traits: Readonly<Record<string, Edit>>])[] = [
-  [25, { '4 replicas': inSet({ replicas: 4 }), '5 replicas': inSet({ replicas: 5 }) }],
+  [35, Object.fromEntries([2, 4, 5, 6].map((replicas) => [`${replicas} replicas`, inSet({ replicas })]))],
   [70, { parallel, voters }],
-  [35, { [GUARDED]: ({ set }) => (set.metadata.labels['cdk8s-stateful/order-guard'] = 'true') }],
-  [40, { stated: ({ set }) => (set.metadata.annotations['cdk8s-stateful/guarantees'] = STATED.join('\n')) }],
+  [25, { 'order guard': ({ set }) => (set.metadata.labels[ORDER_GUARD] = 'true') }],
+  [25, { stated: ({ set }) => (set.metadata.annotations['cdk8s-stateful/guarantees'] = STATED.join('\n')) }],
   [
-    25,
+    35,
     {
+      'ordinals from 5': inSet({ ordinals: { start: 5 } }),
+      'OnDelete': inSet({ updateStrategy: { type: 'OnDelete' } }),
+      'two updates at once': inSet({ updateStrategy: { rollingUpdate: { maxUnavailable: 2 } } }),
       'canary': (draft) => inSet({ updateStrategy: { rollingUpdate: { partition: draft.replicas - 1 } } })(draft),
       'partition 1': inSet({ updateStrategy: { rollingUpdate: { partition: 1 } } }),
       'minReadySeconds': inSet({ minReadySeconds: 1 }),
@@ -107,6 +144,7 @@ const GROUPS: readonly (readonly [chance: number, traits: Readonly<Record<string
   [
     60,
     {
+      '2 nodes': (draft) => draft.setNodes(2, 2),
       '4 nodes in 1 zone': (draft) => draft.setNodes(4, 1),
       '4 nodes in 2 zones': (draft) => draft.setNodes(4, 2),
       '6 nodes': (draft) => draft.setNodes(6, 3),
@@ -121,6 +159,7 @@ const GROUPS: readonly (readonly [chance: number, traits: Readonly<Record<string
       'spread over nodes': spread(HOST),
       'spread over zones': spread(ZONE),
       'spread that honors taints': spread(HOST, { nodeTaintsPolicy: 'Honor' }),
+      'spread with a skew of 2': spread(ZONE, { maxSkew: 2 }),
       'spread with minDomains': spread(ZONE, { minDomains: 3 }),
     },
   ],
@@ -130,6 +169,7 @@ const GROUPS: readonly (readonly [chance: number, traits: Readonly<Record<string
       'maxUnavailable 1': budget({ maxUnavailable: 1 }),
       'maxUnavailable 2': budget({ maxUnavailable: 2 }),
       'maxUnavailable 34%': budget({ maxUnavailable: '34%' }),
+      'unhealthy pods may go': budget({ maxUnavailable: 1, unhealthyPodEvictionPolicy: 'AlwaysAllow' }),
       'minAvailable 2': budget({ minAvailable: 2 }),
       'minAvailable 51%': budget({ minAvailable: '51%' }),
     },
@@ -160,10 +200,21 @@ const GROUPS: readonly (readonly [chance: number, traits: Readonly<Record<string
       'ReadWriteOncePod': ({ claim }) => (claim.accessModes = ['ReadWriteOncePod']),
       'priority': inPod({ priority: 1000 }),
       'scheduling gate': inPod({ schedulingGates: [{ name: 'example.com/queue' }] }),
+      'readiness gate': inPod({ readinessGates: [{ conditionType: 'example.com/routed' }] }),
       'finalizer': ({ set }) => (set.spec.template.metadata.finalizers = ['example.com/drain']),
       'quota of pods': quota({ pods: '3' }),
       'quota of storage': quota({ 'requests.storage': '3Gi' }),
       'quota of defaults': quotaOfDefaults,
+    },
+  ],
+  [
+    30,
+    {
+      'no PVCs': withoutClaims,
+      'two PVCs': secondClaim,
+      'static volumes': (draft) => addVolumes(draft, draft.replicas),
+      'local volumes': localVolumes,
+      'a volume is taken': takenVolume,
     },
   ],
 ];

@@ -78,11 +78,24 @@ export class Api {
     await this.ask('DELETE', path, options, [NOT_FOUND, CONFLICT]);
   }
 
-  /** Reports all objects that exist, as ADDED, and then each change. */
-  public watch(path: string, seen: (change: Change) => void): void {
-    const asked = request({ ...this.requestTo(`${path}?watch=1&resourceVersion=0`), agent: false }, (answer) => {
+  /** As `kubectl delete --wait=false` does: with the grace period of a pod. */
+  public async deleteGracefully(path: string): Promise<void> {
+    await this.ask('DELETE', path, undefined, [NOT_FOUND]);
+  }
+
+  /** Reports all objects that exist, as ADDED, and then each change. It goes on if the server drops it as too slow. */
+  public watch(path: string, seen: (change: Change) => void, from = '0'): void {
+    let version: string | undefined = from;
+    const asked = request({ ...this.requestTo(`${path}?watch=1&resourceVersion=${from}`), agent: false }, (answer) => {
       createInterface(answer)
-        .on('line', (line) => seen(JSON.parse(line)))
+        .on('line', (line) => {
+          const change = JSON.parse(line);
+          version = change.object?.metadata.resourceVersion;
+          seen(change);
+        })
+        .on('close', () => {
+          if (!this.isEnded && version !== undefined) this.watch(path, seen, version);
+        })
         .on('error', ignored);
       answer.on('error', ignored);
     });

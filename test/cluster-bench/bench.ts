@@ -21,7 +21,7 @@ export interface Distribution {
   readonly hasControllerAccounts?: boolean;
 }
 
-const installKubernetes = (version?: string): string =>
+export const installKubernetes = (version?: string): string =>
   version === undefined
     ? installed('kubernetes-1.34')
     : installedBy(

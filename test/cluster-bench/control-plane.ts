@@ -22,12 +22,14 @@ export interface ControlPlane {
  *
  * @param programs the folder with the programs of Kubernetes and etcd
  * @param folder an empty folder, for data, certificates and logs
+ * @param variables for control-plane.sh and the programs
  */
 export async function startControlPlane(
   programs: string,
   folder: string,
   gates: Gates,
   hasControllerAccounts = false,
+  variables: { readonly [name: string]: string } = {},
 ): Promise<ControlPlane> {
   const ports = await freePorts(3);
   const kubeconfig = join(folder, 'pki/kubeconfig');
@@ -38,6 +40,7 @@ export async function startControlPlane(
     HOME: folder,
     NODE_GRACE: '1h',
     CONTROLLER_ACCOUNTS: String(hasControllerAccounts),
+    ...variables,
   };
   const flags = Object.entries(gates).map(([name, isOn]) => `--feature-gates=${name}=${isOn}`);
   const script = spawnTied(

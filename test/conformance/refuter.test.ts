@@ -1,5 +1,7 @@
-/** Goal: the refuter calls a tick false only if an event contradicts its words, and nothing excepts the event. */
+/** Goal: the refuter calls a tick false only if an event contradicts its words, and an operation stuck only at rest. */
 import { falseTicks } from '../../conformance/refuter/judge';
+import { Rest } from '../../conformance/refuter/rest';
+import { inRealOrder } from '../../conformance/refuter/steps';
 
 const tick = (guarantee: string, text: string, more = {}): any => ({ guarantee, text, status: 'proved', ...more });
 const answer = (...statements: any[]) => ({ summary: { statements }, cells: [] });
@@ -20,4 +22,42 @@ test('an event with two possible causes contradicts only both ticks together', (
   const ticks = [tick('fits', 'pods fit'), tick('binds', 'PVCs bind')];
   expect(falseTicks(answer(ticks[0]), violations)).toEqual([]);
   expect(falseTicks(answer(...ticks), violations)).toEqual(['"pods fit; PVCs bind", but a pod waits']);
+});
+
+test.each(['a volume', 'a change', 'a request'])('a case rests only two whole beats after %s', async (cause) => {
+  const BUSY_BEATS = 50;
+  let beats = 0;
+  let respond!: () => void;
+  const rest: Rest = new Rest(
+    async () => {
+      await new Promise(setImmediate);
+      if (++beats === BUSY_BEATS) respond();
+      if (cause === 'a change' && beats <= BUSY_BEATS) rest.noteChange();
+    },
+    () => cause === 'a volume' && beats <= BUSY_BEATS,
+  );
+  const request = new Promise<void>((resolve) => (respond = resolve));
+  await Promise.all([cause === 'a request' ? rest.during(request) : request, rest.next()]);
+  expect(beats).toBe(BUSY_BEATS + 2);
+});
+
+test('a fault of a replay comes before the edit that would wake the controller, but not before its pod is ready', () => {
+  const snapshot = (...ready: string[]): any => ({
+    pods: ready.map((each, at) => ({ name: `db-${at}`, ready: each })),
+  });
+  const orderOf = (...steps: [actor: string, after: any][]): string[] =>
+    inRealOrder({ start: snapshot('1/1', '0/1'), steps: steps.map(([actor, after]): any => ({ actor, after })) }).map(
+      ({ step }) => step.actor,
+    );
+  const allReady = snapshot('1/1', '1/1');
+  expect(orderOf(['kubelet', allReady], ['user', allReady], ['fault', snapshot('0/1', '1/1')])).toEqual([
+    'fault',
+    'kubelet',
+    'user',
+  ]);
+  expect(orderOf(['kubelet', allReady], ['user', allReady], ['fault', snapshot('1/1', '0/1')])).toEqual([
+    'kubelet',
+    'fault',
+    'user',
+  ]);
 });

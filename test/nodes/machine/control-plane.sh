@@ -4,7 +4,11 @@
 # get the flags. FOLDER/pki/kubeconfig is that of an administrator, and the logs are in FOLDER/log.
 # NODE_GRACE is the time after which a silent node counts as lost. With CONTROLLER_ACCOUNTS=true, each controller has
 # a ServiceAccount, as under kubeadm; otherwise all controllers share the user of the controller manager.
+# SERVER_FLAGS, MANAGER_FLAGS and SCHEDULER_FLAGS have more flags for one of the three, separated by spaces.
 set -euo pipefail
+read -ra server <<<"${SERVER_FLAGS:-}"
+read -ra manager <<<"${MANAGER_FLAGS:-}"
+read -ra scheduler <<<"${SCHEDULER_FLAGS:-}"
 folder=$1 address=$2 port=$3 store=http://127.0.0.1:$4 peers=http://127.0.0.1:$5
 shift 5
 pki=$folder/pki
@@ -41,7 +45,7 @@ start kube-apiserver --etcd-servers="$store" --bind-address="$address" --adverti
   --authorization-mode=RBAC --service-cluster-ip-range=10.96.0.0/16 --kubelet-preferred-address-types=InternalIP \
   --service-account-issuer=https://kubernetes.default.svc --service-account-key-file="$pki/tls.key" \
   --service-account-signing-key-file="$pki/tls.key" --endpoint-reconciler-type=$reconciler --allow-privileged=true \
-  --min-request-timeout=86400 "$@"
+  --min-request-timeout=86400 "$@" "${server[@]}"
 # The controller manager ends unless the API server is healthy within 10 seconds.
 until kubectl get --raw /readyz >/dev/null 2>&1; do
   [ "$(jobs -r | wc -l)" = 2 ]
@@ -51,6 +55,6 @@ start kube-controller-manager --kubeconfig="$pki/manager" --leader-elect=false -
   --use-service-account-credentials="${CONTROLLER_ACCOUNTS:-false}" \
   --service-account-private-key-file="$pki/tls.key" --root-ca-file="$pki/tls.crt" \
   --kube-api-qps=200 --kube-api-burst=400 --pvclaimbinder-sync-period=2s \
-  --node-monitor-grace-period="${NODE_GRACE:-50s}" "$@"
-start kube-scheduler --kubeconfig="$KUBECONFIG" --leader-elect=false --secure-port=0 "$@"
+  --node-monitor-grace-period="${NODE_GRACE:-50s}" "$@" "${manager[@]}"
+start kube-scheduler --kubeconfig="$KUBECONFIG" --leader-elect=false --secure-port=0 "$@" "${scheduler[@]}"
 wait -n

@@ -1,0 +1,51 @@
+/** Runs a checker as a command, with one process for many cases. Each case is a unit, so it has its own Nodes. */
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dump } from 'js-yaml';
+import type { Draft } from './draft';
+import type { Answer } from './judge';
+
+const FOLDER = 'dist/refuter';
+/** Enough for the proofs for every replica count. A larger exploration stays undecided, and gives no tick to refute. */
+const MAX_STATES = 150_000;
+
+export const fileOf = (name: string): string => `${FOLDER}/${name}/manifests.yaml`;
+
+export class Checker {
+  /** @param kubernetes undefined for the checker's default */
+  constructor(
+    private readonly command: string,
+    private readonly kubernetes?: string,
+  ) {}
+
+  /** The admission policies of the guards, as YAML. */
+  public policies(): string {
+    return this.outputOf('explain guards');
+  }
+
+  /** The cases have to be written first. */
+  public answers(names: readonly string[]): Answer[] {
+    const units = names.map((name) => `${FOLDER}/${name} --unit ${FOLDER}/${name}`).join(' ');
+    const version = this.kubernetes === undefined ? '' : `--kubernetes ${this.kubernetes}`;
+    const limits = `--max-states ${MAX_STATES} --workers 1 --cache ${FOLDER}/.cache`;
+    const { sets } = JSON.parse(this.outputOf(`prove ${units} ${version} --output json ${limits}`));
+    return names.map((name) => {
+      const answer = sets.find(({ namespace }: any) => namespace === name);
+      if (answer === undefined || answer.verdict === 'INVALID') throw new Error(`${fileOf(name)} was not checked.`);
+      return answer;
+    });
+  }
+
+  private outputOf(words: string): string {
+    const options = { shell: true, encoding: 'utf8', maxBuffer: 2 ** 29 } as const;
+    const { stdout, stderr } = spawnSync(`${this.command} ${words}`, options);
+    if (stdout === '') throw new Error(`${this.command} gave no answer. Has \`npm run compile\` run?\n${stderr}`);
+    return stdout;
+  }
+}
+
+export function write(draft: Draft, policies: string): void {
+  const documents = draft.objects.map((object) => dump(object, { noRefs: true, flowLevel: 5 }));
+  mkdirSync(`${FOLDER}/${draft.name}`, { recursive: true });
+  writeFileSync(fileOf(draft.name), [...documents, ...(draft.isGuarded ? [policies] : [])].join('---\n'));
+}

@@ -1,0 +1,45 @@
+/** Reads the steps of a counterexample for a replay. */
+import type { Operation } from './witness';
+import type { Snapshot, Timeline, TimelineStep } from '../../src/prove/timeline';
+
+export interface Move {
+  readonly step: TimelineStep;
+  /** The changes of a step are the difference between this and its `after`. */
+  readonly before: Snapshot;
+}
+
+const CONTROLLER = 'statefulset-controller';
+
+const podsChangedBy = ({ step, before }: Move): string[] =>
+  step.after.pods
+    .filter((pod) => !before.pods.some((old) => JSON.stringify(old) === JSON.stringify(pod)))
+    .map(({ name }) => name);
+
+/**
+ * The model lets a fault come between a change and the sync that it causes. The real controller does not wait, so the
+ * fault moves before the steps since the last sync, as far as these leave its pod alone.
+ */
+export function inRealOrder({ start, steps }: Pick<Timeline, 'start' | 'steps'>): Move[] {
+  const moves: Move[] = [];
+  for (const [index, step] of steps.entries()) {
+    const move = { step, before: steps[index - 1]?.after ?? start };
+    const isInTheWay = (earlier: Move): boolean =>
+      earlier.step.actor === CONTROLLER || podsChangedBy(earlier).some((pod) => podsChangedBy(move).includes(pod));
+    const at = step.actor === 'fault' ? moves.map(isInTheWay).lastIndexOf(true) + 1 : moves.length;
+    moves.splice(at, 0, move);
+  }
+  return moves;
+}
+
+/** No client can make a cache lag, interrupt a sync, or stop the garbage collector between its look and its deletion. */
+export function isSteerable({ actor, action }: TimelineStep): boolean {
+  return actor !== 'cache' && !/^(?:the controller stops|the API server refuses|check the owner)/.test(action);
+}
+
+/** The operation that a step begins. */
+export function operationOf({ command = '', after }: TimelineStep, before: Snapshot): Operation | undefined {
+  if (command.startsWith('kubectl drain')) return 'drain';
+  if (command.startsWith('kubectl set image')) return 'update';
+  if (after.replicas < before.replicas) return 'scale-down';
+  return after.replicas > before.replicas || command.startsWith('kubectl delete pods') ? 'start' : undefined;
+}

@@ -1,0 +1,133 @@
+/** Checks cases, plays them on one control plane, replays their counterexamples there, and compares. */
+import { loadAll } from 'js-yaml';
+import { Checker, write } from './checker';
+import { Client } from './client';
+import { HOLDING_POLICY } from './holds';
+import { Answer, failingCells, falseTicks, ticksOf } from './judge';
+import { Plane } from './plane';
+import { Play } from './play';
+import { pulse } from './pulse';
+import { Counterexample, Replay, Replayed } from './replay';
+import { createAll } from './setup';
+import { Stage } from './stage';
+import { draftOf } from './traits';
+import type { Violation } from './witness';
+import type { Cell } from '../../src/prove/report';
+
+export interface Case {
+  readonly name: string;
+  readonly traits: readonly string[];
+  /** For a repetition: the mismatches to look for. */
+  readonly suspected?: readonly string[];
+}
+
+export interface Setting {
+  readonly checker: Checker;
+  readonly control?: Checker;
+  /** The folder with the programs of Kubernetes and etcd. */
+  readonly programs: string;
+  /** The admission policies of the guards, as YAML. */
+  readonly policies: string;
+}
+
+interface CellReplayed extends Replayed {
+  readonly cell: Cell;
+}
+
+/** How the answer of one checker for one case has fared. */
+export interface Finding {
+  readonly ticks: number;
+  readonly replays: readonly Replayed[];
+  /** Equal in another play of the same case. */
+  readonly mismatches: readonly string[];
+  readonly remarks: readonly string[];
+}
+
+export interface Result extends Case {
+  readonly found: Finding;
+  readonly ofControl?: Finding;
+}
+
+/** More would only make each case slower. */
+const SIDE_BY_SIDE = 20;
+
+export const FALSE_TICK = 'false tick';
+
+const titleOf = ({ guarantee, scenario }: Cell): string => `${guarantee} in ${scenario}`;
+const mismatchOf = (cell: Cell): string => `false counterexample: ${titleOf(cell)}`;
+
+/** Each replay has a copy of the case. A timeline knows no Pod without a controller, which any drain removes for good. */
+async function replayed(plane: Plane, { name, traits }: Case, cell: Cell, copy: string): Promise<CellReplayed> {
+  const renamed: Counterexample = JSON.parse(JSON.stringify(cell.counterexample).replaceAll(name, copy));
+  const stage = new Stage(plane, draftOf(copy, traits));
+  await stage.setUp();
+  for (const { metadata } of stage.all('Pod')) await stage.deletePod(metadata.name);
+  return { ...(await new Replay(stage, { ...renamed, guarantee: cell.guarantee }).run()), cell };
+}
+
+async function played(plane: Plane, { name, traits }: Case): Promise<Violation[]> {
+  const stage = new Stage(plane, draftOf(name, traits));
+  await stage.setUp();
+  return new Play(stage).run();
+}
+
+function findingOf(answer: Answer, violations: readonly Violation[], all: readonly CellReplayed[]): Finding {
+  const starts = !violations.some(({ guarantees }) => guarantees.includes('boot/completes'));
+  const replays = all.map((each): CellReplayed =>
+    starts || each.outcome === 'broken' ? each : { ...each, outcome: 'blocked' },
+  );
+  const onlyRead = starts ? failingCells(answer).filter(({ counterexample }) => !counterexample) : [];
+  return {
+    ticks: ticksOf(answer).length,
+    replays,
+    mismatches: [
+      ...falseTicks(answer, violations).map((line) => `${FALSE_TICK}: ${line}`),
+      ...replays.flatMap(({ outcome, cell }) => (outcome === 'not broken' ? mismatchOf(cell) : [])),
+    ],
+    remarks: [
+      ...replays.flatMap(({ outcome, cell, departure }) =>
+        outcome === 'broken' ? [] : `${outcome}: ${titleOf(cell)}${departure ? `; it left at "${departure}"` : ''}`,
+      ),
+      ...onlyRead.map(({ guarantee }) => `only read: ${guarantee} fails the run, and the pods start`),
+    ],
+  };
+}
+
+async function tried(plane: Plane, each: Case, answer: Answer, control?: Answer): Promise<Result> {
+  const { suspected } = each;
+  const runsOf = (of: Answer): Cell[] =>
+    failingCells(of).filter((cell) => cell.counterexample && (suspected?.includes(mismatchOf(cell)) ?? true));
+  const own = runsOf(answer);
+  const others = control ? runsOf(control).filter((cell) => !own.map(titleOf).includes(titleOf(cell))) : [];
+  const [violations, ...replays] = await Promise.all([
+    (suspected?.some((line) => line.startsWith(FALSE_TICK)) ?? true) ? played(plane, each) : [],
+    ...[...own, ...others].map((cell, index) => replayed(plane, each, cell, `${each.name}-replay-${index}`)),
+  ]);
+  return {
+    ...each,
+    found: findingOf(answer, violations, replays.slice(0, own.length)),
+    ofControl: control && findingOf(control, violations, replays.slice(own.length)),
+  };
+}
+
+/** @param report gets each result as soon as it is there */
+export async function tryAll(
+  setting: Setting,
+  cases: readonly Case[],
+  report: (result: Result) => void,
+): Promise<void> {
+  const { checker, control, programs, policies } = setting;
+  for (const { name, traits } of cases) write(draftOf(name, traits), policies);
+  const [answers, ofControl] = [checker, control].map((each) => each?.answers(cases.map(({ name }) => name)));
+  await Plane.with(programs, async (plane) => {
+    await createAll(new Client(plane), [...loadAll(policies).filter(Boolean), ...HOLDING_POLICY]);
+    pulse(plane).catch(plane.fail);
+    // By then, the policies are in force, and each controller has started.
+    for (let beats = 0; beats < 2; beats++) await plane.nextBeat();
+    const waiting = cases.entries();
+    const work = async (): Promise<void> => {
+      for (const [at, each] of waiting) report(await tried(plane, each, answers![at], ofControl?.[at]));
+    };
+    await Promise.all(Array.from({ length: SIDE_BY_SIDE }, work));
+  });
+}
