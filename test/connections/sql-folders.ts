@@ -1,7 +1,7 @@
 /**
  * Folders of migration tools. Each file appends a letter to the only row of the table `steps`. `expected` is that row
  * after the tool itself has applied the folder to PostgreSQL: Flyway 11.14, dbmate 2.36.0, goose 3.27 and golang-migrate
- * 4.20. Prisma's row follows from its manual.
+ * 4.20. Prisma 6.19 has applied its folder to SQLite, with the engine in WebAssembly that its npm package has.
  */
 export type Files = { [name: string]: string };
 

@@ -108,6 +108,9 @@ test.each<[string, Files]>([
   ['callback', { 'V1__a.sql': 'SELECT 1', 'afterMigrate.sql': 'SELECT 1' }],
   ['has the version of', { 'V1__a.sql': 'SELECT 1', 'V01__b.sql': 'SELECT 1' }],
   ['dbmate compares', { '2_a.sql': '-- migrate:up\nSELECT 1', '10_b.sql': '-- migrate:up\nSELECT 1' }],
+  ['Prisma compares', { '2_a/migration.sql': 'SELECT 1', '10_b/migration.sql': 'SELECT 1' }],
+  ['Prisma compares', { '2_a/migration.sql': 'SELECT 1', '20260101_b/migration.sql': 'SELECT 1' }],
+  ['Prisma ignores', { '0_init/migration.sql': 'SELECT 1', 'seed.sql': 'SELECT 1' }],
 ])('warns with "%s"', (message, files) => expect(warningsFor(files)).toContain(message));
 
 test.each([

@@ -4,7 +4,7 @@ import { MIGRATE, MigrationPod } from './migration-pod';
 import { Migrations } from './migrations';
 import { SqlRequest } from './require-migration';
 import { requireSqlFile, SqlFile, warnOfContent, warnOfFolder, WRITE_FILES } from './sql/checks';
-import { byRunOrder, recordedName } from './sql/names';
+import { byRunOrder, prismaDirectory, recordedName } from './sql/names';
 import { prepareSql } from './sql/prepare';
 import { isUpMigration, SQL_INDEX } from '../../manifest/sql-files';
 import { curlContainer } from '../pods/supporting-pod';
@@ -80,7 +80,8 @@ export class SqlFiles {
         migrations.sqlFiles.add(name);
         // A text that is far too large is refused before it is parsed.
         if (text.length > 10 * MAX_KIB * 1024) this.requireSize({ [name]: text });
-        return { name, text, ...prepareSql(text, runner.dialect, texts[`${path}.conf`]) };
+        const prepared = prepareSql(text, runner.dialect, texts[`${path}.conf`]);
+        return { name, text, directory: prismaDirectory(path), ...prepared };
       });
     if (files.length === 0) refuse(migrations, 'a migration has no files to run', 'it would do nothing', WRITE_FILES);
     files.sort((a, b) => byRunOrder(a.name, b.name));

@@ -1,6 +1,6 @@
 /** Refuses SQL files that cannot work, and warns of files that do something else than their author may expect. */
 import { IConstruct } from 'constructs';
-import { isBaseline, isRepeatable, isVersioned, versionKey } from './names';
+import { isBaseline, isRepeatable, isVersioned, prismaMayRunBefore, versionKey } from './names';
 import { hasSeveralTransactions, isRollback, PreparedSql } from './prepare';
 import { asksForVariables, isOfDbmate } from './sections';
 import { SqlDialect } from '../../model/contract/account-support';
@@ -11,6 +11,8 @@ export interface SqlFile extends PreparedSql {
   readonly name: string;
   /** As the program gave it. */
   readonly text: string;
+  /** The directory that has the file as migration.sql, in a folder of Prisma. */
+  readonly directory?: string;
 }
 
 /** toolkit/logins/run-files.sh writes such a name into SQL as it is. */
@@ -107,7 +109,8 @@ export function warnOfContent(where: IConstruct, { name, sql, statements }: SqlF
 export function warnOfFolder(where: IConstruct, files: readonly SqlFile[]): void {
   const names = files.map(({ name }) => name);
   const isOfFlyway = names.some(isVersioned);
-  for (const [index, { name, text }] of files.entries()) {
+  const isOfPrisma = files.some(({ directory }) => directory !== undefined);
+  for (const [index, { name, text, directory }] of files.entries()) {
     const say = (wrong: string, why: string, instead: string): void =>
       warn(where, `the SQL file '${name}' ${wrong}`, why, instead);
     const previous = names[index - 1] ?? '';
@@ -140,6 +143,18 @@ export function warnOfFolder(where: IConstruct, files: readonly SqlFile[]): void
         `runs after '${previous}'`,
         'dbmate compares names as text, and has the other order',
         'Give the numbers of new files the same length',
+      );
+    } else if (isOfPrisma && directory === undefined) {
+      say(
+        'is not in a directory, unlike the migrations of Prisma beside it',
+        'Prisma ignores such a file, while the Job runs it once, in the order of the names',
+        'Leave it out, or give it a migration of its own',
+      );
+    } else if (directory !== undefined && prismaMayRunBefore(directory, files[index - 1]?.directory ?? '')) {
+      say(
+        `runs after '${previous}'`,
+        'Prisma compares names as text, and can have the other order',
+        'Give the numbers of new directories the same length',
       );
     }
   }

@@ -2,7 +2,13 @@
 import { versionPrefix } from '../../../manifest/sql-files';
 
 /** Prisma has a directory for each migration. */
-export const recordedName = (path: string): string => path.replace(/^([^/\\]+)[/\\]migration\.sql$/, '$1.sql');
+const OF_PRISMA = /^([^/\\]+)[/\\]migration\.sql$/;
+
+export const prismaDirectory = (path: string): string | undefined => OF_PRISMA.exec(path)?.[1];
+export const recordedName = (path: string): string => path.replace(OF_PRISMA, '$1.sql');
+
+/** Prisma's manual says that the order is lexicographic. Its release 6.19 compares by the locale, with `_` before digits. */
+export const prismaMayRunBefore = (a: string, b: string): boolean => a < b || a.localeCompare(b, 'en') < 0;
 
 export const isVersioned = (name: string): boolean => /^V\d[\d._]*__.*\.sql$/.test(name);
 export const isBaseline = (name: string): boolean => /^B\d[\d._]*__.*\.sql$/.test(name);
