@@ -3,6 +3,10 @@ import { spawnSync } from 'node:child_process';
 import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { ENGINES } from '.';
+import { engineOf } from './shared/descriptor';
+import { synthesized } from './shared/synthesized';
+import { Claim, Defaults, StatefulDatabaseProps } from '../../src';
 import { script } from '../../src/constructs/scripts/script';
 
 let volume: string;
@@ -86,4 +90,48 @@ test.each([
   const env = { PATH: process.env.PATH, POD_NAME: 'db-0' };
   const { status, stderr } = spawnSync('bash', ['-c', code, 'start', 'true'], { env, encoding: 'utf8' });
   expect([status, stderr.includes('(other-data)')]).toEqual([expected, expected === 1]);
+});
+
+describe.each([
+  ['clickhouse', {}, 'metadata/default.sql', '/var/lib/clickhouse'],
+  ['opensearch', { configuration: { 'plugins.security.disabled': 'true' } }, '_state/a', '/usr/share/opensearch/data'],
+  [
+    'elasticsearch',
+    { configuration: { 'xpack.security.enabled': 'false' } },
+    '_state/a',
+    '/usr/share/elasticsearch/data',
+  ],
+])('%s without a start script', (name, options, file, mountPath) => {
+  const engine = engineOf(
+    ENGINES.find((each) => each.name === name)!,
+    options,
+  );
+  const claim = Claim.existing('former');
+  const credentialsSecretName = name === 'clickhouse' ? 'passwords' : undefined;
+  const objectsWith = (props: Partial<StatefulDatabaseProps>): any[] =>
+    synthesized({ name: 'db', engine, replicas: 1, credentialsSecretName, ...props });
+  const serverOf = (objects: any[]) =>
+    objects.find(({ kind }) => kind === 'StatefulSet').spec.template.spec.containers[0];
+
+  test.each([
+    [[], 0],
+    [[`data/${file}`], 1],
+    [[`data/${file}`, file], 0],
+  ])('on an existing PVC with %j exits with %d', (files, expected) => {
+    create(...files);
+    const [shell, flag, code] = serverOf(objectsWith({ claim })).command ?? [];
+    expect([shell, flag]).toEqual(['bash', '-c']);
+    const args = [flag, code.replace(mountPath, volume), 'start', 'true'];
+    const { status, stderr } = spawnSync(shell, args, { env: { PATH: process.env.PATH }, encoding: 'utf8' });
+    expect([status, stderr.includes('(other-data)')]).toEqual([expected, expected === 1]);
+  });
+
+  test('also searches with mayStartEmpty', () => {
+    const objects = objectsWith({ claim, claimName: 'files', defaults: Defaults.V1_4, mayStartEmpty: true });
+    expect(JSON.stringify(objects).includes('(other-data)')).toBe(true);
+  });
+
+  test.each([{}, { claim, image: 'example.com/own:9.9.9' }])('keeps its command with its own PVC or image', (props) => {
+    expect(serverOf(objectsWith(props)).command?.[0]).toBe(name === 'clickhouse' ? 'clickhouse-server' : undefined);
+  });
 });

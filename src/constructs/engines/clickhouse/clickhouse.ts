@@ -20,6 +20,7 @@ import { Client, ClientSettings } from '../../model/contract/client';
 import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 import { script } from '../../scripts/script';
 import { SharedEngine } from '../../toolkit/base/shared-engine';
+import { searchExistingClaim } from '../../toolkit/bootstrap/existing-claim';
 import { officialImage } from '../../toolkit/images/official-image';
 import { requireRelease } from '../../toolkit/images/release';
 import { requireCredentials } from '../../toolkit/logins/credentials';
@@ -118,11 +119,13 @@ export class Clickhouse extends SharedEngine {
     );
     const ports = portsOf(request);
     const command = ['clickhouse-server', '--config-file=/etc/clickhouse-server/config.xml'];
-    const start = script('clickhouse/start.sh', {
-      data_folder: IMAGE.dataPath,
-      client_port: ports.client,
-      has_own_path: this.options.configuration?.path === undefined ? '' : 'yes',
-    });
+    const data_folder = IMAGE.dataPath;
+    const has_own_path = this.options.configuration?.path === undefined ? '' : 'yes';
+    const start = script('clickhouse/start.sh', { data_folder, client_port: ports.client, has_own_path });
+    if (!request.recorded && !this.image.includes('distroless')) {
+      const search = script('clickhouse/search-volume.sh', { data_folder, has_own_path });
+      searchExistingClaim(workload, { image: this.image, script: search });
+    }
     const server = addServer(workload, request, {
       name: 'clickhouse',
       command: request.recorded ? ['bash', '-c', start, 'start', ...command] : command,

@@ -7,7 +7,6 @@ set -eu
 #include ../../toolkit/bootstrap/join-or-found.sh
 #include ../../toolkit/bootstrap/refuse-other-data.sh
 #include ../../scripts/library/is-open.sh
-# Bitnami's image keeps its data in the directory `data` of the volume.
-if [ -z "$has_own_path" ] && [ ! -d "$data_folder/metadata" ]; then refuse_other_data "$data_folder" 'metadata/*.sql'; fi
+#include other-data.sh
 join_or_found "$data_folder" is_open "${POD_NAME%-*}-client" "$client_port"
 exec "$@"

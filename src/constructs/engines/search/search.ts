@@ -9,6 +9,7 @@ import { EngineProfile } from '../../model/contract/engine-profile';
 import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
 import { PINNED, pinScripts, script, ScriptPath } from '../../scripts/script';
 import { SharedEngine } from '../../toolkit/base/shared-engine';
+import { searchExistingClaim } from '../../toolkit/bootstrap/existing-claim';
 import { clientPorts, memberPorts, officialImage, OfficialImage } from '../../toolkit/images/official-image';
 import { isAtLeast, requireRelease } from '../../toolkit/images/release';
 import { databaseVariables } from '../../toolkit/logins/application-databases';
@@ -210,6 +211,12 @@ export class Search extends SharedEngine {
     if (hasScript) {
       const volume = kplus.Volume.fromConfigMap(workload, 'ConfigurationVolume', files, { name: 'configuration' });
       pinScripts(workload, [container], volume, scripts);
+    } else {
+      searchExistingClaim(workload, {
+        image: this.image,
+        script: script('search/search-volume.sh', { data_folder: this.officialImage.dataPath }),
+        entrypoint: product.security.entrypoint,
+      });
     }
     // Otherwise Java is PID 1, and the children of each probe that times out stay as zombies.
     if (!product.hasInit) ApiObject.of(workload).addJsonPatch(JsonPatch.add(SHARES_PROCESSES, true));

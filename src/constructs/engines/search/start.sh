@@ -16,10 +16,7 @@ here=$(dirname "$0")
 #include ../../scripts/library/json-string.sh
 #include authorization.sh
 
-# A volume at /bitnami/elasticsearch has the data in `data`. With path.data, the user has chosen the directory.
-if ! any_exists "$data_folder"/{_state,nodes} && ! printenv path.data > /dev/null; then
-  refuse_other_data "$data_folder" '_state nodes/*/_state'
-fi
+#include other-data.sh
 join_or_found "$data_folder" is_open "${POD_NAME%-*}-client" 9200
 # With the list of founders, two servers that have lost their volumes would form a second cluster.
 without_founders=
