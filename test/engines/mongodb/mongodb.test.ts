@@ -480,6 +480,18 @@ test('a line end that would add a setting gets a warning, and a value may go on 
   ).toEqual({ notablescan: true });
 });
 
+test.each<[{ [name: string]: string }, object]>([
+  [{}, {}],
+  [{ setParameter: '\n    notablescan: true\n    syncdelay: 1' }, { notablescan: true }],
+  [{ setParameter: '{ notablescan: true }' }, { notablescan: true }],
+])('parameters with their full names become one map with %j, because mongod reads no other form', (map, others) => {
+  const configuration = { 'setParameter.syncdelay': '30', ...map, 'setParameter.ttlMonitorEnabled': 'false' };
+  const file = parse(fileOf(synthesize({}, { configuration }), 'mongod.conf'));
+  expect(Object.entries(file).filter(([name]) => name.startsWith('setParameter'))).toEqual([
+    ['setParameter', { syncdelay: 30, ttlMonitorEnabled: false, ...others }],
+  ]);
+});
+
 test('more than 7 servers are refused, because no more can vote', () => {
   expect(() => synthesize({ replicas: 9 })).toThrow(
     'MongoDB has 9 servers: at most 7 can vote, and the replica set could not be created. Write at most 7 replicas.',

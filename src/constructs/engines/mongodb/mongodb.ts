@@ -1,4 +1,5 @@
 import { Duration } from 'cdk8s';
+import { withParameterMap } from './parameter-map';
 import { MONGODB_PROFILE } from './profile';
 import { cacheSize, checkpointPeriod, needsStorage, oplogSize } from './sizes';
 import { isOn } from '../../../defaults/features';
@@ -257,7 +258,7 @@ export class Mongodb extends SharedEngine {
       ...cacheSize(request),
       ...oplogSize(request),
       ...checkpointPeriod(request),
-      ...this.options.configuration,
+      ...withParameterMap(this.options.configuration),
     };
     return Object.entries(settings)
       .map(([name, value]) => `${name}: ${value}\n`)
