@@ -1,4 +1,4 @@
-# Ends the script if the volume has data of another workload. Needs refuse_other_data.
+# Ends the script if the volume has data of another workload. Needs any_exists and refuse_other_data.
 #
 # Values: data_folder.
 
