@@ -13,6 +13,7 @@ set -eo pipefail
 #include ../../toolkit/bootstrap/may-found.sh
 #include other-data.sh
 #include passwords.sh
+#include own-session.sh
 #include asynchronous-logs.sh
 here=$(dirname "$0") ordinal=${POD_NAME##*-} new=$DATA.new binary_log=mysql-bin
 
@@ -71,7 +72,7 @@ build_data() {
   setup() { "$client" --socket=/tmp/setup.sock --binary-mode --max-allowed-packet=1G "$@"; }
   until setup -e '' 2> /dev/null; do kill -0 "$setup_pid"; sleep 0.5; done
   # In the background, so that SIGTERM ends a replica that waits for its primary.
-  ({ echo 'SET sql_log_bin = OFF;'; "$print"; } | setup) & wait "$!"
+  ({ echo "$own_session, sql_log_bin = OFF;"; "$print"; } | setup) & wait "$!"
   kill "$setup_pid"
   wait "$setup_pid"
   remove_placeholder
