@@ -69,6 +69,7 @@ test.each<[keyof typeof DATABASES, Settings, Settings, string]>([
     'default_password_lifetime innodb_doublewrite server_id sync_binlog',
   ],
   ['oldMysql', { max_execution_time: '0' }, { max_execution_time: '5000' }, 'max_execution_time'],
+  ['galera', { wait_timeout: '30' }, { wait_timeout: '10' }, 'wait_timeout'],
   [
     'galera',
     { server_id: '1', performance_schema: 'OFF', wsrep_provider_options: 'pc.ignore_sb=false' },

@@ -205,9 +205,10 @@ const SESSIONS: readonly Hazard[] = [
   },
   {
     names: 'wait_timeout net_(read|write)_timeout idle_(readonly_)?transaction_timeout',
-    when: isBelow(10),
+    // mariadb-dump cannot change these for its session. With 10, it broke off while a new replica loaded the time zones.
+    when: isBelow(30),
     harm: 'a dump or the copy of a server breaks off when it waits that many seconds for its disk',
-    advice: 'write at least 10',
+    advice: 'write at least 30',
   },
   {
     names: 'max_join_size',
