@@ -9,6 +9,9 @@ import { earlierDefaults, ENCRYPTED } from '../fixture/program';
 
 type Release = (typeof VERSIONS)[number];
 
+/** The releases before the last release that have certificates and failover. */
+const OLDER_RELEASES = VERSIONS.slice(VERSIONS.indexOf('1.1.0'), -1);
+
 const standalone: Edit = { options: { standalone: true, failover: undefined }, props: { replicas: 1 } };
 const asynchronous: Edit = { options: { asynchronous: true } };
 
@@ -83,13 +86,16 @@ export function testOlderReleases(target: Target): void {
     await update(scene);
   };
   testUpdate(target, 'earlier defaults', first, '1.0.0', withRecreatedPods(updateAndRevert));
-  for (const release of VERSIONS.slice(VERSIONS.indexOf('1.1.0'), -1)) {
+  for (const release of OLDER_RELEASES) {
     testUpdate(target, 'earlier defaults', combine(earlier, ENCRYPTED), release, withRecreatedPods(updateLibrary));
-    const failover = { image: 'example.com/patroni:17' };
-    if (name === 'postgresql') testUpdate(target, 'failover', combine(earlier, { options: { failover } }), release);
   }
   // Its servers note no history and do not name themselves, and the guards have to work on their data.
   for (const [mode, edit] of Object.entries(MODES[name] ?? {})) {
     if (name !== 'postgresql' && edit !== standalone) testUpdate(target, mode, combine(earlier, edit), '1.2.0');
   }
+}
+
+export function testOlderFailover(target: Target): void {
+  const edit = combine(earlierDefaults(target), { options: { failover: { image: 'example.com/patroni:17' } } });
+  for (const release of OLDER_RELEASES) testUpdate(target, 'failover', edit, release);
 }

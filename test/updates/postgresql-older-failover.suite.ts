@@ -1,0 +1,4 @@
+import { testOlderFailover } from './update';
+import { POSTGRESQL } from '../engines/postgresql/target';
+
+testOlderFailover(POSTGRESQL);
