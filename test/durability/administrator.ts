@@ -20,7 +20,8 @@ function stepOf(command: string, refusal: PrintedRefusal, server: Server): Omit<
     return command.endsWith('/start-empty=true') ? { act: annotatePods, kind: 'last resort' } : undefined;
   }
   if (command === `kubectl delete pod ${name}`) return { act: (next) => next.losePod() };
-  if (command === `kubectl delete pvc data-${name} --wait=false && kubectl delete pod ${name}`) {
+  const release = `kubectl annotate pvc data-${name} cdk8s-stateful/may-be-deleted=true`;
+  if (command === `${release} && kubectl delete pvc data-${name} --wait=false && kubectl delete pod ${name}`) {
     const isOpen = world.form.writers(world).length > 0;
     return isOpen ? { act: (next) => next.replaceVolume() } : undefined;
   }
