@@ -15,7 +15,7 @@ export type { Aside, Exploration, Stopped };
  * - `REFUTED`: there is a counterexample, the shortest.
  * - `BOUNDED`: a limit was reached before the frontier was empty. Not a proof.
  * - `VACUOUS`: nothing violates it, but no step put it to the test. Not a proof.
- * - `NOT MODELLED`: it depends on a field that the model does not cover.
+ * - `NOT MODELLED`: a stated or named guarantee cannot be decided, for example because it does not apply.
  * - `INVALID`: the API server would reject the object.
  */
 export type Verdict = (typeof VERDICTS)[number];

@@ -213,7 +213,7 @@ export interface StatefulDatabaseProps {
    * `<name>-record-*` notes in a ConfigMap that the database exists, and empty servers accept no connections until it
    * is restored. Even with `true`, PostgreSQL with failover waits until you delete Patroni's ConfigMaps.
    *
-   * @default - true before `Defaults.V1_3`. From then on false, except with `Claim.none()` or an engine of your own.
+   * @default - false, except with `Claim.none()` or an engine of your own.
    * Without `backups`, it is also true if the retention policy deletes PVCs, and for a Valkey with an `allkeys-*`
    * eviction policy or without persistence
    */
@@ -226,8 +226,7 @@ export interface StatefulDatabaseProps {
    * is often enough. For a workload that is not from cdk8s-plus, write `Peer.of(deployment)`, and for a whole chart
    * `Peer.allOf(chart)`.
    *
-   * @default - `[]` from `Defaults.V1_4` on. Before, everybody may connect, and only Cassandra and ClickHouse have a
-   * NetworkPolicy, which closes the ports between servers
+   * @default - `[]`: only the workloads that you pass to `connect` may connect
    * @see https://kubernetes.io/docs/concepts/services-networking/network-policies/
    */
   readonly clients?: kplus.INetworkPolicyPeer[];

@@ -39,8 +39,7 @@ export interface PostgresqlOptions {
    *
    * To add this option to a database that runs, stop all of its servers first. `plan` prints the commands.
    *
-   * @default - `{}` from `Defaults.V1_4` on, unless the server is `standalone`. Before, none: ordinal 0 is always the
-   * primary, and while it is down, nobody can write
+   * @default - `{}`, unless the server is `standalone`
    * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/reference/engines/postgresql.md#failover
    */
   readonly failover?: PostgresqlFailover;

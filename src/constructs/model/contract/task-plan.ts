@@ -43,7 +43,7 @@ export interface ArchiveSupport {
 export interface TaskProps {
   /** `backup`, `verify`, `archive`, `restore`, `initialize`, or the name of a maintenance task. */
   readonly role: string;
-  /** They run one after the other. A container without a name has that of the role. */
+  /** The containers run one after the other. A container without a name is named after the role. */
   readonly containers: readonly kplus.ContainerProps[];
   readonly securityContext: kplus.PodSecurityContextProps;
   readonly serviceAccount?: kplus.IServiceAccount;

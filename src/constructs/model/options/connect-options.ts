@@ -12,7 +12,7 @@ export enum Driver {
   /** Prisma's client and its command line. The container gets `NODE_EXTRA_CA_CERTS`, too. */
   PRISMA = 'prisma',
 
-  /** The JDBC driver of PostgreSQL, MySQL or MariaDB. That of MySQL needs a trust store to verify a certificate. */
+  /** The JDBC driver of PostgreSQL, MySQL or MariaDB. MySQL's driver needs a trust store to verify a certificate. */
   JDBC = 'jdbc',
 }
 

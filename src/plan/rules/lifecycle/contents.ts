@@ -65,7 +65,7 @@ const MAX_LOSSES = 5;
 
 function lossDetails(losses: readonly string[]): Detail[] {
   const lines = losses.slice(0, MAX_LOSSES);
-  if (losses.length > MAX_LOSSES) lines.push(`and those of ${losses.length - MAX_LOSSES} more objects`);
+  if (losses.length > MAX_LOSSES) lines.push(`and the data of ${losses.length - MAX_LOSSES} more objects`);
   return lines.map((line) => detail('data', line));
 }
 
