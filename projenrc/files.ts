@@ -18,7 +18,7 @@ export function repositoryFiles(): string[] {
   return listed.split('\0').filter((path) => path !== '' && existsSync(join(ROOT, path)));
 }
 
-/** The files of `npm test` and of the suite `extended` whose source matches, as paths below `test`. */
+/** The files of `npm test` and of the part `extended` whose source matches, as paths below `test`. */
 export function globsOfTestsWith(source: RegExp): string[] {
   const paths = readdirSync(join(ROOT, 'test'), { recursive: true, encoding: 'utf8' }).map((path) =>
     path.replaceAll('\\', '/'),

@@ -43,7 +43,7 @@ function succeeds(args, env = {}) {
   return spawnSync(process.execPath, args, options).status === 0;
 }
 
-/** Without arguments, it leaves the slowest files to the suite `slow`. */
+/** Without arguments, it leaves the slowest files to the part `slow`. */
 function selection(args) {
   if (args.length > 0) return args;
   return require('./slow-tests.json').map((path) => `--testPathIgnorePatterns=/test/${path}`);
