@@ -33,12 +33,8 @@ export function defineSearch(form: Form, configuration: Configuration): void {
 
     // The bootstrap marker would hide the lack of some other guards, so their mutants run without it.
     const mutants = configuration === 'example' ? { 'a founder reads the marker': IGNORES_MARKER } : form.mutants;
-    // Two faults do not reach these guards, so the real scripts also get the three that each mutant needs.
-    if (FAULTS < 3 && configuration !== 'example') {
-      for (const [guard, { faults }] of Object.entries(form.mutants)) {
-        if (faults.length !== 3) continue;
-        test(`three faults do not get past the guard: ${guard}`, () => expectNoFinding(faults, []));
-      }
+    for (const [guard, { faults, isInGate }] of Object.entries(mutants)) {
+      if (isInGate) test(`three faults do not get past the guard: ${guard}`, () => expectNoFinding(faults, []));
     }
     const title = FAULTS < 3 ? 'a script has the guard' : 'the search needs the guard';
     test.each(Object.entries(mutants))(`${title}: %s`, (_, { faults, edit }) => {

@@ -12,6 +12,8 @@ export interface Mutant {
   readonly edit: Edit;
   /** A part of the label of each fault that shows the need for the guard, in their order. Others are not tried. */
   readonly faults: readonly string[];
+  /** Whether only the search with three faults has shown the need. The gate then gives the real scripts these faults. */
+  readonly isInGate?: true;
 }
 
 /** A loss or a hang that the scripts cause. The form excuses it, so that the search can find others. */

@@ -142,6 +142,7 @@ export const MYSQL_ASYNCHRONOUS: Form = {
     'a stopped replica lets the next one start': {
       edit: ['blocks() {', 'blocks() { return 1;'],
       faults: ['db-0 returns from a snapshot', 'left alone', 'db-0 returns from a snapshot'],
+      isInGate: true,
     },
     'only an equal replica goes on in the new log': {
       edit: ['!= "$donor_position" ]; then continue', '= none ]; then continue'],
