@@ -11,8 +11,7 @@ import { Case, FALSE_TICK, Result, Setting, tryAll } from './refuter/trial';
 import { groupedBy } from '../src/manifest/grouped';
 import { installKubernetes } from '../test/cluster-bench/bench';
 
-/** Seed 2 has an open mismatch: see README.md. */
-const USUAL_SEED = 3;
+const USUAL_SEED = 1;
 const USUAL_CASES = 40;
 /** The cases that share a control plane. The scheduler looks at the nodes of all of them for each pod. */
 const AT_ONCE = 50;

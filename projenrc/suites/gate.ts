@@ -81,7 +81,7 @@ const TOOLS: Suite = {
 const MODEL: Suite = {
   name: 'model',
   checks:
-    'the independent checks of the proof: SPIN, TLC, a C program and two SMT solvers agree with the explorer; tests notice each deliberate bug in the controller, the actors and the prover; [the refuter](../conformance/README.md#refuter) finds no false tick',
+    'the independent checks of the proof: SPIN, TLC, a C program and two SMT solvers agree with the explorer; tests notice each deliberate bug in the controller, the actors and the prover; [the refuter](../conformance/README.md#refuter) finds no false tick and no false counterexample',
   minutes: 45,
   parts: [
     {
