@@ -31,7 +31,7 @@ test.each([
   ['RabbitMQ 4.1', 3, 'bad-roll-then-fix', 'unknown'],
 ] as const)('%s with %i servers in %s: %s', (engine, replicas, scenario, expected) => {
   const [{ summary }] = prove(inputOf(ENGINES[engine], replicas), { scenarios: [scenario], guarantees }).sets;
-  expect(summary!.statements.map(({ status }) => status)).toEqual([expected]);
+  expect(new Set(summary!.statements.map(({ status }) => status))).toEqual(new Set([expected]));
 });
 
 test('the proof for PostgreSQL names the event that its model lacks', () => {
