@@ -4,6 +4,7 @@ import { backupClaim } from './synthesized';
 import {
   Backups,
   Bucket,
+  Claim,
   Credentials,
   Defaults,
   Driver,
@@ -33,6 +34,7 @@ export const variantsOf = (descriptor: Descriptor): Variant[] => [
   ...bucketVariants(descriptor),
   ...queueVariants(descriptor),
   ...continuousVariants(descriptor),
+  ...existingClaimVariants(descriptor),
 ];
 
 const modesOf = (descriptor: Descriptor): Variant[] =>
@@ -78,6 +80,13 @@ function continuousVariants(descriptor: Descriptor): Variant[] {
     initialData: InitialData.fromBackups(bucket),
   });
   return [{ name: 'postgresql, failover, continuous backups', objects }];
+}
+
+/** With earlier defaults, these engines have a start script only to search an existing PVC. */
+function existingClaimVariants(descriptor: Descriptor): Variant[] {
+  if (!['clickhouse', 'elasticsearch', 'opensearch'].includes(descriptor.name)) return [];
+  const objects = synthesize({ ...plain(descriptor, { options: {}, replicas: 1 }), claim: Claim.existing('old') });
+  return [{ name: `${descriptor.name}, default, existing claim`, objects }];
 }
 
 function synthesize(props: StatefulDatabaseProps): any[] {
