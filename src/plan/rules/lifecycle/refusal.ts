@@ -50,7 +50,10 @@ export function refusedObject(change: ObjectChange): Consequence | undefined {
 const refusedBefore = ({ errors }: Applied): Consequence =>
   warning('rejected', [
     ...errorDetails(errors),
-    detail('as before', 'the old manifest has this error too: a later step corrects the error, or neither version is applied'),
+    detail(
+      'as before',
+      'the old manifest has this error too: a later step corrects the error, or neither version is applied',
+    ),
   ]);
 
 /** A valid manifest that is refused, or may be, because of the way in which the tool sends it. */
