@@ -35,8 +35,9 @@ const PARTS: readonly Part[] = [
     needs: ['busybox', 'curl', 'flux', 'kustomize', 'openssl', 'python'],
     isParallel: true,
     isPrecompiled: true,
-    files: ['**/*.extended.ts', 'released/*.suite.ts', 'platforms/@(substitution|copy-passwords|no-proxy).suite.ts'],
+    files: ['**/*.extended.ts', 'platforms/@(substitution|copy-passwords|no-proxy).suite.ts'],
   },
+  { name: 'releases', needs: ['kustomize'], isParallel: true, isPrecompiled: true, files: ['released/*.suite.ts'] },
   {
     name: 'data',
     needs: ['helm', 'kustomize'],
