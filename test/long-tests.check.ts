@@ -4,16 +4,14 @@ import * as ts from 'typescript';
 import { sourceTexts } from './source-text';
 import { read, repositoryFiles } from '../projenrc/files';
 import { COMMIT } from '../projenrc/suites/commit';
-import { filesOf } from '../projenrc/suites/part';
+import { wholeFilesOf } from '../projenrc/suites/part';
 
 const ADVICE =
   'Match the id of the refusal or the rule, the exit code, or a field of the JSON. If the message has none, use a ' +
   'constant of test/messages.ts. If another program prints these words, add them to FOREIGN in long-tests.check.ts.';
 
 const LONG_TEST = /^test\/.*\.(suite|thorough)\.ts$/;
-const RUNS_WITH_EACH_COMMIT = COMMIT.parts
-  .filter(({ only }) => only === undefined)
-  .flatMap((part) => filesOf({ part }).map((file) => `test/${file}`));
+const RUNS_WITH_EACH_COMMIT = wholeFilesOf(COMMIT.parts).map((file) => `test/${file}`);
 
 /** Helpers whose patterns a quick test also applies. */
 const COMPARED_WITH_EACH_COMMIT = [

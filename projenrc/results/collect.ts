@@ -5,10 +5,10 @@ import { TOOL_VERSION } from '../../src/base/version';
 import { type Files, read, ROOT } from '../files';
 import { Failure } from '../shell';
 import { TURNS, turnsOf, turnsText } from '../suites/pool';
-import { runsInHistory } from '../suites/runs';
+import { runsOfThisVersion } from '../suites/runs';
 
 export function resultFiles(): Files {
-  const runs = runsInHistory(ROOT).filter(({ version }) => version === TOOL_VERSION);
+  const runs = runsOfThisVersion(ROOT);
   if (runs.length === 0)
     throw new Failure(`Nothing was written, because this clone has no run of ${TOOL_VERSION}: npm run suite -- gate`);
   return {

@@ -2,7 +2,7 @@
 import { unique } from '../../src/manifest/grouped';
 import { markdownTable } from '../markdown-table';
 import { SUITES } from '../suites/gate';
-import { filesMatching, filesOf } from '../suites/part';
+import { filesMatching, wholeFilesOf } from '../suites/part';
 
 interface Area {
   readonly area: string;
@@ -148,7 +148,7 @@ const AREAS: readonly Area[] = [
 
 /** The suite that runs every test of a file, or else the pool. */
 function placeOf(file: string): string {
-  const suite = SUITES.find(({ parts }) => parts.some((part) => !part.only && filesOf({ part }).includes(file)));
+  const suite = SUITES.find(({ parts }) => wholeFilesOf(parts).includes(file));
   return `\`${suite?.name ?? 'pool'}\``;
 }
 

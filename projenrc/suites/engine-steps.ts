@@ -1,8 +1,8 @@
 /** The long tests of an engine, and the engines that a change touches. */
-import { execFileSync } from 'child_process';
 import { GATE, SHORT_STEPS } from './gate';
 import { filesMatching, filesOf, type Step, stepsOf } from './part';
 import { POOL } from './pool';
+import { git } from './runs';
 import { read, ROOT } from '../files';
 import { Failure } from '../shell';
 
@@ -32,22 +32,15 @@ export function enginesTouchedBy(paths: readonly string[]): string[] {
 
 /** The paths that differ between a commit and the working tree. */
 export function changedPaths(base: string): string[] {
-  const listed = (...args: string[]): string[] =>
-    execFileSync('git', args, { cwd: ROOT, encoding: 'utf8', stdio: 'pipe' }).split('\0');
-  try {
-    return [
-      ...listed('diff', '-z', '--name-only', '--no-renames', base, '--'),
-      ...listed('ls-files', '-z', '--others', '--exclude-standard'),
-    ];
-  } catch {
+  const changed = git(ROOT, 'diff', '-z', '--name-only', '--no-renames', base, '--');
+  const added = git(ROOT, 'ls-files', '-z', '--others', '--exclude-standard');
+  if (changed === undefined || added === undefined)
     throw new Failure(`Git cannot compare the tree with ${base}. Name a commit, such as main or HEAD~1.`);
-  }
+  return `${changed}${added}`.split('\0');
 }
 
 function runsEngine(file: string, engine: string): boolean {
-  const words = file.split(/[/.-]/);
-  const named = engineNames().filter((name) => words.includes(name));
-  if (named.includes(engine) || (engine === 'postgresql' && OF_POSTGRESQL.test(file))) return true;
+  if (file.split(/[/.-]/).includes(engine) || (engine === 'postgresql' && OF_POSTGRESQL.test(file))) return true;
   const source = read(`test/${file}`);
   return new RegExp(`from '[./]+(engines/)?(${engine}/|targets')`).test(source);
 }

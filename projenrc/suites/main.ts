@@ -39,10 +39,10 @@ export function dataFolder(root: string, named: string | undefined): string | un
   return existsSync(join(beside, 'truth/rollouts')) ? beside : undefined;
 }
 
-function gateRequest(args: readonly string[]): Request {
+function gateRequest(args: readonly string[], commit: string | undefined): Request {
   if (args.length > 0 && (args[0] !== '--since' || args.length !== 2))
     throw new Failure('Nothing ran. Write gate, or gate --since COMMIT.');
-  const reason = whyNoResult([], process.env, cleanCommit(ROOT), cleanCommit(ROOT));
+  const reason = whyNoResult([], process.env, commit, commit);
   if (reason !== undefined)
     throw new Failure(`Nothing ran, because ${reason}, so no result could be recorded. Change that, or name a suite.`);
   const steps = remainingSteps(ROOT, args[1] ?? 'HEAD', committedRelease(ROOT));
@@ -57,8 +57,8 @@ function poolRequest(args: readonly string[]): Request {
   return { steps: turnsOf(read(TURNS), allRuns(ROOT)).map(({ step }) => step), minutes };
 }
 
-function requestOf(words: readonly string[]): Request {
-  if (words[0] === 'gate') return gateRequest(words.slice(1));
+function requestOf(words: readonly string[], commit: string | undefined): Request {
+  if (words[0] === 'gate') return gateRequest(words.slice(1), commit);
   if (words[0] === 'pool') return poolRequest(words.slice(1));
   const firstOption = words.findIndex((word) => word.startsWith('-'));
   const options = firstOption === -1 ? [] : words.slice(firstOption);
@@ -115,13 +115,13 @@ function main(given: readonly string[]): void {
   const mayUseApt = given[0] === '--install';
   const words = given.slice(mayUseApt ? 1 : 0);
   if (words[0] === 'changed') return listChanged(words[1]);
-  const { steps: chosen, options = [], minutes = Infinity } = requestOf(words);
+  const commit = cleanCommit(ROOT);
+  const { steps: chosen, options = [], minutes = Infinity } = requestOf(words, commit);
   if (chosen.length === 0) return;
   const data = dataFolder(ROOT, process.env[DATA_VARIABLE]);
   if (data !== undefined) process.env[DATA_VARIABLE] = data;
   const withoutData = chosen.filter(({ part }) => part.hasOutsideData && data === undefined);
   const steps = chosen.filter((step) => !withoutData.includes(step));
-  const commit = cleanCommit(ROOT);
   // Install everything first, so that a missing tool shows at once. Each step sees only its own tools.
   provide(
     steps.flatMap(({ part }) => part.needs),

@@ -59,6 +59,10 @@ export function filesMatching(globs: readonly string[]): string[] {
 
 export const filesOf = ({ part, files }: Step): readonly string[] => files ?? filesMatching(part.files ?? []);
 
+/** The files of which these parts run every test. */
+export const wholeFilesOf = (parts: readonly Part[]): string[] =>
+  parts.flatMap((part) => (part.only === undefined ? filesOf({ part }) : []));
+
 export const stepsOf = (part: Part): Step[] =>
   part.isByFile ? filesOf({ part }).map((file) => ({ part, files: [file] })) : [{ part }];
 

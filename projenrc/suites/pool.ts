@@ -1,16 +1,13 @@
 /** The long tests that are not in the gate. They take turns, one file at a time. */
 import { SUITES } from './gate';
-import { filesMatching, filesOf, nameOf, type Part, SERVERS, type Step, stepsOf } from './part';
+import { filesMatching, nameOf, type Part, SERVERS, type Step, stepsOf, wholeFilesOf } from './part';
 import type { Run } from './runs';
 import { globsOfTestsWith } from '../files';
 
 /** Each line has the date of a step's last run, and the step. */
 export const TURNS = 'test/pool.txt';
 
-/** The files of which a suite runs every test. */
-const IN_SUITES = new Set(
-  SUITES.flatMap(({ parts }) => parts).flatMap((part) => (part.only === undefined ? filesOf({ part }) : [])),
-);
+const IN_SUITES = new Set(SUITES.flatMap(({ parts }) => wholeFilesOf(parts)));
 
 const outsideOfSuites = (glob: string): string[] => filesMatching([glob]).filter((file) => !IN_SUITES.has(file));
 

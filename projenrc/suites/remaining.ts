@@ -1,7 +1,7 @@
 /** What is left of the gate, so that it continues where it was interrupted. */
 import { GATE } from './gate';
 import { nameOf, type Step, stepsOf } from './part';
-import { isAncestor, isInHistory, latestRun, runsInHistory } from './runs';
+import { isAncestor, isInHistory, latestRun, runsOfThisVersion } from './runs';
 import { TOOL_VERSION } from '../../src/base/version';
 import type { Release } from '../results/release';
 import { Failure } from '../shell';
@@ -16,7 +16,7 @@ export function remainingSteps(root: string, since: string, release: Release): S
     throw new Failure(
       `Nothing ran, because ${since} is no commit of this branch. Name the commit at which the gate began.`,
     );
-  const runs = runsInHistory(root, since).filter(({ version }) => version === TOOL_VERSION);
+  const runs = runsOfThisVersion(root, since);
   const passed = release.version === TOOL_VERSION ? release.suites.filter(({ result }) => result === 'passed') : [];
   return GATE.flatMap(({ name, parts }) => {
     const hasPassed = passed.some(({ suite, commit }) => suite === name && isInHistory(root, commit, since));

@@ -2,6 +2,7 @@
 import { spawnSync } from 'child_process';
 import { appendFileSync, existsSync, mkdirSync, readFileSync } from 'fs';
 import { dirname, join } from 'path';
+import { TOOL_VERSION } from '../../src/base/version';
 import type { Observation } from '../../test/nodes/record';
 
 export const RUNS = '.cache/runs.jsonl';
@@ -22,7 +23,7 @@ export interface Run {
 }
 
 /** Undefined if git fails. */
-function git(root: string, ...args: string[]): string | undefined {
+export function git(root: string, ...args: string[]): string | undefined {
   const { status, stdout } = spawnSync('git', args, { cwd: root, encoding: 'utf8' });
   return status === 0 ? stdout.trim() : undefined;
 }
@@ -60,9 +61,9 @@ export function addRun(root: string, run: Run): void {
   appendFileSync(file, `\n${JSON.stringify(run)}`);
 }
 
-/** The runs at commits of this branch. With `since`, only the runs at that commit and later commits. */
-export function runsInHistory(root: string, since?: string): Run[] {
-  const runs = allRuns(root);
+/** The runs of the present version on this branch. With `since`, only the runs at that commit and later commits. */
+export function runsOfThisVersion(root: string, since?: string): Run[] {
+  const runs = allRuns(root).filter(({ version }) => version === TOOL_VERSION);
   const commits = [...new Set(runs.map(({ commit }) => commit))].filter((commit) => isInHistory(root, commit, since));
   return runs.filter(({ commit }) => commits.includes(commit));
 }
