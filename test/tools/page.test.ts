@@ -1,7 +1,8 @@
 /** Goal: the tables of docs/reference/tools.md are those that `plan` decides by. */
 import { readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
-import { type Controller, type Effects, type Event, type Row, TABLE } from '../../src/plan/tools/table';
+import type { Controller, Effects, Event, Row } from '../../src/plan/tools/row';
+import { TABLE } from '../../src/plan/tools/table';
 
 const PAGE = join(__dirname, '../../docs/reference/tools.md');
 

@@ -1,6 +1,7 @@
 /** Goal: `plan` has the result of each trial, and each row of the table decides a trial. */
 import { TRIALS, planOf, predicted } from './trials';
-import { type Row, TABLE } from '../../src/plan/tools/table';
+import type { Row } from '../../src/plan/tools/row';
+import { TABLE } from '../../src/plan/tools/table';
 import { planText } from '../../src/report/plan/text';
 
 test.each(TRIALS)('$name', (trial) => {

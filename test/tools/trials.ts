@@ -4,7 +4,7 @@
  */
 import { type Manifest, type Version, applierOf, inNamespace, merged, sideOf } from './versions';
 import { type Plan, planOfUnits } from '../../src/plan';
-import type { Controller } from '../../src/plan/tools/table';
+import type { Controller } from '../../src/plan/tools/row';
 import { NOT_CREATED_AGAIN, OBJECT_STAYS } from '../messages';
 
 /** The state of an object after the change. */

@@ -1,6 +1,6 @@
 /** The manifests of trials, and the units that `plan` gets for them. */
 import type { Applier } from '../../src/manifest/applier';
-import type { Controller } from '../../src/plan/tools/table';
+import type { Controller } from '../../src/plan/tools/row';
 import type { PlanUnit } from '../../src/plan/units/unit';
 import { read } from '../plan/manifests';
 

@@ -1,7 +1,8 @@
 /** The fate of an object that is dropped from the manifests, or whose unit is uninstalled. */
 import { ACTOR, ownerOf, withReason } from './names';
 import type { Removal } from './removal';
-import { type Controller, controllerOf, decide, type Decision } from './table';
+import type { Controller } from './row';
+import { controllerOf, decide, type Decision } from './table';
 import type { Applier } from '../../manifest/applier';
 import type { Sentence } from '../../manifest/diagnostic';
 import type { JsonObject } from '../../manifest/json';

@@ -3,7 +3,8 @@ import { type Applier, helmReleaseSpec } from '../../manifest/applier';
 import type { Sentence } from '../../manifest/diagnostic';
 import type { Situation } from './conditions';
 import { ACTOR, withReason } from './names';
-import { ARGO_SERVER_SIDE, decide } from './table';
+import { ARGO_SERVER_SIDE } from './apply-rows';
+import { decide } from './table';
 
 /** `kubectl apply`, `kubectl apply --server-side` and `kubectl replace`, or a tool's equivalent. */
 export type ApplyMethod = 'client-side' | 'server-side' | 'replace';

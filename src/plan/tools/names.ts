@@ -1,5 +1,5 @@
 /** The names of tools and appliers in sentences. */
-import type { Controller } from './table';
+import type { Controller } from './row';
 import type { Applier } from '../../manifest/applier';
 import { identify } from '../../manifest/metadata';
 
