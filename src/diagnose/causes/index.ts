@@ -2,7 +2,9 @@
 import type { Cause, CauseRule, PodContext } from './cause';
 import { firstAnswer } from './cause';
 import { keptClaim, lostVolume, unbound } from './claims';
-import { crashes, initContainer, notCreated } from './containers';
+import { crashes } from './crashes';
+import { initContainer } from './long-init';
+import { notCreated } from './not-created';
 import { serverAwaitsRestore } from './continuous-restore';
 import { refused } from './creation';
 import { accountsAwaitServers } from './database';
