@@ -72,9 +72,6 @@ const latestOf = (minor: number): Version => ({ minor, patch: LAST_PATCH.get(min
  */
 export const versionIn = (text: string): Version | undefined => releaseIn(text)?.known;
 
-/** Such as `1.37`. */
-export const NEWEST_VERSION = `1.${NEWEST}`;
-
 export const versionText = ({ minor, patch }: Version): string => `1.${minor}.${patch}`;
 
 /** Later patches of these minor versions have the same model as the one named here. */
