@@ -11,6 +11,8 @@ export { Bucket } from './constructs/model/options/bucket';
 export type { AzureBucketOptions, BucketOptions, S3BucketOptions } from './constructs/model/options/bucket';
 export * from './constructs/model/options/claim';
 export * from './constructs/model/options/connect-options';
+export * from './constructs/model/options/migration-options';
+export * from './constructs/model/options/pooler-options';
 export { Credentials } from './constructs/model/options/credentials';
 export type { ExternalSecretOptions } from './constructs/model/options/credentials';
 export { Defaults } from './constructs/model/options/defaults';

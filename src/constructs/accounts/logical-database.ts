@@ -6,13 +6,8 @@ import { DeclaredDatabase } from './declarations';
 import { MigrationRequest } from '../migrations/require-migration';
 import { slugOf } from '../model/names';
 import { Access, DatabaseRoleOptions, PasswordOptions } from '../model/options/accounts-options';
-import {
-  ConnectionSecretOptions,
-  ConnectOptions,
-  MigrateOptions,
-  MigrationOptions,
-  SqlMigrationOptions,
-} from '../model/options/connect-options';
+import { ConnectionSecretOptions, ConnectOptions } from '../model/options/connect-options';
+import { MigrateOptions, MigrationOptions, SqlMigrationOptions } from '../model/options/migration-options';
 import { refuse } from '../validation/refuse';
 
 /**

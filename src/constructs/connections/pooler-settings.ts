@@ -1,6 +1,6 @@
 import { IConstruct } from 'constructs';
 import { isOn } from '../../defaults/features';
-import { PoolerOptions, PoolMode } from '../model/options/connect-options';
+import { PoolerOptions, PoolMode } from '../model/options/pooler-options';
 import { Servers } from '../model/servers';
 import { clientPorts } from '../toolkit/images/official-image';
 import { refuse } from '../validation/refuse';

@@ -4,7 +4,7 @@ import { CERTIFICATES, poolerSettings, PORT, USERS_FILE } from './pooler-setting
 import { CONFIGURATION_ANNOTATION } from '../../manifest/annotations';
 import * as kplus from '../kplus';
 import { POOLER, poolerSecretName, taskLabels } from '../model/names';
-import { PoolerOptions } from '../model/options/connect-options';
+import { PoolerOptions } from '../model/options/pooler-options';
 import { certificateFile, Servers } from '../model/servers';
 import { curlContainer, leavesUserToCluster, RESTRICTED } from '../pods/supporting-pod';
 import { Metadata } from '../render/plain-object';

@@ -9,7 +9,7 @@ import { LogicalDatabase } from '../accounts/logical-database';
 import * as kplus from '../kplus';
 import { LogicalDatabaseOptions } from '../model/options/accounts-options';
 import { CertificateOptions, DashboardOptions, PrometheusOptions } from '../model/options/add-on-options';
-import { PoolerOptions } from '../model/options/connect-options';
+import { PoolerOptions } from '../model/options/pooler-options';
 import { remindOfDefaults, requireDefaults } from '../model/options/defaults';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { createDashboard, createPrometheusRule, createServiceMonitor, metricsLabels } from '../monitoring/monitoring';

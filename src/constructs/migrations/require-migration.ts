@@ -1,6 +1,6 @@
 import { ApiObject } from 'cdk8s';
 import { Migrations } from './migrations';
-import { MigrationOptions } from '../model/options/connect-options';
+import { MigrationOptions } from '../model/options/migration-options';
 import { differ } from '../render/workloads';
 import { refuse } from '../validation/refuse';
 import { SqlRunner } from '../model/contract/account-support';

@@ -1,7 +1,16 @@
-import { entriesOfMetadata } from '../render/overrides';
-import { Guarantee } from './options/guarantee';
 import { ApiObject, ApiObjectMetadataDefinition, Size } from 'cdk8s';
 import { Construct } from 'constructs';
+import { addDisruptionBudget, defaultBudget } from './budget';
+import {
+  requireAcceptance,
+  requireFreeClaimName,
+  requireFreeName,
+  requireGuarantees,
+  requireHostName,
+  requireNoPort,
+  requireNoReplicas,
+  requireNoRestartPolicy,
+} from './checks/argument-checks';
 import { checkProps } from './checks/construction-checks';
 import { requireSince } from './checks/dropped-fields';
 import { warnOfImageUsers } from './checks/image-user';
@@ -13,6 +22,7 @@ import { closedTo, isolated } from './network-policies';
 import { AntiAffinity } from './options/anti-affinity';
 import { DisruptionBudget } from './options/disruption-budget';
 import { GoverningService } from './options/governing-service';
+import { Guarantee } from './options/guarantee';
 import { StatefulWorkloadProps } from './options/stateful-workload-props';
 import { podSpec } from './pod-spec';
 import { headlessService } from './services';
@@ -24,10 +34,10 @@ import {
   READINESS_ANNOTATION,
 } from '../../manifest/annotations';
 import * as kplus from '../kplus';
+import { entriesOfMetadata } from '../render/overrides';
 import { metadataFor, plainObject } from '../render/plain-object';
 import { grownClaims } from '../storage/grown-claims';
 import { VolumeClaimTemplate, VolumeClaimTemplateOptions } from '../storage/volume-claim-template';
-import { refuse } from '../validation/refuse';
 
 /**
  * A StatefulSet with its governing Service and its PodDisruptionBudget.
@@ -141,7 +151,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
 
     this.createService(props.service ?? GoverningService.create());
     this.budget = props.disruptionBudget ?? defaultBudget(props.replicas);
-    this.createDisruptionBudget();
+    addDisruptionBudget(this, this.budget, () => this._toLabelSelector());
     (props.antiAffinity ?? AntiAffinity.PREFERRED)._applyTo(this.scheduling);
     if (this.isolate) isolated(this);
     if (props.clients) closedTo(this, props.clients);
@@ -178,14 +188,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @throws if a container of that name exists
    */
   public addContainer(container: kplus.ContainerProps): kplus.Container {
-    if (isSidecar(container)) {
-      refuse(
-        this,
-        `container '${container.name ?? 'main'}' has a restartPolicy`,
-        'Kubernetes accepts one only for init containers',
-        'Leave it out, or add it with addSidecar',
-      );
-    }
+    requireNoRestartPolicy(this, container);
     const props = this.restricted(container);
     return this.recordSecurityContext(
       super.addContainer({
@@ -202,7 +205,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @throws if a container of that name exists
    */
   public attachContainer(container: kplus.Container): void {
-    this.requireFreeName(container.name);
+    requireFreeName(this, container.name);
     super.attachContainer(container);
   }
 
@@ -214,18 +217,9 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    */
   public addInitContainer(container: kplus.ContainerProps): kplus.Container {
     const name = container.name ?? `init-${this.initContainers.length}`;
-    this.requireFreeName(name);
+    requireFreeName(this, name);
     if (isSidecar(container)) return this.addSidecar(container);
-    // cdk8s-plus adds a startup probe to every container with a port number, which the API server refuses for init
-    // containers.
-    if (container.portNumber !== undefined || container.port !== undefined) {
-      refuse(
-        this,
-        `init container '${name}' has a port number`,
-        'it has finished before anything can connect to the pod',
-        'Leave it out, or add the container with addSidecar if it has to keep running',
-      );
-    }
+    requireNoPort(this, name, container);
     const props = this.restricted(container);
     return this.recordSecurityContext(
       super.addInitContainer({ ...withoutStatelessDefaults(props, this.securityContext.ensureNonRoot), name }),
@@ -242,7 +236,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    */
   public addSidecar(container: kplus.ContainerProps): kplus.Container {
     const name = container.name ?? `sidecar-${this.initContainers.length}`;
-    this.requireFreeName(name);
+    requireFreeName(this, name);
     requireSince(
       this,
       this.props.kubernetes,
@@ -318,23 +312,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @throws if the StatefulSet has no governing Service, or if the ordinal is below the first one
    */
   public podHost(ordinal: number): string {
-    const first = this.props.ordinalsStart ?? 0;
-    if (!Number.isInteger(ordinal) || ordinal < first) {
-      refuse(
-        this,
-        `ordinal ${ordinal} has no host name`,
-        `the ordinals of the replicas begin with ${first}`,
-        `Write a whole number of at least ${first}`,
-      );
-    }
-    if (this.serviceName === '') {
-      refuse(
-        this,
-        `ordinal ${ordinal} has no host name`,
-        'only a governing Service gives the replicas names',
-        'Leave out service: GoverningService.none()',
-      );
-    }
+    requireHostName(this, ordinal, this.props.ordinalsStart ?? 0, this.serviceName);
     return `${this.name}-${ordinal}.${this.serviceName}`;
   }
 
@@ -347,22 +325,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @throws if the rule is not an id, or the reason is too short
    */
   public accept(rule: string, reason: string): void {
-    if (!/^[a-z]+\/[a-z-]+$/.test(rule)) {
-      refuse(
-        this,
-        `'${rule}' is not the id of a rule`,
-        'the finding would still fail the run',
-        "Write the id as the report prints it, such as 'order/update'",
-      );
-    }
-    if (reason.trim().length < 10 || reason.includes('\n')) {
-      refuse(
-        this,
-        `the reason for accepting ${rule} is '${reason}'`,
-        'readers of the report have to understand why it is acceptable',
-        'Write one line of at least 10 characters',
-      );
-    }
+    requireAcceptance(this, rule, reason);
     this.acceptances.set(rule, reason.trim());
     this.metadata.addAnnotation(ACCEPT_ANNOTATION, [...this.acceptances].map((entry) => entry.join(': ')).join('\n'));
   }
@@ -374,14 +337,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @param guarantees such as `Guarantee.atLeastReady(2)`
    */
   public require(...guarantees: Guarantee[]): void {
-    if (guarantees.some((guarantee) => typeof guarantee?.text !== 'string')) {
-      refuse(
-        this,
-        'an argument of require is no Guarantee',
-        'it cannot be checked',
-        'Write require(Guarantee.keepsVolumes())',
-      );
-    }
+    requireGuarantees(this, guarantees);
     const earlier: string[] = Reflect.get(entriesOfMetadata(this.metadata), GUARANTEES_ANNOTATION)?.split('\n') ?? [];
     const lines = new Set([...earlier, ...guarantees.map(({ text }) => text)]);
     if (lines.size > 0) this.metadata.addAnnotation(GUARANTEES_ANNOTATION, [...lines].join('\n'));
@@ -393,14 +349,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @throws if the number of replicas is fixed
    */
   public markHasAutoscaler(): void {
-    if (this.replicas !== undefined) {
-      refuse(
-        this,
-        `an autoscaler drives the StatefulSet although replicas is ${this.replicas}`,
-        `each deployment would set it back to ${this.replicas} and remove the pods of higher ordinals`,
-        'Leave out replicas, and give the autoscaler minReplicas',
-      );
-    }
+    requireNoReplicas(this, this.replicas);
     this.hasAutoscaler = true;
   }
 
@@ -473,14 +422,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   }
 
   private createClaim(name: string, options: VolumeClaimTemplateOptions): VolumeClaimTemplate {
-    if (this.claimTemplates.some((template) => template.name === name)) {
-      refuse(
-        this,
-        `there are two volumeClaimTemplates named '${name}'`,
-        'a pod has only one volume of a name',
-        'Mount the template that the first call returned, or give the second another name',
-      );
-    }
+    requireFreeClaimName(this, this.claimTemplates, name);
     if (options.volumeAttributesClassName !== undefined) {
       requireSince(
         this,
@@ -515,19 +457,6 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     );
   }
 
-  private createDisruptionBudget(): void {
-    const limits = this.budget._toKube();
-    if (!limits) return;
-    plainObject(
-      this,
-      'DisruptionBudget',
-      'policy/v1',
-      'PodDisruptionBudget',
-      metadataFor(this, this.budget.name ?? `${this.name}-disruption-budget`),
-      () => kplus.k8s.KubePodDisruptionBudget.manifest({ spec: { ...limits, selector: this._toLabelSelector() } }).spec,
-    );
-  }
-
   private restricted(container: kplus.ContainerProps): kplus.ContainerProps {
     const hasProfile = this.props.seccompProfile !== undefined;
     return {
@@ -545,27 +474,10 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     return container;
   }
 
-  private requireFreeName(name: string): void {
-    if (![...this.containers, ...this.initContainers].some((container) => container.name === name)) return;
-    refuse(
-      this,
-      `there are two containers named '${name}'`,
-      'the API server rejects a pod with two containers of one name',
-      "Give the second another name with the property 'name'",
-    );
-  }
-
   /** Errors that show only when everything has been added. */
   private synthesisErrors(): string[] {
     const { props, replicas, hasAutoscaler, budget, claimTemplates: claims, acceptances } = this;
     if (!acceptances.has('hygiene/image-user')) warnOfImageUsers(this, props.securityContext, this.securityContexts);
     return synthesisErrors({ workload: this, props, replicas, hasAutoscaler, budget, claims }, [...acceptances.keys()]);
   }
-}
-
-/** With a budget, a single pod could never be drained. */
-function defaultBudget(replicas: number | undefined): DisruptionBudget {
-  return replicas !== undefined && replicas <= 1
-    ? DisruptionBudget.none()
-    : DisruptionBudget.maxUnavailable(kplus.PercentOrAbsolute.absolute(1));
 }

@@ -1,6 +1,9 @@
 import { Duration, Size } from 'cdk8s';
+import { addresses } from './addresses';
+import { isAlpine, requireSenders, requireUser, requireVersion, warnOfIgnored } from './checks';
 import { officialTag } from './official-tag';
 import { POSTGRESQL_PROFILE } from './profile';
+import { dataDirectories, mountArchive } from './volumes';
 import { LOCAL_SUPERUSER_ANNOTATION } from '../../../../manifest/annotations';
 import { PARAMETERS_KEY } from '../../../../manifest/parameters-file';
 import * as kplus from '../../../kplus';
@@ -11,15 +14,12 @@ import { ArchiveSupport } from '../../../model/contract/task-plan';
 import { PINNED, pinScripts, script } from '../../../scripts/script';
 import { SharedEngine } from '../../../toolkit/base/shared-engine';
 import { officialImage } from '../../../toolkit/images/official-image';
-import { checkTag } from '../../../toolkit/images/release';
 import { ACCOUNTS, accountsVolume } from '../../../toolkit/logins/credentials';
 import { addExporter } from '../../../toolkit/metrics/exporter';
 import { configuration } from '../../../toolkit/server/configuration';
 import { harmfulSettings } from '../../../toolkit/server/needs';
 import { userSettings } from '../../../toolkit/server/user-variables';
 import { mountCertificates } from '../../../toolkit/tls/certificates';
-import { hasPlaceholder } from '../../../validation/placeholders';
-import { refuse, warn } from '../../../validation/refuse';
 import { UNPRIVILEGED, values } from '../../../workload/container-parts';
 import { ClientService } from '../../../workload/options/client-service';
 import { ReadinessModel } from '../../../workload/options/readiness-model';
@@ -29,38 +29,23 @@ import { hostBasedAuthentication, Logins, userNameMaps } from '../authentication
 import { postgresqlSettings } from '../client-settings';
 import { ContainerParts } from '../container-parts';
 import { BUCKET_FILES, ContinuousBackups } from '../continuous/continuous-backups';
+import { unmetNeeds } from '../needs';
 import { PostgresqlOptions } from '../options';
 import {
   logSizes,
   MAX_WAL_SENDERS,
   memorySizes,
-  PEER_TIMEOUT,
   reservedConnections,
   scratchSettings,
   settings,
   settingsFile,
   withStandbyNames,
 } from '../parameters';
-import { ARCHIVE, CERTIFICATES, CONFIGURATION, MEMORY, PASSFILE, PORT, SLOT_LIMIT_FILE, SOCKET } from '../paths';
+import { ARCHIVE, CERTIFICATES, CONFIGURATION, MEMORY, PORT, SLOT_LIMIT_FILE, SOCKET } from '../paths';
 import { SplitParameters } from '../server/reload';
 import { CREDENTIAL_KEYS, credentialsOf, task } from '../task';
-import { unmetNeeds } from '../needs';
 
 const METRICS_PORT = 9187;
-
-/** The oldest release that still gets fixes: https://www.postgresql.org/support/versioning/ */
-const OLDEST_VERSION = 14;
-
-const [DEBIAN_USER, ALPINE_USER] = ['postgres', 'postgres:alpine'].map(
-  (image) => officialImage(image).securityContext.user,
-);
-
-/**
- * Variables and a folder that only the entry point of the image reads, when it creates the database. This engine does
- * not use it: https://hub.docker.com/_/postgres
- */
-const IGNORED_VARIABLES = /^POSTGRES_(DB|USER|INITDB_.*)(_FILE)?$/;
-const IGNORED_FOLDER = '/docker-entrypoint-initdb.d';
 
 /**
  * The base class of all modes of PostgreSQL. See `Engine.postgresql`, and `Patroni` for the recommended form.
@@ -330,96 +315,4 @@ export abstract class Postgresql extends SharedEngine {
         : {}),
     };
   }
-}
-
-/** The connection string for standbys. With certificates, it verifies the host name of the primary. */
-export function primaryConnection(hosts: string, request: DatabaseRequest): string {
-  const encryption = request.tls ? ` sslmode=verify-full sslrootcert=${CERTIFICATES}/ca.crt` : '';
-  return `host=${hosts} port=${PORT} user=replicator passfile=${PASSFILE} ${PEER_TIMEOUT}${encryption}`;
-}
-
-/**
- * Variables with the addresses of other servers. None depends on the number of replicas; otherwise scaling would
- * restart every server.
- */
-function addresses(workload: StatefulWorkload, request: DatabaseRequest): { [name: string]: string } {
-  return {
-    PRIMARY: `${workload.name}-0`,
-    PRIMARY_HOST: workload.podHost(0),
-    PRIMARY_CONNECTION: primaryConnection(workload.podHost(0), request),
-    SERVICE: workload.serviceName,
-    PASSFILE,
-  };
-}
-
-function mountArchive(workload: StatefulWorkload, claim: kplus.IPersistentVolumeClaim): kplus.VolumeMount {
-  const present = workload.node.tryFindChild('Archive') as kplus.Volume | undefined;
-  const volume = present ?? kplus.Volume.fromPersistentVolumeClaim(workload, 'Archive', claim, { name: 'archive' });
-  return { path: ARCHIVE, volume };
-}
-
-/** Warns of variables and volumes that only the entry point of the image would read. */
-function warnOfIgnored(workload: StatefulWorkload): void {
-  const server = workload.containers.find(({ name }) => name === 'postgresql');
-  const variables = Object.keys(server?.env.variables ?? {})
-    .filter((name) => IGNORED_VARIABLES.test(name))
-    .map((name) => `the variable ${name}`);
-  const mounts = (server?.mounts ?? [])
-    .filter(({ path }) => path.startsWith(IGNORED_FOLDER))
-    .map(({ path }) => `a volume at ${path}`);
-  for (const what of [...variables, ...mounts]) {
-    warn(
-      workload,
-      `the server is given ${what}`,
-      'only the entry point of the image reads it, and this engine does not run it',
-      'Declare roles and databases with addDatabase, and let the application create its tables',
-    );
-  }
-}
-
-/** The data are always below the mount: a new volume may contain `lost+found`, and PostgreSQL needs an empty folder. */
-export function dataDirectories(version: number): { mount: string; data: string } {
-  const {
-    dataPath,
-    folders: [{ path }],
-  } = officialImage(`postgres:${version}`);
-  return { mount: dataPath, data: path === dataPath ? `${path}/pgdata` : path };
-}
-
-export function requireVersion(workload: StatefulWorkload, version: string): number {
-  const release = Number(/^\d+/.exec(version)?.[0]);
-  if (!(release >= OLDEST_VERSION)) {
-    refuse(
-      workload,
-      `the PostgreSQL version is '${version}'`,
-      'the paths of the image depend on the release, and releases before 14 are no longer maintained',
-      "Write a version that begins with its release, such as '17' or '17.2'",
-    );
-  }
-  checkTag(workload, 'PostgreSQL', version, '17');
-  return release;
-}
-
-const isAlpine = (image: string): boolean => image.includes('alpine');
-
-/** The system user depends on the version of the engine. If `image` overrides the image, it may not match. */
-function requireUser(workload: StatefulWorkload, image: string): void {
-  if (!isAlpine(image) || workload.securityContext.user !== DEBIAN_USER) return;
-  warn(
-    workload,
-    `the servers run as user ${DEBIAN_USER}, and the image is '${image}'`,
-    `PostgreSQL starts as a user that its image does not know only if that has nss_wrapper, and on Alpine its user is ${ALPINE_USER}`,
-    "Write the version of the engine with 'alpine', such as '17-alpine'",
-  );
-}
-
-/** Each standby needs a connection, and a new one needs a second connection while it copies the primary. */
-function requireSenders(workload: StatefulWorkload, replicas: number, senders: string): void {
-  if (hasPlaceholder(senders) || replicas <= Number(senders)) return;
-  refuse(
-    workload,
-    `PostgreSQL has ${replicas} servers and a max_wal_senders of ${senders}`,
-    'there would be no connection left for the last standby to copy the primary',
-    `Write at most ${senders} replicas, or raise it in the parameters of the engine: { max_wal_senders: '${replicas}' }`,
-  );
 }
