@@ -1,5 +1,5 @@
 /** The tables of docs/reference/edits.md. They show the expected answers, and never ask `plan`. */
-import { type Cells, markdownTable } from './markdown-table';
+import { type Cells, code, markdownTable } from './markdown-table';
 import type { Measurements } from './results/measurements';
 import { groupedBy } from '../src/manifest/grouped';
 import { COLUMNS, type Expectation, EXPECTATIONS, findExpectation } from '../test/edits/expected';
@@ -10,7 +10,7 @@ import { type Descriptor, isServerOf } from '../test/engines/shared/descriptor';
 
 const HEADINGS = ['property, or option of the engine', 'engines', ...COLUMNS, 'why'];
 
-const inCode = (names: readonly string[]): string => names.map((name) => `\`${name}\``).join(', ');
+const inCode = (names: readonly string[]): string => names.map(code).join(', ');
 
 function describeEngines(engines: readonly Descriptor[]): string {
   if (engines.length === ENGINES.length) return 'all';

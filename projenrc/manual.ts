@@ -4,7 +4,7 @@ import { DRIVER_COLUMNS, driverRows } from './driver-rows';
 import { editsTable, latestEditsTable } from './edits-table';
 import { FEATURE_HEADINGS, featureRows } from './engine-features';
 import { type Files, read, ROOT } from './files';
-import { markdownTable } from './markdown-table';
+import { code, markdownTable } from './markdown-table';
 import { pausesTable } from './results/counterexample-pauses';
 import { maturityTable } from './results/engine-maturity';
 import { committedMeasurements } from './results/measurements';
@@ -35,7 +35,6 @@ const PAGES = [
   RULES,
 ];
 
-const code = (text: string): string => `\`${text}\``;
 function commands(): readonly Command[] {
   const root = new Command();
   // A command uses its invocation only when it runs.

@@ -436,10 +436,15 @@ export const EXPECTATIONS: readonly Expectation[] = [
   },
 ];
 
-export function findExpectation(engine: Descriptor, name: string): Expectation {
-  const candidates = EXPECTATIONS.filter(({ names }) => names.includes(name));
+/** An expectation for this engine wins over an expectation for all engines. */
+export function expectationIn(list: readonly Expectation[], engine: Descriptor, name: string): Expectation | undefined {
+  const candidates = list.filter(({ names }) => names.includes(name));
   const specific = candidates.find(({ engines }) => engines?.includes(engine.name));
-  const found = specific ?? candidates.find(({ engines }) => engines === undefined);
+  return specific ?? candidates.find(({ engines }) => engines === undefined);
+}
+
+export function findExpectation(engine: Descriptor, name: string): Expectation {
+  const found = expectationIn(EXPECTATIONS, engine, name);
   if (found === undefined) throw new Error(`expected.ts does not say what ${name} does to ${engine.title}`);
   return found;
 }

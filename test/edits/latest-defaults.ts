@@ -3,7 +3,7 @@
  * model-labelled, like those of expected.ts.
  */
 import { Cron, Testing } from 'cdk8s';
-import { type Expectation, findExpectation } from './expected';
+import { type Expectation, expectationIn, findExpectation } from './expected';
 import { type Row, rowOf } from './rows';
 import { Backups, Bucket, Defaults, InitialData, Zones } from '../../src';
 import * as kplus from '../../src/constructs/kplus';
@@ -63,5 +63,4 @@ export function latestRow(engine: Descriptor, name: string): Row {
 }
 
 export const latestExpectation = (engine: Descriptor, name: string): Expectation =>
-  LATEST_EXPECTATIONS.find(({ names, engines }) => names.includes(name) && (engines?.includes(engine.name) ?? true)) ??
-  findExpectation(engine, name);
+  expectationIn(LATEST_EXPECTATIONS, engine, name) ?? findExpectation(engine, name);

@@ -1,9 +1,10 @@
 /** The Job that imports a dump or a server into the declared databases. */
-import { Lazy, SizeRoundingBehavior } from 'cdk8s';
+import { Lazy } from 'cdk8s';
 import { ImportSpec } from './backup-model';
 import { entryMount, mountDumps } from './mounts';
 import { TaskPlan } from '../model/contract/task-plan';
 import { OwnedDatabase, Servers } from '../model/servers';
+import { mebibytes } from '../toolkit/sizing/sizes';
 import { explain, refuse, warn } from '../validation/refuse';
 import { literal } from '../workload/container-parts';
 
@@ -25,7 +26,7 @@ export function planImport(servers: Servers, spec: ImportSpec): TaskPlan {
   const url = entryMount(scope, 'restore', 'source-url', { secretName: spec.urlSecretName })!;
   const authority = entryMount(scope, 'restore', 'source-ca', { caConfigMapName: spec.caConfigMapName });
   variables.URL_FILE = `${url.path}/${spec.urlSecretKey ?? 'url'}`;
-  variables.STORAGE = String(servers.props.storage.toMebibytes({ rounding: SizeRoundingBehavior.FLOOR }));
+  variables.STORAGE = String(mebibytes(servers.props.storage));
   if (authority) variables.CA_FOLDER = authority.path;
   const mounts = authority ? [url, authority] : [url];
   return { role: 'restore', task, variables, mounts, sourcePort: spec.egressPort ?? port };

@@ -15,6 +15,7 @@ import { ClaimRetention } from '../storage/claim-retention';
 import { projectedVolume } from '../storage/projected-volume';
 import { addRights, Right, TOKEN_FOLDER, TOKEN_MOUNT, TOKEN_VOLUME } from '../toolkit/api/api-access';
 import { refuse, warn } from '../validation/refuse';
+import { allContainers } from '../workload/container-parts';
 import { requireFreeNames } from '../workload/taken-names';
 
 const ROLE = 'record';
@@ -88,7 +89,7 @@ export class FoundingRecord extends Construct {
       { configMap: { name, optional: true } },
       { downwardApi: { items: [{ path: 'start-empty', fieldRef }] } },
     ]);
-    for (const container of [...workload.initContainers, ...workload.containers]) {
+    for (const container of allContainers(workload)) {
       container.env.addVariable(FOUNDED_VARIABLE, kplus.EnvValue.fromConfigMap(record, 'founded', { optional: true }));
       container.mount(FOLDER, volume, { readOnly: true });
     }

@@ -1,16 +1,17 @@
-import { ApiObject, Size, SizeRoundingBehavior } from 'cdk8s';
+import { ApiObject, Size } from 'cdk8s';
 import { Servers } from '../model/servers';
 import { editRendered } from '../render/phases';
 import { requirePod } from '../render/workloads';
+import { mebibytes } from '../toolkit/sizing/sizes';
 import { requireWhole } from '../validation/require';
 
 /** Makes the volume `scratch` of a CronJob a generic ephemeral volume, which cdk8s-plus does not have. */
 export function claimScratch({ props, scope }: Servers, cronJob: ApiObject, size: Size): void {
-  const mebibytes = size.toMebibytes({ rounding: SizeRoundingBehavior.FLOOR });
-  requireWhole(scope, 'the storage of verify in MiB', mebibytes, 1);
+  const storage = mebibytes(size);
+  requireWhole(scope, 'the storage of verify in MiB', storage, 1);
   const spec = {
     accessModes: ['ReadWriteOnce'],
-    resources: { requests: { storage: `${mebibytes}Mi` } },
+    resources: { requests: { storage: `${storage}Mi` } },
     storageClassName: props.storageClassName,
   };
   const scratch = { name: 'scratch', ephemeral: { volumeClaimTemplate: { spec } } };

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ObjectStore } from '../../../src';
+import { RCLONE_IMAGE } from '../../../src/constructs/workload/container-parts';
 import { Cluster, ClusterProps } from '../../nodes/cluster';
 
 /** Runs a check, and then ends what it has used. */
@@ -41,7 +42,7 @@ export function startObjectStore(cluster: Cluster): ObjectStore {
     'mkdir /tmp/bucket; exec rclone serve s3 --config= --addr=:9000 --auth-key=key,secret /tmp',
   ];
   cluster.apply([
-    { kind: 'Pod', metadata: { name: 's3' }, spec: { containers: [{ name: 's3', image: 'rclone/rclone', command }] } },
+    { kind: 'Pod', metadata: { name: 's3' }, spec: { containers: [{ name: 's3', image: RCLONE_IMAGE, command }] } },
   ]);
   cluster.setSecret('store', {
     TYPE: 's3',

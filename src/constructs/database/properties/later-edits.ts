@@ -6,6 +6,7 @@ import { hiddenText, publicText } from '../../../manifest/public-text';
 import * as kplus from '../../kplus';
 import { Servers } from '../../model/servers';
 import { entriesOfMetadata, observePatches, patchesOf } from '../../render/overrides';
+import { allContainers } from '../../workload/container-parts';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 import { ACCEPT_ANNOTATION } from '../../../manifest/annotations';
 
@@ -31,11 +32,6 @@ export function watchEdits({ scope, workload }: Servers): () => Property[] {
     ];
   };
 }
-
-const allContainers = ({ containers, initContainers }: StatefulWorkload): kplus.Container[] => [
-  ...containers,
-  ...initContainers,
-];
 
 type Part = readonly [path: string, value: unknown];
 

@@ -8,7 +8,7 @@ import * as kplus from '../../kplus';
 import { editRendered } from '../../render/phases';
 import { Container, containersOf, requirePod, Variable } from '../../render/workloads';
 import { warn } from '../../validation/refuse';
-import { literal } from '../../workload/container-parts';
+import { allContainers, literal } from '../../workload/container-parts';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 
 const REFERENCE = /(?<!\$)\$\(([\w.-]+)\)/g;
@@ -44,7 +44,7 @@ export function userSettings(workload: StatefulWorkload, settings: Settings = {}
 
 /** Call it when the engine has added its containers: all later variables count as the user's. */
 export function expandUserVariables(workload: StatefulWorkload): void {
-  const containers = [...workload.containers, ...workload.initContainers];
+  const containers = allContainers(workload);
   const ownVariables = new Map(containers.map((container) => [container, { ...container.env.variables }]));
   const ownNames = containers.flatMap(({ env }) => Object.keys(env.variables));
   const isOwn = (name: string): boolean => ownNames.includes(name) || KUBELET_VARIABLE.test(name);

@@ -4,6 +4,7 @@ import * as kplus from '../../kplus';
 import { VolumeClaimTemplate } from '../../storage/volume-claim-template';
 import { refuse } from '../../validation/refuse';
 import { isSidecar } from '../container-defaults';
+import { allContainers } from '../container-parts';
 import { Guarantee } from '../options/guarantee';
 
 export function requireNoRestartPolicy(workload: Construct, container: kplus.ContainerProps): void {
@@ -33,7 +34,7 @@ export function requireNoPort(workload: Construct, name: string, container: kplu
 }
 
 export function requireFreeName(workload: kplus.Workload, name: string): void {
-  if (![...workload.containers, ...workload.initContainers].some((container) => container.name === name)) return;
+  if (!allContainers(workload).some((container) => container.name === name)) return;
   refuse(
     workload,
     `there are two containers named '${name}'`,

@@ -29,8 +29,3 @@ export function mistake(wrong: string, why: string, instead: string): Mistake {
 export function acceptableMistake(rule: string, wrong: string, why: string, instead: string): Mistake {
   return { rule, message: explain(wrong, why, `${instead}, or accept it with accept('${rule}', reason)`) };
 }
-
-/** Containers and init containers. */
-export function allContainers({ workload }: FinishedWorkload): kplus.Container[] {
-  return [...workload.containers, ...workload.initContainers];
-}

@@ -1,6 +1,6 @@
 import { Chart } from 'cdk8s';
 import { IConstruct } from 'constructs';
-import { acceptableMistake, allContainers, FinishedWorkload, mistake, Mistake } from './mistake';
+import { acceptableMistake, FinishedWorkload, mistake, Mistake } from './mistake';
 import { missingContainers, unmatchedLabels, wrongContainers, wrongPorts } from './pod-checks';
 import {
   autoscaledData,
@@ -12,6 +12,7 @@ import {
 } from './storage-checks';
 import { isLiteralSecret } from '../../../prove/rules/literal-secret';
 import * as kplus from '../../kplus';
+import { allContainers } from '../container-parts';
 import { ReadinessModel } from '../options/readiness-model';
 
 const CHECKS: readonly ((finished: FinishedWorkload) => readonly Mistake[])[] = [
@@ -73,7 +74,7 @@ function deadlockedStart({ replicas = 1, props }: FinishedWorkload): Mistake[] {
 }
 
 function literalSecrets(finished: FinishedWorkload): Mistake[] {
-  return allContainers(finished).flatMap((container) =>
+  return allContainers(finished.workload).flatMap((container) =>
     Object.entries(container.env.variables)
       .filter(([name, { value }]) => typeof value === 'string' && isLiteralSecret(name, value))
       .map(([name]) =>
