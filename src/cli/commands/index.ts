@@ -68,7 +68,7 @@ function addProve(root: Command, { core, terminal, end }: Invocation): void {
     .option('--workers <number>', 'the number of threads (default: one for each processor, in long runs)')
     .option(
       '--cache <directory>',
-      "keep results in this directory, and reuse those of earlier runs (default: in the user's cache directory; none in CI)",
+      "keep results in this directory, and reuse earlier results (default: in the user's cache directory; none in CI)",
     )
     .option('--no-cache', 'compute each result anew, and write no cache')
     .option('--shard <i/n>', 'prove only the i-th of n parts; `merge` combines their reports')
@@ -114,7 +114,7 @@ function addDiagnose(root: Command, { terminal, end }: Invocation): void {
     configure(root.command('diagnose'), terminal)
       .description('show why a rollout is stuck, and which commands repair it')
       .argument('[path...]', 'output of kubectl get or describe, or an error (default: standard input)'),
-    `that of the nodes, or ${KUBERNETES}`,
+    `the nodes' version, or ${KUBERNETES}`,
   )
     .option('--output <format>', outputHelp(DIAGNOSE_FORMATS, 'json=diagnosis.json'), collect)
     .option('--then <path>', 'apply these manifests to the live objects first, and show what happens then')
@@ -132,7 +132,10 @@ function addAdopt(root: Command, { terminal, end }: Invocation): void {
       )
       .option('--out <directory>', 'the directory for the cdk8s app and the files of the steps (default: adopt-NAME)')
       .option('--yaml', 'write only manifests, and no TypeScript')
-      .option('--set <name>', 'the StatefulSet, as name or namespace/name (default: those of the only release)')
+      .option(
+        '--set <name>',
+        'the StatefulSet, as name or namespace/name (default: the StatefulSets of the only release)',
+      )
       .option('--release <name>', 'for a chart: the name of its release')
       .option('--namespace <name>', 'the namespace of a chart, and of objects that name none (default: default)'),
   )
@@ -204,7 +207,7 @@ function addVerify(root: Command, { terminal, end }: Invocation): void {
   configure(root.command('verify'), terminal)
     .description('check a certificate with a separate, smaller checker')
     .argument('<file>', 'a file written by prove --certificate')
-    .argument('[path...]', 'manifests to compare with those of the certificate')
+    .argument('[path...]', "manifests to compare with the certificate's manifests")
     .addHelpText('after', () => `\n${help.VERIFY_EXIT_CODES}`)
     .action((file: string, paths: string[]) => end(load.verify().verifyCommand(file, paths, terminal)));
 }
