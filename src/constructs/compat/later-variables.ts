@@ -8,8 +8,8 @@ import { isOn } from '../../defaults/features';
 import * as kplus from '../kplus';
 import { Defaults } from '../model/options/defaults';
 import { editRendered, overridePatching } from '../render/phases';
-import { containersOf, requirePod, Variable } from '../render/workloads';
-import { allContainers, isAddedLater } from '../workload/container-parts';
+import { containersOf, containersOfConstruct, requirePod, Variable } from '../render/workloads';
+import { isAddedLater } from '../workload/container-parts';
 
 /** Without a patch of a variable, it changes nothing. */
 export function keepVariablePatches(pod: kplus.AbstractPod, props: { readonly defaults?: Defaults }): void {
@@ -22,7 +22,7 @@ export function keepVariablePatches(pod: kplus.AbstractPod, props: { readonly de
   const apply = (json: object, patches: readonly JsonPatch[]): object => {
     if (patches.length === 0) return json;
     for (const { name, env } of listsIn(json)) {
-      const own = allContainers(pod).find((container) => container.name === name);
+      const own = containersOfConstruct(pod).find((container) => container.name === name);
       later.set(name, structuredClone(env.filter((variable) => isAddedLater(own?.env.variables[variable.name]))));
     }
     const patched = isOn(props, 'presentVariableIndexes') ? undefined : applyByEitherIndex(pod, json, patches, listsIn);

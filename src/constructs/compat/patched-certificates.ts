@@ -2,9 +2,8 @@ import { ApiObject } from 'cdk8s';
 import { CERTIFICATES_VOLUME } from '../../manifest/annotations';
 import * as kplus from '../kplus';
 import { editRendered } from '../render/phases';
-import { containersOf, requirePod } from '../render/workloads';
+import { containersOf, containersOfConstruct, requirePod } from '../render/workloads';
 import { certificatesVolume } from '../toolkit/tls/certificates';
-import { allContainers } from '../workload/container-parts';
 import { StatefulWorkload } from '../workload/stateful-workload';
 
 /** Gives all files back to a pod with `authority` if a patch has added a sidecar with that volume, or a client key. */
@@ -13,7 +12,7 @@ export function keepCertificatesForPatches(workload: StatefulWorkload, owner: kp
   editRendered(object, 'repair', (json) => {
     const whole = certificatesVolume(workload);
     const pod = requirePod(object, json);
-    const own = allContainers(owner).map(({ name }) => name);
+    const own = containersOfConstruct(owner).map(({ name }) => name);
     const sidecars = containersOf(pod).filter(({ name }) => !own.includes(name));
     const isShared = sidecars.some(({ volumeMounts }) =>
       volumeMounts?.some(({ name }) => name === CERTIFICATES_VOLUME),

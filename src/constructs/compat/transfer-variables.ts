@@ -1,8 +1,7 @@
 import { ApiObject } from 'cdk8s';
 import * as kplus from '../kplus';
 import { editRendered } from '../render/phases';
-import { containersOf, requirePod } from '../render/workloads';
-import { allContainers } from '../workload/container-parts';
+import { containersOf, containersOfConstruct, requirePod } from '../render/workloads';
 
 /**
  * Gives the containers that run rclone their variables back, if a JSON patch has overwritten the list. They had none
@@ -12,7 +11,7 @@ export function keepTransferVariables(task: kplus.AbstractPod): void {
   const object = ApiObject.of(task);
   editRendered(object, 'repair', (json) => {
     const rendered = containersOf(requirePod(object, json));
-    for (const container of allContainers(task)) {
+    for (const container of containersOfConstruct(task)) {
       const own = container.env._toKube().variables ?? [];
       const patched = rendered.find(({ name }) => name === container.name);
       if (!patched?.env || !namesStore(own) || namesStore(patched.env)) continue;

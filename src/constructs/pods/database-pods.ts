@@ -10,10 +10,9 @@ import { Pods, SupportingPod } from '../model/pods';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { editRendered } from '../render/phases';
 import { metadataFor } from '../render/plain-object';
-import { containersOf, differ, Pod, requirePod } from '../render/workloads';
+import { containersOf, containersOfConstruct, differ, Pod, requirePod } from '../render/workloads';
 import { showScriptsLast } from '../scripts/order';
 import { ScriptsConfigMap } from '../scripts/scripts-config-map';
-import { allContainers } from '../workload/container-parts';
 import { StatefulWorkload } from '../workload/stateful-workload';
 
 /**
@@ -37,7 +36,7 @@ export class DatabasePods implements Pods {
   public addServers(): void {
     const { workload, props } = this;
     const set = ApiObject.of(workload);
-    const names = allContainers(workload).map(({ name }) => name);
+    const names = containersOfConstruct(workload).map(({ name }) => name);
     if (props.engine._isBuiltIn) reportLastLines(set, names);
     if (!isOn(props, 'podsFollowServers')) return;
     editRendered(set, 'complete', (json) => {

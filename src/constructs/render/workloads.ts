@@ -66,6 +66,11 @@ export function requirePod(object: ApiObject, json: any = renderedWithoutEdits(o
 
 export const containersOf = ({ spec }: Pod): Container[] => [...(spec.initContainers ?? []), ...spec.containers];
 
+/** The containers of a construct, and then its init containers. */
+export function containersOfConstruct({ containers, initContainers }: kplus.AbstractPod): kplus.Container[] {
+  return [...containers, ...initContainers];
+}
+
 /** The Secrets from which a pod takes variables or files. */
 export function secretNamesOf(pod: Pod | undefined): (string | undefined)[] {
   if (!pod) return [];

@@ -10,12 +10,12 @@ import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { curlContainer } from '../pods/supporting-pod';
 import { jobStem, nameJob } from '../render/names';
 import { plainObject } from '../render/plain-object';
+import { containersOfConstruct } from '../render/workloads';
 import { script } from '../scripts/script';
 import { ClaimRetention } from '../storage/claim-retention';
 import { projectedVolume } from '../storage/projected-volume';
 import { addRights, Right, TOKEN_FOLDER, TOKEN_MOUNT, TOKEN_VOLUME } from '../toolkit/api/api-access';
 import { refuse, warn } from '../validation/refuse';
-import { allContainers } from '../workload/container-parts';
 import { requireFreeNames } from '../workload/taken-names';
 
 const ROLE = 'record';
@@ -89,7 +89,7 @@ export class FoundingRecord extends Construct {
       { configMap: { name, optional: true } },
       { downwardApi: { items: [{ path: 'start-empty', fieldRef }] } },
     ]);
-    for (const container of allContainers(workload)) {
+    for (const container of containersOfConstruct(workload)) {
       container.env.addVariable(FOUNDED_VARIABLE, kplus.EnvValue.fromConfigMap(record, 'founded', { optional: true }));
       container.mount(FOLDER, volume, { readOnly: true });
     }

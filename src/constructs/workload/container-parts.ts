@@ -2,11 +2,6 @@
 import { Size } from 'cdk8s';
 import * as kplus from '../kplus';
 
-/** The containers, and then the init containers. */
-export function allContainers({ containers, initContainers }: kplus.AbstractPod): kplus.Container[] {
-  return [...containers, ...initContainers];
-}
-
 /** Environment variables with literal values. */
 export function values(texts: { [name: string]: string }): { [name: string]: kplus.EnvValue } {
   return Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, kplus.EnvValue.fromValue(text)]));

@@ -6,7 +6,7 @@ import { hiddenText, publicText } from '../../../manifest/public-text';
 import * as kplus from '../../kplus';
 import { Servers } from '../../model/servers';
 import { entriesOfMetadata, observePatches, patchesOf } from '../../render/overrides';
-import { allContainers } from '../../workload/container-parts';
+import { containersOfConstruct } from '../../render/workloads';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 import { ACCEPT_ANNOTATION } from '../../../manifest/annotations';
 
@@ -14,12 +14,12 @@ import { ACCEPT_ANNOTATION } from '../../../manifest/annotations';
 export function watchEdits({ scope, workload }: Servers): () => Property[] {
   const set = ApiObject.of(workload);
   const setPatches = observePatches(set);
-  const containers = allContainers(workload);
+  const containers = containersOfConstruct(workload);
   const written = new Map(containers.flatMap(partsOf).concat(metadataOf(workload)));
   return () => {
     const present = containers.flatMap(partsOf).concat(metadataOf(workload));
     const edited = present.filter(([path, value]) => written.get(path) !== value);
-    const added = allContainers(workload).filter((container) => !containers.includes(container));
+    const added = containersOfConstruct(workload).filter((container) => !containers.includes(container));
     // The library patches only the StatefulSet.
     const objects = scope.node.findAll().filter(ApiObject.isApiObject);
     const patches = objects.flatMap((object) =>

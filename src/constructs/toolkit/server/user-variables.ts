@@ -6,9 +6,9 @@
 import { ApiObject } from 'cdk8s';
 import * as kplus from '../../kplus';
 import { editRendered } from '../../render/phases';
-import { Container, containersOf, requirePod, Variable } from '../../render/workloads';
+import { Container, containersOf, containersOfConstruct, requirePod, Variable } from '../../render/workloads';
 import { warn } from '../../validation/refuse';
-import { allContainers, literal } from '../../workload/container-parts';
+import { literal } from '../../workload/container-parts';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 
 const REFERENCE = /(?<!\$)\$\(([\w.-]+)\)/g;
@@ -44,7 +44,7 @@ export function userSettings(workload: StatefulWorkload, settings: Settings = {}
 
 /** Call it when the engine has added its containers: all later variables count as the user's. */
 export function expandUserVariables(workload: StatefulWorkload): void {
-  const containers = allContainers(workload);
+  const containers = containersOfConstruct(workload);
   const ownVariables = new Map(containers.map((container) => [container, { ...container.env.variables }]));
   const ownNames = containers.flatMap(({ env }) => Object.keys(env.variables));
   const isOwn = (name: string): boolean => ownNames.includes(name) || KUBELET_VARIABLE.test(name);

@@ -1,14 +1,13 @@
 /** Refuses wrong arguments of the methods of StatefulWorkload. */
 import { Construct } from 'constructs';
 import * as kplus from '../../kplus';
+import { containersOfConstruct } from '../../render/workloads';
 import { VolumeClaimTemplate } from '../../storage/volume-claim-template';
 import { refuse } from '../../validation/refuse';
-import { isSidecar } from '../container-defaults';
-import { allContainers } from '../container-parts';
 import { Guarantee } from '../options/guarantee';
 
 export function requireNoRestartPolicy(workload: Construct, container: kplus.ContainerProps): void {
-  if (isSidecar(container)) {
+  if (container.restartPolicy === kplus.ContainerRestartPolicy.ALWAYS) {
     refuse(
       workload,
       `container '${container.name ?? 'main'}' has a restartPolicy`,
@@ -34,7 +33,7 @@ export function requireNoPort(workload: Construct, name: string, container: kplu
 }
 
 export function requireFreeName(workload: kplus.Workload, name: string): void {
-  if (!allContainers(workload).some((container) => container.name === name)) return;
+  if (!containersOfConstruct(workload).some((container) => container.name === name)) return;
   refuse(
     workload,
     `there are two containers named '${name}'`,

@@ -4,7 +4,7 @@ import { portName, portNumber } from '../../../admission/names';
 import { perObject } from '../../../manifest/per-object';
 import { selects } from '../../../manifest/selector';
 import * as kplus from '../../kplus';
-import { allContainers } from '../container-parts';
+import { containersOfConstruct } from '../../render/workloads';
 
 export function missingContainers({ workload }: FinishedWorkload): Mistake[] {
   if (workload.containers.length > 0) return [];
@@ -102,7 +102,7 @@ function conflictingPorts({ container, port }: DeclaredPort, earlier: readonly D
 const probesAndHooks = perObject((container: kplus.Container) => container._toKube());
 
 export function wrongContainers(finished: FinishedWorkload): Mistake[] {
-  return allContainers(finished.workload).flatMap((container) => [
+  return containersOfConstruct(finished.workload).flatMap((container) => [
     ...wrongProbes(container),
     ...longPreStop(container, finished.workload.terminationGracePeriod),
   ]);

@@ -1,13 +1,13 @@
 import { ApiObject, Chart } from 'cdk8s';
 import { acceptableMistake, FinishedWorkload, mistake, Mistake } from './mistake';
 import * as kplus from '../../kplus';
+import { containersOfConstruct } from '../../render/workloads';
 import { ClaimRetention } from '../../storage/claim-retention';
 import { VolumeClaimTemplate } from '../../storage/volume-claim-template';
-import { allContainers } from '../container-parts';
 
 export function unmountedClaims(finished: FinishedWorkload): Mistake[] {
   return finished.claims
-    .filter((claim) => !claim._isUsedBy(allContainers(finished.workload)))
+    .filter((claim) => !claim._isUsedBy(containersOfConstruct(finished.workload)))
     .map((claim) =>
       mistake(
         `PVC '${claim.name}' is mounted by no container`,
@@ -26,7 +26,7 @@ export function mountedDevices(finished: FinishedWorkload): Mistake[] {
   const mounts = finished.claims
     .filter((claim) => claim.isDevice)
     .flatMap((claim) =>
-      allContainers(finished.workload)
+      containersOfConstruct(finished.workload)
         .filter((container) => claim._isMountedBy(container))
         .map((container) => ({ claim, container })),
     );
@@ -43,7 +43,7 @@ function volumesOf(finished: FinishedWorkload): kplus.Volume[] {
   return [
     ...new Set([
       ...finished.workload.volumes,
-      ...allContainers(finished.workload).flatMap(({ mounts }) => mounts.map(({ volume }) => volume)),
+      ...containersOfConstruct(finished.workload).flatMap(({ mounts }) => mounts.map(({ volume }) => volume)),
     ]),
   ];
 }
@@ -67,7 +67,7 @@ export function replacedVolumes(finished: FinishedWorkload): Mistake[] {
 
 /** core/validation/validation.go:ValidateVolumeMounts and ValidateVolumeDevices, 1.28 to 1.36. */
 export function doubleMounts(finished: FinishedWorkload): Mistake[] {
-  return allContainers(finished.workload).flatMap(({ name, mounts }) => {
+  return containersOfConstruct(finished.workload).flatMap(({ name, mounts }) => {
     const paths = mounts.map(({ path }) => path);
     return [...new Set(paths.filter((path, index) => paths.indexOf(path) < index))].map((path) =>
       mistake(

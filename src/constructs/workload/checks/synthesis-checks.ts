@@ -12,7 +12,7 @@ import {
 } from './storage-checks';
 import { isLiteralSecret } from '../../../prove/rules/literal-secret';
 import * as kplus from '../../kplus';
-import { allContainers } from '../container-parts';
+import { containersOfConstruct } from '../../render/workloads';
 import { ReadinessModel } from '../options/readiness-model';
 
 const CHECKS: readonly ((finished: FinishedWorkload) => readonly Mistake[])[] = [
@@ -74,7 +74,7 @@ function deadlockedStart({ replicas = 1, props }: FinishedWorkload): Mistake[] {
 }
 
 function literalSecrets(finished: FinishedWorkload): Mistake[] {
-  return allContainers(finished.workload).flatMap((container) =>
+  return containersOfConstruct(finished.workload).flatMap((container) =>
     Object.entries(container.env.variables)
       .filter(([name, { value }]) => typeof value === 'string' && isLiteralSecret(name, value))
       .map(([name]) =>

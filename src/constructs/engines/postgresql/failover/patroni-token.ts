@@ -1,8 +1,7 @@
 import { ApiObject } from 'cdk8s';
 import { editRendered } from '../../../render/phases';
-import { containersOf, requirePod } from '../../../render/workloads';
+import { containersOf, containersOfConstruct, requirePod } from '../../../render/workloads';
 import { DEFAULT_TOKEN_FOLDER, SHORT_TOKEN_VOLUME } from '../../../toolkit/api/api-access';
-import { allContainers } from '../../../workload/container-parts';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
 
 const TOKEN = { ...SHORT_TOKEN_VOLUME, name: 'patroni-token' };
@@ -19,7 +18,7 @@ const CLIENTS = ['prepare', 'postgresql'];
  */
 export function confinePatroniToken(workload: StatefulWorkload): void {
   const set = ApiObject.of(workload);
-  const names = allContainers(workload).map(({ name }) => name);
+  const names = containersOfConstruct(workload).map(({ name }) => name);
   // After the user's patches, which address mounts and volumes by index, and may bring a token themselves.
   editRendered(set, 'connect', (json) => {
     const pod = requirePod(set, json);
