@@ -1,0 +1,48 @@
+/** Goal: the production example stays within its requests while no client uses it. Prints the figures of its page. */
+import { createSite, deploy, EXAMPLE } from './production';
+import { bytesIn } from '../../src/manifest/quantity';
+import { Store } from '../continuous/store';
+import { untilLogged } from '../engines/postgresql/waits';
+import type { Fixture } from '../fixture/fixture';
+import { pause } from '../nodes/processes';
+
+const SETTLING_SECONDS = 60;
+const MEASURED_SECONDS = 180;
+
+/** The kubelet's statistics of a pod, from which `kubectl top` also takes its figures. */
+function statisticsOf({ cluster }: Fixture, name: string) {
+  const path = `/api/v1/nodes/${cluster.pod(name).spec.nodeName}/proxy/stats/summary?only_cpu_and_memory=true`;
+  const { pods } = JSON.parse(cluster.kubectl(['get', '--raw', path]));
+  const { cpu, memory } = pods.find(
+    ({ podRef }: any) => podRef.name === name && podRef.namespace === cluster.namespace,
+  );
+  return { time: Date.parse(cpu.time), nanoseconds: cpu.usageCoreNanoSeconds, bytes: memory.workingSetBytes };
+}
+
+let site: Fixture;
+afterAll(() => site?.end());
+
+test('at rest, each pod uses less memory than it requests', async () => {
+  site = createSite();
+  new Store(site.cluster);
+  await deploy(site, EXAMPLE);
+  await untilLogged(site, 'orders-', 'postgresql', /expire command end: completed/);
+  await pause(SETTLING_SECONDS);
+  const pods = site.cluster.podsNamed('orders-').filter(({ status }) => status.phase === 'Running');
+  expect(pods).toHaveLength(4);
+  const before = pods.map(({ name }) => statisticsOf(site, name));
+  await pause(MEASURED_SECONDS);
+  pods.forEach(({ name, spec, metadata }, index) => {
+    const { time, nanoseconds, bytes } = statisticsOf(site, name);
+    const millicores = (nanoseconds - before[index].nanoseconds) / (time - before[index].time) / 1000;
+    const role = metadata.labels['cdk8s-stateful/role'] ?? 'no server';
+    process.stdout.write(
+      `At rest: ${name} (${role}): ${Math.round(millicores)}m, ${Math.round(bytes / 2 ** 20)} MiB\n`,
+    );
+    const requested = spec.containers.reduce(
+      (sum: number, { resources }: any) => sum + bytesIn(resources.requests.memory),
+      0,
+    );
+    expect(bytes).toBeLessThan(requested);
+  });
+});
