@@ -9,7 +9,7 @@ permissions:
 jobs:
   commit:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 105
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
@@ -30,7 +30,7 @@ jobs:
       - run: .ci/run commit
   tools:
     runs-on: ubuntu-24.04
-    timeout-minutes: 105
+    timeout-minutes: 111
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
@@ -81,7 +81,7 @@ jobs:
       - run: .ci/run model
   package:
     runs-on: ubuntu-24.04
-    timeout-minutes: 150
+    timeout-minutes: 159
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev

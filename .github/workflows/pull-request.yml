@@ -103,23 +103,6 @@ jobs:
           init-shell: none
           post-cleanup: none
       - run: .ci/run extended
-  releases:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 45
-    container:
-      image: node:20-bookworm
-      options: --privileged --init --volume /tmp --volume /dev:/dev
-    steps:
-      - uses: actions/checkout@v5
-        with:
-          persist-credentials: false
-          fetch-depth: 0
-      - run: git config --global --add safe.directory '*'
-      - uses: mamba-org/setup-micromamba@v2
-        with:
-          init-shell: none
-          post-cleanup: none
-      - run: .ci/run releases
   start:
     runs-on: ubuntu-24.04
     timeout-minutes: 45

@@ -32,12 +32,11 @@ const PARTS: readonly Part[] = [
   },
   {
     name: 'extended',
-    needs: ['busybox', 'curl', 'flux', 'kustomize', 'openssl', 'python'],
+    needs: ['busybox', 'curl', 'kustomize', 'openssl', 'python'],
     isParallel: true,
     isPrecompiled: true,
-    files: ['**/*.extended.ts', 'platforms/@(substitution|copy-passwords|no-proxy).suite.ts'],
+    files: ['**/*.extended.ts', 'platforms/@(copy-passwords|no-proxy).suite.ts', 'released/!(variations).suite.ts'],
   },
-  { name: 'releases', needs: ['kustomize'], isParallel: true, isPrecompiled: true, files: ['released/*.suite.ts'] },
   {
     name: 'data',
     needs: ['helm', 'kustomize'],
@@ -49,7 +48,7 @@ const PARTS: readonly Part[] = [
   {
     name: 'start',
     needs: ['nodes', 'go'],
-    files: ['engines/@(postgresql|valkey)/engine.suite.ts'],
+    files: ['engines/postgresql/engine.suite.ts'],
     only: '^(the example starts|no fault)',
     env: { NODES_TIMEOUT: '180' },
     testMinutes: 10,
@@ -60,6 +59,6 @@ const PARTS: readonly Part[] = [
 export const COMMIT: Suite = {
   name: 'commit',
   checks: '[the checks of each commit](#each-commit), which `.ci/run` runs',
-  minutes: 35,
+  minutes: 30,
   parts: PARTS,
 };

@@ -21,8 +21,8 @@ const onNodes = (name: string, files: readonly string[], settings: Partial<Part>
 const PACKAGE: Suite = {
   name: 'package',
   checks:
-    "the packed package on each Node and in Python, Java and Go; the README's project with npm and pnpm, in the jobs of GitHub and GitLab; the tutorial; the commands of the pages; HTML, SARIF and JUnit in programs that read them",
-  minutes: 45,
+    "the packed package on each Node and in Python, Java and Go; the README's project with npm and pnpm, in the jobs of GitHub and GitLab; the tutorial; the commands of the pages; HTML, SARIF and JUnit in programs that read them; programs of each release with patches, placeholders, two stages and Kustomize",
+  minutes: 48,
   parts: [
     {
       name: 'packed',
@@ -31,6 +31,7 @@ const PACKAGE: Suite = {
       isByFile: true,
       files: ['package/!(plus).suite.ts', 'plugin/cdk8s-cli.suite.ts', 'integrations/readme.suite.ts'],
     },
+    { name: 'variations', needs: ['kustomize'], isPrecompiled: true, files: ['released/variations.suite.ts'] },
     onNodes('tutorial', ['docs/first-database.suite.ts'], { isCompiled: true }),
     {
       name: 'pages',
@@ -50,13 +51,19 @@ const PACKAGE: Suite = {
 const TOOLS: Suite = {
   name: 'tools',
   checks:
-    'the readers beside Helm, Kustomize and Flux; [what Argo CD, Flux and Helm delete](../docs/reference/tools.md); the commands that `plan` and `diagnose` print, and [the guards](../docs/explanation/guards.md#tests), on real API servers; the faults of the real nodes take effect',
-  minutes: 30,
+    'the readers beside Helm, Kustomize and Flux; the scripts of pods after the substitution of Flux; [what Argo CD, Flux and Helm delete](../docs/reference/tools.md); the commands that `plan` and `diagnose` print, and [the guards](../docs/explanation/guards.md#tests), on real API servers; the faults of the real nodes take effect',
+  minutes: 32,
   parts: [
     {
       name: 'input',
       needs: ['flux', 'go', 'helm', 'helmfile', 'kustomize', 'microsocks'],
       files: ['input/!(units).suite.ts'],
+    },
+    {
+      name: 'substitution',
+      needs: ['busybox', 'flux'],
+      isPrecompiled: true,
+      files: ['platforms/substitution.suite.ts'],
     },
     {
       name: 'gitops',
