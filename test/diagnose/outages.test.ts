@@ -98,7 +98,7 @@ describe('no primary', () => {
 
 test('a lost copy is named, with the container of the server and not its proxy', () => {
   const text = answer(VALKEY, (pods) => makeUnready(pods[1], 180));
-  expect(text).toMatch(/^UNDECIDED db lacks a copy .*kubectl logs db-1 -c valkey/);
+  expect(text).toMatch(/^UNDECIDED db lacks a copy .* in db-1 is not ready .*kubectl logs db-1 -c valkey/);
   expect(text).not.toMatch(/proxy|no primary/);
 });
 

@@ -110,9 +110,12 @@ export function closedNodes(
 /** Says why no other node will do. A volume can have a node affinity that many nodes match. */
 function describeNeed(context: ExistingPod, message: string, node: string): string {
   const spec = podSpec(context.pod);
-  const reachesOpenNode = nodesReaching(context).some((object) => isOpen(object, spec));
+  const reached = nodesReaching(context);
+  const reachesOpenNode = reached.some((object) => isOpen(object, spec));
   if (reachesOpenNode && /anti-affinity/.test(message)) return `whose anti-affinity leaves it only ${node}, which`;
-  const isTied = !reachesOpenNode && volumesOfPod(context).some((volume) => nodeAffinityTerms(volume).length > 0);
+  const reachesAll = reached.length > 1 && reached.length === context.live.ofKind('Node').length;
+  const hasAffinity = volumesOfPod(context).some((volume) => nodeAffinityTerms(volume).length > 0);
+  const isTied = hasAffinity && !reachesOpenNode && !reachesAll;
   return isTied ? `whose volume ties it to ${node}, which` : `which needs ${node}, a node that`;
 }
 

@@ -16,7 +16,7 @@ import { eventsAbout } from '../live/events';
 import { controllerIn, ownersOf, uidOf } from '../live/metadata';
 import { liveContainers, nodeNameOf, podPhase, requestIn, startOf } from '../live/pod';
 import { commonStatus, conditionOf, nodeStatus } from '../live/status';
-import { claimsOfPod, nodesReaching, nodeAffinityTerms, volumesOfPod } from '../live/storage';
+import { claimsOfPod, nodesReaching, nodeAffinityTerms, volumesOfPod, zoneLabelsOf } from '../live/storage';
 import type { Evidence } from '../report';
 
 /** Undefined if the reason does not apply. */
@@ -162,10 +162,10 @@ const outOfReach: Explanation = (context, message) => {
     ? nodesReaching(context).length === 0
     : !/Insufficient|unschedulable|Too many|taint(?! \{node-role)/.test(message);
   if (!isReported || !isOnly) return undefined;
-  const requirements = volumesOfPod(context)
-    .flatMap(nodeAffinityTerms)
-    .flatMap((term) => term.matchExpressions ?? [])
-    .map((requirement) => `${requirement.key}=${(requirement.values ?? []).join(',')}`);
+  const volumes = volumesOfPod(context);
+  const expressions = volumes.flatMap(nodeAffinityTerms).flatMap((term) => term.matchExpressions ?? []);
+  const labels = [...expressions.filter(({ operator }) => operator === 'In'), ...volumes.flatMap(zoneLabelsOf)];
+  const requirements = [...new Set(labels.map(({ key, values }) => `${key}=${(values ?? []).join(',')}`))];
   const of = context.claims.length === 0 ? '' : ` of ${context.claims.join(', ')}`;
   return {
     which: 'whose volume is in a zone or on a node where the pod cannot run',

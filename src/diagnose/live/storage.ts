@@ -24,6 +24,12 @@ export const volumesOfPod = (context: PodContext): JsonObject[] =>
 export const nodeAffinityTerms = (volume: JsonObject): readonly NodeSelectorTerm[] =>
   volumeSpec(volume).nodeAffinity?.required?.nodeSelectorTerms ?? [];
 
+/** The labels that tie a volume to zones or regions, as a node affinity does. `__` separates several values. */
+export const zoneLabelsOf = (volume: JsonObject): { key: string; values: string[] }[] =>
+  Object.entries(labelsOf(volume))
+    .filter(([key]) => /^(?:topology|failure-domain\.beta)\.kubernetes\.io\/(?:zone|region)$/.test(key))
+    .map(([key, value]) => ({ key: key.replace('failure-domain.beta', 'topology'), values: value.split('__') }));
+
 export const asClusterNode = (node: JsonObject): ClusterNode => ({
   name: objectName(node),
   labels: labelsOf(node),
@@ -40,10 +46,13 @@ export function nodesReaching(context: PodContext): JsonObject[] {
   const reaches = volumesOfPod(context)
     .map(nodeAffinityTerms)
     .filter((terms) => terms.length > 0);
+  const zones = volumesOfPod(context).flatMap(zoneLabelsOf);
+  const isInZones = (node: JsonObject): boolean =>
+    zones.every(({ key, values }) => !(key in labelsOf(node)) || values.includes(labelsOf(node)[key]));
   return context.live
     .ofKind('Node')
     .map(({ raw }) => raw)
-    .filter((node) => reaches.every((terms) => matchesTerms(terms, asClusterNode(node))));
+    .filter((node) => isInZones(node) && reaches.every((terms) => matchesTerms(terms, asClusterNode(node))));
 }
 
 /** Whether the pod's data are on this node, or no other node of the input reaches them. */

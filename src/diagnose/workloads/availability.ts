@@ -78,7 +78,10 @@ function withLostCopies({ pods }: Workload, found: Findings): Findings {
   const lost = pods.filter((pod) => !isReady(pod) && !serverContainer(pod)?.isReady).map(objectName);
   if (lost.length === 0 || !pods.some(isReady)) return found;
   const { why = [], state } = found;
-  const what = `lacks ${lost.length === 1 ? 'a copy' : 'copies'} of its data: no server is ready in ${namesText(lost)}`;
+  const what =
+    lost.length === 1
+      ? `lacks a copy of its data: the server in ${lost[0]} is not ready`
+      : `lacks copies of its data: the servers in ${namesText(lost)} are not ready`;
   if (state === 'UNDECIDED') return { ...found, what, why: [`it ${found.what}`, ...why] };
   return state === 'STUCK' ? { ...found, why: [...why, `it ${what}`] } : found;
 }
