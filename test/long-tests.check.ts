@@ -34,6 +34,8 @@ const FOREIGN = [
   'out of memory',
   'output buffer limits',
   'password authentication failed',
+  'remaining connection slots',
+  'too many clients',
   'updates to statefulset spec',
 ];
 
