@@ -252,3 +252,9 @@ test('with an autoscaler, the exception names the lowest size that was explored'
   expect(tick).toMatchObject({ guarantee: 'stated/at-least-ready', status: 'proved' });
   expect(tick.exceptions).toContain('a scale-down below 3 pods');
 });
+
+test('a scale-down is out of order only if the pod above stays, and a pod without a node goes at once', () => {
+  const [{ counterexample }] = refutedIn(manifests('scales down in order', { ...PARALLEL, replicas: 2 }));
+  const { pods } = counterexample!.timeline.steps.at(-1)!.after;
+  expect(pods.find(({ name }) => name === 'db-3')?.status).toBe('Terminating');
+});

@@ -46,6 +46,13 @@ export const orderCreate: Monitor = {
 const isLeftToParallel = (i: number): boolean =>
   problem.orderGuard === 1 && problem.parallel === 1 && (get(f.ready(i)) === 0 || get(f.REPLICAS) === 0);
 
+/**
+ * A sync deletes the higher pod first, and the API server removes a pod without a node at once. So that pod is gone in
+ * time. Without a grace period the object goes at once too, but its process stays.
+ */
+const outlastsSync = (i: number): boolean =>
+  get(f.phase(i)) !== f.ABSENT && (now(f.phase(i)) !== f.ABSENT || get(f.phase(i)) === f.RUNNING);
+
 /** Scale-down deletes the highest ordinal first, and each is fully gone before the next is deleted. */
 export const orderTerminate: Monitor = {
   guarantee: 'order/terminate',
@@ -55,7 +62,7 @@ export const orderTerminate: Monitor = {
     for (let i = get(f.REPLICAS); i < problem.slots; i++) {
       if (!isTaken(i) || isLeftToParallel(i)) continue;
       result = EXERCISED;
-      for (let j = i + 1; j < problem.slots; j++) if (get(f.phase(j)) !== f.ABSENT) return VIOLATED;
+      for (let j = i + 1; j < problem.slots; j++) if (outlastsSync(j)) return VIOLATED;
     }
     return result;
   },
