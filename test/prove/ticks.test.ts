@@ -396,3 +396,29 @@ describe('cases in which a real control plane has refuted a tick (conformance/re
     expect([1, 0].map(exceptionsWith)).toEqual([['a broken image at the first install'], undefined]);
   });
 });
+
+describe('a counterexample that evicts a pod with a budget of its own, which a real API server has refused', () => {
+  const provedWith = (index: number, lines: string) =>
+    prove(
+      read(
+        web(PARALLEL, { pod: APART, service: PUBLISHED, annotations: lines }) +
+          budget('maxUnavailable: 2') +
+          budget('maxUnavailable: 1', `apps.kubernetes.io/pod-index: '${index}'`, 'first'),
+      ),
+      { scenarios: ['drain-each-node'] },
+    );
+
+  test('fails no run, and names that budget', () => {
+    const [own, other] = [0, 3].map((index) => provedWith(index, 'cdk8s-stateful/readiness: majority'));
+    expect([own.exitCode, other.exitCode]).toEqual([0, 1]);
+    expect(own.sets[0].cells.find(({ guarantee }) => guarantee === 'availability/quorum')!.diagnostic).toMatchObject({
+      severity: 'warning',
+      reason: expect.stringContaining('PodDisruptionBudget first'),
+    });
+  });
+
+  test('does not decide a stated guarantee', () => {
+    const stated = 'cdk8s-stateful/guarantees: at least 2 ready during drain';
+    expect([0, 3].map((index) => provedWith(index, stated).exitCode)).toEqual([3, 1]);
+  });
+});

@@ -2,6 +2,7 @@ import { areNamed, namedCells, switchedOffCells } from './named';
 import { proveStated } from './stated';
 import { doubtsOf } from './stated/doubts';
 import { conditionsOf } from '../summary/conditions';
+import { singlePodBudgets } from '../summary/conditions/evictions';
 import { neverStarts } from '.';
 import { judgeStart } from './pod-start';
 import { type Acceptance, acceptedBy, judged, judgedCell, type Judgement } from './accept';
@@ -63,7 +64,9 @@ export function proveSet(
   const notes = [...unreadLines, ...unformedCluster(subject, manifests)];
   const read = readManifests(subject, manifests, query, severities, units);
   const obstacle = read.obstacles.find(({ rule, severity }) => severity === 'error' && !reasons.has(rule));
-  const explored = obstacle === undefined ? exploreScenarios(subject, query, kinds) : notExplored(obstacle);
+  const drainCondition = singlePodBudgets.find(subject, manifests);
+  const explored =
+    obstacle === undefined ? exploreScenarios(subject, query, kinds, drainCondition) : notExplored(obstacle);
   const hasPeers = subject.replicas > 1 || subject.autoscaler !== undefined;
   const internal: SetReport['internal'] = {
     ...(needsFirstServer(subject, manifests) && { needsFirstServer: true }),
@@ -77,7 +80,11 @@ export function proveSet(
   const stated =
     areNamed(query) || obstacle !== undefined
       ? []
-      : proveStated(subject, { query, explorations: kinds.explorations }, doubtsOf(internal, conditionOf));
+      : proveStated(
+          subject,
+          { query, explorations: kinds.explorations, drainCondition },
+          doubtsOf(internal, conditionOf),
+        );
   const found = [...read.cells, ...explored.cells];
   const {
     cells: judgedCells,
@@ -194,10 +201,18 @@ interface Explored {
 }
 
 /** Step 2: the explored guarantees. */
-function exploreScenarios(subject: Subject, query: RunQuery, kinds: Kinds): Explored {
+function exploreScenarios(subject: Subject, query: RunQuery, kinds: Kinds, drainCondition?: string): Explored {
   const { decisions, notes, answers, questions } = kinds.decisions(subject);
-  const cells = decisions.map((decision) => renderCell(subject, decision, query));
+  const cells = decisions.map((decision) => underCondition(renderCell(subject, decision, query), drainCondition));
   return { cells: [...cells, ...vacuousCells(subject, cells, query)], notes, answers, questions };
+}
+
+/** The model has no budgets for single pods, so the API server may refuse an eviction of such a counterexample. */
+function underCondition(cell: Cell, drainCondition?: string): Cell {
+  if (drainCondition === undefined || cell.scenario !== 'drain-each-node' || cell.verdict !== 'REFUTED') return cell;
+  const reason = `${cell.diagnostic.reason}. That run is possible only if ${drainCondition}`;
+  const conditional: Cell = { ...cell, diagnostic: { ...cell.diagnostic, reason } };
+  return failsOn('avoidable', cell.diagnostic) ? judgedCell(conditional, { [cell.guarantee]: 'warning' }) : conditional;
 }
 
 const notExplored = ({ rule }: Diagnostic): Explored => ({

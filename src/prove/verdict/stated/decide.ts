@@ -17,6 +17,8 @@ import { SetExplorer } from '../set-explorer';
 export interface StatedRun {
   readonly query: RunQuery;
   readonly explorations: Explorations;
+  /** Completes "only if". Present if the drains of the model are not those of the manifests. */
+  readonly drainCondition?: string;
 }
 
 export interface StatedAnswer {
@@ -55,7 +57,8 @@ function countsOf({ id }: Stated, { replicas, autoscales }: Subject): number[] {
   return unique([replicas, worst].map((count) => Math.max(1, count)));
 }
 
-export function decideStated(stated: Stated, subject: Subject, { query, explorations }: StatedRun): StatedAnswer {
+export function decideStated(stated: Stated, subject: Subject, run: StatedRun): StatedAnswer {
+  const { query, explorations, drainCondition } = run;
   const switchedOff = whySwitchedOff(stated, subject);
   if (switchedOff !== undefined) return { decisions: [], switchedOff };
   const decisions: Decision[] = [];
@@ -70,7 +73,9 @@ export function decideStated(stated: Stated, subject: Subject, { query, explorat
         continue;
       }
       const obstacle =
-        scenario.name === 'drain-each-node' ? whyNoDrains(set, problemOf(set, scenario, 0).replicas) : undefined;
+        scenario.name === 'drain-each-node'
+          ? whyNoDrains(set, problemOf(set, scenario, 0).replicas, drainCondition)
+          : undefined;
       undecided ??= obstacle;
       if (obstacle !== undefined) continue;
       for (const decision of scenarioCells(scenario, exploreScenario(set, scenario, explorer), subject, explorer)) {
@@ -85,8 +90,9 @@ export function decideStated(stated: Stated, subject: Subject, { query, explorat
   return { decisions, undecided, isPartial };
 }
 
-function whyNoDrains({ sharesBudget, placement }: Subject, pods: number): string | undefined {
+function whyNoDrains({ sharesBudget, placement }: Subject, pods: number, condition?: string): string | undefined {
   if (sharesBudget) return SHARED;
+  if (condition !== undefined) return `drains are modelled only if ${condition}`;
   return pods < MAX_NODES || isUnrestricted(placement)
     ? undefined
     : `drains are explored on at most ${MAX_NODES} nodes`;
