@@ -30,7 +30,7 @@ export interface Replayed {
 
 const STATES: { readonly [status: string]: State | undefined } = { Running: 'running', Error: 'failed' };
 const stateOf = ({ ready, status }: PodState): State | undefined => (ready === '1/1' ? 'ready' : STATES[status]);
-const isPlaced = ({ node, address }: PodState): boolean => Boolean(node || address);
+const isPlaced = ({ node, status }: PodState): boolean => Boolean(node) || status !== 'Pending';
 
 export class Replay {
   private readonly witness: Witness;
