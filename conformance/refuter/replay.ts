@@ -36,6 +36,8 @@ export class Replay {
   private readonly witness: Witness;
   /** The next report of the kubelet, by the UID of the pod. */
   private readonly states = new Map<string, State | undefined>();
+  /** UIDs by name. The real controller replaces a failed pod at once, while the timeline may keep it for some steps. */
+  private readonly failed = new Map<string, string>();
   private departure?: string;
 
   constructor(
@@ -152,7 +154,9 @@ export class Replay {
     const { stage } = this;
     const real = (): any => stage.find('Pod', name);
     if (old === undefined) return stage.reaches(() => real() !== undefined && !isTerminating(real()));
-    const uid = real()?.metadata.uid;
+    const uid = this.failed.get(name) ?? real()?.metadata.uid;
+    if (next?.status === 'Error' && actor === 'fault') this.failed.set(name, uid);
+    else if (next === undefined) this.failed.delete(name);
     const isGone = (): boolean => uid === undefined || real()?.metadata.uid !== uid;
     if (next === undefined || (next.status === 'Terminating' && old.status !== 'Terminating')) {
       if (old.status !== 'Terminating' && ['user', 'fault'].includes(actor)) await stage.deletePod(name);
