@@ -24,7 +24,10 @@ export async function createAll(client: Client, objects: readonly any[]): Promis
 function readyNode(node: any): object {
   const now = new Date().toISOString();
   const conditions = [{ type: 'Ready', status: 'True', lastHeartbeatTime: now, lastTransitionTime: now }];
-  return { ...node, status: { ...node.status, capacity: node.status.allocatable, conditions } };
+  // The node controller would add this label, with two requests for each node.
+  const labels = { ...node.metadata.labels, 'beta.kubernetes.io/arch': node.metadata.labels['kubernetes.io/arch'] };
+  const status = { ...node.status, capacity: node.status.allocatable, conditions };
+  return { ...node, metadata: { ...node.metadata, labels }, status };
 }
 
 export function setUp(client: Client, { name, nodes, storageClass, others }: Draft): Promise<void> {
