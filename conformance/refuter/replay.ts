@@ -155,8 +155,8 @@ export class Replay {
     const real = (): any => stage.find('Pod', name);
     if (old === undefined) return stage.reaches(() => real() !== undefined && !isTerminating(real()));
     const uid = this.failed.get(name) ?? real()?.metadata.uid;
-    if (next?.status === 'Error' && actor === 'fault') this.failed.set(name, uid);
-    else if (next === undefined) this.failed.delete(name);
+    if (next?.status === 'Error') this.failed.set(name, uid);
+    else this.failed.delete(name);
     const isGone = (): boolean => uid === undefined || real()?.metadata.uid !== uid;
     if (next === undefined || (next.status === 'Terminating' && old.status !== 'Terminating')) {
       if (old.status !== 'Terminating' && ['user', 'fault'].includes(actor)) await stage.deletePod(name);
