@@ -116,7 +116,10 @@ export class Replay {
     const { stage } = this;
     const { actor, command, after } = step;
     if (command !== undefined && !(await this.types(command))) return false;
-    if (actor === 'horizontal-pod-autoscaler') await stage.edit({ replicas: after.replicas });
+    if (actor === 'horizontal-pod-autoscaler') {
+      this.witness.isAutoscaled = true;
+      await stage.edit({ replicas: after.replicas });
+    }
     for (const { name, status } of after.nodes ?? []) {
       if (status !== before.nodes!.find((node) => node.name === name)!.status)
         await stage.cordon(name, status.includes('SchedulingDisabled'));
@@ -156,7 +159,7 @@ export class Replay {
     if (old === undefined) return stage.reaches(() => real() !== undefined && !isTerminating(real()));
     const uid = this.failed.get(name) ?? real()?.metadata.uid;
     if (next?.status === 'Error') this.failed.set(name, uid);
-    else this.failed.delete(name);
+    else if (old.status === 'Error') this.failed.delete(name);
     const isGone = (): boolean => uid === undefined || real()?.metadata.uid !== uid;
     if (next === undefined || (next.status === 'Terminating' && old.status !== 'Terminating')) {
       if (old.status !== 'Terminating' && ['user', 'fault'].includes(actor)) await stage.deletePod(name);

@@ -20,6 +20,8 @@ export class Witness {
   public readonly violations: Violation[] = [];
   /** What the user does. Without one, nothing is noted. */
   public operation?: Operation;
+  /** Whether an autoscaler has changed the replicas. No user has then asked for the deletion of a PVC. */
+  public isAutoscaled = false;
 
   constructor(private readonly stage: Stage) {
     stage.watchers.push((change, before) => this.see(change, before));
@@ -86,7 +88,7 @@ export class Witness {
     const event = `the ${word} deletes a PVC`;
     this.note(event, ['stated/keeps-volumes']);
     // The tick names the operations that keep PVCs. The guarantee has the exceptions that the policy asks for.
-    const isAsked = policy.whenScaled === 'Delete' && this.stage.slotOf(claim) >= replicas;
+    const isAsked = policy.whenScaled === 'Delete' && this.stage.slotOf(claim) >= replicas && !this.isAutoscaled;
     if (!isAsked) this.note(event, ['storage/kept'], { word });
   }
 }
