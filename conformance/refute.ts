@@ -2,14 +2,13 @@
  * `refute [--seed N] [--cases N] [--kubernetes VERSION] [--checker COMMAND] [--control COMMAND]` looks for false ticks and
  * false counterexamples on a real control plane: see README.md.
  */
-import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { concluded } from './recordings';
 import { Checker, fileOf } from './refuter/checker';
+import { programsOf } from './refuter/programs';
 import { traitsOf } from './refuter/traits';
 import { Case, FALSE_TICK, Result, Setting, tryAll } from './refuter/trial';
 import { groupedBy } from '../src/manifest/grouped';
-import { installKubernetes } from '../test/cluster-bench/bench';
 
 const USUAL_SEED = 1;
 const USUAL_CASES = 40;
@@ -104,7 +103,7 @@ async function main(): Promise<number> {
   if (!/^\d+ \d+$/.test(`${seed} ${count}`)) throw new Error('--seed and --cases take whole numbers.');
   const checker = new Checker(values.checker ?? 'node lib/cli/index.js', kubernetes);
   const control = values.control === undefined ? undefined : new Checker(values.control, kubernetes);
-  const programs = join(installKubernetes(kubernetes), 'programs', 'bin');
+  const programs = programsOf(kubernetes);
   const setting = { checker, control, policies: checker.policies(), programs };
   const seeds = Array.from({ length: Number(count) }, (_, index) => Number(seed) + index);
   const cases = seeds.map((each) => ({ name: `case-${each}`, traits: traitsOf(each) }));
