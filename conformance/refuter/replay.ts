@@ -205,6 +205,8 @@ export class Replay {
     for (const claim of stage.all('PersistentVolumeClaim').filter(isTerminating))
       await stage.change('persistentvolumeclaims', claim.metadata.name, RELEASED_REMOVAL);
     if (guarantee === 'availability/drainable') {
+      // A budget that has not counted the last change yet would allow an eviction.
+      await stage.rests();
       const drained = stage.all('Node').find(({ spec }) => spec.unschedulable)?.metadata.name;
       if (drained !== undefined && !(await stage.drains(drained))) witness.note('a drain does not finish', [guarantee]);
     } else if (!(await stage.reaches(() => stage.isSettled()))) {
