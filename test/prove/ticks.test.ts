@@ -422,3 +422,10 @@ describe('a counterexample that evicts a pod with a budget of its own, which a r
     expect([0, 3].map((index) => provedWith(index, stated).exitCode)).toEqual([3, 1]);
   });
 });
+
+test('a drain does not wait for a pod that tolerates the cordon, but still for a budget that allows nothing', () => {
+  const exitCodeOf = (pod: string, amount = ONE) =>
+    prove(read(withPod(pod) + amount + nodes(1)), { scenarios: ['drain-each-node'] }).exitCode;
+  const tolerant = 'tolerations: [{operator: Exists}]';
+  expect([exitCodeOf(tolerant), exitCodeOf(''), exitCodeOf(tolerant, budget('maxUnavailable: 0'))]).toEqual([0, 1, 1]);
+});

@@ -7,6 +7,7 @@ import { neverStarts } from '.';
 import { judgeStart } from './pod-start';
 import { type Acceptance, acceptedBy, judged, judgedCell, type Judgement } from './accept';
 import { type Answer, renderCell } from './decision';
+import { withDrainConditions } from './drain-conditions';
 import type { Kinds } from './kinds';
 import { noteMissingLimits } from './missing-limits';
 import { startedServerOf } from './started';
@@ -64,9 +65,7 @@ export function proveSet(
   const notes = [...unreadLines, ...unformedCluster(subject, manifests)];
   const read = readManifests(subject, manifests, query, severities, units);
   const obstacle = read.obstacles.find(({ rule, severity }) => severity === 'error' && !reasons.has(rule));
-  const drainCondition = singlePodBudgets.find(subject, manifests);
-  const explored =
-    obstacle === undefined ? exploreScenarios(subject, query, kinds, drainCondition) : notExplored(obstacle);
+  const explored = obstacle === undefined ? exploreScenarios(subject, manifests, query, kinds) : notExplored(obstacle);
   const hasPeers = subject.replicas > 1 || subject.autoscaler !== undefined;
   const internal: SetReport['internal'] = {
     ...(needsFirstServer(subject, manifests) && { needsFirstServer: true }),
@@ -77,6 +76,7 @@ export function proveSet(
     ...preconditions(subject, manifests, query, read),
   };
   const conditionOf = conditionsOf(subject, manifests, explored.cells);
+  const drainCondition = singlePodBudgets.find(subject, manifests);
   const stated =
     areNamed(query) || obstacle !== undefined
       ? []
@@ -201,18 +201,12 @@ interface Explored {
 }
 
 /** Step 2: the explored guarantees. */
-function exploreScenarios(subject: Subject, query: RunQuery, kinds: Kinds, drainCondition?: string): Explored {
+function exploreScenarios(subject: Subject, manifests: Manifests, query: RunQuery, kinds: Kinds): Explored {
   const { decisions, notes, answers, questions } = kinds.decisions(subject);
-  const cells = decisions.map((decision) => underCondition(renderCell(subject, decision, query), drainCondition));
+  const cells = decisions.map((decision) =>
+    withDrainConditions(renderCell(subject, decision, query), subject, manifests),
+  );
   return { cells: [...cells, ...vacuousCells(subject, cells, query)], notes, answers, questions };
-}
-
-/** The model has no budgets for single pods, so the API server may refuse an eviction of such a counterexample. */
-function underCondition(cell: Cell, drainCondition?: string): Cell {
-  if (drainCondition === undefined || cell.scenario !== 'drain-each-node' || cell.verdict !== 'REFUTED') return cell;
-  const reason = `${cell.diagnostic.reason}. That run is possible only if ${drainCondition}`;
-  const conditional: Cell = { ...cell, diagnostic: { ...cell.diagnostic, reason } };
-  return failsOn('avoidable', cell.diagnostic) ? judgedCell(conditional, { [cell.guarantee]: 'warning' }) : conditional;
 }
 
 const notExplored = ({ rule }: Diagnostic): Explored => ({
