@@ -14,6 +14,13 @@ export const isTerminating = (object: any): boolean => object.metadata.deletionT
 export const hasNode = (pod: any): boolean => pod.spec.nodeName !== undefined;
 const imageIn = ({ containers }: any): string => containers[0].image;
 
+/** Milliseconds: DeletionTimeout in disruption.go, and the second that a timestamp leaves out. */
+const DISRUPTION_TIMEOUT = 121_000;
+
+/** A budget counts an evicted pod as down until its controller sees the pod terminate, or until that timeout. */
+export const awaitsEvictedPod = ({ status }: any, now: number): boolean =>
+  Object.values<string>(status?.disruptedPods ?? {}).some((since) => now - Date.parse(since) < DISRUPTION_TIMEOUT);
+
 export class Stage {
   public readonly client: Client;
   public readonly kubelets: Kubelets;
@@ -30,9 +37,10 @@ export class Stage {
     plane: Plane,
     public readonly draft: Draft,
   ) {
-    const awaitsVolume = (): boolean =>
-      this.all('PersistentVolumeClaim').some((claim) => volumeToProvision(draft, claim));
-    this.rest = new Rest(() => plane.nextBeat(), awaitsVolume);
+    const isBusy = (): boolean =>
+      this.all('PersistentVolumeClaim').some((claim) => volumeToProvision(draft, claim)) ||
+      this.all('PodDisruptionBudget').some((budget) => awaitsEvictedPod(budget, Date.now()));
+    this.rest = new Rest(() => plane.nextBeat(), isBusy);
     this.client = new Client(plane, this.rest);
     this.kubelets = new Kubelets(
       this.client,

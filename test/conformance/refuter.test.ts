@@ -1,6 +1,7 @@
 /** Goal: the refuter calls a tick false only if an event contradicts its words, and an operation stuck only at rest. */
 import { falseTicks } from '../../conformance/refuter/judge';
 import { Rest } from '../../conformance/refuter/rest';
+import { awaitsEvictedPod } from '../../conformance/refuter/stage';
 import { inRealOrder } from '../../conformance/refuter/steps';
 
 const tick = (guarantee: string, text: string, more = {}): any => ({ guarantee, text, status: 'proved', ...more });
@@ -39,6 +40,13 @@ test.each(['a volume', 'a change', 'a request'])('a case rests only two whole be
   const request = new Promise<void>((resolve) => (respond = resolve));
   await Promise.all([cause === 'a request' ? rest.during(request) : request, rest.next()]);
   expect(beats).toBe(BUSY_BEATS + 2);
+});
+
+test('a budget that has missed the end of an evicted pod keeps its case busy for two minutes', () => {
+  const budget = { status: { disruptedPods: { 'db-0': '2027-01-01T00:00:00Z' } } };
+  const isBusyAt = (time: string): boolean => awaitsEvictedPod(budget, Date.parse(`2027-01-01T${time}Z`));
+  expect(['00:01:59', '00:02:02'].map(isBusyAt)).toEqual([true, false]);
+  expect(awaitsEvictedPod({ status: {} }, 0)).toBe(false);
 });
 
 test('a fault of a replay comes before the edit that would wake the controller, but not before its pod is ready', () => {
