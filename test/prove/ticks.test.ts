@@ -429,3 +429,10 @@ test('a drain does not wait for a pod that tolerates the cordon, but still for a
   const tolerant = 'tolerations: [{operator: Exists}]';
   expect([exitCodeOf(tolerant), exitCodeOf(''), exitCodeOf(tolerant, budget('maxUnavailable: 0'))]).toEqual([0, 1, 1]);
 });
+
+test('a counterexample that needs more pods than the quota allows does not refute a stated guarantee', () => {
+  const pair = web(PARALLEL, { replicas: 2, annotations: 'cdk8s-stateful/guarantees: scales down in order' });
+  const exitCodeOf = (pods: number) =>
+    prove(read(pair + quota(`hard: {pods: ${pods}}`)), { scenarios: ['scale-down'] }).exitCode;
+  expect([3, 4].map(exitCodeOf)).toEqual([3, 1]);
+});

@@ -44,7 +44,7 @@ export function summaryOf(
   };
 }
 
-const doubtsNewPods = ({ guarantee, scenario, verdict }: Cell): boolean =>
+export const doubtsNewPods = ({ guarantee, scenario, verdict }: Cell): boolean =>
   ['placement/schedulable', 'storage/binds'].includes(guarantee) &&
   ['placement', 'scale-up'].includes(scenario) &&
   verdict !== 'PROVED';

@@ -1,5 +1,6 @@
 import { areNamed, namedCells, switchedOffCells } from './named';
 import { proveStated } from './stated';
+import type { StatedRun } from './stated/decide';
 import { doubtsOf } from './stated/doubts';
 import { conditionsOf } from '../summary/conditions';
 import { singlePodBudgets } from '../summary/conditions/evictions';
@@ -39,7 +40,7 @@ import {
 import { OBSTACLES, STATIC_RULES } from '../rules';
 import { dataFateOf } from '../rules/data-fate';
 import { unformedCluster } from '../rules/replication';
-import { summaryOf } from '../summary';
+import { doubtsNewPods, summaryOf } from '../summary';
 import { mayLackRoomToGrow } from '../summary/room-to-grow';
 
 /** The report of one set, with its evidence. */
@@ -76,15 +77,14 @@ export function proveSet(
     ...preconditions(subject, manifests, query, read),
   };
   const conditionOf = conditionsOf(subject, manifests, explored.cells);
-  const drainCondition = singlePodBudgets.find(subject, manifests);
+  const run: StatedRun = {
+    query,
+    explorations: kinds.explorations,
+    drainCondition: singlePodBudgets.find(subject, manifests),
+    mayLackRoom: internal.mayLackRoom ?? explored.cells.some(doubtsNewPods),
+  };
   const stated =
-    areNamed(query) || obstacle !== undefined
-      ? []
-      : proveStated(
-          subject,
-          { query, explorations: kinds.explorations, drainCondition },
-          doubtsOf(internal, conditionOf),
-        );
+    areNamed(query) || obstacle !== undefined ? [] : proveStated(subject, run, doubtsOf(internal, conditionOf));
   const found = [...read.cells, ...explored.cells];
   const {
     cells: judgedCells,

@@ -19,6 +19,8 @@ export interface StatedRun {
   readonly explorations: Explorations;
   /** Completes "only if". Present if the drains of the model are not those of the manifests. */
   readonly drainCondition?: string;
+  /** Whether more pods than the replicas may find no node, volume or quota. */
+  readonly mayLackRoom?: boolean;
 }
 
 export interface StatedAnswer {
@@ -58,7 +60,7 @@ function countsOf({ id }: Stated, { replicas, autoscales }: Subject): number[] {
 }
 
 export function decideStated(stated: Stated, subject: Subject, run: StatedRun): StatedAnswer {
-  const { query, explorations, drainCondition } = run;
+  const { query, explorations, drainCondition, mayLackRoom } = run;
   const switchedOff = whySwitchedOff(stated, subject);
   if (switchedOff !== undefined) return { decisions: [], switchedOff };
   const decisions: Decision[] = [];
@@ -79,6 +81,10 @@ export function decideStated(stated: Stated, subject: Subject, run: StatedRun): 
       undecided ??= obstacle;
       if (obstacle !== undefined) continue;
       for (const decision of scenarioCells(scenario, exploreScenario(set, scenario, explorer), subject, explorer)) {
+        if ('refutation' in decision && mayLackRoom && decision.refutation.problem.slots > set.replicas) {
+          undecided ??= `it breaks with ${decision.refutation.problem.slots} pods, for which the cluster may lack room`;
+          continue;
+        }
         if ('refutation' in decision) return { decisions: [...decisions, decision] };
         // A certificate has proofs only for the replicas of the manifest.
         decisions.push(set === subject ? decision : { cell: decision.cell });
