@@ -149,6 +149,7 @@ export class Replay {
     if (replicas) await this.stage.edit({ replicas: Number(replicas) });
     else if (image) await this.stage.setImage(image);
     else if (patch) await this.stage.edit(JSON.parse(patch).spec);
+    else if (/^kubectl delete statefulset\S+ -n /.test(command)) await this.stage.uninstall();
     else return /^kubectl (?:drain|delete pods?) /.test(command);
     return true;
   }

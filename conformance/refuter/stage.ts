@@ -86,7 +86,9 @@ export class Stage {
     if (imageIn(pod.spec) === imageOf(BROKEN)) return undefined;
     const works = (each: any): boolean =>
       hasNode(each) && !isTerminating(each) && imageIn(each.spec) !== imageOf(BROKEN) && isUp(each);
-    const hasPeers = !this.draft.votes || this.pods.filter(works).length >= this.draft.majority;
+    // A counterexample for every replica count can start with fewer members than the manifest has.
+    const needed = Math.min(this.draft.majority, this.set?.spec.replicas ?? Infinity);
+    const hasPeers = !this.draft.votes || this.pods.filter(works).length >= needed;
     return works(pod) && hasPeers && pod.spec.readinessGates === undefined ? 'ready' : 'running';
   }
 

@@ -39,6 +39,7 @@ export function isSteerable({ actor, action }: TimelineStep): boolean {
 /** The operation that a step begins. */
 export function operationOf({ command = '', after }: TimelineStep, before: Snapshot): Operation | undefined {
   if (command.startsWith('kubectl drain')) return 'drain';
+  if (command.startsWith('kubectl delete statefulset')) return 'deletion';
   if (command.startsWith('kubectl set image')) return 'update';
   if (after.replicas < before.replicas) return 'scale-down';
   return after.replicas > before.replicas || command.startsWith('kubectl delete pods') ? 'start' : undefined;
