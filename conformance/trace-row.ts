@@ -7,13 +7,13 @@ import type { Places } from './trace-places';
 import type { Situation } from './trace-situation';
 import type { ClusterState } from './trace-state';
 import { claimTemplatesOf } from './trace-state';
+import { wideLayoutOf } from './wide-layout';
 import * as f from '../src/cluster/fields';
 import type { Layout } from '../src/cluster/layout';
 import { type Model, useSwitches } from '../src/cluster/model';
 import { AFTERWARDS, AT_ONCE, BY_HAND, creationOrder, problem, world } from '../src/cluster/module-state';
 import type { Profile } from '../src/cluster/profile';
 import { begin, clear, put, read, successorRows, use } from '../src/cluster/row';
-import { wideLayoutOf } from '../src/cluster/wide-layout';
 import { phaseOf } from '../src/diagnose/live/metadata';
 import { ORDINARY } from '../test/cluster/problems';
 

@@ -1,9 +1,9 @@
-/** Runs the model's event handlers (src/cluster/watch.ts) on the recorded changes, and collects when they queue the set. */
+/** Runs the model's event handlers (event-handlers.ts) on the recorded changes, and collects when they queue the set. */
+import type { Wakes, WatchedPod, WatchedSet } from './event-handlers';
+import { podAppears, podChanges, podVanishes, setHappens } from './event-handlers';
 import type { Change, Pod, SetObject, Step } from './trace-format';
 import type { Origins } from './trace-state';
 import type { Uids } from './trace-uids';
-import type { Wakes, WatchedPod, WatchedSet } from '../src/cluster/watch';
-import { podAppears, podChanges, podVanishes, setHappens } from '../src/cluster/watch';
 
 export class Watch {
   private readonly pods = new Map<string, Pod>();

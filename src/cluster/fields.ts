@@ -74,7 +74,7 @@ const UNSEEN_POD = 33 * STRIDE;
 export const UNSEEN_SET = 34 * STRIDE;
 export const UNSEEN_CLAIMS = 35 * STRIDE;
 
-// Only in wide rows: further fields in recordings of the real controller (wide-layout.ts).
+// Only in wide rows: further fields in recordings of the real controller (conformance/wide-layout.ts).
 /** 1 if the set has a deletionTimestamp. */
 export const SET_DELETING = 36 * STRIDE;
 export const VIEW_SET_DELETING = 37 * STRIDE;

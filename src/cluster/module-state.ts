@@ -96,7 +96,7 @@ export const problem = {
   mergesNodes: 1,
   schedulesAtOnce: 0,
   startsAtOnce: 0,
-  /** 1 for rows that recordings are laid into (wide-layout.ts). */
+  /** 1 for rows that recordings are laid into (conformance/wide-layout.ts). */
   wide: 0,
   ...switches,
 };

@@ -1,3 +1,4 @@
+import { wideLayoutOf } from '../../conformance/wide-layout';
 import { refreshPod, refreshSet } from '../../src/cluster/cache';
 import {
   MAX_UID,
@@ -54,7 +55,6 @@ import { showClaim, showPod, showRevision, showSet } from '../../src/cluster/sho
 import { sync } from '../../src/cluster/statefulset';
 import { freeEdits, scriptedEdit } from '../../src/cluster/user';
 import { bindClaim, protectClaim } from '../../src/cluster/volumes';
-import { wideLayoutOf } from '../../src/cluster/wide-layout';
 import {
   ADOPT_REVISION,
   ANY,

@@ -1,5 +1,5 @@
-import * as f from './fields';
-import type { Layout } from './layout';
+import * as f from '../src/cluster/fields';
+import type { Layout } from '../src/cluster/layout';
 
 /**
  * The layout of wide rows, in which every field of a recording has a word of its own. They are not explored, but they
