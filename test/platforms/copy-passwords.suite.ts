@@ -182,3 +182,14 @@ test("a connection Secret has the password encoded, except for MariaDB's JDBC dr
   expect(api.get('mysql').uri).toContain('password=of%20shop&');
   expect(api.get('mariadb').uri).toBe('jdbc:mariadb://db?password=of shop&initSql=SET @a="1"');
 });
+
+test('a connection Secret has its own further keys, and no further key of another Secret', async () => {
+  const row = (name: string) => `${name}\tshop\tdb\t5432\tshop\tpostgresql://shop:\t@db/shop\n`;
+  write('accounts/connection-secrets', row('plain') + row('named'));
+  write('accounts/connection-keys', 'named\tPASS\tpassword\nnamed\tURL\turl\nnamed\tHOST\thost\tdb\n');
+  await start();
+  await until(isReady);
+  const further = { PASS: 'of shop', URL: 'postgresql://shop:of%20shop@db/shop', HOST: 'db' };
+  expect(api.get('named')).toEqual({ ...api.get('plain'), ...further });
+  expect(Object.keys(api.get('plain')).filter((key) => key in further)).toEqual([]);
+});

@@ -145,14 +145,10 @@ export class AccountsDeployment extends kplus.AbstractPod {
 
   private addCopier(): void {
     const { accounts, props } = this;
-    const produce = (): string => {
-      const name = connectionKeys(accounts) ? 'shared/copy-passwords-with-keys.sh' : 'shared/copy-passwords.sh';
-      return script(name, { token_folder: DEFAULT_TOKEN_FOLDER });
-    };
     this.add({
       name: 'passwords',
       image: props.accounts?.image ?? CURL_IMAGE,
-      command: ['sh', '-c', Lazy.any({ produce })],
+      command: ['sh', '-c', script('shared/copy-passwords.sh', { token_folder: DEFAULT_TOKEN_FOLDER })],
       envVariables: values({
         SECRET: Lazy.any({ produce: () => copiesSecretName(accounts) }),
         LABELS: JSON.stringify(secretLabels(accounts.setName, props.labels)),

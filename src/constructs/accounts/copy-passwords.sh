@@ -10,6 +10,8 @@
 #
 # /accounts/connection-secrets has a line for each Secret that also gets an address, if there is one:
 # NAME USER HOST PORT DATABASE URL_START URL_END. The password stands between the last two.
+# /accounts/connection-keys has a line for each further key of such a Secret, if there is one: SECRET KEY SETTING [VALUE].
+# The settings `password` and `url` have no value.
 #
 # Passwords stay in base64, and never are arguments of a program, because arguments show in the process list.
 #
@@ -17,6 +19,17 @@
 # tries the logins). Values: token_folder (also has the password of each SOURCE, as the file KEY).
 
 #include secrets.sh
+
+further_fields() {
+  if [ ! -e /accounts/connection-keys ]; then return 0; fi
+  while IFS=$tab read -r holder name setting text; do
+    case $holder,$setting in
+      "$secret,password") echo "$name $value" ;;
+      "$secret,url") text_field "$name" "$url" ;;
+      "$secret",*) text_field "$name" "$text" ;;
+    esac
+  done < /accounts/connection-keys
+}
 
 # Writes the connection Secrets of `user`, whose login has the `fields`.
 write_connection_secrets() {
@@ -29,8 +42,10 @@ write_connection_secrets() {
       pending=yes is_refused=yes
       continue
     fi
+    url=$url_start$(encode_for "$url_start" "$url_end" < "/logins/$key")$url_end
+    further=$(further_fields)
     write_secret "$secret" "$data" "$fields" "$(text_field host "$server")" "$(text_field port "$port")" \
-      "$(text_field dbname "$database")" "$(text_field uri "$url_start$(encode_for "$url_start" "$url_end" < "/logins/$key")$url_end")"
+      "$(text_field dbname "$database")" "$(text_field uri "$url")" "$further"
   done < /accounts/connection-secrets
 }
 

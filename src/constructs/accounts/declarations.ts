@@ -91,7 +91,7 @@ export function connectionSecrets({ connections }: Declarations): string {
   return lines(connections.secrets.map((secret) => secret.fields()));
 }
 
-/** The file with their further keys. accounts/copy-passwords-with-keys.sh describes it. */
+/** The file with their further keys. accounts/copy-passwords.sh describes it. */
 export function connectionKeys({ connections }: Declarations): string {
   return lines(connections.secrets.flatMap((secret) => secret.keyRows()));
 }

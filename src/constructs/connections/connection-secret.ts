@@ -65,7 +65,7 @@ export class ConnectionSecret {
     return [this.name, user, settings.host, String(settings.port), database, ...urlAroundPassword(user, settings)];
   }
 
-  /** Its lines of the file `connection-keys`, which accounts/copy-passwords-with-keys.sh describes. */
+  /** Its lines of the file `connection-keys`, which accounts/copy-passwords.sh describes. */
   public keyRows(): string[][] {
     const { keys = {} } = this.options;
     const values = settingValues(this.client(), this.settings());
