@@ -111,8 +111,7 @@ function rulesTable(): string {
 
 function refusalSection({ id, problem, steps }: Refusal): string {
   const items = steps.map(({ text, command }) => (command === undefined ? `- ${text}` : `- ${text} ${code(command)}`));
-  // A list of a script begins with a space, which its placeholder lacks.
-  return [`## ${id}`, '', problem.replace(':$', ': $$'), '', ...items].join('\n').replace(VARIABLE, placeholderFor);
+  return [`## ${id}`, '', problem, '', ...items].join('\n').replace(VARIABLE, placeholderFor);
 }
 
 const defaultsTable = (from: string, to: string): string =>

@@ -126,7 +126,7 @@ export const SERVER_REFUSALS: readonly Refusal[] = [
   },
   {
     id: 'parameter-rejected',
-    problem: 'PostgreSQL rejects a parameter, and runs with its former value or its default:$reasons',
+    problem: 'PostgreSQL rejects a parameter, and runs with its former value or its default: $reasons',
     steps: [{ text: 'Correct or remove it in the parameters of the engine, and apply that. No restart is needed.' }],
     keepsServing: true,
   },
@@ -164,7 +164,7 @@ export const SERVER_REFUSALS: readonly Refusal[] = [
   {
     id: 'kafka-copies-away',
     problem:
-      'This server has no data, and would lead $topic-$partition. It waits to compare the copies of:$unreachable.',
+      'This server has no data, and would lead $topic-$partition. It waits to compare the copies of: $unreachable.',
     steps: [
       { text: 'Start those servers.' },
       {

@@ -42,7 +42,7 @@ while describe; do
     for replica in ${replicas//,/ }; do
       copy=$replica/$topic-$partition
       if [ "$replica" = "$id" ]; then continue; fi
-      if [ -z "${epochs[$copy]:-}" ]; then unreachable="$unreachable ${POD_NAME%-*}-$replica"; continue; fi
+      if [ -z "${epochs[$copy]:-}" ]; then unreachable="${unreachable:+$unreachable }${POD_NAME%-*}-$replica"; continue; fi
       first=${first:-$copy} best=${best:-$copy}
       if (( ${epochs[$copy]} > ${epochs[$best]} || ${epochs[$copy]} == ${epochs[$best]} && ${offsets[$copy]} > ${offsets[$best]} )); then best=$copy; fi
     done

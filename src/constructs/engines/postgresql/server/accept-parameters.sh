@@ -35,7 +35,7 @@ accept_parameters() {
     parameter=${assignment%% *}
     reason=$(grep -qxF -e "$assignment" "$accepted_file" || objection_to "$parameter" "$assignment")
     if [ -z "$reason" ]; then printf '%s\n' "$assignment" || return; continue; fi
-    reasons="$reasons $reason"
+    reasons="${reasons:+$reasons }$reason"
     grep "^$parameter = " "$accepted_file" || true
   done < "$declared_file" > "$accepted_file.new"
   mv "$accepted_file.new" "$accepted_file"
