@@ -1,6 +1,6 @@
 import { ANYWHERE } from '../../src/cluster/placement';
-import { NAMES_PUBLISHED, NO_BUDGET } from '../../src/cluster/problem';
-import type { Problem } from '../../src/cluster/problem';
+import { EDIT_REPLICAS, EDIT_TEMPLATE, NAMES_PUBLISHED, NO_BUDGET } from '../../src/cluster/problem';
+import type { Edit, EditKind, Problem } from '../../src/cluster/problem';
 import { stepSwitchesOf } from '../../src/cluster/profile';
 import { PLAIN } from '../../src/cluster/reductions';
 
@@ -63,3 +63,20 @@ export function randomFrom(seed: number): (below: number) => number {
 
 /** For seeds that count up: with `randomFrom`, neighbouring seeds begin with nearly the same number. */
 export const scatteredRandom = (seed: number): ((below: number) => number) => randomFrom(Math.imul(seed, 0x9e3779b1));
+
+export const edit = (kind: EditKind, argument = 0): Edit => ({ kind, argument });
+
+/** A canary and a scale-down under Parallel, with the switches of Kubernetes 1.38. */
+export const PARALLEL_SINCE_38: Partial<Problem> = {
+  parallel: true,
+  maxUnavailable: 70,
+  maxUnavailableIsPercent: true,
+  partition: 1,
+  claims: 0,
+  replacesUnavailableFirst: true,
+  scalesDownFirst: true,
+  budgetsFromPartition: true,
+  templates: 2,
+  edits: [edit(EDIT_TEMPLATE, 1), edit(EDIT_REPLICAS, 2)],
+  faults: 2,
+};

@@ -4,7 +4,7 @@ import { join } from 'path';
 import * as ts from 'typescript';
 import { EXPECTATIONS, findExpectation } from './expected';
 import { latestExpectation, latestRow } from './latest-defaults';
-import { outcome, planRow, versionsOf } from './outcome';
+import { planRow, versionsOf } from './outcome';
 import { LIBRARY_ROWS, OPTIONS, PROPERTIES, rowNames } from './rows';
 import { planText } from '../../src/report/plan/text';
 import { IS_THOROUGH } from '../breadth';
@@ -58,8 +58,7 @@ describe.each(WITH_LATEST)('plan gives the expected answers for $name with the l
   const differs = (name: string) => latestExpectation(engine, name) !== findExpectation(engine, name);
 
   test.each(IS_THOROUGH ? own : own.filter(differs))('%s', (name) => {
-    const answers = versionsOf(engine, name, latestRow(engine, name)).map(([before, after]) => outcome(before, after));
-    expect(answers).toEqual(latestExpectation(engine, name).answers);
+    expect(planRow(engine, name, latestRow(engine, name))).toEqual(latestExpectation(engine, name).answers);
   });
 });
 

@@ -73,9 +73,9 @@ export function versionsOf(
 }
 
 /** The answers of `plan` in one row. */
-export function planRow(engine: Descriptor, name: string): string[] {
+export function planRow(engine: Descriptor, name: string, row?: Row): string[] {
   const release = LIBRARY_ROWS.get(name);
-  if (release === undefined) return versionsOf(engine, name).map(([before, after]) => outcome(before, after));
+  if (release === undefined) return versionsOf(engine, name, row).map(([before, after]) => outcome(before, after));
   const [sample] = samplesOf(engine, release);
   return ['-', outcome(Yaml.stringify(...frozenObjects(sample.file)), sample.synthesize()), '-'];
 }

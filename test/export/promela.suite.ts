@@ -11,7 +11,6 @@ import {
   EDIT_TEMPLATE,
   EDIT_WHEN_SCALED,
   NAMES_WHEN_READY,
-  type EditKind,
   type Problem,
   READY_MAJORITY,
   READY_ORDINAL_0,
@@ -23,7 +22,7 @@ import { promela } from '../../src/export/promela';
 import { GUARANTEES, monitorsFor } from '../../src/prove/question/guarantees';
 import { explore } from '../../src/prove/search/explore';
 import { findStuck } from '../../src/prove/search/liveness';
-import { ORDINARY } from '../cluster/problems';
+import { edit, ORDINARY, PARALLEL_SINCE_38 } from '../cluster/problems';
 
 /**
  * Goal: SPIN finds as many states in the exported model as our explorer, the same violated guarantees, and the same runs that never converge. The exported model is
@@ -33,7 +32,6 @@ const STANDBY = 'availability/standby';
 /** No set has both a majority and standbys. */
 const IDS = GUARANTEES.map(({ id }) => id).filter((id) => id !== STANDBY);
 const MANY = 3_000_000;
-const edit = (kind: EditKind, argument = 0) => ({ kind, argument });
 const script = (...edits: Problem['edits'][number][]): Partial<Problem> => ({ edits, faults: 1 });
 
 const TWO: Partial<Problem> = { slots: 2, replicas: 2, peers: 2 };
@@ -128,26 +126,7 @@ const SAFETY: readonly (readonly [name: string, change: Partial<Problem>, broken
     // If the scale-down comes first, the update takes one of the two members that are left.
     ['availability/quorum', 'order/create'],
   ],
-  [
-    'a canary and a scale-down of 1.38',
-    parallel({
-      ...ROLL,
-      maxUnavailable: 70,
-      maxUnavailableIsPercent: true,
-      partition: 1,
-      claims: 0,
-      replacesUnavailableFirst: true,
-      scalesDownFirst: true,
-      budgetsFromPartition: true,
-      templates: 2,
-      edits: [
-        { kind: EDIT_TEMPLATE, argument: 1 },
-        { kind: EDIT_REPLICAS, argument: 2 },
-      ],
-      faults: 2,
-    }),
-    ['availability/quorum', 'order/create'],
-  ],
+  ['a canary and a scale-down of 1.38', PARALLEL_SINCE_38, ['availability/quorum', 'order/create']],
   [
     'a roll of 1.33 with minReadySeconds',
     parallel({ ...ROLL, minReady: true, healthIsAvailability: false }),

@@ -1,8 +1,7 @@
 import * as p from '../../src/cluster/problem';
 import type { Problem } from '../../src/cluster/problem';
-import { ORDINARY } from '../cluster/problems';
+import { edit, ORDINARY, PARALLEL_SINCE_38 } from '../cluster/problems';
 
-const edit = (kind: p.EditKind, argument = 0): p.Edit => ({ kind, argument });
 const one = { slots: 1, replicas: 1, peers: 1 };
 const two = { slots: 2, replicas: 2, peers: 2 };
 const faults = 1;
@@ -71,20 +70,7 @@ export const PROBLEMS: readonly (readonly [name: string, problem: Problem])[] = 
     replacesUnavailableFirst: true,
     faults,
   },
-  ParallelSince38: {
-    ...roll,
-    parallel: true,
-    maxUnavailable: 70,
-    maxUnavailableIsPercent: true,
-    partition: 1,
-    claims: 0,
-    replacesUnavailableFirst: true,
-    scalesDownFirst: true,
-    budgetsFromPartition: true,
-    templates: 2,
-    edits: [...roll.edits, edit(p.EDIT_REPLICAS, 2)],
-    faults: 2,
-  },
+  ParallelSince38: PARALLEL_SINCE_38,
   OrderGuard: {
     ...roll,
     parallel: true,

@@ -12,7 +12,6 @@ import {
   MAX_UNAVAILABLE,
   NAMES_PUBLISHED,
   type Edit,
-  type EditKind,
   type Problem,
 } from '../../src/cluster/problem';
 import { begin, clear, end, fieldOf, put, read, successorRows } from '../../src/cluster/row';
@@ -20,6 +19,7 @@ import { isConvergedRow } from '../../src/prove/search/converged';
 import { fairGraphFrom } from '../../src/prove/search/stuck';
 import { stepsFrom } from '../../src/prove/search/walk';
 import type { Subject } from '../../src/subject';
+import { edit } from '../cluster/problems';
 
 /** The effect of a command on the model. */
 interface Effect {
@@ -29,8 +29,6 @@ interface Effect {
   readonly problem?: Partial<Problem>;
   readonly fields?: readonly (readonly [field: number, value: number])[];
 }
-
-const edit = (kind: EditKind, argument = 0): Edit => ({ kind, argument });
 
 /** Knows the commands of the remedies, and throws for any other. */
 function effectOf(command: string, { name, start }: Subject): Effect {

@@ -29,18 +29,16 @@ import {
   READY_PREDECESSOR,
   SEVERAL_BUDGETS,
 } from '../../../src/cluster/problem';
-import type { Edit, EditKind, Problem } from '../../../src/cluster/problem';
+import type { Edit, Problem } from '../../../src/cluster/problem';
 import { monitorsFor } from '../../../src/prove/question/guarantees';
 import { check } from '../../../src/prove/search';
-import { ORDINARY } from '../../cluster/problems';
+import { edit, ORDINARY } from '../../cluster/problems';
 
 /** A small problem about one actor. Its title names the upstream behaviour. */
 export interface Story {
   readonly title: string;
   readonly problem: Problem;
 }
-
-const edit = (kind: EditKind, argument = 0): Edit => ({ kind, argument });
 
 /** Equal nodes in one zone, with volumes that any one of them can attach. */
 const nodes = (count: number, change: Partial<Placement> = {}): Placement => ({
