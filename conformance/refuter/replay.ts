@@ -190,7 +190,10 @@ export class Replay {
     const real = (): any => stage.find('PersistentVolumeClaim', name);
     await stage.change('persistentvolumeclaims', name, RELEASED_DELETION);
     if (!(await stage.reaches(() => real() === undefined || isTerminating(real())))) return false;
-    if (isRemoved) await stage.change('persistentvolumeclaims', name, RELEASED_REMOVAL);
+    if (!isRemoved) return true;
+    // A write of the status causes one more sync, which has to come before the PVC is gone.
+    await stage.rests();
+    await stage.change('persistentvolumeclaims', name, RELEASED_REMOVAL);
     return true;
   }
 
