@@ -275,6 +275,15 @@ test.each<[claim: string, cause: string, values: [any, any], make: (value: any) 
   expect(text(reports[0]).replace(/\s+/g, ' ')).toContain(cause);
 });
 
+test.each([
+  ['Delete', /^PVCs bind, only if you replace the PersistentVolumes that a scale-down has released/],
+  ['Retain', /^PVCs bind$/],
+])('hand-made volumes with whenScaled: %s', (policy, words) => {
+  const yaml = web(`persistentVolumeClaimRetentionPolicy: {whenScaled: ${policy}}`) + volumes(3);
+  const { statements } = prove(read(yaml), { scenarios: ['placement'] }).sets[0].summary!;
+  expect(statements.find(({ guarantee }) => guarantee === 'storage/binds')?.text).toMatch(words);
+});
+
 test.each<[room: string, make: (pods: number) => string]>([
   ['nodes', (pods) => withPod(APART) + nodes(pods)],
   ['a quota of pods', (pods) => web() + quota(`hard: {pods: ${pods}}`)],

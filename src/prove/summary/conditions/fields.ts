@@ -61,7 +61,7 @@ export const FIELDS: { readonly [struct: string]: readonly FieldRow[] } = {
   ],
   StatefulSetUpdateStrategy: [modelled('type rollingUpdate')],
   RollingUpdateStatefulSetStrategy: [modelled('partition maxUnavailable')],
-  StatefulSetPersistentVolumeClaimRetentionPolicy: [modelled('whenDeleted whenScaled')],
+  StatefulSetPersistentVolumeClaimRetentionPolicy: [modelled('whenDeleted whenScaled', volumes.releasedVolumes)],
   StatefulSetOrdinals: [modelled('start')],
   PodSpec: [
     modelled(

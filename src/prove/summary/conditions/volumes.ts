@@ -58,6 +58,15 @@ export const takenVolumes: Condition = {
   },
 };
 
+/** The volume of a deleted PVC keeps its claimRef, so no later PVC binds it (pv_controller.go: syncVolume). */
+export const releasedVolumes: Condition = {
+  claims: ['storage/binds'],
+  find: ({ placement, problem }) =>
+    placement.staticVolumes && problem.whenScaledDelete
+      ? 'you replace the PersistentVolumes that a scale-down has released, before you scale up again'
+      : undefined,
+};
+
 /** Assumed nodes have the labels that the pods ask for, and the labels that the class asks for. */
 export const classTopologies: Condition = {
   claims: BINDS,
