@@ -21,6 +21,14 @@ const DISRUPTION_TIMEOUT = 121_000;
 export const awaitsEvictedPod = ({ status }: any, now: number): boolean =>
   Object.values<string>(status?.disruptedPods ?? {}).some((since) => now - Date.parse(since) < DISRUPTION_TIMEOUT);
 
+/** A case begins when these objects are in force. Otherwise, a play and a replay could meet different clusters. */
+const IS_IN_FORCE: { readonly [kind: string]: (object: any) => boolean } = {
+  Node: () => true,
+  Pod: () => true,
+  ResourceQuota: ({ status }) => status.used !== undefined,
+  PersistentVolumeClaim: ({ status }) => status.phase === 'Bound',
+};
+
 export class Stage {
   public readonly client: Client;
   public readonly kubelets: Kubelets;
@@ -95,9 +103,11 @@ export class Stage {
   /** Returns once the watches show the objects, and the controller has counted the quotas. */
   public async setUp(): Promise<void> {
     await setUp(this.client, this.draft);
-    const watched = this.draft.objects.filter(({ kind }) => ['Node', 'Pod', 'ResourceQuota'].includes(kind));
-    const isSeen = ({ kind, metadata }: any): boolean =>
-      kind === 'ResourceQuota' ? this.find(kind, metadata.name)?.status.used : this.find(kind, metadata.name);
+    const watched = this.draft.objects.filter(({ kind }) => kind in IS_IN_FORCE);
+    const isSeen = ({ kind, metadata }: any): boolean => {
+      const object = this.find(kind, metadata.name);
+      return object !== undefined && IS_IN_FORCE[kind](object);
+    };
     await this.until(() => watched.every(isSeen));
   }
 
