@@ -17,6 +17,7 @@ import { planOf } from '../plan/manifests';
 
 const folder = temporaryFolder();
 const ZONE = 'topology.kubernetes.io/zone';
+const HOST = 'kubernetes.io/hostname';
 const PARALLEL = 'podManagementPolicy: Parallel';
 const PUBLISHED = 'clusterIP: None, publishNotReadyAddresses: true';
 
@@ -50,6 +51,8 @@ const quota = (spec: string): string => object('v1', 'ResourceQuota', 'team', `s
 const limitRange = (item: string): string => object('v1', 'LimitRange', 'team', `spec: {limits: [{${item}}]}`);
 const spread = (key: string, more = ''): string =>
   `topologySpreadConstraints: [{maxSkew: 1, topologyKey: ${key}, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: nginx}}, ${more}}]`;
+const onlyIn = (zones: string): string =>
+  `affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: ${ZONE}, operator: In, values: [${zones}]}]}]}}}`;
 const withPod = (pod: string): string => web('', { pod });
 const inContainer = (field: string, set = web()): string => set.replace('readinessProbe:', `${field}\n        $&`);
 const voters = (pod = APART, replicas = 3): string =>
@@ -224,6 +227,25 @@ test.each<[claim: string, cause: string, values: [any, any], make: (value: any) 
   ],
   ['updates finish', 'uneven', [6, 3], (replicas) => web(PARALLEL, { replicas, pod: spread(ZONE) }) + ONE],
   [
+    'updates finish',
+    'uneven',
+    ['b', 'a'],
+    (zone) => web(PARALLEL, { pod: spread(HOST) }) + nodes(1) + nodes(1, zone).replace('1-0', '1-1') + inZone('a, b'),
+  ],
+  [
+    'updates finish',
+    'uneven',
+    ['a, b', 'a, b, c'],
+    (zones) => web(PARALLEL, { pod: `${spread(ZONE)}\n      ${onlyIn(zones)}` }),
+  ],
+  [
+    'updates finish',
+    'uneven',
+    ['a, b', 'a, b, c'],
+    (zones) =>
+      web(PARALLEL, { pod: `${spread(ZONE)}\n      ${onlyIn(zones)}` }) + nodes(1) + nodes(1, 'b') + nodes(1, 'c'),
+  ],
+  [
     DRAINS,
     'tolerate',
     ['NoSchedule', 'PreferNoSchedule'],
@@ -241,9 +263,7 @@ test.each<[claim: string, cause: string, values: [any, any], make: (value: any) 
     'never be drained',
     ['Ignore', 'Honor'],
     (policy) =>
-      web('', { claims: false, pod: spread('kubernetes.io/hostname', `nodeTaintsPolicy: ${policy}`), replicas: 4 }) +
-      ONE +
-      nodes(2),
+      web('', { claims: false, pod: spread(HOST, `nodeTaintsPolicy: ${policy}`), replicas: 4 }) + ONE + nodes(2),
   ],
   [
     DRAINS,
