@@ -171,7 +171,10 @@ export class Replay {
       });
       if (!isDeleted || next !== undefined) return isDeleted;
       this.states.set(uid, 'stopped');
-      return stage.reaches(isGone);
+      if (!(await stage.reaches(isGone))) return false;
+      // The proofs are about fresh caches, so the controller gets the time to see that the pod is gone.
+      await stage.reaches(() => (stage.find('StatefulSet', 'db')?.status.replicas ?? 0) <= stage.pods.length);
+      return true;
     }
     if (isPlaced(next) && !isPlaced(old)) return this.places(next);
     const state = stateOf(next);
