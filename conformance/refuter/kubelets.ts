@@ -2,14 +2,16 @@
 import type { Client } from './client';
 import { pause } from '../../test/nodes/processes';
 
-/** `running` is not ready, and `stopped` is for a terminating pod. */
-export type State = 'running' | 'ready' | 'failed' | 'stopped';
+/** `running` is not ready, `young` is ready but not for minReadySeconds yet, and `stopped` is for a terminating pod. */
+export type State = 'running' | 'young' | 'ready' | 'failed' | 'stopped';
 
 /** Returns undefined for a pod that stays as it is. */
 export type Script = (pod: any) => State | undefined;
 
 /** Seconds. A random delay lets each play have another order of events. */
 const LONGEST_DELAY = 0.3;
+/** Milliseconds. A pod stays young while the time of its readiness lies ahead, however slow the machine is. */
+const YOUTH = 3_600_000;
 
 export class Kubelets {
   /** By the UID of the pod. */
@@ -48,8 +50,9 @@ export class Kubelets {
   /** A kubelet reports that the containers have stopped before it removes the pod (status_manager.go:syncPod). */
   private async report({ metadata: { namespace, name, uid } }: any, state: State): Promise<void> {
     const path = `/api/v1/namespaces/${namespace}/pods/${name}`;
-    const lastTransitionTime = new Date().toISOString();
-    const conditions = [{ type: 'Ready', status: state === 'ready' ? 'True' : 'False', lastTransitionTime }];
+    const lastTransitionTime = new Date(Date.now() + (state === 'young' ? YOUTH : 0)).toISOString();
+    const isReady = state === 'ready' || state === 'young';
+    const conditions = [{ type: 'Ready', status: isReady ? 'True' : 'False', lastTransitionTime }];
     const status = { conditions, ...(state !== 'stopped' && { phase: state === 'failed' ? 'Failed' : 'Running' }) };
     this.reported.set(uid, state);
     await this.client.ask((api) => api.patch(`${path}/status`, { metadata: { uid }, status }));

@@ -56,10 +56,12 @@ export class Replay {
     // The scenario `placement` has no kubelets.
     if (timeline.scenario !== 'placement' && !guarantee.startsWith('placement/'))
       stage.kubelets.script = (pod) => (stage.isOwn(pod) ? this.states.get(pod.metadata.uid) : usual(pod));
-    for (const { step, before } of inRealOrder(timeline)) {
+    if (timeline.scenario === 'roll-young') await this.makeYoung(stage.pods);
+    for (const { step, before, flapping } of inRealOrder(timeline)) {
       if (this.departure !== undefined || (isBroken() && !stuck)) break;
       witness.operation = operationOf(step, before) ?? witness.operation;
-      if (!(await this.follows(step, before))) this.departure = `${step.actor}: ${step.action}`;
+      if (flapping !== undefined) await this.makeYoung(stage.pods.filter(({ metadata }) => metadata.name === flapping));
+      else if (!(await this.follows(step, before))) this.departure = `${step.actor}: ${step.action}`;
     }
     if (!stuck) await stage.reaches(isBroken);
     else if (this.departure === undefined) {
@@ -111,6 +113,12 @@ export class Replay {
     return (await stage.reaches(() => real() && hasNode(real()))) && (!node || real().spec.nodeName === node);
   }
 
+  /** Returns when the controller has seen that these pods are ready, but not available. */
+  private async makeYoung(pods: readonly any[]): Promise<void> {
+    for (const { metadata } of pods) this.states.set(metadata.uid, 'young');
+    await this.stage.rests();
+  }
+
   /** Makes the changes of one step, or waits for them. Returns false if the case rests without them. */
   private async follows(step: TimelineStep, before: Snapshot): Promise<boolean> {
     const { stage } = this;
@@ -120,6 +128,8 @@ export class Replay {
       this.witness.isAutoscaled = true;
       await stage.edit({ replicas: after.replicas });
     }
+    const [, aged] = /^minReadySeconds pass for (\S+)$/.exec(step.action) ?? [];
+    if (aged && stage.find('Pod', aged)) this.states.set(stage.find('Pod', aged).metadata.uid, 'ready');
     for (const { name, status } of after.nodes ?? []) {
       if (status !== before.nodes!.find((node) => node.name === name)!.status)
         await stage.cordon(name, status.includes('SchedulingDisabled'));

@@ -6,6 +6,8 @@ export interface Move {
   readonly step: TimelineStep;
   /** The changes of a step are the difference between this and its `after`. */
   readonly before: Snapshot;
+  /** The pod that this fault makes unready, if that pod is ready again before the next sync. */
+  readonly flapping?: string;
 }
 
 const CONTROLLER = 'statefulset-controller';
@@ -17,7 +19,8 @@ const podsChangedBy = ({ step, before }: Move): string[] =>
 
 /**
  * The model lets a fault come between a change and the sync that it causes. The real controller does not wait, so the
- * fault moves before the steps since the last sync, as far as these leave its pod alone.
+ * fault moves before the steps since the last sync, as far as these leave its pod alone. A loss of readiness that ends
+ * before the next sync becomes one move, because no sync may see it.
  */
 export function inRealOrder({ start, steps }: Pick<Timeline, 'start' | 'steps'>): Move[] {
   const moves: Move[] = [];
@@ -25,8 +28,11 @@ export function inRealOrder({ start, steps }: Pick<Timeline, 'start' | 'steps'>)
     const move = { step, before: steps[index - 1]?.after ?? start };
     const isInTheWay = (earlier: Move): boolean =>
       earlier.step.actor === CONTROLLER || podsChangedBy(earlier).some((pod) => podsChangedBy(move).includes(pod));
-    const at = step.actor === 'fault' ? moves.map(isInTheWay).lastIndexOf(true) + 1 : moves.length;
-    moves.splice(at, 0, move);
+    const last = moves.map(isInTheWay).lastIndexOf(true);
+    const [, flapping] = /^(\S+) is ready$/.exec(step.action) ?? [];
+    if (flapping && moves[last]?.step.action === `${flapping} loses its readiness`)
+      moves[last] = { ...moves[last], flapping };
+    else moves.splice(step.actor === 'fault' ? last + 1 : moves.length, 0, move);
   }
   return moves;
 }

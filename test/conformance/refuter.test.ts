@@ -69,3 +69,13 @@ test('a fault of a replay comes before the edit that would wake the controller, 
     'user',
   ]);
 });
+
+test('a loss of readiness is one move only if it ends before the next sync', () => {
+  const snapshot = (ready: string): any => ({ pods: [{ name: 'db-0', ready }] });
+  const loss = { actor: 'fault', action: 'db-0 loses its readiness', after: snapshot('0/1') };
+  const sync = { actor: 'statefulset-controller', action: 'update status', after: snapshot('0/1') };
+  const recovery = { actor: 'kubelet', action: 'db-0 is ready', after: snapshot('1/1') };
+  const flapsIn = (...steps: any[]) => inRealOrder({ start: snapshot('1/1'), steps }).map(({ flapping }) => flapping);
+  expect(flapsIn(loss, recovery)).toEqual(['db-0']);
+  expect(flapsIn(loss, sync, recovery)).toEqual([undefined, undefined, undefined]);
+});
