@@ -3,6 +3,7 @@
  * alone, and so keep it. Under Parallel any ordinals can share a zone, and a volume ties its pod to that zone.
  */
 import type { Subject } from '.';
+import { hasAllNodes } from '../environment/placement/node-mask';
 import { mayRunOn } from '../environment/placement/node-selection';
 import { hardSpreads, namesAsked } from '../environment/placement/topology';
 import { HOSTNAME } from '../environment/profile';
@@ -25,14 +26,14 @@ function tyingDomains({ manifest, cluster, placement }: Subject, topologyKey: st
   const pod = manifest.object.spec.template.spec;
   const nodes = cluster.nodes?.filter((node) => mayRunOn(pod, node));
   if (topologyKey === HOSTNAME) {
-    const isTied = placement.places.some((place) => (placement.eligible & ~place) !== 0);
+    const isTied = placement.places.some((place) => !hasAllNodes(place, placement.eligible));
     return isTied ? (nodes?.length ?? 0) : 0;
   }
   if (nodes === undefined) return new Set(namesAsked(pod, [topologyKey])).size || USUAL_ZONES;
   return new Set(nodes.flatMap(({ labels }) => labels[topologyKey] ?? [])).size;
 }
 
-/** At worst, the pods were as uneven as allowed, and those of the emptiest zone go. */
+/** At worst, the pods were as uneven as allowed, and the pods of the emptiest zone go. */
 function canExceed(maxSkew: number, zones: number, from: number, to: number): boolean {
   if (zones < 2 || to <= maxSkew) return false;
   // A zone without a pod has none to lose.

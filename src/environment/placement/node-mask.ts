@@ -5,3 +5,5 @@ export const nodeMask = (nodes: readonly ClusterNode[], includes: (node: Cluster
   nodes.reduce((mask, node, index) => (includes(node) ? mask | (1 << index) : mask), 0);
 
 export const hasNode = (mask: number, index: number): boolean => ((mask >>> index) & 1) === 1;
+
+export const hasAllNodes = (mask: number, nodes: number): boolean => (nodes & ~mask) === 0;
