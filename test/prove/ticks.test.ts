@@ -32,6 +32,8 @@ const autoscaler = (min: unknown, max: unknown): string =>
     'web',
     `spec: {scaleTargetRef: {apiVersion: apps/v1, kind: StatefulSet, name: web}, minReplicas: ${min}, maxReplicas: ${max}}`,
   );
+const scaledObject = (range: string, kind = 'StatefulSet'): string =>
+  object('keda.sh/v1alpha1', 'ScaledObject', 'web', `spec: {scaleTargetRef: {kind: ${kind}, name: web}, ${range}}`);
 const several = (count: number, make: (index: number) => string): string =>
   Array.from({ length: count }, (_, index) => make(index)).join('');
 const nodes = (count: number, zone = 'a', fields = 'status: {allocatable: {cpu: 4}}'): string =>
@@ -202,6 +204,12 @@ test.each<[claim: string, cause: string, values: [any, any], make: (value: any) 
       stranger('', `ports: [{containerPort: 80, hostPort: ${port}}]`),
   ],
   ['pods fit', 'maxReplicas', [6, 5], (most) => withPod(APART) + nodes(5) + autoscaler(3, most)],
+  [
+    'pods fit',
+    'maxReplicas of 100',
+    ['', 'maxReplicaCount: 5'],
+    (most) => withPod(APART) + nodes(5) + scaledObject(most),
+  ],
   ['PVCs bind', 'allowedTopologies', ['b', 'a'], (zone) => withPod(`nodeSelector: {${ZONE}: a}`) + inZone(zone)],
   ['PVCs bind', 'never gets a volume', ['b', 'a'], (zone) => web() + nodes(3) + inZone(zone)],
   [
@@ -225,6 +233,13 @@ test.each<[claim: string, cause: string, values: [any, any], make: (value: any) 
     ['example.com/leave', ''],
     (name) => web().replace('{labels:', `{finalizers: [${name}], labels:`),
   ],
+  [
+    'updates finish',
+    'ControllerRevisions',
+    [3, 4],
+    (most) => web('revisionHistoryLimit: 2') + quota(`hard: {count/controllerrevisions.apps: ${most}}`),
+  ],
+  [STARTS, 'ControllerRevision', [0, 1], (most) => web() + quota(`hard: {count/controllerrevisions.apps: ${most}}`)],
   ['updates finish', 'uneven', [6, 3], (replicas) => web(PARALLEL, { replicas, pod: spread(ZONE) }) + ONE],
   [
     'updates finish',
@@ -258,6 +273,18 @@ test.each<[claim: string, cause: string, values: [any, any], make: (value: any) 
     (index) => web() + ONE + budget('minAvailable: 1', `apps.kubernetes.io/pod-index: '${index}'`, 'leader'),
   ],
   [DRAINS, 'minReplicas', [1, 2], (least) => web() + budget('minAvailable: 1') + autoscaler(least, 3)],
+  [
+    DRAINS,
+    'minReplicas 1',
+    [0, 2],
+    (least) => web() + budget('minAvailable: 1') + scaledObject(`minReplicaCount: ${least}`),
+  ],
+  [
+    DRAINS,
+    'minReplicas 1',
+    ['StatefulSet', 'Deployment'],
+    (kind) => web() + budget('minAvailable: 1') + scaledObject('', kind),
+  ],
   [
     DRAINS,
     'never be drained',

@@ -79,8 +79,10 @@ const SECRET_MAKERS = `
   VaultStaticSecretSpec destination?:LocalObjectReference
 `;
 
-/** Custom resources of OpenShift, and of the vertical autoscaler. */
+/** Custom resources of OpenShift, KEDA and the vertical autoscaler. */
 const ADD_ONS = `
+  ScaledObject ${HEAD} spec?:ScaledObjectSpec
+  ScaledObjectSpec scaleTargetRef?:CrossVersionObjectReference minReplicaCount?:int32 maxReplicaCount?:int32
   SecurityContextConstraints ${HEAD} users?:[]string groups?:[]string
   VerticalPodAutoscaler ${HEAD} spec?:VerticalPodAutoscalerSpec
   VerticalPodAutoscalerSpec targetRef?:CrossVersionObjectReference updatePolicy?:PodUpdatePolicy

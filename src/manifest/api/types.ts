@@ -2360,6 +2360,19 @@ export type VaultStaticSecretSpec = Checked & {
   readonly destination?: LocalObjectReference;
 };
 
+export type ScaledObject = Checked & {
+  readonly apiVersion?: string;
+  readonly kind?: string;
+  readonly metadata?: ObjectMeta;
+  readonly spec?: ScaledObjectSpec;
+};
+
+export type ScaledObjectSpec = Checked & {
+  readonly scaleTargetRef?: CrossVersionObjectReference;
+  readonly minReplicaCount?: number;
+  readonly maxReplicaCount?: number;
+};
+
 export type SecurityContextConstraints = Checked & {
   readonly apiVersion?: string;
   readonly kind?: string;
@@ -3257,6 +3270,8 @@ export interface Structs {
   SealedSecretSpec: SealedSecretSpec;
   VaultStaticSecret: VaultStaticSecret;
   VaultStaticSecretSpec: VaultStaticSecretSpec;
+  ScaledObject: ScaledObject;
+  ScaledObjectSpec: ScaledObjectSpec;
   SecurityContextConstraints: SecurityContextConstraints;
   VerticalPodAutoscaler: VerticalPodAutoscaler;
   VerticalPodAutoscalerSpec: VerticalPodAutoscalerSpec;

@@ -166,7 +166,9 @@ export const FIELDS: { readonly [struct: string]: readonly FieldRow[] } = {
     modelled('maxReplicas', evictions.updatesAtMaximum, nodes.roomAtMaximum),
     irrelevant('metrics behavior', 'the autoscaler may scale at any time'),
   ],
-  ResourceQuotaSpec: [modelled('hard scopes scopeSelector', namespace.sharedQuota)],
+  ResourceQuotaSpec: [
+    modelled('hard scopes scopeSelector', namespace.sharedQuota, namespace.firstRevision, namespace.nextRevision),
+  ],
   LimitRangeItem: [modelled('type max min default defaultRequest maxLimitRequestRatio', namespace.otherLimits)],
   ServiceSpec: [
     modelled('ports selector clusterIP clusterIPs type externalName ipFamilies ipFamilyPolicy'),

@@ -1,5 +1,6 @@
 /** The conditions under which the ticks of one StatefulSet hold. */
 import { FIELDS } from './fields';
+import { rangeOfKeda } from './keda';
 import { unique } from '../../../manifest/grouped';
 import type { Manifests } from '../../../manifest/objects';
 import type { Subject } from '../../../subject';
@@ -16,7 +17,8 @@ const strandsPod = ({ scenario, verdict }: Cell): boolean => scenario === 'place
 
 /** @param explored the cells of the scenarios */
 export function conditionsOf(subject: Subject, manifests: Manifests, explored: readonly Cell[] = []): ConditionOf {
-  const found = CONDITIONS.map(({ claims, find }) => ({ claims, text: find(subject, manifests) })).filter(
+  const scaled = { ...subject, autoscales: subject.autoscales ?? rangeOfKeda(subject, manifests) };
+  const found = CONDITIONS.map(({ claims, find }) => ({ claims, text: find(scaled, manifests) })).filter(
     ({ text }) => text !== undefined,
   );
   const all = explored.some(strandsPod) ? [PLACED, ...found] : found;

@@ -6,7 +6,7 @@ import { typed } from '../../../manifest/api/typed';
 import type { PodSpec, ResourceList } from '../../../manifest/api/types';
 import { type Json, type JsonObject, objectOrEmpty } from '../../../manifest/json';
 import { nearby } from '../../../manifest/nearby';
-import { quantityOf } from '../../../manifest/quantity';
+import { type Quantity, quantityOf } from '../../../manifest/quantity';
 import { templateOfClaim } from '../../../manifest/template-claims';
 import { allContainers, claimTemplates } from '../../../manifest/workloads';
 import type { Subject } from '../../../subject';
@@ -70,6 +70,35 @@ export const sharedQuota: Condition = {
         return `ResourceQuota ${quota.name} gets more ${full[0]}: the workloads of the files that it counts need more than it allows`;
     }
     return undefined;
+  },
+};
+
+const REVISIONS = 'count/controllerrevisions.apps';
+
+/** The controller stores a revision before it creates a pod of that revision (stateful_set_control.go:getStatefulSetRevisions). */
+function quotaBelow(revisions: number, { namespace }: Subject, manifests: Manifests): string | undefined {
+  const isTooSmall = ([resource, { nanos }]: [string, Quantity]): boolean =>
+    resource === REVISIONS && Number(nanos) / 1e9 < revisions;
+  return resourceQuotas(nearby(manifests, namespace)).find((quota) => hardLimits(quota).some(isTooSmall))?.name;
+}
+
+export const firstRevision: Condition = {
+  claims: ['stated/starts-from-nothing', 'boot/completes', 'boot/restarts'],
+  find(subject, manifests) {
+    const quota = quotaBelow(1, subject, manifests);
+    return quota && `ResourceQuota ${quota} allows a ControllerRevision`;
+  },
+};
+
+/** An update needs room for the history, the current revision and the new revision. */
+export const nextRevision: Condition = {
+  claims: ['rollout/converges', 'rollout/recovers'],
+  find(subject, manifests) {
+    const revisions = subject.manifest.object.spec.revisionHistoryLimit + 2;
+    const quota = quotaBelow(revisions, subject, manifests);
+    return (
+      quota && `ResourceQuota ${quota} allows ${revisions} ControllerRevisions, which is revisionHistoryLimit plus two`
+    );
   },
 };
 
