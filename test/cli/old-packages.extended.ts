@@ -46,7 +46,9 @@ test('the commands of the advice lead to a verdict, and the installed packages s
 
   const outdated = plan(...args);
   expect(outdated.exitCode).toBe(3);
-  expect(outdated.diagnostics[0].message).toContain('the installed cdk8s-stateful is not that of package-lock.json');
+  expect(outdated.diagnostics[0].message).toContain(
+    'the installed cdk8s-stateful is not the version in package-lock.json',
+  );
   type(outdated.diagnostics[0].advice.split(': ')[1]);
 
   expect(plan(...args)).toMatchObject({ exitCode: 1, diagnostics: [], sets: [{ outcome: 'refused' }] });

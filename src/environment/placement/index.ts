@@ -186,9 +186,7 @@ function combineStorage(all: readonly Storage[], nodes: readonly ClusterNode[], 
     provisioned.length === 0 ? [everywhere] : provisioned.map(({ places }) => places).reduce(intersections);
   const anyReached = reached.reduce((mask, place) => mask | place, 0);
   if (existing.length > 1) {
-    notes.push(
-      'that each pod needs a volume for each of its PVCs which are there already: those of its first PVC decide',
-    );
+    notes.push('that each PVC of a pod needs an existing volume: only the volumes for the first PVC are checked');
   }
   if (existing.length > 0 && existing[0].places.some((place) => intersections([place], reached).length > 1)) {
     notes.push('in which zone the volumes are that are made beside those that are there already');

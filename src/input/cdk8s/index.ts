@@ -207,13 +207,13 @@ function providePackages(pair: AppPair, name: string, context: SynthesisContext)
     const reason =
       `${lock} changes packages of ${name}, and both versions were synthesized with the installed ones,` +
       ' so effects of the packages are missing here';
-    const fetch = `let plan install those of the old version: npx cdk8s-stateful plan ${revision} --fetch`;
+    const fetch = `let plan install the packages of the old version: npx cdk8s-stateful plan ${revision} --fetch`;
     return { reason, advice: command === undefined ? byHand(app) : fetch };
   }
   const outdated = outdatedPackage(app, trees.new, lock);
   if (outdated !== undefined) {
     const advice = `install the present packages: ${commandInFolder(posix.dirname(lock), command)}`;
-    return { reason: `the installed ${outdated} is not that of ${lock}`, advice, preventsRun: true };
+    return { reason: `the installed ${outdated} is not the version in ${lock}`, advice, preventsRun: true };
   }
   terminal.progress?.(`installing the packages of ${name} at ${revision}`);
   const failure = install(lock);

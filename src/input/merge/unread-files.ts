@@ -75,7 +75,7 @@ export function unreadFile(
   if (isManifest || !/\.ya?ml$/.test(file) || isYttTemplate(text)) {
     return entry(
       'no unit is known to read it',
-      'if manifests are made from it, make those of both versions, and compare them: plan OLD NEW',
+      'if manifests are made from it, make the manifests of both versions, and compare them: plan OLD NEW',
     );
   }
   return entry(
