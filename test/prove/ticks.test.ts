@@ -165,6 +165,48 @@ test.each<[claim: string, cause: string, values: [any, any], make: (value: any) 
       ),
   ],
   [
+    'peers resolve',
+    'CiliumNetworkPolicy egress',
+    ['app: nginx', 'app: shop'],
+    (labels) =>
+      voters() +
+      object(
+        'cilium.io/v2',
+        'CiliumNetworkPolicy',
+        'egress',
+        `spec: {endpointSelector: {matchLabels: {${labels}}}, egress: [{}]}`,
+      ),
+  ],
+  [
+    STARTS,
+    'GlobalNetworkPolicy deny',
+    ['GlobalNetworkPolicy', 'NetworkPolicy'],
+    (kind) => voters() + object('projectcalico.org/v3', kind, 'deny, namespace: shop', 'spec: {types: [Ingress]}'),
+  ],
+  [
+    'peers resolve',
+    'web-3.nginx, which',
+    [3, 2],
+    (last) => inContainer(`args: ['--peers=web-0.nginx,web-1.nginx,web-${last}.nginx']`, voters()),
+  ],
+  [
+    'one node per volume',
+    'disk-0 and disk-2',
+    ['/0', '/2'],
+    (path) => web() + volumes(3).replace('path: /2', `path: ${path}`),
+  ],
+  [
+    'one node per volume',
+    'disk-0 and disk-1',
+    ['same', '$1'],
+    (handle) =>
+      web() +
+      volumes(3).replace(
+        /nfs: \{server: nas, path: (\S+?)\}/g,
+        `csi: {driver: disks.example.com, volumeHandle: ${handle}}`,
+      ),
+  ],
+  [
     'pods fit',
     'node',
     ['NotIn', 'In'],

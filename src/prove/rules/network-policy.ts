@@ -30,7 +30,7 @@ function portsOf({
 }
 
 /** Whether the members talk to each other, according to their image, their probes and the names that they use. */
-const needsPeers = ({ replicas, quorum, readiness: { model }, names: { usesPeers } }: Subject): boolean =>
+export const needsPeers = ({ replicas, quorum, readiness: { model }, names: { usesPeers } }: Subject): boolean =>
   replicas > 1 && (quorum !== undefined || usesPeers || ![READY_SELF, READY_NEVER].includes(model));
 
 /** A policy that lets members talk to each other, and look each other up. */

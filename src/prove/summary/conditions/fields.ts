@@ -5,6 +5,7 @@
 import { BECOMES_READY, type Condition, DRAIN_ENDS, FITS } from './condition';
 import * as evictions from './evictions';
 import * as namespace from './namespace';
+import * as network from './network';
 import * as nodes from './nodes';
 import * as pods from './pods';
 import * as volumes from './volumes';
@@ -42,7 +43,7 @@ const PROGRAM = 'it concerns the program, of which the list says by itself wheth
 const DRIVER = 'the proof assumes that a storage driver and its server work';
 const CLIENTS = 'it routes the traffic of clients, about which no tick speaks';
 const PREFERENCE = 'each node that passes the filters is explored, whatever its score';
-const FILE_SHARES = 'azureFile cephfs csi flexVolume glusterfs nfs quobyte';
+const OTHER_SHARES = 'azureFile cephfs flexVolume glusterfs quobyte';
 
 export const FIELDS: { readonly [struct: string]: readonly FieldRow[] } = {
   ObjectMeta: [
@@ -62,7 +63,7 @@ export const FIELDS: { readonly [struct: string]: readonly FieldRow[] } = {
   StatefulSetUpdateStrategy: [modelled('type rollingUpdate')],
   RollingUpdateStatefulSetStrategy: [modelled('partition maxUnavailable')],
   StatefulSetPersistentVolumeClaimRetentionPolicy: [modelled('whenDeleted whenScaled', volumes.releasedVolumes)],
-  StatefulSetOrdinals: [modelled('start')],
+  StatefulSetOrdinals: [modelled('start', network.absentPeers)],
   PodSpec: [
     modelled(
       'volumes initContainers containers terminationGracePeriodSeconds nodeSelector hostNetwork hostAliases dnsConfig resources',
@@ -113,7 +114,7 @@ export const FIELDS: { readonly [struct: string]: readonly FieldRow[] } = {
     withoutTicks('persistentVolumeClaim ephemeral'),
     notModelled('hostPath', pods.hostPaths),
     notModelled(pods.DISKS.join(' '), pods.sharedDisks),
-    irrelevant(FILE_SHARES, DRIVER),
+    irrelevant(`csi nfs ${OTHER_SHARES}`, DRIVER),
     irrelevant('downwardAPI gitRepo image', PROGRAM),
   ],
   Affinity: [modelled('nodeAffinity podAntiAffinity'), withoutTicks('podAffinity')],
@@ -143,7 +144,8 @@ export const FIELDS: { readonly [struct: string]: readonly FieldRow[] } = {
     modelled('capacity accessModes persistentVolumeReclaimPolicy storageClassName volumeMode nodeAffinity'),
     withoutTicks('claimRef'),
     notModelled('volumeAttributesClassName', volumes.attributesClasses),
-    irrelevant(`${pods.DISKS.join(' ')} ${FILE_SHARES} hostPath local mountOptions`, DRIVER),
+    notModelled('csi nfs', volumes.sameStorage),
+    irrelevant(`${pods.DISKS.join(' ')} ${OTHER_SHARES} hostPath local mountOptions`, DRIVER),
   ],
   StorageClass: [
     modelled('kind apiVersion metadata provisioner reclaimPolicy volumeBindingMode'),
@@ -182,7 +184,7 @@ export const FIELDS: { readonly [struct: string]: readonly FieldRow[] } = {
       CLIENTS,
     ),
   ],
-  NetworkPolicySpec: [modelled('podSelector policyTypes ingress egress')],
+  NetworkPolicySpec: [modelled('podSelector policyTypes ingress egress', network.pluginPolicies)],
   NetworkPolicyPort: [modelled('protocol port endPort')],
   NetworkPolicyPeer: [
     modelled('podSelector namespaceSelector'),

@@ -6,6 +6,7 @@ import { typed } from '../../../manifest/api/typed';
 import type { PodSpec, ResourceList } from '../../../manifest/api/types';
 import { type Json, type JsonObject, objectOrEmpty } from '../../../manifest/json';
 import { nearby } from '../../../manifest/nearby';
+import type { Manifests } from '../../../manifest/objects';
 import { type Quantity, quantityOf } from '../../../manifest/quantity';
 import { templateOfClaim } from '../../../manifest/template-claims';
 import { allContainers, claimTemplates } from '../../../manifest/workloads';

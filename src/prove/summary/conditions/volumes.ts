@@ -2,14 +2,17 @@
 import { typed } from '../../../manifest/api/typed';
 import { ofKind } from '../../../manifest/nearby';
 import { BINDS, type Condition } from './condition';
+import type { Volume } from '../../../environment';
 import { classOf } from '../../../environment/placement/refused-claim';
 import { fits, volumesMeantFor } from '../../../environment/placement/storage';
 import { namesAsked } from '../../../environment/placement/topology';
 import { claimSpec, classNameOf } from '../../../manifest/claims';
+import { groupedBy } from '../../../manifest/grouped';
 import type { JsonObject } from '../../../manifest/json';
-import type { Manifests } from '../../../manifest/objects';
+import type { Manifests, WrittenObject } from '../../../manifest/objects';
 import { perObject } from '../../../manifest/per-object';
 import { claimsFrom, templateOfClaim } from '../../../manifest/template-claims';
+import type { Subject } from '../../../subject';
 import { podOf } from '../../rules/pods';
 
 interface Demand {
@@ -31,14 +34,19 @@ const demandsIn = perObject(({ claims, statefulSets }: Manifests): Demand[] => [
   ),
 ]);
 
+/** The existing volumes that the PVCs of a template can bind. */
+function volumesFor(template: JsonObject, { manifest, cluster }: Subject): Volume[] {
+  const isOwn = claimsFrom(manifest, template);
+  return volumesMeantFor(template, cluster, isOwn).filter((volume) => fits(volume, claimSpec(template), isOwn));
+}
+
 export const takenVolumes: Condition = {
   claims: BINDS,
   find(subject, manifests) {
-    const { placement, manifest, cluster, replicas } = subject;
+    const { placement, manifest, replicas } = subject;
     if (!placement.staticVolumes) return undefined;
     for (const template of manifest.object.spec.volumeClaimTemplates ?? []) {
-      const isOwn = claimsFrom(manifest, template);
-      const volumes = volumesMeantFor(template, cluster, isOwn).filter((volume) => fits(volume, template.spec, isOwn));
+      const volumes = volumesFor(template, subject);
       const rivals = demandsIn(manifests).filter(({ claim }) => {
         const [spec, className] = [claimSpec(claim), classNameOf(claim) ?? classOf(subject, claim)?.name];
         return (
@@ -96,5 +104,32 @@ export const attributesClasses: Condition = {
       ({ raw }) => typed(raw, 'PersistentVolume').spec?.volumeAttributesClassName,
     );
     return volume && `the PVCs do not need PersistentVolume ${volume.name}, which has a volumeAttributesClassName`;
+  },
+};
+
+function storageOf({ raw }: WrittenObject): string | undefined {
+  const { csi, nfs } = typed(raw, 'PersistentVolume').spec ?? {};
+  if (csi !== undefined) return `${csi.driver} ${csi.volumeHandle}`;
+  return nfs && `${nfs.server}:${nfs.path}`;
+}
+
+const storageByName = perObject(
+  (manifests: Manifests) => new Map(persistentVolumes(manifests).map((volume) => [volume.name, storageOf(volume)])),
+);
+
+/** The model takes each PersistentVolume for a disk of its own. Kubernetes does not compare their sources. */
+export const sameStorage: Condition = {
+  claims: ['storage/single-writer'],
+  find(subject, manifests) {
+    const { placement, manifest } = subject;
+    if (!placement.staticVolumes) return undefined;
+    for (const template of manifest.object.spec.volumeClaimTemplates ?? []) {
+      const volumes = volumesFor(template, subject);
+      for (const [storage, same] of groupedBy(volumes, ({ name }) => storageByName(manifests).get(name))) {
+        if (storage !== undefined && same.length > 1)
+          return `at most one of the PersistentVolumes ${same[0].name} and ${same[1].name} is used: they name the same storage`;
+      }
+    }
+    return undefined;
   },
 };
