@@ -81,6 +81,8 @@ export class Plane {
       return await Promise.race([use(plane), plane.failure]);
     } finally {
       clearTimeout(plane?.watchdog);
+      // The pulse still runs, and an API server that shuts down answers it with errors.
+      plane?.watchers.clear();
       await running?.end();
       rmSync(folder, { recursive: true, force: true });
     }
