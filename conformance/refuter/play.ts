@@ -204,7 +204,14 @@ export class Play {
   }
 
   private async installBroken(): Promise<boolean> {
-    await this.stage.install(({ template }) => (template.spec.containers[0].image = imageOf(BROKEN)));
+    const { stage } = this;
+    await stage.install(({ template }) => (template.spec.containers[0].image = imageOf(BROKEN)));
+    await stage.rests();
+    // A first install has unused volumes. Here the deletion may have released the hand-made volumes.
+    if (stage.set.spec.persistentVolumeClaimRetentionPolicy.whenDeleted === 'Delete' && !stage.pods.every(hasNode)) {
+      this.witness.notePending('a pod gets no node when the StatefulSet is created again');
+      return false;
+    }
     return this.correctImage('the correction of a broken first install', 'first install');
   }
 }

@@ -365,10 +365,12 @@ test.each<[claim: string, cause: string, values: [any, any], make: (value: any) 
 });
 
 test.each([
-  ['Delete', /^PVCs bind, only if you replace the PersistentVolumes that a scale-down has released/],
-  ['Retain', /^PVCs bind$/],
-])('hand-made volumes with whenScaled: %s', (policy, words) => {
-  const yaml = web(`persistentVolumeClaimRetentionPolicy: {whenScaled: ${policy}}`) + volumes(3);
+  ['whenScaled: Delete', /^PVCs bind, only if you replace the PersistentVolumes that a scale-down has released/],
+  ['whenDeleted: Delete', /^PVCs bind, only if you replace the PersistentVolumes that a deletion has released/],
+  ['whenScaled: Delete, whenDeleted: Delete', /that a scale-down or a deletion has released/],
+  ['whenScaled: Retain', /^PVCs bind$/],
+])('hand-made volumes with %s', (policy, words) => {
+  const yaml = web(`persistentVolumeClaimRetentionPolicy: {${policy}}`) + volumes(3);
   const { statements } = prove(read(yaml), { scenarios: ['placement'] }).sets[0].summary!;
   expect(statements.find(({ guarantee }) => guarantee === 'storage/binds')?.text).toMatch(words);
 });

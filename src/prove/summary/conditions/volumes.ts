@@ -69,10 +69,11 @@ export const takenVolumes: Condition = {
 /** The volume of a deleted PVC keeps its claimRef, so no later PVC binds it (pv_controller.go: syncVolume). */
 export const releasedVolumes: Condition = {
   claims: ['storage/binds'],
-  find: ({ placement, problem }) =>
-    placement.staticVolumes && problem.whenScaledDelete
-      ? 'you replace the PersistentVolumes that a scale-down has released, before you scale up again'
-      : undefined,
+  find({ placement, problem: { whenScaledDelete, whenDeletedDelete } }) {
+    const events = [...(whenScaledDelete ? ['a scale-down'] : []), ...(whenDeletedDelete ? ['a deletion'] : [])];
+    if (!placement.staticVolumes || events.length === 0) return undefined;
+    return `you replace the PersistentVolumes that ${events.join(' or ')} has released, before the pods come back`;
+  },
 };
 
 /** Assumed nodes have the labels that the pods ask for, and the labels that the class asks for. */
