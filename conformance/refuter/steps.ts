@@ -11,6 +11,7 @@ export interface Move {
 }
 
 const CONTROLLER = 'statefulset-controller';
+const LOSS_OF_READINESS = /^(\S+) (?:loses its readiness|.* is not ready any more)$/;
 
 const podsChangedBy = ({ step, before }: Move): string[] =>
   step.after.pods
@@ -30,7 +31,7 @@ export function inRealOrder({ start, steps }: Pick<Timeline, 'start' | 'steps'>)
       earlier.step.actor === CONTROLLER || podsChangedBy(earlier).some((pod) => podsChangedBy(move).includes(pod));
     const last = moves.map(isInTheWay).lastIndexOf(true);
     const [, flapping] = /^(\S+) is ready$/.exec(step.action) ?? [];
-    if (flapping && moves[last]?.step.action === `${flapping} loses its readiness`)
+    if (flapping && flapping === LOSS_OF_READINESS.exec(moves[last]?.step.action ?? '')?.[1])
       moves[last] = { ...moves[last], flapping };
     else moves.splice(step.actor === 'fault' ? last + 1 : moves.length, 0, move);
   }

@@ -70,9 +70,12 @@ test('a fault of a replay comes before the edit that would wake the controller, 
   ]);
 });
 
-test('a loss of readiness is one move only if it ends before the next sync', () => {
+test.each([
+  ['fault', 'db-0 loses its readiness'],
+  ['kubelet', 'db-0 has lost its quorum and is not ready any more'],
+])('a loss of readiness by a %s is one move only if it ends before the next sync', (actor, action) => {
   const snapshot = (ready: string): any => ({ pods: [{ name: 'db-0', ready }] });
-  const loss = { actor: 'fault', action: 'db-0 loses its readiness', after: snapshot('0/1') };
+  const loss = { actor, action, after: snapshot('0/1') };
   const sync = { actor: 'statefulset-controller', action: 'update status', after: snapshot('0/1') };
   const recovery = { actor: 'kubelet', action: 'db-0 is ready', after: snapshot('1/1') };
   const flapsIn = (...steps: any[]) => inRealOrder({ start: snapshot('1/1'), steps }).map(({ flapping }) => flapping);
