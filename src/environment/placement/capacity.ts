@@ -1,5 +1,5 @@
 /** Counts the pods that a cluster takes. Unlike a placement, the count includes all nodes, however many there are. */
-import { nodeMask } from './node-mask';
+import { hasAllNodes, nodeMask } from './node-mask';
 import { mayRunOn } from './node-selection';
 import type { OwnPods } from './own-pods';
 import { roomOn } from './room';
@@ -79,11 +79,11 @@ function mostOnNode(topology: Topology, pods: number, hasEmptyNode: boolean): nu
 function followsPods({ nodes, placement }: Modelled, mostPods: number): boolean {
   const { binding, places, staticVolumes, eligible } = placement;
   const reached = places.reduce((all, place) => all | place, 0);
-  if (staticVolumes || (eligible & ~reached) !== 0) return false;
+  if (staticVolumes || !hasAllNodes(reached, eligible)) return false;
   if (places.length === 1) return binding === BINDS_WITH_POD || binding === BINDS_AT_ONCE;
   const zones = nodes.map((node) => nodeMask(nodes, (other) => zoneOf(other) === zoneOf(node)));
   const isZonal = (place: number): boolean =>
-    zones.some((zone) => (mostPods === 1 ? (place & ~zone) === 0 : place === zone));
+    zones.some((zone) => (mostPods === 1 ? hasAllNodes(zone, place) : place === zone));
   return binding === BINDS_WITH_POD && places.every(isZonal);
 }
 
