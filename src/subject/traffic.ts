@@ -35,11 +35,14 @@ const NAMESPACE_NAME = 'kubernetes.io/metadata.name';
 const networkPolicies = ofKind('networking.k8s.io/v1 NetworkPolicy');
 const namespaces = ofKind('v1 Namespace');
 
-/** False also beside the policies of Cilium, Calico or an administrator, which can allow more. */
-export const canBlockTraffic = perObject((manifests: Manifests): boolean => {
-  const all = manifests.others.filter(({ kind }) => kind.endsWith('NetworkPolicy'));
-  return all.length > 0 && all.length === networkPolicies(manifests).length;
-});
+/** Whether an object is a network policy of Cilium, Calico or an administrator. */
+export const isPolicyOfPlugin = ({ apiVersion, kind }: WrittenObject): boolean =>
+  kind.endsWith('NetworkPolicy') && apiVersion !== 'networking.k8s.io/v1';
+
+/** False also beside the policy of a plugin, which can allow more. */
+export const canBlockTraffic = perObject(
+  (manifests: Manifests): boolean => networkPolicies(manifests).length > 0 && !manifests.others.some(isPolicyOfPlugin),
+);
 
 const policySpec = ({ raw }: WrittenObject): NetworkPolicySpec => typed(raw.spec, 'NetworkPolicySpec');
 

@@ -8,15 +8,13 @@ import type { Manifests, WrittenObject } from '../../../manifest/objects';
 import { perObject } from '../../../manifest/per-object';
 import { restrictSelector } from '../../../manifest/selector';
 import { selectorIndex } from '../../../manifest/selector-index';
+import { isPolicyOfPlugin } from '../../../subject/traffic';
 import { needsPeers } from '../../rules/network-policy';
 import { podLabels } from '../../rules/pods';
 
 const FOR_ALL_NAMESPACES = /Cluster|Global|Admin/;
 /** Cilium adds keys such as `io.kubernetes.pod.namespace`, and allows a source in front of a key, as in `k8s:app`. */
 const KEY_OF_CILIUM = /^io\.|:/;
-
-const isOfPlugin = ({ apiVersion, kind }: WrittenObject): boolean =>
-  kind.endsWith('NetworkPolicy') && apiVersion !== 'networking.k8s.io/v1';
 
 /** Only the selector of Cilium is read. Each other policy may select all pods. */
 const selectorOf = ({ raw }: WrittenObject): LabelSelector =>
@@ -25,7 +23,7 @@ const selectorOf = ({ raw }: WrittenObject): LabelSelector =>
 const policyIndex = (isWanted: (kind: string) => boolean) =>
   perObject(({ others }: Manifests) =>
     selectorIndex(
-      others.filter((policy) => isOfPlugin(policy) && isWanted(policy.kind)),
+      others.filter((policy) => isPolicyOfPlugin(policy) && isWanted(policy.kind)),
       selectorOf,
     ),
   );
