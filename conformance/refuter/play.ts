@@ -187,7 +187,6 @@ export class Play {
   }
 
   private async correctImage(what: string, exception?: string): Promise<boolean> {
-    await this.stage.rests();
     await this.stage.setImage(imageOf('5'));
     return this.finishes(what, ['rollout/recovers'], { exception });
   }
@@ -196,6 +195,7 @@ export class Play {
   private async breakAndUninstall(): Promise<boolean> {
     const { stage } = this;
     await stage.setImage(imageOf(BROKEN));
+    await stage.rests();
     const recovers = await this.correctImage('the correction of a broken update');
     this.witness.operation = 'deletion';
     await stage.uninstall();
