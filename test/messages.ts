@@ -160,3 +160,13 @@ export const GIVE_OBJECTS_BACK = from('Give the objects back', 'steps/handover.t
 export const REVERT_COMMITS = from('Revert your commits', 'steps/handover.ts');
 export const WRITES_STOP = from('WRITES STOP HERE', 'adoption-text.ts');
 export const TO_REPOSITORY = from('to the repository', 'steps/handover.ts');
+
+// The steps of a timeline, which the refuter replays
+const STEPS = 'timeline/actions.ts';
+export const IS_READY = from(' is ready', STEPS);
+export const LOSES_READINESS = from('loses its readiness', STEPS);
+export const LOSES_QUORUM = from('has lost its quorum', STEPS);
+export const READY_LONG_ENOUGH = from('minReadySeconds pass for', STEPS);
+export const SYNC_STOPS = from('the controller stops', STEPS);
+export const WRITE_REFUSED = from('the API server refuses', STEPS);
+export const CHECK_OWNER = from('check the owner', STEPS);

@@ -11,6 +11,7 @@ import { inRealOrder, isSteerable, operationOf } from './steps';
 import { Witness } from './witness';
 import type { PodState, Snapshot, Timeline, TimelineStep } from '../../src/prove/timeline';
 import { isReady } from '../../test/cluster-bench/bench';
+import { pattern, READY_LONG_ENOUGH } from '../../test/messages';
 
 export interface Counterexample {
   readonly guarantee: string;
@@ -128,7 +129,7 @@ export class Replay {
       this.witness.isAutoscaled = true;
       await stage.edit({ replicas: after.replicas });
     }
-    const [, aged] = /^minReadySeconds pass for (\S+)$/.exec(step.action) ?? [];
+    const [, aged] = pattern`^${READY_LONG_ENOUGH} (\S+)$`.exec(step.action) ?? [];
     if (aged && stage.find('Pod', aged)) this.states.set(stage.find('Pod', aged).metadata.uid, 'ready');
     for (const { name, status } of after.nodes ?? []) {
       if (status !== before.nodes!.find((node) => node.name === name)!.status)

@@ -1,6 +1,15 @@
 /** Reads the steps of a counterexample for a replay. */
 import type { Operation } from './witness';
 import type { Snapshot, Timeline, TimelineStep } from '../../src/prove/timeline';
+import {
+  CHECK_OWNER,
+  IS_READY,
+  LOSES_QUORUM,
+  LOSES_READINESS,
+  pattern,
+  SYNC_STOPS,
+  WRITE_REFUSED,
+} from '../../test/messages';
 
 export interface Move {
   readonly step: TimelineStep;
@@ -11,7 +20,8 @@ export interface Move {
 }
 
 const CONTROLLER = 'statefulset-controller';
-const LOSS_OF_READINESS = /^(\S+) (?:loses its readiness|.* is not ready any more)$/;
+const LOSS_OF_READINESS = pattern`^(\S+) (?:${LOSES_READINESS}|${LOSES_QUORUM})`;
+const READINESS = pattern`^(\S+)${IS_READY}$`;
 
 const podsChangedBy = ({ step, before }: Move): string[] =>
   step.after.pods
@@ -30,7 +40,7 @@ export function inRealOrder({ start, steps }: Pick<Timeline, 'start' | 'steps'>)
     const isInTheWay = (earlier: Move): boolean =>
       earlier.step.actor === CONTROLLER || podsChangedBy(earlier).some((pod) => podsChangedBy(move).includes(pod));
     const last = moves.map(isInTheWay).lastIndexOf(true);
-    const [, flapping] = /^(\S+) is ready$/.exec(step.action) ?? [];
+    const [, flapping] = READINESS.exec(step.action) ?? [];
     if (flapping && flapping === LOSS_OF_READINESS.exec(moves[last]?.step.action ?? '')?.[1])
       moves[last] = { ...moves[last], flapping };
     else moves.splice(step.actor === 'fault' ? last + 1 : moves.length, 0, move);
@@ -40,7 +50,7 @@ export function inRealOrder({ start, steps }: Pick<Timeline, 'start' | 'steps'>)
 
 /** No client can make a cache lag, interrupt a sync, or stop the garbage collector between its look and its deletion. */
 export function isSteerable({ actor, action }: TimelineStep): boolean {
-  return actor !== 'cache' && !/^(?:the controller stops|the API server refuses|check the owner)/.test(action);
+  return actor !== 'cache' && ![SYNC_STOPS, WRITE_REFUSED, CHECK_OWNER].some((words) => action.startsWith(words));
 }
 
 /** The operation that a step begins. */
