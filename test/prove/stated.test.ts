@@ -21,9 +21,16 @@ const folder = temporaryFolder();
 const ANNOTATION = 'cdk8s-stateful/guarantees';
 
 /** Fields of the StatefulSet's spec, and of the objects around it. */
-type Variant = { guard?: boolean; budget?: number; votes?: boolean; range?: number[]; [field: string]: unknown };
+type Variant = {
+  guard?: boolean;
+  budget?: number;
+  votes?: boolean;
+  range?: number[];
+  keda?: boolean;
+  [field: string]: unknown;
+};
 
-function manifests(lines: string, { guard = false, budget = 1, votes, range, ...spec }: Variant = {}): string {
+function manifests(lines: string, { guard = false, budget = 1, votes, range, keda, ...spec }: Variant = {}): string {
   const objects = guarded('shop', { guards: { order: guard } });
   const set = objects.find(({ kind }) => kind === 'StatefulSet');
   Object.assign(set.spec, { podManagementPolicy: 'OrderedReady', ...spec });
@@ -31,11 +38,15 @@ function manifests(lines: string, { guard = false, budget = 1, votes, range, ...
   objects.find(({ kind }) => kind === 'PodDisruptionBudget').spec.maxUnavailable = budget;
   if (range) {
     const scaleTargetRef = { apiVersion: 'apps/v1', kind: 'StatefulSet', name: 'db' };
+    const [min, max] = range;
     objects.push({
-      apiVersion: 'autoscaling/v2',
-      kind: 'HorizontalPodAutoscaler',
+      apiVersion: keda ? 'keda.sh/v1alpha1' : 'autoscaling/v2',
+      kind: keda ? 'ScaledObject' : 'HorizontalPodAutoscaler',
       metadata: { name: 'db', namespace: 'shop' },
-      spec: { scaleTargetRef, minReplicas: range[0], maxReplicas: range[1] },
+      spec: {
+        scaleTargetRef,
+        ...(keda ? { minReplicaCount: min, maxReplicaCount: max } : { minReplicas: min, maxReplicas: max }),
+      },
     });
   }
   return textOf(objects.filter(({ kind }) => budget > 0 || kind !== 'PodDisruptionBudget'));
@@ -257,4 +268,50 @@ test('a scale-down is out of order only if the pod above stays, and a pod withou
   const [{ counterexample }] = refutedIn(manifests('scales down in order', { ...PARALLEL, replicas: 2 }));
   const { pods } = counterexample!.timeline.steps.at(-1)!.after;
   expect(pods.find(({ name }) => name === 'db-3')?.status).toBe('Terminating');
+});
+
+describe.each<[line: string, mutant: Variant, advice: string, repair: Variant]>([
+  [
+    'at least 2 ready during update',
+    { range: [2, 4] },
+    'write replicas: 3, and minReplicaCount: 3 in its ScaledObject',
+    { range: [3, 4] },
+  ],
+  [
+    'at least 2 ready during scale-down',
+    { range: [1, 4] },
+    'write replicas: 3, and minReplicaCount: 3 in its ScaledObject',
+    { range: [3, 4] },
+  ],
+  [
+    'updates at most 1',
+    { ...rolling({ partition: 2 }), range: [3, 4] },
+    'write partition: 3',
+    rolling({ partition: 3 }),
+  ],
+])('under KEDA, "%s" with %j', (line, mutant, advice, repair) => {
+  const [broken, repaired] = [mutant, { ...mutant, ...repair }].map((variant) =>
+    manifests(line, { ...variant, keda: true }),
+  );
+
+  test('is refuted by a run that its token repeats, and proved after the printed change', () => {
+    const [cell] = refutedIn(broken);
+    expect(cell.diagnostic!.advice).toBe(`${advice}. With that, it is proved`);
+    const replayed = replayToken(read(broken), { token: cell.counterexample!.token! });
+    expect([replayed.sameProblem, replayed.gone]).toEqual([true, undefined]);
+    const [first] = prove(read(repaired), {}).sets[0].summary!.statements;
+    expect(first).toMatchObject({ topic: 'stated', status: 'proved', text: line });
+  });
+
+  test('fails a plan that breaks it', () => {
+    const rules = affectedBy(planOf(repaired, broken)).flatMap(({ consequences }) => consequences);
+    expect(rules).toContainEqual(expect.objectContaining({ rule: 'stated', fails: true }));
+  });
+
+  test('is left out of certificates, because verify reads no ScaledObject', () => {
+    const { answers } = CORE.proveWithAnswers(read(repaired), {});
+    const guarantees = answers.map(({ answer }) => answer.guarantee);
+    expect(guarantees).toContain('order/update');
+    expect(guarantees.filter((id) => id.startsWith('stated/'))).toEqual([]);
+  });
 });

@@ -8,6 +8,7 @@ import type { ClusterOptions } from '../../environment/options';
 import type { Manifests } from '../../manifest/objects';
 import { type Subject, subjectWith } from '../../subject';
 import { type ProveInput, subjectsNamed } from '../../subject/chosen';
+import { withRangeOfKeda } from '../../subject/keda';
 import { theOne } from '../../subject/named';
 import { type Refutation, counterexampleOf, sceneOf } from '../counterexample';
 import { lastRowOf, startAt, taken } from '../counterexample/minimise/goal';
@@ -87,7 +88,9 @@ const meantBy = (all: readonly ReplayedToken[]): ReplayedToken | undefined =>
 function replayedOn(subject: Subject, manifests: Manifests, pinned: PinnedRun): ReplayedToken {
   const { guarantee, scenario, faults, replicas } = pinned;
   refuseObstacles(subject, manifests, 'the run of this token');
-  const setting = settingOf(subject, pinned);
+  const setting = isStated(guarantee)
+    ? statedSetting(withRangeOfKeda(subject, manifests), pinned)
+    : settingOf(subject, pinned);
   const summary = {
     guarantee,
     scenario,
@@ -130,7 +133,6 @@ function statedSetting(written: Subject, { guarantee, scenario: name, replicas, 
 }
 
 function settingOf(subject: Subject, pinned: PinnedRun): Setting {
-  if (isStated(pinned.guarantee)) return statedSetting(subject, pinned);
   const guarantee = EXPLORABLE.find(({ id }) => id === pinned.guarantee)!;
   const scenario = scenarioOf(pinned, subject);
   const why = guarantee.notPromised?.(subject);

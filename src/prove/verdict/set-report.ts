@@ -2,6 +2,7 @@ import { areNamed, namedCells, switchedOffCells } from './named';
 import { proveStated } from './stated';
 import type { StatedRun } from './stated/decide';
 import { doubtsOf } from './stated/doubts';
+import { withRangeOfKeda } from '../../subject/keda';
 import { conditionsOf } from '../summary/conditions';
 import { singlePodBudgets } from '../summary/conditions/evictions';
 import { neverStarts } from '.';
@@ -84,7 +85,9 @@ export function proveSet(
     mayLackRoom: internal.mayLackRoom ?? explored.cells.some(doubtsNewPods),
   };
   const stated =
-    areNamed(query) || obstacle !== undefined ? [] : proveStated(subject, run, doubtsOf(internal, conditionOf));
+    areNamed(query) || obstacle !== undefined
+      ? []
+      : proveStated(withRangeOfKeda(subject, manifests), run, doubtsOf(internal, conditionOf));
   const found = [...read.cells, ...explored.cells];
   const {
     cells: judgedCells,

@@ -13,6 +13,7 @@ import { isOpen } from '../../../prove/report';
 import { proveStated, type StatedResult } from '../../../prove/verdict/stated';
 import { acceptedBy } from '../../../prove/verdict/accept';
 import { type Subject, subjectOf } from '../../../subject';
+import { withRangeOfKeda } from '../../../subject/keda';
 import { afterPruning } from '../../changes/pod-change';
 import type { Surroundings } from '../../changes/surroundings';
 import type { Detail } from '../../report';
@@ -42,7 +43,8 @@ function proveAmong(
   const written = nearby(manifests, manifest.namespace).statefulSets.find(({ name }) => name === manifest.name);
   const subject = subjectOf(written ?? manifest, kubernetes, manifests, cluster);
   const known = { notPromised: {}, notDecided: subject.notDecided, data: dataFateOf(subject, manifests) };
-  return proveStated(subject, { query: QUERY, explorations }, doubtsOf(known, conditionsOf(subject, manifests)));
+  const doubtOf = doubtsOf(known, conditionsOf(subject, manifests));
+  return proveStated(withRangeOfKeda(subject, manifests), { query: QUERY, explorations }, doubtOf);
 }
 
 export const statedGuarantees = ruleFor(['created', 'updated', 'unchanged'], (change) => {

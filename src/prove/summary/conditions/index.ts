@@ -1,9 +1,9 @@
 /** The conditions under which the ticks of one StatefulSet hold. */
 import { FIELDS } from './fields';
-import { rangeOfKeda } from './keda';
 import { unique } from '../../../manifest/grouped';
 import type { Manifests } from '../../../manifest/objects';
 import type { Subject } from '../../../subject';
+import { withRangeOfKeda } from '../../../subject/keda';
 import type { Cell, Statement } from '../../report';
 
 const CONDITIONS = unique(Object.values(FIELDS).flatMap((rows) => rows.flatMap(({ conditions }) => conditions)));
@@ -17,7 +17,7 @@ const strandsPod = ({ scenario, verdict }: Cell): boolean => scenario === 'place
 
 /** @param explored the cells of the scenarios */
 export function conditionsOf(subject: Subject, manifests: Manifests, explored: readonly Cell[] = []): ConditionOf {
-  const scaled = { ...subject, autoscales: subject.autoscales ?? rangeOfKeda(subject, manifests) };
+  const scaled = withRangeOfKeda(subject, manifests);
   const found = CONDITIONS.map(({ claims, find }) => ({ claims, text: find(scaled, manifests) })).filter(
     ({ text }) => text !== undefined,
   );

@@ -2,6 +2,7 @@
 import { MAX_UNAVAILABLE, NAMES_PUBLISHED, NAMES_WHEN_READY, type Problem } from '../../../cluster/problem';
 import type { Stated, StatedId } from '../../../manifest/stated';
 import { type Subject, subjectWith } from '../../../subject';
+import { hasRangeOfKeda } from '../../../subject/keda';
 import { ownEngineOf } from '../../../subject/database';
 import { hasAdmissionPolicies } from '../../../subject/guards';
 import { mostEvicted } from '../../question/fewer';
@@ -106,23 +107,29 @@ const higherPartition: Offer = ({ replicas, autoscales }, pods) => {
   );
 };
 
+function replicasText(subject: Subject, count: number): string {
+  if (subject.autoscales === undefined) return `write replicas: ${count}`;
+  return hasRangeOfKeda(subject)
+    ? `write replicas: ${count}, and minReplicaCount: ${count} in its ScaledObject`
+    : `write minReplicas: ${count} in its autoscaler, and leave replicas out`;
+}
+
 /** Members that vote stay an odd number. */
-const moreReplicas: Offer = ({ replicas, quorum, autoscales }, pods) =>
-  [pods + 1, pods + 2, pods + 3]
+const moreReplicas: Offer = (written, pods) => {
+  const { replicas, quorum, autoscales } = written;
+  return [pods + 1, pods + 2, pods + 3]
     .filter((count) => count > (autoscales?.minReplicas ?? replicas) && count <= (autoscales?.maxReplicas ?? count))
     .filter((count) => quorum === undefined || count % 2 === 1)
     .map((count) => ({
       field: 'replicas',
-      text:
-        autoscales === undefined
-          ? `write replicas: ${count}`
-          : `write minReplicas: ${count} in its autoscaler, and leave replicas out`,
+      text: replicasText(written, count),
       apply: (subject) => ({
         ...subjectWith(subject, count),
         quorum: quorum && (subject.problem.voters || count),
         autoscales: autoscales && { ...autoscales, minReplicas: count },
       }),
     }));
+};
 
 const OFFERS: { readonly [id in StatedId]: readonly Offer[] } = {
   'stated/starts-in-order': [policy],

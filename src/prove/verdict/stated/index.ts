@@ -14,6 +14,7 @@ import {
   UNKNOWN_STATED,
 } from '../../../manifest/stated';
 import type { Subject } from '../../../subject';
+import { hasRangeOfKeda } from '../../../subject/keda';
 import { STATED_PATH } from '../../question/guarantees/stated';
 import { type Cell, STATIC, type Statement } from '../../report';
 import { statedStatement } from '../../summary/stated';
@@ -75,7 +76,8 @@ function resultOf(subject: Subject, stated: Stated, answer: StatedAnswer, remedy
   return {
     stated,
     cells,
-    answers: decisions.flatMap(answersIn),
+    // The checker of certificates reads no ScaledObject, so it would expect other scenarios.
+    answers: hasRangeOfKeda(subject) ? [] : decisions.flatMap(answersIn),
     ...(isProved(answer) && { statement: statedStatement(stated, subject) }),
   };
 }
