@@ -69,8 +69,7 @@ export class StatefulDatabase extends Construct {
    * Declares a database with a role that owns it. The running servers create both, without a restart, and never drop
    * them.
    *
-   * For PostgreSQL, MySQL, MariaDB, MongoDB, Valkey, Redis, RabbitMQ, NATS and
-   * Kafka.
+   * For PostgreSQL, MySQL, MariaDB, MongoDB, Valkey, Redis, RabbitMQ, NATS and Kafka.
    *
    * @param name the name of the database
    * @param options its owner and the owner's password. For PostgreSQL, also its extensions, locale and publications

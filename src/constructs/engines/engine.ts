@@ -111,8 +111,7 @@ export class Engine {
    * connect to the brokers, by names that resolve only in the same namespace.
    *
    * Without `credentials`, everybody who can reach the cluster can read and write, and passwords cannot be added later.
-   * With them, clients have to log in, and `addDatabase` gives an application a user and a
-   * prefix for its topics.
+   * With them, clients have to log in, and `addDatabase` gives an application a user and a prefix for its topics.
    *
    * A Secret of your own has the key `password`, for the user `admin`.
    *
@@ -126,8 +125,7 @@ export class Engine {
 
   /**
    * NATS with JetStream: servers that deliver messages, and store the messages of streams. Clients connect to the
-   * Service `<name>-client`, at port 4222. `addDatabase` gives an application an account of
-   * its own.
+   * Service `<name>-client`, at port 4222. `addDatabase` gives an application an account of its own.
    *
    * A Secret of your own has the keys `password`, for the user `application`, and `system-password`, for the
    * administrator `system`. Neither may contain a single quote.

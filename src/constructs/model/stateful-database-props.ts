@@ -101,8 +101,8 @@ export interface StatefulDatabaseProps {
   readonly storageClassName?: string;
 
   /**
-   * Requests and limits of each server. All other containers of the database get the kinds of
-   * limits that you write here, as a ResourceQuota requires.
+   * Requests and limits of each server. All other containers of the database get the kinds of limits that you write
+   * here, as a ResourceQuota requires.
    *
    * @default - requests of 100m CPU and, by engine, 256 MiB to 2 GiB
    */
@@ -350,8 +350,8 @@ export interface StatefulDatabaseProps {
   readonly priorityClassName?: string;
 
   /**
-   * Leaves out the annotations that keep autoscalers from evicting running backups, restores and
-   * migrations. GKE Autopilot takes one of them as a request for an extended run time, and raises the pod's requests.
+   * Leaves out the annotations that keep autoscalers from evicting running backups, restores and migrations. GKE
+   * Autopilot takes one of them as a request for an extended run time, and raises the pod's requests.
    *
    * @default false
    */

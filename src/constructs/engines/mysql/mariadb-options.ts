@@ -11,8 +11,8 @@ export interface MariadbOptions {
    * may lack its last writes. Clients connect to the Service `<name>-read-write`, or read from any server at
    * `<name>-read-only`, both at port 3306. With replicas, the Secret also needs the key `replication-password`.
    *
-   * Binary logs are kept for 30 days, and take at most a fifth of the storage. Do not change this
-   * option for a database that exists.
+   * Binary logs are kept for 30 days, and take at most a fifth of the storage. Do not change this option for a database
+   * that exists.
    *
    * @default false
    */

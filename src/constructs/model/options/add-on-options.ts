@@ -20,7 +20,7 @@ export interface PrometheusOptions {
 /** Options of `addDashboard`. */
 export interface DashboardOptions {
   /**
-   * The labels by which Grafana's sidecar selects the ConfigMap. Prometheus silently ignores an object without them.
+   * The labels by which Grafana's sidecar selects the ConfigMap. The sidecar silently ignores a ConfigMap without them.
    *
    * @default - `grafana_dashboard: '1'`, as kube-prometheus-stack expects
    */
