@@ -31,6 +31,11 @@ test('the navigation has each page of the manual, and the engines below their pa
   expect(summary).toContain('/guarantees/index.md)\n  - ');
 });
 
+test('the navigation has no page twice, which mdBook refuses', () => {
+  const links = summaryOf(manualPages()).match(/\]\(.*\)$/gm)!;
+  expect(links.filter((link, index) => links.indexOf(link) < index)).toEqual([]);
+});
+
 test('a page that the index lacks is refused', () => {
   expect(() => summaryOf({ ...manualPages(), 'docs/guides/new.md': '# New\n' })).toThrow(
     'The site would lack docs/guides/new.md. Add a row for each to docs/README.md.',

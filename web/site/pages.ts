@@ -51,7 +51,9 @@ export function summaryOf(pages: Files): string {
     listed.push(page);
     lines.push(`${indentation}- [${title}](${pathOnSite(page)})`);
   };
-  for (const [, heading, title, link] of pages[INDEX].matchAll(/^## (.*)|^\| \[(.*?)\]\(([^)#]+)\)/gm)) {
+  const entries = [...pages[INDEX].matchAll(/^## (.*)|^\| \[(.*?)\]\(([^)#]+)\)/gm)];
+  const withRow = entries.flatMap(([, , , link]) => (link === undefined ? [] : posix.join('docs', link)));
+  for (const [, heading, title, link] of entries) {
     if (heading !== undefined) {
       lines.push('', `# ${heading}`, '');
       continue;
@@ -59,7 +61,8 @@ export function summaryOf(pages: Files): string {
     const page = posix.join('docs', link);
     if (!(page in pages)) continue;
     addChapter('', title, page);
-    for (const child of childrenOf(page, pages)) addChapter('  ', titleOf(pages[child]), child);
+    const children = childrenOf(page, pages).filter((child) => !withRow.includes(child));
+    for (const child of children) addChapter('  ', titleOf(pages[child]), child);
   }
   const missing = Object.keys(pages).filter((page) => !listed.includes(page));
   if (missing.length > 0)
