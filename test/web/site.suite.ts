@@ -86,7 +86,7 @@ inBrowser('the site', (open) => {
 
   test.each(['', 'docs/'])('the page /%s leads to the playground, which proves its example', async (path) => {
     const { page, complaints } = await open(`${home}${path}`);
-    await page.getByRole('link', { name: 'The playground' }).click();
+    await page.getByRole('link', { name: 'The playground', exact: true }).click();
     await page.locator('[aria-current=step]').first().waitFor();
     expect(complaints).toEqual([]);
   });
