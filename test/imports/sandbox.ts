@@ -4,6 +4,7 @@ import { randomInt } from 'node:crypto';
 import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { CACHE } from '../engines/shared/servers';
 
 type Variables = { readonly [name: string]: string };
 export type Entries = { readonly [object: string]: { readonly [key: string]: string | Buffer } };
@@ -17,7 +18,10 @@ export interface JobInput {
   readonly only?: readonly string[];
 }
 
-const ENTER = `root=$1; mount --bind "$2" "$root/tmp"; shift 2
+/** The new /tmp would hide the installed programs of a clone in /tmp, so it gets their folder too. */
+const ENTER = `root=$1 own=$2 cache=$3; shift 3
+  case $root,$cache in /,/tmp/*) mkdir -p "$own\${cache#/tmp}"; mount --bind -o ro "$cache" "$own\${cache#/tmp}" ;; esac
+  mount --rbind "$own" "$root/tmp"
   mount --rbind /dev "$root/dev"; mount -t proc proc "$root/proc"
   exec /usr/sbin/chroot --userspec=65534:65534 "$root" /usr/bin/env -C /tmp "$@"`;
 
@@ -122,7 +126,19 @@ export class Sandbox {
     const PATH = [...this.programs, '/usr/sbin', '/usr/bin'].join(':');
     const variables = Object.entries({ PATH, HOME: '/tmp', ...this.variables, ...given }).map((each) => each.join('='));
     const isolation = ['--mount', '--ipc', '--pid', '--fork'];
-    const args = [...isolation, 'sh', '-ec', ENTER, 'sh', this.root, this.folder, '-i', ...variables, ...command];
+    const args = [
+      ...isolation,
+      'sh',
+      '-ec',
+      ENTER,
+      'sh',
+      this.root,
+      this.folder,
+      CACHE,
+      '-i',
+      ...variables,
+      ...command,
+    ];
     const child = spawn('unshare', args, { detached: true, stdio: ['ignore', 'pipe', 'pipe'] });
     this.running.add(child);
     let output = '';
