@@ -159,6 +159,13 @@ export const COMMIT_REMOVAL = from('Commit the removal', 'steps/handover.ts');
 export const GIVE_OBJECTS_BACK = from('Give the objects back', 'steps/handover.ts');
 export const REVERT_COMMITS = from('Revert your commits', 'steps/handover.ts');
 export const WRITES_STOP = from('WRITES STOP HERE', 'adoption-text.ts');
+export const MD5_PASSWORDS = from(
+  'These roles have MD5 passwords, which the new server rejects',
+  'postgresql/check.sh',
+);
+export const SUPERUSER_LOCKED_OUT = from('The superuser cannot log in', 'postgresql/check.sh');
+export const EXTENSIONS_MISSING = from('The official image lacks these extensions', 'postgresql/check.sh');
+export const OTHER_USERS = from('There are other users', 'redis/check.sh');
 export const TO_REPOSITORY = from('to the repository', 'steps/handover.ts');
 
 // The steps of a timeline, which the refuter replays

@@ -2,6 +2,7 @@ import { postgresqlClient as client } from './postgresql-client';
 import { imageOf } from './postgresql-images';
 import { testTakeOvers } from './take-over';
 import { authority } from '../../engines/shared/authority';
+import { EXTENSIONS_MISSING, MD5_PASSWORDS, SUPERUSER_LOCKED_OUT } from '../../messages';
 
 const asSuperuser = (statements: string, password = 'postgres-pass'): string =>
   `psql -XAtq -v ON_ERROR_STOP=1 'host=shop-postgresql user=postgres password=${password}' -c "${statements}"`;
@@ -9,17 +10,17 @@ const asSuperuser = (statements: string, password = 'postgres-pass'): string =>
 const OBSTACLES = [
   {
     cause: asSuperuser("CREATE ROLE old LOGIN PASSWORD 'old-pass'"),
-    message: 'These roles have MD5 passwords, which the new server refuses: old.',
+    message: `${MD5_PASSWORDS}: old.`,
     remedy: asSuperuser("SET password_encryption = 'scram-sha-256'; ALTER ROLE old PASSWORD 'old-pass'"),
   },
   {
     cause: asSuperuser("ALTER ROLE postgres PASSWORD 'changed'"),
-    message: 'The superuser cannot log in with the password of the Secret.',
+    message: SUPERUSER_LOCKED_OUT,
     remedy: asSuperuser("ALTER ROLE postgres PASSWORD 'postgres-pass'", 'changed'),
   },
   {
     cause: asSuperuser("CREATE EXTENSION cube; UPDATE pg_extension SET extname = 'postgis' WHERE extname = 'cube'"),
-    message: 'The official image lacks these extensions: postgis.',
+    message: `${EXTENSIONS_MISSING}: postgis.`,
     remedy: asSuperuser('DROP EXTENSION postgis'),
   },
 ];

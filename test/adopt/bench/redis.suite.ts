@@ -2,6 +2,7 @@ import { redisClient as client } from './redis-client';
 import { imageOf } from './redis-images';
 import { testTakeOvers } from './take-over';
 import { authority } from '../../engines/shared/authority';
+import { OTHER_USERS } from '../../messages';
 
 const password = 'default-pass';
 const primary = `$(REDISCLI_AUTH=${password} timeout 3 redis-cli --raw -h shop-redis -p 26379 sentinel get-master-addr-by-name mymaster | head -n 1)`;
@@ -32,7 +33,7 @@ testTakeOvers(
     obstacles: [
       {
         cause: 'redis-cli -h shop-valkey-primary acl setuser other',
-        message: 'There are other users',
+        message: OTHER_USERS,
         remedy: 'redis-cli -h shop-valkey-primary acl deluser other',
       },
     ],
