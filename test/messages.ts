@@ -140,7 +140,6 @@ export const STANDBY_SURVIVES_DRAINS = from('drains leave a standby ready', 'cla
 export const AWAITS_MAJORITY = from('waits for a majority', 'guarantees/boot.ts');
 export const SCALE_DOWN_BLOCKED = from('block the scale-down of', 'guarantees/rollout.ts');
 export const STAYS_IN_WINDOW = from('does not leave it', 'smt/window.ts');
-export const LOSES_READINESS = from('loses its readiness', 'timeline/actions.ts');
 export const NOTHING_REFUTED = from('expected a guarantee to be refuted', 'library/matchers.ts');
 export const IMPOSSIBLE_STEP = from('the model cannot take its step', 'verify/behaviour.ts');
 export const SUCCESSOR_MISSING = from('leads to a state that is missing', 'verify/closure.ts');
