@@ -162,7 +162,10 @@ export const MD5_PASSWORDS = from(
   'These roles have MD5 passwords, which the new server rejects',
   'postgresql/check.sh',
 );
-export const SUPERUSER_LOCKED_OUT = from('The superuser cannot log in', 'postgresql/check.sh');
+export const SUPERUSER_LOCKED_OUT = from(
+  'The superuser cannot log in with the password of the Secret.',
+  'postgresql/check.sh',
+);
 export const EXTENSIONS_MISSING = from('The official image lacks these extensions', 'postgresql/check.sh');
 export const OTHER_USERS = from('There are other users', 'redis/check.sh');
 export const TO_REPOSITORY = from('to the repository', 'steps/handover.ts');
@@ -171,7 +174,7 @@ export const TO_REPOSITORY = from('to the repository', 'steps/handover.ts');
 const STEPS = 'timeline/actions.ts';
 export const IS_READY = from(' is ready', STEPS);
 export const LOSES_READINESS = from('loses its readiness', STEPS);
-export const LOSES_QUORUM = from('has lost its quorum', STEPS);
+export const LOSES_QUORUM = from('has lost its quorum and is not ready any more', STEPS);
 export const READY_LONG_ENOUGH = from('minReadySeconds pass for', STEPS);
 export const SYNC_STOPS = from('the controller stops', STEPS);
 export const WRITE_REFUSED = from('the API server refuses', STEPS);

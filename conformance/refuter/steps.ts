@@ -20,7 +20,7 @@ export interface Move {
 }
 
 const CONTROLLER = 'statefulset-controller';
-const LOSS_OF_READINESS = pattern`^(\S+) (?:${LOSES_READINESS}|${LOSES_QUORUM})`;
+const LOSS_OF_READINESS = pattern`^(\S+) (?:${LOSES_READINESS}|${LOSES_QUORUM})$`;
 const READINESS = pattern`^(\S+)${IS_READY}$`;
 
 const podsChangedBy = ({ step, before }: Move): string[] =>
