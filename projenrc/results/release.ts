@@ -27,6 +27,8 @@ export interface SuiteResult {
   /** The steps that passed after they had failed at the same commit. */
   readonly flaky?: readonly string[];
   readonly writes?: readonly Writes[];
+  /** Only for the pool, whose result is about the files that have run. */
+  readonly files?: { readonly run: number; readonly all: number };
 }
 
 export interface Release {
@@ -86,8 +88,10 @@ function suiteResult(suite: Suite, runs: readonly Run[]): SuiteResult | undefine
 }
 
 function poolResult(runs: readonly Run[]): SuiteResult | undefined {
-  const done = latestRuns({ parts: POOL }, runs).filter((run) => run !== undefined);
-  return done.length === 0 ? undefined : summarize('pool', done, runs);
+  const latest = latestRuns({ parts: POOL }, runs);
+  const done = latest.filter((run) => run !== undefined);
+  if (done.length === 0) return undefined;
+  return { ...summarize('pool', done, runs), files: { run: done.length, all: latest.length } };
 }
 
 /**

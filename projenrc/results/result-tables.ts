@@ -23,7 +23,9 @@ export function suitesTable({ version, suites }: Release): string {
     const own = suites.find(({ suite }) => suite === name);
     if (own === undefined) return [`\`${name}\``, '**not run**', '', ''];
     const passed = own.flaky === undefined ? 'passed' : 'passed, in part on a second try';
-    return [`\`${name}\``, own.result === 'passed' ? passed : '**failed**', own.commit, own.minutes];
+    const result = own.result === 'passed' ? passed : '**failed**';
+    const share = own.files === undefined ? '' : ` (${own.files.run} of ${own.files.all} files have run)`;
+    return [`\`${name}\``, result + share, own.commit, own.minutes];
   });
   return markdownTable(['suite', `result for ${version}`, 'commit', 'minutes'], rows);
 }

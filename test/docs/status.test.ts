@@ -33,6 +33,11 @@ test('each suite has a row, also a suite that failed or has not run', () => {
   expect(table).toContain('| `kind-examples` | **not run** |');
 });
 
+test('the row of the pool says how many of its files have run', () => {
+  const table = suitesTable(releaseOf(passed('pool', { files: { run: 5, all: 192 } })));
+  expect(table).toContain('| `pool` | passed (5 of 192 files have run) |');
+});
+
 test('the writes of all suites add up, and an engine without any is named', () => {
   const writes = [{ server: 'etcd 3.7.1', events: 2, acknowledged: 20, lost: 1 }];
   const table = writesTable(releaseOf(passed('alpha', { writes }), passed('pool', { writes })));

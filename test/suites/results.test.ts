@@ -6,6 +6,7 @@ import { measurementsAfter, measurementsText } from '../../projenrc/results/meas
 import { type Release, releaseAfter } from '../../projenrc/results/release';
 import { GATE } from '../../projenrc/suites/gate';
 import { nameOf, stepsOf } from '../../projenrc/suites/part';
+import { turnsOf } from '../../projenrc/suites/pool';
 import { remainingSteps } from '../../projenrc/suites/remaining';
 import { addRun, cleanCommit, type Run, RUNS, whyNoResult } from '../../projenrc/suites/runs';
 import { TOOL_VERSION } from '../../src/base/version';
@@ -119,7 +120,8 @@ describe('the results of a release', () => {
 
   test('count the files of the pool that have run as one row', () => {
     const runs = [run('lives lives/mysql.suite.ts'), run('lives lives/mongodb.suite.ts', { result: 'failed' })];
-    expect(suitesAfter(runs)).toEqual([{ suite: 'pool', commit: 'first', result: 'failed', minutes: 3 }]);
+    const files = { run: 2, all: turnsOf('', []).length };
+    expect(suitesAfter(runs)).toEqual([{ suite: 'pool', commit: 'first', result: 'failed', minutes: 3, files }]);
   });
 });
 
