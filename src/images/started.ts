@@ -4,6 +4,7 @@
 export const STARTED: readonly string[] = [
   'Cassandra 5.0.8',
   'Elasticsearch 9.1.0',
+  'Elasticsearch 9.5.2',
   'Kafka 4.3.1',
   'MariaDB 11.8',
   'MariaDB 11.8, asynchronous',
@@ -11,6 +12,7 @@ export const STARTED: readonly string[] = [
   'MySQL 8.4, asynchronous',
   'MySQL 9.7.4',
   'NATS 2.14.2',
+  'NATS 2.14.7',
   'OpenSearch 3.4.0',
   'PostgreSQL 15.18',
   'PostgreSQL 17.10',
