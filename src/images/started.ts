@@ -26,7 +26,7 @@ export const STARTED: readonly string[] = [
 
 /** By engine and change: how long three servers took no write, while one was down. */
 export const PAUSES: ReadonlyMap<string, string> = new Map([
-  ['etcd update', 'for 25 s'],
+  ['etcd update', 'for 36 s'],
   ['etcd scale-down', 'until the pod was back'],
   ['mariadb update', 'for 2 s'],
   ['mariadb scale-down', 'for 11 s'],
