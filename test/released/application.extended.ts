@@ -21,7 +21,7 @@ function presentObjects(release: string): any[] {
   return exported.objects;
 }
 
-describe.each(['1.2.0', '1.3.0', '1.4.0', '1.5.0'])('release %s', (release) => {
+describe.each(['1.2.0', '1.3.0', '1.4.0', '1.5.0', '1.6.0'])('release %s', (release) => {
   const stored = (name: string): string => frozenText(pathOf(release, `${name}.gz`));
   const released = releasedObjects(release);
   const present = presentObjects(release);
@@ -47,29 +47,36 @@ describe.each(['1.2.0', '1.3.0', '1.4.0', '1.5.0'])('release %s', (release) => {
   });
 });
 
-test.each(['1.3.0', '1.4.0', '1.5.0'])('`overview` prints the manifests of %s as it did', (release) => {
+test.each(['1.3.0', '1.4.0', '1.5.0', '1.6.0'])('`overview` prints the manifests of %s as it did', (release) => {
   expect(overview(releasedObjects(release))).toBe(readFileSync(pathOf(release, 'overview.txt'), 'utf8'));
 });
 
-describe('release 1.5.0', () => {
-  const released = releasedObjects('1.5.0');
-  const present = presentObjects('1.5.0');
+describe.each(['1.5.0', '1.6.0'])('release %s', (release) => {
+  const released = releasedObjects(release);
+  const present = presentObjects(release);
 
   test('the complete `overview` reads its annotation of properties', () => {
-    expect(overview(released, { complete: true })).toBe(frozenText(pathOf('1.5.0', 'overview-complete.txt.gz')));
-  });
-
-  test('its snapshot of `guarantees` still matches, but for the tick that was false', () => {
-    const corrected = /(?:, except with| or) a broken image at the first install$/gm;
-    expect(String(guarantees(present)).match(corrected)).toHaveLength(2);
-    expect(String(guarantees(present)).replace(corrected, '')).toBe(
-      readFileSync(pathOf('1.5.0', 'guarantees.txt'), 'utf8'),
-    );
+    expect(overview(released, { complete: true })).toBe(frozenText(pathOf(release, 'overview-complete.txt.gz')));
   });
 
   test('SQL files keep the names and checksums under which its databases have recorded them', () => {
     const indexOf = (objects: any[]): string => objects.find(({ data }) => data?.['.index']).data['.index'];
     expect(indexOf(present)).toBe(indexOf(released));
+  });
+});
+
+describe('the snapshot of `guarantees`', () => {
+  const stored = (release: string): string => readFileSync(pathOf(release, 'guarantees.txt'), 'utf8');
+
+  test('of 1.5.0 still matches, but for the tick that was false', () => {
+    const corrected = /(?:, except with| or) a broken image at the first install$/gm;
+    const present = String(guarantees(presentObjects('1.5.0')));
+    expect(present.match(corrected)).toHaveLength(2);
+    expect(present.replace(corrected, '')).toBe(stored('1.5.0'));
+  });
+
+  test('of 1.6.0 still matches', () => {
+    expect(String(guarantees(presentObjects('1.6.0')))).toBe(stored('1.6.0'));
   });
 });
 

@@ -140,6 +140,7 @@ test('a report still has every field of the released reports', () => {
       'refused',
       { guarantees: ['boot/completes', 'rollout/recovers', 'rollout/admitted', 'network/governing-service'] },
     ],
+    ['stated', {}],
   ];
   const shard = JSON.parse(
     runCli(
