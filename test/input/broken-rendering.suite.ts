@@ -169,3 +169,37 @@ test('a generator of encrypted Secrets is named only if its files change', () =>
   change({ 'blog/login.enc': 'b' });
   expect(plan().notChecked).toMatchObject([{ name: 'ksops.yaml' }]);
 });
+
+describe('a remote base that only one version has, and that is not fetched', () => {
+  const BASE = 'https://git.example.invalid/operator//config?ref=v1';
+  const FILES = { 'app/web.yaml': yaml(deployment('web', 'web:1')), 'app/files.yaml': yaml(claim('files')) };
+  const planOfResources = (before: string[], after: string[], changed: object = {}) => {
+    const file = (resources: string[]) => ({ 'app/kustomization.yaml': yaml({ resources }) });
+    merge({ ...FILES, ...file(before) }, { ...file(after), ...changed });
+    return plan();
+  };
+
+  test('does not hide a PVC that goes with it', () => {
+    const { exitCode, rows } = planOfResources(['web.yaml', 'files.yaml', BASE], ['web.yaml']);
+    expect(rows).toEqual([expect.stringMatching(/ files$/)]);
+    expect(exitCode).not.toBe(0);
+  });
+
+  test('does not pass if it goes, because its objects are not known', () => {
+    expect(planOfResources(['web.yaml', BASE], ['web.yaml']).exitCode).toBe(3);
+  });
+
+  test('may have the PVC that goes when it comes', () => {
+    const { exitCode, rows, text } = planOfResources(['web.yaml', 'files.yaml'], ['web.yaml', BASE]);
+    expect({ exitCode, rows }).toEqual({ exitCode: 3, rows: [] });
+    expect(text).toContain('PersistentVolumeClaim files is removed, unless');
+  });
+
+  test('does not hide the other changes when it comes', () => {
+    const changed = { 'app/web.yaml': yaml(deployment('web', 'web:2')) };
+    expect(planOfResources(['web.yaml'], ['web.yaml', BASE], changed)).toMatchObject({
+      exitCode: 0,
+      rows: ['ROLLS web'],
+    });
+  });
+});

@@ -1,9 +1,10 @@
 /** Reads both versions of a touched unit, and decides whether they can be compared. */
-import { declaredOf, type Group, relativeName } from './groups';
+import { declaredOf, type Group } from './groups';
 import { groupsIn, type UnitPair } from './pairs';
 import { withPreservedValues } from './preserved-values';
 import { applierIn, type CompareOptions, type GroupResult, readGroup } from './read-group';
 import { refusedUnit } from './refused';
+import { withUnevenParts } from './uneven-parts';
 import { mayRenderOtherwise, unreadFieldFindings } from './unread-fields';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { readManifests } from '../../manifest/read';
@@ -18,6 +19,8 @@ export interface Compared {
   readonly after?: UnitVersion;
   /** Findings about the unit, or about parts of it, that are not compared. */
   readonly leftOut: readonly Diagnostic[];
+  /** Present if objects that the new version lacks may be in a part that was not read. */
+  readonly hidesRemovals?: true;
   /** Equal for units that several clusters have in the same form. */
   readonly content?: string;
 }
@@ -40,8 +43,9 @@ export function compareUnit(pair: UnitPair, options: CompareOptions): Compared {
   if (after?.refusal?.step === 'substitution') leftOut.push(lastingSubstitutionError(pair.after!, after.refusal));
   if ([before, after].some((groupResult) => groupResult !== undefined && groupResult.input === undefined))
     return { pair, leftOut };
-  const lacking = lackingInOne(pair, before, after);
-  if (lacking !== undefined) return { pair, leftOut: [...leftOut, lacking] };
+  const uneven = before && after && withUnevenParts(pair.after!, before, after);
+  leftOut.push(...(uneven?.findings ?? []));
+  if (uneven !== undefined && uneven.before === undefined) return { pair, leftOut };
   const appliers = groupsIn(pair)
     .map(declaredOf)
     .map((declared) => [declared?.id, declared?.applier.object]);
@@ -52,7 +56,8 @@ export function compareUnit(pair: UnitPair, options: CompareOptions): Compared {
   }
   return {
     pair,
-    before: before?.input,
+    before: uneven?.before ?? before?.input,
+    ...(uneven?.hidesRemovals && { hidesRemovals: true }),
     after: after && { ...after.input!, diagnostics: [...after.input!.diagnostics, ...diagnostics] },
     leftOut,
     ...(groupsIn(pair).every(({ units }) => units.every(({ kind }) => kind !== 'plain')) && {
@@ -118,30 +123,6 @@ function otherTarget({ before, after }: UnitPair): Diagnostic | undefined {
   const reason = `it now applies ${added.startsWith('the cluster') ? 'its objects to ' : ''}${added}`;
   const advice = 'compare what runs there with what it applies: plan OLD NEW';
   return asNote({ ...notEvaluated(declared.id, reason, advice), where: declared.applier.where });
-}
-
-/** Equal if two versions lack the same charts and files. Remote bases are only counted: an address has its version. */
-function missingParts({ gaps }: GroupResult): string {
-  const withObjects = gaps.filter(({ role, cause }) => role === 'objects' && cause !== 'plugin');
-  const names = withObjects.map(({ cause, reference }) => (cause === 'remote' ? cause : reference));
-  return names.sort().join();
-}
-
-/** The objects of a chart or a remote base that only one version has would look created or removed. */
-function lackingInOne(
-  pair: UnitPair,
-  before: GroupResult | undefined,
-  after: GroupResult | undefined,
-): Diagnostic | undefined {
-  if (before === undefined || after === undefined) return undefined;
-  if (missingParts(before) === missingParts(after)) return undefined;
-  const name = relativeName(pair.after!.side, pair.after!.units[0]);
-  const [{ file }] = [...after.gaps, ...before.gaps];
-  const finding = {
-    ...notEvaluated(name, 'one version lacks a part that the other has', 'see the parts that are left out'),
-    where: { file, line: 1, column: 1 },
-  };
-  return after.gaps.some(({ cause }) => cause === 'missing') ? finding : asNote(finding);
 }
 
 function regeneratedIn(group: Group, all: readonly Regenerated[]): Diagnostic[] {

@@ -14,7 +14,7 @@ export function withoutDoubtfulRemovals(all: readonly Compared[]): readonly Comp
   );
   const oldUnits = (some: readonly Compared[]) =>
     new Set(some.flatMap(({ pair }) => pair.before?.units.map(identityOf) ?? []));
-  const unjudged = oldUnits(all.filter((unit) => !isJudged(unit) && unit.leftOut.length > 0));
+  const unjudged = oldUnits(all.filter((unit) => unit.hidesRemovals ?? (!isJudged(unit) && unit.leftOut.length > 0)));
   const refused = oldUnits(all.filter((unit) => unit.after?.refused !== undefined));
   return all.map((compared) => {
     const { pair } = compared;
