@@ -97,7 +97,7 @@ function sourceTargets(source: ArgoSource, context: ApplicationContext): Target[
   const local = pointerIn(reader.repository);
   // If the clone has no git remote, assume that `path: .` means this repository.
   const isRoot = local.folder === joined(reader.repository, '.') && (reader.remotes?.() ?? []).length === 0;
-  if (origin.repository === '' || isRoot || isLocalSource(origin, source.path, reader)) {
+  if (origin.repository === '' || isRoot || isLocalSource(origin, source.path, reader, declared.parent)) {
     const target = [describeBranch(origin), declared.target].filter(Boolean).join(' in ');
     const reads = [...declared.reads, ...overrideFiles(local.folder, name)];
     if (source.plugin !== undefined) reads.push(...reader.filesBelow(local.folder));
@@ -110,7 +110,7 @@ function sourceTargets(source: ArgoSource, context: ApplicationContext): Target[
     return [{ ...local, declared: { ...declared, target, reads } }];
   }
   // If it pins a tag of this repository, also plan the working tree, from which the next tag is made.
-  return isOwnRepository(origin, source.path, reader) ? [remote(), local] : [remote()];
+  return isOwnRepository(origin, source.path, reader, declared.parent) ? [remote(), local] : [remote()];
 }
 
 /** @param root the folder with the content of the source */

@@ -4,7 +4,7 @@ import type { Applier, Tool } from '../../manifest/applier';
 import type { JsonObject } from '../../manifest/json';
 import type { WrittenObject } from '../../manifest/objects';
 import { addressOf, type GitSource, isPinnedRevision } from '../fetch/source';
-import { joined } from '../units/paths';
+import { isBelow, joined } from '../units/paths';
 import type { Reader } from '../units/reader';
 import type { Declared, Pointer, Unit, UnknownUnit } from '../units/unit';
 import { isMissingEverywhere } from '../units/missing';
@@ -65,22 +65,28 @@ export const pathInSource = (root: string, path: string): string => joined(root,
 /**
  * Whether a git source is this repository, at any revision. Clusters often know it under another address than its
  * clones do, so a folder of the same path counts, too.
+ *
+ * @param parent the unit with the declaration, if the declaration applies the whole path
  */
-export function isOwnRepository({ repository }: GitSource, path: string, reader: Reader): boolean {
+export function isOwnRepository({ repository }: GitSource, path: string, reader: Reader, parent?: Unit): boolean {
   const nameOf = (url: string): string | undefined =>
     addressOf({ kind: 'git', repository: url, revision: '' })
       ?.replace(/\.git$/, '')
       .split('/')
       .at(-1)
       ?.toLowerCase();
+  const remotes = reader.remotes?.() ?? [];
+  if (remotes.some((remote) => nameOf(remote) === nameOf(repository))) return true;
   const folder = pathInSource(reader.repository, path);
-  if (folder !== joined(reader.repository, '.') && reader.exists(folder)) return true;
-  return (reader.remotes?.() ?? []).some((remote) => nameOf(remote) === nameOf(repository));
+  if (folder === joined(reader.repository, '.') || !reader.exists(folder)) return false;
+  // Many repositories have a folder such as `deploy`. Only the root of a cluster applies a folder above its own file.
+  if (parent === undefined || !isBelow(folder, 'folder' in parent ? parent.folder : parent.name)) return true;
+  return parent.declared === undefined && remotes.length === 0;
 }
 
 /** Whether a git source is read from the working tree. A tag or a commit is not, because no merge changes it. */
-export const isLocalSource = (source: GitSource, path: string, reader: Reader): boolean =>
-  !isPinnedRevision(source.revision) && isOwnRepository(source, path, reader);
+export const isLocalSource = (source: GitSource, path: string, reader: Reader, parent?: Unit): boolean =>
+  !isPinnedRevision(source.revision) && isOwnRepository(source, path, reader, parent);
 
 /** The branch in words. All usual names of the default branch give the same words. */
 export const describeBranch = ({ revision }: GitSource): string =>

@@ -5,11 +5,12 @@
 import { posix } from 'path';
 import { generatedTargets } from './application-set';
 import { argoTargets, isArgo } from './argo-application';
-import { type DeclarationContext, pathInSource } from './context';
+import { type DeclarationContext, declarationId, pathInSource } from './context';
 import { fluxTargets, isFluxKustomization } from './flux-kustomization';
 import { lineageOf, type Lookup } from './lookup';
 import { groupedByAll } from '../../manifest/grouped';
 import type { WrittenObject } from '../../manifest/objects';
+import { once } from '../../manifest/once';
 import { CHART_FILE } from '../charts/files';
 import { guessedUnits, type Layout, rootsOf, unitAt, unreferencedIn } from '../units/layout';
 import { foldersAbove } from '../units/paths';
@@ -60,6 +61,8 @@ interface Branch {
   readonly reached: readonly string[];
 }
 
+const keyOf = (object: WrittenObject): string => `${declarationId(object)} ${JSON.stringify(object.raw.spec)}`;
+
 const MAX_TARGETS = 50_000;
 const MAX_DEPTH = 20;
 
@@ -68,9 +71,13 @@ export function declaredTargets(search: DeclarationSearch): Target[] {
   if (declaring.size === 0) return [];
   const declares = (unit: Unit): boolean => inputsOf(unit).some((path) => declaring.has(path));
   let count = 0;
-  const branchesOf = (parent: Unit): Branch[] => {
+  /** @param above the declarations of the parent's ancestors, which are followed there */
+  const branchesOf = (parent: Unit, above: ReadonlySet<string> = new Set()): Branch[] => {
     const context: DeclarationContext = { reader, parent, find: (...named) => lookup(parent, ...named) };
-    return declaringObjects(parent, search)
+    const objects = declaringObjects(parent, search).filter((object) => above.size === 0 || !above.has(keyOf(object)));
+    // The objects of a unit that nothing applies are found again below the root, in their final form.
+    const followed = once(() => (parent.declared === undefined ? above : new Set([...above, ...objects.map(keyOf)])));
+    return objects
       .flatMap((object) => targetsOf(object, context))
       .flatMap((target): Branch[] => {
         if (++count > MAX_TARGETS || lineageOf(parent).length > MAX_DEPTH) {
@@ -84,7 +91,7 @@ export function declaredTargets(search: DeclarationSearch): Target[] {
         const isGuess = parent.kind === 'chart' && parent.declared === undefined;
         if (isGuess && unit?.kind === 'chart' && !unit.mayLackValues && !unit.values.every(reader.exists)) return [];
         if (unit?.declared === undefined || !declares(unit)) return [{ targets: [target], reached: [] }];
-        const below = branchesOf(unit);
+        const below = branchesOf(unit, followed());
         return [
           {
             targets: [target, ...below.flatMap((branch) => branch.targets)],

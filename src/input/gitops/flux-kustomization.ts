@@ -58,12 +58,12 @@ export function fluxTargets(kustomization: WrittenObject, { reader, parent, find
   const source = sourceObject && kind === 'GitRepository' ? gitSource(sourceObject) : undefined;
 
   if (source !== undefined) {
-    if (name === OWN_SOURCE || isLocalSource(source, path, reader)) {
+    if (name === OWN_SOURCE || isLocalSource(source, path, reader, parent)) {
       return [{ ...local, declared: { ...declared, target: describeBranch(source) } }];
     }
     const remote: Target = { kind: 'remote', name: declared.id, declared, source, pointerIn };
     // If it pins a tag of this repository, also plan the working tree, from which the next tag is made.
-    return isOwnRepository(source, path, reader) ? [remote, local] : [remote];
+    return isOwnRepository(source, path, reader, parent) ? [remote, local] : [remote];
   }
 
   // An unknown source is taken for this repository if its folder is here. Every source has a root, so that is no sign.

@@ -331,3 +331,32 @@ describe('Argo CD', () => {
     expect(plan()).toMatchObject({ exitCode: 1, text: expect.stringContaining('deleted with its data') });
   });
 });
+
+describe('Kustomizations whose path contains their own file', () => {
+  const tenants = (sourceOf: (name: string) => string) =>
+    [...'abcdefghijkl'].flatMap((name) => [
+      resource(
+        'source.toolkit.fluxcd.io/v1',
+        'GitRepository',
+        name,
+        { spec: { url: sourceOf(name) } },
+        { namespace: 'flux-system' },
+      ),
+      kustomization(name, './deploy', { sourceRef: { kind: 'GitRepository', name } }),
+    ]);
+  const planWith = (sourceOf: (name: string) => string) => {
+    merge(
+      { 'deploy/cluster/tenants.yaml': yaml(...tenants(sourceOf)), 'deploy/cluster/blog.yaml': BLOG },
+      { 'deploy/cluster/blog.yaml': BLOG.replace('blog:1', 'blog:1.1') },
+    );
+    return plan();
+  };
+
+  test('apply other repositories, if their addresses say so', () => {
+    expect(planWith((name) => `https://git.example.invalid/${name}.git`).rows).toEqual(['ROLLS blog']);
+  });
+
+  test('are not followed in each of their 479 million orders, if they all apply this repository', () => {
+    expect(new Set(planWith(() => OWN).rows)).toEqual(new Set(['ROLLS blog']));
+  });
+});
