@@ -5,13 +5,14 @@ import {
   HOSTNAME,
   Labels,
   NO_PROVISIONER,
-  OLD_ZONE,
   ProfileStorageClass,
   RECLAIM_POLICIES,
   Taint,
   ZONE,
+  ZONE_KEYS,
 } from './profile';
-import type { JsonObject } from '../manifest/json';
+import { sourceOf, type VolumeSource } from './volume-sources';
+import { type JsonObject, objectOrEmpty } from '../manifest/json';
 import { provisionerOf } from './provisioners';
 import { typed } from '../manifest/api/typed';
 import type { NodeSelector, NodeSelectorTerm, PersistentVolumeClaimSpec } from '../manifest/api/types';
@@ -62,6 +63,8 @@ export interface Volume {
   readonly node?: string;
   /** The terms of its required node affinity, one of which a node must match. Undefined means every node. */
   readonly nodeSelectorTerms?: readonly NodeSelectorTerm[];
+  /** Absent for a volume of the profile. */
+  readonly source?: VolumeSource;
 }
 
 /** The modelled cluster: from the profile and the manifests, with assumptions where neither describes it. */
@@ -137,7 +140,7 @@ function unionByName<T extends { readonly name: string }>(preferred: readonly T[
  * prototype, because a label may be called constructor.
  */
 export function nodeLabels(name: string, zone: string | undefined, labels: Labels): Labels {
-  const zoneLabels = zone === undefined ? {} : { [ZONE]: zone, [OLD_ZONE]: zone };
+  const zoneLabels = zone === undefined ? {} : Object.fromEntries(ZONE_KEYS.map((key) => [key, zone]));
   return Object.assign(Object.create(null), { [HOSTNAME]: name }, zoneLabels, labels);
 }
 
@@ -254,6 +257,7 @@ function readVolume({ name, raw }: WrittenObject): Volume {
     persistentVolumeReclaimPolicy: spec.persistentVolumeReclaimPolicy || 'Retain',
     claim: claimRef && `${claimRef.namespace || 'default'}/${claimRef.name ?? ''}`,
     nodeSelectorTerms: nodeAffinity?.required && labelTerms(nodeAffinity.required),
+    source: sourceOf(objectOrEmpty(raw.spec)),
   };
 }
 

@@ -40,6 +40,16 @@ export const ZONE = 'topology.kubernetes.io/zone';
  * node_controller.go:getNodeModifiersFromCloudProvider).
  */
 export const OLD_ZONE = 'failure-domain.beta.kubernetes.io/zone';
+/** All labels with the zone of a node. The CSI drivers of the clouds add their own (`TopologyKey` in each driver). */
+export const ZONE_KEYS: readonly string[] = [
+  ZONE,
+  OLD_ZONE,
+  'topology.ebs.csi.aws.com/zone',
+  'topology.gke.io/zone',
+  'topology.disk.csi.azure.com/zone',
+  'topology.cinder.csi.openstack.org/zone',
+  'topology.diskplugin.csi.alibabacloud.com/zone',
+];
 export const NO_PROVISIONER = 'kubernetes.io/no-provisioner';
 
 export const BINDING_MODES = ['Immediate', 'WaitForFirstConsumer'] as const;

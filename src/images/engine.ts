@@ -39,6 +39,12 @@ interface Membership {
   readonly leavesFreely?: true;
   /** Members find each other by IP address, not by DNS name. */
   readonly byAddress?: true;
+  /** Members store the addresses of the pods, whatever their settings say, unless the manifests match `unless`. */
+  readonly storesAddresses?: Fact & { readonly file: string; readonly repair: string; readonly unless: RegExp };
+  /** The address that the other members store for a member, so that it must outlive the pod. */
+  readonly peerAddress?: Fact & Condition & { readonly settings: RegExp };
+  /** What fails while members of two release series run together. */
+  readonly mixedSeries?: Fact & Condition & { readonly why: string; readonly first: string };
   /** One member, the primary, takes all writes. */
   readonly oneWriter?: true;
   /** The members choose the primary themselves. `onlyPrimary` matches probes that fail on all others. */

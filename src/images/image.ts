@@ -61,6 +61,10 @@ export interface VersionFacts {
   readonly writes?: readonly WrittenFolder[];
   /** Variables without which the entry point ends. */
   readonly requires?: readonly RequiredVariable[];
+  /** Values with which the entry point ends on an empty volume. */
+  readonly refusesValues?: readonly RefusedValue[];
+  /** The variables of a related image, which this image does not read, and its own variables for the same. */
+  readonly ignores?: Fact & { readonly variables: { readonly [ignored: string]: string } };
 }
 
 /** A folder in which an image keeps data. */
@@ -103,6 +107,13 @@ export interface RequiredVariable extends Fact, Condition {
   readonly value?: string;
   /** The error of the entry point. */
   readonly error: string;
+}
+
+export interface RefusedValue extends Fact {
+  readonly variable: string;
+  readonly value: RegExp;
+  readonly why: string;
+  readonly instead: string;
 }
 
 /** The image is not built for other processors. */

@@ -42,6 +42,7 @@ import type { Answer } from './verdict/decision';
 import { exitCodeOf } from './verdict/exit-code';
 import { type Progress, explorationsBy, statisticsOf } from './verdict/explorations';
 import { kindsOf } from './verdict/kinds';
+import { operatedIn, operatedNotes } from './verdict/operated';
 import { proveSet, refusedSet } from './verdict/set-report';
 import { isInShard } from './verdict/shards';
 import { admitted, type Refusal } from '../admission/admitted';
@@ -143,6 +144,8 @@ interface Admission {
   readonly accepted: readonly AcceptedSet[];
   readonly refused: readonly RefusedSet[];
   readonly deployed: readonly DeployedFinding[];
+  /** The titles of the objects whose pods an operator creates. */
+  readonly operated: readonly string[];
   readonly diagnostics: readonly Diagnostic[];
 }
 
@@ -169,6 +172,7 @@ function admitUnits({ manifests, units }: ProveInput, where: Where): Admission {
     accepted: admissions.flatMap(({ accepted }) => accepted),
     refused: admissions.flatMap(({ refused }) => refused),
     deployed: admissions.flatMap(({ deployed }) => deployed),
+    operated: admissions.flatMap(({ operated }) => operated),
     diagnostics: admissions.flatMap(({ diagnostics }) => diagnostics),
   };
 }
@@ -186,6 +190,7 @@ function admitUnit(
     accepted: subjects.map((subject) => ({ subject, manifests, unit, hasChartDefaults: hasChartDefaults === true })),
     refused: refusals.filter(isSet).map((refusal) => ({ refusal, unit })),
     deployed: aside === undefined ? checkDeployedDatabases(manifests, kubernetes, cluster) : [],
+    operated: aside === undefined ? operatedIn(manifests) : [],
     diagnostics:
       aside !== undefined
         ? []
@@ -262,12 +267,13 @@ const claimsOf = ({ manifest, replicas }: Subject): number =>
 /** Step 3: the report, with the exit code. */
 function reportOn(
   input: ProveInput,
-  { kubernetes, notes, diagnostics: contradictions }: Where,
-  { accepted, refused: allRefused, deployed, diagnostics: refusals }: Admission,
+  { kubernetes, notes: aboutCluster, diagnostics: contradictions }: Where,
+  { accepted, refused: allRefused, deployed, operated, diagnostics: refusals }: Admission,
   { places, shapes, reports, refused, questions, needed }: ProvedShard,
   { accept, guarantees, shard, failOn = 'avoidable' }: RunOptions,
 ): Report {
   const total = accepted.length + allRefused.length;
+  const notes = [...operatedNotes(operated), ...aboutCluster];
   const version = kubernetesText(kubernetes.version, kubernetes.changed);
   const sets = [...reports, ...refused.map(({ refusal, unit }) => ({ ...refusedSet(refusal, version), ...unit }))];
   const ofDeployments = withoutAccepted(deployed, accept, guarantees);

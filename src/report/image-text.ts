@@ -85,6 +85,12 @@ function imageRows(image: string, facts: ImageFacts): Row[] {
       `${require.oneOf.join(' or ')}, on an empty volume`,
       require.source,
     ]),
+    ...(facts.refusesValues ?? []).map((row): Row => [
+      'refuses',
+      `some values of ${row.variable}: ${row.why}`,
+      row.source,
+    ]),
+    ...rowOf(facts.ignores, ({ variables, source: from }) => ['ignores', Object.keys(variables).join(', '), from]),
   ];
 }
 

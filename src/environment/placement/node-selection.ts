@@ -3,10 +3,10 @@ import { groupedBy } from '../../manifest/grouped';
 import { toleratesNode } from './tolerations';
 import type { ClusterNode } from '..';
 import type { NodeSelectorRequirement, NodeSelectorTerm, PodSpec } from '../../manifest/api/types';
-import { HOSTNAME, OLD_ZONE, ZONE } from '../profile';
+import { HOSTNAME, ZONE_KEYS } from '../profile';
 
 /** The labels that distinguish nodes and zones. Assumed nodes have values of their own for these. */
-const TOPOLOGY = [HOSTNAME, ZONE, OLD_ZONE];
+const TOPOLOGY = [HOSTNAME, ...ZONE_KEYS];
 
 /** Whether the pod selects the node and tolerates its taints. */
 export const mayRunOn = (pod: PodSpec, node: ClusterNode): boolean =>

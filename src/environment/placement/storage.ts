@@ -14,7 +14,7 @@ import type { JsonObject } from '../../manifest/json';
 import type { PersistentVolumeClaim } from '../../manifest/objects';
 import { quantityOf } from '../../manifest/quantity';
 import { selects } from '../../manifest/selector';
-import { HOSTNAME, NO_PROVISIONER, ZONE } from '../profile';
+import { HOSTNAME, NO_PROVISIONER, ZONE, ZONE_KEYS } from '../profile';
 
 /** Where the claims of one template can have their volumes: the fields of a Placement, and a description. */
 export interface Storage {
@@ -153,12 +153,14 @@ function provisioningPlaces(
   const isElsewhere =
     volumeBindingMode === 'Immediate' &&
     nodes.every((node) => !node.anyLabels) &&
-    allowedZones(allowedTopologies).some((zone) => nodes.every((node) => node.labels[ZONE] !== zone));
+    allowedZones(allowedTopologies).some((zone) =>
+      nodes.every(({ labels }) => ZONE_KEYS.every((key) => labels[key] !== zone)),
+    );
   return [...places.values(), ...(isElsewhere ? [0] : [])];
 }
 
-const allowedZones = (topologies: StorageClass['allowedTopologies']): string[] =>
-  topologies.flatMap((term) => (Object.hasOwn(term, ZONE) ? [...term[ZONE]] : []));
+export const allowedZones = (topologies: StorageClass['allowedTopologies']): string[] =>
+  topologies.flatMap((term) => ZONE_KEYS.flatMap((key) => (Object.hasOwn(term, key) ? term[key] : [])));
 
 /** component-helpers, storage/volume/pv_helpers.go:FindMatchingVolume, CheckAccessModes. */
 export function fits(

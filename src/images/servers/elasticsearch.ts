@@ -143,6 +143,10 @@ export const ELASTICSEARCH: Engine = {
       configuration: '/usr/share/elasticsearch/config',
       folders: [{ path: '/usr/share/elasticsearch/data', movedBy: ['path.data'] }],
       writes: writes('/usr/share/elasticsearch'),
+      ignores: {
+        variables: { OPENSEARCH_JAVA_OPTS: 'ES_JAVA_OPTS', OPENSEARCH_PATH_CONF: 'ES_PATH_CONF' },
+        source: 'bin/elasticsearch-env',
+      },
       amd64Only: {
         before: '7.8',
         source: 'github.com/docker-library/official-images, the history of library/elasticsearch',
@@ -186,6 +190,10 @@ export const OPENSEARCH: Engine = {
       configuration: '/usr/share/opensearch/config',
       folders: [{ path: '/usr/share/opensearch/data', movedBy: ['path.data'] }],
       writes: writes('/usr/share/opensearch'),
+      ignores: {
+        variables: { ES_JAVA_OPTS: 'OPENSEARCH_JAVA_OPTS', ES_PATH_CONF: 'OPENSEARCH_PATH_CONF' },
+        source: 'opensearch-project/helm-charts#38',
+      },
       since: {
         2.12: {
           requires: [

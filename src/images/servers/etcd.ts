@@ -42,6 +42,10 @@ export const ETCD: Engine = {
     why: 'a new member that is not in the list ends: "couldn\'t find local name in the initial cluster configuration"',
     instead: 'add members one by one with etcdctl member add, and then to the list',
   },
+  peerAddress: {
+    settings: /(?:ETCD_)?initial.advertise.peer.urls/i,
+    source: 'etcdctl member update --help: the peer URLs are a part of the membership',
+  },
   memberId: {
     settings: ['--name', 'ETCD_NAME'],
     if: /^(?:initial-cluster|ETCD_INITIAL_CLUSTER)=/m,

@@ -36,6 +36,10 @@ const MONGOD: Pick<VersionFacts, 'configuredBy' | 'writes'> = {
 
 export const MONGODB: Engine = {
   name: 'mongodb',
+  peerAddress: {
+    settings: /MONGODB_ADVERTISED_HOSTNAME/,
+    source: 'rs.conf(): the configuration of a replica set has the host of each member',
+  },
   needsOwner: ALWAYS,
   imageNames: ['mongo', 'mongodb', 'mongodb-community-server', 'percona-server-mongodb'],
   programs: ['mongod'],

@@ -148,6 +148,23 @@ export const MYSQL: Engine = {
           source: 'github.com/docker-library/mysql, docker-entrypoint.sh: docker_verify_minimum_env',
         },
       ],
+      refusesValues: [
+        {
+          variable: 'MYSQL_USER',
+          value: /^root$/,
+          why: 'the entry point creates a regular user of that name, and root exists already',
+          instead: 'remove MYSQL_USER and MYSQL_PASSWORD, or name another user',
+          source: 'github.com/docker-library/mysql, docker-entrypoint.sh: docker_verify_minimum_env',
+        },
+      ],
+      ignores: {
+        variables: {
+          MARIADB_DATABASE: 'MYSQL_DATABASE',
+          MARIADB_USER: 'MYSQL_USER',
+          MARIADB_PASSWORD: 'MYSQL_PASSWORD',
+        },
+        source: 'github.com/docker-library/mysql, docker-entrypoint.sh: docker_setup_env',
+      },
       amd64Only: {
         before: '8.0.29',
         except: /^8\..*-oracle/,
@@ -164,8 +181,15 @@ export const MYSQL: Engine = {
   ],
 };
 
+const STATE_TRANSFER = {
+  why: 'a member that needs a full state transfer (SST) may not get it from a member of the other series, and the rollout then stops',
+  first: 'raise gcache.size, so that a restarted member needs only the writes that it has missed',
+  source: 'bitnami/charts#29306; mariadb-operator/mariadb-operator#953',
+};
+
 export const MARIADB: Engine = {
   name: 'mariadb',
+  mixedSeries: { if: /wsrep[_-](?:provider|cluster[_-]address)/, ...STATE_TRANSFER },
   needsOwner: { if: /wsrep[_-](?:provider|cluster[_-]address)/ },
   imageNames: ['mariadb'],
   refusesDataOf: {
@@ -212,6 +236,7 @@ export const MARIADB: Engine = {
 export const GALERA: Engine = {
   name: 'galera',
   needsOwner: ALWAYS,
+  mixedSeries: STATE_TRANSFER,
   imageNames: ['mysql-galera', 'percona-xtradb-cluster'],
   ...INNODB,
   quorum: ALWAYS,

@@ -426,6 +426,11 @@ export const PROGRAMS: readonly Engine[] = [
       source: 'developer.hashicorp.com/vault/docs/concepts/seal; hashicorp/vault-helm#854',
     },
     startsLocked: true,
+    peerAddress: {
+      settings: /(?:VAULT_|BAO_)?CLUSTER_ADDR/i,
+      if: /storage\W{1,9}raft\b/,
+      source: 'hashicorp/vault#8162',
+    },
     votesWith: {
       setting: /^(?:\w+=)?[ \t]*(?:ha_)?storage\s+"?raft\b|"(?:ha_)?storage"\s*:\s*\{\s*"raft"/m,
       source: 'the help of vault operator raft remove-peer',

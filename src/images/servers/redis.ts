@@ -83,10 +83,16 @@ export const REDIS_CLUSTER: Engine = {
   name: 'redis-cluster',
   imageNames: ['redis-cluster', 'valkey-cluster'],
   ...COMMON,
-  // Members keep the addresses of the others in nodes.conf.
   source: 'redis.io/commands/cluster-info: ok if all slots are served and a majority of the masters can be reached',
   quorum: ALWAYS,
   byAddress: true,
+  storesAddresses: {
+    file: 'nodes.conf',
+    repair: 'CLUSTER MEET',
+    // Bitnami's entry point replaces the old addresses in that file, as some start scripts do for each member.
+    unless: /cluster\W+meet|bitnami\w*\/(?:redis|valkey)-cluster/i,
+    source: 'valkey-io/valkey-operator#275; bitnami/bitnami-docker-redis#146',
+  },
   // The port for clients plus 10000.
   memberPorts: { clusterBus: 16379 },
   formedBy: {

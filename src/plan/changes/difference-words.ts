@@ -42,6 +42,10 @@ const WORDS: readonly Words[] = [
     words: (_, difference) => `PVC ${fromTo(difference)}`,
   },
   { path: /^spec\.resources\.requests\.storage$/, words: (_, difference) => fromTo(difference) },
+  {
+    path: new RegExp(`^${CLAIM}\\.(?:metadata|spec)\\.(\\w+)`),
+    words: ([name, field]) => `volumeClaimTemplate ${name}: ${field}`,
+  },
   { path: new RegExp(`^${CLAIM}\\.`), words: ([name]) => `volumeClaimTemplate ${name}` },
   { path: /^spec\.volumeClaimTemplates$/, words: () => 'volumeClaimTemplates' },
   {

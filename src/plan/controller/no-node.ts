@@ -3,7 +3,7 @@ import { hasOrdinal, type Run } from './run';
 import { nodesWithRoom } from '../../environment/placement';
 import { classOf } from '../../environment/placement/refused-claim';
 import { namesAsked } from '../../environment/placement/topology';
-import { HOSTNAME, OLD_ZONE, ZONE } from '../../environment/profile';
+import { HOSTNAME, ZONE, ZONE_KEYS } from '../../environment/profile';
 import { unique } from '../../manifest/grouped';
 import { SCENARIOS } from '../../prove/question/scenarios';
 import { renderCell } from '../../prove/verdict/decision';
@@ -96,7 +96,7 @@ function outOfReach(before: Subject, after: Subject): Reason | undefined {
   if (label === undefined) return undefined;
 
   // The names of assumed nodes mean something only if the manifest has them.
-  const keys = label === ZONE ? [ZONE, OLD_ZONE] : [HOSTNAME];
+  const keys = label === ZONE ? ZONE_KEYS : [HOSTNAME];
   const asksForNames = ({ manifest }: Subject) => namesAsked(manifest.object.spec.template.spec, keys).length > 0;
   if (!after.hasKnownNodes && !(asksForNames(before) && asksForNames(after))) return undefined;
 

@@ -1,7 +1,10 @@
 import { listedVoters } from './members';
-import type { Finding } from './pods';
+import { advertisedPodAddress } from './peer-addresses';
+import { type Finding, found } from './pods';
 import type { StaticRule } from './rule';
 import { READY_ORDINAL_0 } from '../../cluster/problem';
+import type { Diagnostic } from '../../manifest/diagnostic';
+import type { Manifests } from '../../manifest/objects';
 import { groupedBy } from '../../manifest/grouped';
 import type { Subject } from '../../subject';
 import type { UnresolvedName } from '../../subject/names';
@@ -67,17 +70,34 @@ function effectOnMajority(subject: Subject): string {
 export const peerNames: StaticRule = {
   id,
   title: 'the host names that pods use for each other resolve',
-  check: (subject) =>
-    [
-      ...groupedBy(
-        subject.names.unresolved.filter((name) => !isOwnName(subject, name)),
-        ({ why, set, isBelow }) => `${why} ${set} ${isBelow}`,
-      ).values(),
-    ].map((same) => {
-      const written = [...new Set(same.map((name) => name.written))];
-      return { rule: id, ...WORDS[same[0].why](same[0], listed(written), subject), where: same[0].where() };
-    }),
+  check: (subject, manifests) => [...unresolved(subject), ...byAddress(subject, manifests)],
 };
+
+function byAddress(subject: Subject, manifests: Manifests): Diagnostic[] {
+  const advertised = advertisedPodAddress(subject, manifests);
+  if (advertised === undefined) return [];
+  const { setting, path } = advertised;
+  const service = subject.manifest.object.spec.serviceName || 'SERVICE';
+  return [
+    found(id, subject, path, {
+      severity: 'warning',
+      message: `the members of StatefulSet ${subject.name} know each other by IP address: ${setting} has the pod's address`,
+      reason: 'the members store that address, and a pod that is replaced gets another',
+      advice: `write $(POD_NAME).${service} for the host, and define POD_NAME above it from metadata.name. If it already runs, also change the stored address of each member`,
+    }),
+  ];
+}
+
+const unresolved = (subject: Subject): Diagnostic[] =>
+  [
+    ...groupedBy(
+      subject.names.unresolved.filter((name) => !isOwnName(subject, name)),
+      ({ why, set, isBelow }) => `${why} ${set} ${isBelow}`,
+    ).values(),
+  ].map((same) => {
+    const written = [...new Set(same.map((name) => name.written))];
+    return { rule: id, ...WORDS[same[0].why](same[0], listed(written), subject), where: same[0].where() };
+  });
 
 /** A pod resolves its own host name, and a single pod has no other. */
 const isOwnName = ({ name, replicas }: Subject, { why, written }: UnresolvedName): boolean =>

@@ -17,7 +17,17 @@ export const requiredVariables = workloadRule({
     serversOf(subject, manifests).flatMap((server) => {
       const { container, path, facts, start, settings } = server;
       if (start !== 'entry point' || !settings.isWhole || isPrepared(subject, container, 'data')) return [];
-      return (facts?.requires ?? [])
+      const refused = (facts?.refusesValues ?? [])
+        .filter(({ variable, value }) => value.test(settings.variables.get(variable) ?? ''))
+        .map(({ variable, why, instead }) =>
+          found(id, subject, [...path, 'env'], {
+            severity: 'warning',
+            message: `${container.image} in ${workloadTitle(subject)} does not start on an empty volume with ${variable}=${settings.variables.get(variable)}`,
+            reason: why,
+            advice: instead,
+          }),
+        );
+      const missing = (facts?.requires ?? [])
         .filter((row) => isMissing(row, server))
         .map(({ oneOf: [name], value, error }) => {
           const key = name.toLowerCase().replaceAll('_', '-');
@@ -33,6 +43,7 @@ export const requiredVariables = workloadRule({
             advice: `write env: [{name: ${name}, ${source}}]`,
           });
         });
+      return [...missing, ...refused];
     }),
 });
 

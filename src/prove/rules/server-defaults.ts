@@ -37,13 +37,15 @@ export const serverDefaults = workloadRule({
         return own.map((finding) => found(id, workload, server.path, finding));
       }
       // A script, or a file that is not given, may have any setting.
-      if (server.start === 'script' || !server.settings.isWhole || isPrepared(workload, server.container, 'any'))
-        return [];
-      const findings = [
-        ...unmetPreconditions(workload, server),
-        ...tooManyCopies(workload, server, manifests),
-        ...forbiddenWords(workload, server),
-      ];
+      if (!server.settings.isWhole || isPrepared(workload, server.container, 'any')) return [];
+      const findings =
+        server.start === 'script'
+          ? forbiddenBehindScript(workload, server)
+          : [
+              ...unmetPreconditions(workload, server),
+              ...tooManyCopies(workload, server, manifests),
+              ...forbiddenWords(workload, server),
+            ];
       if (findings.length === 0 || !podText(workload, manifests).isWhole) return [];
       return findings.map((finding) => found(id, workload, server.path, finding));
     }),
@@ -93,6 +95,18 @@ function tooManyCopies(workload: Pods, { engine, settings }: Server, manifests: 
           : `set ${setting.name} to ${replicas}`,
     };
   });
+}
+
+/** The entry points of the images that have such a list. */
+const ENTRY_POINT =
+  /\/(?:docker-entrypoint\.sh|etc\/confluent\/docker\/run|opt\/bitnami\/scripts\/\w+\/entrypoint\.sh)\b/;
+
+/** A script that ends in the entry point, and edits no configuration, leaves the list as it is. */
+function forbiddenBehindScript(workload: Pods, server: Server): Finding[] {
+  const { text } = server.settings;
+  if (server.facts === undefined || !ENTRY_POINT.test(text) || /whitelist|\.cfg\b|\.properties\b/i.test(text))
+    return [];
+  return forbiddenWords(workload, server).map((finding) => ({ ...finding, severity: 'warning' }));
 }
 
 function forbiddenWords(workload: Pods, { container, engine, settings }: Server): Finding[] {

@@ -4,6 +4,9 @@ import { found, podOf, workloadTitle } from './pods';
 import type { Finding } from './pods';
 import { workloadRule } from './rule';
 import { ifRunning } from './running-set';
+import { removedPlugins, untiedHostPath } from './volume-sources';
+import type { Diagnostic } from '../../manifest/diagnostic';
+import type { Manifests } from '../../manifest/objects';
 import type { StorageClass } from '../../environment';
 import { classOf, waitForConsumerAdvice } from '../../environment/placement/refused-claim';
 import { HOSTNAME, ZONE } from '../../environment/profile';
@@ -30,9 +33,34 @@ export const volumeReach = workloadRule({
       if (finding === undefined) return [];
       return [found(id, subject, claims[index].path, finding)];
     });
-    return [...wrongVolumeModes(id, subject), ...ofClasses];
+    return [...wrongVolumeModes(id, subject), ...ofSources(subject, manifests), ...ofClasses];
   },
 });
+
+function ofSources(subject: Pods, manifests: Manifests): Diagnostic[] {
+  const findings = removedPlugins(subject, manifests).map(({ user, plugin, since, path }) =>
+    found(id, subject, path, {
+      severity: 'error',
+      message: `no pod of ${workloadTitle(subject)} starts: ${user} needs the plugin ${plugin}, which Kubernetes lacks since ${since}`,
+      reason: 'the API server accepts such a volume, and nothing provisions or mounts it',
+      advice:
+        plugin === 'gitRepo'
+          ? 'clone the repository into an emptyDir, with an init container'
+          : 'use the CSI driver of that storage',
+    }),
+  );
+  const untied = untiedHostPath(subject, manifests);
+  if (untied === undefined) return findings;
+  return [
+    ...findings,
+    found(id, subject, untied.path, {
+      severity: 'warning',
+      message: `PersistentVolume ${untied.volume} of ${workloadTitle(subject)} is a hostPath directory of whichever node runs the pod`,
+      reason: 'a pod that moves to another node finds an empty directory there, or the data of another member',
+      advice: `give each such PersistentVolume a nodeAffinity with the ${HOSTNAME} of the node that has its data`,
+    }),
+  ];
+}
 
 function problemOf(subject: Pods, storageClass: StorageClass): Finding | undefined {
   const { name, provisioner, topologyKeys, volumeBindingMode } = storageClass;

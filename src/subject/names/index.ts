@@ -187,11 +187,20 @@ function serviceNameIn(
   return undefined;
 }
 
+/** A setting with the hosts at which a member looks for the others. Its hosts need no port. */
+const SEEDS = /(?:seeds?(?:[._-]hosts)?|unicast[._]hosts|join|peers|cluster[._-]hosts)["']?[=: ] *([^\n]{1,500})/gi;
+
+/** The first labels of the hosts in a text. */
+export const hostsIn = ({ key, text }: PodText): string[] => [
+  ...[...text.matchAll(SERVICE_HOST)].map(([, url, plain]) => url ?? plain),
+  ...[...`${key}=${text}`.matchAll(SEEDS)].flatMap(([, list]) =>
+    list.split(',').flatMap((host) => /^[\s"'[]*([a-z][a-z0-9-]*)/.exec(host)?.[1] ?? []),
+  ),
+];
+
 function ownServiceIn(all: readonly PodText[], { set, manifests }: SetContext): string | undefined {
   if (set.object.spec.replicas < 2) return undefined;
-  const hosts = new Set(
-    all.flatMap(({ text }) => [...text.matchAll(SERVICE_HOST)].map(([, url, plain]) => url ?? plain)),
-  );
+  const hosts = new Set(all.flatMap(hostsIn));
   const used = servicesSelecting(set, manifests).filter(({ name }) => hosts.has(name));
   return (used.find(({ object: { spec } }) => spec.publishNotReadyAddresses) ?? used.at(0))?.name;
 }

@@ -42,3 +42,11 @@ it.each([
   ['variables that the files lack', 'zookeeper:3.9.3', { container: `${RUOK}, envFrom: [{secretRef: {name: a}}]` }],
   ['the entry point', 'mongo:7.0', { container: 'args: [mongod]' }],
 ])('accepts %s', (_, image, parts) => expect(said(image, parts)).toEqual([]));
+
+it('doubts the probe behind a script that only runs the entry point', () => {
+  const script = (first: string) => ({
+    container: `${RUOK}, command: [sh, -c, "${first}; exec /docker-entrypoint.sh zkServer.sh start-foreground"]`,
+  });
+  expect(said('zookeeper:3.9.3', script('export ZOO_MY_ID=1'))).toEqual(one('warning', 'asks ruok'));
+  expect(said('zookeeper:3.9.3', script('cp /custom/* /conf/zoo.cfg'))).toEqual([]);
+});

@@ -79,7 +79,7 @@ export const unknownClasses: Rule = ({ applied, surroundings: { live, cluster } 
     detail('class', `no manifest that was read has StorageClass ${listed(unknown)}: without it, PVCs stay Pending`),
     detail(
       'first',
-      `check that the cluster has it. The repository has ${listed(unique(declared.map(({ name }) => name)))}`,
+      `check that the cluster has it. The manifests that were read have ${listed(unique(declared.map(({ name }) => name)))}`,
     ),
   ]);
 };

@@ -5,6 +5,7 @@ import { groupedBy } from '../../../manifest/grouped';
 import { claimNames } from '../../../manifest/workloads';
 import { STATIC_RULES } from '../../../prove/rules';
 import { podOf } from '../../../prove/rules/pods';
+import { replication } from '../../../prove/rules/replication';
 import { isAboutData, isAboutStart } from '../../../prove/verdict/pod-start';
 import { type PodChange, podChangeOf } from '../../changes/pod-change';
 import type { Surroundings } from '../../changes/surroundings';
@@ -82,6 +83,8 @@ function weigh(finding: Diagnostic, pods: PodChange, surroundings: Surroundings)
   const isError = severity === 'error' || STATIC_RULES.some(({ id, failsIfNew }) => id === rule && failsIfNew);
   const isCertain = isError && pods.after.replicas > 0 && !pods.editedFaults.includes(finding);
   if (isAboutData(finding) && severity !== 'question') return isCertain ? 'loses data' : 'fault';
+  // New replicas that do not replicate are empty, and get a share of the connections at once.
+  if (rule === replication.id) return 'fault';
   if (!isAboutStart(finding)) return failsOn('avoidable', finding) ? 'fault' : 'suggestion';
   if (FIRST_START.includes(rule) && !startsEmpty(pods, surroundings)) return 'suggestion';
   return isCertain ? 'cannot start' : 'may fail';

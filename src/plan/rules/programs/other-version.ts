@@ -1,11 +1,12 @@
 /** Old data meet another program, a new major version, or an older version. A patch or a new digest gets no warning. */
 import { isPlaceholder } from '../../../admission/placeholder';
-import { engineOf } from '../../../images';
+import { type Engine, engineOf } from '../../../images';
+import { holds } from '../../../images/fact';
 import { lastPartOf, tagOf, versionOf } from '../../../images/reference';
 import { compared, valueSince } from '../../../images/versions';
 import { unique } from '../../../manifest/grouped';
 import { imageFromTo } from '../../changes/difference-words';
-import { writersOf } from '../../changes/writers';
+import { type Writer, writersOf } from '../../changes/writers';
 import type { Consequence } from '../../report';
 import { detail, warning } from '../details';
 import type { Change } from '../rule';
@@ -18,9 +19,24 @@ export function otherVersion(change: Change, others: readonly Consequence[]): Co
       ? []
       : `${step} gets the data in ${writer.mounts[0].path}: it may refuse them, or convert them for good`;
   });
-  if (causes.length === 0) return [];
-  const details = unique(causes).map((cause) => detail('data', cause));
-  return [warning('engine-version', [...details, detail('first', 'read its notes on upgrades, and take a backup')])];
+  const mixed = writersOf(change).map(mixedSeries).find(Boolean);
+  if (causes.length === 0 && mixed === undefined) return [];
+  const first = ['read its notes on upgrades, and take a backup', ...(mixed ? [mixed.first] : [])];
+  return [
+    warning('engine-version', [
+      ...unique(causes).map((cause) => detail('data', cause)),
+      ...(mixed ? [detail('members', mixed.why)] : []),
+      detail('first', first.join('; ')),
+    ]),
+  ];
+}
+
+/** During the rollout, members of two release series run together. */
+function mixedSeries({ before, after, pods, settingsAfter }: Writer): Engine['mixedSeries'] {
+  const fact = engineOf(after)?.mixedSeries;
+  const [from, to] = [before, after].map(({ image = '' }) => versionOf(image)?.slice(0, 2));
+  if (fact === undefined || !from || !to || pods.before.replicas < 2 || compared(from, to) === 0) return undefined;
+  return holds(fact, settingsAfter().everything) ? fact : undefined;
 }
 
 /** From this number on, the first part of a version is a year or counts builds. */

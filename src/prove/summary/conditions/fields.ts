@@ -43,15 +43,16 @@ const PROGRAM = 'it concerns the program, of which the list says by itself wheth
 const DRIVER = 'the proof assumes that a storage driver and its server work';
 const CLIENTS = 'it routes the traffic of clients, about which no tick speaks';
 const PREFERENCE = 'each node that passes the filters is explored, whatever its score';
-const OTHER_SHARES = 'azureFile cephfs flexVolume glusterfs quobyte';
+const REMOVED_SHARES = 'cephfs glusterfs quobyte';
 
 export const FIELDS: { readonly [struct: string]: readonly FieldRow[] } = {
   ObjectMeta: [
     modelled('name namespace labels annotations'),
     notModelled('finalizers', pods.finalizers),
     notModelled('ownerReferences', pods.claimOwners),
+    notModelled('resourceVersion', volumes.versionedTemplates),
     irrelevant(
-      'generateName selfLink uid resourceVersion generation creationTimestamp deletionTimestamp deletionGracePeriodSeconds managedFields',
+      'generateName selfLink uid generation creationTimestamp deletionTimestamp deletionGracePeriodSeconds managedFields',
       'the API server or the controller sets it',
     ),
   ],
@@ -96,9 +97,8 @@ export const FIELDS: { readonly [struct: string]: readonly FieldRow[] } = {
     irrelevant('automountServiceAccountToken hostPID hostIPC shareProcessNamespace', PROGRAM),
   ],
   Container: [
-    modelled(
-      'name image command args ports envFrom env volumeMounts volumeDevices livenessProbe readinessProbe startupProbe lifecycle',
-    ),
+    modelled('name ports volumeMounts volumeDevices livenessProbe readinessProbe startupProbe lifecycle'),
+    modelled('image command args envFrom env', network.advertisedAddresses, network.oldAddresses),
     modelled('resources', nodes.takenRoom),
     modelled('securityContext', pods.nodeSecurity),
     notModelled('imagePullPolicy', pods.localImages),
@@ -114,8 +114,9 @@ export const FIELDS: { readonly [struct: string]: readonly FieldRow[] } = {
     withoutTicks('persistentVolumeClaim ephemeral'),
     notModelled('hostPath', pods.hostPaths),
     notModelled(pods.DISKS.join(' '), pods.sharedDisks),
-    irrelevant(`csi nfs ${OTHER_SHARES}`, DRIVER),
-    irrelevant('downwardAPI gitRepo image', PROGRAM),
+    notModelled(`gitRepo ${REMOVED_SHARES}`, volumes.pluginsOfVolumes),
+    irrelevant('csi nfs azureFile flexVolume', DRIVER),
+    irrelevant('downwardAPI image', PROGRAM),
   ],
   Affinity: [modelled('nodeAffinity podAntiAffinity'), withoutTicks('podAffinity')],
   NodeAffinity: [
@@ -144,11 +145,17 @@ export const FIELDS: { readonly [struct: string]: readonly FieldRow[] } = {
     modelled('capacity accessModes persistentVolumeReclaimPolicy storageClassName volumeMode nodeAffinity'),
     withoutTicks('claimRef'),
     notModelled('volumeAttributesClassName', volumes.attributesClasses),
-    notModelled('csi nfs', volumes.sameStorage),
-    irrelevant(`${pods.DISKS.join(' ')} ${OTHER_SHARES} hostPath local mountOptions`, DRIVER),
+    notModelled(
+      `csi nfs azureFile flexVolume local ${REMOVED_SHARES} ${pods.DISKS.join(' ')}`,
+      volumes.sameStorage,
+      volumes.pluginsOfVolumes,
+    ),
+    notModelled('hostPath', volumes.sameStorage, volumes.hostPathVolumes),
+    irrelevant('mountOptions', DRIVER),
   ],
   StorageClass: [
-    modelled('kind apiVersion metadata provisioner reclaimPolicy volumeBindingMode'),
+    modelled('kind apiVersion metadata reclaimPolicy volumeBindingMode'),
+    modelled('provisioner', volumes.pluginsOfVolumes),
     modelled('allowedTopologies', volumes.classTopologies),
     irrelevant('parameters mountOptions', DRIVER),
     irrelevant('allowVolumeExpansion', 'no tick speaks of growing a volume'),

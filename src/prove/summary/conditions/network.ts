@@ -10,6 +10,7 @@ import { restrictSelector } from '../../../manifest/selector';
 import { selectorIndex } from '../../../manifest/selector-index';
 import { isPolicyOfPlugin } from '../../../subject/traffic';
 import { needsPeers } from '../../rules/network-policy';
+import { advertisedPodAddress, storedAddresses } from '../../rules/peer-addresses';
 import { podLabels } from '../../rules/pods';
 
 const FOR_ALL_NAMESPACES = /Cluster|Global|Admin/;
@@ -48,5 +49,23 @@ export const absentPeers: Condition = {
   find({ names }) {
     const peer = names.unresolved.find(({ why, isPeer }) => why === 'no ordinal' && isPeer);
     return peer && `no member needs ${peer.written}, which is not a pod of the StatefulSet`;
+  },
+};
+
+/** In the model, a pod that returns is the same member. */
+export const advertisedAddresses: Condition = {
+  claims: ['boot/restarts', 'rollout/converges', 'rollout/recovers'],
+  find(subject, manifests) {
+    const advertised = advertisedPodAddress(subject, manifests);
+    return advertised && `the members learn the new IP address of a replaced pod, which ${advertised.setting} has`;
+  },
+};
+
+/** A member that returns alone finds the others, and they learn its address. */
+export const oldAddresses: Condition = {
+  claims: ['boot/restarts'],
+  find(subject, manifests) {
+    const stored = storedAddresses(subject, manifests);
+    return stored && `somebody then runs ${stored.repair}, because ${stored.file} has the old IP addresses of the pods`;
   },
 };

@@ -2,17 +2,17 @@
 import { typed } from '../../../manifest/api/typed';
 import { ofKind } from '../../../manifest/nearby';
 import { BINDS, type Condition } from './condition';
-import type { Volume } from '../../../environment';
+import { ZONE_KEYS } from '../../../environment/profile';
 import { classOf } from '../../../environment/placement/refused-claim';
-import { fits, volumesMeantFor } from '../../../environment/placement/storage';
+import { fits } from '../../../environment/placement/storage';
 import { namesAsked } from '../../../environment/placement/topology';
 import { claimSpec, classNameOf } from '../../../manifest/claims';
 import { groupedBy } from '../../../manifest/grouped';
 import type { JsonObject } from '../../../manifest/json';
-import type { Manifests, WrittenObject } from '../../../manifest/objects';
+import type { Manifests } from '../../../manifest/objects';
 import { perObject } from '../../../manifest/per-object';
-import { claimsFrom, templateOfClaim } from '../../../manifest/template-claims';
-import type { Subject } from '../../../subject';
+import { templateOfClaim } from '../../../manifest/template-claims';
+import { removedPlugins, untiedHostPath, volumesFor } from '../../rules/volume-sources';
 import { podOf } from '../../rules/pods';
 
 interface Demand {
@@ -33,12 +33,6 @@ const demandsIn = perObject(({ claims, statefulSets }: Manifests): Demand[] => [
     })),
   ),
 ]);
-
-/** The existing volumes that the PVCs of a template can bind. */
-function volumesFor(template: JsonObject, { manifest, cluster }: Subject): Volume[] {
-  const isOwn = claimsFrom(manifest, template);
-  return volumesMeantFor(template, cluster, isOwn).filter((volume) => fits(volume, claimSpec(template), isOwn));
-}
 
 export const takenVolumes: Condition = {
   claims: BINDS,
@@ -81,7 +75,7 @@ export const classTopologies: Condition = {
   claims: BINDS,
   find(subject) {
     const isPossible = ([key, allowed]: [string, readonly string[]]): boolean => {
-      const asked = namesAsked(podOf(subject), [key]);
+      const asked = namesAsked(podOf(subject), ZONE_KEYS.includes(key) ? ZONE_KEYS : [key]);
       return asked.length === 0 || asked.some((value) => allowed.includes(value));
     };
     const elsewhere = (subject.manifest.object.spec.volumeClaimTemplates ?? [])
@@ -108,29 +102,50 @@ export const attributesClasses: Condition = {
   },
 };
 
-function storageOf({ raw }: WrittenObject): string | undefined {
-  const { csi, nfs } = typed(raw, 'PersistentVolume').spec ?? {};
-  if (csi !== undefined) return `${csi.driver} ${csi.volumeHandle}`;
-  return nfs && `${nfs.server}:${nfs.path}`;
-}
-
-const storageByName = perObject(
-  (manifests: Manifests) => new Map(persistentVolumes(manifests).map((volume) => [volume.name, storageOf(volume)])),
-);
-
 /** The model takes each PersistentVolume for a disk of its own. Kubernetes does not compare their sources. */
 export const sameStorage: Condition = {
   claims: ['storage/single-writer'],
-  find(subject, manifests) {
+  find(subject) {
     const { placement, manifest } = subject;
     if (!placement.staticVolumes) return undefined;
     for (const template of manifest.object.spec.volumeClaimTemplates ?? []) {
       const volumes = volumesFor(template, subject);
-      for (const [storage, same] of groupedBy(volumes, ({ name }) => storageByName(manifests).get(name))) {
+      for (const [storage, same] of groupedBy(volumes, ({ source }) => source?.storage)) {
         if (storage !== undefined && same.length > 1)
           return `at most one of the PersistentVolumes ${same[0].name} and ${same[1].name} is used: they name the same storage`;
       }
     }
     return undefined;
+  },
+};
+
+export const pluginsOfVolumes: Condition = {
+  claims: BINDS,
+  find: (subject, manifests) =>
+    removedPlugins(subject, manifests).map(
+      ({ user, plugin }) => `${user} does without the removed plugin ${plugin}`,
+    )[0],
+};
+
+/** In the model, a volume has the same content on each node that can mount it. */
+export const hostPathVolumes: Condition = {
+  claims: ['storage/sticky', 'stated/keeps-volumes'],
+  find(subject, manifests) {
+    const untied = untiedHostPath(subject, manifests);
+    return untied && `each pod returns to its node: PersistentVolume ${untied.volume} is a hostPath that names no node`;
+  },
+};
+
+/** The controller copies the metadata of a template (stateful_set_utils.go:getPersistentVolumeClaims), and storage refuses to create an object with a version. */
+export const versionedTemplates: Condition = {
+  claims: BINDS,
+  find({ manifest }) {
+    const template = manifest.object.spec.volumeClaimTemplates?.find(
+      ({ metadata }) => Number(metadata.resourceVersion) > 0,
+    );
+    return (
+      template &&
+      `the PVCs exist already: no PVC can be created with the resourceVersion of volumeClaimTemplate ${template.metadata.name}, so remove it`
+    );
   },
 };
