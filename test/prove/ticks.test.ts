@@ -438,7 +438,7 @@ test.each([
   ).toEqual([true, false]);
 });
 
-const SECOND = `\n---${web('', { name: 'www' }).split('---')[1]}`;
+const SECOND = `\n---${web('', { name: 'www', serviceName: 'www' }).split('---')[1]}`;
 
 test.each([
   ['without a readiness probe', web().replace(/readinessProbe.*/, ''), web()],

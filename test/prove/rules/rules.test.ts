@@ -20,6 +20,8 @@ const NOT_RULES = [
   'index',
   'limit-defaults',
   'volume-mode',
+  'volume-sources',
+  'peer-addresses',
   'made-secrets',
   'pods',
   'quota-needs',
