@@ -23,7 +23,7 @@ export const databaseOf = (
 /** The ways to declare a database for an application, the recommended one first. */
 const DECLARATIONS: Readonly<Record<string, Use>> = {
   '`addDatabase`': (engine, chart) =>
-    databaseOf(engine, chart, { engine: engineOf(engine), defaults: Defaults.V1_4 }).addDatabase('stock'),
+    databaseOf(engine, chart, { engine: engineOf(engine), defaults: Defaults.V1_7 }).addDatabase('stock'),
   'the option `databases`': (engine, chart) => databaseOf(engine, chart).clientEnvironment('shop'),
 };
 

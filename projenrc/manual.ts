@@ -128,6 +128,7 @@ const TABLES: Readonly<Record<string, () => string>> = {
   rules: rulesTable,
   defaults13: () => defaultsTable('1.2', '1.3'),
   defaults14: () => defaultsTable('1.3', '1.4'),
+  defaults17: () => defaultsTable('1.4', '1.7'),
   refusals: () => REFUSALS.map(refusalSection).join('\n\n'),
   drivers: () => markdownTable(DRIVER_COLUMNS, driverRows()),
   features: () => markdownTable(['engine', ...FEATURE_HEADINGS], featureRows()),

@@ -22,7 +22,7 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-stateful/construct: etcd/locks
-    cdk8s-stateful/defaults: "1.4"
+    cdk8s-stateful/defaults: "1.7"
     cdk8s-stateful/engine: etcd
     cdk8s-stateful/quorum: majority
     cdk8s-stateful/readiness: majority
@@ -128,6 +128,14 @@ spec:
         runAsUser: 1001
       setHostnameAsFQDN: false
       terminationGracePeriodSeconds: 30
+      topologySpreadConstraints:
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/instance: locks
+              app.kubernetes.io/name: etcd
+          maxSkew: 1
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
   volumeClaimTemplates:
     - metadata:
         name: data

@@ -41,7 +41,7 @@ export class EtcdChart extends Chart {
     super(scope, id);
 
     new StatefulDatabase(this, 'locks', {
-      defaults: Defaults.V1_4,
+      defaults: Defaults.V1_7,
       engine: etcd,
       replicas: 3,
       storage: Size.gibibytes(2),

@@ -8,7 +8,7 @@ export const app = new App({ outdir: join(__dirname, 'dist') });
 const chart = new Chart(app, 'guarded', { namespace: 'shop' });
 
 new StatefulDatabase(chart, 'db', {
-  defaults: Defaults.V1_4,
+  defaults: Defaults.V1_7,
   engine: Engine.postgresql({ version: '17' }),
   replicas: 3,
   storage: Size.gibibytes(10),

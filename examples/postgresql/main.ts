@@ -11,7 +11,7 @@ export class PostgresqlChart extends Chart {
     super(scope, id);
 
     const orders = new StatefulDatabase(this, 'orders', {
-      defaults: Defaults.V1_4,
+      defaults: Defaults.V1_7,
       engine: Engine.postgresql({ version: '17-trixie', superuserAccess: false }),
       replicas: 3,
       storage: Size.gibibytes(10),

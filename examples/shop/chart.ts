@@ -30,7 +30,7 @@ export class ShopChart extends Chart {
     api.exposeViaService({ name: 'api' });
 
     const orders = new StatefulDatabase(this, 'orders', {
-      defaults: Defaults.V1_4,
+      defaults: Defaults.V1_7,
       engine: Engine.postgresql({ version: '17' }),
       replicas: servers,
       storage,
@@ -45,7 +45,7 @@ export class ShopChart extends Chart {
     });
 
     const queue = new StatefulDatabase(this, 'queue', {
-      defaults: Defaults.V1_4,
+      defaults: Defaults.V1_7,
       engine: Engine.valkey({ version: '9.1', standalone: !isHighlyAvailable }),
       replicas: servers,
       storage: Size.gibibytes(1),

@@ -12,7 +12,7 @@ export class ValkeyChart extends Chart {
 
     const bucket = Bucket.s3({ name: 'backups', region: 'eu-central-1', secretName: 'bucket-key' });
     new StatefulDatabase(this, 'sessions', {
-      defaults: Defaults.V1_4,
+      defaults: Defaults.V1_7,
       engine: Engine.valkey({ version: '9.1' }),
       replicas: 3,
       storage: Size.gibibytes(5),

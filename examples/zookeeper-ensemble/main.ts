@@ -11,7 +11,7 @@ export class ZookeeperEnsembleChart extends Chart {
     super(scope, id);
 
     new StatefulDatabase(this, 'coordination', {
-      defaults: Defaults.V1_4,
+      defaults: Defaults.V1_7,
       engine: Engine.zookeeper({ version: '3.9' }),
       replicas: 3,
       storage: Size.gibibytes(5),

@@ -29,6 +29,7 @@ export const CODE = [
   'cache',
   'cli',
   'cluster',
+  'defaults',
   'diagnose',
   'environment',
   'images',

@@ -1,8 +1,11 @@
 /** Everything that a version of `Defaults` switches. The constructs, `plan` and the manual read this table. */
 
 /** The values of `Defaults`, the oldest first. A database without `defaults` has the first. */
-export const VERSIONS = ['1.2', '1.3', '1.4'] as const;
+export const VERSIONS = ['1.2', '1.3', '1.4', '1.7'] as const;
 export type DefaultsVersion = (typeof VERSIONS)[number];
+
+/** The property that all advice recommends. */
+export const NEWEST_DEFAULTS = 'defaults: Defaults.V1_7';
 
 export interface Feature {
   readonly since: DefaultsVersion;
@@ -93,17 +96,13 @@ export const FEATURES = {
   },
   clientTimeouts: {
     since: '1.3',
-    plan: [
-      ["a timeout for clients, no entry without a grant, and the owner's settings for migrations", POSTGRESQL],
-      ['a timeout for clients', ['mongodb']],
-    ],
+    plan: [["a timeout for clients, no entry without a grant, and the owner's settings for migrations", POSTGRESQL]],
     manual: [
       [
         'clients of PostgreSQL',
         'have no timeout',
         "get one of 10 seconds for connecting. The pooler ignores a driver's `statement_timeout`, and does not refuse it",
       ],
-      ['clients of MongoDB', 'can wait 40 seconds for a lost primary', 'get `connectTimeoutMS=5000` in their URL'],
     ],
   },
   ownerPrivileges: {
@@ -462,6 +461,66 @@ export const FEATURES = {
     since: '1.4',
     plan: [],
     manual: [['the path of the construct', 'is in no manifest', 'is an annotation of the StatefulSet']],
+  },
+  imageRegistries: {
+    since: '1.7',
+    plan: [['the registry in the name of each image that the library chooses']],
+    manual: [
+      [
+        'the images that the library chooses',
+        'short names such as `postgres`, which CRI-O can refuse',
+        'full names such as `docker.io/library/postgres`. **Write those in `images` of Kustomize, and in rules for mirrors**',
+      ],
+    ],
+  },
+  newerCurl: {
+    since: '1.7',
+    plan: [],
+    manual: [['curl, in the pods for accounts, migrations and zones', '8.16.0, which has known advisories', '8.23.0']],
+  },
+  zoneSpread: {
+    since: '1.7',
+    plan: [['without topologySpreadConstraints, a preference for different zones']],
+    manual: [
+      [
+        'without `topologySpreadConstraints`',
+        'servers prefer different zones only with `zones`',
+        'they always do. A server with a zonal volume stays in its zone',
+      ],
+    ],
+  },
+  drainGoesFirst: {
+    since: '1.7',
+    plan: [['with the order guard, a minReadySeconds of 10, so that a waiting drain goes before an update']],
+    manual: [
+      [
+        'with the order guard',
+        'a drain and an update can stop two pods together',
+        '`minReadySeconds: 10`, so a waiting drain goes first. Each step of an update takes that much longer',
+      ],
+    ],
+  },
+  mongodbConnectTimeout: {
+    since: '1.7',
+    plan: [['a timeout for clients', ['mongodb']]],
+    manual: [
+      [
+        'clients of MongoDB',
+        "can wait 40 seconds for a lost primary, unless `urlParameters` has `connectTimeoutMS: '5000'`",
+        'get that parameter in their URL. **Do not append it a second time**',
+      ],
+    ],
+  },
+  generatedPrimaryKeys: {
+    since: '1.7',
+    plan: [['in a group, an invisible primary key for each new table without a primary key', ['mysql']]],
+    manual: [
+      [
+        'a new table without a primary key, in a MySQL group',
+        'takes no writes',
+        '[gets an invisible primary key](../reference/engines/mysql.md#primary-keys)',
+      ],
+    ],
   },
 } satisfies Record<string, Feature>;
 

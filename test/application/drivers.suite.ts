@@ -60,7 +60,7 @@ function deploy(engine: DatabaseEngine, forms: readonly string[]): void {
       volumes: [{ name: 'stranger', secret: { secretName: 'stranger' } }],
     });
     if (!tlsSecretName && !hasPlainLogins(engine.applicationName)) continue;
-    const servers = addServers(chart, name, engine, { defaults: Defaults.V1_4, tlsSecretName, replicas });
+    const servers = addServers(chart, name, engine, { defaults: Defaults.V1_7, tlsSecretName, replicas });
     const shop = servers.addDatabase('shop', { credentials: Credentials.fromSecretName('shop') });
     for (const form of forms) shop.connect(client, { ...FORMS[form], containers: [form] });
     if (tlsSecretName) cluster.setSecret(tlsSecretName, certificateFor(servers));

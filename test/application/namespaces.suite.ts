@@ -21,7 +21,7 @@ function program(table: string, passwordVersion = 1) {
   const chartOf = (name: Name) => new Chart(app, name, { namespace: NAMESPACES[name] });
   const charts = { data: chartOf('data'), red: chartOf('red'), blue: chartOf('blue') };
   const engine = Engine.postgresql({ version: '17' });
-  const servers = addServers(charts.data, 'db', engine, { defaults: Defaults.V1_4, tlsSecretName: 'db-tls' });
+  const servers = addServers(charts.data, 'db', engine, { defaults: Defaults.V1_7, tlsSecretName: 'db-tls' });
   for (const branch of ['blue', 'red'] as const) {
     const containers = [{ name: 'api', image: engine.image, command: IDLE }];
     const api = addDeployment(charts[branch], 'api', { containers, terminationGracePeriodSeconds: 1 });

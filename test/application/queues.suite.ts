@@ -63,7 +63,7 @@ test.each(QUEUES)('$name', async ({ name, engine, replicas, client, url, refused
     const chart = chartFor(cluster);
     const claim = backupClaim();
     const servers = new StatefulDatabase(chart, set, {
-      defaults: Defaults.V1_4,
+      defaults: Defaults.V1_7,
       engine,
       replicas,
       storage: Size.gibibytes(1),

@@ -41,8 +41,8 @@ test.each<[string, ConnectOptions, Partial<StatefulDatabaseProps>]>([
 });
 
 test.each<[string, ConnectOptions, Partial<StatefulDatabaseProps>]>([
-  ['Write defaults: Defaults.V1_3', { url, driver: Driver.NODE }, VALKEY],
-  ['Write defaults: Defaults.V1_3', { variables: { host: 'HOST' } }, VALKEY],
+  ['Write defaults: Defaults.V1_7', { url, driver: Driver.NODE }, VALKEY],
+  ['Write defaults: Defaults.V1_7', { variables: { host: 'HOST' } }, VALKEY],
   ['write one of Driver.NODE, Driver.PRISMA.', { url, driver: Driver.JDBC }, VALKEY],
   ['that no other setting has', { variables: { host: 'A', port: 'A' } }, {}],
   ['there is no such setting', { variables: { username: 'A' } as any }, {}],

@@ -14,7 +14,7 @@ test.each<[string, DatabaseEngine, Defaults?]>([
   ['PostgreSQL', Engine.postgresql({ version: '17' })],
   ['MySQL, MariaDB', Engine.mysql({ version: '8.4' })],
   ['MySQL, MariaDB', Engine.mariadb({ version: '11.8' })],
-  ['MongoDB', Engine.mongodb({ version: '8.0' }), Defaults.V1_4],
+  ['MongoDB', Engine.mongodb({ version: '8.0' }), Defaults.V1_7],
 ])('%s', (title, engine, defaults = Defaults.V1_2) => {
   const chart = Testing.chart();
   const shop = new StatefulDatabase(chart, 'db', {

@@ -163,8 +163,16 @@ describe("MariaDB's JDBC driver, which decodes nothing,", () => {
 });
 
 test('a client of MongoDB gives up a lost primary, unless it has a timeout of its own', () => {
-  const props = { engine: Engine.mongodb({ version: '8.0' }) };
+  const props = { defaults: Defaults.V1_7, engine: Engine.mongodb({ version: '8.0' }) };
   expect(connected({}, props).MONGODB_URI).toMatch(/&connectTimeoutMS=5000$/);
   expect(connected({ url }, props).URL).toMatch(/&connectTimeoutMS=5000$/);
   expect(connected({ url, urlParameters: { connectTimeoutMS: '9' } }, props).URL).toMatch(/admin&connectTimeoutMS=9$/);
 });
+
+test.each([Defaults.V1_3, Defaults.V1_4])(
+  'with the defaults %s, a program can append that timeout itself',
+  (defaults) => {
+    const props = { defaults, engine: Engine.mongodb({ version: '8.0' }) };
+    expect(connected({ url }, props).URL).toMatch(/\?replicaSet=orders&authSource=admin$/);
+  },
+);

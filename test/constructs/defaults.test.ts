@@ -164,7 +164,7 @@ describe('a NetworkPolicy that the program does not mention', () => {
 });
 
 test.each([
-  [undefined, [expect.stringMatching(/^shop\/a: defaults is not set: [^\n]*Defaults.V1_4[^\n]*$/)]],
+  [undefined, [expect.stringMatching(/^shop\/a: defaults is not set: [^\n]*Defaults.V1_7[^\n]*$/)]],
   [Defaults.V1_2, []],
   [Defaults.V1_3, []],
 ])('with the defaults %s, an app with two databases prints %j', (defaults, lines) => {

@@ -45,7 +45,7 @@ describe.each(QUEUES)('%s', (_name, engine) => {
 
   test('addDatabase says what earlier programs have to change', () => {
     const earlier = servers(engine({ databases: DATABASES }), { ...SECURED, defaults: Defaults.V1_3 }).database;
-    expect(() => earlier.addDatabase('blog')).toThrow(/First write defaults: Defaults.V1_4, and replace each entry/);
+    expect(() => earlier.addDatabase('blog')).toThrow(/First write defaults: Defaults.V1_7, and replace each entry/);
     const { chart, database } = servers(engine(), SECURED);
     database.addDatabase('shop', { credentials: Credentials.fromSecretName('shop') }).connect(deployment(chart));
     expect(JSON.stringify(Testing.synth(chart))).toContain(

@@ -29,9 +29,9 @@ class Database {
   private readonly pod: any;
   private readonly text: string;
 
-  constructor(engine: string, options = '', defaults = 'V1_4') {
+  constructor(engine: string, options = '', defaults = 'V1_7') {
     const [{ text }] = snippets(`reference/engines/${engine}`, 'typescript');
-    this.objects = synthesized(text.replace('({ version', `({ ${options} version`).replace('V1_4', defaults));
+    this.objects = synthesized(text.replace('({ version', `({ ${options} version`).replace('V1_7', defaults));
     this.pod = this.objects.find(({ kind }) => kind === 'StatefulSet').spec.template.spec;
     this.text = joinLines(stringsIn(this.objects).join('\n'));
   }

@@ -58,7 +58,7 @@ test.each(['etcd', 'zookeeper'])('%s refuses generated passwords', (name) => {
 
 test('an engine that creates databases at its start says how to apply them while it runs', () => {
   const { servers } = create(engine('rabbitmq'), { databases: DATABASES });
-  expect(() => servers.addDatabase('more')).toThrow('First write defaults: Defaults.V1_4, and replace each entry');
+  expect(() => servers.addDatabase('more')).toThrow('First write defaults: Defaults.V1_7, and replace each entry');
   expect(() => servers.database('shop').addReader('reports')).toThrow(
     'do not apply databases and roles while they run',
   );

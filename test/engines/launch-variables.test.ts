@@ -5,6 +5,7 @@ import { parse } from 'yaml';
 import { ENGINES } from '.';
 import { scriptsIn } from './shared/scripts';
 import { variantsOf } from './shared/variants';
+import { shortName } from '../../src/constructs/toolkit/images/default-image';
 
 const LAUNCHERS: Record<string, { names: string }> = parse(
   readFileSync(join(__dirname, 'shared/launch-variables.yaml'), 'utf8'),
@@ -35,7 +36,7 @@ function containersIn(value: any): any[] {
   return value.image && value.name ? [value] : Object.values(value).flatMap(containersIn);
 }
 
-const repositoryOf = ({ image }: any): string => image.split(':')[0];
+const repositoryOf = ({ image }: any): string => shortName(image).split(':')[0];
 const VARIANTS = ENGINES.flatMap(variantsOf).map(({ objects }) => objects);
 
 /** The variables of the containers with this image, and those that the scripts of their database export. */

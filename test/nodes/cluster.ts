@@ -7,6 +7,7 @@ import { Image } from './image';
 import { Namespace, newNamespaceName } from './namespace';
 import { exec, Pod } from './pod';
 import { COMMAND_NOT_FOUND, pause, Result } from './processes';
+import { shortName } from '../../src/constructs/toolkit/images/default-image';
 
 /** Seconds until a wait fails. This leaves time for a busy machine: set NODES_TIMEOUT to see a failure sooner. */
 const TIMEOUT = Number(process.env.NODES_TIMEOUT ?? 900);
@@ -137,7 +138,7 @@ export class Cluster {
   public load(...images: readonly string[]): void {
     for (const name of this.own.isLocal ? images : []) {
       if (this.missingImages.has(name)) continue;
-      if (!this.images.has(name)) this.own.machine.load(name, this.props.imageOf(name));
+      if (!this.images.has(name)) this.own.machine.load(name, this.props.imageOf(shortName(name)));
       this.images.add(name);
     }
   }
@@ -147,7 +148,7 @@ export class Cluster {
     const { machine } = this.own;
     if (machine.nodes.length >= count) return;
     machine.ensureNodes(count);
-    for (const name of this.images) machine.load(name, this.props.imageOf(name));
+    for (const name of this.images) machine.load(name, this.props.imageOf(shortName(name)));
     if (this.isEnforcing) machine.enforcePolicies();
   }
 

@@ -21,7 +21,7 @@ const chart = new Chart(app, 'shop');
 const resources = { cpu: { request: Cpu.millis(100) } };
 const api = new Deployment(chart, 'api', { containers: [{ image: 'shop:42', resources }] });
 const db = new StatefulDatabase(chart, 'db', {
-  defaults: Defaults.V1_4,
+  defaults: Defaults.V1_7,
   engine: Engine.postgresql({ version: '17' }),
   replicas: 1,
   storage: Size.gibibytes(10),

@@ -21,7 +21,7 @@ test('the Python program in the documentation synthesizes the same manifest as t
 });
 
 test('a missing property is reported by name', () => {
-  writeFileSync(join(folder, 'mistaken.py'), PROGRAM.replace('V1_4', 'V1_3'));
+  writeFileSync(join(folder, 'mistaken.py'), PROGRAM.replace('V1_7', 'V1_3'));
   const { status, stderr } = run(inside('python'), ['mistaken.py'], folder, QUIET);
   expect(status).toBe(1);
   expect(stderr).toContain('Credentials.generated()');

@@ -4,8 +4,6 @@ import { join } from 'node:path';
 import { Yaml } from 'cdk8s';
 import { substituted } from './flux';
 import { applyAsItIs, DEFAULT_DENY, QUOTA, RANDOM_USER, withRandomUser } from './namespaces';
-import { PATRONI_IMAGE } from '../../src/constructs/engines/postgresql/server/patroni-copy';
-import { CURL_IMAGE } from '../../src/constructs/workload/container-parts';
 import { snippet, snippets } from '../docs/manual';
 import { changed, shows } from '../docs/page';
 import { postgresqlImage } from '../engines/postgresql/images';
@@ -13,6 +11,10 @@ import { Cluster } from '../nodes/cluster';
 import { Image } from '../nodes/image';
 import { ENV, freshClone, INSTALL_COMMANDS, newProject, typeIn } from '../package/readme-project';
 import { run } from '../package/shell';
+import { Defaults } from '../../src';
+import { patroniImageOf } from '../../src/constructs/engines/postgresql/server/patroni-copy';
+import { curlImage, defaultImage } from '../../src/constructs/toolkit/images/default-image';
+import { CURL_IMAGE } from '../../src/constructs/workload/container-parts';
 
 const PROGRAM = snippet('README', 'import ');
 const clone = freshClone();
@@ -61,7 +63,14 @@ async function firstOutput(): Promise<string> {
 
 beforeEach(() => {
   cluster = new Cluster({ imageOf });
-  cluster.load('shop:42', 'postgres:17-trixie', CURL_IMAGE, PATRONI_IMAGE);
+  const newest = { defaults: Defaults.V1_7 };
+  cluster.load(
+    'shop:42',
+    CURL_IMAGE,
+    defaultImage(newest, 'postgres:17-trixie'),
+    curlImage(newest),
+    patroniImageOf(newest, { version: '17' }),
+  );
 });
 
 afterEach(async () => {

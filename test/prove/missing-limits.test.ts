@@ -8,7 +8,7 @@ import { read } from '../plan/manifests';
 type Props = Partial<StatefulDatabaseProps>;
 
 const LIMIT = { resources: { memory: { limit: Size.gibibytes(1) } } };
-const LATEST = { defaults: Defaults.V1_4 };
+const LATEST = { defaults: Defaults.V1_7 };
 const valkey = (configuration = {}) => Engine.valkey({ version: '9.1', configuration });
 const mysql = (configuration = {}) => Engine.mysql({ version: '9.7', asynchronous: true, configuration });
 
@@ -21,9 +21,9 @@ function remarksOn(engine: DatabaseEngine, props: Props): string {
 }
 
 test.each<[RegExp, DatabaseEngine, Props, Props]>([
-  [/three quarters.*Defaults.V1_4/, valkey(), LIMIT, LATEST],
+  [/three quarters.*Defaults.V1_7/, valkey(), LIMIT, LATEST],
   [/evicts nothing.*limit: Size/, valkey({ 'maxmemory-policy': 'allkeys-lru' }), LATEST, LIMIT],
-  [/binary logs.*Defaults.V1_4/, mysql(), { defaults: Defaults.V1_3 }, LATEST],
+  [/binary logs.*Defaults.V1_7/, mysql(), { defaults: Defaults.V1_3 }, LATEST],
   [/binary logs/, Engine.mariadb({ version: '11.8', asynchronous: true }), {}, LATEST],
   [/transactions of 150 MB/, Engine.mysql({ version: '9.7' }), LIMIT, LATEST],
   [/half of the memory/, Engine.mongodb({ version: '8.0' }), {}, LATEST],

@@ -23,11 +23,12 @@ import { Metadata, plainObject } from '../render/plain-object';
 import { script } from '../scripts/script';
 import { projectedVolume } from '../storage/projected-volume';
 import { addRights, DEFAULT_TOKEN_FOLDER, Right, SHORT_TOKEN_SOURCES } from '../toolkit/api/api-access';
+import { curlImage } from '../toolkit/images/default-image';
 import { ACCOUNTS } from '../toolkit/logins/credentials';
 import { refuse } from '../validation/refuse';
 import { checksumOfFiles } from '../workload/configuration-files';
 import { withoutStatelessDefaults } from '../workload/container-defaults';
-import { CURL_IMAGE, SMALL, UNPRIVILEGED, values } from '../workload/container-parts';
+import { SMALL, UNPRIVILEGED, values } from '../workload/container-parts';
 import { StatefulWorkload } from '../workload/stateful-workload';
 import { requireFreeNames } from '../workload/taken-names';
 
@@ -136,7 +137,7 @@ export class AccountsDeployment extends kplus.AbstractPod {
     }
     this.add({
       name: SHARE,
-      image: props.accounts?.image ?? CURL_IMAGE,
+      image: props.accounts?.image ?? curlImage(props),
       command: ['sh', '-c', script('shared/share-logins.sh', { token_folder: DEFAULT_TOKEN_FOLDER })],
       envVariables: values(variables),
       volumeMounts,
@@ -147,7 +148,7 @@ export class AccountsDeployment extends kplus.AbstractPod {
     const { accounts, props } = this;
     this.add({
       name: 'passwords',
-      image: props.accounts?.image ?? CURL_IMAGE,
+      image: props.accounts?.image ?? curlImage(props),
       command: ['sh', '-c', script('shared/copy-passwords.sh', { token_folder: DEFAULT_TOKEN_FOLDER })],
       envVariables: values({
         SECRET: Lazy.any({ produce: () => copiesSecretName(accounts) }),

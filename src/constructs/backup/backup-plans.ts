@@ -73,13 +73,13 @@ function bucketStore({ _bucket: bucket, _options: { encryptionSecretName, retent
   return {
     upload: (servers, dump) => {
       requireNoArchive(servers);
-      const upload = bucketTransfer(servers.scope, 'backup', writing, script('bucket/upload.sh'));
+      const upload = bucketTransfer(servers, 'backup', writing, script('bucket/upload.sh'));
       const envVariables = { ...upload.envVariables, ...ownerVariable() };
       if (retention) envVariables.RETENTION_DAYS = kplus.EnvValue.fromValue(String(retention.toDays()));
       if (!servers.engine._isBuiltIn) envVariables.EXPECTS_FILE = kplus.EnvValue.fromValue('yes');
       return [{ ...dump, upload: { ...upload, envVariables } }];
     },
-    download: ({ scope }) => bucketTransfer(scope, 'verify', reading, script('bucket/download.sh')),
+    download: (servers) => bucketTransfer(servers, 'verify', reading, script('bucket/download.sh')),
   };
 }
 

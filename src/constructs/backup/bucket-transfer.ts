@@ -4,6 +4,8 @@ import { entryMount } from './mounts';
 import * as kplus from '../kplus';
 import { Transfer } from '../model/contract/task-plan';
 import { Bucket, BucketSpec, DEFAULT_REGION, portOf } from '../model/options/bucket';
+import { Servers } from '../model/servers';
+import { defaultImage } from '../toolkit/images/default-image';
 import { keepReferences } from '../toolkit/server/user-variables';
 import { RCLONE_IMAGE, values } from '../workload/container-parts';
 
@@ -16,7 +18,7 @@ export interface BucketAccess {
 const AZURE_IDENTITY = { 'azure.workload.identity/use': 'true' };
 
 /** @param text a script that begins with backup/bucket/connect.sh */
-export function bucketTransfer(scope: Construct, role: string, access: BucketAccess, text: string): Transfer {
+export function bucketTransfer({ scope, props }: Servers, role: string, access: BucketAccess, text: string): Transfer {
   const spec = access.bucket._spec;
   const { caConfigMapName, secretName, serviceAccountName } = spec;
   const variables: { [name: string]: string } = { STORE: [spec.name, spec.path].filter(Boolean).join('/') };
@@ -37,7 +39,7 @@ export function bucketTransfer(scope: Construct, role: string, access: BucketAcc
   }
   const escaped = Object.entries(variables).map(([name, value]) => [name, keepReferences(value)]);
   return {
-    image: spec.rcloneImage ?? RCLONE_IMAGE,
+    image: spec.rcloneImage ?? defaultImage(props, RCLONE_IMAGE),
     command: ['sh', '-c', text],
     envVariables: values(Object.fromEntries(escaped)),
     volumeMounts,

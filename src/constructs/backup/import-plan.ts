@@ -12,7 +12,8 @@ import { literal } from '../workload/container-parts';
 export function planImport(servers: Servers, spec: ImportSpec): TaskPlan {
   const { accounts, engine, request, scope, workload } = servers;
   const { text, port } = servers.profile.restore.importer ?? refuseImport(servers);
-  scope.node.addValidation({ validate: () => findMistakes(accounts.databases, spec) });
+  // The validation goes with the workload, which `addCertificate` and `addMonitor` may create anew.
+  workload.node.addValidation({ validate: () => findMistakes(accounts.databases, spec) });
   // Databases are declared after the construction.
   const targets = Lazy.any({ produce: () => literal(describeTargets(accounts.databases, spec)) });
   const task = { ...engine.restore(workload, request), image: spec.image, command: ['bash', '-c', text()] };

@@ -71,10 +71,10 @@ function planOwnDump(servers: Servers, { claim, file, name, namespace, scratchCl
   };
 }
 
-function planDownload({ scope }: Servers, spec: InitialDataSpec): Transfer | undefined {
+function planDownload(servers: Servers, spec: InitialDataSpec): Transfer | undefined {
   if (spec.source === 'server' || spec.bucket === undefined) return undefined;
   const access = { bucket: spec.bucket, encryptionSecretName: spec.encryptionSecretName };
-  return bucketTransfer(scope, 'restore', access, script('bucket/download.sh'));
+  return bucketTransfer(servers, 'restore', access, script('bucket/download.sh'));
 }
 
 /** An encrypted file may be named as the bucket lists it. Empty for the newest backup, and for a server. */

@@ -36,8 +36,8 @@ export function adaptBackup(
 
 const dumpStoreOf = (store: ObjectStore): DumpStore => ({
   upload: (servers, dump) =>
-    withArchive(servers, { ...dump, upload: transfer(servers.scope, 'backup', store, script('shared/upload.sh')) }),
-  download: ({ scope }) => transfer(scope, 'verify', store, script('shared/download.sh')),
+    withArchive(servers, { ...dump, upload: transfer(servers, 'backup', store, script('shared/upload.sh')) }),
+  download: (servers) => transfer(servers, 'verify', store, script('shared/download.sh')),
 });
 
 /** Uploads the archive with each dump, and between two of them. */

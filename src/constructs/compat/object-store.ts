@@ -3,6 +3,8 @@ import { dnsSubdomain } from '../../admission/names';
 import * as kplus from '../kplus';
 import { Transfer } from '../model/contract/task-plan';
 import { ObjectStore } from '../model/options/deprecated-backups';
+import { Servers } from '../model/servers';
+import { defaultImage } from '../toolkit/images/default-image';
 import { keepReferences } from '../toolkit/server/user-variables';
 import { refuse } from '../validation/refuse';
 import { checkSecretName, requireName } from '../validation/require';
@@ -13,7 +15,7 @@ import { RCLONE_IMAGE, values } from '../workload/container-parts';
  *
  * @param text a script that begins with toolkit/dumps/store.sh
  */
-export function transfer(scope: Construct, role: string, store: ObjectStore, text: string): Transfer {
+export function transfer({ scope, props }: Servers, role: string, store: ObjectStore, text: string): Transfer {
   if (store.path === '' || store.path.includes('://')) {
     refuse(
       scope,
@@ -27,7 +29,7 @@ export function transfer(scope: Construct, role: string, store: ObjectStore, tex
   const secret = kplus.Secret.fromSecretName(scope, `ObjectStore-${role}`, store.secretName);
   return {
     serviceAccount: serviceAccountOf(scope, role, store),
-    image: store.image ?? RCLONE_IMAGE,
+    image: store.image ?? defaultImage(props, RCLONE_IMAGE),
     command: ['sh', '-c', text],
     envVariables: values({ STORE: path }),
     envFrom: [new kplus.EnvFrom(undefined, 'RCLONE_CONFIG_STORE_', secret)],

@@ -38,7 +38,7 @@ function planRestore(servers: Servers, restore: RestoreOptions): TaskPlan {
     ...common,
     task,
     variables: { FILE: file ?? '', FOLDER: BACKUPS, NAME: workload.name },
-    download: objectStore && transfer(scope, 'restore', objectStore, script('shared/download.sh')),
+    download: objectStore && transfer(servers, 'restore', objectStore, script('shared/download.sh')),
   };
 }
 
@@ -70,7 +70,7 @@ function planRecovery(servers: Servers, { file, objectStore }: RestoreOptions, t
       SCRATCH: `${BACKUPS}/.recovery-of-${name}`,
       POINT_IN_TIME: time,
     },
-    download: transfer(scope, 'restore', objectStore, support.download),
+    download: transfer(servers, 'restore', objectStore, support.download),
   };
 }
 

@@ -1,5 +1,6 @@
 import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
+import { NEWEST_DEFAULTS } from '../../defaults/features';
 import { Client, ClientSettings } from '../model/contract/client';
 import { ConnectOptions, Driver } from '../model/options/connect-options';
 import { Servers } from '../model/servers';
@@ -49,7 +50,7 @@ export function requirePlainAddress(where: IConstruct, { url }: ClientSettings):
     where,
     'these servers have only the address of their Sentinels',
     'the driver would take it for that of a server',
-    'Write defaults: Defaults.V1_3 for the database, which adds an address that leads to the primary',
+    `Write ${NEWEST_DEFAULTS} for the database, which adds an address that leads to the primary`,
   );
 }
 

@@ -14,6 +14,7 @@ export class DatabaseState {
   public parts: DatabaseParts;
   /** Whether the program may hold or have changed one of the parts. */
   private isInUse = false;
+  private readonly annotations: (() => void)[] = [];
 
   constructor(
     private readonly scope: Construct,
@@ -33,6 +34,14 @@ export class DatabaseState {
     return this.parts;
   }
 
+  /** For a call that only annotates the StatefulSet. It is no use of the parts, because new parts get it too. */
+  public annotate(addAnnotation: () => void): void {
+    const { isInUse } = this;
+    addAnnotation();
+    this.isInUse = isInUse;
+    this.annotations.push(addAnnotation);
+  }
+
   /** Engines read their properties only once, so the parts are created anew. */
   public turnOn(method: string, property: Partial<StatefulDatabaseProps>, written: string): void {
     if (this.isInUse) {
@@ -48,6 +57,7 @@ export class DatabaseState {
     this.parts = createParts(this.scope, { ...servers.props, ...property }, this.options);
     this.parts.servers.trustBundle = servers.trustBundle;
     annotateProperties(this.parts.servers, this.props, this.calls);
+    for (const addAnnotation of this.annotations) addAnnotation();
     // Creating the parts has looked at them.
     this.isInUse = false;
   }

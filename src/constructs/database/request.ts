@@ -7,6 +7,8 @@ import { Zones } from '../model/options/zones';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { serverResources } from '../pods/resources';
 import { isRecorded } from '../tasks/founding-record';
+import { isBuiltIn } from '../toolkit/base/built-in-engine';
+import { defaultImage } from '../toolkit/images/default-image';
 import { refuse } from '../validation/refuse';
 import { checkSecretName } from '../validation/require';
 
@@ -25,7 +27,7 @@ export function createRequest(
     replicas: props.replicas,
     storage: props.initialStorage ?? props.storage,
     storageClassName: props.storageClassName,
-    image: props.image ?? props.engine.image,
+    image: serverImage(props),
     defaults: props.defaults,
     resources: serverResources(props),
     credentials: accounts.secretForEngine(),
@@ -41,6 +43,11 @@ export function createRequest(
     backups: props.backups?._inClaim ? undefined : props.backups,
     initialData: props.initialData,
   };
+}
+
+function serverImage(props: StatefulDatabaseProps): string {
+  const { engine, image } = props;
+  return image ?? (isBuiltIn(engine) && !engine.hasImageOfUser ? defaultImage(props, engine.image) : engine.image);
 }
 
 function certificateSecret(scope: Construct, props: StatefulDatabaseProps): kplus.ISecret | undefined {

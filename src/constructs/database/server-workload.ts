@@ -1,3 +1,4 @@
+import { Duration } from 'cdk8s';
 import { Construct } from 'constructs';
 import { markStart } from './mark-start';
 import { setProbeTimeouts } from './probe-timeouts';
@@ -26,9 +27,17 @@ const OVER_ZONES: TopologySpreadConstraint[] = [
   { topology: kplus.Topology.ZONE, whenUnsatisfiable: WhenUnsatisfiable.SCHEDULE_ANYWAY },
 ];
 
+/**
+ * A drain and a guarded update both wait until the last pod is back. The budget counts ready pods, and the guard
+ * available pods. So a drain that tries again within this time goes first, as kubectl does after five seconds.
+ */
+const DRAIN_GOES_FIRST = Duration.seconds(10);
+
 /** The StatefulSet of a database, still without containers. Its annotations tell `prove` and `plan` what it runs. */
 export function createServerWorkload(scope: Construct, name: string, props: StatefulDatabaseProps): StatefulWorkload {
   const { engine } = props;
+  // Also for one server, so that more replicas do not restart it.
+  const prefersZones = props.zones !== undefined || isOn(props, 'zoneSpread');
   const workload = new StatefulWorkload(scope, 'Workload', {
     name,
     replicas: props.replicas,
@@ -43,7 +52,8 @@ export function createServerWorkload(scope: Construct, name: string, props: Stat
     updateStrategy: props.updateStrategy,
     disruptionBudget: props.disruptionBudget,
     antiAffinity: props.antiAffinity ?? engine.antiAffinity,
-    topologySpreadConstraints: props.topologySpreadConstraints ?? (props.zones && OVER_ZONES),
+    topologySpreadConstraints: props.topologySpreadConstraints ?? (prefersZones ? OVER_ZONES : undefined),
+    minReady: props.guards?.order && isOn(props, 'drainGoesFirst') ? DRAIN_GOES_FIRST : undefined,
     priorityClassName: props.priorityClassName,
     imagePullSecretNames: props.imagePullSecretNames,
     serviceAccount: props.serviceAccount,

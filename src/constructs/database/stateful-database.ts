@@ -109,7 +109,7 @@ export class StatefulDatabase extends Construct {
    * calls add. Without options, the database gets a CA of its own that lasts ten years, and keeps its key.
    *
    * Without `tlsSecretName`, the Secret is `<name>-certificate`, and this call has to come before any other use of the
-   * database, except `addMonitor` and `addAlerts`.
+   * database, except `addMonitor`, `addAlerts`, `require` and `accept`.
    *
    * @param options another issuer
    * @returns the Certificate, for JSON patches
@@ -128,8 +128,8 @@ export class StatefulDatabase extends Construct {
   /**
    * Turns `metrics` on, and adds a ServiceMonitor of the Prometheus operator, which collects them from each server.
    *
-   * Without `metrics`, this call has to come before any other use of the database, except `addCertificate` and
-   * `addAlerts`.
+   * Without `metrics`, this call has to come before any other use of the database, except `addCertificate`,
+   * `addAlerts`, `require` and `accept`.
    *
    * @param options the labels that your Prometheus selects
    * @returns the ServiceMonitor, for JSON patches
@@ -222,7 +222,7 @@ export class StatefulDatabase extends Construct {
    * @param reason why the finding is acceptable here, at least 10 characters on one line
    */
   public accept(rule: string, reason: string): void {
-    this.workload.accept(rule, reason);
+    this.statefulDatabaseState.annotate(() => this.workload.accept(rule, reason));
   }
 
   /**
@@ -232,6 +232,6 @@ export class StatefulDatabase extends Construct {
    * @param guarantees such as `Guarantee.atLeastReady(2)`
    */
   public require(...guarantees: Guarantee[]): void {
-    this.workload.require(...guarantees);
+    this.statefulDatabaseState.annotate(() => this.workload.require(...guarantees));
   }
 }

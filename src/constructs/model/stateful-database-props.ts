@@ -36,9 +36,9 @@ export interface StatefulDatabaseProps {
   readonly storage: Size;
 
   /**
-   * The version of the defaults. Write `Defaults.V1_4` for a new database: it generates the passwords, admits only
+   * The version of the defaults. Write `Defaults.V1_7` for a new database: it generates the passwords, admits only
    * connected workloads, and gives PostgreSQL failover. For a database that runs, `plan` lists what a change does. The
-   * comments of the other properties describe `Defaults.V1_4`; docs/how-to/earlier-defaults.md lists what differs
+   * comments of the other properties describe `Defaults.V1_7`; docs/how-to/earlier-defaults.md lists what differs
    * before it.
    *
    * @default - `Defaults.V1_2`, with a warning at synthesis
@@ -329,7 +329,7 @@ export interface StatefulDatabaseProps {
   /**
    * Spreads the servers evenly, for example over zones.
    *
-   * @default - none; with `zones`, over the zones as far as nodes and volumes allow
+   * @default - over the zones, as far as nodes and volumes allow
    */
   readonly topologySpreadConstraints?: TopologySpreadConstraint[];
 

@@ -5,8 +5,8 @@ import { TaskScheduling } from '../model/options/backups';
 import { Servers } from '../model/servers';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { Container } from '../render/workloads';
+import { curlImage } from '../toolkit/images/default-image';
 import { variable } from '../toolkit/logins/variables';
-import { CURL_IMAGE } from '../workload/container-parts';
 import { pullSecrets } from '../workload/pod-spec';
 
 const NOBODY = 65534;
@@ -30,7 +30,7 @@ export function curlContainer(
   const { user = NOBODY } = props.securityContext ?? props.engine.securityContext;
   return {
     name,
-    image: props.accounts?.image ?? CURL_IMAGE,
+    image: props.accounts?.image ?? curlImage(props),
     command: ['sh', '-c', text],
     env: Object.entries(variables).map(([each, value]) => variable(each, value)),
     resources: { requests: { cpu: '10m', memory: '32Mi' }, limits: { memory: '128Mi' } },

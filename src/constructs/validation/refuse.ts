@@ -26,4 +26,22 @@ export function warn(where: IConstruct, wrong: string, why: string, instead: str
   printed.add(message);
   warnings.set(where.node.root, printed);
   process.emitWarning(message);
+  printBeforeCrash(message);
+}
+
+/** The warnings that Node has not printed yet. */
+const pending: string[] = [];
+
+function printPending(): void {
+  for (const message of pending) process.stderr.write(`Warning: ${message}\n`);
+}
+
+/** Node prints a warning in the next tick, which never comes if the program throws. The warning may explain the error. */
+function printBeforeCrash(message: string): void {
+  if (pending.push(message) > 1) return;
+  process.once('uncaughtExceptionMonitor', printPending);
+  process.nextTick(() => {
+    pending.length = 0;
+    process.off('uncaughtExceptionMonitor', printPending);
+  });
 }

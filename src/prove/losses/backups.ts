@@ -1,6 +1,7 @@
 /** The part of a database that is left when all of its servers' volumes are lost. */
 import type { Form } from './forms';
 import type { Outcome } from './table';
+import { NEWEST_DEFAULTS } from '../../defaults/features';
 import { typed } from '../../manifest/api/typed';
 import type { Sentence } from '../../manifest/diagnostic';
 import { allContainers } from '../../manifest/workloads';
@@ -90,7 +91,7 @@ function describeRestore({ hasImport, isVerified }: Backups): Sentence {
 
 /** Before the defaults of 1.3, the archive is uploaded only with each backup. */
 function adviseNewerCopy({ canArchive }: Form, { archive }: Backups): Sentence {
-  if (archive !== undefined) return 'write defaults: Defaults.V1_3';
+  if (archive !== undefined) return `write ${NEWEST_DEFAULTS}`;
   return canArchive
     ? 'write backups: Backups.toBucket(bucket), which is continuous with failover'
     : 'shorten the schedule of backups';

@@ -1,4 +1,5 @@
 /** Advice in TypeScript, for the manifests of a `StatefulDatabase`. */
+import { NEWEST_DEFAULTS } from '../../defaults/features';
 import type { Taint } from '../../environment/profile';
 import { repositoryOf } from '../../images/reference';
 import type { Sentence } from '../../manifest/diagnostic';
@@ -17,7 +18,7 @@ export const writeInDatabase = (...properties: readonly string[]): Sentence =>
 export function writeForAllPods(subject: Pods, ...properties: readonly string[]): Sentence | undefined {
   if (!isDatabase(subject)) return undefined;
   const version = databaseOf(subject)?.defaults ?? '1.2';
-  if (version === '1.2') return writeInDatabase('defaults: Defaults.V1_3', ...properties);
+  if (version === '1.2') return writeInDatabase(NEWEST_DEFAULTS, ...properties);
   return properties.length === 0 ? undefined : writeInDatabase(...properties);
 }
 

@@ -1,4 +1,5 @@
 import type { StaticRule } from './rule';
+import { NEWEST_DEFAULTS } from '../../defaults/features';
 import { defaultClass } from '../../environment';
 import { claimSpec, classNameOf } from '../../manifest/claims';
 import { nearby } from '../../manifest/nearby';
@@ -24,7 +25,7 @@ export const pendingClaim: StaticRule = {
         severity: 'warning',
         message: `only CronJobs mount the PVC ${claim.name}, so it can stay Pending until the first backup`,
         reason: 'with WaitForFirstConsumer, only a pod binds a PVC, and Argo CD, Flux and helm --wait wait for that',
-        advice: 'write defaults: Defaults.V1_4 in the StatefulDatabase, or use Backups.toBucket, which needs no PVC',
+        advice: `write ${NEWEST_DEFAULTS} in the StatefulDatabase, or use Backups.toBucket, which needs no PVC`,
         where: claim.at(),
       },
     ];

@@ -2,6 +2,7 @@
  * Notes for a `StatefulDatabase` that can outgrow its memory or its volume. They are no findings, so that an update of
  * the library fails no run.
  */
+import { NEWEST_DEFAULTS } from '../../defaults/features';
 import { type Settings, settingOf } from '../../images/settings';
 import type { Sentence } from '../../manifest/diagnostic';
 import type { Manifests } from '../../manifest/objects';
@@ -52,7 +53,7 @@ export function noteMissingLimits(subject: Subject, manifests: Manifests): Sente
   }
   if (!hasEarlierDefaults(subject)) return [];
   const risk = findRisk(server);
-  return risk === undefined ? [] : [`${risk}: ${writeInDatabase('defaults: Defaults.V1_4')}`];
+  return risk === undefined ? [] : [`${risk}: ${writeInDatabase(NEWEST_DEFAULTS)}`];
 }
 
 function neverEvicts({ engine, settings }: Server): boolean {

@@ -70,7 +70,7 @@ function pgbackrestFolder(): string {
 
 /** https://github.com/percona/percona-docker, without its PostgreSQL. Red Hat compiles `lib64` into its Python. */
 const percona = (): Image =>
-  standIn('percona/percona-distribution-postgresql:17.11.1-1', {
+  standIn('percona/percona-distribution-postgresql:17.12.1-2', {
     system: installed('patroni-4.1.5'),
     folders: { '/opt/pgbackrest': pgbackrestFolder() },
     build: `ln -s /opt/pgbackrest/pgbackrest /usr/bin; mkdir -p /etc/pki/tls/certs

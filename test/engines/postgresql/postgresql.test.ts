@@ -303,6 +303,7 @@ test.each(['13.9', 'latest', ''])('version %j is refused', (version) => {
 test('a database without credentials is refused', () => {
   expect(() => database({ version: '17' }, { credentialsSecretName: undefined })).toThrow(
     'test/db/Workload: PostgreSQL has no credentials: everybody who can reach it could read and change everything. ' +
+      'For a new database, write defaults: Defaults.V1_7, which generates them. Otherwise: ' +
       "Create a Secret with the keys 'password' and 'replication-password' and write credentials: Credentials.fromSecretName(name), or write credentials: Credentials.generated().",
   );
 });

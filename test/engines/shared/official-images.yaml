@@ -40,7 +40,7 @@ images:
     programs: [*debian, *postgres]
     env: PATH=$PATH:/usr/lib/postgresql/18/bin LANG=en_US.utf8 PG_MAJOR=18 PGDATA=/var/lib/postgresql/18/docker
     volumes: /var/lib/postgresql
-  percona/percona-distribution-postgresql:17.11.1-1:
+  percona/percona-distribution-postgresql:17.12.1-2:
     source: percona/percona-docker@5c654083
     programs: [*rpm, patroni pgbackrest python3.12]
     env: PATH=/pgdata:/usr/pgsql-17/bin:$PATH PGDATA=/data/db PGROOT=/usr/pgsql-17 OS_VER=el9 container=oci
@@ -142,7 +142,7 @@ images:
     env: PATH=/usr/share/elasticsearch/bin:$PATH ELASTIC_CONTAINER=true SHELL=/bin/bash container=oci
     workdir: /usr/share/elasticsearch
   busybox:1.37.0-musl: { source: docker-library/busybox@01ee9862, programs: [*busybox, httpd] }
-  curlimages/curl:8.16.0:
+  curlimages/curl:8.23.0:
     source: curl/curl-container@96c8e58a
     programs: [*alpine, curl]
     env: CURL_CA_BUNDLE=/cacert.pem

@@ -37,7 +37,7 @@ export function toolImage(name: string): Image | undefined {
   if (name.startsWith('busybox:')) return standIn('busybox:1.37.0-musl', BUSYBOX);
   if (name === OPENSSL_IMAGE) return { packages: ['openssl'], users: {} };
   if (name.includes('haproxy')) return standIn('haproxy:3.2', { ...HAPROXY, system: installed('sid') });
-  if (name.includes('/curl:')) return standIn('curlimages/curl:8.16.0', CURL);
+  if (name.includes('/curl:')) return standIn('curlimages/curl:8.23.0', CURL);
   if (!name.startsWith('rclone/rclone')) return undefined;
   const programs = name.includes(':1.75.') ? installed('rclone-1.75') : join(installed('rclone'), 'programs/bin');
   return standIn('rclone/rclone:1.75.2', {

@@ -43,7 +43,7 @@ const modesOf = (descriptor: Descriptor): Variant[] =>
     { name: `${descriptor.name}, ${name}, all features`, objects: synthesize(withFeatures(descriptor, mode)) },
     {
       name: `${descriptor.name}, ${name}, all features, latest defaults`,
-      objects: synthesize({ ...withFeatures(descriptor, mode), defaults: Defaults.V1_4 }),
+      objects: synthesize({ ...withFeatures(descriptor, mode), defaults: Defaults.V1_7 }),
     },
   ]);
 
@@ -66,7 +66,7 @@ function bucketVariants(descriptor: Descriptor): Variant[] {
 function queueVariants(descriptor: Descriptor): Variant[] {
   if (!['kafka', 'nats', 'rabbitmq'].includes(descriptor.name)) return [];
   const chart = new Chart(Testing.app(), 'chart', { namespace: 'shop' });
-  const props = { ...withFeatures(descriptor, { options: {} }), engine: engineOf(descriptor), defaults: Defaults.V1_4 };
+  const props = { ...withFeatures(descriptor, { options: {} }), engine: engineOf(descriptor), defaults: Defaults.V1_7 };
   new StatefulDatabase(chart, 'db', props).addDatabase('shop').connect(deployment(chart));
   return [{ name: `${descriptor.name}, default, addDatabase, latest defaults`, objects: Testing.synth(chart) }];
 }
@@ -95,16 +95,16 @@ function synthesize(props: StatefulDatabaseProps): any[] {
   if (props.metrics && props.engine.applicationName === 'postgresql') {
     database.addPooler();
     database.database('shop').addMigration({ image: 'shop:1' });
-    addNodeApplication(chart, database);
+    addNodeApplication(chart, database, props.defaults ?? Defaults.V1_3);
     addPreview(chart);
   }
   return Testing.synth(chart);
 }
 
 /** An application with a derived migration, and with a second database that has a certificate. */
-function addNodeApplication(chart: Chart, database: StatefulDatabase): void {
+function addNodeApplication(chart: Chart, database: StatefulDatabase, defaults: Defaults): void {
   const api = deployment(chart);
-  const cache = addServers(chart, 'cache', Engine.valkey({ version: '9.1' }), { tlsSecretName: 'certificate' });
+  const cache = addServers(chart, 'cache', Engine.valkey({ version: '9.1' }), { defaults, tlsSecretName: 'certificate' });
   cache.addDatabase('shop').connect(api, { url: 'REDIS_URL', driver: Driver.NODE });
   database.database('shop').connect(api, { url: 'DATABASE_URL', driver: Driver.NODE });
   database.database('shop').migrate(api, { args: ['migrate'] });
@@ -113,7 +113,7 @@ function addNodeApplication(chart: Chart, database: StatefulDatabase): void {
 /** A standalone server with the latest defaults, and its application in another namespace. */
 function addPreview(chart: Chart): void {
   const engine = Engine.postgresql({ version: '17', standalone: true });
-  const servers = addServers(chart, 'previews', engine, { defaults: Defaults.V1_4 });
+  const servers = addServers(chart, 'previews', engine, { defaults: Defaults.V1_7 });
   const preview = new Chart(chart.node.root, 'preview', { namespace: 'preview' });
   servers.addDatabase('shop').connect(deployment(preview));
 }

@@ -74,8 +74,13 @@ test('the exporter has the password, and uses TLS if the server does', () => {
   expect(environment({ tlsSecretName: 'tls' })).toContainEqual(['REDIS_ADDR', 'rediss://127.0.0.1:6379']);
 });
 
-test.each(['7.1', '6', 'latest', ''])('version %j is refused', (version) => {
-  expect(() => database({ version })).toThrow(`the Valkey version is '${version}': a tag that names no release moves`);
+test.each([
+  ['7.1', 'the oldest supported release is 7.2'],
+  ['6', 'the oldest supported release is 7.2'],
+  ['latest', 'a tag that names no release moves'],
+  ['', 'a tag that names no release moves'],
+])('version %j is refused', (version, reason) => {
+  expect(() => database({ version })).toThrow(`the Valkey version is '${version}': ${reason}`);
 });
 
 test.each(['7.2', '8', '8.1-alpine', '10.0.1'])('version %j is accepted', (version) => {

@@ -7,6 +7,7 @@ import { ApiObject, App, Chart, ChartProps, JsonPatch } from 'cdk8s';
 import { Construct } from 'constructs';
 import { loadAll } from 'js-yaml';
 import * as present from '../../../src';
+import { isOn } from '../../../src/defaults/features';
 
 export type Library = typeof present;
 
@@ -81,7 +82,7 @@ export function varied({ library, surface }: Release, variation: Variation, defa
 
   /** What `Defaults.V1_4` implies, and earlier defaults have to be told. */
   function implied(written: present.StatefulDatabaseProps): Partial<present.StatefulDatabaseProps> {
-    if (written.defaults !== present.Defaults.V1_4) return {};
+    if (!isOn(written, 'generatedCredentials')) return {};
     const generates = needPasswords.has(written.engine) && !(written.credentials ?? written.credentialsSecretName);
     return { clients: [], credentials: generates ? library.Credentials.generated() : undefined };
   }

@@ -21,6 +21,7 @@ import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 import { script } from '../../scripts/script';
 import { SharedEngine } from '../../toolkit/base/shared-engine';
 import { searchExistingClaim } from '../../toolkit/bootstrap/existing-claim';
+import { defaultImage } from '../../toolkit/images/default-image';
 import { officialImage } from '../../toolkit/images/official-image';
 import { requireRelease } from '../../toolkit/images/release';
 import { requireCredentials } from '../../toolkit/logins/credentials';
@@ -124,7 +125,7 @@ export class Clickhouse extends SharedEngine {
     const start = script('clickhouse/start.sh', { data_folder, client_port: ports.client, has_own_path });
     if (!request.recorded && !this.image.includes('distroless')) {
       const search = script('clickhouse/search-volume.sh', { data_folder, has_own_path });
-      searchExistingClaim(workload, { image: this.image, script: search });
+      searchExistingClaim(workload, { image: defaultImage(request, this.image), script: search });
     }
     const server = addServer(workload, request, {
       name: 'clickhouse',

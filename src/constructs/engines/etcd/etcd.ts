@@ -70,7 +70,7 @@ export interface EtcdOptions {
   /**
    * An image with a statically linked BusyBox, for init containers and backups. The image of the server has no shell.
    *
-   * @default 'busybox:1.37.0-musl'
+   * @default 'docker.io/library/busybox:1.37.0-musl'
    */
   readonly shellImage?: string;
 }
@@ -213,7 +213,7 @@ export class Etcd extends BuiltInEngine {
     const {
       copy: { image, command },
       mount,
-    } = copyShell(workload, this.options.shellImage);
+    } = copyShell(workload, request, this.options.shellImage);
     const common = { resources: request.resources, securityContext: UNPRIVILEGED };
     workload.addInitContainer({ ...common, name: 'shell', image, command, volumeMounts: [mount] });
     const scheme = schemeOf(request);
@@ -269,7 +269,7 @@ export class Etcd extends BuiltInEngine {
       volumeMounts: [
         { path: '/data', volume: data },
         { path: '/configuration', volume: list, readOnly: true },
-        copyShell(workload, this.options.shellImage).mount,
+        copyShell(workload, request, this.options.shellImage).mount,
         ...certificates(workload, request, CERTIFICATES),
       ],
       resources: SMALL,
@@ -291,7 +291,7 @@ export class Etcd extends BuiltInEngine {
   }
 
   private task(workload: StatefulWorkload, request: DatabaseRequest, text: string, variables: Variables): DatabaseTask {
-    const { copy, mount } = copyShell(workload, this.options.shellImage);
+    const { copy, mount } = copyShell(workload, request, this.options.shellImage);
     return {
       prepare: copy,
       command: [`${SHELL}/sh`, '-c', text],

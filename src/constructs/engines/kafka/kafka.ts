@@ -59,7 +59,7 @@ export interface KafkaOptions {
    * an application.
    *
    * @default - none
-   * @deprecated Write `Defaults.V1_4` and `addDatabase(name, { credentials })`, which restarts no server for a new
+   * @deprecated Write `Defaults.V1_7` and `addDatabase(name, { credentials })`, which restarts no server for a new
    * entry. Also write the servers' `credentials`: Kafka generates them by default only with `databases`.
    */
   readonly databases?: ApplicationDatabase[];

@@ -12,6 +12,7 @@ import { Access } from '../../model/options/accounts-options';
 import { PINNED, REPLICAS_FILE, script, SCRIPTS } from '../../scripts/script';
 import { SharedEngine } from '../../toolkit/base/shared-engine';
 import { backupTask, clientTask } from '../../toolkit/dumps/backup-task';
+import { defaultImage } from '../../toolkit/images/default-image';
 import { clientPorts, officialImage } from '../../toolkit/images/official-image';
 import { requireRelease } from '../../toolkit/images/release';
 import { ACCOUNTS, accountsVolume, requireCredentials } from '../../toolkit/logins/credentials';
@@ -68,7 +69,7 @@ export interface MongodbOptions {
   /**
    * The image of the exporter, which runs if metrics are enabled.
    *
-   * @default 'percona/mongodb_exporter:0.47.2'
+   * @default 'docker.io/percona/mongodb_exporter:0.47.2'
    * @see https://github.com/percona/mongodb_exporter
    */
   readonly exporterImage?: string;
@@ -211,7 +212,7 @@ export class Mongodb extends SharedEngine {
       authSource: 'admin',
       tls: request.tls && 'true',
       tlsCAFile: client.authority,
-      connectTimeoutMS: isOn(request, 'clientTimeouts') ? CONNECT_TIMEOUT_MS : undefined,
+      connectTimeoutMS: isOn(request, 'mongodbConnectTimeout') ? CONNECT_TIMEOUT_MS : undefined,
     };
     const options = Object.entries(parameters)
       .filter(([, value]) => value)
@@ -239,7 +240,7 @@ export class Mongodb extends SharedEngine {
     // The server is in the same pod, so its certificate need not be verified.
     const encryption = request.tls ? '?tls=true&tlsInsecure=true' : '';
     return addExporter(workload, request, {
-      image: this.options.exporterImage ?? 'percona/mongodb_exporter:0.47.2',
+      image: this.options.exporterImage ?? defaultImage(request, 'percona/mongodb_exporter:0.47.2'),
       args: ['--collector.diagnosticdata', '--collector.replicasetstatus'],
       envVariables: {
         ...values({ MONGODB_URI: `mongodb://127.0.0.1:${PORT}/admin${encryption}`, MONGODB_USER: 'exporter' }),

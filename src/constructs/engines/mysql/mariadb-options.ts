@@ -40,7 +40,7 @@ export interface MariadbOptions {
   /**
    * The image of the exporter, which runs if metrics are enabled.
    *
-   * @default 'prom/mysqld-exporter:v0.18.0'
+   * @default 'docker.io/prom/mysqld-exporter:v0.18.0'
    * @see https://github.com/prometheus/mysqld_exporter
    */
   readonly exporterImage?: string;

@@ -15,6 +15,7 @@ import {
   temporaryTables,
 } from './protocol';
 import { connectionReserve, logBytes, logFileSize, redoLog } from './sizes';
+import { isOn } from '../../../defaults/features';
 import { LEAVING_ANNOTATION } from '../../../manifest/annotations';
 import * as kplus from '../../kplus';
 import { AccountSupport, ApplicationDatabase, UnmetNeed } from '../../model/contract/account-support';
@@ -23,6 +24,7 @@ import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-
 import { PINNED, REPLICAS_FILE, script, SCRIPTS } from '../../scripts/script';
 import { SharedEngine } from '../../toolkit/base/shared-engine';
 import { backupTask } from '../../toolkit/dumps/backup-task';
+import { defaultImage } from '../../toolkit/images/default-image';
 import { clientPorts, officialImage, requireSocketUser } from '../../toolkit/images/official-image';
 import { requireRelease } from '../../toolkit/images/release';
 import { ACCOUNTS, accountsVolume, requireCredentials } from '../../toolkit/logins/credentials';
@@ -106,14 +108,14 @@ export interface MysqlOptions {
   /**
    * The image of HAProxy, which forwards clients to the primary. It does not run with `asynchronous`.
    *
-   * @default 'haproxy:3.2'
+   * @default 'docker.io/library/haproxy:3.2'
    */
   readonly proxyImage?: string;
 
   /**
    * The image of the exporter, which runs if metrics are enabled.
    *
-   * @default 'prom/mysqld-exporter:v0.18.0'
+   * @default 'docker.io/prom/mysqld-exporter:v0.18.0'
    * @see https://github.com/prometheus/mysqld_exporter
    */
   readonly exporterImage?: string;
@@ -197,7 +199,7 @@ export class Mysql extends SharedEngine {
     workload
       .addContainer({
         name: 'proxy',
-        image: this.options.proxyImage ?? HAPROXY_IMAGE,
+        image: this.options.proxyImage ?? defaultImage(request, HAPROXY_IMAGE),
         command: ['haproxy', '-db', '-f', `${SCRIPTS}/haproxy.cfg`],
         ports: [{ number: PROXY_PORT, name: 'mysql' }],
         resources: SMALL,
@@ -259,6 +261,8 @@ export class Mysql extends SharedEngine {
       ...redoLog(request, 'mysql', this.options.configuration),
       ...connectionReserve(request, this.options.configuration),
       ...group(workload),
+      // A group takes no write to a table without a primary key.
+      ...(isOn(request, 'generatedPrimaryKeys') && { sql_generate_invisible_primary_key: 'ON' }),
       ...storedPrograms(request),
       ...encryption(request),
       ...verification(request),

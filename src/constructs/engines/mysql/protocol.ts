@@ -7,6 +7,7 @@ import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 import { Access } from '../../model/options/accounts-options';
 import { script } from '../../scripts/script';
 import { clientTask } from '../../toolkit/dumps/backup-task';
+import { defaultImage, shortName } from '../../toolkit/images/default-image';
 import { addExporter, leavesIdsToPlatform } from '../../toolkit/metrics/exporter';
 import { CERTIFICATES, Server, startupAttempts } from '../../toolkit/server/server';
 import { plannedMemory } from '../../toolkit/sizing/sizes';
@@ -59,7 +60,7 @@ export function addMysqlExporter(
   const without = ['--no-collect.info_schema.innodb_cmp', '--no-collect.info_schema.innodb_cmpmem'];
   const command = ['sh', '-c', script('mysql/exporter.sh', { socket_folder: SOCKET }), 'sh'];
   return addExporter(workload, request, {
-    image: image ?? 'prom/mysqld-exporter:v0.18.0',
+    image: image ?? defaultImage(request, 'prom/mysqld-exporter:v0.18.0'),
     command,
     args: [...without, ...options],
     port: 9104,
@@ -104,7 +105,7 @@ export function temporaryTables(request: DatabaseRequest): { [name: string]: str
  * @see https://github.com/MariaDB/mariadb-docker/blob/master/11.8-ubi/Dockerfile
  */
 export function warnOfUbi(workload: StatefulWorkload, { image }: DatabaseRequest): void {
-  const [, version, release] = /^mariadb:((.*)-ubi\d*)$/.exec(image) ?? [];
+  const [, version, release] = /^mariadb:((.*)-ubi\d*)$/.exec(shortName(image)) ?? [];
   if (version === undefined) return;
   warn(
     workload,

@@ -10,6 +10,7 @@ import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-
 import { ConnectOptions, Driver } from '../../model/options/connect-options';
 import { script } from '../../scripts/script';
 import { QueueEngine } from '../../toolkit/base/queue-engine';
+import { defaultImage } from '../../toolkit/images/default-image';
 import { clientPorts, memberPorts } from '../../toolkit/images/official-image';
 import { requireRelease } from '../../toolkit/images/release';
 import { databaseVariables } from '../../toolkit/logins/application-databases';
@@ -50,7 +51,7 @@ export interface NatsOptions {
    * others. `database(name).connect(workload)` gives the login to an application.
    *
    * @default - none
-   * @deprecated Write `Defaults.V1_4` and `addDatabase(name, { credentials })`, which restarts no server for a new
+   * @deprecated Write `Defaults.V1_7` and `addDatabase(name, { credentials })`, which restarts no server for a new
    * entry.
    */
   readonly databases?: ApplicationDatabase[];
@@ -67,7 +68,7 @@ export interface NatsOptions {
   /**
    * The image of the exporter, which runs if metrics are enabled.
    *
-   * @default 'natsio/prometheus-nats-exporter:0.20.1'
+   * @default 'docker.io/natsio/prometheus-nats-exporter:0.20.1'
    * @see https://github.com/nats-io/prometheus-nats-exporter
    */
   readonly exporterImage?: string;
@@ -83,7 +84,7 @@ export interface NatsOptions {
   /**
    * An image with the command `nats`, for backups, restores, and the test of each login.
    *
-   * @default 'natsio/nats-box:0.19.2'
+   * @default 'docker.io/natsio/nats-box:0.19.2'
    * @see https://github.com/nats-io/nats-box
    */
   readonly backupImage?: string;
@@ -217,15 +218,17 @@ export class Nats extends QueueEngine {
   }
 
   /** The server loads certificates and accounts on SIGHUP, and it takes a shell to send one. */
-  private hasShell({ image }: DatabaseRequest): boolean {
-    return image === this.image || image.includes('alpine');
+  private hasShell(request: DatabaseRequest): boolean {
+    const { image } = request;
+    return [this.image, defaultImage(request, this.image)].includes(image) || image.includes('alpine');
   }
 
-  private shellImage({ image }: DatabaseRequest): string {
+  private shellImage(request: DatabaseRequest): string {
+    const { image } = request;
     const { shellImage, version } = this.options;
     // A hyphen within a placeholder, as in `${MINOR:-14}`, begins no variant.
     const [release] = version.split(/-(?![^{]*\})/);
-    return shellImage ?? (image.includes('alpine') ? image : `nats:${release}-alpine`);
+    return shellImage ?? (image.includes('alpine') ? image : defaultImage(request, `nats:${release}-alpine`));
   }
 
   public clientSettings(_workload: StatefulWorkload, request: DatabaseRequest, client: Client): ClientSettings {
@@ -247,7 +250,7 @@ export class Nats extends QueueEngine {
 
   public addMetrics(workload: StatefulWorkload, request: DatabaseRequest): number {
     return addExporter(workload, request, {
-      image: this.options.exporterImage ?? 'natsio/prometheus-nats-exporter:0.20.1',
+      image: this.options.exporterImage ?? defaultImage(request, 'natsio/prometheus-nats-exporter:0.20.1'),
       args: [`-port=${METRICS_PORT}`, '-varz', '-connz', '-routez', '-jsz=all', `http://127.0.0.1:${MONITOR_PORT}`],
       port: METRICS_PORT,
     });
@@ -296,7 +299,7 @@ export class Nats extends QueueEngine {
     variables: { [name: string]: string },
   ): DatabaseTask {
     return {
-      image: this.options.backupImage ?? 'natsio/nats-box:0.19.2',
+      image: this.options.backupImage ?? defaultImage(request, 'natsio/nats-box:0.19.2'),
       command: ['sh', '-c', text],
       environment: {
         ...values({ NAME: workload.name, NATS_URL: urlOf(`${workload.name}-client`, request), ...variables }),

@@ -3,6 +3,7 @@ import { PostgresqlOptions } from './options';
 import { Declared, Locale, UnmetNeed } from '../../model/contract/account-support';
 import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 import { RoleAttribute } from '../../model/options/accounts-options';
+import { shortName } from '../../toolkit/images/default-image';
 import { needsCertificate, needsStandbys, otherVersion } from '../../toolkit/server/needs';
 import { hasPlaceholder } from '../../validation/placeholders';
 
@@ -56,7 +57,7 @@ function needsLocale({ provider, name }: Locale, version: string, { image }: Dat
   if (provider === 'icu') {
     return parseInt(version) < 15 ? [[`${wrong}, which needs PostgreSQL 15`, why, 'Write a later version']] : [];
   }
-  if (!image.startsWith('postgres:') || /^(C$|C\.|en_US\.)/.test(name)) return [];
+  if (!shortName(image).startsWith('postgres:') || /^(C$|C\.|en_US\.)/.test(name)) return [];
   const tag = name.replace(/[.@].*/, '').replace('_', '-');
   return [[`${wrong}, which the official image lacks`, why, `Write the locale of ICU: '${tag}'`]];
 }

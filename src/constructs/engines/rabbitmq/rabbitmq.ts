@@ -8,6 +8,7 @@ import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-
 import { script } from '../../scripts/script';
 import { QueueEngine } from '../../toolkit/base/queue-engine';
 import { clientTask } from '../../toolkit/dumps/backup-task';
+import { curlImage } from '../../toolkit/images/default-image';
 import { clientPorts, memberPorts, officialImage } from '../../toolkit/images/official-image';
 import { requireRelease } from '../../toolkit/images/release';
 import { databaseVariables } from '../../toolkit/logins/application-databases';
@@ -16,7 +17,7 @@ import { checkSingleLines } from '../../toolkit/server/configuration';
 import { addServer, CERTIFICATES, members } from '../../toolkit/server/server';
 import { mebibytes, plannedMemory } from '../../toolkit/sizing/sizes';
 import { authority } from '../../toolkit/tls/certificates';
-import { CURL_IMAGE, values } from '../../workload/container-parts';
+import { values } from '../../workload/container-parts';
 import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';
@@ -45,7 +46,7 @@ export interface RabbitmqOptions {
    * when servers start, and never deleted. `database(name).connect(workload)` gives the login to an application.
    *
    * @default - none
-   * @deprecated Write `Defaults.V1_4` and `addDatabase(name, { credentials })`, which restarts no server for a new
+   * @deprecated Write `Defaults.V1_7` and `addDatabase(name, { credentials })`, which restarts no server for a new
    * entry.
    */
   readonly databases?: ApplicationDatabase[];
@@ -62,7 +63,7 @@ export interface RabbitmqOptions {
   /**
    * An image with `sh` and `curl`, for backups and restores.
    *
-   * @default 'curlimages/curl:8.16.0'
+   * @default 'docker.io/curlimages/curl:8.23.0'
    */
   readonly backupImage?: string;
 }
@@ -227,7 +228,7 @@ export class Rabbitmq extends QueueEngine {
   ): DatabaseTask {
     const URL = `${request.tls ? 'https' : 'http'}://${workload.name}-management:${MANAGEMENT_PORT}`;
     return {
-      image: this.options.backupImage ?? CURL_IMAGE,
+      image: this.options.backupImage ?? curlImage(request),
       command: ['sh', '-c', text],
       environment: {
         ...values({ NAME: workload.name, URL, ...variables }),

@@ -10,9 +10,11 @@ import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-
 import { PINNED, pinScripts, script, ScriptPath } from '../../scripts/script';
 import { SharedEngine } from '../../toolkit/base/shared-engine';
 import { searchExistingClaim } from '../../toolkit/bootstrap/existing-claim';
+import { defaultImage } from '../../toolkit/images/default-image';
 import { clientPorts, memberPorts, officialImage, OfficialImage } from '../../toolkit/images/official-image';
 import { isAtLeast, requireRelease } from '../../toolkit/images/release';
 import { databaseVariables } from '../../toolkit/logins/application-databases';
+import { adviseDefaults } from '../../toolkit/logins/credentials';
 import { addExporter } from '../../toolkit/metrics/exporter';
 import { configMap } from '../../toolkit/server/configuration';
 import { addServer, members } from '../../toolkit/server/server';
@@ -82,7 +84,7 @@ export interface SearchOptions {
   /**
    * An image with a statically linked BusyBox, for backups and restores. Some images of the servers have no `tar`.
    *
-   * @default 'busybox:1.37.0-musl'
+   * @default 'docker.io/library/busybox:1.37.0-musl'
    */
   readonly shellImage?: string;
 }
@@ -213,7 +215,7 @@ export class Search extends SharedEngine {
       pinScripts(workload, [container], volume, scripts);
     } else {
       searchExistingClaim(workload, {
-        image: this.image,
+        image: defaultImage(request, this.image),
         script: script('search/search-volume.sh', { data_folder: this.officialImage.dataPath }),
         entrypoint: product.security.entrypoint,
       });
@@ -342,7 +344,12 @@ export class Search extends SharedEngine {
     if (!credentials) {
       const secret = "Create a Secret with the key 'password' and write credentials: Credentials.fromSecretName(name)";
       const certificate = `tlsSecretName: '${workload.name}-certificate', and fill that Secret with addCertificate(), or by hand`;
-      refuse(workload, `${name} has no credentials`, why, `${secret}. Write ${certificate}${open}`);
+      refuse(
+        workload,
+        `${name} has no credentials`,
+        why,
+        `${adviseDefaults(request.defaults)}${secret}. Write ${certificate}${open}`,
+      );
     }
     if (!tls) refuseWithoutCertificate(workload, request, `${name} has no certificate`, why, open);
     return credentials.envValue('password');

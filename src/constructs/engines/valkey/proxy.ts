@@ -1,14 +1,14 @@
 import { Duration } from 'cdk8s';
 import * as kplus from '../../kplus';
 import { script } from '../../scripts/script';
-import { HAPROXY_IMAGE, SMALL, UNPRIVILEGED } from '../../workload/container-parts';
+import { SMALL, UNPRIVILEGED } from '../../workload/container-parts';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 
 export const PROXY_PORT = 6380;
 const FOLDER = '/proxy';
 
 /** Adds HAProxy beside each Sentinel, for drivers that cannot ask one for the primary. It has no password. */
-export function addProxy(workload: StatefulWorkload, image = HAPROXY_IMAGE): void {
+export function addProxy(workload: StatefulWorkload, image: string): void {
   const volume = kplus.Volume.fromEmptyDir(workload, 'Proxy', 'proxy', { medium: kplus.EmptyDirMedium.MEMORY });
   const sentinel = workload.containers.find(({ name }) => name === 'sentinel')!;
   sentinel.mount(FOLDER, volume);

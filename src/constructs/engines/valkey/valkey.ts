@@ -14,6 +14,7 @@ import { EngineProfile } from '../../model/contract/engine-profile';
 import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
 import { script } from '../../scripts/script';
 import { SharedEngine } from '../../toolkit/base/shared-engine';
+import { defaultImage } from '../../toolkit/images/default-image';
 import { requireRelease } from '../../toolkit/images/release';
 import { requireCredentials } from '../../toolkit/logins/credentials';
 import { addExporter } from '../../toolkit/metrics/exporter';
@@ -22,7 +23,7 @@ import { keepReferences } from '../../toolkit/server/user-variables';
 import { authority, certificates } from '../../toolkit/tls/certificates';
 import { fillPlaceholders } from '../../validation/placeholders';
 import { refuse, warn } from '../../validation/refuse';
-import { values } from '../../workload/container-parts';
+import { HAPROXY_IMAGE, values } from '../../workload/container-parts';
 import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';
@@ -117,14 +118,14 @@ export interface ValkeyOptions {
   /**
    * The image of HAProxy, which forwards clients to the primary. It runs with Sentinel.
    *
-   * @default 'haproxy:3.2'
+   * @default 'docker.io/library/haproxy:3.2'
    */
   readonly proxyImage?: string;
 
   /**
    * The image of the exporter, which runs if metrics are enabled. It needs a shell.
    *
-   * @default 'oliver006/redis_exporter:v1.88.0-alpine'
+   * @default 'docker.io/oliver006/redis_exporter:v1.88.0-alpine'
    * @see https://github.com/oliver006/redis_exporter
    */
   readonly exporterImage?: string;
@@ -195,7 +196,7 @@ export class Valkey extends SharedEngine {
       return;
     }
     addMember(workload, request, server);
-    if (this.hasProxy(request)) addProxy(workload, this.options.proxyImage);
+    if (this.hasProxy(request)) addProxy(workload, this.options.proxyImage ?? defaultImage(request, HAPROXY_IMAGE));
   }
 
   public get profile(): EngineProfile {
@@ -277,7 +278,7 @@ export class Valkey extends SharedEngine {
 
   public addMetrics(workload: StatefulWorkload, request: DatabaseRequest): number {
     return addExporter(workload, request, {
-      image: this.options.exporterImage ?? 'oliver006/redis_exporter:v1.88.0-alpine',
+      image: this.options.exporterImage ?? defaultImage(request, 'oliver006/redis_exporter:v1.88.0-alpine'),
       command: ['sh', '-c', script('valkey/exporter.sh')],
       envVariables: {
         ...values(

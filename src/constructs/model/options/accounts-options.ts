@@ -98,7 +98,7 @@ export interface AccountsOptions {
    * An image with a shell and curl, for the requests to the API server. The Job `<name>-record-*` and the helper
    * containers of migrations run it, too.
    *
-   * @default 'curlimages/curl:8.16.0'
+   * @default 'docker.io/curlimages/curl:8.23.0'
    */
   readonly image?: string;
 

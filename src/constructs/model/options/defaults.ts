@@ -1,4 +1,5 @@
 import { IConstruct } from 'constructs';
+import { NEWEST_DEFAULTS } from '../../../defaults/features';
 import { refuse, warn } from '../../validation/refuse';
 
 /**
@@ -27,6 +28,13 @@ export enum Defaults {
    * and heaps leave memory for replication and backups, and the size of logs follows `storage`.
    */
   V1_4 = '1.4',
+
+  /**
+   * Each image that the library chooses is named with its registry, and servers prefer different zones. A migration
+   * that waits for a lock gives up after a few seconds, and tries again. With the order guard, a waiting drain goes
+   * before the next step of an update. A MySQL group gives each new table a primary key if it has none.
+   */
+  V1_7 = '1.7',
 }
 
 /**
@@ -54,6 +62,6 @@ export function remindOfDefaults(where: IConstruct, defaults: Defaults | undefin
     where,
     'defaults is not set',
     'the database keeps those of release 1.2, which let every pod connect and let it start empty after a loss',
-    'Write defaults: Defaults.V1_4, and run plan if the database exists. Defaults.V1_2 changes nothing',
+    `Write ${NEWEST_DEFAULTS}, and run plan if the database exists. Defaults.V1_2 changes nothing`,
   );
 }

@@ -6,7 +6,7 @@ export interface NodeZonesOptions {
   /**
    * The image of the init container. It needs `sh`, `sed` and `curl`.
    *
-   * @default 'curlimages/curl:8.16.0'
+   * @default 'docker.io/curlimages/curl:8.23.0'
    */
   readonly image?: string;
 }
@@ -20,7 +20,7 @@ export class Zones {
    * @see https://www.kubernetes.dev/resources/keps/4742/
    */
   public static fromPodLabel(): Zones {
-    return madeBy('fromPodLabel', {}, new Zones(undefined));
+    return madeBy('fromPodLabel', {}, new Zones(undefined, false));
   }
 
   /**
@@ -29,13 +29,20 @@ export class Zones {
    * Patroni needs it too.
    */
   public static fromNode(options: NodeZonesOptions = {}): Zones {
-    return madeBy('fromNode', options, new Zones(options.image ?? CURL_IMAGE));
+    return madeBy('fromNode', options, new Zones(options.image ?? CURL_IMAGE, options.image === undefined));
   }
 
-  /** The image of the init container that reads the node. Undefined with `fromPodLabel`. */
+  /**
+   * The image of the init container that reads the node. Undefined with `fromPodLabel`. `Defaults.V1_7` replace the
+   * default by a newer one.
+   */
   public readonly image?: string;
 
-  private constructor(image: string | undefined) {
+  /** @internal */
+  public readonly _hasDefaultImage: boolean;
+
+  private constructor(image: string | undefined, hasDefaultImage: boolean) {
     this.image = image;
+    this._hasDefaultImage = hasDefaultImage;
   }
 }

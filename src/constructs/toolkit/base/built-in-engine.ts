@@ -8,6 +8,9 @@ import { StatefulWorkload } from '../../workload/stateful-workload';
 export abstract class BuiltInEngine extends DatabaseEngine {
   public abstract readonly profile: EngineProfile;
 
+  /** Whether `image` is a name that the program has written in the options of the engine. */
+  public readonly hasImageOfUser: boolean = false;
+
   /** @internal */
   public get _isBuiltIn(): boolean {
     return true;

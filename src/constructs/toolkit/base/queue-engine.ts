@@ -1,5 +1,5 @@
 import { SharedEngine } from './shared-engine';
-import { isOn } from '../../../defaults/features';
+import { isOn, NEWEST_DEFAULTS } from '../../../defaults/features';
 import { AccountSupport, Naming } from '../../model/contract/account-support';
 import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 import { Access } from '../../model/options/accounts-options';
@@ -21,7 +21,7 @@ export abstract class QueueEngine extends SharedEngine {
   /** @internal */
   public _stepsToAccounts(request: DatabaseRequest): string[] {
     const steps: string[] = [];
-    if (!isOn(request, 'queueAccounts')) steps.push('write defaults: Defaults.V1_4');
+    if (!isOn(request, 'queueAccounts')) steps.push(`write ${NEWEST_DEFAULTS}`);
     if (this.databases.length > 0) {
       steps.push(
         'replace each entry of databases by addDatabase(name, { credentials: Credentials.fromSecretName(secret) })',

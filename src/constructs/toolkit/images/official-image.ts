@@ -1,3 +1,4 @@
+import { shortName } from './default-image';
 import { engineOf } from '../../../images';
 import { imageFactsOf, userOf } from '../../../images/data-folders';
 import type { ImageFacts } from '../../../images/engine';
@@ -40,7 +41,7 @@ export const memberPorts = (image: string): { readonly [purpose: string]: number
  * @param name the user in that image
  */
 export function requireSocketUser(workload: StatefulWorkload, image: string, official: string, name: string): void {
-  if (!image.startsWith(`${official}:`)) return;
+  if (!shortName(image).startsWith(`${official}:`)) return;
   const own = officialImage(official).securityContext.user;
   const { user = own } = workload.securityContext;
   if (user === own) return;

@@ -37,6 +37,14 @@ export function requireRelease(workload: StatefulWorkload, release: Release): vo
     ? length > 0 && isAtLeast(version, since.slice(0, length))
     : length >= parts && isAtLeast(version, since);
   if (isSupported) return checkTag(workload, engine, version, example);
+  if (length > 0 && !isAtLeast(version, since.slice(0, length))) {
+    refuse(
+      workload,
+      `the ${engine} version is '${version}'`,
+      `the oldest supported release is ${since.join('.')}`,
+      `Write a later version, such as '${example}'. Upgrade existing data to it before this construct takes them`,
+    );
+  }
   refuse(
     workload,
     `the ${engine} version is '${version}'`,

@@ -1,5 +1,6 @@
+import { defaultImage } from './default-image';
 import * as kplus from '../../kplus';
-import { DatabaseTask } from '../../model/contract/request-and-tasks';
+import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
 import { script } from '../../scripts/script';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 
@@ -12,7 +13,8 @@ export const SHELL = '/shell';
 /** Brings BusyBox to an image that lacks it: `copy` runs first, and fills the volume of `mount`. */
 export function copyShell(
   workload: StatefulWorkload,
-  image: string = SHELL_IMAGE,
+  request: DatabaseRequest,
+  image: string = defaultImage(request, SHELL_IMAGE),
 ): { readonly copy: DatabaseTask & { readonly image: string }; readonly mount: kplus.VolumeMount } {
   const volume =
     (workload.node.tryFindChild('Shell') as kplus.Volume | undefined) ??

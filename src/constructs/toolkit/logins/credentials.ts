@@ -1,4 +1,5 @@
 import { Lazy } from 'cdk8s';
+import { NEWEST_DEFAULTS } from '../../../defaults/features';
 import { APPLIED_LIVE_ANNOTATION } from '../../../manifest/annotations';
 import * as kplus from '../../kplus';
 import { DatabaseRequest } from '../../model/contract/request-and-tasks';
@@ -7,10 +8,14 @@ import { refuse } from '../../validation/refuse';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 import { configurationName } from '../server/configuration';
 
+/** Comes before other advice, because a program that adds only passwords keeps the oldest defaults. */
+export const adviseDefaults = (defaults: DatabaseRequest['defaults']): string =>
+  defaults === undefined ? `For a new database, write ${NEWEST_DEFAULTS}, which generates them. Otherwise: ` : '';
+
 /** @throws if the user named no Secret with the passwords of the engine */
 export function requireCredentials(
   workload: StatefulWorkload,
-  { credentials }: DatabaseRequest,
+  { credentials, defaults }: DatabaseRequest,
   engine: string,
   keys: readonly string[],
 ): kplus.ISecret {
@@ -21,7 +26,8 @@ export function requireCredentials(
       workload,
       `${engine} has no credentials`,
       'everybody who can reach it could read and change everything',
-      `Create a Secret with the key${keys.length > 1 ? 's' : ''} ${quoted.join(' and ')} and write ` +
+      adviseDefaults(defaults) +
+        `Create a Secret with the key${keys.length > 1 ? 's' : ''} ${quoted.join(' and ')} and write ` +
         'credentials: Credentials.fromSecretName(name), or write credentials: Credentials.generated()',
     )
   );

@@ -62,7 +62,7 @@ export function addServer(workload: StatefulWorkload, request: DatabaseRequest, 
     if (scripts) pinScripts(workload, [container], volume, scripts);
   }
   mountCertificates(container, workload, request, server.certificatesPath ?? CERTIFICATES);
-  if (request.zones) addZone(workload, container, request.zones);
+  if (request.zones) addZone(workload, container, request);
   return container;
 }
 

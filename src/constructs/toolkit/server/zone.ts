@@ -1,12 +1,13 @@
 import { ApiObject, JsonPatch } from 'cdk8s';
 import { ensureServiceAccount } from './service-account';
 import * as kplus from '../../kplus';
-import { Zones } from '../../model/options/zones';
+import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 import { metadataFor } from '../../render/plain-object';
 import { script } from '../../scripts/script';
 import { refuse } from '../../validation/refuse';
 import { SMALL, UNPRIVILEGED } from '../../workload/container-parts';
 import { StatefulWorkload } from '../../workload/stateful-workload';
+import { curlImage } from '../images/default-image';
 
 const LABEL = kplus.Topology.ZONE.key;
 const FOLDER = '/zone';
@@ -17,7 +18,8 @@ const TOKEN = '/token';
 export const ZONE_VALUES = { zone_file: FILE, zone_label: LABEL };
 
 /** Provides the container of a server with the input of read-zone.sh. */
-export function addZone(workload: StatefulWorkload, server: kplus.Container, { image }: Zones): void {
+export function addZone(workload: StatefulWorkload, server: kplus.Container, request: DatabaseRequest): void {
+  const { image, _hasDefaultImage } = request.zones!;
   if (image === undefined) {
     server.env.addVariable('ZONE', kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_LABEL, { key: LABEL }));
     return;
@@ -26,7 +28,7 @@ export function addZone(workload: StatefulWorkload, server: kplus.Container, { i
   const volume = kplus.Volume.fromEmptyDir(workload, 'Zone', 'zone');
   workload.addInitContainer({
     name: 'zone',
-    image,
+    image: _hasDefaultImage ? curlImage(request) : image,
     command: ['sh', '-c', script('shared/node-zone.sh', { ...ZONE_VALUES, token_folder: TOKEN })],
     envVariables: { NODE_NAME: kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.NODE_NAME) },
     volumeMounts: [{ path: FOLDER, volume }],

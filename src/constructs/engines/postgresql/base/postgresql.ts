@@ -58,6 +58,7 @@ export abstract class Postgresql extends SharedEngine {
   public readonly applicationName = 'postgresql';
   public readonly profile = POSTGRESQL_PROFILE;
   public readonly image: string;
+  public readonly hasImageOfUser: boolean;
   /** Standbys copy ordinal 0, the primary. */
   public readonly readinessModel: ReadinessModel = ReadinessModel.ORDINAL_0;
   /**
@@ -74,6 +75,7 @@ export abstract class Postgresql extends SharedEngine {
   constructor(protected readonly options: PostgresqlOptions) {
     super(options.databases);
     this.image = options.failover?.image ?? `postgres:${officialTag(options.version)}`;
+    this.hasImageOfUser = options.failover?.image !== undefined;
     this.securityContext = officialImage(isAlpine(options.version) ? 'postgres:alpine' : 'postgres').securityContext;
   }
 

@@ -19,6 +19,7 @@ import { ContainerParts } from '../container-parts';
 import { PostgresqlOptions } from '../options';
 import { scratchSettings } from '../parameters';
 import { CONFIGURATION } from '../paths';
+import { patroniImageOf } from '../server/patroni-copy';
 
 type Files = { [name: string]: string };
 
@@ -98,7 +99,7 @@ export class ContinuousBackups {
     for (const repository of repositoriesOf(workload.name, this.request)) takeIdentity(workload, repository);
     if (own) requireSoleArchive(workload, options);
     this.annotate();
-    const { copy, mount } = copyPgbackrest(workload, options.failover!.patroniImage);
+    const { copy, mount } = copyPgbackrest(workload, patroniImageOf(this.request, options));
     const { image, command, mounts } = copy;
     workload.addInitContainer({ ...common, name: 'pgbackrest', image, command, volumeMounts: mounts });
     return own ? [mount, ...keyMounts(workload, 'backups', own)] : [mount];

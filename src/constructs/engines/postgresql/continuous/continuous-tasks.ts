@@ -17,6 +17,7 @@ import { StatefulWorkload } from '../../../workload/stateful-workload';
 import { PostgresqlOptions } from '../options';
 import { scratchSettings } from '../parameters';
 import { CONFIGURATION } from '../paths';
+import { patroniImageOf } from '../server/patroni-copy';
 import { task } from '../task';
 
 const SCRATCH = '/scratch';
@@ -38,17 +39,17 @@ export function planContinuousBackups(
 function planVerification(
   workload: StatefulWorkload,
   request: DatabaseRequest,
-  { failover, parameters }: PostgresqlOptions,
+  options: PostgresqlOptions,
   { secretName }: VerifyOptions,
 ): TaskPlan {
   const own = ownRepository(workload.name, request)!;
-  const { copy, mount } = copyPgbackrest(workload, failover!.patroniImage);
+  const { copy, mount } = copyPgbackrest(workload, patroniImageOf(request, options));
   const text = script('postgresql/continuous/verify.sh', REPOSITORY_VALUES);
   return {
     role: 'verify',
     task: {
       prepare: copy,
-      command: ['sh', '-c', text, 'sh', ...scratchSettings(parameters)],
+      command: ['sh', '-c', text, 'sh', ...scratchSettings(options.parameters)],
       environment: { ...values({ SCRATCH }), ...ownerVariable() },
       mounts: [
         mount,

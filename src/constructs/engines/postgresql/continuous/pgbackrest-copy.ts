@@ -2,14 +2,13 @@ import * as kplus from '../../../kplus';
 import { DatabaseTask } from '../../../model/contract/request-and-tasks';
 import { script } from '../../../scripts/script';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
-import { PATRONI_IMAGE } from '../server/patroni-copy';
 
 export const COPY_FOLDER = '/pgbackrest';
 
 /** Brings pgBackRest to any image: `copy` runs first, and fills the volume of `mount`. */
 export function copyPgbackrest(
   workload: StatefulWorkload,
-  image: string = PATRONI_IMAGE,
+  image: string,
 ): { readonly copy: DatabaseTask & { readonly image: string }; readonly mount: kplus.VolumeMount } {
   const present = workload.node.tryFindChild('Pgbackrest') as kplus.Volume | undefined;
   const volume = present ?? kplus.Volume.fromEmptyDir(workload, 'Pgbackrest', 'pgbackrest');

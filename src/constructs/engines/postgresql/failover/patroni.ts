@@ -36,7 +36,7 @@ import {
   SLOT_LIMIT_FILE,
   SLOT_REPORT_FILE,
 } from '../paths';
-import { addPatroniCopy } from '../server/patroni-copy';
+import { addPatroniCopy, patroniImageOf } from '../server/patroni-copy';
 import { PARAMETER_FILES, SplitParameters, splitParameters } from '../server/reload';
 import { serverScripts } from '../server/scripts';
 
@@ -160,7 +160,8 @@ export class Patroni extends Postgresql {
     // See follow-primary.py.
     workload.metadata.addAnnotation(ROLLING_CERTIFICATES_ANNOTATION, 'streaming');
     const settings = JSON.stringify(this.settings(workload, request));
-    if (failover.image === undefined) mounts.push(...addPatroniCopy(workload, common, failover.patroniImage));
+    if (failover.image === undefined)
+      mounts.push(...addPatroniCopy(workload, common, patroniImageOf(request, this.options)));
     const containers = [
       workload.addInitContainer({
         ...common,
@@ -188,7 +189,7 @@ export class Patroni extends Postgresql {
     }
     continuous?.equipRestore(containers[0], this.options);
     // Members read the label of a pod from the API server.
-    if (request.zones?.image !== undefined) addZone(workload, containers[1], request.zones);
+    if (request.zones?.image !== undefined) addZone(workload, containers[1], request);
     // A Patroni that hangs would not stop its server, so it gets no time for that. cdk8s-plus lacks the field.
     const grace = JsonPatch.add('/spec/template/spec/containers/0/livenessProbe/terminationGracePeriodSeconds', 1);
     ApiObject.of(workload).addJsonPatch(grace);

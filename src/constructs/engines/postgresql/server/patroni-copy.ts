@@ -1,13 +1,16 @@
 import * as kplus from '../../../kplus';
 import { script } from '../../../scripts/script';
+import { defaultImage, WithDefaults } from '../../../toolkit/images/default-image';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
 import { ContainerParts } from '../container-parts';
+import { PostgresqlOptions } from '../options';
 
-/**
- * Release 3.1.0 of Percona's operator names this tag, with a digest for each architecture and none for all of them. It
- * has Patroni 4.1.5 and pgBackRest 2.59.0: https://github.com/percona/postgres-packaging/blob/17.11/versions.sh
- */
-export const PATRONI_IMAGE = 'percona/percona-distribution-postgresql:17.11.1-1';
+/** Release 3.1.1 of Percona's operator names this tag. src/images/helpers.ts has the programs in it. */
+const PATRONI_IMAGE = 'percona/percona-distribution-postgresql:17.12.1-2';
+
+/** The image from which the pods copy Patroni and pgBackRest. */
+export const patroniImageOf = (request: WithDefaults, { failover }: PostgresqlOptions): string =>
+  failover?.patroniImage ?? defaultImage(request, PATRONI_IMAGE);
 
 const FOLDER = '/patroni';
 /** First on the default PATH of containers. The official image installs nothing there. */
@@ -17,7 +20,7 @@ const ON_PATH = '/usr/local/sbin';
 export function addPatroniCopy(
   workload: StatefulWorkload,
   common: ContainerParts['common'],
-  image = PATRONI_IMAGE,
+  image: string,
 ): kplus.VolumeMount[] {
   const volume = kplus.Volume.fromEmptyDir(workload, 'Patroni', 'patroni');
   const code = script('postgresql/failover/copy-patroni.py', { FOLDER });

@@ -166,8 +166,8 @@ function requireReleases(workload: StatefulWorkload, options: PostgresqlOptions)
 
 /** The old programs run with the locales of the new image, so both are of the same system. */
 function oldImage(workload: StatefulWorkload, image: string, release: number): string {
-  const [, system] = /^postgres:[\d.]+(-[\w.]+)$/.exec(image) ?? [];
-  if (system !== undefined) return `postgres:${release}${system}`;
+  const [, name, system] = /^((?:docker\.io\/library\/)?postgres):[\d.]+(-[\w.]+)$/.exec(image) ?? [];
+  if (system !== undefined) return `${name}:${release}${system}`;
   return refuse(
     workload,
     `the servers have the image '${image}', and upgradeFrom has no image`,
