@@ -107,6 +107,7 @@ export const AWAITS_OTHER_PODS = from('Starting. This server waits', 'failover/m
 export const INIT_FILES_IGNORED = from('which nobody would run', 'prepare-steps.sh');
 export const PEERS_NOT_ENCRYPTED = from('is not encrypted. That takes a certificate', 'rabbitmq/start.sh');
 export const PROMOTED_WITHOUT_SWITCHOVER = from('without a switchover, so this server is promoted', 'valkey/start.sh');
+export const ORDER_GUARD_CHECKED = from('the check has passed', 'guards/policies.ts');
 export const ORDER_GUARD_WAITS = from('until all pods', 'guards/policies.ts');
 
 // The reading of repositories

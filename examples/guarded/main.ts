@@ -2,9 +2,12 @@ import { join } from 'path';
 import { App, Chart, Size } from 'cdk8s';
 import { Pods } from 'cdk8s-plus-28';
 // In your own project, import this from 'cdk8s-stateful'.
-import { Defaults, Engine, StatefulDatabase } from '../../src';
+import { Defaults, Engine, GuardPolicies, StatefulDatabase } from '../../src';
 
 export const app = new App({ outdir: join(__dirname, 'dist') });
+// The policies belong to the cluster, and serve all of its databases.
+new GuardPolicies(new Chart(app, 'platform'), 'guards');
+
 const chart = new Chart(app, 'guarded', { namespace: 'shop' });
 
 new StatefulDatabase(chart, 'db', {

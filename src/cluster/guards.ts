@@ -182,7 +182,7 @@ export const GUARDS: readonly Guard[] = [
     upstream: 'none: it is a ValidatingAdmissionPolicy',
     fires: ({ orderGuard = false }) => orderGuard,
     shownBy: { orderGuard: true, parallel: true },
-    dropped: ({ orderGuard: _, ...problem }) => problem,
+    dropped: ({ orderGuard: _guard, orderGuardYields: _yields, ...problem }) => problem,
   },
   {
     name: 'a pod is ready when others are, such as a majority or its predecessor',

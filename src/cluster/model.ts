@@ -56,6 +56,7 @@ export function setConstants(chosen: Problem): void {
   copyFields(chosen);
   problem.statedPods = chosen.statedPods ?? 0;
   problem.orderGuard = Number(chosen.orderGuard ?? false);
+  problem.orderGuardYields = Number(chosen.orderGuardYields ?? false);
   problem.voters = votingSlots(chosen);
   problem.nodes = chosen.nodes ? chosen.placement.zones.length : 0;
   problem.mergesViews = Number(mergesViews(chosen));

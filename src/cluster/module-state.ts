@@ -75,6 +75,7 @@ export const problem = {
   autoscalesFrom: 0,
   autoscalesTo: 0,
   orderGuard: 0,
+  orderGuardYields: 0,
   statedPods: 0,
   /** How many edits the script has: `editKind` and `editArgument`. */
   edits: 0,

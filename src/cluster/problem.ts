@@ -223,6 +223,8 @@ export interface Problem extends StepSwitches {
   readonly revisions: boolean;
   /** The API server enforces the order guard (order-guard.ts). Absent otherwise, as in certificates of 1.5.0. */
   readonly orderGuard?: boolean;
+  /** The order guard lets a scale-down pass while a pod is down. Absent otherwise, as in certificates of 1.6.0. */
+  readonly orderGuardYields?: boolean;
   /** The number of pods in a stated guarantee. Only its monitor reads it. */
   readonly statedPods?: number;
   /** The active reductions, as bits of reductions.ts. */

@@ -2,6 +2,7 @@
 import type { ApiObject, Chart } from 'cdk8s';
 import { type Input, inputFrom, nothingToProve } from '../input';
 import type { ConstructPath } from '../input/construct-paths';
+import { isSharedPolicy } from '../manifest/guards/objects';
 import type { WrittenObject } from '../manifest/objects';
 
 /** Loads cdk8s on first use: the plugin and manifests in YAML do without. */
@@ -11,21 +12,35 @@ const cdk8s = (): typeof import('cdk8s') => module.require('cdk8s');
 export type Provable = Chart | readonly object[] | string;
 
 /** Reads the input of a matcher as if `cdk8s synth` had written it, so that the proof is about what is deployed. */
-export function readProvable(provable: Provable): Input {
-  const read = readManifestsOf(provable);
+export function readProvable(provable: Provable, policies: readonly object[] = policiesBeside(provable)): Input {
+  const read = readManifestsOf(provable, policies);
   const nothing = nothingToProve(read.input);
   if (nothing !== undefined) throw new Error(nothing);
   return read;
 }
 
 /** The same for manifests that need not have a StatefulSet. */
-export function readManifestsOf(provable: Provable): Input {
+export function readManifestsOf(provable: Provable, policies: readonly object[] = []): Input {
   const chart = isChart(provable) ? provable : undefined;
   const file = {
     path: chart ? `${chart.node.id}.k8s.yaml` : 'manifests.yaml',
     bytes: new TextEncoder().encode(yamlOf(provable)),
   };
-  return inputFrom([file], chart ? [() => pathsIn([chart])] : []);
+  const beside = {
+    path: 'guard-policies.k8s.yaml',
+    bytes: new TextEncoder().encode(policies.length > 0 ? yamlOf(policies) : ''),
+  };
+  return inputFrom(policies.length > 0 ? [file, beside] : [file], chart ? [() => pathsIn([chart])] : []);
+}
+
+/** The policies of GuardPolicies in another chart of the same app. The workloads of this chart rely on them. */
+export function policiesBeside(provable: Provable): object[] {
+  if (!isChart(provable)) return [];
+  const { ApiObject, Chart } = cdk8s();
+  const policies = provable.node.root.node.findAll().filter(ApiObject.isApiObject).filter(isSharedPolicy);
+  if (policies.some((each) => Chart.of(each) === provable)) return [];
+  // An app for several clusters has one construct for each cluster.
+  return policies.filter((each) => each.node.scope === policies[0].node.scope).map((each) => each.toJson());
 }
 
 const isChart = (provable: Provable): provable is Chart =>

@@ -1,4 +1,4 @@
-import { type Provable, readManifestsOf, readProvable, yamlOf } from './charts';
+import { policiesBeside, type Provable, readManifestsOf, readProvable, yamlOf } from './charts';
 import { headline, withInertErrors } from './messages';
 import { changesBetween } from './same-behaviour';
 import { REMEMBERING } from '../cache/remembering';
@@ -68,9 +68,11 @@ export function toUpgradeSafelyFrom(
   old: Provable,
   options: PlanOptions = {},
 ): { pass: boolean; message: () => string } {
-  const planned = withInertErrors(() =>
-    plan(readProvable(old).input, readProvable(received).input, options, REMEMBERING),
-  );
+  const planned = withInertErrors(() => {
+    // The policies of the platform's chart are no part of this chart's change.
+    const policies = policiesBeside(received);
+    return plan(readProvable(old, policies).input, readProvable(received, policies).input, options, REMEMBERING);
+  });
   const isExpected = planned.exitCode === (this.isNot ? 1 : 0);
   const expectation = this.isNot
     ? 'expected the change to be refused, to get stuck or to lose data'

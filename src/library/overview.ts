@@ -23,7 +23,7 @@ export interface OverviewOptions extends ClusterOptions {
  */
 export function overview(provable: Provable, options: OverviewOptions = {}): string {
   return withInertErrors(() => {
-    const { subjects, manifests } = subjectsNamed(readProvable(provable).input, options);
+    const { subjects, manifests } = subjectsNamed(readProvable(provable, []).input, options);
     return (options.complete ? completeOverviewText : overviewText)(subjects, manifests);
   });
 }

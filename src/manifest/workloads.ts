@@ -89,3 +89,7 @@ export function startsFirst({ rollingUpdate = {} }: DeploymentStrategy, replicas
   const surge = Math.ceil(inPods(rollingUpdate.maxSurge));
   return (unavailable === 0 && surge === 0 ? 1 : unavailable) < replicas;
 }
+
+/** cdk8s-plus writes these defaults out, which people and charts do not. */
+export const isFromConstruct = ({ setHostnameAsFQDN, securityContext }: PodSpec): boolean =>
+  setHostnameAsFQDN === false && securityContext?.fsGroupChangePolicy !== undefined;

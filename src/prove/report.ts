@@ -206,6 +206,8 @@ export interface Statement {
 export interface Summary {
   /** Present if policies keep the API server from deleting its PVCs. That is read from the manifests, and not explored. */
   readonly deletionProtection?: true;
+  /** Present if it has a guard, and only the cluster profile says that the policies are installed. */
+  readonly assumesGuardPolicies?: true;
   readonly statements: readonly Statement[];
   /** The states of the explorations that proved something. */
   readonly states: number;

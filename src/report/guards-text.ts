@@ -1,21 +1,20 @@
 /** The output of `explain guards`: manifests that kubectl can apply, with the instructions as comments. */
 import { ORDER_GUARD_LABEL } from '../manifest/guards/names';
-import { orderGuardObjects, protectionMarker, protectionObjects } from '../manifest/guards/objects';
+import { protectionMarker, sharedObjects } from '../manifest/guards/objects';
 
 export function guardsText(): string {
   const instructions = [
     'The policies of both guards, for a whole cluster. Apply them once: they affect only StatefulSets that ask for a guard.',
-    'If they are not beside those manifests, write guardPolicies: true in the cluster profile.',
+    'Keep them apart from the applications, and write guardPolicies: true in the cluster profile of each application.',
     '',
     `For the order guard, give the StatefulSet itself the label ${ORDER_GUARD_LABEL}: "true".`,
     'For deletion protection, add this marker to its namespace. Here, the StatefulSet db has the volumeClaimTemplate data.',
     '',
     ...yamlLines(protectionMarker('db', 'data-db-*')).map((line) => `  ${line}`),
   ];
-  const objects = [...orderGuardObjects(), ...protectionObjects()];
   const lines = [
     ...instructions.map((line) => `# ${line}`.trimEnd()),
-    ...objects.flatMap((object) => ['---', ...yamlLines(object)]),
+    ...sharedObjects().flatMap((object) => ['---', ...yamlLines(object)]),
   ];
   return `${lines.join('\n')}\n`;
 }

@@ -1,17 +1,27 @@
 /** The guards that a StatefulSet asks for, and whether the API server enforces them. */
+import { orderGuardIn } from '../cluster/order-guard';
+import type { Problem } from '../cluster/problem';
 import type { Cluster } from '../environment';
 import type { Kubernetes } from '../environment/kubernetes';
 import { versionIn } from '../kubernetes/version';
-import { GUARDS_SINCE, ORDER_GUARD_LABEL, PROTECTION_LABEL } from '../manifest/guards/names';
+import { GUARDS_SINCE, ORDER_GUARD_LABEL, PROTECTION_LABEL, RELEASE_ANNOTATION } from '../manifest/guards/names';
 import { claimPatternsOf } from '../manifest/guards/objects';
-import { bindsOrderGuard, bindsProtection, listsClaim, markersIn } from '../manifest/guards/recognize';
+import {
+  bindsOrderGuard,
+  bindsProtection,
+  hasOutdatedOrderGuard,
+  isReleased,
+  listsClaim,
+  markersIn,
+} from '../manifest/guards/recognize';
 import { labelsOf } from '../manifest/metadata';
+import { claimTemplates } from '../manifest/workloads';
 import type { ManifestObject, Manifests, StatefulSet, WrittenObject } from '../manifest/objects';
 
 /**
  * - `unavailable`: the version of Kubernetes has no such policies.
  * - `no policies`: neither the manifests nor the cluster profile have policies that apply.
- * - `unsuitable`: an update takes several pods at once; or the marker lacks a PVC.
+ * - `unsuitable`: an update takes several pods at once; or the marker lacks a PVC, or a PVC is released.
  */
 export type GuardState = 'off' | 'on' | 'unavailable' | 'no policies' | 'unsuitable';
 
@@ -34,6 +44,42 @@ export const enforcedMarkers = ({ others }: Manifests, namespace: string, cluste
     (marker) => cluster.hasGuardPolicies || bindsProtection(others, marker),
   );
 
+/** The markers that name a StatefulSet or list one of its PVCs. */
+export function markersOf(set: WrittenObject, { others }: Manifests): WrittenObject[] {
+  const markers = markersIn(others).get(set.namespace);
+  if (markers === undefined) return [];
+  const claims = claimPatternsOf(set.raw);
+  return markers.filter(
+    (marker) =>
+      labelsOf(marker.raw)[PROTECTION_LABEL] === set.name || claims.some((claim) => listsClaim(marker, claim)),
+  );
+}
+
+/** The index of a volumeClaimTemplate whose PVCs are released from their creation on, or -1. */
+export const releasedTemplateOf = ({ raw }: WrittenObject): number =>
+  claimTemplates(raw).findIndex(({ metadata }) => metadata?.annotations?.[RELEASE_ANNOTATION] === 'true');
+
+/** A PVC of the pods that the manifests release. */
+export function releasedClaimOf(set: WrittenObject, { claims }: Manifests): WrittenObject | undefined {
+  const patterns = claimPatternsOf(set.raw);
+  return claims.find(
+    (claim) =>
+      claim.namespace === set.namespace &&
+      isReleased(claim) &&
+      [claim.name, claim.name.replace(/-\d+$/, '-*')].some((name) => patterns.includes(name)),
+  );
+}
+
+export function guardedProblem(
+  problem: Problem,
+  { order }: GuardStates,
+  set: WrittenObject,
+  { others }: Manifests,
+): Problem {
+  if (order !== 'on') return problem;
+  return { ...problem, ...(hasOutdatedOrderGuard(others, set) ? { orderGuard: true } : orderGuardIn(problem)) };
+}
+
 export function guardsOf(
   set: ManifestObject<StatefulSet>,
   kubernetes: Kubernetes,
@@ -48,16 +94,17 @@ export function guardsOf(
   }
 
   function deletionProtection(): GuardState {
-    const markers = markersIn(manifests.others).get(set.namespace);
-    if (markers === undefined) return 'off';
+    const markers = markersOf(set, manifests);
+    if (markers.length === 0) return 'off';
     const claims = claimPatternsOf(set.raw);
-    const isOwn = (marker: WrittenObject): boolean =>
-      labelsOf(marker.raw)[PROTECTION_LABEL] === set.name || claims.some((claim) => listsClaim(marker, claim));
-    if (claims.length === 0 || !markers.some(isOwn)) return 'off';
+    if (claims.length === 0) return 'off';
     if (!hasAdmissionPolicies(kubernetes)) return 'unavailable';
-    const enforced = enforcedMarkers(manifests, set.namespace, cluster).filter(isOwn);
-    if (enforced.length === 0) return 'no policies';
-    return claims.every((claim) => enforced.some((marker) => listsClaim(marker, claim))) ? 'on' : 'unsuitable';
+    const listsAll = (among: readonly WrittenObject[]): boolean =>
+      claims.every((claim) => among.some((marker) => listsClaim(marker, claim)));
+    if (!listsAll(markers) || releasedTemplateOf(set) >= 0 || releasedClaimOf(set, manifests)) return 'unsuitable';
+    return cluster.hasGuardPolicies || listsAll(markers.filter((marker) => bindsProtection(manifests.others, marker)))
+      ? 'on'
+      : 'no policies';
   }
 
   return { order: order(), deletionProtection: deletionProtection() };

@@ -1,4 +1,4 @@
-import { guardsOf, type GuardStates } from './guards';
+import { guardedProblem, guardsOf, type GuardStates } from './guards';
 import { findsPeers, type Names, namesOf } from './names';
 import type { ClaimTemplate } from './pods';
 import { quorumOf, Readiness, readinessOf, votersOf } from './readiness';
@@ -114,7 +114,7 @@ export function subjectOf(
     cluster,
     ...placementOf(set, kubernetes, cluster, replicas),
     guards,
-    problem: guards.order === 'on' ? { ...problem, orderGuard: true } : problem,
+    problem: guardedProblem(problem, guards, set, manifests),
   };
 }
 

@@ -67,6 +67,8 @@ const FIELDS = record({
   stated: added(nullable(text), null),
   /** Where the policies of the order guard are. Null without that guard. */
   orderGuard: added(nullable(oneOf('manifests', 'cluster profile')), null),
+  /** Whether that guard lets a scale-down pass while a pod is down. Null if it does not. */
+  orderGuardYields: added(nullable(flag), null),
 });
 
 const OBJECT = record({ kind: text, namespace: text, name: text, sha256: text });
@@ -171,6 +173,7 @@ const PROBLEM: Shape<Problem> = record<Problem>({
   names: whole<Names>(0, NAMES_NEVER),
   budget: whole<Budget>(0, SEVERAL_BUDGETS),
   orderGuard: optional(flag),
+  orderGuardYields: optional(flag),
   statedPods: optional(count),
   reductions: whole(0, ALL_REDUCTIONS),
 });

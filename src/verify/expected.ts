@@ -53,6 +53,7 @@ function undisturbed(header: Header, set: SetFields, voters: number): Undisturbe
     revisions: false,
     reductions: PLAIN,
     orderGuard: set.orderGuard ? true : undefined,
+    orderGuardYields: set.orderGuardYields || undefined,
   };
 }
 
@@ -93,7 +94,7 @@ export function differences(header: Header, claim: Claim, problem: Problem): str
       faults: asFew(verdict, expected.faults, problem.faults),
       partition: Math.min(expected.partition, beyond),
       // A window without the order guard has more runs, so its proof holds with the guard too.
-      ...(verdict === 'PROVED' && expected.everyStart && { orderGuard: undefined }),
+      ...(verdict === 'PROVED' && expected.everyStart && { orderGuard: undefined, orderGuardYields: undefined }),
     };
     return (Object.keys(wanted) as (keyof Undisturbed)[]).filter(
       (field) => JSON.stringify(problem[field]) !== JSON.stringify(wanted[field]),

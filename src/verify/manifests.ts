@@ -7,7 +7,7 @@ import type { Json } from '../manifest/json';
 import type { ManifestObject, Manifests, StatefulSet, WrittenManifests, WrittenObject } from '../manifest/objects';
 import { scales } from '../manifest/scale-target';
 import { ORDER_GUARD_LABEL } from '../manifest/guards/names';
-import { bindsOrderGuard } from '../manifest/guards/recognize';
+import { bindsOrderGuard, hasOutdatedOrderGuard } from '../manifest/guards/recognize';
 import { labelsOf } from '../manifest/metadata';
 
 /** A digest as hexadecimal digits. */
@@ -55,7 +55,7 @@ export function otherObjects(
 function fieldsOf(
   { object: { spec, metadata }, raw, name, namespace }: ManifestObject<StatefulSet>,
   { autoscalers }: Manifests,
-): Omit<SetFields, 'orderGuard'> {
+): Omit<SetFields, 'orderGuard' | 'orderGuardYields'> {
   const autoscaler = autoscalers.find((each) => scales(each, { namespace, name }));
   const written = raw.spec as { readonly replicas?: Json } | undefined;
   const rolling = spec.updateStrategy.rollingUpdate;
@@ -96,7 +96,15 @@ export function otherFields({ kubernetes, featureGates, sets }: Header, written:
   return sets.flatMap(({ namespace, name, fields }) => {
     const set = manifests.statefulSets.find((each) => each.namespace === namespace && each.name === name);
     if (set === undefined) return [`StatefulSet ${namespace}/${name} is not in these manifests`];
-    const found = { ...fieldsOf(set, manifests), orderGuard: orderGuardOf(set, manifests, fields) };
+    const read = fieldsOf(set, manifests);
+    const orderGuard = orderGuardOf(set, manifests, fields);
+    // The policy of 1.6.0 never yields. A certificate with a cluster profile says which policy it assumes.
+    const orderGuardYields =
+      (orderGuard === 'manifests' || (orderGuard !== null && fields.orderGuardYields)) &&
+      read.podManagementPolicy === 'Parallel' &&
+      versionIn(kubernetes)!.minor >= 38 &&
+      !hasOutdatedOrderGuard(manifests.others, set);
+    const found = { ...read, orderGuard, orderGuardYields: orderGuardYields || null };
     return (Object.keys(fields) as (keyof SetFields)[])
       .filter((field) => found[field] !== fields[field])
       .map(

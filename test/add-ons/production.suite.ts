@@ -195,10 +195,8 @@ test('a deleted database comes back until its data are deleted, and then leaves 
   await cluster.type(`${deleteObjects}\n${snippet('how-to/work-with-a-database', 'delete-data')}`);
   const names = { shop: cluster.namespace, db: 'orders' };
   await cluster.type(`set -e\n${snippet('how-to/guard-a-database', 'release-all', names)}`);
-  await cluster.type(snippet('how-to/guard-a-database', 'delete-order-guard', names));
   const policies = await cluster.type('kubectl get validatingadmissionpolicy,validatingadmissionpolicybinding -o name');
-  const guardsLeft = policies.match(new RegExp(`(?<=/${cluster.namespace}\\.orders\\.).*`, 'g'));
-  expect(guardsLeft).toEqual(['order-guard-watch', 'order-guard-watch']);
+  expect(policies).not.toContain('orders');
   const kinds = 'kubectl api-resources --namespaced --verbs=list --output=name | grep -v ^events | paste -sd,';
   await eventually(async () => expect(await cluster.type(`kubectl get $(${kinds}) -o name`)).not.toContain('orders'));
 });

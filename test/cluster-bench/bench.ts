@@ -15,8 +15,8 @@ import { pause, resultOf } from '../nodes/processes';
 const TIMEOUT = 60;
 
 export interface Distribution {
-  /** A release that conda-forge has. @default 1.34 */
-  readonly version?: string;
+  /** The folder with the programs of Kubernetes and etcd. @default those of 1.34 */
+  readonly programs?: string;
   /** Whether each controller has its own ServiceAccount. @default false */
   readonly hasControllerAccounts?: boolean;
 }
@@ -47,7 +47,7 @@ export class Bench {
 
   public static async withoutNodes(script: Script, gates: Gates = {}, distribution: Distribution = {}): Promise<Bench> {
     const bench = new Bench(
-      join(installKubernetes(distribution.version), 'programs', 'bin'),
+      distribution.programs ?? join(installKubernetes(), 'programs', 'bin'),
       mkdtempSync(join(tmpdir(), 'control-plane-')),
     );
     try {

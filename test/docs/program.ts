@@ -4,6 +4,7 @@ import * as cdk8s from 'cdk8s';
 import * as ts from 'typescript';
 import * as library from '../../src';
 import * as kplus from '../../src/constructs/kplus';
+import { policiesBeside } from '../../src/library/charts';
 import { applicationIn } from '../applications/application';
 
 const SOURCES: { readonly [name: string]: string } = {
@@ -40,7 +41,7 @@ export function synthesized(program: string, namespace = 'shop'): any[] {
     bucket,
     application: applicationIn(chart),
   });
-  return chart.toJson();
+  return [...policiesBeside(chart), ...chart.toJson()];
 }
 
 /** The same for any program of a page. One with imports writes `dist` in the present folder. */

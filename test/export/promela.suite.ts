@@ -126,6 +126,18 @@ const SAFETY: readonly (readonly [name: string, change: Partial<Problem>, broken
     // If the scale-down comes first, the update takes one of the two members that are left.
     ['availability/quorum', 'order/create'],
   ],
+  [
+    'the order guard on 1.38',
+    parallel({
+      scalesDownFirst: true,
+      orderGuard: true,
+      orderGuardYields: true,
+      claims: 0,
+      faults: 1,
+      edits: [{ kind: EDIT_REPLICAS, argument: 1 }],
+    }),
+    ['availability/quorum', 'order/terminate', 'order/create'],
+  ],
   ['a canary and a scale-down of 1.38', PARALLEL_SINCE_38, ['availability/quorum', 'order/create']],
   [
     'a roll of 1.33 with minReadySeconds',

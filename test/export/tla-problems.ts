@@ -79,6 +79,15 @@ export const PROBLEMS: readonly (readonly [name: string, problem: Problem])[] = 
     edits: [...roll.edits, edit(p.EDIT_REPLICAS, 1), edit(p.EDIT_REPLICAS, 0)],
     faults,
   },
+  OrderGuardSince38: {
+    ...PARALLEL_SINCE_38,
+    maxUnavailable: 1,
+    maxUnavailableIsPercent: false,
+    orderGuard: true,
+    orderGuardYields: true,
+    edits: [edit(p.EDIT_TEMPLATE, 1), edit(p.EDIT_REPLICAS, 1)],
+    faults,
+  },
   OnDeleteSince37: {
     ...two,
     templates: 2,

@@ -2,6 +2,7 @@
 import { writeFileSync } from 'fs';
 import { join } from 'path';
 import { PercentOrAbsolute } from 'cdk8s-plus-28';
+import { releasedGuards } from './releases';
 import { BOTH, guarded, namespaceObject, textOf } from './program';
 import {
   Defaults,
@@ -27,6 +28,7 @@ const voters = (props: StatefulWorkloadProps = {}): any[] =>
 const GUARDED = textOf(voters());
 const UNGUARDED = textOf(voters({ guards: undefined }));
 const WITHOUT_POLICIES = textOf(voters({ guards: { ...BOTH, installedPolicies: true } }));
+const POSTGRESQL = textOf(manifestsOf((chart) => orders(chart, { defaults: Defaults.V1_4, guards: BOTH })));
 const [, ...EXPLAIN] = /cdk8s-stateful (\S+) (\S+)/.exec(snippet('how-to/guard-a-database', 'policies'))!;
 const POLICIES = runCli(EXPLAIN, CORE).out;
 
@@ -52,6 +54,13 @@ describe('synthesis', () => {
       'another maxUnavailable',
       { updateStrategy: UpdateStrategy.rollingUpdate({ maxUnavailable: PercentOrAbsolute.absolute(2) }) },
     ],
+    ['guards is true', { guards: true as any }],
+    ['guards is ["order"]', { guards: ['order'] as any }],
+    [
+      'unknown option deletionprotection: it would have no effect. Write deletionProtection',
+      { guards: { deletionprotection: true } as any },
+    ],
+    ['unknown option orderGuard: it would have no effect. Write order', { guards: { orderGuard: true } as any }],
     ['deletes PVCs', { persistentVolumeClaimRetentionPolicy: { whenScaled: ClaimRetention.DELETE } }],
   ])('refuses with "%s"', (message, props) => expect(() => voters(props)).toThrow(message));
 });
@@ -98,7 +107,7 @@ describe('prove', () => {
     expect(judge(changed(GUARDED, 'data-db-*', 'data-db-0'))).toEqual({ update: 'PROVED', findings: 1 });
   });
 
-  test.each(['1.30', '1.37', '1.38'])('on %s, the line that a limit names removes that limit', (kubernetes) => {
+  test.each(['1.30', '1.37'])('on %s, the line that a limit names removes that limit', (kubernetes) => {
     const options = {
       kubernetes,
       guarantees: ['availability/quorum'],
@@ -112,9 +121,55 @@ describe('prove', () => {
     expect(withGuard).toEqual([]);
   });
 
+  describe('on 1.38', () => {
+    const statementsOf = (text: string) =>
+      prove(read(text), { kubernetes: '1.38', scenarios: ['roll-image', 'scale-down'] }).sets[0].summary!.statements;
+
+    test('the guard removes the limit of updates, and nothing claims that it removes the limit of scale-downs', () => {
+      const [without, withGuard] = [UNGUARDED, GUARDED].map((text) =>
+        statementsOf(text).filter(({ status, guarantee }) => status === 'limit' && guarantee === 'availability/quorum'),
+      );
+      expect(without.filter(({ removedBy }) => !removedBy)).toEqual(withGuard);
+      expect(withGuard).toMatchObject([{ text: expect.stringContaining('a scale-down can take the majority') }]);
+    });
+
+    test('scale-downs finish, and their order has a limit or an exception', () => {
+      const [ofThree, ofFour] = [GUARDED, textOf(guarded('shop', { replicas: 4 }))].map(statementsOf);
+      const about = (statements: typeof ofThree) =>
+        statements.filter(({ guarantee }) => guarantee === 'order/terminate');
+      expect(ofFour).toContainEqual(expect.objectContaining({ status: 'proved', text: 'scale-downs finish' }));
+      expect(about(ofThree)).toMatchObject([
+        { status: 'proved', exceptions: expect.arrayContaining(['a scale-down while a pod is down']) },
+      ]);
+      expect(about(ofFour)).toMatchObject([{ status: 'limit', text: expect.stringContaining('several pods at once') }]);
+    });
+
+    test('the policy of 1.6.0 has a limit, and no silent gap', () => {
+      const installed = textOf([
+        ...releasedGuards('1.6.0', 'shared'),
+        ...voters({ guards: { ...BOTH, installedPolicies: true } }),
+      ]);
+      expect(statementsOf(installed)).toContainEqual(
+        expect.objectContaining({ status: 'limit', text: expect.stringContaining('is never replaced') }),
+      );
+    });
+
+    test('a guarantee about scale-downs fails, and its remedy is proved', () => {
+      const stating = (line: string) => {
+        const text = changed(POSTGRESQL, '"cdk8s-stateful/properties"', `"cdk8s-stateful/guarantees":"${line}",$&`);
+        return prove(read(text), { kubernetes: '1.38' });
+      };
+      const { exitCode, sets } = stating('at least 2 ready during update, scale-down');
+      const advice = sets[0].cells.flatMap((cell) =>
+        cell.verdict === 'REFUTED' && cell.severity === 'error' ? cell.diagnostic.advice : [],
+      );
+      expect(exitCode).toBe(1);
+      expect(stating(/state "(.*)"/.exec(advice.join())![1]).exitCode).toBe(0);
+    });
+  });
+
   test('the only limit of a guarded PostgreSQL is the cost of the guard', () => {
-    const text = textOf(manifestsOf((chart) => orders(chart, { defaults: Defaults.V1_4, guards: BOTH })));
-    const { exitCode, sets } = prove(read(text), {});
+    const { exitCode, sets } = prove(read(POSTGRESQL), {});
     const limits = sets[0].summary!.statements.filter(({ status }) => status === 'limit' || status === 'unknown');
     expect({ exitCode, limits }).toMatchObject({
       exitCode: 0,
@@ -122,23 +177,37 @@ describe('prove', () => {
     });
   });
 
-  test('a certificate holds, and is not about the same StatefulSet without its policies', () => {
-    const [file, certificate] = ['db.yaml', 'db.certificate'].map((name) => join(folder(), name));
-    writeFileSync(file, GUARDED);
-    runCli(
-      ['prove', file, '--scenario', 'scale-down', '--scenario', 'bad-roll-then-fix', '--certificate', certificate],
-      CORE,
-    );
-    expect(runCli(['verify', certificate, file], CORE)).toMatchObject({
-      exitCode: 0,
-      out: expect.stringContaining('order/terminate'),
-    });
-    writeFileSync(file, WITHOUT_POLICIES);
-    expect(runCli(['verify', certificate, file], CORE)).toMatchObject({
-      exitCode: 1,
-      out: expect.stringContaining('orderGuard of'),
-    });
-  });
+  test.each(['1.34', '1.38'])(
+    'on %s, a certificate holds, and is not about the same StatefulSet without its policies',
+    (version) => {
+      const [file, certificate] = ['db.yaml', 'db.certificate'].map((name) => join(folder(), name));
+      writeFileSync(file, GUARDED);
+      runCli(
+        [
+          'prove',
+          file,
+          '--kubernetes',
+          version,
+          '--scenario',
+          'scale-down',
+          '--scenario',
+          'bad-roll-then-fix',
+          '--certificate',
+          certificate,
+        ],
+        CORE,
+      );
+      expect(runCli(['verify', certificate, file], CORE)).toMatchObject({
+        exitCode: 0,
+        out: expect.stringContaining('order/terminate'),
+      });
+      writeFileSync(file, WITHOUT_POLICIES);
+      expect(runCli(['verify', certificate, file], CORE)).toMatchObject({
+        exitCode: 1,
+        out: expect.stringContaining('orderGuard of'),
+      });
+    },
+  );
 });
 
 describe('plan', () => {
@@ -156,8 +225,8 @@ describe('plan', () => {
   test('warns of a removed or weakened guard, and says that deletion protection stays', () => {
     expect(planText(planOf(GUARDED, UNGUARDED))).toMatch(/^WARNING.*loses +the order guard.*annotate serviceaccount/s);
     expect(rulesOf(GUARDED, GUARDED.replaceAll('"Deny"]', '"Warn"]'))).toEqual([
+      'BREAKS db/guards',
       'WARNING db/guards',
-      'CHANGES db/finding',
     ]);
     expect(rulesOf(POLICIES, '')).toContain('WARNING cdk8s-stateful.order-guard/guards');
   });

@@ -1,20 +1,36 @@
 /** Goal: real API servers and controllers keep each promise of the guards, and each way out works as it is printed. */
 import { Yaml } from 'cdk8s';
-import { BOTH, guarded, namespaceObject, textOf } from './program';
+import { edited, MESSAGE_EDITS, type PolicyEdit, REJECTED_EDITS } from './edits';
+import { BOTH, guarded, namespaceObject, sharedPolicies, textOf } from './program';
+import { GUARD_RELEASES, releasedGuards } from './releases';
 import { addNode, Stage, startBench } from './stage';
-import { StatefulWorkloadProps } from '../../src';
+import { programsOf } from '../../conformance/refuter/programs';
+import { ClaimRetention, StatefulWorkloadProps } from '../../src';
+import { affectedBy } from '../../src/plan/report';
+import { planOf } from '../plan/manifests';
 import { releaseClaims } from '../../src/advice/release';
 import { guardsText } from '../../src/report/guards-text';
 import { Bench } from '../cluster-bench/bench';
 import { snippet } from '../docs/manual';
 import { pause } from '../nodes/processes';
 import { prove } from '../../src/prove';
-import { read } from '../prove/manifests';
+import { profile, read } from '../prove/manifests';
 import { diagnosisOfText } from '../diagnose/live';
-import { ORDER_GUARD_WAITS, pattern } from '../messages';
+import { ORDER_GUARD_CHECKED, ORDER_GUARD_WAITS, pattern } from '../messages';
 
-/** Both user names of the controller, each with the policies of a StatefulSet and with those of a platform team. */
+/** Both user names of the controller, each with the policies of a cluster and with those of a StatefulSet. */
 const DISTRIBUTIONS = [
+  { title: '1.38, accounts', version: '1.38', hasControllerAccounts: true, installedPolicies: true },
+  {
+    title: '1.38, shared user',
+    version: '1.38',
+    hasControllerAccounts: false,
+    installedPolicies: false,
+    isGateOff: true,
+  },
+  { title: '1.37, accounts', version: '1.37', hasControllerAccounts: true, installedPolicies: true },
+  { title: '1.36, shared user', version: '1.36', hasControllerAccounts: false, installedPolicies: true },
+  { title: '1.35, accounts', version: '1.35', hasControllerAccounts: true, installedPolicies: false },
   { title: '1.34, shared user', version: undefined, hasControllerAccounts: false, installedPolicies: false },
   { title: '1.34, accounts', version: undefined, hasControllerAccounts: true, installedPolicies: true },
   { title: '1.33, accounts', version: '1.33.4', hasControllerAccounts: true, installedPolicies: false },
@@ -23,21 +39,64 @@ const DISTRIBUTIONS = [
   { title: '1.30, accounts', version: '1.30.3', hasControllerAccounts: true, installedPolicies: false },
 ];
 
+const underNewName = (object: any): object => ({ ...object, metadata: { name: `${object.metadata.name}.edited` } });
+
 const IN_ORDER = [{ pod: 'db-2' }, { pod: 'db-1' }, { pod: 'db-0' }];
 const NOT_READY = pattern`${ORDER_GUARD_WAITS}`;
 /** The API server compiles changed policies once in a second. */
 const RELOAD = 3;
 
-describe.each(DISTRIBUTIONS)('$title', ({ installedPolicies, ...distribution }) => {
+describe.each(DISTRIBUTIONS)('$title', ({ title, version, installedPolicies, hasControllerAccounts, isGateOff }) => {
+  const minor = Number(title.slice(2, 4));
+  const isSince38 = minor >= 38;
+  /** With the gate MaxUnavailableStatefulSet, the controller replaces a pod that is down first, and then waits for it. */
+  const waitsItself = minor >= 37 && !isGateOff;
   let bench: Bench;
   beforeAll(async () => {
-    bench = await startBench(distribution);
+    bench = await startBench(
+      { programs: programsOf(version), hasControllerAccounts },
+      isGateOff ? { MaxUnavailableStatefulSet: false } : {},
+    );
     if (installedPolicies) await bench.apply(guardsText());
-  }, 600_000);
+    // The first run builds a version that conda-forge lacks.
+  }, 1_800_000);
   afterAll(() => bench.end());
 
-  const manifestsOf = (namespace: string, props: StatefulWorkloadProps = {}): string =>
-    textOf([namespaceObject(namespace), ...guarded(namespace, { guards: { ...BOTH, installedPolicies }, ...props })]);
+  const manifestsOf = (namespace: string, props: StatefulWorkloadProps = {}, claim?: string): string =>
+    textOf([
+      namespaceObject(namespace),
+      ...guarded(namespace, { guards: { ...BOTH, installedPolicies }, ...props }, claim),
+    ]);
+
+  /** Types the commands that `plan` prints under one of its rules. */
+  async function followPlan(old: string, next: string, rule: string): Promise<void> {
+    const commands = affectedBy(planOf(old, next, installedPolicies ? profile('guardPolicies: true') : {}))
+      .flatMap(({ consequences }) => consequences.filter((each) => each.rule === rule))
+      .flatMap(({ details }) => details.flatMap((detail) => detail.commands ?? []));
+    expect(commands).not.toEqual([]);
+    await bench.type(`set -e\n${commands.join('\n')}`);
+  }
+
+  /** Keeps db-0 down, and updates the image. Expects that no ready pod goes until db-0 is back. */
+  async function expectHeldUpdate(stage: Stage): Promise<void> {
+    await stage.keepDown(0);
+    await stage.setImage(2);
+    if (waitsItself)
+      await stage
+        .until('db-0 is updated', () => stage.pod(0)?.spec.containers[0].image.endsWith(':2'))
+        .then(() => pause(RELOAD));
+    else await stage.refused(NOT_READY);
+    expect(stage.deletions).toEqual([]);
+    stage.setSick(0, false);
+    await stage.settled();
+    expect(stage.deletions).toEqual(waitsItself ? IN_ORDER.slice(0, 2) : IN_ORDER);
+  }
+
+  /** The answers to the manual's check. */
+  async function checked(namespace: string): Promise<{ order: boolean; deletionProtection: boolean }> {
+    const output = await bench.type(`${snippet('how-to/guard-a-database', 'check', { shop: namespace })}\ntrue`);
+    return { order: output.includes(ORDER_GUARD_CHECKED), deletionProtection: output.includes('may-be-deleted') };
+  }
 
   async function deploy(namespace: string, props: StatefulWorkloadProps = {}): Promise<Stage> {
     const stage = new Stage(bench, namespace);
@@ -67,12 +126,9 @@ describe.each(DISTRIBUTIONS)('$title', ({ installedPolicies, ...distribution }) 
   describe('the order guard', () => {
     test.concurrent('holds an update while a pod is down, and leaves a StatefulSet without the label alone', async () => {
       const [stage, other] = await Promise.all([deploy('update'), deploy('unguarded', { guards: {} })]);
-      for (const each of [stage, other]) await each.takeDown(0).then(() => each.setImage(2));
-      await stage.refused(NOT_READY);
-      stage.setSick(0, false);
-      await Promise.all([stage.settled(), other.settled()]);
-      expect(stage.deletions).toEqual(IN_ORDER);
-      expect(other.deletions[0]).toEqual({ pod: 'db-2', otherWasDown: expect.any(Number) });
+      await other.takeDown(0).then(() => other.setImage(2));
+      await Promise.all([expectHeldUpdate(stage), other.settled()]);
+      expect(other.deletions[0]).toEqual({ pod: 'db-2', otherWasDown: waitsItself ? undefined : expect.any(Number) });
       expect(diagnosisOfText(await liveObjects(stage)).exitCode).toBe(0);
     });
 
@@ -88,10 +144,10 @@ describe.each(DISTRIBUTIONS)('$title', ({ installedPolicies, ...distribution }) 
 
     test.concurrent('scales down from the top, and to zero although a pod is down', async () => {
       const stage = await deploy('smaller', { replicas: 5 });
-      await stage.takeDown(0);
+      // From 1.38 on, a scale-down does not wait for a pod that is down.
+      if (!isSince38) await stage.takeDown(0);
       await stage.edit({ replicas: 3 });
-      await stage.refused(NOT_READY);
-      await stage.deleteByHand(0);
+      if (!isSince38) await stage.refused(NOT_READY).then(() => stage.deleteByHand(0));
       await stage.settled();
       expect(stage.deletions).toEqual([{ pod: 'db-4' }, { pod: 'db-3' }]);
       await stage.takeDown(0);
@@ -99,10 +155,36 @@ describe.each(DISTRIBUTIONS)('$title', ({ installedPolicies, ...distribution }) 
       await stage.settled();
     });
 
-    test.concurrent('has a way out if a pod leaves a scale-down out of turn', async () => {
+    test.concurrent.each(['deleted', 'failed'])(
+      'replaces a %s pod in a scale-down, while another pod stays down',
+      async (how) => {
+        const stage = await deploy(how, { replicas: 5 });
+        const { uid } = stage.pod(0).metadata;
+        await stage.takeDown(1);
+        await (how === 'failed' ? stage.fail(0) : stage.deleteByHand(0));
+        await stage.edit({ replicas: 3 });
+        await stage.until('db-0 is replaced', () => ![undefined, uid].includes(stage.pod(0)?.metadata.uid));
+        if (isSince38) await stage.until('the scale-down ends', () => stage.size === 3);
+        else await stage.refused(NOT_READY).then(() => expect(stage.deletions).toEqual([]));
+        stage.setSick(1, false);
+        await stage.settled();
+      },
+    );
+
+    test.concurrent('has the way out that `plan` prints if pods leave at both ends', async () => {
+      const stage = await deploy('moved');
+      const [old, next] = [manifestsOf('moved'), manifestsOf('moved', { replicas: 1, ordinalsStart: 1 })];
+      await bench.apply(next);
+      await stage.refused(/db-2 waits/);
+      await followPlan(old, next, 'guards');
+      await stage.settled();
+    });
+
+    test.concurrent('ends, or has a way out, if a pod leaves a scale-down out of turn', async () => {
       const stage = await deploy('gap');
       await stage.takeDown(1);
       await stage.edit({ replicas: 1 });
+      if (isSince38) return stage.settled();
       await stage.deleteByHand(1);
       await stage.until(
         'the status counts two pods',
@@ -121,8 +203,7 @@ describe.each(DISTRIBUTIONS)('$title', ({ installedPolicies, ...distribution }) 
       await stage.deleteByHand(0);
       await stage.until('db-0 is broken', () => isBroken(0));
       await stage.setImage(3);
-      await stage.refused(/db-1 waits/);
-      await followAdvice(await liveObjects(stage));
+      if (!waitsItself) await stage.refused(/db-1 waits/).then(async () => followAdvice(await liveObjects(stage)));
       await stage.settled();
     });
 
@@ -159,6 +240,48 @@ describe.each(DISTRIBUTIONS)('$title', ({ installedPolicies, ...distribution }) 
       expect(Object.keys(await bench.volumes('shop'))).toEqual(['data-db-2']);
       await bench.type(/kubectl annotate .*/.exec(errors[1])![0]);
       await stage.kubectl('delete namespace shop');
+    });
+
+    test.concurrent('outlasts a rejected commit and edits of the marker, and each printed release works', async () => {
+      const stage = await deploy('renamed');
+      const [old, next] = [manifestsOf('renamed'), manifestsOf('renamed', {}, 'store')];
+      const errors = [
+        await errorOf(bench.apply(next)),
+        await errorOf(stage.kubectl('label sa db-deletion-protection cdk8s-stateful/deletion-protection-')),
+        await errorOf(stage.kubectl('annotate sa db-deletion-protection cdk8s-stateful/protected-pvcs-')),
+      ];
+      expect(errors).toEqual(errors.map(() => expect.stringContaining('kubectl annotate serviceaccount')));
+      expect(await checked('renamed')).toEqual(BOTH);
+
+      const listIs = (claims: string) =>
+        stage.kubectl(
+          `annotate sa db-deletion-protection --overwrite --dry-run=server 'cdk8s-stateful/protected-pvcs=${claims}'`,
+        );
+      await listIs('data-db-* notes');
+      for (const release of [
+        () => bench.type(/kubectl annotate serviceaccount .*/.exec(errors[0])![0]),
+        () => followPlan(old, next, 'protected'),
+        () => bench.type(snippet('how-to/guard-a-database', 'unlist', { shop: 'renamed' })),
+      ]) {
+        await stage.kubectl('annotate sa db-deletion-protection cdk8s-stateful/may-be-unlisted-');
+        await expect(listIs('store-db-*')).rejects.toThrow('may-be-unlisted');
+        await release();
+        await listIs('store-db-*');
+      }
+    });
+
+    test.concurrent('lets a pod return under whenScaled: Delete, after the release that `plan` prints', async () => {
+      const stage = await deploy('retention');
+      const next = manifestsOf('retention', {
+        guards: { order: true, installedPolicies },
+        persistentVolumeClaimRetentionPolicy: { whenScaled: ClaimRetention.DELETE },
+      });
+      await followPlan(manifestsOf('retention'), next, 'guards');
+      await bench.apply(next);
+      await stage.edit({ replicas: 2 });
+      await stage.until('its PVC is gone', async () => !('data-db-2' in (await bench.volumes('retention'))));
+      await stage.edit({ replicas: 3 });
+      await stage.settled();
     });
 
     test.concurrent('refuses the garbage collector, and leaves other PVCs alone', async () => {
@@ -209,6 +332,17 @@ describe.each(DISTRIBUTIONS)('$title', ({ installedPolicies, ...distribution }) 
       expect(set).toMatchObject({ diagnostics: [], summary: { deletionProtection: true } });
     });
 
+    test('the API server rejects and accepts the same edits of a policy as the checker', async () => {
+      const isAccepted = (edit: PolicyEdit): Promise<boolean> =>
+        bench.type('kubectl apply --dry-run=server -f -', textOf(edited(edit).slice(0, 1).map(underNewName))).then(
+          () => true,
+          () => false,
+        );
+      const accepted = [];
+      for (const edit of [...REJECTED_EDITS, ...MESSAGE_EDITS]) if (await isAccepted(edit)) accepted.push(edit.title);
+      expect(accepted).toEqual(MESSAGE_EDITS.map((edit) => edit.title));
+    });
+
     test('a taint evicts ready pods while another pod is down', async () => {
       await addNode(bench, 'node-1');
       await bench.type('kubectl cordon node-0');
@@ -235,29 +369,71 @@ describe.each(DISTRIBUTIONS)('$title', ({ installedPolicies, ...distribution }) 
     test('the guard holds after a tool has pruned the bindings, and created them again', async () => {
       const stage = await deploy('pruned');
       await recreateBindings('grep -v Prune=false', 'pruned');
-      await stage.takeDown(0);
-      await stage.setImage(2);
-      await stage.refused(NOT_READY);
-      stage.setSick(0, false);
-      await stage.settled();
-      expect(stage.deletions).toEqual(IN_ORDER);
+      expect(await checked('pruned')).toEqual(BOTH);
+      await expectHeldUpdate(stage);
     });
 
-    test('after all bindings were deleted, PVCs stay protected, and updates stop with a way out', async () => {
+    test('after all bindings were deleted, an update goes on or has a way out, and the check tells which', async () => {
       const stage = await deploy('frozen');
       await recreateBindings('cat', 'frozen');
       await stage.setImage(2);
-      await stage.refused(/130887/);
-      expect(stage.deletions).toEqual([]);
-      await followAdvice(await liveObjects(stage));
+      if (!isSince38) {
+        await stage.refused(/130887/);
+        expect(stage.deletions).toEqual([]);
+        await followAdvice(await liveObjects(stage));
+      }
       await stage.until('db-2 is updated', () => stage.pod(2)?.spec.containers[0].image.endsWith(':2'));
-
-      const newer = await deploy('newer');
-      expect(await errorOf(newer.kubectl('delete namespace newer'))).toContain('may-be-deleted');
-      await followAdvice(await errorOf(newer.kubectl('set image sts/db server=example.com/server:2')));
-      await pause(RELOAD);
-      await newer.setImage(2);
-      await newer.settled();
+      expect(await checked('frozen')).toEqual({ order: isSince38, deletionProtection: true });
     });
+
+    test('after all was deleted and applied again, a StatefulSet takes updates, and the check says if it is guarded', async () => {
+      const all = `${installedPolicies ? guardsText() : ''}\n${textOf(guarded('trial', { guards: { ...BOTH, installedPolicies } }))}`;
+      const stage = await deploy('trial');
+      await errorOf(bench.type('kubectl delete -f -', all));
+      await Promise.all([stage.until('the pods are gone', () => stage.size === 0), pause(RELOAD)]);
+      await bench.apply(all);
+      await Promise.all([stage.settled(), pause(RELOAD)]);
+      expect(await checked('trial')).toEqual({ order: isSince38, deletionProtection: true });
+      stage.deletions.length = 0;
+      if (isSince38) await expectHeldUpdate(stage);
+      else await stage.setImage(2).then(() => stage.settled());
+    });
+  });
+});
+
+describe.each(GUARD_RELEASES)('the policies of %s, on 1.38', (release) => {
+  let bench: Bench;
+  beforeAll(async () => (bench = await startBench({ programs: programsOf('1.38') })), 1_800_000);
+  afterAll(() => bench.end());
+
+  const isOfDb = ({ metadata }: any): boolean => !metadata.name.includes('orders');
+
+  test('one merge moves their StatefulSet to the shared policies, which end a scale-down that they hold up', async () => {
+    const stage = new Stage(bench, 'shop');
+    await bench.apply(textOf([namespaceObject('shop'), ...releasedGuards(release, 'own').filter(isOfDb)]));
+    await Promise.all([stage.settled(), pause(RELOAD)]);
+    const uids = (): string[] => [1, 2].map((ordinal) => stage.pod(ordinal)?.metadata.uid);
+    const before = uids();
+    const moved = guarded('shop', { guards: { ...BOTH, installedPolicies: true }, securityContext: undefined });
+    await bench.apply(textOf([...sharedPolicies(), ...moved]));
+    await pause(RELOAD);
+    expect(uids()).toEqual(before);
+
+    await stage.takeDown(0);
+    await stage.edit({ replicas: 2 });
+    if (release === '1.6.0') {
+      await stage.deleteByHand(0);
+      await stage.until('db-0 is gone', () => stage.pod(0) === undefined);
+      await stage.refused(NOT_READY);
+      await pause(RELOAD);
+      expect(stage.pod(0)).toBeUndefined();
+    }
+    await bench.type(snippet('how-to/guard-a-database', 'delete-own-policies'));
+    await pause(RELOAD);
+    // The controller has backed off, and an edit wakes it.
+    await stage.kubectl('annotate sts db touched=1');
+    stage.setSick(0, false);
+    await stage.settled();
+    await expect(stage.kubectl('delete pvc data-db-2')).rejects.toThrow('may-be-deleted');
   });
 });

@@ -1,22 +1,34 @@
 /** A workload of three members that start in parallel, with guards. */
 import { Chart, Size, Testing } from 'cdk8s';
 import { PodManagementPolicy } from 'cdk8s-plus-28';
-import { AntiAffinity, Guards, StatefulWorkload, StatefulWorkloadProps } from '../../src';
+import { AntiAffinity, GuardPolicies, Guards, StatefulWorkload, StatefulWorkloadProps } from '../../src';
 
 export const BOTH: Guards = { order: true, deletionProtection: true };
 
-export function guarded(namespace: string | undefined, props: StatefulWorkloadProps = {}): any[] {
+export function guarded(namespace: string | undefined, props: StatefulWorkloadProps = {}, claim = 'data'): any[] {
   const chart = new Chart(Testing.app(), 'chart', { namespace });
+  addGuarded(chart, props, claim);
+  return Testing.synth(chart);
+}
+
+/** The objects of the platform's chart. */
+export function sharedPolicies(): any[] {
+  const chart = new Chart(Testing.app(), 'platform');
+  new GuardPolicies(chart, 'guards');
+  return Testing.synth(chart);
+}
+
+export function addGuarded(chart: Chart, props: StatefulWorkloadProps = {}, claim = 'data'): void {
   const workload = new StatefulWorkload(chart, 'db', {
     replicas: 3,
     podManagementPolicy: PodManagementPolicy.PARALLEL,
     antiAffinity: AntiAffinity.NONE,
+    securityContext: { user: 1000, fsGroup: 1000 },
     guards: BOTH,
     ...props,
   });
   const server = workload.addContainer({ name: 'server', image: 'example.com/server:1', portNumber: 7000 });
-  server.mount('/data', workload.addClaim('data', { storage: Size.gibibytes(1) }));
-  return Testing.synth(chart);
+  server.mount('/data', workload.addClaim(claim, { storage: Size.gibibytes(1) }));
 }
 
 export const textOf = (objects: readonly object[]): string =>

@@ -1,15 +1,19 @@
 /** The StatefulSet `db` of one namespace on a real control plane, with a record of the controller's deletions. */
+import type { Gates } from '../../src/kubernetes/gates';
 import { Bench, Distribution, isReady } from '../cluster-bench/bench';
 import { soundCondition } from '../cluster-bench/pod-faults';
 import { pause } from '../nodes/processes';
 
-/** The UIDs of the pods whose probe fails. */
+/** The pods whose probe fails: by UID, or by namespace and name if a replacement fails too. */
 const sick = new Set<string>();
 
-export async function startBench(distribution: Distribution): Promise<Bench> {
+export async function startBench(distribution: Distribution = {}, gates: Gates = {}): Promise<Bench> {
   const bench = await Bench.withoutNodes(
-    (pod, around) => (sick.has(pod.metadata.uid) ? { stage: 'running' } : soundCondition(pod, around)),
-    {},
+    (pod, around) =>
+      sick.has(pod.metadata.uid) || sick.has(`${pod.metadata.namespace}/${pod.metadata.name}`)
+        ? { stage: 'running' }
+        : soundCondition(pod, around),
+    gates,
     distribution,
   );
   await addNode(bench, 'node-0');
@@ -68,12 +72,24 @@ export class Stage {
   public setSick(ordinal: number, isSick: boolean): void {
     const uid = this.pod(ordinal)?.metadata.uid;
     if (isSick) sick.add(uid);
-    else sick.delete(uid);
+    else [uid, `${this.namespace}/db-${ordinal}`].forEach((key) => sick.delete(key));
+  }
+
+  /** Unlike `takeDown`, it also holds for each pod that replaces this pod. */
+  public keepDown(ordinal: number): Promise<void> {
+    sick.add(`${this.namespace}/db-${ordinal}`);
+    return this.takeDown(ordinal);
   }
 
   public async takeDown(ordinal: number): Promise<void> {
     this.setSick(ordinal, true);
     await this.until(`db-${ordinal} is not ready`, () => !isReady(this.pod(ordinal)));
+  }
+
+  /** As after an eviction by its kubelet. */
+  public async fail(ordinal: number): Promise<void> {
+    const status = { phase: 'Failed', conditions: [{ type: 'Ready', status: 'False' }] };
+    await this.bench.api.patch(`/api/v1/namespaces/${this.namespace}/pods/db-${ordinal}/status`, { status });
   }
 
   public async deleteByHand(ordinal: number): Promise<void> {

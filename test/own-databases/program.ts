@@ -1,6 +1,7 @@
 import * as cdk8s from 'cdk8s';
 import * as library from '../../src';
 import * as kplus from '../../src/constructs/kplus';
+import { policiesBeside } from '../../src/library/charts';
 import { snippet } from '../docs/manual';
 
 /** The manual's database for production, with an application. */
@@ -11,12 +12,13 @@ const api = new Deployment(chart, 'api', { metadata: { name: 'api' }, containers
 shop.connect(api);
 `;
 
-/** Runs JavaScript that has `chart`, and the names of the library and its peers. */
+/** Runs JavaScript that has `app` and `chart`, and the names of the library and its peers. */
 export function run(program: string): { objects: any[]; warnings: string[] } {
   const { mock } = jest.spyOn(process, 'emitWarning').mockImplementation().mockClear();
-  const chart = new cdk8s.Chart(new cdk8s.App(), 'shop', { namespace: 'shop' });
-  new Function('names', `with (names) { ${program} }`)({ ...cdk8s, ...kplus, ...library, chart });
-  return { objects: chart.toJson(), warnings: mock.calls.map(([text]) => String(text)) };
+  const app = new cdk8s.App();
+  const chart = new cdk8s.Chart(app, 'shop', { namespace: 'shop' });
+  new Function('names', `with (names) { ${program} }`)({ ...cdk8s, ...kplus, ...library, app, chart });
+  return { objects: [...policiesBeside(chart), ...chart.toJson()], warnings: mock.calls.map(([text]) => String(text)) };
 }
 
 export const asText = (objects: readonly object[]): string =>

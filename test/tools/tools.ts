@@ -38,9 +38,9 @@ export function collectionOf({ apiVersion, kind, metadata: { namespace } }: Mani
 
 /** A control plane with the real Argo CD, Helm and helmfile, and with the library that Flux applies with. */
 export class Tools {
-  public static async start(): Promise<Tools> {
+  public static async start(startBench: () => Promise<Bench> = () => Bench.start()): Promise<Tools> {
     const ssa = join(installed('flux-ssa'), 'flux-ssa');
-    const tools = new Tools(await Bench.start(), mkdtempSync(join(tmpdir(), 'tools-')), ssa);
+    const tools = new Tools(await startBench(), mkdtempSync(join(tmpdir(), 'tools-')), ssa);
     try {
       await tools.type('kubectl apply -f - && kubectl wait crd --all --for=condition=Established', yamlOf(SETUP));
       tools.endArgoCd = await startArgoCd(tools.bench, join(tools.folder, 'argo-cd'));

@@ -1,6 +1,8 @@
 /** Adds the objects of `guards` to a workload. None of them changes the pod template. */
 import { ApiObject, Lazy } from 'cdk8s';
+import { Construct, IConstruct } from 'constructs';
 import { requireSince } from './checks/dropped-fields';
+import { Guards } from './options/guards';
 import { StatefulWorkloadProps } from './options/stateful-workload-props';
 import { GUARDS_SINCE, ORDER_GUARD_LABEL } from '../../manifest/guards/names';
 import {
@@ -11,11 +13,25 @@ import {
   protectionMarker,
   protectionObjects,
 } from '../../manifest/guards/objects';
+import { meant } from '../../manifest/nearest';
 import * as kplus from '../kplus';
 import { editRendered, renderedWithoutEdits } from '../render/phases';
 import { refuse } from '../validation/refuse';
 
+/** The apps that have GuardPolicies. */
+const sharing = new WeakSet<IConstruct>();
+/** By app, the policies that its workloads have written for themselves. */
+const ownPolicies = new WeakMap<IConstruct, ApiObject[]>();
+
+/** From now on, no workload of this app has policies of its own. */
+export function sharePolicies({ node: { root } }: IConstruct): void {
+  sharing.add(root);
+  for (const { node } of ownPolicies.get(root) ?? []) node.scope!.node.tryRemoveChild(node.id);
+  ownPolicies.delete(root);
+}
+
 export function addGuards(workload: kplus.Workload, props: StatefulWorkloadProps): void {
+  requireOptions(workload, props.guards!);
   const { order, deletionProtection, installedPolicies } = props.guards ?? {};
   if (!order && !deletionProtection) return;
   const why = 'the guards are not available there, because the API server has no stable ValidatingAdmissionPolicy';
@@ -25,26 +41,53 @@ export function addGuards(workload: kplus.Workload, props: StatefulWorkloadProps
     namespace: workload.metadata.namespace,
     matchLabels: workload.matchLabels,
   };
+  const writesPolicies = !installedPolicies && !sharing.has(workload.node.root);
   if (order) {
     requireOneAtATime(workload, props);
     workload.metadata.addLabel(ORDER_GUARD_LABEL, 'true');
-    if (!installedPolicies) addPolicies(workload, 'OrderGuard', orderGuardObjects(set));
+    if (writesPolicies) addOwnPolicies(workload, 'OrderGuard', orderGuardObjects(set));
   }
   if (deletionProtection) {
     requireRetention(workload, props);
     addMarker(workload);
-    if (!installedPolicies) addPolicies(workload, 'DeletionProtection', protectionObjects(set));
+    if (writesPolicies) addOwnPolicies(workload, 'DeletionProtection', protectionObjects(set));
   }
 }
 
-function addPolicies(workload: kplus.Workload, id: string, objects: readonly GuardObject[]): void {
-  for (const [index, written] of objects.entries()) {
-    // Resolvers and patches change an object in place, and all workloads share the specs of the policies.
-    const object = new ApiObject(workload, `${id}-${index}`, JSON.parse(JSON.stringify(written)));
+export const addPolicies = (scope: Construct, id: string, objects: readonly GuardObject[]): ApiObject[] =>
+  objects.map((written, index) => {
+    // Resolvers and patches change an object in place, and all constructs share the specs of the policies.
+    const object = new ApiObject(scope, `${id}-${index}`, JSON.parse(JSON.stringify(written)));
     // A chart gives its namespace to cluster-scoped objects too.
     editRendered(object, 'complete', ({ metadata }) => delete metadata.namespace);
-    ApiObject.of(workload).addDependency(object);
+    return object;
+  });
+
+function addOwnPolicies(workload: kplus.Workload, id: string, objects: readonly GuardObject[]): void {
+  const { root } = workload.node;
+  const added = addPolicies(workload, id, objects);
+  ApiObject.of(workload).addDependency(...added);
+  if (!ownPolicies.has(root)) ownPolicies.set(root, []);
+  ownPolicies.get(root)!.push(...added);
+}
+
+const OPTIONS: readonly (keyof Guards)[] = ['order', 'deletionProtection', 'installedPolicies'];
+
+/** JavaScript has no compiler that would notice these mistakes. */
+function requireOptions(workload: kplus.Workload, guards: Guards): void {
+  const example = 'guards: { order: true, deletionProtection: true }';
+  if (typeof guards !== 'object' || Array.isArray(guards)) {
+    refuse(workload, `guards is ${JSON.stringify(guards)}`, 'no guard would be in force', `Write ${example}`);
   }
+  const [unknown] = Object.entries(guards).find(([key, value]) => value && !OPTIONS.some((each) => each === key)) ?? [];
+  if (unknown === undefined) return;
+  const option = meant(unknown, OPTIONS) ?? OPTIONS.find((each) => unknown.startsWith(each));
+  refuse(
+    workload,
+    `guards has the unknown option ${unknown}`,
+    'it would have no effect',
+    option ? `Write ${option}` : `Write only ${OPTIONS.join(', ')}`,
+  );
 }
 
 function addMarker(workload: kplus.Workload): void {
@@ -82,6 +125,6 @@ function requireRetention(workload: kplus.Workload, props: StatefulWorkloadProps
     workload,
     'there is deletionProtection, and persistentVolumeClaimRetentionPolicy deletes PVCs',
     'the API server would refuse that deletion, and a pod that returns could wait for it for ever',
-    'Leave persistentVolumeClaimRetentionPolicy out, or deletionProtection',
+    'Leave persistentVolumeClaimRetentionPolicy out. If you leave deletionProtection out instead, a cluster keeps the protection until you release it, as `plan` prints',
   );
 }

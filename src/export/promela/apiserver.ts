@@ -9,7 +9,11 @@ function heldByGuard({ problem }: Model): string {
     { length: problem.slots },
     (_, j) => `((${j} < replicas || ${j} <= p) -> !${available}[${j}] : before_phase[${j}] != ABSENT)`,
   );
-  return `before_ready[p] && replicas > 0 && (${objections.join(' || ')})`;
+  const count = (term: (j: number) => string): string =>
+    Array.from({ length: problem.slots }, (_, j) => term(j)).join(' + ');
+  const waitsForHigher = `${count((j) => `(before_phase[${j}] != ABSENT)`)} > p + 1 && ${count((j) => `${available}[${j}]`)} > p`;
+  const waits = objections.join(' || ');
+  return `before_ready[p] && replicas > 0 && (${problem.orderGuardYields ? `p >= replicas -> (${waitsForHigher}) : (${waits})` : waits})`;
 }
 
 /** The API server's handling of writes: cluster/apiserver.ts. */

@@ -20,6 +20,7 @@ NoGracePeriod == FALSE            \* terminationGracePeriodSeconds is 0, so ever
 WhenScaledDelete == FALSE         \* persistentVolumeClaimRetentionPolicy.whenScaled is Delete at the start
 WhenDeletedDelete == FALSE        \* persistentVolumeClaimRetentionPolicy.whenDeleted is Delete at the start
 OrderGuard == FALSE               \* the API server enforces the order guard
+OrderGuardYields == FALSE         \* from 1.38: that guard lets a scale-down pass while a pod is down
 
 \* The pods. Each template that the scenario uses is one revision; 0 is the first.
 Revisions == 0 .. 1               \* all revisions
@@ -225,7 +226,10 @@ CreatePod(sync, i, revision) ==
 \* exist. It sees the pods as they were before the sync, and lets a scale-down to zero pass.
 Held(i) ==
   /\ OrderGuard /\ pods[i].ready /\ set.replicas > 0
-  /\ \E j \in Ordinals : IF j < set.replicas \/ j <= i THEN ~pods[j].available ELSE pods[j].phase # "Absent"
+  /\ IF OrderGuardYields /\ i >= set.replicas
+       THEN /\ Cardinality({j \in Ordinals : pods[j].phase # "Absent"}) > i + 1
+            /\ Cardinality({j \in Ordinals : pods[j].available}) > i
+       ELSE \E j \in Ordinals : IF j < set.replicas \/ j <= i THEN ~pods[j].available ELSE pods[j].phase # "Absent"
 
 SendDelete(sync, i) ==
   LET sent == Send(sync, "delete pod", i)

@@ -35,6 +35,7 @@ const valuesOf = (problem: Problem): { readonly [name: string]: boolean | number
     WhenScaledDelete: problem.whenScaledDelete,
     WhenDeletedDelete: problem.whenDeletedDelete,
     OrderGuard: problem.orderGuard ?? false,
+    OrderGuardYields: problem.orderGuardYields ?? false,
     Revisions: `0 .. ${problem.templates - 1}`,
     Broken: `{${revisions.filter((revision) => Math.floor(problem.brokenTemplates / 2 ** revision) % 2 === 1).join(', ')}}`,
     Readiness: `"${READINESS[problem.readiness]}"`,

@@ -17,3 +17,9 @@ export const RELEASE_ANNOTATION = 'cdk8s-stateful/may-be-deleted';
 
 /** The arguments of `kubectl annotate KIND NAME` that release an object. */
 export const RELEASE = `${RELEASE_ANNOTATION}=true`;
+
+/** An annotation of the marker: the entries that an update may take from its list, between spaces. */
+export const UNLIST_ANNOTATION = 'cdk8s-stateful/may-be-unlisted';
+
+/** An annotation of a StatefulSet, for a dry run. The API server answers with a warning if the order guard sees it. */
+export const CHECK_ANNOTATION = 'cdk8s-stateful/check';

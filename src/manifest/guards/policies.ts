@@ -1,9 +1,17 @@
 /**
  * The ValidatingAdmissionPolicies of the guards. They name no object: bindings choose the StatefulSets. The checker
- * recognizes a guard by this content, so a later release that changes an expression has to recognize both forms.
+ * recognizes a guard by this content, so a change of an expression adds the released form to earlier-policies.ts.
  * docs/explanation/guards.md has the reasons for the design, and cluster/order-guard.ts is its model.
  */
-import { ORDER_GUARD_LABEL, PROTECTED_CLAIMS, PROTECTION_LABEL, RELEASE, RELEASE_ANNOTATION } from './names';
+import {
+  CHECK_ANNOTATION,
+  ORDER_GUARD_LABEL,
+  PROTECTED_CLAIMS,
+  PROTECTION_LABEL,
+  RELEASE,
+  RELEASE_ANNOTATION,
+  UNLIST_ANNOTATION,
+} from './names';
 import type { JsonObject } from '../json';
 
 const inOneLine = (expression: string): string => expression.replace(/\s+/g, ' ');
@@ -31,6 +39,8 @@ const STATEFUL_SET = { apiVersion: 'apps/v1', kind: 'StatefulSet' };
 const slotOf = (pod: string, set: string): string =>
   `int(${pod}.metadata.name.substring(${pod}.metadata.name.lastIndexOf('-') + 1)) - ${set}.spec.?ordinals.?start.orValue(0)`;
 
+const hasLabel = (set: string): string => `${set}.metadata.?labels[?'${ORDER_GUARD_LABEL}'].orValue('') == 'true'`;
+
 /** The status is that of the present spec, and counts each of its pods as available. */
 const allowsDeletion = (set: string): string =>
   `${set}.status.?observedGeneration.orValue(0) == ${set}.metadata.generation &&
@@ -39,7 +49,20 @@ const allowsDeletion = (set: string): string =>
 const STALE_COPY = `the API server has an outdated copy of the StatefulSet. If that lasts (kubernetes#130887),
   restart the API server`;
 
-/** The controller deletes a ready pod only while the status of its StatefulSet allows that. */
+/**
+ * CEL has no variable for the version of Kubernetes. From 1.38 on, a quantity keeps 29 significant digits, and these
+ * two quantities have 31 (apimachinery, quantity.go:maxSignificantDigits). The API server is never older than the
+ * controller. test/guards/policies.suite.ts runs this on each version.
+ */
+const IS_SINCE_1_38 = `quantity('1${'0'.repeat(29)}1').compareTo(quantity('1${'0'.repeat(29)}2')) == 0`;
+
+/**
+ * The controller deletes a ready pod only while the status of its StatefulSet allows that.
+ *
+ * From 1.38 on, a refused scale-down of a Parallel StatefulSet ends the sync before missing and failed pods are replaced
+ * (stateful_set_control.go:updateStatefulSet). The status does not tell a failed pod from an unready pod. So there the
+ * guard yields: a surplus pod waits only for a pod above it, and only while enough pods are available.
+ */
 export const DELETIONS_POLICY: JsonObject = {
   failurePolicy: 'Ignore',
   paramKind: STATEFUL_SET,
@@ -54,31 +77,34 @@ export const DELETIONS_POLICY: JsonObject = {
     'ready': `!has(oldObject.metadata.deletionTimestamp) && oldObject.status.phase == 'Running' &&
       oldObject.status.?conditions.orValue([]).exists(c, c.type == 'Ready' && c.status == 'True')`,
     'of-this-set': `params.spec.updateStrategy.type != 'Recreate' &&
-      oldObject.metadata.?ownerReferences.orValue([]).exists(o, o.kind == 'StatefulSet' && o.name == params.metadata.name)`,
+      oldObject.metadata.?ownerReferences.orValue([]).exists(o, o.uid == params.metadata.uid)`,
   }),
   variables: named({
     slot: slotOf('oldObject', 'params'),
-    isFree: `params.spec.replicas == 0 || params.metadata.?labels[?'${ORDER_GUARD_LABEL}'].orValue('') != 'true'`,
+    isFree: `params.spec.replicas == 0 || !(${hasLabel('params')})`,
     isCondemned: 'variables.slot < 0 || variables.slot >= params.spec.replicas',
     isOutdated: `oldObject.metadata.labels[?'controller-revision-hash'].orValue('') != params.status.?updateRevision.orValue('') &&
       params.status.?updatedReplicas.orValue(0) < params.status.replicas &&
       variables.slot >= params.spec.updateStrategy.?rollingUpdate.?partition.orValue(0)`,
+    yields: `variables.isCondemned && params.spec.podManagementPolicy == 'Parallel' && ${IS_SINCE_1_38}`,
     waits: `'order guard: ' + oldObject.metadata.name + ' waits'`,
   }),
   validations: [
     validation(
-      `variables.isFree || (${allowsDeletion('params')})`,
+      `variables.isFree || variables.yields || (${allowsDeletion('params')})`,
       `variables.waits + ' until all pods of ' + params.metadata.name + ' are ready'`,
     ),
     validation(
       `variables.isFree || variables.slot < 0 ||
-       params.status.replicas == (variables.isCondemned ? variables.slot + 1 : params.spec.replicas)`,
-      `variables.waits + ' until the scale-down has removed the pods above it, and no pod below it is missing'`,
+       (variables.yields
+         ? params.status.replicas <= variables.slot + 1 || params.status.?availableReplicas.orValue(0) <= variables.slot
+         : params.status.replicas == (variables.isCondemned ? variables.slot + 1 : params.spec.replicas))`,
+      `variables.waits + ' until the scale-down has removed the pods above it' +
+       (variables.yields ? '' : ', and no pod below it is missing')`,
     ),
     // A copy that gives the controller no reason for this deletion is outdated, so its status says nothing.
     validation(
-      `oldObject.metadata.ownerReferences.exists(o, o.uid == params.metadata.uid) && params.status.replicas > 0 &&
-       (variables.isCondemned || variables.isOutdated)`,
+      `params.status.replicas > 0 && (variables.isCondemned || variables.isOutdated)`,
       `variables.waits + ', because ${STALE_COPY}, or delete the pods yourself, one at a time'`,
     ),
   ],
@@ -109,40 +135,61 @@ export const STATUS_POLICY: JsonObject = {
 };
 
 /**
- * When the last binding with StatefulSets as parameters goes, the API server stops watching them until it restarts
- * (kubernetes#130887). Tools keep this policy and its binding, which prevents that. If it has happened all the same,
- * DELETIONS_POLICY would not see a newer StatefulSet, so this policy refuses the updates of that StatefulSet.
+ * Up to 1.37, the API server stops watching StatefulSets when the last binding with such parameters goes, until it
+ * restarts (kubernetes#130887). Tools keep this policy and its binding, which prevents that. If it has happened all the
+ * same, DELETIONS_POLICY does not see a newer StatefulSet. The binding only warns, so that the cluster goes on working.
  */
 export const WATCH_POLICY: JsonObject = {
-  failurePolicy: 'Fail',
+  failurePolicy: 'Ignore',
   paramKind: STATEFUL_SET,
   matchConstraints: { objectSelector: GUARDED, resourceRules: [rule('apps', 'UPDATE', 'statefulsets')] },
+  matchConditions: named({ 'of-this-set': 'params.metadata.name == object.metadata.name' }),
   validations: [
     validation(
-      'params.metadata.name != object.metadata.name || params.metadata.uid == oldObject.metadata.uid',
-      `'order guard: ${STALE_COPY}, or delete this binding and go on without the guard'`,
+      `params.metadata.uid == oldObject.metadata.uid && (${hasLabel('params')} || !(${hasLabel('oldObject')}))`,
+      `'order guard: ' + object.metadata.name + ' is not guarded, because ${STALE_COPY}'`,
+    ),
+    // Without a parameter no expression runs, so only this answer shows that the cache has the StatefulSet.
+    validation(
+      `!object.metadata.?annotations[?'${CHECK_ANNOTATION}'].hasValue() ||
+       params.metadata.resourceVersion != oldObject.metadata.resourceVersion`,
+      `'order guard: the check has passed, and the API server watches ' + object.metadata.name`,
     ),
   ],
 };
 
-const isReleased = (object: string): string =>
-  `${object}.metadata.?annotations[?'${RELEASE_ANNOTATION}'].orValue('') == 'true'`;
+const annotation = (object: string, key: string): string => `${object}.metadata.?annotations[?'${key}'].orValue('')`;
+const isReleased = (object: string): string => `${annotation(object, RELEASE_ANNOTATION)} == 'true'`;
+const ownerOf = (marker: string): string => `${marker}.metadata.?labels[?'${PROTECTION_LABEL}'].orValue('')`;
 
 /**
  * The parameter is a ServiceAccount, because app teams may create that kind, and the API server always watches it. The
  * request to delete a Namespace counts as a request in that namespace, so it finds the same parameters.
+ *
+ * An update of the marker may only add PVCs. Otherwise a commit that renames a volumeClaimTemplate would end the
+ * protection of the PVCs in use, although the API server rejects its StatefulSet.
  */
 export const PROTECTION_POLICY: JsonObject = {
   failurePolicy: 'Fail',
   paramKind: { apiVersion: 'v1', kind: 'ServiceAccount' },
-  matchConstraints: { resourceRules: [rule('', 'DELETE', 'namespaces', 'persistentvolumeclaims', 'serviceaccounts')] },
+  matchConstraints: {
+    resourceRules: [
+      rule('', 'DELETE', 'namespaces', 'persistentvolumeclaims', 'serviceaccounts'),
+      rule('', 'UPDATE', 'serviceaccounts'),
+    ],
+  },
   matchConditions: named({ 'not-released': `!(${isReleased('params')})` }),
   variables: named({
     name: 'oldObject.metadata.name',
-    claims: `params.metadata.?annotations[?'${PROTECTED_CLAIMS}'].orValue('')`,
+    claims: annotation('params', PROTECTED_CLAIMS),
     isListed: `variables.claims.split(' ').exists(c, c == variables.name ||
       (variables.name.matches('-[0-9]+$') && c == variables.name.substring(0, variables.name.lastIndexOf('-')) + '-*'))`,
-    owner: `'StatefulSet ' + params.metadata.?labels[?'${PROTECTION_LABEL}'].orValue('')`,
+    isMarker: `oldObject.metadata.uid == params.metadata.uid && !(${isReleased('oldObject')})`,
+    isEdited: `request.operation == 'UPDATE' && variables.isMarker && !(${isReleased('object')})`,
+    unlisted: `${annotation('oldObject', PROTECTED_CLAIMS)}.split(' ').filter(c, c != '' &&
+      !(c in (${annotation('object', PROTECTED_CLAIMS)} + ' ' + ${annotation('object', UNLIST_ANNOTATION)} + ' ' +
+        ${annotation('oldObject', UNLIST_ANNOTATION)}).split(' ')))`,
+    owner: `'StatefulSet ' + ${ownerOf('params')}`,
     release: `' ${RELEASE} -n ' + params.metadata.namespace`,
   }),
   validations: [
@@ -152,9 +199,16 @@ export const PROTECTION_POLICY: JsonObject = {
        '. To delete it on purpose, first run: kubectl annotate pvc ' + variables.name + variables.release`,
     ),
     validation(
-      `request.resource.resource != 'namespaces' && (oldObject.metadata.uid != params.metadata.uid || ${isReleased('oldObject')})`,
+      `request.resource.resource != 'namespaces' && !(request.operation == 'DELETE' && variables.isMarker) &&
+       !(variables.isEdited && ${ownerOf('object')} != ${ownerOf('oldObject')})`,
       `'deletion protection: ' + variables.name + ' is needed to keep the PVCs ' + variables.claims + ' of ' + variables.owner +
        '. To give them up on purpose, first run: kubectl annotate serviceaccount ' + params.metadata.name + variables.release`,
+    ),
+    validation(
+      '!variables.isEdited || variables.unlisted.size() == 0',
+      `'deletion protection: this update of ' + variables.name + ' would end the protection of the PVCs ' +
+       variables.unlisted.join(' ') + '. If no pod needs them any more, first run: kubectl annotate serviceaccount ' +
+       variables.name + " '${UNLIST_ANNOTATION}=" + variables.unlisted.join(' ') + "' --overwrite -n " + params.metadata.namespace`,
     ),
   ],
 };

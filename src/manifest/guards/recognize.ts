@@ -1,7 +1,9 @@
 /** Decides whether policies and bindings enforce a guard, by their content. Names and messages are free. */
+import { DELETIONS_POLICY_1_6, PROTECTION_POLICY_1_6, WATCH_POLICY_1_6 } from './earlier-policies';
 import { PROTECTED_CLAIMS, PROTECTION_LABEL, RELEASE_ANNOTATION } from './names';
 import { BINDING_KIND, NAMESPACE_LABEL, POLICY_KIND } from './objects';
 import { DELETIONS_POLICY, PROTECTION_POLICY, STATUS_POLICY, WATCH_POLICY } from './policies';
+import { hasKnownMessages, rejectionOfBinding, rejectionOfPolicy } from './validity';
 import { typed } from '../api/typed';
 import type { StringMap } from '../api/types';
 import { groupedBy } from '../grouped';
@@ -29,7 +31,25 @@ const contentOf = (spec: Json | undefined): string =>
     );
   });
 
-const POLICIES = [DELETIONS_POLICY, STATUS_POLICY, WATCH_POLICY, PROTECTION_POLICY];
+export type Job = 'deletions' | 'status' | 'watch' | 'protection';
+
+/** A policy of the guards, as some release wrote it. */
+export interface KnownPolicy {
+  readonly job: Job;
+  readonly spec: JsonObject;
+  /** Present if a later release has corrected it. */
+  readonly isOutdated?: true;
+}
+
+const POLICIES: readonly KnownPolicy[] = [
+  { job: 'deletions', spec: DELETIONS_POLICY },
+  { job: 'status', spec: STATUS_POLICY },
+  { job: 'watch', spec: WATCH_POLICY },
+  { job: 'protection', spec: PROTECTION_POLICY },
+  { job: 'deletions', spec: DELETIONS_POLICY_1_6, isOutdated: true },
+  { job: 'watch', spec: WATCH_POLICY_1_6, isOutdated: true },
+  { job: 'protection', spec: PROTECTION_POLICY_1_6, isOutdated: true },
+];
 const contentOfPolicy = perObject((policy: JsonObject) => contentOf(policy));
 
 const isOfKind =
@@ -37,32 +57,61 @@ const isOfKind =
   ({ apiVersion, kind }: WrittenObject): boolean =>
     kind === wanted && apiVersion === 'admissionregistration.k8s.io/v1';
 
-/** The policy of the guards that each policy and each denying binding among the objects stands for. */
-export const guardPoliciesIn = perObject(
-  (objects: readonly WrittenObject[]): ReadonlyMap<WrittenObject, JsonObject> => {
-    const found = new Map<WrittenObject, JsonObject>();
-    const byName = new Map<Json | undefined, JsonObject | undefined>();
-    for (const object of objects.filter(isOfKind(POLICY_KIND))) {
-      const content = contentOf(object.raw.spec);
-      const policy = POLICIES.find((each) => contentOfPolicy(each) === content);
-      byName.set(object.name, policy);
-      if (policy !== undefined) found.set(object, policy);
-    }
-    for (const binding of objects.filter(isOfKind(BINDING_KIND))) {
-      const { policyName, validationActions } = objectOrEmpty(binding.raw.spec);
-      const policy = byName.get(policyName);
-      if (policy !== undefined && has(validationActions, 'Deny')) found.set(binding, policy);
-    }
-    return found;
-  },
+/** A binding of a policy with the content of a guard. */
+export interface GuardBinding extends KnownPolicy {
+  readonly binding: WrittenObject;
+  readonly policy: WrittenObject;
+  /** Present if the two objects certainly enforce nothing. */
+  readonly defect?: { readonly object: WrittenObject; readonly isRejected: boolean; readonly reason: string };
+}
+
+const policiesIn = perObject((objects: readonly WrittenObject[]) =>
+  objects.filter(isOfKind(POLICY_KIND)).flatMap((policy) => {
+    const content = contentOf(policy.raw.spec);
+    const known = POLICIES.find(({ spec }) => contentOfPolicy(spec) === content);
+    return known === undefined ? [] : [{ ...known, policy }];
+  }),
 );
 
 const has = (list: Json | undefined, item: string): boolean => Array.isArray(list) && list.includes(item);
 
-const bindingsByPolicy = perObject((objects: readonly WrittenObject[]) => {
-  const policies = guardPoliciesIn(objects);
-  return groupedBy([...policies.keys()].filter(isOfKind(BINDING_KIND)), (binding) => policies.get(binding));
+/** The present watch only warns. */
+const onlyWarns = ({ spec }: KnownPolicy): boolean => spec === WATCH_POLICY;
+
+function defectOf(known: KnownPolicy, policy: WrittenObject, binding: WrittenObject): GuardBinding['defect'] {
+  const [ofPolicy, ofBinding] = [rejectionOfPolicy(policy.raw), rejectionOfBinding(binding.raw)];
+  if (ofPolicy !== undefined) return { object: policy, isRejected: true, reason: ofPolicy };
+  if (ofBinding !== undefined) return { object: binding, isRejected: true, reason: ofBinding };
+  if (onlyWarns(known) || has(objectOrEmpty(binding.raw.spec).validationActions, 'Deny')) return undefined;
+  return { object: binding, isRejected: false, reason: 'its validationActions lack Deny' };
+}
+
+export const guardBindingsIn = perObject((objects: readonly WrittenObject[]): readonly GuardBinding[] => {
+  const byName = new Map<Json | undefined, KnownPolicy & Pick<GuardBinding, 'policy'>>(
+    policiesIn(objects).map((known) => [known.policy.name, known]),
+  );
+  return objects.filter(isOfKind(BINDING_KIND)).flatMap((binding) => {
+    const known = byName.get(objectOrEmpty(binding.raw.spec).policyName);
+    return known === undefined ? [] : [{ ...known, binding, defect: defectOf(known, known.policy, binding) }];
+  });
 });
+
+/** The policies of the guards among the objects, and those of their bindings that the API server acts on. */
+export const guardPoliciesIn = perObject(
+  (objects: readonly WrittenObject[]): ReadonlySet<WrittenObject> =>
+    new Set([
+      ...policiesIn(objects).map(({ policy }) => policy),
+      ...guardBindingsIn(objects).flatMap(({ binding, defect }) => (defect?.object === binding ? [] : binding)),
+    ]),
+);
+
+const bindingsByJob = perObject((objects: readonly WrittenObject[]) =>
+  groupedBy(guardBindingsIn(objects), ({ job }) => job),
+);
+
+export const isInForce = perObject(
+  ({ defect, policy, spec }: GuardBinding): boolean => defect === undefined && hasKnownMessages(policy.raw.spec, spec),
+);
 
 /** One object, or several objects with these labels in common. */
 interface Target {
@@ -100,12 +149,12 @@ function coversUpdate(rule: Json, { resource, object }: Requests): boolean {
   );
 }
 
-function isBound(objects: readonly WrittenObject[], policy: JsonObject, requests: Requests): boolean {
+function bindingsFor(objects: readonly WrittenObject[], job: Job, requests: Requests): GuardBinding[] {
   const { namespace, object, parameters } = requests;
   const declared = namespacesIn(objects).get(namespace);
   const namespaceLabels = { ...(declared && labelsOf(declared.raw)), [NAMESPACE_LABEL]: namespace };
-  return (bindingsByPolicy(objects).get(policy) ?? []).some(({ raw }) => {
-    const spec = objectOrEmpty(raw.spec);
+  return (bindingsByJob(objects).get(job) ?? []).filter((each) => {
+    const spec = objectOrEmpty(each.binding.raw.spec);
     const { name, selector, namespace: source = namespace, parameterNotFoundAction } = objectOrEmpty(spec.paramRef);
     const { namespaceSelector, objectSelector, resourceRules, excludeResourceRules } = objectOrEmpty(
       spec.matchResources,
@@ -113,7 +162,7 @@ function isBound(objects: readonly WrittenObject[], policy: JsonObject, requests
     return (
       source === namespace &&
       (name === undefined ? isObject(selector) && selectsAll(selector, parameters.labels) : name === parameters.name) &&
-      parameterNotFoundAction === (policy === WATCH_POLICY ? 'Deny' : 'Allow') &&
+      (each.defect !== undefined || parameterNotFoundAction === (each.spec === WATCH_POLICY_1_6 ? 'Deny' : 'Allow')) &&
       selectsAll(namespaceSelector, namespaceLabels) &&
       selectsAll(objectSelector, object.labels) &&
       excludeResourceRules === undefined &&
@@ -127,23 +176,44 @@ const namespacesIn = perObject(
     new Map(objects.filter(({ kind }) => kind === 'Namespace').map((each) => [each.name, each])),
 );
 
-/** Whether the three policies of the order guard apply to a StatefulSet that has its label. */
-export function bindsOrderGuard(objects: readonly WrittenObject[], { name, namespace, raw }: WrittenObject): boolean {
+/** The bindings of the order guard that select a StatefulSet with its label, also if they are not in force. */
+export function orderBindingsOf(
+  objects: readonly WrittenObject[],
+  { name, namespace, raw }: WrittenObject,
+): GuardBinding[] {
   const set = { name, labels: labelsOf(raw) };
   const pods = { labels: { ...podLabels(raw), [POD_NAME]: '*' } };
-  return (
-    isBound(objects, DELETIONS_POLICY, { namespace, object: pods, parameters: set }) &&
-    isBound(objects, STATUS_POLICY, { namespace, object: set, parameters: pods, resource: 'statefulsets/status' }) &&
-    isBound(objects, WATCH_POLICY, { namespace, object: set, parameters: set, resource: 'statefulsets' })
-  );
+  return [
+    ...bindingsFor(objects, 'deletions', { namespace, object: pods, parameters: set }),
+    ...bindingsFor(objects, 'status', { namespace, object: set, parameters: pods, resource: 'statefulsets/status' }),
+    ...bindingsFor(objects, 'watch', { namespace, object: set, parameters: set, resource: 'statefulsets' }),
+  ];
 }
 
-export const bindsProtection = (objects: readonly WrittenObject[], { name, namespace, raw }: WrittenObject): boolean =>
-  isBound(objects, PROTECTION_POLICY, {
+/** Whether the three policies of the order guard apply to a StatefulSet that has its label. */
+export const bindsOrderGuard = (objects: readonly WrittenObject[], set: WrittenObject): boolean =>
+  new Set(
+    orderBindingsOf(objects, set)
+      .filter(isInForce)
+      .map(({ job }) => job),
+  ).size === 3;
+
+/** Whether the policy of 1.6.0 judges the deletions of its pods. One refusal is enough, so a present policy changes nothing. */
+export const hasOutdatedOrderGuard = (objects: readonly WrittenObject[], set: WrittenObject): boolean =>
+  orderBindingsOf(objects, set).some(({ job, isOutdated, defect }) => job === 'deletions' && isOutdated && !defect);
+
+export const protectionBindingsOf = (
+  objects: readonly WrittenObject[],
+  { name, namespace, raw }: WrittenObject,
+): GuardBinding[] =>
+  bindingsFor(objects, 'protection', {
     namespace,
     object: { labels: {} },
     parameters: { name, labels: labelsOf(raw) },
   });
+
+export const bindsProtection = (objects: readonly WrittenObject[], marker: WrittenObject): boolean =>
+  protectionBindingsOf(objects, marker).some(isInForce);
 
 export const isReleased = ({ raw }: WrittenObject): boolean => annotationOf(raw, RELEASE_ANNOTATION) === 'true';
 
@@ -158,8 +228,12 @@ export const markersIn = perObject((objects: readonly WrittenObject[]) =>
   ),
 );
 
+/** The entries of an annotation of a marker. */
+export const entriesIn = ({ raw }: WrittenObject, key: string = PROTECTED_CLAIMS): string[] =>
+  (annotationOf(raw, key) ?? '').split(' ').filter(Boolean);
+
 /** @param claim the name of a PVC, or a pattern such as `data-db-*` */
 export function listsClaim(marker: WrittenObject, claim: string): boolean {
-  const listed = (annotationOf(marker.raw, PROTECTED_CLAIMS) ?? '').split(' ');
+  const listed = entriesIn(marker);
   return listed.includes(claim) || listed.includes(claim.replace(/-\d+$/, '-*'));
 }

@@ -3,6 +3,7 @@ import { same } from '../../manifest/compare';
 import { podOf } from '../../prove/rules/pods';
 import { type Subject, subjectOf } from '../../subject';
 import { type Diagnostic, failsOn } from '../../manifest/diagnostic';
+import { isMarker } from '../../manifest/guards/recognize';
 import type { Manifests, WrittenObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 import { allContainers, isWorkload, podSpec } from '../../manifest/workloads';
@@ -41,7 +42,7 @@ export const podChangeOf = perObject((change: Change): PodChange | undefined => 
   if (change.kind === 'unchanged' && !isSetAffected(after, surroundings)) return undefined;
   const accepted = acceptedBy(after, []).reasons;
   const isOpen = ({ rule }: Diagnostic) => !accepted.has(rule);
-  const newSet = asProved(after, manifest, afterPruning(surroundings));
+  const newSet = asProved(after, manifest, withoutLeftMarkers(surroundings));
   const findings = checkSet(newSet).filter(isOpen);
   if (change.kind === 'created') {
     const refuted = newlyRefuted(undefined, newSet.subject, surroundings).filter(isOpen);
@@ -97,6 +98,19 @@ function asProved(planned: Subject, written: WrittenObject, unit: Manifests): Se
   const manifests = { ...unit, statefulSets: [...others, set] };
   return { subject: subjectOf(set, kubernetes, manifests, cluster), manifests };
 }
+
+/** The objects that only the old manifests have, and that the cluster keeps or the tool prunes. */
+export const leftBehind = perObject(
+  ({ results }: Surroundings): ReadonlySet<WrittenObject> =>
+    new Set(results.flatMap(({ outcome, before }) => (outcome === 'left' ? before! : []))),
+);
+
+/** A marker of deletion protection stays on purpose, and rules/guards reports it. */
+const withoutLeftMarkers = perObject((surroundings: Surroundings): Manifests => {
+  const unit = afterPruning(surroundings);
+  const others = unit.others.filter((object) => !(leftBehind(surroundings).has(object) && isMarker(object)));
+  return others.length === unit.others.length ? unit : { ...unit, others };
+});
 
 /** The unit once its tool has pruned, and has created again what the API server refuses to update, such as a hook. */
 export const afterPruning = perObject(({ after, results, pruned, sync }: Surroundings): Manifests => {

@@ -68,7 +68,9 @@ import { unusedClaims } from './claims/unused-claims';
 import { foreignClaim } from './claims/foreign-claim';
 import { grownClaim } from './claims/grown-claim';
 import { cronJob, newJob } from './pods/jobs';
-import { changedGuards, refusedDeletion, removedPolicy } from './lifecycle/guards';
+import { changedGuards } from './guards/changed';
+import { refusedDeletion, weakenedMarker } from './guards/markers';
+import { changedPolicy } from './guards/policies';
 import { newWorkload } from './lifecycle/new-workload';
 import { pinnedVolume } from './claims/pinned-volume';
 import { recreatedObject } from './lifecycle/recreated';
@@ -116,7 +118,8 @@ const RULES: readonly Rule[] = [
   removedDatabase,
   statedGuarantees,
   changedGuards,
-  objectRule(removedPolicy),
+  objectRule(changedPolicy),
+  objectRule(weakenedMarker),
   objectRule(refusedDeletion),
 
   // Servers.

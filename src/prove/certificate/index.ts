@@ -156,6 +156,7 @@ export function fieldsOf({
   autoscaler,
   guards,
   cluster,
+  problem,
   manifest: {
     object: { spec, metadata },
   },
@@ -180,5 +181,6 @@ export function fieldsOf({
     maxReplicas: autoscaler?.object.spec.maxReplicas ?? null,
     ...(metadata.annotations?.[GUARANTEES_ANNOTATION] && { stated: metadata.annotations[GUARANTEES_ANNOTATION] }),
     ...(guards.order === 'on' && { orderGuard: cluster.hasGuardPolicies ? 'cluster profile' : 'manifests' }),
+    ...(problem.orderGuardYields && { orderGuardYields: true }),
   };
 }

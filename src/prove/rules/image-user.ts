@@ -6,6 +6,7 @@ import { repositoryOf } from '../../images/reference';
 import { isPlainRootImage } from '../../images/root-images';
 import type { Container, PodSpec } from '../../manifest/api/types';
 import type { Diagnostic } from '../../manifest/diagnostic';
+import { isFromConstruct } from '../../manifest/workloads';
 import { type PodGroup, SERVERS, serverPods } from '../../subject/pod-groups';
 import { containersOf, found, podOf, securityOf, workloadTitle } from './pods';
 import { isDatabase } from '../../subject/database';
@@ -43,10 +44,6 @@ function rootImages(workload: Pods): Diagnostic[] {
     }),
   );
 }
-
-/** cdk8s-plus writes these defaults out, which people and charts do not. */
-const isFromConstruct = ({ setHostnameAsFQDN, securityContext }: PodSpec): boolean =>
-  setHostnameAsFQDN === false && securityContext?.fsGroupChangePolicy !== undefined;
 
 function adviseUser(pod: PodSpec, container: Container): string {
   const user = userOf(container);

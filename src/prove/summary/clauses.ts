@@ -81,6 +81,7 @@ function aboutOrder(subject: Subject): Clause[] {
         ? 'scales down one ready pod at a time, from the top, unless to zero'
         : 'scales down from the highest ordinal',
       detail: `${subject.parallel ? '' : 'each pod after the pods above it are gone; '}deleting the StatefulSet has no order`,
+      unless: subject.problem.orderGuardYields ? ['a scale-down while a pod is down'] : [],
     },
   ];
   // The scenarios of a single pod test no order.

@@ -39,6 +39,8 @@ export function summaryOf(
     states: statesOf(cells),
     faults: query.faults,
     ...(subject.guards.deletionProtection === 'on' && { deletionProtection: true }),
+    ...(subject.cluster.hasGuardPolicies &&
+      Object.values(subject.guards).includes('on') && { assumesGuardPolicies: true }),
     ...(!subject.hasKnownNodes && { assumesNodes: true }),
     ...(query.scenarios.length < SCENARIOS.length && { scenarios: query.scenarios }),
   };

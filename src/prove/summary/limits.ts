@@ -1,5 +1,6 @@
 /** The counterexamples that fail no run and are no suggestion, each with what to do. `plan` uses the same words. */
 import { DRAINS, exceptionOf, SCALE_DOWNS, UPDATES } from './evidence';
+import { orderGuardIn } from '../../cluster/order-guard';
 import { READY_PEERS, remembersPeers } from '../../cluster/problem';
 import { groupedBy } from '../../manifest/grouped';
 import type { Subject } from '../../subject';
@@ -58,12 +59,12 @@ export function describeLimit(subject: Subject, cell: RefutedCell, occasion: Occ
           status: 'limit',
           guarantee,
           text: aboutPrimary(cell),
-          ...(guarantee !== 'rollout/recovers' && byGuard(subject)),
+          ...(guarantee !== 'rollout/recovers' && byGuard(subject, occasion)),
         };
   }
   const limit = { topic, status: 'limit', guarantee } as const;
   const text = aboutDownMembers(subject, cell, occasion) ?? aboutBrokenImage(subject, cell);
-  const removal = guarantee in AT_STAKE && byGuard(subject);
+  const removal = guarantee in AT_STAKE && byGuard(subject, occasion);
   if (text !== undefined) return { ...limit, text, ...measuredPause(subject, cell, occasion), ...removal };
   const finding = [diagnostic.message, diagnostic.advice].filter(Boolean).join(': ');
   return { ...limit, text: finding, internal: { general: withoutName(finding, subject) } };
@@ -141,7 +142,8 @@ function measuredPause(
 }
 
 /** The order guard removes the limits about pods that are down, where it can be used. */
-function byGuard(subject: Subject): Pick<Statement, 'removedBy'> {
+function byGuard(subject: Subject, occasion: Occasion | undefined): Pick<Statement, 'removedBy'> {
+  if (occasion === 'scale-down' && orderGuardIn(subject.problem).orderGuardYields) return {};
   if (subject.guards.order !== 'off' || !hasAdmissionPolicies(subject.kubernetes) || takesSeveralPods(subject.manifest))
     return {};
   const line = 'guards: { order: true }';

@@ -2,6 +2,7 @@
  * The overview that misses no change of the program. A database has its properties and their effects, without the
  * scripts, helper images and rights that the library chooses. Any other object has all of its fields.
  */
+import { markerAsReleased, policyAsReleased } from '../../manifest/guards/as-released';
 import { guardPoliciesIn } from '../../manifest/guards/recognize';
 import { hiddenText } from '../../manifest/public-text';
 import { fieldLines, objectLines } from './fields';
@@ -11,7 +12,7 @@ import { MIGRATION_ANNOTATION, SQL_MIGRATION_KEY } from '../../manifest/annotati
 import { groupedBy, unique } from '../../manifest/grouped';
 import { type JsonObject, objectOrEmpty } from '../../manifest/json';
 import type { Manifests, WrittenObject } from '../../manifest/objects';
-import { allContainers, podSpec } from '../../manifest/workloads';
+import { allContainers, isFromConstruct, podSpec } from '../../manifest/workloads';
 import type { Subject } from '../../subject';
 import { databaseOf } from '../../subject/database';
 import { isMigration, ownerAmong } from '../../subject/database/parts';
@@ -39,13 +40,27 @@ export function completeOverviewText(sets: readonly Subject[], manifests: Manife
     ]),
     ...others
       .filter((object) => !policies.has(object))
+      .map(markerAsReleased)
       .map(describeWhole)
       .sort(),
-    ...guardPolicyLines(others.filter((object) => policies.has(object))),
+    ...guardPolicyLines(
+      others.filter((object) => policies.has(object)).map((each) => policyAsReleased(each, manifests.statefulSets)),
+    ),
   ].join('\n');
 }
 
-const describeWhole = (object: WrittenObject): string => paragraph(titleOf(object), objectLines(object.raw));
+const describeWhole = (object: WrittenObject): string =>
+  paragraph(titleOf(object), objectLines(withoutClaimTypes(object)));
+
+/** The constructs write the type of each volumeClaimTemplate since 1.7.0, and stored overviews lack it. */
+function withoutClaimTypes({ kind, raw }: WrittenObject): JsonObject {
+  const spec = objectOrEmpty(raw.spec);
+  if (kind !== 'StatefulSet' || !Array.isArray(spec.volumeClaimTemplates) || !isFromConstruct(podSpec(raw))) return raw;
+  const templates = spec.volumeClaimTemplates
+    .map(objectOrEmpty)
+    .map(({ apiVersion: _, kind: _kind, ...fields }) => fields);
+  return { ...raw, spec: { ...spec, volumeClaimTemplates: templates } };
+}
 
 /** The library writes the expressions of a guard. A checksum still shows each patch. */
 function guardPolicyLines(objects: readonly WrittenObject[]): string[] {
@@ -64,7 +79,8 @@ const factLines = (facts: readonly Fact[]): string[] =>
 
 const PROBES = ['startup', 'readiness', 'liveness'] as const;
 
-function serverLines({ manifest: { raw } }: Subject): string[] {
+function serverLines({ manifest }: Subject): string[] {
+  const raw = withoutClaimTypes(manifest);
   const { template: _template, replicas: _replicas, ...set } = objectOrEmpty(raw.spec);
   const {
     containers,

@@ -116,8 +116,12 @@ export function scopeOf(sets: readonly SetReport[], isVerbose = false): string[]
     ...exceptionsOf(proved, isVerbose),
     ...readLines,
     ...protectionOf(sets),
+    ...(sets.some((set) => set.summary?.assumesGuardPolicies) ? [ASSUMED_POLICIES] : []),
   ];
 }
+
+const ASSUMED_POLICIES =
+  'From the cluster profile: the policies of the guards are installed, of release 1.7.0 or later.';
 
 export function protectionOf(sets: readonly SetReport[]): string[] {
   const count = sets.filter(({ summary }) => summary?.deletionProtection).length;

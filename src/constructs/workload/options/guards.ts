@@ -1,6 +1,9 @@
 /**
  * Rules that the API server enforces for a StatefulSet, through ValidatingAdmissionPolicies. They need Kubernetes 1.30,
  * and no operator, webhook or pod. Adding or removing a guard restarts no pod.
+ *
+ * The policies belong to the cluster: add `GuardPolicies` to the app, or write `installedPolicies`. Without either, the
+ * construct writes cluster-scoped policies of its own.
  */
 export interface Guards {
   /**
@@ -8,24 +11,29 @@ export interface Guards {
    * a time. So an update waits for a pod that is down, also if the update would repair that pod: then delete the pod.
    *
    * The guard does not hold up evictions, `kubectl delete pod`, the deletion of unready pods, or a scale-down to zero.
+   * From Kubernetes 1.38 on, a scale-down with the policy Parallel does not wait for a pod that is down.
    *
    * @default false
    */
   readonly order?: boolean;
 
   /**
-   * The API server refuses to delete the PVCs of the pods, and their namespace. Argo CD, Flux and Helm keep the
-   * protection when you remove this property or the whole construct. Each refusal has the command that releases it.
+   * The API server refuses to delete the PVCs of the pods, and their namespace. That keeps the data, and does not
+   * keep the servers running: the StatefulSet and its pods can still be deleted.
+   *
+   * Argo CD, Flux and Helm keep the protection when you remove this property or the whole construct. Each refusal has
+   * the command that releases it.
    *
    * @default false
    */
   readonly deletionProtection?: boolean;
 
   /**
-   * Whether a platform team has installed the policies that `cdk8s-stateful explain guards` prints. The construct then
-   * writes no cluster-scoped object. Tell the checker with `guardPolicies: true` in the cluster profile.
+   * Whether the cluster gets the policies from another app or repository: from `GuardPolicies`, or from the output of
+   * `cdk8s-stateful explain guards`. The construct then writes no cluster-scoped object. Tell the checker with
+   * `guardPolicies: true` in the cluster profile.
    *
-   * @default false
+   * @default - true if the app has `GuardPolicies`
    */
   readonly installedPolicies?: boolean;
 }

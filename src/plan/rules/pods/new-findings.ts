@@ -58,6 +58,8 @@ export function newFindings(change: Change, others: readonly Consequence[]): Con
   if (certain) consequences.push(breaks('start', describe('stuck', certain)));
   const losses = byWeight.get('loses data');
   if (losses) consequences.push(breaks('finding', describe('data', losses)));
+  const unguarded = byWeight.get('ends a guard');
+  if (unguarded) consequences.push(breaks('guards', describe('guard', unguarded)));
   const likely = byWeight.get('may fail');
   if (likely) consequences.push(warning('start', describe('may fail', likely)));
   const faults = byWeight.get('fault');
@@ -76,7 +78,7 @@ function says({ rule, fails }: Consequence, finding: Diagnostic): boolean {
   return SAID_BY[finding.rule]?.includes(rule) || (rule === 'platform' && isAboutPlatform(finding));
 }
 
-type Weight = 'cannot start' | 'loses data' | 'may fail' | 'fault' | 'suggestion';
+type Weight = 'cannot start' | 'loses data' | 'ends a guard' | 'may fail' | 'fault' | 'suggestion';
 
 function weigh(finding: Diagnostic, pods: PodChange, surroundings: Surroundings): Weight {
   const { rule, severity } = finding;
@@ -85,6 +87,7 @@ function weigh(finding: Diagnostic, pods: PodChange, surroundings: Surroundings)
   if (isAboutData(finding) && severity !== 'question') return isCertain ? 'loses data' : 'fault';
   // New replicas that do not replicate are empty, and get a share of the connections at once.
   if (rule === replication.id) return 'fault';
+  if (rule === 'hygiene/guards' && severity === 'error') return 'ends a guard';
   if (!isAboutStart(finding)) return failsOn('avoidable', finding) ? 'fault' : 'suggestion';
   if (FIRST_START.includes(rule) && !startsEmpty(pods, surroundings)) return 'suggestion';
   return isCertain ? 'cannot start' : 'may fail';

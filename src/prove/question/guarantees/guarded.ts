@@ -50,3 +50,25 @@ export function crashesInHandover(subject: Subject): Explanation {
     runbook: { event: FAILURE_IN_SCALE_DOWN, effect: 'the last server can wait for a removed server', action },
   };
 }
+
+/** With the policy of 1.6.0, from Kubernetes 1.38 on. */
+export function replacementIsHeld(subject: Subject): Explanation {
+  return {
+    ...OF_GUARD,
+    message: `a pod of ${subject.name} that fails or is deleted during a scale-down is never replaced`,
+    reason:
+      'the controller stops at the refused deletion of a surplus pod, and the order guard waits for the replacement',
+    advice: 'update the policies of the guards. Until then, delete the highest pod by hand',
+    ending: 'the order guard refuses the deletion of the highest pod, and no pod is created',
+    remedy: kubectl(subject, `delete pod ${lastPod(subject)}`),
+  };
+}
+
+export const guardYields = (subject: Subject): Explanation => ({
+  ...OF_GUARD,
+  message: `while a pod of ${subject.name} is down, a scale-down can stop several pods at once`,
+  reason:
+    'from Kubernetes 1.38 on, the controller replaces no pod while a scale-down is refused, so the order guard lets it pass',
+  advice: 'scale down only while all are ready, or by one pod at a time',
+  ending: 'a pod is deleted while a pod above it still exists',
+});

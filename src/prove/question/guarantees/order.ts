@@ -1,5 +1,6 @@
 import { replacedAtOnce } from './availability';
 import { type Explanation, type Guarantee, unexpected } from './guarantee';
+import { guardYields } from './guarded';
 import * as f from '../../../cluster/fields';
 import { isSync } from '../../../cluster/label';
 import { problem } from '../../../cluster/module-state';
@@ -150,7 +151,9 @@ export const ORDER_TERMINATE: Guarantee = {
   onlyTheseReplicas: ({ parallel }) => (parallel ? 'it rests on the order guard' : undefined),
   explain: (subject, scenario) =>
     staleCacheViolation(subject, scenario) ??
-    unexpected('order/terminate', 'a pod is deleted while one above it still exists'),
+    (subject.problem.orderGuardYields
+      ? guardYields(subject)
+      : unexpected('order/terminate', 'a pod is deleted while one above it still exists')),
 };
 
 /**

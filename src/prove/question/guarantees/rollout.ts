@@ -1,6 +1,6 @@
 import { bootDeadlock } from './boot';
 import { type Ending, type Explanation, type Guarantee, POLICY, lastPod } from './guarantee';
-import { crashesInHandover, fixIsHeld, scaleDownIsHeld } from './guarded';
+import { crashesInHandover, fixIsHeld, replacementIsHeld, scaleDownIsHeld } from './guarded';
 import { RETAIN } from './storage';
 import { kubectl } from '../../../advice/kubectl';
 import { READY_MAJORITY, READY_PRIMARY, remembersPeers } from '../../../cluster/problem';
@@ -31,7 +31,9 @@ function notConverged(
 ): Explanation {
   if (cause === LOST_NODE) return neverCollected(subject);
   if (cause === CLAIM_GONE) return claimTakenAway(subject, slot);
-  if (cause === HELD) return scaleDownIsHeld(subject);
+  const { orderGuard, orderGuardYields, scalesDownFirst, readiness } = subject.problem;
+  if (cause === HELD)
+    return subject.parallel && scalesDownFirst ? replacementIsHeld(subject) : scaleDownIsHeld(subject);
   if (!subject.parallel && unhealthyCondemned > 1) return scaleDownBlocked(subject);
   if (subject.problem.whenScaledDelete && scenario.name === 'rescale-during-termination') {
     const claim = `${subject.claims[0].name}-${lastPod(subject)}`;
@@ -50,9 +52,9 @@ function notConverged(
       remedy: kubectl(subject, `annotate statefulset ${subject.name} touched="$(date +%s)" --overwrite`),
     };
   }
-  const { orderGuard, readiness } = subject.problem;
   const scalesDown = ['scale-down', 'retention-changes'].includes(scenario.name);
-  if (orderGuard && subject.parallel && readiness === READY_PRIMARY && scalesDown) return crashesInHandover(subject);
+  if (orderGuard && !orderGuardYields && subject.parallel && readiness === READY_PRIMARY && scalesDown)
+    return crashesInHandover(subject);
   if (remembersPeers(subject.readiness.model) || (subject.readiness.model === READY_MAJORITY && !subject.parallel)) {
     return bootDeadlock(subject, scenario);
   }

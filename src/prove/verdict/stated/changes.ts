@@ -1,4 +1,5 @@
 /** The changes of a manifest that can make a stated guarantee true, the least intrusive first. */
+import { orderGuardIn } from '../../../cluster/order-guard';
 import { MAX_UNAVAILABLE, NAMES_PUBLISHED, NAMES_WHEN_READY, type Problem } from '../../../cluster/problem';
 import type { Stated, StatedId } from '../../../manifest/stated';
 import { type Subject, subjectWith } from '../../../subject';
@@ -70,7 +71,7 @@ const guard: Offer = (subject) =>
     setting(
       'guards',
       `add guards: { order: true }${ownEngineOf(subject) === undefined ? ' (for YAML, see explain guards)' : ''}`,
-      { orderGuard: true },
+      orderGuardIn(subject.problem),
     ),
   );
 

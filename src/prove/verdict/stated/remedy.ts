@@ -48,5 +48,17 @@ export function remedyFor(
       obstacle ??= `no change that was tried helps: a change of ${fields} would break "${statedText(lost)}". State less`;
     }
   }
-  return obstacle;
+  return obstacle ?? withoutScaleDown(refuted, subject, run);
+}
+
+/** No field helps where the order guard lets a scale-down pass. */
+function withoutScaleDown(refuted: Stated, subject: Subject, run: StatedRun): string | undefined {
+  const during = refuted.during?.filter((operation) => operation !== 'scale-down') ?? [];
+  const less = { ...refuted, during };
+  if (!subject.problem.orderGuardYields || during.length === 0 || !isProved(decideStated(less, subject, run)))
+    return undefined;
+  return (
+    'from Kubernetes 1.38 on, the order guard lets a scale-down pass while a pod is down.' +
+    ` Scale down only while all pods are ready, and state "${statedText(less)}". With that, it is proved`
+  );
 }
