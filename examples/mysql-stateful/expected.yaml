@@ -127,7 +127,9 @@ spec:
       setHostnameAsFQDN: false
       terminationGracePeriodSeconds: 30
   volumeClaimTemplates:
-    - metadata:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
         name: mysql-data
       spec:
         accessModes:

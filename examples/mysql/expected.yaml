@@ -107,7 +107,9 @@ spec:
             name: mysql-config
           name: config
   volumeClaimTemplates:
-    - metadata:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
         name: data
       spec:
         accessModes:

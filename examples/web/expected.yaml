@@ -74,7 +74,9 @@ spec:
       setHostnameAsFQDN: false
       terminationGracePeriodSeconds: 30
   volumeClaimTemplates:
-    - metadata:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
         name: www
       spec:
         accessModes:
@@ -189,7 +191,9 @@ spec:
       setHostnameAsFQDN: false
       terminationGracePeriodSeconds: 30
   volumeClaimTemplates:
-    - metadata:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
         name: data
       spec:
         accessModes:

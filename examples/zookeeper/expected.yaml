@@ -88,7 +88,9 @@ spec:
       setHostnameAsFQDN: false
       terminationGracePeriodSeconds: 30
   volumeClaimTemplates:
-    - metadata:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
         name: data
       spec:
         accessModes:

@@ -27,6 +27,8 @@ test('cdk8s#2183: a StatefulSet has claim templates, which give each replica its
   const { spec } = objects(chart, 'StatefulSet')[0];
   expect(spec.volumeClaimTemplates).toEqual([
     {
+      apiVersion: 'v1',
+      kind: 'PersistentVolumeClaim',
       metadata: { name: 'data' },
       spec: { accessModes: ['ReadWriteOnce'], storageClassName: 'fast', resources: { requests: { storage: '50Gi' } } },
     },

@@ -29,6 +29,8 @@ test('a claim template can have every field of a claim', () => {
       annotations: { 'example.com/owner': 'till' },
     }),
   ).toEqual({
+    apiVersion: 'v1',
+    kind: 'PersistentVolumeClaim',
     metadata: { name: 'data', labels: { backup: 'daily' }, annotations: { 'example.com/owner': 'till' } },
     spec: {
       accessModes: ['ReadWriteOnce', 'ReadOnlyMany'],
@@ -43,6 +45,8 @@ test('a claim template can have every field of a claim', () => {
 
 test('a claim template without options requests only storage, from the default class', () => {
   expect(claimSpec({})).toEqual({
+    apiVersion: 'v1',
+    kind: 'PersistentVolumeClaim',
     metadata: { name: 'data' },
     spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
   });

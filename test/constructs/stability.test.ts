@@ -108,7 +108,10 @@ interface Identity {
 function identities(objects: readonly any[]): Identity[] {
   return objects
     .map(({ apiVersion, kind, metadata, spec = {} }) => {
-      const { serviceName, podManagementPolicy, selector, volumeClaimTemplates, podSelector, clusterIP } = spec;
+      const { serviceName, podManagementPolicy, selector, podSelector, clusterIP } = spec;
+      // The API server gives each template this type, whether it is written or not.
+      const type = { apiVersion: 'v1', kind: 'PersistentVolumeClaim' };
+      const volumeClaimTemplates = spec.volumeClaimTemplates?.map((template: object) => ({ ...type, ...template }));
       return {
         object: `${apiVersion} ${kind} ${metadata.name}`,
         fixed: { serviceName, podManagementPolicy, selector, volumeClaimTemplates, podSelector, clusterIP },

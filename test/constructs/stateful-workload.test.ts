@@ -89,6 +89,8 @@ test('a workload synthesizes a Service, a StatefulSet and a disruption budget', 
         },
         volumeClaimTemplates: [
           {
+            apiVersion: 'v1',
+            kind: 'PersistentVolumeClaim',
             metadata: { name: 'www' },
             spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
           },

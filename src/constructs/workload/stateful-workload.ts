@@ -416,7 +416,12 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     return {
       ...spec,
       volumeClaimTemplates: this.claimTemplates.length
-        ? this.claimTemplates.map((template) => template._toJson())
+        ? // The API server adds the type. Without it, Argo CD's ServerSideApply=true shows a difference for ever.
+          this.claimTemplates.map((template) => ({
+            apiVersion: 'v1',
+            kind: 'PersistentVolumeClaim',
+            ...template._toJson(),
+          }))
         : undefined,
     };
   }
