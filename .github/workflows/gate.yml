@@ -30,7 +30,7 @@ jobs:
       - run: .ci/run commit
   tools:
     runs-on: ubuntu-24.04
-    timeout-minutes: 111
+    timeout-minutes: 159
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev

@@ -52,7 +52,7 @@ const TOOLS: Suite = {
   name: 'tools',
   checks:
     'the readers beside Helm, Kustomize and Flux; the scripts of pods after the substitution of Flux; [what Argo CD, Flux and Helm delete](../docs/reference/tools.md); the commands that `plan` and `diagnose` print, and [the guards](../docs/explanation/guards.md#tests), on real API servers of each version and under those tools; the faults of the real nodes take effect',
-  minutes: 32,
+  minutes: 48,
   parts: [
     {
       name: 'input',

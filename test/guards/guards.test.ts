@@ -42,6 +42,16 @@ describe('synthesis', () => {
     expect(after).toEqual(before);
   });
 
+  test.each([
+    [undefined, '-1'],
+    ['5', '-1'],
+    ['-3', '-4'],
+  ])('the marker of a StatefulSet in the sync wave %s is in the wave %s', (wave, expected) => {
+    const key = 'argocd.argoproj.io/sync-wave';
+    const objects = voters({ metadata: { annotations: wave ? { [key]: wave } : {} } });
+    expect(objects.find(({ kind }) => kind === 'ServiceAccount').metadata.annotations[key]).toBe(expected);
+  });
+
   test('with installed policies, all objects are in the namespace', () => {
     const objects = voters({ guards: { ...BOTH, installedPolicies: true } });
     expect(objects.filter(({ metadata }) => metadata.namespace !== 'shop')).toEqual([]);

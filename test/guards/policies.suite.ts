@@ -46,6 +46,22 @@ const NOT_READY = pattern`${ORDER_GUARD_WAITS}`;
 /** The API server compiles changed policies once in a second. */
 const RELOAD = 3;
 
+const errorOf = (request: Promise<unknown>): Promise<string> =>
+  request.then(
+    () => 'no error',
+    ({ message }) => message.replace(/^(?:.*\n){2}/, ''),
+  );
+
+/** Types the commands that `diagnose` prints for this input. */
+async function typeAdvice(bench: Bench, input: string): Promise<void> {
+  const { sets, workloads } = diagnosisOfText(input);
+  const [{ state, steps }] = [...sets, ...workloads];
+  expect(state).toBe('STUCK');
+  const commands = steps.flatMap(({ command }) => command ?? []);
+  expect(commands).not.toEqual([]);
+  for (const command of commands) await bench.type(command);
+}
+
 describe.each(DISTRIBUTIONS)('$title', ({ title, version, installedPolicies, hasControllerAccounts, isGateOff }) => {
   const minor = Number(title.slice(2, 4));
   const isSince38 = minor >= 38;
@@ -105,23 +121,10 @@ describe.each(DISTRIBUTIONS)('$title', ({ title, version, installedPolicies, has
     return stage;
   }
 
-  const errorOf = (request: Promise<unknown>): Promise<string> =>
-    request.then(
-      () => 'no error',
-      ({ message }) => message.replace(/^(?:.*\n){2}/, ''),
-    );
   const liveObjects = (stage: Stage): Promise<string> =>
     stage.kubectl('get sts,pods,pvc,controllerrevisions,events,nodes -o json');
 
-  /** Types the commands that `diagnose` prints for this input. */
-  async function followAdvice(input: string): Promise<void> {
-    const { sets, workloads } = diagnosisOfText(input);
-    const [{ state, steps }] = [...sets, ...workloads];
-    expect(state).toBe('STUCK');
-    const commands = steps.flatMap(({ command }) => command ?? []);
-    expect(commands).not.toEqual([]);
-    for (const command of commands) await bench.type(command);
-  }
+  const followAdvice = (input: string): Promise<void> => typeAdvice(bench, input);
 
   describe('the order guard', () => {
     test.concurrent('holds an update while a pod is down, and leaves a StatefulSet without the label alone', async () => {
@@ -437,3 +440,23 @@ describe.each(GUARD_RELEASES)('the policies of %s, on 1.38', (release) => {
     await expect(stage.kubectl('delete pvc data-db-2')).rejects.toThrow('may-be-deleted');
   });
 });
+
+test('on 1.34, `diagnose` has a way out if the watch of 1.6.0 refuses each update', async () => {
+  const bench = await startBench();
+  try {
+    const policies = textOf(releasedGuards('1.6.0', 'shared'));
+    for (const verb of ['apply', 'delete', 'apply'])
+      await bench.type(`kubectl ${verb} -f -; sleep ${RELOAD}`, policies);
+    const stage = new Stage(bench, 'newer');
+    await bench.apply(
+      textOf([namespaceObject('newer'), ...guarded('newer', { guards: { ...BOTH, installedPolicies: true } })]),
+    );
+    await stage.settled();
+    await typeAdvice(bench, await errorOf(stage.kubectl('set image sts/db server=example.com/server:2')));
+    await pause(RELOAD);
+    await stage.setImage(2);
+    await stage.settled();
+  } finally {
+    await bench.end();
+  }
+}, 300_000);

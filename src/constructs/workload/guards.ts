@@ -9,6 +9,7 @@ import {
   claimPatternsOf,
   GuardedSet,
   GuardObject,
+  markerWaveOf,
   orderGuardObjects,
   protectionMarker,
   protectionObjects,
@@ -101,7 +102,8 @@ function addMarker(workload: kplus.Workload): void {
       'Leave deletionProtection out',
     );
   }
-  const marker = protectionMarker(workload.name, Lazy.any({ produce }));
+  const wave = Lazy.any({ produce: () => markerWaveOf(renderedWithoutEdits(ApiObject.of(workload))) });
+  const marker = protectionMarker(workload.name, Lazy.any({ produce }), wave);
   new ApiObject(workload, 'DeletionProtection', {
     ...marker,
     metadata: { ...marker.metadata, namespace: workload.metadata.namespace },

@@ -3,7 +3,7 @@
  * by the library must not change them, and a patch must. So what the library wrote is read as 1.6.0 wrote it.
  */
 import { DELETIONS_POLICY_1_6, PROTECTION_POLICY_1_6, WATCH_POLICY_1_6 } from './earlier-policies';
-import { EARLY_WAVE, type GuardedSet, orderGuardObjects, WATCH_NAME } from './objects';
+import { type GuardedSet, markerNameOf, markerWaveOf, orderGuardObjects, WATCH_NAME } from './objects';
 import { DELETIONS_POLICY, PROTECTION_POLICY, WATCH_POLICY } from './policies';
 import { isMarker } from './recognize';
 import { same } from '../compare';
@@ -52,8 +52,11 @@ export function policyAsReleased(object: WrittenObject, sets: readonly WrittenOb
   return found === undefined ? object : { ...object, raw: { ...object.raw, spec: found[1] } };
 }
 
-export function markerAsReleased(object: WrittenObject): WrittenObject {
+export function markerAsReleased(object: WrittenObject, sets: readonly WrittenObject[]): WrittenObject {
   if (!isMarker(object)) return object;
   const { [WAVE]: wave, ...annotations } = annotationsOf(object.raw);
-  return wave === EARLY_WAVE ? { ...object, raw: withMetadata(object.raw, { annotations }) } : object;
+  const set = sets.find(({ name, namespace }) => markerNameOf(name) === object.name && namespace === object.namespace);
+  return set !== undefined && wave === markerWaveOf(set.raw)
+    ? { ...object, raw: withMetadata(object.raw, { annotations }) }
+    : object;
 }

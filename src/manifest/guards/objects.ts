@@ -11,7 +11,7 @@ import {
 } from './policies';
 import type { StringMap } from '../api/types';
 import type { JsonObject } from '../json';
-import { objectName } from '../metadata';
+import { annotationOf, objectName } from '../metadata';
 import { WAVE } from '../sync-step';
 import { claimNames, claimTemplates, podSpec } from '../workloads';
 
@@ -58,7 +58,11 @@ interface Binding {
  * Argo CD applies this wave before the StatefulSets, so shared policies are in force for their first update. A forced
  * sync stops at the refused deletion of the marker, before it deletes a StatefulSet.
  */
-export const EARLY_WAVE = '-1';
+const EARLY_WAVE = '-1';
+
+/** The wave of the marker of a StatefulSet, which may be in an early wave itself. */
+export const markerWaveOf = (set: JsonObject): string =>
+  String(Math.min(Number(EARLY_WAVE), (Number.parseInt(annotationOf(set, WAVE) ?? '', 10) || 0) - 1));
 
 /** A forced sync deletes and creates one wave at a time, so one binding for StatefulSets exists at each moment. */
 const WAVE_OF_WATCH = '-2';
@@ -130,13 +134,13 @@ export const claimPatternsOf = (set: JsonObject): string[] => [
 export const markerNameOf = (set: string): string => `${set}-deletion-protection`;
 
 /** No pod uses this ServiceAccount, and it has no permissions. */
-export const protectionMarker = (set: string, claims: string): GuardObject => ({
+export const protectionMarker = (set: string, claims: string, wave: string = EARLY_WAVE): GuardObject => ({
   apiVersion: 'v1',
   kind: 'ServiceAccount',
   metadata: {
     name: markerNameOf(set),
     labels: { [PROTECTION_LABEL]: set },
-    annotations: { ...KEPT, [WAVE]: EARLY_WAVE, [PROTECTED_CLAIMS]: claims },
+    annotations: { ...KEPT, [WAVE]: wave, [PROTECTED_CLAIMS]: claims },
   },
   automountServiceAccountToken: false,
 });

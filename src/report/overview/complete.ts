@@ -40,7 +40,7 @@ export function completeOverviewText(sets: readonly Subject[], manifests: Manife
     ]),
     ...others
       .filter((object) => !policies.has(object))
-      .map(markerAsReleased)
+      .map((object) => markerAsReleased(object, manifests.statefulSets))
       .map(describeWhole)
       .sort(),
     ...guardPolicyLines(

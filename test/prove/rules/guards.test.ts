@@ -177,8 +177,8 @@ describe('in a repository', () => {
     return { exitCode, out: (out + error).replace(/\s+/g, ' ') };
   }
 
-  test('names that collide are reported', () => {
-    const own = textOf(guarded(undefined));
+  test.each([{ order: true }, { deletionProtection: true }])('names that collide are reported for %j', (guards) => {
+    const own = textOf(guarded(undefined, { guards }));
     expect(proved({ first: own, second: own }).out).toContain('names that collide');
   });
 

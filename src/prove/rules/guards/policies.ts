@@ -44,7 +44,7 @@ export function policyFindings(subject: Subject, manifests: Manifests, units: re
       subject,
       [...ofOrder, ...ofProtection].filter(({ defect }) => defect === undefined),
     ),
-    ...collisions(subject, ofOrder, unique([manifests, ...units])),
+    ...collisions(subject, [...ofOrder, ...ofProtection], unique([manifests, ...units])),
   ];
 }
 
@@ -129,7 +129,11 @@ const bindingsByName = perObject(({ others }: Manifests) =>
 
 /** The policies of a StatefulSet without a namespace have only its name in theirs. */
 function collisions(subject: Subject, bindings: readonly GuardBinding[], units: readonly Manifests[]): GuardFinding[] {
-  const own = bindings.find((each) => each.job === 'deletions' && targetOf(each).name && !targetOf(each).namespace);
+  const own = bindings.find((each) =>
+    each.job === 'deletions'
+      ? targetOf(each).name && !targetOf(each).namespace
+      : each.binding.name === `${subject.name}.deletion-protection`,
+  );
   if (own === undefined) return [];
   const namesakes = units
     .flatMap((unit) => bindingsByName(unit).get(own.binding.name) ?? [])
@@ -144,7 +148,7 @@ function collisions(subject: Subject, bindings: readonly GuardBinding[], units: 
       message: `the policies of StatefulSet ${subject.name} have names that collide: ${file}:${line} also has the binding ${own.binding.name}`,
       reason: different
         ? 'in one cluster, the application that is applied last switches off the order guard of the other application'
-        : 'in one cluster, the removal of one application ends the order guard of the other application',
+        : 'in one cluster, Helm refuses the second application, and the removal of one application can end the guards of the other',
       advice: MOVE_TO_SHARED,
       where: own.binding.at('metadata', 'name'),
     },
