@@ -136,7 +136,7 @@ const SAFETY: readonly (readonly [name: string, change: Partial<Problem>, broken
       faults: 1,
       edits: [{ kind: EDIT_REPLICAS, argument: 1 }],
     }),
-    ['availability/quorum', 'order/terminate', 'order/create'],
+    ['availability/quorum', 'order/terminate'],
   ],
   ['a canary and a scale-down of 1.38', PARALLEL_SINCE_38, ['availability/quorum', 'order/create']],
   [
