@@ -85,6 +85,8 @@ const STAGES = [
   'rules',
   'question',
   'counterexample',
+  'caveats',
+  'stated',
   'summary',
   'verdict',
   'replay',

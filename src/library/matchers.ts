@@ -5,11 +5,19 @@ import { REMEMBERING } from '../cache/remembering';
 import type { ClusterOptions } from '../environment/options';
 import { plan, type PlanOptions } from '../plan';
 import { prove, replayToken, type ProveOptions, type TokenOptions } from '../prove';
+import type { Report } from '../prove/report';
 import { alertsOf, alertsOfPlan } from '../report/ci/alerts';
 import { join, safe } from '../report/format/safe';
 import { planText } from '../report/plan/text';
 import { text } from '../report/prove/text';
 import { replayedTokenText } from '../report/timeline/replayed-token';
+
+const uncheckedIn = ({ sets }: Report): string[] =>
+  sets.flatMap(({ name, summary }) =>
+    (summary?.statements ?? [])
+      .filter(({ topic, status }) => topic === 'stated' && status === 'unknown')
+      .map((statement) => `${name}: the stated guarantee ${statement.text}`),
+  );
 
 /**
  * Expects every guarantee of every StatefulSet to be proved.
@@ -26,6 +34,8 @@ export function toBeProved(
     const read = readProvable(received);
     return { report: prove(read.input, { ...options, explorer: REMEMBERING }), source: read.source };
   });
+  // A test that passes prints nothing else.
+  for (const warning of report.exitCode === 0 ? uncheckedIn(report) : []) console.warn(safe(warning));
   const isExpected = report.exitCode === (this.isNot ? 1 : 0);
   const expectation = this.isNot ? 'expected a guarantee to be refuted' : 'expected every guarantee to be proved';
   return {

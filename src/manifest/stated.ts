@@ -18,6 +18,7 @@ export const STATED_LINES = {
   'stated/starts-from-nothing': 'starts from nothing',
 } as const;
 export type StatedId = keyof typeof STATED_LINES;
+export const STATED_IDS = Object.keys(STATED_LINES) as StatedId[];
 
 /** The rule of a line that is no guarantee. */
 export const UNKNOWN_STATED = 'stated/unknown';
@@ -45,9 +46,7 @@ const compact = (words: string): string => words.toLowerCase().replace(/[\s,_()]
 function readLine(line: string): Stated | undefined {
   const [head, operations, ...rest] = compact(line).split('during');
   const number = /[1-9]\d*/.exec(head)?.[0];
-  const id = (Object.keys(STATED_LINES) as StatedId[]).find(
-    (each) => compact(STATED_LINES[each].replace('N', number ?? '1')) === head,
-  );
+  const id = STATED_IDS.find((each) => compact(STATED_LINES[each].replace('N', number ?? '1')) === head);
   const pods = number === undefined ? undefined : Number(number);
   if (id === undefined || rest.length > 0 || (pods ?? 0) > MOST_STATED_PODS) return undefined;
   if (id !== 'stated/at-least-ready') return operations === undefined ? { id, pods } : undefined;
@@ -79,4 +78,26 @@ export function implies(all: readonly Stated[], { id, pods = 0, during = [] }: S
     id === 'stated/updates-at-most' ? other <= pods : other >= pods;
   const strict = all.filter((each) => each.id === id && isAsStrict(each));
   return strict.length > 0 && during.every((operation) => strict.some((each) => each.during?.includes(operation)));
+}
+
+/** The longest line has fewer words. */
+const MOST_WORDS = 12;
+
+/** A guarantee in a comment that has other words too, as a folded scalar leaves it. A line that is commented out is none. */
+export function swallowedIn(annotation: string): string | undefined {
+  for (const line of annotation.split(/[\r\n]/).filter((each) => each.includes('#'))) {
+    const words = line
+      .slice(line.indexOf('#') + 1)
+      .split(/[\s;#]+/)
+      .filter(Boolean)
+      .slice(0, MOST_STATED_LINES * MOST_WORDS);
+    if (line.trim().startsWith('#') && readLine(words.join(' ')) !== undefined) continue;
+    for (let first = 0; first < words.length; first++) {
+      for (let count = 1; count <= MOST_WORDS; count++) {
+        const stated = readLine(words.slice(first, first + count).join(' '));
+        if (stated !== undefined) return STATED_LINES[stated.id].replace('N', String(stated.pods));
+      }
+    }
+  }
+  return undefined;
 }

@@ -5,6 +5,8 @@
  *     rules/           static rules, decided by reading the manifests
  *     question/        the problems to explore: guarantees, scenarios, windows
  *     search/          the explorer: all states of a problem, and the runs that violate a guarantee
+ *     stated/          the description of each guarantee that an author can state
+ *     caveats/         the reasons to say less than the search has found
  *     verdict/         decides guarantees from the outcomes, and reports a set
  *     counterexample/  the most readable violating run, and its token
  *     timeline/        a run as kubectl would show it
@@ -44,6 +46,8 @@ import { type Progress, explorationsBy, statisticsOf } from './verdict/explorati
 import { kindsOf } from './verdict/kinds';
 import { operatedIn, operatedNotes } from './verdict/operated';
 import { proveSet, refusedSet } from './verdict/set-report';
+import { unreadKeys } from './verdict/unread-keys';
+import type { Caveat } from './caveats';
 import { isInShard } from './verdict/shards';
 import { admitted, type Refusal } from '../admission/admitted';
 import type { Diagnostic, FailOn } from '../manifest/diagnostic';
@@ -68,6 +72,8 @@ export interface Proof {
 export interface SetAnswer {
   readonly subject: Subject;
   readonly answer: Answer;
+  /** All caveats of the set. */
+  readonly caveats: readonly Caveat[];
 }
 
 /**
@@ -195,6 +201,7 @@ function admitUnit(
       aside !== undefined
         ? []
         : [
+            ...unreadKeys(manifests),
             ...refusals.filter((refusal) => !isSet(refusal)).flatMap((refusal) => refusal.diagnostics),
             ...[...manifests.services, ...manifests.claims, ...manifests.disruptionBudgets].flatMap(
               ({ warnings }) => warnings,
@@ -247,7 +254,7 @@ function proveShard({ accepted, refused }: Admission, query: RunQuery, options: 
     shapes: explorations.shapes(),
     reports: proved.map(({ report }) => report),
     refused: refused.filter((_, index) => isHere(accepted.length + index)),
-    answers: proved.flatMap(({ subject, answers }) => answers.map((answer) => ({ subject, answer }))),
+    answers: proved.flatMap(({ subject, answers, caveats }) => answers.map((answer) => ({ subject, answer, caveats }))),
     questions: proved.reduce((sum, { questions }) => sum + questions, 0),
     needed: proved.flatMap(({ needed }) => needed),
   };

@@ -84,7 +84,7 @@ type CellOf<V extends Verdict, Own> = CommonFields<V> &
 export type ProvedCell = CellOf<
   'PROVED',
   {
-    /** Absent for a static rule, which is decided by reading the manifests. */
+    /** Absent for a static rule, and for a stated guarantee that counting proves. */
     readonly exploration?: Exploration;
   }
 >;
@@ -266,8 +266,6 @@ export interface SetReport {
     readonly started?: string;
     /** Present if a rule has found something that may keep the pods from starting. */
     readonly mayNotStart?: true;
-    /** Present if something that no scenario explores may leave no room for more pods. */
-    readonly mayLackRoom?: true;
     /** Present for a StatefulDatabase that takes no writes without its ordinal 0. */
     readonly needsFirstServer?: true;
     /** Absent in the shard reports of 1.1.0. */

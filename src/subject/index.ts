@@ -21,6 +21,7 @@ import type {
   Service,
   StatefulSet,
 } from '../manifest/objects';
+import { type Scaling, scalingOf } from '../manifest/scaling';
 import { hasReplicasField } from '../manifest/workloads';
 
 /**
@@ -49,6 +50,8 @@ export interface Subject extends Placed, Traits {
   /** Whether a budget allows no eviction while a CronJob has a pod. The model has no such pods. */
   readonly isBlockedByCronJob: boolean;
   readonly autoscaler?: ManifestObject<HorizontalPodAutoscaler>;
+  /** The autoscaler of any kind, with its range. */
+  readonly scaling?: Scaling;
   readonly cluster: Cluster;
   readonly guards: GuardStates;
 }
@@ -60,15 +63,6 @@ const ACCESS_MODES: { readonly [mode: string]: string } = {
   ReadWriteMany: 'RWX',
   ReadWriteOncePod: 'RWOP',
 };
-
-/** Without replicas in the manifest, an autoscaler decides the size. */
-function replicasOf(
-  set: ManifestObject<StatefulSet>,
-  autoscaler: ManifestObject<HorizontalPodAutoscaler> | undefined,
-): number {
-  if (autoscaler !== undefined && !hasReplicasField(set.raw)) return autoscaler.object.spec.minReplicas;
-  return set.object.spec.replicas;
-}
 
 export function subjectOf(
   set: ManifestObject<StatefulSet>,
@@ -83,7 +77,9 @@ export function subjectOf(
   const readiness = readinessOf(set, manifests);
   const names = namesOf({ set, manifests });
   const quorum = quorumOf(set, readiness);
-  const replicas = replicasOf(set, autoscaler);
+  const scaling = scalingOf(set, manifests);
+  // Without replicas in the manifest, an autoscaler decides the size.
+  const replicas = scaling === undefined || hasReplicasField(set.raw) ? spec.replicas : scaling.minReplicas;
   const problem = problemOf(set, replicas, readiness, { ...surroundings, names }, kubernetes);
   const guards = guardsOf(set, kubernetes, manifests, cluster);
   const [container] = spec.template.spec.containers;
@@ -110,7 +106,8 @@ export function subjectOf(
     sharesBudget,
     isBlockedByCronJob: surroundings.isBlockedByCronJob,
     autoscaler,
-    autoscales: autoscaler?.object.spec,
+    scaling,
+    autoscales: scaling,
     cluster,
     ...placementOf(set, kubernetes, cluster, replicas),
     guards,

@@ -15,7 +15,7 @@ type Member = ManifestObject<StatefulSet>;
 /** A StatefulSet that names the pods of another program is a client. */
 function programOf({ object: { spec } }: Member): string {
   const { containers } = spec.template.spec;
-  return containers.map(engineOf).find(Boolean)?.name ?? repositoryOf(containers[0].image ?? '');
+  return containers.map(engineOf).find(Boolean)?.name ?? repositoryOf(containers.at(0)?.image ?? '');
 }
 
 /** For each StatefulSet, the others with the same governing Service, and those whose pods or Services it names. */

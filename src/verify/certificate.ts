@@ -71,6 +71,17 @@ const FIELDS = record({
   orderGuardYields: added(nullable(flag), null),
 });
 
+const CAVEAT = record({ claims: list(text, MOST), effect: oneOf('no tick', 'condition'), words: text });
+const SET = record({
+  namespace: text,
+  name: text,
+  fields: FIELDS,
+  /** The number of members that vote. */
+  quorum: optional(count),
+  /** Those that affect a stated guarantee. Absent up to 1.6.0. */
+  caveats: optional(list(CAVEAT, MOST)),
+});
+
 const OBJECT = record({ kind: text, namespace: text, name: text, sha256: text });
 /**
  * The states of a problem, in ascending order of their rows. For guarantees about the end of runs, `progress` adds
@@ -189,13 +200,14 @@ const HEADER = record({
   clusterObjects: optional(list(OBJECT, MOST)),
   /** Whether a cluster profile has described nodes, classes or volumes. Absent up to 1.5.0. */
   hasProfile: optional(flag),
-  sets: list(record({ namespace: text, name: text, fields: FIELDS }), MOST),
+  sets: list(SET, MOST),
   problems: list(PROBLEM, MOST),
   proofs: list(PROOF, MOST),
   runs: list(REFUTATION, MOST),
   claims: list(CLAIM, MOST),
 });
 
+export type CertifiedSet = Shaped<typeof SET>;
 export type SetFields = Shaped<typeof FIELDS>;
 export type CertifiedObject = Shaped<typeof OBJECT>;
 export type Claim = Shaped<typeof CLAIM>;

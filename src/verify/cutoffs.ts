@@ -14,7 +14,7 @@ import {
   SEVERAL_BUDGETS,
 } from '../cluster/problem';
 
-const ROLLOUTS = new Set(['roll-image', 'bad-roll-then-fix', 'rollback', 'canary']);
+const ROLLOUTS = new Set(['roll-image', 'bad-roll-then-fix', 'rollback', 'roll-young', 'canary']);
 const EDITS = new Set([
   'pod-deleted',
   'on-delete',
@@ -33,6 +33,7 @@ const countsPods = (problem: Problem): boolean =>
   problem.maxUnavailableIsPercent ||
   problem.maxUnavailable > 1 ||
   (!problem.recreates &&
+    !problem.orderGuard &&
     problem.parallel &&
     problem.minReady &&
     problem.maxUnavailable > 0 &&

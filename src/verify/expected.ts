@@ -8,7 +8,7 @@ import { profileOf, stepSwitchesOf } from '../cluster/profile';
 import { PLAIN } from '../cluster/reductions';
 
 /** The problem according to the manifest, without any edit, for this number of voters. */
-function undisturbed(header: Header, set: SetFields, voters: number): Undisturbed {
+export function undisturbed(header: Header, set: SetFields, voters: number): Undisturbed {
   const { replicas } = set;
   const { honorsMaxUnavailable } = profileOf(header.kubernetes, header.featureGates);
   const deletes = (policy: string | null): boolean => policy === 'Delete' && set.claimTemplates > 0;

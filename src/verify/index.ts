@@ -4,9 +4,10 @@ import { type Shown, shownBy } from './closure';
 import { countObjection } from './cutoffs';
 import { ENDS } from './ends';
 import { differences } from './expected';
-import { describesCluster, type Digest, otherFields, otherObjects } from './manifests';
+import { describesCluster, type Digest, otherFields, otherObjects, strangerOf } from './manifests';
 import { PROPERTIES } from './properties';
 import { BrokenCertificate } from './shape';
+import { type StatedVerdict, statedVerdicts } from './stated-verdicts';
 import { releaseIn } from '../kubernetes/version';
 import type { WrittenManifests } from '../manifest/objects';
 
@@ -29,13 +30,15 @@ export interface VerifiedClaim extends Claim {
 export interface Verification {
   readonly certificate: Certificate;
   readonly claims: readonly VerifiedClaim[];
+  /** One for each line that a StatefulSet states. */
+  readonly stated: readonly StatedVerdict[];
   /** Differences from the given manifests. Absent if none were given. */
   readonly otherwise?: readonly string[];
   /** Present if the proof or the manifests have nodes or volumes of which the certificate has no digest. */
   readonly lacksCluster?: true;
   /** StatefulSets without any statement, such as those of another shard. */
   readonly unclaimed: readonly string[];
-  /** 0 every statement holds, 1 something is wrong, 3 something is not verified, or a set has no statement. */
+  /** 0 every statement holds, 1 something is wrong, 3 something is not verified or is undecided, or a set has no statement. */
   readonly exitCode: number;
 }
 
@@ -135,13 +138,17 @@ export function verify(content: Uint8Array, sha256: Digest, manifests?: WrittenM
       ? undefined
       : [...otherObjects(certificate, manifests, sha256), ...otherFields(certificate, manifests)];
   const unclaimed = unclaimedSets(certificate);
+  const verified = claims.filter(({ found }) => found === 'verified');
+  const stated = statedVerdicts(certificate, verified, (set) => manifests && strangerOf(set, manifests));
+  const isOpen = unclaimed.length > 0 || stated.some(({ verdict }) => verdict === 'undecided');
   return {
     certificate,
     claims,
+    stated,
     unclaimed,
     ...((certificate.hasProfile ?? manifests?.others.some(describesCluster)) && { lacksCluster: true }),
     ...(otherwise === undefined ? {} : { otherwise }),
-    exitCode: exitCodeOf(claims, otherwise ?? [], unclaimed),
+    exitCode: exitCodeOf(claims, otherwise ?? [], isOpen),
   };
 }
 
@@ -154,11 +161,7 @@ function unclaimedSets({ objects, sets, claims }: Certificate): string[] {
     .filter((name) => !claimed.has(name));
 }
 
-function exitCodeOf(
-  claims: readonly VerifiedClaim[],
-  otherwise: readonly string[],
-  unclaimed: readonly string[],
-): number {
+function exitCodeOf(claims: readonly VerifiedClaim[], otherwise: readonly string[], isOpen: boolean): number {
   if (otherwise.length > 0 || claims.some(({ found }) => found === 'wrong')) return 1;
-  return claims.length === 0 || unclaimed.length > 0 || claims.some(({ found }) => found === 'not verified') ? 3 : 0;
+  return claims.length === 0 || isOpen || claims.some(({ found }) => found === 'not verified') ? 3 : 0;
 }

@@ -1,11 +1,14 @@
 import { GUARANTEES_ANNOTATION } from '../manifest/annotations';
-import type { CertifiedObject, Header, SetFields } from './certificate';
+import type { CertifiedObject, CertifiedSet, Header, SetFields } from './certificate';
 import { admitted } from '../admission/admitted';
 import { defaultGates } from '../kubernetes/gates';
 import { versionIn } from '../kubernetes/version';
 import type { Json } from '../manifest/json';
 import type { ManifestObject, Manifests, StatefulSet, WrittenManifests, WrittenObject } from '../manifest/objects';
-import { scales } from '../manifest/scale-target';
+import { scalingOf } from '../manifest/scaling';
+import { selects } from '../manifest/selector';
+import { podLabels } from '../manifest/workloads';
+import { typed } from '../manifest/api/typed';
 import { ORDER_GUARD_LABEL } from '../manifest/guards/names';
 import { bindsOrderGuard, hasOutdatedOrderGuard } from '../manifest/guards/recognize';
 import { labelsOf } from '../manifest/metadata';
@@ -54,14 +57,15 @@ export function otherObjects(
 /** The fields of a set that its problems depend on, as the API server of the version stores them. */
 function fieldsOf(
   { object: { spec, metadata }, raw, name, namespace }: ManifestObject<StatefulSet>,
-  { autoscalers }: Manifests,
+  manifests: Manifests,
+  readsKeda: boolean,
 ): Omit<SetFields, 'orderGuard' | 'orderGuardYields'> {
-  const autoscaler = autoscalers.find((each) => scales(each, { namespace, name }));
+  const scaling = scalingOf({ namespace, name }, manifests);
+  const autoscaler = readsKeda || scaling?.object.kind !== 'ScaledObject' ? scaling : undefined;
   const written = raw.spec as { readonly replicas?: Json } | undefined;
   const rolling = spec.updateStrategy.rollingUpdate;
   return {
-    replicas:
-      autoscaler !== undefined && written?.replicas === undefined ? autoscaler.object.spec.minReplicas : spec.replicas,
+    replicas: autoscaler !== undefined && written?.replicas === undefined ? autoscaler.minReplicas : spec.replicas,
     claimTemplates: (spec.volumeClaimTemplates ?? []).length,
     podManagementPolicy: spec.podManagementPolicy,
     updateStrategy: spec.updateStrategy.type,
@@ -72,8 +76,8 @@ function fieldsOf(
     whenDeleted: spec.persistentVolumeClaimRetentionPolicy?.whenDeleted ?? null,
     terminationGracePeriodSeconds: spec.template.spec.terminationGracePeriodSeconds ?? null,
     stated: metadata.annotations?.[GUARANTEES_ANNOTATION] || null,
-    minReplicas: autoscaler?.object.spec.minReplicas ?? null,
-    maxReplicas: autoscaler?.object.spec.maxReplicas ?? null,
+    minReplicas: autoscaler?.minReplicas ?? null,
+    maxReplicas: autoscaler?.maxReplicas ?? null,
   };
 }
 
@@ -93,10 +97,11 @@ export function otherFields({ kubernetes, featureGates, sets }: Header, written:
     version: kubernetes,
     gates: { ...defaultGates(versionIn(kubernetes)!), ...featureGates },
   });
-  return sets.flatMap(({ namespace, name, fields }) => {
+  return sets.flatMap(({ namespace, name, fields, caveats }) => {
     const set = manifests.statefulSets.find((each) => each.namespace === namespace && each.name === name);
     if (set === undefined) return [`StatefulSet ${namespace}/${name} is not in these manifests`];
-    const read = fieldsOf(set, manifests);
+    // The releases that recorded no caveats read no ScaledObject either.
+    const read = fieldsOf(set, manifests, caveats !== undefined);
     const orderGuard = orderGuardOf(set, manifests, fields);
     // The policy of 1.6.0 never yields. A certificate with a cluster profile says which policy it assumes.
     const orderGuardYields =
@@ -112,4 +117,28 @@ export function otherFields({ kubernetes, featureGates, sets }: Header, written:
           `${field} of StatefulSet ${namespace}/${name} is ${found[field]}, and the certificate says ${fields[field]}`,
       );
   });
+}
+
+/** Names another workload whose pods a budget of the set counts. A certificate has no digest of such objects. */
+export function strangerOf(
+  { namespace, name }: CertifiedSet,
+  { statefulSets, disruptionBudgets, others }: WrittenManifests,
+): string | undefined {
+  const [workloads, budgets] = [[...statefulSets, ...others], disruptionBudgets].map((objects) =>
+    objects.filter((object) => object.namespace === namespace),
+  );
+  const own = workloads.find((object) => object.kind === 'StatefulSet' && object.name === name);
+  const isCounted = (budget: WrittenObject, { kind, raw }: WrittenObject): boolean => {
+    const labels = kind === 'Pod' ? labelsOf(raw) : podLabels(raw);
+    return Object.keys(labels).length > 0 && selects(typed(budget.raw, 'PodDisruptionBudget').spec?.selector, labels);
+  };
+  const isOther = (object: WrittenObject): boolean =>
+    object !== own &&
+    object.kind !== 'CronJob' &&
+    !(object.kind === 'Pod' && object.name.replace(/-\d+$/, '') === name);
+  for (const budget of budgets.filter((each) => own !== undefined && isCounted(each, own))) {
+    const other = workloads.find((each) => isOther(each) && isCounted(budget, each));
+    if (other !== undefined) return `PodDisruptionBudget ${budget.name} also counts ${other.kind} ${other.name}`;
+  }
+  return undefined;
 }

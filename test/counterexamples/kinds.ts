@@ -2,7 +2,7 @@
 import { ENGINE_ANNOTATION } from '../../src/manifest/annotations';
 import { prove } from '../../src/prove';
 import type { Cell, RefutedByRun } from '../../src/prove/report';
-import { exceptionOf, SCALE_DOWNS } from '../../src/prove/summary/evidence';
+import { exceptionOf, SCALE_DOWNS } from '../../src/prove/caveats/events';
 import { read } from '../prove/manifests';
 
 export interface Kind {

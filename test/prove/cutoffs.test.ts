@@ -60,6 +60,7 @@ describe('fewer replicas', () => {
       [9, '', MAJORITY, '1.37'],
       [8, PARALLEL, 'cdk8s-stateful/readiness: peers-of-last-run', '1.37'],
       [6, 'updateStrategy: {type: Recreate}', '', '1.38'],
+      [6, 'minReadySeconds: 5', '', '1.34'],
     ] as const),
   )(
     'stand for %i with "%s" and "%s" on %s',
@@ -74,6 +75,15 @@ describe('fewer replicas', () => {
     },
     600_000,
   );
+
+  test.each(sampled(1, ['1.37', '1.34', '1.38']))('stand for young pods behind the order guard on %s', (kubernetes) => {
+    const plain = subjectIn(web(`${PARALLEL}\n  minReadySeconds: 10`, { replicas: 7 }), { kubernetes });
+    const set = { ...plain, problem: { ...plain.problem, orderGuard: true } };
+    for (const scenario of ['roll-image', 'bad-roll-then-fix', 'rollback', 'roll-young', 'canary'].map(named)) {
+      const [few, all] = [withFewerReplicas(set, scenario, 1)!, whole(set, scenario)];
+      expect([scenario.name, answers(set, few)]).toEqual([scenario.name, answers(set, all)]);
+    }
+  });
 
   test.each([
     ['updateStrategy: {type: RollingUpdate}', ''],

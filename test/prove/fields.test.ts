@@ -3,7 +3,7 @@ import { readFileSync } from 'fs';
 import { allStructs } from '../../src/manifest/api/schema';
 import { isStated } from '../../src/manifest/stated';
 import { GUARANTEES } from '../../src/prove';
-import { FIELDS } from '../../src/prove/summary/conditions/fields';
+import { FIELDS } from '../../src/prove/caveats/conditions/fields';
 
 /** Our schema has all fields of the admitted kinds, up to the newest release. For other kinds, it has only what is read. */
 const DECLARATIONS = readFileSync(require.resolve('cdk8s-plus-28/lib/imports/k8s').replace(/js$/, 'd.ts'), 'utf8');

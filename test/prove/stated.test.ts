@@ -1,60 +1,21 @@
 /** Goal: each stated guarantee catches its mutants, the printed change repairs them, and `verify` and `plan` agree. */
-import { writeFileSync } from 'fs';
-import { join } from 'path';
 import { load } from 'js-yaml';
 import { read } from './manifests';
+import { ANNOTATION, manifests, PARALLEL, retention, rolling, statedIn, type Variant, verified } from './stating';
 import { Defaults, Guarantee, Operation } from '../../src';
-import { CORE } from '../../src/cli/core';
 import { overview } from '../../src/library/overview';
 import { readStated, statedText } from '../../src/manifest/stated';
 import { affectedBy } from '../../src/plan/report';
 import { prove, ProveOptions, replayToken } from '../../src/prove';
 import { text } from '../../src/report/prove/text';
 import { verboseText } from '../../src/report/prove/verbose';
-import { runCli, temporaryFolder } from '../cli/fake';
+import { temporaryFolder } from '../cli/fake';
 import { manifestsOf, orders } from '../connections/clients';
 import { snippet } from '../docs/manual';
-import { guarded, textOf } from '../guards/program';
+import { textOf } from '../guards/program';
 import { planOf } from '../plan/manifests';
 
 const folder = temporaryFolder();
-const ANNOTATION = 'cdk8s-stateful/guarantees';
-
-/** Fields of the StatefulSet's spec, and of the objects around it. */
-type Variant = {
-  guard?: boolean;
-  budget?: number;
-  votes?: boolean;
-  range?: number[];
-  keda?: boolean;
-  [field: string]: unknown;
-};
-
-function manifests(lines: string, { guard = false, budget = 1, votes, range, keda, ...spec }: Variant = {}): string {
-  const objects = guarded('shop', { guards: { order: guard } });
-  const set = objects.find(({ kind }) => kind === 'StatefulSet');
-  Object.assign(set.spec, { podManagementPolicy: 'OrderedReady', ...spec });
-  set.metadata.annotations = { [ANNOTATION]: lines, 'cdk8s-stateful/readiness': votes ? 'majority' : 'self' };
-  objects.find(({ kind }) => kind === 'PodDisruptionBudget').spec.maxUnavailable = budget;
-  if (range) {
-    const scaleTargetRef = { apiVersion: 'apps/v1', kind: 'StatefulSet', name: 'db' };
-    const [min, max] = range;
-    objects.push({
-      apiVersion: keda ? 'keda.sh/v1alpha1' : 'autoscaling/v2',
-      kind: keda ? 'ScaledObject' : 'HorizontalPodAutoscaler',
-      metadata: { name: 'db', namespace: 'shop' },
-      spec: {
-        scaleTargetRef,
-        ...(keda ? { minReplicaCount: min, maxReplicaCount: max } : { minReplicas: min, maxReplicas: max }),
-      },
-    });
-  }
-  return textOf(objects.filter(({ kind }) => budget > 0 || kind !== 'PodDisruptionBudget'));
-}
-
-const PARALLEL = { podManagementPolicy: 'Parallel' };
-const rolling = (rollingUpdate: object) => ({ updateStrategy: { type: 'RollingUpdate', rollingUpdate } });
-const retention = (policy: object) => ({ persistentVolumeClaimRetentionPolicy: policy });
 const refutedIn = (yaml: string, options: ProveOptions = {}) =>
   prove(read(yaml), options).sets[0].cells.filter(
     ({ guarantee, verdict }) => guarantee.startsWith('stated/') && verdict === 'REFUTED',
@@ -91,13 +52,7 @@ describe.each<[line: string, mutant: Variant, scenario: string, advice: string, 
     { budget: 1 },
   ],
   ['at least 3 ready during update', {}, 'roll-image', 'write replicas: 4', { replicas: 4 }],
-  [
-    'at least 2 ready during update',
-    { range: [2, 4] },
-    'roll-image',
-    'write minReplicas: 3',
-    { range: [3, 4], replicas: undefined },
-  ],
+  ['at least 2 ready during update', { range: [2, 4] }, 'roll-image', 'write minReplicas: 3', { range: [3, 4] }],
   ['keeps volumes', retention({ whenScaled: 'Delete' }), 'scale-down', 'write whenScaled: Retain', retention({})],
   [
     'keeps volumes',
@@ -122,7 +77,7 @@ describe.each<[line: string, mutant: Variant, scenario: string, advice: string, 
     const [cell] = refutedIn(broken, { kubernetes });
     expect([cell.scenario, cell.diagnostic!.advice]).toEqual([
       scenario,
-      expect.stringMatching(`^${advice}.*it is proved$`),
+      expect.stringMatching(`^${advice}.* is proved$`),
     ]);
     const replayed = replayToken(read(broken), { kubernetes, token: cell.counterexample!.token! });
     expect([replayed.sameProblem, replayed.gone]).toEqual([true, undefined]);
@@ -131,19 +86,13 @@ describe.each<[line: string, mutant: Variant, scenario: string, advice: string, 
   });
 
   test('has certificates for both answers', () => {
-    const [file, certificate] = ['db.yaml', 'db.certificate'].map((name) => join(folder(), name));
-    for (const yaml of [broken, repaired]) {
-      const proof = CORE.proveWithAnswers(read(yaml), { kubernetes, scenarios: [scenario] });
-      const answers = proof.answers.filter(({ answer }) => answer.guarantee.startsWith('stated/'));
-      writeFileSync(file, yaml);
-      runCli(['prove', file, '--certificate', certificate], {
-        ...CORE,
-        proveWithAnswers: () => ({ ...proof, answers }),
-      });
-      const { exitCode, out } = runCli(['verify', certificate, file], CORE);
-      expect(out).not.toMatch(/wrong|not verified/i);
-      expect([exitCode, out]).toEqual([0, expect.stringContaining('stated/')]);
-    }
+    const answers = [broken, repaired].map((yaml) => verified(folder(), yaml, { kubernetes }));
+    expect(answers).toEqual(
+      ['REFUTED', 'PROVED'].map((verdict) => ({
+        exitCode: 0,
+        out: expect.stringContaining(`verified ${verdict} stated/`),
+      })),
+    );
   });
 });
 
@@ -219,9 +168,7 @@ describe('plan', () => {
     ['more replicas', manifests(READY), manifests(READY, { replicas: 4 }), []],
     ['a guarantee that was refuted before', manifests(READY, { budget: 2 }), manifests(READY, { budget: 3 }), []],
   ])('judges %s', (_, old, next, headlines) => {
-    const found = affectedBy(planOf(old, next)).flatMap(({ consequences }) =>
-      consequences.filter(({ rule }) => rule === 'stated'),
-    );
+    const found = statedIn(old, next);
     expect(found.map(({ headline }) => headline)).toEqual(headlines);
   });
 });
@@ -274,13 +221,13 @@ describe.each<[line: string, mutant: Variant, advice: string, repair: Variant]>(
   [
     'at least 2 ready during update',
     { range: [2, 4] },
-    'write replicas: 3, and minReplicaCount: 3 in its ScaledObject',
+    'write minReplicaCount: 3 in its ScaledObject',
     { range: [3, 4] },
   ],
   [
     'at least 2 ready during scale-down',
     { range: [1, 4] },
-    'write replicas: 3, and minReplicaCount: 3 in its ScaledObject',
+    'write minReplicaCount: 3 in its ScaledObject',
     { range: [3, 4] },
   ],
   [
@@ -308,10 +255,12 @@ describe.each<[line: string, mutant: Variant, advice: string, repair: Variant]>(
     expect(rules).toContainEqual(expect.objectContaining({ rule: 'stated', fails: true }));
   });
 
-  test('is left out of certificates, because verify reads no ScaledObject', () => {
-    const { answers } = CORE.proveWithAnswers(read(repaired), {});
-    const guarantees = answers.map(({ answer }) => answer.guarantee);
-    expect(guarantees).toContain('order/update');
-    expect(guarantees.filter((id) => id.startsWith('stated/'))).toEqual([]);
+  test('has certificates for both answers', () => {
+    expect([broken, repaired].map((yaml) => verified(folder(), yaml))).toEqual(
+      ['REFUTED', 'PROVED'].map((verdict) => ({
+        exitCode: 0,
+        out: expect.stringContaining(`verified ${verdict} stated/`),
+      })),
+    );
   });
 });

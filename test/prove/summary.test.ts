@@ -6,7 +6,8 @@ import { GUARANTEES } from '../../src/prove/question/guarantees';
 import { SCENARIOS } from '../../src/prove/question/scenarios';
 import type { Cell, Status, Summary } from '../../src/prove/report';
 import { summaryOf } from '../../src/prove/summary';
-import { conditionsOf } from '../../src/prove/summary/conditions';
+import { caveatsOf } from '../../src/prove/caveats';
+import { judge } from '../../src/prove/verdict/judge';
 
 const PARALLEL = 'podManagementPolicy: Parallel';
 const PUBLISHED = 'clusterIP: None, publishNotReadyAddresses: true';
@@ -66,8 +67,11 @@ test.each(TICKS)(
     const query = { scenarios, guarantees: [], faults: 1, maxStates: 1, reduces: true };
     const subject = subjectIn(manifest);
     const lostWith = (cells: readonly Cell[]): string[] => {
-      const conditionOf = conditionsOf(subject, admittedBy(manifest), cells);
-      const left = textsOf(summaryOf(subject, { ...set, cells }, query, conditionOf), 'proved');
+      const caveats = caveatsOf(subject, admittedBy(manifest), { ...set.internal, cells });
+      const left = textsOf(
+        summaryOf(subject, { ...set, cells }, query, (clause, own) => judge(clause, own, caveats)),
+        'proved',
+      );
       return textsOf(set.summary!, 'proved').filter((text) => !left.includes(text));
     };
     const isMeant = (cell: Cell): boolean => cell.guarantee === guarantee && cell.scenario === scenario;

@@ -1,4 +1,6 @@
 import { thousands } from '../../base/format';
+import { isStated, statedText } from '../../manifest/stated';
+import type { StatedVerdict } from '../../verify/stated-verdicts';
 import { EVERY_COUNT } from '../../prove/report';
 import { counted, wrap } from '../../report/format/layout';
 import { harmless, join } from '../../report/format/safe';
@@ -6,7 +8,7 @@ import type { Found, Verification, VerifiedClaim } from '../../verify';
 
 /** The output of `verify`, with one entry for each guarantee and finding. */
 export function verificationText(file: string, verification: Verification): string {
-  const { certificate, claims, otherwise, unclaimed, exitCode } = harmless(verification);
+  const { certificate, claims, stated, otherwise, unclaimed, exitCode } = harmless(verification);
   const { tool, kubernetes, featureGates, faults, sets } = certificate;
   const gates = Object.entries(featureGates)
     .map(([gate, value]) => ` ${gate}=${value}`)
@@ -28,8 +30,9 @@ export function verificationText(file: string, verification: Verification): stri
           .join(', '),
         '  ',
       ),
+      ...stated.filter((line) => line.set === set).flatMap((line) => statedLine(line, claims, fields.replicas)),
       ...linesOf(
-        claims.filter((claim) => claim.set === set),
+        claims.filter((claim) => claim.set === set && !(isStated(claim.guarantee) && claim.found === 'verified')),
         fields.replicas,
       ),
     ]),
@@ -38,7 +41,7 @@ export function verificationText(file: string, verification: Verification): stri
     ...comparison(otherwise, verification),
     ...unclaimed.flatMap((name) => wrap(`The certificate states nothing about StatefulSet ${name}.`, '')),
     '',
-    ...wrap(conclusion(claims, exitCode), ''),
+    ...wrap(conclusion(claims, exitCode, stated), ''),
   ]);
 }
 
@@ -78,6 +81,29 @@ const WORDS: { readonly [Each in Found]: string } = {
 const WORD_WIDTH = 14;
 const VERDICT_WIDTH = 9;
 const GUARANTEE_WIDTH = 26;
+
+/** A stated guarantee has one verdict, and not one for each scenario. */
+function statedLine(
+  { set, stated, verdict, why, counted: byCounting }: StatedVerdict,
+  claims: readonly VerifiedClaim[],
+  replicas: number,
+): string[] {
+  const isDecided = verdict === 'PROVED' || verdict === 'REFUTED';
+  const evidence = claims.filter(
+    (claim) =>
+      claim.set === set && claim.guarantee === stated.id && claim.verdict === verdict && claim.found === 'verified',
+  );
+  const grounds = [
+    ...(evidence.length > 0 ? [extents(evidence, replicas)] : []),
+    ...(byCounting.length > 0 ? [`${counted(byCounting.length, 'scenario')} by counting`] : []),
+  ];
+  const [found, word] = isDecided ? ['verified', verdict] : [verdict === 'left out' ? verdict : 'not verified', ''];
+  const lead = `  ${found.padEnd(WORD_WIDTH)}${word.padEnd(VERDICT_WIDTH)}${`${stated.id} `.padEnd(GUARANTEE_WIDTH)}`;
+  return wrap(
+    `${statedText(stated)}: ${isDecided ? grounds.join(', ') : (why ?? 'the certificate has nothing about it')}`,
+    lead,
+  );
+}
 
 function linesOf(claims: readonly VerifiedClaim[], replicas: number): string[] {
   const groups = new Map<string, VerifiedClaim[]>();
@@ -121,7 +147,7 @@ function extents(group: readonly VerifiedClaim[], own: number): string {
     .join(', ');
 }
 
-function conclusion(claims: readonly VerifiedClaim[], exitCode: number): string {
+function conclusion(claims: readonly VerifiedClaim[], exitCode: number, stated: readonly StatedVerdict[]): string {
   const count = (wanted: Found): string => thousands(claims.filter(({ found }) => found === wanted).length);
   if (exitCode === 0) return `Exit 0: every statement holds (${counted(claims.length, 'statement')}).`;
   const of = `of ${counted(claims.length, 'statement')}`;
@@ -129,7 +155,9 @@ function conclusion(claims: readonly VerifiedClaim[], exitCode: number): string 
   if (exitCode === 3 && count('not verified') === '0')
     return (
       `Exit 3: every statement holds (${counted(claims.length, 'statement')}),` +
-      ' but there is none about some StatefulSets.'
+      (stated.some(({ verdict }) => verdict === 'undecided')
+        ? ' but they do not prove each stated guarantee.'
+        : ' but there is none about some StatefulSets.')
     );
   if (exitCode === 3)
     return (

@@ -19,6 +19,7 @@ import {
 } from '../../manifest/fields';
 import { nearest } from '../../manifest/nearest';
 import type { ManifestFile } from '../../manifest/read';
+import { STATED_IDS } from '../../manifest/stated';
 import { PLAN_RULES } from '../../plan/report';
 import { GUARANTEES, MistakesError, RequestError } from '../../prove';
 
@@ -60,7 +61,7 @@ export interface SettingsFile {
   readonly at: (...path: readonly (string | number)[]) => Location;
 }
 
-export const RULES: readonly string[] = GUARANTEES.map(({ id }) => id);
+export const RULES: readonly string[] = [...GUARANTEES.map(({ id }) => id), ...STATED_IDS];
 /** The rules that can be accepted. Those of `plan` are among them; their severity cannot be changed. */
 export const ACCEPTABLE: readonly string[] = [...RULES, ...PLAN_RULES.map((rule) => `plan/${rule}`)];
 

@@ -82,7 +82,7 @@ const SECRET_MAKERS = `
 /** Custom resources of OpenShift, KEDA and the vertical autoscaler. */
 const ADD_ONS = `
   ScaledObject ${HEAD} spec?:ScaledObjectSpec
-  ScaledObjectSpec scaleTargetRef?:CrossVersionObjectReference minReplicaCount?:int32 maxReplicaCount?:int32
+  ScaledObjectSpec scaleTargetRef?:CrossVersionObjectReference idleReplicaCount?:int32 minReplicaCount?:int32 maxReplicaCount?:int32
   SecurityContextConstraints ${HEAD} users?:[]string groups?:[]string
   VerticalPodAutoscaler ${HEAD} spec?:VerticalPodAutoscalerSpec
   VerticalPodAutoscalerSpec targetRef?:CrossVersionObjectReference updatePolicy?:PodUpdatePolicy

@@ -2369,6 +2369,7 @@ export type ScaledObject = Checked & {
 
 export type ScaledObjectSpec = Checked & {
   readonly scaleTargetRef?: CrossVersionObjectReference;
+  readonly idleReplicaCount?: number;
   readonly minReplicaCount?: number;
   readonly maxReplicaCount?: number;
 };

@@ -19,6 +19,7 @@ import {
   type EditKind,
   type Problem,
 } from '../../cluster/problem';
+import type { Stated } from '../../manifest/stated';
 import type { RunQuery } from '../../prove/question';
 import { promisedOf } from '../../prove/question/guarantees';
 import type { Scenario } from '../../prove/question/scenarios';
@@ -194,4 +195,27 @@ export function proveTransition({ before, after, rolls, isRefused }: Sides, expl
     ofAnyRollout: rolls ? standingIn(ordinaryRollout(whole)) : [],
     ofAnyScaleDown: newCount < oldCount && newCount > 0 ? standingIn(ordinaryScaleDown(whole, newCount)) : [],
   };
+}
+
+/** The last step of a run in which the change of a settled set breaks a stated guarantee. Undefined if there is none. */
+export function endingOfChange(
+  { id, pods }: Stated,
+  { before, after, rolls }: Omit<Sides, 'isRefused'>,
+  explorations: Explorations,
+): string | undefined {
+  const [from, to] = [before, after].map((side) => specOf(side, side.replicas));
+  const set = subjectWith(after, Math.max(from.replicas, to.replicas));
+  const scenario: Scenario = {
+    name: 'change',
+    title: 'the change is applied',
+    tests: [id],
+    isExact: true,
+    change: () => ({ ...startFrom(from, set.replicas), statedPods: pods, edits: applyEdits(from, to, Number(rolls)) }),
+  };
+  const query = { scenarios: [], guarantees: [id], faults: 1, maxStates: MAX_STATES, reduces: true };
+  const explorer = new SetExplorer(query, set, explorations);
+  const refuted = scenarioCells(scenario, exploreScenario(set, scenario, explorer), set, explorer).find(
+    ({ cell }) => cell.verdict === 'REFUTED',
+  );
+  return refuted && renderCell(set, refuted, query).counterexample!.ending;
 }

@@ -15,7 +15,7 @@ import { deepMerge } from '../../manifest/json';
 import { NO_OBJECTS } from '../../manifest/nearby';
 import type { WrittenManifests } from '../../manifest/objects';
 import { isKind } from '../../manifest/registered';
-import { scales } from '../../manifest/scale-target';
+import { scalingOf } from '../../manifest/scaling';
 import { declaredReplicas, hasReplicasField } from '../../manifest/workloads';
 import type { Explorations } from '../../prove/verdict/explorations';
 import { type AppliedManifests, applyManifests, type Drift } from '../apply';
@@ -128,12 +128,13 @@ export function planUnit(appliedUnit: AppliedUnit, live: LiveCluster): UnitPlan 
 
 /** If the manifest leaves `replicas` to an autoscaler, the set runs at least the autoscaler's minimum. */
 function autoscalerDrift(manifests: WrittenManifests, kubernetes: Kubernetes): Drift {
-  const { autoscalers } = admitted({ ...NO_OBJECTS, autoscalers: manifests.autoscalers }, kubernetes).manifests;
+  const { autoscalers, others } = manifests;
+  const around = admitted({ ...NO_OBJECTS, autoscalers, others }, kubernetes).manifests;
   return (set, stored) => {
     if (!isKind(set, 'StatefulSet') || hasReplicasField(set.raw)) return stored;
-    const autoscaler = autoscalers.find((candidate) => scales(candidate, set));
+    const autoscaler = scalingOf(set, around);
     if (autoscaler === undefined) return stored;
-    const replicas = Math.max(declaredReplicas(stored) ?? 0, autoscaler.object.spec.minReplicas);
+    const replicas = Math.max(declaredReplicas(stored) ?? 0, autoscaler.minReplicas);
     return deepMerge(stored, { spec: { replicas } });
   };
 }

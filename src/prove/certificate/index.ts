@@ -9,6 +9,9 @@ import type { Problem } from '../../cluster/problem';
 import type { Json } from '../../manifest/json';
 import type { WrittenManifests, WrittenObject } from '../../manifest/objects';
 import type { Subject } from '../../subject';
+import { statedBy } from '../../manifest/stated';
+import { affects, type Caveat } from '../caveats/caveat';
+import { claimOf } from '../stated';
 import type { Report } from '../report';
 import { explore } from '../search/explore';
 import type { Answer } from '../verdict/decision';
@@ -28,6 +31,8 @@ export interface Proved {
 interface Answered {
   readonly subject: Subject;
   readonly answer: Answer;
+  /** @default - none */
+  readonly caveats?: readonly Caveat[];
 }
 
 const isProved = ({ answer: { verdict } }: Answered): boolean => verdict === 'PROVED';
@@ -76,7 +81,13 @@ export function certificateOf(
       sha256,
     ),
     hasProfile: sets.some(({ cluster }) => cluster.isFromProfile),
-    sets: sets.map((subject) => ({ namespace: subject.namespace, name: subject.name, fields: fieldsOf(subject) })),
+    sets: sets.map((subject) => ({
+      namespace: subject.namespace,
+      name: subject.name,
+      fields: fieldsOf(subject),
+      quorum: subject.quorum,
+      caveats: statedCaveatsOf(stated.find((each) => each.subject === subject)!),
+    })),
     problems: problems.map((text): Problem => JSON.parse(text)),
     proofs: writeProofs(
       explored.map((number) => ({ number, problem: JSON.parse(problems[number]) })),
@@ -116,6 +127,14 @@ function writeProofs(
   });
 }
 
+/** What keeps a stated guarantee from being proved, whatever the search finds. */
+function statedCaveatsOf({ subject, caveats = [] }: Answered) {
+  const claims = statedBy(subject.manifest.raw).stated.map(claimOf);
+  return caveats
+    .filter((caveat) => caveat.effect !== 'exception' && claims.some((claim) => affects(caveat, claim)))
+    .map(({ claims: affected, effect, words }) => ({ claims: affected, effect, words }));
+}
+
 const unique = <T>(all: readonly T[]): T[] => [...new Set(all)];
 
 function joined(first: Uint8Array, second: Uint8Array): Uint8Array {
@@ -153,7 +172,7 @@ function digestsOfAll(objects: readonly WrittenObject[], sha256: Digest) {
 /** The fields that the problems of a set depend on, so that a certificate is meaningful without the manifest. */
 export function fieldsOf({
   replicas,
-  autoscaler,
+  autoscales,
   guards,
   cluster,
   problem,
@@ -177,8 +196,8 @@ export function fieldsOf({
     whenScaled: retention?.whenScaled ?? null,
     whenDeleted: retention?.whenDeleted ?? null,
     terminationGracePeriodSeconds: spec.template.spec.terminationGracePeriodSeconds ?? null,
-    minReplicas: autoscaler?.object.spec.minReplicas ?? null,
-    maxReplicas: autoscaler?.object.spec.maxReplicas ?? null,
+    minReplicas: autoscales?.minReplicas ?? null,
+    maxReplicas: autoscales?.maxReplicas ?? null,
     ...(metadata.annotations?.[GUARANTEES_ANNOTATION] && { stated: metadata.annotations[GUARANTEES_ANNOTATION] }),
     ...(guards.order === 'on' && { orderGuard: cluster.hasGuardPolicies ? 'cluster profile' : 'manifests' }),
     ...(problem.orderGuardYields && { orderGuardYields: true }),

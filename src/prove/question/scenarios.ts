@@ -171,7 +171,7 @@ const afterLoss = (set: Traits, kind: EditKind): Partial<Problem> => ({
 function drains({ placement, replicas, quorum, problem }: Traits): number {
   const majority = Math.floor((quorum ?? replicas) / 2) + 1;
   const keepsMajority = quorum === undefined || mostEvicted(problem) <= quorum - majority;
-  // A spread, full nodes or local volumes can keep the pods apart too. For more pods, summary/conditions names the gap.
+  // A spread, full nodes or local volumes can keep the pods apart too. For more pods, caveats/conditions names the gap.
   if (placement.apart === 0 && (keepsMajority || isUnrestricted(placement) || replicas > FIVE)) return 1;
   const isHeld = problem.budget !== NO_BUDGET && keepsMajority;
   return Math.min(isHeld ? (replicas > MOST_DRAINS ? 1 : 2) : MOST_DRAINS, majority);

@@ -1,5 +1,5 @@
 import { isStated, statedBy } from '../../manifest/stated';
-import { statedScenarios } from '../question/stated';
+import { trialsOf } from '../stated';
 import { RequestError } from '../../base/request';
 import { FAULT_INTERRUPTED, FAULT_REFUSED, USER, actorOf, isSync, objectOf } from '../../cluster/label';
 import { modelOf } from '../../cluster/model';
@@ -8,7 +8,6 @@ import type { ClusterOptions } from '../../environment/options';
 import type { Manifests } from '../../manifest/objects';
 import { type Subject, subjectWith } from '../../subject';
 import { type ProveInput, subjectsNamed } from '../../subject/chosen';
-import { withRangeOfKeda } from '../../subject/keda';
 import { theOne } from '../../subject/named';
 import { type Refutation, counterexampleOf, sceneOf } from '../counterexample';
 import { lastRowOf, startAt, taken } from '../counterexample/minimise/goal';
@@ -88,9 +87,7 @@ const meantBy = (all: readonly ReplayedToken[]): ReplayedToken | undefined =>
 function replayedOn(subject: Subject, manifests: Manifests, pinned: PinnedRun): ReplayedToken {
   const { guarantee, scenario, faults, replicas } = pinned;
   refuseObstacles(subject, manifests, 'the run of this token');
-  const setting = isStated(guarantee)
-    ? statedSetting(withRangeOfKeda(subject, manifests), pinned)
-    : settingOf(subject, pinned);
+  const setting = isStated(guarantee) ? statedSetting(subject, pinned) : settingOf(subject, pinned);
   const summary = {
     guarantee,
     scenario,
@@ -122,12 +119,16 @@ function scenarioOf({ scenario, guarantee }: PinnedRun, subject: Subject): Scena
 function statedSetting(written: Subject, { guarantee, scenario: name, replicas, faults, digest }: PinnedRun): Setting {
   const subject = replicas === 0 ? written : subjectWith(written, replicas);
   const settings = statedBy(subject.manifest.raw)
-    .stated.flatMap((stated) => (stated.id === guarantee ? statedScenarios(stated, subject) : []))
+    .stated.flatMap((stated) => (stated.id === guarantee ? trialsOf(stated, subject, faults) : []))
     .filter((scenario) => scenario.name === name && isModelled(subject, scenario, faults))
-    .map((scenario) => ({
-      subject: subjectOfCutoff(subject, scenario, faults),
-      problem: cutoffOf(subject, scenario, faults) ?? problemOf(subject, scenario, faults),
-    }));
+    .flatMap((scenario) => [
+      {
+        subject: subjectOfCutoff(subject, scenario, faults),
+        problem: cutoffOf(subject, scenario, faults) ?? problemOf(subject, scenario, faults),
+      },
+      // Release 1.6.0 had fewer cut-offs.
+      { subject, problem: problemOf(subject, scenario, faults) },
+    ]);
   const gone = `the run of this token breaks nothing here: this StatefulSet has no ${guarantee} for the scenario ${name}`;
   return settings.find(({ problem }) => digestOf(problem) === digest) ?? settings.at(0) ?? { gone };
 }

@@ -10,7 +10,7 @@ import { serviceSelector } from '../../manifest/selector';
 import { selectorIndex } from '../../manifest/selector-index';
 import type { Subject } from '../../subject';
 import type { Pods } from '../../subject/pods';
-import { autoscalersOf } from '../../subject/surroundings';
+import { scalingOf } from '../../manifest/scaling';
 import { inConstructWords } from '../../subject/database/advice';
 
 export type Path = readonly (string | number)[];
@@ -110,7 +110,7 @@ export const hasServices = (subject: Subject, manifests: Manifests): boolean =>
 
 /** The most replicas according to the manifests. */
 export const maxReplicas = ({ manifest, replicas }: Subject, manifests: Manifests): number =>
-  Math.max(replicas, ...autoscalersOf(manifest, manifests).map(({ object }) => object.spec.maxReplicas));
+  Math.max(replicas, scalingOf(manifest, manifests)?.maxReplicas ?? 0);
 
 /** Whether the pods may use one node only, or have to be on the same one. */
 export function staysOnOneNode(subject: Pods): boolean {

@@ -2,6 +2,7 @@ import { found, podOf } from './pods';
 import type { StaticRule } from './rule';
 import { engineOf } from '../../images';
 import type { Diagnostic } from '../../manifest/diagnostic';
+import { statedBy } from '../../manifest/stated';
 import { declaredReplicas } from '../../manifest/workloads';
 import { autoscalersOf } from '../../subject/surroundings';
 
@@ -45,7 +46,10 @@ export const replicasUnderAutoscaler: StaticRule = {
           reason:
             'each time the manifest is applied, the StatefulSet goes back to its number,' +
             ' and pods of higher ordinals are removed',
-          advice: 'leave replicas out of the manifest',
+          advice:
+            statedBy(subject.manifest.raw).stated.length === 0
+              ? 'leave replicas out of the manifest'
+              : 'leave replicas out before the first install. Later, that change scales the StatefulSet to one pod, and plan stops it',
         }),
       );
     }

@@ -1,38 +1,32 @@
 /** Turns the cells of a set into the short list that a pass shows. */
-import type { ConditionOf } from './conditions';
 import { type Clause, clausesFor } from './clauses';
-import { areProved, exceptionOf, STALE_CACHES, statesOf } from './evidence';
 import { limitsOf } from './limits';
 import { switchedOff } from './switched-off';
-import { groupedBy, unique } from '../../manifest/grouped';
+import { groupedBy } from '../../manifest/grouped';
 import type { Subject } from '../../subject';
 import type { RunQuery } from '../question';
 import { SCENARIOS } from '../question/scenarios';
+import type { Judged } from '../caveats/caveat';
 import { type Cell, type SetReport, STATIC, type Statement, type Summary } from '../report';
 
 export function summaryOf(
   subject: Subject,
   { cells, internal }: SetReport,
   query: RunQuery,
-  conditionOf: ConditionOf,
+  judge: (clause: Clause, cells: readonly Cell[]) => Judged,
   stated: readonly Statement[] = [],
 ): Summary {
-  const { mayNotStart = false, mayLackRoom = false, data, notPromised } = internal!;
+  const { notPromised } = internal!;
   const byGuarantee = groupedBy(cells, ({ guarantee }) => guarantee);
   const cellsOf = (guarantee: string): readonly Cell[] => byGuarantee.get(guarantee) ?? [];
-  const clauses = clausesFor(subject, {
-    start: mayNotStart,
-    data: data !== 'no loss found' && data !== 'unknown program',
-    service: !areProved(cellsOf('network/governing-service')),
-    deletion: !cellsOf('storage/kept').some(({ scenario }) => scenario === 'delete'),
-    room: mayLackRoom || cells.some(doubtsNewPods),
-  });
+  const isDeletionExplored = cellsOf('storage/kept').some(({ scenario }) => scenario === 'delete');
   return {
     statements: [
       ...stated,
-      ...clauses
-        .flatMap((clause) => ifProved(clause, cellsOf(clause.guarantee)))
-        .map((tick) => withCondition(tick, conditionOf(tick))),
+      ...clausesFor(subject, isDeletionExplored).flatMap((clause) => {
+        const own = cellsOf(clause.guarantee);
+        return statementOf(clause, judge(clause, own), own) ?? [];
+      }),
       ...switchedOff(subject, notPromised).filter(({ guarantee }) => query.guarantees.includes(guarantee)),
       ...limitsOf(subject, cells),
     ],
@@ -46,42 +40,37 @@ export function summaryOf(
   };
 }
 
-export const doubtsNewPods = ({ guarantee, scenario, verdict }: Cell): boolean =>
-  ['placement/schedulable', 'storage/binds'].includes(guarantee) &&
-  ['placement', 'scale-up'].includes(scenario) &&
-  verdict !== 'PROVED';
-
-function ifProved(
-  { topic, guarantee, scenarios, text, named, unless, detail, isNotInSnapshots }: Clause,
-  cells: readonly Cell[],
-): Statement[] {
-  if (!areProved(cells.filter(({ scenario }) => scenarios?.includes(scenario) ?? true))) return [];
-  // Each proof of order assumes fresh caches, also for a set to which the scenario with stale ones does not apply.
-  const exceptions = topic === 'order' ? [STALE_CACHES] : unique(cells.flatMap((cell) => exceptionOf(cell) ?? []));
-  if (unless !== undefined) exceptions.push(...unless);
-  return [
-    {
-      topic,
-      status: 'proved',
-      guarantee,
-      text: named ?? text,
-      ...(detail && { detail }),
-      ...(cells.every(({ scenario }) => scenario === STATIC) && { isRead: true }),
-      ...(exceptions.length > 0 && { exceptions }),
-      ...((named !== undefined || isNotInSnapshots) && { internal: { general: text, isNotInSnapshots } }),
-    },
-  ];
-}
-
-function withCondition(tick: Statement, condition: string | undefined): Statement {
-  if (condition === undefined) return tick;
-  const { topic, guarantee, text, internal } = tick;
+function statementOf(clause: Clause, judged: Judged, cells: readonly Cell[]): Statement | undefined {
+  const { topic, guarantee, text, named, detail, isNotInSnapshots } = clause;
+  const internal = { general: text, isNotInSnapshots };
+  if (judged.verdict === 'conditional') {
+    const { condition } = judged;
+    return { topic, status: 'unknown', guarantee, text: `${text}, only if ${condition}`, condition, internal };
+  }
+  if (judged.verdict === 'undecided' && judged.isShown) {
+    const words = `"${text}" is not proved, because ${judged.why}`;
+    return { topic, status: 'unknown', guarantee, text: words, internal: { general: words, isNotInSnapshots: true } };
+  }
+  if (judged.verdict !== 'proved') return undefined;
+  const { exceptions } = judged;
   return {
     topic,
-    status: 'unknown',
+    status: 'proved',
     guarantee,
-    text: `${internal?.general ?? text}, only if ${condition}`,
-    condition,
-    internal: { ...internal, general: internal?.general ?? text },
+    text: named ?? text,
+    ...(detail && { detail }),
+    ...(cells.every(({ scenario }) => scenario === STATIC) && { isRead: true }),
+    ...(exceptions.length > 0 && { exceptions }),
+    ...((named !== undefined || isNotInSnapshots) && { internal }),
   };
+}
+
+/** The cells of one exploration all have its number of states. */
+function statesOf(cells: readonly Cell[]): number {
+  const explorations = new Map<string, number>();
+  for (const { verdict, scenario, exploration } of cells) {
+    if (verdict !== 'PROVED' || exploration === undefined) continue;
+    explorations.set(`${scenario} ${exploration.states}`, exploration.states);
+  }
+  return [...explorations.values()].reduce((total, states) => total + states, 0);
 }

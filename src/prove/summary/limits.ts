@@ -1,5 +1,5 @@
 /** The counterexamples that fail no run and are no suggestion, each with what to do. `plan` uses the same words. */
-import { DRAINS, exceptionOf, SCALE_DOWNS, UPDATES } from './evidence';
+import { DRAINS, exceptionOf, SCALE_DOWNS, UPDATES } from '../caveats/events';
 import { orderGuardIn } from '../../cluster/order-guard';
 import { READY_PEERS, remembersPeers } from '../../cluster/problem';
 import { groupedBy } from '../../manifest/grouped';

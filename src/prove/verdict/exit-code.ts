@@ -3,6 +3,10 @@ import type { Diagnostic, FailOn } from '../../manifest/diagnostic';
 import { ADMITTED, NOT_RENDERED, REMOVED_API } from '../../manifest/findings';
 import { type Cell, type SetReport, isExcused, isOpen } from '../report';
 
+export const failsRun = (cell: Cell, failOn: FailOn): boolean =>
+  cell.verdict === 'INVALID' ||
+  (cell.verdict === 'REFUTED' && cell.accepted === undefined && !isExcused(cell) && failsOn(failOn, cell.diagnostic));
+
 /**
  * The exit code of `prove`: 2 for unreadable input, otherwise 1 if something is refuted or the API server rejects it,
  * otherwise 3 if a question is open, otherwise 0. Limits that every set of a kind has do not count as refuted, because
@@ -14,9 +18,7 @@ export function exitCodeOf(diagnostics: readonly Diagnostic[], all: readonly Set
     ({ rule, severity }) => severity === 'error' && ![ADMITTED, REMOVED_API].includes(rule),
   );
   if (unreadable) return 2;
-  const isRefuted = (cell: Cell) =>
-    cell.verdict === 'INVALID' ||
-    (cell.verdict === 'REFUTED' && cell.accepted === undefined && !isExcused(cell) && failsOn(failOn, cell.diagnostic));
+  const isRefuted = (cell: Cell) => failsRun(cell, failOn);
   const isFound = (diagnostic: Diagnostic) => failsOn(failOn, diagnostic);
   if (diagnostics.some(isFound) || sets.some((set) => set.diagnostics.some(isFound) || set.cells.some(isRefuted))) {
     return 1;

@@ -5,15 +5,15 @@ import type { Subject } from '../../subject';
 import type { RunQuery } from '../question';
 import { GUARANTEES } from '../question/guarantees';
 import { SCENARIOS } from '../question/scenarios';
-import { type Cell, STATIC } from '../report';
+import { type Cell, type NotModelledCell, STATIC } from '../report';
 import { STATIC_RULES } from '../rules';
-import { exceptionOf } from '../summary/evidence';
+import { exceptionOf } from '../caveats/events';
 
 /** A query that names no guarantee has all of them. */
 export const areNamed = ({ guarantees }: RunQuery): boolean =>
   guarantees.length < GUARANTEES.length + STATIC_RULES.length;
 
-export const undecidedCell = (guarantee: string, why: string): Cell => ({
+export const undecidedCell = (guarantee: string, why: string): NotModelledCell => ({
   guarantee,
   scenario: 'all',
   verdict: 'NOT MODELLED',

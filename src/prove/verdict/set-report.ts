@@ -1,16 +1,17 @@
 import { areNamed, namedCells, switchedOffCells } from './named';
-import { proveStated } from './stated';
-import type { StatedRun } from './stated/decide';
-import { doubtsOf } from './stated/doubts';
-import { withRangeOfKeda } from '../../subject/keda';
-import { conditionsOf } from '../summary/conditions';
-import { singlePodBudgets } from '../summary/conditions/evictions';
+import { proveStated, type StatedResult } from './stated';
+import { judge, withCondition } from './judge';
+import { type Edited } from './stated/changes';
+import { remedyFor, type WholeRun } from './stated/remedy';
+import { caveatsOfLines } from '../stated';
+import { type Stated, statedText } from '../../manifest/stated';
+import { type Caveat, caveatsOf } from '../caveats';
 import { neverStarts } from '.';
 import { judgeStart } from './pod-start';
 import { type Acceptance, acceptedBy, judged, judgedCell, type Judgement } from './accept';
 import { type Answer, renderCell } from './decision';
-import { withDrainConditions } from './drain-conditions';
-import type { Kinds } from './kinds';
+import { failsRun } from './exit-code';
+import { type Kinds, kindsOf } from './kinds';
 import { noteMissingLimits } from './missing-limits';
 import { startedServerOf } from './started';
 import { type Check, isHygiene, staticCells } from './static-cells';
@@ -22,6 +23,7 @@ import { type Diagnostic, failsOn } from '../../manifest/diagnostic';
 import { ADMITTED } from '../../manifest/findings';
 import { isNamed } from '../../manifest/named';
 import type { Manifests } from '../../manifest/objects';
+import { once } from '../../manifest/once';
 import { perObject } from '../../manifest/per-object';
 import type { Subject } from '../../subject';
 import { READINESS_MODELS } from '../../subject/readiness';
@@ -40,55 +42,59 @@ import {
 } from '../report';
 import { OBSTACLES, STATIC_RULES } from '../rules';
 import { dataFateOf } from '../rules/data-fate';
-import { unformedCluster } from '../rules/replication';
-import { doubtsNewPods, summaryOf } from '../summary';
-import { mayLackRoomToGrow } from '../summary/room-to-grow';
+import { replication, unformedCluster } from '../rules/replication';
+import { summaryOf } from '../summary';
 
 /** The report of one set, with its evidence. */
 export interface ProvedSet {
   readonly report: SetReport;
   readonly answers: readonly Answer[];
+  readonly caveats: readonly Caveat[];
+  readonly stated: readonly StatedResult[];
   /** The number of questions explored. */
   readonly questions: number;
   /** The acceptances that were needed, or might be: not everything that they are about was decided. */
   readonly needed: readonly Acceptance[];
 }
 
-/** Reads the manifests of one set, explores its scenarios, and judges the findings as the author asks. */
+/**
+ * Reads the manifests of one set, explores its scenarios, and judges the findings as the author asks. `prove`, `plan`
+ * and the remedies all get their verdicts here.
+ *
+ * @param advises false if a refuted guarantee needs neither a counterexample nor a remedy
+ */
 export function proveSet(
   subject: Subject,
   manifests: Manifests,
   query: RunQuery,
   kinds: Kinds,
-  { accept = [], severities = {}, failOn }: Judgement,
+  judgement: Judgement,
   units: readonly Manifests[],
+  advises = true,
 ): ProvedSet {
+  const { accept = [], severities = {}, failOn } = judgement;
   const { reasons, notes: unreadLines } = acceptedBy(subject, accept);
   const notes = [...unreadLines, ...unformedCluster(subject, manifests)];
   const read = readManifests(subject, manifests, query, severities, units);
   const obstacle = read.obstacles.find(({ rule, severity }) => severity === 'error' && !reasons.has(rule));
-  const explored = obstacle === undefined ? exploreScenarios(subject, manifests, query, kinds) : notExplored(obstacle);
-  const hasPeers = subject.replicas > 1 || subject.autoscaler !== undefined;
+  const explored = obstacle === undefined ? exploreScenarios(subject, query, kinds) : notExplored(obstacle);
+  const hasPeers = subject.replicas > 1 || subject.autoscales !== undefined;
   const internal: SetReport['internal'] = {
     ...(needsFirstServer(subject, manifests) && { needsFirstServer: true }),
-    ...(mayLackRoomToGrow(subject, manifests) && { mayLackRoom: true }),
     notPromised: kinds.notPromised(subject),
     data: dataFateOf(subject, manifests),
     ...(subject.notDecided.length === 0 ? {} : { notDecided: subject.notDecided }),
     ...preconditions(subject, manifests, query, read),
   };
-  const conditionOf = conditionsOf(subject, manifests, explored.cells);
-  const run: StatedRun = {
-    query,
-    explorations: kinds.explorations,
-    drainCondition: singlePodBudgets.find(subject, manifests),
-    mayLackRoom: internal.mayLackRoom ?? explored.cells.some(doubtsNewPods),
-  };
-  const stated =
-    areNamed(query) || obstacle !== undefined
-      ? []
-      : proveStated(withRangeOfKeda(subject, manifests), run, doubtsOf(internal, conditionOf));
-  const found = [...read.cells, ...explored.cells];
+  const caveats = [
+    ...caveatsOf(subject, manifests, { ...internal, obstacle, cells: [...read.cells, ...explored.cells] }),
+    ...caveatsOfLines(subject),
+  ];
+  const run = { query, explorations: kinds.explorations, caveats };
+  const [written, proveWhole] = [{ subject, manifests }, once(() => wholeRuns(query, kinds, judgement))];
+  const advise = (refuted: Stated) => remedyFor(refuted, written, run, proveWhole());
+  const stated = proveStated(subject, manifests, run, advises ? advise : undefined);
+  const found = [...read.cells, ...explored.cells.map((cell) => withCondition(cell, caveats))];
   const {
     cells: judgedCells,
     diagnostics,
@@ -127,7 +133,7 @@ export function proveSet(
     ...(accepted.length === 0 ? {} : { accepted }),
     notes: [
       ...notes,
-      ...caveats(subject),
+      ...standingNotes(subject),
       ...kinds.restrictions(subject),
       ...explored.notes,
       ...unused,
@@ -144,14 +150,54 @@ export function proveSet(
         subject,
         report,
         query,
-        conditionOf,
-        stated.flatMap(({ statement }) => statement ?? []),
+        (clause, own) => judge(clause, own, caveats),
+        stated.flatMap(({ statements }) => statements),
       ),
     },
     answers: [...explored.answers, ...stated.flatMap(({ answers }) => answers)],
+    caveats,
+    stated,
     questions: explored.questions,
     needed: accept.filter(({ rule, set }) => isNamed(subject, set) && (used.has(rule) || !isDecided(rule))),
   };
+}
+
+/** The query of a run without options. */
+export const wholeQuery = (limits: Pick<RunQuery, 'faults' | 'maxStates' | 'reduces'>): RunQuery => ({
+  ...limits,
+  scenarios: SCENARIOS.map(({ name }) => name),
+  guarantees: [...GUARANTEES, ...STATIC_RULES].map(({ id }) => id),
+});
+
+/** Proves edited manifests as a run without options would. */
+function wholeRuns(limits: RunQuery, { explorations }: Kinds, judgement: Judgement): (edited: Edited) => WholeRun {
+  const query = wholeQuery(limits);
+  const kinds = kindsOf(query, explorations);
+  return perObject(({ subject, manifests }: Edited): WholeRun => {
+    const { report, stated } = proveSet(subject, manifests, query, kinds, judgement, [manifests], false);
+    const lineOf = (cell: Cell): string | undefined => {
+      const line = stated.find(({ cells }) => cells.includes(cell))?.stated;
+      return line && statedText(line);
+    };
+    const failOn = judgement.failOn ?? 'avoidable';
+    // Replicas that do not replicate only get a warning, and are no remedy.
+    const findings = report.diagnostics.filter((each) => failsOn(failOn, each) || each.rule === replication.id);
+    return {
+      proved: stated.flatMap(({ stated: line, verdict }) => (verdict === 'proved' ? statedText(line!) : [])),
+      faults: new Map([
+        ...findings.map((finding) => [finding.rule, finding] as const),
+        ...report.cells
+          .filter((cell) => isOpen(cell) || failsRun(cell, failOn))
+          .map((cell) => {
+            const why = cell.verdict === 'NOT MODELLED' ? `: ${cell.claim}` : '';
+            return [
+              lineOf(cell) ?? cell.guarantee,
+              cell.diagnostic ?? { message: `${cell.guarantee} is undecided${why}` },
+            ] as const;
+          }),
+      ]),
+    };
+  });
 }
 
 const FOR_TRIAL = 'fewer suggestions, because a name, a label or the path says dev, test or demo';
@@ -204,11 +250,9 @@ interface Explored {
 }
 
 /** Step 2: the explored guarantees. */
-function exploreScenarios(subject: Subject, manifests: Manifests, query: RunQuery, kinds: Kinds): Explored {
+function exploreScenarios(subject: Subject, query: RunQuery, kinds: Kinds): Explored {
   const { decisions, notes, answers, questions } = kinds.decisions(subject);
-  const cells = decisions.map((decision) =>
-    withDrainConditions(renderCell(subject, decision, query), subject, manifests),
-  );
+  const cells = decisions.map((decision) => renderCell(subject, decision, query));
   return { cells: [...cells, ...vacuousCells(subject, cells, query)], notes, answers, questions };
 }
 
@@ -317,7 +361,7 @@ const unknownReadiness = ({ readiness: { unknown } }: Subject): string[] => {
 };
 
 /** Limits of the answers that do not depend on an exploration. */
-function caveats(subject: Subject): string[] {
+function standingNotes(subject: Subject): string[] {
   const patch = patchNote(subject.kubernetes.version);
   return [
     ...(patch === undefined ? [] : [patch]),

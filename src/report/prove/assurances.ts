@@ -3,7 +3,7 @@ import { titlesOf } from './titles';
 import { inProse } from '../../base/format';
 import { unique } from '../../manifest/grouped';
 import type { SetReport } from '../../prove/report';
-import { areProved } from '../../prove/summary/evidence';
+import { areProved } from '../../prove/caveats/events';
 
 type Sets = readonly SetReport[];
 

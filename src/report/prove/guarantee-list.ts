@@ -1,5 +1,5 @@
 /** The list of what was proved, for one set or several. Every format shows these lines. */
-import { UNAVOIDABLE } from '../../prove/summary/evidence';
+import { UNAVOIDABLE } from '../../prove/caveats/events';
 import { listed, titlesOf } from './titles';
 import { inProse } from '../../base/format';
 import { groupedBy, groupedByAll, unique } from '../../manifest/grouped';

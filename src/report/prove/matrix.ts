@@ -2,7 +2,7 @@ import { thousands } from '../../base/format';
 import { groupedBy, unique } from '../../manifest/grouped';
 import { perObject } from '../../manifest/per-object';
 import { EVERY_COUNT, STATIC, type Cell, type SetReport, type Verdict } from '../../prove/report';
-import { areProved, exceptionOf } from '../../prove/summary/evidence';
+import { areProved, exceptionOf } from '../../prove/caveats/events';
 import { counted, wrap } from '../format/layout';
 import type { Palette } from '../format/palette';
 
@@ -174,7 +174,9 @@ function vacuousReason(cell: Cell): string {
 
 function provedWords(cells: readonly Cell[]): string {
   const every = cells.filter((cell) => cell.scenario === EVERY_COUNT);
-  const concrete = cells.filter((cell) => cell.scenario !== EVERY_COUNT && cell.scenario !== STATIC);
+  const inScenarios = cells.filter((cell) => cell.scenario !== EVERY_COUNT && cell.scenario !== STATIC);
+  const concrete = inScenarios.filter(({ exploration }) => exploration !== undefined);
+  const byCounting = new Set(inScenarios.flatMap(({ exploration, scenario }) => (exploration ? [] : scenario))).size;
   const states = concrete.reduce((total, cell) => total + (cell.exploration?.states ?? 0), 0);
   const frontier = frontierOf(cells);
   return [
@@ -184,6 +186,7 @@ function provedWords(cells: readonly Cell[]): string {
         `${counted(exploration?.states ?? 0, 'state')})`,
     ),
     ...(concrete.length > 0 ? [`${counted(concrete.length, 'scenario')} (${counted(states, 'state')})`] : []),
+    ...(byCounting > 0 ? [`${counted(byCounting, 'scenario')} by counting`] : []),
     // A proof with a frontier would be a contradiction, so the report must show it.
     ...(frontier > 0 ? [`frontier ${thousands(frontier)}`] : []),
   ].join(', ');

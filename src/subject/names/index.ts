@@ -10,7 +10,8 @@ import { metadataOf } from '../../manifest/metadata';
 import { nearby } from '../../manifest/nearby';
 import type { ManifestObject, Manifests, StatefulSet } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
-import { autoscalersOf, servicesSelecting } from '../surroundings';
+import { scalingOf } from '../../manifest/scaling';
+import { servicesSelecting } from '../surroundings';
 
 /** A name that does not resolve for the pods that use it. */
 export interface UnresolvedName {
@@ -80,8 +81,7 @@ function unresolvedName(
   const [service, namespace, ...rest] = name.domain;
   const pod = name.written.split('.')[0];
   const first = ordinals?.start ?? 0;
-  const scaledTo = autoscalersOf(set, context.manifests).map(({ object: { spec } }) => spec.maxReplicas);
-  const most = Math.max(replicas, ...scaledTo);
+  const most = Math.max(replicas, scalingOf(set, context.manifests)?.maxReplicas ?? 0);
   const unresolved = (why: UnresolvedName['why'], instead: string): UnresolvedName => ({
     why,
     written: name.written,

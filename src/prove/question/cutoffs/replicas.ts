@@ -7,7 +7,7 @@ import { type Scenario, mostModelledReplicas, problemOf, replacesYoung } from '.
 /** Up to this size these scenarios are small, and their counterexamples name the set's own pods. */
 export const MOST_EXPLORED = 9;
 
-const ROLLOUTS = ['roll-image', 'bad-roll-then-fix', 'rollback', 'canary'];
+const ROLLOUTS = ['roll-image', 'bad-roll-then-fix', 'rollback', 'roll-young', 'canary'];
 const OTHER_EDITS = [
   'pod-deleted',
   'scale-up',
@@ -36,7 +36,9 @@ export function rejoinsMajority(set: Traits): boolean {
 function rollsAlike(set: Traits): boolean {
   const { maxUnavailable, maxUnavailableIsPercent, noRollingUpdateBlock, recreates, voters } = set.problem;
   if (recreates) return countsNoMembers(set);
-  if (maxUnavailable > 1 || maxUnavailableIsPercent || noRollingUpdateBlock || replacesYoung(set)) return false;
+  if (maxUnavailable > 1 || maxUnavailableIsPercent || noRollingUpdateBlock) return false;
+  // The order guard keeps the pods that are ready and not yet available.
+  if (replacesYoung(set) && !set.problem.orderGuard) return false;
   // A smaller partition would let the rollout reach other voters.
   return voters === 0 || set.partition === 0;
 }

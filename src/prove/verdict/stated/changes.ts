@@ -1,146 +1,179 @@
-/** The changes of a manifest that can make a stated guarantee true, the least intrusive first. */
-import { orderGuardIn } from '../../../cluster/order-guard';
-import { MAX_UNAVAILABLE, NAMES_PUBLISHED, NAMES_WHEN_READY, type Problem } from '../../../cluster/problem';
-import type { Stated, StatedId } from '../../../manifest/stated';
-import { type Subject, subjectWith } from '../../../subject';
-import { hasRangeOfKeda } from '../../../subject/keda';
-import { ownEngineOf } from '../../../subject/database';
-import { hasAdmissionPolicies } from '../../../subject/guards';
+/** The edits of the manifests that can make a stated guarantee true. */
+import { admitted } from '../../../admission/admitted';
+import { NAMES_WHEN_READY } from '../../../cluster/problem';
+import { ORDER_GUARD_LABEL } from '../../../manifest/guards/names';
+import { deepMerge, type JsonObject, objectOrEmpty } from '../../../manifest/json';
+import { type Manifests, mapLists, type WrittenManifests, type WrittenObject } from '../../../manifest/objects';
+import type { Stated } from '../../../manifest/stated';
+import { hasReplicasField } from '../../../manifest/workloads';
+import { type Subject, subjectOf } from '../../../subject';
+import { isDatabase, ownEngineOf } from '../../../subject/database';
+import { hasAdmissionPolicies, takesSeveralPods } from '../../../subject/guards';
+import { quorumOf } from '../../../subject/readiness';
 import { mostEvicted } from '../../question/fewer';
 import { ON_LIVE_SET } from '../../question/guarantees/boot';
+import { DESCRIPTIONS } from '../../stated';
+import type { ChangeName } from '../../stated/description';
+
+/** A merge patch for an object, in which null removes a field. A new object has no `object`. */
+interface Patch {
+  readonly object?: WrittenObject;
+  readonly fields: JsonObject;
+}
 
 export interface ManifestChange {
   /** Two changes of one field do not combine. */
   readonly field: string;
   readonly text: string;
-  readonly apply: (subject: Subject) => Subject;
+  readonly patches: readonly Patch[];
 }
 
-const setting = (field: string, text: string, fields: Partial<Problem>): ManifestChange => ({
-  field,
-  text,
-  apply(subject) {
-    const problem = { ...subject.problem, ...fields };
-    return {
-      ...subject,
-      problem,
-      parallel: problem.parallel,
-      onDelete: problem.onDelete,
-      partition: problem.partition,
-    };
-  },
-});
-
-/** Each function returns its changes only if they change something. */
+/** Each function returns its changes only if they can change something. */
 type Offer = (subject: Subject, pods: number) => ManifestChange[];
 
-const when = (isOffered: boolean, change: ManifestChange): ManifestChange[] => (isOffered ? [change] : []);
+const inSpec = (object: WrittenObject, spec: JsonObject): Patch => ({ object, fields: { spec } });
 
-export const updatesSeveral = ({ recreates, maxUnavailable, maxUnavailableIsPercent }: Problem): boolean =>
-  recreates || maxUnavailable > 1 || maxUnavailableIsPercent;
+const when = (isOffered: boolean, field: string, text: string, ...patches: Patch[]): ManifestChange[] =>
+  isOffered ? [{ field, text, patches }] : [];
 
-const rolling: Offer = ({ problem }) =>
-  when(
-    problem.onDelete || updatesSeveral(problem),
-    setting('updateStrategy', 'use the updateStrategy RollingUpdate, without maxUnavailable', {
-      onDelete: false,
-      recreates: false,
-      maxUnavailable: Math.min(1, problem.maxUnavailable),
-      maxUnavailableIsPercent: false,
-    }),
-  );
-
-const noMinReady: Offer = ({ problem }) =>
-  when(problem.minReady, setting('minReadySeconds', 'remove minReadySeconds', { minReady: false }));
-
-const budget: Offer = ({ problem, budgets }) =>
-  when(
-    mostEvicted(problem) > 1,
-    setting(
-      'budget',
-      budgets.length === 0
-        ? 'add a PodDisruptionBudget with maxUnavailable: 1'
-        : 'limit the PodDisruptionBudget to maxUnavailable: 1',
-      { budget: MAX_UNAVAILABLE, budgetAmount: 1 },
-    ),
-  );
-
-const guard: Offer = (subject) =>
-  when(
-    subject.guards.order !== 'on' && hasAdmissionPolicies(subject.kubernetes),
-    setting(
-      'guards',
-      `add guards: { order: true }${ownEngineOf(subject) === undefined ? ' (for YAML, see explain guards)' : ''}`,
-      orderGuardIn(subject.problem),
-    ),
-  );
-
-/** The engine of a StatefulDatabase chooses this field. */
-const policy: Offer = (subject) =>
-  when(
-    ownEngineOf(subject) === undefined,
-    setting(
-      'podManagementPolicy',
-      `write podManagementPolicy: ${subject.parallel ? 'OrderedReady' : 'Parallel'} ${ON_LIVE_SET}`,
-      { parallel: !subject.parallel },
-    ),
-  );
-
-const published: Offer = ({ problem }) =>
-  when(
-    problem.names === NAMES_WHEN_READY,
-    setting('service', 'write publishNotReadyAddresses: true in its Service', { names: NAMES_PUBLISHED }),
-  );
-
-const retention: Offer = ({ problem }) => [
-  ...when(
-    problem.whenScaledDelete,
-    setting('whenScaled', 'write whenScaled: Retain', { whenScaledDelete: false, workQueue: false }),
-  ),
-  ...when(problem.whenDeletedDelete, setting('whenDeleted', 'write whenDeleted: Retain', { whenDeletedDelete: false })),
-];
-
-const higherPartition: Offer = ({ replicas, autoscales }, pods) => {
-  const partition = Math.max(replicas, autoscales?.maxReplicas ?? 0) - pods;
-  return when(
-    partition > 0,
-    setting('partition', `write partition: ${partition}`, { partition, noRollingUpdateBlock: false }),
-  );
-};
-
-function replicasText(subject: Subject, count: number): string {
-  if (subject.autoscales === undefined) return `write replicas: ${count}`;
-  return hasRangeOfKeda(subject)
-    ? `write replicas: ${count}, and minReplicaCount: ${count} in its ScaledObject`
-    : `write minReplicas: ${count} in its autoscaler, and leave replicas out`;
+function budgetOfOne({ budgets: [first], manifest, name, namespace }: Subject): Patch {
+  if (first !== undefined) return inSpec(first, { maxUnavailable: 1, minAvailable: null });
+  const spec = { maxUnavailable: 1, selector: objectOrEmpty(manifest.raw.spec).selector };
+  return { fields: { apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata: { name, namespace }, spec } };
 }
 
-/** Members that vote stay an odd number. */
-const moreReplicas: Offer = (written, pods) => {
-  const { replicas, quorum, autoscales } = written;
-  return [pods + 1, pods + 2, pods + 3]
-    .filter((count) => count > (autoscales?.minReplicas ?? replicas) && count <= (autoscales?.maxReplicas ?? count))
-    .filter((count) => quorum === undefined || count % 2 === 1)
-    .map((count) => ({
-      field: 'replicas',
-      text: replicasText(written, count),
-      apply: (subject) => ({
-        ...subjectWith(subject, count),
-        quorum: quorum && (subject.problem.voters || count),
-        autoscales: autoscales && { ...autoscales, minReplicas: count },
-      }),
-    }));
-};
+function replicasChange(subject: Subject, count: number): ManifestChange {
+  const { manifest, scaling, replicas, budgets } = subject;
+  const own = scaling === undefined || (hasReplicasField(manifest.raw) && replicas < count);
+  // A StatefulDatabase with several servers has that budget by itself.
+  const budget = isDatabase(subject) && replicas === 1 && budgets.length === 0 ? [budgetOfOne(subject)] : [];
+  const least = scaling?.object.kind === 'ScaledObject' ? 'minReplicaCount' : 'minReplicas';
+  const texts = [
+    ...(own ? [`replicas: ${count}`] : []),
+    ...(scaling ? [`${least}: ${count} in its ${least === 'minReplicas' ? 'autoscaler' : 'ScaledObject'}`] : []),
+  ];
+  const patches = [
+    ...(own ? [inSpec(manifest, { replicas: count })] : []),
+    ...(scaling ? [inSpec(scaling.object, { [least]: count })] : []),
+  ];
+  return { field: 'replicas', text: `write ${texts.join(', and ')}`, patches: [...patches, ...budget] };
+}
 
-const OFFERS: { readonly [id in StatedId]: readonly Offer[] } = {
-  'stated/starts-in-order': [policy],
-  'stated/updates-in-order': [rolling, noMinReady, guard, policy],
-  'stated/scales-down-in-order': [guard, rolling, policy],
-  'stated/at-least-ready': [budget, rolling, guard, noMinReady, moreReplicas, policy],
-  'stated/keeps-volumes': [retention],
-  'stated/updates-at-most': [rolling, higherPartition],
-  'stated/starts-from-nothing': [published, policy],
+const OFFERS: { readonly [name in ChangeName]: Offer } = {
+  rolling: ({ problem, manifest }) =>
+    when(
+      problem.onDelete || takesSeveralPods(manifest),
+      'updateStrategy',
+      'use the updateStrategy RollingUpdate, without maxUnavailable',
+      inSpec(manifest, { updateStrategy: { type: 'RollingUpdate', rollingUpdate: { maxUnavailable: null } } }),
+    ),
+  noMinReady: ({ problem, manifest }) =>
+    when(problem.minReady, 'minReadySeconds', 'remove minReadySeconds', inSpec(manifest, { minReadySeconds: null })),
+  // With more replicas, or fewer after a scale-down, any other budget can allow more.
+  budget: (subject) =>
+    when(
+      subject.budgets.length < 2 && subject.budgets[0]?.object.spec.maxUnavailable !== 1,
+      'budget',
+      subject.budgets.length === 0
+        ? 'add a PodDisruptionBudget with maxUnavailable: 1'
+        : `${mostEvicted(subject.problem) > 1 ? 'limit' : 'change'} the PodDisruptionBudget to maxUnavailable: 1`,
+      budgetOfOne(subject),
+    ),
+  guard: (subject) =>
+    when(
+      subject.guards.order !== 'on' && hasAdmissionPolicies(subject.kubernetes),
+      'guards',
+      `add guards: { order: true }${ownEngineOf(subject) === undefined ? ' (for YAML, see explain guards)' : ''}`,
+      { object: subject.manifest, fields: { metadata: { labels: { [ORDER_GUARD_LABEL]: 'true' } } } },
+    ),
+  // The engine of a StatefulDatabase chooses this field.
+  policy(subject) {
+    const podManagementPolicy = subject.parallel ? 'OrderedReady' : 'Parallel';
+    const text = `write podManagementPolicy: ${podManagementPolicy} ${ON_LIVE_SET}`;
+    return when(
+      ownEngineOf(subject) === undefined,
+      'podManagementPolicy',
+      text,
+      inSpec(subject.manifest, { podManagementPolicy }),
+    );
+  },
+  published: ({ problem, services, manifest }) =>
+    services
+      .filter(({ name }) => name === manifest.object.spec.serviceName)
+      .flatMap((service) =>
+        when(
+          problem.names === NAMES_WHEN_READY,
+          'service',
+          'write publishNotReadyAddresses: true in its Service',
+          inSpec(service, { publishNotReadyAddresses: true }),
+        ),
+      ),
+  retention: ({ problem, manifest }) =>
+    (['whenScaled', 'whenDeleted'] as const).flatMap((field) =>
+      when(
+        problem[`${field}Delete`],
+        field,
+        `write ${field}: Retain`,
+        inSpec(manifest, { persistentVolumeClaimRetentionPolicy: { [field]: 'Retain' } }),
+      ),
+    ),
+  higherPartition({ replicas, autoscales, manifest }, pods) {
+    const partition = Math.max(replicas, autoscales?.maxReplicas ?? 0) - pods;
+    return when(
+      partition > 0,
+      'partition',
+      `write partition: ${partition}`,
+      inSpec(manifest, { updateStrategy: { rollingUpdate: { partition } } }),
+    );
+  },
+  // Members that vote stay an odd number.
+  moreReplicas(subject, pods) {
+    const { replicas, quorum, autoscales, readiness, manifest } = subject;
+    const votes =
+      quorum !== undefined ||
+      quorumOf(
+        { ...manifest, object: { ...manifest.object, spec: { ...manifest.object.spec, replicas: 3 } } },
+        readiness,
+      ) !== undefined;
+    return [pods + 1, pods + 2, pods + 3]
+      .filter((count) => count > Math.min(replicas, autoscales?.minReplicas ?? replicas))
+      .filter((count) => count <= (autoscales?.maxReplicas ?? count) && (!votes || count % 2 === 1))
+      .map((count) => replicasChange(subject, count));
+  },
 };
 
 export const changesFor = ({ id, pods = 0 }: Stated, subject: Subject): ManifestChange[] =>
-  OFFERS[id].flatMap((offer) => offer(subject, pods));
+  DESCRIPTIONS[id].helpedBy.flatMap((name) => OFFERS[name](subject, pods));
+
+/** A StatefulSet with the objects around it. */
+export interface Edited {
+  readonly subject: Subject;
+  readonly manifests: Manifests;
+}
+
+/** Undefined if the API server would refuse the result. A guard comes with its policies. */
+export function withChanges({ subject, manifests }: Edited, changes: readonly ManifestChange[]): Edited | undefined {
+  const patches = changes.flatMap((change) => change.patches);
+  const patched = (object: WrittenObject): WrittenObject => ({
+    ...object,
+    raw: patches.reduce((raw, each) => (each.object === object ? deepMerge(raw, each.fields) : raw), object.raw),
+  });
+  const isPatched = (object: WrittenObject): boolean => patches.some((each) => each.object === object);
+  const added = patches
+    .filter(({ object }) => object === undefined)
+    .slice(0, 1)
+    .map(({ fields: raw }) => ({ ...subject.manifest, apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', raw }));
+  const written: WrittenManifests = mapLists(manifests, (objects, list) => [
+    ...objects.filter(isPatched).map(patched),
+    ...(list === 'disruptionBudgets' ? added : []),
+  ]);
+  const { manifests: edited, refusals } = admitted(written, subject.kubernetes);
+  if (refusals.length > 0) return undefined;
+  const all = mapLists(manifests, (objects, list) => [
+    ...objects.filter((each) => !isPatched(each)),
+    ...edited[list],
+  ]) as Manifests;
+  const hasGuardPolicies = subject.cluster.hasGuardPolicies || changes.some(({ field }) => field === 'guards');
+  const set = edited.statefulSets[0] ?? subject.manifest;
+  return { subject: subjectOf(set, subject.kubernetes, all, { ...subject.cluster, hasGuardPolicies }), manifests: all };
+}

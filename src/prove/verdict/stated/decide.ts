@@ -1,105 +1,122 @@
-/** Decides one stated guarantee for one StatefulSet. */
+/** Counts or explores the trials of one stated guarantee for one StatefulSet. */
+import { plural } from '../../../base/format';
 import { MAX_NODES } from '../../../cluster/placement';
 import { unique } from '../../../manifest/grouped';
 import type { Stated } from '../../../manifest/stated';
 import { type Subject, subjectWith } from '../../../subject';
+import type { Caveat } from '../../caveats';
 import type { RunQuery } from '../../question';
 import { isUnrestricted } from '../../question/fewer';
-import { SHARED } from '../../question/guarantees/availability';
 import { problemOf } from '../../question/scenarios';
-import { statedScenarios } from '../../question/stated';
-import type { Decision } from '../decision';
+import { STATIC } from '../../report';
+import { claimOf, DESCRIPTIONS, trialsOf } from '../../stated';
+import type { Trial } from '../../stated/description';
+import type { Decision, UnrenderedRefutation } from '../decision';
 import type { Explorations } from '../explorations';
 import { exploreScenario } from '../explored';
+import { doubtAbout, reasonOf } from '../judge';
+import { undecidedCell } from '../named';
 import { scenarioCells } from '../scenario-cells';
 import { SetExplorer } from '../set-explorer';
 
 export interface StatedRun {
   readonly query: RunQuery;
   readonly explorations: Explorations;
-  /** Completes "only if". Present if the drains of the model are not those of the manifests. */
-  readonly drainCondition?: string;
-  /** Whether more pods than the replicas may find no node, volume or quota. */
-  readonly mayLackRoom?: boolean;
+  readonly caveats: readonly Caveat[];
 }
 
 export interface StatedAnswer {
   /** They end with the first refutation. */
   readonly decisions: readonly Decision[];
   /** Why it is refuted without a run. */
-  readonly switchedOff?: string;
-  /** Why the explorations do not prove it. */
-  readonly undecided?: string;
-  /** Present if the query leaves out some of its scenarios. */
-  readonly isPartial?: true;
+  readonly refutedBy?: string;
+  /** The scenarios that the query leaves out. */
+  readonly leftOut: readonly string[];
 }
 
-export const isRefuted = ({ decisions, switchedOff }: StatedAnswer): boolean =>
-  switchedOff !== undefined || decisions.some(({ cell }) => cell.verdict === 'REFUTED');
+export const isRefuted = ({ decisions, refutedBy }: StatedAnswer): boolean =>
+  refutedBy !== undefined || decisions.some(({ cell }) => cell.verdict === 'REFUTED');
 
-export const isProved = ({ decisions, undecided, isPartial }: StatedAnswer): boolean =>
-  undecided === undefined &&
-  !isPartial &&
-  decisions.length > 0 &&
-  decisions.every(({ cell }) => cell.verdict === 'PROVED');
+/** The most states in which to look for a run, if counting has already refuted the guarantee. */
+const STATES_FOR_EXAMPLE = 100_000;
 
-function whySwitchedOff({ id, pods = 0, during }: Stated, { onDelete, claims, replicas }: Subject): string | undefined {
-  if (id === 'stated/keeps-volumes' && claims.length === 0) return 'there are no volumeClaimTemplates';
-  if (during !== undefined && replicas < pods) return `replicas is ${replicas}`;
-  const isAboutUpdates = id.startsWith('stated/updates-') || during?.includes('update');
-  return onDelete && isAboutUpdates
-    ? 'updateStrategy is OnDelete, so whoever deletes the pods decides that'
-    : undefined;
+function sizesOf({ id }: Stated, { replicas, autoscales }: Subject): number[] {
+  return unique([replicas, autoscales?.[DESCRIPTIONS[id].worseEnd] ?? replicas].map((count) => Math.max(1, count)));
 }
 
-/** Fewer pods are the worst case for ready pods, and more pods for a partition or a percentage. */
-function countsOf({ id }: Stated, { replicas, autoscales }: Subject): number[] {
-  if (autoscales === undefined) return [Math.max(1, replicas)];
-  const worst = id.startsWith('stated/updates-') ? autoscales.maxReplicas : autoscales.minReplicas;
-  return unique([replicas, worst].map((count) => Math.max(1, count)));
-}
-
-export function decideStated(stated: Stated, subject: Subject, run: StatedRun): StatedAnswer {
-  const { query, explorations, drainCondition, mayLackRoom } = run;
-  const switchedOff = whySwitchedOff(stated, subject);
-  if (switchedOff !== undefined) return { decisions: [], switchedOff };
+/** @param showsRun false if a refutation needs no counterexample */
+export function decideStated(stated: Stated, subject: Subject, run: StatedRun, showsRun = true): StatedAnswer {
+  const { query, caveats } = run;
   const decisions: Decision[] = [];
-  let undecided: string | undefined;
-  let isPartial: true | undefined;
-  for (const count of countsOf(stated, subject)) {
+  const leftOut: string[] = [];
+  /** Notes the caveat on which a refutation depends, if there is one. */
+  const isDoubted = (scenario: string, addsPods = false): boolean => {
+    const doubt = doubtAbout({ scenario, addsPods }, caveats, claimOf(stated));
+    if (doubt !== undefined) decisions.push({ cell: undecidedCell(stated.id, reasonOf(doubt)) });
+    return doubt !== undefined;
+  };
+  if (isDoubted(STATIC)) return { decisions, leftOut };
+  const refutedBy = DESCRIPTIONS[stated.id].whySwitchedOff?.(stated, subject);
+  if (refutedBy !== undefined) return { decisions, refutedBy, leftOut };
+  for (const count of sizesOf(stated, subject)) {
     const set = count === subject.replicas ? subject : subjectWith(subject, count);
-    const explorer = new SetExplorer({ ...query, guarantees: [stated.id] }, set, explorations);
-    for (const scenario of statedScenarios(stated, set)) {
-      if (!query.scenarios.includes(scenario.name)) {
-        isPartial = true;
-        continue;
-      }
-      const obstacle =
-        scenario.name === 'drain-each-node'
-          ? whyNoDrains(set, problemOf(set, scenario, 0).replicas, drainCondition)
-          : undefined;
-      undecided ??= obstacle;
-      if (obstacle !== undefined) continue;
-      for (const decision of scenarioCells(scenario, exploreScenario(set, scenario, explorer), subject, explorer)) {
-        if ('refutation' in decision && mayLackRoom && decision.refutation.problem.slots > set.replicas) {
-          undecided ??= `it breaks with ${decision.refutation.problem.slots} pods, for which the cluster may lack room`;
-          continue;
+    const explorer = explorerFor(stated, set, run);
+    for (const trial of trialsOf(stated, set, query.faults)) {
+      const { name, counted } = trial;
+      if (!query.scenarios.includes(name)) leftOut.push(name);
+      else if (counted?.holds) decisions.push(provedByCounting(stated, set, trial));
+      else if (isDoubted(name)) continue;
+      else if (counted !== undefined) {
+        const example = showsRun ? exampleOf(stated, subject, set, trial, run) : undefined;
+        if (example === undefined) return { decisions, refutedBy: `when ${trial.title}, ${counted.why}`, leftOut };
+        if (!isDoubted(name, example.refutation.problem.slots > count))
+          return { decisions: [...decisions, example], leftOut };
+      } else {
+        for (const decision of explore(stated, subject, set, trial, explorer)) {
+          if (!('refutation' in decision)) decisions.push(decision);
+          else if (!isDoubted(name, decision.refutation.problem.slots > count))
+            return { decisions: [...decisions, decision], leftOut };
         }
-        if ('refutation' in decision) return { decisions: [...decisions, decision] };
-        // A certificate has proofs only for the replicas of the manifest.
-        decisions.push(set === subject ? decision : { cell: decision.cell });
-        if (decision.cell.verdict === 'BOUNDED') explorer.boundWork();
       }
     }
   }
-  if (decisions.length === 0 && !isPartial) undecided ??= 'no run puts it to the test';
-  return { decisions, undecided, isPartial };
+  if (decisions.length + leftOut.length === 0)
+    decisions.push({ cell: undecidedCell(stated.id, 'no run puts it to the test') });
+  return { decisions, leftOut: unique(leftOut) };
 }
 
-function whyNoDrains({ sharesBudget, placement }: Subject, pods: number, condition?: string): string | undefined {
-  if (sharesBudget) return SHARED;
-  if (condition !== undefined) return `drains are modelled only if ${condition}`;
-  return pods < MAX_NODES || isUnrestricted(placement)
-    ? undefined
-    : `drains are explored on at most ${MAX_NODES} nodes`;
+const explorerFor = ({ id }: Stated, set: Subject, { query, explorations }: StatedRun, most = Infinity): SetExplorer =>
+  new SetExplorer({ ...query, guarantees: [id], maxStates: Math.min(query.maxStates, most) }, set, explorations);
+
+const provedByCounting = ({ id }: Stated, { replicas }: Subject, { name, title, counted }: Trial): Decision => ({
+  cell: {
+    guarantee: id,
+    scenario: name,
+    verdict: 'PROVED',
+    claim: `By counting, for ${plural(replicas, 'replica')}, when ${title}: ${counted!.why}.`,
+    severity: 'error',
+    witnesses: [],
+  },
+});
+
+function explore(stated: Stated, subject: Subject, set: Subject, trial: Trial, explorer: SetExplorer): Decision[] {
+  const { replicas } = problemOf(set, trial, 0);
+  if (trial.name === 'drain-each-node' && replicas >= MAX_NODES && !isUnrestricted(set.placement))
+    return [{ cell: undecidedCell(stated.id, `drains are explored on at most ${MAX_NODES} nodes`) }];
+  const found = scenarioCells(trial, exploreScenario(set, trial, explorer), subject, explorer);
+  if (found.some(({ cell }) => cell.verdict === 'BOUNDED')) explorer.boundWork();
+  // In a certificate, the replicas of the manifest stand for all sizes, unless the guarantee counts pods.
+  const isCertified = set === subject || stated.pods !== undefined;
+  return found.map((each) => (isCertified || 'refutation' in each ? each : { cell: each.cell }));
+}
+
+function exampleOf(
+  stated: Stated,
+  subject: Subject,
+  set: Subject,
+  trial: Trial,
+  run: StatedRun,
+): UnrenderedRefutation | undefined {
+  const explorer = explorerFor(stated, set, run, STATES_FOR_EXAMPLE);
+  return explore(stated, subject, set, trial, explorer).find((each) => 'refutation' in each);
 }

@@ -1,15 +1,24 @@
-/** Searches for the fewest changes with which a refuted guarantee is proved, and no other guarantee is lost. */
-import { changesFor, type ManifestChange, updatesSeveral } from './changes';
-import { decideStated, isProved, isRefuted, type StatedRun } from './decide';
-import { type Stated, statedText } from '../../../manifest/stated';
-import type { Subject } from '../../../subject';
+/** Searches for the fewest edits with which a refuted guarantee is proved, and nothing else fails. */
+import { changesFor, type Edited, type ManifestChange, withChanges } from './changes';
+import { decideStated, isRefuted, type StatedRun } from './decide';
+import type { Diagnostic } from '../../../manifest/diagnostic';
+import { GUARANTEES_ANNOTATION } from '../../../manifest/annotations';
+import { type Stated, statedBy, statedText } from '../../../manifest/stated';
 import { SCENARIOS } from '../../question/scenarios';
 
 const MOST_CHANGES = 4;
 /** A report should not wait long for its advice. */
 const MOST_STATES = 200_000;
+const MOST_WHOLE_RUNS = 6;
 
-export const STARTS: Stated = { id: 'stated/starts-from-nothing' };
+const STARTS: Stated = { id: 'stated/starts-from-nothing' };
+
+/** What a whole run of `prove` says about a StatefulSet. */
+export interface WholeRun {
+  readonly proved: readonly string[];
+  /** Each thing that keeps it from passing, by a key that does not depend on the words of a finding. */
+  readonly faults: ReadonlyMap<string, Pick<Diagnostic, 'message' | 'advice'>>;
+}
 
 function* combinations(changes: readonly ManifestChange[], size: number): Generator<ManifestChange[]> {
   if (size === 0) return yield [];
@@ -19,46 +28,75 @@ function* combinations(changes: readonly ManifestChange[], size: number): Genera
   }
 }
 
-/**
- * Undefined if each change leaves the guarantee refuted.
- *
- * @param others the other stated guarantees
- */
+function conclusionOf(changes: readonly ManifestChange[], { faults }: WholeRun): string {
+  if (faults.size > 0) return 'That is enough for this guarantee';
+  const isImmutable = changes.some(({ field }) => field === 'podManagementPolicy');
+  return isImmutable ? 'The new StatefulSet is proved' : 'With that, it is proved';
+}
+
+/** Undefined if each change leaves the guarantee refuted. */
 export function remedyFor(
   refuted: Stated,
-  others: readonly Stated[],
-  subject: Subject,
-  { query, explorations }: StatedRun,
+  written: Edited,
+  { query, explorations }: Omit<StatedRun, 'caveats'>,
+  proveWhole: (edited: Edited) => WholeRun,
 ): string | undefined {
   const scenarios = SCENARIOS.map(({ name }) => name);
-  const run = { explorations, query: { ...query, scenarios, maxStates: Math.min(query.maxStates, MOST_STATES) } };
-  const kept = [STARTS, ...others].filter((each) => !isRefuted(decideStated(each, subject, run)));
+  const run = {
+    explorations,
+    caveats: [],
+    query: { ...query, scenarios, maxStates: Math.min(query.maxStates, MOST_STATES) },
+  };
+  const isBroken = (stated: Stated, { subject }: Edited): boolean =>
+    isRefuted(decideStated(stated, subject, run, false));
+  const kept = [STARTS, ...statedBy(written.subject.manifest.raw).stated].filter((each) => !isBroken(each, written));
+  const offered = changesFor(refuted, written.subject);
   let obstacle: string | undefined;
+  let runs = 0;
   for (let size = 1; size <= MOST_CHANGES; size++) {
-    for (const changes of combinations(changesFor(refuted, subject), size)) {
-      const changed = changes.reduce((each, { apply }) => apply(each), subject);
-      if (changed.problem.orderGuard && updatesSeveral(changed.problem)) continue;
-      const answer = decideStated(refuted, changed, run);
-      if (isRefuted(answer)) continue;
+    for (const changes of combinations(offered, size)) {
+      const edited = withChanges(written, changes);
+      if (edited === undefined || edited.subject.guards.order === 'unsuitable' || isBroken(refuted, edited)) continue;
       const text = changes.map((change) => change.text).join(', and ');
-      const lost = kept.find((each) => isRefuted(decideStated(each, changed, run)));
-      if (lost === undefined && isProved(answer)) return `${text}. With that, it is proved`;
-      if (lost === undefined) return 'no change could be proved to help, because the changed StatefulSet is undecided';
-      const fields = changes.map(({ field }) => field).join(' and ');
-      obstacle ??= `no change that was tried helps: a change of ${fields} would break "${statedText(lost)}". State less`;
+      const lost = kept.find((each) => isBroken(each, edited));
+      if (lost !== undefined) {
+        const fields = changes.map(({ field }) => field).join(' and ');
+        obstacle ??= `no change that was tried helps: a change of ${fields} would break "${statedText(lost)}". State less`;
+        continue;
+      }
+      if (++runs > MOST_WHOLE_RUNS) return obstacle;
+      const [before, after] = [written, edited].map(proveWhole);
+      const [, fault] = [...after.faults].find(([key]) => !before.faults.has(key) || key === statedText(refuted)) ?? [];
+      if (fault === undefined && after.proved.includes(statedText(refuted)))
+        return `${text}. ${conclusionOf(changes, after)}`;
+      const next = fault && [fault.message, fault.advice].filter(Boolean).join(': ');
+      if (runs === 1)
+        obstacle = `no single step is proved to help. If you ${text}, then ${next ?? 'the guarantee is undecided'}`;
     }
   }
-  return obstacle ?? withoutScaleDown(refuted, subject, run);
+  return withoutScaleDown(refuted, written, proveWhole) ?? obstacle;
 }
 
 /** No field helps where the order guard lets a scale-down pass. */
-function withoutScaleDown(refuted: Stated, subject: Subject, run: StatedRun): string | undefined {
-  const during = refuted.during?.filter((operation) => operation !== 'scale-down') ?? [];
-  const less = { ...refuted, during };
-  if (!subject.problem.orderGuardYields || during.length === 0 || !isProved(decideStated(less, subject, run)))
-    return undefined;
-  return (
-    'from Kubernetes 1.38 on, the order guard lets a scale-down pass while a pod is down.' +
-    ` Scale down only while all pods are ready, and state "${statedText(less)}". With that, it is proved`
+function withoutScaleDown(
+  refuted: Stated,
+  written: Edited,
+  proveWhole: (edited: Edited) => WholeRun,
+): string | undefined {
+  const { problem, manifest } = written.subject;
+  const less = { ...refuted, during: refuted.during?.filter((operation) => operation !== 'scale-down') ?? [] };
+  if (!problem.orderGuardYields || less.during.length === 0) return undefined;
+  const lines = statedBy(manifest.raw).stated.map((each) =>
+    statedText(statedText(each) === statedText(refuted) ? less : each),
   );
+  const fields = { metadata: { annotations: { [GUARANTEES_ANNOTATION]: lines.join('\n') } } };
+  const change = {
+    field: 'guarantees',
+    text:
+      'from Kubernetes 1.38 on, the order guard lets a scale-down pass while a pod is down.' +
+      ` Scale down only while all pods are ready, and state "${statedText(less)}"`,
+    patches: [{ object: manifest, fields }],
+  };
+  const after = proveWhole(withChanges(written, [change])!);
+  return after.proved.includes(statedText(less)) ? `${change.text}. ${conclusionOf([change], after)}` : undefined;
 }

@@ -1,10 +1,9 @@
 import type { Manifests } from '../../../manifest/objects';
 import type { Subject } from '../../../subject';
+import type { Caveat } from '../caveat';
 
 /** Something that the model leaves out, and without which some ticks are false. */
-export interface Condition {
-  /** Ids of guarantees. With a topic in front, as in `drain availability/quorum`, only the tick of that topic. */
-  readonly claims: readonly string[];
+export interface Condition extends Pick<Caveat, 'claims' | 'doubtsRun'> {
   /** Completes "only if". Undefined if the manifests need no such condition. */
   readonly find: (subject: Subject, manifests: Manifests) => string | undefined;
 }
@@ -22,3 +21,6 @@ export const FITS = ['placement/schedulable', ...BECOMES_READY];
 export const BINDS = ['storage/binds', ...FITS];
 export const DRAIN_ENDS = ['availability/drainable'];
 export const DRAIN_SPARES = ['drain availability/quorum', 'drain availability/standby'];
+export const ROLLOUT_SPARES = ['update', 'scale-down'].flatMap((operation) =>
+  ['availability/quorum', 'availability/standby'].map((id) => `${operation} ${id}`),
+);

@@ -1,5 +1,5 @@
 /** Budgets and autoscalers that do more than the scenarios try. */
-import { type Condition, DRAIN_ENDS, DRAIN_SPARES } from './condition';
+import { type Condition, DRAIN_ENDS, DRAIN_SPARES, ROLLOUT_SPARES } from './condition';
 import { nearby } from '../../../manifest/nearby';
 import type { Manifests } from '../../../manifest/objects';
 import { perObject } from '../../../manifest/per-object';
@@ -23,7 +23,8 @@ const byControllerLabels = perObject(({ disruptionBudgets }: Manifests) =>
 
 /** The model applies a budget to all pods or to none, by the labels of the template. */
 export const singlePodBudgets: Condition = {
-  claims: [...DRAIN_ENDS, ...DRAIN_SPARES, 'stated/at-least-ready'],
+  claims: [...DRAIN_ENDS, ...DRAIN_SPARES, 'drain stated/at-least-ready'],
+  doubtsRun: ({ scenario }) => scenario === 'drain-each-node',
   find(subject, manifests) {
     for (const budget of byControllerLabels(nearby(manifests, subject.namespace))) {
       const selector = restrictSelector(budget.object.spec.selector!, (key) => key !== REVISION_LABEL);
@@ -43,7 +44,7 @@ export const singlePodBudgets: Condition = {
 
 /** disruption.go:countHealthyPods counts each selected pod, also without a controller. */
 export const countedStrangers: Condition = {
-  claims: [...DRAIN_SPARES, 'stated/at-least-ready'],
+  claims: [...DRAIN_SPARES, 'drain stated/at-least-ready'],
   find: (subject, manifests) =>
     subject.budgets
       .flatMap(({ object: { spec } }) => othersSelected(subject, manifests, spec.selector))
@@ -81,7 +82,7 @@ export const drainsAtMinimum: Condition = {
 };
 
 export const updatesAtMinimum: Condition = {
-  claims: ['rollout availability/quorum', 'rollout availability/standby'],
+  claims: ROLLOUT_SPARES,
   find: ({ autoscales, replicas }) =>
     autoscales && autoscales.minReplicas < replicas ? `the autoscaler keeps at least ${replicas} pods` : undefined,
 };

@@ -8,6 +8,7 @@ import * as namespace from './namespace';
 import * as network from './network';
 import * as nodes from './nodes';
 import * as pods from './pods';
+import * as tools from './tools';
 import * as volumes from './volumes';
 
 export interface FieldRow {
@@ -47,7 +48,8 @@ const REMOVED_SHARES = 'cephfs glusterfs quobyte';
 
 export const FIELDS: { readonly [struct: string]: readonly FieldRow[] } = {
   ObjectMeta: [
-    modelled('name namespace labels annotations'),
+    modelled('name namespace labels'),
+    modelled('annotations', tools.deletedSet, tools.deletedBudget, tools.deletedClaims),
     notModelled('finalizers', pods.finalizers),
     notModelled('ownerReferences', pods.claimOwners),
     notModelled('resourceVersion', volumes.versionedTemplates),

@@ -1,4 +1,4 @@
-/** Decides from the cells of a guarantee whether the list may call it proved. */
+/** The scenarios of each operation, and the events that a tick leaves out. */
 import { NODE_GIVEN_UP } from '../question/guarantees/guarantee';
 import { FAILURE_IN_SCALE_DOWN } from '../question/guarantees/guarded';
 import { type Cell, EVERY_COUNT } from '../report';
@@ -18,6 +18,8 @@ export const LATE_STATUS = 'a failure that the status does not show yet';
 export const LATER_FAILURE = 'a pod that fails after another pod was stopped';
 export const NO_STANDBY = 'a primary lost with no synchronous standby';
 export const NO_ROOM = 'no room for more than two new pods';
+export const PREEMPTION = 'a preemption by pods of higher priority';
+export const SAME_MOMENT = 'an eviction in the very moment of a deletion';
 const FORCED = 'a pod replaced by force';
 const UNREACHABLE = 'an unreachable node';
 const DELETED_CLAIM = 'a deleted PVC';
@@ -30,6 +32,8 @@ export const UNAVOIDABLE: readonly string[] = [
   LATER_FAILURE,
   NO_STANDBY,
   NO_ROOM,
+  PREEMPTION,
+  SAME_MOMENT,
   FORCED,
   UNREACHABLE,
   DELETED_CLAIM,
@@ -61,12 +65,5 @@ export const areProved = (cells: readonly Cell[]): boolean =>
   cells.some(({ verdict }) => verdict === 'PROVED') &&
   cells.every((cell) => cell.verdict === 'PROVED' || exceptionOf(cell) !== undefined);
 
-/** The cells of one exploration all have its number of states. */
-export function statesOf(cells: readonly Cell[]): number {
-  const explorations = new Map<string, number>();
-  for (const { verdict, scenario, exploration } of cells) {
-    if (verdict !== 'PROVED' || exploration === undefined) continue;
-    explorations.set(`${scenario} ${exploration.states}`, exploration.states);
-  }
-  return [...explorations.values()].reduce((total, states) => total + states, 0);
-}
+/** The scenarios of a start give each pod a node. Only the scenario `placement` shows whether there is one. */
+export const strandsPod = ({ scenario, verdict }: Cell): boolean => scenario === 'placement' && verdict === 'REFUTED';

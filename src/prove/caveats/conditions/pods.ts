@@ -32,11 +32,14 @@ export const claimOwners: Condition = {
       .map(({ kind, name }) => `${kind} ${name} stays, which the ownerReferences of the PVCs name`)[0],
 };
 
-export const cordon = ofPod(
-  DRAIN_ENDS,
-  (pod) =>
-    toleratesNode(pod, [CORDONED]) && 'no evicted pod returns to the drained node, whose cordon the pods tolerate',
-);
+export const cordon: Condition = {
+  ...ofPod(
+    DRAIN_ENDS,
+    (pod) =>
+      toleratesNode(pod, [CORDONED]) && 'no evicted pod returns to the drained node, whose cordon the pods tolerate',
+  ),
+  doubtsRun: ({ scenario, waitsForNode }) => scenario === 'drain-each-node' && waitsForNode?.() === true,
+};
 
 const priorityClasses = ofKind('scheduling.k8s.io/v1 PriorityClass');
 
