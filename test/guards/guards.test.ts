@@ -178,6 +178,17 @@ describe('prove', () => {
     });
   });
 
+  test('a guarantee that lacks only the policies is not told to add the guard', () => {
+    const metadata = { annotations: { 'cdk8s-stateful/guarantees': 'at least 2 ready during update' } };
+    const text = textOf(guarded('shop', { metadata, guards: { order: true, installedPolicies: true } }));
+    const stated = prove(read(text), {}).sets[0].cells.find(
+      ({ guarantee, verdict }) => guarantee.startsWith('stated/') && verdict === 'REFUTED',
+    );
+    expect(stated).toMatchObject({ diagnostic: { advice: expect.stringContaining('guardPolicies: true') } });
+    expect(prove(read(text), profile('guardPolicies: true')).exitCode).toBe(0);
+    expect(prove(read(`${text}\n---\n${POLICIES}`), {}).exitCode).toBe(0);
+  });
+
   test('the only limit of a guarded PostgreSQL is the cost of the guard', () => {
     const { exitCode, sets } = prove(read(POSTGRESQL), {});
     const limits = sets[0].summary!.statements.filter(({ status }) => status === 'limit' || status === 'unknown');

@@ -83,7 +83,9 @@ const OFFERS: { readonly [name in ChangeName]: Offer } = {
     when(
       subject.guards.order !== 'on' && hasAdmissionPolicies(subject.kubernetes),
       'guards',
-      `add guards: { order: true }${ownEngineOf(subject) === undefined ? ' (for YAML, see explain guards)' : ''}`,
+      subject.guards.order === 'no policies'
+        ? 'apply the policies of its order guard with these files, or write guardPolicies: true in the cluster profile'
+        : `add guards: { order: true }${ownEngineOf(subject) === undefined ? ' (for YAML, see explain guards)' : ''}`,
       { object: subject.manifest, fields: { metadata: { labels: { [ORDER_GUARD_LABEL]: 'true' } } } },
     ),
   // The engine of a StatefulDatabase chooses this field.
