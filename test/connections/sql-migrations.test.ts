@@ -66,7 +66,7 @@ test.each([
   'V1__a.sql V1.1__b.sql V1_2__c.sql V1.10__d.sql V2__e.sql R__view.sql R__view_2.sql',
   '1.sql 1.1.sql 2_a.up.sql 10_b.up.sql seed.sql',
 ])('the order is %s, without down migrations', (order) => {
-  const names = [...order.split(' ').reverse(), '2_a.down.sql', 'U1__a.sql', '.gitkeep'];
+  const names = [...order.split(' ').reverse(), order.startsWith('V') ? 'U1__a.sql' : '2_a.down.sql', '.gitkeep'];
   const { data } = configMapOf(Object.fromEntries(names.map((name) => [name, 'SELECT 1'])));
   expect(data['.index'].match(/^\S+/gm).join(' ')).toBe(order);
 });

@@ -4,9 +4,12 @@ import { MIGRATE, MigrationPod } from './migration-pod';
 import { Migrations } from './migrations';
 import { SqlRequest } from './require-migration';
 import { requireSqlFile, SqlFile, warnOfContent, warnOfFolder, WRITE_FILES } from './sql/checks';
-import { byRunOrder, prismaDirectory, recordedName } from './sql/names';
-import { prepareSql } from './sql/prepare';
-import { isUpMigration, SQL_INDEX } from '../../manifest/sql-files';
+import { inRunOrder, prismaDirectory, recordedName } from './sql/names';
+import { plainText, prepareSql } from './sql/prepare';
+import { warnOfRollbacks } from './sql/rollbacks';
+import { asksForNoTransaction, markersOf, toolsOf, upSections } from './sql/sections';
+import { selectFiles } from './sql/selection';
+import { SQL_INDEX } from '../../manifest/sql-files';
 import { curlContainer } from '../pods/supporting-pod';
 import { hashOfText, shortHash } from '../render/names';
 import { refuse } from '../validation/refuse';
@@ -64,30 +67,38 @@ export class SqlFiles {
   private readFiles(): SqlFile[] {
     const { migrations } = this;
     const { files: texts, runner } = this.request;
-    const files = Object.keys(texts)
-      .filter(isUpMigration)
-      .map((path) => {
-        const [name, text] = [recordedName(path), texts[path]];
-        requireSqlFile(migrations, name, text);
-        if (migrations.sqlFiles.has(name)) {
-          refuse(
-            migrations,
-            `two migrations have the file '${name}'`,
-            'the database runs each name once',
-            'Rename one',
-          );
-        }
-        migrations.sqlFiles.add(name);
-        // A text that is far too large is refused before it is parsed.
-        if (text.length > 10 * MAX_KIB * 1024) this.requireSize({ [name]: text });
-        const prepared = prepareSql(text, runner.dialect, texts[`${path}.conf`]);
-        return { name, text, directory: prismaDirectory(path), ...prepared };
-      });
-    if (files.length === 0) refuse(migrations, 'a migration has no files to run', 'it would do nothing', WRITE_FILES);
-    files.sort((a, b) => byRunOrder(a.name, b.name));
-    for (const file of files) warnOfContent(migrations, file, runner.dialect);
+    const { dialect } = runner;
+    const selected = selectFiles(migrations, texts).map((path) => {
+      const [name, text] = [recordedName(path), texts[path]];
+      this.requireFile(name, text);
+      const plain = plainText(text);
+      return { path, name, text, plain, markers: markersOf(plain, dialect) };
+    });
+    if (selected.length === 0)
+      refuse(migrations, 'a migration has no files to run', 'it would do nothing', WRITE_FILES);
+    const tools = toolsOf(...selected.map(({ markers }) => markers));
+    const files = inRunOrder(selected).map(({ path, name, text, plain, markers }) => {
+      const sections = upSections(plain, markers, tools);
+      const prepared = prepareSql(sections.sql, dialect, asksForNoTransaction(plain, texts[`${path}.conf`]));
+      return { name, text, directory: prismaDirectory(path), ...sections, ...prepared };
+    });
+    for (const file of files) {
+      warnOfContent(migrations, file, dialect);
+      warnOfRollbacks(migrations, file, dialect);
+    }
     warnOfFolder(migrations, files);
     return files;
+  }
+
+  private requireFile(name: string, text: string): void {
+    const { migrations } = this;
+    requireSqlFile(migrations, name, text);
+    if (migrations.sqlFiles.has(name)) {
+      refuse(migrations, `two migrations have the file '${name}'`, 'the database runs each name once', 'Rename one');
+    }
+    migrations.sqlFiles.add(name);
+    // A text that is far too large is refused before it is parsed.
+    if (text.length > 10 * MAX_KIB * 1024) this.requireSize({ [name]: text });
   }
 
   private requireSize(entries: Entries): void {

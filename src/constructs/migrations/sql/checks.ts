@@ -1,13 +1,14 @@
 /** Refuses SQL files that cannot work, and warns of files that do something else than their author may expect. */
 import { IConstruct } from 'constructs';
-import { isBaseline, isRepeatable, isVersioned, prismaMayRunBefore, versionKey } from './names';
+import { asVersioned, isBaseline, isOfFlyway, isRepeatable, prismaMayRunBefore, versionKey } from './names';
 import { hasSeveralTransactions, isRollback, PreparedSql } from './prepare';
-import { asksForVariables, isOfDbmate } from './sections';
+import { asksForVariables, isOfDbmate, Sections } from './sections';
+import { isUpOfPair, isVersioned, versionPrefix } from '../../../manifest/sql-files';
 import { SqlDialect } from '../../model/contract/account-support';
 import { hasToken } from '../../render/resolvers';
 import { refuse, warn } from '../../validation/refuse';
 
-export interface SqlFile extends PreparedSql {
+export interface SqlFile extends PreparedSql, Sections {
   readonly name: string;
   /** As the program gave it. */
   readonly text: string;
@@ -55,6 +56,13 @@ export function warnOfContent(where: IConstruct, { name, sql, statements }: SqlF
   const say = (wrong: string, why: string, instead: string): void =>
     warn(where, `the SQL file '${name}' ${wrong}`, why, instead);
   const commandOf = (pattern: RegExp): string | undefined => statements.find(({ words }) => pattern.test(words))?.words;
+  if (/\.(?:[cm]?[jt]s|json|py|rb|sh|ya?ml|xml)$/i.test(name)) {
+    say(
+      'does not seem to be SQL',
+      'the Job gives its text to the server, and fails',
+      'Leave it out. If it is a migration, run its tool with addMigration({ image })',
+    );
+  }
   if (statements.length === 0) {
     say(
       'is empty',
@@ -105,38 +113,48 @@ export function warnOfContent(where: IConstruct, { name, sql, statements }: SqlF
   }
 }
 
+const flywayVersion = (name: string): string => versionKey(asVersioned(name));
+
 /** @param files in the order in which they run */
 export function warnOfFolder(where: IConstruct, files: readonly SqlFile[]): void {
   const names = files.map(({ name }) => name);
-  const isOfFlyway = names.some(isVersioned);
+  const hasFlyway = isOfFlyway(names);
+  // golang-migrate, dbmate and goose take only the files that begin with a number.
+  const hasNumberingTool = files.some(({ name, hasUp }) => isUpOfPair(name) || (hasUp && /^\d/.test(name)));
   const isOfPrisma = files.some(({ directory }) => directory !== undefined);
   for (const [index, { name, text, directory }] of files.entries()) {
     const say = (wrong: string, why: string, instead: string): void =>
       warn(where, `the SQL file '${name}' ${wrong}`, why, instead);
     const previous = names[index - 1] ?? '';
-    if (isRepeatable(name)) {
+    if (hasFlyway && isRepeatable(name)) {
       say(
         'is a repeatable migration of Flyway',
         'the Job runs it only once, and fails if it changes',
         'Add each later change as a versioned file',
       );
-    } else if (isBaseline(name)) {
+    } else if (hasFlyway && isBaseline(name)) {
       const covered = names.find(
-        (other) => other !== name && versionKey(other) && versionKey(other) <= versionKey(name),
+        (other) => other !== name && flywayVersion(other) && flywayVersion(other) <= flywayVersion(name),
       );
       if (covered)
         say('is a baseline of Flyway', `unlike Flyway, the Job also runs '${covered}'`, 'Leave out the baseline');
-    } else if (isOfFlyway && versionKey(name) === '') {
+    } else if (hasFlyway && versionKey(name) === '') {
       say(
         'has no version, unlike the files of Flyway beside it',
         'Flyway ignores such a file or runs it as a callback, while the Job runs it once, in the order of the names',
         'Leave it out, or give a new file a name such as V9__seed.sql',
       );
-    } else if (isOfFlyway && !isBaseline(previous) && versionKey(name) === versionKey(previous)) {
+    } else if (hasFlyway && !isBaseline(previous) && versionKey(name) === versionKey(previous)) {
       say(
         `has the version of '${previous}'`,
         'Flyway refuses that, and the Job runs both',
         'Give the newer file the next version',
+      );
+    } else if (hasNumberingTool && versionPrefix(name) === '') {
+      say(
+        'has no number, unlike the migrations beside it',
+        'their tool ignores such a file, while the Job runs it once, after the numbered files',
+        'Leave it out, or give a new file the next number',
       );
     } else if (isOfDbmate(text) && name < previous) {
       say(

@@ -1,5 +1,5 @@
 /** The names under which SQL files are recorded, and the order in which they run. */
-import { versionPrefix } from '../../../manifest/sql-files';
+import { isVersioned, versionPrefix } from '../../../manifest/sql-files';
 
 /** Prisma has a directory for each migration. */
 const OF_PRISMA = /^([^/\\]+)[/\\]migration\.sql$/;
@@ -10,20 +10,33 @@ export const recordedName = (path: string): string => path.replace(OF_PRISMA, '$
 /** Prisma's manual says that the order is lexicographic. Its release 6.19 compares by the locale, with `_` before digits. */
 export const prismaMayRunBefore = (a: string, b: string): boolean => a < b || a.localeCompare(b, 'en') < 0;
 
-export const isVersioned = (name: string): boolean => /^V\d[\d._]*__.*\.sql$/.test(name);
 export const isBaseline = (name: string): boolean => /^B\d[\d._]*__.*\.sql$/.test(name);
 export const isRepeatable = (name: string): boolean => /^R__.*\.sql$/.test(name);
+
+/** A baseline or a repeatable file beside plain files is a plain file too. */
+export const isOfFlyway = (names: readonly string[]): boolean =>
+  names.some(isVersioned) || names.every((name) => isBaseline(name) || isRepeatable(name));
 
 const padded = (text: string): string => text.replace(/\d+/g, (digits) => digits.padStart(20, '0'));
 
 /** Equal for `V1_01` and `V1.1`, and ordered as the versions are. */
-export const versionKey = (name: string): string => padded(versionPrefix(name).replace(/^B/, 'V').replaceAll('_', '.'));
+export const versionKey = (name: string): string => padded(versionPrefix(name).replaceAll('_', '.'));
 
-/** Sorts 2 before 10, and 1 before 1.1, without regard to the locale. Flyway's repeatable files come last. */
+/** The name of the versioned file whose place a baseline takes. */
+export const asVersioned = (name: string): string => (isBaseline(name) ? `V${name.slice(1)}` : name);
+
+/** Sorts 2 before 10, and 1 before 1.1, without regard to the locale. */
 function sortKey(name: string): string {
-  if (isRepeatable(name)) return `~${name.replace(/\.sql$/, '').replaceAll('_', ' ')}`;
   const { length } = versionPrefix(name);
   return [versionKey(name), padded(name.slice(length)), name].filter(Boolean).join(' ');
 }
 
-export const byRunOrder = (a: string, b: string): number => (sortKey(a) < sortKey(b) ? -1 : 1);
+/** Flyway's repeatable files come last. */
+const flywayKey = (name: string): string =>
+  isRepeatable(name) ? `~${name.replace(/\.sql$/, '').replaceAll('_', ' ')}` : `${sortKey(asVersioned(name))} ${name}`;
+
+export function inRunOrder<File extends { readonly name: string }>(files: readonly File[]): File[] {
+  const keyOf = isOfFlyway(files.map(({ name }) => name)) ? flywayKey : sortKey;
+  const keyed = files.map((file) => ({ file, key: keyOf(file.name) }));
+  return keyed.sort((a, b) => (a.key < b.key ? -1 : 1)).map(({ file }) => file);
+}

@@ -1,5 +1,4 @@
 /** Turns the text of a SQL file into the input of psql or mysql. */
-import { asksForNoTransaction, upSections } from './sections';
 import { Statement, statementsOf } from './statements';
 import { SqlDialect } from '../../model/contract/account-support';
 
@@ -11,31 +10,36 @@ export interface PreparedSql {
   readonly commitsInParts: boolean;
 }
 
-/** @param settings the text of the file's `.conf`, which Flyway reads */
-export function prepareSql(text: string, dialect: SqlDialect, settings = ''): PreparedSql {
+/** Without a BOM, and with line feeds in place of the carriage returns of old Macs. */
+export function plainText(text: string): string {
   const withoutBom = text.replace(/^\ufeff/, '');
-  const plain = text.includes('\n') ? withoutBom : withoutBom.replaceAll('\r', '\n');
-  const sql = upSections(plain);
-  const statements = statementsOf(sql, dialect);
-  if (!dialect.hasTransactionalDdl) return withImplicitCommits(sql, statements);
-  const isAsked = asksForNoTransaction(plain) || /^executeInTransaction *= *false/m.test(settings);
-  return withTransactionalDdl(sql, statements, isAsked);
+  return text.includes('\n') ? withoutBom : withoutBom.replaceAll('\r', '\n');
 }
 
-const matches =
+/**
+ * @param sql the up sections
+ * @param isWithoutTransaction whether the file asks its tool for no transaction
+ */
+export function prepareSql(sql: string, dialect: SqlDialect, isWithoutTransaction: boolean): PreparedSql {
+  const statements = statementsOf(sql, dialect);
+  if (!dialect.hasTransactionalDdl) return withImplicitCommits(sql, statements);
+  return withTransactionalDdl(sql, statements, isWithoutTransaction);
+}
+
+export const matches =
   (pattern: RegExp) =>
   ({ words }: Statement): boolean =>
     pattern.test(words);
 
 export const isRollback = matches(/^(?:ROLLBACK|ABORT)\b(?!.* TO )/);
-const endsTransaction = (statement: Statement): boolean =>
+export const endsTransaction = (statement: Statement): boolean =>
   isRollback(statement) || /^(?:COMMIT|END|\\c|\\connect)\b/.test(statement.words);
-const changesNothing = matches(/^(?:(?:BEGIN|START|COMMIT|END|ROLLBACK|ABORT|SET|RESET|USE)\b|\\)/);
+export const changesNothing = matches(/^(?:(?:BEGIN|START|COMMIT|END|ROLLBACK|ABORT|SET|RESET|USE)\b|\\)/);
 const countChanges = (statements: readonly Statement[]): number =>
   statements.filter((statement) => !changesNothing(statement)).length;
 
 /** The callers of PreventInTransactionBlock in PostgreSQL that the owner of a database can reach. */
-const refusesTransaction = matches(
+export const refusesTransaction = matches(
   /^(?:(?:CREATE|CREATE UNIQUE|DROP) INDEX CONCURRENTLY|REINDEX .*\b(?:CONCURRENTLY|SCHEMA|DATABASE)|VACUUM|DISCARD ALL|ALTER TABLE .* CONCURRENTLY|(?:CREATE|DROP) (?:DATABASE|SUBSCRIPTION))\b/,
 );
 
@@ -61,7 +65,7 @@ function withTransactionalDdl(sql: string, statements: readonly Statement[], isA
 }
 
 /** Most other statements commit implicitly (MySQL manual, "Statements That Cause an Implicit Commit"). */
-const staysInTransaction = matches(/^(?:INSERT|UPDATE|DELETE|REPLACE|SELECT|WITH|DO|SET|USE)\b/);
+export const staysInTransaction = matches(/^(?:INSERT|UPDATE|DELETE|REPLACE|SELECT|WITH|DO|SET|USE)\b/);
 const beginsCompound = matches(/^CREATE\b.{0,100}?\b(?:PROCEDURE|FUNCTION|TRIGGER|EVENT)\b.*\b(?:BEGIN|THEN|LOOP)\b/);
 const WHOLE_FILE = '@@end-of-file@@';
 

@@ -6,6 +6,18 @@ export interface Statement {
   readonly words: string;
   /** Whether it has U+FFFD outside of its comments, which a decoder writes for bytes that are not UTF-8. */
   readonly isGarbled: boolean;
+  /** The offset of its first word, and the offset after its semicolon or its last word. */
+  readonly start: number;
+  readonly end: number;
+  /** The lines of these offsets, counted from 1. */
+  readonly firstLine: number;
+  readonly lastLine: number;
+}
+
+interface Scan {
+  readonly statements: Statement[];
+  /** For each line, counted from 0, whether it begins outside of quotes, block comments and the data of COPY. */
+  readonly outside: boolean[];
 }
 
 const SPACE = /\s+/y;
@@ -13,29 +25,43 @@ const WORD = /\w[\w$]*|./sy;
 const CLIENT_COMMAND = /\\[^\r\n]*/y;
 const COPY_DATA = /.*?(?:\n\\\.(?=\s|$)|$)/sy;
 
-export function statementsOf(text: string, dialect: SqlDialect): Statement[] {
+export const statementsOf = (text: string, dialect: SqlDialect): Statement[] => scan(text, dialect).statements;
+
+export const linesOutsideQuotes = (text: string, dialect: SqlDialect): boolean[] => scan(text, dialect).outside;
+
+function scan(text: string, dialect: SqlDialect): Scan {
   const { lineComment, quoted, nestsComments, hasBackslashCommands } = dialect;
   const statements: Statement[] = [];
+  const outside = [true];
   let words: string[] = [];
   let isGarbled = false;
   let at = 0;
+  let [start, end, firstLine, lastLine] = [0, 0, 0, 0];
+
+  function advance(token: string, isSpace: boolean): void {
+    at += token.length;
+    for (const character of token) if (character === '\n') outside.push(isSpace);
+  }
 
   function skip(pattern: RegExp): string | undefined {
     pattern.lastIndex = at;
     const token = pattern.exec(text)?.[0];
-    at += token?.length ?? 0;
+    advance(token ?? '', pattern === SPACE);
     return token;
   }
 
   function take(pattern: RegExp): string | undefined {
+    if (words.length === 0) [start, firstLine] = [at, outside.length];
     const token = skip(pattern);
-    isGarbled ||= token?.includes('\ufffd') ?? false;
+    if (token === undefined) return undefined;
+    isGarbled ||= token.includes('\ufffd');
+    [end, lastLine] = [at, outside.length];
     return token;
   }
 
   function endStatement(): void {
     if (words[0] === 'COPY' && words.includes('STDIN')) take(COPY_DATA);
-    if (words.length > 0) statements.push({ words: words.join(' '), isGarbled });
+    if (words.length > 0) statements.push({ words: words.join(' '), isGarbled, start, end, firstLine, lastLine });
     words = [];
     isGarbled = false;
   }
@@ -43,7 +69,7 @@ export function statementsOf(text: string, dialect: SqlDialect): Statement[] {
   while (at < text.length) {
     if (skip(SPACE) ?? skip(lineComment)) continue;
     if (text.startsWith('/*', at)) {
-      at = endOfComment(text, at, nestsComments);
+      advance(text.slice(at, endOfComment(text, at, nestsComments)), false);
     } else if (take(quoted)) {
       words.push('?');
     } else if (hasBackslashCommands && text[at] === '\\') {
@@ -57,7 +83,7 @@ export function statementsOf(text: string, dialect: SqlDialect): Statement[] {
     }
   }
   endStatement();
-  return statements;
+  return { statements, outside };
 }
 
 /** The body of a function in standard SQL, `BEGIN ATOMIC ...; END`, has semicolons outside of quotes. */

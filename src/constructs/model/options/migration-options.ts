@@ -137,7 +137,8 @@ export interface SqlMigrationOptions {
    * The SQL by the name of its file, such as `{ '1-seed.sql': readFileSync('seed.sql', 'utf8') }`. Each file runs once,
    * in the order of the names, with `2` before `10`. Together they may take 240 KiB of a ConfigMap.
    *
-   * The files may be a folder of Flyway, dbmate, goose, golang-migrate or Prisma. Down migrations do not run.
+   * The files may be the folder of a migration tool, such as Flyway, dbmate, goose, golang-migrate or Prisma. Its down
+   * migrations do not run. Synthesis warns if it cannot tell whether a file or a section is a down migration.
    */
   readonly files: { [name: string]: string };
 

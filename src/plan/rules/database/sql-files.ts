@@ -1,6 +1,6 @@
 /** A database records each file of `addSqlMigration` by its name and checksum, so neither may change after it has run. */
 import type { WrittenObject } from '../../../manifest/objects';
-import { isUpMigration, SQL_INDEX, versionPrefix } from '../../../manifest/sql-files';
+import { downMigrations, SQL_INDEX, versionPrefix } from '../../../manifest/sql-files';
 import { roleOf } from '../../../subject/database/parts';
 import { valuesOf } from '../../../subject/names/configs';
 import { latestOf } from '../../apply/applied';
@@ -17,8 +17,10 @@ interface IndexedFile {
 function filesOf(object: WrittenObject | undefined): IndexedFile[] {
   if (object?.kind !== 'ConfigMap' || roleOf(object.raw) !== 'migration') return [];
   const lines = (valuesOf(object).get(SQL_INDEX) ?? '').matchAll(/^(\S+) (\w+)$/gm);
-  // Release 1.5.0 also listed down migrations.
-  return [...lines].map(([, name, checksum]) => ({ name, checksum })).filter(({ name }) => isUpMigration(name));
+  const files = [...lines].map(([, name, checksum]) => ({ name, checksum }));
+  // Releases before 1.7.0 also listed down migrations.
+  const downs = downMigrations(namesOf(files));
+  return files.filter(({ name }) => !downs.has(name));
 }
 
 /** The ConfigMaps of one logical database differ in a checksum. kustomize may have added a suffix after it. */
