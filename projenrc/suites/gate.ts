@@ -188,6 +188,7 @@ const PRODUCTION: Suite = {
         'continuous/*.suite.ts',
         'add-ons/*.suite.ts',
         'imports/sql-files.suite.ts',
+        'application/locks.suite.ts',
         'engines/postgresql/@(connections|grants).suite.ts',
         'updates/postgresql.suite.ts',
       ],

@@ -500,6 +500,17 @@ export const FEATURES = {
       ],
     ],
   },
+  lockTimeout: {
+    since: '1.7',
+    plan: [['for migrations, a timeout of five seconds for each wait for a lock', [...POSTGRESQL, ...MYSQL]]],
+    manual: [
+      [
+        'a migration of PostgreSQL, MySQL or MariaDB that waits for a lock',
+        'blocks the queries on its table for as long',
+        '[gives up after five seconds, and tries again](connect-an-application.md#locks). **A tool that runs `CREATE INDEX CONCURRENTLY` has to lift that timeout**',
+      ],
+    ],
+  },
   mongodbConnectTimeout: {
     since: '1.7',
     plan: [['a timeout for clients', ['mongodb']]],

@@ -3,17 +3,19 @@ import { ENGINES } from '.';
 import { Script, scriptsIn } from './shared/scripts';
 import { variantsOf } from './shared/variants';
 import { sourceOf } from '../../projenrc/scripts';
-import { Engine } from '../../src';
+import { Defaults, Engine } from '../../src';
 import { manifestsOf, orders } from '../connections/clients';
 
 export const VARIANTS = ENGINES.flatMap(variantsOf);
 /** The scripts that only the options of one application bring. */
-const OF_APPLICATIONS = [Engine.postgresql({ version: '17' }), Engine.mysql({ version: '8.4' })].map((engine) =>
-  manifestsOf((chart) => {
-    const shop = orders(chart, { engine }).addDatabase('shop');
-    shop.addSqlMigration({ files: { seed: 'SELECT 1' } });
-    shop.addConnectionSecret('shop', { keys: { url: 'URL' } });
-  }),
+const OF_APPLICATIONS = [Engine.postgresql({ version: '17' }), Engine.mysql({ version: '8.4' })].flatMap((engine) =>
+  [{}, { defaults: Defaults.V1_7 }].map((props) =>
+    manifestsOf((chart) => {
+      const shop = orders(chart, { engine, ...props }).addDatabase('shop');
+      shop.addSqlMigration({ files: { seed: 'SELECT 1' } });
+      shop.addConnectionSecret('shop', { keys: { url: 'URL' } });
+    }),
+  ),
 );
 export const ALL = [...VARIANTS.map(({ objects }) => objects), ...OF_APPLICATIONS].flatMap((objects) =>
   scriptsIn(objects),

@@ -33,15 +33,17 @@ const SERVERS = [
       exec postgres -D data -h ${HOST} -k '' -c fsync=off -c dynamic_shared_memory_type=mmap`,
     reset: 'dropdb --if-exists shop; createdb shop',
     ask: 'psql -XAtc',
+    session: 'psql -XAtq',
   },
   {
     engine: 'mysql',
     version: '9.7',
     open: () => new Sandbox([], installed('sid'), MYSQL_LOGIN),
     start: `mysqld --no-defaults --initialize-insecure --datadir=/tmp/data
-      exec mysqld --no-defaults --mysqlx=OFF --secure-file-priv=NULL ${MYSQL_OPTIONS}`,
+      exec mysqld --no-defaults --mysqlx=OFF --log-bin-trust-function-creators --secure-file-priv=NULL ${MYSQL_OPTIONS}`,
     reset: `mysql ${MYSQL_CLIENT} -e 'DROP DATABASE IF EXISTS shop; CREATE DATABASE shop'`,
     ask: `mysql ${MYSQL_CLIENT} shop -e`,
+    session: `mysql ${MYSQL_CLIENT} --unbuffered shop`,
   },
   {
     engine: 'mariadb',
@@ -51,27 +53,32 @@ const SERVERS = [
       exec mariadbd --no-defaults ${MYSQL_OPTIONS}`,
     reset: `mariadb ${MYSQL_CLIENT} -e 'DROP DATABASE IF EXISTS shop; CREATE DATABASE shop'`,
     ask: `mariadb ${MYSQL_CLIENT} shop -e`,
+    session: `mariadb ${MYSQL_CLIENT} --unbuffered shop`,
   },
 ] as const;
 
 const released = releasedLibrary('1.5.0');
 
-describe.each(SERVERS)('$engine', ({ engine, version, open, start, reset, ask }) => {
+describe.each(SERVERS)('$engine', ({ engine, version, open, start, reset, ask, session }) => {
   let sandbox: Sandbox;
   let runs = 0;
+  let defaults: present.Defaults;
   beforeAll(async () => {
     sandbox = open();
     sandbox.write('init.sql', "CREATE USER app IDENTIFIED BY 'secret';\nGRANT ALL ON shop.* TO app;\n");
     await sandbox.start(start, reset);
   });
-  beforeEach(() => sandbox.run(reset));
+  beforeEach(() => {
+    defaults = present.Defaults.V1_7;
+    return sandbox.run(reset);
+  });
   afterAll(() => sandbox.end());
 
   /** Runs the container `migrate`. It rejects with the output if the container fails. */
-  function migrate(files: Files, { Credentials, Defaults, Engine, StatefulDatabase } = present): Promise<string> {
-    // With these defaults, the script is in the command.
+  function migrate(files: Files, { Credentials, Engine, StatefulDatabase } = present): Promise<string> {
     const props = {
-      defaults: Defaults.V1_3,
+      // The release has only earlier defaults.
+      defaults: StatefulDatabase === present.StatefulDatabase ? defaults : present.Defaults.V1_4,
       credentials: Credentials.generated(),
       replicas: 1,
       storage: Size.gibibytes(10),
@@ -86,10 +93,12 @@ describe.each(SERVERS)('$engine', ({ engine, version, open, start, reset, ask })
     for (const [name, text] of Object.entries<string>(data)) sandbox.write(`${folder}/${name}`, text);
     for (const [name, text] of Object.entries<string>(binaryData))
       sandbox.write(`${folder}/${name}`, Buffer.from(text, 'base64'));
-    const containers = objects.flatMap(({ spec }) => spec?.template?.spec.initContainers ?? []);
-    const [, , script] = containers.find(({ name }) => name === 'migrate').command;
+    const [, script] = objects
+      .flatMap((object) => Object.entries<string>(object.data ?? {}))
+      .find(([key]) => /migrate(-with-retries)?\.sh$/.test(key))!;
     sandbox.write('migrate.sh', script.replaceAll('/sql/', `/tmp/${folder}/`));
-    return sandbox.run('sh migrate.sh');
+    // On real servers, the role has this setting: test/application/locks.suite.ts.
+    return sandbox.run(`PGOPTIONS='-c lock_timeout=1s' sh migrate.sh 2>&1 | tee migrate.log`);
   }
 
   const done = (): Promise<string> => sandbox.run(`${ask} 'SELECT done FROM steps' 2> /dev/null`);
@@ -97,9 +106,12 @@ describe.each(SERVERS)('$engine', ({ engine, version, open, start, reset, ask })
   test.each(foldersFor(engine === 'postgresql' ? engine : 'mysql'))(
     'a folder of $tool runs once',
     async ({ files, expected }) => {
-      await migrate(files);
-      await migrate(files);
-      expect(await done()).toBe(expected);
+      for (defaults of [present.Defaults.V1_4, present.Defaults.V1_7]) {
+        await sandbox.run(reset);
+        await migrate(files);
+        await migrate(files);
+        expect(await done()).toBe(expected);
+      }
     },
   );
 
@@ -117,6 +129,74 @@ describe.each(SERVERS)('$engine', ({ engine, version, open, start, reset, ask })
     await sandbox.run(`${ask} 'CREATE TABLE missing (id int)'`);
     await migrate(files);
     expect(await done()).toBe('a');
+  });
+
+  describe('while a transaction has read the table `busy`', () => {
+    const ALTER = 'ALTER TABLE busy ADD note int;\n';
+    const logged = (text: string): Promise<string> =>
+      sandbox.run(`for _ in $(seq 300); do grep -qs '${text}' migrate.log && exit; sleep 0.2; done; exit 1`);
+
+    /** Returns the function that ends the transaction. */
+    async function beginReading(): Promise<() => Promise<unknown>> {
+      await migrate({ '1.sql': `${CREATE}CREATE TABLE busy (id int PRIMARY KEY);` });
+      await sandbox.run('rm -f release read migrate.log');
+      const reader =
+        sandbox.run(`{ echo 'BEGIN; SELECT count(*) FROM busy;'; until [ -e release ]; do sleep 0.2; done; } |
+        ${session} > read`);
+      await sandbox.run('until [ -s read ]; do sleep 0.2; done');
+      return () => sandbox.run('touch release').then(() => reader);
+    }
+
+    const TRIGGER = 'CREATE TRIGGER t BEFORE INSERT ON busy FOR EACH ROW BEGIN SET NEW.id = NEW.id; END';
+    test.each<[string, string, string]>([
+      ['one change', ALTER, ''],
+      ['changes around it', `${step('a')}${ALTER}${step('b')}`, 'ab'],
+      [
+        'all in one line',
+        `${step('a')} /* ;\n */ ${step('b')} ${ALTER} ${step('c')}`.replace(/;\n(?! \*)/g, ';'),
+        'abc',
+      ],
+      ['two transactions', `BEGIN; ${step('a')} COMMIT; BEGIN; ${step('b')} ${ALTER} COMMIT; ${step('c')}`, 'abc'],
+      ['no transaction', `-- +goose NO TRANSACTION\n${step('a')}CREATE TABLE b (id int);\n${ALTER}${step('b')}`, 'ab'],
+      ...(engine === 'postgresql'
+        ? []
+        : ([
+            ['a variable', `SET @v = 'v';\nCREATE TABLE b (id int);\n${ALTER}UPDATE steps SET done = @v;`, 'v'],
+            ['a trigger', TRIGGER, ''],
+            ['a delimiter', `${step('a')}DELIMITER $$\n${TRIGGER}$$\nDELIMITER ;\n${step('b')}`, 'ab'],
+          ] as [string, string, string][])),
+    ])('a file with %s lets writes pass, and then runs each statement once', async (_, text, expected) => {
+      const release = await beginReading();
+      const migration = migrate({ '2.sql': text });
+      try {
+        await logged('tries again');
+        await sandbox.run(`${ask} 'INSERT INTO busy (id) VALUES (1)'`);
+      } finally {
+        await release();
+      }
+      await migration;
+      expect(await done()).toBe(expected);
+    });
+
+    test('a file that needs a temporary table stops, and repeats nothing', async () => {
+      const release = await beginReading();
+      const text = `${step('a')}COMMIT; CREATE TEMPORARY TABLE t (id int); ${ALTER} DELETE FROM t;`;
+      await expect(migrate({ '2.sql': text }).finally(release)).rejects.toThrow('2.sql');
+      expect(await done()).toBe('a');
+    });
+
+    if (engine !== 'postgresql') return;
+    test('an index that is built concurrently waits beyond the timeout, and is valid', async () => {
+      await migrate({ '1.sql': CREATE });
+      const writer = sandbox.run(`${ask} 'DELETE FROM steps WHERE false; SELECT pg_sleep(5)'`);
+      await sandbox.run(`until ${ask} 'SELECT wait_event FROM pg_stat_activity' | grep -q PgSleep; do sleep 0.1; done`);
+      const log = await migrate({ '2.sql': 'CREATE INDEX CONCURRENTLY IF NOT EXISTS by_done ON steps (done)' });
+      await writer;
+      expect(log).not.toContain('55P03');
+      expect(await sandbox.run(`${ask} "SELECT indisvalid FROM pg_index WHERE indexrelid = 'by_done'::regclass"`)).toBe(
+        't',
+      );
+    });
   });
 
   test('files that release 1.5.0 has recorded do not run again', async () => {

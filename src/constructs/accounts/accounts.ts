@@ -37,7 +37,8 @@ import {
   requireDatabases,
   userOf,
 } from '../toolkit/logins/application-databases';
-import { refuse } from '../validation/refuse';
+import { MIGRATOR_SUFFIX } from '../toolkit/logins/lock-timeout';
+import { refuse, warn } from '../validation/refuse';
 import { StatefulWorkload } from '../workload/stateful-workload';
 import { requireSamePassword } from './same-password';
 
@@ -220,6 +221,22 @@ export class Accounts extends Construct implements Declarations {
 
   public requireAccess(access: Access): void {
     requireLevel(this.servers, this.requireSupport(), access);
+  }
+
+  public get limitsLockWaits(): boolean {
+    return isOn(this.props, 'lockTimeout') && this.support?.knowsMigratorsBy === 'declaration';
+  }
+
+  /** Warns if the servers cannot tell that the role is a migration's. The Job of SQL files sets its timeout itself. */
+  public warnOfUnknownMigrator(name: string): void {
+    if (!isOn(this.props, 'lockTimeout') || this.support?.knowsMigratorsBy !== 'name') return;
+    if (name.endsWith(MIGRATOR_SUFFIX)) return;
+    warn(
+      this.servers,
+      `a migration logs in as '${name}'`,
+      `only a user whose name ends with ${MIGRATOR_SUFFIX} gives up a wait for a lock, so this migration can block the application`,
+      `Write user: '${name}${MIGRATOR_SUFFIX}', or leave user out`,
+    );
   }
 
   public sqlRunner(): SqlRunner {

@@ -8,6 +8,7 @@ import * as kplus from '../kplus';
 import { Locale } from '../model/contract/account-support';
 import { accountsName } from '../model/names';
 import { BoundSecret } from '../model/options/credentials';
+import { LOCK_SECONDS } from '../toolkit/logins/lock-timeout';
 
 export interface DeclaredDatabase {
   readonly name: string;
@@ -35,6 +36,8 @@ export interface Declarations {
   readonly hasOwnerDefaults: boolean;
   /** Whether the roles of migrations may use the reserved connections. */
   readonly reservesConnections: boolean;
+  /** Whether those roles give up a wait for a lock. */
+  readonly limitsLockWaits: boolean;
   readonly migrators: ReadonlySet<DatabaseRole>;
   readonly connections: { readonly secrets: readonly ConnectionSecret[] };
   readonly sharedLogins: SharedLogins;
@@ -48,11 +51,12 @@ const lines = (rows: readonly (readonly string[])[]): string => rows.map((row) =
 
 /** The file that the servers apply. toolkit/logins/accounts.sh describes it. */
 export function declared(accounts: Declarations): string {
-  const { databases, roles, hasRestore, hasOwnerDefaults, reservesConnections, migrators } = accounts;
+  const { databases, roles, hasRestore, hasOwnerDefaults, reservesConnections, limitsLockWaits, migrators } = accounts;
   const rows = [];
   if (hasRestore) rows.push(['restore', 'yes']);
   if (hasOwnerDefaults) rows.push(['defaults', '1.3']);
   if (reservesConnections) for (const { name } of migrators) rows.push(['migrator', name]);
+  if (limitsLockWaits) for (const { name } of migrators) rows.push(['lock-timeout', name, `${LOCK_SECONDS}s`]);
   return lines([...rows, ...databases.flatMap(rowsOfDatabase), ...roles.flatMap(rowsOfRole)]);
 }
 

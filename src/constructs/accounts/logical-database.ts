@@ -8,6 +8,7 @@ import { slugOf } from '../model/names';
 import { Access, DatabaseRoleOptions, PasswordOptions } from '../model/options/accounts-options';
 import { ConnectionSecretOptions, ConnectOptions } from '../model/options/connect-options';
 import { MigrateOptions, MigrationOptions, SqlMigrationOptions } from '../model/options/migration-options';
+import { MIGRATOR_SUFFIX } from '../toolkit/logins/lock-timeout';
 import { refuse } from '../validation/refuse';
 
 /**
@@ -184,10 +185,11 @@ export class LogicalDatabase extends Construct {
   }
 
   private addJob(request: MigrationRequest): ApiObject {
-    const { user: name = `${this.name}_migration` } = request;
+    const { user: name = this.name + MIGRATOR_SUFFIX } = request;
     const role = this.migrators.get(name) ?? this.addRole(name, { access: Access.OWNER });
     this.migrators.set(name, role);
     this.accounts.migrators.add(role);
+    if (!request.sql) this.accounts.warnOfUnknownMigrator(name);
     const { user, secretName } = role;
     return this.accounts.connections.addMigration({ database: this.name, user, secretName }, request);
   }

@@ -21,6 +21,7 @@ import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 import { MARIADB_NAMING, mysqlSettings } from '../mysql/databases';
 import { MARIADB_DIALECT, verifyTask } from '../mysql/dialects';
+import { withLockTimeout } from '../mysql/lock-timeout';
 import { MariadbOptions } from '../mysql/mariadb-options';
 import { MARIADB_PROFILE } from '../mysql/profile';
 import {
@@ -79,7 +80,9 @@ export class Mariadb extends SharedEngine {
     const server = addServer(workload, request, {
       name: 'mariadb',
       command: ['bash', `${PINNED}/start.sh`],
-      args: Object.entries(this.settings(workload, request)).map(([name, value]) => `${name}=${value}`),
+      args: Object.entries(withLockTimeout(request, this.settings(workload, request))).map(
+        ([name, value]) => `${name}=${value}`,
+      ),
       ports: { client: PORT, replication: 4567, increments: 4568, copies: 4444, positions: 4569 },
       environment: {
         POD_IP: kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_IP),

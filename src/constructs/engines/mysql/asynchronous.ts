@@ -45,6 +45,7 @@ import { values } from '../../workload/container-parts';
 import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';
+import { withLockTimeout } from './lock-timeout';
 
 const PORT = clientPorts('mysql').client;
 const REPLICATION = { replication_user: 'replicator', log_table: 'mysql.cdk8s_stateful_logs' };
@@ -159,7 +160,7 @@ export class AsynchronousMysql extends SharedEngine {
     const server = addServer(workload, request, {
       name: this.applicationName,
       command: ['bash', `${PINNED}/start.sh`],
-      args: Object.entries(settings).map(([name, value]) => option(name, value)),
+      args: Object.entries(withLockTimeout(request, settings)).map(([name, value]) => option(name, value)),
       ports: { mysql: PORT },
       environment: {
         ...values({ DATABASE: workload.name, SERVICE: workload.serviceName, DATA: datadir, MYSQL_HOME: SCRIPTS }),

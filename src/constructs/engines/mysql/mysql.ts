@@ -36,6 +36,7 @@ import { HAPROXY_IMAGE, SMALL, UNPRIVILEGED, values } from '../../workload/conta
 import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';
+import { withLockTimeout } from './lock-timeout';
 
 /** The proxy, which forwards to the primary, has the default port of MySQL, because most clients need the primary. */
 const PROXY_PORT = clientPorts('mysql').client;
@@ -170,7 +171,7 @@ export class Mysql extends SharedEngine {
     const server = addServer(workload, request, {
       name: 'mysql',
       command: ['bash', `${PINNED}/start.sh`],
-      args: asOptions(this.settings(workload, request)),
+      args: asOptions(withLockTimeout(request, this.settings(workload, request))),
       ports: { server: PORT },
       environment: {
         POD_IP: kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_IP),

@@ -8,6 +8,7 @@ import { Access } from '../../model/options/accounts-options';
 import { script } from '../../scripts/script';
 import { clientTask } from '../../toolkit/dumps/backup-task';
 import { defaultImage, shortName } from '../../toolkit/images/default-image';
+import { LOCK_SECONDS } from '../../toolkit/logins/lock-timeout';
 import { addExporter, leavesIdsToPlatform } from '../../toolkit/metrics/exporter';
 import { CERTIFICATES, Server, startupAttempts } from '../../toolkit/server/server';
 import { plannedMemory } from '../../toolkit/sizing/sizes';
@@ -28,7 +29,13 @@ export const mysqlAccounts = (
 ): AccountSupport => ({
   ...facts,
   access: Object.values(Access),
-  sqlRunner: { script: script('mysql/migrate.sh', { client }), dialect: SQL_DIALECT },
+  sqlRunner: {
+    script: isOn(request, 'lockTimeout')
+      ? script('mysql/migrate-with-retries.sh', { client, lock_seconds: LOCK_SECONDS })
+      : script('mysql/migrate.sh', { client }),
+    dialect: SQL_DIALECT,
+  },
+  knowsMigratorsBy: 'name',
   check: clientTask(workload, request, script('mysql/check.sh', { client }), service),
 });
 

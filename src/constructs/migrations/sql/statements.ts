@@ -23,19 +23,26 @@ interface Scan {
 const SPACE = /\s+/y;
 const WORD = /\w[\w$]*|./sy;
 const CLIENT_COMMAND = /\\[^\r\n]*/y;
+const DELIMITER_COMMAND = /DELIMITER[ \t]+\S+[^\r\n]*/iy;
 const COPY_DATA = /.*?(?:\n\\\.(?=\s|$)|$)/sy;
 
 export const statementsOf = (text: string, dialect: SqlDialect): Statement[] => scan(text, dialect).statements;
 
 export const linesOutsideQuotes = (text: string, dialect: SqlDialect): boolean[] => scan(text, dialect).outside;
 
-function scan(text: string, dialect: SqlDialect): Scan {
+/** The texts that the client sends, which differ from the statements after MySQL's DELIMITER. That command is `\d`. */
+export const requestsOf = (text: string, dialect: SqlDialect): Statement[] =>
+  scan(text, dialect, dialect.hasUnquotedBodies).statements;
+
+function scan(text: string, dialect: SqlDialect, followsDelimiter = false): Scan {
   const { lineComment, quoted, nestsComments, hasBackslashCommands } = dialect;
   const statements: Statement[] = [];
   const outside = [true];
   let words: string[] = [];
   let isGarbled = false;
   let at = 0;
+  let delimiter = ';';
+  let word = WORD;
   let [start, end, firstLine, lastLine] = [0, 0, 0, 0];
 
   function advance(token: string, isSpace: boolean): void {
@@ -76,14 +83,25 @@ function scan(text: string, dialect: SqlDialect): Scan {
       endStatement();
       words.push(take(CLIENT_COMMAND)!.split(/\s/)[0]);
       endStatement();
+    } else if (followsDelimiter && words.length === 0 && take(DELIMITER_COMMAND)) {
+      [, delimiter] = text.slice(start, end).split(/\s+/);
+      word = wordOr(delimiter);
+      words.push('\\d');
+      endStatement();
     } else {
-      const word = take(WORD)!;
-      if (word === ';' && !isInAtomicBody(words)) endStatement();
-      else words.push(word.toUpperCase());
+      const token = take(word)!;
+      if (token === delimiter && !isInAtomicBody(words)) endStatement();
+      else words.push(token.toUpperCase());
     }
   }
   endStatement();
   return { statements, outside };
+}
+
+/** Matches the delimiter, or a word up to it, as in `END$$`. */
+function wordOr(delimiter: string): RegExp {
+  const escaped = delimiter.replace(/\W/g, '\\$&');
+  return new RegExp(`${escaped}|\\w(?:(?!${escaped})[\\w$])*|.`, 'sy');
 }
 
 /** The body of a function in standard SQL, `BEGIN ATOMIC ...; END`, has semicolons outside of quotes. */

@@ -21,6 +21,8 @@ export interface AccountSupport {
   readonly hasOneDatabasePerRole?: boolean;
   /** The script that runs `run_files` of toolkit/logins/run-files.sh, for an engine with SQL. */
   readonly sqlRunner?: SqlRunner;
+  /** How the servers know the sessions of a migration, to limit their waits for locks: by a declared line, or by the name. */
+  readonly knowsMigratorsBy?: 'declaration' | 'name';
   /** Further files in /accounts. They are there only while databases are declared, and change in running pods. */
   readonly files?: { readonly [name: string]: string };
   /** Runs `check_logins` of toolkit/logins/check-logins.sh. It gets no password of the administrator. */

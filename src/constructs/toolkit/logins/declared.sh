@@ -11,6 +11,7 @@
 #   revoked    USER                 a version of a password that must no longer work
 #   attribute  ROLE  KEYWORD
 #   migrator   ROLE                 it may use the reserved connections
+#   lock-timeout  ROLE  DURATION    PostgreSQL ends its waits for locks
 #   defaults   1.3                  the rights of Defaults.V1_3 apply
 #   restore    yes                  the logins of an empty database wait for a restore
 #

@@ -20,7 +20,7 @@ export const accountsScript = (request: DatabaseRequest): string =>
 
 export function postgresqlAccounts(
   { name }: StatefulWorkload,
-  isEncrypted: boolean,
+  request: DatabaseRequest,
   databases: readonly ApplicationDatabase[],
 ): AccountSupport {
   return {
@@ -31,7 +31,13 @@ export function postgresqlAccounts(
     hasAttributes: true,
     hasLocales: true,
     hasPublications: true,
-    sqlRunner: { script: script('postgresql/accounts/migrate.sh'), dialect: SQL_DIALECT },
+    sqlRunner: {
+      script: script(
+        isOn(request, 'lockTimeout') ? 'postgresql/accounts/migrate-with-retries.sh' : 'postgresql/accounts/migrate.sh',
+      ),
+      dialect: SQL_DIALECT,
+    },
+    knowsMigratorsBy: 'declaration',
     files: {
       'roles.sql': script('postgresql/accounts/roles.sql'),
       'grants.sql': script('postgresql/accounts/grants.sql'),
@@ -43,7 +49,7 @@ export function postgresqlAccounts(
         PGPORT: String(PORT),
         PGCONNECT_TIMEOUT: '5',
         PGCLIENTENCODING: 'UTF8',
-        ...(isEncrypted ? { PGSSLMODE: 'require' } : {}),
+        ...(request.tls ? { PGSSLMODE: 'require' } : {}),
       }),
     },
   };

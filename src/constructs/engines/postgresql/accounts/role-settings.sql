@@ -8,6 +8,7 @@ SELECT rolname::text AS holder, setdatabase AS base, split_part(entry, '=', 1) A
 ) AS is_copy FROM pg_db_role_setting JOIN pg_roles ON oid = setrole, unnest(setconfig) AS entry;
 CREATE TEMP VIEW own AS SELECT * FROM settings WHERE NOT is_copy AND name <> 'cdk8s_stateful.copied';
 
+-- The timeout of a migration's role counts as a copy, so a setting of the role or of the owner wins.
 -- The base 0 stands for all databases. A role with the access `owner` acts as the owner only in that database.
 CREATE TEMP VIEW inherited AS SELECT DISTINCT ON (login, base, name) login AS holder, base, entry FROM (
   SELECT login, base, name, entry, 1 AS rank FROM logins JOIN own ON holder = role
@@ -15,6 +16,7 @@ CREATE TEMP VIEW inherited AS SELECT DISTINCT ON (login, base, name) login AS ho
   FROM owners JOIN pg_database USING (datname) JOIN own ON holder = declared AND base IN (0, oid)
   JOIN lines ON f = ARRAY['grant', f[2], datname::text, 'owner'] JOIN logins ON login = f[2] AND role <> declared
   WHERE :'has_defaults' AND name NOT IN (SELECT name FROM own WHERE holder IN (login, role) AND base = 0)
+  UNION ALL SELECT login, 0, 'lock_timeout', 'lock_timeout=' || f[3], 4 FROM logins JOIN lines ON f[1:2] = ARRAY['lock-timeout', role]
 ) AS offered WHERE name !~ '^(role$|cdk8s_stateful\.)'
 AND (login, base, name) NOT IN (SELECT holder, base, name FROM own)
 ORDER BY login, base, name, rank;

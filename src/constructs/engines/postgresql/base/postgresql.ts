@@ -231,8 +231,8 @@ export abstract class Postgresql extends SharedEngine {
   }
 
   /** @internal */
-  public _accountSupport(workload: StatefulWorkload, { tls }: DatabaseRequest): AccountSupport {
-    return postgresqlAccounts(workload, tls !== undefined, this.databases);
+  public _accountSupport(workload: StatefulWorkload, request: DatabaseRequest): AccountSupport {
+    return postgresqlAccounts(workload, request, this.databases);
   }
 
   private logins(workload: StatefulWorkload, { restore, generatedCredentials, tls }: DatabaseRequest): Logins {
