@@ -1,8 +1,10 @@
 /** The start of a container, as far as its own fields show it. */
 import type { Engine } from './engine';
 import type { Container } from '../manifest/api/types';
+import { startCommand } from '../manifest/scripts';
 
-export const commandLine = ({ command = [], args = [] }: Container): string => [...command, ...args].join(' ');
+export const commandLine = (container: Container): string =>
+  [...startCommand(container), ...(container.args ?? [])].join(' ');
 
 /** The text for a `Condition`, from the container alone. */
 export const containerText = (container: Container): string =>
@@ -20,7 +22,8 @@ export type Start = 'entry point' | 'server' | 'script';
 const ENTRY_POINT = /^(?:docker-)?entrypoint\.sh$/;
 const SCRIPT = /^(?:(?:ba|da|a|z)?sh|env|sleep|tail|.*\.(?:sh|py))$/;
 
-export function startOf({ command = [], args = [] }: Container, engine: Engine | undefined): Start {
+export function startOf(container: Container, engine: Engine | undefined): Start {
+  const [command, args] = [startCommand(container), container.args ?? []];
   const words = [...command, ...args].map((word) => (word.startsWith('-') ? word : word.split('/').at(-1)!));
   const isNamed = ENTRY_POINT.test(words[0] ?? '');
   const [first = '-'] = isNamed ? words.slice(1) : words;

@@ -7,6 +7,17 @@ export function originOf(text: string): string | undefined {
   return ORIGIN.exec(text)?.[1];
 }
 
+/** `sh -c SCRIPT NAME FOLDER`: see src/constructs/toolkit/tls/checked-certificates.ts. */
+const WORDS_OF_CERTIFICATE_CHECK = 5;
+
+/** The command of a container, without the check of its certificates, which only goes on to run that command. */
+export function startCommand({ command = [] }: { readonly command?: readonly string[] }): readonly string[] {
+  const script = command[2] ?? '';
+  const isChecked =
+    originOf(script) === 'shared/check-certificates.sh' || /^\. \S+\/shared-check-certificates\.sh$/.test(script);
+  return isChecked ? command.slice(WORDS_OF_CERTIFICATE_CHECK) : command;
+}
+
 /** Undoes `hideFromFlux`. */
 export const withWholeLines = (script: string): string => script.replace(/\$\\\n(?=[${])/g, '$');
 

@@ -142,6 +142,18 @@ export const SERVER_REFUSALS: readonly Refusal[] = [
     keepsServing: true,
   },
   {
+    id: 'certificate-unusable',
+    problem:
+      'The Secret with the certificate cannot be used: $fault. The server keeps its last files, but a new pod would get these.',
+    steps: [
+      {
+        text: 'Write a valid tls.crt, its tls.key and the ca.crt of its issuer into the Secret, in one change. Replace no pod until then.',
+      },
+    ],
+    keepsServing: true,
+    summary: 'has no usable certificate in its Secret',
+  },
+  {
     id: 'slot-behind',
     problem: 'The logical slot $slot has used over half of the WAL that it may keep. At the limit, it is lost.',
     steps: [

@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import { Yaml } from 'cdk8s';
 import { outcome } from '../edits/outcome';
 import { Scene } from '../fixture/judge';
-import { readSecret, renewCertificate } from '../fixture/secrets';
+import { issueCertificate, readSecret, renewCertificate } from '../fixture/secrets';
 import { hostOf, PODS } from '../fixture/target';
 import { Secrets } from '../nodes/cluster';
 import { Disaster } from './disaster';
@@ -75,17 +75,36 @@ export const SCALE_TO_ONE: Disaster = {
 };
 
 export const RENEWAL: Disaster = {
-  name: 'the certificate is renewed',
-  cause: async ({ database: { cluster, client, objects } }) => {
+  name: 'the certificate is renewed, after three wrong attempts',
+  cause: async ({ database: { cluster, client, objects }, recording }) => {
     const all = async (certificate: Secrets[string]): Promise<boolean> => {
       const serials = await Promise.all(PODS.map((pod) => client.ask<string>('served', { server: hostOf(pod) })));
       return serials.every((serial) => serial === new X509Certificate(certificate['tls.crt']).serialNumber);
     };
-    expect(await all(readSecret(cluster, 'certificate'))).toBe(true);
-    const renewed = renewCertificate(
-      cluster,
-      objects.find(({ kind }) => kind === 'Certificate'),
-    );
+    const pods = PODS.map((name) => cluster.pods.get(name)!);
+    const restarts = pods.map((pod) => pod.restarts);
+    const refusals = (): number[] =>
+      pods.map((pod) => new Set(pod.log(pod.spec.containers[0].name).match(/\(certificate-unusable\).*/g)).size);
+    const request = objects.find(({ kind }) => kind === 'Certificate');
+    const old = readSecret(cluster, 'certificate');
+    expect(await all(old)).toBe(true);
+    const attempts = [
+      { 'tls.crt': issueCertificate(request)['tls.crt'] },
+      { 'tls.crt': '' },
+      issueCertificate(request, -1),
+    ];
+    for (const [index, files] of attempts.entries()) {
+      cluster.setSecret('certificate', { ...old, ...files });
+      await cluster.until('each server says why it keeps its certificate', () =>
+        refusals().every((count) => count > index),
+      );
+      // A server would have loaded the files by then.
+      await pause(FILES_ARRIVE);
+      await recording.moreWrites();
+      expect(await all(old)).toBe(true);
+    }
+    expect(pods.map((pod) => pod.restarts)).toEqual(restarts);
+    const renewed = renewCertificate(cluster, request);
     await cluster.until('all servers show the new certificate', () => pause(5).then(() => all(renewed)));
   },
 };

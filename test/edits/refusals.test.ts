@@ -44,6 +44,7 @@ const CAUSES = {
   'a value that only the server can judge': 'parameter-rejected',
   'the files of another workload, of whose PVC plan warns': 'other-data mysql-other-data valkey-snapshot-only',
   'a subscriber, or a statement of an administrator': 'slot-behind slot-lost parameter-overridden',
+  'the content of a Secret': 'certificate-unusable',
   'an earlier merge': 'upgrade-taken-back failover-upgrade-taken-back migration-not-current',
   'the data or the backups': `upgrade-failed failover-upgrade-failed restore-target-has-data backup-missing backup-damaged
     backup-histories-differ backup-not-restorable archive-no-base-backup archive-histories-differ archive-incomplete

@@ -7,9 +7,12 @@ import { POOLER, poolerSecretName, taskLabels } from '../model/names';
 import { PoolerOptions } from '../model/options/pooler-options';
 import { certificateFile, Servers } from '../model/servers';
 import { curlContainer, leavesUserToCluster, RESTRICTED } from '../pods/supporting-pod';
+import { editRendered } from '../render/phases';
 import { Metadata } from '../render/plain-object';
+import { requirePod } from '../render/workloads';
 import { script } from '../scripts/script';
 import { addRights, SHORT_TOKEN_VOLUME, TOKEN_FOLDER, TOKEN_MOUNT } from '../toolkit/api/api-access';
+import { checkCertificates } from '../toolkit/tls/checked-certificates';
 import { requireWhole } from '../validation/require';
 import { checksumOfFiles } from '../workload/configuration-files';
 import { SMALL } from '../workload/container-parts';
@@ -18,6 +21,7 @@ import { requireFreeNames } from '../workload/taken-names';
 
 /** Debian with PgBouncer, and the user 998: https://github.com/cloudnative-pg/pgbouncer-containers */
 export const POOLER_IMAGE = 'ghcr.io/cloudnative-pg/pgbouncer:1.26.1';
+const CONTAINER = 'pgbouncer';
 const POOLER_USER = 998;
 
 const SETTINGS = '/settings';
@@ -54,6 +58,9 @@ export class Pooler extends Construct {
       spec: { replicas, selector: { matchLabels }, template: { metadata: { labels, annotations }, spec: this.pod() } },
     });
     this.deployment.addDependency(settings, ...rights);
+    editRendered(this.deployment, 'complete', (json) =>
+      checkCertificates(requirePod(this.deployment, json), [CONTAINER]),
+    );
     servers.pods.add(this.deployment, { role: POOLER, destination: 'api-server' });
     this.add('v1', 'Service', { spec: { selector: matchLabels, ports: [{ name: 'postgresql', port: PORT }] } });
     if (replicas > 1) {
@@ -119,7 +126,7 @@ export class Pooler extends Construct {
       ],
       containers: [
         {
-          ...renderContainer({ name: 'pgbouncer', image, command: ['sh', '-c', start], resources }),
+          ...renderContainer({ name: CONTAINER, image, command: ['sh', '-c', start], resources }),
           ports: [{ name: 'postgresql', containerPort: PORT }],
           readinessProbe: { tcpSocket: { port: PORT }, periodSeconds: 2 },
           securityContext: RESTRICTED,

@@ -7,6 +7,7 @@ import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { mountScripts, ScriptTexts } from '../scripts/mount-scripts';
 import { scriptsName } from '../scripts/scripts-config-map';
 import { joinLines } from '../scripts/whole-lines';
+import { checkCertificates, hasCheckedCertificates } from '../toolkit/tls/checked-certificates';
 import { StatefulWorkload } from '../workload/stateful-workload';
 
 /** Notes how the pods start before any JSON patch, so that `prove` can tell whether they still do. */
@@ -15,6 +16,11 @@ export function markStart(workload: StatefulWorkload, props: StatefulDatabasePro
     const maps = workload.node.findAll().filter((each): each is kplus.ConfigMap => each instanceof kplus.ConfigMap);
     const files = new Map(maps.map(({ name, data }) => [name, data]));
     const pod = JSON.parse(JSON.stringify(kplus.k8s.KubePod.manifest({ spec: workload._toPodSpec() })));
+    if (hasCheckedCertificates(props))
+      checkCertificates(
+        pod,
+        workload.containers.map(({ name }) => name),
+      );
     if (isOn(props, 'scriptsConfigMap')) {
       const texts: ScriptTexts = new Map();
       mountScripts(pod, scriptsName(workload.name), texts);

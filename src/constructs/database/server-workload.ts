@@ -1,4 +1,4 @@
-import { Duration } from 'cdk8s';
+import { ApiObject, Duration } from 'cdk8s';
 import { Construct } from 'constructs';
 import { markStart } from './mark-start';
 import { setProbeTimeouts } from './probe-timeouts';
@@ -15,9 +15,12 @@ import { DatabaseRequest } from '../model/contract/request-and-tasks';
 import { Servers } from '../model/servers';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { DatabasePods } from '../pods/database-pods';
+import { editRendered } from '../render/phases';
+import { requirePod } from '../render/workloads';
 import { isBuiltIn } from '../toolkit/base/built-in-engine';
 import { expandUserVariables } from '../toolkit/server/user-variables';
 import { RELOAD_ANNOTATION, renameCertificates } from '../toolkit/tls/certificates';
+import { checkCertificates, hasCheckedCertificates } from '../toolkit/tls/checked-certificates';
 import { refuse } from '../validation/refuse';
 import { TopologySpreadConstraint, WhenUnsatisfiable } from '../workload/options/topology-spread';
 import { StatefulWorkload } from '../workload/stateful-workload';
@@ -95,6 +98,11 @@ export function addEngine(
 export function finishServerPods({ engine, workload, props }: Servers, pods: DatabasePods): void {
   if (engine._isBuiltIn) expandUserVariables(workload);
   setProbeTimeouts(workload, props);
+  if (hasCheckedCertificates(props)) {
+    const set = ApiObject.of(workload);
+    const names = workload.containers.map(({ name }) => name);
+    editRendered(set, 'complete', (json) => checkCertificates(requirePod(set, json), names));
+  }
   pods.addServers();
   if (isBuiltIn(engine)) engine.finishPods?.(workload);
 }

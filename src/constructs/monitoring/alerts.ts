@@ -29,6 +29,7 @@ export function alertRules(servers: Servers, runbookUrl: string | undefined): ob
     bucketAlerts,
     poolerAlerts,
     slotAlerts,
+    expiryAlerts,
   ];
   const alerts = parts.flatMap((alertsOf) => alertsOf(servers));
   return alerts.map(({ summary, isCritical, ...rule }) => ({
@@ -133,6 +134,28 @@ function certificateAlerts(servers: Servers): Alert[] {
   const issued = `certmanager_certificate_not_before_timestamp_seconds{name="${props.tlsSecretName}"}`;
   const expr = `kube_pod_container_state_started${containers} < scalar(max(${issued}))`;
   return [{ alert: 'DatabaseCertificateNotLoaded', expr, for: '1h', summary: 'a server has its old certificate' }];
+}
+
+const EXPIRY_NOTICE_SECONDS = 14 * 24 * 3600;
+
+/**
+ * cert-manager reports its Certificates, and https://github.com/enix/x509-certificate-exporter any Secret. A certificate
+ * that lasts for days wakes nobody before its renewal is due.
+ */
+function expiryAlerts({ props, workload }: Servers): Alert[] {
+  const name = props.tlsSecretName;
+  if (name === undefined) return [];
+  const { namespace } = workload.metadata;
+  // Without `honorLabels`, Prometheus renames the label to exported_namespace.
+  const ofCertificate = (metric: string): string =>
+    namespace === undefined
+      ? `certmanager_certificate_${metric}_timestamp_seconds{name="${name}"}`
+      : `(${['namespace', 'exported_namespace'].map((label) => `certmanager_certificate_${metric}_timestamp_seconds{${label}="${namespace}", name="${name}"}`).join(' or ')})`;
+  const inNamespace = namespace === undefined ? '' : `secret_namespace="${namespace}", `;
+  const ofSecret = `x509_cert_not_after{${inNamespace}secret_name="${name}", secret_key="${props.tlsSecretKeys?.['tls.crt'] ?? 'tls.crt'}"}`;
+  const expiring = `((${ofCertificate('expiration')} > 0) or ${ofSecret}) < time() + ${EXPIRY_NOTICE_SECONDS}`;
+  const expr = `${expiring} unless on () ${ofCertificate('renewal')} > time()`;
+  return [{ alert: 'DatabaseCertificateExpires', expr, for: '1h', summary: 'its certificate expires within 14 days' }];
 }
 
 function exporterAlerts(servers: Servers): Alert[] {

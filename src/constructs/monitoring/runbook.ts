@@ -35,7 +35,12 @@ export const SECTIONS: readonly Section[] = [
   { anchor: 'a-standby-lags', alerts: ['DatabaseCopiesBehind'], effect: 'The latest writes have fewer copies' },
   {
     anchor: 'logins-are-refused',
-    alerts: ['DatabaseAccountsNotApplied', 'DatabaseConnectionsNearLimit', 'DatabaseCertificateNotLoaded'],
+    alerts: [
+      'DatabaseAccountsNotApplied',
+      'DatabaseConnectionsNearLimit',
+      'DatabaseCertificateNotLoaded',
+      'DatabaseCertificateExpires',
+    ],
     effect: 'New connections may fail, now or soon',
   },
   {

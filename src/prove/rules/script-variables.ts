@@ -2,6 +2,7 @@ import { foundInPods, placedContainers, podRule } from './pod-rule';
 import { inProse } from '../../base/format';
 import type { Container } from '../../manifest/api/types';
 import type { Manifests } from '../../manifest/objects';
+import { startCommand } from '../../manifest/scripts';
 import { configNamed, keysOf, valuesOf } from '../../subject/names/configs';
 import { type PodGroup } from '../../subject/pod-groups';
 import { isDatabase } from '../../subject/database';
@@ -37,7 +38,8 @@ export const scriptVariables = podRule({
 
 /** The library's scripts that the command has as text, or names as a file of a ConfigMap. */
 function scriptsOf(container: Container, { spec, written }: PodGroup, manifests: Manifests): string[] {
-  const { command = [], volumeMounts = [] } = container;
+  const { volumeMounts = [] } = container;
+  const command = startCommand(container);
   const texts = [...command];
   const file = /^\. (\S+)$/.exec(command[2] ?? '')?.[1] ?? command[1] ?? '';
   for (const { name, mountPath, subPath } of volumeMounts) {

@@ -326,8 +326,14 @@ test('with certificates, clients and standbys must use encrypted connections', (
     secret: { secretName: 'db-certificate', defaultMode: 0o440 },
   });
   const mount = { name: 'certificates', mountPath: '/etc/postgresql-certificates', readOnly: true };
-  for (const container of [pod.initContainers[0], pod.containers[0]])
-    expect(container.volumeMounts).toContainEqual(mount);
+  expect(pod.initContainers[0].volumeMounts).toContainEqual(mount);
+  // The server reads a checked copy at that path.
+  expect(pod.containers[0].volumeMounts).toEqual(
+    expect.arrayContaining([
+      { ...mount, name: 'certificates-of-postgresql', readOnly: false },
+      { ...mount, mountPath: '/certificates-secret' },
+    ]),
+  );
   expect(pod.containers[0].args).toEqual(
     expect.arrayContaining([
       'ssl=on',

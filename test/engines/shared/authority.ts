@@ -17,17 +17,21 @@ function runIn(given: Files, script: string, wanted: readonly string[]): Files {
 }
 
 /** Creates a CA. The function issues a certificate for names such as `DNS:a,DNS:b`, in the files of cert-manager. */
-export function newAuthority(): (names: string) => Files {
+export function newAuthority(): (names: string, days?: number) => Files {
   const create = `openssl req -x509 ${NEW_KEY} -keyout ca.key -out ca.crt -subj /CN=authority -days 2 \\
     -addext keyUsage=critical,keyCertSign`;
   const sign = `openssl req ${NEW_KEY} -keyout tls.key -subj /CN=server |
-    openssl x509 -req -CA ca.crt -CAkey ca.key -CAcreateserial -out tls.crt -days 2 -extfile names`;
+    openssl x509 -req -CA ca.crt -CAkey ca.key -CAcreateserial -out tls.crt -days "$(cat days)" -extfile names`;
   const ca = runIn({}, create, ['ca.crt', 'ca.key']);
-  return (names) => runIn({ ...ca, names: `subjectAltName=${names}\n` }, sign, ['ca.crt', 'tls.key', 'tls.crt']);
+  return (names, days = 2) =>
+    runIn({ ...ca, days: String(days), names: `subjectAltName=${names}\n` }, sign, ['ca.crt', 'tls.key', 'tls.crt']);
 }
 
 /** A certificate of a new CA. */
 export const authority = (names: string): Files => newAuthority()(names);
 
 /** The same, and a second certificate of that CA, with another key. */
-export const withRenewal = (names: string): Files[] => [names, names].map(newAuthority());
+export const withRenewal = (names: string): Files[] => {
+  const issue = newAuthority();
+  return [issue(names), issue(names)];
+};

@@ -9,6 +9,7 @@ const SHELL_IMAGE = 'busybox:1.37.0-musl';
 
 /** The folder with the commands of BusyBox, such as `sh` and `tar`. */
 export const SHELL = '/shell';
+export const SHELL_VOLUME = 'shell';
 
 /** Brings BusyBox to an image that lacks it: `copy` runs first, and fills the volume of `mount`. */
 export function copyShell(
@@ -18,7 +19,7 @@ export function copyShell(
 ): { readonly copy: DatabaseTask & { readonly image: string }; readonly mount: kplus.VolumeMount } {
   const volume =
     (workload.node.tryFindChild('Shell') as kplus.Volume | undefined) ??
-    kplus.Volume.fromEmptyDir(workload, 'Shell', 'shell');
+    kplus.Volume.fromEmptyDir(workload, 'Shell', SHELL_VOLUME);
   const mount = { path: SHELL, volume };
   const command = ['sh', '-c', script('shared/copy-shell.sh', { shell_folder: SHELL })];
   return { copy: { image, command, mounts: [mount] }, mount };

@@ -14,6 +14,7 @@ import { TaskPlan } from '../../../model/contract/task-plan';
 import { PINNED, script } from '../../../scripts/script';
 import { referencedNames, userText } from '../../../toolkit/server/user-variables';
 import { addZone, ZONE_VALUES } from '../../../toolkit/server/zone';
+import { CERTIFICATE_REPORT } from '../../../toolkit/tls/checked-certificates';
 import { refuse } from '../../../validation/refuse';
 import { literal, values } from '../../../workload/container-parts';
 import { ClientService } from '../../../workload/options/client-service';
@@ -235,6 +236,7 @@ export class Patroni extends Postgresql {
         slot_limit_file: SLOT_LIMIT_FILE,
         slot_report_file: SLOT_REPORT_FILE,
         rejection_file: PARAMETER_FILES.rejection_file,
+        certificate_report_file: `${CERTIFICATES}/${CERTIFICATE_REPORT}`,
       }),
       'create-replica.sh': script('postgresql/failover/create-replica.sh'),
       'may-promote.sh': script('postgresql/failover/may-promote.sh'),

@@ -2,7 +2,8 @@
 # Runs beside Patroni, and does what that leaves to an administrator: it rebuilds a standby whose WAL the primary no
 # longer has, drops the replication slots that no member can use, and reports why this member cannot work.
 #
-# Variables: those of library.sh. Values: scope_label, slot_limit_file, slot_report_file, rejection_file.
+# Variables: those of library.sh. Values: scope_label, slot_limit_file, slot_report_file, rejection_file,
+# certificate_report_file.
 
 . "$(dirname "$0")/library.sh"
 set +e
@@ -132,7 +133,7 @@ lacks_marker() {
 publish_refusal() {
   current=${last_refusal:+$refusal}
   # The refusals of the other loops, with the most urgent first.
-  for report in "$memory/backup-refusal" "$slot_report_file" "$rejection_file"; do
+  for report in "$memory/backup-refusal" "$certificate_report_file" "$slot_report_file" "$rejection_file"; do
     if [ -z "$current" ]; then current=$(cat "$report" 2> /dev/null); fi
   done
   if [ "$current" != "$published" ] && python3 "$here/member.py" report "$current"; then published=$current; fi
