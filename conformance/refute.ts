@@ -5,6 +5,7 @@
 import { parseArgs } from 'node:util';
 import { concluded } from './recordings';
 import { Checker, fileOf } from './refuter/checker';
+import { countsOf } from './refuter/coverage';
 import { programsOf } from './refuter/programs';
 import { traitsOf } from './refuter/traits';
 import { Case, FALSE_TICK, Result, Setting, tryAll } from './refuter/trial';
@@ -74,14 +75,21 @@ function print({ found, ofControl, ...each }: Result): void {
     ...found.remarks,
     ...(ofControl?.mismatches ?? []).map((line) => `control: ${line}`),
   ];
-  console.log([`${titleOf(each)}: ${found.ticks} ticks, ${found.replays.length} replays`, ...lines].join('\n  '));
+  console.log(
+    [`${titleOf(each)}: ${found.played.length} played ticks, ${found.replays.length} replays`, ...lines].join('\n  '),
+  );
 }
 
-function printTotals(results: readonly Result[]): void {
-  const ticks = results.reduce((sum, { found }) => sum + found.ticks, 0);
+/** Returns the kinds of ticks that no case has played. */
+function printTotals(results: readonly Result[]): string[] {
+  const played = results.flatMap(({ found }) => found.played);
+  const inChanges = results.reduce((sum, { found }) => sum + found.playedInChanges, 0);
+  const kinds = [...countsOf(played), ['a stated guarantee during a change', inChanges] as const];
+  for (const [kind, count] of kinds) console.log(`${`${count}`.padStart(6)} ${kind}`);
   const outcomes = results.flatMap(({ found }) => found.replays.map(({ outcome }) => outcome));
   const counts = [...groupedBy(outcomes, (outcome) => outcome)].map(([outcome, all]) => `${all.length} ${outcome}`);
-  console.log(`${results.length} cases with ${ticks} ticks. Replays: ${counts.join(', ') || 'none'}.`);
+  console.log(`${results.length} cases with ${played.length} played ticks. Replays: ${counts.join(', ') || 'none'}.`);
+  return kinds.flatMap(([kind, count]) => (count === 0 ? kind : []));
 }
 
 /**
@@ -108,7 +116,10 @@ async function main(): Promise<number> {
   const seeds = Array.from({ length: Number(count) }, (_, index) => Number(seed) + index);
   const cases = seeds.map((each) => ({ name: `case-${each}`, traits: traitsOf(each) }));
   const results = await resultsOf(setting, cases, print);
-  printTotals(results);
+  const unplayed = printTotals(results);
+  // A few cases cannot have every kind.
+  const gaps = cases.length < USUAL_CASES ? [] : unplayed;
+  for (const kind of gaps) console.log(`NOT PLAYED: ${kind}`);
 
   const suspects = results.filter(({ found }) => found.mismatches.length > 0);
   const again = await mismatchesOf(
@@ -124,7 +135,7 @@ async function main(): Promise<number> {
     const [{ suspect, mismatch }] = confirmed;
     console.log(`The first mismatch, shrunk: ${titleOf((await shrunk(setting, suspect, mismatch)) ?? suspect)}`);
   }
-  return concluded(results.length, confirmed.length);
+  return concluded(results.length, confirmed.length + gaps.length);
 }
 
 main().then(

@@ -4,6 +4,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dump } from 'js-yaml';
 import type { Draft } from './draft';
 import type { Answer } from './judge';
+import type { Plan } from '../../src/plan/report';
 
 const FOLDER = 'dist/refuter';
 /** Enough for the proofs for every replica count. A larger exploration stays undecided, and gives no tick to refute. */
@@ -36,6 +37,16 @@ export class Checker {
     });
   }
 
+  /** The stated guarantees that `plan` says a change breaks, as text. */
+  public objections(old: string, next: string): string {
+    const version = this.kubernetes === undefined ? '' : `--kubernetes ${this.kubernetes}`;
+    const { sets }: Plan = JSON.parse(this.outputOf(`plan ${fileOf(old)} ${fileOf(next)} ${version} --output json`));
+    return sets
+      .flatMap(({ consequences }) => consequences.filter(({ rule, fails }) => rule === 'stated' && fails))
+      .flatMap(({ details }) => details.flatMap(({ lines }) => lines))
+      .join('\n');
+  }
+
   private outputOf(words: string): string {
     const options = { shell: true, encoding: 'utf8', maxBuffer: 2 ** 29 } as const;
     const { stdout, stderr } = spawnSync(`${this.command} ${words}`, options);
@@ -44,8 +55,8 @@ export class Checker {
   }
 }
 
-export function write(draft: Draft, policies: string): void {
+export function write(draft: Draft, policies: string, name = draft.name): void {
   const documents = draft.objects.map((object) => dump(object, { noRefs: true, flowLevel: 5 }));
-  mkdirSync(`${FOLDER}/${draft.name}`, { recursive: true });
-  writeFileSync(fileOf(draft.name), [...documents, ...(draft.isGuarded ? [policies] : [])].join('---\n'));
+  mkdirSync(`${FOLDER}/${name}`, { recursive: true });
+  writeFileSync(fileOf(name), [...documents, ...(draft.isGuarded ? [policies] : [])].join('---\n'));
 }

@@ -7,6 +7,7 @@ export const SELECTOR = { matchLabels: { app: 'db', role: 'server' } };
 export const OF_APP = { matchLabels: { app: 'db' } };
 export const PROVISIONER = 'ebs.csi.aws.com';
 export const READINESS = 'cdk8s-stateful/readiness';
+export const GUARANTEES = 'cdk8s-stateful/guarantees';
 export const ORDER_GUARD = 'cdk8s-stateful/order-guard';
 
 export const imageOf = (tag: string): string => `example.com/store:${tag}`;
@@ -73,6 +74,10 @@ export class Draft {
 
   public get isGuarded(): boolean {
     return ORDER_GUARD in this.set.metadata.labels;
+  }
+
+  public get states(): boolean {
+    return GUARANTEES in this.set.metadata.annotations;
   }
 
   public get autoscales(): boolean {

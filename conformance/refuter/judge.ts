@@ -1,5 +1,5 @@
 /** Compares what happened with what a report says. */
-import type { Violation } from './witness';
+import type { Check } from './witness';
 import { failsOn } from '../../src/manifest/diagnostic';
 import { unique } from '../../src/manifest/grouped';
 import type { Cell, Statement } from '../../src/prove/report';
@@ -13,15 +13,26 @@ export interface Answer {
 export const ticksOf = ({ summary }: Answer): Statement[] =>
   summary?.statements.filter(({ status }) => status === 'proved') ?? [];
 
-/** One line for each tick that an event has contradicted. */
-export function falseTicks(answer: Answer, violations: readonly Violation[]): string[] {
-  const lines = violations.flatMap(({ guarantees, word = '', exception, event }) => {
-    const covering = ticksOf(answer).filter(
-      ({ text, exceptions = [] }) =>
-        text.includes(word) && !exceptions.some((each) => exception !== undefined && each.includes(exception)),
-    );
-    const texts = guarantees.map((id) => covering.find(({ guarantee }) => guarantee === id)?.text);
-    return texts.includes(undefined) ? [] : [`"${texts.join('; ')}", but ${event}`];
+/** The ticks that the event of a check would contradict. With several guarantees, it takes a tick of each. */
+function ticksAtStake(ticks: readonly Statement[], { guarantees, words = [], exception }: Check): Statement[] {
+  const covering = ticks.filter(
+    ({ guarantee, text, exceptions = [] }) =>
+      guarantees.includes(guarantee!) &&
+      words.every((word) => text.includes(word)) &&
+      !exceptions.some((each) => exception !== undefined && each.includes(exception)),
+  );
+  return guarantees.every((id) => covering.some(({ guarantee }) => guarantee === id)) ? covering : [];
+}
+
+/** The ticks that a play could have contradicted. */
+export const playedTicks = (ticks: readonly Statement[], checks: readonly Check[]): Statement[] =>
+  unique(checks.flatMap((check) => ticksAtStake(ticks, check)));
+
+/** One line for each event that has contradicted a tick. */
+export function falseTicks(ticks: readonly Statement[], checks: readonly Check[]): string[] {
+  const lines = checks.flatMap((check) => {
+    const texts = check.isBroken ? ticksAtStake(ticks, check).map(({ text }) => text) : [];
+    return texts.length === 0 ? [] : [`"${texts.join('; ')}", but ${check.event}`];
   });
   return unique(lines);
 }

@@ -32,6 +32,11 @@ export class Kubelets {
     }
   }
 
+  /** Whether the containers of a pod have started, and have not stopped. */
+  public runs({ metadata }: any): boolean {
+    return ![undefined, 'failed', 'stopped'].includes(this.reported.get(metadata.uid));
+  }
+
   private newStateOf(pod: any): State | undefined {
     const state = pod?.spec.nodeName ? this.script(pod) : undefined;
     return state === this.reported.get(pod?.metadata.uid) ? undefined : state;

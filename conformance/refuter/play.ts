@@ -1,7 +1,9 @@
 /** Plays out the ticks of one case: what a user does in the life of a StatefulSet. It knows no report. */
-import { imageOf } from './draft';
+import { Draft, imageOf } from './draft';
 import { BROKEN, hasNode, isTerminating, Stage } from './stage';
-import { Violation, Witness } from './witness';
+import { LEAST_READY } from './traits';
+import { Check, Operation, Witness } from './witness';
+import type { ManifestChange } from './changes';
 import { isReady } from '../../test/cluster-bench/bench';
 
 const CONVERGES = ['rollout/converges'];
@@ -16,15 +18,17 @@ export class Play {
   }
 
   /** Each act begins with a settled StatefulSet, so the play ends with the first act that gets stuck. */
-  public async run(): Promise<Violation[]> {
-    const { stage, witness } = this;
-    const acts = [
+  public async run(): Promise<Check[]> {
+    const { stage } = this;
+    return this.perform([
       () => this.start(),
       () => this.drainOnce(),
       () => this.drainTwice(),
       () => this.updateBesideFailedPod(),
       () => this.updateTwice(),
+      () => this.drainBesideUpdate(),
       () => this.stopEverything(),
+      () => this.drainBesideScaleDown(),
       () => this.scaleDown(),
       async () => !stage.draft.autoscales || this.drainAtMinimum(),
       () => this.updateFewerPods(),
@@ -32,21 +36,47 @@ export class Play {
       async () => stage.draft.votes || this.addPodsForAWhile(),
       () => this.breakAndUninstall(),
       () => this.installBroken(),
-    ];
+    ]);
+  }
+
+  /** Applies other manifests to a running StatefulSet. Only the checks of that change count. */
+  public async runChange(change: ManifestChange, next: Draft): Promise<Check[]> {
+    const { stage, witness } = this;
+    const install = async (): Promise<boolean> => {
+      await stage.install();
+      return stage.settles();
+    };
+    const apply = async (): Promise<boolean> => {
+      [witness.operation, witness.beside] = change.operations;
+      if (witness.beside === 'drain')
+        await this.whileNewPodsStart(
+          () => stage.apply(next),
+          () => this.drainAll(),
+        );
+      // Every change keeps the second pod.
+      else await this.besideFailedPod(() => stage.apply(next), 1);
+      await stage.rests();
+      return true;
+    };
+    return this.perform([install, apply]);
+  }
+
+  private async perform(acts: readonly (() => Promise<boolean>)[]): Promise<Check[]> {
+    const { stage, witness } = this;
     for (const act of acts) {
       const canGoOn = await act();
-      witness.operation = undefined;
+      witness.operation = witness.beside = undefined;
       if (!canGoOn) break;
     }
     // The scheduler would try a pending pod again after each change of another case.
     if (!stage.pods.every(hasNode)) await stage.uninstall();
-    return witness.violations;
+    return witness.checks;
   }
 
-  private async finishes(what: string, guarantees: readonly string[], more: Partial<Violation> = {}): Promise<boolean> {
-    if (await this.stage.settles()) return true;
-    this.witness.noteStuck(what, guarantees, more);
-    return false;
+  private async finishes(what: string, guarantees: readonly string[], more: Partial<Check> = {}): Promise<boolean> {
+    const isSettled = await this.stage.settles();
+    this.witness.checkEnd(!isSettled, what, guarantees, more);
+    return isSettled;
   }
 
   /** Only these pods are up during the work. The others have failed, or are slow to start. */
@@ -67,19 +97,21 @@ export class Play {
   private async start(): Promise<boolean> {
     this.witness.operation = 'start';
     await this.stage.install();
-    if (await this.finishes('the first start', ['boot/completes', 'stated/starts-from-nothing'])) return true;
-    this.witness.notePending('a pod gets no node at the first start');
-    return false;
+    const isFinished = await this.finishes('the first start', ['boot/completes', 'stated/starts-from-nothing']);
+    this.witness.checkPending('a pod gets no node at the first start');
+    return isFinished;
   }
 
   private async drain(what: string): Promise<boolean> {
     const { stage, witness } = this;
     const node = stage.pods[0].spec.nodeName;
-    if (await stage.drains(node)) {
+    const isDrained = await stage.drains(node);
+    witness.check(!isDrained, `${what} does not finish`, ['availability/drainable']);
+    if (isDrained) {
       await stage.reaches(() => stage.isSettled());
-      if (stage.pods.some(({ spec }) => spec.nodeName === node))
-        witness.note('a pod returns to the drained node', ['availability/drainable']);
-    } else witness.note(`${what} does not finish`, ['availability/drainable']);
+      const hasReturned = stage.pods.some(({ spec }) => spec.nodeName === node);
+      witness.check(hasReturned, 'a pod returns to the drained node', ['availability/drainable']);
+    }
     await stage.cordon(node, false);
     return stage.settles();
   }
@@ -109,9 +141,53 @@ export class Play {
     return stage.settles();
   }
 
-  private besideFailedPod(edit: () => Promise<void>): Promise<void> {
+  /** Each step comes to rest before the next, and no new pod gets ready meanwhile. */
+  private whileNewPodsStart(...steps: readonly (() => Promise<unknown>)[]): Promise<void> {
+    return this.withOnly(this.presentPods(), async () => {
+      for (const step of steps) {
+        await step();
+        await this.stage.rests();
+      }
+    });
+  }
+
+  /** Tries to evict each ready pod once, from the lowest up. */
+  private async drainAll(): Promise<void> {
+    for (const { metadata } of this.stage.pods.filter(isReady)) await this.stage.evict(metadata.name);
+  }
+
+  private async drainBeside(operation: Operation, ...steps: readonly (() => Promise<unknown>)[]): Promise<boolean> {
+    [this.witness.operation, this.witness.beside] = [operation, 'drain'];
+    await this.whileNewPodsStart(...steps);
+    return this.stage.settles();
+  }
+
+  private async drainBesideUpdate(): Promise<boolean> {
     const { stage } = this;
-    const failed = stage.pods[0].metadata.uid;
+    const drain = (): Promise<void> => this.drainAll();
+    return (
+      !stage.draft.states ||
+      ((await this.drainBeside('update', drain, () => stage.setImage(imageOf('6')))) &&
+        this.drainBeside('update', () => stage.setImage(imageOf('7')), drain))
+    );
+  }
+
+  /** A scale-down that leaves no spare pod is an exception of the tick. */
+  private async drainBesideScaleDown(): Promise<boolean> {
+    const { stage } = this;
+    const replicas = Math.max(stage.draft.majority, LEAST_READY + 1);
+    if (!stage.draft.states || replicas >= stage.draft.replicas) return true;
+    const steps = [() => this.drainAll(), () => stage.edit({ replicas }), () => this.drainAll()];
+    if (!(await this.drainBeside('scale-down', ...steps))) return false;
+    this.witness.operation = undefined;
+    await stage.rests();
+    await stage.edit({ replicas: stage.draft.replicas });
+    return stage.settles();
+  }
+
+  private besideFailedPod(edit: () => Promise<void>, slot = 0): Promise<void> {
+    const { stage } = this;
+    const failed = stage.pods[slot].metadata.uid;
     return this.withOnly(
       ({ metadata }) => metadata.uid !== failed,
       async () => {
@@ -125,7 +201,7 @@ export class Play {
   private async updateBesideFailedPod(): Promise<boolean> {
     this.witness.operation = 'update';
     await this.besideFailedPod(() => this.stage.setImage(imageOf('2')));
-    return this.finishes('an update beside a failed pod', CONVERGES, { word: 'update' });
+    return this.finishes('an update beside a failed pod', CONVERGES, { words: ['update'] });
   }
 
   /** The image is taken back after the highest pod has got it, while the pod below it is slow to start. */
@@ -142,7 +218,7 @@ export class Play {
         }
       },
     );
-    return this.finishes('a second update', CONVERGES, { word: 'update' });
+    return this.finishes('a second update', CONVERGES, { words: ['update'] });
   }
 
   private async stopEverything(): Promise<boolean> {
@@ -157,15 +233,16 @@ export class Play {
     const { stage } = this;
     this.witness.operation = 'scale-down';
     await this.besideFailedPod(() => stage.edit({ replicas: stage.draft.majority }));
-    const isFinished = await this.finishes('a scale-down', CONVERGES, { word: 'scale-down' });
+    const isFinished = await this.finishes('a scale-down', CONVERGES, { words: ['scale-down'] });
     // For the garbage collector.
     await stage.rests();
+    if (stage.draft.majority < stage.draft.replicas) this.witness.checkClaims('scale-down');
     return isFinished;
   }
 
   private async updateFewerPods(): Promise<boolean> {
     await this.stage.setImage(imageOf('4'));
-    return this.finishes('an update after a scale-down', CONVERGES, { word: 'update' });
+    return this.finishes('an update after a scale-down', CONVERGES, { words: ['update'] });
   }
 
   private async scaleUp(replicas: number): Promise<boolean> {
@@ -173,9 +250,9 @@ export class Play {
     this.witness.operation = 'start';
     await this.stage.edit({ replicas });
     const what = isWritten ? 'a scale-up to the written replicas' : 'a scale-up beyond the written replicas';
-    if (await this.finishes(what, CONVERGES, { word: 'scale-up' })) return true;
-    if (isWritten) this.witness.notePending('a pod gets no node at a scale-up');
-    return false;
+    const isFinished = await this.finishes(what, CONVERGES, { words: ['scale-up'] });
+    if (isWritten) this.witness.checkPending('a pod gets no node at a scale-up');
+    return isFinished;
   }
 
   private async addPodsForAWhile(): Promise<boolean> {
@@ -200,6 +277,7 @@ export class Play {
     this.witness.operation = 'deletion';
     await stage.uninstall();
     await stage.rests();
+    this.witness.checkClaims('deletion');
     return recovers && stage.pods.length === 0;
   }
 
@@ -209,7 +287,7 @@ export class Play {
     await stage.rests();
     // A first install has unused volumes. Here the deletion may have released the hand-made volumes.
     if (stage.set.spec.persistentVolumeClaimRetentionPolicy.whenDeleted === 'Delete' && !stage.pods.every(hasNode)) {
-      this.witness.notePending('a pod gets no node when the StatefulSet is created again');
+      this.witness.checkPending('a pod gets no node when the StatefulSet is created again');
       return false;
     }
     return this.correctImage('the correction of a broken first install', 'first install');

@@ -51,7 +51,8 @@ export class Replay {
   public async run(): Promise<Replayed> {
     const { stage, witness } = this;
     const { guarantee, stuck, timeline } = this.counterexample;
-    const isBroken = (): boolean => witness.violations.some(({ guarantees }) => guarantees.includes(guarantee));
+    const isBroken = (): boolean =>
+      witness.checks.some((check) => check.isBroken && check.guarantees.includes(guarantee));
     const usual = stage.kubelets.script;
     await this.begin(timeline.start);
     // The scenario `placement` has no kubelets.
@@ -226,10 +227,10 @@ export class Replay {
       // A budget that has not counted the last change yet would allow an eviction.
       await stage.rests();
       const drained = stage.all('Node').find(({ spec }) => spec.unschedulable)?.metadata.name;
-      if (drained !== undefined && !(await stage.drains(drained))) witness.note('a drain does not finish', [guarantee]);
+      if (drained !== undefined) witness.checkEnd(!(await stage.drains(drained)), 'a drain', [guarantee]);
     } else if (!(await stage.reaches(() => stage.isSettled()))) {
-      if (['placement/schedulable', 'storage/binds'].includes(guarantee)) witness.notePending('a pod gets no node');
-      else witness.noteStuck('the run', [guarantee]);
+      if (['placement/schedulable', 'storage/binds'].includes(guarantee)) witness.checkPending('a pod gets no node');
+      else witness.checkEnd(true, 'the run', [guarantee]);
     }
   }
 }

@@ -172,6 +172,15 @@ export class Stage {
     this.set = await this.client.ask((api) => api.get(this.setPath));
   }
 
+  /** Writes the StatefulSet and the budgets of other manifests. */
+  public async apply({ name, set, others }: Draft): Promise<void> {
+    for (const { kind, metadata, spec } of others) {
+      if (kind !== 'PodDisruptionBudget') continue;
+      await this.patch(`/apis/policy/v1/namespaces/${name}/poddisruptionbudgets/${metadata.name}`, { spec });
+    }
+    await this.edit(set.spec);
+  }
+
   public setImage(image: string): Promise<void> {
     return this.edit({ template: { spec: { containers: [{ name: 'db', image }] } } });
   }

@@ -1,6 +1,6 @@
 /** Generates cases. A case is a list of traits, and each trait edits the draft. No trait says what it leads to. */
 import { createHash } from 'node:crypto';
-import { Draft, HOST, OF_APP, ORDER_GUARD, READINESS, SELECTOR, ZONE } from './draft';
+import { Draft, GUARANTEES, HOST, OF_APP, ORDER_GUARD, READINESS, SELECTOR, ZONE } from './draft';
 
 type Edit = (draft: Draft) => unknown;
 
@@ -15,6 +15,8 @@ const STATED = [
   `at least ${LEAST_READY} ready during update`,
   `at least ${LEAST_READY} ready during scale-down`,
   `at least ${LEAST_READY} ready during drain`,
+  `at least ${LEAST_READY} ready during update, drain`,
+  `at least ${LEAST_READY} ready`,
   'keeps volumes',
   `updates at most ${CANARIES}`,
   'starts from nothing',
@@ -65,6 +67,14 @@ function voters(draft: Draft): void {
   parallel(draft);
   draft.set.metadata.annotations[READINESS] = 'majority';
 }
+
+function standbys(draft: Draft): void {
+  parallel(draft);
+  draft.set.metadata.annotations[READINESS] = 'primary';
+}
+
+const stated: Edit = ({ set }) => (set.metadata.annotations[GUARANTEES] = STATED.join('\n'));
+const canary: Edit = (draft) => inSet({ updateStrategy: { rollingUpdate: { partition: draft.replicas - 1 } } })(draft);
 
 function taintZone({ nodes }: Draft): void {
   for (const { spec } of nodes.filter(({ metadata }) => metadata.labels[ZONE] === 'zone-0'))
@@ -125,16 +135,16 @@ function takenVolume(draft: Draft): void {
 /** With the chance in percent, a case gets one trait of a group. Later groups build on earlier groups. */
 const GROUPS: readonly (readonly [chance: number, traits: Readonly<Record<string, Edit>>])[] = [
   [35, Object.fromEntries([2, 4, 5, 6].map((replicas) => [`${replicas} replicas`, inSet({ replicas })]))],
-  [70, { parallel, voters }],
-  [25, { 'order guard': ({ set }) => (set.metadata.labels[ORDER_GUARD] = 'true') }],
-  [25, { stated: ({ set }) => (set.metadata.annotations['cdk8s-stateful/guarantees'] = STATED.join('\n')) }],
+  [70, { parallel, voters, standbys }],
+  [40, { 'order guard': ({ set }) => (set.metadata.labels[ORDER_GUARD] = 'true') }],
+  [35, { stated, 'stated, with a canary': (draft) => [stated, canary].map((edit) => edit(draft)) }],
   [
     35,
     {
       'ordinals from 5': inSet({ ordinals: { start: 5 } }),
       'OnDelete': inSet({ updateStrategy: { type: 'OnDelete' } }),
       'two updates at once': inSet({ updateStrategy: { rollingUpdate: { maxUnavailable: 2 } } }),
-      'canary': (draft) => inSet({ updateStrategy: { rollingUpdate: { partition: draft.replicas - 1 } } })(draft),
+      canary,
       'partition 1': inSet({ updateStrategy: { rollingUpdate: { partition: 1 } } }),
       'minReadySeconds': inSet({ minReadySeconds: 1 }),
       'whenScaled': inSet({ persistentVolumeClaimRetentionPolicy: { whenScaled: 'Delete' } }),

@@ -1,9 +1,10 @@
 /** Checks cases, plays them on one control plane, replays their counterexamples there, and compares. */
 import { loadAll } from 'js-yaml';
+import { changedDraft, changesOf, ManifestChange } from './changes';
 import { Checker, write } from './checker';
 import { Client } from './client';
 import { HOLDING_POLICY } from './holds';
-import { Answer, failingCells, falseTicks, ticksOf } from './judge';
+import { Answer, failingCells, falseTicks, playedTicks, ticksOf } from './judge';
 import { Plane } from './plane';
 import { Play } from './play';
 import { pulse } from './pulse';
@@ -11,8 +12,8 @@ import { Counterexample, Replay, Replayed } from './replay';
 import { createAll } from './setup';
 import { Stage } from './stage';
 import { draftOf } from './traits';
-import type { Violation } from './witness';
-import type { Cell } from '../../src/prove/report';
+import type { Check } from './witness';
+import type { Cell, Statement } from '../../src/prove/report';
 
 export interface Case {
   readonly name: string;
@@ -34,9 +35,19 @@ interface CellReplayed extends Replayed {
   readonly cell: Cell;
 }
 
+/** What one checker says about one case. */
+interface Claims {
+  readonly answer: Answer;
+  /** For each change: the ticks of stated guarantees to which `plan` has no objection. */
+  readonly inChanges: readonly (readonly Statement[])[];
+}
+
 /** How the answer of one checker for one case has fared. */
 export interface Finding {
-  readonly ticks: number;
+  /** The ticks that the play could have contradicted. */
+  readonly played: readonly Statement[];
+  /** The stated guarantees that `plan` let pass, and that the play of the change could have contradicted. */
+  readonly playedInChanges: number;
   readonly replays: readonly Replayed[];
   /** Equal in another play of the same case. */
   readonly mismatches: readonly string[];
@@ -65,23 +76,55 @@ async function replayed(plane: Plane, { name, traits }: Case, cell: Cell, copy: 
   return { ...(await new Replay(stage, { ...renamed, guarantee: cell.guarantee }).run()), cell };
 }
 
-async function played(plane: Plane, { name, traits }: Case): Promise<Violation[]> {
+async function played(plane: Plane, { name, traits }: Case): Promise<Check[]> {
   const stage = new Stage(plane, draftOf(name, traits));
   await stage.setUp();
   return new Play(stage).run();
 }
 
-function findingOf(answer: Answer, violations: readonly Violation[], all: readonly CellReplayed[]): Finding {
-  const starts = !violations.some(({ guarantees }) => guarantees.includes('boot/completes'));
+/** Each change has a copy of the case. */
+async function playedChange(
+  plane: Plane,
+  { name, traits }: Case,
+  change: ManifestChange,
+  at: number,
+): Promise<Check[]> {
+  const copy = `${name}-change-${at}`;
+  const stage = new Stage(plane, draftOf(copy, traits));
+  await stage.setUp();
+  const checks = await new Play(stage).runChange(change, changedDraft(copy, traits, change));
+  return checks.map((check) => ({ ...check, event: `${check.event}, after a change to ${change.name}` }));
+}
+
+function claimsOf(checker: Checker, answer: Answer, { name, traits }: Case, policies: string): Claims {
+  const stated = ticksOf(answer).filter(({ guarantee }) => guarantee!.startsWith('stated/'));
+  const inChanges = changesOf(draftOf(name, traits)).map((change, at) => {
+    write(changedDraft(name, traits, change), policies, `${name}-changed-${at}`);
+    const objections = checker.objections(name, `${name}-changed-${at}`);
+    return stated.filter(({ text }) => !objections.includes(`"${text}"`));
+  });
+  return { answer, inChanges };
+}
+
+function findingOf(
+  { answer, inChanges }: Claims,
+  [checks, ...ofChanges]: readonly Check[][],
+  all: readonly CellReplayed[],
+): Finding {
+  const starts = !checks.some(({ isBroken, guarantees }) => isBroken && guarantees.includes('boot/completes'));
   const replays = all.map((each): CellReplayed =>
     starts || each.outcome === 'broken' ? each : { ...each, outcome: 'blocked' },
   );
   const onlyRead = starts ? failingCells(answer).filter(({ counterexample }) => !counterexample) : [];
   return {
-    ticks: ticksOf(answer).length,
+    played: playedTicks(ticksOf(answer), checks),
+    playedInChanges: ofChanges.flatMap((each, at) => playedTicks(inChanges[at], each)).length,
     replays,
     mismatches: [
-      ...falseTicks(answer, violations).map((line) => `${FALSE_TICK}: ${line}`),
+      ...[
+        ...falseTicks(ticksOf(answer), checks),
+        ...ofChanges.flatMap((each, at) => falseTicks(inChanges[at], each)),
+      ].map((line) => `${FALSE_TICK}: ${line}`),
       ...replays.flatMap(({ outcome, cell }) => (outcome === 'not broken' ? mismatchOf(cell) : [])),
     ],
     remarks: [
@@ -93,20 +136,24 @@ function findingOf(answer: Answer, violations: readonly Violation[], all: readon
   };
 }
 
-async function tried(plane: Plane, each: Case, answer: Answer, control?: Answer): Promise<Result> {
+async function tried(plane: Plane, each: Case, claims: Claims, control?: Claims): Promise<Result> {
   const { suspected } = each;
   const runsOf = (of: Answer): Cell[] =>
     failingCells(of).filter((cell) => cell.counterexample && (suspected?.includes(mismatchOf(cell)) ?? true));
-  const own = runsOf(answer);
-  const others = control ? runsOf(control).filter((cell) => !own.map(titleOf).includes(titleOf(cell))) : [];
-  const [violations, ...replays] = await Promise.all([
-    (suspected?.some((line) => line.startsWith(FALSE_TICK)) ?? true) ? played(plane, each) : [],
-    ...[...own, ...others].map((cell, index) => replayed(plane, each, cell, `${each.name}-replay-${index}`)),
+  const own = runsOf(claims.answer);
+  const others = control ? runsOf(control.answer).filter((cell) => !own.map(titleOf).includes(titleOf(cell))) : [];
+  const playAll = (): Promise<Check[]>[] => [
+    played(plane, each),
+    ...changesOf(draftOf(each.name, each.traits)).map((change, at) => playedChange(plane, each, change, at)),
+  ];
+  const [checks, replays] = await Promise.all([
+    (suspected?.some((line) => line.startsWith(FALSE_TICK)) ?? true) ? Promise.all(playAll()) : [[]],
+    Promise.all([...own, ...others].map((cell, index) => replayed(plane, each, cell, `${each.name}-replay-${index}`))),
   ]);
   return {
     ...each,
-    found: findingOf(answer, violations, replays.slice(0, own.length)),
-    ofControl: control && findingOf(control, violations, replays.slice(own.length)),
+    found: findingOf(claims, checks, replays.slice(0, own.length)),
+    ofControl: control && findingOf(control, checks, replays.slice(own.length)),
   };
 }
 
@@ -118,7 +165,9 @@ export async function tryAll(
 ): Promise<void> {
   const { checker, control, programs, policies } = setting;
   for (const { name, traits } of cases) write(draftOf(name, traits), policies);
-  const [answers, ofControl] = [checker, control].map((each) => each?.answers(cases.map(({ name }) => name)));
+  const [claims, ofControl] = [checker, control].map((each) =>
+    each?.answers(cases.map(({ name }) => name)).map((answer, at) => claimsOf(each, answer, cases[at], policies)),
+  );
   await Plane.with(programs, async (plane) => {
     await createAll(new Client(plane), [...loadAll(policies).filter(Boolean), ...HOLDING_POLICY]);
     pulse(plane).catch(plane.fail);
@@ -126,7 +175,7 @@ export async function tryAll(
     for (let beats = 0; beats < 2; beats++) await plane.nextBeat();
     const waiting = cases.entries();
     const work = async (): Promise<void> => {
-      for (const [at, each] of waiting) report(await tried(plane, each, answers![at], ofControl?.[at]));
+      for (const [at, each] of waiting) report(await tried(plane, each, claims![at], ofControl?.[at]));
     };
     await Promise.all(Array.from({ length: SIDE_BY_SIDE }, work));
   });

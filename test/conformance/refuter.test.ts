@@ -1,11 +1,12 @@
 /** Goal: the refuter calls a tick false only if an event contradicts its words, and an operation stuck only at rest. */
-import { falseTicks } from '../../conformance/refuter/judge';
+import { countsOf } from '../../conformance/refuter/coverage';
+import { falseTicks, playedTicks, ticksOf } from '../../conformance/refuter/judge';
 import { Rest } from '../../conformance/refuter/rest';
 import { awaitsEvictedPod } from '../../conformance/refuter/stage';
 import { inRealOrder } from '../../conformance/refuter/steps';
 
 const tick = (guarantee: string, text: string, more = {}): any => ({ guarantee, text, status: 'proved', ...more });
-const answer = (...statements: any[]) => ({ summary: { statements }, cells: [] });
+const answer = (...statements: any[]) => ticksOf({ summary: { statements }, cells: [] });
 
 test.each([
   ['updates finish', {}, ['"updates finish", but it hangs']],
@@ -14,15 +15,36 @@ test.each([
   ['updates finish', { status: 'unknown' }, []],
   ['scale-downs finish', {}, []],
 ])('%s with %j', (text, more, expected) => {
-  const violation = { guarantees: ['converges'], word: 'update', exception: 'first install', event: 'it hangs' };
+  const violation = {
+    guarantees: ['converges'],
+    words: ['update'],
+    exception: 'first install',
+    event: 'it hangs',
+    isBroken: true,
+  };
   expect(falseTicks(answer(tick('converges', text, more)), [violation])).toEqual(expected);
 });
 
 test('an event with two possible causes contradicts only both ticks together', () => {
-  const violations = [{ guarantees: ['fits', 'binds'], event: 'a pod waits' }];
+  const violations = [{ guarantees: ['fits', 'binds'], event: 'a pod waits', isBroken: true }];
   const ticks = [tick('fits', 'pods fit'), tick('binds', 'PVCs bind')];
   expect(falseTicks(answer(ticks[0]), violations)).toEqual([]);
   expect(falseTicks(answer(...ticks), violations)).toEqual(['"pods fit; PVCs bind", but a pod waits']);
+});
+
+test('a tick counts as played only if an event could have contradicted it', () => {
+  const ticks = ['updates finish', 'scale-downs finish'].map((text) => tick('rollout/converges', text));
+  const checks = [{ guarantees: ['rollout/converges'], words: ['update'], event: 'it hangs', isBroken: false }];
+  const played = playedTicks([...ticks, tick('identity/stable', 'each pod keeps its name')], [...checks, ...checks]);
+  expect([...countsOf(played)].filter(([, count]) => count > 0)).toEqual([['rollout/converges, update', 1]]);
+  expect(countsOf(played).get('identity/stable')).toBe(0);
+  expect(falseTicks(ticks, checks)).toEqual([]);
+});
+
+test('two operations together contradict only a tick that names both', () => {
+  const ticks = ['during update', 'during update, drain'].map((text) => tick('ready', text));
+  const checks = [{ guarantees: ['ready'], words: ['update', 'drain'], event: 'none is ready', isBroken: true }];
+  expect(falseTicks(ticks, checks)).toEqual(['"during update, drain", but none is ready']);
 });
 
 test.each(['a volume', 'a change', 'a request'])('a case rests only two whole beats after %s', async (cause) => {

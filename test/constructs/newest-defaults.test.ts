@@ -32,7 +32,9 @@ describe('images', () => {
     'of %s have their registry, in each mode and with all features',
     (_, descriptor) => {
       const latest = variantsOf(descriptor).filter(({ name }) => name.endsWith('latest defaults'));
-      const images = imagesOf(latest.flatMap(({ objects }) => objects)).filter((image) => !OF_THE_APPLICATION.test(image));
+      const images = imagesOf(latest.flatMap(({ objects }) => objects)).filter(
+        (image) => !OF_THE_APPLICATION.test(image),
+      );
       expect(images).not.toEqual([]);
       expect(images.filter(isShort)).toEqual([]);
     },
@@ -45,11 +47,11 @@ describe('images', () => {
       'docker.io/curlimages/curl:8.23.0',
       'docker.io/library/postgres:17-trixie',
       'docker.io/library/postgres:18-trixie',
-      'docker.io/percona/percona-distribution-postgresql:17.12.1-2',
+      'docker.io/percona/percona-distribution-postgresql:17.11.1-1',
     ]);
     expect(imagesOf(synthesize({ ...props, defaults: Defaults.V1_4 }))).toEqual([
       'curlimages/curl:8.16.0',
-      'percona/percona-distribution-postgresql:17.12.1-2',
+      'percona/percona-distribution-postgresql:17.11.1-1',
       'postgres:17-trixie',
       'postgres:18-trixie',
     ]);

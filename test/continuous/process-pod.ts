@@ -3,6 +3,7 @@ import { ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { chmodSync, closeSync, mkdirSync, mkdtempSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { shortName } from '../../src/constructs/toolkit/images/default-image';
 import { expand } from '../../src/subject/names/expand';
 import { postgresqlImage } from '../engines/postgresql/images';
 import { Secrets } from '../nodes/cluster';
@@ -32,7 +33,7 @@ const ACCOUNT = '/run/secrets/kubernetes.io/serviceaccount';
 export class ProcessPod {
   /** @param image that of one of its containers */
   public static async start(name: string, spec: any, image: string, around: Surroundings): Promise<ProcessPod> {
-    const pod = new ProcessPod(name, spec, postgresqlImage(image), around);
+    const pod = new ProcessPod(name, spec, postgresqlImage(shortName(image)), around);
     await once(pod.holder.stdout!, 'data');
     const { pid } = pod.holder;
     pod.init = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').trim();

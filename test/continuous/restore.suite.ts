@@ -19,6 +19,7 @@ import {
   RESTORE_PROGRESS,
   TABLES_WITH,
 } from '../messages';
+import { NEWEST_PATRONI_IMAGE } from '../../src/images/helpers';
 
 const onLoopback = (title: string, check: (loopback: Loopback) => Promise<void>): void =>
   test.concurrent(title, async () => endedAfter(await Loopback.start(), check));
@@ -322,4 +323,18 @@ onLoopback('an endpoint of Azure may have the account in its host name', async (
   // The S3 server rejects the request, and pgBackRest prints it.
   const output = await refusalOf(loopback, { backups, secrets: { azure: { AZURE_STORAGE_KEY: 'a2V5' } } });
   expect(output).toMatch(/HEAD \/backups\/orders\.pgbackrest\/.*host: account\.store\.test/s);
+});
+
+onLoopback('the pgBackRest for PostgreSQL 19 continues a bucket, and restores it', async (loopback) => {
+  const engine = Engine.postgresql({ version: '17', failover: { patroniImage: NEWEST_PATRONI_IMAGE } });
+  const earlier = await Server.found(loopback);
+  await earlier.archive(1);
+  await earlier.stopLoop();
+  const primary = await Server.found(loopback, { engine, account: 'second', ...from() });
+  expect(await primary.sh('/pgbackrest/bin/pgbackrest version')).toMatch(/ 2\.6\d/);
+  await primary.archive(2);
+  expect(expectSuccess(await primary.runJob('backup'))).toMatch(/incr backup size/);
+  await primary.archive(3);
+  expect(expectSuccess(await primary.runJob('verify'))).toContain(`1 ${TABLES_WITH} 3 rows.`);
+  expect(await outcomeOf(loopback, { engine, ...from({ history: primary.history }) })).toBe('1 2 3');
 });

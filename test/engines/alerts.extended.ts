@@ -59,6 +59,13 @@ const SUCCESS = `kube_cronjob_status_last_successful_time${BACKUP}`;
 const ARCHIVE_FAILURES = 'pg_stat_archiver_failed_count{namespace="shop", pod="orders-0"}';
 const RENEWED = 'certmanager_certificate_not_before_timestamp_seconds{name="events-certificate"}';
 
+const OF_ORDERS = '{exported_namespace="shop", namespace="cert-manager", name="orders-certificate"}';
+const EXPIRY = `certmanager_certificate_expiration_timestamp_seconds${OF_ORDERS}`;
+const RENEWAL = `certmanager_certificate_renewal_timestamp_seconds${OF_ORDERS}`;
+const OWN_EXPIRY =
+  'x509_cert_not_after{secret_namespace="shop", secret_name="orders-certificate", secret_key="tls.crt"}';
+const inDays = (days: number): number => NOW * 60 + days * 24 * 3600;
+
 const failed = (cronJob: string): Series => ({
   [`kube_cronjob_status_last_successful_time{namespace="shop", cronjob="${cronJob}"}`]: 10,
   [`kube_cronjob_status_last_schedule_time{namespace="shop", cronjob="${cronJob}"}`]: 20,
@@ -150,6 +157,12 @@ const FAULTS: [title: string, changes: Series, firing: string[]][] = [
     ['DatabasePublishersBlocked'],
   ],
   ['a renewed certificate', { [RENEWED]: 2000 }, ['DatabaseCertificateNotLoaded']],
+  ['a certificate whose renewal is overdue', { [EXPIRY]: inDays(13), [RENEWAL]: 1 }, ['DatabaseCertificateExpires']],
+  ['a certificate that has a month left', { [EXPIRY]: inDays(30), [RENEWAL]: 1 }, []],
+  ['a certificate for a day, before its renewal', { [EXPIRY]: inDays(0.9), [RENEWAL]: inDays(0.6) }, []],
+  ['a certificate that is not issued yet', { [EXPIRY]: 0, [RENEWAL]: 0 }, []],
+  ['a certificate of another namespace', { [EXPIRY.replace('"shop"', '"test"')]: inDays(1) }, []],
+  ['a certificate without cert-manager', { [OWN_EXPIRY]: inDays(13) }, ['DatabaseCertificateExpires']],
   ['no certificate', { [RENEWED]: undefined }, []],
 ];
 
@@ -218,6 +231,8 @@ const METRICS: [title: string, engine: DatabaseEngine, samples: Sample[]][] = [
       ['0 pg_settings_max_slot_wal_keep_size_bytes server="socket"', 1000],
       ['0 pg_replication_slot_safe_wal_size_bytes slot_name="db_1" slot_type="physical"', 100],
       ['0 pg_replication_slot_safe_wal_size_bytes slot_name="a" slot_type="logical"', 600, 400, 'DatabaseSlotBehind'],
+      ['0 pg_replication_slots_safe_wal_size_bytes slot_name="b" slot_type="logical"', 600, 400, 'DatabaseSlotBehind'],
+      ['0 pg_replication_slots_wal_status slot_type="logical" wal_status="lost"', undefined, 1, 'DatabaseSlotBehind'],
       ['0 pg_replication_slot_wal_status slot_type="logical" wal_status="lost"', undefined, 1, 'DatabaseSlotBehind'],
       ['0 pg_settings_max_connections server="socket"', 100],
       ['0 pg_stat_database_numbackends datname="a"', 45],

@@ -9,7 +9,7 @@ import type { PlanUnit } from './unit';
 import { groupedBy, groupedByAll } from '../../manifest/grouped';
 import { allObjects, kindAndName, type WrittenObject } from '../../manifest/objects';
 import { once } from '../../manifest/once';
-import { readUpload, type Upload, uploadsIn } from '../../prove/rules/uploads';
+import { readContinuousUpload, readUpload, type Upload, uploadsIn } from '../../prove/rules/uploads';
 import { STORE_PREFIX } from '../../subject/dumps';
 
 /**
@@ -65,7 +65,10 @@ function readUntouchedUploads(untouched: Untouched): Upload[] {
     onlyVersion(
       untouched('Secret', name, true).filter((secret) => secret.namespace === namespace && secret.name === name),
     );
-  return untouched('CronJob', STORE_PREFIX, true).flatMap((cronJob) => readUpload(cronJob, findSecret) ?? []);
+  return [
+    ...untouched('CronJob', STORE_PREFIX, true).flatMap((cronJob) => readUpload(cronJob, findSecret) ?? []),
+    ...untouched('StatefulSet', '.pgbackrest', true).flatMap((set) => readContinuousUpload(set) ?? []),
+  ];
 }
 
 export function otherUnitsIn(units: readonly PlanUnit[], untouched: Untouched): (unit: PlanUnit) => OtherUnits {

@@ -21,7 +21,7 @@ export function uploadOf(subject: Subject, manifests: Manifests): Upload | undef
   const backup = helperPods(subject, manifests).find(
     ({ role, written }) => role === 'backup' && written.kind === 'CronJob',
   );
-  return backup && uploadsIn(manifests).find(({ cronJob }) => cronJob === backup.written);
+  return uploadsIn(manifests).find(({ writer }) => writer === backup?.written || writer.raw === subject.manifest.raw);
 }
 
 /** Secrets that cannot be read may name different stores, also if they have one name. */
@@ -31,20 +31,23 @@ function compareStores(one: Upload, other: Upload): 'same' | 'different' | 'unkn
 }
 
 export function findSecondWriter(own: Upload, all: readonly Upload[]): Diagnostic | undefined {
-  const { cronJob, name, path } = own;
+  const { writer, name, path } = own;
   const namesakes = all.filter((upload) => upload !== own && upload.name === name && upload.path === path);
   const certain = namesakes.find((upload) => compareStores(own, upload) === 'same');
   const other = certain ?? namesakes.find((upload) => compareStores(own, upload) === 'unknown');
   if (other === undefined) return undefined;
-  const isSameNamespace = other.cronJob.namespace === cronJob.namespace;
-  const place = isSameNamespace ? 'another stage' : `the namespace ${other.cronJob.namespace}`;
+  const isSameNamespace = other.writer.namespace === writer.namespace;
+  const place = isSameNamespace ? 'another stage' : `the namespace ${other.writer.namespace}`;
   return {
     rule: id,
     severity: certain ? 'error' : 'warning',
-    message: `the database ${name} in the namespace ${cronJob.namespace} uploads to ${path}, and so does ${name} in ${place}`,
-    reason: "their backups have the same names, so a restore refuses to choose, or brings the other database's data",
-    advice: advisePath(own, isSameNamespace ? 'STAGE' : cronJob.namespace),
-    where: cronJob.at(),
+    message: `the database ${name} in the namespace ${writer.namespace} uploads to ${path}, and so does ${name} in ${place}`,
+    reason:
+      writer.kind === 'StatefulSet'
+        ? 'once one of them has a backup, the other refuses to start empty, and a restore can bring the wrong data'
+        : "their backups have the same names, so a restore refuses to choose, or brings the other database's data",
+    advice: advisePath(own, isSameNamespace ? 'STAGE' : writer.namespace),
+    where: writer.at(),
   };
 }
 

@@ -25,6 +25,7 @@ import { folderMode } from './folder-mode';
 import { governingService } from './governing-service';
 import { gracePeriod } from './grace-period';
 import { helperNodes } from './helper-nodes';
+import { helperVersions } from './helper-versions';
 import { historyLimit } from './history-limit';
 import { imageMirror } from './image-mirror';
 import { imageRegistry } from './image-registry';
@@ -164,6 +165,7 @@ export const STATIC_RULES: readonly StaticRule[] = [
   storageClass,
   volumeReach,
   backupPath,
+  helperVersions,
   pendingClaim,
   replication,
   failover,

@@ -5,6 +5,7 @@ import type { Container } from '../../manifest/api/types';
 import type { WrittenManifests, WrittenObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 import { podSpec } from '../../manifest/workloads';
+import { readDatabase } from '../../subject/database';
 import { bucketOf, STORE_PREFIX, valueOf } from '../../subject/dumps';
 import { valuesOf } from '../../subject/names/configs';
 
@@ -12,7 +13,8 @@ import { valuesOf } from '../../subject/names/configs';
 const ADDRESS_KEYS = ['TYPE', 'ENDPOINT', 'ACCOUNT', 'HOST', 'URL', 'REMOTE'];
 
 export interface Upload {
-  readonly cronJob: WrittenObject;
+  /** The CronJob, or the StatefulSet that has continuous backups. */
+  readonly writer: WrittenObject;
   /** The name of the database, with which the names of its files begin. */
   readonly name: string;
   readonly path: string;
@@ -33,15 +35,18 @@ function readTarget(container: Container): { readonly name?: string; readonly pa
   return { name: valueOf(container, 'NAME'), path: valueOf(container, 'STORE') };
 }
 
+/** A host without a dot is a Service of the namespace. */
+function hostIn(namespace: string, address: string): string {
+  const host = address.trim().replace(/^https?:\/\/|\/$/g, '');
+  return /^[\w-]+(?:[:/]|$)/.test(host) ? `${namespace}/${host}` : host;
+}
+
 function readAddress(container: Container, namespace: string, secret?: WrittenObject): string | undefined {
   const parts: string[] = [];
   for (const key of ADDRESS_KEYS) {
     const value = valueOf(container, STORE_PREFIX + key) ?? (secret && valuesOf(secret).get(key)) ?? '';
     if (isPlaceholder(value) || (key === 'TYPE' && value === '')) return undefined;
-    const part = value.trim().replace(/^https?:\/\/|\/$/g, '');
-    // A host without a dot is a Service of the namespace.
-    const isLocal = ['ENDPOINT', 'HOST', 'URL'].includes(key) && /^[\w-]+(?:[:/]|$)/.test(part);
-    parts.push(isLocal ? `${namespace}/${part}` : part);
+    parts.push(['ENDPOINT', 'HOST', 'URL'].includes(key) ? hostIn(namespace, value) : value.trim());
   }
   return parts.join(' ');
 }
@@ -58,13 +63,30 @@ export function readUpload(cronJob: WrittenObject, findSecret: FindSecret): Uplo
   const isKnown = secret !== undefined || secretName === undefined;
   const address = isKnown ? readAddress(container, cronJob.namespace, secret) : undefined;
   if (address === undefined && secretName === undefined) return undefined;
-  return { cronJob, name, path: path.split('/').filter(Boolean).join('/'), secretName, address };
+  return { writer: cronJob, name, path: path.split('/').filter(Boolean).join('/'), secretName, address };
+}
+
+/** The parts of `placeOf` in src/constructs/engines/postgresql/continuous/repository.ts. */
+const PLACE =
+  /^(?:(?<store>azure:\/\/[^/]+\/|(?:s3|gcs):\/\/)|(?<endpoint>\w+:\/\/[^/]+)\/)(?<path>.+)\/(?<name>[^/]+)\.pgbackrest$/;
+
+/** Undefined if the StatefulSet writes no continuous backups, or if another tool fills in the place. */
+export function readContinuousUpload(set: WrittenObject): Upload | undefined {
+  const place = readDatabase(set.raw)?.continuousBackups?.place ?? '';
+  const parts = PLACE.exec(place)?.groups;
+  if (parts === undefined || isPlaceholder(place) || typed(set.raw, 'StatefulSet').spec?.replicas === 0)
+    return undefined;
+  const address = `continuous ${parts.store ?? hostIn(set.namespace, parts.endpoint)}`;
+  return { writer: set, name: parts.name, path: parts.path.split('/').filter(Boolean).join('/'), address };
 }
 
 /** The uploads of one unit. */
-export const uploadsIn = perObject(({ others }: WrittenManifests): Upload[] => {
+export const uploadsIn = perObject(({ others, statefulSets }: WrittenManifests): Upload[] => {
   const secrets = others.filter(({ kind }) => kind === 'Secret');
   const findSecret: FindSecret = (namespace, name) =>
     secrets.find((secret) => secret.namespace === namespace && secret.name === name);
-  return others.filter(({ kind }) => kind === 'CronJob').flatMap((cronJob) => readUpload(cronJob, findSecret) ?? []);
+  return [
+    ...others.filter(({ kind }) => kind === 'CronJob').flatMap((cronJob) => readUpload(cronJob, findSecret) ?? []),
+    ...statefulSets.flatMap((set) => readContinuousUpload(set) ?? []),
+  ];
 });

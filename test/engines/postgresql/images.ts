@@ -59,20 +59,24 @@ function withPatroni(image: Image): Image {
   return { ...image, environment, programs, build: `${image.build}\n${run}`, stopSignal: 'SIGTERM' };
 }
 
-/** The pgBackRest of Debian 13, with its own loader and libraries. It is 2.55.1, where Percona has 2.59.0. */
-function pgbackrestFolder(): string {
+/**
+ * The pgBackRest of Debian, with its own loader and libraries. Debian 13 has 2.55.1, where Percona has 2.59.0. For
+ * Percona's newer image, Debian unstable has 2.60.
+ */
+function pgbackrestFolder(name: string): string {
   const build = `mkdir /opt/pgbackrest; cd /opt/pgbackrest
     cp -L /usr/bin/pgbackrest /etc/ssl/certs/ca-certificates.crt $(ldd /usr/bin/pgbackrest | grep -o '/[^ ]*') .
     patchelf --set-interpreter "$PWD"/ld-linux* --force-rpath --set-rpath "$PWD" pgbackrest`;
   const packages = ['pgbackrest', 'ca-certificates', 'patchelf'];
-  return join(layersOf({ packages, users: {}, build }).at(-1)!, 'opt/pgbackrest');
+  const system = name.includes(':17.12.') ? { system: installed('sid') } : {};
+  return join(layersOf({ ...system, packages, users: {}, build }).at(-1)!, 'opt/pgbackrest');
 }
 
 /** https://github.com/percona/percona-docker, without its PostgreSQL. Red Hat compiles `lib64` into its Python. */
-const percona = (): Image =>
-  standIn('percona/percona-distribution-postgresql:17.12.1-2', {
+const percona = (name: string): Image =>
+  standIn('percona/percona-distribution-postgresql:17.11.1-1', {
     system: installed('patroni-4.1.5'),
-    folders: { '/opt/pgbackrest': pgbackrestFolder() },
+    folders: { '/opt/pgbackrest': pgbackrestFolder(name) },
     build: `ln -s /opt/pgbackrest/pgbackrest /usr/bin; mkdir -p /etc/pki/tls/certs
       ln -s /opt/pgbackrest/ca-certificates.crt /etc/pki/tls/certs/ca-bundle.crt`,
     users: { postgres: 26 },
@@ -91,7 +95,7 @@ const pgbouncer = (): Image => ({
 
 /** The stand-in for an image that the manifests name. */
 export function postgresqlImage(name: string): Image {
-  if (name.includes('percona')) return percona();
+  if (name.includes('percona')) return percona(name);
   if (name.includes('pgbouncer')) return standIn('ghcr.io/cloudnative-pg/pgbouncer:1.26.1', pgbouncer());
   if (name === 'postgres:16') return official('16', RELEASE_16);
   const other = toolImage(name) ?? (name.includes('exporter') ? exporter('postgres_exporter') : undefined);

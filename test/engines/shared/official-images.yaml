@@ -40,7 +40,7 @@ images:
     programs: [*debian, *postgres]
     env: PATH=$PATH:/usr/lib/postgresql/18/bin LANG=en_US.utf8 PG_MAJOR=18 PGDATA=/var/lib/postgresql/18/docker
     volumes: /var/lib/postgresql
-  percona/percona-distribution-postgresql:17.12.1-2:
+  percona/percona-distribution-postgresql:17.11.1-1:
     source: percona/percona-docker@5c654083
     programs: [*rpm, patroni pgbackrest python3.12]
     env: PATH=/pgdata:/usr/pgsql-17/bin:$PATH PGDATA=/data/db PGROOT=/usr/pgsql-17 OS_VER=el9 container=oci

@@ -104,7 +104,10 @@ function synthesize(props: StatefulDatabaseProps): any[] {
 /** An application with a derived migration, and with a second database that has a certificate. */
 function addNodeApplication(chart: Chart, database: StatefulDatabase, defaults: Defaults): void {
   const api = deployment(chart);
-  const cache = addServers(chart, 'cache', Engine.valkey({ version: '9.1' }), { defaults, tlsSecretName: 'certificate' });
+  const cache = addServers(chart, 'cache', Engine.valkey({ version: '9.1' }), {
+    defaults,
+    tlsSecretName: 'certificate',
+  });
   cache.addDatabase('shop').connect(api, { url: 'REDIS_URL', driver: Driver.NODE });
   database.database('shop').connect(api, { url: 'DATABASE_URL', driver: Driver.NODE });
   database.database('shop').migrate(api, { args: ['migrate'] });

@@ -31,6 +31,7 @@ const WITHOUT_ADVICE = [
   'hygiene/database-traffic',
   'hygiene/extensions',
   'hygiene/helper-nodes',
+  'hygiene/helper-versions',
   'hygiene/image-mirror',
   'hygiene/pending-claim',
   'hygiene/script-variables',

@@ -1,6 +1,14 @@
 /** Goal: `prove` and `plan` see two databases that upload their backups under one name to one place. */
 import { ApiObject, Chart, Cron, Size, Testing, Yaml } from 'cdk8s';
-import { Engine, StatefulDatabase } from '../../../src';
+import {
+  Backups,
+  Bucket,
+  Defaults,
+  Engine,
+  S3BucketOptions,
+  StatefulDatabase,
+  StatefulDatabaseProps,
+} from '../../../src';
 import { planOfUnits } from '../../../src/plan';
 import { prove } from '../../../src/prove';
 import { planText } from '../../../src/report/plan/text';
@@ -111,15 +119,62 @@ test('the advised path passes both', () => {
   expect(planUnits([PRODUCTION + STAGING, mended])).toMatch(PASSES);
 });
 
+function continuous(
+  namespace: string,
+  place: Partial<S3BucketOptions> = {},
+  props: Partial<StatefulDatabaseProps> = {},
+): string {
+  const chart = new Chart(Testing.app(), 'chart', { namespace });
+  const bucket = Bucket.s3({ name: 'backups', path: 'shop', region: 'eu-central-1', secretName: 'key', ...place });
+  const usual = { defaults: Defaults.V1_7, replicas: 1, storage: Size.gibibytes(10), clients: [] };
+  const engine = Engine.postgresql({ version: '17' });
+  new StatefulDatabase(chart, 'orders', { ...usual, engine, backups: Backups.toBucket(bucket), ...props });
+  return `${Yaml.stringify(...Testing.synth(chart))}---\n`;
+}
+
+describe('continuous backups', () => {
+  const LOCAL = { endpoint: 'http://minio:9000' };
+
+  test.each<[string, object, object, object, boolean]>([
+    ['the same bucket', {}, {}, {}, true],
+    ['the same endpoint', S3, S3, {}, true],
+    ['another path', {}, { path: 'staging' }, {}, false],
+    ['another name', {}, {}, { name: 'copy' }, false],
+    ['another store', {}, S3, {}, false],
+    ['a store in each namespace', LOCAL, LOCAL, {}, false],
+    ['a placeholder', { path: '${STAGE}' }, { path: '${STAGE}' }, {}, false],
+    ['a stopped database', {}, {}, { replicas: 0 }, false],
+  ])('with %s', (_, production, staging, props, fails) => {
+    expect(proveUnits(continuous('production', production), continuous('staging', staging, props))).toEqual(
+      fails ? FAILS : { exitCode: 0, severities: [] },
+    );
+  });
+
+  test('plan stops the second stage, and passes it with the advised path', () => {
+    const production = continuous('production');
+    const text = planUnits([production, production + continuous('staging')]);
+    expect(text).toMatch(BREAKS);
+    const [, path] = /such as '([^']*staging)'/.exec(text)!;
+    expect(path).toBe('shop/staging');
+    expect(planUnits([production, production + continuous('staging', { path })])).toMatch(PASSES);
+  });
+});
+
 describe('in a repository', () => {
   inScratchRepository();
 
-  test('plan sees the database of another cluster, which the change does not touch', () => {
-    const applications = ['production', 'staging'].map((name) =>
-      application(name, { source: { repoURL: OWN, path: name }, destination: { name, namespace: name } }),
-    );
-    const stages = { 'production/all.yaml': PRODUCTION, 'staging/all.yaml': stage('staging', { path: 'other' }) };
-    merge({ 'argo/applications.yaml': yaml(...applications), ...stages }, { 'staging/all.yaml': STAGING });
-    expect(plan().text).toMatch(BREAKS);
-  });
+  test.each([stage, continuous])(
+    'plan sees the database of another cluster, which the change does not touch (%#)',
+    (stageOf) => {
+      const applications = ['production', 'staging'].map((name) =>
+        application(name, { source: { repoURL: OWN, path: name }, destination: { name, namespace: name } }),
+      );
+      const stages = {
+        'production/all.yaml': stageOf('production'),
+        'staging/all.yaml': stageOf('staging', { path: 'other' }),
+      };
+      merge({ 'argo/applications.yaml': yaml(...applications), ...stages }, { 'staging/all.yaml': stageOf('staging') });
+      expect(plan().text).toMatch(BREAKS);
+    },
+  );
 });

@@ -62,8 +62,7 @@ function findPod(objects: any[], { id, namespace }: Client): Pod | undefined {
 
 /** A release may take a newer tag of a helper's image. */
 const NEWER_TAGS: { readonly [image: string]: string } = {
-  'percona/percona-distribution-postgresql:17.10-1': 'percona/percona-distribution-postgresql:17.12.1-2',
-  'percona/percona-distribution-postgresql:17.11.1-1': 'percona/percona-distribution-postgresql:17.12.1-2',
+  'percona/percona-distribution-postgresql:17.10-1': 'percona/percona-distribution-postgresql:17.11.1-1',
   'ghcr.io/cloudnative-pg/pgbouncer:1.25.2': 'ghcr.io/cloudnative-pg/pgbouncer:1.26.1',
   'oliver006/redis_exporter:v1.74.0-alpine': 'oliver006/redis_exporter:v1.88.0-alpine',
   'rclone/rclone:1.73.3': 'rclone/rclone:1.75.2',

@@ -13,7 +13,7 @@ import { isDatabase } from '../../../subject/database';
 /** Whether the database had this finding, or a worse one, before the change. */
 function wasShared(own: Upload, { severity }: Diagnostic, { before, otherUnits }: Surroundings): boolean {
   const old = uploadsIn(before).find(
-    ({ cronJob, name, path }) => cronJob.namespace === own.cronJob.namespace && name === own.name && path === own.path,
+    ({ writer, name, path }) => writer.namespace === own.writer.namespace && name === own.name && path === own.path,
   );
   const finding = old && findSecondWriter(old, [...uploadsIn(before), ...otherUnits.uploads('before')]);
   return finding !== undefined && [severity, 'error'].includes(finding.severity);

@@ -4,6 +4,7 @@ import { type Diagnostic, failsOn } from '../../../manifest/diagnostic';
 import { groupedBy } from '../../../manifest/grouped';
 import { claimNames } from '../../../manifest/workloads';
 import { STATIC_RULES } from '../../../prove/rules';
+import { helperVersions } from '../../../prove/rules/helper-versions';
 import { podOf } from '../../../prove/rules/pods';
 import { replication } from '../../../prove/rules/replication';
 import { isAboutData, isAboutStart } from '../../../prove/verdict/pod-start';
@@ -85,6 +86,8 @@ function weigh(finding: Diagnostic, pods: PodChange, surroundings: Surroundings)
   const isError = severity === 'error' || STATIC_RULES.some(({ id, failsIfNew }) => id === rule && failsIfNew);
   const isCertain = isError && pods.after.replicas > 0 && !pods.editedFaults.includes(finding);
   if (isAboutData(finding) && severity !== 'question') return isCertain ? 'loses data' : 'fault';
+  // Without backups, the next fault loses the data.
+  if (rule === helperVersions.id) return isCertain ? 'loses data' : 'fault';
   // New replicas that do not replicate are empty, and get a share of the connections at once.
   if (rule === replication.id) return 'fault';
   if (rule === 'hygiene/guards' && severity === 'error') return 'ends a guard';

@@ -26,8 +26,11 @@ function signals(series: Series): Signals {
     `(${standbys} unless ${standbys} <= count by (namespace) (${streaming}))`,
   ];
   const sessions = series('pg_stat_activity_count', `application_name="${ALERT_SESSION}"`);
-  const slotRoom = series('pg_replication_slot_safe_wal_size_bytes', 'slot_type="logical"');
-  const lostSlots = series('pg_replication_slot_wal_status', 'slot_type="logical", wal_status="lost"');
+  // Release 0.20 of the exporter has renamed these series.
+  const ofSlots = (name: string, matchers: string): string =>
+    `(${series(`pg_replication_slot_${name}`, matchers)} or ${series(`pg_replication_slots_${name}`, matchers)})`;
+  const slotRoom = ofSlots('safe_wal_size_bytes', 'slot_type="logical"');
+  const lostSlots = ofSlots('wal_status', 'slot_type="logical", wal_status="lost"');
   const slotLimit = `max ${BY_POD} (${series('pg_settings_max_slot_wal_keep_size_bytes')})`;
   const lateSlots = `2 * ${slotRoom} < on (namespace, pod) group_left () ${slotLimit}`;
   return {

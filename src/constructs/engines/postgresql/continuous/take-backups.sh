@@ -26,6 +26,10 @@ read_function='pg_read_binary_file(text, bigint, bigint, boolean)'
 
 # pgBackRest creates a stanza only in empty folders. So a lost info file comes from a stanza in memory.
 replace_lost_info() {
+  if ! pgbackrest help repo-put > /dev/null 2>&1; then
+    echo 'If the bucket has lost an info file, this pgBackRest cannot replace it. Put it back, or give the bucket another path.'
+    return 1
+  fi
   rm -rf "$memory/stanza"
   pgbackrest stanza-create --repo1-type=posix "--repo1-path=$memory/stanza" || return
   for part in archive backup; do

@@ -1,3 +1,4 @@
+import { patroniImageFor } from '../../../../images/helpers';
 import * as kplus from '../../../kplus';
 import { script } from '../../../scripts/script';
 import { defaultImage, WithDefaults } from '../../../toolkit/images/default-image';
@@ -5,12 +6,9 @@ import { StatefulWorkload } from '../../../workload/stateful-workload';
 import { ContainerParts } from '../container-parts';
 import { PostgresqlOptions } from '../options';
 
-/** Release 3.1.1 of Percona's operator names this tag. src/images/helpers.ts has the programs in it. */
-const PATRONI_IMAGE = 'percona/percona-distribution-postgresql:17.12.1-2';
-
 /** The image from which the pods copy Patroni and pgBackRest. */
-export const patroniImageOf = (request: WithDefaults, { failover }: PostgresqlOptions): string =>
-  failover?.patroniImage ?? defaultImage(request, PATRONI_IMAGE);
+export const patroniImageOf = (request: WithDefaults, { failover, version }: PostgresqlOptions): string =>
+  failover?.patroniImage ?? defaultImage(request, patroniImageFor(parseInt(version)));
 
 const FOLDER = '/patroni';
 /** First on the default PATH of containers. The official image installs nothing there. */

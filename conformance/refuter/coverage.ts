@@ -1,0 +1,27 @@
+/** Counts the played ticks of each kind. A kind without any shows a gap in the traits, the play or the witness. */
+import { GUARANTEES } from '../../src/prove/question/guarantees';
+import { DESCRIPTIONS } from '../../src/prove/stated';
+import type { Statement } from '../../src/prove/report';
+
+/** The control plane has no DNS server. */
+const NOT_PLAYED = ['network/governing-service', 'network/peers'];
+
+/** Guarantees with a tick for each operation. The witness finds a tick by this word, so other words count as a gap. */
+const WORDS: { readonly [guarantee: string]: readonly string[] } = {
+  'rollout/converges': ['update', 'scale-down', 'scale-up'],
+  'availability/quorum': ['update', 'scale-down', 'drain'],
+  'availability/standby': ['update', 'scale-down', 'drain'],
+  'stated/at-least-ready': ['update', 'scale-down', 'drain'],
+};
+
+/** By the guarantee, and its operation if it has several. */
+export function countsOf(played: readonly Statement[]): Map<string, number> {
+  const ids = [...GUARANTEES.map(({ id }) => id), ...Object.keys(DESCRIPTIONS)];
+  const countOf = (id: string, word = ''): number =>
+    played.filter(({ guarantee, text }) => guarantee === id && text.includes(word)).length;
+  return new Map(
+    ids
+      .filter((id) => !NOT_PLAYED.includes(id))
+      .flatMap((id) => WORDS[id]?.map((word) => [`${id}, ${word}`, countOf(id, word)] as const) ?? [[id, countOf(id)]]),
+  );
+}
