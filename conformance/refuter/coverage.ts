@@ -3,8 +3,10 @@ import { GUARANTEES } from '../../src/prove/question/guarantees';
 import { DESCRIPTIONS } from '../../src/prove/stated';
 import type { Statement } from '../../src/prove/report';
 
-/** The control plane has no DNS server. */
-const NOT_PLAYED = ['network/governing-service', 'network/peers'];
+/** The control plane has no DNS server, and `storage/released` has no tick. */
+const NOT_PLAYED = ['network/peers', 'storage/released'];
+/** The other tick that is read from the manifests, `network/governing-service`, needs DNS too. */
+const READ = ['identity/stable'];
 
 /** Guarantees with a tick for each operation. The witness finds a tick by this word, so other words count as a gap. */
 const WORDS: { readonly [guarantee: string]: readonly string[] } = {
@@ -16,7 +18,7 @@ const WORDS: { readonly [guarantee: string]: readonly string[] } = {
 
 /** By the guarantee, and its operation if it has several. */
 export function countsOf(played: readonly Statement[]): Map<string, number> {
-  const ids = [...GUARANTEES.map(({ id }) => id), ...Object.keys(DESCRIPTIONS)];
+  const ids = [...READ, ...GUARANTEES.map(({ id }) => id), ...Object.keys(DESCRIPTIONS)];
   const countOf = (id: string, word = ''): number =>
     played.filter(({ guarantee, text }) => guarantee === id && text.includes(word)).length;
   return new Map(

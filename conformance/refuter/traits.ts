@@ -70,7 +70,7 @@ function voters(draft: Draft): void {
 
 function standbys(draft: Draft): void {
   parallel(draft);
-  draft.set.metadata.annotations[READINESS] = 'primary';
+  draft.set.metadata.annotations[READINESS] = 'peers-of-last-run';
 }
 
 const stated: Edit = ({ set }) => (set.metadata.annotations[GUARANTEES] = STATED.join('\n'));
