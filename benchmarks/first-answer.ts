@@ -51,6 +51,22 @@ ${proves ? 'Proof.inSynth(app);' : ''}
 app.synth();
 `;
 
+/** The first program of the README. */
+const readmeOf = (packageFolder: string): string => `
+const { App, Chart, Size } = require(${JSON.stringify(require.resolve('cdk8s'))});
+const { Defaults, Engine, Guarantee, GuardPolicies, StatefulDatabase } = require(${JSON.stringify(join(packageFolder, 'lib'))});
+const app = new App();
+new StatefulDatabase(new Chart(app, 'shop', { namespace: 'shop' }), 'db', {
+  defaults: Defaults.V1_7 ?? Defaults.V1_4,
+  engine: Engine.postgresql({ version: '17' }),
+  replicas: 3,
+  storage: Size.gibibytes(10),
+  guards: { order: true, deletionProtection: true },
+}).require(Guarantee.atLeastReady(2), Guarantee.keepsVolumes());
+if (GuardPolicies) new GuardPolicies(new Chart(app, 'platform'), 'guards');
+app.synth();
+`;
+
 function round(packageFolder: string): Map<string, number> {
   const folder = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-bench-'));
   let runs = 0;
@@ -65,11 +81,13 @@ function round(packageFolder: string): Map<string, number> {
   };
   try {
     for (const [name, text] of Object.entries(FILES)) writeFileSync(join(folder, name), text);
+    node('-e', readmeOf(packageFolder));
     const [first, later] = inJest('known.yaml');
     return new Map([
       ['node -e 0', node('-e', '0')],
       ['prove, a known kind', command('prove', 'known.yaml')],
       ['prove, another kind', command('prove', 'unknown.yaml')],
+      ["prove, the README's program", command('prove', 'dist')],
       ['plan, a new image', command('plan', 'known.yaml', 'changed.yaml')],
       ['jest, the first proof of a known kind', first],
       ['jest, the first proof of another kind', inJest('unknown.yaml')[0]],

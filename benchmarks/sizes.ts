@@ -1,8 +1,8 @@
 /**
  * Measures `prove` of one StatefulSet by its replicas and placement, without a cache. The exit code is 1 if an ordinary
- * set or an engine misses the goal.
+ * set, a set with stated guarantees or an engine misses the goal.
  *
- *   npm run bench -- sizes [ordinary] [engines] [others]
+ *   npm run bench -- sizes [ordinary] [stated] [engines] [others]
  */
 import { writeFileSync } from 'fs';
 import { join } from 'path';
@@ -11,6 +11,7 @@ import { grouped, table } from './table';
 import { constructVariants } from '../projenrc/construct-variants';
 import { EXIT } from '../src/manifest/exit-code';
 import { APART, budgetOf, spreadBy, web } from '../test/prove/manifests';
+import { manifests as stated, type Variant } from '../test/prove/stating';
 
 /** The goal: in times the processor time of `node -e 0`, and in megabytes. */
 const MOST_STARTS = 30;
@@ -34,6 +35,11 @@ function withZones(engine: string, replicas: number): string {
     .join('\n---\n');
 }
 
+function stating(replicas: number, variant: Variant): string {
+  const lines = `at least ${replicas - 1} ready\nkeeps volumes\nupdates in order`;
+  return stated(lines, { replicas, minReadySeconds: 10, ...variant });
+}
+
 const GROUPS: { readonly [name: string]: Group } = {
   ordinary: {
     counts: [3, 7, 12, 30, 100, 1000],
@@ -46,6 +52,17 @@ const GROUPS: { readonly [name: string]: Group } = {
           ] as const,
       ),
     ),
+    hasGoal: true,
+  },
+  stated: {
+    counts: [3, 5, 9, 15, 250],
+    sets: [
+      ['OrderedReady', (replicas) => stating(replicas, {})],
+      [
+        'Parallel, with the order guard',
+        (replicas) => stating(replicas, { podManagementPolicy: 'Parallel', guard: true }),
+      ],
+    ],
     hasGoal: true,
   },
   engines: {

@@ -11,9 +11,11 @@ import {
   Claim,
   ClaimRetention,
   type DatabaseEngine,
+  Defaults,
   DisruptionBudget,
   Engine,
   GoverningService,
+  Guarantee,
   ReadinessModel,
   StatefulDatabase,
   type StatefulDatabaseProps,
@@ -120,12 +122,14 @@ function synthesized(add: (chart: Chart) => unknown): object[] | undefined {
 }
 
 /** An engine needs the Secrets, or refuses them. */
-const database = (props: Omit<StatefulDatabaseProps, 'storage'>): object[] | undefined => {
+const database = (props: Omit<StatefulDatabaseProps, 'storage'>, ...stated: Guarantee[]): object[] | undefined => {
   const all = { storage: Size.gibibytes(10), tlsSecretName: props.engine.supportsTls ? 'tls' : undefined, ...props };
-  return (
-    synthesized((chart) => new StatefulDatabase(chart, 'db', { credentialsSecretName: 'passwords', ...all })) ??
-    synthesized((chart) => new StatefulDatabase(chart, 'db', all))
-  );
+  const add = (secrets: Choice): object[] | undefined =>
+    synthesized((chart) => {
+      const added = new StatefulDatabase(chart, 'db', { ...secrets, ...all });
+      if (stated.length > 0) added.require(...stated);
+    });
+  return add({ credentialsSecretName: 'passwords' }) ?? add({});
 };
 
 function workload(props: StatefulWorkloadProps, hasClaim: boolean): object[] | undefined {
@@ -162,16 +166,26 @@ const DATABASE_CHOICES: Choices = {
   'an existing claim': { claim: Claim.existing('data') },
 };
 const WORKLOAD_CHOICES: Choices = { ...CHOICES, minReady: { minReady: Duration.seconds(10) } };
+const AS_IN_README = [Guarantee.atLeastReady(2), Guarantee.keepsVolumes()];
+/** With the order guard, `Defaults.V1_7` adds minReadySeconds. */
+const GUARDED: { readonly [title: string]: readonly [Choice, ...Guarantee[]] } = {
+  'guarded': [{}],
+  'guarded and stated': [{}, ...AS_IN_README],
+  'guarded with V1_7': [{ defaults: Defaults.V1_7 }],
+  'guarded and stated with V1_7': [{ defaults: Defaults.V1_7 }, ...AS_IN_README],
+};
 const BOTH = [true, false];
 
 export const constructVariants = (): Variant[] => [
   ...Object.entries(ENGINES).flatMap(([title, engine]) =>
     each(title, DATABASE_CHOICES, (props, replicas) => database({ ...props, engine, replicas })),
   ),
-  ...Object.entries(ENGINES).map(([title, engine]) => ({
-    title: `${title}, guarded, 3`,
-    objects: () => database({ engine, replicas: 3, guards: { order: true } }),
-  })),
+  ...Object.entries(ENGINES).flatMap(([title, engine]) =>
+    Object.entries(GUARDED).map(([choice, [props, ...stated]]) => ({
+      title: `${title}, ${choice}, 3`,
+      objects: () => database({ ...props, engine, replicas: 3, guards: { order: true } }, ...stated),
+    })),
+  ),
   ...Object.values(ReadinessModel).flatMap((readinessModel) => [
     ...BOTH.flatMap((hasClaim) =>
       each(
