@@ -44,14 +44,17 @@ function ofKeda(object: WrittenObject): Scaling {
 
 export function scalingOf(set: Pick<WrittenObject, 'namespace' | 'name'>, manifests: Manifests): Scaling | undefined {
   const near = nearby(manifests, set.namespace);
-  const autoscaler = near.autoscalers.find((each) => scales(each, set));
-  if (autoscaler !== undefined) {
-    const { minReplicas, maxReplicas } = autoscaler.object.spec;
-    return scaling(autoscaler, minReplicas, maxReplicas, minReplicas === 0 && 'minReplicas: 0');
-  }
   const scaled = scaledObjects(near).find(({ raw }) => {
     const target = typed(raw, 'ScaledObject').spec?.scaleTargetRef;
     return target?.kind === 'StatefulSet' && target.name === set.name;
   });
-  return scaled && ofKeda(scaled);
+  const byKeda = scaled && ofKeda(scaled);
+  const autoscaler = near.autoscalers.find((each) => scales(each, set));
+  if (autoscaler === undefined) return byKeda;
+  const { minReplicas, maxReplicas } = autoscaler.object.spec;
+  // KEDA scales to zero by itself, whichever autoscaler has the range.
+  return {
+    ...(byKeda?.toZero && { toZero: byKeda.toZero }),
+    ...scaling(autoscaler, minReplicas, maxReplicas, minReplicas === 0 && 'minReplicas: 0'),
+  };
 }

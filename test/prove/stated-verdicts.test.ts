@@ -78,6 +78,16 @@ describe('an autoscaler', () => {
     ['without replicas', keda(READY, {}, { replicas: undefined }), 0, '✓ stated'],
     ['that idles at zero', keda(READY, { idleReplicaCount: 0 }), 3, 'idleReplicaCount: 0'],
     [
+      'that idles beside another autoscaler',
+      plus(
+        keda(READY, { idleReplicaCount: 0 }),
+        '{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: db, namespace: shop},' +
+          ' spec: {scaleTargetRef: {apiVersion: apps/v1, kind: StatefulSet, name: db}, minReplicas: 3, maxReplicas: 4}}',
+      ),
+      3,
+      'idleReplicaCount: 0',
+    ],
+    [
       'that is paused at zero',
       edited(keda('at least 1 ready during drain', {}, { budget: 1 }), {
         ScaledObject: annotated({ 'autoscaling.keda.sh/paused-replicas': '0' }),
@@ -198,6 +208,8 @@ describe('plan judges the way', () => {
       StatefulSet: ({ spec }) => (spec.template.metadata.labels.version = version),
       PodDisruptionBudget: ({ spec }) => inBudget && (spec.selector.matchLabels.version = version),
     });
+  const ofOldPods = (most: number) =>
+    `{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: old, namespace: shop}, spec: {maxUnavailable: ${most}, selector: {matchLabels: {version: a}}}}`;
   const MOVED = `${READY} during update, drain`;
   const FIVE = { ...PARALLEL, replicas: 5 };
   const restricted = (level: string) =>
@@ -229,6 +241,15 @@ describe('plan judges the way', () => {
     ],
     ['the ordinals move in order', manifests(READY), manifests(READY, { ordinals: { start: 3 } }), undefined],
     ['the budget selects a version', versioned('a', true), versioned('b', true), 'the old pods'],
+    [
+      'the old pods keep a loose budget',
+      versioned('a', true),
+      plus(versioned('b', true), ofOldPods(2)),
+      'the old pods',
+    ],
+    ['the old pods keep their budget', versioned('a', true), plus(versioned('b', true), ofOldPods(1)), undefined],
+    ['a first budget selects a new label', manifests('', { budget: 0 }), versioned('b', true), 'the old pods'],
+    ['a first budget selects all pods', manifests('', { budget: 0 }), versioned('b', false), undefined],
     ['the budget selects no version', versioned('a', false), versioned('b', false), undefined],
     ['the budget counts a stranger', manifests(READY), plus(manifests(READY), CLIENT(manifests(READY))), 'Pod client'],
     ['the namespace refuses the pods', restricted('privileged'), restricted('baseline'), 'cannot be decided'],

@@ -1,12 +1,11 @@
 /** Stated guarantees that the new manifests keep, and that break between the old manifests and the new ones. */
 import { plural } from '../../../base/format';
 import type { Diagnostic } from '../../../manifest/diagnostic';
-import { nearby } from '../../../manifest/nearby';
-import { selects } from '../../../manifest/selector';
 import type { Stated } from '../../../manifest/stated';
-import { hasReplicasField, podLabels } from '../../../manifest/workloads';
+import { hasReplicasField } from '../../../manifest/workloads';
 import { FIVE } from '../../../prove/question/fewer';
 import { afterEviction, afterRemoval } from '../../../prove/stated/fewest-ready';
+import { subjectOf } from '../../../subject';
 import { afterPruning } from '../../changes/pod-change';
 import { isInPodTemplate } from '../../changes/differences';
 import type { UnchangedSet, UpdatedSet } from '../../changes/set-change';
@@ -54,13 +53,15 @@ const movedOrdinals: Check = ({ id, pods = 0 }, { before, after, name }) => {
 
 /** A pod keeps the labels of its revision until it is replaced. */
 const unselectedPods: Check = ({ during = [], pods = 0 }, { before, after, surroundings }) => {
-  if (!during.includes('drain') || before.replicas === 0 || afterEviction(before, before.replicas).pods < pods)
-    return undefined;
-  const labels = podLabels(before.manifest.raw);
-  const { disruptionBudgets } = nearby(afterPruning(surroundings), after.namespace);
-  if (disruptionBudgets.some(({ object: { spec } }) => selects(spec.selector, labels))) return undefined;
+  if (!during.includes('drain') || before.replicas === 0) return undefined;
+  const { kubernetes, cluster } = surroundings;
+  const oldPods = subjectOf(before.manifest, kubernetes, afterPruning(surroundings), cluster);
+  if (afterEviction(oldPods, Math.max(before.replicas, after.replicas)).pods >= pods) return undefined;
   return {
-    reason: 'no PodDisruptionBudget selects the old pods any more, so a drain during the rollout can evict them all',
+    reason:
+      oldPods.budgets.length === 0
+        ? 'no PodDisruptionBudget selects the old pods any more, so a drain during the rollout can evict them all'
+        : 'the PodDisruptionBudget of the old pods lets a drain during the rollout evict too many of them',
     advice: 'let the PodDisruptionBudget select only labels that both versions have',
   };
 };
