@@ -36,6 +36,7 @@ export const CODE = [
   'input',
   'kubernetes',
   'manifest',
+  'operators',
   'plan',
   'prove',
   'report',
