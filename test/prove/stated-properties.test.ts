@@ -37,7 +37,7 @@ function caseOf(seed: number): { line: string; variant: Variant; kubernetes: str
   return {
     line: pick(LINES),
     variant: Object.assign({}, ...CHOICES.map(pick)),
-    kubernetes: pick(['1.34', '1.34', '1.37']),
+    kubernetes: pick(['1.34', '1.34', '1.37', '1.38']),
   };
 }
 
@@ -59,7 +59,11 @@ const following = (advice: string, variant: Variant): Variant =>
     variant,
   );
 
-const CASES = Array.from({ length: IS_THOROUGH ? 150 : 12 }, (_, index) => caseOf(index + 1));
+const CASES = [
+  ...Array.from({ length: IS_THOROUGH ? 150 : 12 }, (_, index) => caseOf(index + 1)),
+  // Its remedy is to state less.
+  { line: 'at least 2 ready', variant: { ...PARALLEL, guard: true }, kubernetes: '1.38' },
+];
 const seen = { remedies: 0, proofs: 0 };
 
 test.each(CASES)('%j', ({ line, variant, kubernetes }) => {
@@ -76,7 +80,7 @@ test.each(CASES)('%j', ({ line, variant, kubernetes }) => {
     .advice;
   if (!advice?.endsWith('With that, it is proved')) return;
   seen.remedies++;
-  const changed = manifests(line, following(advice, variant));
+  const changed = manifests(/state "(.*)"/.exec(advice)?.[1] ?? line, following(advice, variant));
   expect({
     advice,
     prove: prove(read(changed), { kubernetes }).exitCode,

@@ -55,7 +55,8 @@ export function verified(folder: string, yaml: string, options: ProveOptions = {
   const [file, certificate] = ['db.yaml', 'db.certificate'].map((name) => join(folder, name));
   const proof = CORE.proveWithAnswers(read(yaml), options);
   const small = proof.answers.find(
-    ({ answer: { scenario, verdict } }) => scenario === 'bad-roll-then-fix' && verdict === 'PROVED',
+    ({ answer: { scenario, verdict } }) =>
+      ['bad-roll-then-fix', 'on-delete'].includes(scenario) && verdict === 'PROVED',
   );
   const answers = proof.answers.filter((each) => each.answer.guarantee.startsWith('stated/') || each === small);
   writeFileSync(file, yaml);
