@@ -165,7 +165,7 @@ jobs:
       - run: .ci/run production
   limits:
     runs-on: ubuntu-24.04
-    timeout-minutes: 243
+    timeout-minutes: 195
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev

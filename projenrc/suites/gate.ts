@@ -144,7 +144,7 @@ const FAULTS: Suite = {
 const LIMITS: Suite = {
   name: 'limits',
   checks: 'those five engines [at the limits of their memory, logs and connections](fixture/README.md#at-the-limits)',
-  minutes: 76,
+  minutes: 60,
   parts: [onNodes('busy', ['engines/*/busy.suite.ts', 'engines/mariadb/state-transfer.suite.ts'], { needs: SERVERS })],
 };
 

@@ -220,6 +220,8 @@ test('a database synthesizes these objects', () => {
         },
         volumeClaimTemplates: [
           {
+            apiVersion: 'v1',
+            kind: 'PersistentVolumeClaim',
             metadata: { name: 'data' },
             spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '10Gi' } } },
           },

@@ -136,6 +136,8 @@ test('an ensemble synthesizes these objects', () => {
           },
         },
         volumeClaimTemplates: ['data', 'datalog'].map((name) => ({
+          apiVersion: 'v1',
+          kind: 'PersistentVolumeClaim',
           metadata: { name },
           spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '10Gi' } } },
         })),
