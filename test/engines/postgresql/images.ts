@@ -67,9 +67,10 @@ function pgbackrestFolder(name: string): string {
   const build = `mkdir /opt/pgbackrest; cd /opt/pgbackrest
     cp -L /usr/bin/pgbackrest /etc/ssl/certs/ca-certificates.crt $(ldd /usr/bin/pgbackrest | grep -o '/[^ ]*') .
     patchelf --set-interpreter "$PWD"/ld-linux* --force-rpath --set-rpath "$PWD" pgbackrest`;
-  const packages = ['pgbackrest', 'ca-certificates', 'patchelf'];
-  const system = name.includes(':17.12.') ? { system: installed('sid') } : {};
-  return join(layersOf({ ...system, packages, users: {}, build }).at(-1)!, 'opt/pgbackrest');
+  const source = name.includes(':17.12.')
+    ? { system: installed('pgbackrest') }
+    : { packages: ['pgbackrest', 'ca-certificates', 'patchelf'] };
+  return join(layersOf({ ...source, users: {}, build }).at(-1)!, 'opt/pgbackrest');
 }
 
 /** https://github.com/percona/percona-docker, without its PostgreSQL. Red Hat compiles `lib64` into its Python. */

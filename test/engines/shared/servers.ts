@@ -227,6 +227,7 @@ const STEPS = {
     " > programs/share/extension/provider--1.sql`,
   /** The previous long-term release. */
   'mysql-8.4': () => conda('/opt/mysql', 'mysql-server=8.4.2', 'mysql-client=8.4.2'),
+  'pgbackrest': () => debian('sid', 'pgbackrest', 'ca-certificates', 'patchelf'),
   'pgbouncer': () => debian('sid', 'pgbouncer'),
   'rabbitmq': () => debian('sid', 'rabbitmq-server', 'curl', 'python3'),
   /** Its data is below /var, as in https://github.com/docker-library/rabbitmq */
