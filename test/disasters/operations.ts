@@ -91,7 +91,7 @@ export const RENEWAL: Disaster = {
     const attempts = [
       { 'tls.crt': issueCertificate(request)['tls.crt'] },
       { 'tls.crt': '' },
-      issueCertificate(request, -1),
+      issueCertificate(request, 0),
     ];
     for (const [index, files] of attempts.entries()) {
       cluster.setSecret('certificate', { ...old, ...files });

@@ -23,6 +23,10 @@ function issue(key = EC, { days = 2, issuer = 'ca', name = 'leaf' } = {}): Files
   return { 'tls.crt': certificate, 'tls.key': run(`cat ${name}.key`), 'ca.crt': run('cat ca.crt') };
 }
 
+/** Newer releases of OpenSSL refuse negative days. */
+const EXPIRED = issue(EC, { days: 0 });
+run('sleep 2');
+
 const OLD = issue();
 const NEW = issue();
 const RSA = issue('rsa:2048');
@@ -58,7 +62,7 @@ const BAD: [string, Files, string][] = [
   ['a lost line', { ...RSA, 'tls.key': RSA['tls.key'].replace(/\n.*\n(?=.*\n-----END)/, '\n') }, 'tls.key is empty or'],
   ['base64 twice', { ...NEW, 'tls.crt': btoa(NEW['tls.crt']) }, 'tls.crt is empty or damaged'],
   ['swapped files', { ...NEW, 'tls.crt': NEW['tls.key'], 'tls.key': NEW['tls.crt'] }, 'tls.crt is empty'],
-  ['an expired certificate', issue(EC, { days: -1 }), 'tls.crt has expired on 2'],
+  ['an expired certificate', EXPIRED, 'tls.crt has expired on 2'],
   ['an empty ca.crt', { ...NEW, 'ca.crt': '' }, 'ca.crt lacks the issuer'],
   ['a chain that lacks its middle', CHAINED, 'ca.crt lacks the issuer'],
   ['another authority of the same name', issue(EC, { issuer: 'namesake' }), 'ca.crt lacks the issuer'],
@@ -120,9 +124,8 @@ describe.each([
   });
 
   test('a first start gets what there is', async () => {
-    const expired = issue(EC, { days: -1 });
-    await start(expired);
-    expect([copyOf(expired), refusal()]).toEqual([expired, expect.stringContaining('has expired')]);
+    await start(EXPIRED);
+    expect([copyOf(EXPIRED), refusal()]).toEqual([EXPIRED, expect.stringContaining('has expired')]);
   });
 
   test('a Secret that never had ca.crt is renewed', async () => {
