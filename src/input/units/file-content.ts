@@ -23,6 +23,9 @@ export const mayHoldSet = (text: string): boolean => /\bkind["']?\s*:.*\bstat\w*
  */
 export function holdsObject(text: string): boolean {
   if (/^\s*\{(?!\{)/.test(text)) return isWrittenObject(text);
+  // Documents in flow style, as `kubectl -o kyaml` writes them, begin after a separator or a comment.
+  if (/^[ \t]*\{(?!\{)/.test(/^(?![ \t]*(?:#|---[ \t\r]*$|$|\r)).*/m.exec(text)?.[0] ?? '') && namesKind(text))
+    return true;
   const indentation = /^[ \t]*(?=[^\s#%-])/m.exec(text)?.[0] ?? '';
   const apiVersion = 'apiVersion["\']?[ \\t]*:(?![ \\t]*\\d+[ \\t\\r]*(?:#.*)?$)';
   return new RegExp(`^(?:${indentation})?(?:- )?["']?(?:kind["']?[ \\t]*:|${apiVersion})`, 'm').test(text);
