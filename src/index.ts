@@ -56,6 +56,7 @@ export * from './constructs/storage/claim-retention';
 export * from './constructs/storage/volume-claim-template';
 export * from './constructs/workload/any-release';
 export * from './constructs/workload/grpc-probe';
+export * from './constructs/workload/any-stateful-set';
 export * from './constructs/workload/guard-policies';
 export * from './constructs/workload/options/anti-affinity';
 export * from './constructs/workload/options/client-service';

@@ -84,6 +84,7 @@ const STAGES = [
   'report',
   'rules',
   'question',
+  'outages',
   'counterexample',
   'caveats',
   'stated',

@@ -33,11 +33,17 @@ export function scheduleProblem(written: string): string | undefined {
   }
   for (const [index, field] of fields.entries()) {
     for (const range of field.split(',').filter((each) => each !== '')) {
-      const problem = rangeProblem(range, FIELDS[index]);
-      if (problem !== undefined) return problem;
+      const values = readRange(range, FIELDS[index]);
+      if (typeof values === 'string') return values;
     }
   }
   return undefined;
+}
+
+/** The numbers of the field at this index of a valid schedule, in ascending order. */
+export function valuesOf(field: string, index: number): number[] {
+  const ranges = field.split(',').filter((each) => each !== '');
+  return [...new Set(ranges.flatMap((range) => readRange(range, FIELDS[index]) as number[]))].sort((a, b) => a - b);
 }
 
 function descriptorProblem(schedule: string): string | undefined {
@@ -49,8 +55,8 @@ function descriptorProblem(schedule: string): string | undefined {
     : `failed to parse duration ${schedule}: time: invalid duration ${JSON.stringify(duration)}`;
 }
 
-/** getRange: `number | number-number [/number]`. */
-function rangeProblem(range: string, { least, most, names }: Bounds): string | undefined {
+/** getRange: `number | number-number [/number]`. Returns its numbers, or the mistake. */
+function readRange(range: string, { least, most, names }: Bounds): number[] | string {
   const [limits, step, ...moreSteps] = range.split('/');
   const [low, high, ...moreLimits] = limits.split('-');
   const isAll = low === '*' || low === '?';
@@ -66,7 +72,8 @@ function rangeProblem(range: string, { least, most, names }: Bounds): string | u
   if (start < least) return `beginning of range (${start}) below minimum (${least}): ${range}`;
   if (end > most) return `end of range (${end}) above maximum (${most}): ${range}`;
   if (start > end) return `beginning of range (${start}) beyond end of range (${end}): ${range}`;
-  return every === 0 ? `step of range should be a positive number: ${range}` : undefined;
+  if (every === 0) return `step of range should be a positive number: ${range}`;
+  return Array.from({ length: Math.floor((end - start) / every) + 1 }, (_, at) => start + at * every);
 }
 
 /** parseIntOrName: the number, or the mistake. */

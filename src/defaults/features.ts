@@ -489,6 +489,17 @@ export const FEATURES = {
       ],
     ],
   },
+  poolerKeptApart: {
+    since: '1.7',
+    plan: [['with a pooler, the required anti-affinity and zone spread of the servers for its pods too']],
+    manual: [
+      [
+        'the pods of a pooler',
+        'prefer different nodes',
+        'follow the required anti-affinity and the required zone spread of the servers, if they are no more than the servers',
+      ],
+    ],
+  },
   drainGoesFirst: {
     since: '1.7',
     plan: [['with the order guard, a minReadySeconds of 10, so that a waiting drain goes before an update']],

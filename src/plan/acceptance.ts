@@ -3,6 +3,7 @@ import { type Affected, affectedBy, type Consequence, type Plan, qualifiedName }
 import { RequestError } from '../base/request';
 import type { Diagnostic, Location } from '../manifest/diagnostic';
 import { unusedAcceptance } from '../prove/verdict/accept';
+import { isNamed } from '../manifest/named';
 
 export interface Acceptance {
   /** A rule, such as `quorum`, for every object; or `etcd/quorum`, or `default/etcd/quorum`, for one. */
@@ -33,10 +34,13 @@ export function applyAcceptances(
     { name, namespace }: Pick<Affected, 'name' | 'namespace'>,
     consequence: Consequence,
   ): Consequence => {
-    const ids = [consequence.rule, `${name}/${consequence.rule}`, `${namespace}/${name}/${consequence.rule}`];
+    const suffix = `/${consequence.rule}`;
+    const isMeant = (id: string): boolean =>
+      id === consequence.rule ||
+      (id.endsWith(suffix) && isNamed({ namespace: namespace ?? '', name }, id.slice(0, -suffix.length)));
     const isWarning = consequence.headline === 'WARNING';
     const fails = consequence.fails || (isWarning && failsOnWarning);
-    const found = acceptances.filter(({ id }) => ids.includes(id));
+    const found = acceptances.filter(({ id }) => isMeant(id));
     for (const acceptance of found) used.add(acceptance);
     const [first] = found;
     if (first === undefined || !(fails || isWarning)) return { ...consequence, fails };

@@ -5,6 +5,7 @@
  *     rules/           static rules, decided by reading the manifests
  *     question/        the problems to explore: guarantees, scenarios, windows
  *     search/          the explorer: all states of a problem, and the runs that violate a guarantee
+ *     outages/         the stated guarantees that need no search: lost nodes, zones and data
  *     stated/          the description of each guarantee that an author can state
  *     caveats/         the reasons to say less than the search has found
  *     verdict/         decides guarantees from the outcomes, and reports a set
@@ -54,6 +55,7 @@ import type { Diagnostic, FailOn } from '../manifest/diagnostic';
 import { EXIT } from '../manifest/exit-code';
 import { unique } from '../manifest/grouped';
 import type { Manifests } from '../manifest/objects';
+import type { StatedResult } from './verdict/stated';
 
 export type { ProveInput, Progress, UnitInput };
 export { type ReplayOptions, replay } from './replay';
@@ -74,6 +76,7 @@ export interface SetAnswer {
   readonly answer: Answer;
   /** All caveats of the set. */
   readonly caveats: readonly Caveat[];
+  readonly stated: readonly StatedResult[];
 }
 
 /**
@@ -254,7 +257,9 @@ function proveShard({ accepted, refused }: Admission, query: RunQuery, options: 
     shapes: explorations.shapes(),
     reports: proved.map(({ report }) => report),
     refused: refused.filter((_, index) => isHere(accepted.length + index)),
-    answers: proved.flatMap(({ subject, answers, caveats }) => answers.map((answer) => ({ subject, answer, caveats }))),
+    answers: proved.flatMap(({ subject, answers, caveats, stated }) =>
+      answers.map((answer) => ({ subject, answer, caveats, stated })),
+    ),
     questions: proved.reduce((sum, { questions }) => sum + questions, 0),
     needed: proved.flatMap(({ needed }) => needed),
   };

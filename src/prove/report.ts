@@ -189,6 +189,8 @@ export interface Statement {
   readonly detail?: Sentence;
   /** Present for a tick that is read from the manifests, and not explored. */
   readonly isRead?: true;
+  /** Present for a stated guarantee that follows from the settings and the behaviour of the servers. It is no proof. */
+  readonly restsOnServers?: true;
   /** For a limit: the code that removes it. Snapshots leave it out, because it is no answer. */
   readonly removedBy?: Sentence;
   /** The events that a proof leaves out, because they break the guarantee whatever the manifest says. */

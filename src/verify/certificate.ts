@@ -72,6 +72,11 @@ const FIELDS = record({
 });
 
 const CAVEAT = record({ claims: list(text, MOST), effect: oneOf('no tick', 'condition'), words: text });
+const FIGURES = record({
+  lost: optional(count),
+  spread: optional(record({ pods: count, maxSkew: whole(1, MOST_NUMBER), domains: whole(1, MOST_NUMBER) })),
+  seconds: optional(count),
+});
 const SET = record({
   namespace: text,
   name: text,
@@ -80,6 +85,8 @@ const SET = record({
   quorum: optional(count),
   /** Those that affect a stated guarantee. Absent up to 1.6.0. */
   caveats: optional(list(CAVEAT, MOST)),
+  /** The stated lines that need no search. A line without figures is not proved. */
+  direct: optional(list(record({ line: text, figures: optional(FIGURES) }), MOST)),
 });
 
 const OBJECT = record({ kind: text, namespace: text, name: text, sha256: text });

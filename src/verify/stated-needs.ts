@@ -13,7 +13,7 @@ import {
   READY_SELF,
   SEVERAL_BUDGETS,
 } from '../cluster/problem';
-import type { Stated, StatedId } from '../manifest/stated';
+import type { Stated, SearchedId } from '../manifest/stated';
 
 /** One size of a StatefulSet. The certificate is trusted for the fields beside those of the manifest. */
 export interface Sized extends Undisturbed, Pick<Problem, 'budget' | 'budgetAmount' | 'readiness'> {
@@ -124,7 +124,7 @@ function orderOfUpdates(_: Stated, set: Sized): Need[] {
   return all(isCounted || set.replicas - set.partition > 1 ? rollouts(set) : ['canary'], isCounted);
 }
 
-export const NEEDS: { readonly [id in StatedId]: (stated: Stated, set: Sized) => Need[] } = {
+export const NEEDS: { readonly [id in SearchedId]: (stated: Stated, set: Sized) => Need[] } = {
   'stated/starts-in-order': (_, { replicas }) =>
     all(replicas > 1 ? ['bootstrap', 'scale-up', 'restart-all'] : ['scale-up']),
   'stated/updates-in-order': orderOfUpdates,

@@ -1,9 +1,10 @@
 /** One verdict for each stated line, from the verified statements, from counting, and from the recorded caveats. */
 import type { Certificate, CertifiedSet, Claim } from './certificate';
 import { undisturbed } from './expected';
+import { objectionToFigures } from './stated-figures';
 import { type Need, NEEDS, type Sized } from './stated-needs';
 import { EDIT_DRAIN_ANY_NODE, type Problem } from '../cluster/problem';
-import { readStated, type Stated, statedText } from '../manifest/stated';
+import { isSearched, readStated, type Stated, statedText } from '../manifest/stated';
 
 export interface StatedVerdict {
   readonly set: number;
@@ -64,6 +65,19 @@ function caveatOn(stated: Stated, { caveats = [] }: CertifiedSet): string | unde
   return caveat && `${caveat.effect === 'condition' ? 'it holds only if ' : ''}${caveat.words}`;
 }
 
+function directVerdict(
+  stated: Stated,
+  certified: CertifiedSet,
+  trusted: Problem | undefined,
+): Pick<StatedVerdict, 'verdict' | 'why'> {
+  const answer = certified.direct?.find(({ line }) => line === statedText(stated));
+  if (answer === undefined) return { verdict: 'left out' };
+  const why =
+    caveatOn(stated, certified) ??
+    (answer.figures && trusted ? objectionToFigures(stated, answer.figures, certified, trusted) : 'it has no proof');
+  return why === undefined ? { verdict: 'PROVED' } : { verdict: 'undecided', why };
+}
+
 /**
  * @param verified the statements that hold
  * @param strangerOf another workload that a budget of the set counts, if the manifests are given
@@ -88,10 +102,12 @@ export function statedVerdicts(
       ({ problem, scenario }) => problem.replicas === replicas || (!problem.nodes && scenario === 'roll-image'),
     )?.problem;
     return lines.map((stated): StatedVerdict => {
-      const own = evidence.filter(({ guarantee }) => guarantee === stated.id);
+      const { id } = stated;
       const about = { set, stated, counted: [] };
+      if (!isSearched(id)) return { ...about, ...directVerdict(stated, certified, trusted) };
+      const own = evidence.filter(({ guarantee }) => guarantee === id);
       const sizes = trusted === undefined ? [] : sizesOf(certificate, certified, stated, trusted);
-      const needs = sizes.flatMap((size) => NEEDS[stated.id](stated, size).map((need) => ({ ...need, size })));
+      const needs = sizes.flatMap((size) => NEEDS[id](stated, size).map((need) => ({ ...need, size })));
       const proved = own.filter(({ verdict }) => verdict === 'PROVED');
       const missing = needs.filter((need) => !need.isCounted && !isShown(need, stated, need.size, proved));
       const isRefuted = own.some(

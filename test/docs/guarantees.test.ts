@@ -145,7 +145,7 @@ test('every rule has a page, and every page a rule', () => {
 test('each block of these pages is a manifest that the tests below prove, or one that a command reads', () => {
   const commands = snippets('reference/guarantees/', 'console');
   const unread = [...snippets('reference/guarantees/', 'yaml'), ...snippets('reference/guarantees/', 'diff')]
-    .filter(({ name }) => !['broken', 'fixed', 'near-miss', 'sound', 'annotation'].includes(name))
+    .filter(({ name }) => !['broken', 'fixed', 'near-miss', 'sound', 'annotation', 'settings'].includes(name))
     .filter(({ page, name }) => !commands.some((each) => each.page === page && each.text.includes(`${name}.yaml`)));
   expect(unread).toEqual([]);
 });

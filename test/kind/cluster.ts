@@ -6,11 +6,14 @@ import { join } from 'path';
 import { Cluster } from '../nodes/cluster';
 
 const CLUSTER = `cdk8s-stateful-${process.pid}`;
-/** One worker for each server, as the anti-affinity asks. */
+/** One worker and zone for each server, as the anti-affinity and the spread ask. */
 const NODES = {
   kind: 'Cluster',
   apiVersion: 'kind.x-k8s.io/v1alpha4',
-  nodes: ['control-plane', 'worker', 'worker', 'worker'].map((role) => ({ role })),
+  nodes: [
+    { role: 'control-plane' },
+    ...['a', 'b', 'c'].map((zone) => ({ role: 'worker', labels: { 'topology.kubernetes.io/zone': zone } })),
+  ],
 };
 
 export const kind = (args: readonly string[], input?: object) =>

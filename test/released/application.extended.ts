@@ -75,8 +75,15 @@ describe('the snapshot of `guarantees`', () => {
     expect(present.replace(corrected, '')).toBe(stored('1.5.0'));
   });
 
-  test('of 1.6.0 still matches', () => {
-    expect(String(guarantees(presentObjects('1.6.0')))).toBe(stored('1.6.0'));
+  test('of 1.6.0 still matches, but for the exceptions and the race that "at least 2 ready" had left out', () => {
+    const corrected = stored('1.6.0')
+      .replace('a scale-down below 2 pods', 'a scale-down to 2 pods or fewer, which leaves no spare pod')
+      .replace(
+        /^ {2}✓ stated {4}at least 2 ready.*/m,
+        '$& or a preemption by pods of higher priority or an eviction in the very moment of a deletion\n' +
+          '  ! stated    a drain during an update can stop one pod too many, in the moment when a pod becomes ready',
+      );
+    expect(String(guarantees(presentObjects('1.6.0')))).toBe(corrected);
   });
 });
 

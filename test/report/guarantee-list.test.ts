@@ -24,7 +24,7 @@ const LIST = flat(`✓ order starts web-0, web-1, web-2, one at a time (each aft
   ✓ start pods fit; PVCs bind; starts from nothing; restarts after a full stop
     (assuming that readiness needs no other pod: state that with readinessModel, or the annotation cdk8s-stateful/readiness)
   ✓ rollout updates finish; scale-downs finish; scale-ups finish
-  ✓ drain every node can be drained
+  ✓ drain every node can be drained (if it comes back)
   ! rollout pods with a broken image can stay after its fix is applied: then delete them
   Proved over N states of a model, with enough nodes and up to 1 fault (none in a drain).`);
 const EXCEPTIONS = flat(`Exceptions: stale controller caches (order); a pod replaced by force (identity, storage);

@@ -6,6 +6,7 @@ import { existsSync } from 'node:fs';
 import { loadavg } from 'node:os';
 import { join } from 'node:path';
 import {
+  addNodeBeside,
   application,
   askAsApi,
   createSite,
@@ -292,7 +293,7 @@ test('A pod or a rollout is stuck: the node is lost', async () => {
   const node = cluster.pod((await rolesOf(site)).primary).spec.nodeName;
   const pods = [...cluster.pods.values()].filter(({ spec, hasEnded }) => spec.nodeName === node && !hasEnded);
   const taint = snippet('how-to/on-call', 'kubectl taint', { NODE: node });
-  cluster.ensureNodes(4);
+  addNodeBeside(site, node);
   cluster.setKubeletFrozen(node, true);
   try {
     for (const pod of pods) pod.kill();

@@ -83,6 +83,14 @@ export async function askAsApi({ cluster }: Fixture, sql: string): Promise<strin
   );
 }
 
+/** The example spreads its servers over zones, so a lost node is replaced in its own zone. */
+export function addNodeBeside({ cluster }: Fixture, node: string): void {
+  cluster.ensureNodes(4);
+  const key = 'topology.kubernetes.io/zone';
+  const zone = JSON.parse(cluster.kubectl(['get', 'node', node, '-o', 'json'])).metadata.labels[key];
+  cluster.kubectl(['label', 'node', 'node-4', `${key}=${zone}`, '--overwrite']);
+}
+
 /** The end of each runbook: the application writes a row, adds it to `rows`, and reads exactly those. */
 export async function expectNextWrite(site: Fixture, rows: number[]): Promise<void> {
   const id = Date.now() % 1e9;

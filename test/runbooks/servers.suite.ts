@@ -5,6 +5,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import {
+  addNodeBeside,
   application,
   askAsApi,
   backUp,
@@ -124,7 +125,7 @@ describe('with failover', () => {
     const node = site.cluster.pod(primary).spec.nodeName;
     const pods = [...site.cluster.pods.values()].filter(({ spec, hasEnded }) => spec.nodeName === node && !hasEnded);
     const taint = snippet('how-to/unstick-a-rollout', 'kubectl taint', { NODE: node });
-    site.cluster.ensureNodes(4);
+    addNodeBeside(site, node);
     site.cluster.setKubeletFrozen(node, true);
     try {
       for (const pod of pods) pod.kill();

@@ -18,6 +18,7 @@ import { renderPlan } from '../output/report-outputs';
 import type { Terminal } from '../output/terminal';
 import type { SettingsFlags } from '../settings';
 import { judgementFor } from '../settings/judgement';
+import { withGuarantees } from '../settings/guarantees';
 
 /** The flags as commander parses them. */
 export interface PlanFlags extends SettingsFlags {
@@ -31,7 +32,12 @@ export function planCommand(first: string, second: string | undefined, flags: Pl
   const accept = (flags.accept ?? []).map(parseAcceptance);
   const failOn = knownNames('severity', FAIL_ON, [flags.failOn ?? 'avoidable'])[0] as FailOn;
   const where = clusterOptions(flags);
-  return withMerge(first, second, { flags, where, terminal }, ({ units, paths, ...merge }, commits) => {
+  return withMerge(first, second, { flags, where, terminal }, ({ units: read, paths, ...merge }, commits) => {
+    const units = read.map((unit) => ({
+      ...unit,
+      before: withGuarantees(unit.before, flags.settings),
+      after: withGuarantees(unit.after, flags.settings),
+    }));
     checkOutputs(outputs, [...paths, ...(flags.settings === undefined ? [] : [flags.settings.path])]);
     const { accept: inSettings = [], expired } = judgementFor(flags.settings, {
       command: 'plan',

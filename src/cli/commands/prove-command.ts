@@ -26,6 +26,8 @@ import { parseShard, runDigest } from '../proof/shard';
 import { sealedParts } from '../proof/shard-report';
 import { isRange, upgradeOf, upgradeText } from '../proof/upgrade';
 import { judgementFor } from '../settings/judgement';
+import { coversAll } from '../settings';
+import { unmatchedGuarantees } from '../settings/guarantees';
 
 /** `prove`: returns the exit code of the report, which does not depend on the format. */
 export function proveCommand(paths: readonly string[], flags: ProveFlags, core: Core, terminal: Terminal): number {
@@ -178,7 +180,10 @@ function judged(read: CommandInput, paths: readonly string[], { settings }: Prov
     paths,
     objects: input.manifests.statefulSets,
   });
-  return { ...read, input: { ...input, diagnostics: [...stale, ...input.diagnostics, ...expired] }, judgement };
+  const unmatched =
+    settings && coversAll(settings, paths) ? unmatchedGuarantees(settings, input.manifests.statefulSets) : [];
+  const diagnostics = [...stale, ...input.diagnostics, ...expired, ...unmatched];
+  return { ...read, input: { ...input, diagnostics }, judgement };
 }
 
 /** `--kubernetes 1.33..1.37`: the differences between the versions. Returns the exit code for the newest. */

@@ -6,6 +6,8 @@ import { readInput } from '../input';
 import type { Terminal } from '../output/terminal';
 import { verificationText } from '../output/verification-text';
 import { MAX_CERTIFICATE_BYTES, certificateContent, sha256 } from '../proof/certificate-file';
+import { type SettingsFlags, withSettings } from '../settings';
+import { withGuarantees } from '../settings/guarantees';
 
 /** `verify`: returns the exit code. Without manifests, it does not check which ones the certificate is about. */
 export function verifyCommand(file: string, paths: readonly string[], terminal: Terminal): number {
@@ -24,7 +26,7 @@ function manifestsIn(paths: readonly string[], terminal: Terminal): WrittenManif
     throw new UsageError(
       `${unreadable.where ? `${unreadable.where.file}:${unreadable.where.line}: ` : ''}${unreadable.message}`,
     );
-  return manifests;
+  return withGuarantees({ manifests }, withSettings<SettingsFlags>({}, paths, terminal).settings).manifests;
 }
 
 function verified(file: string, content: Uint8Array, manifests: WrittenManifests | undefined): Verification {

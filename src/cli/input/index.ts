@@ -35,6 +35,7 @@ import { fetchOptions } from '../flags/fetch';
 import type { Terminal } from '../output/terminal';
 import type { ExplorerFlags } from '../proof/explorer';
 import { coversAll, ignoredBy, type Settings, type SettingsFlags } from '../settings';
+import { withGuarantees } from '../settings/guarantees';
 
 /** The input of a command, with the paths of the files read. */
 export interface CommandInput extends Input {
@@ -114,7 +115,7 @@ export function readInput(paths: readonly string[], terminal: Terminal, reading:
 /** Parses the manifests, groups them into units, and adds the construct paths that cdk8s-cli wrote beside them. */
 export function parseFiles(
   { files, metadata, profile, named, unread, unsynthesized }: Files,
-  { where, render = true, unit = [], release, mayLackSets = false, fetch, progress }: Reading,
+  { where, render = true, unit = [], release, mayLackSets = false, fetch, progress, settings }: Reading,
 ): CommandInput {
   const chosen = unit.map((each) => chosenAt(each, named, diskFrom()));
   const {
@@ -124,6 +125,7 @@ export function parseFiles(
   const read = readRepository(named, files, { kubernetes: version, renders: render, chosen, release, fetch, progress });
   const minor = /^v?1\.(\d+)/.exec(where.kubernetes ?? cluster?.kubernetes ?? '')?.[1];
   const units: ReadUnit[] = read.units
+    .map((each) => withGuarantees(each, settings))
     .map((each) => withSuccessors(each, minor === undefined ? undefined : Number(minor)))
     .map((each) => (named.some(isRepository) ? withUnrelatedAsWarnings(each) : each));
   const leftOut = [...read.leftOut, ...unsynthesized];

@@ -1,5 +1,5 @@
 import { thousands } from '../../base/format';
-import { isStated, statedText } from '../../manifest/stated';
+import { isSearched, isStated, statedText } from '../../manifest/stated';
 import type { StatedVerdict } from '../../verify/stated-verdicts';
 import { EVERY_COUNT } from '../../prove/report';
 import { counted, wrap } from '../../report/format/layout';
@@ -38,6 +38,7 @@ export function verificationText(file: string, verification: Verification): stri
     ]),
     '',
     ...wrap(ON_TRUST, ''),
+    ...(stated.some((line) => !isSearched(line.stated.id)) ? wrap(ALSO_ON_TRUST, '') : []),
     ...comparison(otherwise, verification),
     ...unclaimed.flatMap((name) => wrap(`The certificate states nothing about StatefulSet ${name}.`, '')),
     '',
@@ -50,6 +51,10 @@ const ON_TRUST =
   ' what a PodDisruptionBudget allows, ' +
   'where pods and volumes can be, and that fewer replicas, nodes or PVCs stand for more,' +
   ' also for every replica count.';
+
+const ALSO_ON_TRUST =
+  'Also taken without a check: the number of nodes and zones, the pods that each can hold apart from a spread,' +
+  ' and what the servers and their backups keep.';
 
 function comparison(
   otherwise: readonly string[] | undefined,
@@ -96,6 +101,7 @@ function statedLine(
   const grounds = [
     ...(evidence.length > 0 ? [extents(evidence, replicas)] : []),
     ...(byCounting.length > 0 ? [`${counted(byCounting.length, 'scenario')} by counting`] : []),
+    ...(isSearched(stated.id) ? [] : ['from the figures in the certificate']),
   ];
   const [found, word] = isDecided ? ['verified', verdict] : [verdict === 'left out' ? verdict : 'not verified', ''];
   const lead = `  ${found.padEnd(WORD_WIDTH)}${word.padEnd(VERDICT_WIDTH)}${`${stated.id} `.padEnd(GUARANTEE_WIDTH)}`;

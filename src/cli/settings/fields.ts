@@ -19,7 +19,7 @@ import {
 } from '../../manifest/fields';
 import { nearest } from '../../manifest/nearest';
 import type { ManifestFile } from '../../manifest/read';
-import { STATED_IDS } from '../../manifest/stated';
+import { MOST_STATED_LINES, readStated, STATED_IDS, STATED_LINES } from '../../manifest/stated';
 import { PLAN_RULES } from '../../plan/report';
 import { GUARANTEES, MistakesError, RequestError } from '../../prove';
 
@@ -40,6 +40,12 @@ export interface AcceptanceSetting {
   readonly until?: string;
 }
 
+export interface GuaranteesSetting {
+  readonly set?: string;
+  /** Each line as the annotation has it. */
+  readonly require: readonly string[];
+}
+
 /** The content of the file. */
 export interface SettingsFile {
   readonly kubernetes?: string;
@@ -54,6 +60,7 @@ export interface SettingsFile {
   /** Patterns of files and folders that are not read. */
   readonly ignore: readonly string[];
   readonly severities: { readonly [rule: string]: Severity };
+  readonly guarantees: readonly GuaranteesSetting[];
   readonly accept: readonly AcceptanceSetting[];
   /** Whether a commit message can accept a consequence of `plan`. */
   readonly acceptInCommits?: boolean;
@@ -99,13 +106,24 @@ const day: FieldReader<string> = validText('the day of until', (text) => {
   return ['it is not a day such as 2027-01-31'];
 });
 
+const statefulSet: FieldReader<string> = validText('the StatefulSet', (name) =>
+  /^[^/\s]+(\/[^/\s]+)?$/.test(name) ? [] : ['it is not a name such as db or prod/db'],
+);
+
+function statedLine(line: string): readonly string[] {
+  const { stated, unknown } = readStated(line);
+  if (stated.length === 1 && unknown.length === 0) return [];
+  return [`it is not one of these: ${Object.values(STATED_LINES).join('; ')}`];
+}
+
+const guarantees: FieldReader<GuaranteesSetting> = record('an entry of guarantees', {
+  set: absent(statefulSet),
+  require: required(listOf('guarantees', MOST_STATED_LINES, validText('the guarantee', statedLine))),
+});
+
 const acceptance: FieldReader<AcceptanceSetting> = record('an acceptance', {
   rule: required(validText('the rule', unknownRule(ACCEPTABLE))),
-  set: absent(
-    validText('the StatefulSet', (name) =>
-      /^[^/\s]+(\/[^/\s]+)?$/.test(name) ? [] : ['it is not a name such as db or prod/db'],
-    ),
-  ),
+  set: absent(statefulSet),
   reason: required(validText('the reason', notEmpty)),
   until: absent(day),
 });
@@ -121,6 +139,7 @@ const settings: FieldReader<Omit<SettingsFile, 'at'>> = record('the settings', {
   fetchFrom: optional(listOf('addresses', MOST, validText('an address', address)), []),
   ignore: optional(listOf('ignored paths', MOST, validText('an ignored path', notEmpty)), []),
   severities: optional(mapOf('severities', unknownRule(RULES), oneOf('the severity', SEVERITIES)), {}),
+  guarantees: optional(listOf('entries of guarantees', MOST, guarantees), []),
   accept: optional(listOf('acceptances', MOST, acceptance), []),
   acceptInCommits: absent(flagOf('acceptInCommits')),
 });

@@ -1,7 +1,13 @@
 /** Adds the settings file to the options of a command. An option that the user typed wins. */
 import { existsSync, statSync } from 'fs';
 import { posix, relative, resolve } from 'path';
-import { type AcceptanceSetting, settingsIn, type SettingsFile, type UnitSetting } from './fields';
+import {
+  type AcceptanceSetting,
+  type GuaranteesSetting,
+  settingsIn,
+  type SettingsFile,
+  type UnitSetting,
+} from './fields';
 import { CHART_FILE } from '../../input/charts/files';
 import type { Disk } from '../../input/disk';
 import { type InputFile, readFile, SETTINGS_FILE } from '../../input/files';
@@ -10,7 +16,7 @@ import { foldersUpFrom } from '../../input/repository';
 import { glob } from '../../input/units/glob';
 import { joined, withSlashes } from '../../input/units/paths';
 import { UsageError } from '../../input/usage-error';
-import type { Diagnostic, Severity } from '../../manifest/diagnostic';
+import type { Diagnostic, Location, Severity } from '../../manifest/diagnostic';
 import { MistakesError } from '../../prove';
 import type { Acceptance } from '../../prove/verdict/accept';
 import type { ClusterFlags } from '../flags/cluster';
@@ -25,6 +31,8 @@ export interface Settings {
   readonly ignore: readonly string[];
   /** Whether the file asks for `--fetch`. */
   readonly fetch?: boolean;
+  /** Absent if the file states none. */
+  readonly guarantees?: readonly (GuaranteesSetting & { readonly where: Location })[];
   readonly accept: readonly Acceptance[];
   /** Acceptances whose last day is over. */
   readonly expired: readonly (Acceptance & { readonly until: string })[];
@@ -54,6 +62,7 @@ export function withSettings<F extends SettingsFlags>(flags: F, paths: readonly 
     ?.filter(({ path }) => paths.some((named) => isInside(realPath(named), realPath(beside(path)))))
     .map(({ path, values }) => [beside(path), values.map(beside).join(',')].filter((part) => part !== '').join('='));
   const accept = read.accept.map((setting, index) => ({ ...setting, where: read.at('accept', index) }));
+  const guarantees = read.guarantees.map((setting, index) => ({ ...setting, where: read.at('guarantees', index) }));
   const isOver = <A extends AcceptanceSetting>(each: A): each is A & { readonly until: string } =>
     each.until !== undefined && each.until < today();
   return {
@@ -69,6 +78,7 @@ export function withSettings<F extends SettingsFlags>(flags: F, paths: readonly 
       path: file.path,
       ignore: read.ignore,
       ...(read.fetch && { fetch: true }),
+      ...(guarantees.length > 0 && { guarantees }),
       accept: accept.filter((each) => !isOver(each)),
       expired: accept.filter(isOver),
       severities: read.severities,

@@ -38,7 +38,8 @@ export interface Pod {
     volumes?: kplus.k8s.Volume[];
     readonly terminationGracePeriodSeconds?: number;
     imagePullSecrets?: kplus.k8s.LocalObjectReference[];
-    affinity?: { readonly nodeAffinity?: object };
+    affinity?: { readonly nodeAffinity?: object; readonly podAntiAffinity?: kplus.k8s.PodAntiAffinity };
+    topologySpreadConstraints?: kplus.k8s.TopologySpreadConstraint[];
     readonly dnsConfig?: kplus.k8s.PodDnsConfig;
     [field: string]: unknown;
   };

@@ -19,6 +19,8 @@ import * as kplus from '../kplus';
 import { editRendered, renderedWithoutEdits } from '../render/phases';
 import { refuse } from '../validation/refuse';
 
+const MARKER = 'DeletionProtection';
+
 /** The apps that have GuardPolicies. */
 const sharing = new WeakSet<IConstruct>();
 /** By app, the policies that its workloads have written for themselves. */
@@ -50,9 +52,22 @@ export function addGuards(workload: kplus.Workload, props: StatefulWorkloadProps
   }
   if (deletionProtection) {
     requireRetention(workload, props);
-    addMarker(workload);
+    addMarker(workload, ApiObject.of(workload));
     if (writesPolicies) addOwnPolicies(workload, 'DeletionProtection', protectionObjects(set));
   }
+}
+
+/** For the StatefulSet of another library. `prove` checks that its fields suit the guards. */
+export function guardWithSharedPolicies(set: ApiObject, guards: Guards): void {
+  requireOptions(set, guards);
+  const { order, deletionProtection, installedPolicies } = guards;
+  if (order) set.metadata.addLabel(ORDER_GUARD_LABEL, 'true');
+  if (deletionProtection && set.node.tryFindChild(MARKER) === undefined) addMarker(set, set);
+  if (installedPolicies || (!order && !deletionProtection)) return;
+  const message =
+    `the StatefulSet ${set.name} has guards, and the app has no GuardPolicies, so no guard would be in force.` +
+    " Add new GuardPolicies(platformChart, 'guards'), or write installedPolicies: true";
+  set.node.addValidation({ validate: () => (sharing.has(set.node.root) ? [] : [message]) });
 }
 
 export const addPolicies = (scope: Construct, id: string, objects: readonly GuardObject[]): ApiObject[] =>
@@ -75,7 +90,7 @@ function addOwnPolicies(workload: kplus.Workload, id: string, objects: readonly 
 const OPTIONS: readonly (keyof Guards)[] = ['order', 'deletionProtection', 'installedPolicies'];
 
 /** JavaScript has no compiler that would notice these mistakes. */
-function requireOptions(workload: kplus.Workload, guards: Guards): void {
+function requireOptions(workload: Construct, guards: Guards): void {
   const example = 'guards: { order: true, deletionProtection: true }';
   if (typeof guards !== 'object' || Array.isArray(guards)) {
     refuse(workload, `guards is ${JSON.stringify(guards)}`, 'no guard would be in force', `Write ${example}`);
@@ -91,22 +106,22 @@ function requireOptions(workload: kplus.Workload, guards: Guards): void {
   );
 }
 
-function addMarker(workload: kplus.Workload): void {
+function addMarker(scope: Construct, set: ApiObject): void {
   function produce(): string {
-    const claims = claimPatternsOf(renderedWithoutEdits(ApiObject.of(workload)));
+    const claims = claimPatternsOf(renderedWithoutEdits(set));
     if (claims.length > 0) return claims.join(' ');
     return refuse(
-      workload,
+      scope,
       'there is deletionProtection, and the pods have no PVC',
       'no data would be protected',
       'Leave deletionProtection out',
     );
   }
-  const wave = Lazy.any({ produce: () => markerWaveOf(renderedWithoutEdits(ApiObject.of(workload))) });
-  const marker = protectionMarker(workload.name, Lazy.any({ produce }), wave);
-  new ApiObject(workload, 'DeletionProtection', {
+  const wave = Lazy.any({ produce: () => markerWaveOf(renderedWithoutEdits(set)) });
+  const marker = protectionMarker(set.name, Lazy.any({ produce }), wave);
+  new ApiObject(scope, MARKER, {
     ...marker,
-    metadata: { ...marker.metadata, namespace: workload.metadata.namespace },
+    metadata: { ...marker.metadata, namespace: set.metadata.namespace },
   });
 }
 

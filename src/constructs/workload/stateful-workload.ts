@@ -18,6 +18,7 @@ import { register, synthesisErrors } from './checks/synthesis-checks';
 import { checksum, requireFiles } from './configuration-files';
 import { isSidecar, patientStartup, restrictedContext, withoutStatelessDefaults } from './container-defaults';
 import { addGuards } from './guards';
+import { addGuarantees } from './stated-guarantees';
 import { closedTo, isolated } from './network-policies';
 import { AntiAffinity } from './options/anti-affinity';
 import { DisruptionBudget } from './options/disruption-budget';
@@ -27,14 +28,8 @@ import { StatefulWorkloadProps } from './options/stateful-workload-props';
 import { podSpec } from './pod-spec';
 import { headlessService } from './services';
 import { selectorOf } from './workload-selector';
-import {
-  ACCEPT_ANNOTATION,
-  CONFIGURATION_ANNOTATION,
-  GUARANTEES_ANNOTATION,
-  READINESS_ANNOTATION,
-} from '../../manifest/annotations';
+import { ACCEPT_ANNOTATION, CONFIGURATION_ANNOTATION, READINESS_ANNOTATION } from '../../manifest/annotations';
 import * as kplus from '../kplus';
-import { entriesOfMetadata } from '../render/overrides';
 import { metadataFor, plainObject } from '../render/plain-object';
 import { grownClaims } from '../storage/grown-claims';
 import { VolumeClaimTemplate, VolumeClaimTemplateOptions } from '../storage/volume-claim-template';
@@ -338,9 +333,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    */
   public require(...guarantees: Guarantee[]): void {
     requireGuarantees(this, guarantees);
-    const earlier: string[] = Reflect.get(entriesOfMetadata(this.metadata), GUARANTEES_ANNOTATION)?.split('\n') ?? [];
-    const lines = new Set([...earlier, ...guarantees.map(({ text }) => text)]);
-    if (lines.size > 0) this.metadata.addAnnotation(GUARANTEES_ANNOTATION, [...lines].join('\n'));
+    addGuarantees(this.metadata, guarantees);
   }
 
   /**

@@ -11,6 +11,9 @@ import { HOSTNAME, ZONE_KEYS } from '../profile';
 /** Nodes per assumed zone. */
 const NODES_PER_ZONE = 3;
 
+/** The zones of a cluster whose pods have a required spread over zones, without `minDomains`. */
+const SPREAD_ZONES = 3;
+
 /**
  * The nodes of an undescribed cluster: one for each replica and one to spare. There is one zone for every three nodes,
  * or more if the manifest needs them. They have the names and zones that pods and volumes require, no taints, and
@@ -23,14 +26,15 @@ export function assumedNodes(own: OwnPods, cluster: Cluster, replicas: number): 
   const zoneNames = [...new Set([...requiredValues(ZONE_KEYS, own.pod, terms), ...classZones])];
   const zonesOfVolumes = new Set(terms.flatMap((term) => namesInTerm(term, ZONE_KEYS))).size;
   // A zone with two pods needs a second node, or its node could never be drained.
-  const required = zonesNeeded(own, cluster, 0);
+  const required = Math.max(zonesNeeded(own, cluster, 0), zoneSpreads(own).length > 0 ? spreadZones(own) : 0);
   const forDrains = replicas > required || (replicas > 1 && sharesZones(own)) ? 2 * required : 0;
   const nodes = Math.min(MAX_NODES, Math.max(replicas + 1, names.length, zonesOfVolumes, forDrains));
   // Pods that need a node each must not lose nodes to a zone that they may not use.
   const usable = keepsApartBy(HOSTNAME, own, cluster) ? new Set(namesAsked(own.pod, ZONE_KEYS)).size : 0;
   const dependsOnZones = keepsApartBy(HOSTNAME, own, cluster) || zoneSpreads(own).length > 0;
   const provisioned = dependsOnZones ? Math.max(new Set(classZones).size, zonesOfVolumes) : 0;
-  const usual = Math.min(Math.floor(nodes / NODES_PER_ZONE), usable || Infinity, provisioned || Infinity);
+  const wanted = zoneSpreads(own).length > 0 ? spreadZones(own) : Math.floor(nodes / NODES_PER_ZONE);
+  const usual = Math.min(wanted, usable || Infinity, provisioned || Infinity);
   const zones = Math.min(nodes, Math.max(1, usual, zonesOfVolumes, zonesNeeded(own, cluster, nodes)));
   const { nodeName, nodeSelector, affinity } = own.pod;
   const volumeLocations = cluster.volumes.map(({ node, labels }) => [node, labels]);
@@ -88,6 +92,13 @@ function lackingFor(
 
 const zoneSpreads = ({ pod }: OwnPods): TopologySpreadConstraint[] =>
   hardSpreads(pod).filter(({ topologyKey }) => ZONE_KEYS.includes(topologyKey));
+
+/** A zone that the pods may not use, or that has none of the nodes which they name, would hold the other zones back. */
+function spreadZones(own: OwnPods): number {
+  const [zones, hosts] = [ZONE_KEYS, [HOSTNAME]].map((keys) => new Set(namesAsked(own.pod, keys)).size);
+  const domains = Math.max(...zoneSpreads(own).map(({ minDomains = 0 }) => minDomains)) || SPREAD_ZONES;
+  return hosts > 0 ? 1 : Math.min(domains, zones || Infinity);
+}
 
 /** Whether the spread over zones lets a zone have two pods while another zone has none. */
 const sharesZones = (own: OwnPods): boolean => zoneSpreads(own).every(({ maxSkew }) => maxSkew > 1);

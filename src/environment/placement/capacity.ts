@@ -3,7 +3,7 @@ import { hasAllNodes, nodeMask } from './node-mask';
 import { mayRunOn } from './node-selection';
 import type { OwnPods } from './own-pods';
 import { roomOn } from './room';
-import { type Topology, topologyOf } from './topology';
+import { isApartBy, type Topology, topologyOf } from './topology';
 import type { Cluster, ClusterNode } from '..';
 import { BINDS_AT_ONCE, BINDS_WITH_POD, BY_NODE, BY_ZONE, type Placement } from '../../cluster/placement';
 import { groupedBy } from '../../manifest/grouped';
@@ -43,7 +43,7 @@ export function capacityOf(own: OwnPods, cluster: Cluster, replicas: number, mod
   const [spread, second] = topology.spread.filter(({ domain }) => domain === BY_ZONE);
   if (most === undefined || second !== undefined || !followsPods(modelled, most)) return undefined;
 
-  const isOnePerZone = ((topology.apart >>> BY_ZONE) & 1) === 1;
+  const isOnePerZone = isApartBy(topology, BY_ZONE);
   const hasZones = spread !== undefined || isOnePerZone || modelled.placement.places.length > 1;
   const counted = nodes.filter(spread === undefined ? isEligible : topology.isCounted[topology.spread.indexOf(spread)]);
   const groups = [...groupedBy(counted, hasZones ? zoneOf : () => '').values()];

@@ -156,7 +156,7 @@ export function admitPod(
 }
 
 /** Of two templates with the same name, the second counts (stateful_set_utils.go:getPersistentVolumeClaims). */
-function distinctTemplates({ object: { spec } }: ManifestObject<StatefulSet>): PersistentVolumeClaim[] {
+export function distinctTemplates({ object: { spec } }: ManifestObject<StatefulSet>): PersistentVolumeClaim[] {
   const byName = new Map(spec.volumeClaimTemplates?.map((template) => [template.metadata.name, template]));
   return [...byName.values()];
 }

@@ -125,26 +125,25 @@ function provisionedStorage(
   };
 }
 
+export const provisionsFor = ({ allowedTopologies }: StorageClass, node: ClusterNode): boolean =>
+  allowedTopologies.length === 0 ||
+  allowedTopologies.some(
+    (term) =>
+      Object.keys(term).length > 0 &&
+      Object.entries(term).every(
+        ([key, values]) => values.includes(node.labels[key]) || (node.anyLabels && !(key in node.labels)),
+      ),
+  );
+
 /**
  * One place for each set of nodes with the same values of the class's topology labels; a volume is provisioned for one
  * of them.
  */
-function provisioningPlaces(
-  { topologyKeys, allowedTopologies, volumeBindingMode }: StorageClass,
-  nodes: readonly ClusterNode[],
-): number[] {
-  const isAllowed = (node: ClusterNode) =>
-    allowedTopologies.length === 0 ||
-    allowedTopologies.some(
-      (term) =>
-        Object.keys(term).length > 0 &&
-        Object.entries(term).every(
-          ([key, values]) => values.includes(node.labels[key]) || (node.anyLabels && !(key in node.labels)),
-        ),
-    );
+function provisioningPlaces(storageClass: StorageClass, nodes: readonly ClusterNode[]): number[] {
+  const { topologyKeys, allowedTopologies, volumeBindingMode } = storageClass;
   const places = new Map<string, number>();
   nodes.forEach((node, index) => {
-    if (!isAllowed(node)) return;
+    if (!provisionsFor(storageClass, node)) return;
     const place = JSON.stringify(topologyKeys.map((key) => node.labels[key] ?? null));
     places.set(place, (places.get(place) ?? 0) | (1 << index));
   });
@@ -220,7 +219,7 @@ const ZONE_LABELS = [
   'failure-domain.beta.kubernetes.io/region',
 ];
 
-function reaches({ node: onlyNode, nodeSelectorTerms, labels }: Volume, node: ClusterNode): boolean {
+export function reaches({ node: onlyNode, nodeSelectorTerms, labels }: Volume, node: ClusterNode): boolean {
   if (onlyNode !== undefined && onlyNode !== node.name) return false;
   if (nodeSelectorTerms !== undefined && !matchesTerms(nodeSelectorTerms, node)) return false;
   if (!ZONE_LABELS.some((key) => Object.hasOwn(node.labels, key))) return true;

@@ -54,6 +54,8 @@ export function topologyOf(own: OwnPods, nodes: readonly ClusterNode[], cluster:
   return { eligible, apart, spread, isCounted };
 }
 
+export const isApartBy = ({ apart }: Topology, domain: number): boolean => ((apart >>> domain) & 1) === 1;
+
 const requiredTerms = ({ affinity }: PodSpec, kind: 'podAffinity' | 'podAntiAffinity'): readonly PodAffinityTerm[] =>
   affinity?.[kind]?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
 
@@ -135,8 +137,11 @@ function domainOf(key: string, nodes: readonly ClusterNode[]): number | undefine
   const values = nodes.map((node) => node.labels[key]);
   if (values.some((value) => value === undefined)) return undefined;
   const zones = nodes.map((node) => node.labels[ZONE]);
-  const sameAs = (others: readonly unknown[]) =>
-    values.every((value, index) => values.indexOf(value) === others.indexOf(others[index]));
+  // Two labels partition the nodes alike if their pairs are no more varied than each label alone.
+  const sameAs = (others: readonly string[]): boolean => {
+    const pairs = new Set(values.map((value, index) => `${value}\n${others[index]}`));
+    return pairs.size === new Set(values).size && pairs.size === new Set(others).size;
+  };
   if (sameAs(nodes.map(({ name }) => name))) return key === ZONE ? BY_ZONE : BY_NODE;
   return zones.every((zone) => zone !== undefined) && sameAs(zones) ? BY_ZONE : undefined;
 }

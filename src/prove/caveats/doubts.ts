@@ -1,6 +1,6 @@
 /** The caveats that leave no tick. */
 import { type Caveat, caveatIf } from './caveat';
-import { DRAIN_ENDS, DRAIN_SPARES } from './conditions/condition';
+import { DRAIN_ENDS, DRAIN_SPARES, NODE_UPGRADES } from './conditions/condition';
 import { serviceOfReadyPeers } from './conditions/namespace';
 import { areProved, strandsPod } from './events';
 import { mayLackRoomToGrow } from './room-to-grow';
@@ -10,6 +10,7 @@ import { STATED_IDS } from '../../manifest/stated';
 import type { Subject } from '../../subject';
 import { SHARED } from '../question/guarantees/availability';
 import type { Cell, DataFate } from '../report';
+import { mayStopAll } from '../outages/node-upgrades';
 
 /** What the rules and the scenarios have found about a StatefulSet. */
 export interface Found {
@@ -25,6 +26,7 @@ const STARTS = 'stated/starts-from-nothing';
 
 const NEED_PODS = [
   STARTS,
+  NODE_UPGRADES,
   'placement/schedulable',
   'storage/binds',
   'network/peers',
@@ -48,6 +50,7 @@ export function doubtsOf(
   const [leftOut] = subject.notDecided;
   const hasService = areProved(cells.filter(({ guarantee }) => guarantee === 'network/governing-service'));
   const lacksRoom = mayLackRoomToGrow(subject, manifests) || cells.some(doubtsNewPods);
+  const restarts = areProved(cells.filter(({ guarantee }) => guarantee === 'boot/restarts'));
   return [
     ...caveatIf('no tick', STATED_IDS, obstacle?.message, { doubtsRun: () => true }),
     ...caveatIf(
@@ -76,6 +79,8 @@ export function doubtsOf(
     ...caveatIf('no tick', ['drain stated/at-least-ready'], subject.sharesBudget && SHARED, {
       doubtsRun: ({ scenario }) => scenario === 'drain-each-node',
     }),
+    ...caveatIf('no tick', [NODE_UPGRADES], subject.sharesBudget && SHARED),
+    ...caveatIf('no tick', [NODE_UPGRADES], mayStopAll(subject) && !restarts && NO_RESTART),
     ...caveatIf('no tick', ['scale-up rollout/converges'], lacksRoom && NO_ROOM_TO_GROW, { limit: {} }),
     // This caveat takes no tick away: it is about counterexamples alone.
     ...caveatIf('no tick', [], lacksRoom && 'it breaks with more pods, for which the cluster may lack room', {
@@ -84,4 +89,5 @@ export function doubtsOf(
   ];
 }
 
+const NO_RESTART = 'drains can stop the pods that the other pods need, and a restart of all pods is not proved';
 const NO_ROOM_TO_GROW = 'the nodes, volumes or quota may have no room for two more pods';

@@ -9,12 +9,13 @@ import type { Problem } from '../../cluster/problem';
 import type { Json } from '../../manifest/json';
 import type { WrittenManifests, WrittenObject } from '../../manifest/objects';
 import type { Subject } from '../../subject';
-import { statedBy } from '../../manifest/stated';
+import { isSearched, type Stated, statedBy, statedText } from '../../manifest/stated';
 import { affects, type Caveat } from '../caveats/caveat';
 import { claimOf } from '../stated';
 import type { Report } from '../report';
 import { explore } from '../search/explore';
 import type { Answer } from '../verdict/decision';
+import type { Figures } from '../outages/answer';
 
 /** The limit of states in a certificate, of all proofs together. */
 export const MAX_CERTIFICATE_STATES = 2_000_000;
@@ -33,6 +34,8 @@ interface Answered {
   readonly answer: Answer;
   /** @default - none */
   readonly caveats?: readonly Caveat[];
+  /** @default - none */
+  readonly stated?: readonly { readonly stated?: Stated; readonly verdict: string; readonly figures?: Figures }[];
 }
 
 const isProved = ({ answer: { verdict } }: Answered): boolean => verdict === 'PROVED';
@@ -87,6 +90,7 @@ export function certificateOf(
       fields: fieldsOf(subject),
       quorum: subject.quorum,
       caveats: statedCaveatsOf(stated.find((each) => each.subject === subject)!),
+      direct: directAnswersOf(stated.find((each) => each.subject === subject)!),
     })),
     problems: problems.map((text): Problem => JSON.parse(text)),
     proofs: writeProofs(
@@ -133,6 +137,16 @@ function statedCaveatsOf({ subject, caveats = [] }: Answered) {
   return caveats
     .filter((caveat) => caveat.effect !== 'exception' && claims.some((claim) => affects(caveat, claim)))
     .map(({ claims: affected, effect, words }) => ({ claims: affected, effect, words }));
+}
+
+/** The guarantees that need no search. Only a proof has figures. */
+function directAnswersOf({ stated: results = [] }: Answered) {
+  const all = results.flatMap(({ stated, verdict, figures }) =>
+    stated === undefined || isSearched(stated.id) || verdict === 'not checked'
+      ? []
+      : [{ line: statedText(stated), figures }],
+  );
+  return all.length === 0 ? undefined : all;
 }
 
 const unique = <T>(all: readonly T[]): T[] => [...new Set(all)];

@@ -1,11 +1,12 @@
 /** The ways in which our engines keep writes. They are read from the pods, so manifests of 1.2.0 have them too. */
-import { isFalse as isOff } from '../../images/parameters/postgresql';
+import { isFalse as isOff, parseNumber } from '../../images/parameters/postgresql';
 import { QUORUM_ANNOTATION } from '../../manifest/annotations';
 import type { Sentence } from '../../manifest/diagnostic';
 import type { Manifests } from '../../manifest/objects';
 import type { Subject } from '../../subject';
 import { settingsOf } from '../../subject/settings';
 import { ownEngineOf } from '../../subject/database';
+import { PARAMETERS_KEY } from '../../manifest/parameters-file';
 
 /** A reason why the latest writes can be lost. */
 export interface Gap {
@@ -30,6 +31,10 @@ export interface Form {
   readonly unsynced?: Gap;
   /** Present if it is acknowledged while it is only in the server's memory. */
   readonly unwritten?: Gap;
+  /** Present if a power cut can damage old data too. */
+  readonly corrupts?: Gap;
+  /** The seconds after which PostgreSQL archives a WAL segment that is not full. */
+  readonly archiveTimeout?: number;
   /** The server writes no data to its volume. */
   readonly savesNothing?: boolean;
   /** The server may drop any key, so its users can do without the data. */
@@ -61,8 +66,11 @@ const settingGap = (name: string, value?: string): Gap => ({
 function postgresql({ hasPatroni, isStandalone, setting }: Server): Form {
   const commit = setting('synchronous_commit');
   const local = isOff(commit) || commit === 'local' ? settingGap('synchronous_commit', commit) : undefined;
+  const unsafe = ['fsync', 'full_page_writes'].find((name) => isOff(setting(name)));
   const common = {
     copies: 'two',
+    corrupts: unsafe === undefined ? undefined : settingGap(unsafe, 'off'),
+    archiveTimeout: parseNumber(setting('archive_timeout') ?? '0', 's') || 0,
     canArchive: !isStandalone,
     unreplicated: local,
     unsynced: isOff(setting('fsync')) ? settingGap('fsync', 'off') : undefined,
@@ -175,7 +183,11 @@ export function readForm(subject: Subject, manifests: Manifests): Form | undefin
   const args = (own.args ?? []).join('\n').replace(/^(--[\w-]+)\n(?!--)/gm, '$1=');
   // The arguments of PostgreSQL override its files. Valkey includes the user's file after its arguments.
   const sources = engine === 'postgresql' ? [...configurations, args] : [args, ...configurations];
-  const lines = [...sources, patroni?.replace(/[{},]/g, '\n') ?? ''].join('\n');
+  // The file that PostgreSQL reloads overrides the library's defaults for Patroni.
+  const reloaded = [...files].filter(([path]) => path.endsWith(`/${PARAMETERS_KEY}`)).map(([, text]) => text);
+  const lines = [...sources, ...(patroni === undefined ? [] : [patroni.replace(/[{},]/g, '\n'), ...reloaded])].join(
+    '\n',
+  );
   const server = {
     hasVoters: metadata.annotations?.[QUORUM_ANNOTATION] !== undefined,
     hasPatroni: patroni !== undefined,

@@ -1,25 +1,25 @@
-/** Says what a `StatefulDatabase` loses with a pod, a node, a volume, a zone or the cluster. It fails no run. */
+/** Says what a `StatefulDatabase` loses with a pod, a node, a volume, a zone or the cluster. */
 import { afterTotalLoss, type Backups, readBackups } from './backups';
 import { findBasis, REASONED } from './evidence';
 import { type Form, type Gap, readForm } from './forms';
+import { type LastCopy, lastCopyOf } from './last-copy';
 import type { Loss, LossRow, LossTable, Outcome } from './table';
-import { BY_ZONE } from '../../cluster/placement';
-import { HOSTNAME, ZONE } from '../../environment/profile';
+import { limitOf } from '../../environment/outages/limit';
+import { HOSTNAME } from '../../environment/profile';
 import type { Manifests } from '../../manifest/objects';
 import type { Subject } from '../../subject';
 import { helperPods, type PodGroup, serverPods } from '../../subject/pod-groups';
+import { groundOfServers } from '../../subject/grounds';
 
 interface Database {
   readonly subject: Subject;
+  readonly manifests: Manifests;
   readonly form: Form;
   readonly backups?: Backups;
 }
 
 /** The servers of the search and of the record. */
 const TESTED_REPLICAS = 3;
-
-/** Unless the nodes are described. */
-const ASSUMED_ZONES = 3;
 
 const SPREAD = 'spread over zones with topologySpreadConstraints';
 const ONE_EACH = 'give each server a zone of its own';
@@ -36,7 +36,7 @@ export function findLosses(
 ): LossTable | undefined {
   const form = readForm(subject, manifests);
   if (form === undefined || subject.replicas === 0) return undefined;
-  const database = { subject, form, backups: readBackups(serverPods(subject), helpers) };
+  const database = { subject, manifests, form, backups: readBackups(serverPods(subject), helpers) };
   const isAsTested = subject.replicas === TESTED_REPLICAS && hasLastingVolume(database);
   const row = (loss: Loss, outcome: Outcome, isTested = isAsTested): LossRow => ({
     ...outcome,
@@ -51,6 +51,22 @@ export function findLosses(
   };
 }
 
+/** What is left of a database that has a table of losses, apart from its servers. */
+export function lastCopyAfter(
+  loss: Loss,
+  subject: Subject,
+  manifests: Manifests,
+): { readonly corrupts?: Gap; readonly copy?: LastCopy; readonly isNeeded: boolean } {
+  const form = readForm(subject, manifests)!;
+  const helpers = helperPods(subject, manifests);
+  const backups = readBackups(serverPods(subject), helpers);
+  const takesClaims = loss === 'zone' || loss === 'cluster' || (loss === 'node' && hasLocalVolumes(subject));
+  const restored = afterTotalLoss(form, backups, { takesClaims });
+  const copy = restored.writes === 'all lost' ? undefined : lastCopyOf(form, backups!, helpers, takesClaims);
+  const isNeeded = findLosses(subject, manifests)![loss].recovery === restored.recovery;
+  return { corrupts: form.corrupts, copy, isNeeded };
+}
+
 /** Whether one of our databases takes no writes without its ordinal 0. */
 export function needsFirstServer(subject: Subject, manifests: Manifests): boolean {
   const form = readForm(subject, manifests);
@@ -62,7 +78,8 @@ export function hasAutomaticFailover(subject: Subject, manifests: Manifests): bo
   return form !== undefined && failsOver({ subject, form });
 }
 
-const failsOver = ({ subject, form }: Database): boolean => subject.replicas >= (form.failsOverFrom ?? Infinity);
+const failsOver = ({ subject, form }: Pick<Database, 'subject' | 'form'>): boolean =>
+  subject.replicas >= (form.failsOverFrom ?? Infinity);
 
 const isRedundant = ({ subject, form }: Database): boolean => subject.replicas >= (form.redundantFrom ?? 2);
 
@@ -137,20 +154,8 @@ function losePlace(database: Database, takesClaims: boolean): Outcome {
   return { ...outcome, recovery: `delete its PVC and its pod, then ${outcome.recovery}` };
 }
 
-function mostServersInZone(subject: Subject): number {
-  const { placement, replicas, hasKnownNodes } = subject;
-  if ((placement.apart & (1 << BY_ZONE)) !== 0) return 1;
-  const constraints = serverPods(subject).rawSpec.topologySpreadConstraints ?? [];
-  const spread = constraints.find(
-    (constraint) => constraint.topologyKey === ZONE && constraint.whenUnsatisfiable === 'DoNotSchedule',
-  );
-  const usable = placement.zones.filter((_, node) => (placement.eligible >>> node) & 1);
-  const nodesInZones = [...new Set(usable)].map((zone) => usable.filter((each) => each === zone).length);
-  const byNodes = hasKnownNodes && hasOwnNodes(subject) ? Math.max(1, ...nodesInZones) : replicas;
-  if (spread === undefined) return byNodes;
-  const zones = hasKnownNodes ? Math.max(1, nodesInZones.length) : (spread.minDomains ?? 0) || ASSUMED_ZONES;
-  // Each other zone has at most maxSkew servers less.
-  return Math.min(byNodes, Math.floor((replicas + (zones - 1) * spread.maxSkew) / zones));
+function mostServersInZone({ subject, manifests }: Database): number {
+  return limitOf(groundOfServers(subject, manifests, subject.replicas), 'zone', true).most;
 }
 
 function placesCopiesByZone(subject: Subject): boolean {
@@ -161,7 +166,7 @@ function placesCopiesByZone(subject: Subject): boolean {
 
 function loseZone(database: Database): Outcome {
   const { subject, form, backups } = database;
-  const most = mostServersInZone(subject);
+  const most = mostServersInZone(database);
   if (most === 1 || !isRedundant(database)) return losePlace(database, true);
   const mayHaveShard = form.copies === 'shard' && !placesCopiesByZone(subject);
   if (most >= subject.replicas || mayHaveShard) {

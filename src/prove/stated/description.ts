@@ -4,6 +4,8 @@ import type { Traits } from '../../subject/traits';
 import type { Caveat } from '../caveats/caveat';
 import { edit, type Scenario, SCENARIOS } from '../question/scenarios';
 import { EDIT_REPLICAS } from '../../cluster/problem';
+import type { Manifests } from '../../manifest/objects';
+import type { DirectAnswer } from '../outages/answer';
 
 /** The answer of an argument that needs no search. test/prove/counting.test.ts compares each with the whole search. */
 export interface Counted {
@@ -23,17 +25,21 @@ export type ChangeName =
   | 'guard'
   | 'higherPartition'
   | 'moreReplicas'
+  | 'nodesApart'
   | 'noMinReady'
   | 'policy'
   | 'published'
   | 'retention'
-  | 'rolling';
+  | 'rolling'
+  | 'zoneSpread';
 
 /** All that `prove` knows about one kind of stated guarantee, besides its monitor. */
 export interface Description {
   readonly trials: (stated: Stated, set: Traits, faults: number) => readonly Trial[];
   /** The end of an autoscaler's range that is explored beside the replicas. */
   readonly worseEnd: 'minReplicas' | 'maxReplicas';
+  /** Present if the guarantee has no trials, because it needs no search. */
+  readonly answer?: (stated: Stated, subject: Subject, manifests: Manifests) => DirectAnswer;
   /** Why a field refutes it without a run. */
   readonly whySwitchedOff?: (stated: Stated, subject: Subject) => string | undefined;
   /** The caveats that depend on the line. Their claims are filled in. */

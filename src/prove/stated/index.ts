@@ -3,6 +3,7 @@ import { AT_LEAST_READY } from './at-least-ready';
 import type { Description, Trial } from './description';
 import { KEEPS_VOLUMES } from './keeps-volumes';
 import { SCALES_DOWN_IN_ORDER, STARTS_IN_ORDER, UPDATES_IN_ORDER } from './order';
+import { LOSES_AT_MOST, NODE_UPGRADES_FINISH, READY_AFTER_LOSS, SURVIVES } from './outages';
 import { STARTS_FROM_NOTHING } from './starts-from-nothing';
 import { UPDATES_AT_MOST } from './updates-at-most';
 import { type Stated, statedBy, type StatedId, statedText } from '../../manifest/stated';
@@ -18,6 +19,10 @@ export const DESCRIPTIONS: { readonly [id in StatedId]: Description } = {
   'stated/keeps-volumes': KEEPS_VOLUMES,
   'stated/updates-at-most': UPDATES_AT_MOST,
   'stated/starts-from-nothing': STARTS_FROM_NOTHING,
+  'stated/ready-after-loss': READY_AFTER_LOSS,
+  'stated/survives': SURVIVES,
+  'stated/node-upgrades-finish': NODE_UPGRADES_FINISH,
+  'stated/loses-at-most': LOSES_AT_MOST,
 };
 
 export const claimOf = (stated: Stated): Claim => ({

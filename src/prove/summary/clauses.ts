@@ -150,7 +150,7 @@ function aboutDisruption({ onDelete, guards }: Subject): Clause[] {
     { ...update, guarantee: 'availability/standby', text: 'updates leave a standby ready' },
     { ...scaleDown, guarantee: 'availability/quorum', text: 'scale-downs to a majority leave it ready' },
     { ...scaleDown, guarantee: 'availability/standby', text: 'scale-downs to two or more leave a standby ready' },
-    { ...DRAIN, guarantee: 'availability/drainable', text: 'every node can be drained' },
+    { ...DRAIN, guarantee: 'availability/drainable', text: 'every node can be drained', detail: 'if it comes back' },
     { ...DRAIN, guarantee: 'availability/quorum', text: 'drains leave a majority ready' },
     { ...DRAIN, guarantee: 'availability/standby', text: 'drains leave a standby ready' },
   ];

@@ -1,16 +1,27 @@
 /** The tick of a stated guarantee: the author's words, with the events that the proof leaves out. */
 import { readinessGuess } from './clauses';
-import { type Stated, statedText } from '../../manifest/stated';
+import { type Stated, type StatedId, statedText } from '../../manifest/stated';
 import type { Subject } from '../../subject';
 import type { Statement } from '../report';
 import type { Judged } from '../caveats/caveat';
+import type { Holds } from '../outages/answer';
+import { inProse } from '../../base/format';
+
+const NEED_READINESS: readonly StatedId[] = [
+  'stated/starts-from-nothing',
+  'stated/at-least-ready',
+  'stated/ready-after-loss',
+  'stated/survives',
+];
 
 export function statedStatements(
   stated: Stated,
   subject: Subject,
   { exceptions, limits }: Judged & { readonly verdict: 'proved' },
+  { assumes = [], restsOnServers }: Partial<Holds> = {},
 ): Statement[] {
-  const detail = ['stated/starts-from-nothing', 'stated/at-least-ready'].includes(stated.id) && readinessGuess(subject);
+  const guess = NEED_READINESS.includes(stated.id) && readinessGuess(subject);
+  const detail = [assumes.length > 0 && `assuming that ${inProse(assumes)}`, guess].filter(Boolean).join('; ');
   const common = { topic: 'stated', guarantee: stated.id } as const;
   return [
     {
@@ -18,6 +29,7 @@ export function statedStatements(
       status: 'proved',
       text: statedText(stated),
       ...(detail && { detail }),
+      ...(restsOnServers && { restsOnServers }),
       ...(exceptions.length > 0 && { exceptions }),
     },
     ...limits.map(({ words, limit }): Statement => ({ ...common, status: 'limit', text: words, ...limit })),

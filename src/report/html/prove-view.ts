@@ -13,7 +13,7 @@ import { replayOf, type TextOptions } from '../format/text-options';
 import { assurances, testedStart } from '../prove/assurances';
 import { place } from '../prove/finding';
 import { fails, type Finding, findingOf, findings } from '../prove/findings';
-import { listLines, MARKS, scopeOf } from '../prove/guarantee-list';
+import { listLines, markOf, scopeOf } from '../prove/guarantee-list';
 import { BASIS_LEGEND, LOSS_HEADING, lossCells } from '../prove/losses';
 import { repeatedLists } from '../prove/repeated-lists';
 import { type SameSet, sameSets } from '../prove/same-sets';
@@ -135,11 +135,11 @@ function guaranteesView(set: SetReport, sameList: string | undefined): Guarantee
   const beyond = [assurances([set])].filter((text) => text !== '');
   if (sameList !== undefined) return { lines: [], notes: [sameList, ...beyond] };
   return {
-    lines: listLines([set], true).map(({ status, topic, text }) => ({
-      ...LOOKS[status],
-      mark: MARKS[status],
-      topic,
-      text,
+    lines: listLines([set], true).map((line) => ({
+      ...LOOKS[line.status],
+      mark: markOf(line),
+      topic: line.topic,
+      text: line.text,
     })),
     notes: [...scopeOf([set], true), ...testedStart([set]), ...beyond],
   };

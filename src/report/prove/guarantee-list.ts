@@ -20,9 +20,13 @@ export interface ListLine {
   readonly status: Status;
   readonly topic: Topic;
   readonly text: string;
+  readonly restsOnServers?: true;
 }
 
-export const MARKS: { readonly [status in Status]: string } = { proved: '✓', off: '○', limit: '!', unknown: '?' };
+const MARKS: { readonly [status in Status]: string } = { proved: '✓', off: '○', limit: '!', unknown: '?' };
+const ESTIMATE = '≈';
+
+export const markOf = ({ status, restsOnServers }: ListLine): string => (restsOnServers ? ESTIMATE : MARKS[status]);
 
 /** The shard reports of 1.4.0 and earlier have no summary. */
 const statementsOf = ({ summary }: SetReport): readonly Statement[] => summary?.statements ?? [];
@@ -51,7 +55,12 @@ export function listLines(sets: readonly SetReport[], isVerbose = false): ListLi
       const texts = own.map(({ text, detail }, at) =>
         detail === undefined || (isJoined && detail === own[at + 1]?.detail) ? text : `${text} (${detail})`,
       );
-      return (isJoined ? [texts.join('; ')] : texts).map((text) => ({ status, topic, text }));
+      return (isJoined ? [texts.join('; ')] : texts).map((text, at) => ({
+        status,
+        topic,
+        text,
+        restsOnServers: own[at].restsOnServers,
+      }));
     });
     return status === 'unknown' ? [...lines, ...conditionLines(sets)] : lines;
   });
@@ -114,11 +123,14 @@ export function scopeOf(sets: readonly SetReport[], isVerbose = false): string[]
   return [
     `Proved ${where}, ${boundsOf(summary, proved)}.`,
     ...exceptionsOf(proved, isVerbose),
+    ...(proved.some(({ restsOnServers }) => restsOnServers) ? [NO_PROOF] : []),
     ...readLines,
     ...protectionOf(sets),
     ...(sets.some((set) => set.summary?.assumesGuardPolicies) ? [ASSUMED_POLICIES] : []),
   ];
 }
+
+const NO_PROOF = `${ESTIMATE} is no proof: it follows from the settings, the backups and the known behaviour of the servers.`;
 
 const ASSUMED_POLICIES =
   'From the cluster profile: the policies of the guards are installed, of release 1.7.0 or later.';
@@ -152,13 +164,13 @@ function exceptionsOf(proved: readonly Statement[], isVerbose: boolean): string[
 
 const ASSUMED = 'Events that no manifest prevents, such as a node that stays offline, are left out: see --verbose.';
 
-export const leadOf = ({ status, topic }: ListLine): string => `  ${MARKS[status]} ${topic.padEnd(10)}`;
+export const leadOf = (line: ListLine): string => `  ${markOf(line)} ${line.topic.padEnd(10)}`;
 
 export function listText(sets: readonly SetReport[], { good, faint, doubtful }: Palette, isVerbose = false): string[] {
   const paints = { proved: good, off: faint, limit: doubtful, unknown: doubtful };
   const lines = listLines(sets, isVerbose).flatMap((line) => {
     const [first, ...rest] = wrap(line.text, leadOf(line));
-    return [first.replace(MARKS[line.status], (mark) => paints[line.status](mark)), ...rest];
+    return [first.replace(markOf(line), (mark) => paints[line.status](mark)), ...rest];
   });
   return [...lines, ...scopeOf(sets, isVerbose).flatMap((sentence) => wrap(sentence, '  ', '    '))];
 }

@@ -2,7 +2,7 @@ import { assurances } from './assurances';
 import { inWords } from './finding';
 import type { Finding } from './findings';
 import { fails, findingOf } from './findings';
-import { listLines, MARKS, scopeOf } from './guarantee-list';
+import { listLines, markOf, scopeOf } from './guarantee-list';
 import { worstLosses } from './losses';
 import { repeatedLists } from './repeated-lists';
 import { runbook } from './runbook';
@@ -89,7 +89,7 @@ function section({ set, outcome, units, others }: SameSet, title: string, sameLi
 
 function guaranteeLines(set: SetReport, sameList: string | undefined): string[] {
   const lines = sameList === undefined ? listLines([set]) : [];
-  const items = lines.map(({ status, topic, text }) => `- ${MARKS[status]} **${topic}:** ${plainText(text)}`);
+  const items = lines.map((line) => `- ${markOf(line)} **${line.topic}:** ${plainText(line.text)}`);
   const scope = sameList === undefined ? scopeOf([set]) : [sameList];
   const below = [...scope, assurances([set])].join(' ').trim();
   return [...(items.length === 0 ? [] : [...items, '']), ...(below === '' ? [] : [plainText(below), ''])];

@@ -1,4 +1,12 @@
-import { MOST_STATED_PODS, OPERATIONS, type Stated, statedText } from '../../../manifest/stated';
+import { Duration } from 'cdk8s';
+import {
+  MOST_STATED_PODS,
+  MOST_STATED_SECONDS,
+  OUTAGES,
+  OPERATIONS,
+  type Stated,
+  statedText,
+} from '../../../manifest/stated';
 
 /** Something that stops pods on purpose. */
 export enum Operation {
@@ -10,6 +18,21 @@ export enum Operation {
 
   /** Drains of nodes, one node after the other. */
   DRAIN = 'drain',
+}
+
+/** Something that is lost at once, and does not come back. */
+export enum Outage {
+  /** The volume of one pod. */
+  VOLUME = 'volume',
+
+  /** One node, with the volumes that only this node reaches. */
+  NODE = 'node',
+
+  /** One zone, with its nodes and volumes. */
+  ZONE = 'zone',
+
+  /** All nodes and all volumes. Only a bucket is left. */
+  CLUSTER = 'cluster',
 }
 
 /** Options of `Guarantee.atLeastReady`. */
@@ -82,12 +105,70 @@ export class Guarantee {
     return new Guarantee({ id: 'stated/starts-from-nothing' });
   }
 
+  /**
+   * This many pods stay ready when one node or zone stops, wherever the required rules let the pods run.
+   *
+   * @param pods the least number of ready pods
+   * @param outage `Outage.NODE` or `Outage.ZONE`
+   */
+  public static atLeastReadyAfter(pods: number, outage: Outage): Guarantee {
+    return new Guarantee({
+      id: 'stated/ready-after-loss',
+      pods: checkedPods('atLeastReadyAfter', pods),
+      outage: checkedOutage('atLeastReadyAfter', outage, PLACES),
+    });
+  }
+
+  /**
+   * When one node or zone stops, a majority stays ready if the pods vote, and otherwise one pod. A `StatefulDatabase`
+   * also loses no acknowledged write, keeps a pod of its pooler, and takes writes again without a person.
+   *
+   * @param outage `Outage.NODE` or `Outage.ZONE`
+   */
+  public static survives(outage: Outage): Guarantee {
+    return new Guarantee({ id: 'stated/survives', outage: checkedOutage('survives', outage, PLACES) });
+  }
+
+  /**
+   * A recovery point objective for a `StatefulDatabase`: only the writes of this last time before the outage can be
+   * lost. It follows from the settings and the backups, and not from a search.
+   *
+   * @param time whole seconds, up to a year. With zero, no acknowledged write may be lost
+   * @param outage what is lost
+   */
+  public static losesAtMost(time: Duration, outage: Outage): Guarantee {
+    const seconds = typeof time?.toSeconds === 'function' ? time.toSeconds({ integral: false }) : NaN;
+    if (!Number.isInteger(seconds) || seconds > MOST_STATED_SECONDS)
+      throw new Error(
+        'Guarantee.losesAtMost has a time that cannot be checked. Write whole seconds up to a year, such as Duration.minutes(5).',
+      );
+    return new Guarantee({
+      id: 'stated/loses-at-most',
+      seconds,
+      outage: checkedOutage('losesAtMost', outage, OUTAGES),
+    });
+  }
+
+  /** An upgrade that replaces each node, as in a managed cluster, drains all old nodes and leaves all pods ready. */
+  public static nodeUpgradesFinish(): Guarantee {
+    return new Guarantee({ id: 'stated/node-upgrades-finish' });
+  }
+
   /** The line in the annotation `cdk8s-stateful/guarantees`, and in reports. */
   public readonly text: string;
 
   private constructor(stated: Stated) {
     this.text = statedText(stated);
   }
+}
+
+const PLACES = [Outage.NODE, Outage.ZONE];
+
+function checkedOutage(method: string, outage: Outage, allowed: readonly string[]): Outage {
+  if (allowed.includes(outage)) return outage;
+  const names = allowed.map((each) => `Outage.${each.toUpperCase()}`).join(' or ');
+  const other = allowed === PLACES ? ' For the data after another outage, write Guarantee.losesAtMost.' : '';
+  throw new Error(`Guarantee.${method} has the outage ${outage}, which cannot be checked. Write ${names}.${other}`);
 }
 
 function checkedPods(method: string, pods: number): number {

@@ -4,7 +4,7 @@ import { ruleFor } from '../rule';
 import { findLosses } from '../../../prove/losses';
 import { FATES, LOSSES, type LossRow, lossText } from '../../../prove/losses/table';
 import type { Consequence } from '../../report';
-import { detail } from '../details';
+import { detail, warning } from '../details';
 
 function describeWorsening(before: LossRow, after: LossRow): string | undefined {
   const difference = FATES.indexOf(after.writes) - FATES.indexOf(before.writes);
@@ -22,5 +22,5 @@ export const losses = ruleFor(['updated', 'unchanged'], (change): Consequence | 
     const worsening = describeWorsening(before[loss], after[loss]);
     return worsening === undefined ? [] : [detail('worse', `if ${lossText(loss)} is lost: ${worsening}`)];
   });
-  return details.length === 0 ? undefined : { rule: 'losses', headline: 'CHANGES', fails: false, details };
+  return details.length === 0 ? undefined : warning('losses', details);
 });

@@ -18,6 +18,9 @@ import type { Surroundings } from '../../changes/surroundings';
 import type { Detail } from '../../report';
 import { breaks, detail, warning } from '../details';
 import { ruleFor } from '../rule';
+import { limitOf } from '../../../environment/outages/limit';
+import { groundOfServers, staysIn } from '../../../subject/grounds';
+import { lostPlace } from '../../../prove/stated/outages';
 
 const QUERY = wholeQuery({ faults: 1, maxStates: MAX_STATES, reduces: true });
 const kindsFor = perObject((explorations: Explorations) => kindsOf(QUERY, explorations));
@@ -45,6 +48,22 @@ function undecidedDetails({ stated, cells }: StatedResult): Detail[] {
   return [
     detail('stated', `the guarantee ${quoted(stated!)} cannot be decided`),
     detail('why', verdict === 'NOT MODELLED' ? claim : 'the search does not come to an end: prove says more'),
+  ];
+}
+
+/** New rules move no volume, so they say nothing about pods that were placed without them. */
+function earlierPlaces(stated: Stated, before: Subject, after: Subject, surroundings: Surroundings): Detail[] {
+  if (stated.id !== 'stated/survives' && stated.id !== 'stated/ready-after-loss') return [];
+  const place = lostPlace(stated);
+  if (before.replicas < 2 || !staysIn(after, place)) return [];
+  const mostIn = (subject: Subject, manifests: Manifests): number =>
+    limitOf(groundOfServers(subject, manifests, before.replicas), place, true).most;
+  const most = mostIn(before, surroundings.before);
+  if (most <= mostIn(after, afterPruning(surroundings))) return [];
+  return [
+    detail('stated', `the guarantee ${quoted(stated)} is proved only for new volumes`),
+    detail('why', `the old rules allowed ${most} pods in one ${place}, and their volumes keep them there`),
+    detail('check', `with kubectl get pods -o wide that the pods already run in different ${place}s`),
   ];
 }
 
@@ -86,7 +105,11 @@ export const statedGuarantees = ruleFor(['created', 'updated', 'unchanged'], (ch
       detail('stated', `the guarantee ${quoted(stated)} is removed, so no later change is checked against it`),
     );
   if (broken.length > 0) return breaks('stated', [...broken, ...lost]);
-  if (lost.length > 0) return warning('stated', lost);
+  const doubts = [
+    ...lost,
+    ...proved.flatMap((stated) => (before ? earlierPlaces(stated, before, after, surroundings) : [])),
+  ];
+  if (doubts.length > 0) return warning('stated', doubts);
   const details = proved
     .filter((stated) => before !== undefined && !implies(old, stated))
     .map((stated) => detail('adds', `the guarantee ${quoted(stated)}, which is proved`));

@@ -1,7 +1,7 @@
 /** Stated guarantees that the new manifests keep, and that break between the old manifests and the new ones. */
 import { plural } from '../../../base/format';
 import type { Diagnostic } from '../../../manifest/diagnostic';
-import type { Stated } from '../../../manifest/stated';
+import { isSearched, type Stated } from '../../../manifest/stated';
 import { hasReplicasField } from '../../../manifest/workloads';
 import { FIVE } from '../../../prove/question/fewer';
 import { afterEviction, afterRemoval } from '../../../prove/stated/fewest-ready';
@@ -12,6 +12,9 @@ import type { UnchangedSet, UpdatedSet } from '../../changes/set-change';
 import { hasOrdinal, ordinalsOf } from '../../controller/run';
 import { endingOfChange } from '../../controller/transition';
 import { listPods } from '../details';
+import { afterLoss, readyNeed } from '../../../prove/outages/ready-after-loss';
+import { survivalNeed } from '../../../prove/outages/survives';
+import { lostPlace } from '../../../prove/stated/outages';
 
 type Change = UpdatedSet | UnchangedSet;
 type Broken = Required<Pick<Diagnostic, 'reason' | 'advice'>>;
@@ -66,9 +69,25 @@ const unselectedPods: Check = ({ during = [], pods = 0 }, { before, after, surro
   };
 };
 
+/** The controller removes the highest ordinals, wherever they run. */
+const unevenSpread: Check = (stated, { before, after, surroundings }) => {
+  const { id, pods = 0 } = stated;
+  if (after.replicas >= before.replicas || (id !== 'stated/survives' && id !== 'stated/ready-after-loss'))
+    return undefined;
+  const need = id === 'stated/survives' ? survivalNeed(after) : readyNeed(pods, after);
+  const answer = afterLoss(need, lostPlace(stated), after, afterPruning(surroundings), before.replicas);
+  if (answer.verdict === 'holds') return undefined;
+  return {
+    reason: answer.why,
+    advice:
+      'check with kubectl get pods -o wide that the pods which stay are spread evenly, and then accept this change',
+  };
+};
+
 /** The monitor of the guarantee on the change itself. For more pods, only a scale-down can differ from the new state. */
 const explored: Check = (stated, { before, after, differences, surroundings }) => {
   const { id, pods = 0, during } = stated;
+  if (!isSearched(id)) return undefined;
   const rolls = differences.some(isInPodTemplate);
   const shrinks = after.replicas < before.replicas;
   if (before.start !== after.start || before.replicas === 0 || (!rolls && before.replicas === after.replicas))
@@ -88,7 +107,7 @@ const explored: Check = (stated, { before, after, differences, surroundings }) =
 };
 
 export function brokenOnTheWay(stated: Stated, change: Change): Broken | undefined {
-  for (const check of [recreated, droppedReplicas, movedOrdinals, unselectedPods, explored]) {
+  for (const check of [recreated, droppedReplicas, movedOrdinals, unselectedPods, unevenSpread, explored]) {
     const broken = check(stated, change);
     if (broken !== undefined) return broken;
   }

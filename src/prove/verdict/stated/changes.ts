@@ -14,6 +14,8 @@ import { mostEvicted } from '../../question/fewer';
 import { ON_LIVE_SET } from '../../question/guarantees/boot';
 import { DESCRIPTIONS } from '../../stated';
 import type { ChangeName } from '../../stated/description';
+import { BY_ZONE } from '../../../cluster/placement';
+import { HOSTNAME, ZONE } from '../../../environment/profile';
 
 /** A merge patch for an object, in which null removes a field. A new object has no `object`. */
 interface Patch {
@@ -32,6 +34,9 @@ export interface ManifestChange {
 type Offer = (subject: Subject, pods: number) => ManifestChange[];
 
 const inSpec = (object: WrittenObject, spec: JsonObject): Patch => ({ object, fields: { spec } });
+
+const inPod = ({ manifest }: Subject, spec: object): Patch =>
+  inSpec(manifest, { template: { spec: spec as JsonObject } });
 
 const when = (isOffered: boolean, field: string, text: string, ...patches: Patch[]): ManifestChange[] =>
   isOffered ? [{ field, text, patches }] : [];
@@ -128,6 +133,32 @@ const OFFERS: { readonly [name in ChangeName]: Offer } = {
       inSpec(manifest, { updateStrategy: { rollingUpdate: { partition } } }),
     );
   },
+  nodesApart(subject) {
+    const { selector: labelSelector, template } = subject.manifest.object.spec;
+    const terms = template.spec.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
+    const requiredDuringSchedulingIgnoredDuringExecution = [...terms, { topologyKey: HOSTNAME, labelSelector }];
+    return when(
+      subject.placement.apart === 0,
+      'affinity',
+      isDatabase(subject)
+        ? 'write antiAffinity: AntiAffinity.REQUIRED'
+        : `add a required podAntiAffinity by ${HOSTNAME} that selects these pods`,
+      inPod(subject, { affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution } } }),
+    );
+  },
+  zoneSpread(subject) {
+    const { selector: labelSelector, template } = subject.manifest.object.spec;
+    const others = (template.spec.topologySpreadConstraints ?? []).filter(({ topologyKey }) => topologyKey !== ZONE);
+    const spread = { topologyKey: ZONE, maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule', labelSelector };
+    return when(
+      !subject.placement.spread.some(({ domain, maxSkew }) => domain === BY_ZONE && maxSkew === 1),
+      'topologySpreadConstraints',
+      isDatabase(subject)
+        ? 'write topologySpreadConstraints: [{ topology: Topology.ZONE }]'
+        : `spread these pods by ${ZONE} in topologySpreadConstraints, with maxSkew: 1 and whenUnsatisfiable: DoNotSchedule`,
+      inPod(subject, { topologySpreadConstraints: [...others, spread] }),
+    );
+  },
   // Members that vote stay an odd number.
   moreReplicas(subject, pods) {
     const { replicas, quorum, autoscales, readiness, manifest } = subject;
@@ -144,8 +175,11 @@ const OFFERS: { readonly [name in ChangeName]: Offer } = {
   },
 };
 
-export const changesFor = ({ id, pods = 0 }: Stated, subject: Subject): ManifestChange[] =>
-  DESCRIPTIONS[id].helpedBy.flatMap((name) => OFFERS[name](subject, pods));
+export function changesFor({ id, pods = 0, outage }: Stated, subject: Subject): ManifestChange[] {
+  // An outage can take several pods, so more replicas are counted from the present number.
+  const least = outage === undefined ? pods : Math.max(pods, subject.replicas);
+  return DESCRIPTIONS[id].helpedBy.flatMap((name) => OFFERS[name](subject, least));
+}
 
 /** A StatefulSet with the objects around it. */
 export interface Edited {

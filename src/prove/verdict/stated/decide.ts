@@ -18,6 +18,8 @@ import { doubtAbout, reasonOf } from '../judge';
 import { undecidedCell } from '../named';
 import { scenarioCells } from '../scenario-cells';
 import { SetExplorer } from '../set-explorer';
+import type { Manifests } from '../../../manifest/objects';
+import type { DirectAnswer, Holds } from '../../outages/answer';
 
 export interface StatedRun {
   readonly query: RunQuery;
@@ -30,6 +32,10 @@ export interface StatedAnswer {
   readonly decisions: readonly Decision[];
   /** Why it is refuted without a run. */
   readonly refutedBy?: string;
+  /** For such a refutation: what may help, although no run shows it. */
+  readonly advice?: string;
+  /** Present if it is proved without a search. */
+  readonly holds?: Holds;
   /** The scenarios that the query leaves out. */
   readonly leftOut: readonly string[];
 }
@@ -45,7 +51,12 @@ function sizesOf({ id }: Stated, { replicas, autoscales }: Subject): number[] {
 }
 
 /** @param showsRun false if a refutation needs no counterexample */
-export function decideStated(stated: Stated, subject: Subject, run: StatedRun, showsRun = true): StatedAnswer {
+export function decideStated(
+  stated: Stated,
+  { subject, manifests }: { readonly subject: Subject; readonly manifests: Manifests },
+  run: StatedRun,
+  showsRun = true,
+): StatedAnswer {
   const { query, caveats } = run;
   const decisions: Decision[] = [];
   const leftOut: string[] = [];
@@ -56,6 +67,8 @@ export function decideStated(stated: Stated, subject: Subject, run: StatedRun, s
     return doubt !== undefined;
   };
   if (isDoubted(STATIC)) return { decisions, leftOut };
+  const direct = DESCRIPTIONS[stated.id].answer?.(stated, subject, manifests);
+  if (direct !== undefined) return withoutSearch(stated, direct);
   const refutedBy = DESCRIPTIONS[stated.id].whySwitchedOff?.(stated, subject);
   if (refutedBy !== undefined) return { decisions, refutedBy, leftOut };
   for (const count of sizesOf(stated, subject)) {
@@ -83,6 +96,14 @@ export function decideStated(stated: Stated, subject: Subject, run: StatedRun, s
   if (decisions.length + leftOut.length === 0)
     decisions.push({ cell: undecidedCell(stated.id, 'no run puts it to the test') });
   return { decisions, leftOut: unique(leftOut) };
+}
+
+function withoutSearch({ id }: Stated, answer: DirectAnswer): StatedAnswer {
+  if (answer.verdict === 'breaks') return { decisions: [], refutedBy: answer.why, advice: answer.advice, leftOut: [] };
+  if (answer.verdict === 'undecided') return { decisions: [{ cell: undecidedCell(id, answer.why) }], leftOut: [] };
+  const claim = `${answer.restsOnServers ? 'From the settings and the backups' : 'By counting'}: ${answer.why}.`;
+  const cell = { guarantee: id, scenario: STATIC, verdict: 'PROVED', claim, severity: 'error', witnesses: [] } as const;
+  return { decisions: [{ cell }], holds: answer, leftOut: [] };
 }
 
 const explorerFor = ({ id }: Stated, set: Subject, { query, explorations }: StatedRun, most = Infinity): SetExplorer =>

@@ -13,6 +13,7 @@ import { type Answer, answersIn, renderCell } from '../decision';
 import type { Judged } from '../../caveats/caveat';
 import { judge, reasonOf } from '../judge';
 import { areNamed, undecidedCell } from '../named';
+import type { Figures } from '../../outages/answer';
 
 export interface StatedResult {
   /** Absent for the mistakes in the annotation. */
@@ -22,6 +23,8 @@ export interface StatedResult {
   readonly cells: readonly Cell[];
   readonly answers: readonly Answer[];
   readonly statements: readonly Statement[];
+  /** Present if it is proved without a search. */
+  readonly figures?: Figures;
 }
 
 /** The advice for a refuted guarantee, if a change was found. */
@@ -36,7 +39,7 @@ export function proveStated(
   const lines = statedBy(subject.manifest.raw).stated.slice(0, MOST_STATED_LINES);
   if (areNamed(run.query)) return lines.map((stated) => notChecked(stated, 'the run names other guarantees'));
   const mistakes = mistakesIn(subject, manifests);
-  if (mistakes.length === 0) return lines.map((stated) => resultOf(subject, stated, run, remedyFor));
+  if (mistakes.length === 0) return lines.map((stated) => resultOf(subject, manifests, stated, run, remedyFor));
   return [{ verdict: 'refuted', cells: mistakes.map((each) => byReading(subject, each)), answers: [], statements: [] }];
 }
 
@@ -48,13 +51,22 @@ const notChecked = (stated: Stated, because: string): StatedResult => ({
   statements: [uncheckedStatement(stated, because)],
 });
 
-const NO_REMEDY = 'no field, replica or guard that was tried helps. State less';
+const fallback = (advice: string | undefined): string =>
+  advice
+    ? `no change is proved to help. Try this: ${advice}`
+    : 'no field, replica or guard that was tried helps. State less';
 
 export const brokenMessage = ({ name }: Subject, stated: Stated): string =>
   `${name} does not keep its guarantee "${statedText(stated)}"`;
 
-function resultOf(subject: Subject, stated: Stated, run: StatedRun, remedyFor?: RemedyFor): StatedResult {
-  const answer = decideStated(stated, subject, run, remedyFor !== undefined);
+function resultOf(
+  subject: Subject,
+  manifests: Manifests,
+  stated: Stated,
+  run: StatedRun,
+  remedyFor?: RemedyFor,
+): StatedResult {
+  const answer = decideStated(stated, { subject, manifests }, run, remedyFor !== undefined);
   const remedy = isRefuted(answer) ? remedyFor?.(stated) : undefined;
   const message = brokenMessage(subject, stated);
   const finding = { rule: stated.id, severity: 'error', message, where: subject.manifest.at(...STATED_PATH) } as const;
@@ -62,11 +74,10 @@ function resultOf(subject: Subject, stated: Stated, run: StatedRun, remedyFor?: 
     const cell = renderCell(subject, decision, { scenarios: [] });
     if (cell.verdict !== 'REFUTED') return cell;
     const { reason, advice } = cell.diagnostic;
-    const fallback = advice ? `no change is proved to help. Try this: ${advice}` : NO_REMEDY;
-    return { ...cell, severity: 'error', diagnostic: { ...finding, reason, advice: remedy ?? fallback } };
+    return { ...cell, severity: 'error', diagnostic: { ...finding, reason, advice: remedy ?? fallback(advice) } };
   });
   if (answer.refutedBy !== undefined)
-    cells.push(byReading(subject, { ...finding, reason: answer.refutedBy, advice: remedy ?? NO_REMEDY }));
+    cells.push(byReading(subject, { ...finding, reason: answer.refutedBy, advice: remedy ?? fallback(answer.advice) }));
   const result = { stated, cells, answers: answer.decisions.flatMap(answersIn), statements: [] };
   const judged = judge(claimOf(stated), cells, run.caveats);
   if (judged.verdict === 'refuted')
@@ -75,7 +86,12 @@ function resultOf(subject: Subject, stated: Stated, run: StatedRun, remedyFor?: 
   if (why !== undefined) return { ...result, verdict: 'undecided', cells: [...cells, undecidedCell(stated.id, why)] };
   if (cells.some(isOpen)) return { ...result, verdict: 'undecided' };
   if (judged.verdict === 'proved' && answer.leftOut.length === 0)
-    return { ...result, verdict: 'proved', statements: statedStatements(stated, subject, judged) };
+    return {
+      ...result,
+      verdict: 'proved',
+      figures: answer.holds?.figures,
+      statements: statedStatements(stated, subject, judged, answer.holds),
+    };
   const { verdict, statements } = notChecked(stated, `the run leaves out ${inProse(answer.leftOut)}`);
   return { ...result, verdict, statements };
 }

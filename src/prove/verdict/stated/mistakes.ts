@@ -25,7 +25,7 @@ export function mistakesIn(subject: Subject, manifests: Manifests): Mistake[] {
 const unknownLine = (line: string): Mistake => ({
   ...UNCHECKED,
   message: `the annotation ${GUARANTEES_ANNOTATION} has a line that is no guarantee: ${line.slice(0, 100)}`,
-  advice: `write one of these on each line: ${Object.values(STATED_LINES).join('; ')}. After "ready", you can add "during update, scale-down, drain"`,
+  advice: `write one of these on each line: ${Object.values(STATED_LINES).join('; ')}. After "at least N ready", you can add "during update, scale-down, drain". T is a time such as "5 minutes". X is "a node" or "a zone", and for "loses" also "a volume" or "the cluster"`,
 });
 
 const tooMany = (): Mistake => ({

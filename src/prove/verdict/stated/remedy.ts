@@ -47,8 +47,7 @@ export function remedyFor(
     caveats: [],
     query: { ...query, scenarios, maxStates: Math.min(query.maxStates, MOST_STATES) },
   };
-  const isBroken = (stated: Stated, { subject }: Edited): boolean =>
-    isRefuted(decideStated(stated, subject, run, false));
+  const isBroken = (stated: Stated, edited: Edited): boolean => isRefuted(decideStated(stated, edited, run, false));
   const kept = [STARTS, ...statedBy(written.subject.manifest.raw).stated].filter((each) => !isBroken(each, written));
   const offered = changesFor(refuted, written.subject);
   let obstacle: string | undefined;

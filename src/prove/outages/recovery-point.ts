@@ -1,0 +1,38 @@
+/** `loses at most T`: a recovery point objective, from the table of losses and the age of the newest copy. */
+import { breaks, type DirectAnswer, undecided } from './answer';
+import { durationText, type Outage } from '../../manifest/stated';
+import type { Manifests } from '../../manifest/objects';
+import type { Subject } from '../../subject';
+import { findLosses, lastCopyAfter } from '../losses';
+
+export function losesAtMost(seconds: number, outage: Outage, subject: Subject, manifests: Manifests): DirectAnswer {
+  const row = findLosses(subject, manifests)?.[outage];
+  if (row === undefined)
+    return undecided(
+      'the checker knows how writes are kept only for a StatefulDatabase with a built-in engine and a server',
+    );
+  const { corrupts, copy, isNeeded } = lastCopyAfter(outage, subject, manifests);
+  if (corrupts !== undefined)
+    return breaks(
+      `${corrupts.why}, so a power cut can damage data of any age, and backups copy the damage`,
+      corrupts.better,
+    );
+  const holds = { verdict: 'holds', restsOnServers: true } as const;
+  if (row.writes === 'kept') {
+    const assumes = row.why === undefined ? [] : [`clients write ${row.why}`];
+    return { ...holds, why: 'no acknowledged write is lost', assumes, figures: { seconds: 0 } };
+  }
+  if (copy !== undefined && copy.seconds < seconds) {
+    const margin = durationText(seconds - copy.seconds);
+    const assumes = [`${copy.store} can be reached`, `each ${copy.piece} is there within ${margin}`];
+    return { ...holds, why: copy.why, assumes, figures: { seconds: copy.seconds } };
+  }
+  if (row.writes === 'all lost' || (seconds === 0 && !isNeeded))
+    return breaks(
+      `${row.writes === 'all lost' ? 'all' : 'the latest'} writes can be lost, because ${row.why}`,
+      row.better,
+    );
+  if (!isNeeded) return undecided(`${row.why}, and nothing limits how many writes that concerns`);
+  const time = Number.isFinite(copy!.seconds) ? ', and that takes time too' : '';
+  return breaks(`the database is restored from its backups: ${copy!.why}${time}`, copy!.better);
+}

@@ -1,0 +1,140 @@
+/** Goal: what a StatefulDatabase states about outages follows from its replication, its pooler and its backups. */
+import { Duration } from 'cdk8s';
+import { read } from './manifests';
+import { answerIn } from './outage-manifests';
+import { verified } from './stating';
+import { Guarantee, Outage } from '../../src';
+import { affectedBy } from '../../src/plan/report';
+import { prove } from '../../src/prove';
+import { longestPause } from '../../src/prove/losses/schedule';
+import { text } from '../../src/report/prove/text';
+import { temporaryFolder } from '../cli/fake';
+import { snippet } from '../docs/manual';
+import { synthesized } from '../docs/program';
+import { textOf } from '../guards/program';
+import { planOf } from '../plan/manifests';
+
+const folder = temporaryFolder();
+const BUCKET = "Bucket.s3({ name: 'backups', path: 'shop', region: 'eu-central-1', secretName: 'store' })";
+const SPREAD = 'topologySpreadConstraints: [{ topology: Topology.ZONE }]';
+const postgresql = (parameters = '') => `engine: Engine.postgresql({ version: '17', parameters: { ${parameters} } })`;
+const VALKEY = "engine: Engine.valkey({ version: '9.1', sentinel: true })";
+const MYSQL = "engine: Engine.mysql({ version: '8.4' })";
+const CONTINUOUS = `backups: Backups.toBucket(${BUCKET})`;
+const dumps = (cron: string) => `backups: Backups.toBucket(${BUCKET}, { schedule: Cron.${cron}() })`;
+
+const database = (props: string[], statements = ''): any[] =>
+  synthesized(`const db = new StatefulDatabase(chart, 'db', {
+    ...{ defaults: Defaults.V1_7, replicas: 3, storage: Size.gibibytes(10) }, ${props.join(', ')} }); ${statements}`);
+
+const loses = (time: string, outage: string) => `losesAtMost(Duration.${time}, Outage.${outage})`;
+const FIVE_MINUTES = loses('minutes(5)', 'CLUSTER');
+const [NODE, ZONE] = ['survives(Outage.NODE)', 'survives(Outage.ZONE)'];
+
+test.each<[guarantee: string, props: string[], answer: RegExp, calls?: string]>([
+  [NODE, [postgresql()], /^holds: in any cluster/],
+  [
+    NODE,
+    [postgresql(), 'antiAffinity: AntiAffinity.PREFERRED'],
+    /^breaks: .*AntiAffinity.REQUIRED. With that, it is proved/,
+  ],
+  [NODE, [postgresql("synchronous_commit: 'local'")], /^breaks: acknowledged writes can be lost/],
+  [NODE, [VALKEY], /^breaks: .*asynchronous/],
+  [NODE, ["engine: Engine.mongodb({ version: '8.0' })"], /^holds: .*clients write with the write concern majority/],
+  [ZONE, [postgresql()], /^breaks: .*Topology.ZONE }]. With that, it is proved/],
+  [ZONE, [postgresql(), SPREAD], /^holds: assuming that the cluster has 3 zones/],
+  [ZONE, [postgresql(), SPREAD], /^holds/, 'db.addPooler();'],
+  [NODE, [postgresql()], /^holds/, 'db.addPooler();'],
+  [ZONE, [postgresql(), SPREAD], /^breaks: .*all pods of Deployment \S+-pooler/, 'db.addPooler({ replicas: 1 });'],
+  [NODE, [postgresql(), 'defaults: Defaults.V1_4'], /^breaks: .*-pooler.*Defaults.V1_7/, 'db.addPooler();'],
+  [
+    FIVE_MINUTES,
+    [postgresql(), CONTINUOUS],
+    /^holds: .*the bucket can be reached and each WAL segment is there within 4 minutes/,
+  ],
+  [loses('minutes(1)', 'CLUSTER'), [postgresql(), CONTINUOUS], /^breaks: .*up to 1 minute/],
+  [FIVE_MINUTES, [postgresql("archive_timeout: '10min'"), CONTINUOUS], /^breaks: .*up to 10 minutes/],
+  [FIVE_MINUTES, [postgresql("archive_timeout: '0'"), CONTINUOUS], /^breaks: .*until it is full/],
+  [FIVE_MINUTES, [postgresql("fsync: 'off'"), CONTINUOUS], /^breaks: fsync is off/],
+  [FIVE_MINUTES, [postgresql()], /^breaks: all writes can be lost, because there is no backup/],
+  [FIVE_MINUTES, [MYSQL, dumps('daily')], /^breaks: .*up to 1 day between two backups/],
+  [loses('hours(24)', 'CLUSTER'), [MYSQL, dumps('daily')], /^breaks/],
+  [loses('hours(2)', 'CLUSTER'), [MYSQL, dumps('hourly')], /^holds: .*each backup is there within 1 hour/],
+  [
+    loses('days(30)', 'CLUSTER'),
+    [MYSQL, "backups: Backups.toClaim(PersistentVolumeClaim.fromClaimName(chart, 'backups', 'backups'))"],
+    /^breaks: .*only in a PVC/,
+  ],
+  [loses('seconds(0)', 'VOLUME'), [postgresql()], /^holds/],
+  [loses('seconds(0)', 'ZONE'), [postgresql(), CONTINUOUS], /^breaks/],
+  [loses('seconds(0)', 'NODE'), [VALKEY], /^breaks: the latest writes can be lost/],
+  [loses('minutes(5)', 'NODE'), [VALKEY], /^undecided: .*asynchronous/],
+  [loses('hours(2)', 'NODE'), [VALKEY, dumps('hourly')], /^holds/],
+])('%s of %j', (...[guarantee, props, answer, calls = '']) =>
+  expect(answerIn(textOf(database(props, `${calls} db.require(Guarantee.${guarantee});`)))).toMatch(answer),
+);
+
+test.each([[[postgresql(), CONTINUOUS]], [[MYSQL, dumps('hourly')]]])('a suspended backup refutes: %j', (props) => {
+  const objects = database(props, `db.require(Guarantee.${loses('hours(2)', 'CLUSTER')});`);
+  for (const { spec } of objects.filter(({ kind }) => kind === 'CronJob')) spec.suspend = true;
+  expect(answerIn(textOf(objects))).toMatch(/^breaks: .*(is suspended|there is no backup)/);
+});
+
+test.each(['reference/outages', 'how-to/run-a-database'])('the program of %s keeps its three lines', (page) => {
+  const yaml = textOf(synthesized(snippet(page, page.startsWith('how-to') ? 'const bucket' : 'const db')));
+  const report = text(prove(read(yaml))).replace(/\s+/g, ' ');
+  expect(report).toContain('✓ stated survives the loss of a zone (assuming that the cluster has 3 zones)');
+  expect(report).toContain('≈ stated loses at most 5 minutes after the loss of the cluster (assuming');
+  expect(report).toContain('✓ stated node upgrades finish');
+  const { exitCode, out } = verified(folder(), yaml);
+  expect([exitCode, out.match(/verified PROVED stated\//g)?.length]).toEqual([0, 3]);
+});
+
+test('the manual has the line of each guarantee', () => {
+  expect([
+    snippet('reference/outages', 'at least 2 ready after'),
+    snippet('reference/outages', 'survives the loss'),
+    snippet('reference/outages', 'loses at most 5'),
+    snippet('reference/outages', 'loses nothing'),
+    snippet('reference/outages', 'node upgrades finish'),
+  ]).toEqual(
+    [
+      Guarantee.atLeastReadyAfter(2, Outage.NODE),
+      Guarantee.survives(Outage.ZONE),
+      Guarantee.losesAtMost(Duration.minutes(5), Outage.CLUSTER),
+      Guarantee.losesAtMost(Duration.seconds(0), Outage.VOLUME),
+      Guarantee.nodeUpgradesFinish(),
+    ].map((guarantee) => guarantee.text),
+  );
+});
+
+test('plan warns of a row that gets worse, although nothing is stated', () => {
+  const [before, after] = [[postgresql(), SPREAD], [postgresql()]].map((props) => textOf(database(props)));
+  const consequences = affectedBy(planOf(before, after)).flatMap((each) => each.consequences);
+  expect(consequences).toContainEqual(expect.objectContaining({ rule: 'losses', headline: 'WARNING', fails: false }));
+});
+
+test.each<[schedule: string, hours: number, timeZone?: string]>([
+  ['*/15 * * * *', 0.25],
+  ['*/45 * * * *', 0.75],
+  ['0 9-17 * * *', 16],
+  ['0 3 * * mon-fri', 72],
+  ['0 0 1 * *', 31 * 24],
+  ['0 0 31 * *', 61 * 24],
+  ['0 0 1 * 0', 7 * 24],
+  ['0 0 30 2 *', Infinity],
+  ['@weekly', 7 * 24],
+  ['@every 1h30m', 1.5],
+  ['0 3 * * *', 25, 'Europe/Berlin'],
+  ['0 3 * * *', 24, 'Etc/UTC'],
+])('the longest pause of "%s" is %d hours', (...[schedule, hours, timeZone]) =>
+  expect(longestPause(schedule, timeZone)).toBe(hours * 3600),
+);
+
+test.each<[() => Guarantee, RegExp]>([
+  [() => Guarantee.survives(Outage.CLUSTER), /Write Outage.NODE or Outage.ZONE. .*Guarantee.losesAtMost/],
+  [() => Guarantee.atLeastReadyAfter(0, Outage.NODE), /whole number/],
+  [() => Guarantee.losesAtMost(Duration.millis(1500), Outage.NODE), /whole seconds/],
+  [() => Guarantee.losesAtMost(5 as any, Outage.NODE), /Duration.minutes\(5\)/],
+  [() => Guarantee.losesAtMost(Duration.hours(1), 'region' as any), /Outage.VOLUME or/],
+])('a guarantee that cannot be checked is refused (%#)', (make, message) => expect(make).toThrow(message));
