@@ -1,6 +1,6 @@
 /**
  * The guarantees that need no search. Written independently of the prover, from
- * docs/reference/outages.md: the verdict has to follow from the figures in the certificate.
+ * docs/reference/guarantees/outages.md: the verdict has to follow from the figures in the certificate.
  */
 import type { CertifiedSet } from './certificate';
 import { allowedEvictions } from './stated';

@@ -1,6 +1,7 @@
 /** Goal: the settings state guarantees and accept consequences by a pattern, in each command. */
 import { mkdirSync, writeFileSync } from 'fs';
 import { dirname, join } from 'path';
+import { dump } from 'js-yaml';
 import { runCli, temporaryFolder } from './fake';
 import { CORE } from '../../src/cli/core';
 import { isNamed } from '../../src/manifest/named';
@@ -40,6 +41,33 @@ test('prove checks the lines beside those of the annotation, and verify agrees',
   write('db.yaml', inNamespace('prod-eu'));
   expect(run('prove', '.')).toMatchObject({ exitCode: 1, text: expect.stringContaining(BROKEN) });
 });
+
+test('a pattern matches the namespace that an Application gives', () => {
+  write('db/db.yaml', sample('').replaceAll(',"namespace":"shop"', ''));
+  const source = { repoURL: 'https://git.example/shop.git', path: 'db' };
+  const spec = { source, destination: { server: 'https://kubernetes.default.svc', namespace: 'prod-us' } };
+  write(
+    'argo/db.yaml',
+    dump({ apiVersion: 'argoproj.io/v1alpha1', kind: 'Application', metadata: { name: 'db' }, spec }),
+  );
+  const { exitCode, text } = run('prove', '.');
+  expect([exitCode, text.includes(BROKEN), text.includes('no StatefulSet matches')]).toEqual([1, true, false]);
+});
+
+test('settings in a named folder are reported as not read', () => {
+  write('other/db.yaml', inNamespace('prod-eu', apart(HOSTNAME)));
+  write('other/cdk8s-stateful.yaml', snippet('reference/guarantees/stated', 'settings'));
+  expect(run('prove', 'other').text).toContain('other/cdk8s-stateful.yaml states guarantees, and is not read');
+});
+
+test('plan says that changed settings need a run of prove', () => {
+  for (const side of ['old', 'new']) write(`${side}/db.yaml`, inNamespace('prod-eu'));
+  write('new/cdk8s-stateful.yaml', snippet('reference/guarantees/stated', 'settings'));
+  expect(run('plan', 'old', 'new').text).toContain('run prove on the whole repository');
+});
+
+test('explain has the page of these guarantees', () =>
+  expect(run('explain', 'stated/survives').text).toContain('# What you may lose'));
 
 test('a pattern that matches nothing is reported', () => {
   write('db.yaml', inNamespace('production'));

@@ -139,7 +139,7 @@ const alsoReportedAs = (page: string): string[] =>
 
 test('every rule has a page, and every page a rule', () => {
   const names = GUARANTEES.map(({ id }) => `${id.replace('/', '-')}.md`);
-  expect(readdirSync(FOLDER).sort()).toEqual([...names, 'README.md', 'stated.md'].sort());
+  expect(readdirSync(FOLDER).sort()).toEqual([...names, 'README.md', 'outages.md', 'stated.md'].sort());
 });
 
 test('each block of these pages is a manifest that the tests below prove, or one that a command reads', () => {

@@ -20,6 +20,10 @@ const SPREAD = 'topologySpreadConstraints: [{ topology: Topology.ZONE }]';
 const postgresql = (parameters = '') => `engine: Engine.postgresql({ version: '17', parameters: { ${parameters} } })`;
 const VALKEY = "engine: Engine.valkey({ version: '9.1', sentinel: true })";
 const MYSQL = "engine: Engine.mysql({ version: '8.4' })";
+const kafka = (name: string, value: string) =>
+  `engine: Engine.kafka({ version: '4.3.1', configuration: { '${name}': '${value}' } })`;
+const inCluster = (endpoint: string) =>
+  `backups: Backups.toBucket(Bucket.s3({ name: 'backups', endpoint: '${endpoint}', secretName: 'store' }))`;
 const CONTINUOUS = `backups: Backups.toBucket(${BUCKET})`;
 const dumps = (cron: string) => `backups: Backups.toBucket(${BUCKET}, { schedule: Cron.${cron}() })`;
 
@@ -65,6 +69,23 @@ test.each<[guarantee: string, props: string[], answer: RegExp, calls?: string]>(
     [MYSQL, "backups: Backups.toClaim(PersistentVolumeClaim.fromClaimName(chart, 'backups', 'backups'))"],
     /^breaks: .*only in a PVC/,
   ],
+  [NODE, [kafka('log.retention.hours', '1')], /^holds: .*acks=all/],
+  [NODE, [kafka('min.insync.replicas', '3')], /^breaks: writes are refused.*not above min.insync.replicas/],
+  [NODE, [kafka('default.replication.factor', '2')], /^breaks: writes are refused/],
+  [NODE, [kafka('default.replication.factor', '1')], /^breaks/],
+  [NODE, [kafka('offsets.topic.replication.factor', '1')], /^breaks: .*offsets.topic/],
+  [NODE, [kafka('unclean.leader.election.enable', 'true')], /^breaks: acknowledged writes can be lost/],
+  [ZONE, [postgresql()], /^breaks: .*Try this: write topologySpreadConstraints/, 'db.addPooler();'],
+  [FIVE_MINUTES, [postgresql(), inCluster('https://minio.storage.svc.cluster.local:9000')], /^undecided: .*Service/],
+  [FIVE_MINUTES, [postgresql(), inCluster('https://s3.example.com')], /^holds/],
+  [loses('days(2)', 'CLUSTER'), [MYSQL, inCluster('http://minio:9000')], /^undecided: .*Service/],
+  [loses('days(2)', 'CLUSTER'), [MYSQL, inCluster('https://s3.example.com')], /^holds/],
+  [
+    loses('seconds(0)', 'NODE'),
+    [postgresql(), 'replicas: 1', "storageClassName: 'disk'"],
+    /^holds: .*class disk outlive their node/,
+  ],
+  ['nodeUpgradesFinish()', [postgresql()], /^holds: .*default storage class outlive/, 'db.addPooler();'],
   [loses('seconds(0)', 'VOLUME'), [postgresql()], /^holds/],
   [loses('seconds(0)', 'ZONE'), [postgresql(), CONTINUOUS], /^breaks/],
   [loses('seconds(0)', 'NODE'), [VALKEY], /^breaks: the latest writes can be lost/],
@@ -77,26 +98,36 @@ test.each<[guarantee: string, props: string[], answer: RegExp, calls?: string]>(
 test.each([[[postgresql(), CONTINUOUS]], [[MYSQL, dumps('hourly')]]])('a suspended backup refutes: %j', (props) => {
   const objects = database(props, `db.require(Guarantee.${loses('hours(2)', 'CLUSTER')});`);
   for (const { spec } of objects.filter(({ kind }) => kind === 'CronJob')) spec.suspend = true;
-  expect(answerIn(textOf(objects))).toMatch(/^breaks: .*(is suspended|there is no backup)/);
+  expect(answerIn(textOf(objects))).toMatch(/^breaks: CronJob \S+ is suspended/);
 });
 
-test.each(['reference/outages', 'how-to/run-a-database'])('the program of %s keeps its three lines', (page) => {
-  const yaml = textOf(synthesized(snippet(page, page.startsWith('how-to') ? 'const bucket' : 'const db')));
-  const report = text(prove(read(yaml))).replace(/\s+/g, ' ');
-  expect(report).toContain('✓ stated survives the loss of a zone (assuming that the cluster has 3 zones)');
-  expect(report).toContain('≈ stated loses at most 5 minutes after the loss of the cluster (assuming');
-  expect(report).toContain('✓ stated node upgrades finish');
-  const { exitCode, out } = verified(folder(), yaml);
-  expect([exitCode, out.match(/verified PROVED stated\//g)?.length]).toEqual([0, 3]);
+test('a budget of the pooler that allows no eviction refutes node upgrades', () => {
+  const objects = database([postgresql()], 'db.addPooler(); db.require(Guarantee.nodeUpgradesFinish());');
+  const budgets = objects.filter(({ kind }) => kind === 'PodDisruptionBudget');
+  budgets.find(({ metadata }) => metadata.name.endsWith('-pooler')).spec.maxUnavailable = 0;
+  expect(answerIn(textOf(objects))).toMatch(/^breaks: no pod of Deployment \S+-pooler can be evicted/);
 });
+
+test.each(['reference/guarantees/outages', 'how-to/run-a-database'])(
+  'the program of %s keeps its three lines',
+  (page) => {
+    const yaml = textOf(synthesized(snippet(page, page.startsWith('how-to') ? 'const bucket' : 'const db')));
+    const report = text(prove(read(yaml))).replace(/\s+/g, ' ');
+    expect(report).toContain('✓ stated survives the loss of a zone (assuming that the cluster has 3 zones)');
+    expect(report).toContain('≈ stated loses at most 5 minutes after the loss of the cluster (assuming');
+    expect(report).toContain('✓ stated node upgrades finish');
+    const { exitCode, out } = verified(folder(), yaml);
+    expect([exitCode, out.match(/verified PROVED stated\//g)?.length]).toEqual([0, 3]);
+  },
+);
 
 test('the manual has the line of each guarantee', () => {
   expect([
-    snippet('reference/outages', 'at least 2 ready after'),
-    snippet('reference/outages', 'survives the loss'),
-    snippet('reference/outages', 'loses at most 5'),
-    snippet('reference/outages', 'loses nothing'),
-    snippet('reference/outages', 'node upgrades finish'),
+    snippet('reference/guarantees/outages', 'at least 2 ready after'),
+    snippet('reference/guarantees/outages', 'survives the loss'),
+    snippet('reference/guarantees/outages', 'loses at most 5'),
+    snippet('reference/guarantees/outages', 'loses nothing'),
+    snippet('reference/guarantees/outages', 'node upgrades finish'),
   ]).toEqual(
     [
       Guarantee.atLeastReadyAfter(2, Outage.NODE),

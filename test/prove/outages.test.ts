@@ -88,6 +88,24 @@ test.each<[why: string, line: string, options: Sample, answer: RegExp]>([
     { pod: { ...IN_MEMORY, ...spread(ZONE, { nodeTaintsPolicy: 'Honor' }) }, spec: NO_CLAIMS },
     /^undecided: .*cordoned/,
   ],
+  [
+    'an older label',
+    ZONE_LINE,
+    { pod: apart('failure-domain.beta.kubernetes.io/zone') },
+    /^holds: .*have the label failure/,
+  ],
+  [
+    'one selected zone',
+    ZONE_LINE,
+    { pod: { ...spread(ZONE), nodeSelector: { [ZONE]: 'a' } } },
+    /^breaks: .*the pods 1 zone/,
+  ],
+  [
+    'an autoscaler down to one pod',
+    'survives the loss of a node',
+    { pod: apart(HOSTNAME), others: [autoscaler(1, 5)] },
+    /^breaks: .*write minReplicas: 2 in its autoscaler/,
+  ],
   ['another scheduler', NODE_LINE, { pod: { ...apart(HOSTNAME), schedulerName: 'own' } }, /^undecided/],
   [
     'an autoscaler under Parallel',

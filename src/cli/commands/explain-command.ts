@@ -1,4 +1,4 @@
-import { isStated } from '../../manifest/stated';
+import { isSearched, isStated, STATED_IDS } from '../../manifest/stated';
 import { readFileSync } from 'fs';
 import { join } from 'path';
 import { ENGINES } from '../../images';
@@ -22,6 +22,8 @@ export function explainCommand(words: readonly string[], core: Core, terminal: T
 function page(rule: string, core: Core): string {
   if (rule === 'guards') return guardsText();
   if (rule === 'scenarios') return table(core.scenarios.map(({ name, title }) => ({ id: name, title })));
+  if (rule === 'outages' || STATED_IDS.some((id) => id === rule && !isSearched(id)))
+    return readFileSync(join(PAGES, 'outages.md'), 'utf8');
   if (rule === 'stated' || isStated(rule)) return readFileSync(join(PAGES, 'stated.md'), 'utf8');
   const ids = core.guarantees.map(({ id }) => id);
   const image = !ids.includes(rule) && isValidReference(rule) ? imageText(rule) : undefined;

@@ -18,7 +18,7 @@ import { renderPlan } from '../output/report-outputs';
 import type { Terminal } from '../output/terminal';
 import type { SettingsFlags } from '../settings';
 import { judgementFor } from '../settings/judgement';
-import { withGuarantees } from '../settings/guarantees';
+import { changedGuarantees, withGuarantees } from '../settings/guarantees';
 
 /** The flags as commander parses them. */
 export interface PlanFlags extends SettingsFlags {
@@ -56,7 +56,12 @@ export function planCommand(first: string, second: string | undefined, flags: Pl
     const mistakes = judged.exitCode === EXIT.failed ? inCommits.mistakes : [];
     const plan: Plan = {
       ...judged,
-      diagnostics: [...withoutRepeated(judged.diagnostics), ...expired, ...mistakes],
+      diagnostics: [
+        ...withoutRepeated(judged.diagnostics),
+        ...expired,
+        ...mistakes,
+        ...changedGuarantees(flags.settings, judged.files ?? []),
+      ],
       ...(commits?.mayAccept && { internal: { readsCommits: true } }),
     };
     writeOutputs(outputs, terminal, ({ format, file }) =>

@@ -35,7 +35,7 @@ import { fetchOptions } from '../flags/fetch';
 import type { Terminal } from '../output/terminal';
 import type { ExplorerFlags } from '../proof/explorer';
 import { coversAll, ignoredBy, type Settings, type SettingsFlags } from '../settings';
-import { withGuarantees } from '../settings/guarantees';
+import { type SetName, setNamesIn, withGuarantees } from '../settings/guarantees';
 
 /** The input of a command, with the paths of the files read. */
 export interface CommandInput extends Input {
@@ -44,6 +44,7 @@ export interface CommandInput extends Input {
   readonly chosen: readonly Chosen[];
   /** The units that cannot be read again from their own folder alone. */
   readonly dependent: readonly string[];
+  readonly setNames: readonly SetName[];
 }
 
 /** The files, before they are parsed. */
@@ -138,7 +139,14 @@ export function parseFiles(
   const constructed = metadata.reduce((known, file) => withConstructsIn(file, known), input);
   const paths = [...pathsOf({ files, profile }), ...chosen.flatMap(({ values }) => values)];
   const dependent = units.flatMap(({ unit: name, needsOthers }) => (needsOthers && name !== undefined ? name : []));
-  return { input: constructed, source: sourceOf(allOf({ files, profile })), paths, chosen, dependent };
+  return {
+    input: constructed,
+    source: sourceOf(allOf({ files, profile })),
+    paths,
+    chosen,
+    dependent,
+    setNames: units.flatMap(setNamesIn),
+  };
 }
 
 const isFolder = (path: string): boolean => statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;

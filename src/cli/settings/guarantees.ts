@@ -1,21 +1,45 @@
 /** The guarantees that the settings file states for StatefulSets whose manifests a team cannot change. */
+import { existsSync } from 'fs';
+import { posix } from 'path';
 import type { Settings } from '.';
+import { readFile, SETTINGS_FILE } from '../../input/files';
+import { realPath } from '../../input/real-path';
+import { textOf } from '../../input/units/reader';
 import { GUARANTEES_ANNOTATION } from '../../manifest/annotations';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { unique } from '../../manifest/grouped';
 import { deepMerge } from '../../manifest/json';
-import { annotationOf } from '../../manifest/metadata';
+import { annotationOf, metadataOf } from '../../manifest/metadata';
 import { isNamed } from '../../manifest/named';
 import type { WrittenManifests, WrittenObject } from '../../manifest/objects';
 
+const RULE = 'settings/guarantees';
+
+interface Applied {
+  readonly manifests: WrittenManifests;
+  /** The namespace that a tool gives to objects without one. */
+  readonly namespace?: string;
+}
+
+export type SetName = Pick<WrittenObject, 'namespace' | 'name'>;
+
+const appliedName = ({ namespace, name, raw }: WrittenObject, unit: Applied): SetName => ({
+  namespace: metadataOf(raw).namespace ? namespace : (unit.namespace ?? namespace),
+  name,
+});
+
+/** The StatefulSets of a unit, as the cluster gets them. */
+export const setNamesIn = (unit: Applied): SetName[] =>
+  unit.manifests.statefulSets.map((set) => appliedName(set, unit));
+
 /** Adds the lines to the annotation of each StatefulSet that they name, so that all checks find them there. */
-export function withGuarantees<Unit extends { readonly manifests: WrittenManifests }>(
+export function withGuarantees<Unit extends Applied>(
   unit: Unit,
   { guarantees = [] }: Pick<Settings, 'guarantees'> = {},
 ): Unit {
   if (guarantees.length === 0) return unit;
   const statefulSets = unit.manifests.statefulSets.map((object): WrittenObject => {
-    const lines = guarantees.flatMap(({ set, require }) => (isNamed(object, set) ? require : []));
+    const lines = guarantees.flatMap(({ set, require }) => (isNamed(appliedName(object, unit), set) ? require : []));
     if (lines.length === 0) return object;
     const own = annotationOf(object.raw, GUARANTEES_ANNOTATION)?.trim();
     const annotations = { [GUARANTEES_ANNOTATION]: unique([...(own ? [own] : []), ...lines]).join('\n') };
@@ -25,17 +49,47 @@ export function withGuarantees<Unit extends { readonly manifests: WrittenManifes
 }
 
 /** @param statefulSets all StatefulSets below the settings file */
-export const unmatchedGuarantees = (
-  { guarantees = [] }: Settings,
-  statefulSets: readonly WrittenObject[],
-): Diagnostic[] =>
+export const unmatchedGuarantees = ({ guarantees = [] }: Settings, statefulSets: readonly SetName[]): Diagnostic[] =>
   guarantees
     .filter(({ set }) => !statefulSets.some((object) => isNamed(object, set)))
     .map(({ set = '*', where }) => ({
-      rule: 'settings/guarantees',
+      rule: RULE,
       severity: 'warning',
       message: `no StatefulSet matches ${set}`,
       reason: 'these guarantees are not checked',
       advice: 'write NAME or NAMESPACE/NAME, such as prod-*/*. A manifest without a namespace counts as default',
       where,
     }));
+
+/** The settings are found from the working directory, and not from the folders that the user names. */
+export function unreadGuarantees(settings: Settings | undefined, paths: readonly string[]): Diagnostic[] {
+  return paths
+    .map((path) => posix.join(path, SETTINGS_FILE))
+    .filter((file) => existsSync(file) && (settings === undefined || realPath(file) !== realPath(settings.path)))
+    .filter((file) => /^guarantees:/m.test(textOf(readFile(file).bytes)))
+    .map((file) => ({
+      rule: RULE,
+      severity: 'warning',
+      message: `${file} states guarantees, and is not read`,
+      reason: 'these guarantees are not checked',
+      advice: `run the command in ${posix.dirname(file)}`,
+    }));
+}
+
+/** `plan` reads only the units that a change reaches, and new lines can concern all units. */
+export function changedGuarantees(
+  settings: Settings | undefined,
+  files: readonly { readonly path: string }[],
+): Diagnostic[] {
+  if (settings?.guarantees === undefined || !files.some(({ path }) => posix.basename(path) === SETTINGS_FILE))
+    return [];
+  return [
+    {
+      rule: RULE,
+      severity: 'warning',
+      message: `${SETTINGS_FILE} has changed, and plan checks its guarantees only in the units that change too`,
+      advice: 'run prove on the whole repository',
+      where: settings.guarantees[0].where,
+    },
+  ];
+}

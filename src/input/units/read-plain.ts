@@ -72,7 +72,15 @@ export function readPlain(
   }
   const manifests = unsubstituted ? markDamagedScripts(read.manifests, unsubstituted, variables!) : read.manifests;
   return {
-    read: { unit: name, needsOthers: declared !== undefined, files: files.length, ...read, manifests, diagnostics },
+    read: {
+      unit: name,
+      needsOthers: declared !== undefined,
+      namespace: declared?.namespace,
+      files: files.length,
+      ...read,
+      manifests,
+      diagnostics,
+    },
     leftOut: missing,
     unsubstituted,
   };

@@ -42,6 +42,7 @@ export function readRendered(
     read: {
       unit: name,
       needsOthers: declared !== undefined || name !== folder,
+      namespace: declared?.namespace,
       files,
       ...rest,
       manifests: withLocators(marked, locatorOf),

@@ -172,6 +172,8 @@ export interface ReadUnit extends ReadResult, Pick<UnitInput, 'aside' | 'hasChar
   readonly unit?: string;
   /** Whether its folder alone would be read in another way: without the values or patches from other files. */
   readonly needsOthers?: boolean;
+  /** The namespace that its release or Application gives to objects without one. */
+  readonly namespace?: string;
   /** The number of files that it is made from. */
   readonly files: number;
 }

@@ -31,6 +31,8 @@ export interface Form {
   readonly unsynced?: Gap;
   /** Present if it is acknowledged while it is only in the server's memory. */
   readonly unwritten?: Gap;
+  /** Present if some writes are refused while any one server is down. */
+  readonly needsAll?: Gap;
   /** Present if a power cut can damage old data too. */
   readonly corrupts?: Gap;
   /** The seconds after which PostgreSQL archives a WAL segment that is not full. */
@@ -108,13 +110,30 @@ function mysql({ hasVoters, setting }: Server, name: string): Form {
   return { ...disk, name: `asynchronous ${name}`, copies: 'two', unreplicated, volumeStep: FOLLOW_LOG };
 }
 
+/** The copies of each kind of topic, and the setting that says how many of them a write needs. */
+const KAFKA_COPIES = [
+  ['default.replication.factor', 'min.insync.replicas'],
+  ['offsets.topic.replication.factor', 'min.insync.replicas'],
+  ['transaction.state.log.replication.factor', 'transaction.state.log.min.isr'],
+];
+
 function kafka({ setting }: Server): Form {
   const unsynced = { why: 'Kafka does not sync', better: "set 'log.flush.interval.messages': '1'" };
-  const hasOneReplica = setting('min.insync.replicas') === '1';
+  const losing = [
+    ['min.insync.replicas', '1'],
+    ['default.replication.factor', '1'],
+    ['unclean.leader.election.enable', 'true'],
+  ].find(([name, value]) => setting(name) === value);
+  const [factor, least] =
+    KAFKA_COPIES.find(([copies, needed]) => Number(setting(copies)) <= Number(setting(needed) ?? 1)) ?? [];
   return {
     ...sharded('kafka', 'with acks=all'),
     redundantFrom: setting('default.replication.factor') === '1' ? Infinity : 3,
-    unreplicated: hasOneReplica ? settingGap('min.insync.replicas', '1') : undefined,
+    unreplicated: losing && settingGap(losing[0], losing[1]),
+    needsAll:
+      factor === undefined
+        ? undefined
+        : { why: `${factor} is not above ${least}`, better: `keep ${factor} above ${least}` },
     unsynced: setting('log.flush.interval.messages') === '1' ? undefined : unsynced,
     withoutBackup: 'the engine has no backup',
   };

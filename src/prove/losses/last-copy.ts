@@ -6,6 +6,9 @@ import { typed } from '../../manifest/api/typed';
 import type { Sentence } from '../../manifest/diagnostic';
 import { durationText } from '../../manifest/stated';
 import type { PodGroup } from '../../subject/pod-groups';
+import { readDatabase } from '../../subject/database';
+import { STORE_PREFIX, valueOf } from '../../subject/dumps';
+import type { Pods } from '../../subject/pods';
 
 export interface LastCopy {
   /** Infinite if no copy is sure to be made. */
@@ -20,6 +23,21 @@ const cronOf = (helpers: readonly PodGroup[], wanted: string) => {
   const found = helpers.find(({ role, written }) => role === wanted && written.kind === 'CronJob');
   return found && { title: found.title, ...typed(found.written.raw, 'CronJob').spec! };
 };
+
+export function suspendedBackup(helpers: readonly PodGroup[]): string | undefined {
+  const backup = cronOf(helpers, 'backup');
+  return backup?.suspend ? backup.title : undefined;
+}
+
+/** A host without a dot, or with the domain of Services. */
+const IN_CLUSTER = /^(?:https?:\/\/|(?!https?:))(?:[\w-]+|[\w.-]+\.svc(?:\.[\w.-]+)?)(?:[:/]|$)/;
+
+export function hasStoreInCluster({ manifest }: Pods, helpers: readonly PodGroup[]): boolean {
+  const place = readDatabase(manifest.raw)?.continuousBackups?.place;
+  if (place !== undefined) return place.startsWith('http') && IN_CLUSTER.test(place);
+  const containers = helpers.filter(({ role }) => role === 'backup').flatMap(({ spec }) => spec.containers);
+  return containers.some((container) => IN_CLUSTER.test(valueOf(container, `${STORE_PREFIX}ENDPOINT`) ?? ''));
+}
 
 /** @param takesClaims whether the PVCs of the backups and of the archive may be lost too */
 export function lastCopyOf(form: Form, backups: Backups, helpers: readonly PodGroup[], takesClaims: boolean): LastCopy {

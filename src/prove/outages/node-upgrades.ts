@@ -17,6 +17,12 @@ import type { Manifests } from '../../manifest/objects';
 import { claimsFrom } from '../../manifest/template-claims';
 import { type Subject, subjectWith } from '../../subject';
 import { mostEvicted } from '../question/fewer';
+import { classOf } from '../../environment/placement/refused-claim';
+import { classNameOf } from '../../manifest/claims';
+import { nearby } from '../../manifest/nearby';
+import { selects } from '../../manifest/selector';
+import { helperPods, isJob } from '../../subject/pod-groups';
+import { budgetIn } from '../../subject/surroundings';
 
 const successorOf = (node: ClusterNode): ClusterNode => {
   const name = `${node.name}-upgraded`;
@@ -33,6 +39,14 @@ function tiedClaim({ manifest, cluster }: Subject, node: ClusterNode): string | 
   )?.metadata.name;
 }
 
+/** A storage class that nobody has described could be a class of local disks. */
+export function assumedVolumes({ manifest, cluster }: Subject): string[] {
+  const template = distinctTemplates(manifest).find((each) => classOf({ cluster }, each) === undefined);
+  if (template === undefined) return [];
+  const name = classNameOf(template);
+  return [`the volumes of ${name ? `the storage class ${name}` : 'the default storage class'} outlive their node`];
+}
+
 /** A drain waits for no pod to return. So beyond the budget, all evicted pods can be down together. */
 export function mayStopAll({ readiness: { model }, problem, replicas }: Subject): boolean {
   const left = replicas - mostEvicted(problem);
@@ -42,9 +56,23 @@ export function mayStopAll({ readiness: { model }, problem, replicas }: Subject)
 /** The emptied node counts for a spread until it is deleted, so the new node is sure to take only one more pod. */
 const MOST_ON_SPREAD_NODE = 2;
 
+/** The pooler and the other Deployments of a database hold up a drain as its servers do. */
+function blockedHelper(subject: Subject, manifests: Manifests): string | undefined {
+  const { disruptionBudgets } = nearby(manifests, subject.namespace);
+  return helperPods(subject, manifests).find((pods) => {
+    const budgets = disruptionBudgets.filter(({ object }) => selects(object.spec.selector, pods.labels));
+    return !isJob(pods) && mostEvicted({ ...subject.problem, ...budgetIn(budgets), replicas: pods.replicas }) < 1;
+  })?.title;
+}
+
 export function nodeUpgrades(subject: Subject, manifests: Manifests): DirectAnswer {
   const { replicas, autoscales, manifest } = subject;
   const sizes = [replicas, ...(autoscales ? [autoscales.minReplicas, autoscales.maxReplicas] : [])];
+  if (subject.budgets.length > 1)
+    return breaks('the API server evicts no pod that several PodDisruptionBudgets select', 'keep one of them');
+  const helper = blockedHelper(subject, manifests);
+  if (helper !== undefined)
+    return breaks(`no pod of ${helper} can be evicted`, 'give it one PodDisruptionBudget, with maxUnavailable: 1');
   const blocked = sizes.find((size) => mostEvicted(subjectWith(subject, Math.max(1, size)).problem) < 1);
   if (blocked !== undefined)
     return breaks(
@@ -75,6 +103,7 @@ export function nodeUpgrades(subject: Subject, manifests: Manifests): DirectAnsw
     why: 'the pods can be evicted, and each pod and its volumes can move to the new node of its zone',
     assumes: [
       'each new node joins the zone of the old node first',
+      ...assumedVolumes(subject),
       ...(isSpread && assumes ? [`the cluster has ${assumes}`] : []),
     ],
     figures: {},

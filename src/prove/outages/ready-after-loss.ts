@@ -5,12 +5,13 @@ import { inProse, plural } from '../../base/format';
 import { READY_MAJORITY } from '../../cluster/problem';
 import type { ClusterNode } from '../../environment';
 import { crowdedPlacement } from '../../environment/outages/crowded';
-import { type Ground, nameOfPlace, type Place, placesIn } from '../../environment/outages/ground';
+import { type Ground, nameOfPlace, type Place, placeOf, placesIn } from '../../environment/outages/ground';
 import { limitOf, limitsByPlace } from '../../environment/outages/limit';
-import { ZONE } from '../../environment/profile';
+import { ZONE, ZONE_KEYS } from '../../environment/profile';
 import { groupedBy } from '../../manifest/grouped';
 import type { Manifests } from '../../manifest/objects';
 import type { Subject } from '../../subject';
+import { isDatabase } from '../../subject/database';
 
 /** A counterexample takes a step for each pod and node. */
 const MOST_STEPS = 5_000_000;
@@ -60,6 +61,29 @@ function counterexample(ground: Ground, place: Place, spared: number) {
   return undefined;
 }
 
+/** Anti-affinity has no effect on nodes without its label, and newer clusters lack the older labels for zones. */
+function assumedLabels({ manifest, hasKnownNodes }: Subject): string[] {
+  const { affinity } = manifest.object.spec.template.spec;
+  return (hasKnownNodes ? [] : (affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? []))
+    .filter(({ topologyKey }) => topologyKey !== ZONE && ZONE_KEYS.includes(topologyKey))
+    .map(({ topologyKey }) => `the nodes have the label ${topologyKey}`);
+}
+
+/** For a refutation whose remedy the checker cannot try, because a pooler or the cluster has to change too. */
+function adviceFor(subject: Subject, ground: Ground, place: Place): string | undefined {
+  const isSpread = ground.topology.spread.some(({ domain }) => placeOf(domain) === place);
+  const usable = placesIn(ground, place).size;
+  if (
+    usable < ground.pods &&
+    (isSpread || !ground.isAssumed || ground.nodes.some((node) => ground.rooms.get(node) === 0))
+  )
+    return `the nodes, selectors and storage classes leave the pods ${plural(usable, place)}: give them more`;
+  if (isSpread || !isDatabase(subject)) return undefined;
+  return place === 'zone'
+    ? 'write topologySpreadConstraints: [{ topology: Topology.ZONE }]'
+    : 'write antiAffinity: AntiAffinity.REQUIRED';
+}
+
 /** What a guarantee needs of the pods that are left. */
 export interface Need {
   readonly pods: number;
@@ -97,7 +121,7 @@ export function afterLoss(
     return {
       verdict: 'holds',
       why: `${rule} leaves at most ${most} of ${plural(pods, 'pod')} in one ${place}`,
-      assumes: assumes === undefined ? [] : [`the cluster has ${assumes}`],
+      assumes: [...(assumes === undefined ? [] : [`the cluster has ${assumes}`]), ...assumedLabels(subject)],
       figures: { lost: most, ...(spread && { spread: { pods: fullest.pods, ...spread } }) },
     };
   }
@@ -114,5 +138,7 @@ export function afterLoss(
   const why = `the required rules allow ${describePlacement(subject, found.placed, place)}. Without ${found.name}, ${outcome}`;
   const guess = place === 'zone' && ground.guessesZones ? ['the zones of the nodes that the manifests name'] : [];
   const [leftOut] = [...guess, ...ground.notes];
-  return leftOut === undefined ? breaks(why) : undecided(`the count leaves out ${leftOut}. Apart from that, ${why}`);
+  return leftOut === undefined
+    ? breaks(why, adviceFor(subject, ground, place))
+    : undecided(`the count leaves out ${leftOut}. Apart from that, ${why}`);
 }

@@ -3,7 +3,10 @@ import { breaks, type DirectAnswer, undecided } from './answer';
 import { durationText, type Outage } from '../../manifest/stated';
 import type { Manifests } from '../../manifest/objects';
 import type { Subject } from '../../subject';
-import { findLosses, lastCopyAfter } from '../losses';
+import { findLosses, hasAutomaticFailover, lastCopyAfter } from '../losses';
+import { assumedVolumes } from './node-upgrades';
+import { helperPods } from '../../subject/pod-groups';
+import { hasStoreInCluster, suspendedBackup } from '../losses/last-copy';
 
 export function losesAtMost(seconds: number, outage: Outage, subject: Subject, manifests: Manifests): DirectAnswer {
   const row = findLosses(subject, manifests)?.[outage];
@@ -18,13 +21,19 @@ export function losesAtMost(seconds: number, outage: Outage, subject: Subject, m
       corrupts.better,
     );
   const holds = { verdict: 'holds', restsOnServers: true } as const;
+  const volumes = outage === 'node' && !hasAutomaticFailover(subject, manifests) ? assumedVolumes(subject) : [];
   if (row.writes === 'kept') {
-    const assumes = row.why === undefined ? [] : [`clients write ${row.why}`];
+    const assumes = [...(row.why === undefined ? [] : [`clients write ${row.why}`]), ...volumes];
     return { ...holds, why: 'no acknowledged write is lost', assumes, figures: { seconds: 0 } };
   }
+  const helpers = helperPods(subject, manifests);
+  const suspended = suspendedBackup(helpers);
+  if (suspended !== undefined && isNeeded) return breaks(`${suspended} is suspended`, 'let it run');
   if (copy !== undefined && copy.seconds < seconds) {
+    if ((outage === 'zone' || outage === 'cluster') && hasStoreInCluster(subject, helpers))
+      return undecided('the address of the bucket is a Service of the cluster, so the bucket may be lost too');
     const margin = durationText(seconds - copy.seconds);
-    const assumes = [`${copy.store} can be reached`, `each ${copy.piece} is there within ${margin}`];
+    const assumes = [`${copy.store} can be reached`, `each ${copy.piece} is there within ${margin}`, ...volumes];
     return { ...holds, why: copy.why, assumes, figures: { seconds: copy.seconds } };
   }
   if (row.writes === 'all lost' || (seconds === 0 && !isNeeded))

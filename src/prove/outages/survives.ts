@@ -11,6 +11,7 @@ import type { Manifests } from '../../manifest/objects';
 import type { Subject } from '../../subject';
 import { helperPods } from '../../subject/pod-groups';
 import { findLosses } from '../losses';
+import { readForm } from '../losses/forms';
 
 export const survivalNeed = ({ quorum }: Subject): Need => ({ pods: 1, voters: quorum });
 
@@ -21,7 +22,7 @@ function lostPooler(place: Place, subject: Subject, manifests: Manifests): Direc
   if (limitOf(groundOfHelper(pooler, subject, manifests), place, true).most < pooler.replicas) return undefined;
   return breaks(
     `one ${place} can have all pods of ${pooler.title}, through which the application connects`,
-    `write defaults: ${NEWEST_DEFAULTS}, and give the pooler from 2 to ${subject.replicas} replicas. It then follows the required rules of the servers`,
+    `give the pooler at least 2 replicas, and no more than the servers. With ${NEWEST_DEFAULTS}, it then follows their required rules`,
   );
 }
 
@@ -40,6 +41,8 @@ export function survives(place: Place, subject: Subject, manifests: Manifests): 
     return { ...counted, assumes: [...counted.assumes!, `${enough} is enough`] };
   }
   if (row.writes !== 'kept') return breaks(`acknowledged writes can be lost, because ${row.why}`, row.better);
+  const { needsAll } = readForm(subject, manifests)!;
+  if (needsAll) return breaks(`writes are refused while a server is down, because ${needsAll.why}`, needsAll.better);
   if (row.acts === 'you') return breaks(`the database is not whole until you ${row.recovery}`, row.better);
   const ofClients = row.why === undefined ? [] : [`clients write ${row.why}`];
   return lostPooler(place, subject, manifests) ?? { ...counted, assumes: [...counted.assumes!, ...ofClients] };

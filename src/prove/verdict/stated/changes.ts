@@ -177,7 +177,10 @@ const OFFERS: { readonly [name in ChangeName]: Offer } = {
 
 export function changesFor({ id, pods = 0, outage }: Stated, subject: Subject): ManifestChange[] {
   // An outage can take several pods, so more replicas are counted from the present number.
-  const least = outage === undefined ? pods : Math.max(pods, subject.replicas);
+  const least =
+    outage === undefined
+      ? pods
+      : Math.max(pods, Math.min(subject.replicas, subject.autoscales?.minReplicas ?? Infinity));
   return DESCRIPTIONS[id].helpedBy.flatMap((name) => OFFERS[name](subject, least));
 }
 
