@@ -485,7 +485,7 @@ export const FEATURES = {
       [
         'without `topologySpreadConstraints`',
         'servers prefer different zones only with `zones`',
-        'they always do. A server with a zonal volume stays in its zone',
+        'they do, unless `antiAffinity` is `NONE`. A server with a zonal volume stays in its zone',
       ],
     ],
   },

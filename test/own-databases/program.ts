@@ -5,12 +5,15 @@ import { policiesBeside } from '../../src/library/charts';
 import { snippet } from '../docs/manual';
 
 /** The manual's database for production, with an application. */
-export const PRODUCTION = `${snippet('how-to/run-a-database', 'const bucket')}
+export const WITH_GUARANTEES = `${snippet('how-to/run-a-database', 'const bucket')}
 const shop = orders.addDatabase('shop');
 const containers = [{ image: 'shop/api:1.0.0', securityContext: { user: 1000 } }];
 const api = new Deployment(chart, 'api', { metadata: { name: 'api' }, containers });
 shop.connect(api);
 `;
+
+/** The same without its stated guarantees and their spread, which would stop most changes before any other rule. */
+export const PRODUCTION = WITH_GUARANTEES.replace(/^orders\.require\([^]*?^\);\n|^ {2}topologySpread.*\n/gm, '');
 
 /** Runs JavaScript that has `app` and `chart`, and the names of the library and its peers. */
 export function run(program: string): { objects: any[]; warnings: string[] } {

@@ -1,5 +1,5 @@
 /** Goal: the comment on an ordinary pull request names the property that changed, and what happens to the database. */
-import { manifestsOf, PRODUCTION } from './program';
+import { manifestsOf, PRODUCTION, WITH_GUARANTEES } from './program';
 import { affectedBy } from '../../src/plan/report';
 import { planMarkdown } from '../../src/report/plan/markdown';
 import { planText } from '../../src/report/plan/text';
@@ -61,6 +61,16 @@ test.each([
   expect(plan.exitCode).toBe(heading.startsWith('Do not') ? 1 : 0);
   expect(planText(plan)).not.toMatch(/SETTINGS|PGDATA|orders-accounts|ConfigMap orders|annotation|Not checked/);
   expect(planMarkdown(plan)).not.toMatch(/<details>\s*<summary>[^<]*orders/);
+});
+
+test.each([
+  ['topologySpreadConstraints:', '// topologySpreadConstraints:', 'survives the loss of a zone'],
+  ['backups:', '// backups:', 'loses at most 5 minutes'],
+  ["version: '17'", "version: '17', parameters: { fsync: 'off' }", 'loses at most 5 minutes'],
+])('the stated guarantees of the example stop a change of %s', (from, to, line) => {
+  const plan = planOf(manifestsOf(WITH_GUARANTEES), manifestsOf(changed(WITH_GUARANTEES, from, to)));
+  expect([plan.exitCode, verdictOf(plan)]).toEqual([1, expect.stringMatching(/^Do not merge yet/)]);
+  expect(planText(plan).replace(/\s+/g, ' ')).toContain(`orders does not keep its guarantee "${line}`);
 });
 
 test('a lost protection fails with --fail-on warning, until it is accepted', () => {

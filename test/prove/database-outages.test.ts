@@ -9,7 +9,7 @@ import { prove } from '../../src/prove';
 import { longestPause } from '../../src/prove/losses/schedule';
 import { text } from '../../src/report/prove/text';
 import { temporaryFolder } from '../cli/fake';
-import { snippet } from '../docs/manual';
+import { snippet, textOf as pageText } from '../docs/manual';
 import { synthesized } from '../docs/program';
 import { textOf } from '../guards/program';
 import { planOf } from '../plan/manifests';
@@ -122,21 +122,15 @@ test.each(['reference/guarantees/outages', 'how-to/run-a-database'])(
 );
 
 test('the manual has the line of each guarantee', () => {
-  expect([
-    snippet('reference/guarantees/outages', 'at least 2 ready after'),
-    snippet('reference/guarantees/outages', 'survives the loss'),
-    snippet('reference/guarantees/outages', 'loses at most 5'),
-    snippet('reference/guarantees/outages', 'loses nothing'),
-    snippet('reference/guarantees/outages', 'node upgrades finish'),
-  ]).toEqual(
-    [
-      Guarantee.atLeastReadyAfter(2, Outage.NODE),
-      Guarantee.survives(Outage.ZONE),
-      Guarantee.losesAtMost(Duration.minutes(5), Outage.CLUSTER),
-      Guarantee.losesAtMost(Duration.seconds(0), Outage.VOLUME),
-      Guarantee.nodeUpgradesFinish(),
-    ].map((guarantee) => guarantee.text),
-  );
+  const guarantees = [
+    Guarantee.atLeastReadyAfter(2, Outage.NODE),
+    Guarantee.survives(Outage.ZONE),
+    Guarantee.losesAtMost(Duration.minutes(5), Outage.CLUSTER),
+    Guarantee.losesAtMost(Duration.seconds(0), Outage.VOLUME),
+    Guarantee.nodeUpgradesFinish(),
+  ];
+  const page = pageText('reference/guarantees/outages');
+  for (const guarantee of guarantees) expect(page).toContain(`| \`${guarantee.text}\` |`);
 });
 
 test('plan warns of a row that gets worse, although nothing is stated', () => {

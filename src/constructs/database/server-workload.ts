@@ -23,6 +23,7 @@ import { RELOAD_ANNOTATION, renameCertificates } from '../toolkit/tls/certificat
 import { checkCertificates, hasCheckedCertificates } from '../toolkit/tls/checked-certificates';
 import { refuse } from '../validation/refuse';
 import { TopologySpreadConstraint, WhenUnsatisfiable } from '../workload/options/topology-spread';
+import { AntiAffinity } from '../workload/options/anti-affinity';
 import { StatefulWorkload } from '../workload/stateful-workload';
 
 /** Only a preference: the volumes of existing servers may be in one zone, and their pods could then never start. */
@@ -40,7 +41,8 @@ const DRAIN_GOES_FIRST = Duration.seconds(10);
 export function createServerWorkload(scope: Construct, name: string, props: StatefulDatabaseProps): StatefulWorkload {
   const { engine } = props;
   // Also for one server, so that more replicas do not restart it.
-  const prefersZones = props.zones !== undefined || isOn(props, 'zoneSpread');
+  const prefersZones =
+    props.zones !== undefined || (isOn(props, 'zoneSpread') && props.antiAffinity !== AntiAffinity.NONE);
   const workload = new StatefulWorkload(scope, 'Workload', {
     name,
     replicas: props.replicas,
