@@ -67,7 +67,7 @@ function readUntouchedUploads(untouched: Untouched): Upload[] {
     );
   return [
     ...untouched('CronJob', STORE_PREFIX, true).flatMap((cronJob) => readUpload(cronJob, findSecret) ?? []),
-    ...untouched('StatefulSet', '.pgbackrest', true).flatMap((set) => readContinuousUpload(set) ?? []),
+    ...untouched('StatefulSet', 'pgbackrest', true).flatMap((set) => readContinuousUpload(set) ?? []),
   ];
 }
 

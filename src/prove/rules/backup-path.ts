@@ -21,7 +21,9 @@ export function uploadOf(subject: Subject, manifests: Manifests): Upload | undef
   const backup = helperPods(subject, manifests).find(
     ({ role, written }) => role === 'backup' && written.kind === 'CronJob',
   );
-  return uploadsIn(manifests).find(({ writer }) => writer === backup?.written || writer.raw === subject.manifest.raw);
+  const isOwn = ({ kind, namespace, name }: Upload['writer']): boolean =>
+    kind === 'StatefulSet' && namespace === subject.namespace && name === subject.name;
+  return uploadsIn(manifests).find(({ writer }) => writer === backup?.written || isOwn(writer));
 }
 
 /** Secrets that cannot be read may name different stores, also if they have one name. */
