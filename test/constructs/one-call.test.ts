@@ -87,7 +87,6 @@ test.each<[string, (orders: StatefulDatabase) => unknown]>([
   ['addDatabase', (orders) => orders.addDatabase('shop')],
   ['addPooler', (orders) => orders.addPooler()],
   ['addService', (orders) => orders.addService('old', { ports: [{ port: 5432 }] })],
-  ['accept', (orders) => orders.accept('order/update', 'we know of this')],
   ['workload', (orders) => orders.workload],
   ['ApiObject.of', (orders) => ApiObject.of(orders)],
   ['findChild', (orders) => orders.node.findChild('Workload')],

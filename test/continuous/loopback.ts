@@ -44,7 +44,7 @@ export class Loopback {
   private readonly servers: ChildProcess[] = [];
   private store?: ChildProcess;
   private addresses = 1;
-  private copy?: Promise<void>;
+  private copy?: { readonly image: string; readonly done: Promise<void> };
 
   /** The folder that the store serves as the bucket. */
   public readonly bucket = join(this.folder, 'store', STORE.name);
@@ -68,7 +68,7 @@ export class Loopback {
     return `127.0.0.${++this.addresses}`;
   }
 
-  /** Starts a pod in the image of its main container. The first one also copies pgBackRest, for all. */
+  /** Starts a pod in the image of its main container. The first pod with another image of pgBackRest copies that program, for all. */
   public async startPod(name: string, spec: any, own: Omit<Surroundings, 'network' | 'folder'>): Promise<ProcessPod> {
     const around = {
       ...own,
@@ -77,7 +77,10 @@ export class Loopback {
       hosts: `127.0.0.1 localhost store.test account.store.test\n${own.hosts}\n`,
       given: { ...SECRETS, 'store-ca': this.certificate, ...own.given },
     };
-    await (this.copy ??= this.copyPgbackrest(spec, around));
+    const image = spec.initContainers?.find((each: any) => each.name === 'pgbackrest')?.image;
+    if (image !== undefined && image !== this.copy?.image)
+      this.copy = { image, done: this.copyPgbackrest(image, spec, around) };
+    await this.copy?.done;
     const pod = await ProcessPod.start(name, spec, spec.containers[0].image, around);
     this.pods.push(pod);
     return pod;
@@ -125,8 +128,7 @@ export class Loopback {
     return `/proc/${this.holder.pid}/ns/net`;
   }
 
-  private async copyPgbackrest(spec: any, around: Surroundings): Promise<void> {
-    const { image } = spec.initContainers.find(({ name }: any) => name === 'pgbackrest');
+  private async copyPgbackrest(image: string, spec: any, around: Surroundings): Promise<void> {
     const pod = await ProcessPod.start('copy', spec, image, around);
     const { status, output } = await pod.run('pgbackrest');
     await pod.end();

@@ -104,7 +104,7 @@ describe('PostgreSQL', () => {
     const upload = `rclone rcat --config= ${login} --s3-endpoint=https://127.0.0.1:9000 :s3:shop-backups/shop.dump`;
     await elsewhere.type(`kubectl exec -i deployment/store -- sh -c 'base64 -d | ${upload}'`, encoded);
     const fixed = 'Defaults.V1_3, credentials: Credentials.generated(), clients: []';
-    const program = edited(inStore(snippet('how-to/move-in-and-out', 'from-dump')), 'Defaults.V1_4', fixed);
+    const program = edited(inStore(snippet('how-to/move-in-and-out', 'from-dump')), 'Defaults.V1_7', fixed);
     await endedAfter(createSite(), async (site) => {
       await deploy(site, edited(program, 'replicas: 3', 'replicas: 1') + CONNECTION);
       await expectNextWrite(site, [...rows]);

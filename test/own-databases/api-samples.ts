@@ -15,6 +15,9 @@ const TLS = "tlsSecretName: 'tls'";
 /** `FIELD` stands for the field that is tried. */
 export const USES: { readonly [struct: string]: string } = {
   AccountsOptions: database('accounts: { FIELD }'),
+  AnyStatefulSetOptions: `new GuardPolicies(chart, 'guards');
+    for (const name of ['a', 'b']) new StatefulSet(chart, name, { metadata: { name }, containers: [{ image: 'app:1', portNumber: 80 }] });
+    AnyStatefulSet.require(chart, { guarantees: [Guarantee.keepsVolumes()], name: 'a', FIELD })`,
   ApplicationOptions: withShop("shop.connect(api, { url: 'URL', FIELD })", TLS),
   ApplicationDatabase: database('', "databases: [{ name: 'shop', credentialsSecretName: 'shop', FIELD }]"),
   AtLeastReadyOptions: `${database()} db.require(Guarantee.atLeastReady(2, { FIELD }))`,
@@ -125,6 +128,8 @@ export const VALUES: { readonly [key: string]: string } = {
   'ExternalTrafficPolicy': 'ExternalTrafficPolicy.LOCAL',
   'GoverningService': "GoverningService.existing('sample')",
   'Guards': '{ order: true }',
+  'AnyStatefulSetOptions.name': "'b'",
+  'AnyStatefulSetOptions.guarantees': '[Guarantee.updatesInOrder()]',
   'Operation[]': '[Operation.DRAIN]',
   'runbookUrl': "'https://example.com'",
   'IConstruct[]': "[new Deployment(chart, 'worker', { containers: [{ image: 'api:1' }] })]",

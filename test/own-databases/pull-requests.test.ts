@@ -74,7 +74,7 @@ test.each([
 });
 
 test('a lost protection fails with --fail-on warning, until it is accepted', () => {
-  const accept = [{ id: 'orders/protection', reason: 'a copy for tests' }];
+  const accept = ['orders/protection', 'orders/losses'].map((id) => ({ id, reason: 'a copy for tests' }));
   const exitCodeOf = (options: object) =>
     planFor('backups:', '// backups:', { failOn: 'warning', ...options }).exitCode;
   expect([exitCodeOf({}), exitCodeOf({ accept })]).toEqual([1, 0]);

@@ -221,7 +221,7 @@ describe('Upgrade to the next major version', () => {
 
 describe('without failover, which these runbooks require', () => {
   const earlier = 'Defaults.V1_3, credentials: Credentials.generated(), clients: []';
-  const program = edited(WITH_ARCHIVE, 'Defaults.V1_4', earlier) + application();
+  const program = edited(WITH_ARCHIVE, 'Defaults.V1_7', earlier) + application();
   const untilReplicated = async () => {
     await site.cluster.settled('orders');
     await untilAnswer(site, ['orders-1', 'orders-2'], 'SELECT count(*) FROM items', String(rows.length));
