@@ -43,7 +43,7 @@ interface Membership {
   readonly storesAddresses?: Fact & { readonly file: string; readonly repair: string; readonly unless: RegExp };
   /** The address that the other members store for a member, so that it must outlive the pod. */
   readonly peerAddress?: Fact & Condition & { readonly settings: RegExp };
-  /** What fails while members of two release series run together. */
+  /** The operations that fail while members of two release series run together. */
   readonly mixedSeries?: Fact & Condition & { readonly why: string; readonly first: string };
   /** One member, the primary, takes all writes. */
   readonly oneWriter?: true;

@@ -83,7 +83,7 @@ const SET = record({
   fields: FIELDS,
   /** The number of members that vote. */
   quorum: optional(count),
-  /** Those that affect a stated guarantee. Absent up to 1.6.0. */
+  /** The caveats that affect a stated guarantee. Absent up to 1.6.0. */
   caveats: optional(list(CAVEAT, MOST)),
   /** The stated lines that need no search. A line without figures is not proved. */
   direct: optional(list(record({ line: text, figures: optional(FIGURES) }), MOST)),

@@ -1,5 +1,5 @@
 /**
- * What each stated guarantee needs for a proof: scenarios, unless counting decides them. Written independently of the
+ * The evidence that each stated guarantee needs: scenarios, unless counting decides them. Written independently of the
  * prover, from the tables in docs/reference/guarantees/stated.md.
  */
 import { allowedEvictions } from './stated';
@@ -15,7 +15,7 @@ import {
 } from '../cluster/problem';
 import type { Stated, SearchedId } from '../manifest/stated';
 
-/** One size of a StatefulSet. The certificate is trusted for the fields beside those of the manifest. */
+/** One size of a StatefulSet. The certificate is trusted for the fields that the manifest does not have. */
 export interface Sized extends Undisturbed, Pick<Problem, 'budget' | 'budgetAmount' | 'readiness'> {
   readonly quorum?: number;
   readonly minReplicas: number | null;

@@ -1,7 +1,9 @@
 /** Goal: the guarantees about lost nodes and zones, and about node upgrades, catch their mutants, at any size. */
+import { read } from './manifests';
 import { answerIn, apart, HOSTNAME, sample, type Sample, spread, ZONE } from './outage-manifests';
 import { PARALLEL, statedIn, verified } from './stating';
 import { readStated, statedText } from '../../src/manifest/stated';
+import { prove } from '../../src/prove';
 import { temporaryFolder } from '../cli/fake';
 
 const folder = temporaryFolder();
@@ -201,4 +203,12 @@ describe('plan', () => {
   ])('%s', (_, before, after, expected) =>
     expect(headlines(before, after)).toEqual(expected.map((each) => expect.stringMatching(each))),
   );
+});
+
+test.each([1, 2, 3, 4, 5])('the three assumed zones bring no limit to %d pods with a spread', (replicas) => {
+  const limitsWith = (pod: object) =>
+    prove(read(sample('', { replicas, pod: { ...apart(HOSTNAME), ...pod } })))
+      .sets[0].summary!.statements.filter(({ status }) => status !== 'proved')
+      .map(({ text }) => text);
+  for (const maxSkew of [1, 2]) expect(limitsWith(spread(ZONE, { maxSkew }))).toEqual(limitsWith({}));
 });

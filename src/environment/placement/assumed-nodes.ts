@@ -26,9 +26,11 @@ export function assumedNodes(own: OwnPods, cluster: Cluster, replicas: number): 
   const zoneNames = [...new Set([...requiredValues(ZONE_KEYS, own.pod, terms), ...classZones])];
   const zonesOfVolumes = new Set(terms.flatMap((term) => namesInTerm(term, ZONE_KEYS))).size;
   // A zone with two pods needs a second node, or its node could never be drained.
-  const required = Math.max(zonesNeeded(own, cluster, 0), zoneSpreads(own).length > 0 ? spreadZones(own) : 0);
+  const required = zonesNeeded(own, cluster, 0);
   const forDrains = replicas > required || (replicas > 1 && sharesZones(own)) ? 2 * required : 0;
-  const nodes = Math.min(MAX_NODES, Math.max(replicas + 1, names.length, zonesOfVolumes, forDrains));
+  const forSpread =
+    zoneSpreads(own).length > 0 && spreadZones(own) > Math.max(1, required) ? nodesForSpread(own, replicas) : 0;
+  const nodes = Math.min(MAX_NODES, Math.max(replicas + 1, names.length, zonesOfVolumes, forDrains, forSpread));
   // Pods that need a node each must not lose nodes to a zone that they may not use.
   const usable = keepsApartBy(HOSTNAME, own, cluster) ? new Set(namesAsked(own.pod, ZONE_KEYS)).size : 0;
   const dependsOnZones = keepsApartBy(HOSTNAME, own, cluster) || zoneSpreads(own).length > 0;
@@ -98,6 +100,13 @@ function spreadZones(own: OwnPods): number {
   const [zones, hosts] = [ZONE_KEYS, [HOSTNAME]].map((keys) => new Set(namesAsked(own.pod, keys)).size);
   const domains = Math.max(...zoneSpreads(own).map(({ minDomains = 0 }) => minDomains)) || SPREAD_ZONES;
   return hosts > 0 ? 1 : Math.min(domains, zones || Infinity);
+}
+
+/** Each zone that only we assume has a spare node beside the most pods that it can get, so that it strands no pod. */
+function nodesForSpread(own: OwnPods, replicas: number): number {
+  const zones = spreadZones(own);
+  const skew = Math.min(...zoneSpreads(own).map(({ maxSkew }) => maxSkew));
+  return zones * (Math.min(replicas, Math.floor((replicas + (zones - 1) * skew) / zones)) + 1);
 }
 
 /** Whether the spread over zones lets a zone have two pods while another zone has none. */

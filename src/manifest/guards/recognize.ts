@@ -96,7 +96,7 @@ export const guardBindingsIn = perObject((objects: readonly WrittenObject[]): re
   });
 });
 
-/** The policies of the guards among the objects, and those of their bindings that the API server acts on. */
+/** The policies of the guards among the objects, and the bindings that the API server acts on. */
 export const guardPoliciesIn = perObject(
   (objects: readonly WrittenObject[]): ReadonlySet<WrittenObject> =>
     new Set([

@@ -1,6 +1,6 @@
 import type { Cell } from '../report';
 
-/** What a tick speaks of: a guarantee, perhaps only in some operations. */
+/** The subject of a tick: a guarantee, perhaps only in some operations. */
 export interface Claim {
   readonly guarantee: string;
   readonly operations?: readonly ('update' | 'scale-down' | 'scale-up' | 'drain')[];
@@ -33,7 +33,7 @@ export interface Caveat {
   readonly doubtsRun?: (run: RunFacts) => boolean;
 }
 
-/** What is left of a claim after the search and the caveats. */
+/** The verdict of a claim after the search and the caveats. */
 export type Judged =
   | { readonly verdict: 'refuted' }
   /** Without `why`, the cells show the reason. `isShown` if nothing else in a report would. */

@@ -12,7 +12,7 @@ import { SHARED } from '../question/guarantees/availability';
 import type { Cell, DataFate } from '../report';
 import { mayStopAll } from '../outages/node-upgrades';
 
-/** What the rules and the scenarios have found about a StatefulSet. */
+/** The findings of the rules and the scenarios about a StatefulSet. */
 export interface Found {
   readonly cells: readonly Cell[];
   /** Whether a rule has found something that may keep the pods from starting. */

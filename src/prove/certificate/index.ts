@@ -131,7 +131,7 @@ function writeProofs(
   });
 }
 
-/** What keeps a stated guarantee from being proved, whatever the search finds. */
+/** The caveats that keep a stated guarantee from being proved, whatever the search finds. */
 function statedCaveatsOf({ subject, caveats = [] }: Answered) {
   const claims = statedBy(subject.manifest.raw).stated.map(claimOf);
   return caveats

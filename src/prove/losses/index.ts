@@ -51,7 +51,7 @@ export function findLosses(
   };
 }
 
-/** What is left of a database that has a table of losses, apart from its servers. */
+/** The newest backup after a loss, and whether the recovery needs it. The database must have a table of losses. */
 export function lastCopyAfter(
   loss: Loss,
   subject: Subject,

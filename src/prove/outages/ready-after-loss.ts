@@ -84,7 +84,7 @@ function adviceFor(subject: Subject, ground: Ground, place: Place): string | und
     : 'write antiAffinity: AntiAffinity.REQUIRED';
 }
 
-/** What a guarantee needs of the pods that are left. */
+/** The pods that a guarantee needs after the loss. */
 export interface Need {
   readonly pods: number;
   /** Present if a majority of so many members has to stay. */

@@ -22,7 +22,7 @@ interface Helper {
   readonly name: string;
   readonly image: string;
   readonly support: HelperSupport;
-  /** What fails if the helper does not work. */
+  /** The feature that fails if the helper does not work. */
   readonly effect: string;
 }
 

@@ -6,7 +6,7 @@ import { affects, type Caveat, type Claim, type Judged, type RunFacts } from '..
 import { exceptionOf } from '../caveats/events';
 import type { Cell } from '../report';
 
-/** @param cells all cells of the guarantee. Only those of `scenarios` have to be proofs. */
+/** @param cells all cells of the guarantee. Only the cells of `scenarios` have to be proofs. */
 export function judge(
   claim: Claim & { readonly scenarios?: readonly string[] },
   cells: readonly Cell[],

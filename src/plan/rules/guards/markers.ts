@@ -41,7 +41,7 @@ interface Weakening {
   readonly unlisted: readonly string[];
 }
 
-/** What an update takes from a marker that nobody has released. */
+/** The protection that an update takes from a marker that nobody has released. */
 function weakeningOf({ before, after }: Applied): Weakening | undefined {
   if (!before || !after || !isMarker(before) || isReleased(before) || isReleased(after)) return undefined;
   const allowed = [...entriesIn(after), ...[before, after].flatMap((each) => entriesIn(each, UNLIST_ANNOTATION))];

@@ -1,4 +1,4 @@
-/** Changes of the policies themselves. Those of a platform guard the StatefulSets of other units, which get no row. */
+/** Changes of the policies themselves. A platform's policies guard the StatefulSets of other units, which get no row. */
 import { same } from '../../../manifest/compare';
 import { guardBindingsIn, guardPoliciesIn } from '../../../manifest/guards/recognize';
 import { perObject } from '../../../manifest/per-object';

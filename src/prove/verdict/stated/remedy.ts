@@ -13,7 +13,7 @@ const MOST_WHOLE_RUNS = 6;
 
 const STARTS: Stated = { id: 'stated/starts-from-nothing' };
 
-/** What a whole run of `prove` says about a StatefulSet. */
+/** The result of a whole run of `prove` for a StatefulSet. */
 export interface WholeRun {
   readonly proved: readonly string[];
   /** Each thing that keeps it from passing, by a key that does not depend on the words of a finding. */
