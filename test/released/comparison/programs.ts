@@ -49,10 +49,11 @@ function enginePrograms(descriptor: Descriptor, name: string, { options, isOpen,
 
 /** Runs TypeScript up to its first assertion, test or synthesis. It gets the names that the pages take for granted. */
 function fromSource(name: string, source: string): Program {
-  // No earlier release has GuardPolicies. Without it, the workloads write their own policies.
-  const [constructs] = source
-    .replace(/^new GuardPolicies\(.*$/m, '')
-    .split(/^(?:const assertions|Proof\.|app\.synth|exports\.|expect\b|test\(|if \(require\.main)/m);
+  // No earlier release has GuardPolicies. Without it, the workloads write their own policies, which AnyStatefulSet cannot.
+  const portable = source.includes('AnyStatefulSet') ? source : source.replace(/^new GuardPolicies\(.*$/m, '');
+  const [constructs] = portable.split(
+    /^(?:const assertions|Proof\.|app\.synth|exports\.|expect\b|test\(|if \(require\.main)/m,
+  );
   const { outputText } = transpileModule(constructs, {
     compilerOptions: { module: ModuleKind.CommonJS, target: ScriptTarget.ES2022 },
   });
