@@ -67,7 +67,11 @@ function fromSource(name: string, source: string): Program {
         return path === 'cdk8s' ? core : jest.requireActual(path);
       };
       const bucket = library.Bucket?.s3({ name: 'backups', region: 'eu-central-1' });
-      code(load, {}, { ...core, ...kplus, ...library, chart, backups: backupClaim(), bucket, __dirname });
+      code(
+        load,
+        {},
+        { ...core, ...kplus, ...library, app: new App(), chart, backups: backupClaim(), bucket, __dirname },
+      );
     },
   };
 }
