@@ -2,6 +2,7 @@ import { guardedProblem, guardsOf, type GuardStates } from './guards';
 import { findsPeers, type Names, namesOf } from './names';
 import type { ClaimTemplate } from './pods';
 import { quorumOf, Readiness, readinessOf, votersOf } from './readiness';
+import type { Running } from './running';
 import { budgetIn, namesIn, ownServicesIn, surroundingsOf } from './surroundings';
 import type { Traits } from './traits';
 import { ANYWHERE } from '../cluster/placement';
@@ -54,6 +55,8 @@ export interface Subject extends Placed, Traits {
   readonly scaling?: Scaling;
   readonly cluster: Cluster;
   readonly guards: GuardStates;
+  /** Present for a running StatefulSet, whose pods count where they are. */
+  readonly running?: Running;
 }
 
 /** Abbreviations in kubectl's order (apis/core/v1/helper/helpers.go:GetAccessModesAsString). */

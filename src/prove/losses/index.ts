@@ -10,6 +10,7 @@ import type { Manifests } from '../../manifest/objects';
 import type { Subject } from '../../subject';
 import { helperPods, type PodGroup, serverPods } from '../../subject/pod-groups';
 import { groundOfServers } from '../../subject/grounds';
+import { mostInOnePlace } from '../../subject/running';
 
 interface Database {
   readonly subject: Subject;
@@ -94,7 +95,8 @@ function hasLastingVolume({ subject, form }: Database): boolean {
 /** Claims of a server that do not hold its data. */
 const OTHER_CLAIMS = /^(?:archive|backups)/;
 
-const hasOwnNodes = ({ placement }: Subject): boolean => placement.apart !== 0;
+const hasOwnNodes = ({ placement, running }: Subject): boolean =>
+  running ? mostInOnePlace(running.servers, 'node') <= 1 : placement.apart !== 0;
 
 function hasLocalVolumes({ claims, cluster }: Subject): boolean {
   const local = cluster.storageClasses.filter(({ topologyKeys }) => topologyKeys.includes(HOSTNAME));
@@ -155,6 +157,7 @@ function losePlace(database: Database, takesClaims: boolean): Outcome {
 }
 
 function mostServersInZone({ subject, manifests }: Database): number {
+  if (subject.running) return Math.max(1, mostInOnePlace(subject.running.servers, 'zone'));
   return limitOf(groundOfServers(subject, manifests, subject.replicas), 'zone', true).most;
 }
 

@@ -1,5 +1,6 @@
 /** The pods that stay ready when one node or zone stops, in each placement that the required rules allow. */
 import { breaks, type DirectAnswer, undecided } from './answer';
+import { afterLossNow } from './running';
 import { groundOfServers, staysIn } from '../../subject/grounds';
 import { inProse, plural } from '../../base/format';
 import { READY_MAJORITY } from '../../cluster/problem';
@@ -105,6 +106,7 @@ export function afterLoss(
   manifests: Manifests,
   peak = Math.max(subject.replicas, subject.autoscales?.maxReplicas ?? 0),
 ): DirectAnswer {
+  if (subject.running) return afterLossNow({ pods: needed, voters }, place, subject.running.servers, subject);
   const pods = fewestPods(subject);
   if (pods <= needed)
     return breaks(`the StatefulSet can have ${plural(pods, 'pod')}, and each ${place} with a pod can be lost`);

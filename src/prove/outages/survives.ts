@@ -2,6 +2,7 @@
 import { breaks, type DirectAnswer } from './answer';
 import { groundOfHelper } from '../../subject/grounds';
 import { afterLoss, type Need } from './ready-after-loss';
+import { afterLossNow } from './running';
 import { plural } from '../../base/format';
 import { READY_ORDINAL_0, READY_PREDECESSOR } from '../../cluster/problem';
 import { NEWEST_DEFAULTS } from '../../defaults/features';
@@ -19,6 +20,12 @@ export const survivalNeed = ({ quorum }: Subject): Need => ({ pods: 1, voters: q
 function lostPooler(place: Place, subject: Subject, manifests: Manifests): DirectAnswer | undefined {
   const pooler = helperPods(subject, manifests).find(({ role }) => role === 'pooler');
   if (pooler === undefined) return undefined;
+  if (subject.running) {
+    const now = afterLossNow({ pods: 1 }, place, subject.running.pooler, { ...subject, replicas: pooler.replicas });
+    return now.verdict === 'holds'
+      ? undefined
+      : { ...now, why: `the application connects through ${pooler.title}: ${now.why}` };
+  }
   if (limitOf(groundOfHelper(pooler, subject, manifests), place, true).most < pooler.replicas) return undefined;
   return breaks(
     `one ${place} can have all pods of ${pooler.title}, through which the application connects`,

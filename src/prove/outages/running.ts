@@ -1,0 +1,49 @@
+/** The pods that stay ready when one node or zone stops, in the placement of a running cluster. */
+import { breaks, type DirectAnswer, undecided } from './answer';
+import { inProse, plural } from '../../base/format';
+import type { Place } from '../../environment/outages/ground';
+import type { Subject } from '../../subject';
+import { type PlacedPod, podsByPlace } from '../../subject/running';
+
+const MOST_NAMED = 4;
+
+const areText = (pods: readonly PlacedPod[]): string =>
+  pods.length > MOST_NAMED
+    ? `${pods.length} pods are`
+    : `${inProse(pods.map(({ name }) => name))} ${pods.length === 1 ? 'is' : 'are'}`;
+
+/** @param voters present if a majority of the first so many pods has to stay */
+export function afterLossNow(
+  { pods: needed, voters }: { readonly pods: number; readonly voters?: number },
+  place: Place,
+  ready: readonly PlacedPod[],
+  { name, start, replicas }: Subject,
+): DirectAnswer {
+  const votes = (pod: PlacedPod): boolean => Number(pod.name.slice(name.length + 1)) - start < voters!;
+  function lackOf(left: readonly PlacedPod[]): string | undefined {
+    if (left.length < needed)
+      return `${left.length === 0 ? 'no pod' : `only ${plural(left.length, 'pod')}`} would be ready`;
+    const hasMajority = voters === undefined || 2 * left.filter(votes).length > voters;
+    return hasMajority ? undefined : `the ready pods would be no majority of ${voters}`;
+  }
+
+  const count = `${ready.length} of ${plural(replicas, 'pod')} ${ready.length === 1 ? 'is' : 'are'} ready`;
+  if (ready.length === 0) return breaks(count);
+  const prefix = ready.length < replicas ? `${count}, and ` : '';
+  const unplaced = ready.filter((pod) => pod[place] === undefined);
+  // Where the zone is not known, a zone has at least the pods of one node.
+  const groups = [...podsByPlace(ready, place).filter(([at]) => at !== ''), ...podsByPlace(unplaced, 'node')];
+  for (const [at, pods] of groups) {
+    const lack = lackOf(ready.filter((pod) => !pods.includes(pod)));
+    const where = `${pods[0].node === at ? 'on' : 'in'} ${at}`;
+    if (lack !== undefined) return breaks(`${prefix}${areText(pods)} ${where}. Without ${at}, ${lack}`);
+  }
+  if (unplaced.length > 0) return undecided(`the input does not show the zone of the node ${unplaced[0].node}`);
+  const lost = groups[0][1].length;
+  return {
+    verdict: 'holds',
+    why: `${count}, and no ${place} has more than ${lost} of them`,
+    assumes: [],
+    figures: { lost },
+  };
+}
