@@ -16,7 +16,7 @@ const AREAS: readonly Area[] = [
   {
     area: 'official images',
     tested:
-      'the examples of the README and for production, on kind. [A release waits for this suite](../../CONTRIBUTING.md#run-the-official-images)',
+      'the examples for a laptop and for production, on kind. [A release waits for this suite](../../CONTRIBUTING.md#run-the-official-images)',
     untested: 'PostGIS',
     files: ['kind/examples'],
   },

@@ -219,7 +219,7 @@ export const GATE: readonly Suite[] = [
 /** A release needs this suite too. It needs Docker, so `npm run suite -- gate` leaves it out. */
 export const KIND_EXAMPLES: Suite = {
   name: 'kind-examples',
-  checks: 'the examples of the README and for production run in their official images, on kind. **It has never run**',
+  checks: 'the examples for a laptop and for production run in their official images, on kind. **It has never run**',
   minutes: 10,
   parts: [{ name: 'kind-examples', needs: ['docker', 'kind', 'openssl'], files: ['kind/examples.suite.ts'] }],
 };

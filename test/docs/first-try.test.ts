@@ -29,7 +29,7 @@ function requestOf({ kind, spec: { replicas = 1, template } }: any): number {
 }
 
 test.each<[string, () => any[]]>([
-  ['the README', () => objectsOf(snippet('README', 'import '))],
+  ['the program for a laptop', () => objectsOf(snippet('how-to/run-on-your-platform', 'import '))],
   ['the tutorial', () => objectsOf(snippet('tutorials/first-database', 'import { App'))],
   ['the program in Python, Java and Go', () => objectsOf(TRANSLATED)],
   ['the first stage of examples/shop', () => (shop.node.findChild('development') as Chart).toJson()],

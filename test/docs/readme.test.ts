@@ -2,17 +2,17 @@
 import { execSync } from 'child_process';
 import { mkdirSync, symlinkSync, writeFileSync } from 'fs';
 import { join, resolve } from 'path';
-import { Yaml } from 'cdk8s';
 import { buildSync } from 'esbuild';
 import { ROOT, snippet, snippets, textOf } from './manual';
 import { shows } from './page';
-import { synthesized } from './program';
+import { runProgram } from './program';
 import { initGit } from './repository';
 import { CORE } from '../../src/cli/core';
 import { runCli, temporaryFolder } from '../cli/fake';
 
 const README = textOf('README').replace(/\s+/g, ' ');
-const [LIST, PLAN, ...OTHERS] = snippets('README', 'console', 'npx cdk8s-stateful ');
+const PROGRAM = snippet('README', 'import ');
+const [ANSWER, PLAN, LAST_STEP, ...OTHERS] = snippets('README', 'console', 'npx cdk8s-stateful ');
 const [PROVE] = snippets('how-to/prove-a-repository', 'console', 'npx cdk8s-stateful prove examples/');
 const folder = temporaryFolder();
 const before = process.cwd();
@@ -40,24 +40,20 @@ function initProject(): void {
   buildSync({ entryPoints: [join(ROOT, 'src/index.ts')], outfile, bundle: true, platform: 'node', external: peers });
 }
 
-test('the first program gives the objects and the list below it', () => {
-  const objects = synthesized(snippet('README', 'new StatefulDatabase'));
-  expect(objects.map(({ kind, metadata }) => `${kind} ${metadata.name}`)).toEqual(
-    expect.arrayContaining([
-      'Service db-headless',
-      'Service db-read-write',
-      'Service db-read-only',
-      'PodDisruptionBudget db-disruption-budget',
-      'NetworkPolicy db',
-    ]),
-  );
-  const { spec } = objects.find(({ kind }) => kind === 'StatefulSet');
-  expect(spec.template.spec).toHaveProperty('affinity.podAntiAffinity');
-  expect(spec.template.spec).toHaveProperty('containers.0.readinessProbe');
+test('the program gives the answer below it, which is printed whole', () => {
   process.chdir(folder());
-  mkdirSync('dist');
-  writeFileSync('dist/shop.k8s.yaml', Yaml.stringify(...objects));
-  expect(expectShown(LIST)).toContain('Exit 0');
+  runProgram(PROGRAM);
+  expect(ANSWER.output).not.toContain('...');
+  expectShown(ANSWER);
+  expect(expectShown(LAST_STEP)).toContain('Exit 0');
+});
+
+test.each([30, 31, 32, 33, 34, 35, 36, 37, 38])('the program keeps its guarantees on Kubernetes 1.%d', (minor) => {
+  process.chdir(folder());
+  runProgram(PROGRAM);
+  const { exitCode, out } = runCli(['prove', 'dist', '--kubernetes', `1.${minor}`], CORE);
+  expect(out.match(/^ {2}[✓≈] stated/gm)).toHaveLength(2);
+  expect(exitCode).toBe(0);
 });
 
 test.each([
@@ -69,14 +65,13 @@ test.each([
 });
 
 test('`plan main` stops the pull request, in a project without dist/', () => {
-  const program = snippet('README', 'import ');
-  const [, old, written] = /changes `(.+?)` to `(.+?)`/.exec(README)!;
+  const [, removed] = /removes the line with `(.+?)`/.exec(README)!;
   process.chdir(folder());
   initGit('.');
   initProject();
-  writeFileSync('main.ts', program);
+  writeFileSync('main.ts', PROGRAM);
   execSync('git add . && git commit -q -m "Run a database"');
-  writeFileSync('main.ts', program.replace(old, written));
+  writeFileSync('main.ts', PROGRAM.replace(new RegExp(`.*${removed}.*\n`), ''));
   expectShown(PLAN);
   expect(OTHERS).toEqual([]);
 });
@@ -84,5 +79,5 @@ test('`plan main` stops the pull request, in a project without dist/', () => {
 test('`prove` prints the finding of the picture: after a change of its words, run `npm run generate -- pictures`', () => {
   process.chdir(ROOT);
   const [, finding] = /alt="A report: ([^.]+)\./.exec(README)!;
-  expect(expectShown(PROVE)).toContain(`! ${finding}\n`);
+  expect(expectShown(PROVE)).toContain(`✗ ${finding}\n`);
 });

@@ -55,7 +55,7 @@ describe.each(Object.entries(INSTALL_COMMANDS))('with %s', (_, install) => {
     typeIn(project, snippet('README', 'printf'));
     typeIn(project, snippet('README', 'git init'));
     for (const [branch, before, after] of [
-      ['larger', 'gibibytes(10)', 'gibibytes(20)'],
+      ['one-zone', 'topologySpreadConstraints: [{ topology: Topology.ZONE }],', ''],
       ['release', 'shop:42', 'shop:43'],
     ]) {
       typeIn(project, `git switch -c ${branch} main`);
@@ -70,9 +70,9 @@ describe.each(Object.entries(INSTALL_COMMANDS))('with %s', (_, install) => {
   test.each([
     ['GitHub', onGithub],
     ['GitLab', onGitlab],
-  ])('the larger volume fails the job of %s', async (_name, runJob) => {
-    const { status, log } = await runJob(origin, 'larger');
-    expect(log).toMatch(/^REJECTED +db +storage: 10Gi -> 20Gi$/m);
+  ])('the lost spread fails the job of %s', async (_name, runJob) => {
+    const { status, log } = await runJob(origin, 'one-zone');
+    expect(log).toMatch(/^BREAKS +db +topologySpreadConstraints/m);
     expect(status).toBe(1);
   });
 

@@ -1,6 +1,6 @@
 /** Goal: nothing is published whose two main examples have not run in the official images. */
 import { bash, kind, newNamespace, useKind } from './cluster';
-import { APPLICATION_IMAGE, imageNames, productionObjects, readmeObjects, withoutOperators } from './objects';
+import { APPLICATION_IMAGE, imageNames, productionObjects, laptopObjects, withoutOperators } from './objects';
 import { Store } from '../continuous/store';
 import { snippet } from '../docs/manual';
 import { Cluster } from '../nodes/cluster';
@@ -20,13 +20,13 @@ async function awaitAllImages(objects: readonly object[]): Promise<void> {
   for (const image of imageNames(objects)) await cluster.until(`${image} has run`, () => started().includes(image));
 }
 
-test("the README's application reads the row of its migration", async () => {
+test("the laptop's application reads the row of its migration", async () => {
   const script = `if [ "$0" = migrate ]; then exec psql "$DATABASE_URL" -c 'CREATE TABLE items AS SELECT 42'; fi
       until psql "$DATABASE_URL" -Atc 'TABLE items'; do sleep 1; done; exec sleep infinity`;
   const dockerfile = `FROM postgres:17-trixie\nUSER 1000\nENTRYPOINT ${JSON.stringify(['sh', '-c', script])}`;
   bash(`docker build --tag ${APPLICATION_IMAGE} -`, dockerfile);
   kind(['load', 'docker-image', APPLICATION_IMAGE]);
-  const objects = readmeObjects();
+  const objects = laptopObjects();
   cluster.applyAsUser(objects);
   await cluster.until('it prints the row', () =>
     cluster.podsNamed('shop-api').some((pod) => /^42$/m.test(pod.log('main'))),

@@ -20,12 +20,14 @@ const secret = (name: string, stringData: object): object => ({
   stringData,
 });
 
-/** The README leaves this image to its reader. */
+/** The manual leaves this image to its reader. */
 export const APPLICATION_IMAGE = 'shop:42';
 
-export function readmeObjects(): any[] {
+export function laptopObjects(): any[] {
   const objects: any[] = [];
-  runProgram(snippet('README', 'import ', { 'app.synth()': 'objects.push(...chart.toJson())' }), { objects });
+  runProgram(snippet('how-to/run-on-your-platform', 'import ', { 'app.synth()': 'objects.push(...chart.toJson())' }), {
+    objects,
+  });
   return objects;
 }
 

@@ -1,10 +1,10 @@
 import { differences } from './differences';
-import { APPLICATION_IMAGE, imageNames, productionObjects, readmeObjects } from './objects';
+import { APPLICATION_IMAGE, imageNames, productionObjects, laptopObjects } from './objects';
 import { imageRecord, RECORDED_IMAGES } from '../engines/shared/official-images';
 import { shortName } from '../../src/constructs/toolkit/images/default-image';
 
-test("each image of the README's and the production example has a record, except the reader's own", () => {
-  const names = imageNames([...readmeObjects(), ...productionObjects()]);
+test("each image of the laptop's and the production example has a record, except the reader's own", () => {
+  const names = imageNames([...laptopObjects(), ...productionObjects()]);
   expect(names.filter((name) => !RECORDED_IMAGES.includes(shortName(name)))).toEqual([APPLICATION_IMAGE]);
 });
 

@@ -27,7 +27,7 @@ describe.each(['29', '30', '31', '32', '33', '34'])('cdk8s-plus-%s instead of cd
     expect(name).toBe(`cdk8s-plus-${release}`);
   });
 
-  test('compiles with the program in the README', () => {
+  test('compiles with the program for a laptop', () => {
     writeFileSync(join(folder, 'main.ts'), TYPESCRIPT);
     const compilerOptions = {
       module: 'commonjs',

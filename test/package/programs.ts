@@ -4,8 +4,8 @@ import { ROOT } from './packed';
 import { succeed } from './shell';
 import { snippet } from '../docs/manual';
 
-/** The program in the README for new users. It synthesizes into dist/. */
-export const TYPESCRIPT = snippet('README', 'import ');
+/** The manual's program for a laptop. It synthesizes into dist/. */
+export const TYPESCRIPT = snippet('how-to/run-on-your-platform', 'import ');
 
 /** The same program as a CommonJS module. */
 export const COMMON_JS = TYPESCRIPT.replace(/^import (\{.*\}) from ('.*');$/gm, 'const $1 = require($2);');

@@ -3,11 +3,11 @@ import { copyFileSync, writeFileSync } from 'fs';
 import { basename, join } from 'path';
 import { emptyFolder, pack } from './packed';
 import { INSTALL_COMMANDS, typeIn } from './readme-project';
-import { snippet, snippets } from '../docs/manual';
+import { snippet } from '../docs/manual';
 import { STANDBY_SURVIVES_DRAINS } from '../messages';
 
 const tarball = pack();
-const MAIN = snippets('README', 'typescript').at(-1)!.text.replace('const chart', 'export $&');
+const MAIN = snippet('README', 'import ').replace('const chart', 'export $&');
 
 test.each([
   ['npx jest', snippet('how-to/prove-in-tests', 'jest')],
@@ -19,7 +19,7 @@ test.each([
   writeFileSync(join(folder, 'main.ts'), MAIN);
   type([snippet('README', 'npm init'), INSTALL_COMMANDS.npm, 'npm run synth'].join('\n'));
   type(recipe);
-  writeFileSync(join(folder, 'main.ts'), MAIN.replace('replicas: 1', 'replicas: 3'));
+  writeFileSync(join(folder, 'main.ts'), MAIN.replace('replicas: 3', 'replicas: 1'));
   expect(() => type(command)).toThrow(STANDBY_SURVIVES_DRAINS);
   type('echo {} > tsconfig.json; npx tsc main.ts --module node16 --ignoreConfig');
 });

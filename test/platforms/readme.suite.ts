@@ -1,9 +1,10 @@
-/** Goal: the example of the README, typed in a fresh clone, gives its application a row on real nodes. */
+/** Goal: the programs of the README and for a laptop, typed in a fresh clone, give their application a row on real nodes. */
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Yaml } from 'cdk8s';
 import { substituted } from './flux';
 import { applyAsItIs, DEFAULT_DENY, QUOTA, RANDOM_USER, withRandomUser } from './namespaces';
+import { Store, withTestStore } from '../continuous/store';
 import { snippet, snippets } from '../docs/manual';
 import { changed, shows } from '../docs/page';
 import { postgresqlImage } from '../engines/postgresql/images';
@@ -14,9 +15,10 @@ import { run } from '../package/shell';
 import { Defaults } from '../../src';
 import { patroniImageOf } from '../../src/constructs/engines/postgresql/server/patroni-copy';
 import { curlImage, defaultImage } from '../../src/constructs/toolkit/images/default-image';
-import { CURL_IMAGE } from '../../src/constructs/workload/container-parts';
+import { CURL_IMAGE, RCLONE_IMAGE } from '../../src/constructs/workload/container-parts';
 
-const PROGRAM = snippet('README', 'import ');
+const PROGRAM = snippet('how-to/run-on-your-platform', 'import ');
+const README_PROGRAM = snippet('README', 'import ');
 const clone = freshClone();
 
 /** It does not try again after an error of SQL, so it prints its row only if the migration came first. */
@@ -48,6 +50,7 @@ async function leaveTwoCpus(): Promise<void> {
 
 function synthesize(program: string): void {
   writeFileSync(join(folder, 'main.ts'), program);
+  rmSync(join(folder, 'dist'), { recursive: true, force: true });
   type(snippet('README', 'npm run synth'));
 }
 
@@ -83,15 +86,23 @@ describe.each(Object.entries(INSTALL_COMMANDS))('with %s', (_manager, install) =
     folder = newProject(clone, install);
   });
 
-  test('it runs on one node with two CPUs, and `plan main` stops the larger volume', async () => {
+  test('it runs on one node with two CPUs', async () => {
     leaveOneNode();
     await leaveTwoCpus();
     synthesize(PROGRAM);
     await apply();
     expect(await firstOutput()).toBe('user 1000 reads a teapot');
+  });
+
+  test("the README's commands print what it shows", () => {
+    writeFileSync(join(folder, 'main.ts'), README_PROGRAM);
     type(snippet('README', 'printf'));
     type(snippet('README', 'git init'));
-    writeFileSync(join(folder, 'main.ts'), PROGRAM.replace('gibibytes(10)', 'gibibytes(20)'));
+    type(snippet('README', 'npm run synth'));
+    for (const proof of snippets('README', 'console', 'npx cdk8s-stateful prove')) {
+      expect(shows(proof.output, `${type(proof.text).trimEnd()}\n`)).toBe(true);
+    }
+    writeFileSync(join(folder, 'main.ts'), README_PROGRAM.replace(/.*topologySpreadConstraints.*\n/, ''));
     const [{ text, output }] = snippets('README', 'console', 'npx cdk8s-stateful plan');
     const { status, stdout, stderr } = run('bash', ['-c', text], folder, ENV);
     if (!shows(output, stdout)) expect(stdout + stderr).toBe(output);
@@ -117,6 +128,26 @@ describe.each(Object.entries(INSTALL_COMMANDS))('with %s', (_manager, install) =
     await cluster.settled('db');
     expect(new Set(['db-0', 'db-1', 'db-2'].map((name) => cluster.pod(name).spec.nodeName)).size).toBe(3);
   });
+});
+
+test("the README's program puts a server into each zone, and its application reaches them", async () => {
+  cluster.load(RCLONE_IMAGE);
+  new Store(cluster);
+  // The image is only on the nodes, and cdk8s-plus would pull it.
+  const local = "image: 'shop:42', imagePullPolicy: require('cdk8s-plus-28').ImagePullPolicy.IF_NOT_PRESENT";
+  synthesize(`declare const require: any;\n${withTestStore(README_PROGRAM).replace("image: 'shop:42'", local)}`);
+  await apply();
+  await cluster.settled('db');
+  const zoneOf = (pod: string): string =>
+    JSON.parse(cluster.kubectl(['get', 'node', cluster.pod(pod).spec.nodeName!, '--output=json'])).metadata.labels[
+      'topology.kubernetes.io/zone'
+    ];
+  expect(new Set(['db-0', 'db-1', 'db-2'].map(zoneOf)).size).toBe(3);
+  const sql = ['sh', '-c', 'psql "$DATABASE_URL" -Atc "SELECT current_database()"'];
+  const answer = await cluster.untilSucceeds('the application connects', () =>
+    cluster.exec(cluster.podsNamed('shop-api')[0].name, 'main', sql, 15),
+  );
+  expect(answer.trim()).toBe('shop');
 });
 
 test('three servers on one node say why they wait, and open after the steps', async () => {

@@ -85,7 +85,7 @@ describe.each(CASES)('$database.image, $loss', ({ database, loss }) => {
       /claim-mounts|data-volume/.test(rule),
     );
     const printed = flat(text(report));
-    expect(printed).toMatch(new RegExp(`^db: \\w+, [^!]*? web.yaml:1:1 [-!] ${message}`));
+    expect(printed).toMatch(new RegExp(`^db: \\w+, [^✗]*? web.yaml:1:1 [-✗] ${message}`));
     expect(printed).not.toMatch(new RegExp(`${BACK}|${MET}|nothing has to change`));
     expect(advice).toMatch(/^if it already runs, dump the data first/);
     expect(advice).toContain(database.paths[0]);

@@ -112,7 +112,7 @@ describe('the annotation', () => {
 
   test('of the manual leads the list of a pass', () => {
     expect(text(prove(read(manifests(documented))))).toMatch(
-      /PASSED.*\n.*✓ stated +at least 2 ready.*\n.*keeps volumes\n.*updates in order\n/,
+      /PASSED.*\n.*✓ stated +at least 2 ready.*\n.*no spare pod\)\n.*keeps volumes.*\n.*updates in order\n/,
     );
   });
 

@@ -95,7 +95,7 @@ test('the first findings of each kind are printed in full, the others are named 
   expect(shown).toContain('and 1,988 more of manifest/not-an-object');
   expect(shown.match(/: FAILED/g)).toHaveLength(20);
   expect(shown.match(/^ +fix /gm)).toHaveLength(1);
-  expect(shown.match(/^ {2}! boot\/completes, as for prod\/shop-0 above \(/gm)).toHaveLength(11);
+  expect(shown.match(/^ {2}✗ boot\/completes, as for prod\/shop-0 above \(/gm)).toHaveLength(11);
   expect(shown).toMatch(/the same as above: boot\/completes/);
 });
 
@@ -119,12 +119,12 @@ test('a finding that an earlier set has too takes one line, and another if its a
     ['web', 'all'],
   ].map(([name, service]) => set({ name, diagnostics: [finding(name, service), warned(name)] }));
   const shown = text(report({ sets, exitCode: 1 }));
-  expect(shown).toContain('  ! StatefulSet db has no serviceName\n    fix      write serviceName: db\n');
+  expect(shown).toContain('  ✗ StatefulSet db has no serviceName\n    fix      write serviceName: db\n');
   expect(shown).toContain(
-    '\n  ! network/governing-service, as for prod/db above (cache.yaml:5:1)\n  - cache has no probe, as for prod/db\n',
+    '\n  ✗ network/governing-service, as for prod/db above (cache.yaml:5:1)\n  - cache has no probe, as for prod/db\n',
   );
   expect(shown).toContain(
-    '\n  ! network/governing-service, as for prod/db above (web.yaml:5:1)\n    fix      write serviceName: all\n',
+    '\n  ✗ network/governing-service, as for prod/db above (web.yaml:5:1)\n    fix      write serviceName: all\n',
   );
 });
 
@@ -197,7 +197,7 @@ test('a failure is printed in full even if it was a suggestion for an earlier se
     set({ name: 'cache', diagnostics: [found('cache', 'error')] }),
   ];
   expect(text(report({ sets, exitCode: 1 }))).toContain(
-    '  ! the Service of cache is not headless\n    fix      write clusterIP: None\n',
+    '  ✗ the Service of cache is not headless\n    fix      write clusterIP: None\n',
   );
 });
 
@@ -216,7 +216,7 @@ test('sets of the same name in several folders explain a shared finding once', (
     }),
   );
   expect(text(report({ sets, exitCode: 1 }))).toMatch(
-    /^prod\/db: FAILED.* a.yaml[^]*only 0.*\n\nprod\/db: FAILED.* b.yaml.*\n  ! hygiene\/error, as above\n.*\n  - only 1/,
+    /^prod\/db: FAILED.* a.yaml[^]*only 0.*\n\nprod\/db: FAILED.* b.yaml.*\n  ✗ hygiene\/error, as above\n.*\n  - only 1/,
   );
 });
 

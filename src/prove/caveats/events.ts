@@ -41,6 +41,12 @@ export const UNAVOIDABLE: readonly string[] = [
   FAILURE_IN_SCALE_DOWN,
 ];
 
+export const PLACED_EARLIER = 'pods that were placed before their rules';
+export const LEFT_UNEVEN = 'a spread that an earlier scale-down has left uneven';
+
+/** The exceptions that concern the past of a cluster, and not its manifests. `plan` reports a change that causes one. */
+export const EARLIER_PLACEMENTS: readonly string[] = [PLACED_EARLIER, LEFT_UNEVEN];
+
 /** For a counterexample that takes more than an ordinary fault: its event. */
 export function exceptionOf({ verdict, guarantee, scenario, everySet, diagnostic }: Cell): string | undefined {
   if (verdict !== 'REFUTED' || !everySet) return undefined;

@@ -1,5 +1,6 @@
 /** The guarantees about a lost node, zone or cluster, and about node upgrades. ../outages decides them without a search. */
 import { type Description, exceptions } from './description';
+import { LEFT_UNEVEN, PLACED_EARLIER } from '../caveats/events';
 import type { Place } from '../../environment/outages/ground';
 import type { Stated } from '../../manifest/stated';
 import { nodeUpgrades } from '../outages/node-upgrades';
@@ -16,10 +17,8 @@ const ABOUT_PLACES: Description = {
   ...DIRECT,
   caveats: (stated, subject) =>
     exceptions(
-      'pods that were placed before their rules',
-      subject.placement.spread.length > 0 &&
-        !scalesDownEvenly(subject, lostPlace(stated)) &&
-        'a spread that an earlier scale-down has left uneven',
+      PLACED_EARLIER,
+      subject.placement.spread.length > 0 && !scalesDownEvenly(subject, lostPlace(stated)) && LEFT_UNEVEN,
     ),
   helpedBy: ['nodesApart', 'zoneSpread', 'moreReplicas'],
 };

@@ -13,8 +13,9 @@ import { replayOf, type TextOptions } from '../format/text-options';
 import { assurances, testedStart } from '../prove/assurances';
 import { place } from '../prove/finding';
 import { fails, type Finding, findingOf, findings } from '../prove/findings';
-import { listLines, markOf, scopeOf } from '../prove/guarantee-list';
-import { BASIS_LEGEND, LOSS_HEADING, lossCells } from '../prove/losses';
+import { listLines, scopeOf } from '../prove/guarantee-list';
+import { BASIS_LEGEND, LOSS_HEADING, lossCells, mayLoseAllData } from '../prove/losses';
+import { MARKS, type Meaning } from '../prove/marks';
 import { repeatedLists } from '../prove/repeated-lists';
 import { type SameSet, sameSets } from '../prove/same-sets';
 import { actionOf, nameOf, undecidedOf } from '../prove/set-text';
@@ -56,6 +57,7 @@ export function proveView(report: Report, options: TextOptions = {}): View {
   const answers = worstFirst(sameSets(sets, failOn));
   const isShownInFull = firstFew(answers, rulesOf);
   const sameLists = repeatedLists(answers);
+  const isAtRisk = exitCode === EXIT.passed && answers.some(({ set }) => mayLoseAllData(set));
   const sections = [
     ...sectionsWithoutSet(
       failing,
@@ -71,7 +73,7 @@ export function proveView(report: Report, options: TextOptions = {}): View {
   return {
     title: 'What these StatefulSets guarantee',
     tone: TONE_OF_EXIT[exitCode] ?? 'bad',
-    result: RESULT[exitCode] ?? 'unknown',
+    result: isAtRisk ? 'Nothing fails, but data can be lost.' : (RESULT[exitCode] ?? 'unknown'),
     remarks: [summary(shown, failOn, PLAIN).join(' ')],
     sections,
   };
@@ -124,22 +126,24 @@ function setSection({ set, outcome, units, others }: SameSet, isInFull: boolean,
   };
 }
 
-const LOOKS = {
-  proved: { tone: 'good', meaning: 'proved' },
-  off: { tone: 'plain', meaning: 'switched off' },
-  limit: { tone: 'doubtful', meaning: 'limit' },
-  unknown: { tone: 'doubtful', meaning: 'depends on the server' },
-} as const;
+const MARK_TONES: { readonly [meaning in Meaning]: Tone } = {
+  'proved': 'good',
+  'expected': 'good',
+  'condition': 'doubtful',
+  'switched off': 'plain',
+  'limit': 'doubtful',
+  'undecided': 'doubtful',
+  'failed': 'bad',
+};
 
 function guaranteesView(set: SetReport, sameList: string | undefined): GuaranteesView {
   const beyond = [assurances([set])].filter((text) => text !== '');
   if (sameList !== undefined) return { lines: [], notes: [sameList, ...beyond] };
   return {
     lines: listLines([set], true).map((line) => ({
-      ...LOOKS[line.status],
-      mark: markOf(line),
-      topic: line.topic,
-      text: line.text,
+      ...line,
+      tone: MARK_TONES[line.meaning],
+      mark: MARKS[line.meaning],
     })),
     notes: [...scopeOf([set], true), ...testedStart([set]), ...beyond],
   };

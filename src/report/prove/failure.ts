@@ -1,5 +1,6 @@
 import { place } from './finding';
 import type { Finding } from './findings';
+import { FAILURE_LEAD } from './marks';
 import { codeWindow, type Source } from '../format/code-window';
 import { wrap } from '../format/layout';
 import type { Palette } from '../format/palette';
@@ -39,7 +40,7 @@ export function failure(
   const { rule, message, reason, advice, where } = finding.diagnostic;
   const run = cell?.counterexample;
   return [
-    ...wrap(message, '  ! ', '    ').map(palette.bad),
+    ...wrap(message, FAILURE_LEAD, '    ').map(palette.bad),
     ...[...new Set(same.map(({ diagnostic }) => diagnostic.message))]
       .filter((other) => other !== message)
       .flatMap((other) => wrap(`also: ${other}`, '    ')),
@@ -78,7 +79,7 @@ export function repeated(
 ): string[] {
   const at = where === undefined ? '' : ` (${place(where)})`;
   return [
-    ...wrap(`${rule}, as ${set === undefined ? '' : `for ${set} `}above${at}`, '  ! ', '    ').map(palette.bad),
+    ...wrap(`${rule}, as ${set === undefined ? '' : `for ${set} `}above${at}`, FAILURE_LEAD, '    ').map(palette.bad),
     ...(advice === undefined || hasSameAdvice ? [] : row('fix', advice).map(palette.strong)),
   ];
 }

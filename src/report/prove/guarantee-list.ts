@@ -1,35 +1,28 @@
 /** The list of what was proved, for one set or several. Every format shows these lines. */
 import { UNAVOIDABLE } from '../../prove/caveats/events';
+import { MARKS, type Meaning } from './marks';
 import { listed, titlesOf } from './titles';
 import { inProse } from '../../base/format';
 import { groupedBy, groupedByAll, unique } from '../../manifest/grouped';
-import {
-  type SetReport,
-  type Statement,
-  type Status,
-  STATUSES,
-  type Summary,
-  type Topic,
-  TOPICS,
-} from '../../prove/report';
+import { type SetReport, type Statement, STATUSES, type Summary, type Topic, TOPICS } from '../../prove/report';
 import { counted, wrap } from '../format/layout';
 import type { Palette } from '../format/palette';
 import { fullText, removalOf } from '../../prove/summary/limits';
 
 export interface ListLine {
-  readonly status: Status;
+  readonly meaning: Exclude<Meaning, 'failed'>;
   readonly topic: Topic;
   readonly text: string;
-  readonly restsOnServers?: true;
 }
 
-const MARKS: { readonly [status in Status]: string } = { proved: '✓', off: '○', limit: '!', unknown: '?' };
-const ESTIMATE = '≈';
+const MEANINGS = { proved: 'proved', off: 'switched off', limit: 'limit', unknown: 'undecided' } as const;
 
-export const markOf = ({ status, restsOnServers }: ListLine): string => (restsOnServers ? ESTIMATE : MARKS[status]);
+/** Of a statement without a condition. */
+export const meaningOf = ({ status, restsOnServers }: Statement): ListLine['meaning'] =>
+  restsOnServers ? 'expected' : MEANINGS[status];
 
 /** The shard reports of 1.4.0 and earlier have no summary. */
-const statementsOf = ({ summary }: SetReport): readonly Statement[] => summary?.statements ?? [];
+export const statementsOf = ({ summary }: SetReport): readonly Statement[] => summary?.statements ?? [];
 
 const generalText = ({ text, internal }: Statement): string => internal?.general ?? text;
 
@@ -55,12 +48,7 @@ export function listLines(sets: readonly SetReport[], isVerbose = false): ListLi
       const texts = own.map(({ text, detail }, at) =>
         detail === undefined || (isJoined && detail === own[at + 1]?.detail) ? text : `${text} (${detail})`,
       );
-      return (isJoined ? [texts.join('; ')] : texts).map((text, at) => ({
-        status,
-        topic,
-        text,
-        restsOnServers: own[at].restsOnServers,
-      }));
+      return (isJoined ? [texts.join('; ')] : texts).map((text, at) => ({ meaning: meaningOf(own[at]), topic, text }));
     });
     return status === 'unknown' ? [...lines, ...conditionLines(sets)] : lines;
   });
@@ -78,7 +66,7 @@ function conditionLines(sets: readonly SetReport[]): ListLine[] {
     const meant = unique(group.map(({ set }) => set));
     const names = meant.length === sets.length ? '' : ` (${listed(titlesOf(meant, sets), 2)})`;
     return {
-      status: 'unknown',
+      meaning: 'condition',
       topic: group[0].statement.topic,
       text: `${claims.join('; ')}${names}. That holds only if ${condition}`,
     };
@@ -96,16 +84,22 @@ const shownStatements = (sets: readonly SetReport[], isVerbose: boolean): Statem
       }))
     : sharedStatements(sets);
 
-/** Each statement once. Unless it holds for all sets, a proof counts its sets, and any other statement names them. */
+/** The assumptions of a stated guarantee can differ between StatefulSets. */
+const sharedKeyOf = (statement: Statement): string =>
+  `${generalText(statement)} ${statement.topic === 'stated' ? statement.detail : ''}`;
+
+/** Each statement once. Unless it holds for all sets, an unstated proof counts its sets, and any other statement names them. */
 function sharedStatements(sets: readonly SetReport[]): Statement[] {
   const all = sets.flatMap((set) => withoutCondition(set).map((statement) => ({ set, statement })));
-  return [...groupedBy(all, ({ statement }) => generalText(statement))].map(([text, group]) => {
+  return [...groupedBy(all, ({ statement }) => sharedKeyOf(statement)).values()].map((group) => {
+    const text = generalText(group[0].statement);
     // A list for several StatefulSets is long enough without the details of the order, but it keeps each guess.
     const guess = group.find((each) => each.statement.topic !== 'order' && each.statement.detail !== undefined);
     const statement = { ...group[0].statement, detail: guess?.statement.detail };
     const removal = group.every((each) => each.statement.removedBy === statement.removedBy) ? removalOf(statement) : '';
     if (group.length === sets.length) return { ...statement, text: text + removal };
-    if (statement.status === 'proved') return { ...statement, text: `${text} (${group.length} of ${sets.length})` };
+    if (statement.status === 'proved' && statement.topic !== 'stated')
+      return { ...statement, text: `${text} (${group.length} of ${sets.length})` };
     const meant = group.map(({ set }) => set);
     return { ...statement, text: `${text} (${listed(titlesOf(meant, sets), 2)})${removal}` };
   });
@@ -126,14 +120,16 @@ export function scopeOf(sets: readonly SetReport[], isVerbose = false): string[]
     ...(proved.some(({ restsOnServers }) => restsOnServers) ? [NO_PROOF] : []),
     ...readLines,
     ...protectionOf(sets),
-    ...(sets.some((set) => set.summary?.assumesGuardPolicies) ? [ASSUMED_POLICIES] : []),
+    ...assumedPolicies(sets),
   ];
 }
 
-const NO_PROOF = `${ESTIMATE} is no proof: it follows from the settings, the backups and the known behaviour of the servers.`;
+const NO_PROOF = `${MARKS.expected} is no proof: it follows from the settings, the backups and the known behaviour of the servers.`;
 
-const ASSUMED_POLICIES =
-  'From the cluster profile: the policies of the guards are installed, of release 1.7.0 or later.';
+export const assumedPolicies = (sets: readonly SetReport[]): string[] =>
+  sets.some((set) => set.summary?.assumesGuardPolicies)
+    ? ['From the cluster profile: the policies of the guards are installed, of release 1.7.0 or later.']
+    : [];
 
 export function protectionOf(sets: readonly SetReport[]): string[] {
   const count = sets.filter(({ summary }) => summary?.deletionProtection).length;
@@ -164,13 +160,19 @@ function exceptionsOf(proved: readonly Statement[], isVerbose: boolean): string[
 
 const ASSUMED = 'Events that no manifest prevents, such as a node that stays offline, are left out: see --verbose.';
 
-export const leadOf = (line: ListLine): string => `  ${markOf(line)} ${line.topic.padEnd(10)}`;
+export const leadOf = ({ meaning, topic }: Omit<ListLine, 'text'>): string => `  ${MARKS[meaning]} ${topic.padEnd(10)}`;
 
-export function listText(sets: readonly SetReport[], { good, faint, doubtful }: Palette, isVerbose = false): string[] {
-  const paints = { proved: good, off: faint, limit: doubtful, unknown: doubtful };
-  const lines = listLines(sets, isVerbose).flatMap((line) => {
-    const [first, ...rest] = wrap(line.text, leadOf(line));
-    return [first.replace(markOf(line), (mark) => paints[line.status](mark)), ...rest];
+export function paintedLines(lines: readonly ListLine[], palette: Palette, lead: (line: ListLine) => string): string[] {
+  const { good, faint, doubtful } = palette;
+  return lines.flatMap((line) => {
+    const { meaning, text } = line;
+    const paint = meaning === 'switched off' ? faint : ['proved', 'expected'].includes(meaning) ? good : doubtful;
+    const [first, ...rest] = wrap(text, lead(line));
+    return [first.replace(MARKS[meaning], (mark) => paint(mark)), ...rest];
   });
-  return [...lines, ...scopeOf(sets, isVerbose).flatMap((sentence) => wrap(sentence, '  ', '    '))];
 }
+
+export const listText = (sets: readonly SetReport[], palette: Palette, isVerbose = false): string[] => [
+  ...paintedLines(listLines(sets, isVerbose), palette, leadOf),
+  ...scopeOf(sets, isVerbose).flatMap((sentence) => wrap(sentence, '  ', '    ')),
+];

@@ -1,5 +1,6 @@
 /** The table of losses of a database in words. */
 import { type Fate, FATES, type Loss, LOSSES, type LossTable, lossText } from '../../prove/losses/table';
+import type { SetReport } from '../../prove/report';
 import { wrap } from '../format/layout';
 
 const LOST: { readonly [fate in Fate]: string } = {
@@ -8,6 +9,12 @@ const LOST: { readonly [fate in Fate]: string } = {
   'lost since backup': 'the writes since the last backup',
   'all lost': 'all data',
 };
+
+/** Whether the report names a way in which all data of this StatefulSet can be lost. */
+export const mayLoseAllData = ({ losses, summary, internal }: SetReport): boolean =>
+  LOSSES.some((loss) => losses?.[loss].writes === 'all lost') ||
+  internal?.data === 'lost' ||
+  (summary?.statements ?? []).some(({ status, guarantee }) => status === 'off' && guarantee === 'storage/kept');
 
 const MAX_SENTENCES = 2;
 

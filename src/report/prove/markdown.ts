@@ -2,12 +2,14 @@ import { assurances } from './assurances';
 import { inWords } from './finding';
 import type { Finding } from './findings';
 import { fails, findingOf } from './findings';
-import { listLines, markOf, scopeOf } from './guarantee-list';
+import { type ListLine, listLines, scopeOf } from './guarantee-list';
 import { worstLosses } from './losses';
+import { MARKS } from './marks';
 import { repeatedLists } from './repeated-lists';
 import { runbook } from './runbook';
 import { type SameSet, sameSets } from './same-sets';
 import { actionOf, nameOf, undecidedOf } from './set-text';
+import { keepsStated, labelOf, remainingLines, shortScope, statedLines } from './stated-list';
 import { summary, worstFirst } from './text';
 import { EXIT } from '../../manifest/exit-code';
 import { groupedBy } from '../../manifest/grouped';
@@ -72,9 +74,9 @@ function section({ set, outcome, units, others }: SameSet, title: string, sameLi
       plainText(`with a difference in ${other.units.join(', ')}: ${other.difference}`),
       '',
     ]),
-    ...(status === 'PASSED' ? guaranteeLines(set, sameList) : []),
+    ...(status === 'PASSED' && !keepsStated(set) ? guaranteeLines(set, sameList) : []),
     ...failing.flatMap(([finding]) => findingText(finding)),
-    ...worstLosses(set.losses).map((sentence) => `- ${plainText(sentence)}`),
+    ...(keepsStated(set) ? shortList(set, status === 'PASSED') : lossItems(set)),
     ...undecidedOf(open).map(({ names, why }) => `- **undecided:** ${plainText(`${names.join(', ')}: ${why}`)}`),
     ...suggestions.map(
       ({ diagnostic: { message, advice } }) =>
@@ -87,9 +89,24 @@ function section({ set, outcome, units, others }: SameSet, title: string, sameLi
   return lines.length === 0 ? [] : [folded(title, lines, status !== 'PASSED')];
 }
 
+const item = ({ meaning, text }: ListLine, label: string): string =>
+  `- ${meaning === 'condition' ? '\\' : ''}${MARKS[meaning]} **${label}:** ${plainText(text)}`;
+
+const lossItems = ({ losses }: SetReport): string[] =>
+  worstLosses(losses).map((sentence) => `- ${plainText(sentence)}`);
+
+const shortList = (set: SetReport, hasPassed: boolean): string[] => [
+  ...statedLines([set]).map((line) => item(line, labelOf(line))),
+  ...lossItems(set),
+  ...(hasPassed ? remainingLines([set]) : []).map((line) => item(line, labelOf(line))),
+  '',
+  plainText([...shortScope([set]), hasPassed ? assurances([set]) : ''].join(' ').trim()),
+  '',
+];
+
 function guaranteeLines(set: SetReport, sameList: string | undefined): string[] {
   const lines = sameList === undefined ? listLines([set]) : [];
-  const items = lines.map((line) => `- ${markOf(line)} **${line.topic}:** ${plainText(line.text)}`);
+  const items = lines.map((line) => item(line, line.topic));
   const scope = sameList === undefined ? scopeOf([set]) : [sameList];
   const below = [...scope, assurances([set])].join(' ').trim();
   return [...(items.length === 0 ? [] : [...items, '']), ...(below === '' ? [] : [plainText(below), ''])];

@@ -4,6 +4,7 @@ import { type Finding, isAboutLostData, isFormal } from './findings';
 import { listText } from './guarantee-list';
 import { worstLosses } from './losses';
 import type { SameSet } from './same-sets';
+import { keepsStated, labelledText, remainingLines, shortScope, statedLines } from './stated-list';
 import { listed, titlesOf } from './titles';
 import { groupedBy, groupedByAll } from '../../manifest/grouped';
 import type { SetReport } from '../../prove/report';
@@ -15,12 +16,23 @@ interface OfSet {
   readonly set: SetReport;
 }
 
+interface PassedOptions {
+  readonly statesFormal: boolean;
+  /** The StatefulSets that are reported elsewhere, and can have the same names. */
+  readonly others: readonly SetReport[];
+}
+
+/** One paragraph for the StatefulSets with stated guarantees, and one for the rest. */
+export function passedText(answers: readonly SameSet[], palette: Palette, options: PassedOptions): string[] {
+  const groups = [true, false].map((isStated) => answers.filter(({ set }) => keepsStated(set) === isStated));
+  return groups.flatMap((group, at) => {
+    const others = [...options.others, ...groups[1 - at].flatMap(({ members }) => members.map(({ set }) => set))];
+    return group.length === 0 ? [] : paragraph(group, palette, { ...options, others });
+  });
+}
+
 /** Names the sets, states one suggestion of each serious rule, and names or states the formal rules. */
-export function passedText(
-  answers: readonly SameSet[],
-  palette: Palette,
-  { statesFormal, notPassed }: { readonly statesFormal: boolean; readonly notPassed: readonly SetReport[] },
-): string[] {
+function paragraph(answers: readonly SameSet[], palette: Palette, { statesFormal, others }: PassedOptions): string[] {
   const all = answers.flatMap(({ members }) => members);
   const sets = all.map(({ set }) => set);
   const suggestions = all.flatMap(({ set, outcome }) => outcome.suggestions.map((finding) => ({ finding, set })));
@@ -31,16 +43,17 @@ export function passedText(
     outcome.accepted.map((finding) => `accepted: ${finding.diagnostic.message}, because ${finding.accepted}`),
   );
   const common = assurances(sets);
+  const isShort = keepsStated(sets[0]);
   const headings = new Set(answers.map(({ set }) => set.name));
   const named = sets.filter(({ name }) => headings.has(name));
-  const [head, ...names] = wrap(listed(titlesOf(named, notPassed)), 'PASSED: ', '  ');
+  const [head, ...names] = wrap(listed(titlesOf(named, others)), 'PASSED: ', '  ');
   return [
     head.replace('PASSED', palette.good),
     ...names,
     ...aboutData.flatMap(([, found]) => wrap(suggestionText(found, sets), '  - ', '    ')),
-    ...listText(sets, palette),
+    ...(isShort ? shortList(sets, palette) : listText(sets, palette)),
     ...(common === '' ? [] : wrap(common, '  ')),
-    ...lossesText(sets),
+    ...(isShort ? [] : lossesText(sets)),
     ...[
       ...rules
         .filter((rule) => ![...formal, ...aboutData].includes(rule))
@@ -52,6 +65,13 @@ export function passedText(
     '',
   ];
 }
+
+const shortList = (sets: readonly SetReport[], palette: Palette): string[] => [
+  ...labelledText(statedLines(sets), palette),
+  ...lossesText(sets),
+  ...labelledText(remainingLines(sets), palette),
+  ...shortScope(sets).flatMap((sentence) => wrap(sentence, '  ', '    ')),
+];
 
 /** The worst loss of each database, once for all that have it. */
 function lossesText(sets: readonly SetReport[]): string[] {

@@ -2,6 +2,7 @@ import { assurances } from './assurances';
 import { place } from './finding';
 import type { Finding } from './findings';
 import { listKeyOf } from './guarantee-list';
+import { statedLines } from './stated-list';
 import { nameOf, outcomeOf, type SetOutcome, undecidedOf } from './set-text';
 import type { FailOn } from '../../manifest/diagnostic';
 import { groupedBy } from '../../manifest/grouped';
@@ -95,7 +96,8 @@ function statementsOf(judged: Judged): string {
     accepted,
   ]);
   const sentences = [...texts, ...(set.remarks ?? [])].map((text = '') => withoutNames(set, text));
-  const assured = outcome.status === 'PASSED' ? [listKeyOf(set), assurances([{ ...set, name: '' }])] : [];
+  const assured =
+    outcome.status === 'PASSED' ? [listKeyOf(set), assurances([{ ...set, name: '' }])] : statedLines([set]);
   return JSON.stringify([failureOf(judged), sentences, assured, set.losses, undecidedOf(outcome.open)]);
 }
 

@@ -3,8 +3,10 @@ import { type Earlier, type EarlierOf, failure, type FailureOptions, repeated } 
 import { place } from './finding';
 import { fails, type Finding, findings, isAboutLostData, isFormal } from './findings';
 import { listText } from './guarantee-list';
-import { worstLosses } from './losses';
+import { mayLoseAllData, worstLosses } from './losses';
+import { MARKS } from './marks';
 import { isOnlyHygiene } from './matrix';
+import { keepsStated, labelledText, remainingLines, shortScope, statedLines } from './stated-list';
 import type { FailOn } from '../../manifest/diagnostic';
 import { groupedBy } from '../../manifest/grouped';
 import { type BoundedCell, isExcused, isOpen, type OpenCell, type SetReport } from '../../prove/report';
@@ -20,6 +22,7 @@ export interface SetOutcome {
   /** Warnings, questions, and limits that a change would avoid where these do not fail the run. Formal ones last. */
   readonly suggestions: readonly Finding[];
   readonly accepted: readonly Finding[];
+  readonly mayLoseAllData: boolean;
 }
 
 const saysTheSame = ({ diagnostic: a }: Finding, { diagnostic: b }: Finding): boolean =>
@@ -48,6 +51,7 @@ export function outcomeOf(set: SetReport, failOn: FailOn): SetOutcome {
       .filter((finding, index, kept) => kept.findIndex((other) => saysTheSame(finding, other)) === index)
       .sort((a, b) => dataFirst(a, b) || Number(isFormal(a)) - Number(isFormal(b))),
     accepted: all.filter(({ label }) => label === 'ACCEPTED'),
+    mayLoseAllData: mayLoseAllData(set),
   };
 }
 
@@ -98,19 +102,29 @@ export function setText(set: SetReport, outcome: SetOutcome, options: SetOptions
   const suggested = (finding: Finding): string[] =>
     wrap(suggestionText(finding, earlierOf(finding), set), '  - ', '    ');
   const list = sameList === undefined ? listText([set], palette) : wrap(sameList, '  ');
+  const isShort = keepsStated(set);
+  const losses = worstLosses(set.losses).flatMap((sentence) => wrap(sentence, '  '));
+  const shortList = (): string[] => [
+    ...labelledText(statedLines([set]), palette),
+    ...losses,
+    ...labelledText(status === 'PASSED' ? remainingLines([set]) : [], palette),
+    ...shortScope([set]).flatMap((sentence) => wrap(sentence, '  ', '    ')),
+  ];
   const assured = status === 'PASSED' ? assurances([set]) : '';
   return [
     `${palette.strong(`${name}: `)}${paint(status)}` +
       `${head.slice(name.length + 2 + status.length)}${gap}${palette.faint(at)}`,
     ...suggestions.filter(isAboutLostData).flatMap(suggested),
-    ...(status === 'PASSED' ? list : []),
+    ...(status !== 'PASSED' ? [] : isShort ? shortList() : list),
     ...(assured === '' ? [] : wrap(assured, '  ')),
     ...failing.flatMap(([first, ...same]) => {
       const earlier = earlierOf(first);
       return earlier === undefined ? failure(first, same, options) : repeated(first, earlier, options);
     }),
-    ...worstLosses(set.losses).flatMap((sentence) => wrap(sentence, '  ')),
-    ...undecidedOf(open).flatMap(({ names, why }) => wrap(`undecided: ${names.join(', ')}: ${why}`, '  ? ', '    ')),
+    ...(!isShort ? losses : status === 'PASSED' ? [] : shortList()),
+    ...undecidedOf(open).flatMap(({ names, why }) =>
+      wrap(`undecided: ${names.join(', ')}: ${why}`, `  ${MARKS.undecided} `, '    '),
+    ),
     ...suggestions.filter((finding) => !isAboutLostData(finding)).flatMap(suggested),
     ...accepted.flatMap((finding) =>
       wrap(`accepted: ${finding.diagnostic.message}, because ${finding.accepted}`, '  - ', '    '),
@@ -127,11 +141,13 @@ function suggestionText({ diagnostic }: Finding, earlier: Earlier | undefined, s
   return `${message}${help} (${where.file === set.where.file ? `line ${where.line}` : place(where)})`;
 }
 
-export function actionOf({ status, failing, suggestions }: SetOutcome): string {
+export function actionOf(outcome: SetOutcome): string {
+  const { status, failing, suggestions } = outcome;
   if (failing.some(([{ label }]) => label === 'INVALID')) return 'the API server rejects it';
   if (status === 'FAILED') return `${counted(failing.length, 'thing')} to change`;
   if (status === 'UNDECIDED') return 'not everything could be decided';
-  return suggestions.length === 0 ? 'nothing to change' : counted(suggestions.length, 'suggestion');
+  if (suggestions.length > 0) return counted(suggestions.length, 'suggestion');
+  return outcome.mayLoseAllData ? 'but all data can be lost' : 'nothing to change';
 }
 
 /** The option that lets a bounded exploration go further. */

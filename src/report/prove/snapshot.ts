@@ -1,4 +1,4 @@
-import { boundsOf, leadOf, protectionOf } from './guarantee-list';
+import { boundsOf, leadOf, meaningOf, protectionOf } from './guarantee-list';
 import { nameOf, outcomeOf } from './set-text';
 import type { FailOn } from '../../manifest/diagnostic';
 import { unique } from '../../manifest/grouped';
@@ -23,7 +23,9 @@ function setLines(set: SetReport, failOn: FailOn): string[] {
   return [head, ...statements.map(statementLine), ...bounds, ...protectionOf([set]).map((line) => `  ${line}`)];
 }
 
+/** A statement with a condition has the mark of an undecided one here, as in the snapshots that users have stored. */
 function statementLine(statement: Statement): string {
-  const { text, exceptions } = statement;
-  return `${leadOf(statement)}${text}${exceptions === undefined ? '' : `, except with ${exceptions.join(' or ')}`}`;
+  const { topic, text, exceptions } = statement;
+  const lead = leadOf({ meaning: meaningOf(statement), topic });
+  return `${lead}${text}${exceptions === undefined ? '' : `, except with ${exceptions.join(' or ')}`}`;
 }

@@ -3,6 +3,8 @@ import { isHygiene } from '../../prove/verdict/static-cells';
 import { asideText } from './aside';
 import { type Earlier, type EarlierOf, failure } from './failure';
 import { fails, findingOf, type Finding, isAboutLostData, worstRule } from './findings';
+import { mayLoseAllData } from './losses';
+import { FAILURE_LEAD, MARKS } from './marks';
 import { passedText } from './passed-text';
 import { repeatedLists } from './repeated-lists';
 import { hasRunbook, runbook } from './runbook';
@@ -77,7 +79,7 @@ function findingLines(shown: Report, options: TextOptions): string[] {
         return [head, ...unitLines(answer), ...same];
       }),
     ),
-    ...(isBrief && !onlyFailures ? passedText(passed, palette, { statesFormal: !hasUnits, notPassed }) : []),
+    ...(isBrief && !onlyFailures ? passedText(passed, palette, { statesFormal: !hasUnits, others: notPassed }) : []),
     ...notes('Not proved:', oneForEachReason(ofRule(NOT_RENDERED))),
     ...(onlyFailures
       ? []
@@ -107,7 +109,7 @@ function failures(findings: readonly Finding[], render: (finding: Finding) => st
   );
   return [
     ...findings.filter(isShownInFull).flatMap((finding) => [...render(finding), '']),
-    ...[...others].flatMap(([rule, more]) => [`  ! and ${thousands(more.length)} more of ${rule}`, '']),
+    ...[...others].flatMap(([rule, more]) => [`${FAILURE_LEAD}and ${thousands(more.length)} more of ${rule}`, '']),
   ];
 }
 
@@ -173,7 +175,10 @@ function meaningOf({ exitCode, diagnostics }: Report, sets: Report['sets'], fail
     list?.statements.some(({ condition }) => condition !== undefined),
   );
   if (exitCode === EXIT.passed && names.length === 0 && hasConditions)
-    return 'nothing fails, but check the conditions that are marked with ?';
+    return `nothing fails, but check the conditions that are marked with ${MARKS.condition}`;
+  const atRisk = [...new Set(sets.filter(mayLoseAllData).map(({ name }) => name))];
+  if (exitCode === EXIT.passed && names.length === 0 && atRisk.length > 0)
+    return `nothing fails, but ${atRisk.length > 1 ? counted(atRisk.length, 'StatefulSet') : atRisk[0]} can lose all data`;
   if (names.length === 0) return MEANING[exitCode] ?? 'unknown';
   return (
     `nothing fails, but the data of ${names.length > 1 ? counted(names.length, 'StatefulSet') : names[0]} can be` +

@@ -1,10 +1,11 @@
 import { testedStart } from './assurances';
 import { longFinding, place, repeatedFinding, shortFinding, unavoidableLimits, warning } from './finding';
 import { fails, findingOf, findings, type Finding, worstRule } from './findings';
-import { listText } from './guarantee-list';
+import { listText, scopeOf } from './guarantee-list';
 import { lossLines } from './losses';
 import { type Label, matrix, SEVERITY_LABEL, shownRows } from './matrix';
 import { outcomeOf } from './set-text';
+import { keepsStated, labelledText, statedLines } from './stated-list';
 import { kubernetesText } from '../../environment/kubernetes';
 import { EXIT } from '../../manifest/exit-code';
 import { groupedBy } from '../../manifest/grouped';
@@ -61,7 +62,7 @@ function setText(set: SetReport, settings: Settings): string[] {
           ...listText([set], settings.palette, true),
           ...testedStart([set]).flatMap((sentence) => wrap(sentence, '  ')),
         ])
-      : []),
+      : paragraph(keepsStated(set) ? keptLines(set, settings.palette) : [])),
     ...matrix(set, settings.palette),
     '',
     ...lossLines(set.losses),
@@ -82,6 +83,12 @@ function setText(set: SetReport, settings: Settings): string[] {
     ]),
   ];
 }
+
+/** The stated guarantees that a StatefulSet keeps, although it does not pass. */
+const keptLines = (set: SetReport, palette: Palette): string[] => [
+  ...labelledText(statedLines([set]), palette),
+  ...scopeOf([set], true).flatMap((sentence) => wrap(sentence, '  ', '    ')),
+];
 
 function heading(set: SetReport, palette: Palette): string[] {
   const construct = set.where.construct === undefined ? '' : ` (construct ${set.where.construct})`;
