@@ -89,6 +89,8 @@ export function check({ base, temporary, outputsOf }) {
     if (error) throw error;
     return status;
   };
+  // The apps record there where they create their constructs, so that the findings of `prove` name those lines.
+  env.CDK8S_STATEFUL_CREATIONS = join(temporary, 'cdk8s-stateful.creations');
   prepareApps(base, temporary);
   if (base === undefined) return { prove: run('prove', PATH) };
   const plan = run('plan', base, PATH);

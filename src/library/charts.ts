@@ -1,9 +1,12 @@
 // The only file below `constructs` that uses cdk8s: the matchers take charts.
 import type { ApiObject, Chart } from 'cdk8s';
 import { type Input, inputFrom, nothingToProve } from '../input';
-import type { ConstructPath } from '../input/construct-paths';
+import { callSiteIn } from '../input/cdk8s/call-site';
+import { withProgramLines } from '../input/cdk8s/program-lines';
+import { CALL_STACK, stackOf } from '../manifest/creations';
 import { isSharedPolicy } from '../manifest/guards/objects';
 import type { WrittenObject } from '../manifest/objects';
+import type { ManifestFile } from '../manifest/read';
 
 /** Loads cdk8s on first use: the plugin and manifests in YAML do without. */
 const cdk8s = (): typeof import('cdk8s') => module.require('cdk8s');
@@ -30,7 +33,21 @@ export function readManifestsOf(provable: Provable, policies: readonly object[] 
     path: 'guard-policies.k8s.yaml',
     bytes: new TextEncoder().encode(policies.length > 0 ? yamlOf(policies) : ''),
   };
-  return inputFrom(policies.length > 0 ? [file, beside] : [file], chart ? [() => pathsIn([chart])] : []);
+  const files = policies.length > 0 ? [file, beside] : [file];
+  return chart ? inputOfCharts(files, [chart]) : inputFrom(files);
+}
+
+/** Reads the files of charts. Each location also has its construct, and the line that created that construct. */
+export function inputOfCharts(files: readonly ManifestFile[], charts: readonly Chart[]): Input {
+  const madeAs = objectsIn(charts);
+  const { input, source } = inputFrom(files, [() => (object) => madeAs(object)[0]?.node.path]);
+  const manifests = withProgramLines(input.manifests, (object) => {
+    // Two charts can have objects of the same name.
+    const [made, ...namesakes] = madeAs(object);
+    const creator = made?.node.scopes.find((scope) => CALL_STACK in scope);
+    return creator && namesakes.length === 0 ? callSiteIn(stackOf(creator), '.') : undefined;
+  });
+  return { input: { ...input, manifests }, source };
 }
 
 /** The policies of GuardPolicies in another chart of the same app. The workloads of this chart rely on them. */
@@ -54,11 +71,11 @@ export function yamlOf(provable: Provable): string {
   throw new TypeError('expected a Chart, the manifests that Testing.synth(chart) gives, or YAML');
 }
 
-/** Finds the construct that made an object. */
-export function pathsIn(charts: readonly Chart[]): ConstructPath {
+/** Finds the constructs that can have made an object. */
+function objectsIn(charts: readonly Chart[]): (object: WrittenObject) => ApiObject[] {
   const { ApiObject } = cdk8s();
   const objects = charts.flatMap((chart) => chart.node.findAll()).filter(ApiObject.isApiObject);
-  return (object) => objects.find((each) => isSame(each, object))?.node.path;
+  return (object) => [...new Set(objects.filter((each) => isSame(each, object)))];
 }
 
 function isSame(made: ApiObject, object: WrittenObject): boolean {

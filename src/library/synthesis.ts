@@ -1,7 +1,6 @@
 import type { Chart } from 'cdk8s';
-import { pathsIn } from './charts';
+import { inputOfCharts } from './charts';
 import { KNOWING } from '../cache/known';
-import { inputFrom } from '../input';
 import { readFile } from '../input/files';
 import { UsageError } from '../input/usage-error';
 import { type ProveOptions, RequestError, prove } from '../prove';
@@ -29,7 +28,7 @@ export function proveCharts(
   options: SynthesisOptions,
 ): SynthesisProof {
   const read = Object.entries(files).map(([path, yaml]) => ({ path, bytes: new TextEncoder().encode(yaml) }));
-  const { input, source } = inputFrom(read, [() => pathsIn(charts)]);
+  const { input, source } = inputOfCharts(read, charts);
   const { cluster, ...rest } = options;
   try {
     const profile = cluster === undefined ? {} : { cluster: readFile(cluster) };

@@ -15,7 +15,17 @@ export interface Location {
   readonly column: number;
   /** The path of the construct in the cdk8s tree, such as `app/db`. */
   readonly construct?: string;
+  /** Where the program has created that construct. Only known if the checker has run the program. */
+  readonly program?: ProgramLine;
 }
+
+export interface ProgramLine extends Pick<Location, 'file' | 'line' | 'column'> {
+  /** For texts only: see `INTERNAL` in report/json.ts. */
+  readonly internal?: { readonly code: string };
+}
+
+/** The place that a reader has to edit. */
+export const editedAt = (where: Location): ProgramLine => where.program ?? where;
 
 /**
  * The kind of a finding, by what can be done about it.

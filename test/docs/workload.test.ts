@@ -87,7 +87,7 @@ describe('the Raft server', () => {
     [
       'replicas: 3,',
       `$& disruptionBudget: ${LIBRARY}.DisruptionBudget.none(),`,
-      /"at least 2 ready.*fix add a PodDisruptionBudget.*kubectl drain.*kubectl drain/,
+      /"at least 2 ready.*fix write disruptionBudget: DisruptionBudget.*kubectl drain.*kubectl drain/,
     ],
     [
       /replicas: 3(.*)\[0, 1, 2\]/s,
@@ -97,12 +97,12 @@ describe('the Raft server', () => {
     [
       'replicas: 3,',
       "$& persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Delete' },",
-      /"keeps volumes.*fix write whenDeleted: Retain.*kubectl delete statefulset.*data-raft-0/,
+      /"keeps volumes.*fix write whenDeleted: ClaimRetention.RETAIN.*kubectl delete statefulset.*data-raft-0/,
     ],
     [
       'raft.require(',
       "require('cdk8s').ApiObject.of(raft).addJsonPatch(require('cdk8s').JsonPatch.replace('/spec/podManagementPolicy', 'OrderedReady')); $&",
-      /"starts from nothing.*fix write podManagementPolicy: Parallel.*raft-0 waits for a majority/,
+      /"starts from nothing.*fix write podManagementPolicy: PodManagementPolicy.PARALLEL.*raft-0 waits for a majority/,
     ],
   ])('fails its test with %s changed to %j', (before, after, expected) => {
     const { pass, message } = tested(raft.replace(before, after));

@@ -2,6 +2,7 @@ import { statSync } from 'fs';
 import { isCi } from '../../cache/folder';
 import { type ClusterOptions, whereOf } from '../../environment/options';
 import { type Input, nothingToProve, sourceOf } from '../../input';
+import { readProgramLines, withProgramLines } from '../../input/cdk8s/program-lines';
 import { findUnsynthesized } from '../../input/cdk8s/unsynthesized';
 import { fetchedCharts } from '../../input/charts/fetched-charts';
 import { chosenAt } from '../../input/chosen-at';
@@ -24,6 +25,7 @@ import { textOf } from '../../input/units/reader';
 import type { ReadUnit } from '../../input/units/unit';
 import { withUnrelatedAsWarnings } from '../../input/unrelated';
 import { UsageError } from '../../input/usage-error';
+import { CREATIONS_FILE } from '../../manifest/creations';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { groupedBy } from '../../manifest/grouped';
 import { emptyLists, mapLists, type WrittenManifests } from '../../manifest/objects';
@@ -85,6 +87,8 @@ export interface Reading extends Pick<RepositoryOptions, 'fetch' | 'progress'> {
   readonly settings?: Settings;
   /** Whether the command itself says what it lacks in an input without a StatefulSet. */
   readonly mayLackSets?: boolean;
+  /** The file in which the apps have recorded their constructs, if a CI job has synthesized them for this run. */
+  readonly creations?: string;
 }
 
 /**
@@ -102,6 +106,7 @@ export function readingOf(
     unit,
     settings,
     progress: terminal.progress,
+    creations: terminal.environment?.[CREATIONS_FILE],
     ...(fetch && { fetch: fetchOptions(terminal, flags.cache) }),
   };
 }
@@ -116,7 +121,7 @@ export function readInput(paths: readonly string[], terminal: Terminal, reading:
 /** Parses the manifests, groups them into units, and adds the construct paths that cdk8s-cli wrote beside them. */
 export function parseFiles(
   { files, metadata, profile, named, unread, unsynthesized }: Files,
-  { where, render = true, unit = [], release, mayLackSets = false, fetch, progress, settings }: Reading,
+  { where, render = true, unit = [], release, mayLackSets = false, fetch, progress, settings, creations }: Reading,
 ): CommandInput {
   const chosen = unit.map((each) => chosenAt(each, named, diskFrom()));
   const {
@@ -125,7 +130,9 @@ export function parseFiles(
   } = whereOf(where);
   const read = readRepository(named, files, { kubernetes: version, renders: render, chosen, release, fetch, progress });
   const minor = /^v?1\.(\d+)/.exec(where.kubernetes ?? cluster?.kubernetes ?? '')?.[1];
+  const lines = creations ? readProgramLines(creations, '.') : undefined;
   const units: ReadUnit[] = read.units
+    .map((each) => (lines ? { ...each, manifests: withProgramLines(each.manifests, lines) } : each))
     .map((each) => withGuarantees(each, settings))
     .map((each) => withSuccessors(each, minor === undefined ? undefined : Number(minor)))
     .map((each) => (named.some(isRepository) ? withUnrelatedAsWarnings(each) : each));

@@ -1,3 +1,4 @@
+import { rememberCreation } from '../render/creations';
 import { Guarantee } from '../workload/options/guarantee';
 import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
@@ -42,6 +43,7 @@ export class StatefulDatabase extends Construct {
   /** @throws if the engine does not support these properties */
   constructor(scope: Construct, id: string, props: StatefulDatabaseProps) {
     super(scope, id);
+    rememberCreation(this, new.target);
     requireDefaults(this, props.defaults);
     remindOfDefaults(this, props.defaults);
     this.statefulDatabaseState = new DatabaseState(this, id, props, this.certificateNames);

@@ -6,6 +6,7 @@ import { guardWithSharedPolicies } from './guards';
 import { Guarantee } from './options/guarantee';
 import { Guards } from './options/guards';
 import { addGuarantees } from './stated-guarantees';
+import { rememberCreation } from '../render/creations';
 import { inProse } from '../../base/format';
 import { refuse } from '../validation/refuse';
 
@@ -56,6 +57,7 @@ export class AnyStatefulSet {
     }
     requireGuarantees(construct, guarantees);
     const set = statefulSetIn(construct, name);
+    rememberCreation(set, AnyStatefulSet.require);
     addGuarantees(set.metadata, guarantees);
     if (guards) guardWithSharedPolicies(set, guards);
   }

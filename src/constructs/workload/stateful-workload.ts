@@ -30,6 +30,7 @@ import { headlessService } from './services';
 import { selectorOf } from './workload-selector';
 import { ACCEPT_ANNOTATION, CONFIGURATION_ANNOTATION, READINESS_ANNOTATION } from '../../manifest/annotations';
 import * as kplus from '../kplus';
+import { rememberCreation } from '../render/creations';
 import { metadataFor, plainObject } from '../render/plain-object';
 import { grownClaims } from '../storage/grown-claims';
 import { VolumeClaimTemplate, VolumeClaimTemplateOptions } from '../storage/volume-claim-template';
@@ -126,6 +127,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
       // volume.
       securityContext: { fsGroupChangePolicy: kplus.FsGroupChangePolicy.ON_ROOT_MISMATCH, ...props.securityContext },
     });
+    rememberCreation(this, new.target);
     const name = props.name ?? props.metadata?.name ?? id.toLowerCase();
     checkProps(this, name, props);
 

@@ -4,6 +4,7 @@ import { type App, hasManifests, PACKAGE } from './apps';
 import { compilationsFor } from './compile';
 import { upwardsFrom } from './locked';
 import { type Command, type CommandFailure, runCommands } from './run-command';
+import { CREATIONS_FILE } from '../../manifest/creations';
 import type { Sentence } from '../../manifest/diagnostic';
 import { diskFrom, filesOn } from '../disk';
 import { isBelow } from '../units/paths';
@@ -60,9 +61,15 @@ export function synthesize(versions: readonly Synthesis[]): (Failure | undefined
   });
 }
 
+/** The file in which the apps of a copy record where they create their constructs. */
+export const creationsFileOf = (tree: string): string => `${tree}.creations`;
+
 function synthesizeTogether(versions: readonly Synthesis[]): (Failure | undefined)[] {
   for (const { app, tree } of versions) removeOutput(app, tree);
-  const queues = versions.map(commandsFor);
+  const queues = versions.map((version) => {
+    const file = creationsFileOf(version.tree);
+    return commandsFor(version).map((step) => ({ ...step, env: { ...step.env, [CREATIONS_FILE]: file } }));
+  });
   const failures = new Map<string, Failure>();
   const nextCommands = () => queues.flatMap((queue) => queue.shift() ?? []).filter(({ tree }) => !failures.has(tree));
   for (let commands = nextCommands(); commands.length > 0; commands = nextCommands()) {

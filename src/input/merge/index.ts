@@ -17,6 +17,7 @@ import type { Applier } from '../../manifest/applier';
 import { readManifests } from '../../manifest/read';
 import type { RepositoryPlanOptions } from '../../plan';
 import type { PlanUnit, UnitVersion } from '../../plan/units/unit';
+import { withProgramLines } from '../cdk8s/program-lines';
 import { isBelow } from '../units/paths';
 import { cached } from '../units/reader';
 import { isUnreadable } from '../../manifest/findings';
@@ -51,7 +52,7 @@ export function readMerge(versions: Versions, options: MergeOptions): Merge {
   const read = { versions, sides: [after, before], pairs, compared, foreign };
   const { account, diagnostics } = fileCoverage(read, options.isIgnored);
   const refusedApps = (versions.refused ?? []).map((refused) => unitOfFindings({ refused }));
-  const units = [...planUnits(compared, clusterOf), ...refusedApps];
+  const units = [...planUnits(compared, clusterOf).map((unit) => inProgram(unit, versions)), ...refusedApps];
   // The Kustomizations below one that cannot be rendered, or in a file with a mistake, would look missing.
   const waiting = compared.some(hidesDeclarations) ? [] : findWaitingUnits(known);
   if (waiting.length > 0) units.push(unitOfFindings({ waiting }));
@@ -77,6 +78,11 @@ export function readMerge(versions: Versions, options: MergeOptions): Merge {
     untouched: untouchedIn(known, pairs, clusterOf),
     account,
   };
+}
+
+function inProgram(unit: PlanUnit, { programLines }: Versions): PlanUnit {
+  if (programLines === undefined) return unit;
+  return { ...unit, after: { ...unit.after, manifests: withProgramLines(unit.after.manifests, programLines) } };
 }
 
 function hidesDeclarations({ pair, after }: Compared): boolean {

@@ -3,6 +3,8 @@ import { mkdirSync } from 'fs';
 import { isAbsolute, join, posix, relative } from 'path';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { type VersionOptions, withSynthesized } from '../cdk8s';
+import { type ProgramLines, readProgramLines } from '../cdk8s/program-lines';
+import { creationsFileOf } from '../cdk8s/synthesize';
 import { type Disk, diskFrom, filesOn } from '../disk';
 import { foundAmong, type InputFile, type InputFiles, NothingToRead, readFiles } from '../files';
 import type { Base } from '../git/git';
@@ -41,6 +43,8 @@ export interface Versions {
   readonly isSynthesized?: boolean;
   /** The folders of the apps that were run for that, from the working folder. */
   readonly apps?: readonly string[];
+  /** Where those apps create their constructs, in the new version. */
+  readonly programLines?: ProgramLines;
   /** The cdk8s apps that the change keeps from being synthesized. */
   readonly refused?: readonly RefusedUnit[];
   /** Findings about files that cannot be compared. */
@@ -94,8 +98,10 @@ export function withCommit<T>(
   const path = joined('.', withSlashes(isAbsolute(named) ? relative(realPath('.'), realPath(named)) : named));
   return withSynthesized(base, listings, { ...options, path }, (synthesized) => {
     if (synthesized === undefined) return use(compareByGit(path, commit, search));
-    const sides = [synthesized.trees.old, synthesized.trees.new].map((tree) => {
-      const here = join(tree, relative(realPath(base.root), realPath('.')));
+    const { trees } = synthesized;
+    const hereIn = (tree: string): string => join(tree, relative(realPath(base.root), realPath('.')));
+    const sides = [trees.old, trees.new].map((tree) => {
+      const here = hereIn(tree);
       mkdirSync(here, { recursive: true });
       return { path, ...inFolder(here, () => readFilesIfAny(path, search)), disk: diskFrom(here), isOnDisk: false };
     });
@@ -105,6 +111,7 @@ export function withCommit<T>(
       ...versions,
       isSynthesized: true,
       apps: synthesized.apps.map((app) => withSlashes(relative(realPath('.'), join(realPath(base.root), app))) || '.'),
+      programLines: readProgramLines(creationsFileOf(trees.new), hereIn(trees.new), trees.new),
       refused: synthesized.refused,
       diagnostics: [...synthesized.notCompared, ...versions.diagnostics],
     });

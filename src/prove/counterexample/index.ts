@@ -28,7 +28,7 @@ import { obstacleAt } from '../timeline/obstacle';
 import { repeatSync } from '../timeline/repeat-sync';
 import { rolloutLine } from '../timeline/rollout-status';
 import type { Scene } from '../timeline/scene';
-import { inConstructWords } from '../../subject/database/advice';
+import { inConstructWords } from '../../subject/construct-words';
 
 /** A run that violates a guarantee, by its last step or because it is stuck at its end. */
 export interface Refutation {

@@ -11,7 +11,7 @@ import { selectorIndex } from '../../manifest/selector-index';
 import type { Subject } from '../../subject';
 import type { Pods } from '../../subject/pods';
 import { scalingOf } from '../../manifest/scaling';
-import { inConstructWords } from '../../subject/database/advice';
+import { inConstructWords } from '../../subject/construct-words';
 
 export type Path = readonly (string | number)[];
 export interface Labels {

@@ -3,8 +3,10 @@ import { type Description, exceptions, ifOnDelete, named, scaledTo, type Trial, 
 import { afterEviction, afterRemoval, afterReplacement, type Fewest, takenByUpdate, waitsForAll } from './fewest-ready';
 import { plural } from '../../base/format';
 import { type Edit, EDIT_DRAIN_ANY_NODE, EDIT_REPLICAS, EDIT_TEMPLATE, type Problem } from '../../cluster/problem';
+import { NEWEST_DEFAULTS } from '../../defaults/features';
 import type { Operation, Stated } from '../../manifest/stated';
 import { type Subject, subjectWith } from '../../subject';
+import { authorOf } from '../../subject/construct-words';
 import { ownEngineOf } from '../../subject/database';
 import type { Traits } from '../../subject/traits';
 import type { Caveat } from '../caveats/caveat';
@@ -118,6 +120,10 @@ function trials({ pods = 0, during = [] }: Stated, set: Traits, faults: number):
 /** `kubectl drain` tries an eviction again after so many seconds (drain.go:evictPods). */
 const SECONDS_BETWEEN_EVICTIONS = 5;
 
+const MIN_READY = 'minReady: Duration.seconds(10)';
+/** A database has no such property: its defaults set the field. */
+const WAIT = { yaml: 'minReadySeconds: 10', workload: MIN_READY, plus: MIN_READY, database: NEWEST_DEFAULTS };
+
 /**
  * In the model, a sync and an eviction each see all earlier steps. In a cluster, a waiting drain and a waiting update
  * both go on when a pod becomes ready, and neither sees the other in time. The budget counts ready pods and the update
@@ -131,7 +137,7 @@ function race({ pods = 0, during = [] }: Stated, subject: Subject): Omit<Caveat,
   const isWaiting = (subject.manifest.object.spec.minReadySeconds ?? 0) > SECONDS_BETWEEN_EVICTIONS;
   const isClose = during.includes('update') && evictions.isReached && evictions.pods - takenByUpdate(set) < pods;
   if (!isClose || (isWaiting && waitsForAll(set))) return exceptions(SAME_MOMENT);
-  const line = ownEngineOf(subject) === undefined ? 'minReadySeconds: 10' : 'minReady: Duration.seconds(10)';
+  const line = WAIT[authorOf(subject) ?? (ownEngineOf(subject) === undefined ? 'yaml' : 'database')];
   const words = 'a drain during an update can stop one pod too many, in the moment when a pod becomes ready';
   return [
     ...exceptions(SAME_MOMENT),

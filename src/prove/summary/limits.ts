@@ -9,6 +9,7 @@ import { ORDER_UPDATE } from '../question/guarantees/order';
 import { replacesYoung } from '../question/scenarios';
 import type { Cell, RefutedCell, Statement, Topic } from '../report';
 import { PAUSES } from '../../images/started';
+import { isOwnConstruct } from '../../subject/construct-words';
 import { ownEngineOf } from '../../subject/database';
 import { hasAdmissionPolicies, takesSeveralPods } from '../../subject/guards';
 
@@ -147,7 +148,7 @@ function byGuard(subject: Subject, occasion: Occasion | undefined): Pick<Stateme
   if (subject.guards.order !== 'off' || !hasAdmissionPolicies(subject.kubernetes) || takesSeveralPods(subject.manifest))
     return {};
   const line = 'guards: { order: true }';
-  return { removedBy: ownEngineOf(subject) === undefined ? `${line} (for YAML, see explain guards)` : line };
+  return { removedBy: isOwnConstruct(subject) ? line : `${line} (for YAML, see explain guards)` };
 }
 
 export const removalOf = ({ removedBy }: Statement): string => (removedBy ? `. To prevent it, add ${removedBy}` : '');

@@ -1,6 +1,7 @@
 /** A guarantee that the user names is proved, or the run fails. */
 import type { Judgement } from './accept';
 import type { FailOn } from '../../manifest/diagnostic';
+import { forAuthor } from '../../subject/construct-words';
 import type { Subject } from '../../subject';
 import type { RunQuery } from '../question';
 import { GUARANTEES } from '../question/guarantees';
@@ -69,7 +70,8 @@ const SWITCHES: { readonly [guarantee: string]: readonly [field: string, advice:
 };
 
 /** @param why the reason for which the guarantee is not promised */
-function switchedOffCell({ name, manifest }: Subject, guarantee: string, why: string, isRequired: boolean): Cell {
+function switchedOffCell(subject: Subject, guarantee: string, why: string, isRequired: boolean): Cell {
+  const { name, manifest } = subject;
   const [field, advice] = SWITCHES[guarantee] ?? [];
   if (field === undefined || !isRequired) return undecidedCell(guarantee, `it does not apply, because ${why}`);
   const message = `${guarantee} is switched off for ${name}, because ${why}`;
@@ -80,6 +82,12 @@ function switchedOffCell({ name, manifest }: Subject, guarantee: string, why: st
     claim: `By reading the manifests: no field switches ${guarantee} off.`,
     severity: 'error',
     witnesses: [],
-    diagnostic: { rule: guarantee, severity: 'error', message, advice, where: manifest.at('spec', field) },
+    diagnostic: forAuthor(subject, {
+      rule: guarantee,
+      severity: 'error',
+      message,
+      advice,
+      where: manifest.at('spec', field),
+    }),
   };
 }

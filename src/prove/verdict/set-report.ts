@@ -25,6 +25,7 @@ import { isNamed } from '../../manifest/named';
 import type { Manifests } from '../../manifest/objects';
 import { once } from '../../manifest/once';
 import { perObject } from '../../manifest/per-object';
+import { forAuthor } from '../../subject/construct-words';
 import type { Subject } from '../../subject';
 import { READINESS_MODELS } from '../../subject/readiness';
 import { findLosses, needsFirstServer } from '../losses';
@@ -231,7 +232,9 @@ function readManifests(
   units: readonly Manifests[],
 ): Findings {
   // Cached, because most obstacles are also static rules of the report.
-  const check: Check = perObject((rule) => rule.check(subject, manifests, units));
+  const check: Check = perObject((rule) =>
+    rule.check(subject, manifests, units).map((found) => forAuthor(subject, found)),
+  );
   const { cells, diagnostics, isShortened } = staticCells(subject, check, query);
   const warnings = query.guarantees.includes(ADMITTED) ? subject.manifest.warnings : [];
   return {

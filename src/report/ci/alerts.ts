@@ -160,7 +160,11 @@ export const relative = (file: string): string => file.replace(/^(?:\.\/)+/, '')
  * @param otherwise the place of findings about the whole run, such as the first set
  */
 export function placed(all: Alerts, fromRoot: (file: string) => string, otherwise: Location | undefined): Alerts {
-  const rooted = (where: Location): Location => ({ ...where, file: fromRoot(where.file) });
+  const rooted = (where: Location): Location => ({
+    ...where,
+    file: fromRoot(where.file),
+    ...(where.program && { program: { ...where.program, file: fromRoot(where.program.file) } }),
+  });
   const first = otherwise ?? all.alerts.find(({ where }) => where !== undefined)?.where;
   return {
     ...all,

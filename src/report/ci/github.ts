@@ -1,4 +1,5 @@
 import type { Alert, Alerts } from './alerts';
+import { editedAt } from '../../manifest/diagnostic';
 
 /** GitHub shows this many annotations of each level for a step, and drops the rest (actions/toolkit#734). */
 const SHOWN = 10;
@@ -22,8 +23,9 @@ export function annotations({ alerts, undecided }: Alerts): string {
 }
 
 function annotation({ level, rule, set, message, advice, where }: Alert): string {
+  const at = where && editedAt(where);
   const properties = {
-    ...(where === undefined ? {} : { file: where.file, line: where.line, col: where.column }),
+    ...(at === undefined ? {} : { file: at.file, line: at.line, col: at.column }),
     title: set === undefined ? rule : `${set}: ${rule}`,
   };
   const written = Object.entries(properties).map(([name, value]) => `${name}=${property(String(value))}`);

@@ -1,4 +1,5 @@
 import { type Alerts, type Digest, fingerprintsOf, relative, sentences } from './alerts';
+import { editedAt } from '../../manifest/diagnostic';
 import { stableJson } from '../json';
 
 const SEVERITIES = { error: 'major', warning: 'minor', note: 'info' } as const;
@@ -18,7 +19,7 @@ export function codeQuality({ alerts }: Alerts, digest: Digest): string {
         check_name: rule,
         description: sentences(alert),
         fingerprint: fingerprints[i],
-        location: { path: relative(where.file), lines: { begin: where.line } },
+        location: { path: relative(editedAt(where).file), lines: { begin: editedAt(where).line } },
         severity: SEVERITIES[level],
       };
     }),

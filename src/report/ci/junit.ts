@@ -1,6 +1,7 @@
 /**
  * JUnit's XML, as GitLab, Jenkins, Azure DevOps and others read it: a suite for each set, a case for each guarantee.
  */
+import { editedAt } from '../../manifest/diagnostic';
 import { groupedBy } from '../../manifest/grouped';
 import type { Detail, Plan } from '../../plan/report';
 import { affectedBy } from '../../plan/report';
@@ -58,7 +59,7 @@ function casesOf({ set, outcome }: Pick<SameSet, 'set' | 'outcome'>, source: Sou
   ].map(([name, message]): Case => ({ name, outcome: 'skipped', message }));
   const known = new Set([...failed, ...skipped].map(({ name }) => name));
   const passed = [...new Set(set.cells.map(({ guarantee }) => guarantee))].filter((id) => !known.has(id));
-  const { file, line } = set.where;
+  const { file, line } = editedAt(set.where);
   return [...failed, ...skipped, ...passed.map((name) => ({ name }))].map((each) => ({ file, line, ...each }));
 }
 
@@ -71,7 +72,7 @@ export function planJunit(plan: Plan): string {
   const cases = [...sets, ...affectedBy({ sets: [], objects })].map((affected): Case => {
     const failing = affected.consequences.filter(({ fails: doesFail }) => doesFail);
     const open = failing.filter(({ accepted }) => accepted === undefined);
-    const { file, line } = affected.where;
+    const { file, line } = editedAt(affected.where);
     const [first] = open.length > 0 ? open : failing;
     return {
       name: titleOf(affected),

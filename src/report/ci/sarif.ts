@@ -1,6 +1,6 @@
 import type { Alert, Alerts, Digest } from './alerts';
 import { fingerprintsOf, relative, sentences } from './alerts';
-import type { Location } from '../../manifest/diagnostic';
+import { editedAt, type Location } from '../../manifest/diagnostic';
 import { stableJson } from '../json';
 
 /** Gives the title of a rule. */
@@ -77,7 +77,9 @@ const stepAt =
     location: { ...location, message: messageOf(step) },
   });
 
-function sarifLocation({ file, line, column, construct }: Location): object {
+function sarifLocation(where: Location): object {
+  const { construct } = where;
+  const { file, line, column } = editedAt(where);
   return {
     physicalLocation: {
       artifactLocation: { uri: uriOf(file) },

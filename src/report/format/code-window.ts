@@ -1,14 +1,18 @@
 import { presentWidth } from './layout';
 import type { Palette } from './palette';
 import { visible } from './safe';
-import type { Location } from '../../manifest/diagnostic';
+import { editedAt, type Location } from '../../manifest/diagnostic';
 
 /** The lines of a file, or undefined where they are not available. */
 export type Source = (file: string) => readonly string[] | undefined;
 
+const lineAt = ({ file, line, program }: Location, source: Source): string | undefined =>
+  program === undefined ? source(file)?.[line - 1] : program.internal?.code;
+
 /** The line of source that a finding is about, with a mark below it, as compilers show it. */
-export function codeWindow(where: Location, source: Source, palette: Palette): string[] {
-  const line = source(where.file)?.[where.line - 1];
+export function codeWindow(location: Location, source: Source, palette: Palette): string[] {
+  const where = editedAt(location);
+  const line = lineAt(location, source);
   if (line === undefined) return [];
   const number = String(where.line);
   const gutter = ' '.repeat(number.length);
@@ -23,8 +27,9 @@ export function codeWindow(where: Location, source: Source, palette: Palette): s
 }
 
 /** The source from a place to the end of its line. */
-export function codeAt({ file, line, column }: Location, source: Source): string | undefined {
-  const text = source(file)?.[line - 1];
+export function codeAt(where: Location, source: Source): string | undefined {
+  const { column } = editedAt(where);
+  const text = lineAt(where, source);
   return text && visible(text.slice(column - 1, column - 1 + presentWidth()).trimEnd());
 }
 

@@ -12,7 +12,7 @@ import { keyOf, rowsOf } from '../plan/rows';
 import { type LabelledSteps, labelledSteps } from '../plan/steps';
 import { planSummary } from '../plan/summary';
 import { changesText, titleOf } from '../plan/text';
-import { inWords } from '../prove/finding';
+import { fileAndLine, inWords } from '../prove/finding';
 import { EXIT } from '../../manifest/exit-code';
 import { worstFirst } from '../plan/verdict';
 
@@ -66,7 +66,7 @@ function sectionOf(affected: Affected, makeId: MakeId, cards: readonly Card[] = 
     tone,
     status: consequences[0].headline,
     what: '',
-    place: `${where.file}:${where.line}`,
+    place: fileAndLine(where),
     cards: [
       {
         id: makeId(title),

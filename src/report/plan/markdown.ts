@@ -4,7 +4,7 @@ import { notCheckedLines } from './not-checked';
 import { momentsOf, rowsOf } from './rows';
 import { type LabelledSteps, labelledSteps } from './steps';
 import { exitLine, hasUnknownStart, idsToAccept, planNotes } from './summary';
-import { changesText, detailsOf, shortTitle, titleOf } from './text';
+import { changesText, detailsOf, programDetail, shortTitle, titleOf } from './text';
 import { verdictOf, worstFirst, worstOf } from './verdict';
 import type { Step } from '../../advice/step';
 import { EXIT } from '../../manifest/exit-code';
@@ -116,6 +116,7 @@ function section(object: Affected, isOpen: boolean): string {
   const [now, afterSteps] = momentsOf([object]);
   const lines = detailsWithCommands(now);
   if (afterSteps !== undefined) lines.push('', 'After these steps:', '', ...detailsWithCommands(afterSteps));
+  lines.push(...programDetail(object).flatMap(({ label, lines: [at] }) => ['', `**${label}:** ${plainText(at)}`]));
   return folded(`${worstOf(object).headline}: ${titleOf(object)}`, lines, isOpen);
 }
 

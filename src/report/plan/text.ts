@@ -1,12 +1,12 @@
 import { labelText } from './labels';
 import { rowsOf } from './rows';
 import { planSummary } from './summary';
-import { affectedBy, failsRun, qualifiedName } from '../../plan/report';
+import { affectedBy, failsRun, isSerious, qualifiedName } from '../../plan/report';
 import type { Affected, Consequence, Detail, Plan } from '../../plan/report';
 import { presentWidth, wrap } from '../format/layout';
 import { PLAIN, type Palette } from '../format/palette';
 import { harmless, join } from '../format/safe';
-import { warning } from '../prove/finding';
+import { place, warning } from '../prove/finding';
 
 /** The width of the first column: of headlines, and of labels below them. */
 const COLUMN = 10;
@@ -37,9 +37,13 @@ function affectedLines(affected: Affected, width: number, palette: Palette): str
   return [
     `${paint(headline)}${first.slice(headline.length)}`,
     ...rest,
-    ...detailsOf(consequences).flatMap(detailLines),
+    ...[...detailsOf(consequences), ...programDetail(affected)].flatMap(detailLines),
   ];
 }
+
+/** The line to change, if the checker has run the program. A routine change needs none. */
+export const programDetail = ({ consequences, where }: Affected): Detail[] =>
+  where.program !== undefined && consequences.some(isSerious) ? [{ label: 'at', lines: [place(where)] }] : [];
 
 /** An object of the same name can be in several units. */
 export const titleOf = ({

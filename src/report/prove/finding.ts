@@ -1,6 +1,6 @@
 import type { Finding } from './findings';
 import { colour } from './matrix';
-import type { Diagnostic, Location, Sentence } from '../../manifest/diagnostic';
+import { type Diagnostic, editedAt, type Location, type Sentence } from '../../manifest/diagnostic';
 import type { Counterexample, RefutedByRun, SetReport } from '../../prove/report';
 import { codeWindow, type Source } from '../format/code-window';
 import { counted, wrap } from '../format/layout';
@@ -9,7 +9,12 @@ import { steps } from '../timeline/steps';
 
 /** `db.yaml:12:3`: editors and terminals make this a link. */
 export function place(where: Location): string {
-  return `${where.file}:${where.line}:${where.column}`;
+  return `${fileAndLine(where)}:${editedAt(where).column}`;
+}
+
+export function fileAndLine(where: Location): string {
+  const { file, line } = editedAt(where);
+  return `${file}:${line}`;
 }
 
 /** A finding in full: its message, place, reason, shortest counterexample and advice. */

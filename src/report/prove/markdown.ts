@@ -1,5 +1,5 @@
 import { assurances } from './assurances';
-import { inWords } from './finding';
+import { fileAndLine, inWords } from './finding';
 import type { Finding } from './findings';
 import { fails, findingOf } from './findings';
 import { type ListLine, listLines, scopeOf } from './guarantee-list';
@@ -116,7 +116,7 @@ function findingText({ diagnostic: { rule, message, advice, reason, where }, cel
   const run = cell?.counterexample;
   const lines: string[] = [`- **${plainText(message)}**`];
   if (advice !== undefined) lines.push(`  - **instead:** ${plainText(advice)}`);
-  if (where !== undefined) lines.push(`  - **at:** ${plainText(`${where.file}:${where.line}`)}`);
+  if (where !== undefined) lines.push(`  - **at:** ${plainText(fileAndLine(where))}`);
   if (where?.construct !== undefined) lines.push(`  - **construct:** ${plainText(where.construct)}`);
   if (reason !== undefined) lines.push(`  - **why:** ${plainText(reason)}`);
   lines.push(`  - **rule:** ${plainText(rule)}`);

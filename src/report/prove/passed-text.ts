@@ -1,5 +1,6 @@
 /** The sets of a repository that pass, in a few lines: a check is only read if it is short while all is well. */
 import { assurances } from './assurances';
+import { fileAndLine } from './finding';
 import { type Finding, isAboutLostData, isFormal } from './findings';
 import { listText } from './guarantee-list';
 import { worstLosses } from './losses';
@@ -98,7 +99,7 @@ function suggestionText(found: readonly OfSet[], all: readonly SetReport[]): str
   return [
     title === first.set.name ? message : `${title}: ${message}`,
     advice === undefined ? '' : `: ${advice}`,
-    where === undefined ? '' : ` (${where.file}:${where.line})`,
+    where === undefined ? '' : ` (${fileAndLine(where)})`,
     others.length === 0 ? '' : `; the same rule for ${listed(others, isAboutLostData(first.finding) ? Infinity : 2)}`,
   ].join('');
 }

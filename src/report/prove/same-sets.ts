@@ -1,5 +1,4 @@
 import { assurances } from './assurances';
-import { place } from './finding';
 import type { Finding } from './findings';
 import { listKeyOf } from './guarantee-list';
 import { statedLines } from './stated-list';
@@ -35,9 +34,10 @@ export function sameSets(sets: readonly SetReport[], failOn: FailOn): SameSet[] 
   // Overlays can also give the set of their base a prefix.
   const names = new Map<string, string>();
   const nameFor = ({ set: { name, unit, where } }: Judged): string => {
-    const known = unit === undefined ? undefined : names.get(place(where));
+    const place = `${where.file}:${where.line}:${where.column}`;
+    const known = unit === undefined ? undefined : names.get(place);
     const first = known !== undefined && sharesStem(known, name) ? known : name;
-    if (known === undefined) names.set(place(where), name);
+    if (known === undefined) names.set(place, name);
     return first;
   };
   return [...groupedBy(judged, nameFor).values()].flatMap(answersOf);

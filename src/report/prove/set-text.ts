@@ -7,7 +7,7 @@ import { mayLoseAllData, worstLosses } from './losses';
 import { MARKS } from './marks';
 import { isOnlyHygiene } from './matrix';
 import { keepsStated, labelledText, remainingLines, shortScope, statedLines } from './stated-list';
-import type { FailOn } from '../../manifest/diagnostic';
+import { editedAt, type FailOn } from '../../manifest/diagnostic';
 import { groupedBy } from '../../manifest/grouped';
 import { type BoundedCell, isExcused, isOpen, type OpenCell, type SetReport } from '../../prove/report';
 import { counted, presentWidth, wrap } from '../format/layout';
@@ -59,7 +59,7 @@ const dataFirst = (a: Finding, b: Finding): number => Number(isAboutLostData(b))
 
 /** The change that a finding proposes: the place and the advice. */
 const changeOf = ({ diagnostic: { advice, where } }: Finding): string | undefined =>
-  advice === undefined || where === undefined ? undefined : `${place(where)} ${advice}`;
+  advice === undefined || where === undefined ? undefined : `${where.file}:${where.line}:${where.column} ${advice}`;
 
 /**
  * Groups the findings that one change fixes: those with the same reason and advice, and limits at the same line. Errors
@@ -138,7 +138,8 @@ function suggestionText({ diagnostic }: Finding, earlier: Earlier | undefined, s
   const ownAdvice = advice === undefined ? '' : `: ${advice}`;
   const help = earlier === undefined ? ownAdvice : `, as ${earlier.set === undefined ? 'above' : `for ${earlier.set}`}`;
   if (where === undefined) return `${message}${help}`;
-  return `${message}${help} (${where.file === set.where.file ? `line ${where.line}` : place(where)})`;
+  const { file, line } = editedAt(where);
+  return `${message}${help} (${file === editedAt(set.where).file ? `line ${line}` : place(where)})`;
 }
 
 export function actionOf(outcome: SetOutcome): string {

@@ -2,6 +2,7 @@ import { isAboutData } from '../../prove/verdict/pod-start';
 import { isHygiene } from '../../prove/verdict/static-cells';
 import { asideText } from './aside';
 import { type Earlier, type EarlierOf, failure } from './failure';
+import { fileAndLine } from './finding';
 import { fails, findingOf, type Finding, isAboutLostData, worstRule } from './findings';
 import { mayLoseAllData } from './losses';
 import { FAILURE_LEAD, MARKS } from './marks';
@@ -127,7 +128,7 @@ function notes(title: string, findings: readonly Finding[]): string[] {
     .flatMap(({ diagnostic: { message, advice, where } }) =>
       wrap(
         `${message}${advice === undefined ? '' : `: ${advice}`}` +
-          `${where === undefined ? '' : ` (${where.file}:${where.line})`}`,
+          `${where === undefined ? '' : ` (${fileAndLine(where)})`}`,
         '  - ',
         '    ',
       ),

@@ -1,5 +1,5 @@
 /** A scale-down after which the volumes may break a required spread. */
-import { inConstructWords } from '../../../subject/database/advice';
+import { inConstructWords } from '../../../subject/construct-words';
 import { spreadAtRisk } from '../../../subject/uneven-spread';
 import { detail, warning } from '../details';
 import { EXISTING, ruleFor } from '../rule';

@@ -10,7 +10,7 @@ import type { Pods } from '../../../subject/pods';
 import type { ServerChange } from '../../changes/server-change';
 import type { Detail } from '../../report';
 import { detail } from '../details';
-import { inConstructWords } from '../../../subject/database/advice';
+import { inConstructWords } from '../../../subject/construct-words';
 
 export const fileOwner = serverRule(['updated'], (change) => {
   // OpenShift chooses the user and the group of a pod.

@@ -7,6 +7,7 @@ import { type Manifests, mapLists, type WrittenManifests, type WrittenObject } f
 import type { Stated } from '../../../manifest/stated';
 import { hasReplicasField } from '../../../manifest/workloads';
 import { type Subject, subjectOf } from '../../../subject';
+import { inConstructWords, isOwnConstruct } from '../../../subject/construct-words';
 import { isDatabase, ownEngineOf } from '../../../subject/database';
 import { hasAdmissionPolicies, takesSeveralPods } from '../../../subject/guards';
 import { quorumOf } from '../../../subject/readiness';
@@ -90,7 +91,7 @@ const OFFERS: { readonly [name in ChangeName]: Offer } = {
       'guards',
       subject.guards.order === 'no policies'
         ? 'apply the policies of its order guard with these files, or write guardPolicies: true in the cluster profile'
-        : `add guards: { order: true }${ownEngineOf(subject) === undefined ? ' (for YAML, see explain guards)' : ''}`,
+        : `add guards: { order: true }${isOwnConstruct(subject) ? '' : ' (for YAML, see explain guards)'}`,
       { object: subject.manifest, fields: { metadata: { labels: { [ORDER_GUARD_LABEL]: 'true' } } } },
     ),
   // The engine of a StatefulDatabase chooses this field.
@@ -140,7 +141,7 @@ const OFFERS: { readonly [name in ChangeName]: Offer } = {
     return when(
       subject.placement.apart === 0,
       'affinity',
-      isDatabase(subject)
+      isOwnConstruct(subject)
         ? 'write antiAffinity: AntiAffinity.REQUIRED'
         : `add a required podAntiAffinity by ${HOSTNAME} that selects these pods`,
       inPod(subject, { affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution } } }),
@@ -153,7 +154,7 @@ const OFFERS: { readonly [name in ChangeName]: Offer } = {
     return when(
       !subject.placement.spread.some(({ domain, maxSkew }) => domain === BY_ZONE && maxSkew === 1),
       'topologySpreadConstraints',
-      isDatabase(subject)
+      isOwnConstruct(subject)
         ? 'write topologySpreadConstraints: [{ topology: Topology.ZONE }]'
         : `spread these pods by ${ZONE} in topologySpreadConstraints, with maxSkew: 1 and whenUnsatisfiable: DoNotSchedule`,
       inPod(subject, { topologySpreadConstraints: [...others, spread] }),
@@ -181,7 +182,9 @@ export function changesFor({ id, pods = 0, outage }: Stated, subject: Subject): 
     outage === undefined
       ? pods
       : Math.max(pods, Math.min(subject.replicas, subject.autoscales?.minReplicas ?? Infinity));
-  return DESCRIPTIONS[id].helpedBy.flatMap((name) => OFFERS[name](subject, least));
+  return DESCRIPTIONS[id].helpedBy
+    .flatMap((name) => OFFERS[name](subject, least))
+    .map((change) => ({ ...change, text: inConstructWords(subject, change.text) }));
 }
 
 /** A StatefulSet with the objects around it. */
