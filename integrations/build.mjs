@@ -29,9 +29,9 @@ function locked(names, packages) {
 }
 
 const folder = resolve(process.argv[2]);
-const { name, version, dependencies: needed } = read('package.json');
+const { name, version } = read('package.json');
 const { packages } = read('package-lock.json');
-const names = ['esbuild', ...Object.keys(needed)];
+const names = ['esbuild', 'commander', 'js-yaml'];
 const dependencies = Object.fromEntries(names.map((each) => [each, packages[`node_modules/${each}`].version]));
 const manifest = { name, version, dependencies };
 

@@ -238,7 +238,7 @@ describe('the tarball', () => {
 
   test('contains the code, its types, its scripts and its documentation, and nothing else', () => {
     const known =
-      /^(package\.json|README\.md|CHANGELOG\.md|SECURITY\.md|API\.md|LICENSE|\.jsii|lib\/.*\.(js|d\.ts)|lib\/scripts\/.*\.(sh|py|sql)|vitest\/index\.(mjs|d\.mts)|node_modules\/(argparse|commander|js-yaml)\/.*|docs\/reference\/(guarantees\/.*\.md|settings\.schema\.json))$/;
+      /^(package\.json|README\.md|CHANGELOG\.md|SECURITY\.md|API\.md|LICENSE|\.jsii|lib\/.*\.(js|d\.ts)|lib\/scripts\/.*\.(sh|py|sql)|vitest\/index\.(mjs|d\.mts)|docs\/reference\/(guarantees\/.*\.md|settings\.schema\.json))$/;
     expect(files.filter((file) => !known.test(file))).toEqual([]);
     expect(files).toEqual(
       expect.arrayContaining([
@@ -255,6 +255,15 @@ describe('the tarball', () => {
         'lib/scripts/bucket/download.sh',
       ]),
     );
+  });
+
+  test.each([
+    ['js-yaml', 'lib/index.js'],
+    ['js-yaml', 'lib/prover.js'],
+    ['commander', 'lib/cli/command-line.js'],
+  ])('has the licence of %s in %s, which contains its code', (name, file) => {
+    const licence = readFileSync(join(ROOT, 'node_modules', name, 'LICENSE'), 'utf8').trim();
+    expect(succeed('bash', ['-c', `tar -xzOf "${tarball}" package/${file} | tail -c 10000`], ROOT)).toContain(licence);
   });
 
   test('does not contain paths of the machine that built it', () => {
