@@ -1,5 +1,5 @@
 import { Command, CommanderError } from 'commander';
-import { COMMANDS, configure, type Invocation } from './commands';
+import { COMMANDS, configure, type Invocation, MORE } from './commands';
 import type { Core } from './core';
 import type { Terminal } from './output/terminal';
 import { MistakesError, RequestError } from '../base/request';
@@ -56,10 +56,13 @@ function printError(error: unknown, terminal: Terminal): number {
 
 function program(invocation: Invocation): Command {
   const root = new Command('cdk8s-stateful')
-    .description('Shows what a change does to pods and data, checks StatefulSets, and diagnoses stuck rollouts.')
+    .description(
+      'Proves what StatefulSets guarantee, shows what a change does to pods and data, and diagnoses stuck rollouts.',
+    )
     .version(invocation.version);
   configure(root, invocation.terminal);
   COMMANDS.forEach((add) => add(root, invocation));
+  root.commandsGroup(MORE).helpCommand(true);
   root.commands.forEach(refuseRepeatedOptions);
   return root;
 }

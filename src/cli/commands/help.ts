@@ -12,7 +12,7 @@ const exitCodes = (meanings: Meanings): string => {
 };
 
 export const PROVE_EXIT_CODES = exitCodes({
-  passed: 'nothing has to change',
+  passed: 'nothing fails',
   failed: 'something has to change, and is not accepted',
   unreadable: 'usage error or unreadable input',
   inconclusive: 'not everything could be decided or rendered',

@@ -40,6 +40,10 @@ const load = {
   settings: () => module.require('../settings') as typeof import('../settings'),
 };
 
+/** The headings of `--help` below the four commands of the README. */
+export const MORE = 'More commands:';
+const AUDIT = 'To audit a proof:';
+
 const PATHS = 'manifests or directories of them, - for standard input';
 
 const outputHelp = (formats: readonly string[], example: string): string =>
@@ -148,6 +152,7 @@ function addAdopt(root: Command, { terminal, end }: Invocation): void {
 function addReplay(root: Command, { core, terminal, end }: Invocation): void {
   withUnitOptions(
     configure(root.command('replay'), terminal)
+      .helpGroup(AUDIT)
       .description(
         'show the pods, events, PVCs and rollout status of a scenario without faults, or of a counterexample',
       )
@@ -178,6 +183,7 @@ function addReplay(root: Command, { core, terminal, end }: Invocation): void {
 function addExport(root: Command, { core, terminal, version, end }: Invocation): void {
   withUnitOptions(
     configure(root.command('export'), terminal)
+      .helpGroup(AUDIT)
       .description('write one StatefulSet in one scenario as a model for another model checker')
       .argument('<path...>', PATHS),
   )
@@ -205,6 +211,7 @@ function addExport(root: Command, { core, terminal, version, end }: Invocation):
 
 function addVerify(root: Command, { terminal, end }: Invocation): void {
   configure(root.command('verify'), terminal)
+    .helpGroup(AUDIT)
     .description('check a certificate with a separate, smaller checker')
     .argument('<file>', 'a file written by prove --certificate')
     .argument('[path...]', "manifests to compare with the certificate's manifests")
@@ -214,6 +221,7 @@ function addVerify(root: Command, { terminal, end }: Invocation): void {
 
 function addMerge(root: Command, { terminal, end }: Invocation): void {
   configure(root.command('merge'), terminal)
+    .helpGroup(MORE)
     .description('combine the reports of all shards into one')
     .argument('<report...>', 'a file written by prove --shard i/n --output json=FILE')
     .option('--output <format>', REPORT_OUTPUT, collect)
@@ -222,6 +230,7 @@ function addMerge(root: Command, { terminal, end }: Invocation): void {
 
 function addExplain(root: Command, { core, terminal, end }: Invocation): void {
   configure(root.command('explain'), terminal)
+    .helpGroup(MORE)
     .description('show what a rule means, how it breaks and how to fix it; without a rule, list all of them')
     .argument(
       '[rule...]',
@@ -235,11 +244,11 @@ export const COMMANDS = [
   addPlan,
   addDiagnose,
   addAdopt,
-  addReplay,
-  addExport,
-  addVerify,
-  addMerge,
   addExplain,
+  addMerge,
+  addReplay,
+  addVerify,
+  addExport,
 ];
 
 /** Adds the options of every command that reads manifests. */
