@@ -59,6 +59,16 @@ test('a StatefulSet that breaks one stated guarantee shows the one that it keeps
   expect(leadsIn(printed)).toEqual(['✗ web', '✓ stated']);
 });
 
+test('the page begins with each StatefulSet and its stated guarantees', () => {
+  const manifests = `${databaseWithoutBackups()}---${stating('keeps volumes; at least 3 ready')}`;
+  const { overview, sections } = proveView(reportOn(manifests));
+  expect(overview).toMatchObject([
+    { title: 'web', status: 'FAILED', stated: [{ mark: '✗' }, { mark: '✓' }], losses: [] },
+    { title: 'db', status: 'PASSED', stated: [], losses: [expect.stringContaining('all data')] },
+  ]);
+  expect(overview!.map(({ section }) => sections.find(({ id }) => id === section)?.title)).toEqual(['web', 'db']);
+});
+
 test('in a repository, a StatefulSet without stated guarantees keeps its list', () => {
   const other = web('', { name: 'other' }).replace(/(?<=(?:app|[nN]ame): )nginx/g, 'other');
   const printed = text(reportOn(`${stating('keeps volumes')}---${other}`), { isRepository: true });

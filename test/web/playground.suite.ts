@@ -38,6 +38,18 @@ inBrowser('the playground', (open) => {
     expect(complaints).toEqual([]);
   });
 
+  test('each line has its number, also after scrolling', async () => {
+    const { page } = await open(home);
+    const text = page.getByLabel('Manifests');
+    const numbers = page.locator('.editor pre');
+    await text.fill(Array.from({ length: 120 }, () => `# ${'long '.repeat(100)}`).join('\n'));
+    expect((await numbers.innerText()).split('\n').at(-1)).toBe('120');
+    const scrolled = await text.evaluate((area) => (area.scrollTo(0, area.scrollHeight), area.scrollTop));
+    await page.waitForFunction(`document.querySelector('.editor pre').scrollTop === ${scrolled}`);
+    expect(scrolled).toBeGreaterThan(2000);
+    expect(scrolled).toBeLessThan(2400);
+  });
+
   test('an example is a link away, and breaks its rule', async () => {
     const { page, complaints } = await open(home);
     await page.getByText('examples, one for each broken rule').click();

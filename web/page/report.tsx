@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { linkTo, type Position, positionIn } from './link';
+import { Mark, Overview } from './overview';
 import { Run } from './run';
 import type {
   Card as CardView,
@@ -42,7 +43,7 @@ function usePosition(cards: readonly CardView[]): Position | undefined {
 }
 
 export function Report({ view }: { readonly view: View }): JSX.Element {
-  const { title, tone, result, remarks, sections } = view;
+  const { title, tone, result, remarks, overview = [], sections } = view;
   const cards = sections.flatMap((section) => section.cards);
   const position = usePosition(cards);
   const hasRuns = cards.some(({ runs }) => runs.length > 0);
@@ -57,8 +58,9 @@ export function Report({ view }: { readonly view: View }): JSX.Element {
           </p>
         )}
       </header>
+      {overview.length > 0 && <Overview rows={overview} />}
       {sections.map((section) => (
-        <Section key={section.title} section={section} position={position} />
+        <Section key={section.id ?? section.title} section={section} position={position} />
       ))}
       <footer>
         {remarks.map((remark) => (
@@ -76,7 +78,7 @@ const Section = ({
   readonly section: SectionView;
   readonly position: Position | undefined;
 }): JSX.Element => (
-  <section class="set">
+  <section class="set" id={section.id}>
     <h2>
       {section.title}
       {section.status !== undefined && <span class={`status ${section.tone}`}>{section.status}</span>}
@@ -101,15 +103,13 @@ const Section = ({
 const Guarantees = ({ guarantees: { lines, notes } }: { readonly guarantees: GuaranteesView }): JSX.Element => (
   <div class="guarantees">
     <dl>
-      {lines.map(({ tone, mark, meaning, topic, text }) => (
-        <div key={text}>
+      {lines.map((line) => (
+        <div key={line.text}>
           <dt>
-            <span class={`result ${tone}`} role="img" aria-label={meaning} title={meaning}>
-              {mark}
-            </span>
-            {topic}
+            <Mark line={line} />
+            {line.topic}
           </dt>
-          <dd>{text}</dd>
+          <dd>{line.text}</dd>
         </div>
       ))}
     </dl>

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { Editor } from './editor';
 import type { Example, Question } from './example';
 import { useProver } from './prover';
 import { FAIL_ON, type FailOn } from '../../src/manifest/diagnostic';
@@ -27,12 +28,7 @@ export function Playground({ examples, chosen, versions }: Props): JSX.Element {
           prove(question);
         }}
       >
-        <textarea
-          aria-label="Manifests"
-          spellcheck={false}
-          value={question.text}
-          onInput={({ currentTarget }) => change({ text: currentTarget.value })}
-        />
+        <Editor text={question.text} onInput={(text) => change({ text })} />
         <p class="buttons">
           <button type="submit">Prove</button>
           <button type="button" disabled={!isRunning} onClick={stop}>

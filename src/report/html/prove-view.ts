@@ -1,4 +1,5 @@
 import { cardIds, code, type IfItFits, type MakeId, row, runsThatFit } from './cards';
+import { marked, overviewRow, TONES } from './overview';
 import { runView } from './run-view';
 import type { Card, GuaranteesView, RunView, Section, TableView, Tone, View } from './view';
 import { EXIT } from '../../manifest/exit-code';
@@ -15,13 +16,11 @@ import { place } from '../prove/finding';
 import { fails, type Finding, findingOf, findings } from '../prove/findings';
 import { listLines, scopeOf } from '../prove/guarantee-list';
 import { BASIS_LEGEND, LOSS_HEADING, lossCells, mayLoseAllData } from '../prove/losses';
-import { MARKS, type Meaning } from '../prove/marks';
 import { repeatedLists } from '../prove/repeated-lists';
 import { type SameSet, sameSets } from '../prove/same-sets';
 import { actionOf, nameOf, undecidedOf } from '../prove/set-text';
 import { summary, worstFirst } from '../prove/text';
 
-const TONES = { PASSED: 'good', FAILED: 'bad', UNDECIDED: 'doubtful' } as const;
 const RESULT: { readonly [exitCode: number]: string } = {
   [EXIT.passed]: 'Nothing has to change.',
   [EXIT.failed]: 'Something has to change.',
@@ -58,13 +57,15 @@ export function proveView(report: Report, options: TextOptions = {}): View {
   const isShownInFull = firstFew(answers, rulesOf);
   const sameLists = repeatedLists(answers);
   const isAtRisk = exitCode === EXIT.passed && answers.some(({ set }) => mayLoseAllData(set));
+  const ids = answers.map(({ set }) => cardOptions.makeId('set', nameOf(set)));
   const sections = [
     ...sectionsWithoutSet(
       failing,
       withoutSet.filter((finding) => !failing.includes(finding)),
       cardOptions,
     ),
-    ...answers.map((answer) => ({
+    ...answers.map((answer, index) => ({
+      id: ids[index],
       ...setSection(answer, isShownInFull(answer), cardOptions),
       ...(answer.outcome.status === 'PASSED' && { guarantees: guaranteesView(answer.set, sameLists.get(answer.set)) }),
     })),
@@ -75,6 +76,7 @@ export function proveView(report: Report, options: TextOptions = {}): View {
     tone: TONE_OF_EXIT[exitCode] ?? 'bad',
     result: isAtRisk ? 'Nothing fails, but data can be lost.' : (RESULT[exitCode] ?? 'unknown'),
     remarks: [summary(shown, failOn, PLAIN).join(' ')],
+    overview: answers.map((answer, index) => overviewRow(answer, ids[index])),
     sections,
   };
 }
@@ -126,25 +128,11 @@ function setSection({ set, outcome, units, others }: SameSet, isInFull: boolean,
   };
 }
 
-const MARK_TONES: { readonly [meaning in Meaning]: Tone } = {
-  'proved': 'good',
-  'expected': 'good',
-  'condition': 'doubtful',
-  'switched off': 'plain',
-  'limit': 'doubtful',
-  'undecided': 'doubtful',
-  'failed': 'bad',
-};
-
 function guaranteesView(set: SetReport, sameList: string | undefined): GuaranteesView {
   const beyond = [assurances([set])].filter((text) => text !== '');
   if (sameList !== undefined) return { lines: [], notes: [sameList, ...beyond] };
   return {
-    lines: listLines([set], true).map((line) => ({
-      ...line,
-      tone: MARK_TONES[line.meaning],
-      mark: MARKS[line.meaning],
-    })),
+    lines: listLines([set], true).map(({ meaning, topic, text }) => ({ ...marked(meaning, text), topic })),
     notes: [...scopeOf([set], true), ...testedStart([set]), ...beyond],
   };
 }

@@ -10,11 +10,36 @@ export interface View {
   readonly result: string;
   /** Notes about the whole run. */
   readonly remarks: readonly string[];
+  /** Only for `prove`. */
+  readonly overview?: readonly OverviewRow[];
   readonly sections: readonly Section[];
+}
+
+export interface OverviewRow {
+  /** The id of its section. */
+  readonly section: string;
+  readonly title: string;
+  /** The environments with this answer, or nothing. */
+  readonly units: string;
+  readonly tone: Tone;
+  readonly status: string;
+  readonly what: string;
+  readonly stated: readonly MarkedLine[];
+  readonly losses: readonly string[];
+}
+
+export interface MarkedLine {
+  readonly tone: Tone;
+  readonly mark: string;
+  /** The mark in words. */
+  readonly meaning: string;
+  readonly text: string;
 }
 
 /** The cards of one StatefulSet, or those that concern all of them. */
 export interface Section {
+  /** The target of the link in the overview. */
+  readonly id?: string;
   readonly title: string;
   readonly tone: Tone;
   /** Such as `FAILED` or `ROLLS`. */
@@ -29,14 +54,7 @@ export interface Section {
 
 /** The list of guarantees of a set that passes. */
 export interface GuaranteesView {
-  readonly lines: readonly {
-    readonly tone: Tone;
-    readonly mark: string;
-    /** The mark in words. */
-    readonly meaning: string;
-    readonly topic: string;
-    readonly text: string;
-  }[];
+  readonly lines: readonly (MarkedLine & { readonly topic: string })[];
   readonly notes: readonly string[];
 }
 

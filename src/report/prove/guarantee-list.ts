@@ -19,7 +19,7 @@ const MEANINGS = { proved: 'proved', off: 'switched off', limit: 'limit', unknow
 
 /** Of a statement without a condition. */
 export const meaningOf = ({ status, restsOnServers }: Statement): ListLine['meaning'] =>
-  restsOnServers ? 'expected' : MEANINGS[status];
+  restsOnServers ? 'calculated' : MEANINGS[status];
 
 /** The shard reports of 1.4.0 and earlier have no summary. */
 export const statementsOf = ({ summary }: SetReport): readonly Statement[] => summary?.statements ?? [];
@@ -124,7 +124,7 @@ export function scopeOf(sets: readonly SetReport[], isVerbose = false): string[]
   ];
 }
 
-const NO_PROOF = `${MARKS.expected} is no proof: it follows from the settings, the backups and the known behaviour of the servers.`;
+const NO_PROOF = `${MARKS.calculated} is no proof: it follows from the settings, the backups and the known behaviour of the servers.`;
 
 export const assumedPolicies = (sets: readonly SetReport[]): string[] =>
   sets.some((set) => set.summary?.assumesGuardPolicies)
@@ -166,7 +166,7 @@ export function paintedLines(lines: readonly ListLine[], palette: Palette, lead:
   const { good, faint, doubtful } = palette;
   return lines.flatMap((line) => {
     const { meaning, text } = line;
-    const paint = meaning === 'switched off' ? faint : ['proved', 'expected'].includes(meaning) ? good : doubtful;
+    const paint = meaning === 'switched off' ? faint : ['proved', 'calculated'].includes(meaning) ? good : doubtful;
     const [first, ...rest] = wrap(text, lead(line));
     return [first.replace(MARKS[meaning], (mark) => paint(mark)), ...rest];
   });

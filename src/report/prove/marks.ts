@@ -1,7 +1,7 @@
 /** The mark in front of each line of a report. Each mark has one meaning. */
 export const MARKS = {
   'proved': '✓',
-  'expected': '≈',
+  'calculated': '≈',
   'condition': '*',
   'switched off': '○',
   'limit': '!',

@@ -16,8 +16,8 @@ export const keepsStated = (set: SetReport): boolean => statementsOf(set).filter
 /** One line for each stated guarantee that holds. */
 export const statedLines = (sets: readonly SetReport[]): ListLine[] =>
   listLines(sets.map(withOwnExceptions))
-    .filter((line) => isStated(line) && (line.meaning === 'proved' || line.meaning === 'expected'))
-    .map((line) => (line.meaning === 'expected' ? { ...line, text: `${line.text}. ${NO_PROOF}` } : line));
+    .filter((line) => isStated(line) && (line.meaning === 'proved' || line.meaning === 'calculated'))
+    .map((line) => (line.meaning === 'calculated' ? { ...line, text: `${line.text}. ${NO_PROOF}` } : line));
 
 /** An exception that follows from these manifests stands beside its guarantee, unless it has a line as a limit. */
 function withOwnExceptions(set: SetReport): SetReport {
@@ -37,7 +37,7 @@ const NO_PROOF = 'It is calculated, not proved';
 /** The lines that ask for attention, and then one line for all other proofs. */
 export function remainingLines(sets: readonly SetReport[]): ListLine[] {
   const needsAttention = ({ meaning, topic }: ListLine): boolean =>
-    meaning === 'switched off' ? topic === 'storage' : meaning !== 'proved' && meaning !== 'expected';
+    meaning === 'switched off' ? topic === 'storage' : meaning !== 'proved' && meaning !== 'calculated';
   return [...listLines(sets).filter(needsAttention), ...otherProofs(sets)];
 }
 
@@ -63,7 +63,7 @@ export const shortScope = (sets: readonly SetReport[]): string[] => [
 const LABELS = { 'condition': 'condition', 'switched off': 'off', 'limit': 'limit', 'undecided': 'unknown' } as const;
 
 export function labelOf({ meaning, topic }: ListLine): string {
-  if (meaning === 'proved' || meaning === 'expected') return topic === 'stated' ? topic : 'others';
+  if (meaning === 'proved' || meaning === 'calculated') return topic === 'stated' ? topic : 'others';
   return LABELS[meaning];
 }
 
