@@ -3,7 +3,7 @@ import { Command } from 'commander';
 import { DRIVER_COLUMNS, driverRows } from './driver-rows';
 import { editsTable, latestEditsTable } from './edits-table';
 import { FEATURE_HEADINGS, featureRows } from './engine-features';
-import { type Files, read, ROOT } from './files';
+import { type Files, read, repositoryFiles, ROOT } from './files';
 import { code, markdownTable } from './markdown-table';
 import { pausesTable } from './results/counterexample-pauses';
 import { maturityTable } from './results/engine-maturity';
@@ -109,9 +109,16 @@ function rulesTable(): string {
   );
 }
 
-function refusalSection({ id, problem, steps }: Refusal): string {
+/** The message has the steps. The page repeats them only for the refusals to which another page sends its reader. */
+function refusalSections(): string {
+  const pages = repositoryFiles().filter((path) => /^docs\/.*\.md$/.test(path));
+  const linked = new Set(pages.flatMap((path) => read(path).match(/(?<=refusals\.md#)[\w-]+/g) ?? []));
+  return REFUSALS.map((refusal) => refusalSection(refusal, linked.has(refusal.id))).join('\n\n');
+}
+
+function refusalSection({ id, problem, steps }: Refusal, hasSteps: boolean): string {
   const items = steps.map(({ text, command }) => (command === undefined ? `- ${text}` : `- ${text} ${code(command)}`));
-  return [`## ${id}`, '', problem, '', ...items].join('\n').replace(VARIABLE, placeholderFor);
+  return [`## ${id}`, '', problem, ...(hasSteps ? ['', ...items] : [])].join('\n').replace(VARIABLE, placeholderFor);
 }
 
 const defaultsTable = (from: string, to: string): string =>
@@ -129,7 +136,7 @@ const TABLES: Readonly<Record<string, () => string>> = {
   defaults13: () => defaultsTable('1.2', '1.3'),
   defaults14: () => defaultsTable('1.3', '1.4'),
   defaults17: () => defaultsTable('1.4', '1.7'),
-  refusals: () => REFUSALS.map(refusalSection).join('\n\n'),
+  refusals: refusalSections,
   drivers: () => markdownTable(DRIVER_COLUMNS, driverRows()),
   features: () => markdownTable(['engine', ...FEATURE_HEADINGS], featureRows()),
   maturity: () => maturityTable(committedRelease(ROOT), committedMeasurements()),

@@ -1,7 +1,8 @@
-import { readdirSync, readFileSync } from 'fs';
+import { readdirSync } from 'fs';
 import { join } from 'path';
 import type { Example } from './playground/example';
 import { GUARANTEES } from '../src/prove';
+import { completePage } from '../test/docs/rule-page';
 
 const PAGES = join(__dirname, '..', 'docs', 'reference', 'guarantees');
 
@@ -9,7 +10,8 @@ const PAGES = join(__dirname, '..', 'docs', 'reference', 'guarantees');
 export const examples = (): Example[] =>
   readdirSync(PAGES)
     .sort()
-    .flatMap((file) => exampleOf(file.replace(/\.md$/, ''), readFileSync(join(PAGES, file), 'utf8')));
+    .map((file) => file.replace(/\.md$/, ''))
+    .flatMap((name) => exampleOf(name, completePage(name)));
 
 function exampleOf(id: string, page: string): Example[] {
   const [, text] = /^```yaml broken[^\n]*\n([^]*?)^```$/m.exec(page) ?? [];

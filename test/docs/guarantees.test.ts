@@ -3,6 +3,7 @@ import { existsSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'fs
 import { join } from 'path';
 import { snippets } from './manual';
 import { blocksOf, changed, commandsOf, excerpt, manifestsOf, shows } from './page';
+import { completePage, pageFileOf, restFileOf, restOf, withoutRepeats } from './rule-page';
 import { CORE } from '../../src/cli/core';
 import type { Severity } from '../../src/manifest/diagnostic';
 import { GUARANTEES } from '../../src/prove';
@@ -17,14 +18,13 @@ import { runCli, temporaryFolder } from '../cli/fake';
  */
 
 const FOLDER = join(__dirname, '../../docs/reference/guarantees');
-const fileOf = (id: string): string => join(FOLDER, `${id.replace('/', '-')}.md`);
 const MUTANTS = readFileSync(join(__dirname, '../prove/mutants.thorough.ts'), 'utf8');
 
 // One that is missing is told by a test of its own.
-const pages = GUARANTEES.filter(({ id }) => existsSync(fileOf(id))).map(({ id, title }) => ({
+const pages = GUARANTEES.filter(({ id }) => existsSync(pageFileOf(id))).map(({ id, title }) => ({
   id,
   title,
-  page: readFileSync(fileOf(id), 'utf8'),
+  page: completePage(id),
 }));
 const broken = pages.filter(({ page }) => manifestsOf(page).has('broken'));
 const unbroken = pages.filter(({ page }) => !manifestsOf(page).has('broken'));
@@ -140,6 +140,7 @@ const alsoReportedAs = (page: string): string[] =>
 test('every rule has a page, and every page a rule', () => {
   const names = GUARANTEES.map(({ id }) => `${id.replace('/', '-')}.md`);
   expect(readdirSync(FOLDER).sort()).toEqual([...names, 'README.md', 'outages.md', 'stated.md'].sort());
+  expect(names).toEqual(expect.arrayContaining(readdirSync(join(__dirname, 'rule-pages'))));
 });
 
 test('each block of these pages is a manifest that the tests below prove, or one that a command reads', () => {
@@ -243,24 +244,31 @@ describe.each(unbroken)('$id, which is not a matter of the manifest', ({ id, pag
   });
 });
 
-test.each(pages.flatMap(({ id, page }) => commandsOf(page).map((shown) => ({ id, page, ...shown }))))(
-  '$id: $command',
-  ({ id, page, command, output }) => {
-    expect(command).toMatch(/^npx cdk8s-stateful /);
-    const { printed } = ranOnce(page, command.split(' ').slice(2));
-    // Our own fault is nothing to be shown.
-    expect(printed).not.toContain('cdk8s-stateful failed');
-    if (process.env.REWRITE && !shows(output, printed)) {
-      writeFileSync(
-        fileOf(id),
-        readFileSync(fileOf(id), 'utf8').replace(`$ ${command}\n${output}`, () => `$ ${command}\n${excerpt(printed)}`),
-      );
-    } else if (!shows(output, printed)) {
-      // Lets the difference be seen.
-      expect(output).toBe(printed);
-    }
-  },
-);
+/** A page's commands read its own manifests. The whole reports beside it are about the complete manifests. */
+const COMMANDS = pages.flatMap(({ id, page }) => {
+  const own = readFileSync(pageFileOf(id), 'utf8');
+  return [
+    ...commandsOf(own).map((shown) => ({ id, page: own, file: pageFileOf(id), ...shown })),
+    ...commandsOf(restOf(id)).map((shown) => ({ id, page, file: restFileOf(id), ...shown })),
+  ];
+});
+
+test.each(COMMANDS)('$id: $command', ({ id, page, file, command, output }) => {
+  expect(command).toMatch(/^npx cdk8s-stateful /);
+  const { printed } = ranOnce(page, command.split(' ').slice(2));
+  // Our own fault is nothing to be shown.
+  expect(printed).not.toContain('cdk8s-stateful failed');
+  if (process.env.REWRITE && !shows(output, printed)) {
+    const shown = file === pageFileOf(id) ? withoutRepeats(excerpt(printed)) : excerpt(printed);
+    writeFileSync(
+      file,
+      readFileSync(file, 'utf8').replace(`$ ${command}\n${output}`, () => `$ ${command}\n${shown}`),
+    );
+  } else if (!shows(output, printed)) {
+    // Lets the difference be seen.
+    expect(output).toBe(printed);
+  }
+});
 
 describe.each(pages)('the page of $id', ({ id, title, page }) => {
   test('names the guarantee, and says when it holds', () => {

@@ -116,5 +116,5 @@ test('each object that fails has its row and its commands', () => {
 
 test('a change that was not checked is not called free of problems', () => {
   const notChecked = [{ name: 'a.cue', reason: 'it is CUE', advice: 'export it', where: BUMP.sets[0].where }];
-  expect(planMarkdown({ ...BUMP, sets: [], notChecked })).toMatch(/^\*\*No verdict.*a\.cue/);
+  expect(planMarkdown({ ...BUMP, sets: [], notChecked })).toMatch(/^\*\*No answer.*a\.cue/);
 });

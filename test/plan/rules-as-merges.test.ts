@@ -1,12 +1,9 @@
 /** Goal: each rule of `prove` is also a rule of `plan`. The merge from a page's fixed manifest to its broken one names the fault. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { affectedBy, type Plan } from '../../src/plan/report';
 import { planOf, read } from './manifests';
 import { GUARANTEES, prove } from '../../src/prove';
 import { blocksOf, manifestsOf } from '../docs/page';
-
-const FOLDER = join(__dirname, '../../docs/reference/guarantees');
+import { completePage } from '../docs/rule-page';
 
 const LEFT_OUT = [
   // Their pages show limits of Kubernetes, which fail no run of `prove` either.
@@ -19,7 +16,7 @@ const LEFT_OUT = [
 ];
 
 const MERGES = GUARANTEES.filter(({ id }) => !LEFT_OUT.includes(id)).flatMap(({ id }) => {
-  const page = readFileSync(join(FOLDER, `${id.replace('/', '-')}.md`), 'utf8');
+  const page = completePage(id);
   const args = blocksOf(page).find(({ name }) => name === 'broken')?.args;
   if (args === undefined) return [];
   const kubernetes = args.includes('--kubernetes') ? args[args.indexOf('--kubernetes') + 1] : undefined;

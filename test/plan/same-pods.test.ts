@@ -15,6 +15,7 @@ import { checkWorkload } from '../../src/prove/verdict/pod-start';
 import { subjectsOf } from '../../src/subject/chosen';
 import { workloadPods } from '../../src/subject/pods';
 import { manifestsOf } from '../docs/page';
+import { completePage } from '../docs/rule-page';
 
 const PAGES = join(__dirname, '../../docs/reference/guarantees');
 const CASES = join(__dirname, 'testdata');
@@ -39,7 +40,7 @@ const TEXTS: [string, string][] = [
     ]),
   ),
   ...readdirSync(PAGES).flatMap((page) =>
-    [...manifestsOf(readFileSync(join(PAGES, page), 'utf8'))].map(([name, text]): [string, string] => [
+    [...manifestsOf(completePage(page.replace(/\.md$/, '')))].map(([name, text]): [string, string] => [
       `${page} ${name}`,
       text,
     ]),

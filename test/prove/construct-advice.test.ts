@@ -1,6 +1,4 @@
 /** Goal: advice for a construct is code that compiles, and that removes its finding. */
-import { readFileSync } from 'fs';
-import { join } from 'path';
 import { Yaml } from 'cdk8s';
 import {
   codeIn,
@@ -18,6 +16,7 @@ import { STATIC_RULES } from '../../src/prove/rules';
 import { findings } from '../../src/report/prove/findings';
 import { translated, TRANSLATIONS } from '../../src/subject/construct-words';
 import { blocksOf } from '../docs/page';
+import { completePage } from '../docs/rule-page';
 import { diagnosticsOf } from './rules/sound';
 
 const PROGRAM_OF = { workload: workloadProgram, database: databaseProgram };
@@ -106,7 +105,7 @@ const OF_OTHER_OBJECTS: readonly string[] = [
 ];
 
 const OF_PAGES = STATIC_RULES.filter(({ id }) => !OF_OTHER_OBJECTS.includes(id)).flatMap(({ id }) =>
-  blocksOf(readFileSync(join(__dirname, '../../docs/reference/guarantees', `${id.replace('/', '-')}.md`), 'utf8'))
+  blocksOf(completePage(id))
     .filter(({ name }) => name === 'broken')
     .flatMap(({ text, args: [, kubernetes] }) => diagnosticsOf(text, { kubernetes }))
     .flatMap(({ rule, advice }) => (rule === id && advice !== undefined ? [advice] : [])),

@@ -20,7 +20,7 @@ export const PROVE_EXIT_CODES = exitCodes({
 });
 
 export const PLAN_EXIT_CODES = exitCodes({
-  passed: 'no consequence that was found fails, or each is accepted',
+  passed: 'no finding fails, or each is accepted',
   failed: 'something is refused, gets stuck or loses data, and is not accepted',
   unreadable: 'usage error or unreadable input',
   inconclusive: 'inconclusive: a StatefulSet is too large for the model, or cannot be rendered',

@@ -100,7 +100,7 @@ function addPlan(root: Command, { terminal, end }: Invocation): void {
   )
     .option(
       '--accept <id=reason>',
-      'accept a consequence and say why: quorum=REASON, or etcd/quorum=REASON for one StatefulSet (repeatable)',
+      'accept a finding and say why: quorum=REASON, or etcd/quorum=REASON for one StatefulSet (repeatable)',
       collect,
     )
     .option('--fail-on <what>', 'with warning, a WARNING fails the run too; the other values of prove change nothing')

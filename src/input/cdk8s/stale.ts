@@ -44,7 +44,7 @@ export function staleOutputs(paths: readonly string[]): Diagnostic[] {
         severity: 'warning',
         message:
           `the manifests in ${app.output} are older than ${newer},` +
-          ' so the verdicts may be about an earlier version of the app',
+          ' so the answers may be about an earlier version of the app',
         advice: `synthesize them again: ${commandInFolder(app.folder, synthesisCommand(app))}`,
       },
     ];

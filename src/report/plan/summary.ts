@@ -55,7 +55,7 @@ function passedText(plan: Plan): string {
   const { checked } = plan.coverage;
   const isWhole = plan.coverage.unchecked + notChecked.length === 0;
   const consequences = affectedBy(plan).flatMap((affected) => affected.consequences);
-  if (consequences.some(({ accepted }) => accepted !== undefined)) return 'every consequence that fails is accepted';
+  if (consequences.some(({ accepted }) => accepted !== undefined)) return 'every finding that fails is accepted';
   const warnings = consequences.filter(({ headline }) => headline === 'WARNING').length;
   if (warnings > 0) return `${counted(warnings, 'warning')} to settle before the merge`;
   if (checked === 0 && isWhole) {

@@ -79,12 +79,12 @@ export function verdictOf(plan: Plan): string {
   const warned = affected.filter((object) => isOpenWarning(worstOf(object)));
   if (warned.length === 1) return `Check before you merge: a warning for ${shortTitle(warned[0])}`;
   if (warned.length > 1) return `Check before you merge: warnings for ${counted(warned.length, 'object')}`;
-  if (plan.exitCode === EXIT.inconclusive) return 'No verdict: a part of this change could not be checked';
+  if (plan.exitCode === EXIT.inconclusive) return 'No answer: a part of this change could not be checked';
   if (affected.some((object) => isSerious(worstOf(object)))) return 'Every problem of this change is accepted';
   // An acceptance that an earlier merge has left in the settings is no matter of this one.
   const aboutFiles = plan.diagnostics.filter(({ rule }) => rule !== 'settings/accept').length;
   if (aboutFiles > 0) return `Check before you merge: ${counted(aboutFiles, 'warning')} about the files`;
   const effects = effectsText(plan);
   if (notCheckedLines(plan).length === 0) return effects ?? 'No object changes';
-  return affected.length === 0 ? 'No verdict: review this change yourself' : `${effects}, and a part was not checked`;
+  return affected.length === 0 ? 'No answer: review this change yourself' : `${effects}, and a part was not checked`;
 }

@@ -150,7 +150,7 @@ const MEANING: { readonly [exitCode: number]: string } = {
   [EXIT.inconclusive]: 'not everything could be decided',
 };
 
-const PARTLY_UNREADABLE = 'correct the mistakes in the files named above; the verdicts are for what could be read';
+const PARTLY_UNREADABLE = 'correct the mistakes in the files named above; the answers are for what could be read';
 
 function meaningOf({ exitCode, diagnostics }: Report, sets: Report['sets'], failOn: FailOn): string {
   if (exitCode === EXIT.unreadable && sets.length > 0) return PARTLY_UNREADABLE;

@@ -1,16 +1,14 @@
-import { readFileSync } from 'fs';
-import { join } from 'path';
 import { withAdvice } from './advised';
 import { diagnosticsOf } from './sound';
 import { STATIC_RULES } from '../../../src/prove/rules';
 import { IF_RUNNING } from '../../../src/prove/rules/running-set';
 import { blocksOf } from '../../docs/page';
+import { completePage } from '../../docs/rule-page';
 import { planOf } from '../../plan/manifests';
 
 /** Goal: the advice of each rule works. Applied to the broken manifest of the rule's page, it removes the finding and causes no other. */
-const FOLDER = join(__dirname, '../../../docs/reference/guarantees');
 const broken = STATIC_RULES.flatMap(({ id }) =>
-  blocksOf(readFileSync(join(FOLDER, `${id.replace('/', '-')}.md`), 'utf8'))
+  blocksOf(completePage(id))
     .filter(({ name }) => name === 'broken')
     .map(({ text, args: [, kubernetes] }) => ({ id, text, kubernetes })),
 );
