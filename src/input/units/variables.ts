@@ -55,14 +55,23 @@ export function fillIn(text: string, variables: Variables | undefined): Filled {
   };
 }
 
+const BLOCK = /^( *)\S.*[|>][-+]?\r?(?:\n(?:\1 .*|)\r?$)*/gm;
+
+/** Whether a position is within a file of a ConfigMap. Servers such as NATS and Elasticsearch expand variables there. */
+function filesIn(document: string): (position: number) => boolean {
+  const blocks = /^kind:[ \t]*["']?ConfigMap/m.test(document) ? [...document.matchAll(BLOCK)] : [];
+  return (position) => blocks.some(({ 0: block, index }) => position > index && position < index + block.length);
+}
+
 function fillInDocument(document: string, variables: Variables | undefined): Filled {
   const missing: string[] = [];
   const isSubstituted = variables !== undefined && !isExempt(document);
   const known = isSubstituted ? envsubst(withoutQuotes(document), variables).text : document;
+  const isInFile = filesIn(known);
   const text = known.replace(
     WHOLE_VALUE,
-    (whole, before: string, field: string, quote: string, braced?: string, otherwise?: string, bare = '') => {
-      if (field === ENVIRONMENT_VALUE) return whole;
+    (whole, before: string, field: string, quote: string, braced?: string, otherwise?: string, bare = '', at = 0) => {
+      if (field === ENVIRONMENT_VALUE || (isInFile(at) && !NUMBER.test(field))) return whole;
       const name = braced ?? bare;
       if (variables?.[name] === unknownValue(name) && !NUMBER.test(field)) return whole;
       if (otherwise === undefined && NUMBER.test(field)) missing.push(name);

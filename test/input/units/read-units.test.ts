@@ -335,6 +335,13 @@ test('a text field with a variable without value gets its name', () => {
   expect(units[0].manifests.statefulSets[0].raw).toMatchObject({ spec: { serviceName: 'service-name' } });
 });
 
+test('a variable in a file of a ConfigMap stays for the server that expands it', () => {
+  const file = 'server_name: $POD_NAME\nnode.name: ${HOSTNAME}\n';
+  const configMap = `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: db}\ndata:\n  file: |\n${file.replace(/^./gm, '    $&')}  mode: $MODE\n`;
+  const [{ manifests }] = read({ 'db.yaml': `${set('db')}---\n${configMap}` }).units;
+  expect(manifests.others[0].raw.data).toEqual({ file, mode: 'mode' });
+});
+
 test('variables of scripts are not replaced', () => {
   const script = `${set('db')}  template: {spec: {containers: [{name: a, args: ['echo \${A:=b}'], env: [{name: B, value: '\${C:-d}'}]}]}}\n  more:\n    value: $D\n`;
   expect(JSON.stringify(read({ 'db.yaml': script }).units[0].manifests.statefulSets[0].raw)).toMatch(
