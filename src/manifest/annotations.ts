@@ -114,6 +114,12 @@ export const CURRENT_MIGRATION_KEY = /^\.job-[0-9a-f]{8}$/;
 /** On a running pod whose probes cannot print it: the present refusal of its script. */
 export const REFUSAL_ANNOTATION = 'cdk8s-stateful/refusal';
 
+/**
+ * On a running primary with continuous backups: `at=`, `backup=` and `waiting=`, in seconds since the epoch. They are the
+ * time of the report, the end of the newest backup in the bucket, and since when WAL waits for its upload, or else 0.
+ */
+export const BACKUP_STATE_ANNOTATION = 'cdk8s-stateful/backup-state';
+
 /** The continuous backups of PostgreSQL, one fact per line: `place=`, and if set `retention=` in days and `encryption=`. */
 export const CONTINUOUS_BACKUPS_ANNOTATION = 'cdk8s-stateful/continuous-backups';
 

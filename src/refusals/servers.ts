@@ -144,7 +144,7 @@ export const SERVER_REFUSALS: readonly Refusal[] = [
   {
     id: 'certificate-unusable',
     problem:
-      'The Secret with the certificate cannot be used: $fault. The server keeps its last files, but a new pod would get these.',
+      'The Secret with the certificate cannot be used: $fault. The server keeps its last files, which work until they expire, but a new pod would get these.',
     steps: [
       {
         text: 'Write a valid tls.crt, its tls.key and the ca.crt of its issuer into the Secret, in one change. Replace no pod until then.',
@@ -152,6 +152,30 @@ export const SERVER_REFUSALS: readonly Refusal[] = [
     ],
     keepsServing: true,
     summary: 'has no usable certificate in its Secret',
+  },
+  {
+    id: 'server-not-started',
+    problem: 'PostgreSQL does not start, and Patroni tries again. Its last error: $error',
+    steps: [
+      { text: 'If a change has caused that, correct or revert the change, and apply that. Then:', command: DELETE_POD },
+      {
+        text: 'If the data of this standby are damaged, and another server is the primary, delete them and copy the primary:',
+        command: 'kubectl exec $POD_NAME -c postgresql -- patronictl reinit $scope $POD_NAME --force',
+      },
+    ],
+  },
+  {
+    id: 'session-blocks',
+    problem:
+      'Queries wait for a lock of the session $pid of the role $role. Its transaction began at $since, and it is $state.',
+    steps: [
+      {
+        text: 'Let its owner end the transaction. Or end the session, which rolls its transaction back:',
+        command: "kubectl exec $POD_NAME -c postgresql -- psql -U postgres -c 'SELECT pg_terminate_backend($pid)'",
+      },
+    ],
+    keepsServing: true,
+    summary: 'has a session that blocks others',
   },
   {
     id: 'slot-behind',

@@ -1,3 +1,4 @@
+import { LIVE_KINDS } from '../../src/diagnose/live/kinds';
 import { findRefusal } from '../../src/refusals';
 import { diagnosisOfText } from '../diagnose/live';
 import { lastRefusal } from '../durability/printed';
@@ -5,7 +6,7 @@ import { Cluster } from '../nodes/cluster';
 import { pause } from '../nodes/processes';
 
 /** The command of docs/how-to/unstick-a-rollout.md. */
-const GET = 'kubectl get all,pvc,pv,sc,volumeattachments,controllerrevisions,nodes,pdb,quota,sa,events -o json';
+const GET = `kubectl get ${LIVE_KINDS.join(',')} -o json`;
 
 export const liveObjects = (cluster: Cluster): Promise<string> => cluster.type(GET);
 
