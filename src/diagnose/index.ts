@@ -6,14 +6,16 @@
  */
 import { groupedBy } from '../manifest/grouped';
 import { unquotedLines } from './causes/logs';
-import { type OtherOutputs, withDisagreement } from './gaps/disagreement';
+import { type OtherOutputs, withDisagreement, withEarlierFailures } from './gaps/disagreement';
 import type { Diagnosed } from './gaps/missing';
-import { missingFor, missingForText } from './gaps/missing';
+import { missingFor, missingForPromises, missingForText } from './gaps/missing';
 import { unexplained, unreadIn } from './gaps/unexplained';
 import { withUnmentioned } from './gaps/unmentioned';
 import type { Clock } from './live/clock';
 import { hasTemplate, withCompleteSets } from './live/complete';
 import { objectKey } from './live/events';
+import { isUsualRefusal } from './live/forbidden';
+import { asksForPromises } from './live/listing';
 import type { LiveObjects } from './live/objects';
 import { liveObjectsOf } from './live/objects';
 import type { PastedLine } from './live/pasted-line';
@@ -22,7 +24,10 @@ import { withSketches } from './live/sketches';
 import { nodeStatus } from './live/status';
 import { otherWorkloads, type Workload } from './live/workload';
 import { answersTo } from './messages';
+import { messagesInStatuses } from './messages/statuses';
 import { withRefusals } from './messages/script-refusals';
+import { promisesOf } from './promises';
+import { searchesBy } from './promises/searched';
 import {
   type Diagnosis,
   type Findings,
@@ -36,6 +41,13 @@ import { applyNextManifests } from './sets/next-manifests';
 import { withAvailability } from './workloads/availability';
 import { withDataLoss } from './workloads/deleted-claims';
 import { workloadDiagnosis } from './workloads/diagnosis';
+import { withWaitingFirstPod } from './workloads/first-pod';
+import { withMissingServices } from './workloads/missing-services';
+import { withOutdatedCrashes } from './workloads/outdated-crashes';
+import { withPausedPatroni } from './workloads/paused-patroni';
+import { withRuleFindings } from './workloads/rule-findings';
+import { withUrgentUpdate } from './workloads/urgent-update';
+import { withGrownClaims, withSmallClaims } from './workloads/volume-sizes';
 import { withKills } from './workloads/kills';
 import { withMissingPods } from './workloads/missing-pods';
 import { withOrderGuard } from './workloads/order-guard';
@@ -50,6 +62,7 @@ import { NOT_RENDERED } from '../manifest/findings';
 import type { ReadResult } from '../manifest/read';
 import { isKind } from '../manifest/registered';
 import type { UnitVersion } from '../plan/units/unit';
+import { type Explorer, EXPLORER } from '../prove/question/explorer';
 import { databaseAround } from './live/own-pods';
 
 export type { Diagnosis, SetDiagnosis } from './report';
@@ -68,21 +81,34 @@ export interface DiagnoseOptions extends ClusterOptions {
   readonly then?: UnitVersion;
   /** @default - the latest time in the input is the present */
   readonly clock?: Clock;
+  /** It decides the stated guarantees. @default - each search is run */
+  readonly explorer?: Explorer;
 }
 
-export function diagnose(input: DiagnoseInput, { then, clock, ...options }: DiagnoseOptions = {}): Diagnosis {
+export function diagnose(
+  input: DiagnoseInput,
+  { then, clock, explorer = EXPLORER, ...options }: DiagnoseOptions = {},
+): Diagnosis {
   const { kubernetes, diagnostics } = whereOf({ ...versionOfNodes(input, options), ...options });
   const given = withCompleteSets(withSketches(input.manifests), kubernetes);
   const changed = then && applyNextManifests(given, then, kubernetes);
   const { takenAt, lines: messages = [], unread: otherLines = [] } = input;
   const lines = [...messages, ...otherLines];
-  const live = liveObjectsOf(changed?.manifests ?? given, { clock, takenAt, lines, applied: changed?.applied });
+  const live = liveObjectsOf(changed?.manifests ?? given, {
+    kubernetes,
+    clock,
+    takenAt,
+    lines,
+    applied: changed?.applied,
+  });
   const otherOutputs = groupedBy(input.repeated ?? [], ({ first }) => objectKey(first));
   const diagnosed = diagnoseAll(live, kubernetes, otherOutputs);
+  const searches = searchesBy(explorer);
   const all = diagnosed.map(({ workload, found: { steps, described: _, ...found } }) => {
     const { kind, name, namespace, where } = workload;
     const change = changed?.changeOf(workload);
     const partOf = databaseAround(live, workload);
+    const promises = promisesOf(live, workload, searches, steps);
     return {
       kind,
       name,
@@ -92,13 +118,15 @@ export function diagnose(input: DiagnoseInput, { then, clock, ...options }: Diag
       evidence: [],
       steps: repairSteps(steps),
       ...found,
+      ...(promises.length > 0 && { promises }),
       ...(change && { then: change }),
       ...(partOf !== undefined && { partOf }),
     };
   });
   const quoted = all.flatMap(({ evidence }) => evidence);
-  const unread = unquotedLines(otherLines, quoted);
-  const answers = answersTo(unquotedLines(messages, quoted), new Set(diagnosed.map(({ found }) => found.state)));
+  const unread = unquotedLines(otherLines, quoted).filter((line) => !isUsualRefusal(line));
+  const said = [...unquotedLines(messages, quoted), ...messagesInStatuses(live)];
+  const answers = answersTo(said, new Set(diagnosed.map(({ found }) => found.state)));
   const rest = unexplained(
     live,
     diagnosed,
@@ -107,13 +135,13 @@ export function diagnose(input: DiagnoseInput, { then, clock, ...options }: Diag
   );
   const sets = all
     .filter(({ kind }) => kind === 'StatefulSet')
-    .map(({ kind: _, ...set }): SetDiagnosis => ({ proof: { states: 0, everyOrder: false }, ...set }));
+    .map(({ kind: _, ...set }): SetDiagnosis => ({ ...set, proof: set.proof ?? { states: 0, everyOrder: false } }));
   const workloads = [
     ...all.filter(({ kind }) => kind !== 'StatefulSet').map(({ proof: _, ...each }): WorkloadDiagnosis => each),
     ...answers,
     ...rest,
   ];
-  const missing = missingFor(live, diagnosed);
+  const missing = [...missingFor(live, diagnosed), ...missingForPromises(live, sets)];
   const read = [...input.diagnostics, ...(then?.diagnostics ?? [])];
   return {
     formatVersion: '1.0',
@@ -125,7 +153,7 @@ export function diagnose(input: DiagnoseInput, { then, clock, ...options }: Diag
     missing: [...missing, ...(missing.length > 0 ? [] : missingForText(live, [...answers, ...rest]))],
     unread: unreadIn(unread),
     diagnostics: [...diagnostics, ...read],
-    exitCode: exitCodeOf([...sets, ...workloads], read),
+    exitCode: exitCodeOf([...sets, ...workloads], read, asksForPromises(live)),
   };
 }
 
@@ -134,10 +162,19 @@ type Amendment = (live: LiveObjects, workload: Workload, found: Findings, output
 /** What the causes of single pods do not show. Each gets the findings of the one before. */
 const AMENDMENTS: readonly Amendment[] = [
   withOrderGuard,
+  withOutdatedCrashes,
+  withWaitingFirstPod,
   withMissingPods,
   withDisagreement,
+  withEarlierFailures,
   withRefusals,
+  withGrownClaims,
+  withPausedPatroni,
+  withMissingServices,
   withAvailability,
+  withSmallClaims,
+  withRuleFindings,
+  withUrgentUpdate,
   withStaleTokens,
   withKills,
   withDataLoss,
@@ -171,10 +208,18 @@ function versionOfNodes({ manifests }: DiagnoseInput, { cluster }: ClusterOption
   return kubernetes === undefined ? {} : { kubernetes };
 }
 
-function exitCodeOf(all: readonly Omit<SetDiagnosis, 'proof'>[], diagnostics: readonly Diagnostic[]): ReportExitCode {
+/** @param needsPromises false for an input that was not meant to show the promises, such as a few pods */
+function exitCodeOf(
+  all: readonly Omit<SetDiagnosis, 'proof'>[],
+  diagnostics: readonly Diagnostic[],
+  needsPromises: boolean,
+): ReportExitCode {
   if (diagnostics.some(({ severity }) => severity === 'error')) return EXIT.unreadable;
   const has = (wanted: State): boolean => all.some(({ state }) => state === wanted);
   if (has('LOSES') || has('STUCK') || all.some(({ then }) => (then?.refused ?? []).length > 0)) return EXIT.failed;
-  const lacksInput = diagnostics.some(({ rule }) => rule === NOT_RENDERED);
+  const verdicts = all.flatMap(({ promises = [] }) => promises).map(({ verdict }) => verdict);
+  if (verdicts.includes('broken')) return EXIT.failed;
+  const lacksInput =
+    diagnostics.some(({ rule }) => rule === NOT_RENDERED) || (needsPromises && verdicts.includes('unknown'));
   return has('UNDECIDED') || lacksInput ? EXIT.inconclusive : EXIT.passed;
 }

@@ -40,6 +40,21 @@ export interface SetChange {
   readonly refused: readonly string[];
 }
 
+/** `unknown`: the input does not show it. */
+export type PromiseVerdict = 'holds' | 'broken' | 'unknown';
+
+/** Whether one stated guarantee or guard holds now. */
+export interface PromiseCheck {
+  /** Such as `stated/survives` or `guard/order`. */
+  readonly id: string;
+  /** Such as `survives the loss of a zone`. */
+  readonly promise: string;
+  readonly verdict: PromiseVerdict;
+  readonly why: Sentence;
+  /** The steps that restore a broken promise, in this order. */
+  readonly steps: readonly RepairStep[];
+}
+
 export interface SetDiagnosis {
   readonly name: string;
   readonly namespace: string;
@@ -54,6 +69,8 @@ export interface SetDiagnosis {
   readonly evidence: readonly Evidence[];
   /** The repair, in this order. Empty if the set needs none, or if no known step helps. */
   readonly steps: readonly RepairStep[];
+  /** Absent if the StatefulSet states no guarantee, and asks for no guard. */
+  readonly promises?: readonly PromiseCheck[];
   /** The states that were explored for the diagnosis and the repair. */
   readonly proof: {
     readonly states: number;
@@ -68,7 +85,7 @@ export interface SetDiagnosis {
 }
 
 /** A Deployment, DaemonSet, Job or single pod, or the subject of a pasted message. Its future is not explored. */
-export interface WorkloadDiagnosis extends Omit<SetDiagnosis, 'proof'> {
+export interface WorkloadDiagnosis extends Omit<SetDiagnosis, 'proof' | 'promises'> {
   readonly kind: string;
   /** The name of the `StatefulDatabase` that wrote it, if the input has that set. */
   readonly partOf?: string;
@@ -115,7 +132,7 @@ export interface Diagnosis {
   readonly unread: readonly Unread[];
   readonly diagnostics: readonly Diagnostic[];
   /**
-   * 0 nothing is stuck or about to lose data, 1 something is, 2 unreadable input, 3 undecided. Computed once, before
+   * 0 nothing is stuck or about to lose data, 1 something is, or a promise is broken, 2 unreadable input, 3 undecided. Computed once, before
    * rendering.
    */
   readonly exitCode: ReportExitCode;

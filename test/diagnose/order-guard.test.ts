@@ -8,7 +8,11 @@ function diagnosed(pods: any[], state: object, isGuarded = true) {
   const diagnosis = diagnosisOf(objects);
   expectValid(diagnosis);
   const [set] = diagnosis.sets;
-  return { state: set.state, namesGuard: JSON.stringify(set).includes('order guard'), last: set.steps.at(-1)?.command };
+  return {
+    state: set.state,
+    namesGuard: JSON.stringify({ ...set, promises: [] }).includes('order guard'),
+    last: set.steps.at(-1)?.command,
+  };
 }
 
 const UPDATE = { revision: NEW, image: 'server:1.1' };

@@ -45,6 +45,7 @@ function answer(engine: DatabaseEngine, change: (pods: any[]) => void, events: o
   change(pods);
   const live: any[] = cluster(pods, { claims: ORDINALS.map(claim), nodes: ORDINALS.map(node) });
   live[0].metadata.annotations = metadata.annotations;
+  live[0].spec.serviceName = spec.serviceName;
   return answerTo([...live, ...objects.filter(({ kind }) => kind === 'Service'), ...events]);
 }
 

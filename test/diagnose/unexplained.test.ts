@@ -186,7 +186,9 @@ test.each([
     ]),
   ],
 ])('%s leaves the answer good', (_, text) => {
-  expect(flat(diagnosisOfText(text))).toMatch(/^StatefulSets: 1 settled. Exit 0: nothing is stuck. $/);
+  expect(flat(diagnosisOfText(text))).toMatch(
+    /^StatefulSets: 1 settled. Exit 0: nothing is stuck in these objects\. [^.]*\. $/,
+  );
 });
 
 test('the last line speaks only of what the input has shown', () => {

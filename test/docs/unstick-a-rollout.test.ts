@@ -59,7 +59,7 @@ test('the commands with files work', () => {
 });
 
 test('the page has the command that gets the objects', () => {
-  expect(page).toContain(`kubectl get ${LIVE_KINDS.join(',')} -o yaml | ${PIPED}`);
+  expect(page).toContain(`kubectl get ${LIVE_KINDS.join(',')} -o yaml 2>&1 | ${PIPED}`);
   expect(shown.length).toBeGreaterThan(2);
 });
 

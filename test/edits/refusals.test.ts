@@ -41,9 +41,9 @@ const CAUSES = {
     volume-full standby-without-room`,
   'an edit during a recovery':
     'failover-during-recovery postgresql-not-standalone upgrade-before-primary backup-before-restore',
-  'a value that only the server can judge': 'parameter-rejected',
+  'a value that only the server can judge': 'parameter-rejected server-not-started',
   'the files of another workload, of whose PVC plan warns': 'other-data mysql-other-data valkey-snapshot-only',
-  'a subscriber, or a statement of an administrator': 'slot-behind slot-lost parameter-overridden',
+  'a subscriber, or a statement of an administrator': 'slot-behind slot-lost parameter-overridden session-blocks',
   'the content of a Secret': 'certificate-unusable',
   'an earlier merge': 'upgrade-taken-back failover-upgrade-taken-back migration-not-current',
   'the data or the backups': `upgrade-failed failover-upgrade-failed restore-target-has-data backup-missing backup-damaged

@@ -1,5 +1,5 @@
 /** The texts below the options of a command in its `--help`. The options themselves stand in commands.ts. */
-import { LIVE_KINDS } from '../../diagnose/live/kinds';
+import { diagnosePipe } from '../../diagnose/live/kinds';
 import { EXIT } from '../../manifest/exit-code';
 
 type Meanings = { readonly [code in keyof typeof EXIT]?: string };
@@ -28,7 +28,7 @@ export const PLAN_EXIT_CODES = exitCodes({
 
 export const DIAGNOSE_EXIT_CODES = exitCodes({
   passed: 'nothing is stuck',
-  failed: 'a workload is stuck, or about to lose data',
+  failed: 'a workload is stuck or about to lose data, or a promise does not hold',
   unreadable: 'usage error or unreadable input',
   inconclusive: 'undecided: the input does not show enough',
 });
@@ -41,7 +41,7 @@ export const VERIFY_EXIT_CODES = exitCodes({
 });
 
 /** The command that pipes live objects into `diagnose`. */
-export const DIAGNOSE_PIPE = `kubectl get ${LIVE_KINDS.join(',')} -o yaml | npx --no cdk8s-stateful diagnose`;
+export const DIAGNOSE_PIPE = diagnosePipe();
 
 export const DIAGNOSE_EXAMPLE = `Example:
   ${DIAGNOSE_PIPE}

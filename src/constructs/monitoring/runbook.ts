@@ -1,5 +1,5 @@
 /** Leads from each alert to its section of docs/how-to/on-call.md. test/docs/on-call.test.ts holds the two together. */
-import { LIVE_KINDS } from '../../diagnose/live/kinds';
+import { diagnosePipe } from '../../diagnose/live/kinds';
 
 const PAGE = 'https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/how-to/on-call.md';
 
@@ -58,7 +58,7 @@ export function runbookAnnotations(
   page: string = PAGE,
 ): { description: string; runbook_url: string } {
   const { anchor, effect } = SECTIONS.find(({ alerts }) => alerts.includes(alert))!;
-  const command = `kubectl get ${LIVE_KINDS.join(',')} -o yaml${namespace ? ` -n ${namespace}` : ''} | npx --no cdk8s-stateful diagnose`;
+  const command = diagnosePipe(namespace ? ` -n ${namespace}` : '');
   return {
     description: `${effect}. First run${namespace ? '' : ', in the namespace of the database'}: ${command}`,
     runbook_url: `${page}#${anchor}`,

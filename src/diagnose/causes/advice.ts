@@ -33,6 +33,9 @@ export function refusalSteps({ steps }: Refusal, namespace: string): Step[] {
 /** A repair in words, outside of the template. */
 export const manualRemedy = (missing: Sentence): Remedy => ({ steps: [{ words: missing }], changes: 'cause' });
 
+/** In the place of a remedy. A guess could make it worse. */
+export const NOT_KNOWN = 'diagnose does not know this message, and so has no repair for it';
+
 /** A list of names that stays short. */
 export const namesText = (names: readonly string[]): string =>
   names.length <= 5 ? names.join(', ') : `${names.slice(0, 3).join(', ')} and ${names.length - 3} more`;

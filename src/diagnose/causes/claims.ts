@@ -1,5 +1,5 @@
 /** Claims without a volume, and claims that are stuck in Terminating. */
-import { readOnlyStep, manualRemedy, rebindStep, retainSteps } from './advice';
+import { readOnlyStep, manualRemedy, rebindStep, retainSteps, withRetry } from './advice';
 import type { Cause, CauseRule, Explained, PodContext, Remedy } from './cause';
 import { isLate, quoted } from './cause';
 import { CLUSTER, kubectl, patched } from '../../advice/kubectl';
@@ -8,12 +8,14 @@ import { typed } from '../../manifest/api/typed';
 import type { ObjectReference } from '../../manifest/api/types';
 import { claimSpec, classNameOf, volumeSpec } from '../../manifest/claims';
 import { groupedBy } from '../../manifest/grouped';
-import type { JsonObject } from '../../manifest/json';
+import { RELEASE } from '../../manifest/guards/names';
+import { listsClaim, markersIn } from '../../manifest/guards/recognize';
+import { fieldAt, type JsonObject } from '../../manifest/json';
 import { annotationsOf, metadataOf, objectName } from '../../manifest/metadata';
 import { perObject } from '../../manifest/per-object';
 import { quantityOf, quantityText } from '../../manifest/quantity';
 import { eventsAbout } from '../live/events';
-import { createdAt, isTerminating, uidOf } from '../live/metadata';
+import { createdAt, isTerminating, ownersOf, uidOf } from '../live/metadata';
 import type { LiveObjects } from '../live/objects';
 import { isApplied } from '../live/objects';
 import { nodeNameOf } from '../live/pod';
@@ -244,6 +246,22 @@ export const keptClaim: CauseRule<PodContext> = (context): Cause | undefined => 
   if (claim === undefined || finalizers === '' || nodeNameOf(pod ?? {}) !== '') return undefined;
   const name = objectName(claim);
   const volume = volumeNameOf(claim);
+  const known = {
+    id: 'claim-finalizer',
+    stage: 'old claim',
+    which: `whose old PVC ${name} is stuck in Terminating`,
+    evidence: [{ object: `PersistentVolumeClaim ${name}`, reason: 'metadata.finalizers', message: finalizers }],
+  } as const;
+  const copy = copyInProgress(context, claim);
+  if (copy !== undefined) {
+    return {
+      ...known,
+      why: `a ${copy} of this PVC is not finished, and may become the only copy of its data: leave the finalizer`,
+      remedy: manualRemedy(
+        `wait for the ${copy}, whose status says if it fails. Only if nobody needs it, delete it; its controller then lets the PVC go`,
+      ),
+    };
+  }
   // The patch deletes the claim. `kubectl wait --for=delete` could find the new one of that name, and wait in vain.
   const steps = [
     ...(volume === '' ? [] : retainSteps(volume, live.find('PersistentVolume', volume))),
@@ -254,12 +272,58 @@ export const keptClaim: CauseRule<PodContext> = (context): Cause | undefined => 
     },
   ];
   return {
-    id: 'claim-finalizer',
-    stage: 'old claim',
-    which: `whose old PVC ${name} is stuck in Terminating`,
+    ...known,
     why: `the finalizer ${finalizers} blocks its deletion, and the new pod needs a new PVC of that name`,
-    evidence: [{ object: `PersistentVolumeClaim ${name}`, reason: 'metadata.finalizers', message: finalizers }],
     remedy: { steps, changes: 'cause' },
+  };
+};
+
+/** The finalizers of CSI's snapshot controller and provisioner, while they read a PVC. */
+const BEING_COPIED = {
+  VolumeSnapshot: 'snapshot.storage.kubernetes.io/pvc-as-source-protection',
+  clone: 'provisioner.storage.kubernetes.io/cloning-protection',
+};
+
+/** A finalizer is left over only if the input has the snapshots of the PVC, and all are ready. */
+function copyInProgress({ live, workload }: PodContext, claim: JsonObject): string | undefined {
+  const [copy] =
+    Object.entries(BEING_COPIED).find(([, finalizer]) => metadataOf(claim).finalizers?.includes(finalizer)) ?? [];
+  const snapshots = live
+    .ofKind(copy ?? '', workload.namespace)
+    .filter(({ raw }) => fieldAt(raw.spec, ['source', 'persistentVolumeClaimName']) === objectName(claim));
+  return snapshots.length > 0 && snapshots.every(({ raw }) => fieldAt(raw.status, ['readyToUse']) === true)
+    ? undefined
+    : copy;
+}
+
+/** With `whenScaled: Delete`, the PVC of a removed pod waits for the garbage collector, which deletion protection refuses. */
+export const protectedOldClaim: CauseRule<PodContext> = (context) => {
+  const { live, workload, name: podName } = context;
+  const markers = markersIn(live.manifests.others).get(workload.namespace) ?? [];
+  const isKept = (claim: JsonObject): boolean =>
+    ownersOf(claim).some(({ kind, name }) => kind === 'Pod' && name === podName) &&
+    !isTerminating(claim) &&
+    markers.some((marker) => listsClaim(marker, objectName(claim)));
+  const kept = claimsOfPod(context).filter(isKept);
+  if (kept.length === 0) return undefined;
+  const names = kept.map(objectName);
+  const deletion = {
+    first: `make sure that nobody needs the data that ${podName} had before the scale-down`,
+    commands: [
+      kubectl(workload, ['annotate', 'pvc', ...names, RELEASE]),
+      kubectl(workload, ['delete', 'pvc', ...names, '--ignore-not-found']),
+    ],
+    cost: `deletes these data, as whenScaled: Delete asks; ${podName} gets an empty volume`,
+  };
+  return {
+    id: 'protected-claim',
+    stage: 'creation',
+    which: `whose old PVC ${names.join(', ')} is kept by deletion protection`,
+    why: 'whenScaled: Delete gave the PVC to the removed pod, and the controller waits for its deletion, which the API server refuses. To avoid that, write whenScaled: Retain',
+    evidence: [
+      { object: `PersistentVolumeClaim ${names[0]}`, reason: 'metadata.ownerReferences', message: `Pod/${podName}` },
+    ],
+    remedy: withRetry(context, { steps: [deletion], changes: 'cause' }),
   };
 };
 

@@ -1,5 +1,5 @@
 /** Pods that the controller cannot create, because the API server refuses them. */
-import { readOnlyStep, manualRemedy, templateChange, withRetry } from './advice';
+import { readOnlyStep, manualRemedy, NOT_KNOWN, templateChange, withRetry } from './advice';
 import type { Cause, Explained, PodContext } from './cause';
 import { firstAnswer } from './cause';
 import { overQuota } from './quota';
@@ -23,7 +23,12 @@ export function refused(context: PodContext, evidence: Evidence): Cause | undefi
   if (/pvc \S+ is being deleted$/.test(error)) return undefined;
   const explained = firstAnswer(REFUSALS, context, error);
   if (explained === 'gone') return undefined;
-  const cause = explained ?? ofTemplate(context, 'a pod template that the API server accepts');
+  const isOfTemplate = evidence.reason === 'spec.template' || /is invalid: |is forbidden: /.test(error);
+  const cause: Explained =
+    explained ??
+    (isOfTemplate
+      ? ofTemplate(context, 'a pod template that the API server accepts')
+      : { which: 'which is not created', why: NOT_KNOWN });
   const { template = NO_TEMPLATE, observedTemplate } = context.workload;
   if (observedTemplate !== undefined && cause.persistsIn?.(template) === false) return undefined;
   return { id: 'refused', stage: 'creation', evidence: [evidence], ...cause };

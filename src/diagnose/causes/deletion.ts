@@ -2,6 +2,7 @@
 import { readOnlyStep, manualRemedy } from './advice';
 import type { Cause, CauseRule, ExistingPod, Remedy } from './cause';
 import { isLate, quoted } from './cause';
+import { orNewVolume } from './new-volume';
 import { CLUSTER, kubectl, patched } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
 import { UNREACHABLE } from '../../environment/placement/tolerations';
@@ -11,7 +12,7 @@ import { metadataOf } from '../../manifest/metadata';
 import { podSpec } from '../../manifest/workloads';
 import { isTerminating, uidOf } from '../live/metadata';
 import { hasEnded, isReady, liveContainers, nodeNameOf, podPhase } from '../live/pod';
-import { conditionOf, readinessChangedAt } from '../live/status';
+import { conditionOf, podStatus, readinessChangedAt } from '../live/status';
 import { isNodeDown, isTiedTo, volumesOfPod } from '../live/storage';
 import { durationText, secondsIn } from '../live/time';
 import type { Evidence } from '../report';
@@ -37,7 +38,11 @@ function isMarkedLost({ pod, events }: ExistingPod): boolean {
     containers.every((container) => container.isReady || container.isInit);
   const hasGates = (podSpec(pod).readinessGates ?? []).length > 0;
   const isUnready = conditionOf(pod, 'Ready')?.status === 'False';
-  return (isStale && isUnready && !hasGates) || (!isReady(pod) && events[0]?.reason === 'NodeNotReady');
+  // kubectl prints the state Unknown for a pod that is being deleted from a lost node (printers.go:printPod).
+  const isUnknown =
+    podPhase(pod) === 'Unknown' ||
+    (['Unknown', 'NodeLost'].includes(podStatus(pod).reason ?? '') && containers.length === 0);
+  return isUnknown || (isStale && isUnready && !hasGates) || (!isReady(pod) && events[0]?.reason === 'NodeNotReady');
 }
 
 /** A deleted pod disappears once its kubelet reports that it has stopped. The kubelet of a lost node never does. */
@@ -57,12 +62,16 @@ export const lostNode: CauseRule = (context) => {
     which: `which is Terminating on ${name}, a node that ${state}`,
     why: 'a pod is removed only when its kubelet confirms that it has stopped',
     evidence: nodeEvidence(name, node),
-    remedy: node !== undefined && isTiedTo(context, name) ? returnOf(name) : removal(context, node),
+    remedy: node !== undefined && isTiedTo(context, name) ? returnOf(context) : removal(context, node),
   };
 };
 
-const returnOf = (node: string): Remedy =>
-  manualRemedy(`bring ${node} back: no other node reaches the volume, so a forced deletion does not help`);
+const returnOf = (context: ExistingPod): Remedy =>
+  orNewVolume(
+    context,
+    `bring ${nodeNameOf(context.pod)} back: no other node reaches the volume, so a forced deletion does not help`,
+    forcedDeletion(context),
+  );
 
 /** With the taint, Kubernetes deletes the node's pods and detaches its volumes without the kubelet (KEP-2268). */
 export const outOfService = (node: string): Step => ({
@@ -71,19 +80,22 @@ export const outOfService = (node: string): Step => ({
   cost: `removes all pods of ${node} and detaches its volumes; take the taint off when the node is back`,
 });
 
-/** After a forced deletion, an attached volume would stay with the old node for six more minutes. */
-function removal(context: ExistingPod, node: JsonObject | undefined): Remedy {
-  const { pod, name, workload } = context;
-  const isAttached = node !== undefined && volumesOfPod(context).some((volume) => volumeSpec(volume).csi !== undefined);
-  const held = finalizersOf(pod).length === 0 ? [] : [finalizerRemoval(context)];
+function forcedDeletion({ pod, name, workload }: ExistingPod): Step {
   // `kubectl delete` would wait for the finalizers.
-  const options = ['--grace-period=0', '--force', ...(held.length === 0 ? [] : ['--wait=false'])];
-  const forced: Step = {
+  const options = ['--grace-period=0', '--force', ...(finalizersOf(pod).length === 0 ? [] : ['--wait=false'])];
+  return {
     first: `make sure that ${nodeNameOf(pod)} is off, or two processes write to one volume`,
     commands: [kubectl(workload, ['delete', 'pod', name, ...options])],
     cost: `${name} is removed without a shutdown; its PVCs stay`,
   };
-  return { steps: [isAttached ? outOfService(nodeNameOf(pod)) : forced, ...held], changes: 'pod' };
+}
+
+/** After a forced deletion, an attached volume would stay with the old node for six more minutes. */
+function removal(context: ExistingPod, node: JsonObject | undefined): Remedy {
+  const { pod } = context;
+  const isAttached = node !== undefined && volumesOfPod(context).some((volume) => volumeSpec(volume).csi !== undefined);
+  const held = finalizersOf(pod).length === 0 ? [] : [finalizerRemoval(context)];
+  return { steps: [isAttached ? outOfService(nodeNameOf(pod)) : forcedDeletion(context), ...held], changes: 'pod' };
 }
 
 const finalizersOf = (pod: JsonObject): readonly string[] => metadataOf(pod).finalizers ?? [];
@@ -162,13 +174,20 @@ export const silentNode: CauseRule = (context) => {
     which: `whose node ${name === '' ? '' : `${name} `}${downText(node)}`,
     why: [
       ...(Number.isNaN(since) ? [] : [`that began ${durationText(live.now - since)} ago`]),
+      ...(node === undefined && context.workload.kind === 'StatefulSet'
+        ? ['a StatefulSet replaces no pod whose node does not answer']
+        : []),
       `${podName} may still run there, so force nothing while the node is on`,
     ].join('; '),
     evidence: node === undefined && event !== undefined ? [quoted(event)] : nodeEvidence(name, node),
     ...(!isStuck && { isUndecided: true }),
-    ...(name !== '' && { look: readOnlyStep(kubectl(CLUSTER, ['describe', 'node', name])) }),
+    look: readOnlyStep(
+      name === ''
+        ? kubectl(context.workload, ['describe', 'pod', podName])
+        : kubectl(CLUSTER, ['describe', 'node', name]),
+    ),
     ...(isStuck && {
-      remedy: isTiedTo(context, name) ? returnOf(name) : { steps: [outOfService(name)], changes: 'pod' },
+      remedy: isTiedTo(context, name) ? returnOf(context) : { steps: [outOfService(name)], changes: 'pod' },
     }),
   };
 };

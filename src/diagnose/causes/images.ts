@@ -1,14 +1,24 @@
 /** Images that cannot be pulled, told apart by the error of the container runtime. */
-import { containerPatch, readOnlyStep, manualRemedy, templateChange, templatePatch, thenDelete } from './advice';
+import {
+  containerPatch,
+  readOnlyStep,
+  manualRemedy,
+  NOT_KNOWN,
+  templateChange,
+  templatePatch,
+  thenDelete,
+} from './advice';
 import type { CauseRule, ExistingPod, Explained, Remedy } from './cause';
 import { architectureRemedy, fullDisk } from './node-faults';
 import { kubectl } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
+import { NEWEST_DEFAULTS } from '../../defaults/features';
 import { correctedReference, registryOf } from '../../images/reference';
 import { withdrawalOf } from '../../images/registries';
 import type { PodSpec } from '../../manifest/api/types';
 import { podSpec } from '../../manifest/workloads';
 import { isApplied } from '../live/objects';
+import { isOwnWorkload } from '../live/own-pods';
 import type { LiveContainer } from '../live/pod';
 import { findContainer, liveContainers, nodeNameOf } from '../live/pod';
 
@@ -31,7 +41,11 @@ export const images: CauseRule = (context) => {
   const container = liveContainers(context.pod).find(({ reason }) => REASONS.includes(reason));
   if (container === undefined) return undefined;
   // The event has the error, while the container's state often says only that the kubelet retries.
-  const event = context.events.find(({ message }) => message.startsWith(`Failed to pull image "${container.image}`));
+  const event = context.events.find(
+    ({ message }) =>
+      ['pull', 'inspect'].some((verb) => message.startsWith(`Failed to ${verb} image "${container.image}`)) ||
+      (container.reason === 'ImageInspectError' && message.startsWith('Failed to inspect image')),
+  );
   const message = event?.message ?? container.message;
   // Names can contain anything, such as `app:401`.
   const error = `${container.reason} ${container.image === '' ? message : message.replaceAll(container.image, '')}`;
@@ -93,9 +107,23 @@ const unknown: Explanation = (context, container) => ({
         why: 'only the events of the pod have the error of the registry',
         look: readOnlyStep(kubectl(context.workload, ['describe', 'pod', context.name])),
       }
-    : { remedy: otherImage(context, container) }),
+    : { why: NOT_KNOWN }),
   prefersUndo: true,
 });
+
+/** CRI-O from 1.34 on, and Podman's library before it, do not guess the registry of a name such as `postgres:17`. */
+const shortName: Explanation = (context, container) => {
+  const { image } = container;
+  const full = `${HUB}/${image.includes('/') ? '' : 'library/'}${image}`;
+  return {
+    which: `${whose(container)} names no registry, and CRI-O on its node does not guess one`,
+    why: `if the image is from Docker Hub, its name has to begin with ${HUB}${isOwnWorkload(context.workload) ? `, as ${NEWEST_DEFAULTS} writes it` : ''}`,
+    remedy:
+      image === ''
+        ? manualRemedy('the name of the image with its registry, such as docker.io')
+        : otherImage(context, container, full),
+  };
+};
 
 const pullSecretsIn = (spec: PodSpec): string[] =>
   (spec.imagePullSecrets ?? []).map((reference) => reference.name ?? '');
@@ -196,6 +224,7 @@ const unreachable: Explanation = ({ pod }, container) => ({
 /** The first match wins: a message can have several codes, such as `NotFound` for another platform. */
 const EXPLANATIONS: readonly (readonly [error: RegExp, explanation: Explanation])[] = [
   [/ErrImageNeverPull/, never],
+  [/short name mode is enforcing|short-name .{0,300}did not resolve|short-name resolution enforced/, shortName],
   [/InvalidImageName/, invalid],
   [/no space left on device/, (context) => ({ ...fullDisk(context), persistsIn: undefined })],
   [/no match for platform|no matching manifest for|no image found in (?:image index|manifest list)/, otherPlatform],

@@ -1,7 +1,7 @@
 /** The rules that look for causes, in the order in which they are asked. */
 import type { Cause, CauseRule, PodContext } from './cause';
 import { firstAnswer } from './cause';
-import { keptClaim, lostVolume, unbound } from './claims';
+import { keptClaim, lostVolume, protectedOldClaim, unbound } from './claims';
 import { crashes } from './crashes';
 import { initContainer } from './long-init';
 import { notCreated } from './not-created';
@@ -74,7 +74,13 @@ export function contextOf(
 export function causeOf(context: PodContext, refusal?: Evidence): Cause | undefined {
   const { pod } = context;
   if (pod === undefined) {
-    return (refusal && refused(context, refusal)) ?? keptClaim(context) ?? lostVolume(context) ?? unbound(context);
+    return (
+      (refusal && refused(context, refusal)) ??
+      keptClaim(context) ??
+      protectedOldClaim(context) ??
+      lostVolume(context) ??
+      unbound(context)
+    );
   }
   const existing = { ...context, pod };
   const cause = withAwaitedPods(existing, firstAnswer(RULES, existing), (awaited) => {

@@ -1,6 +1,6 @@
 /** Containers that the kubelet cannot create or start. */
 import { missingReferenceCause, parseMissingReference } from './absent';
-import { containerPatch, readOnlyStep, templateChange } from './advice';
+import { containerPatch, NOT_KNOWN, readOnlyStep, templateChange } from './advice';
 import type { CauseRule, ExistingPod, Explained } from './cause';
 import { securityOf, userOf } from './container-user';
 import { fullDisk } from './node-faults';
@@ -27,9 +27,7 @@ export const notCreated: CauseRule = (context) => {
   return {
     ...known,
     which: `whose ${containerText(container)} cannot be started`,
-    ...(message === ''
-      ? { look: readOnlyStep(kubectl(workload, ['describe', 'pod', name])) }
-      : { remedy: templateChange(workload, { words: 'a container without this error' }) }),
+    ...(message === '' ? { look: readOnlyStep(kubectl(workload, ['describe', 'pod', name])) } : { why: NOT_KNOWN }),
     persistsIn: () => hasReadyTwin(context),
     prefersUndo: true,
   };

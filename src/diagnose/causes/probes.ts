@@ -258,11 +258,17 @@ export const readiness: CauseRule = (context) => {
   const closed = wasReady ? undefined : wrongPort(context, container, 'readinessProbe', failure);
   const look = logStep(context, container);
   if (!isLate(context, since, PATIENCE + delay)) {
-    const why = `that has lasted ${durationText(live.now - since)}: ask again if it stays so`;
+    const lasted = `that has lasted ${durationText(live.now - since)}`;
+    const why =
+      container.restarts > 1
+        ? `${lasted}, and it has restarted ${container.restarts} times`
+        : `${lasted}: ask again if it stays so`;
     const which = closed?.which ?? `whose ${containerText(container)} runs and is not ready`;
     const young: Cause = { ...known, id: 'young', which, why, movesUntil: since + delay };
     const isDoubtful = closed !== undefined || container.restarts > 0 || hasLostReadiness;
-    return isDoubtful ? { ...young, look, isUndecided: true } : young;
+    return isDoubtful
+      ? { ...young, look: logStep(context, container, container.restarts > 1), isUndecided: true }
+      : young;
   }
   const explained = closed ?? refusedPassword(context, failure);
   if (explained !== undefined) return explained;

@@ -1,22 +1,31 @@
 /** Pods that cannot be scheduled: the scheduler's reasons, and the steps that remove them. */
-import { readOnlyStep, manualRemedy, templateChange, thenDelete } from './advice';
+import { readOnlyStep, manualRemedy, namesText, NOT_KNOWN, templateChange, thenDelete } from './advice';
 import type { CauseRule, ExistingPod, Explained, Remedy } from './cause';
 import { firstAnswer, isLate, quoted } from './cause';
 import { hasFreeVolume, pendingClaimsOf, unexplainedClaim, volumeText, withoutVolume } from './claims';
 import { candidatesOf, closedNodes, isOpenNow, isPlacedAlike } from './closed-nodes';
 import { tooFewNodes } from './database';
+import { moveVolume, orNewVolume } from './new-volume';
 import { otherUsers } from './volumes';
 import { kubectl, patched } from '../../advice/kubectl';
 import type { PodSpec } from '../../manifest/api/types';
 import type { JsonObject } from '../../manifest/json';
 import { objectName, sortedEntries } from '../../manifest/metadata';
 import { quantityOf, quantityText } from '../../manifest/quantity';
-import { claimNames, containersInStartOrder, podSpec } from '../../manifest/workloads';
+import { claimNames, containersInStartOrder, podSpec, setSpec } from '../../manifest/workloads';
 import { eventsAbout } from '../live/events';
-import { controllerIn, ownersOf, uidOf } from '../live/metadata';
-import { liveContainers, nodeNameOf, podPhase, requestIn, startOf } from '../live/pod';
+import { listsAll } from '../live/listing';
+import { controllerIn, isTerminating, ownersOf, uidOf } from '../live/metadata';
+import { isReady, liveContainers, nodeNameOf, podPhase, requestIn, startOf } from '../live/pod';
 import { commonStatus, conditionOf, nodeStatus } from '../live/status';
-import { claimsOfPod, nodesReaching, nodeAffinityTerms, volumesOfPod, zoneLabelsOf } from '../live/storage';
+import {
+  claimsOfPod,
+  isLocalVolume,
+  nodesReaching,
+  nodeAffinityTerms,
+  volumesOfPod,
+  zoneLabelsOf,
+} from '../live/storage';
 import type { Evidence } from '../report';
 
 /** Undefined if the reason does not apply. */
@@ -50,7 +59,7 @@ export const scheduling: CauseRule = (context) => {
   return {
     ...known,
     evidence,
-    ...(answer ?? { which: 'which cannot be scheduled', remedy: manualRemedy('a node that takes it') }),
+    ...(answer ?? { which: 'which cannot be scheduled', why: NOT_KNOWN }),
   };
 };
 
@@ -61,7 +70,8 @@ const NODE_PROVISION_SECONDS = 900;
 const withoutPreemption = (message: string): string =>
   message.replace(/ (?:no new claims to deallocate, )?preemption: .*$/s, '');
 
-const UNBOUND = /unbound (?:immediate )?PersistentVolumeClaims/;
+const UNBOUND = /unbound (?:immediate )?PersistentVolumeClaims|PersistentVolumeClaims? is not bound|binding volumes: /;
+const OUT_OF_REACH = /volume node affinity conflict|no available volume zone|PersistentVolume's node affinity/;
 const NO_VOLUME = /didn't find available persistent volumes to bind/;
 const LOST = /bound to non-existent persistentvolume "([^"]*)"/;
 const NO_CLAIM = /persistentvolumeclaim "([^"]*)" (not found|is being deleted)/;
@@ -73,6 +83,9 @@ function isOutdated(context: ExistingPod, message: string): boolean {
   const knowsClaims = claims.length > 0 && claimsOfPod(context).length === claims.length;
   const areBoundSoon = knowsClaims && pending.every((claim) => hasFreeVolume(context, claim));
   if (UNBOUND.test(message)) return areBoundSoon || !isLate(context, startOf(pod)) || live.applied.some(isStorage);
+  const keepsVolume = claimsOfPod(context).some((claim) => !isTerminating(claim) && !pending.includes(claim));
+  if (OUT_OF_REACH.test(message) && claims.length > 0 && !keepsVolume && listsAll(live, 'PersistentVolumeClaim'))
+    return true;
   if (NO_VOLUME.test(message) && areBoundSoon && live.applied.some(isStorage)) return true;
   if (live.find('PersistentVolume', LOST.exec(message)?.[1] ?? '') !== undefined) return true;
   const [, claim, state] = NO_CLAIM.exec(message) ?? [];
@@ -152,9 +165,7 @@ function endOf({ workload: { namespace } }: ExistingPod, user: JsonObject): Reme
 }
 
 const outOfReach: Explanation = (context, message) => {
-  const isReported = /volume node affinity conflict|no available volume zone|PersistentVolume's node affinity/.test(
-    message,
-  );
+  const isReported = OUT_OF_REACH.test(message);
   const hasNodes = context.live.ofKind('Node').length > 0;
   const isKnown = hasNodes && volumesOfPod(context).length > 0;
   // On some nodes the volume is always out of reach. That is the cause only if no other reason is left.
@@ -168,11 +179,43 @@ const outOfReach: Explanation = (context, message) => {
   const requirements = [...new Set(labels.map(({ key, values }) => `${key}=${(values ?? []).join(',')}`))];
   const of = context.claims.length === 0 ? '' : ` of ${context.claims.join(', ')}`;
   return {
+    id: 'unreachable-volume',
     which: 'whose volume is in a zone or on a node where the pod cannot run',
     why: 'a volume does not move; deleting its PVC would give the pod an empty one',
-    remedy: manualRemedy(
+    remedy: orNewVolume(
+      context,
       `a node that reaches the volume${of}${requirements.length === 0 ? '' : ` (${requirements.join(', ')})`}`,
     ),
+  };
+};
+
+/** A rule that came after the volumes: the pod may not join its peers, and its volume does not let it leave them. */
+const crowdedVolume: Explanation = (context, message) => {
+  const { live, workload, pod, name } = context;
+  const rule = /topology spread/.test(message)
+    ? 'topology spread'
+    : /anti-affinity rules/.exec(message) && 'anti-affinity';
+  const reaching = nodesReaching(context);
+  if (!rule || !OUT_OF_REACH.test(message) || reaching.length === 0 || reaching.length === live.ofKind('Node').length)
+    return undefined;
+  const others = workload.pods.filter((each) => each !== pod);
+  const beside = others.filter((each) => reaching.some((node) => objectName(node) === nodeNameOf(each)));
+  // Otherwise a node is missing or closed, and the volume is where it belongs.
+  const isCrowded = beside.length > 0 && !/Insufficient|unschedulable|Too many|taint(?! \{node-role)/.test(message);
+  const place = volumesOfPod(context).some(isLocalVolume) ? 'node' : 'zone';
+  const terms = podSpec(pod).affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
+  // Another node in the same zone helps then.
+  const isByNode =
+    place === 'zone' && rule === 'anti-affinity' && !terms.some(({ topologyKey }) => topologyKey.endsWith('/zone'));
+  if (!isCrowded || isByNode) return undefined;
+  const why = `the rule allows no further pod beside ${namesText(beside.map(objectName))}, and a volume does not move`;
+  const isSafe = others.every(isReady) && others.length + 1 >= (setSpec(workload.object).replicas ?? Infinity);
+  return {
+    which: `whose volume is in a ${place} that its ${rule} forbids`,
+    why: `${why}. Take the rule back, or replace the volumes one at a time: run diagnose again when ${name} is ready`,
+    remedy: isSafe
+      ? { steps: moveVolume(context, place), changes: 'cause' }
+      : manualRemedy(`take the rule back${thenDelete(context)}`),
   };
 };
 
@@ -260,6 +303,7 @@ const EXPLANATIONS: readonly Explanation[] = [
   claimAnswer,
   onePodOnly,
   outOfReach,
+  crowdedVolume,
   (context, message) => closedNodes(context, message, 'certain'),
   insufficientResources,
   simple(/Too many pods/, 'which finds no node with room for another pod', 'a node with room for another pod'),

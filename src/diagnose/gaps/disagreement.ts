@@ -1,5 +1,6 @@
 /** A workload is settled only if all that was read agrees: its pods, its own counts, and every output that shows it. */
 import { typed } from '../../manifest/api/typed';
+import { unique } from '../../manifest/grouped';
 import type { JsonObject } from '../../manifest/json';
 import { objectName } from '../../manifest/metadata';
 import type { WrittenObject } from '../../manifest/objects';
@@ -7,7 +8,7 @@ import type { RepeatedObject } from '../../manifest/read';
 import { declaredReplicas, podSpec } from '../../manifest/workloads';
 import { type Named, objectKey } from '../live/events';
 import type { LiveObjects } from '../live/objects';
-import { isReady } from '../live/pod';
+import { isReady, podState } from '../live/pod';
 import type { Workload } from '../live/workload';
 import type { Evidence, Findings } from '../report';
 
@@ -31,6 +32,35 @@ export function withDisagreement(
     why: ['the outputs are of different times, or its selector does not match these pods, or its controller is down'],
     evidence: evidence.slice(0, 1),
   };
+}
+
+/** The states of a row after which a pod begins again. */
+const FAILURES = new Map([
+  ['OOMKilled', 'run out of memory'],
+  ['Evicted', 'been evicted'],
+  ['CrashLoopBackOff', 'crashed'],
+  ['Error', 'crashed'],
+]);
+
+/** The last row of `kubectl get -w` shows a young pod, also if that pod fails again and again. */
+export function withEarlierFailures(
+  _: LiveObjects,
+  workload: Workload,
+  found: Findings,
+  outputs: OtherOutputs,
+): Findings {
+  if (found.state !== 'MOVES') return found;
+  const why = workload.pods
+    .filter((pod) => !isReady(pod))
+    .flatMap((pod) => {
+      const name = objectName(pod);
+      const earlier = outputs.get(objectKey({ kind: 'Pod', name, namespace: workload.namespace })) ?? [];
+      const failures = unique(earlier.flatMap(({ second }) => FAILURES.get(podState(second.raw)) ?? []).reverse());
+      return failures.length === 0
+        ? []
+        : `earlier in the input, ${name} has ${failures.join(' and ')}, so it may fail again`;
+    });
+  return why.length === 0 ? found : { ...found, state: 'UNDECIDED', why };
 }
 
 /** Rows after a row are the history that `kubectl get -w` prints, and do not count. */

@@ -1,13 +1,15 @@
 /** Objects that the input lacks: what `diagnose` assumes about them, and the command that prints them. */
 import { kubectl } from '../../advice/kubectl';
-import { groupedBy } from '../../manifest/grouped';
+import { BINDING_KIND, POLICY_KIND } from '../../manifest/guards/objects';
+import { groupedBy, unique } from '../../manifest/grouped';
 import { claimNames, podSpec } from '../../manifest/workloads';
 import { LIVE_KINDS } from '../live/kinds';
+import { asksForPromises } from '../live/listing';
 import { isTerminating, uidOf } from '../live/metadata';
 import type { LiveObjects } from '../live/objects';
 import { isReady, nodeNameOf, podPhase, revisionOfPod } from '../live/pod';
 import type { Workload } from '../live/workload';
-import type { Findings, Missing, WorkloadDiagnosis } from '../report';
+import type { Findings, Missing, SetDiagnosis, WorkloadDiagnosis } from '../report';
 
 export interface Diagnosed {
   readonly workload: Workload;
@@ -114,9 +116,21 @@ export function missingFor(live: LiveObjects, diagnosed: readonly Diagnosed[]): 
   });
 }
 
+/** For promises that the input does not show, if the command of the manual would. */
+export function missingForPromises(live: LiveObjects, sets: readonly SetDiagnosis[]): Missing[] {
+  if (asksForPromises(live)) return [];
+  const open = sets.filter(({ promises = [] }) => promises.some(({ verdict }) => verdict === 'unknown'));
+  return unique(open.map(({ namespace }) => namespace)).map((namespace) => ({
+    kinds: ['ConfigMap', POLICY_KIND, BINDING_KIND],
+    assumed: 'no promise is broken that the input does not show',
+    command: listAllCommand(namespace),
+  }));
+}
+
 /** For messages and warnings that are left undecided, unless the input has whole objects already. */
 export function missingForText(live: LiveObjects, answers: readonly WorkloadDiagnosis[]): Missing[] {
-  const open = answers.find(({ state }) => state === 'UNDECIDED');
+  // An answer with a step says itself what to add.
+  const open = answers.find(({ state, steps }) => state === 'UNDECIDED' && steps.length === 0);
   const hasWhole = (kind: string): boolean => live.ofKind(kind).some(({ raw }) => uidOf(raw) !== '');
   // A command that lists revisions or ReplicaSets also lists pods, so there are none.
   const isWhole = hasWhole('Event') && ['Pod', 'ControllerRevision', 'ReplicaSet'].some(hasWhole);

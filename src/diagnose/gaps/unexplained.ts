@@ -211,11 +211,12 @@ const BAD = /(?:Error|Failed|Failure|Degraded|Stalled|Pressure|Unavailable)$/;
 export function statusProblem(object: JsonObject): Problem | undefined {
   const status = commonStatus(object);
   const condition = (status.conditions ?? []).find((each) =>
-    each.status === 'True' ? BAD.test(each.type ?? '') : GOOD.test(each.type ?? ''),
+    // The conditions of an Application of Argo CD have no status.
+    (each.status || 'True') === 'True' ? BAD.test(each.type ?? '') : GOOD.test(each.type ?? ''),
   );
   if (condition !== undefined) {
     const message = condition.message || (condition.reason ?? '');
-    return { reason: `${condition.type ?? ''}=${condition.status ?? ''}`, message };
+    return { reason: [condition.type, condition.status].filter(Boolean).join('='), message };
   }
   // Custom resources have fields of their own, each with a word or a nested status.
   const fields = objectOrEmpty(object.status);

@@ -1,4 +1,7 @@
-/** The kinds that the causes need, as kubectl calls them. `all` has pods, workloads and autoscalers. */
+/** Kubernetes has these from 1.30 on. Before that, kubectl prints nothing if it is asked for them. */
+export const POLICY_KINDS = ['validatingadmissionpolicies', 'validatingadmissionpolicybindings'];
+
+/** The kinds that the causes and the promises need, as kubectl calls them. `all` has pods, workloads and autoscalers. */
 export const LIVE_KINDS = [
   'all',
   'pvc',
@@ -11,4 +14,10 @@ export const LIVE_KINDS = [
   'quota',
   'sa',
   'events',
+  'cm',
+  ...POLICY_KINDS,
 ];
+
+/** The errors of kubectl are part of the input: they tell a kind that the user may not list from a kind without objects. */
+export const diagnosePipe = (options = ''): string =>
+  `kubectl get ${LIVE_KINDS.join(',')} -o yaml${options} 2>&1 | npx --no cdk8s-stateful diagnose`;

@@ -1,7 +1,9 @@
 /** All objects of the input, indexed. */
 import type { Clock, Present } from './clock';
 import { presentOf } from './clock';
+import { forbiddenResource } from './forbidden';
 import type { PastedLine } from './pasted-line';
+import { type Kubernetes, kubernetesOf } from '../../environment/kubernetes';
 import { groupedBy } from '../../manifest/grouped';
 import type { JsonObject } from '../../manifest/json';
 import type { Manifests, WrittenManifests, WrittenObject } from '../../manifest/objects';
@@ -19,6 +21,9 @@ export interface LiveObjects extends Present {
   readonly logOf: (pod: string, namespace: string) => readonly PastedLine[];
   /** The objects that `--then` has created or changed. Events and statuses are older than they are. */
   readonly applied: readonly AppliedObject[];
+  readonly kubernetes: Kubernetes;
+  /** The resources, such as `nodes`, of which kubectl has said that the user may not list them. */
+  readonly forbidden: readonly string[];
 }
 
 export interface AppliedObject extends Pick<WrittenObject, 'kind' | 'name' | 'namespace'> {
@@ -27,6 +32,7 @@ export interface AppliedObject extends Pick<WrittenObject, 'kind' | 'name' | 'na
 }
 
 export interface Circumstances {
+  readonly kubernetes?: Kubernetes;
   readonly clock?: Clock;
   readonly takenAt?: number;
   readonly lines?: readonly PastedLine[];
@@ -35,7 +41,7 @@ export interface Circumstances {
 
 export function liveObjectsOf(
   input: WrittenManifests,
-  { clock, takenAt, lines = [], applied = [] }: Circumstances = {},
+  { kubernetes = kubernetesOf({}), clock, takenAt, lines = [], applied = [] }: Circumstances = {},
 ): LiveObjects {
   const manifests = asAdmitted({ ...input, others: input.others.filter(isOwn) });
   const all: readonly WrittenObject[] = Object.values(manifests).flat();
@@ -58,6 +64,8 @@ export function liveObjectsOf(
       byName.get(`${kind} ${name}`)?.find((object) => namespace === undefined || object.namespace === namespace)?.raw,
     logOf: (pod, namespace) => logs.get(`${namespace} ${pod}`) ?? [],
     applied,
+    kubernetes,
+    forbidden: lines.flatMap((line) => forbiddenResource(line) ?? []),
   };
 }
 

@@ -8,6 +8,8 @@ export interface PastedLine {
   readonly namespace: string;
   /** The pod whose log the command above it prints. */
   readonly logOf?: string;
+  /** Present if it is not pasted, but stands in the status of this object, such as `Application shop`. */
+  readonly statusOf?: string;
   /** The further lines of a refusal, with the difference that the API server found. */
   readonly below?: string;
 }

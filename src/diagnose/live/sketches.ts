@@ -131,6 +131,7 @@ const WAITING: readonly (readonly [event: RegExp, reason: string])[] = [
     'ContainerCreating',
   ],
   [/ErrImageNeverPull/, 'ErrImageNeverPull'],
+  [/Failed to inspect image|ImageInspectError|short name mode/, 'ImageInspectError'],
   [/^InspectFailed |InvalidImageName/, 'InvalidImageName'],
   [/pull(?:ing)? image|ImagePull/, 'ImagePullBackOff'],
   [/^BackOff |failed \w+ probe, will be restarted/, 'CrashLoopBackOff'],
@@ -162,7 +163,9 @@ function podStatusFromEvents(events: readonly LiveEvent[]): JsonObject | undefin
   if (reason === undefined) return withReadiness('Running', { running: {} });
   if (reason !== 'CrashLoopBackOff' && later.includes('Started')) return undefined;
   const image = events
-    .map((event) => /(?:pull|pulling|Container) image "([^"]+)"/.exec(event.message)?.[1])
+    .map((event) =>
+      /(?:pull|pulling|Container) image "([^"]+)"|but image name (\S+) returns/.exec(event.message)?.slice(1).join(''),
+    )
     .find((each) => each);
   return withReadiness(reason === 'CrashLoopBackOff' ? 'Running' : 'Pending', { waiting: { reason, message } }, image);
 }

@@ -30,6 +30,16 @@ export const zoneLabelsOf = (volume: JsonObject): { key: string; values: string[
     .filter(([key]) => /^(?:topology|failure-domain\.beta)\.kubernetes\.io\/(?:zone|region)$/.test(key))
     .map(([key, value]) => ({ key: key.replace('failure-domain.beta', 'topology'), values: value.split('__') }));
 
+/** Whether a volume names its node. Drivers of local disks have keys of their own, such as `topology.topolvm.io/node`. */
+export function isLocalVolume(volume: JsonObject): boolean {
+  const namesNode = ({ matchExpressions = [], matchFields = [] }: NodeSelectorTerm): boolean =>
+    [...matchExpressions, ...matchFields].some(
+      ({ key, operator, values = [] }) =>
+        operator === 'In' && values.length === 1 && /(?:hostname|node|node-?(?:name|id)|^metadata\.name)$/i.test(key),
+    );
+  return nodeAffinityTerms(volume).length === 1 && nodeAffinityTerms(volume).every(namesNode);
+}
+
 export const asClusterNode = (node: JsonObject): ClusterNode => ({
   name: objectName(node),
   labels: labelsOf(node),
@@ -57,7 +67,7 @@ export function nodesReaching(context: PodContext): JsonObject[] {
 
 /** Whether the pod's data are on this node, or no other node of the input reaches them. */
 export const isTiedTo = (context: PodContext, node: string): boolean =>
-  volumesOfPod(context).some((volume) => nodeAffinityTerms(volume).length > 0) &&
+  volumesOfPod(context).some((volume) => nodeAffinityTerms(volume).length + zoneLabelsOf(volume).length > 0) &&
   nodesReaching(context).every((object) => objectName(object) === node);
 
 export const isNodeDown = (node: JsonObject): boolean =>

@@ -13,6 +13,22 @@ export const protectedObject = (name: string, release: string): Findings & { rea
   ],
 });
 
+/** @param project absent if Argo CD manages only some namespaces of the cluster */
+export const policiesNotPermitted = (project?: string): Findings => ({
+  state: 'STUCK',
+  what: `is not synced, because ${project === undefined ? 'Argo CD' : `the Argo CD project ${project}`} may not create admission policies`,
+  why: [
+    'the policies of the guards belong to the whole cluster, and one object that is not permitted stops the whole sync',
+  ],
+  steps: [
+    {
+      words:
+        'let the platform install them once, with the construct GuardPolicies or the output of cdk8s-stateful explain guards',
+    },
+    { words: 'write installedPolicies: true in guards, or remove the policies from the manifests of the application' },
+  ],
+});
+
 export const unwatchedSet = (binding: string): Findings => ({
   state: 'STUCK',
   what: 'is refused, because the order guard cannot see this StatefulSet',

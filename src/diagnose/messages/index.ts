@@ -1,16 +1,17 @@
 /** Errors of helm and kubectl, and lines of logs, that people paste. They name no pod. */
-import { protectedObject, unwatchedSet } from './guards';
+import { policiesNotPermitted, protectedObject, unwatchedSet } from './guards';
 import { refusedClaim, refusedObject, refusedSet } from './refusals';
 import { anyOf, inSequence } from '../../base/patterns';
 import { groupedBy } from '../../manifest/grouped';
 import { readRefusal, REFUSAL_START } from '../../refusals/read';
-import { refusalSteps } from '../causes/advice';
+import { readOnlyStep, refusalSteps } from '../causes/advice';
+import { LIVE_KINDS, POLICY_KINDS } from '../live/kinds';
 import type { PastedLine } from '../live/pasted-line';
 import type { Findings, State, WorkloadDiagnosis } from '../report';
 import { TROUBLED, repairSteps } from '../report';
 import { LOG_LINES } from './server-logs';
 import { kubectl } from '../../advice/kubectl';
-import { RELEASE } from '../../manifest/guards/names';
+import { GUARDS_SINCE, RELEASE } from '../../manifest/guards/names';
 import { WATCH_NAME } from '../../manifest/guards/objects';
 
 type MessageDiagnosis = Findings & Partial<Pick<WorkloadDiagnosis, 'kind' | 'name'>>;
@@ -46,6 +47,46 @@ const MESSAGES: readonly Message[] = [
   {
     pattern: new RegExp(`binding '(\\w[\\w.-]{0,250}${WATCH_NAME})' denied request`),
     answer: ([, binding]) => unwatchedSet(binding),
+  },
+  {
+    // Argo CD: IsResourcePermitted in gitops-engine's sync, and the comparison of an Application.
+    pattern: /ValidatingAdmissionPolicy(?:Binding)? is not permitted in project ([\w.-]*\w)/,
+    answer: ([, project]) => policiesNotPermitted(project),
+  },
+  {
+    pattern:
+      /[Cc]luster level ValidatingAdmissionPolicy(?:Binding)? .{0,300}can ?not be managed when in namespaced mode/,
+    answer: () => policiesNotPermitted(),
+  },
+  {
+    pattern: /(?<![\w:])(?:resource )?[\w.]*:(\w+) is not permitted in project ([\w.-]*\w)/,
+    answer: ([, kind, project]) => ({
+      state: 'STUCK',
+      what: `is not synced, because the Argo CD project ${project} does not permit the kind ${kind}`,
+      steps: [
+        {
+          words: `let the owner of the AppProject ${project} permit that kind, or move the object to an application that may have it`,
+        },
+      ],
+    }),
+  },
+  {
+    pattern: /the server doesn't have a resource type "validatingadmissionpolic/,
+    answer: (_, namespace) => ({
+      name: 'kubectl',
+      state: 'UNDECIDED',
+      what: `has printed no objects, because clusters before Kubernetes 1.${GUARDS_SINCE} have no admission policies`,
+      steps: [
+        readOnlyStep(
+          kubectl({ namespace }, [
+            'get',
+            LIVE_KINDS.filter((kind) => !POLICY_KINDS.includes(kind)).join(','),
+            '-o',
+            'yaml',
+          ]),
+        ),
+      ],
+    }),
   },
   ...LOG_LINES.map(({ pattern, which, remedy }): Message => ({
     pattern,
@@ -199,11 +240,13 @@ const MAX_QUOTATIONS = 3;
 
 /** @param states those of the workloads of the input, whose diagnosis may explain a symptom */
 export function answersTo(lines: readonly PastedLine[], states: ReadonlySet<State>): WorkloadDiagnosis[] {
-  const answered = lines.flatMap(({ text, where, namespace, below = '' }) => {
+  const answered = lines.flatMap(({ text, where, namespace, below = '', statusOf }) => {
     const message = MESSAGES.find(({ pattern }) => pattern.test(text));
     if (message === undefined || message.explainedBy?.some((state) => states.has(state))) return [];
     const { proof: _, steps, ...answer } = message.answer(message.pattern.exec(text)!, namespace, `${text}${below}`);
-    const evidence = [{ object: 'the input', reason: `line ${where.line}`, message: text }];
+    const evidence = [
+      { object: statusOf ?? 'the input', reason: statusOf ? 'status' : `line ${where.line}`, message: text },
+    ];
     const unnamed = { kind: '', name: 'the rollout', namespace, where, why: [] };
     return [{ ...unnamed, ...answer, steps: repairSteps(steps), evidence }];
   });

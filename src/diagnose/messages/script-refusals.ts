@@ -16,6 +16,7 @@ import { readinessChangedAt } from '../live/status';
 import { durationText } from '../live/time';
 import type { Workload } from '../live/workload';
 import type { Findings } from '../report';
+import { SYMPTOMS } from '../workloads/in-front';
 import { isFirstStart } from '../live/first-start';
 
 interface RefusingPod {
@@ -29,9 +30,6 @@ interface RefusingPod {
 
 /** A pod that stays ready fails its probe every minute or two. */
 const REPORT_PERIOD = 150;
-
-/** Causes that a refusal explains, also in the pods that wait for the refusing one. */
-const SYMPTOMS = ['young', 'probe', 'locked', 'init'];
 
 /** Puts a refusal in the place of its symptoms. The fault of another pod comes first: the script may wait for that. */
 export function withRefusals(live: LiveObjects, workload: Workload, found: Findings): Findings {
@@ -130,12 +128,18 @@ function whilePeersStart(
 function withNotes(found: Findings, all: readonly RefusingPod[]): Findings {
   const why = [...(found.why ?? []), ...unique(all.map(({ refusal }) => refusal.problem))];
   const rejecting = all.find(({ refusal }) => refusal.keepsServing);
-  if (rejecting === undefined || found.state !== 'SETTLED') return { ...found, why };
+  if (rejecting === undefined) return { ...found, why };
+  if (found.state !== 'SETTLED') {
+    // The other steps may replace a pod, which would then meet the same fault without a former state to keep.
+    const own = refusalSteps(rejecting.refusal, rejecting.context.workload.namespace);
+    const proof = found.proof && { states: found.proof.states, everyOrder: found.proof.everyOrder };
+    return { ...found, why, steps: [...own, ...(found.steps ?? [])], ...(proof && { proof }) };
+  }
   const { context, refusal, age } = rejecting;
   if (age !== undefined) why.push(`${context.name} last said so ${durationText(age)} ago`);
   return {
     state: (age ?? 0) > REPORT_PERIOD ? 'UNDECIDED' : 'STUCK',
-    what: `serves its clients, but ${context.name} ${refusal.summary ?? 'leaves a change out'} (${refusal.id})`,
+    what: `has all pods ready, but ${context.name} ${refusal.summary ?? 'leaves a change out'} (${refusal.id})`,
     why,
     steps: refusalSteps(refusal, context.workload.namespace),
     described: all.map((pod) => pod.context.name),

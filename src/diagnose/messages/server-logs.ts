@@ -16,6 +16,20 @@ export const WRONG_SETTING = new RegExp(
   ].join('|'),
 );
 
+/** RabbitMQ, MinIO, etcd, the search engines, Galera, Consul, ZooKeeper, Kafka, NATS and CockroachDB without their peers. */
+export const WAITS_FOR_PEERS = anyOf(
+  /timeout_waiting_for_(?:tables|leader|khepri)|Waiting for (?:Mnesia tables|Khepri leader)/,
+  /Waiting for (?:a minimum of \d+|all other servers|at ?least \d+ remote servers|the first server)/,
+  /failed to publish local member to cluster through raft|etcdserver: (?:no leader|publish error)/,
+  /(?:master|cluster-manager) not discovered (?:or elected )?yet|(?:Master|ClusterManager)NotDiscoveredException|not enough master nodes/,
+  /failed to reach primary view/,
+  /No cluster leader/,
+  /Cannot open channel to \d+ at election address/,
+  /[Uu]nable to register with the controller quorum/,
+  /JetStream (?:has not established contact with a meta leader|cluster no metadata leader)|Waiting for routing to be established/,
+  /unable to contact the other nodes/,
+);
+
 export interface FatalLine {
   readonly pattern: RegExp;
   /** Completes "the server". */

@@ -15,6 +15,7 @@ import { inWords, manualUnlock, podDeletion, restartsText, wakeUp } from '../cau
 import type { Remedy } from '../causes/cause';
 import { keyOfRemedy } from '../causes/cause';
 import type { LiveSet } from '../live/set';
+import type { Workload } from '../live/workload';
 import { undoStep } from '../workloads/undo';
 
 export interface Edit {
@@ -24,6 +25,10 @@ export interface Edit {
   readonly isExact?: true;
   /** Present if it deletes a pod: the next step waits until the new one is ready. */
   readonly deletes?: true;
+  /** Present if it deletes a pod that a later template has repaired. */
+  readonly bringsFix?: true;
+  /** Present if it takes back the last update. */
+  readonly undoes?: true;
   /** Present if it changes the spec of the set. */
   readonly changes?: 'template' | 'strategy';
 }
@@ -120,6 +125,7 @@ export function undoRollout(set: LiveSet, situation: Situation, row: Int32Array,
   return {
     steps: [...(cause.look === undefined ? [] : [cause.look]), step],
     changes: 'template',
+    undoes: true,
     ...(isKnown &&
       cause.look === undefined &&
       step.first === undefined &&
@@ -174,18 +180,24 @@ export const resumeRollout = (set: LiveSet): Edit => ({
   apply: (situation) => withFields(situation, [f.ON_DELETE, 0]),
 });
 
+/** The policy of a StatefulSet cannot be changed. */
+export function parallelSteps(workload: Workload): Step[] {
+  const { namespace, name, operator, object, isSketch } = workload;
+  if (operator !== undefined) return [{ words: inWords(workload, 'podManagementPolicy: Parallel') }];
+  const orphan =
+    object === undefined || isSketch
+      ? { words: `delete the StatefulSet ${name} with --cascade=orphan, which keeps its pods and PVCs` }
+      : {
+          commands: [kubectl({ namespace }, ['delete', 'statefulset', name, '--cascade=orphan'])],
+          cost: 'its pods and PVCs stay',
+        };
+  return [orphan, { words: `apply ${name} again with podManagementPolicy: Parallel` }];
+}
+
 /** For members that need each other to become ready, in a set that creates them one after the other. */
 export function allAtOnce({ workload }: LiveSet): Edit {
-  const { namespace, name, operator } = workload;
-  const orphan = {
-    commands: [kubectl({ namespace }, ['delete', 'statefulset', name, '--cascade=orphan'])],
-    cost: 'its pods and PVCs stay',
-  };
   return {
-    steps:
-      operator === undefined
-        ? [orphan, { words: `apply ${name} again with podManagementPolicy: Parallel` }]
-        : [{ words: inWords(workload, 'podManagementPolicy: Parallel') }],
+    steps: parallelSteps(workload),
     changes: 'strategy',
     apply: (situation) => {
       const problem = { ...situation.model.problem, parallel: true };

@@ -17,6 +17,7 @@ import { conditionOf } from '../live/status';
 import { claimsOfPod, isCordoned, isTiedTo } from '../live/storage';
 import { secondsIn } from '../live/time';
 import type { Findings } from '../report';
+import { blockingBudget, budgetSteps } from '../workloads/budget';
 import { dataProblem } from '../workloads/undo';
 
 /** @param situation the set at rest */
@@ -94,32 +95,25 @@ const heldResize: Hold = (set, situation, future, isGoal) => {
 };
 
 /** A budget protects the pods of a cordoned node: `kubectl drain` retries forever. */
-const heldDrain: Hold = (set, situation, future, isGoal) => {
-  const { live, subject, workload } = set;
+const heldDrain: Hold = (set, _, future) => {
+  const { live, workload } = set;
   const kept = workload.pods.filter((pod) => isCordoned(live.find('Node', nodeNameOf(pod)) ?? {}));
-  const budget = subject.budgets.find(({ raw }) => {
-    const { status } = typed(raw, 'PodDisruptionBudget');
-    return status !== undefined && !status.disruptionsAllowed;
-  });
+  const budget = blockingBudget(live, workload);
   if (kept.length === 0 || budget === undefined) return undefined;
   const { currentHealthy = 0, desiredHealthy = 0 } = typed(budget.raw, 'PodDisruptionBudget').status ?? {};
   const tied = kept.find((pod) => isTiedTo(contextIn(set, objectName(pod)), nodeNameOf(pod)));
-  const {
-    steps: [step, ...rest],
-    proof,
-  } = restartsOf(set, situation, future, kept.map(objectName), isGoal);
-  const first = 'make sure that the service can do without one pod: the PodDisruptionBudget says that it cannot';
   return {
     state: 'HELD',
     what:
       `keeps ${[...new Set(kept.map(nodeNameOf))].join(', ')} from being drained:` +
       ' its PodDisruptionBudget allows no eviction',
     why: [
-      tied === undefined
-        ? 'kubectl drain evicts pods, which the PodDisruptionBudget forbids;' +
-          ' kubectl delete ignores the PodDisruptionBudget'
-        : `no other node reaches the volume of ${objectName(tied)}: once it is deleted,` +
-          ' it is down until its node is uncordoned',
+      'kubectl drain evicts pods, and tries again for as long as the PodDisruptionBudget forbids that',
+      ...(tied === undefined
+        ? []
+        : [
+            `no other node reaches the volume of ${objectName(tied)}: once it is evicted, it is down until its node is uncordoned`,
+          ]),
     ],
     evidence: [
       {
@@ -128,8 +122,8 @@ const heldDrain: Hold = (set, situation, future, isGoal) => {
         message: `disruptionsAllowed 0, currentHealthy ${currentHealthy}, desiredHealthy ${desiredHealthy}`,
       },
     ],
-    steps: tied !== undefined || step === undefined ? [] : [{ first, ...step }, ...rest],
-    proof,
+    steps: budgetSteps(workload, budget),
+    proof: proofOf(future),
   };
 };
 

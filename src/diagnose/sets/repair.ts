@@ -61,6 +61,8 @@ export function repairFrom(set: LiveSet, start: Situation, future: Future, isGoa
   for (let row = openRow(start, isGoal); row !== undefined; row = openRow(situation, isGoal)) {
     seen.add(keyOf(situation));
     const edit = nextEdit(set, situation, row);
+    // The pods that have just got the fix may be all that the next pod waits for.
+    if (edit?.undoes && rounds.some((earlier) => earlier.edit.bringsFix)) break;
     const round = edit && roundOf(situation, edit, rounds);
     if (round === undefined || seen.has(keyOf(round.after))) break;
     const isRisky = edit!.changes === 'template' && losesMajority(situation, row, round.future);
@@ -114,7 +116,7 @@ function nextEdit(set: LiveSet, situation: Situation, row: Int32Array): Edit | u
   const isSurplus = slot >= value(f.REPLICAS) && value(f.deleting(slot)) === 0 && value(f.ready(slot)) === 0;
   if (isSurplus) return deletionOf(set, situation, row, slot);
   if (isLeftBehind(value, awaited)) {
-    const edit = replacement(set, situation, row, slot);
+    const edit: Edit = { ...replacement(set, situation, row, slot), bringsFix: true };
     return isInDoubt(value, awaited) ? { ...edit, steps: [cause!.look!, ...edit.steps], isExact: undefined } : edit;
   }
   if (cause !== undefined) {

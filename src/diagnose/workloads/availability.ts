@@ -11,18 +11,12 @@ import { PATIENCE, RECENT } from '../live/clock';
 import { createdAt, isTerminating } from '../live/metadata';
 import type { LiveObjects } from '../live/objects';
 import { isServerSet } from '../live/own-pods';
+import { isPatroniPod, isPatroniPrimary, PATRONI_ROLE } from '../live/patroni';
 import { isReady, serverContainer } from '../live/pod';
 import { readinessChangedAt, setStatus } from '../live/status';
 import type { Workload } from '../live/workload';
 import type { Findings } from '../report';
 import { isFirstStart } from '../live/first-start';
-
-/** The labels of constructs/engines/postgresql/failover/patroni.ts. */
-const PATRONI_SCOPE = 'cdk8s-stateful/cluster';
-const PATRONI_ROLE = 'cdk8s-stateful/role';
-
-export const isPatroniPod = (pod: JsonObject): boolean => PATRONI_SCOPE in labelsOf(pod);
-export const isPatroniPrimary = (pod: JsonObject): boolean => labelsOf(pod)[PATRONI_ROLE] === 'primary';
 
 export function withAvailability(live: LiveObjects, workload: Workload, found: Findings): Findings {
   const { object: set, pods } = workload;

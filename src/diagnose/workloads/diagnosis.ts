@@ -266,7 +266,12 @@ function byStatus(live: LiveObjects, workload: Workload): Findings {
   if (isComplete(counts)) return { state: 'SETTLED', what: `has all of its pods ready: ${wanted}` };
   const what = ready < wanted ? `has ${ready} of ${wanted} pods ready` : `has ${updated} of ${wanted} pods updated`;
   if (workload.isSketch && active >= wanted) {
-    const why = ['the outputs are of different times, or these pods belong to something else'];
+    const areOlder = workload.pods.every((pod) => createdAt(pod) < createdAt(workload.object!));
+    const why = areOlder
+      ? [
+          `these pods are older than the ${workload.kind}, which counts only pods that it selects: compare their labels with its selector`,
+        ]
+      : ['the outputs are of different times, or its selector does not match the labels of these pods'];
     return { state: 'UNDECIDED', what: `${what}, although the input lists ${plural(active, 'ready pod')}`, why };
   }
   if (active < existing || workload.isSketch) {

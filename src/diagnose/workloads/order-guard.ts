@@ -58,7 +58,8 @@ export function withOrderGuard(live: LiveObjects, workload: Workload, found: Fin
   return { ...findings, evidence, proof: { states: 0, everyOrder: false } };
 }
 
-const isAboutStaleCopy = (refusal: LiveEvent | undefined): boolean => /kubernetes#130887/.test(refusal?.message ?? '');
+export const isAboutStaleCopy = (refusal: LiveEvent | undefined): boolean =>
+  /kubernetes#130887/.test(refusal?.message ?? '');
 
 function behindPod({ live, workload, set, name }: Held, pod: JsonObject, found: Findings): Findings {
   const down = objectName(pod);
@@ -76,7 +77,9 @@ function behindPod({ live, workload, set, name }: Held, pod: JsonObject, found: 
 
   const look = cause?.look === undefined ? [] : [cause.look];
   const remedy = cause?.remedy?.steps ?? [];
-  if (!isOutdated(set, pod) || isTerminating(pod)) return { ...known, state, steps: [...look, ...remedy] };
+  // No template moves a volume.
+  if (!isOutdated(set, pod) || isTerminating(pod) || cause?.id === 'unreachable-volume')
+    return { ...known, state, steps: [...look, ...remedy] };
   const deletion = podDeletion(workload, down, `${down} is not ready anyway, and comes back with the update`);
   if (cause?.persistsIn?.(workload.template!) === false) return { ...known, state, steps: [...look, deletion] };
   const ifRepaired = { ...deletion, first: `make sure that the update repairs ${down}` };

@@ -11,7 +11,7 @@ import { hasEnded, isReady } from '../live/pod';
 import { durationText } from '../live/time';
 import type { Workload } from '../live/workload';
 import type { Findings } from '../report';
-import { isPatroniPod, isPatroniPrimary } from './availability';
+import { isPatroniPod, isPatroniPrimary } from '../live/patroni';
 
 /** The kubelet renews a token after this share of its lifetime: pkg/kubelet/token/token_manager.go. */
 const RENEWAL_SHARE = 0.8;

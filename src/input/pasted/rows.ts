@@ -197,6 +197,7 @@ const MESSAGES: readonly (readonly [reason: string, message: RegExp])[] = [
   ['FailedCreatePodSandBox', /Failed to create pod sandbox: .*/],
   ['Failed', /(?:Failed to pull|Back-off pulling) image ".*|Container image "\S+" is not present with pull policy.*/],
   ['Failed', /Error: (?:(?:secret|configmap) "\S+" not found|couldn't find key .*|container has runAsNonRoot .*)/],
+  ['InspectFailed', /Failed to inspect image ".*|short name mode is enforcing, but image name .*/],
   ['BackOff', /[Bb]ack-off (?:\w+ )?restarting failed container.*/],
   ['Unhealthy', /(?:Readiness|Liveness|Startup) probe (?:failed|errored)\b.*/],
   [

@@ -5,12 +5,12 @@
 import type { Alerts } from './alerts';
 import { type Case, xml } from './junit';
 import type { Diagnosis } from '../../diagnose/report';
-import { type Entry, entriesOf, fullTitleOf, isBad, repairLines } from '../diagnose/text';
+import { type Entry, entriesOf, fullTitleOf, isBad, promisesIn, promiseText, repairLines } from '../diagnose/text';
 import { harmless } from '../format/safe';
 
 const fails = (set: Entry): boolean => isBad(set) || (set.then?.refused ?? []).length > 0;
 
-const commandsOf = ({ steps }: Entry): string =>
+const commandsOf = ({ steps }: Pick<Entry, 'steps'>): string =>
   repairLines(steps)
     .map(({ text }) => text)
     .join('\n');
@@ -34,8 +34,22 @@ export function alertsOfDiagnosis(diagnosis: Diagnosis): Alerts {
         ...(set.steps.length === 0 ? {} : { advice: commandsOf(set) }),
         steps: [],
       })),
+      ...sets.flatMap((set) =>
+        promisesIn([set], 'broken').map((promise) => ({
+          rule: 'diagnose/promise',
+          level: 'error' as const,
+          set: fullTitleOf(set),
+          message: promiseText(promise),
+          ...(promise.steps.length === 0 ? {} : { advice: commandsOf(promise) }),
+          steps: [],
+        })),
+      ),
     ],
-    undecided: sets.filter(({ state }) => state === 'UNDECIDED').map((set) => `${fullTitleOf(set)}: ${set.what}`),
+    undecided: sets.flatMap((set) =>
+      [...(set.state === 'UNDECIDED' ? [set.what] : []), ...promisesIn([set], 'unknown').map(promiseText)].map(
+        (words) => `${fullTitleOf(set)}: ${words}`,
+      ),
+    ),
   };
 }
 
@@ -57,5 +71,13 @@ export function diagnosisJunit(diagnosis: Diagnosis): string {
     }
     return set.state === 'UNDECIDED' ? { name, outcome: 'skipped', message: `undecided: ${set.what}` } : { name };
   });
-  return xml([{ name: 'diagnose', cases: [...unread, ...cases] }]);
+  const promised = sets.flatMap((set) =>
+    (set.promises ?? []).map((promise): Case => {
+      const name = `${fullTitleOf(set)}: ${promise.promise}`;
+      if (promise.verdict === 'holds') return { name };
+      if (promise.verdict === 'unknown') return { name, outcome: 'skipped', message: `undecided: ${promise.why}` };
+      return { name, outcome: 'failure', message: promise.why, text: commandsOf(promise) };
+    }),
+  );
+  return xml([{ name: 'diagnose', cases: [...unread, ...cases, ...promised] }]);
 }

@@ -6,6 +6,9 @@ import {
   fullTitleOf,
   isBad,
   isShown,
+  MARKS,
+  promisesIn,
+  promiseText,
   repairLines,
   worstFirst,
 } from './text';
@@ -46,9 +49,17 @@ function section(set: Entry): string {
         ]),
     ...why.map((line) => `- **why:** ${plainText(line)}`),
     ...evidence.map((each) => `- **saw:** ${plainText(evidenceText(each))}`),
-    ...repairLines(steps).flatMap(({ text, isCommand, cost }) =>
-      isCommand ? ['', ...fenced([text, ...(cost === undefined ? [] : [`# ${cost}`])], 'sh')] : ['', plainText(text)],
-    ),
+    ...stepLines(steps),
+    ...(set.promises ?? []).flatMap((promise) => [
+      '',
+      `${MARKS[promise.verdict]} ${plainText(promiseText(promise))}`,
+      ...stepLines(promise.steps),
+    ]),
   ];
-  return folded(fullTitleOf(set), lines, isBad(set));
+  return folded(fullTitleOf(set), lines, isBad(set) || promisesIn([set], 'broken').length > 0);
 }
+
+const stepLines = (steps: Entry['steps']): string[] =>
+  repairLines(steps).flatMap(({ text, isCommand, cost }) =>
+    isCommand ? ['', ...fenced([text, ...(cost === undefined ? [] : [`# ${cost}`])], 'sh')] : ['', plainText(text)],
+  );

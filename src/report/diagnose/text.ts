@@ -4,6 +4,8 @@ import { STATES } from '../../diagnose/report';
 import type {
   Diagnosis,
   Evidence,
+  PromiseCheck,
+  PromiseVerdict,
   RepairStep,
   SetChange,
   SetDiagnosis,
@@ -53,9 +55,9 @@ export const worstFirst = (sets: readonly Entry[]): Entry[] =>
 /** Whether the user has to act. */
 export const isBad = ({ state }: Entry): boolean => state === 'LOSES' || state === 'STUCK';
 
-/** Settled sets are only counted, unless something was unhealthy, or the diagnosis is about a change (`--then`). */
-export const isShown = ({ state, then, why, evidence }: Entry): boolean =>
-  state !== 'SETTLED' || why.length + evidence.length > 0 || then !== undefined;
+/** Settled sets are only counted, unless they promise something, something was unhealthy, or `--then` changes them. */
+export const isShown = ({ state, then, why, evidence, promises }: Entry): boolean =>
+  state !== 'SETTLED' || why.length + evidence.length > 0 || then !== undefined || promises !== undefined;
 
 function setLines(set: Entry, hasNamespace: boolean, palette: Palette): string[] {
   const { state, what, then, why, evidence, steps } = set;
@@ -70,7 +72,22 @@ function setLines(set: Entry, hasNamespace: boolean, palette: Palette): string[]
     ...why.flatMap((line) => wrap(line, '  why  ')),
     ...evidence.flatMap((each) => wrap(evidenceText(each), '  saw  ')),
     ...stepLines(steps, palette),
+    ...(set.promises ?? []).flatMap((promise) => promiseLines(promise, palette)),
   ];
+}
+
+export const MARKS: { readonly [verdict in PromiseVerdict]: string } = { holds: '✓', broken: '✗', unknown: '?' };
+
+export const promiseText = ({ id, promise, verdict, why }: PromiseCheck): string => {
+  const [yes, no] = id.startsWith('guard/') ? [' is in force', ' is not in force'] : ['', ' does not hold'];
+  return `${promise}${{ holds: yes, broken: no, unknown: '' }[verdict]}: ${why}`;
+};
+
+function promiseLines(promise: PromiseCheck, palette: Palette): string[] {
+  const mark = MARKS[promise.verdict];
+  const paint = { holds: palette.good, broken: palette.bad, unknown: palette.doubtful }[promise.verdict];
+  const [first, ...rest] = wrap(promiseText(promise), `  ${mark}    `);
+  return [first.replace(mark, paint(mark)), ...rest, ...stepLines(promise.steps, palette)];
 }
 
 export const evidenceText = ({ object, reason, message }: Evidence): string =>
@@ -151,6 +168,7 @@ export function diagnosisSummary(diagnosis: Diagnosis, palette: Palette): string
   const line = [
     ...(sets.length > 0 || workloads.length === 0 ? [countsText('StatefulSets', withStatesOfParts(diagnosis))] : []),
     ...(workloads.length > 0 ? [countsText(sets.length > 0 ? 'Other workloads' : 'Workloads', workloads)] : []),
+    ...promiseCounts(sets),
   ].join('  ');
   const end = `Exit ${exitCode}: ${meaning}.`;
   const isLong = line.length + end.length + 2 > presentWidth();
@@ -159,6 +177,18 @@ export function diagnosisSummary(diagnosis: Diagnosis, palette: Palette): string
     ...proofText(sets).flatMap((proof) => wrap(proof, '').map(palette.faint)),
     ...(isLong ? [line, paint(end)] : [`${line}  ${paint(end)}`]),
   ];
+}
+
+export const promisesIn = (sets: readonly Entry[], wanted: PromiseVerdict): PromiseCheck[] =>
+  sets.flatMap(({ promises = [] }) => promises).filter(({ verdict }) => verdict === wanted);
+
+function promiseCounts(sets: readonly Entry[]): string[] {
+  const words = { broken: 'broken', unknown: 'not shown', holds: 'kept' } as const;
+  const counts = (['broken', 'unknown', 'holds'] as const).flatMap((verdict) => {
+    const { length } = promisesIn(sets, verdict);
+    return length === 0 ? [] : `${thousands(length)} ${words[verdict]}`;
+  });
+  return counts.length === 0 ? [] : [`Promises: ${counts.join(', ')}.`];
 }
 
 const unreadText = ({ unread }: Diagnosis): string[] =>
@@ -180,12 +210,17 @@ function meaningOf(diagnosis: Diagnosis): string {
 function passedText({ sets, workloads, unread }: Diagnosis): string {
   const hasPods = sets.length > 0 || workloads.some(({ kind }) => kind !== 'PersistentVolumeClaim');
   if (!hasPods) return `${workloads.length > 0 ? 'the PVCs are bound, and ' : ''}the input shows no pod`;
-  return unread.length > 0 ? 'no workload is stuck as far as the input was understood' : 'nothing is stuck';
+  return unread.length > 0
+    ? 'no workload is stuck as far as the input was understood'
+    : 'nothing is stuck in these objects. They do not show whether clients get answers';
 }
 
 function failureText(diagnosis: Diagnosis): string {
   const [worst] = worstFirst(entriesOf(diagnosis));
-  if (worst === undefined || !isBad(worst)) return 'the API server rejects the new manifests';
+  if (worst === undefined || !isBad(worst))
+    return promisesIn(diagnosis.sets, 'broken').length > 0
+      ? 'a promise does not hold'
+      : 'the API server rejects the new manifests';
   const noun = worst.kind === undefined ? 'a StatefulSet' : 'a workload';
   const subject = worst.partOf === undefined ? noun : `a part of ${worst.partOf}`;
   return `${subject} is ${worst.state === 'LOSES' ? 'about to lose data' : 'stuck'}`;

@@ -42,7 +42,7 @@ export const misspeltRequests = (subject: Subject, manifests: Manifests): GuardF
   ...misspeltProtection(subject, manifests),
 ];
 
-function misspeltOrderGuard(subject: Subject): GuardFinding[] {
+export function misspeltOrderGuard(subject: Subject): GuardFinding[] {
   const written = subject.guards.order === 'off' ? writtenLike(ORDER_GUARD_LABEL, subject.manifest) : undefined;
   if (written === undefined || written.value.toLowerCase() === 'false') return [];
   return [
@@ -64,7 +64,7 @@ const almostMarkers = perObject(({ others }: Manifests) =>
     }),
 );
 
-function misspeltProtection(subject: Subject, manifests: Manifests): GuardFinding[] {
+export function misspeltProtection(subject: Subject, manifests: Manifests): GuardFinding[] {
   if (subject.guards.deletionProtection !== 'off') return [];
   const claims = claimPatternsOf(subject.manifest.raw);
   const isAboutSet = ({ value }: Written): boolean =>

@@ -24,6 +24,8 @@ find_backup() {
   # pgBackRest succeeds also if it cannot read the repository.
   case $info in *'"code":99'*) echo "$info" >&2; exit 1 ;; *'"label"'*) ;; *) lacks full a backup ;; esac
   newest=$(echo "$info" | sed 's/.*"archive":{"start"//')
+  # For watch-member.sh: the time at which that backup has ended.
+  echo "$newest" | sed -n 's/.*"timestamp":{"start":[0-9]*,"stop":\([0-9]*\).*/\1/p' > "$memory/newest-backup"
   labels=$(echo "$newest" | grep -oE '[0-9]{8}-[0-9]{6}F(_[0-9-]+[DI])?' | sort -u)
   start=$(echo "$newest" | cut -d '"' -f 2) stop=$(echo "$newest" | cut -d '"' -f 6)
   echo "$start$stop" | grep -qxE '[0-9A-F]{48}' || { echo "This answer of pgBackRest is not known: $newest" >&2; exit 1; }

@@ -3,13 +3,14 @@
 # `member.py lead` takes the label of the primary off the other pods, and notes the major release.
 # `member.py leave` holds back the stop of a primary until it has a successor that does not stop too.
 # `member.py report TEXT` notes a refusal in an annotation of the pod. An empty text removes it.
+# `member.py backups TEXT` notes the state of the backups in another annotation.
 #
 # Patroni itself never creates a database: which member does is a race, also if others have data.
 #
 # Variables: those of prepare-steps.sh and store.py, and for `update` replication_password.
 # Further arguments of `prepare` are parameters, as NAME=VALUE, that replace those in SETTINGS.
-# Values: SIZES_FILE, SLOT_LIMIT_FILE, PEER_TIMEOUT, REFUSAL_ANNOTATION, DECLARED_FILE, ACCEPTED_FILE, and those
-# of the included files.
+# Values: SIZES_FILE, SLOT_LIMIT_FILE, PEER_TIMEOUT, REFUSAL_ANNOTATION, BACKUP_STATE_ANNOTATION, DECLARED_FILE,
+# ACCEPTED_FILE, and those of the included files.
 
 import contextlib, hashlib, logging, shutil, signal, socket
 
@@ -306,6 +307,8 @@ elif sys.argv[1] == 'leave':
     await_successor()
 elif sys.argv[1] == 'report':
     api(f'pods/{POD}', {'metadata': {'annotations': {REFUSAL_ANNOTATION: sys.argv[2] or None}}})
+elif sys.argv[1] == 'backups':
+    api(f'pods/{POD}', {'metadata': {'annotations': {BACKUP_STATE_ANNOTATION: sys.argv[2]}}})
 elif sys.argv[1] == 'update':
     update(int(sys.argv[2]))
 else:

@@ -3,6 +3,7 @@ import { allowPatroni } from './patroni-rights';
 import { warnOfSpellings } from './patroni-spellings';
 import { confinePatroniToken } from './patroni-token';
 import {
+  BACKUP_STATE_ANNOTATION,
   CERTIFICATES_VOLUME,
   LEAVING_ANNOTATION,
   REFUSAL_ANNOTATION,
@@ -224,6 +225,7 @@ export class Patroni extends Postgresql {
         SLOT_LIMIT_FILE,
         PEER_TIMEOUT,
         REFUSAL_ANNOTATION,
+        BACKUP_STATE_ANNOTATION,
         CERTIFICATES_VOLUME,
         DECLARED_FILE: PARAMETER_FILES.declared_file,
         ACCEPTED_FILE: PARAMETER_FILES.accepted_file,

@@ -1,11 +1,12 @@
-# Runs Patroni with two additions. Its sessions get the options in the variable OWN_SESSION, so that no parameter of the
+# Runs Patroni with three additions. After a failed start of the server, the error of the next attempt is kept for
+# watch-member.sh. Its sessions get the options in the variable OWN_SESSION, so that no parameter of the
 # user fails its queries. And a primary that cannot renew its lock closes its watch of the ConfigMaps.
 #
 # An open watch outlives its token and its Role. Patroni would see its own lock expire there, and fail its readiness
 # although `failsafe_mode` keeps it the primary: load_cluster_from_dcs in patroni/ha.py. Without the watch, it acts as
 # it does while the API server is down. Patroni makes the same call after a conflict, and then opens a new watch.
 
-import contextlib, os, sys
+import contextlib, os, subprocess, sys
 from pathlib import Path
 
 try:
@@ -39,6 +40,27 @@ def connect_with_own_session(*args, **parameters):
                 WHERE current_setting(name, true) IS NOT NULL""")
     return connection
 
+# Passes the log on. When the server has ended, it keeps the last fatal error that is no refusal of a client.
+KEEP_ERROR = r'''
+import re, sys
+error = b''
+for line in sys.stdin.buffer:
+    sys.stderr.buffer.write(line)
+    sys.stderr.buffer.flush()
+    found = re.search(rb'(?:FATAL|PANIC):  (?!the database system is|terminating)(.*)', line)
+    error = b'' if b'ready to accept' in line else found[1][:300] if found else error
+with open(sys.argv[1], 'wb') as file:
+    file.write(error)
+'''
+
+# Patroni starts each server from a new process, whose standard error the server inherits: patroni/postgresql/postmaster.py.
+def keep_error_of_start():
+    memory = Path(__file__).parent
+    if (memory / 'server-down').exists():
+        command = [sys.executable, '-c', KEEP_ERROR, memory / 'start-error']
+        reader = subprocess.Popen(command, stdin=subprocess.PIPE, start_new_session=True)
+        os.dup2(reader.stdin.fileno(), 2)
+
 psycopg.connect = connect_with_own_session
 Kubernetes.update_leader = update_leader_or_close_watch
 # multiprocessing imports this file again.
@@ -46,3 +68,6 @@ if __name__ == '__main__':
     with contextlib.suppress(OSError):
         Path('/proc/self/comm').write_text('patroni')
     main()
+else:
+    with contextlib.suppress(OSError):
+        keep_error_of_start()

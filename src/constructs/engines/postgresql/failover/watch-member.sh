@@ -129,23 +129,74 @@ lacks_marker() {
     [ -e "$PGDATA/postmaster.pid" ] && [ ! -e "$PGDATA/standby.signal" ]
 }
 
+# Patroni keeps the container running, and tries again. While `down_file` exists, run-patroni.py keeps the last error of
+# each attempt in `error_file`.
+down_file=$memory/server-down error_file=$memory/start-error
+fails_to_start() {
+  if is_accepting -h "$socket"; then rm -f "$down_file" "$error_file"; down_rounds=0; return 1; fi
+  down_rounds=$((down_rounds + 1))
+  if [ "$down_rounds" -ge 2 ] && [ -e "$PGDATA/PG_VERSION" ]; then touch "$down_file"; fi
+  error=$(find "$error_file" -mmin -1 -exec cat {} + 2> /dev/null)
+  [ -n "$error" ]
+}
+
+# Prints the session at the head of a queue for locks, if its transaction has lasted for half a minute. Advisory locks
+# are meant for waiting. The text of its query stays out, because everybody who may read pods would see it.
+blocking_session() {
+  sql -h "$socket" -U postgres -d postgres -F ' ' -c "SELECT head.pid, translate(head.usename, ' ' || chr(10), '__'),
+      to_char(head.xact_start AT TIME ZONE 'UTC', 'YYYY-MM-DD\"T\"HH24:MI:SS\"Z\"'), head.state
+    FROM pg_stat_activity AS waiting, unnest(pg_blocking_pids(waiting.pid)) AS blocker, pg_stat_activity AS head
+    WHERE waiting.wait_event_type = 'Lock' AND waiting.wait_event <> 'advisory' AND waiting.query_start < now() - interval '1s'
+    AND head.pid = blocker AND head.backend_type = 'client backend' AND head.xact_start < now() - interval '30s'
+    AND cardinality(pg_blocking_pids(head.pid)) = 0 ORDER BY head.xact_start LIMIT 1" 2> /dev/null
+}
+
+lock_report_file=$memory/lock-refusal
+report_blocking_session() (
+  found=$(blocking_session)
+  if [ -z "$found" ]; then rm -f "$lock_report_file" "$lock_report_file.session"; return; fi
+  if [ "$found" = "$(cat "$lock_report_file.session" 2> /dev/null)" ]; then return; fi
+  echo "$found" > "$lock_report_file.session"
+  read -r pid role since state < "$lock_report_file.session"
+  refuse session-blocks 2> "$lock_report_file"
+  # The server goes on, so this is not the reason of its next exit.
+  clear_refusal
+  cat "$lock_report_file" >&2
+)
+
+# With continuous backups, the primary says each minute how far the bucket is, for `diagnose`.
+publish_backup_state() {
+  [ -e "$here/take-backups.sh" ] && [ ! -e "$PGDATA/standby.signal" ] || return
+  backup=$(cat "$memory/newest-backup" 2> /dev/null)
+  waiting=$(sql -h "$socket" -U postgres -d postgres -c "SELECT coalesce(floor(extract(epoch FROM min(modification))), 0)
+    FROM pg_ls_dir('pg_wal/archive_status') AS name, pg_stat_file('pg_wal/archive_status/' || name, true)
+    WHERE name ~ '[.]ready\$'" 2> /dev/null) || return
+  state="backup=${backup:-0} waiting=$waiting" now=$(date +%s)
+  if [ "$state" = "$backup_state" ] && [ "$now" -lt $((backup_state_at + 60)) ]; then return; fi
+  if python3 "$here/member.py" backups "at=$now $state"; then backup_state=$state backup_state_at=$now; fi
+}
+
 # The probes are Patroni's own, and print no refusal. So it goes into an annotation of the pod.
 publish_refusal() {
   current=${last_refusal:+$refusal}
   # The refusals of the other loops, with the most urgent first.
-  for report in "$memory/backup-refusal" "$certificate_report_file" "$slot_report_file" "$rejection_file"; do
+  for report in "$lock_report_file" "$memory/backup-refusal" "$certificate_report_file" "$slot_report_file" "$rejection_file"; do
     if [ -z "$current" ]; then current=$(cat "$report" 2> /dev/null); fi
   done
   if [ "$current" != "$published" ] && python3 "$here/member.py" report "$current"; then published=$current; fi
 }
 withdraw_refusal() { if [ -n "${last_refusal:-}" ]; then clear_refusal; publish_refusal; fi; }
 
-last_segment='' stalled_rounds=0 unmarked_rounds=0 published='that of the last container'
-rm -rf "$PGDATA.new"
+last_segment='' stalled_rounds=0 unmarked_rounds=0 down_rounds=0 published='that of the last container'
+backup_state='' backup_state_at=0
+rm -rf "$PGDATA.new" "$down_file" "$error_file"
 while sleep 10; do
   drop_unusable_slots
   if is_full; then
     report_full_volume
+    last_segment=unknown
+  elif fails_to_start; then
+    refuse server-not-started
     last_segment=unknown
   elif lacks_marker; then
     refuse record-missing
@@ -153,5 +204,7 @@ while sleep 10; do
   else
     check_replay
   fi
+  report_blocking_session
   publish_refusal
+  publish_backup_state
 done

@@ -1,0 +1,42 @@
+/** What Patroni keeps in labels and annotations: patroni/dcs/kubernetes.py. */
+import type { LiveObjects } from './objects';
+import type { Workload } from './workload';
+import { type JsonObject, objectOrEmpty } from '../../manifest/json';
+import { annotationOf, labelsOf } from '../../manifest/metadata';
+
+/** The labels of constructs/engines/postgresql/failover/patroni.ts. */
+const PATRONI_SCOPE = 'cdk8s-stateful/cluster';
+export const PATRONI_ROLE = 'cdk8s-stateful/role';
+
+export const isPatroniPod = (pod: JsonObject): boolean => PATRONI_SCOPE in labelsOf(pod);
+export const isPatroniPrimary = (pod: JsonObject): boolean => labelsOf(pod)[PATRONI_ROLE] === 'primary';
+
+export const hasPatroni = ({ kind, pods }: Workload): boolean =>
+  kind === 'StatefulSet' && pods.length > 0 && pods.every(isPatroniPod);
+
+function objectIn(annotation = ''): JsonObject {
+  try {
+    return objectOrEmpty(JSON.parse(annotation));
+  } catch {
+    return {};
+  }
+}
+
+/** The last report of a member about itself. It stays when the member stops. */
+export const memberStatus = (pod: JsonObject): JsonObject => objectIn(annotationOf(pod, 'status'));
+
+const storeOf = (live: LiveObjects, { name, namespace }: Workload, key: string): JsonObject | undefined =>
+  live.find('ConfigMap', `${name}-${key}`, namespace);
+
+/** The standbys for which each commit waits. Undefined if the input lacks the ConfigMap that names them. */
+export function synchronousStandbys(live: LiveObjects, workload: Workload): string[] | undefined {
+  const sync = storeOf(live, workload, 'sync');
+  return sync && (annotationOf(sync, 'sync_standby') ?? '').split(',').filter(Boolean);
+}
+
+/** Whether somebody has run `patronictl pause`. An upgrade pauses Patroni too, and ends that by itself. */
+export function isPausedByHand(live: LiveObjects, workload: Workload, mayUpgrade: boolean): boolean {
+  const config = storeOf(live, workload, 'config');
+  if (config === undefined) return !mayUpgrade && workload.pods.some((pod) => memberStatus(pod).pause === true);
+  return objectIn(annotationOf(config, 'config')).pause === true && !annotationOf(config, 'cdk8s-stateful/upgrader');
+}

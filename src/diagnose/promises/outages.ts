@@ -1,0 +1,158 @@
+/** The guarantees about outages: the answers of `prove`, for the pods, standbys and backups that there are now. */
+import { backupCheck, resumeSteps } from './backups';
+import { allOf, broken, type Check, holds, lacks, type Promiser, unknown } from './check';
+import { isKeptIn, podContext, runningOf, spreadSteps } from './placement';
+import { kubectl } from '../../advice/kubectl';
+import type { Step } from '../../advice/step';
+import type { Place } from '../../environment/outages/ground';
+import { limitOf } from '../../environment/outages/limit';
+import { groundOfServers } from '../../subject/grounds';
+import { objectName } from '../../manifest/metadata';
+import type { Stated } from '../../manifest/stated';
+import { lastCopyAfter } from '../../prove/losses';
+import type { DirectAnswer } from '../../prove/outages/answer';
+import { afterLossNow } from '../../prove/outages/running';
+import { DESCRIPTIONS } from '../../prove/stated';
+import { lostPlace } from '../../prove/stated/outages';
+import { type Subject, subjectWith } from '../../subject';
+import { databaseOf, isDatabase } from '../../subject/database';
+import { helperPods } from '../../subject/pod-groups';
+import { namesText, readOnlyStep } from '../causes/advice';
+import { listsAll } from '../live/listing';
+import { hasPatroni, isPatroniPrimary, isPausedByHand, synchronousStandbys } from '../live/patroni';
+import { isReady, revisionOfPod } from '../live/pod';
+import { setStatus } from '../live/status';
+import { isLocalVolume, volumesOfPod } from '../live/storage';
+import { blockingBudget, budgetSteps, budgetText } from '../workloads/budget';
+import { resumePatroni } from '../workloads/paused-patroni';
+
+/** The change of the manifests with which `prove` proves a line that it refutes. */
+export type AdviceFor = (stated: Stated) => readonly Step[];
+
+const answerOf = (stated: Stated, subject: Subject, { manifests }: Promiser): DirectAnswer =>
+  DESCRIPTIONS[stated.id].answer!(stated, subject, manifests);
+
+const asItRuns = (set: Promiser): Subject => ({ ...set.subject, running: runningOf(set) });
+
+function checkOf(answer: DirectAnswer, steps: () => readonly Step[]): Check {
+  if (answer.verdict === 'undecided') return unknown(answer.why);
+  return answer.verdict === 'holds' ? holds(answer.why) : broken(answer.why, steps());
+}
+
+/** The way in which a database keeps writes is read from its scripts and settings. */
+const lacksSettings = ({ live, subject }: Promiser): boolean =>
+  isDatabase(subject) && live.ofKind('ConfigMap', subject.namespace).length === 0;
+
+const repairPods = ({ workload }: Promiser): Step[] => [
+  { words: `repair the pods of ${workload.name} that are not ready` },
+];
+
+function placementSteps(stated: Stated, set: Promiser, place: Place, adviceFor: AdviceFor): readonly Step[] {
+  const { subject, manifests, workload } = set;
+  const running = runningOf(set);
+  if (running.servers.length < subject.replicas) return repairPods(set);
+  const byRules = answerOf(stated, subject, set);
+  const later = { words: 'once the pods have these rules, run diagnose again: it prints the commands that move them' };
+  if (byRules.verdict === 'undecided')
+    return [{ words: `give the pods a required rule that keeps them in different ${place}s` }, later];
+  if (byRules.verdict === 'breaks') return [...adviceFor(stated), later];
+  const { updateRevision } = setStatus(workload.object);
+  const hasOldRules = subject.partition > 0 && workload.pods.some((pod) => revisionOfPod(pod) !== updateRevision);
+  if (hasOldRules) return [{ words: 'lower the partition to 0' }, later];
+  const pooler = helperPods(subject, manifests).find(({ role }) => role === 'pooler');
+  const isPoolerCrowded = pooler && afterLossNow({ pods: 1 }, place, running.pooler, subject).verdict === 'breaks';
+  return [
+    ...spreadSteps(set, place, limitOf(groundOfServers(subject, manifests, subject.replicas), place, true).most),
+    ...(isPoolerCrowded ? [{ words: `make sure that ${pooler.title} has ready pods in two ${place}s` }] : []),
+  ];
+}
+
+/** Patroni promotes only a synchronous standby, and nobody while it is paused. */
+function failoverCheck(set: Promiser): Check | undefined {
+  const { live, workload, subject } = set;
+  if (!hasPatroni(workload)) return undefined;
+  if (isPausedByHand(live, workload, databaseOf(subject)?.upgradesFrom !== undefined))
+    return broken('Patroni is paused, so no standby is promoted', resumePatroni(workload));
+  return standbyCheck(set);
+}
+
+function standbyCheck(set: Promiser): Check {
+  const { live, workload } = set;
+  const ready = workload.pods.filter(isReady);
+  const primary = ready.find(isPatroniPrimary);
+  const names = synchronousStandbys(live, workload);
+  if (names === undefined) return lacks(`ConfigMap ${workload.name}-sync, which names the synchronous standby`);
+  const standby = ready
+    .filter((pod) => pod !== primary)
+    .map(objectName)
+    .find((name) => names.includes(name));
+  if (primary === undefined) return broken('no primary is ready', repairPods(set));
+  if (standby !== undefined) return holds(`${standby} is a synchronous standby`);
+  const exec = kubectl(workload, ['exec', objectName(primary), '-c', 'postgresql']);
+  return broken('no ready standby is synchronous, so only the primary has the latest writes', [
+    readOnlyStep(`${exec} -- patronictl list`),
+    {
+      words:
+        'let a standby stream again. Patroni then makes it synchronous, unless somebody has switched off synchronous_mode',
+    },
+  ]);
+}
+
+export function placeCheck(stated: Stated, set: Promiser, adviceFor: AdviceFor): Check {
+  const place = lostPlace(stated);
+  const counted = checkOf(answerOf(stated, asItRuns(set), set), () => placementSteps(stated, set, place, adviceFor));
+  if (stated.id !== 'stated/survives' || counted.verdict === 'broken') return counted;
+  if (lacksSettings(set)) return lacks('ConfigMaps of the database');
+  const failover = failoverCheck(set);
+  const all = allOf(counted, failover);
+  return all.verdict === 'holds' && failover ? holds(`${counted.why}; ${failover.why}`) : all;
+}
+
+export function lossCheck(stated: Stated, set: Promiser, adviceFor: AdviceFor): Check {
+  const { live, workload, manifests } = set;
+  const { outage = 'cluster', seconds = 0 } = stated;
+  if (lacksSettings(set)) return lacks('ConfigMaps of the database');
+  const running = asItRuns(set);
+  if (outage === 'zone' && running.running!.servers.some(({ zone }) => zone === undefined))
+    return lacks('zones of the nodes');
+  const standby = hasPatroni(workload) && outage !== 'cluster' && running.replicas > 1 ? standbyCheck(set) : undefined;
+  if (standby?.verdict === 'unknown') return standby;
+  // Without a synchronous standby, the database keeps writes as a single server does.
+  const subject = standby?.verdict === 'broken' ? subjectWith(running, 1) : running;
+  const answer = answerOf(stated, subject, set);
+  if (answer.verdict === 'undecided') return unknown(answer.why);
+  if (answer.verdict === 'breaks') {
+    if (!listsAll(live, 'CronJob') && lastCopyAfter(outage, subject, manifests).isNeeded) return lacks('CronJobs');
+    if (answerOf(stated, set.subject, set).verdict !== 'holds') {
+      const resume = resumeSteps(set);
+      return broken(answer.why, resume.length > 0 ? resume : adviceFor(stated));
+    }
+    return standby?.verdict === 'broken'
+      ? standby
+      : broken(answer.why, placementSteps(stated, set, lostPlace(stated), adviceFor));
+  }
+  if (answer.figures.seconds === 0)
+    return holds([answer.why, ...(standby?.verdict === 'holds' ? [standby.why] : [])].join(': '));
+  return backupCheck(set, lastCopyAfter(outage, subject, manifests).copy!, seconds);
+}
+
+export function upgradeCheck(stated: Stated, set: Promiser, adviceFor: AdviceFor): Check {
+  const { live, workload, subject } = set;
+  const budget = blockingBudget(live, workload);
+  const isWhole = runningOf(set).servers.length >= subject.replicas;
+  if (budget !== undefined)
+    return broken(budgetText(budget), isWhole ? budgetSteps(workload, budget) : repairPods(set));
+  const contexts = workload.pods.map((pod) => podContext(set, pod));
+  const tied = contexts.filter((context) => volumesOfPod(context).some(isLocalVolume)).map(({ name }) => name);
+  if (tied.length > 0)
+    return broken(`the volumes of ${namesText(tied)} are tied to their nodes`, [
+      { words: 'use a storage class whose volumes can move to another node, or upgrade the nodes in place' },
+    ]);
+  return allOf(
+    listsAll(live, 'PodDisruptionBudget') ? undefined : lacks('PodDisruptionBudgets'),
+    contexts.some((context) => isKeptIn('node', context) === undefined)
+      ? lacks('nodes and the PersistentVolumes')
+      : undefined,
+    checkOf(answerOf(stated, subject, set), () => adviceFor(stated)),
+  );
+}

@@ -1,0 +1,302 @@
+/**
+ * Goal: each promise gets the verdict that the cluster had. test/cluster-bench/promises.suite.ts has recorded the objects,
+ * and has asked the API server. The other cases change one fact in a recording.
+ */
+import { writeFileSync } from 'fs';
+import { diagnosisOf, diagnosisOfText, expectValid, listOf } from './live';
+import { commandsOf, promisedObjects, verdictsOf } from './promised';
+import { CORE } from '../../src/cli/core';
+import { diagnosisText } from '../../src/report/diagnose/text';
+import { runCli, temporaryFolder } from '../cli/fake';
+
+const [ORDER, PROTECTION, KEEPS] = ['the order guard', 'deletion protection', 'keeps volumes'];
+const READY = 'at least 2 ready during update, scale-down, drain';
+const [ZONE, TWO_AFTER_ZONE] = ['survives the loss of a zone', 'at least 2 ready after the loss of a zone'];
+const ALL_HOLD = { [READY]: 'holds', [KEEPS]: 'holds', [ORDER]: 'holds', [PROTECTION]: 'holds' };
+
+type Edit = (objects: any[]) => unknown;
+const find = (objects: any[], kind: string, name = ''): any =>
+  objects.find((each) => each.kind === kind && each.metadata.name.includes(name));
+const annotate = (object: any, key: string, value: string) =>
+  (object.metadata.annotations = { ...object.metadata.annotations, [key]: value });
+const state =
+  (lines: string): Edit =>
+  (objects) =>
+    annotate(find(objects, 'StatefulSet'), 'cdk8s-stateful/guarantees', lines);
+const without =
+  (kinds: RegExp, name = ''): Edit =>
+  (objects) =>
+    objects.splice(
+      0,
+      Infinity,
+      ...objects.filter(({ kind, metadata }) => !(kinds.test(kind) && metadata.name.includes(name))),
+    );
+const unready =
+  (name: string): Edit =>
+  (objects) => {
+    find(objects, 'Pod', name).status.conditions.find(({ type }: any) => type === 'Ready').status = 'False';
+  };
+
+function diagnosed(name: string, ...edits: Edit[]) {
+  const objects = promisedObjects(name);
+  for (const edit of edits) edit(objects);
+  const diagnosis = diagnosisOf(objects);
+  expectValid(diagnosis);
+  const text = diagnosisText(diagnosis).replace(/\s+/g, ' ');
+  return { exitCode: diagnosis.exitCode, verdicts: verdictsOf(diagnosis), commands: commandsOf(diagnosis), text };
+}
+
+describe('the guards', () => {
+  test('with their policies, each line has a tick', () => {
+    const { text, ...answer } = diagnosed('guarded');
+    expect(answer).toEqual({ exitCode: 0, verdicts: ALL_HOLD, commands: [] });
+    expect(text.match(/✓/g)).toHaveLength(4);
+  });
+
+  test('without their policies, they and the guarantee that needs them fail the run, with one command', () => {
+    expect(diagnosed('no-policies')).toMatchObject({
+      exitCode: 1,
+      verdicts: { [READY]: 'broken', [KEEPS]: 'holds', [ORDER]: 'broken', [PROTECTION]: 'broken' },
+      commands: ['npx --no cdk8s-stateful explain guards | kubectl apply -f -'],
+    });
+  });
+
+  const RELEASE = 'cdk8s-stateful/may-be-deleted';
+  test.each<[string, Edit, object]>([
+    [
+      'a released marker',
+      (all) => annotate(find(all, 'ServiceAccount', 'protection'), RELEASE, 'true'),
+      { [PROTECTION]: 'broken' },
+    ],
+    [
+      'a released PVC',
+      (all) => annotate(find(all, 'PersistentVolumeClaim', 'db-2'), RELEASE, 'true'),
+      { [PROTECTION]: 'broken' },
+    ],
+    [
+      'a released PVC that a scale-down has left',
+      (all) =>
+        all.push({
+          ...find(all, 'PersistentVolumeClaim'),
+          metadata: { name: 'data-db-3', namespace: 'shop', annotations: { [RELEASE]: 'true' } },
+        }),
+      {},
+    ],
+    [
+      'a pod with a PVC that the marker does not list',
+      (all) => find(all, 'Pod').spec.volumes.push({ name: 'old', persistentVolumeClaim: { claimName: 'old-db-0' } }),
+      { [PROTECTION]: 'broken' },
+    ],
+    ['one missing binding', without(/Binding/, 'order-guard-status'), { [ORDER]: 'broken', [READY]: 'broken' }],
+    [
+      'a binding that only warns',
+      (all) => (find(all, 'ValidatingAdmissionPolicyBinding', 'protection').spec.validationActions = ['Warn']),
+      { [PROTECTION]: 'broken' },
+    ],
+    [
+      'an edited policy',
+      (all) => (find(all, 'ValidatingAdmissionPolicy', 'protection').spec.validations[0].expression = 'true'),
+      { [PROTECTION]: 'broken' },
+    ],
+    ['a deleted budget', without(/Budget/), { [READY]: 'broken' }],
+    ['a wider budget', (all) => (find(all, 'PodDisruptionBudget').spec.maxUnavailable = 2), { [READY]: 'broken' }],
+    ['two pods that are down', (all) => ['db-0', 'db-1'].map((pod) => unready(pod)(all)), { [READY]: 'broken' }],
+    [
+      'a deleted PVC',
+      (all) => (find(all, 'PersistentVolumeClaim').metadata.deletionTimestamp = '2027-01-01T00:00:00Z'),
+      { [KEEPS]: 'broken' },
+    ],
+  ])('%s', (_, edit, broken) => {
+    const { verdicts, exitCode } = diagnosed('guarded', edit);
+    expect([verdicts, exitCode]).toEqual([{ ...ALL_HOLD, ...broken }, Object.keys(broken).length === 0 ? 0 : 1]);
+  });
+});
+
+describe('a part of the objects', () => {
+  const UNKNOWN = { [READY]: 'unknown', [KEEPS]: 'holds', [ORDER]: 'unknown', [PROTECTION]: 'unknown' };
+
+  test('the command of earlier releases keeps its exit code, and is told the new command', () => {
+    const answer = diagnosed('guarded', without(/ConfigMap|Admission/));
+    expect(answer).toMatchObject({ exitCode: 0, verdicts: UNKNOWN });
+    expect(answer.text).toMatch(/To check, add the output of: kubectl get \S+,validatingadmissionpolicies,/);
+  });
+
+  test('only the objects of the namespace', () => {
+    expect(diagnosed('guarded', without(/Node|Admission|StorageClass|PersistentVolume$/))).toMatchObject({
+      exitCode: 3,
+      verdicts: UNKNOWN,
+    });
+  });
+
+  test('the nodes, and the error of kubectl about the policies', () => {
+    const error =
+      'Error from server (Forbidden): validatingadmissionpolicies.admissionregistration.k8s.io is forbidden: User "jo" cannot list' +
+      ' resource "validatingadmissionpolicies" in API group "admissionregistration.k8s.io" at the cluster scope';
+    const diagnosis = diagnosisOfText(
+      `${JSON.stringify(JSON.parse(listOf(promisedObjects('no-policies'))), undefined, 2)}\n${error}\n`,
+    );
+    expect([verdictsOf(diagnosis), diagnosis.workloads, diagnosis.exitCode]).toEqual([UNKNOWN, [], 3]);
+  });
+
+  test.each(['guarded', 'three-zones', 'dumps'])('no kind that is left out of %s turns a tick into a cross', (name) => {
+    const kinds = [...new Set(promisedObjects(name).map(({ kind }) => kind))].filter((kind) => kind !== 'StatefulSet');
+    // Without the revisions, the input is no listing of the namespace.
+    for (const kind of kinds) {
+      const { verdicts } = diagnosed(name, without(new RegExp(`^(${kind}|ControllerRevision)$`)));
+      expect([kind, Object.values(verdicts)]).toEqual([kind, expect.not.arrayContaining(['broken'])]);
+    }
+  });
+
+  test('kubectl prints nothing before Kubernetes 1.30', () => {
+    const { workloads, exitCode } = diagnosisOfText(
+      'error: the server doesn\'t have a resource type "validatingadmissionpolicies"',
+    );
+    expect([exitCode, workloads[0].steps[0].command]).toEqual([
+      3,
+      expect.stringMatching(/^kubectl get all,.*,events,cm -o yaml$/),
+    ]);
+  });
+});
+
+describe('the placement', () => {
+  test('three volumes in one zone: two are replaced, one at a time, and kept', () => {
+    const { verdicts, commands } = diagnosed('one-zone');
+    expect(verdicts).toMatchObject({ [ZONE]: 'broken', [TWO_AFTER_ZONE]: 'broken' });
+    const steps = (pod: string) => [/Retain/, new RegExp(`delete pvc data-${pod} `), new RegExp(`wait pod/${pod} `)];
+    expect(commands).toEqual([...steps('db-2'), ...steps('db-1')].map((pattern) => expect.stringMatching(pattern)));
+  });
+
+  test('without a rule, a new volume could land in the same zone, so none is replaced', () => {
+    const { commands, text } = diagnosed(
+      'one-zone',
+      (all) => delete find(all, 'StatefulSet').spec.template.spec.topologySpreadConstraints,
+    );
+    expect(commands).toEqual([]);
+    expect(text).toMatch(/write antiAffinity: AntiAffinity\.REQUIRED\. With that, it is proved/);
+  });
+
+  test('the real placement holds also without a rule', () => {
+    const { verdicts } = diagnosed(
+      'three-zones',
+      (all) => delete find(all, 'StatefulSet').spec.template.spec.topologySpreadConstraints,
+    );
+    expect(verdicts).toMatchObject({ [ZONE]: 'holds', [TWO_AFTER_ZONE]: 'holds' });
+  });
+
+  test('with a pod down, one pod survives, two do not, and no volume is replaced', () => {
+    expect(diagnosed('three-zones', unready('db-1'))).toMatchObject({
+      verdicts: { [ZONE]: 'holds', [TWO_AFTER_ZONE]: 'broken' },
+      commands: expect.not.arrayContaining([expect.stringContaining('delete')]),
+    });
+  });
+
+  test('a pod is down in the one zone, so no volume is replaced', () => {
+    expect(diagnosed('one-zone', unready('db-0')).commands.join()).not.toContain('delete');
+  });
+
+  test('without nodes, the volumes show the zones. Without both, only pods on one node show a fault', () => {
+    expect(diagnosed('three-zones', without(/^Node$/)).verdicts[ZONE]).toBe('holds');
+    expect(diagnosed('three-zones', without(/^(Node|PersistentVolume)$/)).verdicts[ZONE]).toBe('unknown');
+    expect(diagnosed('one-zone', without(/^(Node|PersistentVolume)$/))).toMatchObject({
+      verdicts: { [ZONE]: 'broken' },
+      commands: [],
+    });
+  });
+
+  test('a spread that came after the volumes replaces one volume, and hurries no update', () => {
+    const { commands, text } = diagnosed('spread-added');
+    expect(commands).toEqual([expect.stringContaining('Retain'), expect.stringContaining('delete pvc data-db-2 ')]);
+    expect(text).not.toContain('urgent');
+  });
+
+  test('node upgrades finish, unless a volume names its node', () => {
+    const upgrades = state('node upgrades finish');
+    const pin: Edit = (all) => {
+      const [expression] = find(all, 'PersistentVolume').spec.nodeAffinity.required.nodeSelectorTerms[0]
+        .matchExpressions;
+      Object.assign(expression, { key: 'kubernetes.io/hostname', values: ['node-0'] });
+    };
+    expect(diagnosed('three-zones', upgrades).verdicts['node upgrades finish']).toBe('holds');
+    expect(diagnosed('three-zones', upgrades, pin).verdicts['node upgrades finish']).toBe('broken');
+  });
+});
+
+describe('the age of the last dump', () => {
+  const LOSES = 'loses at most 30 hours after the loss of the cluster';
+  const hoursLater =
+    (hours: number): Edit =>
+    (all) => {
+      const [ready] = find(all, 'Node').status.conditions.filter(({ type }: any) => type === 'Ready');
+      ready.lastHeartbeatTime = new Date(
+        Date.parse(find(all, 'Job', 'backup-now').status.startTime) + hours * 3_600_000,
+      ).toISOString();
+    };
+
+  test.each([
+    [29, 'holds'],
+    [31, 'broken'],
+  ])('after %d hours, the line %s', (hours, verdict) =>
+    expect(diagnosed('dumps', hoursLater(hours)).verdicts[LOSES]).toBe(verdict),
+  );
+
+  test('the new Job gets a name that is free', () => {
+    expect(diagnosed('dumps', hoursLater(31)).commands).toEqual([
+      expect.stringContaining('--from=cronjob/db-backup db-backup-now-2 '),
+    ]);
+  });
+
+  test('the program asks for a marker that is gone', () => {
+    expect(diagnosed('dumps', without(/ServiceAccount/, 'protection')).verdicts[PROTECTION]).toBe('broken');
+  });
+});
+
+test('a line that is no guarantee fails the run', () => {
+  expect(diagnosed('guarded', state('keeps its promises'))).toMatchObject({
+    exitCode: 1,
+    text: expect.stringContaining('is no guarantee'),
+  });
+});
+
+test('protection that stays behind: the PVC is released, and not only the controller woken', () => {
+  expect(diagnosed('protected-claim').commands[0]).toMatch(
+    /^kubectl annotate pvc data-db-2 cdk8s-stateful\/may-be-deleted=true /,
+  );
+});
+
+test('the way past a pod that cannot be repaired is no step', () => {
+  const { text, commands } = diagnosed('urgent-update');
+  expect(text).toMatch(
+    /if the update is urgent and sound, and db-0 cannot be repaired, .* kubectl delete pod db-2 -n urgent/,
+  );
+  expect(commands).toEqual([]);
+});
+
+describe('the command line', () => {
+  const folder = temporaryFolder();
+  const before = process.cwd();
+  beforeEach(() => process.chdir(folder()));
+  afterEach(() => process.chdir(before));
+  const run = (name: string, ...args: string[]) =>
+    runCli(['diagnose', ...args], CORE, { stdin: () => Buffer.from(listOf(promisedObjects(name))) });
+
+  test('checks the guarantees of the settings file', () => {
+    writeFileSync('cdk8s-stateful.yaml', 'guarantees:\n  - set: shop/*\n    require: [starts in order]\n');
+    expect(run('guarded')).toMatchObject({
+      exitCode: 1,
+      out: expect.stringMatching(/✗ +starts in order does not hold/),
+    });
+  });
+
+  test('answers in spite of a wrong settings file, and says so', () => {
+    writeFileSync('cdk8s-stateful.yaml', 'guarantees: 3\n');
+    expect(run('guarded').out).toMatch(/cdk8s-stateful.yaml cannot be read[^]*✓ +keeps volumes/);
+  });
+
+  test.each([
+    ['junit', /<testcase [^>]*name="shop\/db: the order guard"[^>]*>\s*<failure/],
+    ['github', /::error .*the order guard is not in force/],
+    ['markdown', /✗ the order guard is not in force/],
+  ])('%s has the broken promise', (format, pattern) =>
+    expect(run('no-policies', '--output', format).out).toMatch(pattern),
+  );
+});
