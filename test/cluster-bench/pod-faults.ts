@@ -22,6 +22,10 @@ export interface Program {
   /** It does not stop while there is no ConfigMap `remedy`. */
   readonly hangs?: true;
   readonly hasManyFiles?: true;
+  /** It does not listen until that pod exists. */
+  readonly listensWith?: string;
+  /** It is not ready until that pod has the same template. */
+  readonly isReadyWith?: string;
 }
 
 export type Event = readonly [type: 'Normal' | 'Warning', reason: string, message: string];
@@ -102,7 +106,7 @@ function preparing(pod: any, { node, find, isAttached }: Surroundings): Conditio
 }
 
 /** The tag of an image says what its registry answers. */
-function pulling({ spec }: any, { find }: Surroundings): Condition | undefined {
+function pulling({ spec }: any, { node, find }: Surroundings): Condition | undefined {
   const [{ image, imagePullPolicy }] = spec.containers;
   const secrets: string[] = (spec.imagePullSecrets ?? []).map(({ name }: any) => name);
   const isRemedied = find('ConfigMap', 'remedy') !== undefined;
@@ -112,6 +116,15 @@ function pulling({ spec }: any, { find }: Surroundings): Condition | undefined {
       stage: 'created',
       waiting: { reason: 'ErrImageNeverPull', message },
       events: [warning('ErrImageNeverPull', message)],
+    };
+  }
+  // The words of CRI-O 1.34: internal/storage/image.go, CandidatesForPotentiallyShortImageName.
+  if (node.metadata.annotations?.['bench/fault'] === 'short names' && !/^[^/]*\.[^/]*\//.test(image)) {
+    const message = `Failed to inspect image "": rpc error: code = Unknown desc = short name mode is enforcing, but image name ${image} returns ambiguous list`;
+    return {
+      stage: 'created',
+      waiting: { reason: 'ImageInspectError', message },
+      events: [warning('InspectFailed', message)],
     };
   }
   const error = {
@@ -164,7 +177,7 @@ const refused = (kind: string, probe: any): Event =>
   warning('Unhealthy', `${kind} probe failed: dial tcp 10.244.0.9:${portOf(probe)}: connect: connection refused`);
 
 function crashing(pod: any, { node, find, writer }: Surroundings): Condition | undefined {
-  const { memory, port = 5432, startSeconds = 0, without, needsGroup, architecture } = programOf(pod);
+  const { memory, port = 5432, startSeconds = 0, without, needsGroup, architecture, listensWith } = programOf(pod);
   const [{ name, image, resources, livenessProbe, startupProbe }] = pod.spec.containers;
   const crash = (exitCode: number, reason = 'Error', message?: string, ...events: Event[]): Condition => ({
     stage: 'running',
@@ -186,7 +199,11 @@ function crashing(pod: any, { node, find, writer }: Surroundings): Condition | u
   if (memory !== undefined && quantityOf(resources.limits?.memory ?? memory).nanos < quantityOf(memory).nanos)
     return crash(137, 'OOMKilled');
   const [kind, probe] = startupProbe ? ['Startup', startupProbe] : ['Liveness', livenessProbe];
-  if (probe === undefined || (portOf(probe) === port && probe.periodSeconds * probe.failureThreshold > startSeconds))
+  const isAlone = listensWith !== undefined && !find('Pod', listensWith);
+  if (
+    probe === undefined ||
+    (!isAlone && portOf(probe) === port && probe.periodSeconds * probe.failureThreshold > startSeconds)
+  )
     return undefined;
   return crash(137, 'Error', undefined, refused(kind, probe), [
     'Normal',
@@ -196,12 +213,16 @@ function crashing(pod: any, { node, find, writer }: Surroundings): Condition | u
 }
 
 function serving(pod: any, { find }: Surroundings): Condition {
-  const { port = 5432, without, isSealed } = programOf(pod);
+  const { port = 5432, without, isSealed, isReadyWith } = programOf(pod);
+  const revisionOf = (each: any): string => each?.metadata.labels['controller-revision-hash'];
+  const lacksPeer = isReadyWith !== undefined && revisionOf(find('Pod', isReadyWith)) !== revisionOf(pod);
   const [{ readinessProbe }] = pod.spec.containers;
   if (readinessProbe && portOf(readinessProbe) !== port)
     return { stage: 'running', events: [refused('Readiness', readinessProbe)] };
   const fails =
-    (without === 'is not ready' && !find('ConfigMap', 'remedy')) || (isSealed && !pod.metadata.annotations.unsealed);
+    lacksPeer ||
+    (without === 'is not ready' && !find('ConfigMap', 'remedy')) ||
+    (isSealed && !pod.metadata.annotations.unsealed);
   return fails
     ? {
         stage: 'running',

@@ -15,6 +15,10 @@ const STORAGE_CLASS = {
   allowVolumeExpansion: true,
 };
 
+/** For tests that create it. */
+export const ZONAL_CLASS = { ...STORAGE_CLASS, metadata: { name: 'zonal' } };
+const ZONE = 'topology.kubernetes.io/zone';
+
 const PROVISIONED_BY = 'volume.kubernetes.io/storage-provisioner';
 
 /** A storage driver: it makes, enlarges and deletes volumes, which exist in the API only. */
@@ -34,7 +38,7 @@ export class Volumes {
     // The annotation appears as soon as the scheduler has found a node for the pod.
     if (type === 'DELETED' || annotations?.[PROVISIONED_BY] !== PROVISIONER) return;
     if (spec.volumeName === undefined) {
-      await this.api.create('/api/v1/persistentvolumes', volumeFor(claim));
+      await this.api.create('/api/v1/persistentvolumes', volumeFor(claim, await this.affinityOf(claim)));
       return;
     }
     const { storage } = spec.resources.requests;
@@ -45,6 +49,14 @@ export class Volumes {
       metadata: { uid },
       status: { capacity },
     });
+  }
+
+  /** A volume of the class `zonal` stays in the zone of the node that first needed it. */
+  private async affinityOf({ metadata, spec }: ApiObject): Promise<object | undefined> {
+    if (spec.storageClassName !== ZONAL_CLASS.metadata.name) return undefined;
+    const node = await this.api.get(`/api/v1/nodes/${metadata.annotations!['volume.kubernetes.io/selected-node']}`);
+    const matchExpressions = [{ key: ZONE, operator: 'In', values: [node.metadata.labels[ZONE]] }];
+    return { required: { nodeSelectorTerms: [{ matchExpressions }] } };
   }
 
   public async seeVolume({
@@ -60,7 +72,7 @@ export class Volumes {
   }
 }
 
-export function volumeFor({ metadata: { name, namespace, uid }, spec }: ApiObject): object {
+export function volumeFor({ metadata: { name, namespace, uid }, spec }: ApiObject, nodeAffinity?: object): object {
   const volume = `pvc-${uid}`;
   return {
     apiVersion: 'v1',
@@ -72,6 +84,7 @@ export function volumeFor({ metadata: { name, namespace, uid }, spec }: ApiObjec
       storageClassName: spec.storageClassName,
       persistentVolumeReclaimPolicy: 'Delete',
       claimRef: { apiVersion: 'v1', kind: 'PersistentVolumeClaim', name, namespace, uid },
+      nodeAffinity,
       hostPath: { path: `/volumes/${volume}` },
     },
   };

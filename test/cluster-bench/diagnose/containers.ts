@@ -8,6 +8,12 @@ const deployed = (wanted: Wanted, shown: RegExp) => async (scene: Scene) => {
   await scene.shows(shown);
 };
 
+const withService = (wanted: Wanted, shown: RegExp) => async (scene: Scene) => {
+  const spec = { clusterIP: 'None', publishNotReadyAddresses: true, selector: { app: 'db' } };
+  await scene.create('services', { metadata: { name: 'db' }, spec });
+  await deployed(wanted, shown)(scene);
+};
+
 const updated = (wanted: Wanted, container: object, shown: RegExp) => async (scene: Scene) => {
   await scene.run(wanted);
   await scene.update(container);
@@ -245,6 +251,47 @@ export const CONTAINERS: Situations = {
         },
       ],
     ],
+  },
+  'first-pod-is-killed-alone': {
+    make: withService(
+      {
+        container: {
+          args: ['db-0.db:5432', 'db-1.db:5432', 'db-2.db:5432'],
+          livenessProbe: { tcpSocket: { port: 5432 } },
+        },
+        program: { listensWith: 'db-2' },
+      },
+      CRASH,
+    ),
+    says: /^STUCK .*db-0, which seems to wait for its peers/,
+    person: [
+      [/go on if the log/, async () => undefined],
+      [
+        /podManagementPolicy: Parallel/,
+        (scene) =>
+          scene.kubectl(
+            'apply -f -',
+            JSON.stringify({ ...scene.manifest, spec: { ...scene.manifest.spec, podManagementPolicy: 'Parallel' } }),
+          ),
+      ],
+    ],
+  },
+  'fix-waits-for-old-pods': {
+    make: async (scene) => {
+      const program = { memory: '512Mi', isReadyWith: 'db-0' };
+      await deployed({ spec: { podManagementPolicy: 'Parallel' }, container: limit('128Mi'), program }, CRASH)(scene);
+      await scene.update(limit('1Gi'));
+      await scene.shows(/Readiness probe failed/);
+    },
+    says: /^STUCK .*db-0, .* runs out of memory .* still has the old template/,
+  },
+  'image-has-short-name': {
+    make: async (scene) => {
+      const [node] = await scene.ownNodes({});
+      await scene.type(`kubectl annotate node ${node} 'bench/fault=short names'`);
+      await deployed({ spec: ONE, container: { image: 'server:1' } }, /ImageInspectError/)(scene);
+    },
+    says: /^STUCK .*db-0, whose image server:1 names no registry/,
   },
   'vault-is-sealed': {
     make: deployed(VAULT, /"running"/),

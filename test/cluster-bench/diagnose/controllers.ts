@@ -153,5 +153,6 @@ export const CONTROLLERS: Situations = {
       await scene.kubectl('wait pdb/db --for=jsonpath={.status.currentHealthy}=2');
     },
     says: /^HELD .*from being drained/,
+    finish: (scene) => scene.type(`kubectl drain ${scene.namespace}-0 --timeout=2m`),
   },
 };

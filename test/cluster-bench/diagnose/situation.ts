@@ -7,7 +7,7 @@ export interface Situation {
   readonly says: RegExp;
   /** What a person does about the steps in words that match. Preconditions that none matches are taken as checked. */
   readonly person?: readonly (readonly [words: RegExp, act: (scene: Scene, words: string) => Promise<unknown>])[];
-  /** For a pod that is slow, not stuck: lets it finish after the steps. */
+  /** For a pod that is slow, or a drain that waits: lets it finish after the steps. */
   readonly finish?: (scene: Scene) => Promise<unknown>;
   /** Present if the steps give a claim a new volume, and say so. The old volume still has to stay. */
   readonly replacesVolume?: true;

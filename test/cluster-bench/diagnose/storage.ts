@@ -318,6 +318,48 @@ export const STORAGE: Situations = {
     says: /^STUCK .*old PVC data-db-0 is stuck in Terminating/,
     replacesVolume: true,
   },
+  'claim-in-a-snapshot': {
+    make: async (scene) => {
+      await scene.run({ spec: ONE });
+      const finalizers = ['snapshot.storage.kubernetes.io/pvc-as-source-protection'];
+      await scene.kubectl(`patch pvc data-db-0 -p '${JSON.stringify({ metadata: { finalizers } })}'`);
+      await scene.type(
+        `kubectl patch pv ${scene.volumes['data-db-0']} -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'`,
+      );
+      await scene.change({ replicas: 0 });
+      await scene.settled();
+      await scene.kubectl('delete pvc data-db-0 --wait=false');
+      await scene.change(ONE);
+      await scene.shows(/is being deleted/);
+    },
+    says: /^STUCK .*old PVC data-db-0 is stuck in Terminating\n.*VolumeSnapshot of this PVC is not finished/,
+    // As the snapshot controller does when the snapshot is ready.
+    person: [
+      [
+        /^wait for the VolumeSnapshot/,
+        (scene) => scene.kubectl('patch pvc data-db-0 -p \'{"metadata":{"finalizers":null}}\''),
+      ],
+    ],
+    replacesVolume: true,
+  },
+  'claim-is-smaller': {
+    make: async (scene) => {
+      await scene.deploy({ program: { only: [2], without: 'is not ready' } });
+      await scene.shows(/Readiness probe failed/);
+      for (const claim of ['data-db-0', 'data-db-1'])
+        await scene.kubectl(`patch pvc ${claim} -p '{"spec":{"resources":{"requests":{"storage":"5Gi"}}}}'`);
+    },
+    says: /^STUCK .*\n  why  data-db-2 has 1Gi and data-db-0 has 5Gi/,
+    person: [
+      [
+        /^what db-2 needs/,
+        async (scene) => {
+          await scene.kubectl('wait pvc/data-db-2 --for=jsonpath={.status.capacity.storage}=5Gi');
+          await remedy(scene);
+        },
+      ],
+    ],
+  },
   'file-system-grows': {
     make: async (scene) => {
       await scene.run({ spec: { replicas: 2 } });

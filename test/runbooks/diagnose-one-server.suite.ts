@@ -1,0 +1,111 @@
+/** Goal: `diagnose` names the outages that leave a single PostgreSQL running, and its commands end them. */
+import { typeAll, untilAdvised, untilDiagnosis, untilWell } from './diagnosed';
+import { application, askAsApi, createSite, deploy, edited, EXAMPLE, expectNextWrite, objectsOf } from './production';
+import type { Diagnosis } from '../../src/diagnose';
+import { Store } from '../continuous/store';
+import { commandsOf, verdictsOf } from '../diagnose/promised';
+import { snippet } from '../docs/manual';
+import { Fixture } from '../fixture/fixture';
+import { issueCertificate, readSecret, renewCertificate } from '../fixture/secrets';
+
+const LOSES = 'loses at most 90 seconds after the loss of a volume';
+const PROGRAM =
+  edited(
+    edited(EXAMPLE, 'replicas: 3', 'replicas: 1'),
+    /orders\.require\([^;]*;/,
+    'orders.require(Guarantee.losesAtMost(Duration.seconds(90), Outage.VOLUME));',
+  ) + application();
+
+let site: Fixture;
+const rows: number[] = [];
+
+/** The fixture suspends each CronJob. */
+async function merge(program: string): Promise<void> {
+  site.apply(objectsOf(site, program));
+  await site.cluster.type(`kubectl patch cronjob orders-backup -p '{"spec":{"suspend":false}}'`);
+}
+
+beforeAll(async () => {
+  site = createSite();
+  new Store(site.cluster);
+  await deploy(site, PROGRAM);
+  await merge(PROGRAM);
+  await untilWell(site, 'continuous-backups');
+});
+afterEach(() => expectNextWrite(site, rows));
+afterAll(() => site?.end());
+
+const inApi = (command: string) => site.cluster.type(`kubectl exec deployment/api -c main -- sh -c '${command}'`);
+const apiRuns = (sql: string): Promise<boolean> =>
+  inApi(`timeout 5 psql "$DATABASE_URL" -c "${sql}"`).then(
+    () => true,
+    () => false,
+  );
+const names =
+  (id: string) =>
+  ({ exitCode, sets }: Diagnosis) =>
+    exitCode === 1 && JSON.stringify(sets[0]).includes(id);
+
+async function blockWrites(): Promise<void> {
+  await inApi('(echo "BEGIN; LOCK items;"; sleep 900) 2> /dev/null | psql "$DATABASE_URL" > /dev/null 2>&1 &');
+  await site.cluster.until('writes hang', async () => !(await apiRuns('DELETE FROM items WHERE id < 0')));
+}
+
+test('a session blocks others, and the command of diagnose ends it', async () => {
+  await blockWrites();
+  await typeAll(site, await untilAdvised(site, 'session-blocks', /pg_terminate_backend\(\d+\)/));
+  expect(await apiRuns('DELETE FROM items WHERE id < 0')).toBe(true);
+  await untilWell(site);
+});
+
+test('Queries hang, and the commands of the page end the session', async () => {
+  await blockWrites();
+  const [, pid] = /^ *(\d+) \| shop +\| idle in transaction/m.exec(
+    await site.cluster.type(snippet('how-to/on-call', 'find-blocker')),
+  )!;
+  await site.cluster.type(snippet('how-to/on-call', 'end-session', { PID: pid }));
+  expect(await apiRuns('DELETE FROM items WHERE id < 0')).toBe(true);
+});
+
+test('WAL waits for the bucket longer than the guarantee allows', async () => {
+  const { cluster } = site;
+  const key = readSecret(cluster, 'store');
+  cluster.setSecret('store', { ...key, AWS_SECRET_ACCESS_KEY: 'wrong' });
+  const writer = setInterval(() => void apiRuns('SELECT txid_current()'), 10_000);
+  const diagnosis = await untilDiagnosis(site, 'wal-waits', (each) => verdictsOf(each)[LOSES] === 'broken').finally(
+    () => clearInterval(writer),
+  );
+  const waiting =
+    "SELECT count(*) > 0 FROM pg_ls_archive_statusdir() WHERE name ~ 'ready' AND modification < now() - interval '30s'";
+  expect(
+    (await cluster.type(`kubectl exec orders-0 -c postgresql -- psql -At -U postgres -c "${waiting}"`)).trim(),
+  ).toBe('t');
+  await typeAll(site, commandsOf(diagnosis));
+  cluster.setSecret('store', key);
+  await untilWell(site);
+});
+
+test('the server has an expired certificate', async () => {
+  const { cluster } = site;
+  const certificate = site.objects.find(({ kind, spec }) => kind === 'Certificate' && !spec.isCA);
+  cluster.setSecret(certificate.spec.secretName, issueCertificate(certificate, 0));
+  // A running server would keep its valid certificate.
+  await cluster.delete('orders-0');
+  await untilDiagnosis(
+    site,
+    'certificate-expired',
+    (each) => names('certificate-unusable')(each) && cluster.areReady('orders-0'),
+  );
+  await expect(inApi('psql "$DATABASE_URL" -c SELECT')).rejects.toThrow('certificate verify failed');
+  renewCertificate(cluster, certificate);
+  await askAsApi(site, 'SELECT');
+  await untilWell(site);
+});
+
+test('the server cannot start, because a library is misspelt', async () => {
+  await merge(edited(PROGRAM, "version: '17'", "$&, parameters: { shared_preload_libraries: 'no_such_library' }"));
+  const diagnosis = await untilDiagnosis(site, 'server-not-started', names('no_such_library'));
+  await merge(PROGRAM);
+  await typeAll(site, commandsOf(diagnosis).slice(0, 1));
+  await untilWell(site);
+});
