@@ -51,8 +51,8 @@ ${proves ? 'Proof.inSynth(app);' : ''}
 app.synth();
 `;
 
-/** The first program of the README. */
-const readmeOf = (packageFolder: string): string => `
+/** A PostgreSQL with both guards and two stated guarantees. */
+const guardedAppOf = (packageFolder: string): string => `
 const { App, Chart, Size } = require(${JSON.stringify(require.resolve('cdk8s'))});
 const { Defaults, Engine, Guarantee, GuardPolicies, StatefulDatabase } = require(${JSON.stringify(join(packageFolder, 'lib'))});
 const app = new App();
@@ -81,13 +81,13 @@ function round(packageFolder: string): Map<string, number> {
   };
   try {
     for (const [name, text] of Object.entries(FILES)) writeFileSync(join(folder, name), text);
-    node('-e', readmeOf(packageFolder));
+    node('-e', guardedAppOf(packageFolder));
     const [first, later] = inJest('known.yaml');
     return new Map([
       ['node -e 0', node('-e', '0')],
       ['prove, a known kind', command('prove', 'known.yaml')],
       ['prove, another kind', command('prove', 'unknown.yaml')],
-      ["prove, the README's program", command('prove', 'dist')],
+      ['prove, a guarded PostgreSQL', command('prove', 'dist')],
       ['plan, a new image', command('plan', 'known.yaml', 'changed.yaml')],
       ['jest, the first proof of a known kind', first],
       ['jest, the first proof of another kind', inJest('unknown.yaml')[0]],

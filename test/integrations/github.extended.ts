@@ -6,6 +6,7 @@ import { join } from 'path';
 import { load } from 'js-yaml';
 import { type ActionResult, runAction } from './runners';
 import { scratchRepository } from './scratch';
+import { CREATIONS_FILE } from '../../src/manifest/creations';
 import { snippet } from '../docs/manual';
 import { SET, changed } from '../plan/manifests';
 
@@ -210,6 +211,26 @@ test.each([
   const { status, log } = await runStep({}, { base: { sha: git('rev-parse', 'HEAD') } });
   expect(log).toMatch(/^REJECTED +db[^]*^1 StatefulSet in/m);
   expect(status).toBe(1);
+});
+
+test('the annotations of `plan` and `prove` name the line that the app has recorded', async () => {
+  git('switch', '-qf', '--orphan', 'lines');
+  git('clean', '-qfdx');
+  writeJson('cdk8s.yaml', { app: 'node main.js' });
+  writeFileSync(join(repository, '.gitignore'), 'dist\n');
+  writeFileSync(join(repository, 'set.txt'), SET);
+  const main = `const fs = require('fs');
+fs.cpSync('set.txt', 'dist/db.k8s.yaml');
+const { stack } = new Error();
+const objects = [{ kind: 'StatefulSet', name: 'db' }];
+fs.appendFileSync(process.env.${CREATIONS_FILE}, JSON.stringify({ path: 'db', stack, outdir: process.cwd(), objects }) + '\\n');`;
+  writeFileSync(join(repository, 'main.js'), main);
+  git('add', '.');
+  git('commit', '-qm', 'Run a database');
+  writeFileSync(join(repository, 'set.txt'), changed(SET, '10Gi', '20Gi'));
+  const { log } = await runStep({}, { base: { sha: git('rev-parse', 'HEAD') } });
+  expect(log).toMatch(/^::error file=main\.js,line=3,.*plan\/rejected/m);
+  expect(log).toMatch(/^::warning file=main\.js,line=3,.*hygiene\//m);
 });
 
 test.each([
