@@ -45,7 +45,7 @@ export function bootDeadlock(subject: Subject, scenario: Scenario): Explanation 
     severity: 'error',
     message: `${subject.name} does not become ready when ${scenario.title}`,
     reason: 'every fair run must end with all replicas ready',
-    advice: 'look at the last state of the example: what each pod waits for there',
+    advice: 'look at the last state of the counterexample: what each pod waits for there',
     path: POLICY,
     ending: 'nothing more happens, and not all replicas are ready',
   };

@@ -63,7 +63,7 @@ function notConverged(
     severity: 'error',
     message: `${subject.name} does not become what its spec asks for when ${scenario.title}`,
     reason: 'from every reachable state, once faults stop, the wanted state must be reached',
-    advice: 'look at the last state of the example: what each pod waits for there',
+    advice: 'look at the last state of the counterexample: what each pod waits for there',
     path: ['spec'],
     ending: 'nothing more happens, and the spec is not met',
   };
