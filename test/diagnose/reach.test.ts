@@ -30,7 +30,7 @@ function answer(reason: string, volumeLabels: object, nodeSpec: object = {}): st
 test.each([ZONE, 'failure-domain.beta.kubernetes.io/zone'])('the label %s of a volume names its zones', (label) => {
   const text = answer('had no available volume zone', { [label]: 'gone__lost' });
   expect(text).toMatch(/^STUCK db waits for db-1, whose volume is in a zone/);
-  expect(text).toContain(`a node that reaches the volume of data-db-1 (${ZONE}=gone,lost)`);
+  expect(text).toContain(`add a node that reaches the volume of data-db-1 (${ZONE}=gone,lost)`);
 });
 
 test('a volume that all nodes reach ties its pod to none of them', () => {

@@ -119,8 +119,10 @@ test('the node of a standby is lost, and only that node reaches its volume', asy
   const { other } = await rolesOf(site);
   const pod = cluster.pod(other);
   const node = pod.spec.nodeName;
-  const zone = await type(`kubectl get node ${node} -o 'jsonpath=${ZONE_PATH}'`);
+  // A zone with one node stands in for a local disk.
+  const zone = 'alone';
   const [spare] = spareNodes();
+  await type(`kubectl label node ${node} --overwrite ${ZONE}=${zone}`);
   await type(`kubectl label pv ${await volumeOf(other)} --overwrite ${ZONE}=${zone}`);
   cluster.setKubeletFrozen(node, true);
   try {

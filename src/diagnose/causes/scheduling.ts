@@ -184,7 +184,7 @@ const outOfReach: Explanation = (context, message) => {
     why: 'a volume does not move; deleting its PVC would give the pod an empty one',
     remedy: orNewVolume(
       context,
-      `a node that reaches the volume${of}${requirements.length === 0 ? '' : ` (${requirements.join(', ')})`}`,
+      `add a node that reaches the volume${of}${requirements.length === 0 ? '' : ` (${requirements.join(', ')})`}`,
     ),
   };
 };
