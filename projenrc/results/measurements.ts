@@ -10,7 +10,7 @@ export const MEASUREMENTS = 'test/measurements.json';
 
 export interface QuotedEvent extends Pick<
   Observation,
-  'table' | 'server' | 'event' | 'pause' | 'lost' | 'isByHand' | 'hasFailed'
+  'table' | 'server' | 'event' | 'pause' | 'lost' | 'recoveryPoint' | 'isByHand' | 'hasFailed'
 > {
   readonly version: string;
 }
@@ -43,6 +43,12 @@ export const FAILOVER_LOSS_EVENTS = {
   volume: 'the primary is killed, and its volume is lost',
 };
 
+export const OUTAGE_EVENTS = {
+  zone: 'the zone of the leader is switched off',
+  dumps: 'the cluster is lost, and the last dump is restored',
+  continuous: 'the cluster is lost, and the continuous backups are restored',
+};
+
 /** Each kind of counterexample about a majority or a standby, by its scenarios. */
 export const COUNTEREXAMPLES = {
   'update': /^availability\/\w+ in roll-image/,
@@ -56,19 +62,22 @@ export const isEvent = (event: string, name: string): boolean =>
 function isQuoted({ table, event }: Observation): boolean {
   if (table === 'counterexamples') return Object.values(COUNTEREXAMPLES).some((kind) => kind.test(event));
   const names = [DOWNTIMES, LOSS_EVENTS, FAILOVER_LOSS_EVENTS].flatMap((events) => Object.values(events));
-  return table === 'anomalies' || names.some((name) => isEvent(event, name));
+  return table === 'anomalies' || table === 'outages' || names.some((name) => isEvent(event, name));
 }
 
 export const committedMeasurements = (): Measurements => JSON.parse(readFileSync(join(ROOT, MEASUREMENTS), 'utf8'));
 
 function withObservation(before: Measurements, observation: Observation, version: string): Measurements {
-  const { table, server, event, pause, lost, isByHand, hasFailed, cells = [] } = observation;
+  const { table, server, event, pause, lost, recoveryPoint, isByHand, hasFailed, cells = [] } = observation;
   const isOther = (each: QuotedEvent): boolean => each.server !== server || each.event !== event;
   const otherCells = (before.edits[server] ?? []).filter((cell) => !cells.includes(cell));
   return {
     started: unique([...before.started, ...(hasFailed ? [] : [server])]).sort(),
     events: isQuoted(observation)
-      ? [...before.events.filter(isOther), { table, server, event, version, pause, lost, isByHand, hasFailed }]
+      ? [
+          ...before.events.filter(isOther),
+          { table, server, event, version, pause, lost, recoveryPoint, isByHand, hasFailed },
+        ]
       : before.events,
     edits:
       cells.length === 0

@@ -17,7 +17,7 @@ let afterSecondOrder: string;
 
 function withSite(edit: Edit, check: (site: Fixture) => Promise<void>): Promise<void> {
   const archive = kplus.PersistentVolumeClaim.fromClaimName(Testing.chart(), 'archive', 'archive');
-  return endedAfter(createSite({ ...POSTGRESQL_DRILL, edit: combine(edit, { options: { archive } }) }, bucket), check);
+  return endedAfter(createSite(POSTGRESQL_DRILL, bucket, combine(edit, { options: { archive } })), check);
 }
 
 // The only backup has one order. Two more are only in the log, each in a segment of its own.

@@ -4,6 +4,7 @@
  */
 import { Cron, Duration } from 'cdk8s';
 import { runJob } from './jobs';
+import { expectObjectiveKept, expectProved, loseCluster, SPREAD, statedOutages } from './outages';
 import { Backups, Bucket, InitialData } from '../../src';
 import { ADDRESS, Store } from '../continuous/store';
 import { successorOf } from '../engines/postgresql/failover';
@@ -28,6 +29,11 @@ const backups = Backups.toBucket(BUCKET, {
   verify: { schedule: Cron.weekly() },
 });
 
+const declare: Edit['declare'] = (servers) => {
+  servers.require(...statedOutages('postgresql'));
+  return servers.addDatabase('shop');
+};
+
 let elsewhere: Cluster;
 let store: Store;
 let site: Fixture;
@@ -35,7 +41,10 @@ let recording: Recording;
 
 function createSite(edit: Edit): Fixture {
   const secrets = { passphrase: { passphrase: 'kept outside of the cluster' } };
-  const created = new Fixture(POSTGRESQL, { ...combine({ props: { backups, defaultDeny: true } }, edit), secrets });
+  const created = new Fixture(POSTGRESQL, {
+    ...combine({ props: { backups, defaultDeny: true }, declare }, SPREAD, edit),
+    secrets,
+  });
   created.cluster.enforcesPolicies = true;
   store.connect(created.cluster);
   return created;
@@ -52,6 +61,7 @@ beforeAll(() => {
 afterAll(() => Promise.all([site?.end(), elsewhere?.end()]));
 
 test('the first backup starts by itself, and no claim is for backups', async () => {
+  expectProved(site.synthesize());
   await site.start();
   recording = await site.record();
   await untilBackedUp('17');
@@ -80,7 +90,7 @@ test('an upgrade begins a history with a backup of its own', async () => {
   await untilBackedUp('18');
 });
 
-test('after a failover and the loss of the cluster, one merge brings back all writes to three servers', async () => {
+test('after a failover and the loss of the cluster, one merge brings back all archived writes to three servers', async () => {
   const [primary] = await patroniRoles(site);
   await site.cluster.powerOff(primary);
   const successor = await successorOf(site, primary);
@@ -89,7 +99,15 @@ test('after a failover and the loss of the cluster, one merge brings back all wr
   // Nothing but archive_timeout ends this segment.
   const segment = await ask(site.cluster, successor, 'SELECT pg_walfile_name(pg_current_wal_lsn())');
   await untilAnswer(site, successor, `SELECT last_archived_wal >= '${segment}' FROM pg_stat_archiver`, 't');
-  const { calls } = site;
+  const archived = [...site.calls];
+
+  // The cluster is lost under further writes, some time after a segment was archived.
+  recording = await site.record();
+  const lastArchived = () => ask(site.cluster, successor, 'SELECT last_archived_wal FROM pg_stat_archiver');
+  const before = await lastArchived();
+  await site.cluster.until('another segment is archived', async () => (await lastArchived()) !== before);
+  await recording.moreWrites(100);
+  const calls = await loseCluster(site, recording);
   await site.end();
 
   site = createSite(combine(UPGRADED, { props: { initialData: InitialData.fromBackups(BUCKET, ENCRYPTED) } }));
@@ -97,7 +115,8 @@ test('after a failover and the loss of the cluster, one merge brings back all wr
   expect(site.cluster.pod('shop-0').log('prepare')).toMatch(pattern`shop ${RESTORED_FROM_HISTORY} \S+_18_`);
   const elements = await site.client.ask<number[]>('elements', {});
   expect(elements.length).toBeGreaterThan(100);
-  expect(checkSet(calls, elements)).toEqual({ lost: [], foreign: [] });
+  expect(checkSet(archived, elements).lost).toEqual([]);
+  await expectObjectiveKept(site, calls, 'continuous');
   await untilBackedUp('18');
   expect(await runJob(site, 'verify')).toMatch(pattern`^succeeded.*${VERIFIED_HISTORY} ${site.cluster.namespace}_`);
 });

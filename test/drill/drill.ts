@@ -1,9 +1,14 @@
-/** Goal: after the loss of everything but the bucket, one apply brings back the rows and rights of an aged database. */
+/**
+ * Goal: an aged database survives the loss of a zone. After the loss of everything but the bucket, one apply brings back
+ * its rows and rights, and its writes up to the stated recovery point objective.
+ */
 import { awaitJob, outcomeOf, runJob } from './jobs';
+import { expectObjectiveKept, expectProved, loseCluster, survivesLostZone } from './outages';
 import { applications, createSite, restoring, startBucket } from './site';
 import { DrillSubject } from './subject';
 import { backupsIn, endedAfter } from '../engines/shared/drill';
 import { Fixture } from '../fixture/fixture';
+import { Call } from '../fixture/history';
 import { BEGINS_AGAIN, pattern, RESTORED_ALREADY } from '../messages';
 
 /** Runs a script once, in the latest pod with this prefix. Returns its output, or throws its error. */
@@ -32,6 +37,23 @@ async function age(site: Fixture, subject: DrillSubject): Promise<string> {
   return description;
 }
 
+/** Lets the CronJob run under writes. The cluster is lost at the worst time: when the next dump is about to begin. */
+async function loseBetweenDumps(site: Fixture): Promise<readonly Call[]> {
+  const { cluster } = site;
+  const recording = await site.record();
+  const status = async (): Promise<any> =>
+    JSON.parse(await cluster.type('kubectl get cronjob shop-backup --output=json')).status;
+  await cluster.type(`kubectl patch cronjob shop-backup --patch='{"spec": {"suspend": false}}'`);
+  const earlier = (await status()).lastSuccessfulTime;
+  await cluster.until('a scheduled dump is in the bucket', async () => (await status()).lastSuccessfulTime !== earlier);
+  // The first Job was late, because the CronJob had been suspended.
+  for (let jobs = 0; jobs < 2; jobs++) {
+    const last = (await status()).lastScheduleTime;
+    await cluster.until('the next dump is due', async () => (await status()).lastScheduleTime !== last);
+  }
+  return loseCluster(site, recording);
+}
+
 /** Stops the restore half-way, sees that nothing uses the database, and kills the pod. */
 async function interruptRestore(site: Fixture, { server }: DrillSubject): Promise<void> {
   const { cluster } = site;
@@ -48,7 +70,12 @@ async function interruptRestore(site: Fixture, { server }: DrillSubject): Promis
   expect(await outcomeOf(site, 'shop-restore')).toMatch(pattern`^succeeded.*${BEGINS_AGAIN}.*Restored shop-`);
 }
 
-async function recover(site: Fixture, subject: DrillSubject, description: string): Promise<void> {
+async function recover(
+  site: Fixture,
+  subject: DrillSubject,
+  description: string,
+  calls: readonly Call[],
+): Promise<void> {
   const { client, server } = subject;
   site.keep(applications(subject, 2));
   site.apply(restoring());
@@ -56,6 +83,8 @@ async function recover(site: Fixture, subject: DrillSubject, description: string
   await site.settled();
   await site.cluster.type('kubectl rollout status deployment/auditor');
   expect(await outcomeOf(site, 'shop-shop-migrate')).toContain('found 1000 orders');
+  await expectObjectiveKept(site, calls, 'dumps');
+  if (server.dropWrites) await runIn(site, 'shop-0', server.dropWrites);
   expect(await runIn(site, 'shop-0', server.describe)).toBe(description);
   await runIn(site, 'shop-0', server.logIn);
   await expect(runIn(site, 'auditor', client.write)).rejects.toThrow();
@@ -70,10 +99,16 @@ async function recover(site: Fixture, subject: DrillSubject, description: string
 }
 
 export function testDrill(subject: DrillSubject): void {
-  test(`${subject.target.descriptor.title} comes back from the bucket`, () =>
+  test(`${subject.target.descriptor.title} survives its zone, and comes back from the bucket`, () =>
     endedAfter(startBucket(), async (bucket) => {
       let description = '';
-      await endedAfter(createSite(subject, bucket), async (lost) => void (description = await age(lost, subject)));
-      await endedAfter(createSite(subject, bucket), (rebuilt) => recover(rebuilt, subject, description));
+      let calls: readonly Call[] = [];
+      await endedAfter(createSite(subject, bucket), async (lost) => {
+        expectProved(lost.synthesize());
+        description = await age(lost, subject);
+        await survivesLostZone(lost);
+        calls = await loseBetweenDumps(lost);
+      });
+      await endedAfter(createSite(subject, bucket), (rebuilt) => recover(rebuilt, subject, description, calls));
     }));
 }

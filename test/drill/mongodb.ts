@@ -1,16 +1,14 @@
 import { DrillSubject } from './subject';
 import { MONGODB } from '../engines/mongodb/target';
 
-const LOCAL = 'mongodb://127.0.0.1/shop?authSource=admin';
+const PRIMARY = 'mongodb://$HOST/shop?replicaSet=$DATABASE&authSource=admin';
 const mongosh = (address: string, user: string, password: string) => (code: string) =>
   `HOME=/tmp mongosh --quiet "${address}" -u "${user}" -p "${password}" --eval '${code}'`;
 const asClient = mongosh('$MONGODB_URI', '$MONGODB_USER', '$MONGODB_PASSWORD');
-const asRoot = mongosh(LOCAL, 'root', '$PASSWORD');
+const asRoot = mongosh(PRIMARY, 'root', '$PASSWORD');
 
 export const MONGODB_DRILL: DrillSubject = {
   target: MONGODB,
-  // The commands need the primary in the first pod.
-  edit: { props: { replicas: 1 } },
   client: {
     migrate: asClient('void db.orders.createIndex({ item: 1 }, { unique: true })'),
     write: asClient('db.orders.insertOne({ _id: db.orders.countDocuments() + 1 }).insertedId'),
@@ -29,11 +27,14 @@ export const MONGODB_DRILL: DrillSubject = {
       const all = (collection) => collection.find().sort({ _id: 1 }).toArray();
       const users = all(admin.system.users).map(({ _id, roles }) => [_id, roles.map(({ role }) => role).sort()]);
       const options = db.getCollectionInfos().map(({ name, options }) => [name, options]).sort();
-      const clerk = connect("mongodb://127.0.0.1/shop", "clerk", "secret").few.countDocuments();
+      const clerk = connect("mongodb://127.0.0.1/shop?readPreference=nearest", "clerk", "secret").few.countDocuments();
       JSON.stringify([all(db.orders), db.orders.getIndexes(), options, users, all(admin.system.roles), clerk], null, 1)`),
+    dropWrites: asRoot(
+      'for (const name of ["disasters", "disasters_bulk", "registers"]) db.getCollection(name).drop()',
+    ),
     // mongorestore adds the roles after the users.
     awaitPart: asRoot('while (!db.getRole("reading")) sleep(50)'),
-    logIn: mongosh(LOCAL, 'auditor', 'secret')('1'),
+    logIn: mongosh(PRIMARY, 'auditor', 'secret')('1'),
   },
   described: ['ü€😀1000', 'shop.clerk', 'shop.reading', '"unique": true', 'validator'],
   verified: '3 collections with 1001 documents',

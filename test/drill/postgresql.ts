@@ -38,6 +38,7 @@ export const POSTGRESQL_DRILL: DrillSubject = {
   server: {
     age: asSuperuser(AGE),
     describe: "pg_dumpall -U postgres --no-role-passwords | grep -vE '^(.(un)?restrict |--|$)'",
+    dropWrites: asSuperuser('DROP TABLE disasters_elements, disasters_registers, disasters_bulk'),
     awaitPart: `until ${PSQL} -U postgres -d shop -c 'SELECT FROM orders'; do sleep 0.3; done`,
     logIn: `PGPASSWORD=secret ${PSQL} -h 127.0.0.1 -U auditor -d shop -c 'SELECT 1'`,
   },

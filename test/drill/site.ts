@@ -1,5 +1,6 @@
 /** The example with backups in a bucket, a migration and a second application. */
 import { ApiObject, Cron } from 'cdk8s';
+import { SPREAD, statedOutages } from './outages';
 import { DrillSubject } from './subject';
 import { Access, Credentials, RestoreOptions } from '../../src';
 import { startObjectStore } from '../engines/shared/drill';
@@ -24,9 +25,10 @@ export function startBucket(): Cluster {
   return bucket;
 }
 
-export const applications = ({ extensions, client }: DrillSubject, passwordVersion?: number): Edit => ({
+export const applications = ({ target, extensions, client }: DrillSubject, passwordVersion?: number): Edit => ({
   declare: (servers, chart) => {
     const [{ image }] = servers.workload.containers;
+    servers.require(...statedOutages(target.descriptor.name));
     const name = 'auditor';
     const labels = { app: name };
     const containers = [{ name, image, command: IDLE }];
@@ -41,11 +43,10 @@ export const applications = ({ extensions, client }: DrillSubject, passwordVersi
 });
 
 /** A new namespace in place of a cluster. It has only the Secrets that the user keeps elsewhere. */
-export function createSite(subject: DrillSubject, bucket: Cluster): Fixture {
-  const schedule = Cron.daily();
-  const backup = { ...STORED, schedule, keep: 1, verify: { schedule } };
+export function createSite(subject: DrillSubject, bucket: Cluster, more: Edit = {}): Fixture {
+  const backup = { ...STORED, schedule: Cron.everyMinute(), keep: 1, verify: { schedule: Cron.daily() } };
   const secrets = { auditor: { password: 'secret' }, store: readSecret(bucket, 'store') };
-  const edit = combine(applications(subject), { props: { backup } }, subject.edit ?? {});
+  const edit = combine(applications(subject), { props: { backup } }, SPREAD, more);
   const site = new Fixture(subject.target, { ...edit, secrets });
   site.cluster.provision('backups', 1024);
   return site;

@@ -1,10 +1,8 @@
-import { Edit } from '../fixture/example';
 import { Target } from '../fixture/fixture';
 
 /** An engine in the drill. All commands are for `sh` in the image of the servers, and fail if the server refuses them. */
 export interface DrillSubject {
   readonly target: Target;
-  readonly edit?: Edit;
   readonly extensions?: string[];
   /** These run with the variables of `connect`. */
   readonly client: {
@@ -21,6 +19,8 @@ export interface DrillSubject {
     readonly age: string;
     /** Prints the rows, the definitions and the rights. */
     readonly describe: string;
+    /** Drops what the fixture's client has written, if `describe` would print that. */
+    readonly dropWrites?: string;
     /** Ends when a restore has loaded a part of the data. */
     readonly awaitPart: string;
     /** Logs in as `auditor`, whose password is the same after the disaster. */

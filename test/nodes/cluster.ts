@@ -288,6 +288,30 @@ export class Cluster {
     for (const name of names) this.absent.delete(name);
   }
 
+  /**
+   * Switches nodes off during some work. Unlike `powerOff`, it tells the control plane nothing: the pods stay in the API
+   * and in their Services until the nodes count as lost. Pods of other namespaces are only cut off.
+   */
+  public async withoutNodes(nodes: readonly string[], work: () => Promise<unknown>): Promise<void> {
+    const { machine } = this.own;
+    const pods = [...this.pods.values()].filter(({ spec, hasEnded }) => nodes.includes(spec.nodeName) && !hasEnded);
+    const setOff = (isOff: boolean): void => {
+      for (const node of nodes) machine.setCutOff(node, isOff);
+      for (const node of nodes) machine.setKubeletFrozen(node, isOff);
+    };
+    for (const pod of pods) pod.setFrozen(true);
+    setOff(true);
+    try {
+      for (const claim of pods.flatMap(({ spec }) => claimsOf(spec))) this.claims.change('cut-power', claim);
+      for (const pod of pods) pod.kill();
+      await work();
+    } finally {
+      // Only a new pod mounts its volume again.
+      this.kubectl(['delete', 'pod', ...pods.map(({ name }) => name), '--ignore-not-found', '--force', '--wait=false']);
+      setOff(false);
+    }
+  }
+
   /** Stops the kubelet of a node, or lets it go on. Unlike `Pod.setKubeletFrozen`, this outlasts the node's pods. */
   public setKubeletFrozen(node: string, isFrozen: boolean): void {
     this.own.machine.setKubeletFrozen(node, isFrozen);

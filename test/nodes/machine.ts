@@ -122,6 +122,16 @@ export class Machine {
     this.onNode(node, `kill -${isFrozen ? 'STOP' : 'CONT'} "$(cat /run/kubelet.pid)"`);
   }
 
+  /** Drops each packet from and to a node and its pods, without an error for the sender, or lets them pass again. */
+  public setCutOff(node: string, isCutOff: boolean): void {
+    const table = 'table ip cut-off';
+    const chains = ['input', 'forward', 'output'].map(
+      (hook) => `chain ${hook}s { type filter hook ${hook} priority -20; policy drop; }`,
+    );
+    const rules = isCutOff ? [`${table} {`, ...chains, '}'] : [];
+    this.onNode(node, 'cat | nft -f -', [table, `delete ${table}`, ...rules, ''].join('\n'));
+  }
+
   public onNode(node: string, script: string, input?: string | Buffer): string {
     return run([join(this.programs, 'on-node'), node, 'sh', '-ec', script], input);
   }

@@ -114,12 +114,15 @@ export class Namespace {
     this.kubectl(['delete', 'pods', `--namespace=${name}`, '--all', '--force', '--wait=false']);
   }
 
-  /** A test that was killed leaves its servers running, and perhaps a kubelet frozen or a node cordoned. */
+  /** A test that was killed leaves its servers running, and perhaps a kubelet frozen, or a node cut off or cordoned. */
   private deleteAbandoned(): void {
     const names = this.kubectl(['get', 'namespaces', '--field-selector=status.phase=Active', '--output=name']);
     for (const [name, pid] of names.matchAll(/(?<=\/)test-(\d+)-\w+/g)) {
       if (existsSync(`/proc/${pid}`)) continue;
-      for (const node of this.machine.nodes) this.machine.setKubeletFrozen(node, false);
+      for (const node of this.machine.nodes) {
+        this.machine.setKubeletFrozen(node, false);
+        this.machine.setCutOff(node, false);
+      }
       this.uncordonNodes();
       this.delete(name);
     }

@@ -7,6 +7,8 @@ export interface Measurement {
   readonly calls?: number;
   readonly answered?: number;
   readonly lost?: number;
+  /** After a restore: the age in seconds that the oldest lost write had when the cluster was lost. */
+  readonly recoveryPoint?: number;
   /** Results of Porcupine: see test/fixture/history.ts. */
   readonly swaps?: string;
   readonly reads?: string;
@@ -16,7 +18,16 @@ export interface Measurement {
 
 export interface Event {
   /** The kind of test, which decides where the manual quotes it: see projenrc/results/measurements.ts. */
-  readonly table: 'engine' | 'busy' | 'disasters' | 'failover' | 'restarts' | 'anomalies' | 'edits' | 'counterexamples';
+  readonly table:
+    | 'engine'
+    | 'busy'
+    | 'disasters'
+    | 'failover'
+    | 'restarts'
+    | 'anomalies'
+    | 'edits'
+    | 'counterexamples'
+    | 'outages';
   /** The engine with the version that runs: 'etcd 3.7.1'. */
   readonly server: string;
   readonly event: string;
