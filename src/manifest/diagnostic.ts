@@ -75,6 +75,13 @@ export interface NotProved {
   readonly needsFetch?: true;
 }
 
+/** A placement that the required rules allow, and the node or zone whose loss then breaks a guarantee. */
+export interface Placement {
+  readonly lost: string;
+  /** `place` is the node or the zone of the pod, whichever the guarantee is about. */
+  readonly pods: readonly { readonly name: string; readonly node: string; readonly place: string }[];
+}
+
 /** One finding, in the form from which every output is rendered. */
 export interface Diagnostic {
   /** The rule's id, such as `network/governing-service`, or `manifest/...` for input that cannot be read. */
@@ -93,6 +100,8 @@ export interface Diagnostic {
   readonly required?: true;
   /** Present for a limit that no manifest avoids. */
   readonly runbook?: Runbook;
+  /** Present if the loss of a node or a zone refutes a stated guarantee. */
+  readonly placement?: Placement;
   /** For texts only: see `INTERNAL` in report/json.ts. */
   readonly internal?: { readonly notProved: NotProved };
 }

@@ -4,6 +4,7 @@ import { answerIn, apart, HOSTNAME, sample, type Sample, spread, ZONE } from './
 import { PARALLEL, statedIn, verified } from './stating';
 import { readStated, statedText } from '../../src/manifest/stated';
 import { prove } from '../../src/prove';
+import { proveView } from '../../src/report/html/prove-view';
 import { temporaryFolder } from '../cli/fake';
 
 const folder = temporaryFolder();
@@ -211,4 +212,22 @@ test.each([1, 2, 3, 4, 5])('the three assumed zones bring no limit to %d pods wi
       .sets[0].summary!.statements.filter(({ status }) => status !== 'proved')
       .map(({ text }) => text);
   for (const maxSkew of [1, 2]) expect(limitsWith(spread(ZONE, { maxSkew }))).toEqual(limitsWith({}));
+});
+
+describe('the picture of a refuted line', () => {
+  function lanesOf(line: string, options: Sample): string[] {
+    const [{ lanes, moments }] = proveView(prove(read(sample(line, options)))).sections[0].cards[0].runs;
+    return lanes.map(({ name }, at) => `${name}: ${moments.map(({ states }) => states[at].word).join(', ')}`);
+  }
+
+  test('has a lane for each zone, the lost zone first', () => {
+    const options = { readiness: 'majority', zones: 'aab', pod: apart(HOSTNAME) };
+    expect(lanesOf('survives the loss of a zone', options)).toEqual(['a: db-0 db-1, lost', 'b: db-2, db-2']);
+  });
+
+  test('counts the pods of a large StatefulSet', () => {
+    const options = { replicas: 40, zones: 'abcdefgh', pod: spread(ZONE) };
+    const lanes = lanesOf('at least 36 ready after the loss of a zone', options);
+    expect([lanes.length, lanes[0], lanes[5]]).toEqual([6, 'a: 5 pods, lost', 'elsewhere: 15 pods, 15 pods']);
+  });
 });

@@ -1,5 +1,5 @@
 /** The answer about a stated guarantee that needs no search. */
-import type { Sentence } from '../../manifest/diagnostic';
+import type { Placement, Sentence } from '../../manifest/diagnostic';
 
 /** The numbers from which `verify` repeats a proof. */
 export interface Figures {
@@ -23,8 +23,13 @@ export interface Holds {
 
 export type DirectAnswer =
   | Holds
-  | { readonly verdict: 'breaks'; readonly why: Sentence; readonly advice?: Sentence }
+  | { readonly verdict: 'breaks'; readonly why: Sentence; readonly advice?: Sentence; readonly placement?: Placement }
   | { readonly verdict: 'undecided'; readonly why: Sentence };
 
-export const breaks = (why: Sentence, advice?: Sentence): DirectAnswer => ({ verdict: 'breaks', why, advice });
+export const breaks = (why: Sentence, advice?: Sentence, placement?: Placement): DirectAnswer => ({
+  verdict: 'breaks',
+  why,
+  advice,
+  placement,
+});
 export const undecided = (why: Sentence): DirectAnswer => ({ verdict: 'undecided', why });

@@ -9,6 +9,7 @@ import { crowdedPlacement } from '../../environment/outages/crowded';
 import { type Ground, nameOfPlace, type Place, placeOf, placesIn } from '../../environment/outages/ground';
 import { limitOf, limitsByPlace } from '../../environment/outages/limit';
 import { ZONE, ZONE_KEYS } from '../../environment/profile';
+import type { Placement } from '../../manifest/diagnostic';
 import { groupedBy } from '../../manifest/grouped';
 import type { Manifests } from '../../manifest/objects';
 import type { Subject } from '../../subject';
@@ -40,11 +41,13 @@ function whyUnknown({ manifest }: Subject, ground: Ground, place: Place): string
   return unlabelled && `the node ${unlabelled.name} has no label ${ZONE}`;
 }
 
-function describePlacement({ name, start }: Subject, placed: readonly ClusterNode[], place: Place): string {
-  const pods = placed.map((node, index) => ({ pod: `${name}-${start + index}`, at: nameOfPlace(place, node) }));
-  const groups = [...groupedBy(pods, ({ at }) => at)].sort(([, a], [, b]) => b.length - a.length);
+const podsOn = (nodes: readonly ClusterNode[], { name, start }: Subject, place: Place): Placement['pods'] =>
+  nodes.map((node, index) => ({ name: `${name}-${start + index}`, node: node.name, place: nameOfPlace(place, node) }));
+
+function describePlacement({ pods }: Placement, place: Place): string {
+  const groups = [...groupedBy(pods, (pod) => pod.place)].sort(([, a], [, b]) => b.length - a.length);
   const shown = groups.slice(0, MOST_NAMED).map(([at, own]) => {
-    const names = own.length > MOST_NAMED ? plural(own.length, 'pod') : inProse(own.map(({ pod }) => pod));
+    const names = own.length > MOST_NAMED ? plural(own.length, 'pod') : inProse(own.map(({ name }) => name));
     return `${names} ${place === 'node' ? 'on' : 'in'} ${at}`;
   });
   return [...shown, ...(groups.length > MOST_NAMED ? ['the other pods elsewhere'] : [])].join('; ');
@@ -137,10 +140,11 @@ export function afterLoss(
   if (found === undefined) return undecided(`no required rule is known to keep the pods in different ${place}s`);
   const left = pods - found.lost;
   const outcome = left >= needed ? `the other pods have no majority of ${voters}` : `${left} of ${pods} pods are left`;
-  const why = `the required rules allow ${describePlacement(subject, found.placed, place)}. Without ${found.name}, ${outcome}`;
+  const placement = { lost: found.name, pods: podsOn(found.placed, subject, place) };
+  const why = `the required rules allow ${describePlacement(placement, place)}. Without ${found.name}, ${outcome}`;
   const guess = place === 'zone' && ground.guessesZones ? ['the zones of the nodes that the manifests name'] : [];
   const [leftOut] = [...guess, ...ground.notes];
   return leftOut === undefined
-    ? breaks(why, adviceFor(subject, ground, place))
+    ? breaks(why, adviceFor(subject, ground, place), placement)
     : undecided(`the count leaves out ${leftOut}. Apart from that, ${why}`);
 }

@@ -1,5 +1,6 @@
 import { cardIds, code, type IfItFits, type MakeId, row, runsThatFit } from './cards';
 import { marked, overviewRow, TONES } from './overview';
+import { placementView } from './placement-view';
 import { runView } from './run-view';
 import type { Card, GuaranteesView, RunView, Section, TableView, Tone, View } from './view';
 import { EXIT } from '../../manifest/exit-code';
@@ -173,7 +174,7 @@ function failureCard(
       ...row('kubectl', run?.kubectlSays && `prints "${run.kubectlSays}"`),
       ...row('repair', run?.remedy),
     ],
-    runs: run === undefined ? [] : runsOf(run, cardOptions),
+    runs: run === undefined ? placementOf(finding, cardOptions) : runsOf(run, cardOptions),
     more: [
       ...row('also', also),
       ...row('rule', rule),
@@ -184,6 +185,9 @@ function failureCard(
 
 const runsOf = (run: Counterexample, { ifItFits }: CardOptions): readonly RunView[] =>
   ifItFits(() => runView('How it happens', run.timeline, otherWaysOf(run)));
+
+const placementOf = ({ diagnostic: { placement } }: Finding, { ifItFits }: CardOptions): readonly RunView[] =>
+  placement === undefined ? [] : ifItFits(() => placementView(placement));
 
 /** Limits that no manifest avoids, once for all sets: how each happens, and which command helps. */
 function limitSections(sets: readonly SetReport[], failOn: TextOptions['failOn'], cardOptions: CardOptions): Section[] {

@@ -1,6 +1,7 @@
 /** The edits of the manifests that can make a stated guarantee true. */
 import { admitted } from '../../../admission/admitted';
 import { NAMES_WHEN_READY } from '../../../cluster/problem';
+import { isOn, VERSIONS } from '../../../defaults/features';
 import { ORDER_GUARD_LABEL } from '../../../manifest/guards/names';
 import { deepMerge, type JsonObject, objectOrEmpty } from '../../../manifest/json';
 import { type Manifests, mapLists, type WrittenManifests, type WrittenObject } from '../../../manifest/objects';
@@ -8,7 +9,8 @@ import type { Stated } from '../../../manifest/stated';
 import { hasReplicasField } from '../../../manifest/workloads';
 import { type Subject, subjectOf } from '../../../subject';
 import { inConstructWords, isOwnConstruct } from '../../../subject/construct-words';
-import { isDatabase, ownEngineOf } from '../../../subject/database';
+import { isDatabase, ownEngineOf, readDatabase } from '../../../subject/database';
+import { helperPods } from '../../../subject/pod-groups';
 import { hasAdmissionPolicies, takesSeveralPods } from '../../../subject/guards';
 import { quorumOf } from '../../../subject/readiness';
 import { mostEvicted } from '../../question/fewer';
@@ -32,12 +34,20 @@ export interface ManifestChange {
 }
 
 /** Each function returns its changes only if they can change something. */
-type Offer = (subject: Subject, pods: number) => ManifestChange[];
+type Offer = (subject: Subject, pods: number, manifests: Manifests) => ManifestChange[];
 
 const inSpec = (object: WrittenObject, spec: JsonObject): Patch => ({ object, fields: { spec } });
 
 const inPod = ({ manifest }: Subject, spec: object): Patch =>
   inSpec(manifest, { template: { spec: spec as JsonObject } });
+
+/** A pooler follows the required rules of its servers: see constructs/connections/pooler-placement.ts. */
+function inPooler(subject: Subject, manifests: Manifests, specFor: (labelSelector: object) => object): Patch[] {
+  const pooler = helperPods(subject, manifests).find(({ role }) => role === 'pooler');
+  const defaults = VERSIONS.find((version) => version === readDatabase(subject.manifest.raw)?.defaults);
+  if (pooler === undefined || !isOn({ defaults }, 'poolerKeptApart')) return [];
+  return [inSpec(pooler.written, { template: { spec: specFor({ matchLabels: pooler.labels }) as JsonObject } })];
+}
 
 const when = (isOffered: boolean, field: string, text: string, ...patches: Patch[]): ManifestChange[] =>
   isOffered ? [{ field, text, patches }] : [];
@@ -134,20 +144,24 @@ const OFFERS: { readonly [name in ChangeName]: Offer } = {
       inSpec(manifest, { updateStrategy: { rollingUpdate: { partition } } }),
     );
   },
-  nodesApart(subject) {
-    const { selector: labelSelector, template } = subject.manifest.object.spec;
+  nodesApart(subject, _, manifests) {
+    const { selector, template } = subject.manifest.object.spec;
     const terms = template.spec.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
-    const requiredDuringSchedulingIgnoredDuringExecution = [...terms, { topologyKey: HOSTNAME, labelSelector }];
+    const apart = (labelSelector: object, others: readonly object[] = []): object => {
+      const requiredDuringSchedulingIgnoredDuringExecution = [...others, { topologyKey: HOSTNAME, labelSelector }];
+      return { affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution } } };
+    };
     return when(
       subject.placement.apart === 0,
       'affinity',
       isOwnConstruct(subject)
         ? 'write antiAffinity: AntiAffinity.REQUIRED'
         : `add a required podAntiAffinity by ${HOSTNAME} that selects these pods`,
-      inPod(subject, { affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution } } }),
+      inPod(subject, apart(selector, terms)),
+      ...inPooler(subject, manifests, apart),
     );
   },
-  zoneSpread(subject) {
+  zoneSpread(subject, _, manifests) {
     const { selector: labelSelector, template } = subject.manifest.object.spec;
     const others = (template.spec.topologySpreadConstraints ?? []).filter(({ topologyKey }) => topologyKey !== ZONE);
     const spread = { topologyKey: ZONE, maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule', labelSelector };
@@ -158,6 +172,9 @@ const OFFERS: { readonly [name in ChangeName]: Offer } = {
         ? 'write topologySpreadConstraints: [{ topology: Topology.ZONE }]'
         : `spread these pods by ${ZONE} in topologySpreadConstraints, with maxSkew: 1 and whenUnsatisfiable: DoNotSchedule`,
       inPod(subject, { topologySpreadConstraints: [...others, spread] }),
+      ...inPooler(subject, manifests, (ofPooler) => ({
+        topologySpreadConstraints: [{ ...spread, labelSelector: ofPooler, matchLabelKeys: ['pod-template-hash'] }],
+      })),
     );
   },
   // Members that vote stay an odd number.
@@ -176,14 +193,14 @@ const OFFERS: { readonly [name in ChangeName]: Offer } = {
   },
 };
 
-export function changesFor({ id, pods = 0, outage }: Stated, subject: Subject): ManifestChange[] {
+export function changesFor({ id, pods = 0, outage }: Stated, { subject, manifests }: Edited): ManifestChange[] {
   // An outage can take several pods, so more replicas are counted from the present number.
   const least =
     outage === undefined
       ? pods
       : Math.max(pods, Math.min(subject.replicas, subject.autoscales?.minReplicas ?? Infinity));
   return DESCRIPTIONS[id].helpedBy
-    .flatMap((name) => OFFERS[name](subject, least))
+    .flatMap((name) => OFFERS[name](subject, least, manifests))
     .map((change) => ({ ...change, text: inConstructWords(subject, change.text) }));
 }
 

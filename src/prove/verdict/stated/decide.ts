@@ -1,6 +1,7 @@
 /** Counts or explores the trials of one stated guarantee for one StatefulSet. */
 import { plural } from '../../../base/format';
 import { MAX_NODES } from '../../../cluster/placement';
+import type { Placement } from '../../../manifest/diagnostic';
 import { unique } from '../../../manifest/grouped';
 import type { Stated } from '../../../manifest/stated';
 import { type Subject, subjectWith } from '../../../subject';
@@ -34,6 +35,7 @@ export interface StatedAnswer {
   readonly refutedBy?: string;
   /** For such a refutation: what may help, although no run shows it. */
   readonly advice?: string;
+  readonly placement?: Placement;
   /** Present if it is proved without a search. */
   readonly holds?: Holds;
   /** The scenarios that the query leaves out. */
@@ -99,7 +101,8 @@ export function decideStated(
 }
 
 function withoutSearch({ id }: Stated, answer: DirectAnswer): StatedAnswer {
-  if (answer.verdict === 'breaks') return { decisions: [], refutedBy: answer.why, advice: answer.advice, leftOut: [] };
+  if (answer.verdict === 'breaks')
+    return { decisions: [], refutedBy: answer.why, advice: answer.advice, placement: answer.placement, leftOut: [] };
   if (answer.verdict === 'undecided') return { decisions: [{ cell: undecidedCell(id, answer.why) }], leftOut: [] };
   const claim = `${answer.restsOnServers ? 'From the settings and the backups' : 'By counting'}: ${answer.why}.`;
   const cell = { guarantee: id, scenario: STATIC, verdict: 'PROVED', claim, severity: 'error', witnesses: [] } as const;

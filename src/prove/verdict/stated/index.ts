@@ -76,8 +76,16 @@ function resultOf(
     const { reason, advice } = cell.diagnostic;
     return { ...cell, severity: 'error', diagnostic: { ...finding, reason, advice: remedy ?? fallback(advice) } };
   });
-  if (answer.refutedBy !== undefined)
-    cells.push(byReading(subject, { ...finding, reason: answer.refutedBy, advice: remedy ?? fallback(answer.advice) }));
+  const { refutedBy: reason, placement } = answer;
+  if (reason !== undefined)
+    cells.push(
+      byReading(subject, {
+        ...finding,
+        reason,
+        advice: remedy ?? fallback(answer.advice),
+        ...(placement && { placement }),
+      }),
+    );
   const result = { stated, cells, answers: answer.decisions.flatMap(answersIn), statements: [] };
   const judged = judge(claimOf(stated), cells, run.caveats);
   if (judged.verdict === 'refuted')

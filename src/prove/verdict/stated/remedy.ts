@@ -49,7 +49,7 @@ export function remedyFor(
   };
   const isBroken = (stated: Stated, edited: Edited): boolean => isRefuted(decideStated(stated, edited, run, false));
   const kept = [STARTS, ...statedBy(written.subject.manifest.raw).stated].filter((each) => !isBroken(each, written));
-  const offered = changesFor(refuted, written.subject);
+  const offered = changesFor(refuted, written);
   let obstacle: string | undefined;
   let runs = 0;
   for (let size = 1; size <= MOST_CHANGES; size++) {
