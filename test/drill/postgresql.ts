@@ -12,6 +12,8 @@ CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN INSERT INTO ch
 CREATE TRIGGER noted AFTER INSERT ON orders FOR EACH ROW EXECUTE FUNCTION note();
 CREATE INDEX ON orders USING gin (item gin_trgm_ops);
 INSERT INTO orders (item) SELECT 'ü€😀' || n FROM generate_series(1, 1000) n;
+-- Otherwise, a failover skips the numbers that the sequence has logged ahead.
+SELECT setval('orders_id_seq', 1000);
 CREATE TABLE slow (seconds int CHECK (pg_sleep(seconds) IS NOT NULL));
 INSERT INTO slow VALUES (3);
 SELECT lo_from_bytea(4711, 'large');
