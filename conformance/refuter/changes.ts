@@ -36,8 +36,11 @@ const CHANGES: readonly ManifestChange[] = [
 ];
 
 /** An autoscaler would own the replicas. */
-export const changesOf = (draft: Draft): readonly ManifestChange[] =>
-  draft.states && !draft.autoscales ? CHANGES : [];
+export function changesOf(draft: Draft): readonly ManifestChange[] {
+  if (draft.autoscales) return [];
+  if (draft.states) return CHANGES;
+  return draft.statesOutages ? CHANGES.filter(({ operations }) => operations.includes('scale-down')) : [];
+}
 
 export function changedDraft(name: string, traits: readonly string[], { edit }: ManifestChange): Draft {
   const draft = draftOf(name, traits);

@@ -3,8 +3,8 @@ import { GUARANTEES } from '../../src/prove/question/guarantees';
 import { DESCRIPTIONS } from '../../src/prove/stated';
 import type { Statement } from '../../src/prove/report';
 
-/** The control plane has no DNS server, and `storage/released` has no tick. */
-const NOT_PLAYED = ['network/peers', 'storage/released'];
+/** The control plane has no DNS server, `storage/released` has no tick, and test/drill loses the writes of real servers. */
+const NOT_PLAYED = ['network/peers', 'storage/released', 'stated/loses-at-most'];
 /** The other tick that is read from the manifests, `network/governing-service`, needs DNS too. */
 const READ = ['identity/stable'];
 
@@ -14,6 +14,8 @@ const WORDS: { readonly [guarantee: string]: readonly string[] } = {
   'availability/quorum': ['update', 'scale-down', 'drain'],
   'availability/standby': ['update', 'scale-down', 'drain'],
   'stated/at-least-ready': ['update', 'scale-down', 'drain'],
+  'stated/ready-after-loss': ['a node', 'a zone'],
+  'stated/survives': ['a node', 'a zone'],
 };
 
 /** By the guarantee, and its operation if it has several. */

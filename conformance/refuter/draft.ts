@@ -76,8 +76,17 @@ export class Draft {
     return ORDER_GUARD in this.set.metadata.labels;
   }
 
+  /** Whether it states guarantees about operations. */
   public get states(): boolean {
-    return GUARANTEES in this.set.metadata.annotations;
+    return this.lines.includes('starts in order');
+  }
+
+  public get statesOutages(): boolean {
+    return this.lines.includes('node upgrades finish');
+  }
+
+  public get lines(): string[] {
+    return this.set.metadata.annotations[GUARANTEES]?.split('\n') ?? [];
   }
 
   public get autoscales(): boolean {

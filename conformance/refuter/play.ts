@@ -1,5 +1,6 @@
 /** Plays out the ticks of one case: what a user does in the life of a StatefulSet. It knows no report. */
 import { Draft, imageOf } from './draft';
+import { loseEachKind } from './outages';
 import { BROKEN, hasNode, isTerminating, Stage } from './stage';
 import { LEAST_READY } from './traits';
 import { Check, Operation, Witness } from './witness';
@@ -56,6 +57,8 @@ export class Play {
       // Every change keeps the second pod.
       else await this.besideFailedPod(() => stage.apply(next), 1);
       await stage.rests();
+      witness.operation = witness.beside = undefined;
+      if (stage.draft.statesOutages && stage.isSettled()) await loseEachKind(stage, witness, 'after the change');
       return true;
     };
     return this.perform([install, apply]);
@@ -77,15 +80,6 @@ export class Play {
     const isSettled = await this.stage.settles();
     this.witness.checkEnd(!isSettled, what, guarantees, more);
     return isSettled;
-  }
-
-  /** Only these pods are up during the work. The others have failed, or are slow to start. */
-  private async withOnly(isUp: (pod: any) => boolean, work: () => Promise<unknown>): Promise<void> {
-    const { stage } = this;
-    const { script } = stage.kubelets;
-    stage.kubelets.script = (pod) => stage.usualStateOf(pod, isUp);
-    await work();
-    stage.kubelets.script = script;
   }
 
   /** Tells the present pods from their successors. */
@@ -131,7 +125,7 @@ export class Play {
     const { stage } = this;
     const nodes = [stage.pods.at(-1).spec.nodeName];
     this.witness.operation = 'drain';
-    await this.withOnly(this.presentPods(), async () => {
+    await this.stage.withOnly(this.presentPods(), async () => {
       const next = (await stage.drains(nodes[0])) && stage.pods.find(isReady)?.spec.nodeName;
       if (!next) return;
       nodes.push(next);
@@ -143,7 +137,7 @@ export class Play {
 
   /** Each step comes to rest before the next, and no new pod gets ready meanwhile. */
   private whileNewPodsStart(...steps: readonly (() => Promise<unknown>)[]): Promise<void> {
-    return this.withOnly(this.presentPods(), async () => {
+    return this.stage.withOnly(this.presentPods(), async () => {
       for (const step of steps) {
         await step();
         await this.stage.rests();
@@ -188,7 +182,7 @@ export class Play {
   private besideFailedPod(edit: () => Promise<void>, slot = 0): Promise<void> {
     const { stage } = this;
     const failed = stage.pods[slot].metadata.uid;
-    return this.withOnly(
+    return this.stage.withOnly(
       ({ metadata }) => metadata.uid !== failed,
       async () => {
         await stage.reaches(() => stage.counts(stage.pods.length - 1));
@@ -209,7 +203,7 @@ export class Play {
     const { stage } = this;
     const isOld = this.presentPods();
     this.witness.operation = 'update';
-    await this.withOnly(
+    await this.stage.withOnly(
       (pod) => isOld(pod) || stage.slotOf(pod) === stage.draft.replicas - 1,
       async () => {
         for (const tag of ['3', '2']) {

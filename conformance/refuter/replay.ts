@@ -6,15 +6,16 @@
 import { HOST } from './draft';
 import { holdClaims, holdPods, LIFTED_GATE, RELEASED_DELETION, RELEASED_REMOVAL } from './holds';
 import type { State } from './kubelets';
+import { kindOf, lose } from './outages';
 import { hasNode, isTerminating, Stage } from './stage';
 import { inRealOrder, isSteerable, operationOf } from './steps';
 import { Witness } from './witness';
+import type { Placement } from '../../src/manifest/diagnostic';
 import type { PodState, Snapshot, Timeline, TimelineStep } from '../../src/prove/timeline';
 import { isReady } from '../../test/cluster-bench/bench';
 import { pattern, READY_LONG_ENOUGH } from '../../test/messages';
 
-export interface Counterexample {
-  readonly guarantee: string;
+interface Counterexample {
   readonly stuck: boolean;
   readonly timeline: Timeline;
 }
@@ -43,16 +44,29 @@ export class Replay {
 
   constructor(
     private readonly stage: Stage,
-    private readonly counterexample: Counterexample,
+    private readonly guarantee: string,
   ) {
     this.witness = new Witness(stage);
   }
 
-  public async run(): Promise<Replayed> {
+  /** The real scheduler has to accept each pod on its node, in the order of the ordinals. */
+  public async runLoss(placement: Placement): Promise<Replayed> {
     const { stage, witness } = this;
-    const { guarantee, stuck, timeline } = this.counterexample;
-    const isBroken = (): boolean =>
-      witness.checks.some((check) => check.isBroken && check.guarantees.includes(guarantee));
+    await this.install(placement.pods.length);
+    for (const pod of placement.pods) {
+      if (!(await this.places(pod))) this.departure ??= `the start, with ${pod.name} on ${pod.node}`;
+    }
+    if (await stage.settles()) await lose(stage, witness, { place: kindOf(placement), name: placement.lost, when: '' });
+    await stage.uninstall();
+    return {
+      outcome: this.departure === undefined && this.isBroken() ? 'broken' : 'not broken',
+      departure: this.departure,
+    };
+  }
+
+  public async run({ stuck, timeline }: Counterexample): Promise<Replayed> {
+    const { stage, witness, guarantee } = this;
+    const isBroken = (): boolean => this.isBroken();
     const usual = stage.kubelets.script;
     await this.begin(timeline.start);
     // The scenario `placement` has no kubelets.
@@ -79,15 +93,23 @@ export class Replay {
     return { outcome: timeline.steps.every(isSteerable) ? 'not broken' : 'not steerable', departure };
   }
 
-  /** Installs the StatefulSet, and brings each pod that is ready at the start to its node. */
-  private async begin({ replicas, pods }: Snapshot): Promise<void> {
-    const { stage } = this;
-    if (pods.length === 0) this.witness.operation = 'start';
-    await stage.install((spec) => {
+  private isBroken(): boolean {
+    return this.witness.checks.some((check) => check.isBroken && check.guarantees.includes(this.guarantee));
+  }
+
+  private install(replicas: number): Promise<void> {
+    return this.stage.install((spec) => {
       holdPods(spec);
       holdClaims(spec);
       spec.replicas = replicas;
     });
+  }
+
+  /** Installs the StatefulSet, and brings each pod that is ready at the start to its node. */
+  private async begin({ replicas, pods }: Snapshot): Promise<void> {
+    const { stage } = this;
+    if (pods.length === 0) this.witness.operation = 'start';
+    await this.install(replicas);
     const waiting = pods.filter((pod) => stateOf(pod) === 'ready');
     if (waiting.length === 0) return;
     // A required spread accepts the pods only if the emptiest zone and node get the next one.
@@ -105,7 +127,7 @@ export class Replay {
     if (!(await stage.settles())) this.departure ??= 'the start, with all pods ready';
   }
 
-  private async places({ name, node }: PodState): Promise<boolean> {
+  private async places({ name, node }: Pick<PodState, 'name' | 'node'>): Promise<boolean> {
     const { stage } = this;
     const real = (): any => stage.find('Pod', name);
     if (!(await stage.reaches(() => real() !== undefined && !isTerminating(real())))) return false;
@@ -214,8 +236,7 @@ export class Replay {
 
   /** Nothing is held up any more, and what does not finish now never does. */
   private async letRun(): Promise<void> {
-    const { stage, witness } = this;
-    const { guarantee } = this.counterexample;
+    const { stage, witness, guarantee } = this;
     const lift = (pod: any): Promise<void> => stage.change('pods', pod.metadata.name, { spec: LIFTED_GATE });
     stage.watchers.push(({ type, object }) => {
       if (type === 'ADDED' && object.kind === 'Pod') stage.client.inBackground(lift(object));

@@ -21,7 +21,7 @@ export async function createAll(client: Client, objects: readonly any[]): Promis
   }
 }
 
-function readyNode(node: any): object {
+export function readyNode(node: any): object {
   const now = new Date().toISOString();
   const conditions = [{ type: 'Ready', status: 'True', lastHeartbeatTime: now, lastTransitionTime: now }];
   // The node controller would add this label, with two requests for each node.

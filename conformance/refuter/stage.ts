@@ -1,10 +1,10 @@
 /** One case on a real control plane: its objects as watches report them, and what a user can do to them. */
 import { Client } from './client';
-import { Draft, imageOf } from './draft';
+import { Draft, HOST, imageOf } from './draft';
 import { Kubelets, State } from './kubelets';
 import type { Plane } from './plane';
 import { Rest } from './rest';
-import { createAll, setUp, volumeToProvision } from './setup';
+import { createAll, readyNode, setUp, volumeToProvision } from './setup';
 import type { Change } from '../../test/cluster-bench/api';
 import { isReady } from '../../test/cluster-bench/bench';
 
@@ -98,6 +98,14 @@ export class Stage {
     const needed = Math.min(this.draft.majority, this.set?.spec.replicas ?? Infinity);
     const hasPeers = !this.draft.votes || this.pods.filter(works).length >= needed;
     return works(pod) && hasPeers && pod.spec.readinessGates === undefined ? 'ready' : 'running';
+  }
+
+  /** Only these pods are up during the work. The others have failed, or are slow to start. */
+  public async withOnly(isUp: (pod: any) => boolean, work: () => Promise<unknown>): Promise<void> {
+    const { script } = this.kubelets;
+    this.kubelets.script = (pod) => this.usualStateOf(pod, isUp);
+    await work();
+    this.kubelets.script = script;
   }
 
   /** Returns once the watches show the objects, and the controller has counted the quotas. */
@@ -199,6 +207,20 @@ export class Stage {
     const isTainted = (): boolean =>
       (this.find('Node', node).spec.taints ?? []).some(({ key }: any) => key === 'node.kubernetes.io/unschedulable');
     await this.until(() => isTainted() === unschedulable);
+  }
+
+  /** Adds a node like this node, with another name. */
+  public async addSuccessorOf({ metadata, ...node }: any): Promise<void> {
+    const name = `${metadata.name}-new`;
+    const successor = { ...node, metadata: { name, labels: { ...metadata.labels, [HOST]: name } } };
+    this.draft.nodes.push(successor);
+    await createAll(this.client, [readyNode(successor)]);
+    await this.until(() => this.find('Node', name) !== undefined);
+  }
+
+  public async deleteNode(name: string): Promise<void> {
+    await this.client.ask((api) => api.deleteGracefully(`/api/v1/nodes/${name}`));
+    await this.until(() => this.find('Node', name) === undefined);
   }
 
   /** Returns without an error if budgets refuse. */

@@ -22,6 +22,14 @@ const STATED = [
   'starts from nothing',
 ];
 
+const OUTAGES = [
+  ...['node', 'zone'].flatMap((place) => [
+    `at least ${LEAST_READY} ready after the loss of a ${place}`,
+    `survives the loss of a ${place}`,
+  ]),
+  'node upgrades finish',
+];
+
 const inSet =
   (fields: object): Edit =>
   ({ set }) =>
@@ -73,7 +81,11 @@ function standbys(draft: Draft): void {
   draft.set.metadata.annotations[READINESS] = 'peers-of-last-run';
 }
 
-const stated: Edit = ({ set }) => (set.metadata.annotations[GUARANTEES] = STATED.join('\n'));
+const stating =
+  (added: readonly string[]): Edit =>
+  ({ set, lines }) =>
+    (set.metadata.annotations[GUARANTEES] = [...lines, ...added].join('\n'));
+const stated = stating(STATED);
 const canary: Edit = (draft) => inSet({ updateStrategy: { rollingUpdate: { partition: draft.replicas - 1 } } })(draft);
 
 function taintZone({ nodes }: Draft): void {
@@ -227,6 +239,7 @@ const GROUPS: readonly (readonly [chance: number, traits: Readonly<Record<string
       'a volume is taken': takenVolume,
     },
   ],
+  [60, { 'stated outages': stating(OUTAGES) }],
 ];
 
 export function traitsOf(seed: number): string[] {

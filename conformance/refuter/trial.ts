@@ -5,10 +5,11 @@ import { Checker, write } from './checker';
 import { Client } from './client';
 import { HOLDING_POLICY } from './holds';
 import { Answer, failingCells, falseTicks, playedTicks, ticksOf } from './judge';
+import { kindOf, playOutages } from './outages';
 import { Plane } from './plane';
 import { Play } from './play';
 import { pulse } from './pulse';
-import { Counterexample, Replay, Replayed } from './replay';
+import { Replay, Replayed } from './replay';
 import { createAll } from './setup';
 import { Stage } from './stage';
 import { draftOf } from './traits';
@@ -64,22 +65,33 @@ const SIDE_BY_SIDE = 20;
 
 export const FALSE_TICK = 'false tick';
 
-const titleOf = ({ guarantee, scenario }: Cell): string => `${guarantee} in ${scenario}`;
+const titleOf = ({ guarantee, scenario, diagnostic }: Cell): string =>
+  diagnostic?.placement ? `${guarantee} with a lost ${kindOf(diagnostic.placement)}` : `${guarantee} in ${scenario}`;
+const canReplay = ({ counterexample, diagnostic }: Cell): boolean => Boolean(counterexample ?? diagnostic?.placement);
 const mismatchOf = (cell: Cell): string => `false counterexample: ${titleOf(cell)}`;
 
 /** Each replay has a copy of the case. A timeline knows no Pod without a controller, which any drain removes for good. */
 async function replayed(plane: Plane, { name, traits }: Case, cell: Cell, copy: string): Promise<CellReplayed> {
-  const renamed: Counterexample = JSON.parse(JSON.stringify(cell.counterexample).replaceAll(name, copy));
-  const stage = new Stage(plane, draftOf(copy, traits));
-  await stage.setUp();
+  const { guarantee, counterexample, diagnostic }: Cell = JSON.parse(JSON.stringify(cell).replaceAll(name, copy));
+  const stage = await stageOf(plane, copy, traits);
   for (const { metadata } of stage.all('Pod')) await stage.deletePod(metadata.name);
-  return { ...(await new Replay(stage, { ...renamed, guarantee: cell.guarantee }).run()), cell };
+  const replay = new Replay(stage, guarantee);
+  return { ...(await (counterexample ? replay.run(counterexample) : replay.runLoss(diagnostic!.placement!))), cell };
 }
 
-async function played(plane: Plane, { name, traits }: Case): Promise<Check[]> {
+async function stageOf(plane: Plane, name: string, traits: readonly string[]): Promise<Stage> {
   const stage = new Stage(plane, draftOf(name, traits));
   await stage.setUp();
-  return new Play(stage).run();
+  return stage;
+}
+
+/** The outages have a copy of the case, because they replace its nodes. */
+async function played(plane: Plane, { name, traits }: Case): Promise<Check[]> {
+  const checks = await Promise.all([
+    stageOf(plane, name, traits).then((stage) => new Play(stage).run()),
+    draftOf(name, traits).statesOutages ? stageOf(plane, `${name}-outages`, traits).then(playOutages) : [],
+  ]);
+  return checks.flat();
 }
 
 /** Each change has a copy of the case. */
@@ -90,8 +102,7 @@ async function playedChange(
   at: number,
 ): Promise<Check[]> {
   const copy = `${name}-change-${at}`;
-  const stage = new Stage(plane, draftOf(copy, traits));
-  await stage.setUp();
+  const stage = await stageOf(plane, copy, traits);
   const checks = await new Play(stage).runChange(change, changedDraft(copy, traits, change));
   return checks.map((check) => ({ ...check, event: `${check.event}, after a change to ${change.name}` }));
 }
@@ -115,7 +126,7 @@ function findingOf(
   const replays = all.map((each): CellReplayed =>
     starts || each.outcome === 'broken' ? each : { ...each, outcome: 'blocked' },
   );
-  const onlyRead = starts ? failingCells(answer).filter(({ counterexample }) => !counterexample) : [];
+  const onlyRead = starts ? failingCells(answer).filter((cell) => !canReplay(cell)) : [];
   return {
     played: playedTicks(ticksOf(answer), checks),
     playedInChanges: ofChanges.flatMap((each, at) => playedTicks(inChanges[at], each)).length,
@@ -139,7 +150,7 @@ function findingOf(
 async function tried(plane: Plane, each: Case, claims: Claims, control?: Claims): Promise<Result> {
   const { suspected } = each;
   const runsOf = (of: Answer): Cell[] =>
-    failingCells(of).filter((cell) => cell.counterexample && (suspected?.includes(mismatchOf(cell)) ?? true));
+    failingCells(of).filter((cell) => canReplay(cell) && (suspected?.includes(mismatchOf(cell)) ?? true));
   const own = runsOf(claims.answer);
   const others = control ? runsOf(control.answer).filter((cell) => !own.map(titleOf).includes(titleOf(cell))) : [];
   const playAll = (): Promise<Check[]>[] => [

@@ -66,6 +66,19 @@ test('plan says that changed settings need a run of prove', () => {
   expect(run('plan', 'old', 'new').text).toContain('run prove on the whole repository');
 });
 
+test.each([
+  ['', true],
+  ['guarantees:\n- {set: prod-*/*, require: [at least 1 ready]}\n', true],
+  ['guarantees:\n- {set: prod-eu/*, require: [at least 2 ready]}\n', true],
+  ['guarantees:\n- {set: prod-*/*, require: [at least 3 ready]}\n', false],
+  ['guarantees:\n- {require: [at least 2 ready]}\n', false],
+])('plan warns if the settings %j state less than before: %s', (settings, warns) => {
+  for (const side of ['old', 'new']) write(`${side}/db.yaml`, inNamespace('other'));
+  write('old/cdk8s-stateful.yaml', 'guarantees:\n- {set: prod-*/*, require: [at least 2 ready]}\n');
+  write('cdk8s-stateful.yaml', settings);
+  expect(run('plan', 'old', 'new').text.includes('no longer states "at least 2 ready" for prod-*/*')).toBe(warns);
+});
+
 test('explain has the page of these guarantees', () =>
   expect(run('explain', 'stated/survives').text).toContain('# What you may lose'));
 

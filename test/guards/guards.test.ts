@@ -21,6 +21,7 @@ import { manifestsOf, orders } from '../connections/clients';
 import { snippet } from '../docs/manual';
 import { changed, planOf } from '../plan/manifests';
 import { profile, read } from '../prove/manifests';
+import { warningsOf } from '../constructs/warnings';
 
 const folder = temporaryFolder();
 const voters = (props: StatefulWorkloadProps = {}): any[] =>
@@ -73,6 +74,11 @@ describe('synthesis', () => {
     ['unknown option orderGuard: it would have no effect. Write order', { guards: { orderGuard: true } as any }],
     ['deletes PVCs', { persistentVolumeClaimRetentionPolicy: { whenScaled: ClaimRetention.DELETE } }],
   ])('refuses with "%s"', (message, props) => expect(() => voters(props)).toThrow(message));
+
+  test("warns of the string 'false', which turns a guard on", () =>
+    expect(warningsOf(() => voters({ guards: { order: 'false' as any } }))).toContain(
+      "guards.order is the string 'false'",
+    ));
 });
 
 describe('prove', () => {

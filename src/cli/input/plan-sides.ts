@@ -8,7 +8,8 @@ import { meansFor } from '../../input/repository';
 import { UsageError } from '../../input/usage-error';
 import { fetchOptions } from '../flags/fetch';
 import type { Terminal } from '../output/terminal';
-import { ignoredBy, permissionsIn, type SettingsFlags } from '../settings';
+import { earlierSettingsIn, ignoredBy, type SettingsFlags } from '../settings';
+import type { GuaranteesSetting } from '../settings/fields';
 
 interface Request {
   readonly flags: SettingsFlags;
@@ -23,27 +24,31 @@ export interface Commits {
   readonly mayAccept: boolean;
 }
 
-/** Reads two files or folders; or a commit, and the part of the repository that is compared with it. */
+/** Reads two files or folders; or a commit, and the part of the repository that is compared with it. `use` also gets the guarantees in the old settings. */
 export function withMerge<T>(
   first: string,
   second: string | undefined,
   { flags, where, terminal }: Request,
-  use: (merge: Merge, commits?: Commits) => T,
+  use: (merge: Merge, stated: readonly GuaranteesSetting[], commits?: Commits) => T,
 ): T {
   const { render: renders = true, unit = [], settings } = flags;
   const finding = { stdin: terminal.stdin, isIgnored: ignoredBy(settings) };
-  const fetchingIn = (old: Disk, folder: string) => {
-    const { fetch = false, fetchFrom } = permissionsIn(old, folder);
-    return { fetches: flags.fetch ?? fetch, fetchFrom };
+  const settingsOf = (old: Disk, folder: string) => {
+    const { fetch = false, fetchFrom, guarantees } = earlierSettingsIn(old, folder);
+    return { fetches: flags.fetch ?? fetch, fetchFrom, guarantees };
   };
-  const read = (versions: Versions, { fetches, fetchFrom }: ReturnType<typeof fetchingIn>, commits?: Commits): T => {
+  const read = (
+    versions: Versions,
+    { fetches, fetchFrom, guarantees }: ReturnType<typeof settingsOf>,
+    commits?: Commits,
+  ): T => {
     const means = meansFor([versions.before.path, versions.after.path], {
       kubernetes: whereOf(where).kubernetes.version,
       renders,
       progress: terminal.progress,
       ...(fetches && { fetch: fetchOptions(terminal) }),
     });
-    return use(readMerge(versions, { ...means, unit, fetchFrom, isIgnored: finding.isIgnored }), commits);
+    return use(readMerge(versions, { ...means, unit, fetchFrom, isIgnored: finding.isIgnored }), guarantees, commits);
   };
   if (existsSync(first)) {
     if (second === undefined) {
@@ -52,17 +57,17 @@ export function withMerge<T>(
       );
     }
     const versions = twoFolders(first, second, finding);
-    return read(versions, fetchingIn(versions.before.disk, first));
+    return read(versions, settingsOf(versions.before.disk, first));
   }
   const commit = commitOf(findMergeBase(first));
-  const fetching = fetchingIn(commit.before, '.');
+  const earlier = settingsOf(commit.before, '.');
   // Not from the merge base, which an author can choose by starting from an old commit.
   const tip = resolveCommit(first);
   const target = tip === commit.base.commit ? commit : commitOf({ ...commit.base, commit: tip });
-  const mayAccept = permissionsIn(target.before, '.').acceptInCommits ?? true;
-  const mayInstall = fetching.fetches || process.env.CDK8S_STATEFUL_INSTALL === 'true';
-  const options = { mayRun: renders, needsOldApp: fetching.fetches, mayInstall, terminal };
+  const mayAccept = earlierSettingsIn(target.before, '.').acceptInCommits ?? true;
+  const mayInstall = earlier.fetches || process.env.CDK8S_STATEFUL_INSTALL === 'true';
+  const options = { mayRun: renders, needsOldApp: earlier.fetches, mayInstall, terminal };
   return withCommit(commit, second ?? '.', finding, options, (versions) =>
-    read(versions, fetching, { messages: messagesSince(commit.base), mayAccept }),
+    read(versions, earlier, { messages: messagesSince(commit.base), mayAccept }),
   );
 }

@@ -2,6 +2,7 @@
 import { existsSync } from 'fs';
 import { posix } from 'path';
 import type { Settings } from '.';
+import type { GuaranteesSetting } from './fields';
 import { readFile, SETTINGS_FILE } from '../../input/files';
 import { realPath } from '../../input/real-path';
 import { textOf } from '../../input/units/reader';
@@ -12,6 +13,7 @@ import { deepMerge } from '../../manifest/json';
 import { annotationOf, metadataOf } from '../../manifest/metadata';
 import { isNamed } from '../../manifest/named';
 import type { WrittenManifests, WrittenObject } from '../../manifest/objects';
+import { implies, readStated, type Stated } from '../../manifest/stated';
 
 const RULE = 'settings/guarantees';
 
@@ -92,4 +94,23 @@ export function changedGuarantees(
       where: settings.guarantees[0].where,
     },
   ];
+}
+
+/** @param earlier the guarantees in the settings of the old version */
+export function removedGuarantees(earlier: readonly GuaranteesSetting[], settings: Settings | undefined): Diagnostic[] {
+  const linesFor = (pattern = '*'): Stated[] =>
+    (settings?.guarantees ?? [])
+      .filter(({ set = '*' }) => set === '*' || set === pattern)
+      .flatMap(({ require }) => readStated(require.join('\n')).stated);
+  return earlier.flatMap(({ set, require }) =>
+    require
+      .filter((line) => !readStated(line).stated.every((stated) => implies(linesFor(set), stated)))
+      .map((line): Diagnostic => ({
+        rule: RULE,
+        severity: 'warning',
+        message: `${SETTINGS_FILE} no longer states "${line}" for ${set ?? 'all StatefulSets'}`,
+        reason: 'no later change is checked against it',
+        advice: 'keep the line, unless the team can do without that guarantee',
+      })),
+  );
 }

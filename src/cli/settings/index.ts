@@ -97,20 +97,20 @@ function findSettings(): InputFile | undefined {
   return undefined;
 }
 
-/** The settings that count only in the old version: a change must not allow itself anything. */
-export function permissionsIn(
+/** The settings of the old version. Its permissions count, because a change must not allow itself anything. */
+export function earlierSettingsIn(
   { bytesAt, kindAt }: Disk,
   from: string,
-): Pick<SettingsFile, 'fetch' | 'fetchFrom' | 'acceptInCommits'> {
+): Pick<SettingsFile, 'fetch' | 'fetchFrom' | 'acceptInCommits' | 'guarantees'> {
   const path = [...foldersUpFrom(from)]
     .map((folder) => posix.join(folder, SETTINGS_FILE))
     .find((each) => kindAt(each) === 'file');
   const bytes = path === undefined ? undefined : bytesAt(path);
   try {
-    return bytes === undefined ? { fetchFrom: [] } : settingsIn({ path: path!, bytes });
+    return bytes === undefined ? { fetchFrom: [], guarantees: [] } : settingsIn({ path: path!, bytes });
   } catch (error) {
     // The change may be the one that corrects the file.
-    if (error instanceof MistakesError) return { fetchFrom: [] };
+    if (error instanceof MistakesError) return { fetchFrom: [], guarantees: [] };
     throw error;
   }
 }

@@ -17,7 +17,7 @@ import {
 import { meant } from '../../manifest/nearest';
 import * as kplus from '../kplus';
 import { editRendered, renderedWithoutEdits } from '../render/phases';
-import { refuse } from '../validation/refuse';
+import { refuse, warn } from '../validation/refuse';
 
 const MARKER = 'DeletionProtection';
 
@@ -94,6 +94,9 @@ function requireOptions(workload: Construct, guards: Guards): void {
   const example = 'guards: { order: true, deletionProtection: true }';
   if (typeof guards !== 'object' || Array.isArray(guards)) {
     refuse(workload, `guards is ${JSON.stringify(guards)}`, 'no guard would be in force', `Write ${example}`);
+  }
+  for (const option of OPTIONS.filter((each) => `${guards[each]}` === 'false' && guards[each])) {
+    warn(workload, `guards.${option} is the string 'false'`, 'it counts as true', 'Write true or false without quotes');
   }
   const [unknown] = Object.entries(guards).find(([key, value]) => value && !OPTIONS.some((each) => each === key)) ?? [];
   if (unknown === undefined) return;
