@@ -1,6 +1,6 @@
 import { ApiObject } from 'cdk8s';
 import { Metadata } from '../render/plain-object';
-import { bindRights } from '../toolkit/api/api-access';
+import { bindRights } from '../workload/api-access';
 
 /** The Secret of a login, and its copy in the namespace of a workload. */
 export interface SharedLogin {

@@ -5,7 +5,7 @@ import { START_ANNOTATION } from '../../manifest/annotations';
 import * as kplus from '../kplus';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { mountScripts, ScriptTexts } from '../scripts/mount-scripts';
-import { scriptsName } from '../scripts/scripts-config-map';
+import { scriptsName } from '../workload/scripts-config-map';
 import { joinLines } from '../scripts/whole-lines';
 import { checkCertificates, hasCheckedCertificates } from '../toolkit/tls/checked-certificates';
 import { StatefulWorkload } from '../workload/stateful-workload';

@@ -7,7 +7,7 @@ import { accountsName, currentJobKey, lockKey } from '../model/names';
 import { curlContainer } from '../pods/supporting-pod';
 import { Container, requirePod, Variable } from '../render/workloads';
 import { script } from '../scripts/script';
-import { TOKEN_FOLDER } from '../toolkit/api/api-access';
+import { TOKEN_FOLDER } from '../workload/api-access';
 
 /** Kubernetes' default for terminationGracePeriodSeconds. */
 const DEFAULT_GRACE = 30;

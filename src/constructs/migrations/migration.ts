@@ -12,7 +12,7 @@ import { jobStem, nameJob, shortHash } from '../render/names';
 import { editRendered } from '../render/phases';
 import { Container, containersOf, requirePod, workloadObject } from '../render/workloads';
 import { script } from '../scripts/script';
-import { TOKEN_FOLDER, TOKEN_MOUNT, TOKEN_VOLUME } from '../toolkit/api/api-access';
+import { TOKEN_FOLDER, TOKEN_MOUNT, TOKEN_VOLUME } from '../workload/api-access';
 import { addDefaults } from '../toolkit/logins/variables';
 import { refuse, warn } from '../validation/refuse';
 

@@ -6,8 +6,8 @@ import { Servers } from '../model/servers';
 import { labelFrom } from '../render/names';
 import { Metadata } from '../render/plain-object';
 import { differ } from '../render/workloads';
-import { ScriptsConfigMap } from '../scripts/scripts-config-map';
-import { addRights, bindRights, Right } from '../toolkit/api/api-access';
+import { ScriptsConfigMap } from '../workload/scripts-config-map';
+import { addRights, bindRights, Right } from '../workload/api-access';
 
 export const MIGRATION_ROLE = 'migration';
 

@@ -1,5 +1,5 @@
 import { ApiObject } from 'cdk8s';
-import { ScriptsConfigMap } from '../scripts/scripts-config-map';
+import { ScriptsConfigMap } from '../workload/scripts-config-map';
 
 /** Synthesis does not know the addresses of a destination, so the rules name only its ports. */
 export interface Outside {

@@ -12,7 +12,7 @@ import { editRendered } from '../render/phases';
 import { metadataFor } from '../render/plain-object';
 import { containersOf, containersOfConstruct, differ, Pod, requirePod } from '../render/workloads';
 import { showScriptsLast } from '../scripts/order';
-import { ScriptsConfigMap } from '../scripts/scripts-config-map';
+import { ScriptsConfigMap } from '../workload/scripts-config-map';
 import { StatefulWorkload } from '../workload/stateful-workload';
 
 /**

@@ -4,7 +4,7 @@ import { COMMANDS_ANNOTATION } from '../../manifest/annotations';
 import { originOf } from '../../manifest/scripts';
 import * as kplus from '../kplus';
 import { Container, containersOf, Pod } from '../render/workloads';
-import { checksumOfFiles } from '../workload/configuration-files';
+import { checksumOfFiles } from './checksum';
 
 /** A migration also has the volumes of its application. */
 const VOLUME = 'database-scripts';

@@ -2,8 +2,7 @@ import { expandPythonRefusals, expandShellRefusals } from './expand-refusals';
 import { SCRIPT_CODE } from './script-code';
 import { SCRIPTS_ANNOTATION } from '../../manifest/annotations';
 import * as kplus from '../kplus';
-import { checksumOfFiles } from '../workload/configuration-files';
-import { StatefulWorkload } from '../workload/stateful-workload';
+import { checksumOfFiles } from './checksum';
 
 /** The name of a script: its `# Name:` line, or else its path in engines/. It is also its key in `NAME-scripts`. */
 export type ScriptPath = keyof typeof SCRIPT_CODE;
@@ -64,7 +63,7 @@ export const REPLICAS_FILE = `${SCRIPTS}/replicas`;
  * @param volume a ConfigMap that has these scripts
  */
 export function pinScripts(
-  workload: StatefulWorkload,
+  workload: kplus.Workload,
   containers: readonly kplus.Container[],
   volume: kplus.Volume,
   scripts: { readonly [name: string]: string },

@@ -14,7 +14,7 @@ import { containersOfConstruct } from '../render/workloads';
 import { script } from '../scripts/script';
 import { ClaimRetention } from '../storage/claim-retention';
 import { projectedVolume } from '../storage/projected-volume';
-import { addRights, Right, TOKEN_FOLDER, TOKEN_MOUNT, TOKEN_VOLUME } from '../toolkit/api/api-access';
+import { addRights, Right, TOKEN_FOLDER, TOKEN_MOUNT, TOKEN_VOLUME } from '../workload/api-access';
 import { refuse, warn } from '../validation/refuse';
 import { requireFreeNames } from '../workload/taken-names';
 

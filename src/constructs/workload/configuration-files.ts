@@ -1,8 +1,8 @@
 import { createHash } from 'crypto';
 import { IConstruct } from 'constructs';
 import { configKey, dnsLabel } from '../../admission/names';
-import { withoutMessages } from '../../manifest/scripts';
 import * as kplus from '../kplus';
+import { sortedFiles } from '../scripts/checksum';
 import { refuse } from '../validation/refuse';
 import { requireName } from '../validation/require';
 
@@ -14,21 +14,11 @@ const MAX_BYTES = 1024 * 1024;
  * so that a change of configuration is rolled out, and rolled back, like a change of the image.
  */
 export function checksum(configMaps: readonly kplus.ConfigMap[]): string {
-  const contents = configMaps.map(({ name, data, binaryData }) => [name, sorted(data), sorted(binaryData)] as const);
+  const contents = configMaps.map(
+    ({ name, data, binaryData }) => [name, sortedFiles(data), sortedFiles(binaryData)] as const,
+  );
   contents.sort(([a], [b]) => (a < b ? -1 : 1));
   return createHash('sha256').update(JSON.stringify(contents)).digest('hex');
-}
-
-export const checksumOfFiles = (files: Record<string, string>): string =>
-  createHash('sha256')
-    .update(JSON.stringify(sorted(files)))
-    .digest('hex');
-
-/** Neither the order of the keys nor the messages of our scripts change a hash. */
-function sorted(data: Record<string, string>): string[][] {
-  return Object.entries(data)
-    .map(([key, text]) => [key, withoutMessages(text)])
-    .sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
 /**

@@ -1,5 +1,5 @@
 import { ApiObject, JsonPatch } from 'cdk8s';
-import { ensureServiceAccount } from './service-account';
+import { ensureServiceAccount } from '../../workload/service-account';
 import * as kplus from '../../kplus';
 import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 import { metadataFor } from '../../render/plain-object';

@@ -11,7 +11,7 @@ import { portOf } from '../../../model/options/bucket';
 import { script } from '../../../scripts/script';
 import { ownerVariable } from '../../../toolkit/dumps/backup-task';
 import { configurationVolume } from '../../../toolkit/server/configuration';
-import { ensureServiceAccount } from '../../../toolkit/server/service-account';
+import { ensureServiceAccount } from '../../../workload/service-account';
 import { values } from '../../../workload/container-parts';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
 import { PostgresqlOptions } from '../options';

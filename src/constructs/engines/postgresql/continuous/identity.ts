@@ -1,5 +1,5 @@
 import { Repository } from './repository';
-import { preferServiceAccount } from '../../../toolkit/server/service-account';
+import { preferServiceAccount } from '../../../workload/service-account';
 import { refuse } from '../../../validation/refuse';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
 

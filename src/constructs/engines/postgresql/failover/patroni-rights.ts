@@ -1,7 +1,7 @@
 import { ApiObject, JsonPatch } from 'cdk8s';
 import * as kplus from '../../../kplus';
 import { metadataFor } from '../../../render/plain-object';
-import { ensureServiceAccount } from '../../../toolkit/server/service-account';
+import { ensureServiceAccount } from '../../../workload/service-account';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
 
 /** The ConfigMaps in which Patroni keeps its state, by their suffix: patroni/dcs/kubernetes.py. */

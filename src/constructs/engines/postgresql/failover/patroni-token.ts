@@ -1,7 +1,7 @@
 import { ApiObject } from 'cdk8s';
 import { editRendered } from '../../../render/phases';
 import { containersOf, containersOfConstruct, requirePod } from '../../../render/workloads';
-import { DEFAULT_TOKEN_FOLDER, SHORT_TOKEN_VOLUME } from '../../../toolkit/api/api-access';
+import { DEFAULT_TOKEN_FOLDER, SHORT_TOKEN_VOLUME } from '../../../workload/api-access';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
 
 const TOKEN = { ...SHORT_TOKEN_VOLUME, name: 'patroni-token' };

@@ -1,12 +1,11 @@
 import { ApiObject, JsonPatch } from 'cdk8s';
-import * as kplus from '../../kplus';
-import { metadataFor } from '../../render/plain-object';
-import { StatefulWorkload } from '../../workload/stateful-workload';
+import * as kplus from '../kplus';
+import { metadataFor } from '../render/plain-object';
 
 const ID = 'ServiceAccount';
 
 /** Returns the name of the servers' ServiceAccount, and first creates one if the user has given none. */
-export function ensureServiceAccount(workload: StatefulWorkload): string {
+export function ensureServiceAccount(workload: kplus.Workload): string {
   const present = workload.serviceAccount ?? (workload.node.tryFindChild(ID) as kplus.IServiceAccount | undefined);
   if (present) return present.name;
   const { name } = workload;
@@ -17,7 +16,7 @@ export function ensureServiceAccount(workload: StatefulWorkload): string {
 }
 
 /** Gives the servers an existing ServiceAccount, unless they have one. Returns the name of theirs. */
-export function preferServiceAccount(workload: StatefulWorkload, name: string): string {
+export function preferServiceAccount(workload: kplus.Workload, name: string): string {
   if (!workload.serviceAccount && !workload.node.tryFindChild(ID)) {
     kplus.ServiceAccount.fromServiceAccountName(workload, ID, name);
     setAccountName(workload, name);
@@ -26,6 +25,6 @@ export function preferServiceAccount(workload: StatefulWorkload, name: string): 
 }
 
 /** The workload exists before its engine is asked, and cdk8s-plus takes this only in the constructor. */
-function setAccountName(workload: StatefulWorkload, name: string): void {
+function setAccountName(workload: kplus.Workload, name: string): void {
   ApiObject.of(workload).addJsonPatch(JsonPatch.add('/spec/template/spec/serviceAccountName', name));
 }

@@ -1,11 +1,11 @@
 import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
-import { mountScripts, ScriptTexts } from './mount-scripts';
-import { putWorkloadLast, showScriptsLast } from './order';
+import { mountScripts, ScriptTexts } from '../scripts/mount-scripts';
+import { putWorkloadLast, showScriptsLast } from '../scripts/order';
 import { editRendered } from '../render/phases';
 import { Metadata } from '../render/plain-object';
 import { requirePod } from '../render/workloads';
-import { requireFreeNames } from '../workload/taken-names';
+import { requireFreeNames } from './taken-names';
 
 export const scriptsName = (owner: string): string => `${owner}-scripts`;
 

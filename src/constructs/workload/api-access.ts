@@ -1,8 +1,8 @@
 /** Lets one container of a pod use the API server. */
 import { ApiObject, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
-import * as kplus from '../../kplus';
-import { Metadata } from '../../render/plain-object';
+import * as kplus from '../kplus';
+import { Metadata } from '../render/plain-object';
 
 export const TOKEN_FOLDER = '/token';
 
