@@ -1,6 +1,7 @@
 import { ACCOUNT_REFUSALS } from './accounts';
 import { BACKUP_REFUSALS } from './backups';
 import { CONTINUOUS_REFUSALS } from './continuous';
+import { GROWTH_REFUSALS } from './growth';
 import { IMPORT_REFUSALS } from './imports';
 import { OTHER_DATA_REFUSALS } from './other-data';
 import { PEER_REFUSALS } from './peers';
@@ -17,6 +18,7 @@ export const REFUSALS: readonly Refusal[] = [
   ...BACKUP_REFUSALS,
   ...IMPORT_REFUSALS,
   ...CONTINUOUS_REFUSALS,
+  ...GROWTH_REFUSALS,
 ];
 
 export function findRefusal(id: string): Refusal | undefined {

@@ -50,6 +50,7 @@ export const PROPERTIES: { readonly [Name in Exclude<keyof StatefulDatabaseProps
   defaults: { values: [Defaults.V1_3] },
   mayStartEmpty: { values: [false] },
   initialStorage: { values: [gibibytes(10), gibibytes(5)], along: { storage: gibibytes(20) } },
+  maxStorage: { values: [gibibytes(100), gibibytes(200)] },
   storageClassName: { values: ['fast', 'slow'] },
   claim: { values: [Claim.template({ labels: { backup: 'daily' } }), Claim.none()] },
   claimName: { values: ['files', 'volume'] },

@@ -163,6 +163,7 @@ export const VALUES: { readonly [key: string]: string } = {
   'NodeInclusionPolicy': 'NodeInclusionPolicy.IGNORE',
   'UnhealthyPodEvictionPolicy': 'UnhealthyPodEvictionPolicy.IF_HEALTHY_BUDGET',
   'kplus.PersistentVolumeMode': 'PersistentVolumeMode.FILE_SYSTEM',
+  'maxStorage': 'Size.gibibytes(200)',
   'initialStorage': 'Size.mebibytes(512)',
   'number[]': '[2]',
   'endpoint': "'https://example.com'",

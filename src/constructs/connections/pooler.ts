@@ -8,7 +8,7 @@ import * as kplus from '../kplus';
 import { POOLER, poolerSecretName, taskLabels } from '../model/names';
 import { PoolerOptions } from '../model/options/pooler-options';
 import { certificateFile, Servers } from '../model/servers';
-import { curlContainer, leavesUserToCluster, RESTRICTED } from '../pods/supporting-pod';
+import { curlContainer, leavesUserToCluster } from '../pods/supporting-pod';
 import { editRendered } from '../render/phases';
 import { Metadata } from '../render/plain-object';
 import { requirePod } from '../render/workloads';
@@ -17,7 +17,7 @@ import { addRights, SHORT_TOKEN_VOLUME, TOKEN_FOLDER, TOKEN_MOUNT } from '../wor
 import { checkCertificates } from '../toolkit/tls/checked-certificates';
 import { requireWhole } from '../validation/require';
 import { checksumOfFiles } from '../scripts/checksum';
-import { SMALL } from '../workload/container-parts';
+import { RESTRICTED, SMALL } from '../workload/container-parts';
 import { renderContainer } from '../workload/render-container';
 import { requireFreeNames } from '../workload/taken-names';
 

@@ -24,6 +24,7 @@ import { createTasks } from '../tasks/database-tasks';
 import { checkEmptyStart, FoundingRecord } from '../tasks/founding-record';
 import { requireWhole } from '../validation/require';
 import { metricsService } from '../workload/services';
+import { requireRoomToGrow } from '../workload/volume-growth';
 import { warnOfUnmetNeeds } from './unmet-needs';
 
 export interface DatabaseParts {
@@ -51,6 +52,7 @@ export function createParts(scope: Construct, props: StatefulDatabaseProps, opti
   const model = { policy: backups, restoreJob: adaptRestore(scope, props) ?? restoreJobOf(scope, props) };
   const otherChildren = scope.node.children;
   requireWhole(scope, 'replicas', props.replicas);
+  if (props.maxStorage !== undefined) requireRoomToGrow(scope, props.storage, props.maxStorage);
   if (engine.needsMajority) requireQuorum(scope, engine.applicationName, props);
 
   resolveEmbeddedTokens(scope);

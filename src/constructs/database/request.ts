@@ -26,6 +26,7 @@ export function createRequest(
   return {
     replicas: props.replicas,
     storage: props.initialStorage ?? props.storage,
+    grownStorage: props.maxStorage ?? (props.initialStorage && props.storage),
     storageClassName: props.storageClassName,
     image: serverImage(props),
     defaults: props.defaults,

@@ -1,5 +1,6 @@
 import { ApiObject, Duration } from 'cdk8s';
 import { Construct } from 'constructs';
+import { growByThemselves, growDataClaims } from './growing-claims';
 import { markStart } from './mark-start';
 import { setProbeTimeouts } from './probe-timeouts';
 import { isOn } from '../../defaults/features';
@@ -21,7 +22,6 @@ import { isBuiltIn } from '../toolkit/base/built-in-engine';
 import { expandUserVariables } from '../toolkit/server/user-variables';
 import { RELOAD_ANNOTATION, renameCertificates } from '../toolkit/tls/certificates';
 import { checkCertificates, hasCheckedCertificates } from '../toolkit/tls/checked-certificates';
-import { refuse } from '../validation/refuse';
 import { TopologySpreadConstraint, WhenUnsatisfiable } from '../workload/options/topology-spread';
 import { AntiAffinity } from '../workload/options/anti-affinity';
 import { StatefulWorkload } from '../workload/stateful-workload';
@@ -92,8 +92,10 @@ export function addEngine(
   }
   if (props.tlsSecretKeys) renameCertificates(workload, request, props.tlsSecretKeys);
   engine.addTo(workload, request);
+  const templates = [...workload._claimTemplates];
   props.claim?._applyTo(scope, workload);
   if (props.initialStorage) growDataClaims(scope, workload, props);
+  if (props.maxStorage !== undefined) growByThemselves(scope, workload, props, templates);
 }
 
 /** Applies the settings that concern every container, so call it after the last one is added. */
@@ -107,19 +109,4 @@ export function finishServerPods({ engine, workload, props }: Servers, pods: Dat
   }
   pods.addServers();
   if (isBuiltIn(engine)) engine.finishPods?.(workload);
-}
-
-/** The engine has made its claim templates in the initial size. */
-function growDataClaims(scope: Construct, workload: StatefulWorkload, props: StatefulDatabaseProps): void {
-  const { claimName = 'data', storage } = props;
-  const template =
-    workload._claimTemplates.find(({ name }) => name === claimName) ??
-    refuse(
-      scope,
-      `there is initialStorage, and no volumeClaimTemplate '${claimName}'`,
-      'no PVC would grow',
-      'Leave initialStorage out. To grow an existing PVC, change that PVC',
-    );
-  template._growTo(storage);
-  workload._addGrownClaims(template);
 }

@@ -4,7 +4,7 @@ import { MigrationRequest } from './require-migration';
 import { isOn } from '../../defaults/features';
 import * as kplus from '../kplus';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
-import { RESTRICTED } from '../pods/supporting-pod';
+import { RESTRICTED } from '../workload/container-parts';
 import { renderedWithoutEdits } from '../render/phases';
 import { Container, Pod, podSelectorOf, requirePod } from '../render/workloads';
 import { refuse, warn } from '../validation/refuse';

@@ -32,7 +32,7 @@ export interface StatefulDatabaseProps {
    */
   readonly replicas: number;
 
-  /** The storage of each server. PVCs never shrink. To grow them, write the old size in `initialStorage`. */
+  /** The storage of each server. PVCs never shrink. To grow them, write `maxStorage`, or the old size in `initialStorage`. */
   readonly storage: Size;
 
   /**
@@ -54,6 +54,15 @@ export interface StatefulDatabaseProps {
    * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/how-to/grow-claims.md
    */
   readonly initialStorage?: Size;
+
+  /**
+   * Lets each PVC of the servers grow by itself up to this size: it doubles when two thirds of it are used. The servers
+   * get a sidecar, and the right to change these PVCs. The storage class needs `allowVolumeExpansion: true`.
+   *
+   * @default - the PVCs keep their size
+   * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/how-to/grow-claims.md
+   */
+  readonly maxStorage?: Size;
 
   /**
    * The name of the StatefulSet. All other names begin with it. At most 52 lower-case letters, digits and hyphens.

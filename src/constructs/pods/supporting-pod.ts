@@ -7,18 +7,8 @@ import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { Container } from '../render/workloads';
 import { curlImage } from '../toolkit/images/default-image';
 import { variable } from '../toolkit/logins/variables';
+import { NOBODY, RESTRICTED } from '../workload/container-parts';
 import { pullSecrets } from '../workload/pod-spec';
-
-const NOBODY = 65534;
-
-/** The restricted Pod Security Standard, for a rendered container that writes only to volumes. */
-export const RESTRICTED = {
-  allowPrivilegeEscalation: false,
-  capabilities: { drop: ['ALL'] },
-  readOnlyRootFilesystem: true,
-  runAsNonRoot: true,
-  seccompProfile: { type: 'RuntimeDefault' },
-};
 
 /** A rendered container that runs a script in the image of curl. */
 export function curlContainer(

@@ -8,7 +8,7 @@ import { refuse } from '../validation/refuse';
 import { requireLabels, requireName } from '../validation/require';
 import { requireWholeSize } from '../validation/whole-size';
 
-/** Options of a volumeClaimTemplate. Once the StatefulSet exists, only `storage` can change, with `initialStorage`. */
+/** Options of a volumeClaimTemplate. Once the StatefulSet exists, only `maxStorage` can change, and `storage` with `initialStorage`. */
 export interface VolumeClaimTemplateOptions {
   /**
    * The storage of each pod.
@@ -26,6 +26,15 @@ export interface VolumeClaimTemplateOptions {
    * @default - the same as `storage`, and the chart has no PVCs
    */
   readonly initialStorage?: Size;
+
+  /**
+   * Lets each PVC grow by itself up to this size: it doubles when two thirds of it are used. The pods get a sidecar, and
+   * the right to change these PVCs. The storage class needs `allowVolumeExpansion: true`.
+   *
+   * @default - the PVCs keep their size
+   * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/how-to/grow-claims.md
+   */
+  readonly maxStorage?: Size;
 
   /**
    * The storage class. The empty string means no class: only a volume that was created by hand fits.
@@ -184,6 +193,16 @@ export class VolumeClaimTemplate extends Construct implements kplus.IStorage {
   /** @internal */
   public get _grownStorage(): Size | undefined {
     return this.options.initialStorage && this.options.storage;
+  }
+
+  /** @internal */
+  public get _storage(): Size {
+    return this.options.storage;
+  }
+
+  /** @internal */
+  public get _maxStorage(): Size | undefined {
+    return this.options.maxStorage;
   }
 
   /**

@@ -85,7 +85,13 @@ export function bindRights(
   return addRole(own, metadata, subject, rights);
 }
 
-function addRole(scope: Construct, metadata: Metadata, subject: Subject, rights: () => readonly Right[]): ApiObject[] {
+/** Gives an existing ServiceAccount these rights, and returns the Role and its binding. */
+export function addRole(
+  scope: Construct,
+  metadata: Metadata,
+  subject: Subject,
+  rights: () => readonly Right[],
+): ApiObject[] {
   const apiGroup = 'rbac.authorization.k8s.io';
   const add = (kind: string, fields: object): ApiObject =>
     new ApiObject(scope, kind, { apiVersion: `${apiGroup}/v1`, kind, metadata, ...fields });

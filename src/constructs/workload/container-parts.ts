@@ -35,6 +35,17 @@ export const UNPRIVILEGED: kplus.ContainerSecurityContextProps = {
   seccompProfile: { type: kplus.SeccompProfileType.RUNTIME_DEFAULT },
 };
 
+export const NOBODY = 65534;
+
+/** The restricted Pod Security Standard, for a rendered container that writes only to volumes. */
+export const RESTRICTED = {
+  allowPrivilegeEscalation: false,
+  capabilities: { drop: ['ALL'] },
+  readOnlyRootFilesystem: true,
+  runAsNonRoot: true,
+  seccompProfile: { type: 'RuntimeDefault' },
+};
+
 /** For helpers beside the server, such as exporters and proxies. */
 export const SMALL: kplus.ContainerResources = {
   cpu: { request: kplus.Cpu.millis(10) },
@@ -43,6 +54,7 @@ export const SMALL: kplus.ContainerResources = {
 
 /** The image of the curl project: Alpine with `curl`. https://github.com/curl/curl-container */
 export const CURL_IMAGE = 'curlimages/curl:8.16.0';
+export const NEWER_CURL_IMAGE = 'curlimages/curl:8.23.0';
 
 /** https://github.com/docker-library/haproxy */
 export const HAPROXY_IMAGE = 'haproxy:3.2';

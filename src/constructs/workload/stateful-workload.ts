@@ -17,6 +17,7 @@ import { warnOfImageUsers } from './checks/image-user';
 import { register, synthesisErrors } from './checks/synthesis-checks';
 import { checksum, requireFiles } from './configuration-files';
 import { isSidecar, patientStartup, restrictedContext, withoutStatelessDefaults } from './container-defaults';
+import { NEWER_CURL_IMAGE } from './container-parts';
 import { addGuards } from './guards';
 import { addGuarantees } from './stated-guarantees';
 import { closedTo, isolated } from './network-policies';
@@ -27,6 +28,8 @@ import { Guarantee } from './options/guarantee';
 import { StatefulWorkloadProps } from './options/stateful-workload-props';
 import { podSpec } from './pod-spec';
 import { headlessService } from './services';
+import { refuse } from '../validation/refuse';
+import { addGrowth, requireRoomToGrow, SidecarOptions } from './volume-growth';
 import { selectorOf } from './workload-selector';
 import { ACCEPT_ANNOTATION, CONFIGURATION_ANNOTATION, READINESS_ANNOTATION } from '../../manifest/annotations';
 import * as kplus from '../kplus';
@@ -265,7 +268,13 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    */
   public addClaim(name: string, options: VolumeClaimTemplateOptions): VolumeClaimTemplate {
     const template = this.createClaim(name === 'data' ? (this._dataClaimName ?? name) : name, options);
-    this._addGrownClaims(template);
+    const { storage, maxStorage } = options;
+    if (maxStorage === undefined) {
+      this._addGrownClaims(template);
+    } else {
+      requireRoomToGrow(template, storage, maxStorage);
+      this._addGrowth(template, maxStorage, { image: `docker.io/${NEWER_CURL_IMAGE}` });
+    }
     return template;
   }
 
@@ -367,6 +376,21 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   /** @internal */
   public _addGrownClaims(template: VolumeClaimTemplate): void {
     this.apiObject.addDependency(...grownClaims(this, template, this.replicas, this.props.ordinalsStart));
+  }
+
+  /** @internal */
+  public _addGrowth(template: VolumeClaimTemplate, limit: Size, sidecar: SidecarOptions, existingClaim?: string): void {
+    const { name, isDevice, _storage: storage } = template;
+    if (isDevice)
+      refuse(
+        template,
+        `PVC '${name}' has maxStorage, and is a block device`,
+        'nothing shows how full it is',
+        'Leave maxStorage out',
+      );
+    // A second PVC of an engine may begin above the limit.
+    const maxStorage = limit.toKibibytes() > storage.toKibibytes() ? limit : storage;
+    addGrowth(this, this.props, { name, storage, maxStorage, existingClaim }, sidecar);
   }
 
   /**

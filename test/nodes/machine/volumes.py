@@ -1,9 +1,11 @@
-"""The storage of the cluster. Each volume is an ext4 file system of its claim's size.
+"""The storage of the cluster. Each volume is a file system of its claim's size.
+
+The class `standard` has ext4. The class `expanding` has XFS, which can grow while it is mounted without CAP_SYS_RESOURCE.
 
 Every node can mount a ReadWriteMany volume. A kubelet finds any other volume through a link in its /attached, which
 only one node has at a time. Without the link, it reports FailedMount and retries.
 
-volumes.py serve               makes, attaches and deletes volumes for claims
+volumes.py serve               makes, attaches, grows and deletes volumes for claims
 volumes.py cut-power VOLUME    forgets what was not synced; its users have to be dead or frozen
 volumes.py wipe VOLUME         replaces it with an empty one
 """
@@ -20,7 +22,8 @@ from pathlib import Path
 
 RUN = os.environ['NODES_CACHE'] + '/nodes'
 PROVISIONER = 'example.com/disks'
-# With these, the file system writes nothing more, not even its journal. xfstests simulates a power cut in this way.
+EXPANDING = 'expanding'
+# With these, ext4 or XFS writes nothing more, not even its journal. xfstests simulates a power cut in this way.
 EXT4_IOC_SHUTDOWN = 0x8004587D
 EXT4_GOING_FLAGS_NOLOGFLUSH = 2
 
@@ -41,11 +44,19 @@ def file_of(name):
     return f'{RUN}/disks/{name}'
 
 
-def create(name, size):
+def is_xfs(name):
+    with open(file_of(name), 'rb') as file:
+        return file.read(4) == b'XFSB'
+
+
+def create(name, size, can_grow):
     with open(file_of(name), 'x') as file:
         file.truncate(size)
-    # Without blocks that are reserved for root, as CSI drivers format volumes.
-    run('mkfs.ext4', '-q', '-m', '0', '-E', 'lazy_itable_init=1,lazy_journal_init=1', file_of(name))
+    if can_grow:
+        run('mkfs.xfs', '-q', file_of(name))
+    else:
+        # Without blocks that are reserved for root, as CSI drivers format volumes.
+        run('mkfs.ext4', '-q', '-m', '0', '-E', 'lazy_itable_init=1,lazy_journal_init=1', file_of(name))
     mount(name)
 
 
@@ -53,7 +64,7 @@ def mount(name):
     os.mkdir(folder_of(name))
     # Always a new device: a kubelet may still hold the file system that was shut down.
     device = run('losetup', '--find', '--show', file_of(name))
-    run('mount', '-o', 'noinit_itable', device, folder_of(name))
+    run('mount', '-o', 'nouuid' if is_xfs(name) else 'noinit_itable', device, folder_of(name))
     # The kernel removes a device that is in use as soon as it is free.
     run('losetup', '--detach', device)
 
@@ -77,9 +88,9 @@ def cut_power(name):
 
 
 def wipe(name):
-    size = os.path.getsize(file_of(name))
+    size, can_grow = os.path.getsize(file_of(name)), is_xfs(name)
     remove(name)
-    create(name, size)
+    create(name, size, can_grow)
 
 
 def bytes_of(quantity):
@@ -91,13 +102,29 @@ def post(path, manifest):
     run('kubectl', 'create', '--raw', path, '--filename', '-', input=json.dumps(manifest))
 
 
+def grow(claim, name):
+    """Does the work of a CSI driver, its resizer and the kubelet."""
+    request = claim['spec']['resources']['requests']
+    if bytes_of(request['storage']) <= bytes_of(claim['status']['capacity']['storage']):
+        return
+    os.truncate(file_of(name), max(os.path.getsize(file_of(name)), bytes_of(request['storage'])))
+    run('losetup', '--set-capacity', run('findmnt', '--noheadings', '--first-only', '--output', 'SOURCE', folder_of(name)))
+    run('xfs_growfs', folder_of(name))
+    run('kubectl', 'patch', 'pv', name, '--patch', json.dumps({'spec': {'capacity': request}}))
+    run('kubectl', 'patch', 'pvc', claim['metadata']['name'], '--namespace', claim['metadata']['namespace'],
+        '--subresource=status', '--patch', json.dumps({'status': {'capacity': request}}))
+
+
 def see_claim(claim):
     metadata, spec = claim['metadata'], claim['spec']
     name = 'pvc-' + metadata['uid']
+    can_grow = spec.get('storageClassName') == EXPANDING
+    if can_grow and claim['status'].get('phase') == 'Bound':
+        grow(claim, name)
     is_ours = metadata.get('annotations', {}).get('volume.kubernetes.io/storage-provisioner') == PROVISIONER
     if not is_ours or spec.get('volumeName') or os.path.exists(file_of(name)):
         return
-    create(name, bytes_of(spec['resources']['requests']['storage']))
+    create(name, bytes_of(spec['resources']['requests']['storage']), can_grow)
     is_shared = any(mode.endswith('Many') for mode in spec['accessModes'])
     has_name = {'key': 'kubernetes.io/hostname', 'operator': 'Exists'}
     every_node = {'nodeSelectorTerms': [{'matchExpressions': [has_name]}]}
@@ -186,10 +213,13 @@ def watch(resource, see=lambda _: None):
 
 
 def serve():
-    post('/apis/storage.k8s.io/v1/storageclasses', {
-        'apiVersion': 'storage.k8s.io/v1', 'kind': 'StorageClass',
-        'metadata': {'name': 'standard', 'annotations': {'storageclass.kubernetes.io/is-default-class': 'true'}},
-        'provisioner': PROVISIONER, 'volumeBindingMode': 'WaitForFirstConsumer'})
+    default = {'storageclass.kubernetes.io/is-default-class': 'true'}
+    for fields in [
+            {'metadata': {'name': EXPANDING}, 'allowVolumeExpansion': True},
+            {'metadata': {'name': 'standard', 'annotations': default}}]:
+        post('/apis/storage.k8s.io/v1/storageclasses', {
+            'apiVersion': 'storage.k8s.io/v1', 'kind': 'StorageClass', **fields,
+            'provisioner': PROVISIONER, 'volumeBindingMode': 'WaitForFirstConsumer'})
     threading.Thread(target=watch, args=('persistentvolumes', see_volume)).start()
     threading.Thread(target=watch, args=('persistentvolumeclaims', see_claim)).start()
     threading.Thread(target=watch, args=('pods',)).start()

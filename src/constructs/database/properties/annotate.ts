@@ -37,6 +37,7 @@ const NAMES: readonly (keyof StatefulDatabaseProps)[] = [
   'kubernetes',
   'labels',
   'matchLabels',
+  'maxStorage',
   'mayStartEmpty',
   'metrics',
   'metricsClients',

@@ -70,9 +70,12 @@ export function reservedConnections(request: DatabaseRequest, options: ReserveOp
   return hasFew ? { superuser_reserved_connections: '1', reserved_connections: '2' } : { reserved_connections: '6' };
 }
 
-/** The slot of a member that is away, or one that nobody reads, may keep a third of the volume. */
-export function slotSize({ storage }: DatabaseRequest): Parameters {
-  const third = Math.floor(mebibytes(storage) / 3);
+/**
+ * The slot of a member that is away, or one that nobody reads, may keep a third of the volume. member.py lowers the limit
+ * while the volume is still smaller.
+ */
+export function slotSize({ storage, grownStorage = storage }: DatabaseRequest): Parameters {
+  const third = Math.floor(mebibytes(grownStorage) / 3);
   return { max_slot_wal_keep_size: `${third}MB` };
 }
 

@@ -14,6 +14,13 @@ export interface DatabaseRequest {
   readonly storage: Size;
 
   /**
+   * The size that the data volume can reach: `maxStorage`, or else `storage` beside `initialStorage`.
+   *
+   * @default - the volume keeps its size
+   */
+  readonly grownStorage?: Size;
+
+  /**
    * The storage class of every PVC.
    *
    * @default - the default class of the cluster

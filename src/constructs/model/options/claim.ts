@@ -49,27 +49,30 @@ export class Claim {
    * @param name the name of the PersistentVolumeClaim, in the namespace of the chart
    */
   public static existing(name: string): Claim {
-    const claim = new Claim((database, workload) => {
-      requireName(database, 'the name of the PVC', name, dnsSubdomain);
-      if (workload.replicas! > 1) {
-        refuse(
-          database,
-          `${workload.replicas} servers share the PVC '${name}'`,
-          "they would write each other's files",
-          'Write replicas: 1, or leave claim out',
-        );
-      }
-      const names = workload._claimTemplates.map((template) => template.name);
-      if (names.length !== 1) {
-        refuse(
-          database,
-          `the engine has ${names.length} PVCs (${names.join(', ')}), and '${name}' is one`,
-          'the server would start with a part of its data',
-          'Leave claim out, and choose name and claimName so that the PVCs are called <claimName>-<name>-0',
-        );
-      }
-      workload._replaceClaims(() => ({ persistentVolumeClaim: { claimName: name } }));
-    });
+    const claim = new Claim(
+      (database, workload) => {
+        requireName(database, 'the name of the PVC', name, dnsSubdomain);
+        if (workload.replicas! > 1) {
+          refuse(
+            database,
+            `${workload.replicas} servers share the PVC '${name}'`,
+            "they would write each other's files",
+            'Write replicas: 1, or leave claim out',
+          );
+        }
+        const names = workload._claimTemplates.map((template) => template.name);
+        if (names.length !== 1) {
+          refuse(
+            database,
+            `the engine has ${names.length} PVCs (${names.join(', ')}), and '${name}' is one`,
+            'the server would start with a part of its data',
+            'Leave claim out, and choose name and claimName so that the PVCs are called <claimName>-<name>-0',
+          );
+        }
+        workload._replaceClaims(() => ({ persistentVolumeClaim: { claimName: name } }));
+      },
+      { existingName: name },
+    );
     return madeBy('existing', { name }, claim);
   }
 
@@ -78,9 +81,12 @@ export class Claim {
    * disk of the node, and a pod that writes more than `storage` is evicted.
    */
   public static none(): Claim {
-    const claim = new Claim((_database, workload) => {
-      workload._replaceClaims((storage) => ({ emptyDir: { sizeLimit: { value: storage.asString() } } }));
-    }, true);
+    const claim = new Claim(
+      (_database, workload) => {
+        workload._replaceClaims((storage) => ({ emptyDir: { sizeLimit: { value: storage.asString() } } }));
+      },
+      { isEphemeral: true },
+    );
     return madeBy('none', {}, claim);
   }
 
@@ -98,8 +104,15 @@ export class Claim {
    */
   public readonly _isEphemeral: boolean;
 
-  private constructor(apply: (database: IConstruct, workload: StatefulWorkload) => void, isEphemeral = false) {
-    this._isEphemeral = isEphemeral;
+  /** @internal */
+  public readonly _existingName?: string;
+
+  private constructor(
+    apply: (database: IConstruct, workload: StatefulWorkload) => void,
+    facts: { isEphemeral?: boolean; existingName?: string } = {},
+  ) {
+    this._isEphemeral = facts.isEphemeral ?? false;
+    this._existingName = facts.existingName;
     this._applyTo = apply;
   }
 }

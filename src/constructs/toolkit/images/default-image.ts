@@ -1,14 +1,12 @@
 /** The names of the images that the library chooses. An image that the program names stays as it is written. */
 import { DefaultsVersion, isOn } from '../../../defaults/features';
 import { registryOf } from '../../../images/reference';
-import { CURL_IMAGE } from '../../workload/container-parts';
+import { CURL_IMAGE, NEWER_CURL_IMAGE } from '../../workload/container-parts';
 
 /** The properties of a database, or the request to its engine. */
 export interface WithDefaults {
   readonly defaults?: DefaultsVersion;
 }
-
-const NEWER_CURL_IMAGE = 'curlimages/curl:8.23.0';
 
 /**
  * CRI-O 1.34 and later refuse a name without a registry if the node has several registries to search

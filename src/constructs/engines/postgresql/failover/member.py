@@ -193,6 +193,10 @@ def read_sizes(file):
 # The parameters that follow the size of the claim. Returns those that Patroni takes only from the store.
 def set_sizes():
     sizes = read_sizes(SIZES_FILE)
+    # The file has the limit for the size that the volume can reach. A file system takes up to a tenth for itself.
+    third = shutil.disk_usage(DATA.parent).total // 3 // 2**20
+    if int(sizes.get('max_slot_wal_keep_size', '0MB')[:-2]) > 1.2 * third:
+        sizes['max_slot_wal_keep_size'] = f'{third}MB'
     # On a volume with less room, slot-limit.sh has the lower limit. All values are in MB.
     for name, limit in read_sizes(SLOT_LIMIT_FILE).items():
         if name in sizes:
