@@ -177,7 +177,7 @@ const ALPHA: Suite = {
 const PRODUCTION: Suite = {
   name: 'production',
   checks:
-    "PostgreSQL as the README and the manual promise it: the README's program, the guards, continuous backups, certificates and alerts, the pooler, SQL files, updates of earlier defaults and other modes, and the steps of `adopt`",
+    "PostgreSQL as the README and the manual promise it: the README's program, the guards, continuous backups, certificates and alerts, the pooler, volumes that grow, SQL files, updates of earlier defaults and other modes, and the steps of `adopt`",
   minutes: 50,
   parts: [
     onNodes(
@@ -189,6 +189,7 @@ const PRODUCTION: Suite = {
         'add-ons/*.suite.ts',
         'imports/sql-files.suite.ts',
         'application/locks.suite.ts',
+        'growth/@(servers|faults).suite.ts',
         'engines/postgresql/@(connections|grants).suite.ts',
         'updates/postgresql.suite.ts',
       ],

@@ -48,6 +48,7 @@ import { withPausedPatroni } from './workloads/paused-patroni';
 import { withRuleFindings } from './workloads/rule-findings';
 import { withUrgentUpdate } from './workloads/urgent-update';
 import { withGrownClaims, withSmallClaims } from './workloads/volume-sizes';
+import { withFailedGrowth } from './workloads/growth';
 import { withKills } from './workloads/kills';
 import { withMissingPods } from './workloads/missing-pods';
 import { withOrderGuard } from './workloads/order-guard';
@@ -176,6 +177,7 @@ const AMENDMENTS: readonly Amendment[] = [
   withRuleFindings,
   withUrgentUpdate,
   withStaleTokens,
+  withFailedGrowth,
   withKills,
   withDataLoss,
   withUnmentioned,

@@ -133,6 +133,7 @@ export const PLAN_RULES = [
   'waiting',
   'created',
   'claim-policy',
+  'growth',
   'configuration',
   'around',
   'image',

@@ -208,6 +208,11 @@ export const EXPECTATIONS: readonly Expectation[] = [
     reason: 'It keeps the size in the immutable volumeClaimTemplate while the PVCs grow.',
   },
   {
+    names: ['maxStorage'],
+    answers: ['rolls', 'live', 'rolls'],
+    reason: 'The pods get a sidecar, which reads the limit from a ConfigMap.',
+  },
+  {
     names: ['isFormed'],
     answers: ['live', '-', 'live'],
     reason: 'It matters only to a server that starts without data.',

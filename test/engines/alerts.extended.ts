@@ -34,7 +34,7 @@ const DATABASES = {
     initialData: InitialData.fromBackupsInClaim(backupClaim()),
     ...existing,
   },
-  events: { engine: Engine.kafka({ version: '4.1.0' }), ...existing },
+  events: { engine: Engine.kafka({ version: '4.1.0' }), maxStorage: Size.gibibytes(40), ...existing },
   work: { engine: Engine.rabbitmq({ version: '4.2' }), ...existing },
 };
 
@@ -50,6 +50,7 @@ const RULES = {
 /** The time of the check, in minutes since 1970. */
 const NOW = 27 * 60;
 
+const GIB = 2 ** 30;
 const SET = '{namespace="shop", statefulset="orders"}';
 const CLAIM = '{namespace="shop", persistentvolumeclaim="data-orders-1"}';
 const BACKUP = '{namespace="shop", cronjob="orders-backup"}';
@@ -115,6 +116,10 @@ const FAULTS: [title: string, changes: Series, firing: string[]][] = [
     },
     ['DatabaseVolumeFills'],
   ],
+  ['a volume that has room to grow', usage('data-events-0', 4 * GIB, 10 * GIB), []],
+  ['a volume that does not grow', usage('data-events-0', 3 * GIB, 10 * GIB), ['DatabaseVolumeDoesNotGrow']],
+  ['a filling volume at its limit', usage('data-events-0', 12 * GIB, 39 * GIB), ['DatabaseVolumeNearLimit']],
+  ['a volume at its limit with room', usage('data-events-0', 19 * GIB, 39 * GIB), []],
   ['a full claim of something else', usage('other', 20, 100), []],
   ['no kube-state-metrics', { [`kube_statefulset_replicas${SET}`]: undefined }, ['DatabaseMetricsAbsent']],
   [

@@ -1,7 +1,7 @@
 /** Goal: no fault of the growth stops a pod, `diagnose` names each fault, and its way out works. Each test goes on from the last. */
 import { App, Chart, Size } from 'cdk8s';
 import { capacities, EXPANDING, untilCapacities } from './claims';
-import { PodManagementPolicy, StatefulWorkload } from '../../src';
+import { StatefulWorkload } from '../../src';
 import { NEWER_CURL_IMAGE } from '../../src/constructs/workload/container-parts';
 import { GROWTH_CONTAINER } from '../../src/manifest/growth';
 import { diagnosisOfText } from '../diagnose/live';
@@ -16,7 +16,6 @@ function program(maxMebibytes: number): any[] {
   const chart = new Chart(new App(), 'test');
   const set = new StatefulWorkload(chart, 'store', {
     replicas: 2,
-    podManagementPolicy: PodManagementPolicy.PARALLEL,
     securityContext: { user: 1000, fsGroup: 1000 },
   });
   const sizes = { storage: Size.mebibytes(512), maxStorage: Size.mebibytes(maxMebibytes) };
@@ -52,7 +51,9 @@ beforeAll(async () => {
   await cluster.rolledOut('store');
   uids = podUids();
 });
-afterEach(() => expect([podUids(), cluster.areReady('store-0', 'store-1'), cluster.pod('store-0').restarts]).toEqual([uids, true, 0]));
+afterEach(() =>
+  expect([podUids(), cluster.areReady('store-0', 'store-1'), cluster.pod('store-0').restarts]).toEqual([uids, true, 0]),
+);
 afterAll(async () => {
   await allowExpansion(true);
   await cluster.end();
@@ -97,6 +98,12 @@ test('the last step ends at the limit, and a higher limit needs no new pod', asy
 test('the pods may change no other PVC, and delete none', async () => {
   const may = (what: string) =>
     cluster.type(`kubectl auth can-i ${what} --as=system:serviceaccount:${cluster.namespace}:store || true`);
-  const asked = ['patch pvc/data-store-1', 'patch pvc/data-store-2', 'patch pvc/other', 'delete pvc/data-store-0', 'create pvc'];
+  const asked = [
+    'patch pvc/data-store-1',
+    'patch pvc/data-store-2',
+    'patch pvc/other',
+    'delete pvc/data-store-0',
+    'create pvc',
+  ];
   expect((await Promise.all(asked.map(may))).join('')).toBe('yes\nno\nno\nno\nno\n');
 });

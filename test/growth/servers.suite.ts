@@ -22,7 +22,9 @@ async function growsUnnoticed(database: Fixture, event: string, load: () => Prom
   await survives(database, event, async ({ recording }) => {
     const start = recording.calls.length;
     await load();
-    const adds = recording.calls.slice(start).filter(({ worker, kind }) => worker < WORKERS_OF_SERVICE && kind === 'add');
+    const adds = recording.calls
+      .slice(start)
+      .filter(({ worker, kind }) => worker < WORKERS_OF_SERVICE && kind === 'add');
     expect(adds.filter(({ outcome }) => outcome !== 'answered')).toEqual([]);
   });
   expect(database.runs).toEqual(runs);
@@ -46,8 +48,9 @@ describe('PostgreSQL', () => {
     await sql('CREATE TABLE load (filler text); ALTER TABLE load ALTER filler SET STORAGE PLAIN');
     await growsUnnoticed(database, 'the volumes grow under load', async () => {
       // 32 MiB, at most every two seconds.
-      const batch = "INSERT INTO load SELECT repeat('x', 8000) FROM generate_series(1, 4096); SELECT pg_table_size('load')";
-      for (let bytes = 0; bytes <= 4 * GIBIBYTE; ) bytes = Number((await Promise.all([sql(batch), pause(2)]))[0]);
+      const batch =
+        "INSERT INTO load SELECT repeat('x', 8000) FROM generate_series(1, 4096); SELECT pg_table_size('load')";
+      for (let bytes = 0; bytes <= 4 * GIBIBYTE;) bytes = Number((await Promise.all([sql(batch), pause(2)]))[0]);
     });
     await cluster.until('all PVCs have one size', async () => /^(8|16)Gi \1Gi \1Gi$/.test(await capacities(cluster)));
     await untilAnswer(database, primary, `SELECT (${slotLimit}) > 2048`, 't');

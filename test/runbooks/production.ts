@@ -9,7 +9,8 @@ import { PSQL } from '../engines/postgresql/sql';
 import { POSTGRESQL } from '../engines/postgresql/target';
 import { Fixture } from '../fixture/fixture';
 
-export const EXAMPLE = withTestStore(snippet('how-to/run-a-database', 'const bucket'));
+/** Without `maxStorage`, because the default class of the nodes cannot expand. test/growth has that property. */
+export const EXAMPLE = withTestStore(snippet('how-to/run-a-database', 'const bucket')).replace(/ *maxStorage:.*\n/, '');
 /** The same with the deprecated `backup`. */
 export const EARLIER_EXAMPLE = snippet('how-to/earlier-backups', 'const backups');
 export const WITH_ARCHIVE = changed(EARLIER_EXAMPLE, snippet('how-to/earlier-backups', 'add-archive'));

@@ -30,6 +30,7 @@ export function alertRules(servers: Servers, runbookUrl: string | undefined): ob
     poolerAlerts,
     slotAlerts,
     expiryAlerts,
+    growthAlerts,
   ];
   const alerts = parts.flatMap((alertsOf) => alertsOf(servers));
   return alerts.map(({ summary, isCritical, ...rule }) => ({
@@ -72,6 +73,35 @@ function fillingVolumes(servers: Servers): string {
   const backups = `${selector(servers, `persistentvolumeclaim="${request.backupClaim.name}"`)}[25h]`;
   const lastFree = `last_over_time(${FREE_BYTES}${backups}) / last_over_time(${CAPACITY_BYTES}${backups})`;
   return `${ofServers} or ${ON_CLAIM} ${lastFree} < 0.25`;
+}
+
+/** A PVC doubles when less than a third is free. So it stays that full only if its growth fails, or has ended. */
+function growthAlerts(servers: Servers): Alert[] {
+  const { maxStorage } = servers.props;
+  if (maxStorage === undefined) return [];
+  const { workload, props } = servers;
+  const names =
+    props.claim?._existingName ??
+    `(${workload._claimTemplates.map(({ name }) => name).join('|')})-${workload.name}-[0-9]+`;
+  const own = selector(servers, `persistentvolumeclaim=~"${names}"`);
+  const filling = `${FREE_BYTES}${own} / ${CAPACITY_BYTES}${own} < 1 / 3`;
+  // A file system takes up to a tenth of its volume for itself.
+  const limit = Math.floor(maxStorage.toKibibytes() * 1024 * 0.9);
+  const whileSize = (comparison: string): string => `${filling} and ${CAPACITY_BYTES}${own} ${comparison} ${limit}`;
+  return [
+    {
+      alert: 'DatabaseVolumeDoesNotGrow',
+      expr: whileSize('<'),
+      for: '15m',
+      summary: 'a volume is filling, and does not grow',
+    },
+    {
+      alert: 'DatabaseVolumeNearLimit',
+      expr: whileSize('>='),
+      for: '15m',
+      summary: 'a volume has reached maxStorage, and is filling',
+    },
+  ];
 }
 
 function accountAlerts(servers: Servers): Alert[] {

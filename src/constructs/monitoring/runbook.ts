@@ -18,7 +18,13 @@ export const SECTIONS: readonly Section[] = [
   },
   {
     anchor: 'a-volume-is-full',
-    alerts: ['DatabaseVolumeFills', 'DatabasePublishersBlocked', 'DatabaseSlotBehind'],
+    alerts: [
+      'DatabaseVolumeFills',
+      'DatabaseVolumeDoesNotGrow',
+      'DatabaseVolumeNearLimit',
+      'DatabasePublishersBlocked',
+      'DatabaseSlotBehind',
+    ],
     effect: 'A full volume stops writes. Do not delete files by hand',
   },
   {

@@ -52,6 +52,8 @@ export function requireRoomToGrow(where: Construct, storage: Size, maxStorage: S
   );
 }
 
+export const hasGrowth = ({ node }: kplus.Workload): boolean => node.tryFindChild(ID) !== undefined;
+
 export function addGrowth(
   workload: kplus.Workload,
   props: StatefulWorkloadProps,

@@ -66,6 +66,7 @@ import type { ObjectChange } from '../changes/object-change';
 import { emptied, lostClaims, missingClaims } from './claims/lost-claims';
 import { unusedClaims } from './claims/unused-claims';
 import { foreignClaim } from './claims/foreign-claim';
+import { changedGrowth } from './claims/growth';
 import { grownClaim } from './claims/grown-claim';
 import { cronJob, newJob } from './pods/jobs';
 import { changedGuards } from './guards/changed';
@@ -186,6 +187,7 @@ const RULES: readonly Rule[] = [
 
   // Settings, and the objects around the pods.
   claimPolicy,
+  changedGrowth,
   losses,
   withoutBackups,
   continuousBackups,

@@ -55,6 +55,7 @@ import { pendingClaim } from './pending-claim';
 import { podSecurity } from './pod-security';
 import { preStop } from './pre-stop';
 import { probeTimeout } from './probe-timeout';
+import { growth } from './growth';
 import { quota } from './quota';
 import { readOnlyRoot } from './read-only-root';
 import { readinessProbe } from './readiness-probe';
@@ -189,6 +190,7 @@ export const STATIC_RULES: readonly StaticRule[] = [
   memoryLimit,
   sharedMemory,
   quota,
+  growth,
   imageTag,
   literalSecret,
 ];

@@ -35,7 +35,7 @@ export const quota = podRule({
 export const resourceQuotas = ofKind('v1 ResourceQuota');
 const limitRanges = ofKind('v1 LimitRange');
 
-const quotasFor = ({ namespace }: Subject, manifests: Manifests): WrittenObject[] =>
+export const quotasFor = ({ namespace }: Subject, manifests: Manifests): WrittenObject[] =>
   resourceQuotas(nearby(manifests, namespace)).filter(({ raw }) => !hasScopes(raw));
 
 function hasScopes(raw: JsonObject): boolean {

@@ -1,0 +1,138 @@
+/** Goal: `prove`, `plan` and `diagnose` each say when PVCs with `maxStorage` will not grow. */
+import { database, find, LIMIT, PRODUCTION, workload } from './program';
+import { deepMerge } from '../../src/manifest/json';
+import { prove } from '../../src/prove';
+import { findRefusal } from '../../src/refusals';
+import { formatRefusal } from '../../src/refusals/refusal';
+import { planText } from '../../src/report/plan/text';
+import { claim, cluster, diagnosisOf, node, pod } from '../diagnose/live';
+import { snippet } from '../docs/manual';
+import { changed } from '../docs/page';
+import { synthesized } from '../docs/program';
+import { textOf } from '../guards/program';
+import { planOf } from '../plan/manifests';
+import { read } from '../prove/manifests';
+
+describe('prove', () => {
+  const findingsOf = (objects: any[]): string[] =>
+    prove(read(textOf(objects)), { guarantees: ['hygiene/growth'] })
+      .sets.flatMap(({ diagnostics }) => diagnostics)
+      .map(({ severity, message }) => `${severity}: ${message}`);
+  const storageClass = (provisioner: string, allowVolumeExpansion: boolean) => ({
+    apiVersion: 'storage.k8s.io/v1',
+    kind: 'StorageClass',
+    metadata: { name: 'disks', annotations: { 'storageclass.kubernetes.io/is-default-class': 'true' } },
+    provisioner,
+    allowVolumeExpansion,
+  });
+  const metadata = { name: 'team', namespace: 'shop' };
+  const quota = (hard: object) => ({ apiVersion: 'v1', kind: 'ResourceQuota', metadata, spec: { hard } });
+  const DISKS = storageClass('ebs.csi.aws.com', true);
+
+  test.each<[string, object[], RegExp?]>([
+    ['no class', []],
+    ['a class that expands', [DISKS]],
+    ['a class that does not allow it', [storageClass('ebs.csi.aws.com', false)], /^error: .*disks cannot expand/],
+    ['a driver that cannot', [storageClass('rancher.io/local-path', true)], /^error: .*disks cannot expand/],
+    ['a quota for all', [quota({ 'requests.storage': '400Gi' })]],
+    ['a smaller quota', [quota({ 'requests.storage': '399Gi' })], /^warning: .*can ask for 400Gi/],
+    [
+      'a quota of the class',
+      [DISKS, quota({ 'disks.storageclass.storage.k8s.io/requests.storage': '99Gi' })],
+      /^warning/,
+    ],
+    ['a quota of another class', [DISKS, quota({ 'fast.storageclass.storage.k8s.io/requests.storage': '1Gi' })]],
+    ['one of the PVCs', [{ ...claim(1), status: undefined }], /^error: the PVC data-db-1 grows by itself/],
+  ])('with %s', (_, others, finding = /^$/) =>
+    expect(findingsOf([...workload(LIMIT), ...others]).join('\n')).toMatch(finding),
+  );
+
+  test.each<[string, (set: any) => unknown, string]>([
+    ['a prefix', (set) => (set.metadata.name = 'prod-db'), 'grow the PVC data-prod-db-0'],
+    ['more replicas', (set) => (set.spec.replicas = 3), 'grow the PVC data-db-2'],
+    ['another ServiceAccount', (set) => (set.spec.template.spec.serviceAccountName = 'x'), 'ServiceAccount x'],
+  ])('after a patch with %s', (_, patch, words) => {
+    const objects = workload(LIMIT);
+    patch(find(objects, 'StatefulSet'));
+    expect(findingsOf(objects)).toEqual([expect.stringContaining(words)]);
+  });
+
+  test('the sidecar brings no other finding, and takes no tick', () => {
+    const [plain, growing] = [PRODUCTION.replace(`${LIMIT},`, ''), PRODUCTION].map((program) => {
+      const { exitCode, sets } = prove(read(textOf(synthesized(program))));
+      const [{ diagnostics, summary }] = sets;
+      return { exitCode, findings: diagnostics.map(({ message }) => message), statements: summary!.statements };
+    });
+    expect(PRODUCTION).toContain(LIMIT);
+    expect(growing).toEqual({ ...plain, exitCode: 0 });
+  });
+});
+
+describe('plan', () => {
+  function answerTo(old: any[], next: any[]): string {
+    const plan = planOf(textOf(old), textOf(next));
+    return `exit ${plan.exitCode} ${planText(plan).replace(/\s+/g, ' ')}`;
+  }
+  const GROWN = 'storage: Size.gibibytes(20), initialStorage: Size.gibibytes(10)';
+
+  test('the merge of the manual rolls', () => {
+    const before = PRODUCTION.replace(`  ${LIMIT},\n`, '');
+    const [old, next] = [before, changed(before, snippet('how-to/grow-claims', 'max-storage'))].map((each) =>
+      synthesized(each),
+    );
+    expect(answerTo(old, next)).toMatch(/^exit 0 .*ROLLS.*double when two thirds are used, up to 200Gi/);
+  });
+
+  test.each<[string[], string[], RegExp]>([
+    [[LIMIT], ['maxStorage: Size.gibibytes(400)'], /^exit 0 (?!.*ROLLS).*may grow to 400Gi instead of 200Gi/],
+    [[LIMIT], ['maxStorage: Size.gibibytes(50)'], /^exit 0 (?!.*ROLLS).*stop growing at 50Gi .* No PVC shrinks/],
+    [[LIMIT], [LIMIT, GROWN], /^exit 0 (?!.*ROLLS).*to at least 20Gi/],
+    [[LIMIT], [], /^exit 0 .*WARNING.*ends for data-db-0.*may be too small/],
+    [[LIMIT, GROWN], [GROWN], /^exit 0 .*WARNING.*refuses to shrink/],
+    [[GROWN], [LIMIT, GROWN], /^exit 0 .*double when/],
+  ])('from %j to %j', (old, next, answer) => expect(answerTo(database(old), database(next))).toMatch(answer));
+});
+
+describe('diagnose', () => {
+  const at = (time: string): string => `2026-03-02T${time}:00Z`;
+  const CHECKED = 'cdk8s-stateful/growth-checked';
+
+  /** The sidecar runs since 08:00, and the input is of 10:00. */
+  function answerFor(annotations: object, status: object = {}): string {
+    const { initContainers } = find(workload(LIMIT), 'StatefulSet').spec.template.spec;
+    const running = {
+      name: 'grow-volumes',
+      ready: true,
+      started: true,
+      state: { running: { startedAt: at('08:00') } },
+    };
+    const server = deepMerge(pod(0), { spec: { initContainers }, status: { initContainerStatuses: [running] } });
+    const fields: any = { metadata: { annotations }, status: { capacity: { storage: '10Gi' }, ...status } };
+    const claims = [deepMerge(claim(0), fields), claim(1), claim(2)];
+    const nodes = [0, 1, 2].map(node);
+    const [{ state, what, why = [] }] = diagnosisOf(cluster([server, pod(1), pod(2)], { claims, nodes })).sets;
+    return `${state} ${what}: ${why.join('. ')}`;
+  }
+  const recent = { [CHECKED]: at('09:30') };
+  const asking = (type: string, since: string) => ({
+    capacity: { storage: '5Gi' },
+    conditions: [{ type, status: 'True', lastTransitionTime: at(since), message: 'VolumeModificationRateExceeded' }],
+  });
+  const refusal = formatRefusal(findRefusal('growth-class')!).replace('$claim', 'data-db-0');
+
+  test.each<[string, object, object, RegExp]>([
+    ['a recent report', recent, {}, /^SETTLED/],
+    ['no report', {}, {}, /^STUCK .*its sidecar is silent/],
+    ['an old report', { [CHECKED]: at('08:30') }, {}, /^STUCK .*its sidecar is silent/],
+    ['a refusal', { ...recent, 'cdk8s-stateful/refusal': refusal }, {}, /^STUCK .*growth-class.*data-db-0 cannot grow/],
+    ['a growth under way', recent, asking('Resizing', '09:58'), /^SETTLED/],
+    ['a growth without an end', recent, asking('Resizing', '09:30'), /^STUCK .*has waited for 30 minutes/],
+    ['an error of the cloud', recent, asking('ControllerResizeError', '09:59'), /^STUCK .*RateExceeded/],
+    [
+      'a growth at the next mount',
+      recent,
+      asking('FileSystemResizePending', '09:30'),
+      /^HELD waits for a restart of db-0/,
+    ],
+  ])('%s', (_, annotations, status, answer) => expect(answerFor(annotations, status)).toMatch(answer));
+});
