@@ -52,7 +52,7 @@ const TOOLS: Suite = {
   name: 'tools',
   checks:
     'the readers beside Helm, Kustomize and Flux; the scripts of pods after the substitution of Flux; [what Argo CD, Flux and Helm delete](../docs/reference/tools.md); the commands that `plan` and `diagnose` print, and [the guards](../docs/explanation/guards.md#tests), on real API servers of each version and under those tools; the faults of the real nodes take effect',
-  minutes: 48,
+  minutes: 38,
   parts: [
     {
       name: 'input',
@@ -89,7 +89,7 @@ const MODEL: Suite = {
   name: 'model',
   checks:
     'the independent checks of the proof: SPIN, TLC, a C program and two SMT solvers agree with the explorer; tests notice each deliberate bug in the controller, the actors and the prover; [the refuter](../conformance/README.md#refuter) finds no false tick and no false counterexample',
-  minutes: 45,
+  minutes: 25,
   parts: [
     {
       name: 'checkers',
@@ -151,8 +151,8 @@ const LIMITS: Suite = {
 const RESTORES: Suite = {
   name: 'restores',
   checks:
-    'those five engines come back from nothing but the bucket, with their rows and rights; backups of earlier releases are restored',
-  minutes: 46,
+    'those five engines survive the loss of a zone under writes, and come back from nothing but the bucket, with their rows and rights, within a stated recovery point objective; backups of earlier releases are restored',
+  minutes: 60,
   parts: [
     onNodes('drill', [`drill/@(${BETA}|continuous|incidents).suite.ts`]),
     onNodes('buckets', ['imports/buckets.suite.ts'], { needs: ['nodes', 'go', 'busybox'] }),
@@ -178,7 +178,7 @@ const PRODUCTION: Suite = {
   name: 'production',
   checks:
     "PostgreSQL as the README and the manual promise it: the README's program, the guards, continuous backups, certificates and alerts, the pooler, volumes that grow, SQL files, updates of earlier defaults and other modes, and the steps of `adopt`",
-  minutes: 50,
+  minutes: 66,
   parts: [
     onNodes(
       'postgres',
