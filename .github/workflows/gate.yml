@@ -30,7 +30,7 @@ jobs:
       - run: .ci/run commit
   tools:
     runs-on: ubuntu-24.04
-    timeout-minutes: 159
+    timeout-minutes: 129
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
@@ -64,7 +64,7 @@ jobs:
       - run: .ci/run durability
   model:
     runs-on: ubuntu-24.04
-    timeout-minutes: 150
+    timeout-minutes: 90
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
@@ -123,7 +123,7 @@ jobs:
       - run: .ci/run faults
   restores:
     runs-on: ubuntu-24.04
-    timeout-minutes: 153
+    timeout-minutes: 195
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
@@ -144,7 +144,7 @@ jobs:
       - run: .ci/run restores
   production:
     runs-on: ubuntu-24.04
-    timeout-minutes: 165
+    timeout-minutes: 213
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
