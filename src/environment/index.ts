@@ -213,7 +213,7 @@ function provisionerFacts(name: string | undefined): ProvisionerFacts {
   return { topologyKeys, attachRequired, accessModes, sharesBlocks, expands };
 }
 
-function readStorageClass({ name, raw, object }: ManifestObject<StorageClassObject>): StorageClass {
+export function readStorageClass({ name, raw, object }: ManifestObject<StorageClassObject>): StorageClass {
   const { provisioner, volumeBindingMode, reclaimPolicy } = object;
   const { parameters, allowVolumeExpansion, allowedTopologies = [] } = typed(raw, 'StorageClass');
   const facts = provisionerFacts(provisioner);

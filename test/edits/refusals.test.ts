@@ -58,6 +58,8 @@ const CAUSES = {
     'import-file-unusable import-url-unusable import-databases-differ import-obstacles import-failed',
   'the content of an image or a Secret':
     'patroni-not-copied kafka-password password-missing secret-name-taken connection-secret-taken entry-missing',
+  'the storage, or the data that fill it': `growth-class growth-quota growth-refused growth-at-limit growth-not-resized
+    growth-not-measured growth-without-limit`,
   'the nodes or the API server': `pod-without-zone node-not-read node-without-zone record-not-written secret-not-read
     secret-answer-unknown secret-not-written record-missing`,
 };

@@ -14,7 +14,7 @@ const folder = temporaryFolder();
 const STORE = sourceOf('postgresql/failover/store.py').replace('/var/run/secrets/kubernetes.io/serviceaccount', '.');
 
 test.each([
-  ['kubernetes-api.sh', 'sh', `${sourceOf('toolkit/api/kubernetes-api.sh')}\napi pods`],
+  ['kubernetes-api.sh', 'sh', `${sourceOf('scripts/library/kubernetes-api.sh')}\napi pods`],
   ['node-zone.sh', 'sh', sourceOf('shared/node-zone.sh')],
   ['store.py', 'python3', `${STORE}\nprint(api('pods'))`],
 ])('%s', async (_name, program, code) => {

@@ -6,7 +6,7 @@ set -eu
 export LC_ALL=C
 trap 'exit 143' TERM INT
 tab=$(printf '\t')
-#include ../toolkit/api/kubernetes-api.sh
+#include ../scripts/library/kubernetes-api.sh
 #include ../toolkit/api/object-data.sh
 #include ../scripts/library/refuse.sh
 

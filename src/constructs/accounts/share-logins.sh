@@ -10,7 +10,7 @@
 
 set -u
 trap 'exit 143' TERM INT
-#include ../toolkit/api/kubernetes-api.sh
+#include ../scripts/library/kubernetes-api.sh
 #include ../toolkit/api/object-data.sh
 
 # In seconds. Each copy is written again after the longer time, which brings a new password or CA certificate.

@@ -15,8 +15,8 @@
 
 set -u
 trap 'exit 143' TERM INT
-#include ../toolkit/api/kubernetes-api.sh
-#include ../toolkit/api/object-fields.sh
+#include ../scripts/library/kubernetes-api.sh
+#include ../scripts/library/object-fields.sh
 #include ../scripts/library/refuse.sh
 
 lock=cdk8s-stateful/running

@@ -7,7 +7,7 @@
 
 set -eu
 trap 'exit 143' TERM INT
-#include ../toolkit/api/kubernetes-api.sh
+#include ../scripts/library/kubernetes-api.sh
 
 patch() { api "configmaps/$CONFIG_MAP$1" --request PATCH --header "Content-Type: $2" --data "$3" > /dev/null; }
 

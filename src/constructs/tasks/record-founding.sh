@@ -8,7 +8,7 @@
 
 set -eu
 trap 'exit 143' TERM INT
-#include ../toolkit/api/kubernetes-api.sh
+#include ../scripts/library/kubernetes-api.sh
 #include ../scripts/library/refuse.sh
 
 # The other objects may be applied after this Job, and a network policy may admit its pod only after seconds.

@@ -6,8 +6,8 @@
 # Variables: POD_NAME, and either SELECTOR (the labels of the PVCs) or EXISTING_CLAIM. Values: volumes_folder,
 # limits_folder, started_file, checked_annotation, refusal_annotation, report_period, and those of kubernetes-api.sh.
 
-#include ../toolkit/api/kubernetes-api.sh
-#include ../toolkit/api/object-fields.sh
+#include ../scripts/library/kubernetes-api.sh
+#include ../scripts/library/object-fields.sh
 #include ../scripts/library/refuse.sh
 
 # Prints the fields of the answer, which is a Status if the API server refuses. Prints nothing without an answer.

@@ -200,7 +200,7 @@ class VolumeGrowth extends Construct {
         { name: TOKEN, mountPath: TOKEN_FOLDER, readOnly: true },
       ],
       startupProbe: {
-        exec: { command: ['sh', '-c', `test -e ${STARTED_FILE}`] },
+        exec: { command: ['test', '-e', STARTED_FILE] },
         periodSeconds: 1,
         timeoutSeconds: 5,
         failureThreshold: 600,

@@ -2,6 +2,7 @@ import { found, POD, podOf } from './pods';
 import { hardLimits, quotasFor } from './quota';
 import { claimNeeds } from './quota-needs';
 import type { StaticRule } from './rule';
+import { readStorageClass } from '../../environment';
 import { classOf } from '../../environment/placement/refused-claim';
 import { typed } from '../../manifest/api/typed';
 import type { Diagnostic } from '../../manifest/diagnostic';
@@ -26,7 +27,7 @@ export const growth: StaticRule = {
     if (volumes.length === 0) return [];
     const near = nearby(manifests, subject.namespace);
     return [
-      ...volumes.flatMap((volume) => withoutLimit(volume, subject) ?? fixedClass(volume, subject) ?? []),
+      ...volumes.flatMap((volume) => withoutLimit(volume, subject) ?? fixedClass(volume, subject, manifests) ?? []),
       ...smallQuotas(volumes, subject, manifests),
       ...withoutRights(volumes, subject, near),
       ...writtenClaims(volumes, subject, near),
@@ -50,9 +51,12 @@ function withoutLimit({ name, maxStorage }: GrowthLimits, subject: Subject): Dia
   });
 }
 
-function fixedClass(volume: GrowthLimits, subject: Subject): Diagnostic | undefined {
+function fixedClass(volume: GrowthLimits, subject: Subject, manifests: Manifests): Diagnostic | undefined {
   const template = templateOf(volume, subject);
-  const storageClass = template && classOf(subject, template);
+  const ofCluster = template && classOf(subject, template);
+  // In a plan, both versions have the cluster of the new version.
+  const written = manifests.storageClasses.find(({ name }) => name === ofCluster?.name);
+  const storageClass = written ? readStorageClass(written) : ofCluster;
   if (storageClass?.expands !== false) return undefined;
   return found(id, subject, ['spec', 'volumeClaimTemplates'], {
     severity: 'error',

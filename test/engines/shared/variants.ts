@@ -137,6 +137,7 @@ function withFeatures(descriptor: Descriptor, mode: Mode): StatefulDatabaseProps
     ...base,
     engine,
     metrics: true,
+    maxStorage: Size.tebibytes(1),
     mayStartEmpty: false,
     ...(base.credentialsSecretName && { credentialsSecretName: undefined, credentials: Credentials.generated() }),
     tlsSecretName: mode.isOpen ? undefined : 'certificate',

@@ -327,6 +327,12 @@ const SPECIAL_ADVICE: readonly (readonly [advice: RegExp, does: (parts: Parts, f
     },
   ],
   [
+    /write allowVolumeExpansion: true in the StorageClass/,
+    ({ objects }) => {
+      objects.find(({ kind }) => kind === 'StorageClass')!.allowVolumeExpansion = true;
+    },
+  ],
+  [
     /^give Pod (\S+) a name that does not end like an ordinal/,
     ({ objects }, [, pod]) => {
       objects.find(({ metadata }) => metadata.name === pod)!.metadata.name = 'another';

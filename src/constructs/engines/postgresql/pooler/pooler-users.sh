@@ -7,7 +7,7 @@
 set -eu
 export LC_ALL=C
 trap 'exit 143' TERM INT
-#include ../../../toolkit/api/kubernetes-api.sh
+#include ../../../scripts/library/kubernetes-api.sh
 #include ../../../toolkit/api/object-data.sh
 
 # The dot keeps a trailing newline, which the servers take as a part of the password of a role.
