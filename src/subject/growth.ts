@@ -1,5 +1,6 @@
 /** The volumes of a StatefulSet that grow by themselves, as its sidecar and the ConfigMap of its limits show them. */
 import { typed } from '../manifest/api/typed';
+import type { PodSpec } from '../manifest/api/types';
 import { GROWING_FOLDER, GROWTH_CONTAINER, GROWTH_LIMITS_VOLUME, leastKeyOf, mostKeyOf } from '../manifest/growth';
 import type { JsonObject } from '../manifest/json';
 import { nearby, ofKind } from '../manifest/nearby';
@@ -33,12 +34,16 @@ export function growingVolumes(set: JsonObject): GrowingVolume[] {
 export const claimOfPod = ({ name, existingClaim }: GrowingVolume, pod: string): string =>
   existingClaim ?? `${name}-${pod}`;
 
+/** The name of the ConfigMap with the limits. */
+export const limitsNameIn = ({ volumes = [] }: PodSpec): string | undefined =>
+  volumes.find(({ name }) => name === GROWTH_LIMITS_VOLUME)?.configMap?.name;
+
 const configMaps = ofKind('v1 ConfigMap');
 
 export function growthLimits({ raw, namespace }: WrittenObject, manifests: Manifests): GrowthLimits[] {
   const volumes = growingVolumes(raw);
   if (volumes.length === 0) return [];
-  const wanted = podSpec(raw).volumes?.find(({ name }) => name === GROWTH_LIMITS_VOLUME)?.configMap?.name;
+  const wanted = limitsNameIn(podSpec(raw));
   const limits = configMaps(nearby(manifests, namespace)).find(({ name }) => name === wanted);
   const { data = {} } = typed(limits?.raw ?? {}, 'ConfigMap');
   return volumes.map((volume) => ({

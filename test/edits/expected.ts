@@ -209,8 +209,9 @@ export const EXPECTATIONS: readonly Expectation[] = [
   },
   {
     names: ['maxStorage'],
-    answers: ['rolls', 'live', 'rolls'],
-    reason: 'The pods get a sidecar, which reads the limit from a ConfigMap.',
+    answers: ['rolls', 'live', '`missing-configuration`'],
+    reason:
+      'The pods get a sidecar and a ServiceAccount. A removal prunes that account, but the pods keep its name: `plan` prints the line to add. Patroni has an account anyway.',
   },
   {
     names: ['isFormed'],

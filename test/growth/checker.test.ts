@@ -16,6 +16,7 @@ describe('plan', () => {
     const plan = planOf(textOf(old), textOf(next));
     return `exit ${plan.exitCode} ${planText(plan).replace(/\s+/g, ' ')}`;
   }
+  const MONGODB = "engine: Engine.mongodb({ version: '8.0' })";
   const GROWN = 'storage: Size.gibibytes(20), initialStorage: Size.gibibytes(10)';
 
   test('the merge of the manual rolls', () => {
@@ -27,12 +28,26 @@ describe('plan', () => {
   });
 
   test.each<[string[], string[], RegExp]>([
-    [[LIMIT], ['maxStorage: Size.gibibytes(400)'], /^exit 0 (?!.*ROLLS).*may grow to 400Gi instead of 200Gi/],
+    [
+      [LIMIT],
+      ['maxStorage: Size.gibibytes(400)'],
+      /^exit 0 (?!.*Not known).*may grow to 400Gi instead of 200Gi.*without a restart/,
+    ],
     [[LIMIT], ['maxStorage: Size.gibibytes(50)'], /^exit 0 (?!.*ROLLS).*stop growing at 50Gi .* No PVC shrinks/],
     [[LIMIT], [LIMIT, GROWN], /^exit 0 (?!.*ROLLS).*to at least 20Gi/],
     [[LIMIT], [], /^exit 0 .*WARNING.*ends for data-db-0.*may be too small/],
     [[LIMIT, GROWN], [GROWN], /^exit 0 .*WARNING.*refuses to shrink/],
-    [[GROWN], [LIMIT, GROWN], /^exit 0 .*double when/],
+    [[GROWN], [LIMIT, GROWN], /^exit 0 (?!.*write its size).*double when/],
+    [
+      [MONGODB, LIMIT],
+      [MONGODB],
+      /^exit 1 .*ServiceAccount db.*write serviceAccount: ServiceAccount.fromServiceAccountName\(chart, 'default-account', 'default'\)/,
+    ],
+    [
+      [MONGODB, LIMIT],
+      [MONGODB, "serviceAccount: ServiceAccount.fromServiceAccountName(chart, 'default-account', 'default')"],
+      /^exit 0 /,
+    ],
   ])('from %j to %j', (old, next, answer) => expect(answerTo(database(old), database(next))).toMatch(answer));
 });
 

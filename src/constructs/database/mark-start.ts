@@ -5,10 +5,11 @@ import { START_ANNOTATION } from '../../manifest/annotations';
 import * as kplus from '../kplus';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { mountScripts, ScriptTexts } from '../scripts/mount-scripts';
-import { scriptsName } from '../workload/scripts-config-map';
 import { joinLines } from '../scripts/whole-lines';
 import { checkCertificates, hasCheckedCertificates } from '../toolkit/tls/checked-certificates';
+import { scriptsName } from '../workload/scripts-config-map';
 import { StatefulWorkload } from '../workload/stateful-workload';
+import { growthOf } from '../workload/volume-growth';
 
 /** Notes how the pods start before any JSON patch, so that `prove` can tell whether they still do. */
 export function markStart(workload: StatefulWorkload, props: StatefulDatabaseProps): void {
@@ -16,6 +17,7 @@ export function markStart(workload: StatefulWorkload, props: StatefulDatabasePro
     const maps = workload.node.findAll().filter((each): each is kplus.ConfigMap => each instanceof kplus.ConfigMap);
     const files = new Map(maps.map(({ name, data }) => [name, data]));
     const pod = JSON.parse(JSON.stringify(kplus.k8s.KubePod.manifest({ spec: workload._toPodSpec() })));
+    growthOf(workload)?.addSidecar(pod);
     if (hasCheckedCertificates(props))
       checkCertificates(
         pod,

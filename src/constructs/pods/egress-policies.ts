@@ -10,7 +10,7 @@ import { metadataFor, plainObject } from '../render/plain-object';
 import { differ, Pod, requirePod } from '../render/workloads';
 import { podsOf } from '../workload/peer';
 import { StatefulWorkload } from '../workload/stateful-workload';
-import { hasGrowth } from '../workload/volume-growth';
+import { growthOf } from '../workload/volume-growth';
 
 type Labels = { [key: string]: string };
 
@@ -46,8 +46,7 @@ export class EgressPolicies extends Construct {
   ) {
     super(scope, 'Egress');
     this.add('servers', () => {
-      const destination =
-        hasGrowth(workload) || hasToken(requirePod(ApiObject.of(workload))) ? 'api-server' : undefined;
+      const destination = growthOf(workload) || hasToken(requirePod(ApiObject.of(workload))) ? 'api-server' : undefined;
       return this.specOfOwnPods(workload.matchLabels, destination);
     });
   }

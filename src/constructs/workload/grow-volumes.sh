@@ -51,9 +51,11 @@ size_of_peers() {
 
 # Sets `room`, the size of the file system, and succeeds if two thirds of it are used.
 is_filling() {
-  set -- $(df -Pk "$volumes_folder/$volume" | awk 'NR == 2 { print $3, $4 }') 0 0
-  room=$(($1 + $2))
-  [ "$1" -gt $((2 * $2)) ]
+  usage=$(df -Pk "$volumes_folder/$volume" | awk 'NR == 2 { print $3, $4 }')
+  usage=${usage:-0 0}
+  used=${usage% *} free=${usage#* }
+  room=$((used + free))
+  [ "$used" -gt $((2 * free)) ]
 }
 
 # request SIZE [QUERY] asks for a size, unless somebody has changed the PVC since it was read.
@@ -144,7 +146,9 @@ keep_growing() {
 
 # An empty volume gets the size of its peers before a server copies them, if that takes at most two minutes.
 await_size() {
-  if [ -n "$(ls -A "$volumes_folder/$volume" 2> /dev/null | grep -vx 'lost+found')" ]; then return; fi
+  for file in "$volumes_folder/$volume"/*; do
+    if [ -e "$file" ] && [ "${file##*/}" != lost+found ]; then return; fi
+  done
   while [ "$(date +%s)" -lt "$deadline" ]; do
     tend
     if [ -z "$is_growing" ]; then return; fi

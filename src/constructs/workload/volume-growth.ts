@@ -52,7 +52,8 @@ export function requireRoomToGrow(where: Construct, storage: Size, maxStorage: S
   );
 }
 
-export const hasGrowth = ({ node }: kplus.Workload): boolean => node.tryFindChild(ID) !== undefined;
+export const growthOf = ({ node }: kplus.Workload): VolumeGrowth | undefined =>
+  node.tryFindChild(ID) as VolumeGrowth | undefined;
 
 export function addGrowth(
   workload: kplus.Workload,
@@ -60,11 +61,10 @@ export function addGrowth(
   volume: GrowingVolume,
   sidecar: SidecarOptions,
 ): void {
-  const existing = workload.node.tryFindChild(ID) as VolumeGrowth | undefined;
-  (existing ?? new VolumeGrowth(workload, props, sidecar)).add(volume);
+  (growthOf(workload) ?? new VolumeGrowth(workload, props, sidecar)).add(volume);
 }
 
-class VolumeGrowth extends Construct {
+export class VolumeGrowth extends Construct {
   private readonly volumes: GrowingVolume[] = [];
   private readonly name: string;
 
@@ -90,6 +90,18 @@ class VolumeGrowth extends Construct {
 
   public add(volume: GrowingVolume): void {
     this.volumes.push(volume);
+  }
+
+  /** It comes first, because other init containers copy or restore the data. */
+  public addSidecar(pod: Pod): void {
+    const { spec } = pod;
+    spec.initContainers = [this.container(pod), ...(spec.initContainers ?? [])];
+    spec.volumes = [
+      ...(spec.volumes ?? []),
+      { ...SHORT_TOKEN_VOLUME, name: TOKEN },
+      // The server has to start without it too.
+      { name: names.GROWTH_LIMITS_VOLUME, configMap: { name: this.name, optional: true } },
+    ];
   }
 
   private checkProps(): void {
@@ -156,18 +168,6 @@ class VolumeGrowth extends Construct {
           'Leave maxStorage out, and raise the size of that PVC. Or take the PVC out of the app without deleting it',
         ),
       );
-  }
-
-  /** It comes first, because other init containers copy or restore the data. */
-  private addSidecar(pod: Pod): void {
-    const { spec } = pod;
-    spec.initContainers = [this.container(pod), ...(spec.initContainers ?? [])];
-    spec.volumes = [
-      ...(spec.volumes ?? []),
-      { ...SHORT_TOKEN_VOLUME, name: TOKEN },
-      // The server has to start without it too.
-      { name: names.GROWTH_LIMITS_VOLUME, configMap: { name: this.name, optional: true } },
-    ];
   }
 
   private container(pod: Pod): Container {

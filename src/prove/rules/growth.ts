@@ -7,7 +7,8 @@ import { classOf } from '../../environment/placement/refused-claim';
 import { typed } from '../../manifest/api/typed';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { deepMerge, type JsonObject } from '../../manifest/json';
-import { objectName } from '../../manifest/metadata';
+import { ARGO_IGNORES } from '../../manifest/keep-marks';
+import { annotationOf, objectName } from '../../manifest/metadata';
 import { nearby, ofKind } from '../../manifest/nearby';
 import type { Manifests } from '../../manifest/objects';
 import { quantityText } from '../../manifest/quantity';
@@ -129,10 +130,14 @@ function withoutRights(volumes: readonly GrowthLimits[], subject: Subject, near:
   ];
 }
 
+/** A plan also has the PVCs that `initialStorage` has left in the cluster, with marks that keep them there. */
 function writtenClaims(volumes: readonly GrowthLimits[], subject: Subject, near: Manifests): Diagnostic[] {
   const growing = new Set(claimsOf(volumes, subject));
   return near.claims
-    .filter(({ name }) => growing.has(name))
+    .filter(
+      ({ name, raw }) =>
+        growing.has(name) && !Object.entries(ARGO_IGNORES).every(([key, value]) => annotationOf(raw, key) === value),
+    )
     .slice(0, 1)
     .map((claim) => ({
       rule: id,

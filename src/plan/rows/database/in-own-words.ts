@@ -40,7 +40,7 @@ const SET_BY: readonly (readonly [field: RegExp, properties: RegExp])[] = [
   [/\.priorityClassName$/, /^priorityClassName$/],
   [/\.terminationGracePeriodSeconds$/, /^terminationGracePeriod$/],
   [/\.imagePullSecrets/, /^imagePullSecretNames$/],
-  [/\.serviceAccount/, /^serviceAccount$/],
+  [/\.serviceAccount/, /^(?:serviceAccount|maxStorage)$/],
 ];
 
 /** The entries of `unknownForData` for the wiring. */

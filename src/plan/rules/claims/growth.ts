@@ -1,5 +1,6 @@
 /** A limit of `maxStorage` that is added, changed or removed. */
 import { bytesIn } from '../../../manifest/quantity';
+import { podSpec } from '../../../manifest/workloads';
 import { claimOfPod, type GrowthLimits, growthLimits } from '../../../subject/growth';
 import type { SetChange } from '../../changes/set-change';
 import { nearby } from '../../../manifest/nearby';
@@ -30,6 +31,16 @@ function ended(volume: GrowthLimits, change: Existing): Detail[] {
   ];
 }
 
+/** The API server keeps the name of a ServiceAccount in the deprecated field `serviceAccount`. */
+function keptAccount({ applied: { before, after } }: Existing): Detail[] {
+  const [old, next] = [before, after].map((set) => podSpec(set!.raw).serviceAccountName);
+  return detailIf(
+    Boolean(old) && !next,
+    'also',
+    "write serviceAccount: ServiceAccount.fromServiceAccountName(chart, 'default-account', 'default') in the same merge",
+  );
+}
+
 function changedSizes(old: GrowthLimits, volume: GrowthLimits, claims: string): Detail[] {
   const rise = (size: 'storage' | 'maxStorage'): number => bytesIn(volume[size] ?? 0) - bytesIn(old[size] ?? 0);
   const sizes = `${volume.maxStorage} instead of ${old.maxStorage}`;
@@ -54,6 +65,7 @@ export const changedGrowth = ruleFor(['updated', 'unchanged'], (change) => {
     );
   });
   const lost = before.filter(({ name }) => !after.some((volume) => volume.name === name));
-  if (lost.length > 0) return warning('growth', [...lost.flatMap((volume) => ended(volume, change)), ...details]);
+  if (lost.length > 0)
+    return warning('growth', [...lost.flatMap((volume) => ended(volume, change)), ...keptAccount(change), ...details]);
   return details.length === 0 ? undefined : { rule: 'growth', headline: 'CHANGES', fails: false, details };
 });

@@ -9,6 +9,7 @@ import { configReferences, isKeyRead } from '../../../subject/names/references';
 import type { Surroundings } from '../../changes/surroundings';
 import { recipe } from '../../recipes/steps';
 import type { Consequence } from '../../report';
+import { limitsNameIn } from '../../../subject/growth';
 import { detail, listed } from '../details';
 
 /** Changed values of the ConfigMaps and Secrets that running pods have read. */
@@ -82,7 +83,7 @@ function findChangedConfigs(
   { results, pruned }: Surroundings,
 ): ChangedConfig[] {
   const references = configReferences(pod);
-  const live = annotations[APPLIED_LIVE_ANNOTATION]?.split(',') ?? [];
+  const live = [annotations[APPLIED_LIVE_ANNOTATION]?.split(',') ?? [], limitsNameIn(pod) ?? []].flat();
   const forNewServers = FOR_NEW_SERVERS.get(engine);
   const configs = references.flatMap(({ kind, name }) => findResult(results, kind, namespace, name) ?? []);
   const changed: ChangedConfig[] = [];
