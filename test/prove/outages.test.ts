@@ -4,7 +4,9 @@ import { answerIn, apart, HOSTNAME, sample, type Sample, spread, ZONE } from './
 import { PARALLEL, statedIn, verified } from './stating';
 import { readStated, statedText } from '../../src/manifest/stated';
 import { prove } from '../../src/prove';
+import { placementView } from '../../src/report/html/placement-view';
 import { proveView } from '../../src/report/html/prove-view';
+import type { RunView } from '../../src/report/html/view';
 import { temporaryFolder } from '../cli/fake';
 
 const folder = temporaryFolder();
@@ -215,19 +217,28 @@ test.each([1, 2, 3, 4, 5])('the three assumed zones bring no limit to %d pods wi
 });
 
 describe('the picture of a refuted line', () => {
-  function lanesOf(line: string, options: Sample): string[] {
-    const [{ lanes, moments }] = proveView(prove(read(sample(line, options)))).sections[0].cards[0].runs;
-    return lanes.map(({ name }, at) => `${name}: ${moments.map(({ states }) => states[at].word).join(', ')}`);
-  }
+  const wordsOf = ({ lanes, moments }: RunView): string[] =>
+    lanes.map(({ name }, at) => `${name}: ${moments.map(({ states }) => states[at].word).join(', ')}`);
+  const lanesOf = (line: string, options: Sample): string[] =>
+    wordsOf(proveView(prove(read(sample(line, options)), { scenarios: ['placement'] })).sections[0].cards[0].runs[0]);
 
   test('has a lane for each zone, the lost zone first', () => {
     const options = { readiness: 'majority', zones: 'aab', pod: apart(HOSTNAME) };
     expect(lanesOf('survives the loss of a zone', options)).toEqual(['a: db-0 db-1, lost', 'b: db-2, db-2']);
   });
 
+  test('fills the other zones evenly, so that a skew of 2 lets a third pod into the lost zone', () => {
+    const options = { ...VOTING, replicas: 5, zones: 'abc', pod: spread(ZONE, { maxSkew: 2 }) };
+    expect(lanesOf(SURVIVES, options)[0]).toBe('a: db-0 db-1 db-4, lost');
+  });
+
   test('counts the pods of a large StatefulSet', () => {
-    const options = { replicas: 40, zones: 'abcdefgh', pod: spread(ZONE) };
-    const lanes = lanesOf('at least 36 ready after the loss of a zone', options);
-    expect([lanes.length, lanes[0], lanes[5]]).toEqual([6, 'a: 5 pods, lost', 'elsewhere: 15 pods, 15 pods']);
+    const pods = Array.from({ length: 40 }, (_, at) => ({
+      name: `db-${at}`,
+      node: `n${at}`,
+      place: 'abcdefgh'[at % 8],
+    }));
+    const lanes = wordsOf(placementView({ lost: 'c', pods }));
+    expect([lanes.length, lanes[0], lanes[5]]).toEqual([6, 'c: 5 pods, lost', 'elsewhere: 15 pods, 15 pods']);
   });
 });

@@ -27,13 +27,15 @@ export function crowdedPlacement(ground: Ground, place: Place, name: string): Cl
     const least = spreads.map(({ kind, names, minDomains }) =>
       names.length < minDomains ? 0 : names.reduce((min, each) => Math.min(min, counts[kind].get(each) ?? 0), pods),
     );
-    const chosen = preferred.find(
-      (node) =>
-        countAt('node', node) < rooms.get(node)! &&
-        apart.every((kind) => countAt(kind, node) === 0) &&
-        spreads.every(({ kind, maxSkew }, at) => countAt(kind, node) + 1 - least[at] <= maxSkew) &&
-        (free === undefined || volumeFor(node) !== undefined),
-    );
+    const takesPod = (node: ClusterNode): boolean =>
+      countAt('node', node) < rooms.get(node)! &&
+      apart.every((kind) => countAt(kind, node) === 0) &&
+      spreads.every(({ kind, maxSkew }, at) => countAt(kind, node) + 1 - least[at] <= maxSkew) &&
+      (free === undefined || volumeFor(node) !== undefined);
+    // Only a pod in the emptiest domain lets a spread accept another pod inside.
+    const isUseful = (node: ClusterNode): boolean =>
+      isInside(node) || spreads.every(({ kind }, at) => countAt(kind, node) === least[at]);
+    const chosen = preferred.find((node) => isUseful(node) && takesPod(node)) ?? preferred.find(takesPod);
     if (chosen === undefined) return undefined;
     free?.delete(volumeFor(chosen)!);
     for (const kind of ['node', 'zone'] as const)
