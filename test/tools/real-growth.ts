@@ -1,4 +1,4 @@
-/** Grows the claims of a synthesized database with one merge under the real Argo CD, and then removes a server. */
+/** Grows the claims of a synthesized database with one merge under the real Argo CD, removes a server, and lets them grow by themselves. */
 import { join } from 'node:path';
 import { Size, Testing } from 'cdk8s';
 import type { Tools } from './tools';
@@ -61,4 +61,16 @@ export async function growClaims(tools: Tools): Promise<void> {
 
   await merge({ ...grown, replicas: 3 });
   expect(await get('pvc', 'spec.resources.requests.storage')).toBe('2Gi 2Gi 2Gi');
+
+  const growing = { ...grown, replicas: 3, maxStorage: Size.gibibytes(16) };
+  await merge(growing);
+  // No sidecar runs here, so this is its request.
+  const request =
+    '{"metadata": {"annotations": {"cdk8s-stateful/growth-checked": "now"}}, "spec": {"resources": {"requests": {"storage": "4Gi"}}}}';
+  await tools.type(
+    `kubectl -n ${NAME} patch pvc data-db-0 --type=merge --field-manager=grow-volumes --patch='${request}'`,
+  );
+  await merge({ ...growing, maxStorage: Size.gibibytes(32) });
+  expect(await get('pvc', 'spec.resources.requests.storage')).toBe('4Gi 2Gi 2Gi');
+  expect(await get('pvc', 'metadata.deletionTimestamp')).toBe('');
 }
