@@ -27,6 +27,7 @@ const COMPARED_WITH_EACH_COMMIT = [
 const FOREIGN = [
   'as it was',
   'Error from server',
+  'failed to reach primary view',
   'field is immutable',
   'invalid ownership metadata',
   'is not available',

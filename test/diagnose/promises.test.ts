@@ -8,6 +8,7 @@ import { commandsOf, promisedObjects, verdictsOf } from './promised';
 import { CORE } from '../../src/cli/core';
 import { diagnosisText } from '../../src/report/diagnose/text';
 import { runCli, temporaryFolder } from '../cli/fake';
+import { snippet } from '../docs/manual';
 
 const [ORDER, PROTECTION, KEEPS] = ['the order guard', 'deletion protection', 'keeps volumes'];
 const READY = 'at least 2 ready during update, scale-down, drain';
@@ -59,6 +60,12 @@ describe('the guards', () => {
       verdicts: { [READY]: 'broken', [KEEPS]: 'holds', [ORDER]: 'broken', [PROTECTION]: 'broken' },
       commands: ['npx --no cdk8s-stateful explain guards | kubectl apply -f -'],
     });
+  });
+
+  test('PVCs that have outlived the StatefulSet and the policies get the dry run of the page', () => {
+    const older: Edit = (all) =>
+      (find(all, 'PersistentVolumeClaim').metadata.creationTimestamp = '2026-01-01T00:00:00Z');
+    expect(diagnosed('guarded', older).commands).toEqual([snippet('how-to/guard-a-database', 'check').split('\n')[0]]);
   });
 
   const RELEASE = 'cdk8s-stateful/may-be-deleted';

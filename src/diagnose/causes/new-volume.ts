@@ -85,7 +85,7 @@ export function moveVolume(context: PodContext, place: Place): Step[] {
     volumesOfPod(context).length === claims.length && ownClaimsOf(workload, name).length === claims.length;
   if (!isKnownToCopy && (isServerSet(workload) || workload.operator !== undefined || !isShown))
     return [
-      { words: `replace the volume of ${name} by the steps of its server, once the other pods have all its data` },
+      { words: `replace the volume of ${name} as its server's manual says, once the other pods have all its data` },
     ];
   const kept = isKnownToCopy ? [] : volumesOfPod(context).flatMap((volume) => retainSteps(objectName(volume), volume));
   const deletion: Step = {

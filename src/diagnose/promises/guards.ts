@@ -4,6 +4,7 @@ import { kubectl } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
 import { unique } from '../../manifest/grouped';
 import {
+  CHECK_ANNOTATION,
   GUARDS_SINCE,
   ORDER_GUARD_LABEL,
   PROTECTED_CLAIMS,
@@ -31,7 +32,7 @@ import { hasAdmissionPolicies, releasedTemplateOf } from '../../subject/guards';
 import { namesText } from '../causes/advice';
 import { eventsAbout } from '../live/events';
 import { listsAll, listsPolicies } from '../live/listing';
-import { isTerminating } from '../live/metadata';
+import { createdAt, isTerminating } from '../live/metadata';
 import { isAboutStaleCopy, isOfOrderGuard } from '../workloads/order-guard';
 
 const INSTALL: Step = {
@@ -66,7 +67,30 @@ export function orderGuardCheck(set: Promiser): Check | undefined {
     return broken('the API server has stopped watching StatefulSets (kubernetes#130887)', [
       { words: 'restart the API server' },
     ]);
-  return holds('its three admission policies apply to this StatefulSet');
+  const found = 'its three admission policies apply to this StatefulSet';
+  if (!wasAppliedAgain(set)) return holds(found);
+  const check = ['annotate', 'statefulset', subject.name, `${CHECK_ANNOTATION}=order-guard`, '--dry-run=server'];
+  return {
+    ...holds(`${found}. But its PVCs are older, and no object shows whether earlier policies were deleted`),
+    steps: [
+      {
+        commands: [kubectl(subject, check)],
+        cost: 'changes nothing. Unless it says that the check has passed, the guard is off until the API server restarts',
+      },
+    ],
+  };
+}
+
+/** The trace of `kubectl delete -f` and a new apply. After that, the API server may not watch (kubernetes#130887). */
+function wasAppliedAgain(set: Promiser): boolean {
+  const { live, subject, manifests, workload } = set;
+  const bindings = orderBindingsOf(manifests.others, subject.manifest).map(
+    ({ binding }) => live.find(binding.kind, binding.name) ?? {},
+  );
+  const applied = Math.min(...[workload.object ?? {}, ...bindings].map(createdAt));
+  return claimsInUse(set).some(
+    (claim) => createdAt(live.find('PersistentVolumeClaim', claim, workload.namespace) ?? {}) < applied,
+  );
 }
 
 /** The program of a database asks for a guard also after somebody has removed its label or its marker. */
