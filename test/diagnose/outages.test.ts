@@ -45,7 +45,6 @@ function answer(engine: DatabaseEngine, change: (pods: any[]) => void, events: o
   change(pods);
   const live: any[] = cluster(pods, { claims: ORDINALS.map(claim), nodes: ORDINALS.map(node) });
   live[0].metadata.annotations = metadata.annotations;
-  live[0].spec.serviceName = spec.serviceName;
   return answerTo([...live, ...objects.filter(({ kind }) => kind === 'Service'), ...events]);
 }
 
@@ -241,7 +240,8 @@ describe('a ServiceAccount that is younger than the servers', () => {
       for (const { spec } of pods) Object.assign(spec, { serviceAccountName, volumes: [...spec.volumes, ...volumes] });
       change(pods);
     };
-    return answer(PATRONI, withTokens, [{ apiVersion: 'v1', kind: 'ServiceAccount', metadata }]);
+    const headless = { apiVersion: 'v1', kind: 'Service', metadata, spec: { clusterIP: 'None' } };
+    return answer(PATRONI, withTokens, [{ apiVersion: 'v1', kind: 'ServiceAccount', metadata }, headless]);
   }
 
   test('is named while the primary goes on, which a restart would end', () => {
