@@ -46,3 +46,12 @@ test('of volumes in one zone, only those of the standbys are replaced, one at a 
     'wait pod/orders-2',
   ]);
 });
+
+test('a label that was added to the selector of the primary is removed', () => {
+  const { text, commands } = diagnosed('production', (objects) => {
+    objects.find(({ metadata }) => metadata.name === 'orders-read-write').spec.selector.tier = 'database';
+  });
+  expect(text).toMatch(/^STUCK orders takes no writes, because the Service orders-read-write does not select/);
+  expect(text).not.toContain('no primary');
+  expect(commands).toEqual([expect.stringContaining('{"spec":{"selector":{"tier":null}}}')]);
+});

@@ -67,6 +67,13 @@ test('Queries hang, and the commands of the page end the session', async () => {
   expect(await apiRuns('DELETE FROM items WHERE id < 0')).toBe(true);
 });
 
+test('somebody has edited the selector of the Service', async () => {
+  await site.cluster.type(`kubectl patch service orders-read-write -p '{"spec":{"selector":{"tier":"database"}}}'`);
+  await site.cluster.until('writes fail', async () => !(await apiRuns('SELECT')));
+  await typeAll(site, await untilAdvised(site, 'selector-edited', /patch service/));
+  await site.cluster.until('writes work', () => apiRuns('SELECT'));
+});
+
 test('WAL waits for the bucket longer than the guarantee allows', async () => {
   const { cluster } = site;
   const key = readSecret(cluster, 'store');

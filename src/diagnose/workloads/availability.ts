@@ -8,6 +8,7 @@ import { setSpec } from '../../manifest/workloads';
 import { contextOf } from '../causes';
 import { logStep, namesText } from '../causes/advice';
 import { PATIENCE, RECENT } from '../live/clock';
+import { listsServices } from '../live/listing';
 import { createdAt, isTerminating } from '../live/metadata';
 import type { LiveObjects } from '../live/objects';
 import { isServerSet } from '../live/own-pods';
@@ -33,6 +34,8 @@ function signOfNoPrimary(live: LiveObjects, { name, namespace, pods }: Workload)
   const ready = pods.filter(isReady).map((pod) => labelsOf(pod));
   const service = `${name}-read-write`;
   const matchLabels = typed(live.find('Service', service, namespace), 'Service').spec?.selector;
+  // missing-services.ts has compared the selector with this primary.
+  if (listsServices(live) && pods.filter(isReady).some(isPatroniPrimary)) return undefined;
   if (matchLabels !== undefined && !ready.some((labels) => selects({ matchLabels }, labels))) {
     return `no ready pod is behind the Service ${service}`;
   }

@@ -1,6 +1,8 @@
-/** Services that a StatefulSet needs, and that do not exist. Open connections last, so at first nothing fails. */
-import { kubectl, shellWord } from '../../advice/kubectl';
+/** Services that a StatefulSet needs, and that do not exist or lead nowhere. Open connections last, so at first nothing fails. */
+import { kubectl, patched, shellWord } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
+import { typed } from '../../manifest/api/typed';
+import { labelsOf, objectName } from '../../manifest/metadata';
 import { setSpec } from '../../manifest/workloads';
 import { isDatabase } from '../../subject/database';
 import { declaredSet } from '../live/declared';
@@ -8,7 +10,8 @@ import { listsServices } from '../live/listing';
 import { createdAt, isTerminating } from '../live/metadata';
 import { RECENT } from '../live/clock';
 import type { LiveObjects } from '../live/objects';
-import { hasPatroni } from '../live/patroni';
+import { hasPatroni, isPatroniPrimary } from '../live/patroni';
+import { isReady } from '../live/pod';
 import type { Workload } from '../live/workload';
 import type { Findings } from '../report';
 import { inFront } from './in-front';
@@ -27,10 +30,33 @@ export function withMissingServices(live: LiveObjects, workload: Workload, found
       steps: [creation(workload, serviceName)],
     });
   }
-  if (!hasPatroni(workload) || exists(`${name}-read-write`) || !exists(serviceName)) return found;
+  if (!hasPatroni(workload) || !exists(serviceName)) return found;
+  if (exists(`${name}-read-write`)) return withEditedSelector(live, workload, found);
   return inFront(live, workload, found, {
     what: `lacks the Service ${name}-read-write, through which clients reach the primary`,
     steps: [{ words: 'apply the manifests again' }],
+  });
+}
+
+/** An apply does not remove a label that somebody has added to a selector. */
+function withEditedSelector(live: LiveObjects, workload: Workload, found: Findings): Findings {
+  const service = `${workload.name}-read-write`;
+  const primary = workload.pods.filter(isReady).find(isPatroniPrimary);
+  const { selector = {} } = typed(live.find('Service', service, workload.namespace), 'Service').spec ?? {};
+  const labels = labelsOf(primary ?? {});
+  const wrong = Object.keys(selector).filter((key) => selector[key] !== labels[key]);
+  if (primary === undefined || wrong.length === 0) return found;
+  const corrected = Object.fromEntries(wrong.map((key) => [key, labels[key] ?? null]));
+  return inFront(live, workload, found, {
+    what: `takes no writes, because the Service ${service} does not select its primary ${objectName(primary)}`,
+    why: [`the selector asks for ${wrong.map((key) => `${key}=${selector[key]}`).join(', ')}, which that pod lacks`],
+    steps: [
+      {
+        first: 'make sure that nobody keeps the clients away on purpose',
+        commands: [patched(workload, 'service', service, { spec: { selector: corrected } })],
+        cost: 'clients reach the primary again; if the manifests have that selector, correct them too',
+      },
+    ],
   });
 }
 
