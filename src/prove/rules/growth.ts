@@ -10,7 +10,7 @@ import { deepMerge, type JsonObject } from '../../manifest/json';
 import { ARGO_IGNORES } from '../../manifest/keep-marks';
 import { annotationOf, objectName } from '../../manifest/metadata';
 import { nearby, ofKind } from '../../manifest/nearby';
-import type { Manifests } from '../../manifest/objects';
+import type { Manifests, WrittenObject } from '../../manifest/objects';
 import { quantityText } from '../../manifest/quantity';
 import { claimTemplates } from '../../manifest/workloads';
 import type { Subject } from '../../subject';
@@ -130,14 +130,14 @@ function withoutRights(volumes: readonly GrowthLimits[], subject: Subject, near:
   ];
 }
 
-/** A plan also has the PVCs that `initialStorage` has left in the cluster, with marks that keep them there. */
+/** A plan also has the PVCs that `initialStorage` has left in the cluster. Their marks keep them there. */
+const isLeftBehind = ({ raw }: WrittenObject): boolean =>
+  Object.entries(ARGO_IGNORES).every(([key, value]) => annotationOf(raw, key) === value);
+
 function writtenClaims(volumes: readonly GrowthLimits[], subject: Subject, near: Manifests): Diagnostic[] {
   const growing = new Set(claimsOf(volumes, subject));
   return near.claims
-    .filter(
-      ({ name, raw }) =>
-        growing.has(name) && !Object.entries(ARGO_IGNORES).every(([key, value]) => annotationOf(raw, key) === value),
-    )
+    .filter((claim) => growing.has(claim.name) && !isLeftBehind(claim))
     .slice(0, 1)
     .map((claim) => ({
       rule: id,
