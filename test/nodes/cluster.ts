@@ -1,6 +1,6 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
-import { rmSync, statfsSync } from 'node:fs';
+import { mkdirSync, rmSync, statfsSync } from 'node:fs';
 import { join } from 'node:path';
 import { Claims, claimsOf } from './claims';
 import { Image } from './image';
@@ -339,8 +339,10 @@ export class Cluster {
   /** Fills a volume until this share of it is free. Returns a function that frees the space, as if the volume grew. */
   public fillClaim(name: string, free: number): () => void {
     const { bavail, blocks, bsize } = statfsSync(this.claim(name));
-    // No server looks into this folder.
-    const file = join(this.claim(name), 'lost+found', `ballast-${randomUUID()}`);
+    // No server looks into this folder. XFS lacks it.
+    const folder = join(this.claim(name), 'lost+found');
+    mkdirSync(folder, { recursive: true });
+    const file = join(folder, `ballast-${randomUUID()}`);
     const { status, stderr } = spawnSync('fallocate', [
       '--length',
       String(Math.max(1, Math.floor(bavail - free * blocks)) * bsize),
