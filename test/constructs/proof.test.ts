@@ -59,12 +59,13 @@ test('a refuted guarantee fails the synthesis with the same report as the comman
   } catch (error) {
     message = (error as Error).message;
   }
-  // Only the error names construct paths, which also changes the width of its columns.
-  const withoutConstructs = (output: string) =>
-    output.replace(/ \(construct shop\/quorum\/Resource\)/g, '').replace(/ {3,}(?=shop\.k8s)/, '   ');
-  expect(withoutConstructs(message)).toBe(
-    `Validation failed with the following errors:\n  [shop] not proved\n\n${withoutConstructs(printed)}`,
+  // Only the error names the construct and its line in the program.
+  const withoutPlaces = (output: string) =>
+    output.replace(/(?<=to change)\s+\S+:\d+:\d+.*/, '').replace(/^ +at +\S+\n.*\n.*\n/m, '');
+  expect(withoutPlaces(message)).toBe(
+    `Validation failed with the following errors:\n  [shop] not proved\n\n${withoutPlaces(printed)}`,
   );
+  expect(message).toMatch(/at +test\/constructs\/proof\.test\.ts:\d+:\d+\n.* new StatefulWorkload\(/);
   expect(message).toContain('(construct shop/quorum/Resource)');
 });
 
@@ -93,7 +94,7 @@ test('the scope given to Proof.inSynth selects the charts to prove: an app, a ch
     Proof.inSynth(scopeOf(app, outer, web), BOOT);
     return () => app.synthYaml();
   };
-  expect(synthesis((app) => app)).toThrow(/quorum: FAILED, 1 thing to change\s+outer-inner-[0-9a-f]{8}\.k8s\.yaml/);
+  expect(synthesis((app) => app)).toThrow(/quorum: FAILED, 1 thing to change\s+\S+ \(construct outer\/inner\//);
   expect(synthesis((_, outer) => outer)).toThrow('[outer] not proved');
   expect(synthesis((_app, _outer, web) => web)).not.toThrow();
 });

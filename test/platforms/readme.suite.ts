@@ -50,7 +50,8 @@ async function leaveTwoCpus(): Promise<void> {
 
 function synthesize(program: string): void {
   writeFileSync(join(folder, 'main.ts'), program);
-  rmSync(join(folder, 'dist'), { recursive: true, force: true });
+  // Only the README's program has this chart.
+  rmSync(join(folder, 'dist/platform.k8s.yaml'), { force: true });
   type(snippet('README', 'npm run synth'));
 }
 

@@ -58,7 +58,7 @@ test.each<[string, string, string, ProveOptions?]>([
   [
     'several pods at once',
     changed(OWN, '"serviceName"', '"updateStrategy":{"rollingUpdate":{"maxUnavailable":2}},"serviceName"'),
-    'maxUnavailable: 1',
+    'UpdateStrategy.rollingUpdate',
     { kubernetes: '1.37' },
   ],
   ['a binding that only warns', shared(APPLICATION, changed(POLICIES, '"Deny"]', '"Warn"]')), 'lack Deny'],
@@ -112,7 +112,7 @@ test.each<[string, string, string, ProveOptions?]>([
   [
     'whenScaled: Delete',
     changed(OWN, '"serviceName"', '"persistentVolumeClaimRetentionPolicy":{"whenScaled":"Delete"},"serviceName"'),
-    'whenScaled: Retain',
+    'whenScaled: ClaimRetention.RETAIN',
   ],
   ['the value True', withLabel('"cdk8s-stateful/order-guard":"True"'), 'no policy reads the label'],
   ['a misspelt key', withLabel('"cdk8s-stateful/order-gaurd":"true"'), 'no policy reads the label'],
