@@ -109,16 +109,18 @@ function rulesTable(): string {
   );
 }
 
-/** The message has the steps. The page repeats them only for the refusals to which another page sends its reader. */
+/** The message has the cause and the steps. The page repeats only the refusals to which another page sends its reader. */
 function refusalSections(): string {
   const pages = repositoryFiles().filter((path) => /^docs\/.*\.md$/.test(path));
   const linked = new Set(pages.flatMap((path) => read(path).match(/(?<=refusals\.md#)[\w-]+/g) ?? []));
-  return REFUSALS.map((refusal) => refusalSection(refusal, linked.has(refusal.id))).join('\n\n');
+  return REFUSALS.filter(({ id }) => linked.has(id))
+    .map(refusalSection)
+    .join('\n\n');
 }
 
-function refusalSection({ id, problem, steps }: Refusal, hasSteps: boolean): string {
+function refusalSection({ id, problem, steps }: Refusal): string {
   const items = steps.map(({ text, command }) => (command === undefined ? `- ${text}` : `- ${text} ${code(command)}`));
-  return [`## ${id}`, '', problem, ...(hasSteps ? ['', ...items] : [])].join('\n').replace(VARIABLE, placeholderFor);
+  return [`## ${id}`, '', problem, '', ...items].join('\n').replace(VARIABLE, placeholderFor);
 }
 
 const defaultsTable = (from: string, to: string): string =>

@@ -1,7 +1,7 @@
 /**
  * A rule's page shows only what concerns that rule. Its file in `rule-pages`, if it has one, keeps the rest: the whole
  * reports of its commands, and what the broken manifest needs to break no other rule. That is the diff `fields`, and the
- * objects in the block `around`, which go before the StatefulSet.
+ * objects in the block `around`, which go before the StatefulSet. It also has the near miss, if that teaches no remedy.
  */
 import { existsSync, readFileSync } from 'fs';
 import { join } from 'path';
@@ -14,16 +14,20 @@ export const restFileOf = (id: string): string => join(__dirname, 'rule-pages', 
 
 export const restOf = (id: string): string => (existsSync(restFileOf(id)) ? readFileSync(restFileOf(id), 'utf8') : '');
 
-/** The page, with the complete broken manifest. */
+/** The page, with the complete broken manifest and the near miss. */
 export function completePage(id: string): string {
   const blockOf = (name: string): string | undefined => blocksOf(restOf(id)).find((each) => each.name === name)?.text;
   const [fields, around] = [blockOf('fields'), blockOf('around')];
-  return readFileSync(pageFileOf(id), 'utf8').replace(/(?<=^```yaml broken.*\n)[^]*?(?=^```$)/m, (shown) => {
-    const manifest = fields === undefined ? shown : changed(shown, fields);
-    return around === undefined
-      ? manifest
-      : manifest.replace(/^apiVersion: apps\/v1$/m, (set) => `${around}---\n${set}`);
-  });
+  const nearMiss = /^```diff near-miss[^]*?^```$/m.exec(restOf(id))?.[0] ?? '';
+  return `${readFileSync(pageFileOf(id), 'utf8')}\n${nearMiss}\n`.replace(
+    /(?<=^```yaml broken.*\n)[^]*?(?=^```$)/m,
+    (shown) => {
+      const manifest = fields === undefined ? shown : changed(shown, fields);
+      return around === undefined
+        ? manifest
+        : manifest.replace(/^apiVersion: apps\/v1$/m, (set) => `${around}---\n${set}`);
+    },
+  );
 }
 
 /** Leaves out the lines of a failure that its page has already: the place, the fix and the rule. A fix that begins with a caution stays. */
