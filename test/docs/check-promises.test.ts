@@ -28,8 +28,10 @@ test.each([0, 1])(
   'the workflow gives diagnose the objects and the errors of kubectl, and ends with its exit code %d',
   (code) => {
     const { run } = parse(snippet('how-to/check-promises', 'workflow')).jobs.promises.steps.at(-1);
-    const programs = `kubectl() { cat "$KUBECONFIG"; echo " $*"; echo Forbidden >&2; return 1; }; npx() { cat; echo "$*"; return ${code}; }`;
-    const env = { PATH: process.env.PATH, ACCOUNT: 'config', TMPDIR: folder() };
+    const programs = `
+      kubectl() { read -r account < "$KUBECONFIG" || true; echo "$account $*"; echo Forbidden >&2; return 1; }
+      npx() { while read -r line; do echo "$line"; done; echo "$*"; return ${code}; }`;
+    const env = { PATH: process.env.PATH, ACCOUNT: 'config', RUNNER_TEMP: folder() };
     expect(spawnSync('sh', ['-ec', `${programs}\n${run}`], { env, encoding: 'utf8' })).toMatchObject({
       status: code,
       stdout: `config get ${LIVE_KINDS.join(',')} -o yaml -n shop\nForbidden\n--no cdk8s-stateful diagnose\n`,

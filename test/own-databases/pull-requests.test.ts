@@ -115,7 +115,7 @@ test.each([
     'topologySpreadConstraints: [{ topology: Topology.HOSTNAME }]',
   ],
   [
-    'storage: Size.tebibytes(2), securityContext: { user: 999, fsGroup: 999, fsGroupChangePolicy: FsGroupChangePolicy.ALWAYS }',
+    'storage: Size.tebibytes(2), maxStorage: Size.tebibytes(4), securityContext: { user: 999, fsGroup: 999, fsGroupChangePolicy: FsGroupChangePolicy.ALWAYS }',
     'fsGroupChangePolicy: FsGroupChangePolicy.ALWAYS',
     'fsGroupChangePolicy: FsGroupChangePolicy.ON_ROOT_MISMATCH',
   ],

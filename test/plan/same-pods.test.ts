@@ -26,7 +26,7 @@ const ABOUT_SETS = new RegExp(
   [
     // The identity of the pods, and the objects that depend on their number.
     '^(?:identity|network|rollout)/|claim-names|claim-labels|name-length|selector-labels|peer-names|dns-policy',
-    'member|autoscaler|disruption-budget|anti-affinity|quota|shared-claim',
+    'member|autoscaler|disruption-budget|anti-affinity|quota|shared-claim|growth',
     // `plan` has rules of its own for these, in all workloads.
     'sync-order|substitution|-fields',
   ].join('|'),

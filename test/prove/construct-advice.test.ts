@@ -98,6 +98,7 @@ const OF_OTHER_OBJECTS: readonly string[] = [
   'hygiene/network-policy',
   'hygiene/guards',
   'hygiene/vertical-autoscaler',
+  'hygiene/growth',
   // An option of the engine, which the rule's own test applies.
   'hygiene/helper-versions',
   // The rule has its own words for a construct, which a mistake above gets.

@@ -28,6 +28,8 @@ export function manifests(
   const objects = guarded('shop', { guards: { order: guard } });
   const set = objects.find(({ kind }) => kind === 'StatefulSet');
   Object.assign(set.spec, { podManagementPolicy: 'OrderedReady', ...spec });
+  // Without this sign of a construct, the advice is YAML. construct-advice.test.ts has the advice in code.
+  delete set.spec.template.spec.setHostnameAsFQDN;
   set.metadata.annotations = { [ANNOTATION]: lines, 'cdk8s-stateful/readiness': votes ? 'majority' : 'self' };
   objects.find(({ kind }) => kind === 'PodDisruptionBudget').spec.maxUnavailable = budget;
   if (range) {
