@@ -9,8 +9,9 @@ import { pausesTable } from './results/counterexample-pauses';
 import { maturityTable } from './results/engine-maturity';
 import { committedMeasurements } from './results/measurements';
 import { committedRelease } from './results/release';
-import { downtimeTable, forcedLossesTable, suitesTable, writesTable } from './results/result-tables';
+import { downtimeTable, forcedLossesTable, poolSentences, suitesTable, writesTable } from './results/result-tables';
 import { areasTable } from './results/tested-areas';
+import { TURNS, turnsOf } from './suites/pool';
 import { COMMANDS, type Invocation } from '../src/cli/commands';
 import { featuresBetween } from '../src/defaults/features';
 import { GUARANTEES } from '../src/prove';
@@ -143,6 +144,7 @@ const TABLES: Readonly<Record<string, () => string>> = {
   features: () => markdownTable(['engine', ...FEATURE_HEADINGS], featureRows()),
   maturity: () => maturityTable(committedRelease(ROOT), committedMeasurements()),
   suites: () => suitesTable(committedRelease(ROOT)),
+  pool: () => poolSentences(committedRelease(ROOT), turnsOf(read(TURNS), [])),
   writes: () => writesTable(committedRelease(ROOT)),
   forcedLosses: () => forcedLossesTable(committedMeasurements()),
   downtime: () => downtimeTable(committedMeasurements()),

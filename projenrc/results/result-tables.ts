@@ -7,6 +7,7 @@ import { ENGINES } from '../../test/engines';
 import { isServerOf } from '../../test/engines/shared/descriptor';
 import { type Cells, markdownTable } from '../markdown-table';
 import { SUITES } from '../suites/gate';
+import { NEVER, type Turn } from '../suites/pool';
 
 export const byServer = <Row extends { readonly server: string }>(rows: readonly Row[]): [string, readonly Row[]][] =>
   [...groupedBy(rows, ({ server }) => server)].sort(([a], [b]) => a.localeCompare(b, 'en'));
@@ -19,15 +20,25 @@ function serversTable(head: Cells, rows: readonly Cells[]): string {
 }
 
 export function suitesTable({ version, suites }: Release): string {
-  const rows = [...SUITES.map(({ name }) => name), 'pool'].map((name) => {
+  const rows = SUITES.map(({ name }) => {
     const own = suites.find(({ suite }) => suite === name);
     if (own === undefined) return [`\`${name}\``, '**not run**', '', ''];
     const passed = own.flaky === undefined ? 'passed' : 'passed, in part on a second try';
-    const result = own.result === 'passed' ? passed : '**failed**';
-    const share = own.files === undefined ? '' : ` (${own.files.run} of ${own.files.all} files have run)`;
-    return [`\`${name}\``, result + share, own.commit, own.minutes];
+    return [`\`${name}\``, own.result === 'passed' ? passed : '**failed**', own.commit, own.minutes];
   });
   return markdownTable(['suite', `result for ${version}`, 'commit', 'minutes'], rows);
+}
+
+/** The pool never runs as a whole, so it has no result. */
+export function poolSentences({ version, suites }: Release, turns: readonly Turn[]): string {
+  const { files, result } = suites.find(({ suite }) => suite === 'pool') ?? {};
+  const failure = result === 'failed' ? ', and **some have failed**' : '';
+  const dates = turns.flatMap(({ date }) => (date === NEVER ? [] : [date])).sort();
+  const oldest = dates.length === 0 ? '' : ` The oldest of their latest runs is from ${dates[0]}.`;
+  return (
+    `Of the ${turns.length} files of the pool, ${files?.run ?? 0} have run with ${version}${failure}.` +
+    ` ${dates.length} have run with any release.${oldest}`
+  );
 }
 
 export function writesTable({ suites }: Release): string {

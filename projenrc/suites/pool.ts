@@ -44,7 +44,7 @@ export const POOL: readonly Part[] = [
 ];
 
 /** Sorts before each date. */
-const NEVER = '0000-00-00';
+export const NEVER = '0000-00-00';
 
 export interface Turn {
   readonly step: Step;

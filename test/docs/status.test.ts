@@ -1,7 +1,8 @@
 /** Goal: the status page says nothing that the results of the release do not show. */
 import { labelOf } from '../../projenrc/results/engine-maturity';
 import type { Release, SuiteResult } from '../../projenrc/results/release';
-import { suitesTable, writesTable } from '../../projenrc/results/result-tables';
+import { poolSentences, suitesTable, writesTable } from '../../projenrc/results/result-tables';
+import type { Turn } from '../../projenrc/suites/pool';
 
 const passed = (suite: string, more: Partial<SuiteResult> = {}): SuiteResult => ({
   suite,
@@ -33,9 +34,14 @@ test('each suite has a row, also a suite that failed or has not run', () => {
   expect(table).toContain('| `kind-examples` | **not run** |');
 });
 
-test('the row of the pool says how many of its files have run', () => {
-  const table = suitesTable(releaseOf(passed('pool', { files: { run: 5, all: 192 } })));
-  expect(table).toContain('| `pool` | passed (5 of 192 files have run) |');
+test('the pool has no result, but the number of its files that have run, and the oldest date', () => {
+  const turns = ['0000-00-00', '2027-01-02', '2026-12-29'].map((date) => ({ date })) as Turn[];
+  const files = { run: 1, all: 3 };
+  expect(suitesTable(releaseOf(passed('pool', { files })))).not.toContain('pool');
+  expect(poolSentences(releaseOf(passed('pool', { files })), turns)).toBe(
+    'Of the 3 files of the pool, 1 have run with 9.0.0. 2 have run with any release. The oldest of their latest runs is from 2026-12-29.',
+  );
+  expect(poolSentences(releaseOf(passed('pool', { files, result: 'failed' })), turns)).toContain('some have failed');
 });
 
 test('the writes of all suites add up, and an engine without any is named', () => {
