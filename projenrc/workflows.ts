@@ -48,6 +48,13 @@ function jobOf(needs: readonly NeedName[], plannedMinutes: number, ...steps: obj
 const jobOfSuite = ({ name, parts, minutes }: Suite): object =>
   jobOf(needsOf(parts), minutes, { run: `.ci/run ${name}` });
 
+/** The official images are built for both processors, and many laptops have arm64. */
+const onBothProcessors = (job: object): object => ({
+  ...job,
+  'runs-on': '${{ matrix.runner }}',
+  'strategy': { 'fail-fast': false, 'matrix': { runner: ['ubuntu-24.04', 'ubuntu-24.04-arm'] } },
+});
+
 /** The cache tells the next run which files have had their turn, also after a failure. */
 function poolJob(): object {
   const cache = { path: RUNS, key: 'pool-${{ github.run_id }}-${{ github.run_attempt }}' };
@@ -73,11 +80,10 @@ export function addWorkflows(project: Project): void {
     { pull_request: {}, push: { branches: ['main'] } },
     Object.fromEntries(parts.map(({ name, needs }) => [name, jobOf(needs, 10, { run: `.ci/run ${name}` })])),
   );
-  workflow(
-    'gate',
-    onRequest,
-    Object.fromEntries([...GATE, KIND_EXAMPLES].map((suite) => [suite.name, jobOfSuite(suite)])),
-  );
+  workflow('gate', onRequest, {
+    ...Object.fromEntries(GATE.map((suite) => [suite.name, jobOfSuite(suite)])),
+    [KIND_EXAMPLES.name]: onBothProcessors(jobOfSuite(KIND_EXAMPLES)),
+  });
   workflow('pool', onRequest, { pool: poolJob() });
   workflow(
     'nightly',

@@ -206,7 +206,7 @@ jobs:
           post-cleanup: none
       - run: .ci/run alpha
   kind-examples:
-    runs-on: ubuntu-24.04
+    runs-on: ${{ matrix.runner }}
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5
@@ -220,3 +220,9 @@ jobs:
         with:
           install_only: true
       - run: .ci/run kind-examples
+    strategy:
+      fail-fast: false
+      matrix:
+        runner:
+          - ubuntu-24.04
+          - ubuntu-24.04-arm

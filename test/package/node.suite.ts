@@ -4,8 +4,8 @@ import { pack, peers, project } from './packed';
 import { COMMON_JS, expectedManifest, SYNTHESIZED } from './programs';
 import { run, succeed } from './shell';
 
-// Runs the package on the lowest, a maintained and the newest version of Node that package.json allows.
-const VERSIONS = { first: '20.16.0', maintained: '22', newest: '24' };
+// Runs the package on the lowest version that package.json allows, and on each supported release: nodejs.org/en/about/previous-releases.
+const VERSIONS = { first: '20.16.0', older: '22', maintained: '24', newest: '26' };
 
 const expected = expectedManifest();
 const folder = project([pack(), ...peers('highest')]);
