@@ -29,6 +29,12 @@ CREATE TABLE notes AS SELECT 'in postgres' AS note;
 \\connect template1
 CREATE FUNCTION one() RETURNS int RETURN 1;`;
 
+/** pg_dump lists the settings of roles in a database in the order in which they were last changed, so these are sorted. */
+const DESCRIBE = `
+dump=$(pg_dumpall -U postgres --no-role-passwords | grep -vE '^(.(un)?restrict |--|$)')
+printf '%s\\n' "$dump" | grep -v '^ALTER ROLE .* IN DATABASE '
+printf '%s\\n' "$dump" | grep '^ALTER ROLE .* IN DATABASE ' | sort`;
+
 export const POSTGRESQL_DRILL: DrillSubject = {
   target: POSTGRESQL,
   extensions: ['pg_trgm'],
@@ -39,7 +45,7 @@ export const POSTGRESQL_DRILL: DrillSubject = {
   },
   server: {
     age: asSuperuser(AGE),
-    describe: "pg_dumpall -U postgres --no-role-passwords | grep -vE '^(.(un)?restrict |--|$)'",
+    describe: DESCRIBE,
     dropWrites: asSuperuser('DROP TABLE disasters_elements, disasters_registers, disasters_bulk'),
     awaitPart: `until ${PSQL} -U postgres -d shop -c 'SELECT FROM orders'; do sleep 0.3; done`,
     logIn: `PGPASSWORD=secret ${PSQL} -h 127.0.0.1 -U auditor -d shop -c 'SELECT 1'`,
