@@ -75,13 +75,14 @@ export function databaseName({ written, labels, rawSpec }: PodTemplate): string 
 
 const templatesByDatabase = perObject((near: Manifests) => groupedBy(podTemplates(near), databaseName));
 
+/** The name of a database in its program. A prefix of Kustomize changes the name of the set, and leaves the labels. */
+export const originalName = (subject: Subject): string => serverPods(subject).labels[INSTANCE_LABEL] || subject.name;
+
 function findHelpers(subject: Subject, manifests: Manifests): PodGroup[] {
   const { version, gates } = subject.kubernetes;
   const byDatabase = templatesByDatabase(nearby(manifests, subject.namespace));
-  // A prefix of kustomize changes the name of the set, and leaves the labels.
-  const originalName = serverPods(subject).labels[INSTANCE_LABEL] || subject.name;
   const groups: PodGroup[] = [];
-  for (const template of byDatabase.get(subject.name) ?? byDatabase.get(originalName) ?? []) {
+  for (const template of byDatabase.get(subject.name) ?? byDatabase.get(originalName(subject)) ?? []) {
     const pod = { metadata: { name: 'pod' }, spec: rawPodTemplate(template.written.raw)?.spec };
     const { defaulted } = admit(version, 'Pod', pod, undefined, { gates });
     const replicas = declaredReplicas(template.written.raw) ?? 1;

@@ -1,6 +1,7 @@
 import { listedVoters } from './members';
 import { advertisedPodAddress } from './peer-addresses';
 import { type Finding, found } from './pods';
+import { renamedDatabase } from './renamed-database';
 import type { StaticRule } from './rule';
 import { READY_ORDINAL_0 } from '../../cluster/problem';
 import type { Diagnostic } from '../../manifest/diagnostic';
@@ -70,8 +71,16 @@ function effectOnMajority(subject: Subject): string {
 export const peerNames: StaticRule = {
   id,
   title: 'the host names that pods use for each other resolve',
-  check: (subject, manifests) => [...unresolved(subject), ...byAddress(subject, manifests)],
+  check: (subject, manifests) => [...wrongNames(subject, manifests), ...byAddress(subject, manifests)],
 };
+
+/** A renamed database explains all of its unresolved names, and its user cannot write them one by one. */
+function wrongNames(subject: Subject, manifests: Manifests): Diagnostic[] {
+  const finding = renamedDatabase(subject, manifests);
+  if (finding === undefined) return unresolved(subject);
+  const renamed = found(id, subject, ['metadata', 'name'], finding);
+  return finding.severity === 'error' ? [renamed] : [renamed, ...unresolved(subject)];
+}
 
 function byAddress(subject: Subject, manifests: Manifests): Diagnostic[] {
   const advertised = advertisedPodAddress(subject, manifests);

@@ -22,6 +22,7 @@ const NOT_RULES = [
   'volume-mode',
   'volume-sources',
   'peer-addresses',
+  'renamed-database',
   'made-secrets',
   'pods',
   'quota-needs',
