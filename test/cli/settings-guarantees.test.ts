@@ -54,6 +54,18 @@ test('a pattern matches the namespace that an Application gives', () => {
   expect([exitCode, text.includes(BROKEN), text.includes('no StatefulSet matches')]).toEqual([1, true, false]);
 });
 
+test('a run of one folder says that a pattern may be meant for a StatefulSet without a namespace', () => {
+  const UNKNOWN = 'StatefulSet db has no namespace, so the guarantees for prod-*/* are not checked';
+  write('db/db.yaml', sample('').replaceAll(',"namespace":"shop"', ''));
+  expect(run('prove', 'db').text).toContain(UNKNOWN);
+  write('db/db.yaml', inNamespace('prod-eu'));
+  expect(run('prove', 'db').text).toContain(BROKEN);
+  for (const namespace of ['prod-eu', 'default']) {
+    write('db/db.yaml', inNamespace(namespace));
+    expect(run('prove', 'db').text).not.toContain(UNKNOWN);
+  }
+});
+
 test('settings in a named folder are reported as not read', () => {
   write('other/db.yaml', inNamespace('prod-eu', apart(HOSTNAME)));
   write('other/cdk8s-stateful.yaml', snippet('reference/guarantees/stated', 'settings'));

@@ -27,7 +27,7 @@ import { sealedParts } from '../proof/shard-report';
 import { isRange, upgradeOf, upgradeText } from '../proof/upgrade';
 import { judgementFor } from '../settings/judgement';
 import { coversAll } from '../settings';
-import { unmatchedGuarantees, unreadGuarantees } from '../settings/guarantees';
+import { unappliedGuarantees, unmatchedGuarantees, unreadGuarantees } from '../settings/guarantees';
 
 /** `prove`: returns the exit code of the report, which does not depend on the format. */
 export function proveCommand(paths: readonly string[], flags: ProveFlags, core: Core, terminal: Terminal): number {
@@ -180,7 +180,8 @@ function judged(read: CommandInput, paths: readonly string[], { settings }: Prov
     paths,
     objects: input.manifests.statefulSets,
   });
-  const unmatched = settings && coversAll(settings, paths) ? unmatchedGuarantees(settings, read.setNames) : [];
+  const findUnchecked = settings && coversAll(settings, paths) ? unmatchedGuarantees : unappliedGuarantees;
+  const unmatched = settings ? findUnchecked(settings, read.setNames) : [];
   const diagnostics = [...stale, ...input.diagnostics, ...expired, ...unmatched, ...unreadGuarantees(settings, paths)];
   return { ...read, input: { ...input, diagnostics }, judgement };
 }

@@ -23,11 +23,15 @@ interface Applied {
   readonly namespace?: string;
 }
 
-export type SetName = Pick<WrittenObject, 'namespace' | 'name'>;
+export interface SetName extends Pick<WrittenObject, 'namespace' | 'name'> {
+  /** Whether the manifest or its unit names the namespace. */
+  readonly hasNamespace: boolean;
+}
 
 const appliedName = ({ namespace, name, raw }: WrittenObject, unit: Applied): SetName => ({
   namespace: metadataOf(raw).namespace ? namespace : (unit.namespace ?? namespace),
   name,
+  hasNamespace: Boolean(metadataOf(raw).namespace || unit.namespace),
 });
 
 /** The StatefulSets of a unit, as the cluster gets them. */
@@ -62,6 +66,25 @@ export const unmatchedGuarantees = ({ guarantees = [] }: Settings, statefulSets:
       advice: 'write NAME or NAMESPACE/NAME, such as prod-*/*. A manifest without a namespace counts as default',
       where,
     }));
+
+/** In a run of a part of the repository, the Application that gives a StatefulSet its namespace may not be read. */
+export const unappliedGuarantees = ({ guarantees = [] }: Settings, statefulSets: readonly SetName[]): Diagnostic[] =>
+  guarantees.flatMap(({ set = '*', where }): Diagnostic[] => {
+    const mayBeMeant = statefulSets.find(
+      (object) => !object.hasNamespace && !isNamed(object, set) && isNamed(object, set.replace(/.*\//, '')),
+    );
+    if (mayBeMeant === undefined) return [];
+    return [
+      {
+        rule: RULE,
+        severity: 'warning',
+        message: `StatefulSet ${mayBeMeant.name} has no namespace, so the guarantees for ${set} are not checked`,
+        reason: 'Argo CD or Flux may give it a namespace that matches',
+        advice: 'run prove on the whole repository, or write the namespace',
+        where,
+      },
+    ];
+  });
 
 /** The settings are found from the working directory, and not from the folders that the user names. */
 export function unreadGuarantees(settings: Settings | undefined, paths: readonly string[]): Diagnostic[] {
