@@ -54,6 +54,15 @@ test('a single line says that all versions give the same answers', () => {
   expect(text).toBe('Kubernetes 1.35.12 to 1.36.8: the same in all 2 minor versions.\n');
 });
 
+test('a run that fails under the newest version says so, also if all versions agree', () => {
+  const input = read(web('persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}'));
+  const options = { guarantees: ['storage/kept'] };
+  expect(upgradeText(upgradeOf('1.35..1.36', input, options, prove)).replace(/\s+/g, ' ')).toContain(
+    'Exit 1: the manifests do not pass under 1.36.8. For the reasons, run prove with --kubernetes 1.36.8.',
+  );
+  expect(prove(input, { ...options, kubernetes: '1.36.8' }).exitCode).toBe(1);
+});
+
 test('the upgrade to 1.34 itself replaces every pod if revisions are not compared by meaning', () => {
   const options = { guarantees: ['order/create'], scenarios: ['bootstrap'], faults: 0 };
   expect(

@@ -120,8 +120,9 @@ function behaviourChanges({ manifests }: ProveInput, before: Version, after: Ver
   );
 }
 
-export function upgradeText({ versions, changes, undecided }: Upgrade): string {
-  const range = `Kubernetes ${versions[0]} to ${versions[versions.length - 1]}`;
+export function upgradeText({ versions, changes, undecided, report }: Upgrade): string {
+  const newest = versions[versions.length - 1];
+  const range = `Kubernetes ${versions[0]} to ${newest}`;
   const open =
     undecided.length === 0
       ? []
@@ -145,5 +146,20 @@ export function upgradeText({ versions, changes, undecided }: Upgrade): string {
   const candidates = versions
     .filter((version) => CANDIDATES.has(version))
     .map((version) => `${version} is checked as the release candidate ${CANDIDATES.get(version)}.`);
-  return join([...lines, ...(lines.length === 0 ? [] : ['']), ...open, ...candidates, `${range}: ${rest}.`]);
+  const failure =
+    report.exitCode === 0
+      ? []
+      : wrap(
+          `Exit ${report.exitCode}: the manifests do not pass under ${newest}. For the reasons, run prove with --kubernetes ${newest}.`,
+          '',
+          '  ',
+        );
+  return join([
+    ...lines,
+    ...(lines.length === 0 ? [] : ['']),
+    ...open,
+    ...candidates,
+    `${range}: ${rest}.`,
+    ...failure,
+  ]);
 }
