@@ -90,6 +90,10 @@ test.each<[guarantee: string, props: string[], answer: RegExp, calls?: string]>(
   ],
   [FIVE_MINUTES, [postgresql(), inCluster('https://minio.storage.svc.cluster.local:9000')], /^undecided: .*Service/],
   [FIVE_MINUTES, [postgresql(), inCluster('https://s3.example.com')], /^holds/],
+  [FIVE_MINUTES, [postgresql(), inCluster('https://minio.minio:9000')], /^undecided: .*Service/],
+  [FIVE_MINUTES, [postgresql(), inCluster('https://gateway.rook-ceph')], /^undecided: .*Service/],
+  [FIVE_MINUTES, [postgresql(), inCluster('https://minio.default')], /^undecided: .*Service/],
+  [FIVE_MINUTES, [postgresql(), inCluster('https://example.com')], /^holds/],
   [loses('days(2)', 'CLUSTER'), [MYSQL, inCluster('http://minio:9000')], /^undecided: .*Service/],
   [loses('days(2)', 'CLUSTER'), [MYSQL, inCluster('https://s3.example.com')], /^holds/],
   [
@@ -111,6 +115,37 @@ test.each([[[postgresql(), CONTINUOUS]], [[MYSQL, dumps('hourly')]]])('a suspend
   const objects = database(props, `db.require(Guarantee.${loses('hours(2)', 'CLUSTER')});`);
   for (const { spec } of objects.filter(({ kind }) => kind === 'CronJob')) spec.suspend = true;
   expect(answerIn(textOf(objects))).toMatch(/^breaks: CronJob \S+ is suspended/);
+});
+
+test('a schedule without a day refutes continuous backups too', () => {
+  const objects = database([postgresql(), CONTINUOUS], `db.require(Guarantee.${FIVE_MINUTES});`);
+  for (const { spec } of objects.filter(({ kind }) => kind === 'CronJob')) spec.schedule = '0 0 30 2 *';
+  expect(answerIn(textOf(objects))).toMatch(/^breaks: .*"0 0 30 2 \*" has no day/);
+});
+
+test('a bucket behind a Service of another namespace among the files may be lost with the cluster', () => {
+  const objects = database([postgresql(), inCluster('https://s3.storage')], `db.require(Guarantee.${FIVE_MINUTES});`);
+  const metadata = { name: 's3', namespace: 'storage' };
+  const service = { apiVersion: 'v1', kind: 'Service', metadata, spec: { ports: [{ port: 443 }] } };
+  expect(answerIn(textOf(objects))).toMatch(/^holds/);
+  expect(answerIn(textOf([...objects, service]))).toMatch(/^undecided: .*Service/);
+});
+
+test('plan warns of a broken guarantee that an annotation accepts, with the reason', () => {
+  const stated = `db.require(Guarantee.${ZONE});`;
+  const accepted = `${stated} db.workload.accept('stated/survives', 'one zone is cheaper');`;
+  const statedIn = (before: any[], after: any[]) =>
+    affectedBy(planOf(textOf(before), textOf(after)))
+      .flatMap((each) => each.consequences)
+      .filter(({ rule }) => rule === 'stated');
+  const broken = database([postgresql()], accepted);
+  for (const earlier of [stated, accepted]) {
+    const [consequence] = statedIn(database([postgresql(), SPREAD], earlier), broken);
+    expect(consequence).toMatchObject({ headline: 'WARNING', fails: false });
+    expect(JSON.stringify(consequence)).toMatch(/does not keep .*survives the loss of a zone.*one zone is cheaper/);
+  }
+  // The next change is not warned of it again.
+  expect(statedIn(broken, database([postgresql("work_mem: '8MB'")], accepted))).toEqual([]);
 });
 
 test('a budget of the pooler that allows no eviction refutes node upgrades', () => {

@@ -6,9 +6,6 @@ import { typed } from '../../manifest/api/typed';
 import type { Sentence } from '../../manifest/diagnostic';
 import { durationText } from '../../manifest/stated';
 import type { PodGroup } from '../../subject/pod-groups';
-import { readDatabase } from '../../subject/database';
-import { STORE_PREFIX, valueOf } from '../../subject/dumps';
-import type { Pods } from '../../subject/pods';
 
 export interface LastCopy {
   /** Infinite if no copy is sure to be made. */
@@ -29,16 +26,6 @@ export function suspendedBackup(helpers: readonly PodGroup[]): string | undefine
   return backup?.suspend ? backup.title : undefined;
 }
 
-/** A host without a dot, or with the domain of Services. */
-const IN_CLUSTER = /^(?:https?:\/\/|(?!https?:))(?:[\w-]+|[\w.-]+\.svc(?:\.[\w.-]+)?)(?:[:/]|$)/;
-
-export function hasStoreInCluster({ manifest }: Pods, helpers: readonly PodGroup[]): boolean {
-  const place = readDatabase(manifest.raw)?.continuousBackups?.place;
-  if (place !== undefined) return place.startsWith('http') && IN_CLUSTER.test(place);
-  const containers = helpers.filter(({ role }) => role === 'backup').flatMap(({ spec }) => spec.containers);
-  return containers.some((container) => IN_CLUSTER.test(valueOf(container, `${STORE_PREFIX}ENDPOINT`) ?? ''));
-}
-
 /** @param takesClaims whether the PVCs of the backups and of the archive may be lost too */
 export function lastCopyOf(form: Form, backups: Backups, helpers: readonly PodGroup[], takesClaims: boolean): LastCopy {
   const { archive, isUploaded } = backups;
@@ -53,7 +40,8 @@ export function lastCopyOf(form: Form, backups: Backups, helpers: readonly PodGr
   const better = `shorten the schedule of backups${form.canArchive ? ', or take continuous backups' : ''}`;
   const ofSchedule = Number.isFinite(pause) ? `leaves up to ${durationText(pause)} between two backups` : 'has no day';
   const dump = { seconds: pause, why: `the schedule "${backup.schedule}" ${ofSchedule}`, better, store } as const;
-  if (archive === undefined || (archive === 'claim' && takesClaims)) return { ...dump, piece: 'backup' };
+  const usesWal = archive !== undefined && !(archive === 'claim' && takesClaims);
+  if (!usesWal || !Number.isFinite(pause)) return { ...dump, piece: 'backup' };
 
   const { archiveTimeout = 0 } = form;
   const upload = archive === 'object store' ? cronOf(helpers, 'archive') : undefined;

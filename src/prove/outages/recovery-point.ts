@@ -6,7 +6,8 @@ import type { Subject } from '../../subject';
 import { findLosses, hasAutomaticFailover, lastCopyAfter } from '../losses';
 import { assumedVolumes } from './node-upgrades';
 import { helperPods } from '../../subject/pod-groups';
-import { hasStoreInCluster, suspendedBackup } from '../losses/last-copy';
+import { suspendedBackup } from '../losses/last-copy';
+import { hasStoreInCluster } from '../losses/store-address';
 
 export function losesAtMost(seconds: number, outage: Outage, subject: Subject, manifests: Manifests): DirectAnswer {
   const row = findLosses(subject, manifests)?.[outage];
@@ -26,11 +27,10 @@ export function losesAtMost(seconds: number, outage: Outage, subject: Subject, m
     const assumes = [...(row.why === undefined ? [] : [`clients write ${row.why}`]), ...volumes];
     return { ...holds, why: 'no acknowledged write is lost', assumes, figures: { seconds: 0 } };
   }
-  const helpers = helperPods(subject, manifests);
-  const suspended = suspendedBackup(helpers);
+  const suspended = suspendedBackup(helperPods(subject, manifests));
   if (suspended !== undefined && isNeeded) return breaks(`${suspended} is suspended`, 'let it run');
   if (copy !== undefined && copy.seconds < seconds) {
-    if ((outage === 'zone' || outage === 'cluster') && hasStoreInCluster(subject, helpers))
+    if ((outage === 'zone' || outage === 'cluster') && hasStoreInCluster(subject, manifests))
       return undecided('the address of the bucket is a Service of the cluster, so the bucket may be lost too');
     const margin = durationText(seconds - copy.seconds);
     const assumes = [`${copy.store} can be reached`, `each ${copy.piece} is there within ${margin}`, ...volumes];

@@ -75,7 +75,7 @@ export const statedGuarantees = ruleFor(['created', 'updated', 'unchanged'], (ch
   const isWhole = results.every(({ verdict }) => verdict === 'proved');
   const earlier = before === undefined || isWhole ? [] : proveAmong(surroundings.before, before, surroundings, false);
   const old = before === undefined ? [] : statedOf(before);
-  const isOpenRule = (rule: string): boolean => !acceptedBy(after, []).reasons.has(rule);
+  const acceptances = acceptedBy(after, []).reasons;
   const failedBefore = (line: Stated): boolean =>
     earlier.some(({ stated, verdict }) => verdict !== 'proved' && stated && statedText(stated) === statedText(line));
   const proved = results.flatMap(({ stated, verdict }) => (verdict === 'proved' ? stated! : []));
@@ -89,7 +89,7 @@ export const statedGuarantees = ruleFor(['created', 'updated', 'unchanged'], (ch
   ];
   const broken = [
     ...findings
-      .filter(({ rule }) => isOpenRule(rule))
+      .filter(({ rule }) => !acceptances.has(rule))
       .flatMap(({ message, reason = '', advice = '' }) => [
         detail('stated', message),
         detail('why', reason),
@@ -105,8 +105,15 @@ export const statedGuarantees = ruleFor(['created', 'updated', 'unchanged'], (ch
       detail('stated', `the guarantee ${quoted(stated)} is removed, so no later change is checked against it`),
     );
   if (broken.length > 0) return breaks('stated', [...broken, ...lost]);
+  // The author of the change can write such an annotation, so the reviewer has to read what it lets pass.
+  const accepted = findings.flatMap(({ rule, message }) => {
+    const reason = acceptances.get(rule)?.accepted;
+    if (reason === undefined) return [];
+    return [detail('stated', message), detail('why', `an annotation of the StatefulSet accepts that: ${reason}`)];
+  });
   const doubts = [
     ...lost,
+    ...accepted,
     ...proved.flatMap((stated) => (before ? earlierPlaces(stated, before, after, surroundings) : [])),
   ];
   if (doubts.length > 0) return warning('stated', doubts);
