@@ -338,20 +338,21 @@ export class Cluster {
 
   /** Fills a volume until this share of it is free. Returns a function that frees the space, as if the volume grew. */
   public fillClaim(name: string, free: number): () => void {
-    const { bavail, blocks, bsize } = statfsSync(this.claim(name));
+    const { blocks, bsize } = statfsSync(this.claim(name));
+    const blocksToFill = (): number => Math.floor(statfsSync(this.claim(name)).bavail - free * blocks);
     // No server looks into this folder. XFS lacks it.
     const folder = join(this.claim(name), 'lost+found');
     mkdirSync(folder, { recursive: true });
     const file = join(folder, `ballast-${randomUUID()}`);
-    const { status, stderr } = spawnSync('fallocate', [
-      '--length',
-      String(Math.max(1, Math.floor(bavail - free * blocks)) * bsize),
-      file,
-    ]);
-    // A server may have taken the rest in the meantime. The file then has all that was left.
-    if (status !== 0 && statfsSync(this.claim(name)).bavail > free * blocks)
-      throw new Error(`cannot fill ${name}: ${stderr}`);
-    return () => rmSync(file);
+    // XFS refuses a request for all of its free blocks, and a server may take some blocks in the meantime.
+    let filled = 0;
+    for (let step = blocksToFill(); step > 0; step = Math.min(step, blocksToFill())) {
+      const { status } = spawnSync('fallocate', [`--offset=${filled * bsize}`, `--length=${step * bsize}`, file]);
+      if (status === 0) filled += step;
+      else step = Math.floor(step / 2);
+    }
+    if (blocksToFill() * bsize > 2 ** 20) throw new Error(`cannot fill ${name}: ${blocksToFill()} blocks are left`);
+    return () => rmSync(file, { force: true });
   }
 
   /** Replaces the disk of a claim with an empty one. No pod may use it. */
