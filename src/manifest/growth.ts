@@ -7,6 +7,9 @@ export const GROWTH_LIMITS_VOLUME = 'growth-limits';
 export const leastKeyOf = (volume: string): string => `${volume}.storage`;
 export const mostKeyOf = (volume: string): string => `${volume}.maxStorage`;
 
+/** The volume with the sidecar's token for the API server. */
+export const GROWTH_TOKEN_VOLUME = 'growth-token';
+
 /** The sidecar mounts each volume that grows below this folder. */
 export const GROWING_FOLDER = '/volumes';
 

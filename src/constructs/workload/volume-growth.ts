@@ -18,7 +18,6 @@ import { explain, refuse, warn } from '../validation/refuse';
 import { requireWholeSize } from '../validation/whole-size';
 
 const ID = 'Growth';
-const TOKEN = 'growth-token';
 const LIMITS_FOLDER = '/limits';
 /** Each pod has this folder in memory, also with a read-only root. */
 const STARTED_FILE = '/dev/shm/volumes-have-their-size';
@@ -98,7 +97,7 @@ export class VolumeGrowth extends Construct {
     spec.initContainers = [this.container(pod), ...(spec.initContainers ?? [])];
     spec.volumes = [
       ...(spec.volumes ?? []),
-      { ...SHORT_TOKEN_VOLUME, name: TOKEN },
+      { ...SHORT_TOKEN_VOLUME, name: names.GROWTH_TOKEN_VOLUME },
       // The server has to start without it too.
       { name: names.GROWTH_LIMITS_VOLUME, configMap: { name: this.name, optional: true } },
     ];
@@ -197,7 +196,7 @@ export class VolumeGrowth extends Construct {
       volumeMounts: [
         ...volumes.map(({ name }) => ({ name, mountPath: `${names.GROWING_FOLDER}/${name}`, readOnly: true })),
         { name: names.GROWTH_LIMITS_VOLUME, mountPath: LIMITS_FOLDER, readOnly: true },
-        { name: TOKEN, mountPath: TOKEN_FOLDER, readOnly: true },
+        { name: names.GROWTH_TOKEN_VOLUME, mountPath: TOKEN_FOLDER, readOnly: true },
       ],
       startupProbe: {
         exec: { command: ['test', '-e', STARTED_FILE] },

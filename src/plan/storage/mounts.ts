@@ -8,6 +8,7 @@ import { perObject } from '../../manifest/per-object';
 import { allContainers, claimTemplates, podSpec } from '../../manifest/workloads';
 import { typed } from '../../manifest/api/typed';
 import { MAX_REPLICAS } from '../controller/too-many-replicas';
+import { withoutGrowth } from '../../subject/growth';
 
 export interface Mount {
   readonly container: string;
@@ -61,7 +62,7 @@ export function mountsOf(workload: WrittenObject, storage: StorageObjects, pod =
     const data = `template ${namespace}/${name}/${template}`;
     sources.set(template, { data, isGenerated: false, prefix: `${template}-${name}-` });
   }
-  return allContainers(pod).flatMap((container) =>
+  return allContainers(withoutGrowth(pod)).flatMap((container) =>
     mountsAndDevices(container).map((mount) => ({
       container: container.name,
       path: `/${withoutSlashes(mount.mountPath)}`,

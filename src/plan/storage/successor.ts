@@ -3,11 +3,12 @@ import { groupedBy } from '../../manifest/grouped';
 import type { WrittenObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 import { allContainers, podSpec } from '../../manifest/workloads';
+import { withoutGrowth } from '../../subject/growth';
 import { type Applied, latestOf } from '../apply/applied';
 
 /** The names of the images without registry, folder and tag. */
 function imagesOf({ raw }: WrittenObject): string {
-  const names = allContainers(podSpec(raw)).map(({ image = '' }) =>
+  const names = allContainers(withoutGrowth(podSpec(raw))).map(({ image = '' }) =>
     image.replace(/@.*|:[^/:]*$/, '').replace(/.*\//, ''),
   );
   return names.sort().join();

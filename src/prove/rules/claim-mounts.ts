@@ -8,7 +8,7 @@ import {
   storesOf,
 } from './data-fate';
 import { foldersOf, mountsFor } from './data-mounts';
-import { containersOf, found, podOf, runningContainers, workloadTitle } from './pods';
+import { found, podOf, runningContainers, workingContainers, workloadTitle } from './pods';
 import { workloadRule } from './rule';
 import { ifRunning } from './running-set';
 import type { Diagnostic } from '../../manifest/diagnostic';
@@ -27,7 +27,7 @@ export const claimMounts = workloadRule({
       const claim = forgottenClaim(subject, store);
       return claim === undefined ? [] : [{ store, claim }];
     });
-    const others = claimsWithoutMount(subject, containersOf(subject)).filter(
+    const others = claimsWithoutMount(subject, workingContainers(subject)).filter(
       ({ name }) => !forgotten.some(({ claim }) => claim.name === name),
     );
     return [

@@ -1,5 +1,5 @@
 /** The volumes behind the data folders of a container, and the mounts to write for a known image. */
-import { type Path, POD, podOf } from './pods';
+import { type Path, POD, podOf, preparingContainers } from './pods';
 import { dataFoldersOf, type FoundFolder, imageFactsOf, isIn, isSamePath } from '../../images/data-folders';
 import type { DataFolder } from '../../images/engine';
 import type { Settings } from '../../images/settings';
@@ -50,7 +50,7 @@ export function configIn(subject: Pods, volume: string): ConfigSource | undefine
 
 /** Whether an init container can write to the lasting volumes of a container, or to any of its volumes. */
 export function isPrepared(subject: Pods, { volumeMounts = [] }: Container, which: 'data' | 'any'): boolean {
-  const shared = (podOf(subject).initContainers ?? [])
+  const shared = preparingContainers(subject)
     .flatMap((container) => container.volumeMounts ?? [])
     .filter(({ name }) => volumeMounts.some((mount) => mount.name === name));
   return shared.some(({ name }) =>

@@ -1,6 +1,6 @@
 import { foldersOf, fsGroupOf, isClaim, mountOf, namedClaims } from './data-mounts';
 import { podText } from './pod-text';
-import { found, POD, podOf, workloadTitle } from './pods';
+import { found, POD, podOf, preparingContainers, workloadTitle } from './pods';
 import { workloadRule } from './rule';
 import { type Server, serversOf } from './servers';
 import { isSamePath } from '../../images/data-folders';
@@ -59,7 +59,7 @@ const isShared = (subject: Pods, manifests: Manifests): boolean =>
 /** Init containers run after the kubelet has changed the mode. The script of one may be in its image. */
 const mayChangeMode = (subject: Pods, manifests: Manifests, volume: string): boolean =>
   /chmod\b/.test(podText(subject, manifests).text) ||
-  (podOf(subject).initContainers ?? []).some(
+  preparingContainers(subject).some(
     ({ volumeMounts = [], command = [] }) =>
       volumeMounts.some(({ name }) => name === volume) && !command.some((word) => /^-\w*c$/.test(word)),
   );

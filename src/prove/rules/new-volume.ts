@@ -1,5 +1,5 @@
 import { foldersOf, fsGroupOf, type Mount, nonRootUserOf, settingsIn, volumeClaims } from './data-mounts';
-import { type Finding, found, POD, podOf, workloadTitle } from './pods';
+import { type Finding, found, POD, podOf, preparingContainers, workloadTitle } from './pods';
 import { workloadRule } from './rule';
 import { ifRunning } from './running-set';
 import { defaultClass } from '../../environment';
@@ -64,7 +64,7 @@ function disksOf(
   container: Container,
   manifests: Manifests,
 ): { readonly mount: Mount; readonly disk: Disk }[] {
-  const prepared = (podOf(subject).initContainers ?? []).flatMap(({ volumeMounts = [] }) => volumeMounts);
+  const prepared = preparingContainers(subject).flatMap(({ volumeMounts = [] }) => volumeMounts);
   return (container.volumeMounts ?? [])
     .filter(({ name, readOnly }) => !readOnly && !prepared.some((mount) => mount.name === name))
     .flatMap((mount) => {

@@ -12,6 +12,7 @@ import type { Subject } from '../../subject';
 import type { Pods } from '../../subject/pods';
 import { scalingOf } from '../../manifest/scaling';
 import { inConstructWords } from '../../subject/construct-words';
+import { isGrowthSidecar, withoutGrowth } from '../../subject/growth';
 
 export type Path = readonly (string | number)[];
 export interface Labels {
@@ -86,9 +87,17 @@ export const containersOf = (subject: Pods): LocatedContainer[] => [
   })),
 ];
 
-/** The containers that run as long as the pod: init containers with restartPolicy Always are sidecars (KEP-753). */
+/** Without the sidecar of `maxStorage`, which does nothing for the servers. */
+export const workingContainers = (subject: Pods): LocatedContainer[] =>
+  containersOf(subject).filter(({ container }) => !isGrowthSidecar(container));
+
+/** The init containers that can prepare a volume for the servers. */
+export const preparingContainers = (subject: Pods): readonly Container[] =>
+  withoutGrowth(podOf(subject)).initContainers ?? [];
+
+/** The working containers that run as long as the pod: init containers with restartPolicy Always are sidecars (KEP-753). */
 export const runningContainers = (subject: Pods): LocatedContainer[] =>
-  containersOf(subject).filter(
+  workingContainers(subject).filter(
     ({ container, path }) => path[POD.length] === 'containers' || container.restartPolicy === 'Always',
   );
 

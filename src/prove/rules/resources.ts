@@ -1,5 +1,5 @@
 import { writeForAllPods } from './database-advice';
-import { containersOf, found, type Path, POD, podOf, workloadTitle } from './pods';
+import { found, type Path, POD, podOf, workingContainers, workloadTitle } from './pods';
 import { workloadRule } from './rule';
 import { serversOf } from './servers';
 import type { Container } from '../../manifest/api/types';
@@ -36,7 +36,7 @@ export const resources = workloadRule({
             ' 1Gi}} with the amounts that the member needs',
       }),
     ];
-    if (!containersOf(subject).some(({ container }) => asks(container.resources))) {
+    if (!workingContainers(subject).some(({ container }) => asks(container.resources))) {
       const path = pod.containers.length === 1 ? [...POD, 'containers', 0] : [...POD, 'containers'];
       return warning(path, `no container of ${workloadTitle(subject)} requests cpu or memory`);
     }

@@ -4,7 +4,7 @@ import { imageFactsOf, userOf } from '../../../images/data-folders';
 import type { Container } from '../../../manifest/api/types';
 import { claimSpec } from '../../../manifest/claims';
 import { fsGroupOf } from '../../../prove/rules/data-mounts';
-import { podOf, securityOf } from '../../../prove/rules/pods';
+import { podOf, preparingContainers, securityOf } from '../../../prove/rules/pods';
 import type { Pods } from '../../../subject/pods';
 import { keepsData } from '../../changes/containers';
 import { type Writer, writersOf } from '../../changes/writers';
@@ -66,7 +66,7 @@ function judgeUser(writer: Writer): Consequence | undefined {
 
 /** The script of an init container that runs as root may be in its image. */
 const changesOwner = (pods: Pods): boolean =>
-  (podOf(pods).initContainers ?? []).some((container) => {
+  preparingContainers(pods).some((container) => {
     const isRootOnVolume = securityOf(pods, container).runAsUser === 0 && keepsData(pods, container);
     return isRootOnVolume || /\bch(?:own|mod)\b/.test(commandLine(container));
   });

@@ -5,7 +5,7 @@ import { holds } from '../../../images/fact';
 import { type Store, storesOf } from '../../../prove/rules/data-fate';
 import { fsGroupOf, nonRootUserOf } from '../../../prove/rules/data-mounts';
 import { folderMode } from '../../../prove/rules/folder-mode';
-import { podOf } from '../../../prove/rules/pods';
+import { podOf, preparingContainers } from '../../../prove/rules/pods';
 import type { Pods } from '../../../subject/pods';
 import type { ServerChange } from '../../changes/server-change';
 import type { Detail } from '../../report';
@@ -55,7 +55,7 @@ function otherUser({ before, after }: ServerChange, from: Store, to: Store): Det
 
 /** Whether an init container mounts the data, and can run as root. */
 const mayChangeOwner = (set: Pods, { holders }: Store): boolean =>
-  (podOf(set).initContainers ?? []).some((container) => {
+  preparingContainers(set).some((container) => {
     const user = container.securityContext?.runAsUser ?? podOf(set).securityContext?.runAsUser;
     return !user && container.volumeMounts?.some(({ name }) => holders.some((mount) => mount.name === name));
   });
