@@ -110,3 +110,13 @@ test.each<[string, () => unknown]>([
   ['needs Kubernetes 1.29', () => database([LIMIT, "kubernetes: KubernetesVersion.of('1.28')"])],
   ["writes the PVC 'old'", () => database([LIMIT, 'replicas: 1', "claim: Claim.existing('old')"], OWN_CLAIM)],
 ])('refuses with "%s"', (message, program) => expect(program).toThrow(message));
+
+test.each([
+  'maxStorage: Size.gibibytes(Infinity)',
+  'maxStorage: Size.gibibytes(NaN)',
+  'storage: Size.gibibytes(Infinity)',
+])('the advice for %s is a size that works', (property) => {
+  const ADVICE = 'Size.gibibytes(200)';
+  expect(() => workload(property)).toThrow(`Write a finite size, such as ${ADVICE}`);
+  expect(() => workload(property.replace(/Size.*/, ADVICE))).not.toThrow();
+});

@@ -7,6 +7,13 @@ const EXACT = { rounding: SizeRoundingBehavior.NONE };
 /** @throws for a size that is no whole number of kibibytes, for which cdk8s would throw without naming a construct */
 export function requireWholeSize(where: IConstruct, name: string, size: Size | undefined): void {
   if (size === undefined || Number.isInteger(size.toKibibytes(EXACT))) return;
+  if (!Number.isFinite(size.toKibibytes(EXACT)))
+    refuse(
+      where,
+      `${name} is ${size.asString()}`,
+      'no volume has that size',
+      'Write a finite size, such as Size.gibibytes(200)',
+    );
   const rounded =
     size.toTebibytes(EXACT) < 0.1
       ? `Size.mebibytes(${Math.ceil(size.toMebibytes(EXACT))})`
