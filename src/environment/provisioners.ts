@@ -23,6 +23,8 @@ export interface Provisioner {
   readonly isShare: boolean;
   /** Whether a claim can grow. */
   readonly expands: boolean;
+  /** Whether it accepts each size, although a volume is only a folder of a larger file system. */
+  readonly ignoresSize?: true;
   /** Whether it needs to know the node of the pod, so that volumeBindingMode: Immediate fails. */
   readonly needsNode?: true;
 }
@@ -86,7 +88,7 @@ const PROVISIONERS: readonly Provisioner[] = [
   disk(/(?:^|\.)rbd\.csi\.ceph\.com$/, [], { accessModes: ONE_WRITER, sharesBlocks: true }),
 
   share(/(?:^|\.)cephfs\.csi\.ceph\.com$/, { isShare: false }),
-  share(/^nfs\.csi\.k8s\.io$/),
+  share(/^nfs\.csi\.k8s\.io$/, { ignoresSize: true }),
   share(/\/nfs-subdir-external-provisioner$|^(?:cluster\.local\/.*nfs.*|fuseim\.pri\/ifs)$/, { expands: false }),
   share(/^efs\.csi\.aws\.com$/, { expands: false }),
   share(/^(?:file\.csi\.azure\.com|kubernetes\.io\/azure-file)$/),

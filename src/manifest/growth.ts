@@ -2,6 +2,9 @@
 
 export const GROWTH_CONTAINER = 'grow-volumes';
 
+/** The minor version of Kubernetes from which an init container can keep running. */
+export const SIDECARS_SINCE = 29;
+
 /** The volume of a ConfigMap with two keys for each volume that grows. A running sidecar sees their changes. */
 export const GROWTH_LIMITS_VOLUME = 'growth-limits';
 export const leastKeyOf = (volume: string): string => `${volume}.storage`;

@@ -106,7 +106,7 @@ export class VolumeGrowth extends Construct {
   private checkProps(): void {
     const { workload, props } = this;
     const why = 'there its sidecar would be an init container that never ends, and the pod would never start';
-    requireSince(workload, props.kubernetes, 29, 'maxStorage', why);
+    requireSince(workload, props.kubernetes, names.SIDECARS_SINCE, 'maxStorage', why);
     if (props.replicas === undefined) {
       refuse(
         workload,

@@ -1,13 +1,17 @@
+import { POD } from './pods';
 import { admit } from '../../admission/admit';
 import { claimsOfPod, podOf } from '../../admission/derived-objects';
 import type { WrongField } from '../../admission/field';
+import { minorOf } from '../../admission/profile';
 import { ownPodsOf } from '../../environment/placement';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { setFieldSteps } from '../../manifest/field-path';
 import { ADMITTED } from '../../manifest/findings';
+import { SIDECARS_SINCE } from '../../manifest/growth';
 import { objectName } from '../../manifest/metadata';
 import { perObject } from '../../manifest/per-object';
 import { type Subject, podName } from '../../subject';
+import { isGrowthSidecar } from '../../subject/growth';
 import { type ClaimLine, type EventLine, type Snapshot, type Timeline, timelineOf } from '../timeline';
 import { aggregated, claimEvent, podEvent } from '../timeline/event-texts';
 import { revisionOf } from '../timeline/names';
@@ -131,7 +135,22 @@ function fieldInSet(field: string, { claims }: Subject): string[] {
   );
 }
 
-function diagnosticOf({ name, manifest, kubernetes: { version } }: Subject, { error, path }: Attempt): Diagnostic {
+function adviceFor({ name, manifest, kubernetes }: Subject, path: readonly string[]): string {
+  if (path.join('.') === 'metadata.name' && name.length > MAX_NAME) return SHORTER_NAME;
+  const [field, index] = path.slice(POD.length);
+  const { initContainers = [] } = manifest.object.spec.template.spec;
+  const isOfGrowth = field === 'initContainers' && Number(index) === initContainers.findIndex(isGrowthSidecar);
+  if (isOfGrowth && minorOf(kubernetes.version) < SIDECARS_SINCE)
+    return `leave maxStorage out, or upgrade the cluster: its sidecar needs Kubernetes 1.${SIDECARS_SINCE}`;
+  return 'change the field as the API server says';
+}
+
+function diagnosticOf(subject: Subject, { error, path }: Attempt): Diagnostic {
+  const {
+    name,
+    manifest,
+    kubernetes: { version },
+  } = subject;
   return {
     rule: ADMITTED,
     severity: 'error',
@@ -139,10 +158,7 @@ function diagnosticOf({ name, manifest, kubernetes: { version } }: Subject, { er
     reason:
       `Kubernetes ${version} takes the StatefulSet and refuses its pods; the controller tries again for ever,` +
       ' and only events show it',
-    advice:
-      path.join('.') === 'metadata.name' && name.length > MAX_NAME
-        ? SHORTER_NAME
-        : 'change the field as the API server says',
+    advice: adviceFor(subject, path),
     where: manifest.at(...path),
   };
 }
