@@ -56,7 +56,7 @@ describe('diagnose', () => {
   const CHECKED = 'cdk8s-stateful/growth-checked';
 
   /** The sidecar runs since 08:00, and the input is of 10:00. */
-  function answerFor(annotations: object, status: object = {}): string {
+  function answerFor(annotations: object, status: object = {}, others: any[] = []): string {
     const { initContainers } = find(workload(LIMIT), 'StatefulSet').spec.template.spec;
     const running = {
       name: 'grow-volumes',
@@ -68,7 +68,10 @@ describe('diagnose', () => {
     const fields: any = { metadata: { annotations }, status: { capacity: { storage: '10Gi' }, ...status } };
     const claims = [deepMerge(claim(0), fields), claim(1), claim(2)];
     const nodes = [0, 1, 2].map(node);
-    const [{ state, what, why = [] }] = diagnosisOf(cluster([server, pod(1), pod(2)], { claims, nodes })).sets;
+    const [{ state, what, why = [] }] = diagnosisOf([
+      ...cluster([server, pod(1), pod(2)], { claims, nodes }),
+      ...others,
+    ]).sets;
     return `${state} ${what}: ${why.join('. ')}`;
   }
   const recent = { [CHECKED]: at('09:30') };
@@ -93,4 +96,19 @@ describe('diagnose', () => {
       /^HELD waits for a restart of db-0/,
     ],
   ])('%s', (_, annotations, status, answer) => expect(answerFor(annotations, status)).toMatch(answer));
+
+  test.each<[string, boolean | undefined, RegExp]>([
+    ['fast', undefined, /^STUCK .*growth-class.*data-db-0 cannot grow/],
+    ['fast', true, /^SETTLED/],
+    ['unused', undefined, /^SETTLED/],
+  ])('before the next dry run, the class %s with allowVolumeExpansion %s', (name, allowVolumeExpansion, answer) => {
+    const type = { apiVersion: 'storage.k8s.io/v1', kind: 'StorageClass' };
+    const storageClass = {
+      ...type,
+      metadata: { name },
+      provisioner: 'ebs.csi.aws.com',
+      allowVolumeExpansion,
+    };
+    expect(answerFor(recent, {}, [storageClass])).toMatch(answer);
+  });
 });

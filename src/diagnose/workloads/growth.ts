@@ -3,13 +3,14 @@ import { kubectl } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
 import { REFUSAL_ANNOTATION } from '../../manifest/annotations';
 import { typed } from '../../manifest/api/typed';
-import { requestedSize } from '../../manifest/claims';
+import { classNameOf, requestedSize } from '../../manifest/claims';
 import type { Sentence } from '../../manifest/diagnostic';
 import { unique } from '../../manifest/grouped';
 import { GROWTH_CHECKED_ANNOTATION, GROWTH_CONTAINER, GROWTH_REPORT_PERIOD } from '../../manifest/growth';
 import type { JsonObject } from '../../manifest/json';
 import { annotationOf, objectName } from '../../manifest/metadata';
 import { bytesIn } from '../../manifest/quantity';
+import { findRefusal } from '../../refusals';
 import { readRefusal } from '../../refusals/read';
 import { claimOfPod, growingVolumes } from '../../subject/growth';
 import { refusalSteps } from '../causes/advice';
@@ -71,12 +72,27 @@ function silent(claim: JsonObject, pod: JsonObject, live: LiveObjects, workload:
   };
 }
 
+/** The sidecar reports this too, but only with its next dry run. */
+function fixedClass(claim: JsonObject, live: LiveObjects, { namespace }: Workload): Fault | undefined {
+  const storageClass = live.find('StorageClass', classNameOf(claim) ?? '');
+  if (storageClass === undefined || typed(storageClass, 'StorageClass').allowVolumeExpansion) return undefined;
+  const refusal = findRefusal('growth-class')!;
+  const why = refusal.problem.replace('$claim', objectName(claim));
+  return { cause: refusal.id, why, steps: refusalSteps(refusal, namespace) };
+}
+
 export function withFailedGrowth(live: LiveObjects, workload: Workload, found: Findings): Findings {
   const faults = workload.pods.flatMap((pod) =>
     growingVolumes(pod).flatMap((volume) => {
       const claim = live.find('PersistentVolumeClaim', claimOfPod(volume, objectName(pod)), workload.namespace);
       if (claim === undefined) return [];
-      return silent(claim, pod, live, workload) ?? refused(claim, workload) ?? notGranted(claim, live, workload) ?? [];
+      return (
+        silent(claim, pod, live, workload) ??
+        refused(claim, workload) ??
+        notGranted(claim, live, workload) ??
+        fixedClass(claim, live, workload) ??
+        []
+      );
     }),
   );
   if (faults.length === 0) return found;
