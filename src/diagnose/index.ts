@@ -40,6 +40,7 @@ import { setDiagnosis } from './sets/diagnosis';
 import { applyNextManifests } from './sets/next-manifests';
 import { withAvailability } from './workloads/availability';
 import { withDataLoss } from './workloads/deleted-claims';
+import { withDeletedSet } from './workloads/deleted-set';
 import { workloadDiagnosis } from './workloads/diagnosis';
 import { withWaitingFirstPod } from './workloads/first-pod';
 import { withMissingServices } from './workloads/missing-services';
@@ -178,6 +179,7 @@ const AMENDMENTS: readonly Amendment[] = [
   withUrgentUpdate,
   withStaleTokens,
   withFailedGrowth,
+  withDeletedSet,
   withKills,
   withDataLoss,
   withUnmentioned,

@@ -307,3 +307,73 @@ describe('the command line', () => {
     expect(run('no-policies', '--output', format).out).toMatch(pattern),
   );
 });
+
+describe('parameters that somebody has set with patronictl edit-config', () => {
+  const NOTHING = 'loses nothing after the loss of a volume';
+  const edited =
+    (parameters: object): Edit =>
+    (objects) => {
+      const { annotations } = find(objects, 'ConfigMap', 'orders-config').metadata;
+      const config = JSON.parse(annotations.config);
+      Object.assign(config.postgresql.parameters, parameters);
+      annotations.config = JSON.stringify(config);
+    };
+
+  // patronictl reads its values as YAML, so it stores off as false.
+  test.each([false, 'off', 'local'])('synchronous_commit %j breaks the promises about writes', (value) => {
+    const { exitCode, verdicts, commands } = diagnosed(
+      'production',
+      edited({ synchronous_commit: value, work_mem: '8MB' }),
+    );
+    expect([exitCode, verdicts[ZONE], verdicts[NOTHING]]).toEqual([1, 'broken', 'broken']);
+    expect(verdicts['node upgrades finish']).toBe('holds');
+    expect(commands).toEqual([
+      expect.stringMatching(/ -- patronictl edit-config --force --pg synchronous_commit=null$/),
+    ]);
+  });
+
+  test.each([{ synchronous_commit: true }, { synchronous_commit: 'remote_apply' }, { work_mem: '8MB' }])(
+    '%j breaks none',
+    (parameters) => expect(diagnosed('production', edited(parameters)).exitCode).toBe(0),
+  );
+
+  test('a parameter of the program overrides them', () => {
+    const declared: Edit = (objects) =>
+      (find(objects, 'ConfigMap', 'orders-configuration').data['parameters.conf'] = "synchronous_commit = 'on'\n");
+    expect(diagnosed('production', edited({ synchronous_commit: 'off' }), declared).exitCode).toBe(0);
+  });
+});
+
+describe('pods whose StatefulSet is gone', () => {
+  const deleted = without(/^StatefulSet$/);
+  /** The garbage collector does that for --cascade=orphan. */
+  const orphaned: Edit = (objects) => {
+    for (const { metadata } of objects) {
+      if (metadata.ownerReferences?.[0].kind === 'StatefulSet') delete metadata.ownerReferences;
+    }
+  };
+
+  test.each<[string, Edit[]]>([
+    ['with --cascade=orphan', [deleted, orphaned]],
+    ['before the garbage collector has come', [deleted]],
+  ])('%s fail the run', (_, edits) => {
+    const { exitCode, text } = diagnosed('production', ...edits);
+    expect(exitCode).toBe(1);
+    expect(text).toMatch(/STUCK orders has pods, but its StatefulSet is gone.*apply/);
+    expect(text.match(/STUCK/g)).toHaveLength(1);
+    expect(text).not.toContain('kubectl get sts');
+  });
+
+  test('are no fault in an input that has only pods', () => {
+    const pods = promisedObjects('production').filter(({ kind }) => kind === 'Pod');
+    expect(diagnosisText(diagnosisOf(pods))).not.toContain('is gone');
+  });
+
+  test('are no fault for a user who may not list StatefulSets', () => {
+    const objects = promisedObjects('production');
+    deleted(objects);
+    const error =
+      'Error from server (Forbidden): statefulsets.apps is forbidden: User "dev" cannot list resource "statefulsets" in API group "apps" in the namespace "shop"';
+    expect(diagnosisText(diagnosisOfText(`${listOf(objects)}\n${error}\n`))).not.toContain('is gone');
+  });
+});

@@ -4,7 +4,7 @@ import { BINDING_KIND, POLICY_KIND } from '../../manifest/guards/objects';
 import { groupedBy, unique } from '../../manifest/grouped';
 import { claimNames, podSpec } from '../../manifest/workloads';
 import { LIVE_KINDS } from '../live/kinds';
-import { asksForPromises } from '../live/listing';
+import { asksForPromises, listsSets } from '../live/listing';
 import { isTerminating, uidOf } from '../live/metadata';
 import type { LiveObjects } from '../live/objects';
 import { isReady, nodeNameOf, podPhase, revisionOfPod } from '../live/pod';
@@ -101,9 +101,12 @@ export function missingFor(live: LiveObjects, diagnosed: readonly Diagnosed[]): 
       const assumed = 'nothing else is wrong; tables and messages show neither specs nor volumes';
       return [{ kinds: NEEDED.map(({ kind }) => kind), assumed, command: listAllCommand(namespace) }];
     }
-    // A command that lists classes also lists claims, so there are none.
-    const lacks = (kind: string): boolean =>
-      live.ofKind(kind).length === 0 && !(kind === 'PersistentVolumeClaim' && live.ofKind('StorageClass').length > 0);
+    // A command that lists classes also lists claims.
+    const isListed = (kind: string): boolean =>
+      kind === 'StatefulSet'
+        ? listsSets(live)
+        : kind === 'PersistentVolumeClaim' && live.ofKind('StorageClass').length > 0;
+    const lacks = (kind: string): boolean => live.ofKind(kind).length === 0 && !isListed(kind);
     const needed = NEEDED.filter(({ kind, matters }) => lacks(kind) && here.some(matters));
     if (needed.length === 0) return [];
     return [

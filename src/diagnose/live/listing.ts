@@ -19,6 +19,9 @@ export function listsAll(live: LiveObjects, kind: string): boolean {
   return isListing(live) || hasWhole(live, kind);
 }
 
+/** The absence of a StatefulSet is a finding, so another StatefulSet in the input is not enough. */
+export const listsSets = (live: LiveObjects): boolean => isListing(live) && listsAll(live, 'StatefulSet');
+
 /** A user who gets the nodes, and no error about the policies, has got all policies. */
 export function listsPolicies(live: LiveObjects): boolean {
   if (live.forbidden.some((resource) => resource.startsWith('validatingadmissionpolic'))) return false;

@@ -11,7 +11,7 @@ import { labelsOf, metadataOf, objectName, sortedEntries } from '../../manifest/
 import { claimNames, claimTemplates } from '../../manifest/workloads';
 
 export const REVISION_LABEL = 'controller-revision-hash';
-const POD_NAME_LABEL = 'statefulset.kubernetes.io/pod-name';
+export const POD_NAME_LABEL = 'statefulset.kubernetes.io/pod-name';
 const POD_INDEX_LABEL = 'apps.kubernetes.io/pod-index';
 
 /** Empty for objects that were described, or pasted without it. */

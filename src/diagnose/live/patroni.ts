@@ -1,7 +1,7 @@
 /** What Patroni keeps in labels and annotations: patroni/dcs/kubernetes.py. */
 import type { LiveObjects } from './objects';
 import type { Workload } from './workload';
-import { type JsonObject, objectOrEmpty } from '../../manifest/json';
+import { fieldAt, type JsonObject, objectOrEmpty } from '../../manifest/json';
 import { annotationOf, labelsOf } from '../../manifest/metadata';
 
 /** The labels of constructs/engines/postgresql/failover/patroni.ts. */
@@ -32,6 +32,12 @@ const storeOf = (live: LiveObjects, { name, namespace }: Workload, key: string):
 export function synchronousStandbys(live: LiveObjects, workload: Workload): string[] | undefined {
   const sync = storeOf(live, workload, 'sync');
   return sync && (annotationOf(sync, 'sync_standby') ?? '').split(',').filter(Boolean);
+}
+
+/** The parameters of PostgreSQL in the dynamic configuration, which `patronictl edit-config` changes. */
+export function storedParameters(live: LiveObjects, workload: Workload): JsonObject {
+  const config = objectIn(annotationOf(storeOf(live, workload, 'config') ?? {}, 'config'));
+  return objectOrEmpty(fieldAt(config, ['postgresql', 'parameters']));
 }
 
 /** Whether somebody has run `patronictl pause`. An upgrade pauses Patroni too, and ends that by itself. */

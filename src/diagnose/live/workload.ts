@@ -1,8 +1,9 @@
 /** Groups pods by the object that people edit to change them: a StatefulSet, Deployment, DaemonSet, Job or none. */
 import type { Named } from './events';
 import { eventOf, objectKey } from './events';
+import { listsSets } from './listing';
 import type { Owner } from './metadata';
-import { controllerIn, ownersOf } from './metadata';
+import { controllerIn, ownersOf, POD_NAME_LABEL } from './metadata';
 import type { LiveObjects } from './objects';
 import { isReady, NO_TEMPLATE, revisionOfPod } from './pod';
 import { typed } from '../../manifest/api/typed';
@@ -120,6 +121,11 @@ export const workloadOfEvent = (about: Named): Named =>
 /** The ReplicaSets of a Deployment are called after it and the hash of their template (deployment/sync.go). */
 function workloadNameOf(live: LiveObjects, { raw, name, namespace }: WrittenObject): Named {
   const owner = controllerIn(ownersOf(raw));
+  if (owner === undefined && labelsOf(raw)[POD_NAME_LABEL] === name && listsSets(live)) {
+    const set = name.replace(/-\d+$/, '');
+    // `kubectl delete --cascade=orphan` leaves the pods of a StatefulSet without an owner.
+    if (live.find('StatefulSet', set, namespace) === undefined) return { kind: 'StatefulSet', name: set, namespace };
+  }
   if (owner === undefined || owner.kind === 'Node') return { kind: 'Pod', name, namespace };
   if (owner.kind !== 'ReplicaSet') return { kind: owner.kind, name: owner.name, namespace };
   const above = controllerIn(ownersOf(live.find('ReplicaSet', owner.name, namespace) ?? {}));

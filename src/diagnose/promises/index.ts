@@ -6,6 +6,7 @@ import type { Step } from '../../advice/step';
 import { broken, type Check, lacks, type Promiser } from './check';
 import { orderGuardCheck, protectionCheck } from './guards';
 import { type AdviceFor, lossCheck, placeCheck, upgradeCheck } from './outages';
+import { afterPatroniEdits } from './patroni-edits';
 import { provedCheck, searchedCheck } from './searched';
 import {
   isSearched,
@@ -86,6 +87,7 @@ function statedCheck(stated: Stated, set: Promiser): Check {
   if (lacksPods) return lacks('pods');
   if (isSearched(stated.id)) return searchedCheck(stated, set);
   const adviceFor: AdviceFor = (line) => provedCheck(line, set).steps ?? [];
-  if (stated.id === 'stated/loses-at-most') return lossCheck(stated, set, adviceFor);
-  return (stated.id === 'stated/node-upgrades-finish' ? upgradeCheck : placeCheck)(stated, set, adviceFor);
+  if (stated.id === 'stated/node-upgrades-finish') return upgradeCheck(stated, set, adviceFor);
+  const check = stated.id === 'stated/loses-at-most' ? lossCheck : placeCheck;
+  return afterPatroniEdits(set, check(stated, set, adviceFor), (edited) => check(stated, edited, () => []));
 }
