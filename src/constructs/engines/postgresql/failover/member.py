@@ -193,8 +193,10 @@ def read_sizes(file):
 # The parameters that follow the size of the claim. Returns those that Patroni takes only from the store.
 def set_sizes():
     sizes = read_sizes(SIZES_FILE)
+    # From PostgreSQL 18 on, a new volume lacks the parent of DATA too.
+    folder = next(parent for parent in DATA.parents if parent.exists())
     # The file has the limit for the size that the volume can reach. A file system takes up to a tenth for itself.
-    third = shutil.disk_usage(DATA.parent).total // 3 // 2**20
+    third = shutil.disk_usage(folder).total // 3 // 2**20
     if int(sizes.get('max_slot_wal_keep_size', '0MB')[:-2]) > 1.2 * third:
         sizes['max_slot_wal_keep_size'] = f'{third}MB'
     # On a volume with less room, slot-limit.sh has the lower limit. All values are in MB.
