@@ -4,6 +4,7 @@ import { OUTAGE_EVENTS } from '../../projenrc/results/measurements';
 import { Guarantee, Outage } from '../../src';
 import { Topology } from '../../src/constructs/kplus';
 import { prove } from '../../src/prove';
+import { ADDRESS } from '../continuous/store';
 import { Edit } from '../fixture/example';
 import { Fixture } from '../fixture/fixture';
 import { Call, checkSet, isAnsweredWrite } from '../fixture/history';
@@ -26,8 +27,9 @@ export const statedOutages = (engine: string): Guarantee[] => [
 
 export const SPREAD: Edit = { props: { topologySpreadConstraints: [{ topology: Topology.ZONE }] } };
 
+/** The test's store has the address of a Service, and stands for a bucket outside of the cluster. */
 export function expectProved(objects: readonly any[]): void {
-  const [{ summary }] = prove(read(textOf(objects))).sets;
+  const [{ summary }] = prove(read(textOf(objects).replaceAll(ADDRESS.endpoint, 'https://s3.example.com'))).sets;
   const stated = summary!.statements.filter(({ guarantee }) => guarantee?.startsWith('stated/'));
   expect(stated.map(({ status }) => status)).toEqual(['proved', 'proved']);
 }
@@ -47,7 +49,8 @@ export async function survivesLostZone(site: Fixture): Promise<void> {
   cluster.kubectl(['cordon', ...nodes]);
   site.client.restart();
   const cause = async ({ recording }: { recording: Recording }): Promise<void> => {
-    expect((await site.roles())[0]).toBe(leader);
+    // Each server of Galera takes writes, so each connection names another leader.
+    if (site.target.descriptor.name !== 'mariadb') expect((await site.roles())[0]).toBe(leader);
     await recording.moreWrites(50);
     await cluster.withoutNodes(nodes, async () => {
       await cluster.until(`${leader} counts as lost`, () => !cluster.areReady(leader));
