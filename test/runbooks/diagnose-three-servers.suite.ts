@@ -3,6 +3,7 @@ import { typeAll, untilAdvised, untilDiagnosis, untilWell } from './diagnosed';
 import { application, createSite, deploy, edited, EXAMPLE, expectNextWrite, rolesOf } from './production';
 import { Store } from '../continuous/store';
 import { commandsOf, verdictsOf } from '../diagnose/promised';
+import { untilAnswer } from '../engines/postgresql/waits';
 import { Fixture } from '../fixture/fixture';
 
 const ZONE = 'topology.kubernetes.io/zone';
@@ -70,6 +71,16 @@ test('no standby is synchronous', async () => {
   await patronictl(primary, 'edit-config --force --set synchronous_mode=false');
   await typeAll(site, await untilAdvised(site, 'no-synchronous-standby', /patronictl list/));
   await patronictl(primary, 'edit-config --force --set synchronous_mode=true');
+  await untilWell(site);
+});
+
+test('a parameter of edit-config lets commits return early', async () => {
+  const { primary } = await rolesOf(site);
+  const untilCommits = (value: string) => untilAnswer(site, primary, 'SHOW synchronous_commit', value);
+  await patronictl(primary, 'edit-config --force --pg synchronous_commit=off');
+  await untilCommits('off');
+  await typeAll(site, await untilAdvised(site, 'edited-parameter', /synchronous_commit=null/));
+  await untilCommits('on');
   await untilWell(site);
 });
 
