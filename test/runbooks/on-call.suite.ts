@@ -218,13 +218,11 @@ test('A volume is full', async () => {
     type(`kubectl patch storageclass standard -p '{"allowVolumeExpansion":${isAllowed}}'`);
   await allowGrowth(true);
   try {
-    await timed('the volumes have grown', async () => {
-      program = changed(program, snippet('how-to/on-call', '-  storage'));
-      site.apply(objectsOf(site, program));
-      // The storage of these nodes cannot grow a volume. The removal of the ballast stands in for that.
-      for (const grow of growers) grow();
-      await expectNextWrite(site, rows);
-    });
+    program = changed(program, snippet('how-to/on-call', '-  storage'));
+    site.apply(objectsOf(site, program));
+    // This class cannot grow a volume, so the removal of the ballast stands in. growth/by-merge has a class that can.
+    for (const grow of growers) grow();
+    await expectNextWrite(site, rows);
   } finally {
     await allowGrowth(false);
   }
