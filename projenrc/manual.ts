@@ -9,7 +9,14 @@ import { pausesTable } from './results/counterexample-pauses';
 import { maturityTable } from './results/engine-maturity';
 import { committedMeasurements } from './results/measurements';
 import { committedRelease } from './results/release';
-import { downtimeTable, forcedLossesTable, poolSentences, suitesTable, writesTable } from './results/result-tables';
+import {
+  downtimeTable,
+  forcedLossesTable,
+  outagesTable,
+  poolSentences,
+  suitesTable,
+  writesTable,
+} from './results/result-tables';
 import { areasTable } from './results/tested-areas';
 import { TURNS, turnsOf } from './suites/pool';
 import { COMMANDS, type Invocation } from '../src/cli/commands';
@@ -30,6 +37,7 @@ const PAGES = [
   'docs/reference/command-line.md',
   'docs/reference/edits.md',
   'docs/reference/engines.md',
+  'docs/reference/guarantees/outages.md',
   'docs/reference/readiness.md',
   'docs/reference/refusals.md',
   'docs/reference/status.md',
@@ -148,6 +156,7 @@ const TABLES: Readonly<Record<string, () => string>> = {
   writes: () => writesTable(committedRelease(ROOT)),
   forcedLosses: () => forcedLossesTable(committedMeasurements()),
   downtime: () => downtimeTable(committedMeasurements()),
+  outages: () => outagesTable(committedMeasurements()),
   counterexamples: () => pausesTable(committedMeasurements()),
   edits: () => editsTable(committedMeasurements()),
   latestEdits: latestEditsTable,

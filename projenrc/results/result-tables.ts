@@ -1,5 +1,5 @@
 /** The tables of the manual that show the results of a release, and measured downtimes. */
-import { DOWNTIMES, type Measurements, type QuotedEvent } from './measurements';
+import { DOWNTIMES, type Measurements, OUTAGE_EVENTS, type QuotedEvent } from './measurements';
 import { type Release, sumOf } from './release';
 import { inProse } from '../../src/base/format';
 import { groupedBy } from '../../src/manifest/grouped';
@@ -66,6 +66,25 @@ export function downtimeTable({ events }: Measurements): string {
     ...names.map((name) => downtimeCell(own.find(({ event }) => event === name))),
   ]);
   return serversTable(['release', ...Object.keys(DOWNTIMES)], rows);
+}
+
+function zoneCell(event: QuotedEvent | undefined): string {
+  if (event === undefined || event.hasFailed) return downtimeCell(event);
+  return `${event.lost} lost, pause of ${downtimeCell(event)}`;
+}
+
+function recoveryPointCell(event: QuotedEvent | undefined): string {
+  if (event === undefined) return '';
+  return event.hasFailed ? 'failed' : `the last ${event.recoveryPoint} s lost`;
+}
+
+export function outagesTable({ events }: Measurements): string {
+  const rows = byServer(events.filter(({ table }) => table === 'outages')).map(([server, own]) => {
+    const find = (name: string): QuotedEvent | undefined => own.find(({ event }) => event === name);
+    const { zone, dumps, continuous } = OUTAGE_EVENTS;
+    return [server, zoneCell(find(zone)), recoveryPointCell(find(dumps)), recoveryPointCell(find(continuous))];
+  });
+  return markdownTable(['server', 'a zone', 'the cluster, with dumps', 'with continuous backups'], rows);
 }
 
 export function forcedLossesTable({ events }: Measurements): string {

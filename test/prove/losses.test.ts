@@ -17,8 +17,14 @@ import { losses } from '../../src/jest';
 import { readProvable } from '../../src/library/charts';
 import { plan } from '../../src/plan';
 import { prove } from '../../src/prove';
-import { committedMeasurements, FAILOVER_LOSS_EVENTS, isEvent, LOSS_EVENTS } from '../../projenrc/results/measurements';
-import { RECORDED, SEARCHED } from '../../src/prove/losses/evidence';
+import {
+  committedMeasurements,
+  FAILOVER_LOSS_EVENTS,
+  isEvent,
+  LOSS_EVENTS,
+  OUTAGE_EVENTS,
+} from '../../projenrc/results/measurements';
+import { DRILLED, RECORDED, SEARCHED } from '../../src/prove/losses/evidence';
 import { LOSSES } from '../../src/prove/losses/table';
 import { proveView } from '../../src/report/html/prove-view';
 import { json } from '../../src/report/json';
@@ -144,6 +150,32 @@ test.each(Object.entries(RECORDED))('the latest runs of %s have the results of t
     expect(table[loss]).toMatchObject({ writes: 'kept', basis: { writes: 'record' } });
     if (table[loss].basis.acts === 'record') expect(table[loss].acts).toBe(isByHand ? 'you' : 'nobody');
   }
+});
+
+test.each(DRILLED)('the latest drill of %s has the results of the table', (form) => {
+  const [name] = form.split(' ');
+  const ofEngine = committedMeasurements().events.filter(({ server }) => server.toLowerCase().startsWith(`${name} `));
+  const run = (event: string) => ofEngine.filter((each) => each.event === event).at(-1)!;
+  const options = name === 'postgresql' ? { failover } : {};
+  const table = losses(database(name, options, { ...SPREAD, ...UPLOADED }));
+
+  const { lost, hasFailed, isByHand } = run(OUTAGE_EVENTS.zone);
+  expect({ lost, hasFailed, isByHand }).toEqual({ lost: 0 });
+  // The client of Valkey's drill waits for a replica, which the table does not assume.
+  const zone = name === 'valkey' ? ['latest lost', 'reasoning'] : ['kept', 'record'];
+  expect([table.zone.writes, table.zone.basis.writes]).toEqual(zone);
+
+  expect(run(OUTAGE_EVENTS.dumps)).toMatchObject({ isByHand: true, recoveryPoint: expect.any(Number) });
+  expect(run(OUTAGE_EVENTS.dumps).hasFailed).toBeUndefined();
+  expect(table.cluster).toMatchObject({ writes: 'lost since backup', basis: { writes: 'record', acts: 'record' } });
+
+  const unprotected = losses(database(name, options));
+  expect([unprotected.zone.basis.writes, unprotected.cluster.basis.writes]).toEqual(['reasoning', 'reasoning']);
+});
+
+test('continuous backups have been restored after the loss of the cluster', () => {
+  const runs = committedMeasurements().events.filter(({ event }) => event === OUTAGE_EVENTS.continuous);
+  expect(runs.map(({ hasFailed }) => hasFailed)).toEqual([undefined]);
 });
 
 /** The two dialects have one script, and the runs of PostgreSQL include those in which each commit waits. */

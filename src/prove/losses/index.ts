@@ -41,7 +41,7 @@ export function findLosses(
   const isAsTested = subject.replicas === TESTED_REPLICAS && hasLastingVolume(database);
   const row = (loss: Loss, outcome: Outcome, isTested = isAsTested): LossRow => ({
     ...outcome,
-    basis: isTested ? findBasis(form, loss, outcome) : REASONED,
+    basis: isTested ? findBasis(form, loss, outcome, database.backups) : REASONED,
   });
   return {
     pod: row('pod', losePod(database)),
