@@ -1,5 +1,6 @@
 /** Goal: the copy that a server reads takes each pair that OpenSSL has made, and no wrong one, also without openssl. */
 import { ChildProcess, execFileSync, spawn } from 'node:child_process';
+import { X509Certificate } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -91,7 +92,7 @@ describe.each([
   }
 
   /** Starts a container, and returns when its server runs. */
-  function start(files: Files): Promise<unknown> {
+  function start(files: Files, path = PATH): Promise<unknown> {
     setSecret(files);
     const text = script('shared/check-certificates.sh', {
       secret_folder: secret,
@@ -99,7 +100,7 @@ describe.each([
       shell_folder: '/none',
     });
     const server = ['sh', '-c', 'echo "$1"; sleep 600', 'server', 'it runs'];
-    const child = spawn('sh', ['-c', text, 'start', copy, ...server], { env: { PATH }, detached: true });
+    const child = spawn('sh', ['-c', text, 'start', copy, ...server], { env: { PATH: path }, detached: true });
     started.push(child);
     child.stderr.on('data', (data) => (log += data));
     return new Promise((resolve) => child.stdout.once('data', resolve));
@@ -109,6 +110,10 @@ describe.each([
     Object.fromEntries(Object.keys(files).map((name) => [name, readFileSync(join(copy, name), 'utf8')]));
   const refusal = (): string =>
     existsSync(join(copy, '.refusal')) ? readFileSync(join(copy, '.refusal'), 'utf8') : '';
+
+  const until = async (isSo: () => boolean): Promise<void> => {
+    while (!isSo() && started.length > 0) await new Promise((resolve) => setTimeout(resolve, 100));
+  };
 
   test.each(GOOD)('it takes %s', async (_name, files) => {
     await start(OLD);
@@ -135,10 +140,20 @@ describe.each([
     expect([copyOf(after), refusal()]).toEqual([after, '']);
   });
 
+  test('a certificate that expires in a running server is reported in the next minute', async () => {
+    const clock = mkdtempSync(join(folder, 'clock'));
+    const end = Date.parse(new X509Certificate(OLD['tls.crt']).validTo) / 1000;
+    const setTime = (seconds: number) => writeFileSync(join(clock, 'now'), `@${seconds}`);
+    writeFileSync(join(clock, 'date'), `#!/bin/sh\nexec /bin/date -d "$(cat ${clock}/now)" "$@"\n`, { mode: 0o755 });
+    setTime(end - 1);
+    await start(OLD, `${clock}:${PATH}`);
+    expect(refusal()).toBe('');
+    setTime(end + 60);
+    await until(() => refusal() !== '');
+    expect(refusal()).toContain('tls.crt has expired');
+  });
+
   test('a running server gets the refusal in its log, and then the corrected pair', async () => {
-    const until = async (isSo: () => boolean): Promise<void> => {
-      while (!isSo() && started.length > 0) await new Promise((resolve) => setTimeout(resolve, 100));
-    };
     await start(OLD);
     setSecret({ ...NEW, 'tls.key': OLD['tls.key'] });
     await until(() => log.includes('(certificate-unusable)'));

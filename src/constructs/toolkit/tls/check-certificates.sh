@@ -58,10 +58,10 @@ update_copy() {
   if [ -n "$fault" ]; then report; else rm -f "$copy/$report_name"; fi
 }
 
-# The date makes it look again for an expiry each hour, and for the end of a fault each minute.
+# The date makes it look again each minute: an expiry is an outage, and a fault can end by itself.
 state() {
   cat "$secret_folder"/* 2> /dev/null | sha256sum
-  if [ -e "$copy/$report_name" ]; then date -u +%H%M; else date -u +%H; fi
+  date -u +%H%M
 }
 
 (
