@@ -53,6 +53,7 @@ import { withFailedGrowth } from './workloads/growth';
 import { withKills } from './workloads/kills';
 import { withMissingPods } from './workloads/missing-pods';
 import { withOrderGuard } from './workloads/order-guard';
+import { withStaleLock } from './workloads/stale-lock';
 import { withStaleTokens } from './workloads/stale-tokens';
 import { TOOL_VERSION } from '../base/version';
 import type { Kubernetes, KubernetesOptions } from '../environment/kubernetes';
@@ -178,6 +179,7 @@ const AMENDMENTS: readonly Amendment[] = [
   withRuleFindings,
   withUrgentUpdate,
   withStaleTokens,
+  withStaleLock,
   withFailedGrowth,
   withDeletedSet,
   withKills,

@@ -344,6 +344,22 @@ describe('parameters that somebody has set with patronictl edit-config', () => {
   });
 });
 
+describe('a primary that does not renew its lock, as without its RoleBinding', () => {
+  const renewedBefore =
+    (seconds: number): Edit =>
+    (objects) => {
+      const { annotations } = find(objects, 'ConfigMap', 'orders-leader').metadata;
+      const heartbeat = find(objects, 'Node').status.conditions.find(({ type }: any) => type === 'Ready');
+      annotations.renewTime = new Date(Date.parse(heartbeat.lastHeartbeatTime) - seconds * 1000).toISOString();
+    };
+
+  test('fails the run, and survives no outage', () => {
+    const { exitCode, verdicts, text } = diagnosed('production', renewedBefore(600));
+    expect([exitCode, verdicts[ZONE]]).toEqual([1, 'broken']);
+    expect(text).toMatch(/STUCK orders has a primary, but cannot fail over.*apply the manifests again/i);
+  });
+});
+
 describe('pods whose StatefulSet is gone', () => {
   const deleted = without(/^StatefulSet$/);
   /** The garbage collector does that for --cascade=orphan. */

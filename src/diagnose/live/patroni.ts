@@ -1,8 +1,11 @@
 /** What Patroni keeps in labels and annotations: patroni/dcs/kubernetes.py. */
+import { latestTime } from './clock';
 import type { LiveObjects } from './objects';
+import { isReady } from './pod';
+import { secondsIn } from './time';
 import type { Workload } from './workload';
 import { fieldAt, type JsonObject, objectOrEmpty } from '../../manifest/json';
-import { annotationOf, labelsOf } from '../../manifest/metadata';
+import { annotationOf, labelsOf, objectName } from '../../manifest/metadata';
 
 /** The labels of constructs/engines/postgresql/failover/patroni.ts. */
 const PATRONI_SCOPE = 'cdk8s-stateful/cluster';
@@ -32,6 +35,18 @@ const storeOf = (live: LiveObjects, { name, namespace }: Workload, key: string):
 export function synchronousStandbys(live: LiveObjects, workload: Workload): string[] | undefined {
   const sync = storeOf(live, workload, 'sync');
   return sync && (annotationOf(sync, 'sync_standby') ?? '').split(',').filter(Boolean);
+}
+
+/**
+ * The age of the lock of a ready primary, or 0. Only the times of the nodes and pods count, because the input can be
+ * older than the clock of its reader.
+ */
+export function secondsWithoutRenewal(live: LiveObjects, workload: Workload): number {
+  const lock = storeOf(live, workload, 'leader') ?? {};
+  const holder = workload.pods.find((pod) => objectName(pod) === annotationOf(lock, 'leader'));
+  if (holder === undefined || !isReady(holder) || !isPatroniPrimary(holder)) return 0;
+  const nodes = live.ofKind('Node').map(({ raw }) => raw);
+  return latestTime([...nodes, ...workload.pods]) - secondsIn(annotationOf(lock, 'renewTime')) || 0;
 }
 
 /** The parameters of PostgreSQL in the dynamic configuration, which `patronictl edit-config` changes. */

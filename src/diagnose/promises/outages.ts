@@ -25,6 +25,7 @@ import { setStatus } from '../live/status';
 import { isLocalVolume, volumesOfPod } from '../live/storage';
 import { blockingBudget, budgetSteps, budgetText } from '../workloads/budget';
 import { resumePatroni } from '../workloads/paused-patroni';
+import { restoreAccess, staleLock } from '../workloads/stale-lock';
 
 /** The change of the manifests with which `prove` proves a line that it refutes. */
 export type AdviceFor = (stated: Stated) => readonly Step[];
@@ -73,7 +74,10 @@ function failoverCheck(set: Promiser): Check | undefined {
   if (!hasPatroni(workload)) return undefined;
   if (isPausedByHand(live, workload, databaseOf(subject)?.upgradesFrom !== undefined))
     return broken('Patroni is paused, so no standby is promoted', resumePatroni(workload));
-  return standbyCheck(set);
+  const stale = staleLock(live, workload);
+  return stale === undefined
+    ? standbyCheck(set)
+    : broken(`${stale}, so no standby is promoted`, restoreAccess(workload));
 }
 
 function standbyCheck(set: Promiser): Check {
