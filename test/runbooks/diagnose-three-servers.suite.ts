@@ -121,6 +121,10 @@ test('the volume of a standby is where no node is', async () => {
   const lost = await volumeOf(other);
   await type(`kubectl label pv ${lost} --overwrite ${ZONE}=gone && kubectl delete pod ${other}`);
   await typeAll(site, await untilAdvised(site, 'standby-volume-lost', /delete pvc/));
+  await rolesOf(site);
+  // The scheduler can still count the deleted pod, and these volumes keep no pod in its zone. diagnose then moves the pod.
+  const settled = await untilDiagnosis(site, 'all is well', ({ sets: [{ state }] }) => state === 'SETTLED');
+  if (verdictsOf(settled)[SURVIVES] === 'broken') await typeAll(site, commandsOf(settled));
   await untilWell(site);
   expect(await volumeOf(other)).not.toBe(lost);
 });
