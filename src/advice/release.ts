@@ -1,7 +1,7 @@
 import { kubectl } from './kubectl';
 import { RELEASE } from '../manifest/guards/names';
 
-/** The command that lets the API server delete those of these protected PVCs that exist. */
+/** The command that lets the API server delete these protected PVCs. It skips PVCs that do not exist. */
 export const releaseClaims = (scope: { readonly namespace: string }, claims: readonly string[]): string =>
   `${kubectl(scope, ['get', 'pvc', ...claims, '--ignore-not-found', '--output=name'])} | xargs -I PVC ${kubectl(scope, ['annotate', 'PVC', RELEASE])}`;
 

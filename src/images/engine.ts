@@ -302,8 +302,8 @@ export interface RemovedSetting extends Fact {
 /** Which versions of a server can use the data of another version. */
 export interface UpgradeRule extends Fact {
   /**
-   * How many numbers of a version name its data format: with 2, the formats of 3.5 and 3.6 differ; with 1, those of
-   * 17.1 and 17.2 are the same.
+   * How many numbers of a version name its data format: with 2, the formats of 3.5 and 3.6 differ; with 1, the formats
+   * of 17.1 and 17.2 are the same.
    */
   readonly formatParts: SinceRelease<1 | 2 | 3>;
   /** Absent if every upgrade works. */

@@ -1,7 +1,7 @@
 /** The shape of the facts about one image of a server. */
 import type { Condition, Fact, SettingNames, SinceRelease } from './fact';
 
-/** `source` is that of the user and the folders. `since` has the facts that changed in a later release. */
+/** `source` is the source for the user and the folders. `since` has the facts that changed in a later release. */
 export interface ImageFacts extends VersionFacts, Fact {
   /** Matches the image without registry and tag, such as `library/postgres` (see `repositoryOf`). */
   readonly repository: RegExp;

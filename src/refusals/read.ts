@@ -16,7 +16,7 @@ export interface PrintedRefusal extends Refusal {
 }
 
 /**
- * The steps are those of this release, with the values that the output has. A value that it lacks becomes a word in
+ * The steps come from this release, with the values that the output has. A value that it lacks becomes a word in
  * capitals. An id of a later release has no steps.
  */
 export function readRefusal(output: string): PrintedRefusal | undefined {

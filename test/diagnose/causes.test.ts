@@ -113,7 +113,7 @@ test.each<[string, RegExp, Change]>([
   ],
   [
     'older-major-version',
-    /if the data are still those of postgres:17.2/,
+    /if the data are still from postgres:17.2/,
     (find) => {
       const { status } = find('StatefulSet');
       status.currentRevision = status.updateRevision;

@@ -36,7 +36,7 @@ test.each(['k logs -f pod/store-1', 'kubectl -n shop logs --tail 9 -c server sto
 
 test('the log of another pod explains nothing, and is still reported', () => {
   const text = answer(CRASHING, 'store-0 1/1 Running 0 4h', '$ kubectl logs store-0', FULL);
-  expect(text).toMatch(/store-1, whose container keeps crashing .*the log is that of a pod whose volume is full/);
+  expect(text).toMatch(/store-1, whose container keeps crashing .*the log comes from a pod whose volume is full/);
 });
 
 test('a log explains a described pod', () => {

@@ -286,7 +286,7 @@ const PROBES: readonly (readonly [image: string, probe: string, text: string, mo
   [
     'elasticsearch:8.1.0',
     get('/_cluster/health'),
-    'self (the probe of elasticsearch asks _cluster/health: its masters are those of another StatefulSet)',
+    'self (the probe of elasticsearch asks _cluster/health: its masters are in another StatefulSet)',
     { container: 'env: [{name: node.roles, value: "data,ingest"}]' },
   ],
   [

@@ -24,7 +24,7 @@ export interface Judgement {
 }
 
 export interface Sides {
-  /** The objects that are replaced, those that replace them, and those of the rollback. */
+  /** The objects that are replaced, the objects that replace them, and the objects of the rollback. */
   readonly old: readonly JsonObject[];
   readonly new: readonly JsonObject[];
   readonly back: readonly JsonObject[];

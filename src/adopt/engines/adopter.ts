@@ -51,7 +51,7 @@ export interface AsDatabase {
   readonly generated?: readonly string[];
   /** The same for `tlsSecretName`: `tls.crt`, `tls.key` and `ca.crt`. */
   readonly certificate?: { readonly [key: string]: SecretKey };
-  /** More properties of the StatefulDatabase, such as `metrics`. They override those of database.ts. */
+  /** More properties of the StatefulDatabase, such as `metrics`. They override the properties that database.ts sets. */
   readonly props?: Props;
   /**
    * By the name of an old set: the Service of the engine, such as `read-write`, whose pods take its place in the

@@ -1,6 +1,6 @@
 /**
  * A cdk8s program as data. typescript.ts writes it down and evaluate.ts runs it, so the manifests that are checked are
- * those of the program that the user gets.
+ * the manifests of the program that the user gets.
  */
 
 /** A value in a program. Fields that are undefined are left out. */

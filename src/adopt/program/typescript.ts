@@ -4,7 +4,7 @@ import { Code, type Program, type Props, type Statement, type Value } from './co
 const WIDTH = 120;
 const INDENT = '  ';
 
-/** The exports of cdk8s that programs use. Other names with a capital letter are those of this package. */
+/** The exports of cdk8s that programs use. Other names with a capital letter are exports of this package. */
 const CDK8S_EXPORTS = ['ApiObject', 'App', 'Chart', 'Duration', 'JsonPatch', 'Size'];
 
 export function printProgram(program: Program): string {

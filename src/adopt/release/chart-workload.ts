@@ -52,7 +52,7 @@ export class ChartWorkload {
   /** The path of the container in the set. */
   public readonly path: Path;
 
-  /** @param objects those of the namespace */
+  /** @param objects the objects of the namespace */
   constructor(
     public readonly set: WrittenObject,
     index: number,

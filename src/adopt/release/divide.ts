@@ -1,5 +1,5 @@
 /**
- * Divides the old objects that the new program does not replace. Those of the database leave their owner (a Helm
+ * Divides the old objects that the new program does not replace. The objects of the database leave their owner (a Helm
  * release, an Application or a Kustomization) together with the StatefulSets. The rest, such as an application, stays.
  */
 import { serviceSpec } from './fields';

@@ -12,7 +12,7 @@ export const serviceSpec = (service: JsonObject): ServiceSpec => typed(service.s
 
 export const selectorLabels = (set: JsonObject): StringMap => setSpec(set).selector?.matchLabels ?? {};
 
-/** The ports of the containers, without those of init containers. */
+/** The ports of the containers, without the ports of init containers. */
 export const containerPorts = ({ containers }: PodSpec): ContainerPort[] =>
   containers.flatMap(({ ports = [] }) => ports);
 

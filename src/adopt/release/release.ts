@@ -10,7 +10,7 @@ export interface Release {
   readonly namespace: string;
   /** The objects of the input, without what the API server adds, and without those that controllers make. */
   readonly all: readonly WrittenObject[];
-  /** Those of `all` in the namespace. */
+  /** The objects of `all` that are in the namespace. */
   readonly objects: readonly WrittenObject[];
   readonly sets: readonly WrittenObject[];
   /** The pod template of a set exactly as the input has it. Its spelling decides whether pods restart. */

@@ -1,4 +1,4 @@
-/** The manifests that the steps apply, beside that of the program. */
+/** The manifests that the steps apply, beside the manifest of the program. */
 import { dump } from 'js-yaml';
 import { FILES } from './migration';
 import { movePods } from './move';

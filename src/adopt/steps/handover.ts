@@ -36,7 +36,7 @@ export interface Handover {
   readonly marks: Marks;
   /** The objects that get the marks. */
   readonly marked: readonly Reference[];
-  /** Those of them that leave the owner. */
+  /** The marked objects that leave the owner. */
   readonly moved: readonly Reference[];
   /** The files that the new owner gets. */
   readonly files: readonly string[];

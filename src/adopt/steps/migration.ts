@@ -171,7 +171,7 @@ function rollingSteps(migration: Migration, file: string, sets: readonly JsonObj
     const templates = (command: string): string => `$(${command} -o 'jsonpath={..spec.template}')`;
     const live = templates(kubectlIn(migration, `get -f ${file} --ignore-not-found`));
     const restarts =
-      'The pods would restart: their template is not that of the input, or the cdk8s app has changed it.';
+      'The pods would restart: their template is not the template in the input, or the cdk8s app has changed it.';
     return [
       {
         words: 'Apply the objects. No pod restarts: the step ends at once if a pod template would change.',
@@ -202,7 +202,7 @@ function rollingSteps(migration: Migration, file: string, sets: readonly JsonObj
   ];
 }
 
-/** A selector for all objects but those of some sets. Both manifests give a set the labels of its selector. */
+/** A selector for all objects but the objects of some sets. Both manifests give a set the labels of its selector. */
 function selectorWithout(later: readonly JsonObject[], sets: readonly JsonObject[]): string {
   const valuesOf = (some: readonly JsonObject[], key: string): string[] =>
     some.map((set) => selectorLabels(set)[key] ?? '');

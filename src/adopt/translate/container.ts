@@ -102,7 +102,9 @@ function variableCode(variable: EnvVar, existing: ExistingObject): Code {
   return field ? call('kplus.EnvValue.fromFieldRef', field) : call('kplus.EnvValue.fromValue', variable.value ?? '');
 }
 
-/** Those of capabilities(7) that charts ask for. cdk8s-plus takes no other spelling, such as `all` or `CAP_CHOWN`. */
+/**
+ * The names in capabilities(7) that charts ask for. cdk8s-plus takes no other spelling, such as `all` or `CAP_CHOWN`.
+ */
 const CAPABILITIES = anyOf(
   /^(?:ALL|AUDIT_WRITE|CHOWN|DAC_(?:OVERRIDE|READ_SEARCH)|FOWNER|FSETID|IPC_LOCK|KILL|MKNOD)$/,
   /^(?:NET_(?:ADMIN|BIND_SERVICE|RAW)|SET(?:GID|UID|FCAP|PCAP)|SYS_(?:ADMIN|CHROOT|NICE|PTRACE|RESOURCE|TIME))$/,

@@ -174,7 +174,7 @@ const budgetOfPods = ({ set, objects }: ChartWorkload): WrittenObject | undefine
       selects(typed(raw, 'PodDisruptionBudget').spec?.selector ?? {}, podLabels(set.raw)),
   );
 
-/** @returns the Secret, its key for each wanted one, and those of them that have another name */
+/** @returns the Secret, its key for each wanted key, and the keys that have another name */
 function inOneSecret(
   keys: { readonly [key: string]: SecretKey } | undefined,
 ): { secret: string; keys: Props; renamed?: Props } | undefined {

@@ -183,7 +183,7 @@ function translateRewritten(release: Release, asWorkload: AsWorkload, synthesize
     markEqual(server, server.set.raw, set, []);
   }
   for (const object of part.taken) markWhole(release.ledger, object);
-  // A set without a claim, such as that of an arbiter, has no data.
+  // A set without a claim, such as the set of an arbiter, has no data.
   const moved = asWorkload.sets.flatMap(({ server }) => {
     const storage = findStorage(server, asWorkload.dataPath);
     return storage ? [{ server, storage }] : [];

@@ -165,7 +165,7 @@ export function antiAffinity(spec: StatefulSetSpec, pod: PodSpec): Code | undefi
   return call(weight === undefined ? 'AntiAffinity.requiredBy' : 'AntiAffinity.preferredBy', topology(key), weight);
 }
 
-/** Undefined if a constraint counts other pods than those of the set. */
+/** Undefined if a constraint counts other pods than the pods of the set. */
 export function topologySpread(spec: StatefulSetSpec, pod: PodSpec): readonly Props[] | undefined {
   const constraints = pod.topologySpreadConstraints ?? [];
   if (constraints.some((constraint) => !same(constraint.labelSelector, spec.selector) || constraint.matchLabelKeys))

@@ -21,7 +21,7 @@ interface Writer extends Metadata {
 export class SharedLogins {
   public readonly all: SharedLogin[] = [];
 
-  /** @returns the name of the copy. No namespace has a dot, so that of other servers has another name */
+  /** @returns the name of the copy. No namespace has a dot, so a copy from other servers has another name */
   public add(writer: Writer, source: string, workload: ApiObject): string {
     const namespace = workload.metadata.namespace!;
     const name = `${writer.namespace}.${source}`;

@@ -8,7 +8,7 @@ import { requireName } from '../validation/require';
 const WORD = /^[A-Za-z0-9][\w.-]*$/;
 const ENDPOINT = /^https?:\/\/([\w.-]+|\[[0-9a-f:]+\])(:\d+)?$/i;
 
-/** @param property that of the database, such as `backups` */
+/** @param property the property of the database, such as `backups` */
 export function checkBucket(where: Construct, property: string, bucket: Bucket): void {
   const spec: BucketSpec =
     bucket?._spec ??

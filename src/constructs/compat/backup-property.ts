@@ -14,7 +14,7 @@ import { script } from '../scripts/script';
 import { refuse } from '../validation/refuse';
 import { requireSeconds, requireWhole } from '../validation/require';
 
-/** @param policy that of the property `backups` */
+/** @param policy the policy from the property `backups` */
 export function adaptBackup(
   where: Construct,
   props: StatefulDatabaseProps,

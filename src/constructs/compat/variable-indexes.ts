@@ -4,7 +4,7 @@ import { IConstruct } from 'constructs';
 import { Variable } from '../render/workloads';
 import { warn } from '../validation/refuse';
 
-/** The `env` of a container, and those of its variables that 1.3.0 did not have. */
+/** The `env` of a container, and the variables in it that 1.3.0 did not have. */
 interface VariableList {
   readonly env: Variable[];
   readonly later: readonly Variable[];

@@ -43,13 +43,13 @@ export function warnOfDriver(where: IConstruct, { engine, profile }: Servers, op
   }
 }
 
-/** @throws if a client that expects the address of a server would get that of the Sentinels */
+/** @throws if a client that expects the address of a server would get the address of the Sentinels */
 export function requirePlainAddress(where: IConstruct, { url }: ClientSettings): void {
   if (!url?.scheme.endsWith('+sentinel')) return;
   refuse(
     where,
     'these servers have only the address of their Sentinels',
-    'the driver would take it for that of a server',
+    'the driver would take it for the address of a server',
     `Write ${NEWEST_DEFAULTS} for the database, which adds an address that leads to the primary`,
   );
 }

@@ -8,7 +8,7 @@ const OR_NOTHING = 'If it needs nothing more, write withTls: {}';
 /** The schemes that alone tell a driver to encrypt. */
 const TLS_SCHEME = /^(rediss|amqps|https|tls)\b/;
 
-/** @param settings those of the engine, before the form has changed them */
+/** @param settings the settings of the engine, before the form has changed them */
 export function warnOfForm(where: IConstruct, form: Form, { authority }: Client, settings: ClientSettings): void {
   warnOfMissingUser(where, form, settings);
   if (authority === undefined || form.withTls) return;

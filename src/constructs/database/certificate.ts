@@ -81,7 +81,7 @@ function createAuthority(servers: Servers): string {
   return name;
 }
 
-/** Some servers, such as those of MongoDB, announce their names with the namespace. */
+/** Some servers, such as MongoDB servers, announce their names with the namespace. */
 function dnsNames({ certificateNames, workload }: Servers): string[] {
   const { namespace } = workload.metadata;
   if (namespace === undefined) return certificateNames;

@@ -82,7 +82,7 @@ function collectorsOf(scope: Construct, { engine, metricsClients }: Servers['pro
 
 const LAST_PORT = 65535;
 
-/** Closes some TCP ports to everybody but the servers. All other ports stay open, also those of side-cars. */
+/** Closes some TCP ports to everybody but the servers. All other ports stay open, also the ports of side-cars. */
 function privatePortsPolicy(scope: Construct, workload: StatefulWorkload, ports: readonly number[]): void {
   const closed = [...ports].sort((a, b) => a - b);
   const open = [0, ...closed]

@@ -33,7 +33,7 @@ export function allowGate(migrations: Migrations, after: readonly ApiObject[]): 
   }
 }
 
-/** @param variables ADDRESS, and those of record-migration.sh */
+/** @param variables ADDRESS, and the variables of record-migration.sh */
 export function gateContainer(
   migrations: Migrations,
   after: readonly ApiObject[],

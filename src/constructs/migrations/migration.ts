@@ -19,7 +19,7 @@ import { refuse, warn } from '../validation/refuse';
 /** The Job of one migration, and its marks on the workloads. */
 export class Migration {
   public readonly job: ApiObject;
-  /** Those of `before`, and then those of `after`. The Job follows the first. */
+  /** The workloads of `before`, and then the workloads of `after`. The Job follows the first workload. */
   public readonly workloads: readonly ApiObject[];
   public readonly isDerived: boolean;
   private readonly after: readonly ApiObject[];

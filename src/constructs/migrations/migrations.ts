@@ -32,7 +32,7 @@ export class Migrations extends Construct {
   public readonly jobsConfigMap: string;
   /** The Jobs that have such a key. */
   public readonly currentJobs: ApiObject[];
-  /** Undefined if the Jobs can mount that of the servers. */
+  /** Undefined if the Jobs can mount the servers' ConfigMap of scripts. */
   public readonly scripts?: ScriptsConfigMap;
   /** The names of the SQL files of all migrations. */
   public readonly sqlFiles = new Set<string>();

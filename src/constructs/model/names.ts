@@ -10,7 +10,7 @@ export const ACCOUNTS_ROLE = 'accounts';
 /** The name of the Deployment, of the ConfigMap with the declarations, and of the Secret with all passwords. */
 export const accountsName = (set: string): string => `${set}-${ACCOUNTS_ROLE}`;
 
-/** The name of the Secret with the users and passwords of the logins, and without those of the servers. */
+/** The name of the Secret with the users and passwords of the logins. It has no users or passwords of the servers. */
 export const poolerSecretName = (set: string): string => `${set}-pooler-logins`;
 
 /** A name of a role or database as a part of the name of an object. Different names give different results. */

@@ -37,8 +37,8 @@ export function leavesUserToCluster(props: StatefulDatabaseProps): boolean {
 }
 
 /**
- * The pull secrets of the servers, for a pod with another ServiceAccount. Those of the servers' ServiceAccount are known
- * only if this app creates it.
+ * The pull secrets of the servers, for a pod with another ServiceAccount. The pull secrets of the servers'
+ * ServiceAccount are known only if this app creates it.
  */
 export function pullSecretNames({ imagePullSecretNames = [], serviceAccount }: StatefulDatabaseProps): string[] {
   if (imagePullSecretNames.length > 0) return imagePullSecretNames;

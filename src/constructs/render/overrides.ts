@@ -16,7 +16,7 @@ export function overrideEnvValue(secret: kplus.ISecret, envValue: kplus.ISecret[
   secret.envValue = envValue;
 }
 
-/** Replaces the rendering of an object, and returns that of cdk8s. */
+/** Replaces the rendering of an object, and returns the rendering function of cdk8s. */
 export function overrideToJson(object: ApiObject, toJson: () => object): () => any {
   const render = object.toJson.bind(object);
   object.toJson = toJson;
@@ -67,7 +67,7 @@ export const entriesOfMetadata = (metadata: ApiObjectMetadataDefinition): object
   ...Reflect.get(metadata, 'annotations'),
 });
 
-/** Puts a resolver before those of the app, once. */
+/** Puts a resolver before the resolvers of the app, once. */
 export function prependResolver({ resolvers }: App, resolver: IResolver): void {
   if (!resolvers.includes(resolver)) resolvers.unshift(resolver);
 }

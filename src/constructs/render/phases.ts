@@ -51,7 +51,7 @@ export function editRendered(object: ApiObject, phase: Phase, edit: (json: any) 
   edits.sort((a, b) => PHASES.indexOf(a.phase) - PHASES.indexOf(b.phase));
 }
 
-/** Shows the finished object to `observe`, which recognizes it by identity among those of its chart. */
+/** Shows the finished object to `observe`, which recognizes it by identity among the objects of its chart. */
 export function observeRendered(object: ApiObject, observe: (json: any) => void): void {
   renderingOf(object).observers.push(observe);
 }

@@ -16,7 +16,7 @@ export type ScriptTexts = Map<string, string>;
  * Each file is mounted with `subPath`, so that a probe keeps its script until the checksum has replaced the pod. The
  * volume lists its keys, so that the kubelet waits for a ConfigMap that is applied after the pod.
  *
- * @param texts those of other pods. It gets the scripts of this one
+ * @param texts the scripts of other pods. The scripts of this pod are added to them
  */
 export function mountScripts(pod: Pod, configMap: string, texts: ScriptTexts): void {
   const keys = new Set<string>();

@@ -45,8 +45,8 @@ function sortByPlace(objects: readonly object[]): object[] {
 type Dependencies = ReadonlyMap<object, readonly object[]>;
 
 /**
- * By rendered object, without those of a workload on scripts. cdk8s has by now copied the dependencies of constructs to
- * their objects.
+ * The dependencies of each rendered object, without the dependencies of a workload on scripts. cdk8s has by now copied
+ * the dependencies of constructs to their objects.
  *
  * @param rendered in the order of cdk8s: `chartToKube` in its app.ts
  */

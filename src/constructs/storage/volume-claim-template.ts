@@ -206,7 +206,7 @@ export class VolumeClaimTemplate extends Construct implements kplus.IStorage {
   }
 
   /**
-   * Sets the size of the claims, and leaves that of the template.
+   * Sets the size of the claims, and leaves the size in the template as it is.
    *
    * @internal
    */

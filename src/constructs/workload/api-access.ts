@@ -66,7 +66,7 @@ export function addRights(
 
 interface Subject {
   readonly name: string;
-  /** Default: that of the Role. */
+  /** Default: the namespace of the Role. */
   readonly namespace?: string;
 }
 

@@ -34,8 +34,8 @@ export function restrictedContext(
 }
 
 /**
- * A startup probe that allows an hour for the first start or a recovery; that of cdk8s-plus allows 30 seconds. Without
- * a port there is no probe.
+ * A startup probe that allows an hour for the first start or a recovery; the probe of cdk8s-plus allows 30 seconds.
+ * Without a port there is no probe.
  */
 export function patientStartup(props: kplus.ContainerProps): kplus.Probe | undefined {
   const port = props.portNumber ?? props.port;

@@ -151,7 +151,7 @@ export function ingressRule(object: ApiObject, ports: readonly number[]): object
   return podsRule(podSelector, namespace, ports);
 }
 
-/** @param namespace undefined for that of the policy */
+/** @param namespace undefined for the namespace of the policy */
 export function podsRule(
   podSelector: kplus.k8s.LabelSelector,
   namespace: string | undefined,

@@ -1,7 +1,7 @@
 import * as kplus from '../kplus';
 
 /**
- * The complete selector of a workload. That of cdk8s-plus is a label that depends on the place in the tree
+ * The complete selector of a workload. The selector of cdk8s-plus is a label that depends on the place in the tree
  * (cdk8s#2238).
  */
 export function selectorOf({ matchLabels, matchExpressions }: kplus.Workload): kplus.LabelSelector {

@@ -177,7 +177,7 @@ function tainted(context: ExistingPod, which: string, taint: Taint, node?: strin
   };
 }
 
-/** A patch replaces the whole list of tolerations, so the command needs those of the template. */
+/** A patch replaces the whole list of tolerations, so the command needs the tolerations of the template. */
 function toleration({ workload }: ExistingPod, { key }: Taint): Remedy {
   const tolerations = [...(workload.template?.tolerations ?? []), { key, operator: 'Exists' }];
   const remedy = templateChange(workload, {

@@ -106,7 +106,7 @@ const absentObject: Refusal = (context, error) => {
 
 const ENFORCE = 'pod-security.kubernetes.io/enforce';
 
-/** The checks have changed little, so those of any recent version will do. */
+/** The checks have changed little, so the checks of any recent version will do. */
 const MINOR = 34;
 
 const podSecurity: Refusal = (context, error) => {

@@ -146,7 +146,7 @@ export function generatedSecret(
   const why =
     secret === `${set}-credentials`
       ? `with Credentials.generated(), ${writer}; create it only if the cdk8s app names it as yours`
-      : `${writer}, and that of a login once the servers accept it; do not create it by hand`;
+      : `${writer}, and writes the Secret of a login once the servers accept it; do not create it by hand`;
   const which = `whose Secret ${secret} is not written yet`;
   const writers = podsBeside(context).filter((pod) => databaseOfTask(pod, 'accounts') === set && pod !== context.pod);
   const needsServers = writers.length > 0 && secret.startsWith(`${set}-login-`);

@@ -2,7 +2,7 @@ import type { Sentence } from '../../manifest/diagnostic';
 import { quantityOf } from '../../manifest/quantity';
 import type { LiveContainer } from '../live/pod';
 
-/** The units of Valkey and Redis, as those of Kubernetes: memtoull in util.c. */
+/** The units of Valkey and Redis, as units of Kubernetes: memtoull in util.c. */
 const UNITS: { readonly [unit: string]: string } = {
   '': '',
   'k': 'k',

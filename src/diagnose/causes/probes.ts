@@ -302,7 +302,7 @@ export const readiness: CauseRule = (context) => {
           `what ${name} needs to become ready`,
           ...(stopped === undefined ? [] : [`${stopped.about.name} was scaled to 0 just before it failed`]),
           ...(isClosed
-            ? [`if it listens on another port, correct that of the readinessProbe${thenDelete(context)}`]
+            ? [`if it listens on another port, correct the port of the readinessProbe${thenDelete(context)}`]
             : []),
         ].join('; '),
       ),
@@ -333,6 +333,6 @@ function readinessGate({ pod }: ExistingPod, known: Pick<Cause, 'id' | 'stage' |
     ...known,
     id: 'readiness-gate',
     which: `whose readiness gate ${gates.join(', ')} is not open`,
-    remedy: manualRemedy('the controller that sets this condition, such as that of a load balancer: see its log'),
+    remedy: manualRemedy('the controller that sets this condition, such as a load balancer controller: see its log'),
   };
 }

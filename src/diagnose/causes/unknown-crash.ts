@@ -47,7 +47,7 @@ function suspicions(context: ExistingPod, container: LiveContainer): string[] {
   const lacksGroup = typeof runAsUser === 'number' && fsGroup === undefined && !takesOver && uidOf(pod) !== '';
   const parts: string[] = [];
   if (problem !== undefined) {
-    parts.push(`if the data are still those of ${before}, ${problem.why}: ${problem.instead}`);
+    parts.push(`if the data are still from ${before}, ${problem.why}: ${problem.instead}`);
   }
   if (lacksGroup) parts.push(`if it says "permission denied", the user ${runAsUser} needs securityContext.fsGroup`);
   return parts;

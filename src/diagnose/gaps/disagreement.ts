@@ -21,7 +21,7 @@ export function withDisagreement(
   found: Findings,
   outputs: OtherOutputs,
 ): Findings {
-  // After `--then`, the counts are those of the old spec.
+  // After `--then`, the counts belong to the old spec.
   if (found.state !== 'SETTLED' || live.applied.length > 0) return found;
   const evidence = [...lowCounts(workload, outputs), ...unreadyPods(workload, outputs)];
   if (evidence.length === 0) return found;

@@ -204,7 +204,7 @@ function claimProblem(live: LiveObjects, claim: WrittenObject): Problem | undefi
   return waitsForPod || maySoonBind ? undefined : { reason: phase, message: '' };
 }
 
-/** The names of conditions by convention (kubernetes/community, api-conventions.md), and those of nodes. */
+/** The names of conditions by convention (kubernetes/community, api-conventions.md), and the conditions of nodes. */
 const GOOD = /^(?:Ready|Available|Healthy|Synced|Reconciled)$/;
 const BAD = /(?:Error|Failed|Failure|Degraded|Stalled|Pressure|Unavailable)$/;
 

@@ -53,8 +53,8 @@ const oldestReadyPods = perObject((workload: Workload): JsonObject[] =>
 );
 
 /**
- * The template that ran before that of this pod: that of an older pod that is ready, or else the last one that the
- * workload rolled out. A template in between may never have started.
+ * The template that ran before the template of this pod: the template of an older pod that is ready, or else the last
+ * template that the workload rolled out. A template in between may never have started.
  */
 export function templateBefore({ live, workload, pod }: ExistingPod): PodSpec | undefined {
   const own = revisionOfPod(pod);

@@ -33,7 +33,7 @@ const MESSAGES: readonly Message[] = [
       return {
         name: 'the log',
         state: 'STUCK',
-        what: `is that of a pod which refuses to go on (${refusal.id})`,
+        what: `comes from a pod which refuses to go on (${refusal.id})`,
         steps: refusalSteps(refusal, refusal.namespace ?? namespace),
       };
     },
@@ -93,7 +93,7 @@ const MESSAGES: readonly Message[] = [
     answer: () => ({
       name: 'the log',
       state: 'STUCK',
-      what: `is that of a pod ${which}`,
+      what: `comes from a pod ${which}`,
       steps: [{ words: remedy }],
     }),
   })),
@@ -238,7 +238,7 @@ export const isKnownMessage = (text: string): boolean => MESSAGES.some(({ patter
 /** Tools repeat their messages, with small differences. */
 const MAX_QUOTATIONS = 3;
 
-/** @param states those of the workloads of the input, whose diagnosis may explain a symptom */
+/** @param states the states of the workloads of the input, whose diagnosis may explain a symptom */
 export function answersTo(lines: readonly PastedLine[], states: ReadonlySet<State>): WorkloadDiagnosis[] {
   const answered = lines.flatMap(({ text, where, namespace, below = '', statusOf }) => {
     const message = MESSAGES.find(({ pattern }) => pattern.test(text));

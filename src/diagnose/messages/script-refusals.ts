@@ -192,7 +192,7 @@ function refusalOfProbe(context: ExistingPod, container: LiveContainer): Refusin
   const event = failures.find(({ message }) => readRefusal(message) !== undefined);
   if (event === undefined || container.runsSince === undefined || event.last < container.runsSince) return undefined;
   const [probe] = event.message.split(' ');
-  // In a description, a later failure may be that of another container.
+  // In a description, a later failure may belong to another container.
   const isAmbiguous =
     event.container === '' && liveContainers(pod).filter((each) => !each.isInit && !each.isReady).length > 1;
   const holdsUntil = event.last + (isAmbiguous ? PATIENCE : 0);

@@ -1,5 +1,5 @@
 /**
- * Says of each stated guarantee and each guard of a running StatefulSet whether it holds now. The verdicts are those of
+ * Says of each stated guarantee and each guard of a running StatefulSet whether it holds now. The verdicts come from
  * `prove` and `plan`, with the live objects as their manifests and their cluster.
  */
 import type { Step } from '../../advice/step';

@@ -24,7 +24,7 @@ export interface Awaited {
   readonly cause?: Obstacle;
 }
 
-/** The pod's own cause, or else that of another pod with the same template. */
+/** The pod's own cause, or else the cause of another pod with the same template. */
 function causeAt({ model, causes }: Situation, row: Int32Array, slot: number): Obstacle | undefined {
   const exists = fieldOf(model.layout, row, 0, f.phase(slot)) !== f.ABSENT;
   const applying = causes.filter(

@@ -62,8 +62,8 @@ export function applyNextManifests(
 }
 
 /**
- * Puts manifests without a namespace into that of the running workload, as `kubectl apply -n` does: of the one with
- * their name, or else of the only namespace with pods.
+ * Puts manifests without a namespace into the namespace of the running workload, as `kubectl apply -n` does. That is
+ * the namespace of the workload with their name, or else the only namespace with pods.
  */
 function inNamespaces(next: WrittenManifests, live: WrittenManifests): WrittenManifests {
   const running = Object.values(live)
@@ -119,7 +119,7 @@ function objectAfter(result: Applied): WrittenObject {
   return same(setSpec(before), setSpec(after)) ? old : { ...old, raw };
 }
 
-/** The fields of a manifest over those of a live object, whose status stays. `null` removes a field. */
+/** The fields of a manifest over the fields of a live object, whose status stays. `null` removes a field. */
 function merged(live: Json | undefined, next: Json | undefined): Json | undefined {
   if (!isObject(live) || !isObject(next)) return next === undefined ? live : (next ?? undefined);
   const fields = [...new Set([...Object.keys(live), ...Object.keys(next)])].map((name) => [

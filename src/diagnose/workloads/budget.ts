@@ -38,7 +38,9 @@ export function budgetSteps(workload: Workload, budget: WrittenObject): Step[] {
   if (spec?.maxUnavailable === 1)
     return [
       {
-        words: `see the events of ${budget.name}: it may select pods whose controller has no replicas, such as those of a Job`,
+        words:
+          `see the events of ${budget.name}: it may select pods whose controller has no replicas, ` +
+          'such as the pods of a Job',
       },
     ];
   if (workload.operator !== undefined)

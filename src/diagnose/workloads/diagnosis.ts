@@ -241,7 +241,7 @@ function paused(workload: Workload): Findings | undefined {
   return { state: 'HELD', what: 'is paused: changes of its template do not reach its pods', steps };
 }
 
-/** The pod of a set whose ordinal lies between those of two others. */
+/** The pod of a set whose ordinal lies between the ordinals of two other pods. */
 function skippedPod({ kind, name, pods }: Workload): string | undefined {
   if (kind !== 'StatefulSet') return undefined;
   const ordinals = pods.flatMap((pod) => ordinalIn(objectName(pod)) ?? []).sort((a, b) => a - b);

@@ -56,7 +56,7 @@ function lastKill({ live, name, events }: ExistingPod, container: LiveContainer)
       age: live.now - secondsIn(container.ended.finishedAt),
       remedy:
         cacheRemedy(container) ??
-        'more memory for that container; that of the server is in resources of the StatefulDatabase',
+        'more memory for that container; the memory of the server is in resources of the StatefulDatabase',
     };
   }
   const own = events.filter((event) => container.name === '' || event.container === container.name);

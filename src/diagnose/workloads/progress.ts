@@ -17,7 +17,7 @@ import type { Findings } from '../report';
 
 const STEP_EVENTS = ['Scheduled', 'SuccessfulAttachVolume', 'Pulled', 'Created', 'Started'];
 
-/** @param cause that of the pod which the findings name */
+/** @param cause the cause of the pod that the findings name */
 export function moving(live: LiveObjects, workload: Workload, found: Omit<Findings, 'state'>, cause?: Cause): Findings {
   const { why = [] } = found;
   const steps = [cause?.look ?? [], cause?.remedy?.steps ?? []].flat();

@@ -26,7 +26,7 @@ const COMMON = {
     { if: /^discovery\.type=single-node$/m, why: 'a single node waits for nobody' },
     {
       if: new RegExp(`^node\\.master=false$|${ROLES}(?!.*\\b(?:master|cluster_manager)\\b)`, 'm'),
-      why: 'its masters are those of another StatefulSet',
+      why: 'its masters are in another StatefulSet',
     },
   ],
   probes: [

@@ -12,7 +12,7 @@ const IN_FILES = ['log.dirs', 'log.dir'];
 
 export const CONFLUENT_ON_ARM: Amd64Only = { before: '7.0', source: `${CONFLUENT}, pull request 153` };
 
-/** A property, with its variables in the images of Apache and Confluent, and in that of Bitnami. */
+/** A property, with its variables in the images of Apache and Confluent, and in the image of Bitnami. */
 function namesOf(property: string): string[] {
   const variable = property.toUpperCase().replaceAll('.', '_');
   return [property, `KAFKA_${variable}`, `KAFKA_CFG_${variable}`];

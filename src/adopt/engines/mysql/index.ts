@@ -131,7 +131,7 @@ function replicationPassword(primary: ChartWorkload, prefix: string): SecretKey 
   if (password !== undefined) return password;
   throw new CannotAdopt(
     `StatefulSet ${primary.name} has no password for replication in a Secret. ` +
-      'Put it into the Secret with that of root',
+      'Put it into the Secret that has the password of root',
   );
 }
 

@@ -13,7 +13,9 @@ export interface Setting {
   note(fate: Fate, words?: string): void;
 }
 
-/** The defaults in the my.cnf of the images that differ from those of the servers: `mysql_create_default_config`. */
+/**
+ * The defaults in the my.cnf of the images that differ from the defaults of the servers: `mysql_create_default_config`.
+ */
 const DEFAULTS = { skip_name_resolve: 'ON', max_allowed_packet: '16M', explicit_defaults_for_timestamp: 'ON' };
 
 /** Variables that `mysql_update_custom_config` writes into my.cnf, unless that is mounted. */

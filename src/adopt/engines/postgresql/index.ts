@@ -211,7 +211,7 @@ function noteOtherParameters(
   });
 }
 
-/** Standbys verify the certificate of the primary, which those of the chart do not. */
+/** Standbys verify the certificate of the primary, which the standbys of the chart do not do. */
 function certificateCheck(primary: ChartWorkload, { secret, key }: SecretKey): Step {
   const host = `${primary.name}-0.${primary.spec.serviceName ?? ''}`;
   const get = (field: string): string =>

@@ -106,8 +106,8 @@ function dumpSteps(primary: ChartWorkload, old: OldServer, folder: string): Engi
       move: {
         words:
           'No official image can use this data directory, so restore the dump of the last step into a new one. It ' +
-          'gets the settings of the old one, such as default_text_search_config and those of ALTER SYSTEM, and the ' +
-          'privileges in the schema public. Compare the rows of each table,' +
+          'gets the settings of the old directory, such as default_text_search_config and the settings from ' +
+          'ALTER SYSTEM, and the privileges in the schema public. Compare the rows of each table,' +
           ' the settings and the privileges. The time grows ' +
           'with the data. dump.sql and the old directory, in before-adopt, stay on the PVC until you delete them.',
         script: inlineScript('engines/postgresql/restore.sh', { folder, user: USER }),

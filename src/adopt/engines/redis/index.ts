@@ -248,7 +248,7 @@ function sentinelOf(
   }
   if (!hasPassword || !fileOf('start-scripts', 'start-sentinel.sh').includes('requirepass')) {
     throw new CannotAdopt(
-      `the Sentinels of ${server.name} have no password, and those of the construct need one. ` +
+      `the Sentinels of ${server.name} have no password, and the Sentinels of the construct need a password. ` +
         'Set auth.enabled and auth.sentinel first',
     );
   }

@@ -96,7 +96,7 @@ export function takeSettings(settings: readonly Setting[], own: RegExp): { [name
   return Object.fromEntries(taken);
 }
 
-/** A new Secret, because `helm uninstall` deletes that of the release. */
+/** A new Secret, because `helm uninstall` deletes the Secret of the release. */
 export function newSecret(server: ChartWorkload, kind: 'credentials' | 'tls', keys: string): Props {
   const name = `${emptyDatabaseName(server)}-${kind}`;
   server.ledger.note(server.set, `${kind}SecretName`, 'open', `create the Secret ${name} with ${keys}`, server.path);

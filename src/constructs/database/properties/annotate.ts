@@ -10,7 +10,7 @@ import { factoryCallOf } from '../../validation/factory-call';
 
 /**
  * A subclass may pass on properties of its own, which can be secrets. test/own-databases checks that none of ours is
- * missing. `name` is that of the set, and a construct that moves writes it so that nothing changes.
+ * missing. `name` is the name of the set, and a construct that moves writes it so that nothing changes.
  */
 const NAMES: readonly (keyof StatefulDatabaseProps)[] = [
   'accounts',

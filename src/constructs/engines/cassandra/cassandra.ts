@@ -83,7 +83,7 @@ export interface CassandraOptions {
 /**
  * A Cassandra cluster. See `Engine.cassandra`.
  *
- * The user and the paths are those of the official image.
+ * The user and the paths are the same as in the official image.
  *
  * @see https://github.com/docker-library/cassandra
  */

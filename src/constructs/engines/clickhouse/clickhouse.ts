@@ -66,8 +66,8 @@ export interface ClickhouseOptions {
 /**
  * ClickHouse with Keeper in its first three servers. See `Engine.clickhouse`.
  *
- * The user and the paths are those of the official images. Some of them have no shell, so files and variables configure
- * the server, and the entry point of the images is not used.
+ * The user and the paths are the same as in the official images. Some of them have no shell, so files and variables
+ * configure the server, and the entry point of the images is not used.
  *
  * @see https://github.com/ClickHouse/ClickHouse/tree/master/docker/server
  */

@@ -18,8 +18,8 @@ interface RenderedSet {
 }
 
 /**
- * Puts a container behind those of the user, also behind those that JSON patches add, so that their indexes do not
- * depend on it. Release 1.2.0 had it at index 1. It stays there for patches that fit only that order.
+ * Puts a container behind the user's containers, also behind the containers that JSON patches add, so that their
+ * indexes do not depend on it. Release 1.2.0 had it at index 1. It stays there for patches that fit only that order.
  */
 export function keepBehindUserContainers(workload: StatefulWorkload, helper: kplus.Container): void {
   workload._lastContainer = helper;

@@ -37,7 +37,7 @@ const COPIES = 3;
 /** The largest `int` of Java, about 25 days. */
 const LONGEST_TIMEOUT_MS = 2 ** 31 - 1;
 
-/** Writes all messages to the log of the container. The levels are those of the distribution. */
+/** Writes all messages to the log of the container. The levels are the same as in the distribution. */
 const KAFKA_LOGGING = `appender.console.type=Console
 appender.console.name=console
 appender.console.layout.type=PatternLayout
@@ -86,7 +86,7 @@ export interface KafkaOptions {
 /**
  * A Kafka cluster without ZooKeeper. See `Engine.kafka`.
  *
- * The user and the paths are those of the official image.
+ * The user and the paths are the same as in the official image.
  *
  * @see https://github.com/apache/kafka/tree/trunk/docker/jvm
  */

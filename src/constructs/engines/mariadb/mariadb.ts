@@ -42,7 +42,7 @@ const PORT = clientPorts('mariadb').client;
 /**
  * MariaDB with Galera. See `Engine.mariadb`.
  *
- * The user and the paths are those of the official image.
+ * The user and the paths are the same as in the official image.
  *
  * @see https://github.com/MariaDB/mariadb-docker
  */

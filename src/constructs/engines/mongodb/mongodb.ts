@@ -78,8 +78,8 @@ export interface MongodbOptions {
 /**
  * A replica set of MongoDB. See `Engine.mongodb`.
  *
- * The user and the paths are those of the official image. Its entry point is not used: it would create a user on each
- * server, and a replica set can only be created by servers without data.
+ * The user and the paths are the same as in the official image. Its entry point is not used: it would create a user on
+ * each server, and a replica set can only be created by servers without data.
  *
  * @see https://github.com/docker-library/mongo
  */

@@ -24,8 +24,8 @@ function cacheMebibytes(request: DatabaseRequest): number | undefined {
 }
 
 /**
- * A tenth of the storage, on a new volume. The default of 990 MB or more fills a small volume, and that of at most
- * 50 GB may not last for the dump of a large one: https://www.mongodb.com/docs/manual/core/replica-set-oplog/
+ * A tenth of the storage, on a new volume. The default of 990 MB or more fills a small volume, and the default of at
+ * most 50 GB may not last for the dump of a large volume: https://www.mongodb.com/docs/manual/core/replica-set-oplog/
  */
 export function oplogSize(request: DatabaseRequest): { [name: string]: string } {
   if (!isOn(request, 'logsFollowStorage')) return {};

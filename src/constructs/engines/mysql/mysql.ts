@@ -125,7 +125,7 @@ export interface MysqlOptions {
 /**
  * MySQL with group replication. See `Engine.mysql`.
  *
- * The user and the paths are those of the official image.
+ * The user and the paths are the same as in the official image.
  *
  * @see https://github.com/docker-library/mysql
  */

@@ -71,7 +71,7 @@ export interface RabbitmqOptions {
 /**
  * A RabbitMQ cluster. See `Engine.rabbitmq`.
  *
- * The user and the paths are those of the official image with Ubuntu, not with Alpine.
+ * The user and the paths are the same as in the official image with Ubuntu, not with Alpine.
  *
  * @see https://github.com/docker-library/rabbitmq
  */

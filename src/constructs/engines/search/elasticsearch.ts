@@ -30,7 +30,7 @@ export const ELASTICSEARCH: SearchProduct = {
     users: '_security/user',
     rolesOfUser: 'roles',
     role: (names) => ({ cluster: [LOGIN_ACTION], indices: [{ names, privileges: ['all'] }] }),
-    // The statistics of a server ask for those of allocation.
+    // The statistics of a server ask for the statistics of allocation.
     monitor: { cluster: [...MONITOR_ACTIONS, 'cluster:monitor/allocation/stats'] },
   },
   restoresGlobalState: true,

@@ -134,7 +134,7 @@ export interface ValkeyOptions {
 /**
  * Valkey or Redis, with Sentinel or with a fixed primary. See `Engine.valkey`.
  *
- * The user and the paths are those of the official images of Valkey and Redis.
+ * The user and the paths are the same as in the official images of Valkey and Redis.
  *
  * @see https://github.com/valkey-io/valkey-container
  */
@@ -142,8 +142,8 @@ export class Valkey extends SharedEngine {
   public readonly applicationName: string;
   public readonly image: string;
   /**
-   * A replica needs a primary. With Sentinel it is that of the last run, or one that a majority elects, and the first
-   * start needs all servers.
+   * A replica needs a primary. With Sentinel it is the primary of the last run, or a server that a majority elects, and
+   * the first start needs all servers.
    */
   public readonly readinessModel: ReadinessModel;
   /** A primary waits for its replicas, and flushes its memory to disk. */

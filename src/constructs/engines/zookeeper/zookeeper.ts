@@ -66,7 +66,7 @@ export interface ZookeeperOptions {
 /**
  * A ZooKeeper ensemble. See `Engine.zookeeper`.
  *
- * The user and the paths are those of the official image. Another image may need another `securityContext`.
+ * The user and the paths are the same as in the official image. Another image may need another `securityContext`.
  *
  * @see https://github.com/31z4/zookeeper-docker
  */

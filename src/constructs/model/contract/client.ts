@@ -22,7 +22,7 @@ export interface Client {
   readonly service?: string;
 }
 
-/** The parts of a connection URL. User and password are those of the login. */
+/** The parts of a connection URL. User and password come from the login. */
 export interface UrlParts {
   readonly scheme: string;
   readonly path?: readonly string[];

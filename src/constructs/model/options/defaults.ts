@@ -61,7 +61,7 @@ export function remindOfDefaults(where: IConstruct, defaults: Defaults | undefin
   warn(
     where,
     'defaults is not set',
-    'the database keeps those of release 1.2, which let every pod connect and let it start empty after a loss',
+    'the database keeps the defaults of release 1.2, which let every pod connect and let it start empty after a loss',
     `Write ${NEWEST_DEFAULTS}, and run plan if the database exists. Defaults.V1_2 changes nothing`,
   );
 }

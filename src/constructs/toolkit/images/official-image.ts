@@ -16,7 +16,7 @@ export interface OfficialImage extends ImageFacts {
 
 /**
  * @param image such as `mysql`, or `postgres:17-alpine` if a fact depends on the version: without a tag, the facts are
- * those of the newest one
+ * about the newest version
  */
 export function officialImage(image: string): OfficialImage {
   const facts = imageFactsOf({ name: '', image })!;

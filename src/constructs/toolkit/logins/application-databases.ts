@@ -40,7 +40,7 @@ export function databaseVariables(
   return { ...values({ DATABASES: String(databases.length) }), ...Object.fromEntries(variables) };
 }
 
-/** @throws if there is no such database among those of the engine */
+/** @throws if the engine declares no such database */
 export function declaredDatabase(
   workload: StatefulWorkload,
   databases: readonly ApplicationDatabase[],

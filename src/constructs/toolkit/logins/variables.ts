@@ -71,7 +71,7 @@ export function urlVariables(name: string, user: string, password: SecretKey, se
 }
 
 /**
- * Puts variables before those of a container, which can then refer to them as `$(PGHOST)`.
+ * Puts variables before a container's own variables, which can then refer to them as `$(PGHOST)`.
  *
  * @throws if the container has one of them already
  */
@@ -100,7 +100,7 @@ export function addDefaults(container: Container, variables: readonly Variable[]
   container.env = [...env, ...uniqueVariables(missing)];
 }
 
-/** @throws unless each name is that of a variable, and stands for one setting */
+/** @throws unless each name is a valid name of a variable, and stands for one setting */
 export function requireVariableNames(object: ApiObject, { url, variables = {} }: ConnectOptions): void {
   if (url !== undefined && !VARIABLE_NAME.test(url)) {
     refuse(

@@ -50,7 +50,7 @@ const METRICS_PORT = 9187;
 /**
  * The base class of all modes of PostgreSQL. See `Engine.postgresql`, and `Patroni` for the recommended form.
  *
- * The user and the paths are those of the official images. Another image may need another `securityContext`.
+ * The user and the paths are the same as in the official images. Another image may need another `securityContext`.
  *
  * @see https://github.com/docker-library/postgres
  */
@@ -296,7 +296,7 @@ export abstract class Postgresql extends SharedEngine {
   }
 
   /**
-   * The library's own parameters, which those of the user override.
+   * The library's own parameters, which the user's parameters override.
    *
    * @param replication the settings by which standbys follow the primary
    */

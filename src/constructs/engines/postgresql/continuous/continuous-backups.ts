@@ -37,7 +37,7 @@ const [OWN_FILE, SOURCE_FILE] = ['backups.ini', 'initial-data.ini'];
 /** Running pods read these files of the ConfigMap. */
 export const BUCKET_FILES = [OWN_FILE, SOURCE_FILE];
 
-/** Further files in the data folder. restore.sh deletes those of the source by their prefix. */
+/** Further files in the data folder. restore.sh deletes the source's files by their prefix. */
 const [RESTORE_MARK, LIBC_FILE] = ['cdk8s-stateful-restore', 'cdk8s-stateful-libc'];
 
 /** pgBackRest takes no backup unless the archive_command contains its name. */

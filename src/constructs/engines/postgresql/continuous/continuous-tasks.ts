@@ -62,7 +62,7 @@ function planVerification(
   };
 }
 
-/** Without a key, the identity is that of the servers. */
+/** Without a key, the task uses the identity of the servers. */
 function storeAccess(workload: StatefulWorkload, { bucket }: Repository): TaskPlan['store'] {
   const port = portOf(bucket._spec);
   if (bucket._spec.secretName !== undefined) return { port, hasIdentity: false };

@@ -18,9 +18,9 @@ export function keyUseOf(source: Repository, own: Repository | undefined): KeyUs
 }
 
 /**
- * Empty if the repository needs no file. Those of `initialData` are optional, because pods outlive their source.
+ * Empty if the repository needs no file. The files of `initialData` are optional, because pods outlive their source.
  *
- * @param id that of the volume's construct, which pods with the same keys share
+ * @param id the id of the volume's construct, which pods with the same keys share
  */
 export function keyMounts(
   workload: StatefulWorkload,

@@ -6,7 +6,7 @@ import { FromBackupsOptions } from '../../../model/options/initial-data';
 /** The backups of one database in a bucket. */
 export interface Repository {
   readonly bucket: Bucket;
-  /** That of the database which writes them. */
+  /** The name of the database that writes the backups. */
   readonly name: string;
   readonly encryptionSecretName?: string;
 }

@@ -77,8 +77,9 @@ const SHARED_SETTINGS = {
   failsafe_mode: true,
   // A primary that does not start again, such as one with a full volume, is replaced after this many seconds.
   primary_start_timeout: 30,
-  // Patroni would drop every slot that it does not know, such as that of Debezium or a subscriber: postgresql/slots.py.
-  // So watch-member.sh drops the slot of a removed member, which Patroni creates again for this many seconds.
+  // Patroni would drop every slot that it does not know, such as the slot of Debezium or a subscriber:
+  // postgresql/slots.py. So watch-member.sh drops the slot of a removed member, which Patroni creates again for this
+  // many seconds.
   ignore_slots: [{ type: 'logical' }, { type: 'physical' }],
   member_slots_ttl: 60,
 };

@@ -60,7 +60,7 @@ export interface SplitParameters {
 
 /**
  * @param fixed further names that stay in the pod template
- * @param defaults the names that the library sets there, before those of the user
+ * @param defaults the names that the library sets there, before the names that the user sets
  */
 export function splitParameters(
   { parameters = {}, version }: PostgresqlOptions,
