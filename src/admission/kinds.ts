@@ -52,7 +52,7 @@ export type AdmittedKind =
 export interface Surroundings {
   /** The class that the admission plugin DefaultStorageClass sets in claims without one. */
   readonly defaultStorageClass?: string;
-  /** The feature gates of the API server. @default - those of the last patch release of the version */
+  /** The feature gates of the API server. @default - the gates of the last patch release of the version */
   readonly gates?: Gates;
 }
 

@@ -63,7 +63,7 @@ export interface Profile {
    * later versions no update can change it.
    */
   readonly keepsQualityOfService: boolean;
-  /** Pods may have resources of their own, besides those of their containers (gate PodLevelResources). */
+  /** Pods may have resources of their own, besides the resources of their containers (gate PodLevelResources). */
   readonly podLevelResources: boolean;
   /**
    * An update of a claim is validated twice, which repeats its causes
@@ -71,7 +71,7 @@ export interface Profile {
    */
   readonly validatesClaimsTwice: boolean;
   /**
-   * An update of a Service validates the metadata like those of a new one
+   * An update of a Service validates the metadata like the metadata of a new one
    * (core/validation/validation.go:ValidateServiceUpdate).
    */
   readonly validatesServiceMetadataOnUpdate: boolean;

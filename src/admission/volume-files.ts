@@ -1,6 +1,6 @@
 /**
  * Volumes with files from other objects: core/validation/validation.go:validateKeyToPath, validateDownwardAPIVolumeFile
- * and validateProjectionSources, without those of certificates.
+ * and validateProjectionSources, without the checks of certificate sources.
  */
 import type { FieldError } from './field';
 import { forbidden, invalid, required } from './field';

@@ -69,8 +69,8 @@ function program(invocation: Invocation): Command {
 
 /**
  * Refuses contradictory options: `--faults 1 --faults 2`, or `--cache DIR --no-cache`. Commander would silently take
- * the last one, so that an option appended to those of a script would change what is proved. Repeatable options have a
- * parser (`collect`), and are left out.
+ * the last one, so that an option appended to the options of a script would change what is proved. Repeatable options
+ * have a parser (`collect`), and are left out.
  */
 function refuseRepeatedOptions(command: Command): void {
   const given = new Map<string, string>();

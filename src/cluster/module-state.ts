@@ -271,7 +271,7 @@ export const placeOfPod = new Int32Array(STRIDE);
 export const isMember = new Int32Array(STRIDE);
 /** Whether the name is the regular one of its ordinal. */
 export const isRegular = new Int32Array(STRIDE);
-/** The first place of the same ordinal. Its claims are those of the pod, and their caches are updated together. */
+/** The first place of the same ordinal. Its claims are the claims of the pod, and their caches are updated together. */
 export const ordinalOf = new Int32Array(STRIDE);
 /** Pods in the order in which the cache lists them: by ordinal, then by name. */
 export const listed = new Int32Array(STRIDE);

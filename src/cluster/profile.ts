@@ -150,7 +150,7 @@ function versionWithGates(text: string, gates: Gates): [Version, IsOn] {
   return [version, (gate) => gates[gate] ?? isOnByDefault(gate, version)];
 }
 
-/** The switches that every `Problem` of this version has. The parameters are those of `profileOf`. */
+/** The switches that every `Problem` of this version has. The parameters are the parameters of `profileOf`. */
 export const stepSwitchesOf = (text: string, gates: Gates = {}): StepSwitches =>
   stepSwitches(...versionWithGates(text, gates));
 

@@ -29,7 +29,7 @@ export interface ClusterNode {
   readonly allocatable: { readonly [resource: string]: Quantity };
   /** Present for a Node object with a status, which lists each device and each size of huge pages that it has. */
   readonly listsDevices?: true;
-  /** An assumed node: every label other than those of node and zone has whatever value a selector needs. */
+  /** An assumed node: every label other than the labels of node and zone has whatever value a selector needs. */
   readonly anyLabels?: true;
 }
 

@@ -26,8 +26,8 @@ export interface Where {
 }
 
 /**
- * The cluster that the options describe; their version and gates override those of the profile. Throws a RequestError
- * for invalid options.
+ * The cluster that the options describe; their version and gates override the version and gates of the profile. Throws
+ * a RequestError for invalid options.
  */
 export function whereOf({ cluster, ...options }: ClusterOptions): Where {
   if (cluster === undefined) return { kubernetes: kubernetesOf(options), ...remarksOn(options.kubernetes) };

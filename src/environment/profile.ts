@@ -27,7 +27,7 @@ import {
 import type { Quantity } from '../manifest/quantity';
 import type { ManifestFile } from '../manifest/read';
 
-/** Limits of storage classes and of taints on a node, far above those of real clusters. */
+/** Limits of storage classes and of taints on a node, far above the counts in real clusters. */
 export const MAX_STORAGE_CLASSES = 100;
 const MAX_TAINTS = 20;
 /** The most existing volumes: each is a separate place in every state. */

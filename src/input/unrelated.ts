@@ -8,7 +8,7 @@ import { podLabels } from '../manifest/workloads';
 
 /**
  * In a repository, a removed API version fails a run only for a StatefulSet, its budget or its autoscaler. The same
- * file can have hundreds of other objects, such as those of a service mesh.
+ * file can have hundreds of other objects, such as the objects of a service mesh.
  */
 export function withUnrelatedAsWarnings<R extends ReadResult>(read: R): R {
   const { removed = [], manifests } = read;

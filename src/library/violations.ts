@@ -35,7 +35,10 @@ const resourceAt = (resourceName: string, where?: Location, note = ''): Resource
   manifestPath: where?.file ?? '',
 });
 
-/** cdk8s-cli looks up the construct by the resource's name. If objects share it, the entry may be that of another kind. */
+/**
+ * cdk8s-cli looks up the construct by the resource's name. If objects share it, the entry may belong to another
+ * kind.
+ */
 function resourceOf(set: SetReport, metadata: ConstructMetadata, where = set.where): Resource {
   const {
     name,

@@ -57,7 +57,7 @@ export const START_EMPTY_ANNOTATION = 'cdk8s-stateful/start-empty';
 /** The engine of a `StatefulDatabase`, such as `postgresql`. Advice for such a set names its properties. */
 export const ENGINE_ANNOTATION = 'cdk8s-stateful/engine';
 
-/** The `defaults` of a `StatefulDatabase`, such as `1.3`. Absent for those of 1.2 and earlier. */
+/** The `defaults` of a `StatefulDatabase`, such as `1.3`. Absent for the defaults of 1.2 and earlier. */
 export const DEFAULTS_ANNOTATION = 'cdk8s-stateful/defaults';
 
 /** The volume with the certificate of a `StatefulDatabase`, in every release. */

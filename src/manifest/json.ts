@@ -24,7 +24,7 @@ export function isObject(value: Json | undefined): value is JsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** Merges maps at any depth. Other values of the second object replace those of the first. */
+/** Merges maps at any depth. Other values of the second object replace the values of the first object. */
 export function deepMerge(first: JsonObject, second: JsonObject): JsonObject {
   const fields = new Map(Object.entries(first));
   for (const [name, value] of Object.entries(second)) {

@@ -41,8 +41,8 @@ export function removalOf(apiVersion: string, kind: string): Removal | undefined
 }
 
 /**
- * Returns a function that says whether the objects of a type have to be parsed: those of modelled, removed and misspelt
- * types. It remembers its answers.
+ * Returns a function that says whether the objects of a type have to be parsed: the objects of modelled, removed and
+ * misspelt types. It remembers its answers.
  */
 export function typeFilter(): (type: Type) => boolean {
   const known = new Map<string, boolean>();

@@ -26,7 +26,7 @@ export interface WrittenObject {
   readonly scriptDamage?: ScriptDamage;
   /**
    * The location of a field, such as `at('spec', 'template', 'spec', 'containers', 0)`. A field that is not written has
-   * that of its nearest parent.
+   * the location of its nearest parent.
    */
   at(...path: (string | number)[]): Location;
 }

@@ -128,8 +128,8 @@ export function mistakeIn({ apiVersion, kind }: Type): Mistake | undefined {
 }
 
 /**
- * At most one letter in five may be wrong, so that Role does not match Node. Of equally similar types, that of the same
- * version wins.
+ * At most one letter in five may be wrong, so that Role does not match Node. Of equally similar types, the type of the
+ * same version wins.
  */
 function nearestType(apiVersion: string, kind: string): Type | undefined {
   // Input methods for Chinese and Japanese write wide letters, which look nearly the same.

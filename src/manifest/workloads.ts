@@ -55,7 +55,7 @@ export const allContainers = ({ containers, initContainers = [] }: PodSpec): Con
   ...initContainers,
 ];
 
-/** The claims that the volumes of a pod name, without those of claim templates. */
+/** The claims that the volumes of a pod name, without the claims of claim templates. */
 export const claimNames = ({ volumes = [] }: PodSpec): string[] =>
   volumes.flatMap(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName || []);
 

@@ -43,7 +43,7 @@ export interface RepositoryPlanOptions extends PlanOptions {
    * Finds objects in the parts of the repository that the change does not touch, such as the custom resources of a
    * removed definition, or the claims in a removed Namespace.
    *
-   * @default - there are no other objects than those of the units
+   * @default - there are no other objects than the objects of the units
    */
   readonly untouched?: Untouched;
   /** @default - the units are all that has changed */
@@ -107,7 +107,7 @@ const asChecked = ({ unchecked: _unchecked, hasSchema: _hasSchema, ...row }: Obj
 
 /**
  * The part of the plan that comes before any object is applied: charts refuse values, and install CRDs. The schemas are
- * those of the CRDs that the cluster has by then.
+ * the schemas of the CRDs that the cluster has by then.
  */
 function planReleases(
   units: readonly PlanUnit[],

@@ -243,7 +243,7 @@ export interface SetPlan {
   readonly internal?: {
     /** The pods run a known database. */
     readonly isDatabase?: true;
-    /** The row is that of a `StatefulDatabase` whose manifests carry its properties. */
+    /** The row belongs to a `StatefulDatabase` whose manifests carry its properties. */
     readonly isInOwnWords?: true;
     /** The library wrote the pods, and its tests start them. Texts raise no doubt about that start. */
     readonly isTested?: true;

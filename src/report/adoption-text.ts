@@ -97,7 +97,7 @@ function summary({ sets, name, construct, namespace, ownMeans }: Adoption): stri
   return `${old} ${sets.length === 1 ? 'becomes' : 'become'} ${result}.`;
 }
 
-/** Fields with the same words share a paragraph, also those of several objects. */
+/** Fields with the same words share a paragraph, also fields of several objects. */
 function entries(all: readonly Entry[]): string[] {
   return [...groupedBy(all, ({ words }) => words).values()].flatMap((group) => [
     ...[...groupedBy(group, ({ object }) => object).values()].flatMap((fields) =>

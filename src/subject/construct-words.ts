@@ -9,10 +9,10 @@ type Written = Pick<Pods, 'manifest'>;
 /** `database` is a StatefulDatabase, `workload` a StatefulWorkload, and `plus` any workload of cdk8s-plus. */
 export type Author = 'database' | 'workload' | 'plus';
 
-/** The selectors of cdk8s-plus have this label, and those of a StatefulWorkload never do. */
+/** The selectors of cdk8s-plus have this label, and the selectors of a StatefulWorkload never do. */
 const PATH_LABEL = 'cdk8s.io/metadata.addr';
 
-/** Undefined for other manifests, and for those of a database of an earlier release. */
+/** Undefined for other manifests, and for the manifests of a database of an earlier release. */
 export function authorOf(set: Written): Author | undefined {
   const database = databaseOf(set);
   if (database !== undefined) return database.properties === undefined ? undefined : 'database';

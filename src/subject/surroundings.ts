@@ -41,7 +41,7 @@ export interface Surroundings {
 
 const templateLabels = (set: ManifestObject<StatefulSet>) => set.object.spec.template.metadata?.labels;
 
-/** Whether a Service has no virtual address, so that its name resolves to those of the pods. */
+/** Whether a Service has no virtual address, so that its name resolves to the addresses of the pods. */
 export const isHeadless = ({ object: { spec } }: ManifestObject<Service>): boolean =>
   spec.type === 'ClusterIP' && spec.clusterIP === 'None';
 

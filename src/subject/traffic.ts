@@ -28,7 +28,7 @@ interface Rule {
 }
 
 const DNS_PORTS = [53, 5353, 'dns', 'dns-tcp'];
-/** Those of managed clusters, kubeadm, minikube and MicroK8s. */
+/** The ports of the API server in managed clusters, kubeadm, minikube and MicroK8s. */
 const API_PORTS = [443, 6443, 8443, 16443, 'https'];
 const NAMESPACE_NAME = 'kubernetes.io/metadata.name';
 

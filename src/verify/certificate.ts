@@ -35,7 +35,7 @@ import { ALL_REDUCTIONS } from '../cluster/reductions';
 /** The supported format. */
 export const CERTIFICATE_VERSION = 1;
 
-/** Limits far above those of any real certificate. */
+/** Limits far above the sizes in any real certificate. */
 const MOST = 1_000_000;
 const MOST_STATES = 2_000_000;
 const MOST_ZONES = 10_000;

@@ -69,8 +69,8 @@ const asSmall = (verdict: Claim['verdict'], own: number, replicas: number): numb
   verdict === 'REFUTED' && replicas >= 1 && replicas < own ? replicas : own;
 
 /**
- * The fields in which a problem differs from that of the manifest in this scenario, or from the nearest of several
- * possible ones. Undefined for an unknown scenario.
+ * The fields in which a problem differs from the problem of the manifest in this scenario, or from the nearest of
+ * several possible problems. Undefined for an unknown scenario.
  */
 export function differences(header: Header, claim: Claim, problem: Problem): string[] | undefined {
   const { set, scenario, verdict } = claim;

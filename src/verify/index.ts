@@ -36,7 +36,7 @@ export interface Verification {
   readonly otherwise?: readonly string[];
   /** Present if the proof or the manifests have nodes or volumes of which the certificate has no digest. */
   readonly lacksCluster?: true;
-  /** StatefulSets without any statement, such as those of another shard. */
+  /** StatefulSets without any statement, such as the StatefulSets of another shard. */
   readonly unclaimed: readonly string[];
   /** 0 every statement holds, 1 something is wrong, 3 something is not verified or is undecided, or a set has no statement. */
   readonly exitCode: number;
@@ -90,7 +90,7 @@ function objectionBefore(certificate: Certificate, claim: Claim): Judged | undef
   if (differing === undefined) return unknown('this checker does not know the scenario');
   return differing.length === 0
     ? undefined
-    : wrong(`its problem is not that of the manifest in this scenario: ${differing.join(', ')}`);
+    : wrong(`its problem is not the problem of the manifest in this scenario: ${differing.join(', ')}`);
 }
 
 function refutedBy({ problems, runs, behaviours }: Certificate, run: number, { guarantee }: Claim): Judged {

@@ -32,8 +32,8 @@ function canonical(value: Json | undefined): string {
 }
 
 /**
- * The differences between these manifests and those of the certificate: every object must have the certified digest,
- * and there must be no others.
+ * The differences between these manifests and the manifests of the certificate: every object must have the certified
+ * digest, and there must be no others.
  */
 export function otherObjects(
   { objects, clusterObjects }: Header,

@@ -155,7 +155,7 @@ test('a false claim is reported with exit code 1', () => {
   const { exitCode, out } = run('verify', file);
   expect(exitCode).toBe(1);
   expect(out).toContain(
-    'WRONG         PROVED   boot/completes            restart-all: its problem is not that of the\n',
+    'WRONG         PROVED   boot/completes            restart-all: its problem is not the problem of\n',
   );
   expect(out).toContain('Exit 1: the certificate does not hold (wrong: 1 of 1 statement).');
 });

@@ -56,7 +56,9 @@ describe('fewer replicas', () => {
     const problems = genuine.problems.map((problem) => ({ ...problem, readiness: READY_PREDECESSOR }) as const);
     const claims = genuine.claims.map((claim) => ({ ...claim, guarantee: 'availability/quorum' }));
     for (const forged of [{ problems }, { claims }]) {
-      expect(findings({ ...genuine, ...forged })).toEqual([expect.stringContaining('is not that of the manifest')]);
+      expect(findings({ ...genuine, ...forged })).toEqual([
+        expect.stringContaining('is not the problem of the manifest'),
+      ]);
     }
   });
 });

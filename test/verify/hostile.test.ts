@@ -185,6 +185,8 @@ test('a problem that is too large for the step functions is refused or wrong', (
     return;
   }
   expect(
-    found.claims.every(({ why }) => why?.startsWith('its problem is not that of the manifest in this scenario: ')),
+    found.claims.every(({ why }) =>
+      why?.startsWith('its problem is not the problem of the manifest in this scenario: '),
+    ),
   ).toBe(true);
 });

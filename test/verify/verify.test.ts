@@ -204,10 +204,10 @@ describe('a refutation with fewer replicas than the set has', () => {
     const { certificate, at } = certified('claim-deleted');
     expect(resultOf(certificate, at)).toBe('verified: undefined');
     expect(resultOf(withFields(certificate, { replicas: 0 }), at)).toBe(
-      'wrong: its problem is not that of the manifest in this scenario: slots, replicas, peers',
+      'wrong: its problem is not the problem of the manifest in this scenario: slots, replicas, peers',
     );
     expect(resultOf(withFields(certificate, { podManagementPolicy: 'OrderedReady' }), at)).toBe(
-      'wrong: its problem is not that of the manifest in this scenario: parallel',
+      'wrong: its problem is not the problem of the manifest in this scenario: parallel',
     );
   });
 
@@ -219,7 +219,7 @@ describe('a refutation with fewer replicas than the set has', () => {
         changed(certificate, 'problems', problem, ({ peers }) => ({ peers: peers + 1 })),
         at,
       ),
-    ).toBe('wrong: its problem is not that of the manifest in this scenario: peers');
+    ).toBe('wrong: its problem is not the problem of the manifest in this scenario: peers');
   });
 });
 
@@ -437,7 +437,7 @@ describe('the checker finds', () => {
         ({ verdict, scenario }) => verdict === 'PROVED' && scenario !== 'every replica count',
       );
       expect(found.map(({ why }) => why)).toEqual(
-        found.map(() => 'its problem is not that of the manifest in this scenario: slots, replicas, peers'),
+        found.map(() => 'its problem is not the problem of the manifest in this scenario: slots, replicas, peers'),
       );
       expect(found.length).toBeGreaterThan(2);
     }
@@ -449,8 +449,8 @@ describe('the checker finds', () => {
     );
     const of = (replicas: number) =>
       check(changed(GENUINE, 'sets', 0, ({ fields }) => ({ fields: { ...fields, replicas } }))).claims[refuted];
-    expect(of(1).why).toBe('its problem is not that of the manifest in this scenario: slots, replicas, peers');
-    expect(of(0).why).toBe('its problem is not that of the manifest in this scenario: slots, replicas, peers');
+    expect(of(1).why).toBe('its problem is not the problem of the manifest in this scenario: slots, replicas, peers');
+    expect(of(0).why).toBe('its problem is not the problem of the manifest in this scenario: slots, replicas, peers');
     expect(of(2)).toMatchObject({ found: 'verified' });
     // The set has three replicas, and the run is that of the same manifest with two.
     expect(of(3)).toMatchObject({ found: 'verified', replicas: 2 });
@@ -473,7 +473,7 @@ describe('the checker finds', () => {
         : answer,
     );
     expect(objections(verify(harmless, sha256))).toEqual([
-      'wrong: its problem is not that of the manifest in this scenario: faults',
+      'wrong: its problem is not the problem of the manifest in this scenario: faults',
     ]);
     const unedited = certify(INPUT, OPTIONS, (answer) =>
       answer.verdict === 'PROVED' && answer.scenario === 'bad-roll-then-fix'
@@ -481,7 +481,7 @@ describe('the checker finds', () => {
         : answer,
     );
     expect(objections(verify(unedited, sha256))).toContain(
-      'wrong: its problem is not that of the manifest in this scenario: templates, edits',
+      'wrong: its problem is not the problem of the manifest in this scenario: templates, edits',
     );
   });
 
@@ -497,7 +497,9 @@ describe('the checker finds', () => {
       objections(check(changed(GENUINE, 'sets', 0, ({ fields }) => ({ fields: { ...fields, whenScaled: 'Retain' } })))),
     ).toEqual(
       expect.arrayContaining([
-        expect.stringMatching(/^wrong: its problem is not that of the manifest in this scenario: whenScaledDelete/),
+        expect.stringMatching(
+          /^wrong: its problem is not the problem of the manifest in this scenario: whenScaledDelete/,
+        ),
       ]),
     );
   });
@@ -515,7 +517,7 @@ describe('the checker finds', () => {
   test('a claim that refers to the evidence of another', () => {
     const proved = claimOf('storage/kept');
     expect(objections(check(changed(GENUINE, 'claims', proved, () => ({ scenario: 'roll-image' }))))).toEqual([
-      'wrong: its problem is not that of the manifest in this scenario: settled, templates, edits',
+      'wrong: its problem is not the problem of the manifest in this scenario: settled, templates, edits',
     ]);
     expect(objections(check(changed(GENUINE, 'claims', proved, () => ({ verdict: 'REFUTED' }))))).toEqual([
       'wrong: the certificate has no evidence that it is REFUTED',

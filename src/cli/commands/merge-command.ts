@@ -14,7 +14,10 @@ export interface MergeFlags {
 /** The largest report of a shard: about the longest string that Node.js can hold. */
 const MAX_REPORT_BYTES = 500 * 2 ** 20;
 
-/** `merge`: one report from those of all shards. It does not read the manifests, so the text shows no source lines. */
+/**
+ * `merge`: one report from the reports of all shards. It does not read the manifests, so the text shows no source
+ * lines.
+ */
 export function mergeCommand(paths: readonly string[], flags: MergeFlags, terminal: Terminal): number {
   const outputs = parseOutputs(flags.output ?? [], REPORT_FORMATS);
   checkOutputs(outputs, paths);

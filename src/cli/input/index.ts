@@ -92,7 +92,8 @@ export interface Reading extends Pick<RepositoryOptions, 'fetch' | 'progress'> {
 }
 
 /**
- * In CI the setting `fetch` does not count: the file can be that of a pull request, which would choose all addresses.
+ * In CI the setting `fetch` does not count: the file can be the settings file of a pull request, which would choose all
+ * addresses.
  */
 export function readingOf(
   flags: SettingsFlags & Pick<ExplorerFlags, 'cache'>,

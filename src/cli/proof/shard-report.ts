@@ -22,8 +22,8 @@ const SHARD = '\n  "shard": {';
 const digestLine = (digest: string): string => `\n    "digest": "${digest}",`;
 
 /**
- * The JSON of a report. That of a shard includes the digest of all its other bytes, by which `merge` detects accidental
- * changes, not deliberate ones.
+ * The JSON of a report. The JSON of a shard includes the digest of all its other bytes, by which `merge` detects
+ * accidental changes, not deliberate ones.
  */
 export function* sealedParts(report: Report): Generator<string> {
   const hash = createHash('sha256');

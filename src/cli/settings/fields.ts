@@ -69,7 +69,7 @@ export interface SettingsFile {
 }
 
 export const RULES: readonly string[] = [...GUARANTEES.map(({ id }) => id), ...STATED_IDS];
-/** The rules that can be accepted. Those of `plan` are among them; their severity cannot be changed. */
+/** The rules that can be accepted. The rules of `plan` are among them; their severity cannot be changed. */
 export const ACCEPTABLE: readonly string[] = [...RULES, ...PLAN_RULES.map((rule) => `plan/${rule}`)];
 
 const unknownRule =

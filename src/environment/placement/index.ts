@@ -171,8 +171,8 @@ const NO_STORAGE: Omit<Storage, 'places'> = {
 
 /**
  * Combines the storage of several claim templates: one claim stands for all of a pod, so its volume can be mounted
- * where all of them can. Claims that bind immediately do so separately, but provisioners put those of one pod into one
- * zone (external-provisioner, controller/topology.go:getPVCNameHashAndIndexOffset).
+ * where all of them can. Claims that bind immediately do so separately, but provisioners put the claims of one pod into
+ * one zone (external-provisioner, controller/topology.go:getPVCNameHashAndIndexOffset).
  */
 function combineStorage(all: readonly Storage[], nodes: readonly ClusterNode[], notes: string[]): Storage {
   const everywhere = (1 << nodes.length) - 1;

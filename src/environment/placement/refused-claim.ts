@@ -36,7 +36,7 @@ export function refusalOf(subject: InCluster, template: JsonObject): RefusedClai
 /**
  * Whether and why a class makes no volume for the spec of a claim: kubernetes-csi/external-provisioner,
  * controller.go:Provision ("claim Selector is not supported") and GetVolumeCapabilities; the drivers' own answers are
- * those of the table of provisioners.
+ * taken from the table of provisioners.
  */
 export function refusalBy(storageClass: StorageClass, claim: PersistentVolumeClaimSpec): RefusedClaim | undefined {
   const { name, provisioner = 'its provisioner', accessModes, sharesBlocks, volumeBindingMode } = storageClass;

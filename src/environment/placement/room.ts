@@ -77,7 +77,7 @@ function containerRequests(pod: PodSpec): Amounts {
 }
 
 /**
- * Resources of the whole pod replace those of its containers (PodRequests; defaults:
+ * Resources of the whole pod replace the resources of its containers (PodRequests; defaults:
  * core/v1/defaults.go:defaultPodRequests).
  */
 function podLevelRequests({ resources }: PodSpec, ofContainers: Amounts): Amounts {

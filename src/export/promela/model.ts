@@ -34,7 +34,7 @@ export interface Model {
   readonly mostWrites: number;
 }
 
-/** Fields of the set, with their names in the model and those of the cached copies. */
+/** Fields of the set, with their names in the model and the fields of the cached copies. */
 export const SET_FIELDS: readonly { readonly name: string; readonly field: number; readonly view: number }[] = [
   { name: 'replicas', field: f.REPLICAS, view: f.VIEW_REPLICAS },
   { name: 'partition', field: f.PARTITION, view: f.VIEW_PARTITION },

@@ -154,7 +154,7 @@ function canBeReady({ readiness, names, slots, peers }: Problem): string {
 const ADD_PEER = '-> peers_of_last_run[p] = peers_of_last_run[p] | (1 << j)';
 const FALL_BEHIND = '&& peers_of_last_run[j] == 0 -> peers_of_last_run[p] = 1';
 
-/** A member remembers the peers of its last run, unless it still waits for those of an earlier one. */
+/** A member remembers the peers of its last run, unless it still waits for the peers of an earlier run. */
 export const rememberPeers = ({ peers, problem }: Model): string =>
   when(
     peers,

@@ -8,7 +8,7 @@ export function constants({ problem, claimsGo }: Model): string {
 #define SLOTS ${problem.slots}
 ${when(
   problem.claims > 0,
-  `/* claims of each ordinal: those of ordinal p are numbered from p * CLAIMS on */
+  `/* claims of each ordinal: the claims of ordinal p are numbered from p * CLAIMS on */
 #define CLAIMS ${problem.claims}`,
 )}
 

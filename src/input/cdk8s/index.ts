@@ -122,7 +122,7 @@ interface SynthesisContext {
   readonly mayRun: boolean;
   /** Whether the change adds the first app, and that must not run. */
   readonly isFirst: boolean;
-  /** Those of the new version. */
+  /** The file names of the new version. */
   readonly files: readonly string[];
   readonly install?: Installer;
   readonly terminal: Progress;

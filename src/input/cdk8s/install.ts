@@ -11,7 +11,7 @@ export const INSTALL_COMMANDS: Readonly<Record<string, string>> = {
   'bun.lock': 'bun install --frozen-lockfile',
 };
 
-/** Undefined if the copy lacks this lock file, or if it is that of another package manager. */
+/** Undefined if the copy lacks this lock file, or if it is the lock file of another package manager. */
 export const installCommandFor = (tree: string, lock: string): string | undefined =>
   existsSync(join(tree, lock)) ? INSTALL_COMMANDS[posix.basename(lock)] : undefined;
 

@@ -60,7 +60,7 @@ const LIBRARY = 'cdk8s-stateful';
 const importsLibrary = (tree: string, folder: string, files: readonly string[]): boolean =>
   files.some((name) => isBelow(folder, name) && /["']cdk8s-stateful["']/.test(readText(tree, name)));
 
-/** A package of the app whose installed version is not that of the lock file. */
+/** A package of the app whose installed version is not the version in the lock file. */
 export function outdatedPackage({ folder }: App, tree: string, lock: string): string | undefined {
   const locked = lockedVersions(readText(tree, lock));
   return [...usedIn(packageIn(readText(tree, posix.join(folder, PACKAGE)))), LIBRARY].find((name) => {

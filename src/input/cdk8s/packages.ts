@@ -31,7 +31,7 @@ export function linkPackages(root: string, tree: string, { packages, apps }: Fol
   }
 }
 
-/** Workspaces are links to packages of the repository. In the copy, they lead to those of the copy. */
+/** Workspaces are links to packages of the repository. In the copy, they lead to the packages of the copy. */
 function linkModules(from: string, to: string, trees: { readonly root: string; readonly tree: string }): void {
   mkdirSync(to, { recursive: true });
   for (const name of readdirSync(from)) {

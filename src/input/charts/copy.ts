@@ -103,7 +103,7 @@ function vendoredIn(folder: string, own: readonly string[], { objectsAt }: Reade
   return (name) => packed.includes(name) || unpacked.includes(name);
 }
 
-/** Undefined if the dependency has no address, or that of a folder without a chart. */
+/** Undefined if the dependency has no address, or has the address of a folder without a chart. */
 function openDependency(
   dependency: ChartDependency,
   locked: readonly ChartDependency[],

@@ -33,7 +33,7 @@ export function chartIn(
 
 /** Such as `values-prod.yaml`, `values.prod.yaml`, `prod.values.yaml` and `values/prod.yaml`. */
 const ENVIRONMENT = /^(?:values[-._][^/]+|[^/]+[-._]values|(?:values|envs?|environments)\/[^/]+)\.ya?ml$/;
-/** Files with such names are templates for people, or are added to those of an environment. */
+/** Files with such names are templates for people, or are added to the values of an environment. */
 const NO_ENVIRONMENT =
   /(?:^|[-._/])(?:examples?|samples?|template|schema|secrets?|enc|sops|common|global|base|defaults?|shared)[-._]/i;
 

@@ -36,7 +36,7 @@ const isAtOrBelow = (prefix: string, address: string): boolean =>
 /**
  * A host alone is not enough: anybody can publish an index on a shared one, and an index can name any address. So an
  * address stands for the same repository. In a registry it also stands for the other charts of its folder, and a file
- * for those of its project, because the version is part of its path.
+ * stands for the files of its project, because the version is part of its path.
  */
 function covers(known: Source, source: Source, address: string): boolean {
   const own = addressOf(known);

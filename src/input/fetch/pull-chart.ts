@@ -139,7 +139,9 @@ function loadIndex(url: string, context: HelmContext, relay: Login | undefined):
   return added.reason === undefined ? readFileSync(join(context.folder, INDEX_FILE), 'utf8') : added;
 }
 
-/** The chart in a registry at which an index points, as that of Bitnami does. The registry has a login of its own. */
+/**
+ * The chart in a registry at which an index points, as the index of Bitnami does. The registry has a login of its own.
+ */
 function findInRegistry({ name, version }: ChartSource, index: string, context: HelmContext): ChartSource | undefined {
   const search = runHelm(context, ['search', 'repo', '--output=json', `--version=${version}`]);
   if (search.reason !== undefined) return undefined;

@@ -71,7 +71,7 @@ export function addressOf(source: Source): string | undefined {
   const { protocol, host, hostname, pathname } = new URL(url);
   const scheme = Object.hasOwn(SCHEMES[source.kind], protocol) ? SCHEMES[source.kind][protocol] : undefined;
   if (scheme === undefined || host === '') return undefined;
-  // The port of SSH is not that of HTTPS.
+  // The port of SSH is not the port of HTTPS.
   const server = protocol === 'ssh:' ? hostname : host;
   return `${scheme}//${server.toLowerCase()}${pathname.replace(/\/+$/, '')}`;
 }

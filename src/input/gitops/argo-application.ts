@@ -57,7 +57,7 @@ export function argoSource({ repoURL = '', targetRevision = '', chart }: ArgoSou
 interface ApplicationContext {
   readonly name: string;
   readonly sources: readonly ArgoSource[];
-  /** Its `target` is the cluster, or empty for that of Argo CD. */
+  /** Its `target` is the cluster, or empty for the cluster of Argo CD. */
   readonly declared: Declared & Required<Pick<Declared, 'target' | 'reads'>>;
   readonly reader: Reader;
 }

@@ -1,6 +1,6 @@
 /**
  * The expressions that Flux fills in, such as `${NAME:=default}` (https://github.com/fluxcd/pkg/tree/main/envsubst).
- * They differ from those of a shell. test/input/envsubst.suite.ts compares this file with `flux envsubst`.
+ * They differ from the expressions of a shell. test/input/envsubst.suite.ts compares this file with `flux envsubst`.
  */
 import { matchingPrefixes } from '../units/glob';
 import type { Variables } from '../units/unit';

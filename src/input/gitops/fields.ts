@@ -99,7 +99,7 @@ const GENERATOR: FieldTable = {
   irrelevant: 'git.requeueAfterSeconds',
 };
 
-/** The fields of the template are those of each generated Application. */
+/** The fields of the template are the fields of each generated Application. */
 const APPLICATION_SET: FieldTable = {
   read: `template templatePatch goTemplate syncPolicy.{applicationsSync,preserveResourcesOnDeletion}
     generators.matrix.{template,generators.matrix}`,

@@ -16,7 +16,7 @@ export interface ApplicationParameters {
   readonly values: JsonObject;
   /** The files that they come from. */
   readonly reads: readonly string[];
-  /** The generator's own template, which overrides that of the set. */
+  /** The generator's own template, which overrides the template of the set. */
   readonly template?: JsonObject;
 }
 
@@ -81,7 +81,7 @@ export function mapsIn(name: string, yaml: string, reads: readonly string[] = []
 const listParameters = ({ elements = [], elementsYaml = '' }: ArgoListGenerator): ApplicationParameters[] =>
   [...elements, ...mapsIn('elementsYaml', elementsYaml)].map((values) => ({ values, reads: [] }));
 
-/** The second generator may use the parameters of the first, and those of the first win. */
+/** The second generator may use the parameters of the first, and the parameters of the first win. */
 function matrixParameters(
   { generators = [] }: ArgoMatrixGenerator,
   context: GeneratorContext,

@@ -67,7 +67,10 @@ function findTargets(context: ReleaseContext): Target[] {
   );
 }
 
-/** The state of a file, and those of its `helmfiles`. One that has other environments is left out, as helmfile does. */
+/**
+ * The state of a file, and the states of its `helmfiles`. A file that has other environments is left out, as helmfile
+ * does.
+ */
 function statesOf(
   file: string,
   environment: string,

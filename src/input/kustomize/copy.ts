@@ -44,7 +44,7 @@ const filesOfPlugins = (kustomization: Kustomization, files: RepositoryFiles): s
     .flatMap((reference) => documentsOf(reference, kustomization, files))
     .flatMap(filesOfPlugin);
 
-/** Replaces each name of a file. That of a generator's file is also the key of its content. */
+/** Replaces each name of a file. The name of a generator's file is also the key of its content. */
 function withReferences(raw: JsonObject, replace: (reference: string, isKey?: boolean) => string): Json {
   const name = (value: Json): Json => (typeof value === 'string' ? replace(value) : value);
   const keyed = (value: Json): Json =>

@@ -62,8 +62,9 @@ export function generatorFiles({ files = [], envs = [], env }: KustomizeGenerato
 }
 
 /**
- * Adds the fields of a Flux Kustomization or an Argo CD Application, as these do before they build: texts replace those
- * of the file, lists are appended, and an entry for an image or a number of replicas replaces that of the same name.
+ * Adds the fields of a Flux Kustomization or an Argo CD Application, as these do before they build: texts replace the
+ * texts of the file, lists are appended, and an entry for an image or a number of replicas replaces the entry of the
+ * same name.
  */
 export function applyEdits({ file, raw, fields }: Kustomization, edits: JsonObject): Kustomization {
   const added = typed(edits, 'KustomizationFile');
@@ -114,7 +115,7 @@ export function reachOf(root: Kustomization, inFolder: (folder: string) => Kusto
   return { kustomizations: [...found.values()], objects: [...objects], files: [...objects, ...changes] };
 }
 
-/** References to local files and folders, as paths like those of all files. */
+/** References to local files and folders, as paths in the same form as the paths of all files. */
 export const pathsOf = ({ folder }: Kustomization, references: readonly string[]): string[] =>
   references.filter((reference) => !isRemote(reference)).map((reference) => joined(folder, reference));
 

@@ -86,7 +86,9 @@ const terraformEntry = (file: string): NotChecked =>
     'if kubectl does, name it as the path to compare',
   );
 
-/** A chart may refuse its own values, and those of an environment that no release has, if others show the change. */
+/**
+ * A chart may refuse its own values, and the values of an environment that no release has, if others show the change.
+ */
 function withoutFailedGuesses(compared: readonly Compared[], judged: readonly Compared[]): Compared[] {
   const filesOf = (all: readonly Compared[]): ReadonlySet<string> => new Set(all.flatMap(({ pair }) => pair.files));
   const byAny = filesOf(judged);

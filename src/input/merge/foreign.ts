@@ -50,7 +50,9 @@ function isInTerraformModule(file: string, { disk, path }: RepositoryVersion): b
   return folders.some((folder) => disk.namesIn(folder).some((name) => /\.(?:tf|tofu)$/.test(name)));
 }
 
-/** Settings of other programs have a `kind` too, such as those of Omni or Drone. They must not fail every change. */
+/**
+ * Settings of other programs have a `kind` too, such as the settings of Omni or Drone. They must not fail every change.
+ */
 export function excuseOtherProgram(diagnostic: Diagnostic, { units }: RepositoryVersion): Diagnostic {
   if (diagnostic.rule !== 'manifest/not-an-object' || diagnostic.where === undefined) return diagnostic;
   const { file } = diagnostic.where;

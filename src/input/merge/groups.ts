@@ -37,7 +37,7 @@ export function unitKey(side: RepositoryVersion, unit: Unit): string {
 /** Such as `HelmRelease db`. */
 export const objectTitle = (raw: JsonObject): string => kindAndName(identify(raw));
 
-/** Whether it is a chart that nothing is known to apply, with its own values or with those of one file. */
+/** Whether it is a chart that nothing is known to apply, with its own values or with the values of one file. */
 export const isGuess = ({ units: [unit] }: Group): boolean => unit.kind === 'chart' && unit.declared === undefined;
 
 /** Whether it has manifests that nothing is known to apply. */

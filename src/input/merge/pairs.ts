@@ -1,7 +1,7 @@
 import { changedInputsOf, declaredOf, type Group } from './groups';
 import { groupedBy, unique } from '../../manifest/grouped';
 
-/** Pairs the groups of units of the old version with those of the new one. */
+/** Pairs the groups of units of the old version with the groups of the new version. */
 
 /** One unit in both versions. A change can add or remove it. */
 export interface UnitPair {

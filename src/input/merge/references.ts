@@ -66,7 +66,7 @@ interface Reference {
   readonly name: string;
 }
 
-/** Flux looks for these in the namespace of the Kustomization, and not in that of its objects. */
+/** Flux looks for these in the namespace of the Kustomization, and not in the namespace of its objects. */
 function requiredSources(declared: Declared | undefined): Reference[] {
   const required = variableSources(declared).filter(({ optional }) => !optional);
   return required.map(({ kind, name }) => ({ kind, name, namespace: namespaceOf(declared!) }));

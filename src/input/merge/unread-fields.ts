@@ -10,7 +10,7 @@ import { asNote, notEvaluated } from '../units/left-out';
 import { allObjects, kindAndName } from '../../manifest/objects';
 import type { UnitVersion } from '../../plan/units/unit';
 
-/** Those of the applier, of its sources, and of the ApplicationSet that generates it. */
+/** The unread fields of the applier, of its sources, and of the ApplicationSet that generates it. */
 function fieldsOf(group: Group | undefined): (UnreadField & { readonly title: string; readonly key: string })[] {
   const declared = group && declaredOf(group);
   if (declared === undefined) return [];

@@ -85,7 +85,7 @@ export function commitOf(base: Base): Commit {
   return { base, listings, nameOf, before: listedDisk(base.root, listings.before, nameOf) };
 }
 
-/** Gives a function both versions of a path. Those of cdk8s apps exist only until it returns. */
+/** Gives a function both versions of a path. The versions of cdk8s apps exist only until it returns. */
 export function withCommit<T>(
   commit: Commit,
   named: string,

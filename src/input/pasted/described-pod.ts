@@ -1,4 +1,6 @@
-/** The spec and the status of a pod, from its description or that of a pod template (kubectl/pkg/describe). */
+/**
+ * The spec and the status of a pod, from its description or the description of a pod template (kubectl/pkg/describe).
+ */
 import {
   type Field,
   findField,

@@ -85,7 +85,7 @@ const notInstalled = (program: string): ProgramResult => ({
   reason: `there is no ${program} on this machine`,
 });
 
-/** @param copied leads from a path of the repository to that of its copy */
+/** @param copied leads from a path of the repository to the path of its copy */
 function runJob(job: Job, copied: (path: string) => string, options: RendererOptions): ProgramResult {
   const { programs, kubernetes, bounds = BOUNDS } = options;
   if (job.program === 'kustomize') return runKustomize(copied(job.folder), programs, { bounds });

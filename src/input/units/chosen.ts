@@ -44,8 +44,8 @@ export const unitError = (argument: string, wrong: string, instead: string): Usa
   new UsageError(`--unit ${argument}: ${wrong}: ${instead}`);
 
 /**
- * Replaces the pointers to chosen folders: the user's values count instead of those of Argo CD. The variables that Flux
- * fills in there are kept, and the fields that Flux and Argo CD add to a kustomization.
+ * Replaces the pointers to chosen folders: the user's values count instead of the values of Argo CD. The variables that
+ * Flux fills in there are kept, and the fields that Flux and Argo CD add to a kustomization.
  */
 export function withChosen(pointers: readonly Pointer[], chosen: readonly Chosen[]): Pointer[] {
   const folders = new Set(chosen.map(({ folder }) => folder));

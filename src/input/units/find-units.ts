@@ -74,7 +74,7 @@ export function findUnits(
   };
 }
 
-/** The units that are pointed at, and those of the charts and environments that are not. */
+/** The units that are pointed at, and the units of the charts and environments that are not. */
 function chartUnits(pointed: readonly ChartUnit[], layout: Layout, chosen: readonly Chosen[]): ChartUnit[] {
   const byFolder = groupedBy(pointed, ({ folder }) => folder);
   const usedValues = new Set(pointed.flatMap(({ values }) => values));

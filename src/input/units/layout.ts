@@ -130,7 +130,7 @@ export function rootsOf({ kustomizations, used }: Layout, applied: readonly stri
   return roots;
 }
 
-/** The units of a chart that nothing points at: with its own values, and with those of each environment. */
+/** The units of a chart that nothing points at: with its own values, and with the values of each environment. */
 export function guessedUnits(chart: Chart, layout: Layout): ChartUnit[] {
   if (chart.isLibrary) return [];
   const { folder } = chart;

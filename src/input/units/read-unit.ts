@@ -64,7 +64,7 @@ function readByKind(given: Unit, context: ReadContext): UnitResult {
   }
 }
 
-/** Adds the variables of `substituteFrom`, if Flux substitutes at all. Those of `substitute` win. */
+/** Adds the variables of `substituteFrom`, if Flux substitutes at all. The variables of `substitute` win. */
 function withVariables(unit: Unit, fromSources: Variables): Unit {
   if (!('variables' in unit) || unit.variables === undefined) return unit;
   return { ...unit, variables: { ...fromSources, ...unit.variables } };
@@ -110,7 +110,7 @@ function readRemote(unit: RemoteUnit, context: ReadContext): UnitResult {
   };
 }
 
-/** Puts the objects that name no namespace into that of their release or Application, as the tools do. */
+/** Puts the objects that name no namespace into the namespace of their release or Application, as the tools do. */
 export function inNamespace(read: ReadUnit, namespace: string | undefined): ReadUnit {
   if (namespace === undefined || namespace === 'default') return read;
   const moved = (object: WrittenObject): WrittenObject => {

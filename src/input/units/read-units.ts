@@ -60,8 +60,8 @@ export function readUnits(
 }
 
 /**
- * Units that are made in the same way are read once. Those that are not, and would have the same name, also get that
- * of their pointer, such as `apps/db + clusters/prod.yaml:db`.
+ * Units that are made in the same way are read once. Units that are made in different ways, and would have the same
+ * name, also get the name of their pointer, such as `apps/db + clusters/prod.yaml:db`.
  */
 function distinct<U extends Rendered | Plain>(units: readonly U[]): U[] {
   const wayOf = ({ declared, ...unit }: U): string =>
@@ -93,7 +93,7 @@ function withDistinctNames<U extends Unit>(units: readonly U[]): U[] {
   );
 }
 
-/** Releases and the other units from elsewhere. Without `--fetch`, only those of the repository's own charts. */
+/** Releases and the other units from elsewhere. Without `--fetch`, only the releases of the repository's own charts. */
 function readReleases({ all, reader, layout, inputsOf, read, childrenOf }: RepositoryUnits): UnitResult[] {
   const fetches = reader.fetch !== NO_FETCH;
   const charts = [...layout.charts.keys()].map((folder) => posix.basename(posix.resolve(folder)));
@@ -165,6 +165,6 @@ function readAside({ reader, unreferenced, testData, read }: RepositoryUnits): R
 
 const unitsIn = (results: readonly UnitResult[]): ReadUnit[] => results.flatMap(({ read }) => read ?? []);
 
-/** A file may mention a StatefulSet and have none, such as that of an autoscaler. */
+/** A file may mention a StatefulSet and have none, such as the file of an autoscaler. */
 const hasResults = ({ manifests, diagnostics }: ReadUnit): boolean =>
   manifests.statefulSets.length + diagnostics.length > 0;

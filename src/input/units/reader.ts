@@ -21,11 +21,14 @@ export interface RepositoryAccess extends Omit<RepositoryFiles, 'textAt'> {
   readonly repository: string;
   /** Whether the user named the root of a git repository. Its files need not be applied together, or at all. */
   readonly isWhole?: boolean;
-  /** Whether programs find these files at their paths. Those of a commit are only in memory. */
+  /** Whether programs find these files at their paths. The files of a commit are only in memory. */
   readonly isOnDisk?: boolean;
   /** The URLs of the git remotes of the repository. */
   readonly remotes?: () => readonly string[];
-  /** The name and namespace with which charts are rendered. @default - those of Flux or Argo CD, or of helm */
+  /**
+   * The name and namespace with which charts are rendered.
+   * @default - the name and namespace of Flux or Argo CD, or of helm
+   */
   readonly release?: { readonly name?: string; readonly namespace?: string };
   readonly render: Render;
   readonly fetch: Fetch;

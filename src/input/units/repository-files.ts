@@ -11,7 +11,7 @@ export interface RepositoryFiles {
   readonly filesBelow: (folder: string) => readonly string[];
 }
 
-/** Files by their paths, to be rendered in a temporary folder in place of those of the repository. */
+/** Files by their paths, to be rendered in a temporary folder in place of the files of the repository. */
 export type Copy = ReadonlyMap<string, Uint8Array | string>;
 
 /** Stands for `/` in the name of a file that a copy has in another folder. */
@@ -23,7 +23,7 @@ export interface Gap {
   readonly reference: string;
   readonly file: string;
   readonly cause: 'remote' | 'missing' | 'plugin' | 'chart' | 'dependency';
-  /** The role of the part: it adds objects, changes those of others, or fills a ConfigMap or a Secret. */
+  /** The role of the part: it adds objects, changes the objects of other parts, or fills a ConfigMap or a Secret. */
   readonly role: 'objects' | 'changes' | 'contents';
   /** For a plugin that only decrypts Secrets: its settings and the encrypted files. */
   readonly secretFiles?: readonly string[];

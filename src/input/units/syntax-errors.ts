@@ -12,7 +12,7 @@ import { CHART_FILE } from '../charts/files';
 import { mayDeclare } from '../gitops/declarations';
 import { isKustomizationFile } from '../kustomize/kustomization';
 
-/** Those of Go, Jinja, ERB and envsubst. */
+/** The placeholders of Go, Jinja, ERB and envsubst. */
 const PLACEHOLDER = /\$?\{\{.*?\}\}|\{%.*?%\}|<%.*?%>|\$\{.*?\}/g;
 const CONTROL_LINE = /^[ \t]*(?:\{\{-? *(?:if|range|with|#)|\{%|<%)/m;
 

@@ -27,7 +27,7 @@ export interface Declared {
   readonly target?: string;
   /** The other objects that decide its content, such as `OCIRepository db` and `ConfigMap values`. */
   readonly sources?: readonly string[];
-  /** Files that the declaration was made from, beside those of the parent. */
+  /** Files that the declaration was made from, beside the files of the parent. */
   readonly reads?: readonly string[];
   /** The source objects of Flux that it refers to, such as its OCIRepository. */
   readonly sourceObjects?: readonly JsonObject[];
@@ -64,7 +64,7 @@ export interface KustomizationUnit extends Named {
 export interface ChartOptions {
   /** Files that override the chart's own values. As for helm, the last one wins. */
   readonly values: readonly string[];
-  /** More values, as YAML. They override those of all files. */
+  /** More values, as YAML. They override the values of all files. */
   readonly inline?: readonly string[];
   /** As `helm template --set` takes them. */
   readonly set?: readonly string[];
@@ -79,7 +79,7 @@ export interface ChartOptions {
   readonly encrypted?: readonly string[];
   readonly release?: string;
   readonly namespace?: string;
-  /** The capabilities that the declaration states in place of those of the cluster. */
+  /** The capabilities that the declaration states in place of the capabilities of the cluster. */
   readonly kubeVersion?: string;
   readonly apiVersions?: readonly string[];
   /** Flux adds the digest of an OCIRepository to the version of its chart. */
@@ -144,7 +144,9 @@ export interface UnknownUnit extends Named {
 export interface Pointer {
   readonly folder: string;
   readonly declared?: Declared;
-  /** Present if Flux is asked to fill in variables. Those of `substituteFrom` are added when the unit is read. */
+  /**
+   * Present if Flux is asked to fill in variables. The variables of `substituteFrom` are added when the unit is read.
+   */
   readonly variables?: Variables;
   /** Fields that are added to the folder's kustomization. */
   readonly edits?: JsonObject;
@@ -181,7 +183,7 @@ export interface ReadUnit extends ReadResult, Pick<UnitInput, 'aside' | 'hasChar
 export interface UnitResult {
   /** Absent if the unit cannot be read, or need not be. */
   readonly read?: ReadUnit;
-  /** Findings about the unit if it is not read, or about those of its files that are not. */
+  /** Findings about the unit if it is not read, or about any of its files that are not read. */
   readonly leftOut?: readonly Diagnostic[];
   /** The parts that it was read without. */
   readonly gaps?: readonly Gap[];

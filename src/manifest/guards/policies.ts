@@ -41,7 +41,7 @@ const slotOf = (pod: string, set: string): string =>
 
 const hasLabel = (set: string): string => `${set}.metadata.?labels[?'${ORDER_GUARD_LABEL}'].orValue('') == 'true'`;
 
-/** The status is that of the present spec, and counts each of its pods as available. */
+/** The status describes the present spec, and counts each of its pods as available. */
 const allowsDeletion = (set: string): string =>
   `${set}.status.?observedGeneration.orValue(0) == ${set}.metadata.generation &&
    ${set}.status.?availableReplicas.orValue(0) == ${set}.status.replicas && ${set}.status.replicas >= ${set}.spec.replicas`;

@@ -1,6 +1,6 @@
 /** The keys of all mappings of a document, to find repeated ones. */
 export interface Keys {
-  /** Prepares for a new document. Its mappings have other numbers than those of earlier documents. */
+  /** Prepares for a new document. Its mappings have other numbers than the mappings of earlier documents. */
   begin(): void;
   /** Returns false if the mapping already has the key, or another one with the same hash. */
   add(mapping: number, hash: number): boolean;

@@ -1,6 +1,6 @@
 /**
  * Turns the syntax tree into the value that Kubernetes reads: aliases expanded, merges applied, scalars resolved, keys
- * turned into strings. The order of work is that of go-yaml v2 (decode.go) and sigs.k8s.io/yaml
+ * turned into strings. The order of work is the same as in go-yaml v2 (decode.go) and sigs.k8s.io/yaml
  * (yaml.go:convertToJSONableObject), because it affects the result: a merge overrides the keys above it, and an error
  * in a value that is overridden later is ignored.
  */

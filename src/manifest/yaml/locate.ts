@@ -11,8 +11,8 @@ export function locator(file: string, text: string): Locate {
 }
 
 /**
- * The offset of a field's key or of a list item. A field that is not written has that of its nearest parent, and one
- * that an alias brings has that of the anchor.
+ * The offset of a field's key or of a list item. A field that is not written has the offset of its nearest parent, and
+ * a field that an alias brings has the offset of the anchor.
  */
 export function offsetOf(node: Node, path: readonly (string | number)[]): number {
   let offset = node.start;

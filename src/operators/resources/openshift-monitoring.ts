@@ -1,6 +1,6 @@
 /**
  * The monitoring stack of OpenShift, whose operator copies these settings into objects of Prometheus Operator. Sources
- * are files of github.com/openshift/cluster-monitoring-operator at f581865b4, and those of prometheus.ts.
+ * are files of github.com/openshift/cluster-monitoring-operator at f581865b4, and the sources of prometheus.ts.
  */
 import { below, isAdded, isRemoved, isSameSize, textAt, valueAt } from '../fields';
 import type { FieldChange, FieldRule, Settings } from '../resource';

@@ -22,7 +22,7 @@ const ATOMIC = new Set([
   'ServiceSpec.selector',
 ]);
 
-/** Lists whose items have a second key beside that of a strategic merge patch (`+listMapKey`), with its default. */
+/** Lists whose items have a second key beside the key of a strategic merge patch (`+listMapKey`), with its default. */
 const SECOND_KEYS: { readonly [mergeKey: string]: readonly [field: string, unset: string] | undefined } = {
   containerPort: ['protocol', 'TCP'],
   port: ['protocol', 'TCP'],

@@ -90,7 +90,7 @@ function refusedByScheduler(set: Subject, explorations: Explorations): Reason | 
 /** Existing volumes stay in their zone, or on their node, and the pods may not run there any more. */
 function outOfReach(before: Subject, after: Subject): Reason | undefined {
   const classes = (before.manifest.object.spec.volumeClaimTemplates ?? []).map((template) => classOf(before, template));
-  // Most classes that are not described are those of a cloud, whose disks have a zone.
+  // Most classes that are not described are classes of a cloud, whose disks have a zone.
   const topologyKeys = classes.flatMap((storageClass) => storageClass?.topologyKeys ?? [ZONE]);
   const label = [HOSTNAME, ZONE].find((key) => topologyKeys.includes(key));
   if (label === undefined) return undefined;

@@ -1,6 +1,6 @@
 /**
  * The cluster of a plan, before and after the merge: the objects of all units once their tools have applied and
- * pruned, those of the units that the change does not touch, and the Secrets that operators make of them.
+ * pruned, the objects of the units that the change does not touch, and the Secrets that operators make of them.
  */
 import { groupedBy } from '../../manifest/grouped';
 import type { WrittenObject } from '../../manifest/objects';
@@ -16,11 +16,11 @@ import type { PlanUnit } from '../units/unit';
 export interface ClusterState {
   /** The object of the unit itself or of the unit that it moves to, or else the one that the other units agree on. */
   readonly find: (kind: string, namespace: string, name: string) => WrittenObject | undefined;
-  /** The objects of that name in all units. For a Secret, also those of which an operator makes it. */
+  /** The objects of that name in all units. For a Secret, also the objects from which an operator makes it. */
   readonly sourcesOf: (kind: string, namespace: string, name: string) => WrittenObject[];
   /** The objects of these kinds in a namespace or in all, at least those that have the word in their manifest. */
   readonly mentioning: (kinds: readonly string[], namespace: string | undefined, word: string) => WrittenObject[];
-  /** Those of the units that the change touches. */
+  /** The custom resources of the units that the change touches. */
   readonly customResources: () => WrittenObject[];
 }
 

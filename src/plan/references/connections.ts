@@ -172,7 +172,7 @@ function brokenDestinations(client: WrittenObject, before: Version, after: Versi
     const { fault, hasNoPods, service = oldService } = connection;
     const mistake = kept ? undefined : mistakeIn(destination, client, connection);
     if (mistake) return { ...connection, client, name: host.split('.')[0], fault: mistake, isCertain: false };
-    // The pods behind a new address may be those of an operator, which are in no manifest.
+    // The pods behind a new address may be the pods of an operator, which are in no manifest.
     if (fault === undefined || (hasNoPods && !kept)) return [];
     const former = kept ? { ...kept, port } : dropped.find((old) => old.key === key);
     const old = former && follow(before, oldClient, former);

@@ -46,7 +46,7 @@ function isAttached(claim: WrittenObject, storage: StorageObjects, cluster: Clus
 /** The usual names of classes for folders and shares. Distributions and charts bring them, so no manifest has them. */
 const NOT_ATTACHED_CLASS = /local-path|hostpath|(?:^|-)nfs(?:-|$)/;
 
-/** Whether the pods run on one node anyway, or on that of other pods. */
+/** Whether the pods run on one node anyway, or on the node of other pods. */
 export function isOnOneNode(pod: PodSpec): boolean {
   const together = pod.affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
   if (together.some(({ topologyKey }) => topologyKey === HOSTNAME)) return true;

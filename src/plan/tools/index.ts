@@ -48,7 +48,7 @@ export interface Repository {
 
 const isChanged = ({ outcome }: Applied): boolean => outcome === 'configured' || outcome === 'refused';
 
-/** @param answers those of the API server, if the tool sent every object */
+/** @param answers the answers of the API server, if the tool sent every object */
 export function syncOf(appliers: Appliers, answers: readonly Applied[], repository: Repository): Sync {
   const { before, after } = appliers;
   const applier = after ?? before;
@@ -162,7 +162,7 @@ function suspensionOf(applier: Applier | undefined): Mark | undefined {
   return { actor: 'Flux', reason: `${titleOf(applier)} is suspended; all this happens once it is resumed` };
 }
 
-/** Finds the new version of an applier among those of all units, and among their ancestors. */
+/** Finds the new version of an applier among the appliers of all units, and among their ancestors. */
 export function latestIn(units: readonly Appliers[]): Latest {
   const keyOf = ({ object }: Applier): string => JSON.stringify(identify(object));
   const byKey = once(() =>

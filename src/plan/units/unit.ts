@@ -19,7 +19,7 @@ export interface UnitVersion {
   readonly waiting?: readonly WaitingUnit[];
 }
 
-/** The name and place are those of the Kustomization, release or Application, or else of the folder. */
+/** The name and place come from the Kustomization, release or Application, or else from the folder. */
 export interface RefusedUnit extends Required<Pick<ObjectPlan, 'kind' | 'name' | 'namespace' | 'where'>> {
   /** The step that fails: a chart with its values, the substitution of Flux, or any other. */
   readonly step: 'chart' | 'substitution' | 'build';

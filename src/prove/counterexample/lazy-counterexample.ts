@@ -18,8 +18,8 @@ interface Lazy extends Besides {
 const known = new WeakMap<object, Lazy>();
 
 /**
- * A counterexample whose parts are computed when they are read: rendering those of a thousand sets takes longer than
- * finding them, and few are shown.
+ * A counterexample whose parts are computed when they are read: rendering the counterexamples of a thousand sets takes
+ * longer than finding them, and few are shown.
  */
 export function lazyCounterexample(makers: Makers, besides: Besides): Counterexample {
   const made: {

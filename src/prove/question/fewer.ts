@@ -44,7 +44,7 @@ export function isUnrestricted(
 
 /**
  * An unrestricted placement with fewer nodes, in one zone. Nodes to which nothing happens are interchangeable, so one
- * more than those to which something can happen is enough. The case is that of a set with all volumes in the zone of
+ * more than those to which something can happen is enough. This is the case of a set with all volumes in the zone of
  * the lost node.
  */
 export function fewerNodes(placement: Placement, count: number): Placement {

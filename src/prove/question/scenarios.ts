@@ -478,7 +478,7 @@ export const SCENARIOS: readonly Scenario[] = [
         : {
             title:
               'a replica is created, rolled, removed and added again by a controller whose caches lag behind,' +
-              ' also those of PVCs and revisions',
+              ' also the caches of PVCs and revisions',
             tests: ['identity/at-most-one', 'storage/sticky', 'storage/kept'],
             change: () => ({
               ...templates(2, 0, edit(EDIT_TEMPLATE, 1), edit(EDIT_REPLICAS, 0), edit(EDIT_REPLICAS, 1)),

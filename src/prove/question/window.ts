@@ -29,8 +29,8 @@ import type { Traits } from '../../subject/traits';
  * ordinals from a run leaves a run of a smaller set, or changes nothing (test/cluster/projection.thorough.ts checks it
  * on the step functions). A violation that involves two ordinals therefore exists for some number of replicas if and
  * only if it exists in a window of two, which starts from every number of replicas and every partition, and allows any
- * scaling, partition, template change and fault at any time. Templates are only compared, and at most those of the
- * window's pods, the current and the update revision can differ: two more than ordinals stand for any number.
+ * scaling, partition, template change and fault at any time. Templates are only compared, and at most the templates of
+ * the window's pods, the current and the update revision can differ: two more than ordinals stand for any number.
  *
  * A guard of another class is left out if it only prevents an action. The window then over-approximates the set: it
  * has all runs of the set and some others. A proof stays sound; a refutation counts only if it also holds in the exact
@@ -178,8 +178,8 @@ const WINDOWS: { readonly [name in EveryReplicaCount]: Window } = {
 export type EndsWindow = 'boot' | 'converges' | 'recovers';
 
 /**
- * Three templates are enough: that of the pod, the current and the wanted one. With broken ones, nothing is guaranteed
- * below a partition, so the current one does not matter: two of each kind.
+ * Three templates are enough: the template of the pod, the current template and the wanted template. With broken
+ * templates, nothing is guaranteed below a partition, so the current template does not matter: two of each kind.
  */
 const ENDS: { readonly [window in EndsWindow]: Partial<Problem> } = {
   boot: { freeEdits: false, templates: 1 },
@@ -194,7 +194,7 @@ export const endsProblem = (set: Traits, window: EndsWindow): Problem =>
 export const windowOf = ({ everyReplicaCount }: Guarantee): Window | undefined =>
   everyReplicaCount && WINDOWS[everyReplicaCount];
 
-/** The over-approximated problem of a window; by default, that of the ordering guarantees. */
+/** The over-approximated problem of a window; by default, the problem of the ordering guarantees. */
 export const windowProblem = (set: Traits, window: Window = TWO_ORDINALS): Problem =>
   overApproximated(window.problem(set));
 

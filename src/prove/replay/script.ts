@@ -57,8 +57,8 @@ export function replayScript(subject: Subject, script: ReplayScript): Timeline {
 
 /**
  * One run on the most ordinary schedule: the controller syncs after every change, the other components act in turn,
- * lowest ordinal first, and the user waits until the cluster is at rest. The steps are those of the explorer; a replay
- * only chooses among them.
+ * lowest ordinal first, and the user waits until the cluster is at rest. The steps are the steps of the explorer; a
+ * replay only chooses among them.
  */
 export function replaySegments(subject: Subject, script: ReplayScript): Replayed {
   const { nodes, settled } = script.problem;

@@ -54,7 +54,8 @@ function adviceFor(subject: Subject, replicas: number): string {
       ` podAffinityTerm: {${where}}}]}}`
     );
   }
-  // Nodes with a taint, such as those of the control plane, would count as empty ones, and stop the others at one pod.
+  // Nodes with a taint, such as the nodes of the control plane, would count as empty nodes, and stop the other nodes at
+  // one pod.
   if (replicas > NODE_EACH) {
     return (
       'write topologySpreadConstraints: [{maxSkew: 1, whenUnsatisfiable: DoNotSchedule, nodeTaintsPolicy:' +

@@ -37,7 +37,7 @@ export const claimMounts = workloadRule({
   },
 });
 
-/** An error like that of hygiene/data-path: the claim shows that the author wants to keep the data. */
+/** An error like the error of hygiene/data-path: the claim shows that the author wants to keep the data. */
 function lostData(subject: Pods, store: Store, { name, path }: ClaimVolume): Diagnostic {
   const { container, engine, folders, fate } = store;
   const isCertain = fate === 'lost' && folders.some(({ isAssumed }) => !isAssumed);

@@ -82,7 +82,7 @@ function mayHavePortOf(address: Address, { key, text }: Text): boolean {
   return key !== address.key && key === address.key.replace(/HOST(?:NAME)?$/, 'PORT');
 }
 
-/** The Services whose names, or those of their pods, are used as hosts. */
+/** The Services whose names, or the names of their pods, are used as hosts. */
 export function servicesUsed(
   texts: readonly Text[],
   services: readonly ManifestObject<Service>[],

@@ -57,8 +57,8 @@ function misses(subject: Subject, budget: Budget): Diagnostic {
     rule: id,
     severity: 'warning',
     message:
-      `PodDisruptionBudget ${budget.name} selects neither the pods of StatefulSet ${subject.name} nor those of` +
-      ' any other workload given',
+      `PodDisruptionBudget ${budget.name} selects neither the pods of StatefulSet ${subject.name} nor the pods` +
+      ' of any other workload given',
     reason: 'drains of several nodes, as in an upgrade of the cluster, may take away all members at once',
     advice: `write selector: ${flow(subject.manifest.object.spec.selector)}`,
     where: budget.at('spec', 'selector'),

@@ -91,6 +91,6 @@ const isShareDriver = (name: string): boolean => provisionerOf(name)?.isShare ??
 const isShare = (source: Volume | PersistentVolumeSpec): boolean =>
   source.nfs !== undefined || source.azureFile !== undefined || isShareDriver(source.csi?.driver ?? '');
 
-/** Whether the author has made the files of a class those of the server's user. */
+/** Whether the author has made the server's user the owner of the files of a class. */
 const givesFilesTo = (storageClass: StorageClass, user: number | undefined): boolean =>
   (storageClass.parameters?.uid ?? '') === String(user) || (storageClass.mountOptions ?? []).includes(`uid=${user}`);

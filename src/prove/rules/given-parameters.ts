@@ -70,7 +70,10 @@ export function settingsWithParameters(workload: Pods, manifests: Manifests, con
   return { ...settings, options: new Map([...settings.options, ...(given?.values ?? [])]) };
 }
 
-/** The scripts of a StatefulDatabase pass their arguments on. Those of Galera have no dashes, and Patroni has JSON. */
+/**
+ * The scripts of a StatefulDatabase pass their arguments on. The arguments of Galera have no dashes, and Patroni has
+ * JSON.
+ */
 function ownArguments(workload: Pods, { name, args = [] }: Container): readonly string[] {
   if (name === 'mariadb') return args.map((word) => word.replace(/^(--)?/, '--'));
   const patroni = patroniSettings(workload);

@@ -16,8 +16,8 @@ export const WITHOUT_GRACE = {
 };
 
 /**
- * A delete request without a period uses that of the pod (registry/core/pod/strategy.go:CheckGracefulDelete); 0 removes
- * the object at once (https://github.com/kubernetes/kubernetes/issues/120671).
+ * A delete request without a period uses the period of the pod (registry/core/pod/strategy.go:CheckGracefulDelete); 0
+ * removes the object at once (https://github.com/kubernetes/kubernetes/issues/120671).
  */
 export const gracePeriod: StaticRule = {
   id,

@@ -84,7 +84,10 @@ const WITHOUT_USER_ID =
 const needsUser = (container: Container): boolean =>
   isRoot(container) || WITHOUT_USER_ID.test(repositoryOf(container.image ?? ''));
 
-/** A securityContext replaces that of the engine. One without any id is meant for a platform that assigns them. */
+/**
+ * A securityContext replaces the securityContext of the engine. A securityContext without any id is meant for a
+ * platform that assigns them.
+ */
 function checkDatabase(pods: PodGroup, subject: Pods): Diagnostic[] {
   const refused = placedContainers(pods).find(({ container }) => lacksUser(container, pods) && needsUser(container));
   if (refused === undefined) return [];

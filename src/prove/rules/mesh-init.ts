@@ -103,7 +103,7 @@ export const meshInit = anyPodRule({
   },
 });
 
-/** The labels and annotations of the Namespace, and above them those of the pod. */
+/** The labels and annotations of the Namespace, and above them the labels and annotations of the pod. */
 function marksOf({ written, annotations, labels }: PodGroup, manifests: Manifests): Labels {
   const namespace = namespaces(manifests).find(({ name }) => name === written.namespace)?.raw;
   return { ...annotationsOf(namespace), ...labelsOf(namespace), ...annotations, ...labels };

@@ -24,7 +24,7 @@ export const nameLength: StaticRule = {
         message: `the name of StatefulSet ${subject.name} has ${subject.name.length} characters, more than ${LONGEST}`,
         reason:
           'its pods carry the name and the hash of their revision in a label of at most 63 characters:' +
-          ' the API server takes them now, and refuses those of a later revision',
+          ' the API server takes them now, and refuses the pods of a later revision',
         advice: ifRunning('move', `choose a name of at most ${LONGEST} characters`),
       }),
     ];

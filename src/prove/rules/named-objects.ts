@@ -62,7 +62,7 @@ function inOtherNamespace(subject: Pods, manifests: Manifests): Diagnostic[] {
   const account = serviceAccounts(nearby(manifests, subject.namespace)).find(
     ({ name }) => name === (pod.serviceAccountName || 'default'),
   );
-  // A pod without any gets those of its ServiceAccount (plugin/pkg/admission/serviceaccount).
+  // A pod without pull secrets gets the pull secrets of its ServiceAccount (plugin/pkg/admission/serviceaccount).
   const references = pod.imagePullSecrets ?? typed(account?.raw, 'ServiceAccount').imagePullSecrets ?? [];
   const pullSecrets = references.map((reference): ConfigName => ({ kind: 'Secret', name: reference.name ?? '' }));
   return [...pullSecrets, ...configsNamedBy(subject)].flatMap((config) => {

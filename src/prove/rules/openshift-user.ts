@@ -65,7 +65,7 @@ interface RefusedId {
   readonly path: Path;
 }
 
-/** @param annotations those of the Namespace, which have its ranges */
+/** @param annotations the annotations of the Namespace, which have its ranges */
 function refusedIds(pods: PodGroup, annotations: StringMap): RefusedId[] {
   const users = annotations[UID_RANGE] ?? '';
   const ranges = { runAsUser: users, fsGroup: annotations[GROUP_RANGE] || users };

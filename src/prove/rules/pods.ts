@@ -40,7 +40,7 @@ export const workloadTitle = ({ manifest }: Pods): string => kindAndName(manifes
 
 export const podOf = (subject: Pods): PodSpec => subject.manifest.object.spec.template.spec;
 
-/** The fields of the container win over those of the pod. */
+/** The fields of the container win over the fields of the pod. */
 export const securityOf = (workload: Pods, container: Container): PodSecurityContext & SecurityContext => ({
   ...podOf(workload).securityContext,
   ...container.securityContext,
@@ -59,8 +59,8 @@ const MEMBER_PORTS: ReadonlySet<number> = new Set(
 );
 
 /**
- * An example of a probe for a container, to end an advice: on its first port for clients, or else on that of the
- * governing Service. Empty where neither names one, because a probe of a wrong port is worse than none.
+ * An example of a probe for a container, to end an advice: on its first port for clients, or else on the port of the
+ * governing Service. Empty where neither names a port, because a probe of a wrong port is worse than none.
  */
 export function exampleProbe(
   probe: 'readinessProbe' | 'livenessProbe',

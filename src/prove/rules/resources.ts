@@ -40,7 +40,7 @@ export const resources = workloadRule({
       const path = pod.containers.length === 1 ? [...POD, 'containers', 0] : [...POD, 'containers'];
       return warning(path, `no container of ${workloadTitle(subject)} requests cpu or memory`);
     }
-    // The kubelet evicts by the use above the requests, so those of an exporter do not protect the server.
+    // The kubelet evicts by the use above the requests, so the requests of an exporter do not protect the server.
     const [server] = serversOf(subject, manifests);
     if (server === undefined || asks(server.container.resources)) return [];
     const { path } = server;

@@ -57,7 +57,7 @@ const folders = (subject: Pods, server: Server): Finding[] =>
           `${server.container.image} in ${workloadTitle(subject)} writes ${what} to ${path},` +
           ` and volume ${mount.name} is read-only, as all ConfigMaps and Secrets are`,
         reason: 'it exits with "Read-only file system"',
-        advice: `${adviceFor(path, mount)}${hasFiles ? ', after those of the image' : ''}`,
+        advice: `${adviceFor(path, mount)}${hasFiles ? ', after the files of the image' : ''}`,
       },
     ];
   });

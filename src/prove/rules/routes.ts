@@ -15,7 +15,10 @@ import { valuesOf } from '../../subject/names/configs';
 import { type PodTemplate, podTemplates } from '../../subject/pod-groups';
 import { type Block, blockBetween, blockToDns, canBlockTraffic, type Port } from '../../subject/traffic';
 
-/** The objects that decide where a connection leads: those of a unit, or those of a cluster before or after a merge. */
+/**
+ * The objects that decide where a connection leads: the objects of a unit, or the objects of a cluster before or after
+ * a merge.
+ */
 export interface Network {
   readonly find: (kind: string, namespace: string, name: string) => WrittenObject | undefined;
   /** The object of which an operator makes this Secret. */

@@ -94,7 +94,7 @@ function hostnameAsPodName(subject: Subject, manifests: Manifests): Diagnostic |
     severity: 'warning',
     message:
       `a script of StatefulSet ${subject.name} takes the hostname for the name of its pod,` +
-      ' but with hostNetwork it is that of the node',
+      ' but with hostNetwork it is the name of the node',
     reason: 'the member gets a wrong ordinal or address, and another one on each node',
     advice: 'read $POD_NAME instead, with env: [{name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]',
     where: script.where(),
@@ -106,7 +106,7 @@ function nodeHostname(subject: Subject): Diagnostic | undefined {
   if (podOf(subject).hostNetwork !== true) return undefined;
   return found(id, subject, [...POD, 'hostNetwork'], {
     severity: 'limit',
-    message: `the hostname in the pods of StatefulSet ${subject.name} is that of the node, because of hostNetwork`,
+    message: `the hostname in the pods of StatefulSet ${subject.name} is the name of the node, because of hostNetwork`,
     reason: 'a pod that comes back on another node has another hostname and another address',
     advice: 'let the member take its name from metadata.name through the downward API, not from its hostname',
   });

@@ -16,7 +16,8 @@ const id = 'identity/undisturbed';
 /** The API server checks none of this. The worst collision comes first, because a cell shows only one. */
 export const undisturbed: StaticRule = {
   id,
-  title: 'no other workload has a PVC name, pod name or selector that collides with those of the StatefulSet',
+  title:
+    'no other workload has a PVC name, pod name or selector that collides with a name or selector of the StatefulSet',
   check: (subject, manifests) =>
     [sameClaims, samePods, adopters, overlaps].flatMap((collisions) => collisions(subject, manifests)),
 };

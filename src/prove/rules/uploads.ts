@@ -18,7 +18,7 @@ export interface Upload {
   /** The name of the database, with which the names of its files begin. */
   readonly name: string;
   readonly path: string;
-  /** That of the deprecated `objectStore`, which has the address. */
+  /** The Secret of the deprecated `objectStore`, which has the address. */
   readonly secretName?: string;
   /** Undefined if it is in a Secret that the manifests do not have in plain text. */
   readonly address?: string;
@@ -26,7 +26,7 @@ export interface Upload {
 
 type FindSecret = (namespace: string, name: string) => WrittenObject | undefined;
 
-/** Undefined for the upload of PostgreSQL's archive, which follows that of the backups. */
+/** Undefined for the upload of PostgreSQL's archive, which follows the target of the backups. */
 function readTarget(container: Container): { readonly name?: string; readonly path?: string } | undefined {
   // Releases up to 1.2.0 pass arguments, the last of which is a pattern of file names.
   const [direction, , path, pattern = ''] = container.command?.slice(4) ?? [];

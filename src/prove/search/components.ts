@@ -9,8 +9,8 @@ export interface Components {
 }
 
 /**
- * Components of the fair steps, by Tarjan's algorithm without recursion: the depth of the graph is that of the longest
- * run.
+ * Components of the fair steps, by Tarjan's algorithm without recursion: the depth of the graph is the length of the
+ * longest run.
  */
 export function componentsOf({ states, edges, edgeStart }: Search): Components {
   const order = new Int32Array(states);

@@ -23,7 +23,9 @@ export interface Search extends Model, Findings {
   readonly frontier: number;
   /** Whether memory ran out, or its address space. */
   readonly full: boolean;
-  /** Fair steps that change the state: those of state s are `edges[edgeStart[s]] .. edges[edgeStart[s + 1] - 1]`. */
+  /**
+   * Fair steps that change the state: the steps of state s are `edges[edgeStart[s]] .. edges[edgeStart[s + 1] - 1]`.
+   */
   readonly edges: Int32Array;
   readonly edgeStart: Int32Array;
 }
@@ -90,10 +92,10 @@ export function explore(problem: Problem, monitors: readonly Monitor[], options:
   if (!reserveStates(found, waiting())) {
     throw new RangeError('memory allocation failed: there is no room for the first states');
   }
-  // Edges and labels are those of all steps.
+  // Edges and labels cover all steps.
   const skips = !options.keepEdges && !mergesBudgets(problem);
   insertWaiting(found, 0, false);
-  // The steps that a state can skip depend on those of the states before it.
+  // The steps that a state can skip depend on the steps of the states before it.
   const shared =
     skips || !options.openQueue ? undefined : sharedSteps(model, monitors, found, firstStates, options.openQueue);
 

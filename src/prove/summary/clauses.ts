@@ -17,7 +17,7 @@ export interface Clause extends Claim {
   /** The same with the names of the pods. */
   readonly named?: string;
   readonly detail?: string;
-  /** Snapshots leave it out, so that those of releases without this tick still match. */
+  /** Snapshots leave it out, so that the snapshots of releases without this tick still match. */
   readonly isNotInSnapshots?: true;
 }
 

@@ -17,7 +17,7 @@ export interface Acceptance {
 export interface Judgement {
   readonly failOn?: FailOn;
   readonly accept?: readonly Acceptance[];
-  /** Severities by rule, which replace those of its findings. */
+  /** Severities by rule, which replace the severities of its findings. */
   readonly severities?: { readonly [rule: string]: Severity };
 }
 

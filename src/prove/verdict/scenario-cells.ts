@@ -54,8 +54,8 @@ const faultWitnesses = (problem: Problem, outcome: Outcome): Witness[] =>
 
 /**
  * The causes of a stuck run that refute a guarantee in a scenario. Usually that is the guarantee's own cause. The
- * guarantee that the scenario converges to is refuted by every cause; if it has a cause of its own, by all but those of
- * the other guarantees that this scenario shows.
+ * guarantee that the scenario converges to is refuted by every cause; if it has a cause of its own, by all but the
+ * causes of the other guarantees that this scenario shows.
  */
 function causesFor(scenario: Scenario, guarantee: Guarantee, others: readonly Guarantee[]): readonly Cause[] {
   if (guarantee.id !== scenario.converges) return guarantee.cause === undefined ? [] : [guarantee.cause];

@@ -217,7 +217,7 @@ interface Findings {
   /** Whether suggestions are left out, because the set is for a trial. */
   readonly isShortened: boolean;
   readonly cells: readonly Cell[];
-  /** Findings without a cell: those of hygiene, and the API server's warnings. */
+  /** Findings without a cell: the findings of hygiene, and the API server's warnings. */
   readonly diagnostics: readonly Diagnostic[];
   /** Broken rules without which no pod starts, so that there is nothing to explore. */
   readonly obstacles: readonly Diagnostic[];

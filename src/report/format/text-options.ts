@@ -22,7 +22,8 @@ export interface TextOptions {
   /** Adds the limits that no manifest avoids, with the commands for them. @default false */
   readonly runbook?: boolean;
   /**
-   * Whether the input is a whole repository. Its sets that pass are then told together, as are those of several units.
+   * Whether the input is a whole repository. Its sets that pass are then told together, as are the sets of several
+   * units.
    * @default false
    */
   readonly isRepository?: boolean;

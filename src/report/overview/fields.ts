@@ -57,7 +57,7 @@ export function fieldLines(object: JsonObject, prefix = '', isFree = false): str
   });
 }
 
-/** The lines of a whole object, without those of its title. */
+/** The lines of a whole object, without the fields of its title. */
 export function objectLines({ apiVersion: _, kind, metadata, ...fields }: JsonObject): string[] {
   const { name: _name, namespace: _namespace, ...labels } = objectOrEmpty(metadata);
   if (kind !== 'Secret') return fieldLines({ ...labels, ...fields });

@@ -6,7 +6,7 @@ import type { Manifests, WrittenObject } from '../../manifest/objects';
 import { isWorkload } from '../../manifest/workloads';
 import type { Subject } from '../../subject';
 
-/** Their names follow from those of the Roles and workloads. */
+/** Their names follow from the names of the Roles and workloads. */
 const IMPLIED_KINDS = ['ServiceAccount', 'RoleBinding'];
 const LABEL_WIDTH = 10;
 

@@ -101,7 +101,7 @@ export function worstRule(all: readonly Diagnostic[]): string | undefined {
   return all.find(({ severity, rule }) => severity === worst && !rule.startsWith('manifest/'))?.rule;
 }
 
-/** A window allows any edit and fault at any time, so its run is harder to follow than that of a scenario. */
+/** A window allows any edit and fault at any time, so its run is harder to follow than the run of a scenario. */
 const inWindow = ({ scenario }: Cell): boolean => scenario === EVERY_COUNT;
 
 const runLength = (cell: RefutedCell | InvalidCell): number =>

@@ -10,7 +10,7 @@ import type { Snapshot } from '../../prove/timeline';
 /** The indices of a set in the report, and of one of its cells. */
 type CellIndex = readonly [set: number, cell: number];
 
-/** A proved cell whose `claim` and `witnesses` are those of an earlier cell. */
+/** A proved cell whose `claim` and `witnesses` are the same as in an earlier cell. */
 type SharedCell = Cell & { readonly sameAs?: CellIndex };
 
 /** Returns a function that is given the sets of a report in their order, and shortens their cells. */

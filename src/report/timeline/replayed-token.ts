@@ -36,7 +36,7 @@ export function replayedTokenText(replayed: ReplayedToken, palette: Palette = PL
   ]);
 }
 
-/** Says that the token belongs to another problem than that of this set. */
+/** Says that the token belongs to a problem other than the problem of this set. */
 function otherProblem({ scenario, replicas, faults, namespace, set }: ReplayedToken): string {
   const replicasText = replicas === undefined ? '' : `${counted(replicas, 'replica')} and `;
   const faultsText =

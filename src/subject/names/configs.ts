@@ -48,7 +48,7 @@ function secretValues({ data = {}, stringData = {} }: Secret): ReadonlyMap<strin
   return values;
 }
 
-/** The values by key. Those of Secrets are bytes, one in each character, so that `data` can equal `stringData`. */
+/** The values by key. The values of Secrets are bytes, one in each character, so that `data` can equal `stringData`. */
 export const valuesOf = perObject(({ kind, raw }: WrittenObject): ReadonlyMap<string, string> => {
   if (kind === 'Secret') return secretValues(typed(raw, 'Secret'));
   const { data = {}, binaryData = {} } = typed(raw, 'ConfigMap');

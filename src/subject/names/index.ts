@@ -64,7 +64,7 @@ export const findsPeers = ({ unresolved, notAsked }: Names): boolean =>
 const setsByName = perObject(({ statefulSets }: Manifests) => new Map(statefulSets.map((set) => [set.name, set])));
 
 /**
- * Whether the pods ask the DNS of the cluster. On the network of the node, ClusterFirst means that of the node
+ * Whether the pods ask the DNS of the cluster. On the network of the node, ClusterFirst means the DNS of the node
  * (kubelet/network/dns/dns.go:getPodDNSType). With None, the servers are the author's.
  */
 function asksCluster(set: ManifestObject<StatefulSet>): boolean {

@@ -15,7 +15,7 @@ export interface PodText {
   readonly where: () => Location;
   /** From a mounted ConfigMap: scripts of the image may change it before it is used. */
   readonly isMounted?: true;
-  /** A variable whose short names are those of nodes, or that a start script may add a domain to. */
+  /** A variable whose short names are the names of nodes, or that a start script may add a domain to. */
   readonly mayBeCompleted?: boolean;
 }
 

@@ -9,7 +9,7 @@
  */
 
 #define SLOTS 3
-/* claims of each ordinal: those of ordinal p are numbered from p * CLAIMS on */
+/* claims of each ordinal: the claims of ordinal p are numbered from p * CLAIMS on */
 #define CLAIMS 1
 
 /* phases of a pod */

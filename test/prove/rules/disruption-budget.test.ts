@@ -17,7 +17,7 @@ describe(rule, () => {
   it('reports a budget that selects no pods', () => {
     const idle = BUDGET.replace('app: db', 'app: web');
     const message = (name: string) =>
-      `${rule} warning 45:3 PodDisruptionBudget ${name} selects neither the pods of StatefulSet db nor those of any other workload given`;
+      `${rule} warning 45:3 PodDisruptionBudget ${name} selects neither the pods of StatefulSet db nor the pods of any other workload given`;
     expect(findings(SET + SERVICE + idle)).toEqual([message('db')]);
     expect(findings(SET + SERVICE + idle.replace('name: db,', 'name: pdb,'))).toEqual([message('pdb')]);
   });

@@ -7,7 +7,7 @@ const named = (name: string): string => `env: [{name: ${name}, valueFrom: {field
 
 describe('under hostNetwork', () => {
   const said = saidBy('identity/stable');
-  const LIMIT = one('limit', 'that of the node');
+  const LIMIT = one('limit', 'the name of the node');
   const MISTAKE = [...one('warning', 'takes the hostname for'), ...LIMIT];
   const pod = 'hostNetwork: true';
 

@@ -62,7 +62,7 @@ describe(rule, () => {
 
   it('reports as a limit that hostNetwork pods have the hostname of the node', () => {
     expect(ownFindings(withPod('hostNetwork: true'))).toEqual([
-      `${rule} limit 12:7 the hostname in the pods of StatefulSet db is that of the node, because of hostNetwork`,
+      `${rule} limit 12:7 the hostname in the pods of StatefulSet db is the name of the node, because of hostNetwork`,
     ]);
     expect(ownFindings(withPod('hostNetwork: false'))).toEqual([]);
   });

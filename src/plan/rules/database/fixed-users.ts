@@ -41,7 +41,7 @@ function textOf({ raw, namespace }: WrittenObject, cluster: ClusterState): strin
   return [JSON.stringify(pod), ...configs.flatMap((config) => [...valuesOf(config).values()])].join('\n');
 }
 
-/** The name of the first login shows nothing: it is part of all later ones, and often that of the database. */
+/** The name of the first login shows nothing: it is part of all later names, and is often the name of the database. */
 const keepsUser = (text: string, old: Login, next: Login): boolean =>
   next.version === 1 ? names(text, old) : !names(text, next);
 

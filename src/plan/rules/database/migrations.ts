@@ -88,7 +88,7 @@ export function lateMigration(job: Applied, results: readonly Applied[]): Conseq
   };
 }
 
-/** With `addMigration`, a program names the image twice, and can change only that of the workload. */
+/** With `addMigration`, a program names the image twice, and can change only the image of the workload. */
 export function staleMigration({ before, after }: Applied, results: readonly Applied[]): Consequence | undefined {
   if (before === undefined || after === undefined || !isWorkload(after)) return undefined;
   for (const { after: job } of resultsOfKinds(results, after.namespace, ['Job'])) {

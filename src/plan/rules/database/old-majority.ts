@@ -17,7 +17,7 @@ export const oldMajority = ruleFor(['updated'], (change) => {
   const { before, after, surroundings } = change;
   if (!addsServers(change) || !handsOver(before) || !handsOver(after)) return undefined;
   const added = ordinalsOf(after).slice(before.replicas);
-  // Only objects of a cluster show which PVCs are left. Manifests may declare those of the running servers.
+  // Only objects of a cluster show which PVCs are left. Manifests may declare the PVCs of the running servers.
   const { claims } = nearby(surroundings.before, after.namespace);
   const areKnown = before.problem.whenScaledDelete || claims.some(({ raw }) => metadataOf(raw).uid !== undefined);
   const mayExist = (claim: string): boolean => !areKnown || claims.some(({ name }) => name === claim);

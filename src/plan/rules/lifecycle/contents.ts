@@ -1,4 +1,6 @@
-/** Objects whose deletion takes others along, also those of other units: Namespaces, definitions and appliers. */
+/**
+ * Objects whose deletion takes other objects along, also objects of other units: Namespaces, definitions and appliers.
+ */
 import type { ObjectChange } from '../../changes/object-change';
 import { typed } from '../../../manifest/api/typed';
 import { classNameOf } from '../../../manifest/claims';
@@ -19,7 +21,7 @@ export const isDefinition = (object: WrittenObject): boolean => isKind(object, '
 /** Kinds that have data, or whose pods have. */
 const WITH_DATA = ['PersistentVolumeClaim', 'StatefulSet', ...new Set(RESOURCES.map(({ kind }) => kind))];
 
-/** The objects of the repository that go with it. Those of a pruned Namespace's own unit have their own rows. */
+/** The objects of the repository that go with it. The objects of a pruned Namespace's own unit have their own rows. */
 function contentsOf({ applied, storage, surroundings: { sync, otherUnits } }: ObjectChange): WrittenObject[] {
   const before = applied.before!;
   // If another unit had it too, that unit and its neighbours may be in another cluster.

@@ -35,7 +35,7 @@ export const configuration: Rule = (change) => {
 export const newNeeds: Rule = (change) => {
   if (!['configured', 'created'].includes(change.applied.outcome) || !isWorkload(latestOf(change.applied)))
     return undefined;
-  // A StatefulDatabase generates Secrets, and names those of its user.
+  // A StatefulDatabase generates Secrets, and names the Secrets of its user.
   if (readDatabase(latestOf(change.applied).raw) !== undefined) return undefined;
   if (databaseName(readTemplate(latestOf(change.applied))) !== '') return undefined;
   const templates = templatesOf(change);

@@ -1,6 +1,6 @@
 /**
  * An object is deleted that pods still need: pods of another unit, or any pods if it is the Secret of an operator. The
- * row is that of the deleted object, because the pods may be in a unit that the change does not touch.
+ * row belongs to the deleted object, because the pods may be in a unit that the change does not touch.
  */
 import { unique } from '../../../manifest/grouped';
 import { isObject, type Json } from '../../../manifest/json';

@@ -7,7 +7,7 @@ import { Step, startsOf, stepsFrom } from '../../search/walk';
 
 /** The most states to expand for one run. If they are not enough, the run stays as it is. */
 const BUDGET = 1000;
-/** With more initial states, only that of the run is considered. */
+/** With more initial states, only the initial state of the run is considered. */
 const MOST_STARTS = 50;
 
 /** A breadth-first search that leaves all other ordinals alone. */

@@ -51,7 +51,7 @@ export function bootDeadlock(subject: Subject, scenario: Scenario): Explanation 
   };
 }
 
-/** Pods that wait for each other do so in nearly every scenario, so only those of boot/* are named. */
+/** Pods that wait for each other do so in nearly every scenario, so only the scenarios of boot/* are named. */
 const whenScenario = ({ name, title }: Scenario): string =>
   ['bootstrap', 'restart-all'].includes(name) ? `when ${title}` : 'again';
 
@@ -92,7 +92,7 @@ function waitsForPeers(subject: Subject, scenario: Scenario): Explanation {
 const DELETE_BROKEN = 'if the fix stalls, delete the pods with the broken image';
 const SCALE_BACK = 'scale down only while all pods are ready, and scale back if one then stays unready';
 
-/** The model has no roles, so the ending names the condition under which the run is that of real servers. */
+/** The model has no roles, so the ending names the condition under which the run is a run of real servers. */
 function waitsForPrimary({ name }: Subject, { converges }: Scenario): Explanation {
   const isBroken = converges === 'rollout/recovers';
   const lost = isBroken ? 'still has the broken image' : 'was removed';
