@@ -47,7 +47,7 @@ export function withoutGrowth(pod: PodSpec): PodSpec {
 
 export function growingVolumes(set: JsonObject): GrowingVolume[] {
   const { initContainers = [], volumes = [] } = podSpec(set);
-  const { volumeMounts = [] } = initContainers.find(({ name }) => name === GROWTH_CONTAINER) ?? {};
+  const { volumeMounts = [] } = initContainers.find(isGrowthSidecar) ?? {};
   return volumeMounts
     .filter(({ name, mountPath }) => mountPath === `${GROWING_FOLDER}/${name}`)
     .map(({ name }) => ({

@@ -6,6 +6,7 @@ import { secondsIn } from './time';
 import type { Workload } from './workload';
 import { fieldAt, type JsonObject, objectOrEmpty } from '../../manifest/json';
 import { annotationOf, labelsOf, objectName } from '../../manifest/metadata';
+import { perObject } from '../../manifest/per-object';
 
 /** The labels of constructs/engines/postgresql/failover/patroni.ts. */
 const PATRONI_SCOPE = 'cdk8s-stateful/cluster';
@@ -37,6 +38,10 @@ export function synchronousStandbys(live: LiveObjects, workload: Workload): stri
   return sync && (annotationOf(sync, 'sync_standby') ?? '').split(',').filter(Boolean);
 }
 
+const latestTimeOfNodes = perObject((live: LiveObjects): number =>
+  latestTime(live.ofKind('Node').map(({ raw }) => raw)),
+);
+
 /**
  * The age of the lock of a ready primary, or 0. Only the times of the nodes and pods count, because the input can be
  * older than the clock of its reader.
@@ -45,8 +50,8 @@ export function secondsWithoutRenewal(live: LiveObjects, workload: Workload): nu
   const lock = storeOf(live, workload, 'leader') ?? {};
   const holder = workload.pods.find((pod) => objectName(pod) === annotationOf(lock, 'leader'));
   if (holder === undefined || !isReady(holder) || !isPatroniPrimary(holder)) return 0;
-  const nodes = live.ofKind('Node').map(({ raw }) => raw);
-  return latestTime([...nodes, ...workload.pods]) - secondsIn(annotationOf(lock, 'renewTime')) || 0;
+  const latest = Math.max(latestTimeOfNodes(live), latestTime([...workload.pods]));
+  return latest - secondsIn(annotationOf(lock, 'renewTime')) || 0;
 }
 
 /** The parameters of PostgreSQL in the dynamic configuration, which `patronictl edit-config` changes. */
