@@ -131,6 +131,15 @@ test('a bucket behind a Service of another namespace among the files may be lost
   expect(answerIn(textOf([...objects, service]))).toMatch(/^undecided: .*Service/);
 });
 
+test.each([
+  ['https://example.dev', /^undecided: .*looks like a Service/],
+  ['https://s3.example.dev', /^holds/],
+])('%s beside the namespace dev, whose Services may be in other files', (address, answer) => {
+  const objects = database([postgresql(), inCluster(address)], `db.require(Guarantee.${FIVE_MINUTES});`);
+  const other = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'other', namespace: 'dev' } };
+  expect(answerIn(textOf([...objects, other]))).toMatch(answer);
+});
+
 test('plan warns of a broken guarantee that an annotation accepts, with the reason', () => {
   const stated = `db.require(Guarantee.${ZONE});`;
   const accepted = `${stated} db.workload.accept('stated/survives', 'one zone is cheaper');`;

@@ -31,7 +31,7 @@ export function losesAtMost(seconds: number, outage: Outage, subject: Subject, m
   if (suspended !== undefined && isNeeded) return breaks(`${suspended} is suspended`, 'let it run');
   if (copy !== undefined && copy.seconds < seconds) {
     if ((outage === 'zone' || outage === 'cluster') && hasStoreInCluster(subject, manifests))
-      return undecided('the address of the bucket is a Service of the cluster, so the bucket may be lost too');
+      return undecided('the address of the bucket looks like a Service of the cluster, so the bucket may be lost too');
     const margin = durationText(seconds - copy.seconds);
     const assumes = [`${copy.store} can be reached`, `each ${copy.piece} is there within ${margin}`, ...volumes];
     return { ...holds, why: copy.why, assumes, figures: { seconds: copy.seconds } };
