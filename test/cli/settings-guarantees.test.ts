@@ -91,6 +91,20 @@ test.each([
   expect(run('plan', 'old', 'new').text.includes('no longer states "at least 2 ready" for prod-*/*')).toBe(warns);
 });
 
+test.each([
+  ['ignore: [legacy, "**/db.yaml"]\n', ['**/db.yaml']],
+  ['ignore: [legacy]\nfailOn: error\n', []],
+  ['', []],
+])('plan warns of what the settings %j newly ignore', (settings, patterns) => {
+  write('old/db.yaml', inNamespace('prod-eu', apart(HOSTNAME)));
+  write('new/db.yaml', inNamespace('prod-eu'));
+  for (const side of ['old', 'new']) write(`${side}/other.yaml`, inNamespace('other'));
+  write('old/cdk8s-stateful.yaml', 'ignore: [legacy]\n');
+  for (const path of ['cdk8s-stateful.yaml', 'new/cdk8s-stateful.yaml']) write(path, settings);
+  const { text } = run('plan', 'old', 'new');
+  expect([...text.matchAll(/now ignores (\S+?):? /g)].map(([, pattern]) => pattern)).toEqual(patterns);
+});
+
 test('explain has the page of these guarantees', () =>
   expect(run('explain', 'stated/survives').text).toContain('# What you may lose'));
 

@@ -19,6 +19,7 @@ import type { Terminal } from '../output/terminal';
 import type { SettingsFlags } from '../settings';
 import { judgementFor } from '../settings/judgement';
 import { changedGuarantees, removedGuarantees, withGuarantees } from '../settings/guarantees';
+import { newlyIgnored } from '../settings/newly-ignored';
 
 /** The flags as commander parses them. */
 export interface PlanFlags extends SettingsFlags {
@@ -32,52 +33,48 @@ export function planCommand(first: string, second: string | undefined, flags: Pl
   const accept = (flags.accept ?? []).map(parseAcceptance);
   const failOn = knownNames('severity', FAIL_ON, [flags.failOn ?? 'avoidable'])[0] as FailOn;
   const where = clusterOptions(flags);
-  return withMerge(
-    first,
-    second,
-    { flags, where, terminal },
-    ({ units: read, paths, ...merge }, statedBefore, commits) => {
-      const units = read.map((unit) => ({
-        ...unit,
-        before: withGuarantees(unit.before, flags.settings),
-        after: withGuarantees(unit.after, flags.settings),
-      }));
-      checkOutputs(outputs, [...paths, ...(flags.settings === undefined ? [] : [flags.settings.path])]);
-      const { accept: inSettings = [], expired } = judgementFor(flags.settings, {
-        command: 'plan',
-        paths: second === undefined ? [first, '.'] : [first, second],
-        objects: units.flatMap(({ before: old, after: written }) =>
-          [old, written].flatMap(({ manifests }) => Object.values<readonly WrittenObject[]>(manifests).flat()),
-        ),
-      });
-      const inCommits = readTrailers(commits ?? { messages: '', mayAccept: false });
-      const judged = planOfUnits(units, {
-        ...where,
-        ...merge,
-        failOn,
-        accept: [...accept, ...inCommits.accept, ...inSettings.map(withPlanId)],
-      });
-      const mistakes = judged.exitCode === EXIT.failed ? inCommits.mistakes : [];
-      const plan: Plan = {
-        ...judged,
-        diagnostics: [
-          ...withoutRepeated(judged.diagnostics),
-          ...expired,
-          ...mistakes,
-          ...removedGuarantees(statedBefore, flags.settings),
-          ...changedGuarantees(flags.settings, judged.files ?? []),
-        ],
-        ...(commits?.mayAccept && { internal: { readsCommits: true } }),
-      };
-      writeOutputs(outputs, terminal, ({ format, file }) =>
-        renderPlan(plan, format, {
-          palette: file === undefined ? terminal.palette : PLAIN,
-          behaviours: (set) => behavioursOf(units, where, set),
-        }),
-      );
-      return plan.exitCode;
-    },
-  );
+  return withMerge(first, second, { flags, where, terminal }, ({ units: read, paths, ...merge }, earlier, commits) => {
+    const units = read.map((unit) => ({
+      ...unit,
+      before: withGuarantees(unit.before, flags.settings),
+      after: withGuarantees(unit.after, flags.settings),
+    }));
+    checkOutputs(outputs, [...paths, ...(flags.settings === undefined ? [] : [flags.settings.path])]);
+    const { accept: inSettings = [], expired } = judgementFor(flags.settings, {
+      command: 'plan',
+      paths: second === undefined ? [first, '.'] : [first, second],
+      objects: units.flatMap(({ before: old, after: written }) =>
+        [old, written].flatMap(({ manifests }) => Object.values<readonly WrittenObject[]>(manifests).flat()),
+      ),
+    });
+    const inCommits = readTrailers(commits ?? { messages: '', mayAccept: false });
+    const judged = planOfUnits(units, {
+      ...where,
+      ...merge,
+      failOn,
+      accept: [...accept, ...inCommits.accept, ...inSettings.map(withPlanId)],
+    });
+    const mistakes = judged.exitCode === EXIT.failed ? inCommits.mistakes : [];
+    const plan: Plan = {
+      ...judged,
+      diagnostics: [
+        ...withoutRepeated(judged.diagnostics),
+        ...expired,
+        ...mistakes,
+        ...removedGuarantees(earlier.guarantees, flags.settings),
+        ...newlyIgnored(earlier.ignore, flags.settings, judged.files ?? []),
+        ...changedGuarantees(flags.settings, judged.files ?? []),
+      ],
+      ...(commits?.mayAccept && { internal: { readsCommits: true } }),
+    };
+    writeOutputs(outputs, terminal, ({ format, file }) =>
+      renderPlan(plan, format, {
+        palette: file === undefined ? terminal.palette : PLAIN,
+        behaviours: (set) => behavioursOf(units, where, set),
+      }),
+    );
+    return plan.exitCode;
+  });
 }
 
 /** An acceptance of the settings file, such as `plan/quorum` for `prod/etcd`, under its id in `--accept`. */

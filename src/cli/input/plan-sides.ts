@@ -1,6 +1,5 @@
 import { existsSync } from 'fs';
 import { type ClusterOptions, whereOf } from '../../environment/options';
-import type { Disk } from '../../input/disk';
 import { findMergeBase, messagesSince, resolveCommit } from '../../input/git/git';
 import { type Merge, readMerge } from '../../input/merge';
 import { commitOf, twoFolders, type Versions, withCommit } from '../../input/merge/versions';
@@ -8,8 +7,7 @@ import { meansFor } from '../../input/repository';
 import { UsageError } from '../../input/usage-error';
 import { fetchOptions } from '../flags/fetch';
 import type { Terminal } from '../output/terminal';
-import { earlierSettingsIn, ignoredBy, type SettingsFlags } from '../settings';
-import type { GuaranteesSetting } from '../settings/fields';
+import { type EarlierSettings, earlierSettingsIn, ignoredBy, type SettingsFlags } from '../settings';
 
 interface Request {
   readonly flags: SettingsFlags;
@@ -24,31 +22,25 @@ export interface Commits {
   readonly mayAccept: boolean;
 }
 
-/** Reads two files or folders; or a commit, and the part of the repository that is compared with it. `use` also gets the guarantees in the old settings. */
+/** Reads two files or folders; or a commit, and the part of the repository that is compared with it. */
 export function withMerge<T>(
   first: string,
   second: string | undefined,
   { flags, where, terminal }: Request,
-  use: (merge: Merge, stated: readonly GuaranteesSetting[], commits?: Commits) => T,
+  use: (merge: Merge, earlier: EarlierSettings, commits?: Commits) => T,
 ): T {
   const { render: renders = true, unit = [], settings } = flags;
   const finding = { stdin: terminal.stdin, isIgnored: ignoredBy(settings) };
-  const settingsOf = (old: Disk, folder: string) => {
-    const { fetch = false, fetchFrom, guarantees } = earlierSettingsIn(old, folder);
-    return { fetches: flags.fetch ?? fetch, fetchFrom, guarantees };
-  };
-  const read = (
-    versions: Versions,
-    { fetches, fetchFrom, guarantees }: ReturnType<typeof settingsOf>,
-    commits?: Commits,
-  ): T => {
+  const fetches = ({ fetch = false }: EarlierSettings): boolean => flags.fetch ?? fetch;
+  const read = (versions: Versions, earlier: EarlierSettings, commits?: Commits): T => {
     const means = meansFor([versions.before.path, versions.after.path], {
       kubernetes: whereOf(where).kubernetes.version,
       renders,
       progress: terminal.progress,
-      ...(fetches && { fetch: fetchOptions(terminal) }),
+      ...(fetches(earlier) && { fetch: fetchOptions(terminal) }),
     });
-    return use(readMerge(versions, { ...means, unit, fetchFrom, isIgnored: finding.isIgnored }), guarantees, commits);
+    const { fetchFrom } = earlier;
+    return use(readMerge(versions, { ...means, unit, fetchFrom, isIgnored: finding.isIgnored }), earlier, commits);
   };
   if (existsSync(first)) {
     if (second === undefined) {
@@ -57,16 +49,16 @@ export function withMerge<T>(
       );
     }
     const versions = twoFolders(first, second, finding);
-    return read(versions, settingsOf(versions.before.disk, first));
+    return read(versions, earlierSettingsIn(versions.before.disk, first));
   }
   const commit = commitOf(findMergeBase(first));
-  const earlier = settingsOf(commit.before, '.');
+  const earlier = earlierSettingsIn(commit.before, '.');
   // Not from the merge base, which an author can choose by starting from an old commit.
   const tip = resolveCommit(first);
   const target = tip === commit.base.commit ? commit : commitOf({ ...commit.base, commit: tip });
   const mayAccept = earlierSettingsIn(target.before, '.').acceptInCommits ?? true;
-  const mayInstall = earlier.fetches || process.env.CDK8S_STATEFUL_INSTALL === 'true';
-  const options = { mayRun: renders, needsOldApp: earlier.fetches, mayInstall, terminal };
+  const mayInstall = fetches(earlier) || process.env.CDK8S_STATEFUL_INSTALL === 'true';
+  const options = { mayRun: renders, needsOldApp: fetches(earlier), mayInstall, terminal };
   return withCommit(commit, second ?? '.', finding, options, (versions) =>
     read(versions, earlier, { messages: messagesSince(commit.base), mayAccept }),
   );

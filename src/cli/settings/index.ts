@@ -97,20 +97,21 @@ function findSettings(): InputFile | undefined {
   return undefined;
 }
 
+export type EarlierSettings = Pick<SettingsFile, 'fetch' | 'fetchFrom' | 'acceptInCommits' | 'guarantees' | 'ignore'>;
+
+const NO_SETTINGS: EarlierSettings = { fetchFrom: [], guarantees: [], ignore: [] };
+
 /** The settings of the old version. Its permissions count, because a change must not allow itself anything. */
-export function earlierSettingsIn(
-  { bytesAt, kindAt }: Disk,
-  from: string,
-): Pick<SettingsFile, 'fetch' | 'fetchFrom' | 'acceptInCommits' | 'guarantees'> {
+export function earlierSettingsIn({ bytesAt, kindAt }: Disk, from: string): EarlierSettings {
   const path = [...foldersUpFrom(from)]
     .map((folder) => posix.join(folder, SETTINGS_FILE))
     .find((each) => kindAt(each) === 'file');
   const bytes = path === undefined ? undefined : bytesAt(path);
   try {
-    return bytes === undefined ? { fetchFrom: [], guarantees: [] } : settingsIn({ path: path!, bytes });
+    return bytes === undefined ? NO_SETTINGS : settingsIn({ path: path!, bytes });
   } catch (error) {
     // The change may be the one that corrects the file.
-    if (error instanceof MistakesError) return { fetchFrom: [], guarantees: [] };
+    if (error instanceof MistakesError) return NO_SETTINGS;
     throw error;
   }
 }
