@@ -6,6 +6,7 @@ import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { watchChildren } from '../render/overrides';
 import { refuse } from '../validation/refuse';
 import { annotateProperties, Calls } from './properties/annotate';
+import { warnOfMisspeltProperties } from './properties/names';
 
 /** The parts of a StatefulDatabase, which can be created anew until the program uses one. */
 export class DatabaseState {
@@ -22,6 +23,7 @@ export class DatabaseState {
     private readonly props: StatefulDatabaseProps,
     certificateNames: string[],
   ) {
+    warnOfMisspeltProperties(scope, props);
     const isClosedByDefault = props.clients === undefined && isOn(props, 'closedNetwork');
     this.options = { name: props.name ?? id.toLowerCase(), certificateNames, isClosedByDefault };
     this.parts = createParts(scope, completeProps(scope, props), this.options);

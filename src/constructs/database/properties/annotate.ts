@@ -2,65 +2,12 @@
 import { Lazy } from 'cdk8s';
 import { describeFields, describeValue, keyText, Property } from './describe-value';
 import { watchEdits } from './later-edits';
+import { PROPERTY_NAMES } from './names';
 import { PROPERTIES_ANNOTATION } from '../../../manifest/annotations';
 import { CALLED, formatProperties, withinLimit } from '../../../manifest/properties';
 import { Servers } from '../../model/servers';
 import { StatefulDatabaseProps } from '../../model/stateful-database-props';
 import { factoryCallOf } from '../../validation/factory-call';
-
-/**
- * A subclass may pass on properties of its own, which can be secrets. test/own-databases checks that none of ours is
- * missing. `name` is the name of the set, and a construct that moves writes it so that nothing changes.
- */
-const NAMES: readonly (keyof StatefulDatabaseProps)[] = [
-  'accounts',
-  'antiAffinity',
-  'backup',
-  'backups',
-  'claim',
-  'claimName',
-  'clientServices',
-  'clientServicesByName',
-  'clients',
-  'credentials',
-  'credentialsSecretKeys',
-  'credentialsSecretName',
-  'defaultDeny',
-  'defaults',
-  'disruptionBudget',
-  'evictableJobs',
-  'guards',
-  'image',
-  'imagePullSecretNames',
-  'initialData',
-  'initialStorage',
-  'kubernetes',
-  'labels',
-  'matchLabels',
-  'maxStorage',
-  'mayStartEmpty',
-  'metrics',
-  'metricsClients',
-  'persistentVolumeClaimRetentionPolicy',
-  'podManagementPolicy',
-  'priorityClassName',
-  'probeTimeout',
-  'replicas',
-  'resources',
-  'restore',
-  'securityContext',
-  'service',
-  'serviceAccount',
-  'startupTimeout',
-  'storage',
-  'storageClassName',
-  'terminationGracePeriod',
-  'tlsSecretKeys',
-  'tlsSecretName',
-  'topologySpreadConstraints',
-  'updateStrategy',
-  'zones',
-];
 
 /** The options of each method that the program has called, such as `addPooler`. */
 export type Calls = Map<string, object>;
@@ -76,7 +23,8 @@ export function annotateProperties(servers: Servers, props: StatefulDatabaseProp
     // A Map keeps the first place of a key.
     ...describeValue('version', Reflect.get(engine.args, 'version')),
     ...describeFields('', engine.args),
-    ...NAMES.flatMap((name) => describeValue(name, props[name])),
+    // A subclass may pass on properties of its own, which can be secrets.
+    ...PROPERTY_NAMES.flatMap((name) => describeValue(name, props[name])),
     ...[...calls.keys()]
       .sort()
       .flatMap((method): Property[] => [

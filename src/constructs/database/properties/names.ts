@@ -1,0 +1,77 @@
+/** The names of the properties of a StatefulDatabase. */
+import { IConstruct } from 'constructs';
+import { edits } from '../../../manifest/nearest';
+import { StatefulDatabaseProps } from '../../model/stateful-database-props';
+import { warn } from '../../validation/refuse';
+
+/**
+ * test/own-databases checks that only `engine` and `name` are missing. `name` is the name of the StatefulSet, which a
+ * construct that moves writes so that nothing changes.
+ */
+export const PROPERTY_NAMES: readonly (keyof StatefulDatabaseProps)[] = [
+  'accounts',
+  'antiAffinity',
+  'backup',
+  'backups',
+  'claim',
+  'claimName',
+  'clientServices',
+  'clientServicesByName',
+  'clients',
+  'credentials',
+  'credentialsSecretKeys',
+  'credentialsSecretName',
+  'defaultDeny',
+  'defaults',
+  'disruptionBudget',
+  'evictableJobs',
+  'guards',
+  'image',
+  'imagePullSecretNames',
+  'initialData',
+  'initialStorage',
+  'kubernetes',
+  'labels',
+  'matchLabels',
+  'maxStorage',
+  'mayStartEmpty',
+  'metrics',
+  'metricsClients',
+  'persistentVolumeClaimRetentionPolicy',
+  'podManagementPolicy',
+  'priorityClassName',
+  'probeTimeout',
+  'replicas',
+  'resources',
+  'restore',
+  'securityContext',
+  'service',
+  'serviceAccount',
+  'startupTimeout',
+  'storage',
+  'storageClassName',
+  'terminationGracePeriod',
+  'tlsSecretKeys',
+  'tlsSecretName',
+  'topologySpreadConstraints',
+  'updateStrategy',
+  'zones',
+];
+
+/** A name with this many letters can have two wrong letters, and still be recognized. */
+const LONG_NAME = 8;
+
+function isMisspelling(written: string, name: string): boolean {
+  const distance = edits(written.toLowerCase().replace(/[-_]/g, ''), name.toLowerCase());
+  return distance <= (name.length < LONG_NAME ? 1 : 2);
+}
+
+/** JavaScript checks no names. Other unknown names get no warning, because a subclass may pass on its own properties. */
+export function warnOfMisspeltProperties(where: IConstruct, props: StatefulDatabaseProps): void {
+  const known = new Set<string>(['engine', 'name', ...PROPERTY_NAMES]);
+  for (const [written, value] of Object.entries(props)) {
+    if (known.has(written) || value === undefined) continue;
+    const meant = PROPERTY_NAMES.find((name) => props[name] === undefined && isMisspelling(written, name));
+    if (meant !== undefined) warn(where, `there is no property ${written}`, 'it has no effect', `Write ${meant}`);
+  }
+}
