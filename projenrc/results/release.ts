@@ -3,7 +3,7 @@ import { readFileSync } from 'fs';
 import { join } from 'path';
 import { groupedBy } from '../../src/manifest/grouped';
 import { SUITES } from '../suites/gate';
-import { nameOf, stepsOf, type Suite } from '../suites/part';
+import { nameOf, type Step, stepsOf } from '../suites/part';
 import { POOL } from '../suites/pool';
 import { latestRun, type Result, type Run } from '../suites/runs';
 
@@ -18,7 +18,7 @@ export interface Writes {
 }
 
 export interface SuiteResult {
-  /** A suite, or `pool` for the files of the pool that have run with this version. */
+  /** A suite, or a step of the pool. */
   readonly suite: string;
   /** If its steps ran at several commits, the commit of the earliest run. */
   readonly commit: string;
@@ -27,13 +27,13 @@ export interface SuiteResult {
   /** The steps that passed after they had failed at the same commit. */
   readonly flaky?: readonly string[];
   readonly writes?: readonly Writes[];
-  /** Only for the pool, whose result is about the files that have run. */
-  readonly files?: { readonly run: number; readonly all: number };
 }
 
 export interface Release {
   readonly version: string;
   readonly suites: readonly SuiteResult[];
+  /** The steps of the pool that have run with this version. The pool never runs as a whole, so it has no result. */
+  readonly pool: readonly SuiteResult[];
 }
 
 export const committedRelease = (root: string): Release => JSON.parse(readFileSync(join(root, RESULTS), 'utf8'));
@@ -76,35 +76,25 @@ function summarize(suite: string, latest: readonly Run[], all: readonly Run[]): 
   };
 }
 
-const latestRuns = ({ parts }: Pick<Suite, 'parts'>, runs: readonly Run[]): (Run | undefined)[] =>
-  parts.flatMap(stepsOf).map((step) => latestRun(runs, nameOf(step)));
-
 /** A suite has passed only if each of its steps has. Undefined while some steps have not run, and none has failed. */
-function suiteResult(suite: Suite, runs: readonly Run[]): SuiteResult | undefined {
-  const latest = latestRuns(suite, runs);
-  const done = latest.filter((run) => run !== undefined);
-  const isDecided = done.length === latest.length || done.some(({ result }) => result === 'failed');
-  return isDecided ? summarize(suite.name, done, runs) : undefined;
-}
-
-function poolResult(runs: readonly Run[]): SuiteResult | undefined {
-  const latest = latestRuns({ parts: POOL }, runs);
-  const done = latest.filter((run) => run !== undefined);
-  if (done.length === 0) return undefined;
-  return { ...summarize('pool', done, runs), files: { run: done.length, all: latest.length } };
+function resultOfSteps(name: string, steps: readonly Step[], runs: readonly Run[]): SuiteResult | undefined {
+  const done = steps.flatMap((step) => latestRun(runs, nameOf(step)) ?? []);
+  const isDecided = done.length === steps.length || done.some(({ result }) => result === 'failed');
+  return isDecided ? summarize(name, done, runs) : undefined;
 }
 
 /**
- * The results of a version. A suite that these runs do not decide keeps its committed result of the same version.
+ * The results of a version. What these runs do not decide keeps its committed result of the same version.
  *
  * @param runs the runs of that version, the oldest first
  */
 export function releaseAfter(committed: Release, version: string, runs: readonly Run[]): Release {
-  const kept = (name: string): SuiteResult | undefined =>
-    committed.version === version ? committed.suites.find(({ suite }) => suite === name) : undefined;
-  const results = [
-    ...SUITES.map((suite) => suiteResult(suite, runs) ?? kept(suite.name)),
-    poolResult(runs) ?? kept('pool'),
-  ];
-  return { version, suites: results.filter((result) => result !== undefined) };
+  const kept = committed.version === version ? [...committed.suites, ...committed.pool] : [];
+  const latest = (name: string, steps: readonly Step[]): SuiteResult | [] =>
+    resultOfSteps(name, steps, runs) ?? kept.find(({ suite }) => suite === name) ?? [];
+  return {
+    version,
+    suites: SUITES.flatMap(({ name, parts }) => latest(name, parts.flatMap(stepsOf))),
+    pool: POOL.flatMap(stepsOf).flatMap((step) => latest(nameOf(step), [step])),
+  };
 }

@@ -29,20 +29,19 @@ export function suitesTable({ version, suites }: Release): string {
   return markdownTable(['suite', `result for ${version}`, 'commit', 'minutes'], rows);
 }
 
-/** The pool never runs as a whole, so it has no result. */
-export function poolSentences({ version, suites }: Release, turns: readonly Turn[]): string {
-  const { files, result } = suites.find(({ suite }) => suite === 'pool') ?? {};
-  const failure = result === 'failed' ? ', and **some have failed**' : '';
+export function poolSentences({ version, pool }: Release, turns: readonly Turn[]): string {
+  const failed = pool.filter(({ result }) => result === 'failed').map(({ suite }) => `\`${suite}\``);
+  const failure = failed.length > 0 ? `, and **these have failed**: ${inProse(failed)}` : '';
   const dates = turns.flatMap(({ date }) => (date === NEVER ? [] : [date])).sort();
   const oldest = dates.length === 0 ? '' : ` The oldest of their latest runs is from ${dates[0]}.`;
   return (
-    `Of the ${turns.length} files of the pool, ${files?.run ?? 0} have run with ${version}${failure}.` +
+    `Of the ${turns.length} files of the pool, ${pool.length} have run with ${version}${failure}.` +
     ` ${dates.length} have run with any release.${oldest}`
   );
 }
 
-export function writesTable({ suites }: Release): string {
-  const rows = byServer(suites.flatMap(({ writes = [] }) => writes)).map(([server, own]) => [
+export function writesTable({ suites, pool }: Release): string {
+  const rows = byServer([...suites, ...pool].flatMap(({ writes = [] }) => writes)).map(([server, own]) => [
     server,
     sumOf(own, ({ events }) => events),
     sumOf(own, ({ acknowledged }) => acknowledged),

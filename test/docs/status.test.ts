@@ -11,7 +11,7 @@ const passed = (suite: string, more: Partial<SuiteResult> = {}): SuiteResult => 
   minutes: 1,
   ...more,
 });
-const releaseOf = (...suites: SuiteResult[]): Release => ({ version: '9.0.0', suites });
+const releaseOf = (...suites: SuiteResult[]): Release => ({ version: '9.0.0', suites, pool: [] });
 const [FAULTS, LIMITS, RESTORES, ALPHA] = ['faults', 'limits', 'restores', 'alpha'].map((suite) => passed(suite));
 
 test.each<[string, string, SuiteResult[]]>([

@@ -4,9 +4,9 @@ import { appendFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { measurementsAfter, measurementsText } from '../../projenrc/results/measurements';
 import { type Release, releaseAfter } from '../../projenrc/results/release';
+import { poolSentences } from '../../projenrc/results/result-tables';
 import { GATE } from '../../projenrc/suites/gate';
 import { nameOf, stepsOf } from '../../projenrc/suites/part';
-import { turnsOf } from '../../projenrc/suites/pool';
 import { remainingSteps } from '../../projenrc/suites/remaining';
 import { addRun, cleanCommit, type Run, RUNS, whyNoResult } from '../../projenrc/suites/runs';
 import { TOOL_VERSION } from '../../src/base/version';
@@ -18,7 +18,7 @@ const stepsIn = (suite: string): string[] =>
     .parts.flatMap(stepsOf)
     .map(nameOf);
 const ALL = GATE.flatMap(({ name }) => stepsIn(name));
-const NONE: Release = { version: '1.0.0', suites: [] };
+const NONE: Release = { version: '1.0.0', suites: [], pool: [] };
 
 const run = (step: string, more: Partial<Run> = {}): Run => ({
   step,
@@ -70,8 +70,10 @@ describe('the gate', () => {
     const [failed, ...others] = stepsIn('faults');
     const suites = [{ suite: 'faults', commit, result: 'passed' as const, minutes: 1 }];
     addRun(folder(), run(failed, { commit, result: 'failed' }));
-    expect(remaining(commit, { version: TOOL_VERSION, suites })).toEqual(ALL.filter((step) => !others.includes(step)));
-    expect(remaining(commit, { version: '1.0.0', suites })).toEqual(ALL);
+    expect(remaining(commit, { version: TOOL_VERSION, suites, pool: [] })).toEqual(
+      ALL.filter((step) => !others.includes(step)),
+    );
+    expect(remaining(commit, { version: '1.0.0', suites, pool: [] })).toEqual(ALL);
   });
 
   test('records only whole steps of one commit', () => {
@@ -114,14 +116,25 @@ describe('the results of a release', () => {
 
   test('keep the suites of another clone, and none of an earlier version', () => {
     const suites = [{ suite: 'model', commit: 'first', result: 'passed' as const, minutes: 1 }];
-    expect(suitesAfter(passes, { version: TOOL_VERSION, suites })).toEqual(suites);
-    expect(suitesAfter(passes, { version: '1.0.0', suites })).toEqual([]);
+    expect(suitesAfter(passes, { version: TOOL_VERSION, suites, pool: [] })).toEqual(suites);
+    expect(suitesAfter(passes, { version: '1.0.0', suites, pool: [] })).toEqual([]);
   });
 
-  test('count the files of the pool that have run as one row', () => {
-    const runs = [run('lives lives/mysql.suite.ts'), run('lives lives/mongodb.suite.ts', { result: 'failed' })];
-    const files = { run: 2, all: turnsOf('', []).length };
-    expect(suitesAfter(runs)).toEqual([{ suite: 'pool', commit: 'first', result: 'failed', minutes: 3, files }]);
+  test('have each file of the pool that has run, here or in another clone', () => {
+    const [mongodb, mysql] = ['mongodb', 'mysql'].map((engine) => `lives lives/${engine}.suite.ts`);
+    const elsewhere = releaseAfter(NONE, TOOL_VERSION, [run(mysql)]);
+    const release = releaseAfter(elsewhere, TOOL_VERSION, [run(mongodb, { result: 'failed' })]);
+    expect(release).toMatchObject({
+      suites: [],
+      pool: [
+        { suite: mongodb, result: 'failed' },
+        { suite: mysql, result: 'passed' },
+      ],
+    });
+    expect(poolSentences(release, [])).toContain(
+      `2 have run with ${TOOL_VERSION}, and **these have failed**: \`${mongodb}\`.`,
+    );
+    expect(releaseAfter({ ...release, version: '1.0.0' }, TOOL_VERSION, []).pool).toEqual([]);
   });
 });
 
