@@ -168,7 +168,7 @@ const PROMISED = casesFrom([
   [
     'refused',
     'a status that hides a terminating pod',
-    update('statefulsets/status', setWith({ observedGeneration: 1 }), setWith()),
+    update('statefulsets/status', setWith({ observedGeneration: 1 }), setWith({ updatedReplicas: 3 })),
     [TERMINATING],
   ],
   ['allowed', 'a status that shows that pod', update('statefulsets/status', setWith(), ONE_DOWN), [TERMINATING]],
@@ -194,7 +194,31 @@ const PROMISED = casesFrom([
 
 const EARLIER_SET = withMetadata(ONE_DOWN, { uid: 'earlier' });
 
+/** A scale-down from four pods to three, whose status newly counts three available pods while db-3 is in the cache. */
+const afterScaleDown = (counts: object): [Request, any[]] => [
+  update('statefulsets/status', setWith({ replicas: 4, availableReplicas: 4 }), setWith(counts)),
+  [podWith(3, { deletionTimestamp: '2027-01-01T00:00:00Z' })],
+];
+const IN_UPDATE = { currentRevision: 'old' };
+const AT_REST = { currentRevision: 'new' };
+
 const SINCE_1_7 = casesFrom([
+  ['refused', 'a surplus pod for a missing pod, in an update', ...afterScaleDown({ ...IN_UPDATE, currentReplicas: 2 })],
+  [
+    'refused',
+    'a surplus pod for a missing pod, with one revision',
+    ...afterScaleDown({ ...AT_REST, currentReplicas: 2, updatedReplicas: 2 }),
+  ],
+  [
+    'allowed',
+    'a surplus pod that is gone, in an update',
+    ...afterScaleDown({ ...IN_UPDATE, currentReplicas: 2, updatedReplicas: 1 }),
+  ],
+  [
+    'allowed',
+    'a surplus pod that is gone, with one revision',
+    ...afterScaleDown({ ...AT_REST, currentReplicas: 3, updatedReplicas: 3 }),
+  ],
   ['refused', 'a list with a renamed PVC', markerEdit(listing('store-db-*')), [LIVE_MARKER]],
   [
     'refused',
@@ -287,7 +311,12 @@ test.each([
   ["02')) == 0", "02')) <= 0"],
   ["02')) == 0", "02')) > 0"],
   ["podManagementPolicy == 'Parallel'", "podManagementPolicy != ''"],
-  ['>= object.status.replicas"', '>= 0"'],
+  ['>= object.status.replicas && object.status.replicas ==', '>= 0 && object.status.replicas =='],
+  [
+    'object.status.replicas == object.status.?updatedReplicas',
+    'object.status.replicas >= object.status.?updatedReplicas',
+  ],
+  ['? 0 : object.status.?currentReplicas.orValue(0)', '? 0 : 0'],
   ['!variables.isListed', 'true'],
   ['variables.unlisted.size() == 0', 'variables.unlisted.size() >= 0'],
   ['{"apiGroups":[""],"apiVersions":["v1"],"operations":["UPDATE"]', '{"operations":["CREATE"]'],

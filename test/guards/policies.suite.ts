@@ -174,6 +174,21 @@ describe.each(DISTRIBUTIONS)('$title', ({ title, version, installedPolicies, has
       },
     );
 
+    test.concurrent('holds an update while a surplus pod stops slowly, and a lower pod is replaced', async () => {
+      const stage = await deploy('slow', { replicas: 4 });
+      await stage.keepStopping(3);
+      await stage.edit({ replicas: 3, template: { metadata: { annotations: { edited: 'true' } } } });
+      await stage.until('db-3 stops', () => stage.deletions.length > 0);
+      // For one sync, the status counts db-0, db-2 and db-3 as three available pods.
+      const { uid } = stage.pod(1).metadata;
+      await stage.deleteByHand(1);
+      await stage.until('db-1 is replaced', () => ![undefined, uid].includes(stage.pod(1)?.metadata.uid));
+      await pause(RELOAD);
+      expect(stage.deletions).toEqual([{ pod: 'db-3' }]);
+      await stage.kubectl('create configmap remedy');
+      await stage.settled();
+    });
+
     test.concurrent('has the way out that `plan` prints if pods leave at both ends', async () => {
       const stage = await deploy('moved');
       const [old, next] = [manifestsOf('moved'), manifestsOf('moved', { replicas: 1, ordinalsStart: 1 })];
@@ -404,12 +419,18 @@ describe.each(DISTRIBUTIONS)('$title', ({ title, version, installedPolicies, has
   });
 });
 
+const isOfDb = ({ metadata }: any): boolean => !metadata.name.includes('orders');
+
+/** The StatefulSet `db` of the stored releases, with the shared policies. */
+const MOVED = [
+  ...sharedPolicies(),
+  ...guarded('shop', { guards: { ...BOTH, installedPolicies: true }, securityContext: undefined }),
+];
+
 describe.each(GUARD_RELEASES)('the policies of %s, on 1.38', (release) => {
   let bench: Bench;
   beforeAll(async () => (bench = await startBench({ programs: programsOf('1.38') })), 1_800_000);
   afterAll(() => bench.end());
-
-  const isOfDb = ({ metadata }: any): boolean => !metadata.name.includes('orders');
 
   test('one merge moves their StatefulSet to the shared policies, which end a scale-down that they hold up', async () => {
     const stage = new Stage(bench, 'shop');
@@ -417,8 +438,7 @@ describe.each(GUARD_RELEASES)('the policies of %s, on 1.38', (release) => {
     await Promise.all([stage.settled(), pause(RELOAD)]);
     const uids = (): string[] => [1, 2].map((ordinal) => stage.pod(ordinal)?.metadata.uid);
     const before = uids();
-    const moved = guarded('shop', { guards: { ...BOTH, installedPolicies: true }, securityContext: undefined });
-    await bench.apply(textOf([...sharedPolicies(), ...moved]));
+    await bench.apply(textOf(MOVED));
     await pause(RELOAD);
     expect(uids()).toEqual(before);
 
@@ -440,6 +460,40 @@ describe.each(GUARD_RELEASES)('the policies of %s, on 1.38', (release) => {
     await expect(stage.kubectl('delete pvc data-db-2')).rejects.toThrow('may-be-deleted');
   });
 });
+
+test('on 1.34, both guards hold at each moment of a move from the policies of 1.6.0 to the shared policies', async () => {
+  const bench = await startBench();
+  try {
+    const stage = new Stage(bench, 'shop');
+    await bench.apply(textOf([namespaceObject('shop'), ...releasedGuards('1.6.0', 'own').filter(isOfDb)]));
+    await Promise.all([stage.settled(), pause(RELOAD)]);
+    await stage.keepDown(0);
+    await stage.kubectl('rollout restart sts db');
+    await stage.refused(NOT_READY);
+
+    const move = { isDone: false };
+    const steps = (async () => {
+      await bench.apply(textOf(MOVED));
+      await pause(RELOAD);
+      await bench.type(snippet('how-to/guard-a-database', 'delete-own-policies'));
+      await pause(RELOAD);
+    })().finally(() => (move.isDone = true));
+    const answers = new Set<boolean>();
+    for (let round = 0; !move.isDone; round++) {
+      // Each edit makes the controller try its deletion again.
+      await stage.kubectl(`annotate sts db --overwrite round=${round}`);
+      answers.add((await errorOf(stage.kubectl('delete pvc data-db-2 --dry-run=server'))).includes('may-be-deleted'));
+    }
+    await steps;
+    expect([answers, stage.deletions]).toEqual([new Set([true]), []]);
+    expect(await bench.type('kubectl get validatingadmissionpolicybindings -o name')).not.toContain('shop.db');
+    stage.setSick(0, false);
+    await stage.settled();
+    expect(stage.deletions).toEqual(IN_ORDER);
+  } finally {
+    await bench.end();
+  }
+}, 300_000);
 
 test('on 1.34, `diagnose` has a way out if the watch of 1.6.0 refuses each update', async () => {
   const bench = await startBench();

@@ -86,6 +86,11 @@ export class Stage {
     await this.until(`db-${ordinal} is not ready`, () => !isReady(this.pod(ordinal)));
   }
 
+  /** After its deletion, the pod stays ready until there is a ConfigMap `remedy`. */
+  public async keepStopping(ordinal: number): Promise<void> {
+    await this.kubectl(`annotate pod db-${ordinal} 'bench/program=${JSON.stringify({ hangs: true })}'`);
+  }
+
   /** As after an eviction by its kubelet. */
   public async fail(ordinal: number): Promise<void> {
     const status = { phase: 'Failed', conditions: [{ type: 'Ready', status: 'False' }] };

@@ -2,9 +2,9 @@
  * Users have stored complete overviews with a checksum of the policies, and with the fields of the markers. A correction
  * by the library must not change them, and a patch must. So what the library wrote is read as 1.6.0 wrote it.
  */
-import { DELETIONS_POLICY_1_6, PROTECTION_POLICY_1_6, WATCH_POLICY_1_6 } from './earlier-policies';
+import { DELETIONS_POLICY_1_6, PROTECTION_POLICY_1_6, STATUS_POLICY_1_6, WATCH_POLICY_1_6 } from './earlier-policies';
 import { type GuardedSet, markerNameOf, markerWaveOf, orderGuardObjects, WATCH_NAME } from './objects';
-import { DELETIONS_POLICY, PROTECTION_POLICY, WATCH_POLICY } from './policies';
+import { DELETIONS_POLICY, PROTECTION_POLICY, STATUS_POLICY, WATCH_POLICY } from './policies';
 import { isMarker } from './recognize';
 import { same } from '../compare';
 import { type Json, type JsonObject, objectOrEmpty } from '../json';
@@ -17,6 +17,7 @@ type Correction = readonly [present: Json | undefined, released: JsonObject];
 
 const POLICIES: readonly Correction[] = [
   [DELETIONS_POLICY, DELETIONS_POLICY_1_6],
+  [STATUS_POLICY, STATUS_POLICY_1_6],
   [WATCH_POLICY, WATCH_POLICY_1_6],
   [PROTECTION_POLICY, PROTECTION_POLICY_1_6],
 ];

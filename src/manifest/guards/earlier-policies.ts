@@ -69,6 +69,38 @@ export const DELETIONS_POLICY_1_6: JsonObject = {
   ],
 };
 
+/** A terminating pod of a scale-down can stand in for a lower pod that is missing. */
+export const STATUS_POLICY_1_6: JsonObject = {
+  'failurePolicy': 'Ignore',
+  'paramKind': { 'apiVersion': 'v1', 'kind': 'Pod' },
+  'matchConstraints': {
+    'objectSelector': { 'matchLabels': { 'cdk8s-stateful/order-guard': 'true' } },
+    'resourceRules': [
+      { 'apiGroups': ['apps'], 'apiVersions': ['v1'], 'operations': ['UPDATE'], 'resources': ['statefulsets/status'] },
+    ],
+  },
+  'matchConditions': [
+    {
+      'name': 'terminating',
+      'expression':
+        'has(params.metadata.deletionTimestamp) && params.metadata.?ownerReferences.orValue([]).exists(o, o.uid == object.metadata.uid)',
+    },
+    {
+      'name': 'newly-allows-a-deletion',
+      'expression':
+        'object.spec.replicas > 0 && object.status.?observedGeneration.orValue(0) == object.metadata.generation && object.status.?availableReplicas.orValue(0) == object.status.replicas && object.status.replicas >= object.spec.replicas && !(oldObject.status.?observedGeneration.orValue(0) == oldObject.metadata.generation && oldObject.status.?availableReplicas.orValue(0) == oldObject.status.replicas && oldObject.status.replicas >= oldObject.spec.replicas && oldObject.status.replicas == object.status.replicas)',
+    },
+  ],
+  'validations': [
+    {
+      'expression':
+        "int(params.metadata.name.substring(params.metadata.name.lastIndexOf('-') + 1)) - object.spec.?ordinals.?start.orValue(0) >= object.status.replicas",
+      'messageExpression': "'order guard: the status waits until ' + params.metadata.name + ' has stopped'",
+      'reason': 'Forbidden',
+    },
+  ],
+};
+
 /** Its binding refuses the updates of a StatefulSet that the API server's cache lacks. */
 export const WATCH_POLICY_1_6: JsonObject = {
   'failurePolicy': 'Fail',

@@ -111,6 +111,14 @@ export const DELETIONS_POLICY: JsonObject = {
 };
 
 /**
+ * The counts of the revisions leave out terminating pods, and `replicas` does not (computeReplicaStatus). A terminating
+ * pod of a scale-down could otherwise stand in for a lower pod that is missing.
+ */
+const COUNTS_NO_TERMINATING_POD = `object.status.replicas == object.status.?updatedReplicas.orValue(0) +
+  (object.status.?currentRevision.orValue('') == object.status.?updateRevision.orValue('')
+    ? 0 : object.status.?currentReplicas.orValue(0))`;
+
+/**
  * The status counts a terminating pod as available until its probe fails (computeReplicaStatus). So a status that newly
  * allows a deletion is refused while a pod terminates. A policy for deletions could not look at the pods instead: it has
  * parameters of one kind, and pods do not show a scale-down to zero.
@@ -126,9 +134,9 @@ export const STATUS_POLICY: JsonObject = {
       !(${allowsDeletion('oldObject')} && oldObject.status.replicas == object.status.replicas)`,
   }),
   validations: [
-    // A higher pod is gone already, and the API server's cache is late.
+    // A higher pod is gone already, and the API server's cache is late. A refusal would cost the controller's backoff.
     validation(
-      `${slotOf('params', 'object')} >= object.status.replicas`,
+      `${slotOf('params', 'object')} >= object.status.replicas && ${COUNTS_NO_TERMINATING_POD}`,
       `'order guard: the status waits until ' + params.metadata.name + ' has stopped'`,
     ),
   ],

@@ -1,5 +1,5 @@
 /** Decides whether policies and bindings enforce a guard, by their content. Names and messages are free. */
-import { DELETIONS_POLICY_1_6, PROTECTION_POLICY_1_6, WATCH_POLICY_1_6 } from './earlier-policies';
+import { DELETIONS_POLICY_1_6, PROTECTION_POLICY_1_6, STATUS_POLICY_1_6, WATCH_POLICY_1_6 } from './earlier-policies';
 import { PROTECTED_CLAIMS, PROTECTION_LABEL, RELEASE_ANNOTATION } from './names';
 import { BINDING_KIND, NAMESPACE_LABEL, POLICY_KIND } from './objects';
 import { DELETIONS_POLICY, PROTECTION_POLICY, STATUS_POLICY, WATCH_POLICY } from './policies';
@@ -47,6 +47,7 @@ const POLICIES: readonly KnownPolicy[] = [
   { job: 'watch', spec: WATCH_POLICY },
   { job: 'protection', spec: PROTECTION_POLICY },
   { job: 'deletions', spec: DELETIONS_POLICY_1_6, isOutdated: true },
+  { job: 'status', spec: STATUS_POLICY_1_6, isOutdated: true },
   { job: 'watch', spec: WATCH_POLICY_1_6, isOutdated: true },
   { job: 'protection', spec: PROTECTION_POLICY_1_6, isOutdated: true },
 ];

@@ -108,6 +108,9 @@ function outdated(subject: Subject, bindings: readonly GuardBinding[]): GuardFin
   const holdsUpPods = deletions !== undefined && subject.problem.scalesDownFirst;
   const faults = [
     ...(deletions ? ['from Kubernetes 1.38 on, a scale-down can keep the controller from replacing a pod'] : []),
+    ...(subject.parallel && old.some(({ job }) => job === 'status')
+      ? ['while a pod of a scale-down stops, a ready pod can be deleted beside a missing pod']
+      : []),
     ...(old.some(({ job }) => job === 'watch') ? ['after a deletion of all policies, no update may be accepted'] : []),
     ...(old.some(({ job }) => job === 'protection') ? ['an edit of the marker ends the deletion protection'] : []),
   ];
