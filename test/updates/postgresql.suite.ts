@@ -1,4 +1,5 @@
-import { testLastRelease } from './update';
+import { testLastRelease, testNewestDefaults } from './update';
 import { POSTGRESQL } from '../engines/postgresql/target';
 
 testLastRelease(POSTGRESQL);
+testNewestDefaults(POSTGRESQL);

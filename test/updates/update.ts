@@ -1,4 +1,5 @@
 /** Goal: earlier defaults and other modes start, and survive an update of the library while clients write. */
+import { Defaults } from '../../src';
 import { endedAfter } from '../engines/shared/drill';
 import { updateLibrary } from '../disasters/operations';
 import { LAST_RELEASE, releasedLibrary, VERSIONS } from '../disasters/released-library';
@@ -75,6 +76,21 @@ export function testLastRelease(target: Target): void {
     if (edit !== asynchronous) testNewDatabase(target, variant, edit);
     testUpdate(target, variant, edit, LAST_RELEASE);
   }
+}
+
+/** The changelog asks for two changes: first the library, and then its defaults. */
+export function testNewestDefaults(target: Target): void {
+  const defaults = Object.values(releasedLibrary(LAST_RELEASE).Defaults).at(-1);
+  test(`the library is updated from ${LAST_RELEASE}, and then the defaults are raised`, () =>
+    endedAfter(new Fixture(target, { props: { defaults } }), async (database) => {
+      await database.start({ library: releasedLibrary(LAST_RELEASE) });
+      await survives(database, `defaults ${defaults}: the library is updated from ${LAST_RELEASE}`, updateLibrary);
+      const { runs } = database;
+      const newest = Object.values(Defaults).at(-1);
+      database.keep({ props: { defaults: newest } });
+      await survives(database, `defaults ${defaults} are raised to ${newest}`, updateLibrary);
+      expect(database.runs.filter((run) => runs.includes(run))).toEqual([]);
+    }));
 }
 
 export function testOlderReleases(target: Target): void {
