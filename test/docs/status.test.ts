@@ -36,12 +36,12 @@ test('each suite has a row, also a suite that failed or has not run', () => {
 
 test('the pool has no result, but the number of its files that have run, and the oldest date', () => {
   const turns = ['0000-00-00', '2027-01-02', '2026-12-29'].map((date) => ({ date })) as Turn[];
-  const files = { run: 1, all: 3 };
-  expect(suitesTable(releaseOf(passed('pool', { files })))).not.toContain('pool');
-  expect(poolSentences(releaseOf(passed('pool', { files })), turns)).toBe(
+  const withFile = (more = {}): Release => ({ ...releaseOf(), pool: [passed('lives a.suite.ts', more)] });
+  expect(suitesTable(withFile())).toBe(suitesTable(releaseOf()));
+  expect(poolSentences(withFile(), turns)).toBe(
     'Of the 3 files of the pool, 1 have run with 9.0.0. 2 have run with any release. The oldest of their latest runs is from 2026-12-29.',
   );
-  expect(poolSentences(releaseOf(passed('pool', { files, result: 'failed' })), turns)).toContain('some have failed');
+  expect(poolSentences(withFile({ result: 'failed' }), turns)).toContain('have failed**: `lives a.suite.ts`');
 });
 
 test('the writes of all suites add up, and an engine without any is named', () => {
