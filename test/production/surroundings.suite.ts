@@ -1,4 +1,6 @@
 /** Goal: neither the pooler, nor the bucket, nor a stopped standby keeps the production example from its next write. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { shareSite, untilDiagnosed } from './site';
 import { measureFailover } from './proxy';
 import { ask, execute } from '../engines/postgresql/sql';
@@ -82,8 +84,16 @@ test('the slot of a standby that stays away is dropped, although max_slot_wal_ke
 test('after a wrong key has filled all volumes, a valid one is enough', async () => {
   const { cluster, pods } = site();
   await rolesOf(site());
+  const haveReserves = () => pods.every((pod) => existsSync(join(cluster.claim(`data-${pod}`), 'wal-reserve')));
+  await cluster.until('each server has its reserve', haveReserves);
   const key = readSecret(cluster, 'store');
   cluster.setSecret('store', { ...key, AWS_SECRET_ACCESS_KEY: 'wrong' });
+  // A server whose volume fills while its key still works gives up its reserve.
+  for (const pod of pods) {
+    await cluster.untilSucceeds(`${pod} has the wrong key`, () =>
+      cluster.exec(pod, 'postgresql', ['grep', '-rx', 'wrong', '/etc/backups-keys']),
+    );
+  }
   for (const pod of pods) cluster.fillClaim(`data-${pod}`, 0.2);
   let failedRounds = 0;
   await cluster.until('no server takes writes any more', async () => {
@@ -92,6 +102,7 @@ test('after a wrong key has filled all volumes, a valid one is enough', async ()
     if (failedRounds > 0) await pause(5);
     return failedRounds > 12;
   });
+  expect(haveReserves()).toBe(true);
   await untilDiagnosed(site(), 'has WAL that the bucket has not taken');
   const readLog = (await advisedCommands(cluster)).find((command) => command.includes('logs '));
   expect(await cluster.type(readLog!)).toContain('403');
