@@ -189,6 +189,17 @@ describe('a remote base that only one version has, and that is not fetched', () 
     expect(planOfResources(['web.yaml', BASE], ['web.yaml']).exitCode).toBe(3);
   });
 
+  test('may have had the objects that come when it goes, and hides no other change', () => {
+    const changed = {
+      'app/web.yaml': yaml(deployment('web', 'web:2')),
+      'app/api.yaml': yaml(deployment('api', 'api:1')),
+    };
+    expect(planOfResources(['web.yaml', BASE], ['web.yaml', 'api.yaml'], changed)).toMatchObject({
+      exitCode: 3,
+      rows: ['ROLLS web'],
+    });
+  });
+
   test('may have the PVC that goes when it comes', () => {
     const { exitCode, rows, text } = planOfResources(['web.yaml', 'files.yaml'], ['web.yaml', BASE]);
     expect({ exitCode, rows }).toEqual({ exitCode: 3, rows: [] });

@@ -459,7 +459,7 @@ test('a dependency that only the new version has in its folder is not "CREATED"'
     ['pull', '--repo', http(), 'blog', '--version', '2.0.0', '--destination', 'site/charts', '--untar'],
     { env: { ...process.env, HOME: join(folder(), '.git') } },
   );
-  expect(plan()).toMatchObject({ rows: [], last: expect.stringContaining('not known') });
+  expect(plan()).toMatchObject({ rows: [], exitCode: 3 });
   expect(fetching().text).toContain(`posts ${DELETED_WITH_DATA}`);
 });
 

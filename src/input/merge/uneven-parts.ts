@@ -51,22 +51,31 @@ export function withUnevenParts(group: Group, before: GroupResult, after: GroupR
   // A file that the old version lacked had no objects in the cluster.
   const unread = removed.filter(({ cause }) => cause !== 'missing');
   const findings = unread.slice(0, 1).map((first) => {
-    const because = 'the objects that go with it were not read, and may have data';
+    const because = 'the objects that go with it were not read, may have data, and may be the objects that look new';
     return finding(first, `the removal of ${namesOf(unread)}`, because);
   });
   const kept = new Set(allObjects(after.input!.manifests).map(identityOf));
   const gone = allObjects(before.input!.manifests).filter((object) => !kept.has(identityOf(object)));
-  if (added.length === 0 || gone.length === 0) return { before: before.input, findings };
-  const manifests = mapLists(before.input!.manifests, (objects) =>
-    objects.filter((each) => kept.has(identityOf(each))),
-  );
+  const old = unread.length > 0 ? withNewObjects(before.input!, after.input!) : before.input!;
+  if (added.length === 0 || gone.length === 0) return { before: old, findings };
+  const manifests = mapLists(old.manifests, (objects) => objects.filter((each) => kept.has(identityOf(each))));
   const titles = listed([...gone.filter(holdsData), ...gone.filter((each) => !holdsData(each))].map(kindAndName));
   const because = `${titles} ${gone.length > 1 ? 'are' : 'is'} removed, unless ${namesOf(added)} has the same, which was not read`;
   return {
-    before: { ...before.input!, manifests },
+    before: { ...old, manifests },
     findings: [...findings, finding(added[0], `a part of ${unit === '.' ? 'the change' : unit}`, because)],
     hidesRemovals: true,
   };
+}
+
+/** The part that goes may have had the objects that look new, with other contents. So they get no verdict. */
+function withNewObjects(before: UnitVersion, after: UnitVersion): UnitVersion {
+  const known = new Set(allObjects(before.manifests).map(identityOf));
+  const manifests = mapLists(before.manifests, (objects, list) => [
+    ...objects,
+    ...after.manifests[list].filter((object) => !known.has(identityOf(object))),
+  ]);
+  return { ...before, manifests };
 }
 
 const identityOf = (object: WrittenObject): string => `${object.namespace} ${kindAndName(object)}`;
