@@ -257,6 +257,18 @@ const SINCE_1_7 = casesFrom([
   ],
 ]);
 
+/** The same in a scale-down from five pods, where the status allows only the deletion of a surplus pod. */
+const surplusCase = (minor: number): Case => ({
+  name: 'a surplus pod for a missing pod, above another surplus pod',
+  request: update(
+    'statefulsets/status',
+    setWith({ replicas: 5, availableReplicas: 5 }),
+    setWith({ replicas: 4, availableReplicas: 4, updatedReplicas: 3 }),
+  ),
+  cache: [podWith(4, { deletionTimestamp: '2027-01-01T00:00:00Z' })],
+  answer: minor >= 38 ? 'allowed' : 'refused',
+});
+
 function wrongAnswers(objects: readonly any[], minor: number, cases: readonly Case[]): string[] {
   const admission = new Admission(objects, minor);
   return cases.flatMap(({ name, request, cache, answer }) => {
@@ -268,7 +280,9 @@ function wrongAnswers(objects: readonly any[], minor: number, cases: readonly Ca
 
 /** The last version that creates pods before it scales down, and the first that does not. */
 const MINORS = [37, 38];
-const PRESENT = new Map(MINORS.map((minor) => [minor, [...casesOfModel(minor, false), ...PROMISED, ...SINCE_1_7]]));
+const PRESENT = new Map(
+  MINORS.map((minor) => [minor, [...casesOfModel(minor, false), ...PROMISED, ...SINCE_1_7, surplusCase(minor)]]),
+);
 
 describe.each(MINORS)('on 1.%d', (minor) => {
   test.each([
@@ -311,7 +325,8 @@ test.each([
   ["02')) == 0", "02')) <= 0"],
   ["02')) == 0", "02')) > 0"],
   ["podManagementPolicy == 'Parallel'", "podManagementPolicy != ''"],
-  ['>= object.status.replicas && object.status.replicas ==', '>= 0 && object.status.replicas =='],
+  ['>= object.status.replicas && (', '>= 0 && ('],
+  ['object.status.replicas > object.spec.replicas', 'object.status.replicas >= object.spec.replicas'],
   [
     'object.status.replicas == object.status.?updatedReplicas',
     'object.status.replicas >= object.status.?updatedReplicas',

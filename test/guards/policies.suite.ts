@@ -174,20 +174,24 @@ describe.each(DISTRIBUTIONS)('$title', ({ title, version, installedPolicies, has
       },
     );
 
-    test.concurrent('holds an update while a surplus pod stops slowly, and a lower pod is replaced', async () => {
-      const stage = await deploy('slow', { replicas: 4 });
-      await stage.keepStopping(3);
-      await stage.edit({ replicas: 3, template: { metadata: { annotations: { edited: 'true' } } } });
-      await stage.until('db-3 stops', () => stage.deletions.length > 0);
-      // For one sync, the status counts db-0, db-2 and db-3 as three available pods.
-      const { uid } = stage.pod(1).metadata;
-      await stage.deleteByHand(1);
-      await stage.until('db-1 is replaced', () => ![undefined, uid].includes(stage.pod(1)?.metadata.uid));
-      await pause(RELOAD);
-      expect(stage.deletions).toEqual([{ pod: 'db-3' }]);
-      await stage.kubectl('create configmap remedy');
-      await stage.settled();
-    });
+    test.concurrent.each([4, 5])(
+      'replaces a lower pod, and holds an update, while the highest of %d pods stops slowly',
+      async (replicas) => {
+        const stage = await deploy(`slow-${replicas}`, { replicas });
+        await stage.keepStopping(replicas - 1);
+        await stage.edit({ replicas: 3, template: { metadata: { annotations: { edited: 'true' } } } });
+        await stage.until('the highest pod stops', () => stage.deletions.length > 0);
+        // For one sync, the status counts the stopping pod in the place of db-1.
+        const { uid } = stage.pod(1).metadata;
+        await stage.deleteByHand(1);
+        await stage.until('db-1 is replaced', () => ![undefined, uid].includes(stage.pod(1)?.metadata.uid));
+        await pause(RELOAD);
+        const deleted = replicas === 4 ? ['db-3'] : ['db-4', ...(isSince38 ? ['db-3'] : [])];
+        expect(stage.deletions.map(({ pod }) => pod)).toEqual(deleted);
+        await stage.kubectl('create configmap remedy');
+        await stage.settled();
+      },
+    );
 
     test.concurrent('has the way out that `plan` prints if pods leave at both ends', async () => {
       const stage = await deploy('moved');

@@ -1,5 +1,6 @@
 /**
  * Goal: whatever the timing, the real controller deletes no ready pod while another pod has been down for a second.
+ * That second begins again when a terminating pod is gone: the status is late, and no policy can see a missing pod.
  * Method: seeded runs of edits, evictions and failing probes, judged from a watch of the pods.
  */
 import { guarded, namespaceObject, textOf } from './program';
@@ -24,6 +25,7 @@ afterAll(() => bench.end());
 interface Run {
   readonly seed: number;
   readonly deletions: readonly Deletion[];
+  readonly history: readonly string[];
   /** Whether a pod left a scale-down out of turn, so that the highest pod had to be deleted by hand. */
   readonly neededHelp: boolean;
 }
@@ -54,7 +56,7 @@ async function race(stage: Stage, seed: number): Promise<Run> {
   const neededHelp = hasGap();
   if (neededHelp) await stage.deleteByHand(4);
   await stage.settled();
-  return { seed, neededHelp, deletions: stage.deletions.splice(0) };
+  return { seed, neededHelp, deletions: stage.deletions.splice(0), history: stage.history.splice(0) };
 }
 
 async function raceAll(order: boolean, count: number): Promise<Run[]> {
@@ -63,6 +65,12 @@ async function raceAll(order: boolean, count: number): Promise<Run[]> {
   await bench.apply(textOf(namespaces.flatMap((name) => [namespaceObject(name), ...guarded(name, props)])));
   const lanes = namespaces.map(async (namespace, lane) => {
     const stage = new Stage(bench, namespace);
+    bench.api.watch(`/apis/apps/v1/namespaces/${namespace}/statefulsets`, ({ object: { metadata, spec, status } }) =>
+      stage.note(
+        `generation ${metadata.generation} wants ${spec.replicas};` +
+          ` the status of ${status.observedGeneration} has ${status.availableReplicas} of ${status.replicas}`,
+      ),
+    );
     await stage.settled();
     const runs: Run[] = [];
     for (let seed = lane + 1; seed <= count; seed += AT_ONCE) runs.push(await race(stage, seed));

@@ -25,13 +25,24 @@ export const addNode = (bench: Bench, name: string): Promise<void> =>
 
 export interface Deletion {
   readonly pod: string;
-  /** The longest time for which another pod had been down, in milliseconds. Undefined if all others were ready. */
+  /**
+   * The longest time for which another pod had been down, in milliseconds. That time begins again when the pod is gone.
+   * Undefined if all others were ready.
+   */
   readonly otherWasDown?: number;
+}
+
+function stateOf(pod: any): string {
+  if (pod === undefined) return 'gone';
+  const readiness = isReady({ ...pod, metadata: {} }) ? 'ready' : 'unready';
+  return pod.metadata.deletionTimestamp ? `terminating and ${readiness}` : readiness;
 }
 
 export class Stage {
   /** The deletions of ready pods, without evictions and without `deleteByHand`. */
   public readonly deletions: Deletion[] = [];
+  /** Each change of a pod, with its time. */
+  public readonly history: string[] = [];
   private readonly downSince = new Map<string, number>();
   private readonly byHand = new Set<string>();
   private pods = new Map<string, any>();
@@ -125,9 +136,19 @@ export class Stage {
     }
   }
 
+  public note(event: string): void {
+    this.history.push(`${new Date().toISOString().slice(14, -1)} ${event}`);
+  }
+
   private look(): void {
     const before = this.pods;
     this.pods = new Map(this.bench.nodes.all('Pod', this.namespace).map((pod) => [pod.metadata.name, pod]));
+    for (const name of new Set([...before.keys(), ...this.pods.keys()])) {
+      const state = stateOf(this.pods.get(name));
+      if (state !== stateOf(before.get(name))) this.note(`${name} is ${state}`);
+      // A status that still counts this pod is no longer refused, and can be on its way.
+      if (!this.pods.has(name)) this.downSince.set(name, Date.now());
+    }
     for (const [name, pod] of this.pods) {
       const wasReady = before.has(name) && isReady(before.get(name));
       const isEvicted = pod.status.conditions?.some(({ type }: any) => type === 'DisruptionTarget');

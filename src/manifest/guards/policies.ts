@@ -135,8 +135,10 @@ export const STATUS_POLICY: JsonObject = {
   }),
   validations: [
     // A higher pod is gone already, and the API server's cache is late. A refusal would cost the controller's backoff.
+    // From 1.38 on, a scale-down needs a status with the missing pod in order to yield, and to replace that pod.
     validation(
-      `${slotOf('params', 'object')} >= object.status.replicas && ${COUNTS_NO_TERMINATING_POD}`,
+      `${slotOf('params', 'object')} >= object.status.replicas &&
+       (${COUNTS_NO_TERMINATING_POD} || (object.status.replicas > object.spec.replicas && ${IS_SINCE_1_38}))`,
       `'order guard: the status waits until ' + params.metadata.name + ' has stopped'`,
     ),
   ],
