@@ -1,7 +1,7 @@
 # keep_reserve lets servers recover whose volumes have filled while the store was down. Only a primary archives, only a
 # checkpoint deletes WAL, and both need room. So each member keeps a file of a sixteenth of its volume, of 64 to 256 MiB,
 # and gives that up once the bucket takes WAL again. It deletes no WAL itself. Needs own-history.sh. Sizes are in KiB.
-# Also uses the variable PGDATA, and the functions unarchived_wal and use_own_history.
+# Also uses the variables PGDATA and history, and the functions last_wal_file, unarchived_wal and use_own_history.
 
 #include upload.sh
 # Outside of PGDATA, so that no copy has it, and at the same place for each major version.
@@ -9,10 +9,26 @@ reserve=${PGDATA%/*}
 reserve=${reserve%/[0-9]*}/wal-reserve
 segment_kib=16384
 
+# After a crash, Patroni deletes all files of archive_status (rewind.py:ensure_clean_shutdown), and only a checkpoint
+# writes them again. The segments before the last checkpoint, on its timeline, are complete.
+mark_unarchived() (
+  redo=$(LC_ALL=C pg_controldata -D "$PGDATA" | sed -n "s/^Latest checkpoint's REDO WAL file: *//p")
+  [ -n "$redo" ] && cd "$PGDATA/pg_wal" || exit
+  for name in $(printf '%s\n' "$redo" * | grep -xE "${redo%????????????????}[0-9A-F]{16}" | LC_ALL=C sort); do
+    if [ "$name" = "$redo" ]; then break; fi
+    [ -e "archive_status/$name.ready" ] || [ -e "archive_status/$name.done" ] || [ ! -e "$name" ] ||
+      touch "archive_status/$name.ready"
+  done
+)
+
 # Archives enough for the first checkpoint to make room. The archiver does the rest while the database runs.
 upload_oldest() (
   use_own_history || exit
-  for name in $(unarchived_wal | head -n 64); do
+  mark_unarchived
+  names=$(unarchived_wal | head -n 64)
+  # No upload would show whether the store answers.
+  [ -n "$names" ] || last_wal_file "$history" > /dev/null || exit
+  for name in $names; do
     upload "$PGDATA/pg_wal/$name" || [ "$?" = "$other_checksum" ] || exit
     mv "$PGDATA/pg_wal/archive_status/$name.ready" "$PGDATA/pg_wal/archive_status/$name.done" 2> /dev/null || true
   done
