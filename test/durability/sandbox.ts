@@ -213,16 +213,18 @@ export class Sandbox {
 
 const POD_IP = '10.0.0.1';
 
-/** The only Secret that is a whole volume is the certificate. */
+/** The only Secret that is a whole volume is the certificate. A server can read it from a copy. */
 function secretFilesOf(volume: any): string[] {
-  if (volume?.secret) return ['ca.crt', 'tls.crt', 'tls.key'];
+  if (volume?.secret || volume?.name.startsWith('certificates-of-')) return ['ca.crt', 'tls.crt', 'tls.key'];
   const sources: any[] = volume?.projected?.sources ?? [];
   return sources.flatMap(({ secret }) => secret?.items ?? []).map(({ path }) => path);
 }
 
 function commandOf(container: any, { command }: Question): readonly string[] {
   if (command === 'readiness') return container.readinessProbe.exec.command;
-  return command ?? [...container.command, ...(container.args ?? [])];
+  const own: string[] = [...container.command, ...(container.args ?? [])];
+  // The check of the certificate only copies files: `sh -c SCRIPT start FOLDER COMMAND...`.
+  return command ?? (own[2]?.includes('check-certificates.sh') ? own.slice(5) : own);
 }
 
 /** @param configuration the keys of the ConfigMap. The answer `state` replaces that key, as etcd's `isFormed` does */
