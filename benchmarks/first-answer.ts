@@ -42,7 +42,7 @@ test('proofs', () => writeFileSync('seconds.json', JSON.stringify([
 
 /** A program with one PostgreSQL of three servers. */
 const appOf = (packageFolder: string, proves: boolean): string => `
-const { App, Chart, Size } = require(${JSON.stringify(require.resolve('cdk8s'))});
+const { App, Chart, Size } = require(${JSON.stringify(require.resolve('cdk8s', { paths: [packageFolder] }))});
 const { Engine, Proof, StatefulDatabase } = require(${JSON.stringify(join(packageFolder, 'lib'))});
 const app = new App();
 const engine = Engine.postgresql({ version: '17' });
@@ -51,18 +51,19 @@ ${proves ? 'Proof.inSynth(app);' : ''}
 app.synth();
 `;
 
-/** A PostgreSQL with both guards and two stated guarantees. */
+/** A PostgreSQL with both guards and two stated guarantees. Before 1.6.0 it has neither. */
 const guardedAppOf = (packageFolder: string): string => `
-const { App, Chart, Size } = require(${JSON.stringify(require.resolve('cdk8s'))});
+const { App, Chart, Size } = require(${JSON.stringify(require.resolve('cdk8s', { paths: [packageFolder] }))});
 const { Defaults, Engine, Guarantee, GuardPolicies, StatefulDatabase } = require(${JSON.stringify(join(packageFolder, 'lib'))});
 const app = new App();
-new StatefulDatabase(new Chart(app, 'shop', { namespace: 'shop' }), 'db', {
+const db = new StatefulDatabase(new Chart(app, 'shop', { namespace: 'shop' }), 'db', {
   defaults: Defaults.V1_7 ?? Defaults.V1_4,
   engine: Engine.postgresql({ version: '17' }),
   replicas: 3,
   storage: Size.gibibytes(10),
   guards: { order: true, deletionProtection: true },
-}).require(Guarantee.atLeastReady(2), Guarantee.keepsVolumes());
+});
+if (Guarantee) db.require(Guarantee.atLeastReady(2), Guarantee.keepsVolumes());
 if (GuardPolicies) new GuardPolicies(new Chart(app, 'platform'), 'guards');
 app.synth();
 `;
