@@ -1,3 +1,4 @@
+import { posix } from 'path';
 import { knownNames } from '../../base/request';
 import { SETTINGS_FILE } from '../../input/files';
 import { UsageError } from '../../input/usage-error';
@@ -55,6 +56,7 @@ export function planCommand(first: string, second: string | undefined, flags: Pl
       accept: [...accept, ...inCommits.accept, ...inSettings.map(withPlanId)],
     });
     const mistakes = judged.exitCode === EXIT.failed ? inCommits.mistakes : [];
+    const changesSettings = judged.files?.some(({ path }) => posix.basename(path) === SETTINGS_FILE);
     const plan: Plan = {
       ...judged,
       diagnostics: [
@@ -62,8 +64,9 @@ export function planCommand(first: string, second: string | undefined, flags: Pl
         ...expired,
         ...mistakes,
         ...removedGuarantees(earlier.guarantees, flags.settings),
-        ...newlyIgnored(earlier.ignore, flags.settings, judged.files ?? []),
-        ...changedGuarantees(flags.settings, judged.files ?? []),
+        ...(changesSettings
+          ? [...newlyIgnored(earlier.ignore, flags.settings), ...changedGuarantees(flags.settings)]
+          : []),
       ],
       ...(commits?.mayAccept && { internal: { readsCommits: true } }),
     };

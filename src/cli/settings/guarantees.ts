@@ -102,12 +102,8 @@ export function unreadGuarantees(settings: Settings | undefined, paths: readonly
 }
 
 /** `plan` reads only the units that a change reaches, and new lines can concern all units. */
-export function changedGuarantees(
-  settings: Settings | undefined,
-  files: readonly { readonly path: string }[],
-): Diagnostic[] {
-  if (settings?.guarantees === undefined || !files.some(({ path }) => posix.basename(path) === SETTINGS_FILE))
-    return [];
+export function changedGuarantees(settings: Settings | undefined): Diagnostic[] {
+  if (settings?.guarantees === undefined) return [];
   return [
     {
       rule: RULE,

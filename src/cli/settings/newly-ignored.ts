@@ -1,19 +1,10 @@
 /** `plan` applies the new `ignore` to both versions, so a change can hide its own edits. */
-import { posix } from 'path';
 import type { Settings } from '.';
 import { SETTINGS_FILE } from '../../input/files';
 import type { Diagnostic } from '../../manifest/diagnostic';
 
-/**
- * @param earlier `ignore` in the settings of the old version
- * @param files the files that the change touches
- */
-export function newlyIgnored(
-  earlier: readonly string[],
-  settings: Settings | undefined,
-  files: readonly { readonly path: string }[],
-): Diagnostic[] {
-  if (!files.some(({ path }) => posix.basename(path) === SETTINGS_FILE)) return [];
+/** @param earlier `ignore` in the settings of the old version */
+export function newlyIgnored(earlier: readonly string[], settings: Settings | undefined): Diagnostic[] {
   return (settings?.ignore ?? [])
     .filter((pattern) => !earlier.includes(pattern))
     .map((pattern) => ({
