@@ -276,14 +276,18 @@ test('A pod or a rollout is stuck: the volume of one server is lost', async () =
   expect(await volume()).not.toBe(lost);
 });
 
-test('Logins are refused: the servers are restarted for a certificate', async () => {
-  await rolesOf(site);
+test('Logins are refused: the servers are restarted for a certificate, or after ALTER ROLE', async () => {
+  const { primary } = await rolesOf(site);
+  await ask(site.cluster, primary, "ALTER ROLE shop PASSWORD 'by-hand'");
+  expect(await logsIn('shop', password())).toBe(false);
   const before = site.runs;
   await timed('the servers are restarted', async () => {
     await type(snippet('how-to/on-call', 'kubectl rollout restart statefulset'));
     await rolesOf(site);
   });
   expect(site.runs.filter((run) => before.includes(run))).toEqual([]);
+  await until('the password of the Secret works again', () => logsIn('shop', password()));
+  expect(await logsIn('shop', 'by-hand')).toBe(false);
 });
 
 test('A pod or a rollout is stuck: the node is lost', async () => {
