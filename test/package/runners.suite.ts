@@ -19,7 +19,11 @@ test.each([
   writeFileSync(join(folder, 'main.ts'), MAIN);
   type([snippet('README', 'npm init'), INSTALL_COMMANDS.npm, 'npm run synth'].join('\n'));
   type(recipe);
-  writeFileSync(join(folder, 'main.ts'), MAIN.replace('replicas: 3', 'replicas: 1'));
+  const oneServer = MAIN.replace('replicas: 3', 'replicas: 1');
+  writeFileSync(join(folder, 'main.ts'), oneServer);
+  expect(() => type(command)).toThrow('stated/survives');
+  // Without that stated guarantee, the proof passes, and only the snapshot shows the change.
+  writeFileSync(join(folder, 'main.ts'), oneServer.replace('db.require(Guarantee.survives(Outage.ZONE));', ''));
   expect(() => type(command)).toThrow(STANDBY_SURVIVES_DRAINS);
   type('echo {} > tsconfig.json; npx tsc main.ts --module node16 --ignoreConfig');
 });
