@@ -45,10 +45,12 @@ export const sumOf = <Item>(items: readonly Item[], valueOf: (item: Item) => num
   items.reduce((total, item) => total + (valueOf(item) ?? 0), 0);
 
 function writesIn(runs: readonly Run[]): Writes[] {
-  // The tests of anomalies are meant to lose writes.
+  // The tests of anomalies are meant to lose writes, and a restore loses the writes after its recovery point.
   const judged = runs
     .flatMap(({ observations }) => observations)
-    .filter(({ table, lost }) => table !== 'anomalies' && lost !== undefined);
+    .filter(
+      ({ table, lost, recoveryPoint }) => table !== 'anomalies' && recoveryPoint === undefined && lost !== undefined,
+    );
   return [...groupedBy(judged, ({ server }) => server)].map(([server, own]) => ({
     server,
     events: own.length,

@@ -102,6 +102,14 @@ describe('the results of a release', () => {
     ]);
   });
 
+  test('count the writes that the loss of a zone cost, but not the writes that no backup could have', () => {
+    const zone: Observation = { ...POWER, table: 'outages', lost: 1 };
+    const cluster: Observation = { ...zone, answered: undefined, lost: 217, recoveryPoint: 54 };
+    expect(suitesAfter([run(first, { observations: [zone, cluster] }), ...passes])).toMatchObject([
+      { writes: [{ events: 1, acknowledged: 10, lost: 1 }] },
+    ]);
+  });
+
   test('have a failure as soon as a step has failed', () => {
     expect(suitesAfter([run(first, { result: 'failed' })])).toMatchObject([{ suite: 'faults', result: 'failed' }]);
   });
