@@ -6,6 +6,7 @@ import { writeFileSync } from 'fs';
 import { diagnosisOf, diagnosisOfText, expectValid, listOf } from './live';
 import { commandsOf, promisedObjects, verdictsOf } from './promised';
 import { CORE } from '../../src/cli/core';
+import { PATIENCE } from '../../src/diagnose/live/clock';
 import { diagnosisText } from '../../src/report/diagnose/text';
 import { runCli, temporaryFolder } from '../cli/fake';
 import { snippet } from '../docs/manual';
@@ -392,4 +393,20 @@ describe('pods whose StatefulSet is gone', () => {
       'Error from server (Forbidden): statefulsets.apps is forbidden: User "dev" cannot list resource "statefulsets" in API group "apps" in the namespace "shop"';
     expect(diagnosisText(diagnosisOfText(`${listOf(objects)}\n${error}\n`))).not.toContain('is gone');
   });
+});
+
+describe("a pod whose volume was just replaced, and which still has the scheduler's message about the old volume", () => {
+  function stateOf(secondsAgo: number, annotations: object): string {
+    const objects = promisedObjects('spread-added');
+    const [pod, claim] = ['Pod', 'PersistentVolumeClaim'].map((kind) => find(objects, kind, 'db-2'));
+    Object.assign(claim.metadata, { creationTimestamp: pod.metadata.creationTimestamp, annotations });
+    const now = () => Date.parse(pod.metadata.creationTimestamp) / 1000 + secondsAgo;
+    const stdin = () => Buffer.from(JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objects }));
+    return JSON.parse(runCli(['diagnose', '--output', 'json'], CORE, { stdin, now }).out).sets[0].state;
+  }
+  const CHOSEN = { 'volume.kubernetes.io/selected-node': 'node-1' };
+
+  test('is not stuck while the scheduler binds it', () => expect(stateOf(1, CHOSEN)).toBe('MOVES'));
+  test('is stuck if the message stays', () => expect(stateOf(PATIENCE + 1, CHOSEN)).toBe('STUCK'));
+  test('is stuck if the scheduler did not choose the place of the volume', () => expect(stateOf(1, {})).toBe('STUCK'));
 });

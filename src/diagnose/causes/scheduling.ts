@@ -10,12 +10,12 @@ import { otherUsers } from './volumes';
 import { kubectl, patched } from '../../advice/kubectl';
 import type { PodSpec } from '../../manifest/api/types';
 import type { JsonObject } from '../../manifest/json';
-import { objectName, sortedEntries } from '../../manifest/metadata';
+import { metadataOf, objectName, sortedEntries } from '../../manifest/metadata';
 import { quantityOf, quantityText } from '../../manifest/quantity';
 import { claimNames, containersInStartOrder, podSpec, setSpec } from '../../manifest/workloads';
 import { eventsAbout } from '../live/events';
 import { listsAll } from '../live/listing';
-import { controllerIn, isTerminating, ownersOf, uidOf } from '../live/metadata';
+import { controllerIn, createdAt, isTerminating, ownersOf, uidOf } from '../live/metadata';
 import { isReady, liveContainers, nodeNameOf, podPhase, requestIn, startOf } from '../live/pod';
 import { commonStatus, conditionOf, nodeStatus } from '../live/status';
 import {
@@ -83,7 +83,9 @@ function isOutdated(context: ExistingPod, message: string): boolean {
   const knowsClaims = claims.length > 0 && claimsOfPod(context).length === claims.length;
   const areBoundSoon = knowsClaims && pending.every((claim) => hasFreeVolume(context, claim));
   if (UNBOUND.test(message)) return areBoundSoon || !isLate(context, startOf(pod)) || live.applied.some(isStorage);
-  const keepsVolume = claimsOfPod(context).some((claim) => !isTerminating(claim) && !pending.includes(claim));
+  const keepsVolume = claimsOfPod(context).some(
+    (claim) => !isTerminating(claim) && !pending.includes(claim) && !isJustProvisioned(context, claim),
+  );
   if (OUT_OF_REACH.test(message) && claims.length > 0 && !keepsVolume && listsAll(live, 'PersistentVolumeClaim'))
     return true;
   if (NO_VOLUME.test(message) && areBoundSoon && live.applied.some(isStorage)) return true;
@@ -95,6 +97,17 @@ function isOutdated(context: ExistingPod, message: string): boolean {
   return (
     isOfSet || (state === 'not found' && live.find('PersistentVolumeClaim', claim, workload.namespace) !== undefined)
   );
+}
+
+/**
+ * Whether the scheduler has just chosen a node for this pod, and a new volume was made there. The scheduler binds the
+ * pod after the claim, and its cache may have shown it the deleted claim of that name before.
+ */
+function isJustProvisioned(context: ExistingPod, claim: JsonObject): boolean {
+  const hasNode = metadataOf(claim).annotations?.['volume.kubernetes.io/selected-node'] !== undefined;
+  // The controller creates the claim before the pod, and both times are whole seconds.
+  const isAsNewAsPod = createdAt(claim) >= createdAt(context.pod) - 1;
+  return hasNode && isAsNewAsPod && !isLate(context, createdAt(claim));
 }
 
 const isStorage = ({ kind }: { readonly kind: string }): boolean => ['StorageClass', 'PersistentVolume'].includes(kind);
