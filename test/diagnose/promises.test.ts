@@ -401,7 +401,7 @@ describe("a pod whose volume was just replaced, and which still has the schedule
     const [pod, claim] = ['Pod', 'PersistentVolumeClaim'].map((kind) => find(objects, kind, 'db-2'));
     Object.assign(claim.metadata, { creationTimestamp: pod.metadata.creationTimestamp, annotations });
     const now = () => Date.parse(pod.metadata.creationTimestamp) / 1000 + secondsAgo;
-    const stdin = () => Buffer.from(JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objects }));
+    const stdin = () => Buffer.from(listOf(objects));
     return JSON.parse(runCli(['diagnose', '--output', 'json'], CORE, { stdin, now }).out).sets[0].state;
   }
   const CHOSEN = { 'volume.kubernetes.io/selected-node': 'node-1' };
