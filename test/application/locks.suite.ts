@@ -72,5 +72,7 @@ test('a MySQL group takes writes to a table without a primary key, with the limi
   const sql = (text: string) => cluster.exec(api.name, 'api', ['sh', '-c', `echo '${text}' | ${MYSQL.client}`]);
   expect(await sql('INSERT INTO log VALUES (7); SELECT * FROM log')).toMatchObject({ status: 0, stdout: '7\n' });
   expect((await sql('ALTER TABLE log ADD PRIMARY KEY (id)')).stderr).toContain('ERROR 1068');
-  expect((await sql('CREATE TABLE b (id int AUTO_INCREMENT UNIQUE)')).stderr).toContain('ERROR 4109');
+  expect((await sql('CREATE TABLE b (id int AUTO_INCREMENT, KEY (id))')).stderr).toContain('ERROR 4109');
+  const unique = await sql('CREATE TABLE c (id int AUTO_INCREMENT UNIQUE); INSERT INTO c VALUES (7); SELECT * FROM c');
+  expect(unique).toMatchObject({ status: 0, stdout: '7\n' });
 });
