@@ -40,6 +40,11 @@ test('the servers come first, and the other pods refer to them', () => {
   expect(text).not.toContain('create secret');
 });
 
+test('servers that found no node beside an old server are deleted a second time', () => {
+  const text = answer([pod(0), pendingServer()], 'db-login-shop');
+  expect(text).toMatch(/(kubectl delete pod --selector=\S+)( -n \S+)? && \1 --field-selector=spec\.nodeName=/);
+});
+
 test('the pod for accounts is named and counted as a part of its database', () => {
   const text = answer([pod(0), pendingServer()], 'db-login-shop');
   expect(text).toContain('STUCK pod/db-accounts of db');

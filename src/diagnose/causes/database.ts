@@ -23,7 +23,11 @@ export function tooFewNodes({ workload, pod }: ExistingPod, message: string): Ex
   const selector = sortedEntries(setSpec(set).selector?.matchLabels)
     .map((pair) => pair.join('='))
     .join(',');
-  const deletion = kubectl(workload, ['delete', 'pod', `--selector=${selector}`]);
+  const allPods = ['delete', 'pod', `--selector=${selector}`];
+  // Up to Kubernetes 1.35, a new pod that an old pod has kept from the node waits five minutes for its next try
+  // (https://github.com/kubernetes/kubernetes/issues/134393).
+  const unscheduledPods = [...allPods, '--field-selector=spec.nodeName='];
+  const deletion = `${kubectl(workload, allPods)} && ${kubectl(workload, unscheduledPods)}`;
   return {
     which: `which finds no node: the ${replicas} servers cannot all be placed, as each needs a node of its own`,
     remedy: manualRemedy(

@@ -33,7 +33,7 @@ test('diagnose names the nodes first, and its line lets the application start', 
   expect(answer).toMatch(pattern`^STUCK shop [^.]* 3 ${TOO_FEW_NODES}.*antiAffinity: AntiAffinity\.PREFERRED`);
   expect(answer).not.toContain('create secret');
   database.apply({ props: { antiAffinity: AntiAffinity.PREFERRED } });
-  await cluster.type(/kubectl delete pod \S+ -n \S+/.exec(answer)![0]);
+  await cluster.type(/kubectl delete pod .*?nodeName= -n \S+/.exec(answer)![0]);
   await database.settled();
   await cluster.until('the application runs', () => application.ready);
   await cluster.type('kubectl logs deployment/shop-accounts --all-containers');
