@@ -169,7 +169,9 @@ const TURNS: Disaster = {
     const password = await cluster.type(
       "kubectl get secret -o go-template='{{.data.password | base64decode}}' " + migrationSecret(database),
     );
-    const early = `PGUSER=shop_migration PGPASSWORD='${password}' psql -c 'BEGIN; LOCK disasters_bulk; COMMIT'`;
+    // On the throttled link, the dump can take longer to notice than the lock timeout of the role allows.
+    const lock = 'SET lock_timeout = 0; BEGIN; LOCK disasters_bulk; COMMIT';
+    const early = `PGUSER=shop_migration PGPASSWORD='${password}' psql -c '${lock}'`;
     expect(await database.asApplication(early)).toMatchObject({ status: 0 });
     await untilLogged('slow', 'backup', DUMP_GIVES_WAY);
     cluster.podsNamed('slow')[0].throttle();
