@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { installKubernetes } from '../../test/cluster-bench/bench';
-import { GO, installed, installedBy } from '../../test/engines/shared/servers';
+import { installed, installedBy } from '../../test/engines/shared/servers';
 import { hasModuleFile, moduleFile, versionMeant } from '../live-modules';
 
 const LAST_MINOR_ON_CONDA = 34;
@@ -17,7 +17,6 @@ function built(version: string): string {
     .map(([name, value]) => `-X k8s.io/component-base/version.${name}=${value}`)
     .join(' ');
   const steps = [
-    GO,
     written('go.mod', moduleFile(version)),
     written('go.sum', moduleFile(version).replace(/mod$/, 'sum')),
     written('main.go', join(__dirname, 'main.go')),

@@ -1,7 +1,7 @@
 // The scheduler of one version of Kubernetes: see ../README.md.
 module scheduler
 
-go 1.26.0
+go 1.27.0
 
 require (
 	github.com/go-logr/logr v1.4.3

@@ -1,13 +1,12 @@
 /** The programs of a cluster's add-ons, from the Go module proxy. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { GO, go, installedBy } from '../engines/shared/servers';
+import { go, installedBy } from '../engines/shared/servers';
 
 const CERT_MANAGER = 'github.com/cert-manager/cert-manager';
 
 /** Builds one of our programs around a module. The steps have its text, so that a change builds it again. */
-const around = (name: string, module: string): string => `${GO}
-cat > main.go <<'END'
+const around = (name: string, module: string): string => `cat > main.go <<'END'
 ${readFileSync(join(__dirname, 'programs', name, 'main.go'), 'utf8')}END
 go mod init ${name}
 go get ${module}

@@ -94,15 +94,13 @@ const enterpriseLinux = (): string => `
   ln -sf bash usr/bin/sh
   touch etc/passwd etc/group`;
 
-export const GO = 'export GOTOOLCHAIN=go1.27.3';
-export const go = (program: string): string => `${GO}\nGOBIN="$PWD" go install ${program}`;
+export const go = (program: string): string => `GOBIN="$PWD" go install ${program}`;
 /**
  * Builds the programs of etcd in a module that requires them, because `go install` refuses modules with `replace`
  * directives.
  */
 const etcd = (version: string): string =>
   [
-    GO,
     'go mod init etcd',
     ...['server', 'etcdctl', 'etcdutl'].map(
       (name) =>
@@ -121,8 +119,7 @@ const fluxSsa = (): string =>
 
 /** MongoDB's tools and shell. */
 const MONGODB_TOOLS = 'github.com/mongodb/mongo-tools';
-const MONGODB_CLIENTS = `${GO}
-go mod init mongodb
+const MONGODB_CLIENTS = `go mod init mongodb
 go get ${MONGODB_TOOLS}/mongodump/main@v0.0.0-20250715155915-887641268977 ${MONGODB_TOOLS}/mongorestore/main
 for tool in mongodump mongorestore; do go build -o $tool ${MONGODB_TOOLS}/$tool/main; done
 npm install --prefix . --silent --no-audit --no-fund --ignore-scripts mongosh@2.12.0`;
@@ -164,7 +161,7 @@ const STEPS = {
   'redis': () => debian('trixie', 'redis-server'),
   'redis-6.2': () => conda('/opt/redis', 'redis-server=6.2.6'),
   'redis-8.8': () => `${conda('/opt/redis', 'redis-server=8.8.0')}
-    mkdir modules; gcc -std=gnu17 -shared -fPIC -o modules/flag.so -x c - <<'END'\n${readFileSync(join(__dirname, '../valkey/flag-module.c'), 'utf8')}END`,
+    mkdir modules; gcc -std=c23 -shared -fPIC -o modules/flag.so -x c - <<'END'\n${readFileSync(join(__dirname, '../valkey/flag-module.c'), 'utf8')}END`,
   'redis_exporter': () => go('github.com/oliver006/redis_exporter@v1.88.0'),
   'zookeeper': () => maven('zookeeper/pom.xml'),
   'zookeeper-3.8': () => maven('zookeeper/pom.xml', '3.8.4'),
@@ -183,7 +180,7 @@ const STEPS = {
   'opensearch-2.19': () => opensearch('opensearch/pom-2.19.xml', '2.19.1', '21.0.8.2', 'Netty4Plugin'),
   'elasticsearch': () => elasticsearch('9.5.2'),
   'elasticsearch-8.19': () => elasticsearch('8.19.0'),
-  'node': () => conda('/opt/node', 'nodejs=24'),
+  'node': () => conda('/opt/node', 'nodejs=26'),
   'java': () => conda('/opt/java', 'openjdk=24.0.2'),
   'debian-12': () => debian('bookworm'),
   'patroni-4.1.5': enterpriseLinux,

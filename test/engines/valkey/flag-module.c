@@ -14,7 +14,7 @@ static void *find(const char *name) {
   get_api(name, &function);
   return function;
 }
-#define CALL(result, name) ((result (*)())find("RedisModule_" #name))
+#define CALL(result, name) ((result (*)(...))find("RedisModule_" #name))
 
 static void *load(void *io, int version) { CALL(uint64_t, LoadUnsigned)(io); return &flag; }
 static void save(void *io, void *value) { CALL(void, SaveUnsigned)(io, (uint64_t)1); }
