@@ -76,16 +76,14 @@ export function shows(output: string, printed: string): boolean {
 
 /** Shortens a report for a page: the findings, or otherwise the proofs, and the exit code. */
 export function excerpt(printed: string): string {
-  return (
-    printed
-      .replace(/^ {4}replay .*\n/gm, '')
-      .replace(/^For your runbook(?:.*\n)*?\n/m, '')
-      .replace(/^\d+ StatefulSets? in (?:.*\n)*?(?=Exit )/m, '...\n')
-      .replace(/^More: (?:.*\n)*/m, '...\n')
-      .replace(/^(?:.*\n)*?(?=(?:error|limit|question|warning)\[)/, '...\n')
-      .replace(/^ {3}= also in: .*\n(?: {14}.*\n)*/gm, '...\n')
-      // The list of faults changes with every new fault.
-      .replace(/^ {2}(?:every frontier|the frontier) .*\n(?: {2}\S.*\n)*\n?/m, '...\n')
-      .replace(/^(?:note: |more about a finding: |\d+ sets? in )(?:.*\n)*?(?=Exit )/m, '...\n')
-  );
+  return printed
+    .replace(/^ {4}replay .*\n/gm, '')
+    .replace(/^For your runbook(?:.*\n)*?\n/m, '')
+    .replace(/^\d+ StatefulSets? in (?:.*\n)*?(?=Exit )/m, '...\n')
+    .replace(/^More: (?:.*\n)*/m, '...\n')
+    .replace(/^(?:.*\n)*?(?=(?:error|limit|question|warning)\[)/, '...\n')
+    .replace(/^ {3}= also in: .*\n(?: {14}.*\n)*/gm, '...\n')
+    // The list of faults changes with every new fault.
+    .replace(/^ {2}(?:every frontier|the frontier) .*\n(?: {2}\S.*\n)*\n?/m, '...\n')
+    .replace(/^(?:note: |more about a finding: |\d+ sets? in )(?:.*\n)*?(?=Exit )/m, '...\n');
 }
