@@ -2,7 +2,7 @@
 FROM golang:1.27 AS programs
 RUN go install sigs.k8s.io/kustomize/kustomize/v5@v5.8.2 && go install helm.sh/helm/v4/cmd/helm@v4.3.2
 
-FROM node:22-slim AS built
+FROM node:26-slim AS built
 WORKDIR /source
 COPY package.json package-lock.json tsconfig.json ./
 COPY docs/reference/guarantees docs/reference/guarantees
@@ -11,7 +11,7 @@ COPY projenrc projenrc
 COPY src src
 RUN node integrations/build.mjs /opt/cdk8s-stateful
 
-FROM node:22-slim
+FROM node:26-slim
 RUN apt-get update \
  && apt-get install --yes --no-install-recommends ca-certificates git \
  && rm -rf /var/lib/apt/lists/* \

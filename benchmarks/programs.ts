@@ -28,7 +28,7 @@ export function compileOurs(folder: string): Ours {
     outfile: program,
     bundle: true,
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
   });
   return (task) => {
     const wanted: Task = { liveness: false, ...task };

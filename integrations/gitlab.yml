@@ -1,7 +1,7 @@
 # docs/how-to/review-a-change.md says how to include this job.
 # If the image has kustomize or helm, overlays and charts are rendered too: see the Dockerfile.
 stateful-sets:
-  image: node:22
+  image: node:26
   rules:
   - if: $CI_PIPELINE_SOURCE == "merge_request_event"
   variables:

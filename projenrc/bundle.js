@@ -48,6 +48,7 @@ const OPTIONS = {
   outbase: 'src',
   bundle: true,
   platform: 'node',
+  // The action and the hook run on the Node that a runner already has, which can be older than the package requires.
   target: 'node20',
   external: ['cdk8s'],
   define: { CODE_DIGEST: JSON.stringify(DIGEST), MODEL_DIGEST: JSON.stringify(modelDigest()) },

@@ -27,11 +27,7 @@ const npm = (command) =>
 const isOnlyPacked = process.env._PACOTE_NO_PREPARE_ !== undefined;
 
 /** The output goes to stderr, because `npm pack` prints its result on stdout. */
-const node = (...args) =>
-  execFileSync(process.execPath, args, {
-    stdio: ['ignore', 2, 2],
-    env: { ...process.env, JSII_SILENCE_WARNING_END_OF_LIFE_NODE_VERSION: process.versions.node.split('.')[0] },
-  });
+const node = (...args) => execFileSync(process.execPath, args, { stdio: ['ignore', 2, 2] });
 
 const TSC = ['node_modules/typescript-native/bin/tsc', '-p', 'projenrc/tsconfig.lib.json'];
 const JSII = ['node_modules/jsii/bin/jsii', '--silence-warnings=reserved-word'];

@@ -4,6 +4,7 @@ const { mkdtempSync, rmSync } = require('fs');
 const { tmpdir } = require('os');
 const { join } = require('path');
 require('./embed');
+const { transform } = require('../jest.config.json');
 
 // The package `typescript`, which ts-node and some tests need, has a `tsc`, too.
 const TSC = [
@@ -20,19 +21,16 @@ const TSC = [
 const V8 = [
   // The tests allocate much and keep little, so a larger young generation saves collections.
   '--max-semi-space-size=64',
-  // Each file runs all modules anew: keep their bytecode, and optimize only functions that run for long.
+  // Each file runs all modules anew: keep their bytecode.
   '--no-flush-bytecode',
-  '--interrupt-budget=2000000',
   // Jest has a worker on each processor, so none is free for further threads of the collector.
   '--single-threaded-gc',
 ];
-/** Node refuses to start with an option that its version of V8 lacks. */
-const isKnown = (option) => spawnSync(process.execPath, [option, '-e', '']).status === 0;
 const JEST = [
-  ...V8.filter(isKnown),
+  ...V8,
   'node_modules/jest/bin/jest.js',
   '--env=<rootDir>/test/jest-environment.js',
-  `--transform=${JSON.stringify({ '\\.tsx?$': '<rootDir>/test/jest-transform.js' })}`,
+  `--transform=${JSON.stringify({ '\\.tsx?$': '<rootDir>/test/jest-transform.js', ...transform })}`,
   '--reporters=default',
   '--reporters=<rootDir>/test/known-fault-reporter.js',
   '--ci',

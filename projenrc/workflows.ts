@@ -7,12 +7,27 @@ import { POOL } from './suites/pool';
 import { RUNS } from './suites/runs';
 
 /** Nodes need namespaces, cgroups, loop devices, and a /tmp that is not itself an overlay. */
-const DEBIAN = { image: 'node:20-bookworm', options: '--privileged --init --volume /tmp --volume /dev:/dev' };
+const DEBIAN = { image: 'node:26-bookworm', options: '--privileged --init --volume /tmp --volume /dev:/dev' };
 
 /** GitHub ends every job after six hours. */
 const LONGEST_JOB = 360;
 /** No file of the pool begins after this time, which leaves room for the longest file. */
 const POOL_MINUTES = 180;
+
+/** Debian 12 has older releases of these languages, so the jobs take them from conda-forge, with its newest Maven. */
+const LANGUAGES: Partial<Record<NeedName, string>> = {
+  gcc: 'gcc=16',
+  java: 'openjdk=25 maven',
+  python: 'python=3.15 pip',
+};
+
+function languageSteps(needs: readonly NeedName[]): object[] {
+  const packages = [...new Set(needs)].flatMap((need) => LANGUAGES[need] ?? []).sort();
+  if (packages.length === 0) return [];
+  const folder = '"$RUNNER_TEMP/languages"';
+  const create = `micromamba create --yes --override-channels --channel conda-forge --prefix ${folder}`;
+  return [{ run: `${create} ${packages.join(' ')} && echo ${folder}/bin >> "$GITHUB_PATH"` }];
+}
 
 const needsOf = (parts: readonly Part[]): NeedName[] => parts.flatMap(({ needs }) => needs);
 
@@ -20,7 +35,8 @@ function jobOf(needs: readonly NeedName[], plannedMinutes: number, ...steps: obj
   // kind needs the runner's own Docker engine.
   const isInContainer = !needs.includes('docker');
   const needsMicromamba = needs.some(
-    (need) => need === 'micromamba' || need === 'nodes' || (NEEDS[need] as Need).conda !== undefined,
+    (need) =>
+      need === 'micromamba' || need === 'nodes' || need in LANGUAGES || (NEEDS[need] as Need).conda !== undefined,
   );
   return {
     'runs-on': 'ubuntu-24.04',
@@ -32,13 +48,14 @@ function jobOf(needs: readonly NeedName[], plannedMinutes: number, ...steps: obj
       // In the container, the checkout belongs to another user.
       isInContainer
         ? { run: "git config --global --add safe.directory '*'" }
-        : { uses: 'actions/setup-node@v5', with: { 'node-version': 20 } },
+        : { uses: 'actions/setup-node@v5', with: { 'node-version': 26 } },
       ...(needs.includes('go')
-        ? [{ uses: 'actions/setup-go@v5', with: { 'go-version': '1.26', 'cache': false } }]
+        ? [{ uses: 'actions/setup-go@v5', with: { 'go-version': '1.27', 'cache': false } }]
         : []),
       ...(needsMicromamba
         ? [{ uses: 'mamba-org/setup-micromamba@v2', with: { 'init-shell': 'none', 'post-cleanup': 'none' } }]
         : []),
+      ...languageSteps(needs),
       ...(needs.includes('kind') ? [{ uses: 'helm/kind-action@v1', with: { install_only: true } }] : []),
       ...steps,
     ],

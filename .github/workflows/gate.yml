@@ -11,7 +11,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 105
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
     steps:
       - uses: actions/checkout@v5
@@ -21,18 +21,19 @@ jobs:
       - run: git config --global --add safe.directory '*'
       - uses: actions/setup-go@v5
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           cache: false
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
           post-cleanup: none
+      - run: micromamba create --yes --override-channels --channel conda-forge --prefix "$RUNNER_TEMP/languages" python=3.15 pip && echo "$RUNNER_TEMP/languages"/bin >> "$GITHUB_PATH"
       - run: .ci/run commit
   tools:
     runs-on: ubuntu-24.04
     timeout-minutes: 129
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
     steps:
       - uses: actions/checkout@v5
@@ -42,7 +43,7 @@ jobs:
       - run: git config --global --add safe.directory '*'
       - uses: actions/setup-go@v5
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           cache: false
       - uses: mamba-org/setup-micromamba@v2
         with:
@@ -53,7 +54,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 105
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
     steps:
       - uses: actions/checkout@v5
@@ -61,12 +62,17 @@ jobs:
           persist-credentials: false
           fetch-depth: 0
       - run: git config --global --add safe.directory '*'
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+          post-cleanup: none
+      - run: micromamba create --yes --override-channels --channel conda-forge --prefix "$RUNNER_TEMP/languages" python=3.15 pip && echo "$RUNNER_TEMP/languages"/bin >> "$GITHUB_PATH"
       - run: .ci/run durability
   model:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
     steps:
       - uses: actions/checkout@v5
@@ -78,12 +84,13 @@ jobs:
         with:
           init-shell: none
           post-cleanup: none
+      - run: micromamba create --yes --override-channels --channel conda-forge --prefix "$RUNNER_TEMP/languages" gcc=16 openjdk=25 maven && echo "$RUNNER_TEMP/languages"/bin >> "$GITHUB_PATH"
       - run: .ci/run model
   package:
     runs-on: ubuntu-24.04
     timeout-minutes: 159
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
     steps:
       - uses: actions/checkout@v5
@@ -93,18 +100,19 @@ jobs:
       - run: git config --global --add safe.directory '*'
       - uses: actions/setup-go@v5
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           cache: false
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
           post-cleanup: none
+      - run: micromamba create --yes --override-channels --channel conda-forge --prefix "$RUNNER_TEMP/languages" gcc=16 openjdk=25 maven python=3.15 pip && echo "$RUNNER_TEMP/languages"/bin >> "$GITHUB_PATH"
       - run: .ci/run package
   faults:
     runs-on: ubuntu-24.04
     timeout-minutes: 219
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
     steps:
       - uses: actions/checkout@v5
@@ -114,7 +122,7 @@ jobs:
       - run: git config --global --add safe.directory '*'
       - uses: actions/setup-go@v5
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           cache: false
       - uses: mamba-org/setup-micromamba@v2
         with:
@@ -125,7 +133,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 195
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
     steps:
       - uses: actions/checkout@v5
@@ -135,7 +143,7 @@ jobs:
       - run: git config --global --add safe.directory '*'
       - uses: actions/setup-go@v5
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           cache: false
       - uses: mamba-org/setup-micromamba@v2
         with:
@@ -146,7 +154,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 213
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
     steps:
       - uses: actions/checkout@v5
@@ -156,18 +164,19 @@ jobs:
       - run: git config --global --add safe.directory '*'
       - uses: actions/setup-go@v5
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           cache: false
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
           post-cleanup: none
+      - run: micromamba create --yes --override-channels --channel conda-forge --prefix "$RUNNER_TEMP/languages" gcc=16 openjdk=25 maven python=3.15 pip && echo "$RUNNER_TEMP/languages"/bin >> "$GITHUB_PATH"
       - run: .ci/run production
   limits:
     runs-on: ubuntu-24.04
     timeout-minutes: 195
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
     steps:
       - uses: actions/checkout@v5
@@ -177,18 +186,19 @@ jobs:
       - run: git config --global --add safe.directory '*'
       - uses: actions/setup-go@v5
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           cache: false
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
           post-cleanup: none
+      - run: micromamba create --yes --override-channels --channel conda-forge --prefix "$RUNNER_TEMP/languages" gcc=16 openjdk=25 maven python=3.15 pip && echo "$RUNNER_TEMP/languages"/bin >> "$GITHUB_PATH"
       - run: .ci/run limits
   alpha:
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
     steps:
       - uses: actions/checkout@v5
@@ -198,12 +208,13 @@ jobs:
       - run: git config --global --add safe.directory '*'
       - uses: actions/setup-go@v5
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           cache: false
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
           post-cleanup: none
+      - run: micromamba create --yes --override-channels --channel conda-forge --prefix "$RUNNER_TEMP/languages" gcc=16 openjdk=25 maven python=3.15 pip && echo "$RUNNER_TEMP/languages"/bin >> "$GITHUB_PATH"
       - run: .ci/run alpha
   kind-examples:
     runs-on: ${{ matrix.runner }}
@@ -215,7 +226,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v5
         with:
-          node-version: 20
+          node-version: 26
       - uses: helm/kind-action@v1
         with:
           install_only: true

@@ -11,7 +11,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 360
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
     steps:
       - uses: actions/checkout@v5
@@ -21,12 +21,13 @@ jobs:
       - run: git config --global --add safe.directory '*'
       - uses: actions/setup-go@v5
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           cache: false
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
           post-cleanup: none
+      - run: micromamba create --yes --override-channels --channel conda-forge --prefix "$RUNNER_TEMP/languages" gcc=16 openjdk=25 maven python=3.15 pip && echo "$RUNNER_TEMP/languages"/bin >> "$GITHUB_PATH"
       - uses: actions/cache/restore@v4
         with:
           path: .cache/runs.jsonl

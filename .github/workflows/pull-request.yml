@@ -13,7 +13,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
     steps:
       - uses: actions/checkout@v5
@@ -26,7 +26,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
     steps:
       - uses: actions/checkout@v5
@@ -43,7 +43,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
     steps:
       - uses: actions/checkout@v5
@@ -53,7 +53,7 @@ jobs:
       - run: git config --global --add safe.directory '*'
       - uses: actions/setup-go@v5
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           cache: false
       - uses: mamba-org/setup-micromamba@v2
         with:
@@ -64,7 +64,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
     steps:
       - uses: actions/checkout@v5
@@ -77,7 +77,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
     steps:
       - uses: actions/checkout@v5
@@ -90,7 +90,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
     steps:
       - uses: actions/checkout@v5
@@ -102,12 +102,13 @@ jobs:
         with:
           init-shell: none
           post-cleanup: none
+      - run: micromamba create --yes --override-channels --channel conda-forge --prefix "$RUNNER_TEMP/languages" python=3.15 pip && echo "$RUNNER_TEMP/languages"/bin >> "$GITHUB_PATH"
       - run: .ci/run extended
   start:
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
     steps:
       - uses: actions/checkout@v5
@@ -117,7 +118,7 @@ jobs:
       - run: git config --global --add safe.directory '*'
       - uses: actions/setup-go@v5
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           cache: false
       - uses: mamba-org/setup-micromamba@v2
         with:

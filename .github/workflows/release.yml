@@ -23,7 +23,7 @@ jobs:
     steps:
     - uses: actions/checkout@v5
     - uses: actions/setup-node@v5
-      with: {node-version: 24}
+      with: {node-version: 26}
     - name: The tag is the version of the package
       run: test "$GITHUB_REF_NAME" = "v$(node -p "require('./package.json').version")"
     - name: The changelog has what this version brings

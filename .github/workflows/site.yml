@@ -13,7 +13,7 @@ jobs:
     - uses: actions/checkout@v5
       with: {persist-credentials: false}
     - uses: actions/setup-node@v5
-      with: {node-version: 20}
+      with: {node-version: 26}
     - uses: mamba-org/setup-micromamba@v2
       with: {init-shell: none, post-cleanup: none}
     - run: npm ci --no-audit --no-fund

@@ -5,7 +5,6 @@ import { isMainThread } from 'worker_threads';
 import { processStreams } from './output/terminal';
 import { PACKAGE_FOLDER } from './package-folder';
 import { needsRestart, restartWithinLimit } from './process/address-space';
-import { collectLater, optimizeLater } from './process/engine-flags';
 import { proveInWorker } from './threads/main-thread';
 import { loadCompiled } from '../cache/compiled-code';
 import { cacheFolder } from '../cache/folder';
@@ -25,10 +24,6 @@ if (rest.length === 0 && (command === '--version' || command === '-V')) {
   // Only `prove` runs long enough to need other threads. Each begins here.
   proveInWorker(__filename, processStreams());
 } else {
-  if (command === 'plan') {
-    optimizeLater();
-    collectLater();
-  }
   runProgram();
 }
 

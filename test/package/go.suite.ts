@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
-import { build, QUIET } from './languages';
+import { build } from './languages';
 import { emptyFolder } from './packed';
 import { expectedManifest, SYNTHESIZED, TRANSLATED } from './programs';
 import { run, succeed } from './shell';
@@ -20,6 +20,6 @@ test('the Go program in the documentation synthesizes the same manifest as the T
     succeed('bash', ['-c', text.replace('CLONE/dist/go', built)], folder);
   }
   succeed('go', ['build', '-o', 'shop', '.'], folder);
-  expect(run('./shop', [], folder, QUIET)).toEqual({ status: 0, stdout: '', stderr: '' });
+  expect(run('./shop', [], folder)).toEqual({ status: 0, stdout: '', stderr: '' });
   expect(readFileSync(join(folder, SYNTHESIZED), 'utf8')).toBe(expected);
 });

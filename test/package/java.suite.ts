@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
-import { build, QUIET } from './languages';
+import { build } from './languages';
 import { emptyFolder } from './packed';
 import { expectedManifest, SYNTHESIZED, TRANSLATED } from './programs';
 import { run, succeed } from './shell';
@@ -35,6 +35,6 @@ test('the Java program in the documentation synthesizes the same manifest as the
   );
   const classpath = readFileSync(join(folder, 'classpath'), 'utf8').trim();
   succeed('javac', ['-cp', classpath, 'Main.java'], folder);
-  expect(run('java', ['-cp', `${classpath}:.`, 'Main'], folder, QUIET)).toMatchObject({ status: 0, stdout: '' });
+  expect(run('java', ['-cp', `${classpath}:.`, 'Main'], folder)).toMatchObject({ status: 0, stdout: '' });
   expect(readFileSync(join(folder, SYNTHESIZED), 'utf8')).toBe(expected);
 });

@@ -2,9 +2,6 @@ import { emptyFolder, ROOT } from './packed';
 import { succeed } from './shell';
 import { toolProgram } from '../../projenrc/tools';
 
-/** jsii warns about Node 20 at every start, and the runtimes of the other languages print that warning. */
-export const QUIET = { JSII_SILENCE_WARNING_END_OF_LIFE_NODE_VERSION: '20' };
-
 /**
  * Builds the package for a language from the last compiled code, and returns the folder with the result. `others` are packages to build first.
  */
@@ -19,6 +16,6 @@ export function build(language: 'python' | 'go' | 'java', ...others: string[]): 
     '--no-npmignore',
     ...(language === 'go' ? ['--code-only'] : []),
   ];
-  succeed(toolProgram('jsii', 'jsii-pacmak'), [...settings, ...others, '.'], ROOT, QUIET);
+  succeed(toolProgram('jsii', 'jsii-pacmak'), [...settings, ...others, '.'], ROOT);
   return `${folder}/${language}`;
 }

@@ -61,7 +61,7 @@ describe.each<PeerVersions>(['lowest', 'highest'])('with the %s peers', (version
     tarball,
     ...peers(versions),
     'typescript@5.9',
-    '@types/node@20',
+    '@types/node@26',
     'jest@30',
     '@types/jest@30',
     '@jest/globals@30',
@@ -163,7 +163,7 @@ describe.each<PeerVersions>(['lowest', 'highest'])('with the %s peers', (version
 
   if (versions === 'highest') {
     test("the vitest matchers work in a user's project without globals", () => {
-      const tests = project([tarball, ...peers(versions), 'typescript@5.9', '@types/node@20', 'vitest@4']);
+      const tests = project([tarball, ...peers(versions), 'typescript@5.9', '@types/node@26', 'vitest@4']);
       writeFileSync(join(tests, 'database.test.mts'), VITEST_TEST);
       const compilerOptions = {
         module: 'node16',

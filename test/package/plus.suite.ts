@@ -20,7 +20,7 @@ describe.each(['29', '30', '31', '32', '33', '34'])('cdk8s-plus-%s instead of cd
   // The version numbers of releases 30 and 34 are below the range of the peer dependency, so npm would refuse them
   // without --legacy-peer-deps.
   const [, , alias] = snippet('how-to/install', 'npm install cdk8s-plus-28', { 33: release }).split(' ');
-  const folder = project(['--legacy-peer-deps', tarball, ...others, alias, 'typescript@5.9', '@types/node@20']);
+  const folder = project(['--legacy-peer-deps', tarball, ...others, alias, 'typescript@5.9', '@types/node@26']);
 
   test('is the installed release', () => {
     const { name } = JSON.parse(readFileSync(join(folder, 'node_modules/cdk8s-plus-28/package.json'), 'utf8'));

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
-import { build, QUIET } from './languages';
+import { build } from './languages';
 import { emptyFolder } from './packed';
 import { expectedManifest, SYNTHESIZED, TRANSLATED } from './programs';
 import { run, succeed } from './shell';
@@ -16,13 +16,13 @@ succeed('bash', ['-c', inside(snippet('how-to/install', 'pip install', { 'CLONE/
 
 test('the Python program in the documentation synthesizes the same manifest as the TypeScript program', () => {
   writeFileSync(join(folder, 'main.py'), PROGRAM);
-  expect(run(inside('python'), ['main.py'], folder, QUIET)).toEqual({ status: 0, stdout: '', stderr: '' });
+  expect(run(inside('python'), ['main.py'], folder)).toEqual({ status: 0, stdout: '', stderr: '' });
   expect(readFileSync(join(folder, SYNTHESIZED), 'utf8')).toBe(expected);
 });
 
 test('a missing property is reported by name', () => {
   writeFileSync(join(folder, 'mistaken.py'), PROGRAM.replace('V1_7', 'V1_3'));
-  const { status, stderr } = run(inside('python'), ['mistaken.py'], folder, QUIET);
+  const { status, stderr } = run(inside('python'), ['mistaken.py'], folder);
   expect(status).toBe(1);
   expect(stderr).toContain('Credentials.generated()');
 });
@@ -33,7 +33,7 @@ test('Proof.in_synth accepts a correct chart and fails the synthesis of a broken
       .replace('from cdk8s_stateful import', '$& Proof,')
       .replace('app.synth()', `${edit}\nProof.in_synth(chart, scenarios=["bootstrap"])\napp.synth()`);
   writeFileSync(join(folder, 'proved.py'), proved(''));
-  expect(run(inside('python'), ['proved.py'], folder, QUIET)).toEqual({
+  expect(run(inside('python'), ['proved.py'], folder)).toEqual({
     status: 0,
     stdout: '',
     stderr: expect.stringContaining('✓ storage'),
@@ -42,13 +42,11 @@ test('Proof.in_synth accepts a correct chart and fails the synthesis of a broken
     'ApiObject.of(chart.node.find_child("db")).add_json_patch(JsonPatch.replace("/spec/serviceName", "nowhere"))';
   // A single server has no peers that need its name.
   writeFileSync(join(folder, 'refuted.py'), proved(noService).replace('replicas=1', 'replicas=3'));
-  const refuted = run(inside('python'), ['refuted.py'], folder, QUIET);
+  const refuted = run(inside('python'), ['refuted.py'], folder);
   expect(refuted.status).toBe(1);
   expect(refuted.stderr).toContain('network/governing-service');
 });
 
 test('the wheel installs the command line', () => {
-  expect(succeed(inside('cdk8s-stateful'), ['prove', 'dist', '--scenario', 'bootstrap'], folder, QUIET)).toMatch(
-    /^Exit 0: /m,
-  );
+  expect(succeed(inside('cdk8s-stateful'), ['prove', 'dist', '--scenario', 'bootstrap'], folder)).toMatch(/^Exit 0: /m);
 });

@@ -6,7 +6,6 @@ import { breakQueue } from './queue-state';
 import { abandon } from './reservations';
 import { EXIT } from '../../manifest/exit-code';
 import type { Streams } from '../output/terminal';
-import { optimizeLater } from '../process/engine-flags';
 import { now } from '../process/machine';
 
 /** The exit code of a shell for a process ended by Ctrl-C. */
@@ -27,7 +26,6 @@ const ABANDONED = 'interrupted: there is no report\n';
  * @param program the file that each worker loads
  */
 export function proveInWorker(program: string, streams: Streams): void {
-  optimizeLater();
   const interrupted = new Int32Array(new SharedArrayBuffer(4));
   const data: ProofThreadData = { interrupted, ...streams };
   const proof = new Worker(program, { argv: process.argv.slice(2), workerData: data });
