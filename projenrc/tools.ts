@@ -1,6 +1,7 @@
 /**
  * The npm packages that `npm start` and `npm test` do not need. Each folder of projenrc/tools pins a set of them, which
  * is installed in .cache/tools on first use. `tools.ts SET PROGRAM [ARGUMENTS]` runs a program of a set.
+ * A Java package needs the jsii-runtime of jsii-pacmak's version, so raise jsii-pacmak only to a version that Maven has.
  */
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, renameSync, rmSync } from 'fs';
 import { createRequire } from 'module';
