@@ -58,7 +58,8 @@ test.each<[string, (entry: Buffer) => Buffer]>([
 test('code that was compiled with other options of V8 is compiled anew', () => {
   const first = explain();
   const written = entries();
-  expect(explain({}, '--no-lazy-feedback-allocation')).toEqual(first);
+  // This option changes the bytecode. V8 ignores many options that do not.
+  expect(explain({}, '--no-ignition-reo')).toEqual(first);
   expect(entries().filter((entry) => written.includes(entry))).toEqual([]);
 });
 
