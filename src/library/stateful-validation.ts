@@ -16,7 +16,7 @@ import { synthesisText, text } from '../report/prove/text';
  *
  *     validations:
  *       - package: ./node_modules/cdk8s-stateful/lib/plugin
- *         version: 1.7.0
+ *         version: 2.0.0
  *         class: StatefulValidation
  *
  * Write the package as a path: cdk8s-cli would install a package name from the registry a second time, and does not

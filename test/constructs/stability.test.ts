@@ -122,7 +122,7 @@ function identities(objects: readonly any[]): Identity[] {
 
 describe('upgrades', () => {
   /** Manifests of earlier releases. Never rewrite these files: add one for each new release. */
-  const RELEASES = ['0.0.0', '1.2.0', '1.3.0', '1.4.0', '1.5.0', '1.6.0'];
+  const RELEASES = ['0.0.0', '1.2.0', '1.3.0', '1.4.0', '1.5.0', '1.6.0', '1.7.0'];
   const released = (release: string) => frozenObjects(join(__dirname, 'testdata', `released-${release}.yaml.gz`));
 
   test.each(RELEASES)('the objects of release %s still exist, with the same selectors and claims', (release) => {

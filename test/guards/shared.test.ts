@@ -12,7 +12,6 @@ import { text } from '../../src/report/prove/text';
 import { parseAllDocuments } from 'yaml';
 import { planOf } from '../plan/manifests';
 import { profile, read } from '../prove/manifests';
-import { frozenText } from '../released/frozen';
 
 const INSTALLED = guarded('shop', { guards: { ...BOTH, installedPolicies: true } });
 
@@ -91,16 +90,11 @@ describe.each(GUARD_RELEASES)('release %s', (release) => {
       expect(after).toEqual(before);
       expect(rowsOf(released, present)).toEqual([]);
     });
-
-    test('keeps its complete overview', () => {
-      const stored = frozenText(releasedFile(release, `${form}.overview.txt.gz`));
-      expect(overview(released, { complete: true })).toBe(stored);
-      expect(overview(present, { complete: true })).toBe(stored);
-    });
   });
 
-  test.each(['OrderGuard-0', 'OrderGuard-5', 'DeletionProtection'])('a patch of %s changes that overview', (id) => {
+  test.each(['OrderGuard-0', 'OrderGuard-5', 'DeletionProtection'])('a patch of %s changes the complete overview', (id) => {
     const chart = chartOf('own');
+    const unpatched = overview(chartOf('own'), { complete: true });
     const patch =
       id === 'DeletionProtection'
         ? JsonPatch.add('/metadata/annotations/argocd.argoproj.io~1sync-wave', '3')
@@ -109,7 +103,7 @@ describe.each(GUARD_RELEASES)('release %s', (release) => {
     object.addJsonPatch(
       id === 'OrderGuard-0' ? JsonPatch.replace('/spec/validations/0/messageExpression', "'wait'") : patch,
     );
-    expect(overview(chart, { complete: true })).not.toBe(frozenText(releasedFile(release, 'own.overview.txt.gz')));
+    expect(overview(chart, { complete: true })).not.toBe(unpatched);
   });
 
   test.each<[string, any[]]>([

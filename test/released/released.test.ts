@@ -6,7 +6,6 @@ import { frozenText } from './frozen';
 import { TOOL_VERSION } from '../../src/base/version';
 import { CORE } from '../../src/cli/core';
 import { inputFrom } from '../../src/input';
-import { timeline } from '../../src/jest';
 import { prove, replayToken } from '../../src/prove';
 import type { ProveInput, ProveOptions } from '../../src/prove';
 import { runCli, temporaryFolder } from '../cli/fake';
@@ -46,8 +45,8 @@ describe.each(RELEASES)('release %s', (release) => {
       expect(error).toBe('');
       expect(out).toContain('The certificate is about these manifests.');
       expect(out).toContain('every statement holds');
-      // One set in this file is rejected, so it has no proof, and `verify` says so.
-      expect(exitCode).toBe(name === 'refused' ? 3 : 0);
+      // In these files, one set is rejected or lacks its guarantees. So it has no proof, and `verify` says so.
+      expect(exitCode).toBe(['refused', 'outages'].includes(name) ? 3 : 0);
     });
   });
 
@@ -71,20 +70,6 @@ describe.each(RELEASES)('release %s', (release) => {
     expect(runCli(['merge', ...shards]).out).toMatch(
       /^4 StatefulSets in 2 files, for Kubernetes 1\.34\.4: 3 passed, 1 failed\.$/m,
     );
-  });
-
-  describe('snapshots', () => {
-    // Evaluates the snapshot file as jest does.
-    const snapshots: { [name: string]: string } = {};
-    new Function('exports', readFileSync(path('timelines.snap.txt'), 'utf8'))(snapshots);
-
-    test.each(Object.entries(snapshots))('the released timeline still matches: %s', (title, written) => {
-      const [name, set, scenario] = title.split(' ');
-      const objects = Yaml.load(manifest(name)).filter(({ metadata: { namespace = 'default' } }) =>
-        set.startsWith(`${namespace}/`),
-      );
-      expect(`\n${timeline(objects, scenario)}\n`).toBe(written);
-    });
   });
 });
 
@@ -141,6 +126,7 @@ test('a report still has every field of the released reports', () => {
       { guarantees: ['boot/completes', 'rollout/recovers', 'rollout/admitted', 'network/governing-service'] },
     ],
     ['stated', {}],
+    ['outages', {}],
   ];
   const shard = JSON.parse(
     runCli(

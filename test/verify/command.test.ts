@@ -30,7 +30,7 @@ test('a certificate is written and verified', () => {
   expect(exitCode).toBe(0);
   expect(out.replaceAll(file, 'web.certificate').replace(/[0-9,]+ states/g, 'N states')).toMatchInlineSnapshot(`
 "Certificate web.certificate
-  written by cdk8s-stateful 1.7.0, for Kubernetes 1.34.4, at most 1 fault in a run
+  written by cdk8s-stateful 2.0.0, for Kubernetes 1.34.4, at most 1 fault in a run
 
 StatefulSet default/web
   replicas: 3, claimTemplates: 1, podManagementPolicy: OrderedReady, updateStrategy: RollingUpdate,

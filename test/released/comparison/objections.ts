@@ -1,5 +1,3 @@
-import { withNewerTags } from './regressions';
-import { overview } from '../../../src/jest';
 import { affectedBy } from '../../../src/plan/report';
 import { planOf } from '../../plan/manifests';
 
@@ -12,13 +10,4 @@ export function findObjections(before: readonly object[], after: readonly object
       .filter(({ fails, headline }) => fails || headline === 'WARNING')
       .map(({ rule, details }) => `plan: ${name}/${rule}: ${details[0].lines[0]}`),
   );
-}
-
-/** One line for each change of a stored snapshot of `overview`. */
-export function findOverviewChanges(before: object[], after: object[]): string[] {
-  const [stored, present] = [before, after].map((objects) => withNewerTags(overview(objects)).split('\n'));
-  return [
-    ...stored.filter((line) => !present.includes(line)).map((line) => `overview: lacks ${line.trim()}`),
-    ...present.filter((line) => !stored.includes(line)).map((line) => `overview: adds ${line.trim()}`),
-  ];
 }

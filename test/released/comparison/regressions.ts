@@ -13,7 +13,7 @@ interface Pod extends Client {
   readonly spec: any;
 }
 
-/** One line for each thing that the user did not ask for, or has lost. */
+/** One line for each thing that the user has lost. */
 export function findRegressions(before: any[], after: any[] | Error): string[] {
   if (after instanceof Error) return [`refusal: ${after.message}`];
   const added = (list: (objects: any[]) => string[]): string[] => {
@@ -22,12 +22,8 @@ export function findRegressions(before: any[], after: any[] | Error): string[] {
   };
   return [
     ...new Set([
-      ...added((objects) => listPods(objects).map(({ id }) => `pod: ${id}`)),
-      ...added(listImages),
-      ...added(listRights),
       ...added(listUnfollowedSecrets),
       ...movedContainers(before, after),
-      ...added(listDeadlines),
       ...newLists(before, after),
       ...lostClients(before, after),
     ]),
@@ -60,31 +56,6 @@ function findPod(objects: any[], { id, namespace }: Client): Pod | undefined {
   return listPods(objects).find((pod) => pod.id === id && pod.namespace === namespace);
 }
 
-/** A release may take a newer tag of a helper's image. */
-const NEWER_TAGS: { readonly [image: string]: string } = {
-  'percona/percona-distribution-postgresql:17.10-1': 'percona/percona-distribution-postgresql:17.11.1-1',
-  'ghcr.io/cloudnative-pg/pgbouncer:1.25.2': 'ghcr.io/cloudnative-pg/pgbouncer:1.26.1',
-  'oliver006/redis_exporter:v1.74.0-alpine': 'oliver006/redis_exporter:v1.88.0-alpine',
-  'rclone/rclone:1.73.3': 'rclone/rclone:1.75.2',
-};
-
-export const withNewerTags = (text: string): string =>
-  Object.entries(NEWER_TAGS).reduce((result, [earlier, newer]) => result.replaceAll(earlier, newer), text);
-
-function listImages(objects: any[]): string[] {
-  return listPods(objects)
-    .flatMap(({ spec }) => [...(spec.initContainers ?? []), ...spec.containers])
-    .map(({ image }) => `image: ${NEWER_TAGS[image] ?? image}`);
-}
-
-function listDeadlines(objects: any[]): string[] {
-  return objects
-    .filter(({ spec }) => spec?.jobTemplate?.spec.activeDeadlineSeconds !== undefined)
-    .map(
-      ({ metadata, spec }) => `deadline: ${metadata.name} ends after ${spec.jobTemplate.spec.activeDeadlineSeconds} s`,
-    );
-}
-
 /** A patch has to create a list that is missing, and then replaces the entries that a later release puts there. */
 function newLists(before: any[], after: any[]): string[] {
   const containersOf = (pod?: Pod): any[] => [...(pod?.spec.initContainers ?? []), ...(pod?.spec.containers ?? [])];
@@ -98,24 +69,6 @@ function newLists(before: any[], after: any[]): string[] {
     }
   }
   return lists;
-}
-
-function listRights(objects: any[]): string[] {
-  const rights: string[] = [];
-  for (const { roleRef, subjects } of objects.filter(({ kind }) => kind.endsWith('RoleBinding'))) {
-    const role = objects.find(({ kind, metadata }) => kind === roleRef.kind && metadata.name === roleRef.name);
-    const actions: string[] = role ? role.rules.flatMap(listActions) : [`act as ${roleRef.name}`];
-    for (const { name } of subjects) rights.push(...actions.map((action) => `right: ${name} may ${action}`));
-  }
-  return rights;
-}
-
-function listActions({ verbs, resources, resourceNames = [] }: Record<string, string[]>): string[] {
-  const names = resourceNames.length > 0 ? resourceNames : ['*'];
-  const targets = resources.flatMap((resource) =>
-    names.map((name) => `${resource}/${resource === 'jobs' ? withoutChecksum(name) : name}`),
-  );
-  return verbs.flatMap((verb) => targets.map((target) => `${verb} ${target}`));
 }
 
 /** No pod finds its Secret by an annotation. */

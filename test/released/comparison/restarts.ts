@@ -10,7 +10,6 @@ import { Descriptor, engineOf, Mode, secretsOf } from '../../engines/shared/desc
 export interface Sample {
   readonly descriptor: Descriptor;
   readonly mode: Mode;
-  readonly defaults: present.Defaults;
 }
 
 /** Only some engines and modes have the roles that a migration needs. */
@@ -23,14 +22,14 @@ function addMigrationIfSupported(database: present.StatefulDatabase): void {
 }
 
 /** A database with its logins, a migration if it can have one, and for PostgreSQL a pooler. */
-export function synthesizeSample(library: Library, { descriptor, mode, defaults }: Sample): any[] {
+export function synthesizeSample(library: Library, { descriptor, mode }: Sample): any[] {
   const { options, isOpen, replicas = 3 } = mode;
   const chart = new Chart(Testing.app(), 'chart', { namespace: 'shop' });
   const isPostgresql = descriptor.name === 'postgresql';
   const hasLogins = !isOpen && (isPostgresql || descriptor.applications !== undefined);
   const databases = hasLogins ? [{ name: 'shop', credentialsSecretName: 'login' }] : undefined;
   const database = new library.StatefulDatabase(chart, 'db', {
-    defaults,
+    defaults: library.Defaults.V1_7,
     engine: engineOf(descriptor, { ...options, databases }, library.Engine),
     replicas,
     storage: Size.gibibytes(10),
@@ -57,20 +56,16 @@ function replacedPods(released: Library, sample: Sample): string[] {
 /** An engine is named if the pods of any of its modes change. */
 function restartsTable(): string {
   const released = releasedLibrary(LAST_RELEASE);
-  const versions = Object.values(released.Defaults);
   const found = ENGINES.flatMap((descriptor) =>
     [{ options: {} }, ...Object.values<Mode>(descriptor.modes ?? {})].flatMap((mode) =>
-      versions.flatMap((defaults) =>
-        replacedPods(released, { descriptor, mode, defaults }).map((pods) => ({ pods, defaults, descriptor })),
-      ),
+      replacedPods(released, { descriptor, mode }).map((pods) => ({ pods, descriptor })),
     ),
   );
-  const rows = [...groupedBy(found, ({ pods }) => pods)].map(([pods, own]) => {
-    const enginesWith = (version: string) =>
-      unique(own.filter(({ defaults }) => defaults === version).map(({ descriptor }) => descriptor.name));
-    return [pods, ...versions.map((version) => describeEngines(enginesWith(version)))];
-  });
-  const head = [`replaced after ${LAST_RELEASE}`, ...versions.map((version) => `defaults ${version}`)];
+  const rows = [...groupedBy(found, ({ pods }) => pods)].map(([pods, own]) => [
+    pods,
+    describeEngines(unique(own.map(({ descriptor }) => descriptor.name))),
+  ]);
+  const head = [`replaced after ${LAST_RELEASE}`, 'engines'];
   return [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |\n`).join('');
 }
 
