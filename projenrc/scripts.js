@@ -27,14 +27,18 @@ const includesOf = (path) =>
 
 const commentOf = (path) => ({ '.js': '//', '.sql': '--' })[posix.extname(path)] ?? '#';
 
-/** Expands `#include`, and drops comments: all lines that begin like one, also within strings and here-documents. */
+/**
+ * Expands `#include`, and drops comments: all lines that begin like one, also within strings and here-documents. A `#!`
+ * below the first line stays, because it begins a program that the script writes, and musl runs none without it.
+ */
 function linesOf(path, seen) {
   const comment = commentOf(path);
+  const isComment = (line, index) => line.trimStart().startsWith(comment) && !(index > 0 && line.startsWith('#!'));
   return readSource(path)
     .split('\n')
-    .flatMap((line) => {
+    .flatMap((line, index) => {
       const [, indent, included] = INCLUDE.exec(line) ?? [];
-      if (included === undefined) return line.trimStart().startsWith(comment) ? [] : [line];
+      if (included === undefined) return isComment(line, index) ? [] : [line];
       const part = resolved(path, included);
       if (ONCE.test(part) && seen.has(part)) return [];
       seen.add(part);
