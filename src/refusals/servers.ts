@@ -12,6 +12,22 @@ export const SERVER_REFUSALS: readonly Refusal[] = [
     steps: [{ text: 'Grow its PVC: write the present size in `initialStorage`, and a larger one in `storage`.' }],
   },
   {
+    id: 'volume-stalled',
+    problem:
+      'The volume of this server has stopped taking writes, without an error. The server is no copy of the data.',
+    steps: [
+      {
+        text: 'Repair the storage, or restart the node. The server returns by itself when the volume answers. If the volume is lost, replace it as the page "On call" says.',
+      },
+    ],
+  },
+  {
+    id: 'server-hangs',
+    problem: 'This server has made no progress for 24 seconds although its volume answers, so it was killed.',
+    steps: [],
+    endsByItself: true,
+  },
+  {
     id: 'pod-without-zone',
     problem: 'This pod has no label $zone_label, so the server does not know its zone.',
     steps: [

@@ -21,7 +21,7 @@ test('the containers', () => {
 test('the processes beside Patroni', () => {
   const start = objects.find(({ data }) => data?.['patroni.sh']).data['patroni.sh'];
   const documented = namesOf('process').map((name) => name.split(' ')[0]);
-  expect(documented).toEqual(['patroni', ...start.match(/(?<=sh "\$here\/)[\w.-]+/g)]);
+  expect(documented).toEqual(['patroni', 'accounts.sh', ...start.match(/^for loop in (.*); do/m)[1].split(' ')]);
 });
 
 test('the files and annotations', () => {

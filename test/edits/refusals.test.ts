@@ -38,7 +38,7 @@ const CAUSES = {
     sentinels-silent last-server-empty no-primary-to-copy cassandra-volume-full cassandra-rows-without-member
     kafka-copies-away zookeeper-log-lost upgrade-without-room backup-claim-full archive-has-data
     primary-scaled-away data-only-in-archive etcd-empty-member etcd-members-not-listed etcd-replacement-waits
-    volume-full standby-without-room`,
+    volume-full standby-without-room volume-stalled server-hangs`,
   'an edit during a recovery':
     'failover-during-recovery postgresql-not-standalone upgrade-before-primary backup-before-restore',
   'a value that only the server can judge': 'parameter-rejected server-not-started',

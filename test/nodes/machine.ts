@@ -141,6 +141,20 @@ export class Machine {
     this.onHub(['python3', '-IS', `${RUN}/machine/volumes.py`, action, volume]);
   }
 
+  /** While a volume is stalled, each write to it waits and gets no error, as with a disk that no longer answers. */
+  public setStalled(volume: string, isStalled: boolean): void {
+    this.onHub(['fsfreeze', isStalled ? '--freeze' : '--unfreeze', `${RUN}/volumes/${volume}`]);
+  }
+
+  /** Limits the bytes that a process and the others of its container write to a volume in a second. 0 ends the limit. */
+  public limitWrites(pid: number, volume: string, bytes: number): void {
+    const device = this.onHub(['mountpoint', '--fs-devno', `${RUN}/volumes/${volume}`]);
+    const groups = readFileSync(`/proc/${pid}/cgroup`, 'utf8');
+    const v1 = /:blkio:(.*)/.exec(groups)?.[1];
+    if (v1) writeFileSync(`/sys/fs/cgroup/blkio${v1}/blkio.throttle.write_bps_device`, `${device} ${bytes}`);
+    else writeFileSync(`/sys/fs/cgroup${/^0::(.*)/m.exec(groups)![1]}/io.max`, `${device} wbps=${bytes || 'max'}`);
+  }
+
   /** The files of a volume, which is mounted only in the cluster. */
   public folderOf(volume: string): string {
     return `/proc/${readFileSync(join(RUN, 'pid'), 'utf8').split(' ')[0]}/root${RUN}/volumes/${volume}`;

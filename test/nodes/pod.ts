@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { claimsOf } from './claims';
 import { readIfThere } from './machine';
 import { Namespace } from './namespace';
 import { pause, Result, resultOf } from './processes';
@@ -188,6 +189,40 @@ export class Pod {
     this.namespace.machine.onNode(this.spec.nodeName, `tc qdisc replace dev ${link} root ${queue}`);
   }
 
+  /** See `Machine.setStalled`. The volume outlasts its claim during the work, because nobody could end the stall later. */
+  public async withStalledVolume(work: () => Promise<unknown>): Promise<void> {
+    const { volume, namespace } = this;
+    const reclaim = (persistentVolumeReclaimPolicy: string): string =>
+      namespace.kubectl([
+        'patch',
+        'pv',
+        volume,
+        '--patch',
+        JSON.stringify({ spec: { persistentVolumeReclaimPolicy } }),
+      ]);
+    reclaim('Retain');
+    namespace.machine.setStalled(volume, true);
+    try {
+      await work();
+    } finally {
+      namespace.machine.setStalled(volume, false);
+      reclaim('Delete');
+    }
+  }
+
+  /** During the work, the first container writes at most these bytes in a second to the pod's volume. */
+  public async withSlowVolume(bytes: number, work: () => Promise<unknown>): Promise<void> {
+    const [pid] = this.processes(
+      this.status.containerStatuses
+        .find(({ name }: any) => name === this.spec.containers[0].name)
+        .containerID.split('//')[1],
+    );
+    const { volume } = this;
+    this.namespace.machine.limitWrites(pid, volume, bytes);
+    await work();
+    this.namespace.machine.limitWrites(pid, volume, 0);
+  }
+
   /** Stops the kubelet of the pod's node, with its probes, or lets it go on. */
   public setKubeletFrozen(isFrozen: boolean): void {
     this.namespace.machine.setKubeletFrozen(this.spec.nodeName, isFrozen);
@@ -224,6 +259,11 @@ export class Pod {
 
   public kill(): void {
     send(this.processes(), 'SIGKILL');
+  }
+
+  /** The volume of the pod's first claim. */
+  private get volume(): string {
+    return this.namespace.get('pvc', claimsOf(this.spec)[0]).spec.volumeName;
   }
 
   private root(): string {

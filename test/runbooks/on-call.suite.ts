@@ -270,7 +270,7 @@ test('A pod or a rollout is stuck: the volume of one server is lost', async () =
   await untilShown(snippet('how-to/on-call', 'kubectl describe', { 'orders-2': other }), /FailedScheduling/);
   await untilDiagnosed('zone=gone');
   await timed('the volume is replaced', async () => {
-    await type(snippet('how-to/on-call', 'kubectl annotate pvc', { 'orders-2': other }));
+    await type(snippet('how-to/on-call', 'replace-lost', { 'orders-2': other }));
     await rolesOf(site);
   });
   expect(await volume()).not.toBe(lost);

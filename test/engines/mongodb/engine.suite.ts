@@ -1,4 +1,5 @@
+import { STALLED_FOLLOWER, STALLED_LEADER } from '../../disasters/stalls';
 import { MONGODB } from './target';
 import { testEngine } from '../../disasters/suite';
 
-testEngine(MONGODB);
+testEngine(MONGODB, [STALLED_LEADER, STALLED_FOLLOWER]);

@@ -1,5 +1,6 @@
+import { STALLED_FOLLOWER, STALLED_LEADER } from '../../disasters/stalls';
 import { MYSQL } from './target';
 import { SCALE_TO_ONE } from '../../disasters/operations';
 import { testEngine } from '../../disasters/suite';
 
-testEngine(MYSQL, [SCALE_TO_ONE]);
+testEngine(MYSQL, [STALLED_LEADER, STALLED_FOLLOWER, SCALE_TO_ONE]);

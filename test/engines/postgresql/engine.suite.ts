@@ -1,3 +1,5 @@
+import { STALLED_LEADER } from '../../disasters/stalls';
+import { SLOW_VOLUME, STALLED_STANDBY, STOPPED_PROCESSES } from './hangs';
 import { patroniRoles } from './replication';
 import { ask, execute } from './sql';
 import { POSTGRESQL } from './target';
@@ -54,4 +56,12 @@ const IMPORT: Disaster = {
   },
 };
 
-testEngine(POSTGRESQL, [REPORTS, IMPORT, SCALE_TO_ONE]);
+testEngine(POSTGRESQL, [
+  REPORTS,
+  IMPORT,
+  STALLED_LEADER,
+  STALLED_STANDBY,
+  ...STOPPED_PROCESSES,
+  SLOW_VOLUME,
+  SCALE_TO_ONE,
+]);

@@ -1,3 +1,4 @@
+import { STALLED_FOLLOWER, STALLED_LEADER } from '../../disasters/stalls';
 import {
   awaitDirectReplicas,
   makeFirstAReplica,
@@ -110,4 +111,4 @@ const STALE_ADDRESS: Disaster = {
   },
 };
 
-testEngine(VALKEY, [EMPTY_PRIMARY, LEFT_ALONE, CHAINED_REPLICA, STALE_ADDRESS]);
+testEngine(VALKEY, [STALLED_LEADER, STALLED_FOLLOWER, EMPTY_PRIMARY, LEFT_ALONE, CHAINED_REPLICA, STALE_ADDRESS]);

@@ -15,6 +15,7 @@ umask 077
 #include ../mysql/system-user.sh
 #include ../mysql/members.sh
 #include ../../scripts/library/refuse.sh
+#include ../../toolkit/server/watch-volume.sh
 #include ../../toolkit/bootstrap/may-found.sh
 #include ../mysql/other-data.sh
 data=/var/lib/mysql/data
@@ -177,6 +178,7 @@ if [ "$first" = yes ]; then set -- "$@" --wsrep-new-cluster; fi
 # With a start position, the donor sends only the missing transactions (IST).
 if [ -n "$position" ]; then set -- "$@" "--wsrep-start-position=$position"; fi
 watch_certificates mariadb -e 'FLUSH LOCAL SSL'
+watch_volume /var/lib/mysql mariadbd
 is_ready() { mariadb -NBe "SHOW STATUS LIKE 'wsrep_ready'" | grep -qw ON; }
 serve() {
   server=$BASHPID

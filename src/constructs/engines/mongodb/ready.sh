@@ -3,4 +3,5 @@
 
 set -eu
 #include hello.sh
+#include ../../toolkit/server/require-answering-volume.sh
 hello | grep -aqE '(isWritablePrimary|secondary) 1'

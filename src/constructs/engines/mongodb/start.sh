@@ -8,6 +8,7 @@
 set -eu
 umask 077
 #include ../../scripts/library/refuse.sh
+#include ../../toolkit/server/watch-volume.sh
 #include ../../toolkit/bootstrap/may-found.sh
 #include ../../toolkit/bootstrap/refuse-other-data.sh
 #include ../../toolkit/bootstrap/empty-voter.sh
@@ -109,6 +110,7 @@ while sleep 10; do remove_former_members || true; done &
   watch_accounts role apply
 } &
 watch_staleness &
+watch_volume "$data_folder" mongod
 trap delete_stale_data EXIT
 case $POD_IP in *:*) set -- "$@" --ipv6 ;; esac
 # On SIGTERM, a primary hands over by itself.

@@ -4,5 +4,6 @@
 # Values: admin.
 
 #include ../../toolkit/server/full-volume.sh
+#include ../../toolkit/server/require-answering-volume.sh
 require_space "$DATA"
 MYSQL_HOME=/tmp/local "$admin" ping

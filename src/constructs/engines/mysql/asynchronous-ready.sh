@@ -8,6 +8,7 @@ memory=/tmp/local
 #include ../../scripts/library/refuse.sh
 #include ../../toolkit/bootstrap/closed-probe.sh
 #include ../../toolkit/server/full-volume.sh
+#include ../../toolkit/server/require-answering-volume.sh
 if [ -e "$DATA/closed" ]; then probe_closed; fi
 if [ -e "$memory/witness" ]; then exit 0; fi
 require_space "$DATA"

@@ -10,6 +10,7 @@ set -eo pipefail
 #include ../../toolkit/logins/accounts.sh
 #include ../../toolkit/server/supervise.sh
 #include ../../scripts/library/refuse.sh
+#include ../../toolkit/server/watch-volume.sh
 #include ../../toolkit/bootstrap/may-found.sh
 #include other-data.sh
 #include passwords.sh
@@ -123,4 +124,5 @@ apply() {
   watch_logs &
   watch_accounts true apply
 } &
+watch_volume "$DATA"
 supervise "$server" "$@" "--datadir=$DATA" --init-file=/tmp/local/init.sql

@@ -2,7 +2,7 @@
 # Starts a server, with member.sh in the background. While it is the primary, it applies the accounts.
 #
 # Variables: POD_NAME, PASSWORD, REPLICATION_PASSWORD, CERTIFICATES with encryption, and METRICS with an exporter.
-# Values: exporter_account, sizes (options that the arguments override). Arguments: settings of the server.
+# Values: exporter_account, replicas_file, sizes (options that the arguments override). Arguments: settings of the server.
 
 set -eu
 umask 077
@@ -10,6 +10,7 @@ umask 077
 #include ../../toolkit/logins/accounts.sh
 #include ../../toolkit/server/supervise.sh
 #include ../../scripts/library/refuse.sh
+#include ../../toolkit/server/watch-volume.sh
 #include other-data.sh
 #include passwords.sh
 #include system-user.sh
@@ -88,6 +89,7 @@ apply() {
 }
 
 watch_certificates mysql -e 'ALTER INSTANCE RELOAD TLS'
+watch_volume /var/lib/mysql mysqld
 bash "$here/member.sh" &
 {
   until mysql -e '' 2> /dev/null; do sleep 1; done

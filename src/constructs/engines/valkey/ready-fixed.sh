@@ -5,6 +5,7 @@
 . "$(dirname "$0")/library.sh"
 #include ../../toolkit/bootstrap/closed-probe.sh
 #include ../../toolkit/server/full-volume.sh
+#include ../../toolkit/server/require-answering-volume.sh
 if [ -e "$closed" ]; then probe_closed; fi
 require_space "$DATA"
 if is_serving; then exit 0; fi

@@ -20,6 +20,8 @@
 #include observe.sh
 #include decide.sh
 #include ../../scripts/library/has-waited.sh
+# When a stalled volume answers again, a replaced primary would acknowledge the writes that have waited.
+replaceable=${server##*/}
 
 # In seconds: a wait for an election before it is reported, and that of a restarted replica for its primary.
 election_timeout=45 primary_timeout=300

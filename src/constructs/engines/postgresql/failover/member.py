@@ -2,6 +2,8 @@
 # `member.py update PID` gives the running Patroni the parameters, and what follows the Secrets, claim and primary.
 # `member.py lead` takes the label of the primary off the other pods, and notes the major release.
 # `member.py leave` holds back the stop of a primary until it has a successor that does not stop too.
+# `member.py is-replaceable` succeeds if the database takes writes without this member.
+# `member.py resign` gives up the lock and the label of a primary whose processes are stopped.
 # `member.py report TEXT` notes a refusal in an annotation of the pod. An empty text removes it.
 # `member.py backups TEXT` notes the state of the backups in another annotation.
 #
@@ -299,6 +301,27 @@ def await_successor():
         if not staying or any(has_all_slots(successor) for successor in successors):
             return
 
+# Not by its readiness: a standby is not ready while its primary sends nothing.
+def can_take_over(pod):
+    return status_of(pod).get('state') == 'running' and '(volume-stalled)' not in (annotation(pod, REFUSAL_ANNOTATION) or '')
+
+# A paused Patroni promotes nobody.
+def is_replaceable():
+    if stored('leader', 'leader') != POD:
+        return True
+    if json.loads(stored('config', 'config') or '{}').get('pause'):
+        return False
+    standbys = (stored('sync', 'sync_standby') or '').split(',')
+    return any(pod['metadata']['name'] in standbys and can_take_over(pod) for pod in other_pods())
+
+# The lock would expire by itself, but only after `ttl`.
+def resign():
+    metadata = config_map('leader')['metadata']
+    if metadata.get('annotations', {}).get('leader') == POD and is_replaceable():
+        patch = {'annotations': {'leader': None}, 'resourceVersion': metadata['resourceVersion']}
+        api(f'configmaps/{SCOPE}-leader', {'metadata': patch})
+    api(f'pods/{POD}', {'metadata': {'labels': {settings['kubernetes']['role_label']: None}}})
+
 def set_parameters(assignments):
     shared = settings['bootstrap']['dcs']['postgresql']['parameters']
     for assignment in assignments:
@@ -311,6 +334,10 @@ if sys.argv[1] == 'lead':
     record_release()
 elif sys.argv[1] == 'leave':
     await_successor()
+elif sys.argv[1] == 'is-replaceable':
+    sys.exit(not is_replaceable())
+elif sys.argv[1] == 'resign':
+    resign()
 elif sys.argv[1] == 'report':
     api(f'pods/{POD}', {'metadata': {'annotations': {REFUSAL_ANNOTATION: sys.argv[2] or None}}})
 elif sys.argv[1] == 'backups':

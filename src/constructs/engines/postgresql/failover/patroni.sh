@@ -13,9 +13,10 @@ here=$(dirname "$0")
 FURTHER_STATE="current_setting('primary_conninfo'), current_setting('synchronous_standby_names'),
   (SELECT status FROM pg_stat_wal_receiver), pg_read_file('$slot_limit_file', 0, 100, true)" \
   sh "$here/accounts.sh" watch "python3 $here/member.py update $$" &
-# Pods of releases before 1.4.0 lack this file.
-if [ -e "$here/watch-member.sh" ]; then sh "$here/watch-member.sh" & fi
-if [ -e "$here/take-backups.sh" ]; then sh "$here/take-backups.sh" & fi
+# Pods of the last release lack the second file, and only a database with continuous backups has the third.
+for loop in watch-member.sh watch-hang.sh take-backups.sh; do
+  if [ -e "$here/$loop" ]; then sh "$here/$loop" & fi
+done
 # In the user's image, `patroni` may be a wrapper, or belong to another Python.
 python=$(dirname "$(command -v patroni)")/python3
 if [ ! -x "$python" ]; then exec patroni "$PATRONICTL_CONFIG_FILE"; fi

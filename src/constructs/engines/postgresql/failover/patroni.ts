@@ -241,6 +241,7 @@ export class Patroni extends Postgresql {
         rejection_file: PARAMETER_FILES.rejection_file,
         certificate_report_file: `${CERTIFICATES}/${CERTIFICATE_REPORT}`,
       }),
+      'watch-hang.sh': script('postgresql/failover/watch-hang.sh'),
       'create-replica.sh': script('postgresql/failover/create-replica.sh'),
       'may-promote.sh': script('postgresql/failover/may-promote.sh'),
       'on-role.sh': script('postgresql/failover/on-role.sh'),

@@ -7,6 +7,8 @@
 
 . "$(dirname "$0")/library.sh"
 set +e
+#include ../server/ask-primary.sh
+#include publish-refusal.sh
 scope=${PRIMARY%-0}
 # For create-replica.sh.
 fresh=$PGDATA.fresh
@@ -32,10 +34,6 @@ awaited_segment() {
   cat /proc/[0-9]*/cmdline 2> /dev/null | tr '\0' '\n' |
     sed -nE 's/^postgres: .*startup +(waiting for|recovering) ([0-9A-F]{24}) *$/\2/p'
 }
-
-# With this member's name, a base backup would count as the synchronous standby.
-primary_connection() { echo "$(postgres -C primary_conninfo) dbname=postgres application_name=copy connect_timeout=10"; }
-ask_primary() { sql -d "$(primary_connection)" -c "$1" 2> /dev/null; }
 
 # is_removed SEGMENT succeeds only on the word of the primary of this very database.
 is_removed() {
@@ -176,18 +174,19 @@ publish_backup_state() {
   if python3 "$here/member.py" backups "at=$now $state"; then backup_state=$state backup_state_at=$now; fi
 }
 
-# The probes are Patroni's own, and print no refusal. So it goes into an annotation of the pod.
 publish_refusal() {
-  current=${last_refusal:+$refusal}
+  # That of watch-hang.sh explains all others.
+  current=$(cat /dev/shm/volume-stalled 2> /dev/null) || current=${last_refusal:+$refusal}
   # The refusals of the other loops, with the most urgent first.
   for report in "$lock_report_file" "$memory/backup-refusal" "$certificate_report_file" "$slot_report_file" "$rejection_file"; do
     if [ -z "$current" ]; then current=$(cat "$report" 2> /dev/null); fi
   done
-  if [ "$current" != "$published" ] && python3 "$here/member.py" report "$current"; then published=$current; fi
+  publish "$current"
 }
 withdraw_refusal() { if [ -n "${last_refusal:-}" ]; then clear_refusal; publish_refusal; fi; }
 
-last_segment='' stalled_rounds=0 unmarked_rounds=0 down_rounds=0 published='that of the last container'
+last_segment='' stalled_rounds=0 unmarked_rounds=0 down_rounds=0
+echo 'that of the last container' > "$published_file"
 backup_state='' backup_state_at=0
 rm -rf "$PGDATA.new" "$down_file" "$error_file"
 while sleep 10; do

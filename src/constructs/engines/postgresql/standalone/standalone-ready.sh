@@ -4,6 +4,7 @@
 # Variables: PGDATA. Values: rejection_file, slot_report_file.
 
 #include ../../../toolkit/server/full-volume.sh
+#include ../../../toolkit/server/require-answering-volume.sh
 #include ../server/report-by-probe.sh
 require_space "$PGDATA"
 report_by_probe "$slot_report_file"

@@ -12,6 +12,7 @@ if [ "$1" = parameters ]; then exit; fi
 #include ../server/create-cluster.sh
 #include ../../../scripts/library/refuse.sh
 #include ../../../toolkit/bootstrap/may-found.sh
+#include ../../../toolkit/server/watch-volume.sh
 if [ -e "$PGDATA/standby.signal" ] || [ -e "$PGDATA/recovery.signal" ] || [ -e "$PGDATA.closed" ]; then
   refuse postgresql-not-standalone
   exit 1
@@ -30,6 +31,7 @@ chmod 700 "$PGDATA"
 # A killed server leaves its lock files, and another process of this container may have the number that is in them.
 rm -f "$PGDATA/postmaster.pid" "$PGDATA.unchecked" /var/run/postgresql/.s.PGSQL.*.lock
 { until pg_isready -q -U postgres; do sleep 0.2; done; exec sh "${0%/*}/accounts.sh" watch "sh $0 parameters"; } &
+watch_volume "${PGDATA%/*}"
 # As process 1, the server would take an orphan that ends for a crashed backend. The signal interrupts the first wait.
 "$@" & trap 'kill -INT $!' INT TERM
 wait $! || wait $!
