@@ -219,7 +219,9 @@ spec:
         - port: 2379
           protocol: TCP
     - from:
-        - namespaceSelector: {}
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: monitoring
           podSelector: {}
       ports:
         - port: 8080

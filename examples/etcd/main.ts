@@ -1,6 +1,6 @@
 import { join } from 'path';
 import { App, Chart, Duration, Size } from 'cdk8s';
-import { Cpu, Pods, Probe } from 'cdk8s-plus-28';
+import { Cpu, Namespaces, Pods, Probe } from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
 // In your own project, import this from 'cdk8s-stateful'.
 import { Defaults, Engine, ReadinessModel, StatefulDatabase } from '../../src';
@@ -46,6 +46,7 @@ export class EtcdChart extends Chart {
       replicas: 3,
       storage: Size.gibibytes(2),
       metrics: true,
+      metricsClients: [Namespaces.select(this, 'prometheus', { names: ['monitoring'] })],
       clients: [Pods.select(this, 'applications', { labels: { app: 'shop' } })],
       resources: {
         cpu: { request: Cpu.millis(200) },

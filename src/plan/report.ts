@@ -119,6 +119,7 @@ export const PLAN_RULES = [
   'accounts-deployment',
   'parameters',
   'pooler',
+  'metrics',
   'service',
   'stuck',
   'quorum',

@@ -1,5 +1,7 @@
 /** Goal: no container of a database holds a token or a key that its job does not need, and the user's keep theirs. */
 import { ApiObject, Cron, JsonPatch, Size, Testing } from 'cdk8s';
+import { engineOf } from '../engines/shared/descriptor';
+import { ENGINES } from '../engines';
 import { warningsOf } from './warnings';
 import { Backups, Bucket, Defaults, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 import * as kplus from '../../src/constructs/kplus';
@@ -114,6 +116,19 @@ describe('the secretName of verify', () => {
   });
 });
 
+test.each(ENGINES)('the exporter of $name has no password of the servers, and none of their files', (descriptor) => {
+  const { containers, volumes } = podsOf(
+    synthesize({ engine: engineOf(descriptor), backups: undefined, metrics: true }),
+  ).db;
+  const { env = [], volumeMounts = [] } = containers.find(({ name }: any) => name === 'metrics') ?? {};
+  const keys = env.flatMap(({ valueFrom }: any) => valueFrom?.secretKeyRef?.key ?? []);
+  expect(keys).toEqual(descriptor.name === 'mongodb' ? ['exporter-password'] : []);
+  const mounted = volumeMounts.map(({ name }: any) => volumes.find((volume: any) => volume.name === name));
+  expect(mounted.filter((volume: any) => !volume?.emptyDir && !volume?.configMap?.name.endsWith('-scripts'))).toEqual(
+    [],
+  );
+});
+
 describe('metricsClients', () => {
   const metricsClients = [kplus.Namespaces.select(Testing.chart(), 'prometheus', { names: ['monitoring'] })];
   const admitted = (objects: any[]) =>
@@ -126,12 +141,20 @@ describe('metricsClients', () => {
     const monitoring = { matchLabels: { 'kubernetes.io/metadata.name': 'monitoring' } };
     expect(admitted(synthesize({ metricsClients }, (database) => database.addMonitor()))).toEqual([monitoring]);
     expect(admitted(synthesize({ metrics: true, metricsClients: [] }))).toEqual([]);
-    expect(admitted(synthesize({ metrics: true }))).toEqual([{}]);
+    expect(admitted(synthesize({ metrics: true }))).toEqual([]);
   });
 
-  test.each([POSTGRESQL, MYSQL, VALKEY])('is advised for the exporter of $applicationName', (engine) => {
-    expect(warningsOf(() => synthesize({ engine, metrics: true }))).toContain('metricsClients is not set');
-    expect(warningsOf(() => synthesize({ engine, metrics: true, metricsClients }))).not.toContain('metricsClients');
+  test.each(ENGINES)('$name admits nobody to the metrics, until the program names the readers', (descriptor) => {
+    const props = { engine: engineOf(descriptor), backups: undefined, metrics: true };
+    const readersOf = (objects: any[]) => {
+      const [{ port }] = objects.find(({ metadata }) => metadata.name === 'db-metrics').spec.ports;
+      const { ingress } = objects.find(({ kind }) => kind === 'NetworkPolicy').spec;
+      return ingress.filter(({ ports }: any) => ports?.some((each: any) => each.port === port));
+    };
+    expect(warningsOf(() => expect(readersOf(synthesize(props))).toEqual([]))).toContain('metricsClients is not set');
+    expect(warningsOf(() => expect(readersOf(synthesize({ ...props, metricsClients }))).toHaveLength(1))).not.toContain(
+      'metricsClients',
+    );
   });
 
   test('needs a NetworkPolicy', () => {

@@ -175,7 +175,8 @@ test('names of additional objects are within the limits of the API server, or th
 });
 
 test('the network policy admits clients, backup tasks and metrics collectors on their ports, and the servers among themselves', () => {
-  const policy = database(complete).find((object) => object.kind === 'NetworkPolicy');
+  const metricsClients = [kplus.Pods.select(Testing.chart(), 'prometheus', { labels: { app: 'prometheus' } })];
+  const policy = database({ ...complete, metricsClients }).find((object) => object.kind === 'NetworkPolicy');
   const servers = { matchLabels: { 'app.kubernetes.io/name': 'postgresql', 'app.kubernetes.io/instance': 'db' } };
   const task = (role: string) => ({
     matchLabels: {
@@ -192,7 +193,7 @@ test('the network policy admits clients, backup tasks and metrics collectors on 
     { from: [{ podSelector: { matchLabels: { app: 'shop' } } }], ports },
     { from: [{ podSelector: task('backup') }], ports },
     { from: [{ podSelector: task('restore') }], ports },
-    { from: [{ podSelector: {}, namespaceSelector: {} }], ports: [{ port: 9187, protocol: 'TCP' }] },
+    { from: [{ podSelector: { matchLabels: { app: 'prometheus' } } }], ports: [{ port: 9187, protocol: 'TCP' }] },
   ]);
 });
 

@@ -116,3 +116,14 @@ test('a new database beside one of the same name has its namespace', () => {
   expect(planned(production, production + staging).lines).toContain('created namespace: staging');
   expect(planned(reports('other'), reports('other') + staging).lines).not.toContain('created namespace: staging');
 });
+
+test('the loss of all readers of the metrics is a warning, which the advised line ends', () => {
+  const metricsClients = [kplus.Namespaces.select(Testing.chart(), 'prometheus', { names: ['monitoring'] })];
+  const everybody = [kplus.Namespaces.all(Testing.chart(), 'all')];
+  const linesOf = (props: Props) =>
+    planned(program({ metrics: true, metricsClients: everybody }), program({ metrics: true, ...props })).lines.join(
+      '\n',
+    );
+  expect(linesOf({})).toContain('metrics shuts out: every reader of the metrics of db');
+  expect(linesOf({ metricsClients })).not.toContain('metrics shuts out');
+});

@@ -1,7 +1,6 @@
 import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 import type { DatabaseConnections } from '../connections/database-connections';
-import { profileOf } from '../engines/profile-of';
 import * as kplus from '../kplus';
 import { taskLabels } from '../model/names';
 import { Servers } from '../model/servers';
@@ -67,17 +66,15 @@ function clientsOnlyPolicy({ scope, workload, props }: Servers, access: Database
   access.connections.admitIn(ApiObject.of(policy), portNumbers, clients, access.isClosedByDefault);
 }
 
-function collectorsOf(scope: Construct, { engine, metricsClients }: Servers['props']): kplus.INetworkPolicyPeer[] {
+function collectorsOf(scope: Construct, { metricsClients }: Servers['props']): kplus.INetworkPolicyPeer[] {
   if (metricsClients) return metricsClients;
-  if (profileOf(engine).exporter.isMultiTarget) {
-    warn(
-      scope,
-      'there are metrics, and metricsClients is not set',
-      "any pod of the cluster can make the exporter connect to an address of its choice, from a server's pod",
-      "Name the namespace of Prometheus: metricsClients: [Namespaces.select(chart, 'prometheus', { names: ['monitoring'] })]",
-    );
-  }
-  return [kplus.Pods.all(scope, 'Collectors', { namespaces: kplus.Namespaces.all(scope, 'Namespaces') })];
+  warn(
+    scope,
+    'there are metrics, and metricsClients is not set',
+    'the NetworkPolicy lets nobody read them',
+    "Name the namespace of Prometheus: metricsClients: [Namespaces.select(chart, 'prometheus', { names: ['monitoring'] })]",
+  );
+  return [];
 }
 
 const LAST_PORT = 65535;

@@ -42,6 +42,6 @@ export function profileOf(engine: DatabaseEngine): EngineProfile {
     clients: clients ?? { drivers: [], hasPooler: false },
     backups: { method: 'dumps', locksTables: false },
     restore: { checksFirst: false, isInMemory: restore?.isInMemory ?? false, importer: undefined },
-    exporter: { isMultiTarget: false, signals: (...input) => ({ failure: exporter?.signals(...input).failure }) },
+    exporter: { signals: (...input) => ({ failure: exporter?.signals(...input).failure }) },
   };
 }

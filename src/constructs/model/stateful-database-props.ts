@@ -179,10 +179,10 @@ export interface StatefulDatabaseProps {
   readonly metrics?: boolean;
 
   /**
-   * The pods or namespaces that the NetworkPolicy admits to the metrics port, such as the namespace of Prometheus. The
-   * exporters of PostgreSQL, MySQL, MariaDB, Valkey and Redis also connect to any address that a caller names.
+   * The pods or namespaces that the NetworkPolicy admits to the metrics port, such as the namespace of Prometheus.
+   * Admit no others: the exporters of PostgreSQL, MySQL and MariaDB connect to any address that a caller names.
    *
-   * @default - all pods of the cluster
+   * @default - nobody, with a warning at synthesis
    */
   readonly metricsClients?: kplus.INetworkPolicyPeer[];
 

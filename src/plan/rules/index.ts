@@ -32,6 +32,7 @@ import { missingExtensions } from './database/extensions';
 import { changedLocales } from './database/locales';
 import { newPublications } from './database/publications';
 import { fixedLayout } from './database/fixed-layout';
+import { metrics } from './database/metrics';
 import { pooledClient } from './database/pooler';
 import { harmfulFirstParameters, harmfulParameters } from './servers/harmful-parameters';
 import { changedParameters } from './servers/parameters';
@@ -194,6 +195,7 @@ const RULES: readonly Rule[] = [
   dumps,
   initialData,
   defaults,
+  metrics,
   accountsDeployment,
   harmfulParameters,
   harmfulFirstParameters,

@@ -14,7 +14,7 @@ import { PODS } from '../../fixture/target';
 import { commandsOfRefusal } from '../../refusals/advice';
 import { recordingArguments } from '../shared/arguments';
 import { runTask } from '../shared/drill';
-import { metrics } from '../shared/exporter';
+import { metrics, httpGet } from '../shared/exporter';
 import {
   applyCopy,
   backUp,
@@ -254,6 +254,32 @@ test('with certificates, the exporter works, and a backup is restored only once,
     });
   });
 });
+
+test.each([
+  { engine: Engine.valkey({ version: '9.1', sentinel: false }), name: 'Valkey 9.1' },
+  { engine: Engine.redis({ version: '6.2', standalone: true }), name: 'Redis 6.2' },
+])('the exporter of $name connects nowhere else, and its user reads no key and no password', ({ engine }) =>
+  withDatabase(VALKEY, { props: { engine, replicas: 1, metrics: true } }, async (database) => {
+    const { cluster } = database;
+    const text = await database.ask(0, metrics(9121));
+    for (const series of [
+      'redis_up 1',
+      'redis_max_clients',
+      'redis_connected_clients',
+      'redis_commands_processed_total',
+    ])
+      expect(text).toContain(`\n${series}`);
+    expect(await database.ask(0, httpGet(9121, 'scrape?target=127.0.0.1:6379&check-keys=*'))).toMatch(/^HTTP\S+ 404/);
+
+    const { stdout: environment } = await cluster.exec('shop-0', 'metrics', ['cat', '/proc/1/environ']);
+    expect(environment).not.toContain(await database.ask(0, 'cat /accounts/admin/password'));
+    const cli = '$(command -v valkey-cli || command -v redis-cli) --no-auth-warning';
+    expect(await database.ask(0, `${cli} -a "$PASSWORD" acl log`)).toBe('');
+    const login = `--user "$EXPORTER_USER" -a "$(cat "$EXPORTER_PASSWORD_FILE")"`;
+    for (const command of ['get key', 'scan 0', 'config get requirepass', 'slowlog get', 'set key 1', 'acl list'])
+      expect((await database.run(0, `${cli} ${login} ${command}`)).stdout).toContain('NOPERM');
+  }),
+);
 
 test.each([
   { version: '6.2', write: 'set key 1', type: 'string' },

@@ -64,13 +64,14 @@ test('a change of replicas does not restart the servers', () => {
   expect(setOf(database({}, { replicas: 5 })).spec.template).toEqual(setOf(database()).spec.template);
 });
 
-test('the exporter has the password, and uses TLS if the server does', () => {
+test('the exporter has a user of its own, follows no caller, and uses TLS if the server does', () => {
   const environment = (props: Partial<StatefulDatabaseProps>) =>
     containerOf(database({}, { metrics: true, ...props }), 'metrics').env.map(({ name, value }: any) => [name, value]);
-  expect(environment({})).toEqual([
-    ['REDIS_ADDR', 'redis://127.0.0.1:6379'],
-    ['PASSWORD', undefined],
-  ]);
+  expect(Object.fromEntries(environment({}))).toMatchObject({
+    REDIS_ADDR: 'redis://127.0.0.1:6379',
+    REDIS_USER: 'cdk8s-stateful-exporter',
+    REDIS_EXPORTER_DISABLE_SCRAPE_ENDPOINT: 'true',
+  });
   expect(environment({ tlsSecretName: 'tls' })).toContainEqual(['REDIS_ADDR', 'rediss://127.0.0.1:6379']);
 });
 

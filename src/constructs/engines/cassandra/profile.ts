@@ -11,5 +11,5 @@ export const CASSANDRA_PROFILE: EngineProfile = {
   clients: { drivers: [], hasPooler: false },
   backups: { method: 'dumps', locksTables: false },
   restore: { checksFirst: false, isInMemory: false, importer: undefined },
-  exporter: { isMultiTarget: false, signals },
+  exporter: { signals },
 };

@@ -15,5 +15,5 @@ export const CLICKHOUSE_PROFILE: EngineProfile = {
   clients: { drivers: [], hasPooler: false },
   backups: { method: 'none', locksTables: false },
   restore: { checksFirst: false, isInMemory: false, importer: undefined },
-  exporter: { isMultiTarget: false, signals },
+  exporter: { signals },
 };

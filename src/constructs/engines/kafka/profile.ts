@@ -22,5 +22,5 @@ export const KAFKA_PROFILE: EngineProfile = {
   clients: { drivers: [Driver.NODE], hasPooler: false },
   backups: { method: 'none', locksTables: false },
   restore: { checksFirst: false, isInMemory: false, importer: undefined },
-  exporter: { isMultiTarget: false, signals },
+  exporter: { signals },
 };

@@ -36,5 +36,5 @@ export const MONGODB_PROFILE: EngineProfile = {
     isInMemory: false,
     importer: { text: () => script('imports/mongodb.sh'), port: 27017, hasSchemas: false },
   },
-  exporter: { isMultiTarget: false, signals },
+  exporter: { signals },
 };

@@ -56,7 +56,7 @@ export const MYSQL_PROFILE: EngineProfile = {
   clients: { drivers: [Driver.NODE, Driver.PRISMA, Driver.JDBC], hasPooler: false },
   backups: { method: 'dumps', locksTables: true },
   restore: { checksFirst: true, isInMemory: false, importer: importer('mysql', 'mysqldump') },
-  exporter: { isMultiTarget: true, signals },
+  exporter: { signals },
 };
 
 export const MARIADB_PROFILE: EngineProfile = {

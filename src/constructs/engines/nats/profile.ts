@@ -15,5 +15,5 @@ export const NATS_PROFILE: EngineProfile = {
   clients: { drivers: [Driver.NODE], hasPooler: false },
   backups: { method: 'dumps', locksTables: false },
   restore: { checksFirst: false, isInMemory: false, importer: undefined },
-  exporter: { isMultiTarget: false, signals },
+  exporter: { signals },
 };

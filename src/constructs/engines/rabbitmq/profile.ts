@@ -28,5 +28,5 @@ export const RABBITMQ_PROFILE: EngineProfile = {
   clients: { drivers: [Driver.NODE], hasPooler: false },
   backups: { method: 'dumps', locksTables: false },
   restore: { checksFirst: false, isInMemory: false, importer: undefined },
-  exporter: { isMultiTarget: false, signals },
+  exporter: { signals },
 };

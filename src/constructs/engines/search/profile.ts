@@ -24,5 +24,5 @@ export const SEARCH_PROFILE: EngineProfile = {
   clients: { drivers: [], hasPooler: false },
   backups: { method: 'snapshots', locksTables: false },
   restore: { checksFirst: false, isInMemory: false, importer: undefined },
-  exporter: { isMultiTarget: false, signals },
+  exporter: { signals },
 };

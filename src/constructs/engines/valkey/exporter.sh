@@ -1,4 +1,8 @@
 #!/bin/sh
-# Starts the exporter. The shell strips the trailing newline that Secrets made from files often have.
+# Starts the exporter, with the password that exporter-user.sh has made for this pod.
+#
+# Variables: EXPORTER_PASSWORD_FILE.
 
-REDIS_PASSWORD="$(printf %s "$PASSWORD")" exec /redis_exporter
+trap 'exit 143' TERM
+until [ -s "$EXPORTER_PASSWORD_FILE" ]; do sleep 1; done
+REDIS_PASSWORD=$(cat "$EXPORTER_PASSWORD_FILE") exec /redis_exporter

@@ -19,5 +19,5 @@ export const VALKEY_PROFILE: EngineProfile = {
   clients: { drivers: [Driver.NODE], hasPooler: false },
   backups: { method: 'dumps', locksTables: false },
   restore: { checksFirst: true, isInMemory: true, importer: undefined },
-  exporter: { isMultiTarget: true, signals },
+  exporter: { signals },
 };

@@ -1,12 +1,15 @@
 # The parts of a start that all servers have.
 #
 # Values: lines_file (the lines of the user, if there are any).
-# Also uses the variables CERTIFICATES, DATA and server, and the functions acl_rules, declared, listen_settings,
+# Also uses the variables CERTIFICATES, DATA, server and, with Sentinel, replaceable (the name of the server's process),
+# and the functions acl_rules, declared, listen_settings,
 # send_command, supervise, watch_accounts and watch_certificates.
 
+#include exporter-user.sh
 #include fit-memory.sh
 #include modules.sh
 #include restore-gate.sh
+#include ../../toolkit/server/watch-volume.sh
 
 # Functions are global, so applications may not use them. Redis 6.2 has none, and refuses the rule.
 case $("$server" --version) in *' v=6.'*) functions= ;; *) functions=-function ;; esac
@@ -47,9 +50,11 @@ run_server() {
     printf '%s\n' "dir $DATA" "$1"
     { echo "$*"; cat "$lines_file" 2> /dev/null || true; } | image_modules
     printf '%s\n' "$applied_rules" | sed -n 's/^./user &/p'
+    exporter_user
   } > "$DATA/server.conf"
   shift
   watch_accounts update_gate apply_accounts &
   case "$* $(cat "$lines_file" 2> /dev/null)" in *allkeys-*) fit_memory & ;; esac
+  watch_volume "$DATA" "${replaceable:-}"
   supervise "$server" "$DATA/server.conf" "$@"
 }

@@ -1,10 +1,12 @@
 import { Duration, Size } from 'cdk8s';
+import { addValkeyExporter } from './exporter';
 import { valkeyAccounts } from './accounts';
 import { withCacheOptions } from './cache';
 import { addMember, addStandalone, IMAGE, LINES_FILE, PORT, SENTINEL_PORT } from './containers';
 import { memorySettings } from './memory';
 import { VALKEY_PROFILE } from './profile';
 import { addProxy, PROXY_PORT } from './proxy';
+import { HELPERS } from '../../../images/helpers';
 import { isOn } from '../../../defaults/features';
 import { parseLines } from '../../../images/parameters/dialect';
 import * as kplus from '../../kplus';
@@ -17,19 +19,16 @@ import { SharedEngine } from '../../toolkit/base/shared-engine';
 import { defaultImage } from '../../toolkit/images/default-image';
 import { requireRelease } from '../../toolkit/images/release';
 import { requireCredentials } from '../../toolkit/logins/credentials';
-import { addExporter } from '../../toolkit/metrics/exporter';
 import { CERTIFICATES } from '../../toolkit/server/server';
 import { keepReferences } from '../../toolkit/server/user-variables';
 import { authority, certificates } from '../../toolkit/tls/certificates';
 import { fillPlaceholders } from '../../validation/placeholders';
 import { refuse, warn } from '../../validation/refuse';
-import { HAPROXY_IMAGE, values } from '../../workload/container-parts';
+import { values } from '../../workload/container-parts';
 import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 import { harmfulSettings, needsCertificate, needsStandbys } from '../../toolkit/server/needs';
-
-const METRICS_PORT = 9121;
 
 /** Options of `Engine.valkey` and `Engine.redis`. */
 export interface ValkeyOptions {
@@ -125,7 +124,7 @@ export interface ValkeyOptions {
   /**
    * The image of the exporter, which runs if metrics are enabled. It needs a shell.
    *
-   * @default 'docker.io/oliver006/redis_exporter:v1.88.0-alpine'
+   * @default 'docker.io/oliver006/redis_exporter:v1.100.0-alpine'
    * @see https://github.com/oliver006/redis_exporter
    */
   readonly exporterImage?: string;
@@ -196,7 +195,8 @@ export class Valkey extends SharedEngine {
       return;
     }
     addMember(workload, request, server);
-    if (this.hasProxy(request)) addProxy(workload, this.options.proxyImage ?? defaultImage(request, HAPROXY_IMAGE));
+    if (this.hasProxy(request))
+      addProxy(workload, this.options.proxyImage ?? defaultImage(request, HELPERS.haproxy.image));
   }
 
   public get profile(): EngineProfile {
@@ -277,19 +277,7 @@ export class Valkey extends SharedEngine {
   }
 
   public addMetrics(workload: StatefulWorkload, request: DatabaseRequest): number {
-    return addExporter(workload, request, {
-      image: this.options.exporterImage ?? defaultImage(request, 'oliver006/redis_exporter:v1.88.0-alpine'),
-      command: ['sh', '-c', script('valkey/exporter.sh')],
-      envVariables: {
-        ...values(
-          request.tls
-            ? { REDIS_ADDR: `rediss://127.0.0.1:${PORT}`, REDIS_EXPORTER_SKIP_TLS_VERIFICATION: 'true' }
-            : { REDIS_ADDR: `redis://127.0.0.1:${PORT}` },
-        ),
-        PASSWORD: passwordOf(workload, request, this.options),
-      },
-      port: METRICS_PORT,
-    });
+    return addValkeyExporter(workload, request, this.options.exporterImage);
   }
 
   public backup(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {

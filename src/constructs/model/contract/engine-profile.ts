@@ -31,8 +31,6 @@ export interface EngineProfile {
     readonly importer: { readonly text: () => string; readonly port: number; readonly hasSchemas: boolean } | undefined;
   };
   readonly exporter: {
-    /** Whether it connects to any target that a request names: https://prometheus.io/docs/guides/multi-target-exporter/ */
-    readonly isMultiTarget: boolean;
     readonly signals: (series: Series, replicas: number) => Signals;
   };
 }

@@ -62,7 +62,7 @@ export const POSTGRESQL_PROFILE: EngineProfile = {
   clients: { drivers: [Driver.NODE, Driver.PRISMA, Driver.JDBC], hasPooler: true },
   backups: { method: 'dumps', locksTables: true },
   restore: { checksFirst: true, isInMemory: false, importer },
-  exporter: { isMultiTarget: true, signals },
+  exporter: { signals },
 };
 
 export const PATRONI_PROFILE: EngineProfile = {
