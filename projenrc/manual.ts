@@ -1,5 +1,6 @@
 /** The tables of the manual that are made from the code and from the results of the tests. */
 import { Command } from 'commander';
+import { helpersTable } from './results/helpers-table';
 import { DRIVER_COLUMNS, driverRows } from './driver-rows';
 import { editsTable, latestEditsTable } from './edits-table';
 import { FEATURE_HEADINGS, featureRows } from './engine-features';
@@ -150,6 +151,7 @@ const TABLES: Readonly<Record<string, () => string>> = {
   refusals: refusalSections,
   drivers: () => markdownTable(DRIVER_COLUMNS, driverRows()),
   features: () => markdownTable(['engine', ...FEATURE_HEADINGS], featureRows()),
+  helpers: helpersTable,
   maturity: () => maturityTable(committedRelease(ROOT), committedMeasurements()),
   suites: () => suitesTable(committedRelease(ROOT)),
   pool: () => poolSentences(committedRelease(ROOT), turnsOf(read(TURNS), [])),

@@ -82,9 +82,8 @@ const AREAS: readonly Area[] = [
   },
   {
     area: '[continuous backups](continuous-backups.md)',
-    tested:
-      'pgBackRest 2.55.1 of Debian 13, under load: a store that is down, failovers, a major upgrade and the loss of the cluster',
-    untested: "the default image's pgBackRest, an endpoint with `http://`",
+    tested: 'under load: a store that is down, failovers, a major upgrade and the loss of the cluster',
+    untested: 'an endpoint with `http://`',
     files: ['continuous/*', 'drill/continuous'],
   },
   {

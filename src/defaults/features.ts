@@ -473,11 +473,6 @@ export const FEATURES = {
       ],
     ],
   },
-  newerCurl: {
-    since: '1.7',
-    plan: [],
-    manual: [['curl, in the pods for accounts, migrations and zones', '8.16.0, which has known advisories', '8.23.0']],
-  },
   zoneSpread: {
     since: '1.7',
     plan: [['without topologySpreadConstraints, a preference for different zones']],

@@ -1,56 +1,85 @@
-/** The releases of a server with which the programs in the images of its helpers work. */
-import { lastPartOf, tagOf, versionOf } from './reference';
-import { compared } from './versions';
+/** The images that the constructs add beside the servers. The stand-ins of the tests and the manual read this table too. */
 
-export interface HelperSupport {
-  /** The newest release of the server that the program is known to support. */
-  readonly newest: readonly number[];
-  /** Set if it is known to fail with the releases after that one: the program and its release. */
-  readonly failsBeyond?: string;
+export interface Helper {
+  readonly image: string;
+  /** The release of each program that the pods take from the image. */
+  readonly programs: { readonly [name: string]: string };
+  /** For each program, the page to read before each release of this library. */
+  readonly advisories: readonly string[];
 }
 
-const PERCONA = 'percona/percona-distribution-postgresql';
+/** An image whose tag has the release of its only program. */
+const helper = (program: string, release: string, image: string, advisories: string): Helper => ({
+  image: image.replace('RELEASE', release),
+  programs: { [program]: release },
+  advisories: [advisories],
+});
 
-/**
- * Patroni 4.1.5 and pgBackRest 2.59.0: https://github.com/percona/postgres-packaging/blob/17.11/versions.sh. Release 3.1.0
- * of Percona's operator names this tag, with a digest for each architecture and none for all of them.
- */
-const PATRONI_IMAGE = `${PERCONA}:17.11.1-1`;
+const releasesOf = (repository: string): string => `https://github.com/${repository}/releases`;
 
-/** Patroni 4.1.5 and pgBackRest 2.60.1, by the notes of release 3.1.1 of that operator, which supports PostgreSQL 19. */
-export const NEWEST_PATRONI_IMAGE = `${PERCONA}:17.12.1-2`;
-const NEWEST_POSTGRESQL = 19;
-
-/**
- * Earlier releases of PostgreSQL keep the earlier image. pgBackRest 2.60 lacks the command `repo-put`, with which the
- * primary replaces a lost info file (pgbackrest/pgbackrest, f26bfb32).
- */
-export const patroniImageFor = (release: number): string =>
-  release >= NEWEST_POSTGRESQL ? NEWEST_PATRONI_IMAGE : PATRONI_IMAGE;
-
-/** For each major release of Percona's image, the first minor release with pgBackRest 2.60. */
-const FIRST_WITH_2_60: { readonly [major: number]: number | undefined } = { 14: 25, 15: 20, 16: 16, 17: 12, 18: 7 };
-
-/**
- * pgBackRest accepts only WAL with a magic number that it knows. PostgreSQL 19 has changed its number after pgBackRest
- * 2.59.0 (pgbackrest/pgbackrest, 7ba17b76). A later build of Percona's last tag before 2.60 can have 2.59.1.
- *
- * @param image the one from which it is copied. An image that is not known counts as the newest
- */
-export function pgbackrestSupport(image: string): HelperSupport {
-  const [major, minor] = versionOf(image) ?? [];
-  const first = FIRST_WITH_2_60[major];
-  const isEarlier = lastPartOf(image) === lastPartOf(PERCONA) && first !== undefined && minor < first;
-  if (!isEarlier) return { newest: [NEWEST_POSTGRESQL] };
-  const isRebuilt = minor === first - 1 && !/-1(?:-|$)/.test(tagOf(image));
-  return { newest: [18], ...(isRebuilt ? {} : { failsBeyond: 'pgBackRest 2.59.0 or earlier' }) };
-}
-
-/** Percona ships its Patroni with this release. */
-export const PATRONI_SUPPORT: HelperSupport = { newest: [NEWEST_POSTGRESQL] };
-
-/** The newest server against which the client in natsio/nats-box:0.19.2 has taken and restored a backup. */
-export const NATS_BOX_SUPPORT: HelperSupport = { newest: [2, 14] };
-
-export const supports = ({ newest }: HelperSupport, server: readonly number[]): boolean =>
-  compared(server, newest) <= 0;
+export const HELPERS = {
+  /** Release 3.1.2 of Percona's operator names this tag. The notes of 3.1.1 have the releases of the programs. */
+  patroni: {
+    image: 'docker.io/percona/percona-distribution-postgresql:17.12.1-4',
+    programs: { Patroni: '4.1.5', pgBackRest: '2.60.1' },
+    advisories: ['https://patroni.readthedocs.io/en/latest/releases.html', 'https://pgbackrest.org/release.html'],
+  },
+  pooler: helper(
+    'PgBouncer',
+    '1.26.2',
+    'ghcr.io/cloudnative-pg/pgbouncer:RELEASE',
+    'https://www.pgbouncer.org/changelog.html',
+  ),
+  curl: helper('curl', '8.23.0', 'docker.io/curlimages/curl:RELEASE', 'https://curl.se/docs/security.html'),
+  haproxy: helper('HAProxy', '3.2', 'docker.io/library/haproxy:RELEASE', 'https://www.haproxy.org/bugs/bugs-3.2.html'),
+  rclone: helper('rclone', '1.76.1', 'docker.io/rclone/rclone:RELEASE', 'https://rclone.org/changelog/'),
+  shell: helper('BusyBox', '1.37.0', 'docker.io/library/busybox:RELEASE-musl', 'https://busybox.net/news.html'),
+  natsBox: {
+    image: 'docker.io/natsio/nats-box:0.19.2',
+    programs: { natscli: '0.3.0' },
+    advisories: [releasesOf('nats-io/natscli')],
+  },
+  postgresqlExporter: helper(
+    'postgres_exporter',
+    '0.19.0',
+    'quay.io/prometheuscommunity/postgres-exporter:vRELEASE',
+    releasesOf('prometheus-community/postgres_exporter'),
+  ),
+  mysqlExporter: helper(
+    'mysqld_exporter',
+    '0.18.0',
+    'docker.io/prom/mysqld-exporter:vRELEASE',
+    releasesOf('prometheus/mysqld_exporter'),
+  ),
+  valkeyExporter: helper(
+    'redis_exporter',
+    '1.100.0',
+    'docker.io/oliver006/redis_exporter:vRELEASE-alpine',
+    releasesOf('oliver006/redis_exporter'),
+  ),
+  mongodbExporter: helper(
+    'mongodb_exporter',
+    '0.47.2',
+    'docker.io/percona/mongodb_exporter:RELEASE',
+    releasesOf('percona/mongodb_exporter'),
+  ),
+  /** Later releases have a path that connects to any address which a caller names, and no switch for it. */
+  searchExporter: helper(
+    'elasticsearch_exporter',
+    '1.9.0',
+    'quay.io/prometheuscommunity/elasticsearch-exporter:vRELEASE',
+    releasesOf('prometheus-community/elasticsearch_exporter'),
+  ),
+  natsExporter: helper(
+    'prometheus-nats-exporter',
+    '0.20.1',
+    'docker.io/natsio/prometheus-nats-exporter:RELEASE',
+    releasesOf('nats-io/prometheus-nats-exporter'),
+  ),
+  javaAgent: helper(
+    'opentelemetry-javaagent',
+    '2.30.0',
+    'ghcr.io/open-telemetry/opentelemetry-operator/autoinstrumentation-java:RELEASE',
+    releasesOf('open-telemetry/opentelemetry-java-instrumentation'),
+  ),
+} satisfies Record<string, Helper>;

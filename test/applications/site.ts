@@ -1,8 +1,8 @@
 import * as cdk8s from 'cdk8s';
 import { applicationIn } from './application';
 import { imageOf } from './images';
+import { HELPERS } from '../../src/images/helpers';
 import * as library from '../../src';
-import { CURL_IMAGE } from '../../src/constructs/workload/container-parts';
 import { certificateFor, chartFor, rolledOut } from '../application/charts';
 import { runProgram } from '../docs/program';
 import { IDLE } from '../fixture/client';
@@ -25,7 +25,7 @@ export class Site {
     private readonly edits: Edits,
   ) {
     this.cluster.enforcesPolicies = true;
-    const containers = [{ name: 'curl', image: CURL_IMAGE, command: IDLE }];
+    const containers = [{ name: 'curl', image: HELPERS.curl.image, command: IDLE }];
     this.cluster.apply([{ kind: 'Pod', metadata: { name: 'visitor' }, spec: { containers } }]);
   }
 

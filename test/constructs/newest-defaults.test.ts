@@ -47,11 +47,11 @@ describe('images', () => {
       'docker.io/curlimages/curl:8.23.0',
       'docker.io/library/postgres:17-trixie',
       'docker.io/library/postgres:18-trixie',
-      'docker.io/percona/percona-distribution-postgresql:17.11.1-1',
+      'docker.io/percona/percona-distribution-postgresql:17.12.1-4',
     ]);
     expect(imagesOf(synthesize({ ...props, defaults: Defaults.V1_4 }))).toEqual([
-      'curlimages/curl:8.16.0',
-      'percona/percona-distribution-postgresql:17.11.1-1',
+      'curlimages/curl:8.23.0',
+      'percona/percona-distribution-postgresql:17.12.1-4',
       'postgres:17-trixie',
       'postgres:18-trixie',
     ]);
@@ -59,7 +59,7 @@ describe('images', () => {
 
   test('of dumps in a bucket', () => {
     expect(imagesOf(synthesize({ engine: Engine.mongodb({ version: '8.0' }), backups }))).toContain(
-      'docker.io/rclone/rclone:1.75.2',
+      'docker.io/rclone/rclone:1.76.1',
     );
   });
 

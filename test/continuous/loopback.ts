@@ -117,6 +117,10 @@ export class Loopback {
     this.store!.kill('SIGSTOP');
   }
 
+  public resumeStore(): void {
+    this.store!.kill('SIGCONT');
+  }
+
   public async end(): Promise<void> {
     for (const server of this.servers) server.kill('SIGKILL');
     await Promise.all([this.stopStore(), ...this.pods.map((pod) => pod.end())]);

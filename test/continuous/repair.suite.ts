@@ -1,8 +1,9 @@
 /** Goal: whatever takes a backup or WAL from the bucket, the primary reports it, and makes all rows restorable again. */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { pause } from '../nodes/processes';
 import { BUCKET, Loopback, STORE, until } from './loopback';
-import { Mutation, Server } from './server';
-import { Backups, Bucket, InitialData } from '../../src';
+import { Mutation, Server, expectSuccess } from './server';
+import { Backups, Bucket, InitialData, Engine } from '../../src';
 import { endedAfter } from '../engines/shared/drill';
 
 /** The loop checks in each round, and logs when the bucket is whole. */
@@ -46,6 +47,58 @@ test.concurrent.each<[string, string, string, string | undefined]>([
     expect(await (await Server.create(loopback, { initialData })).outcome()).toBe('1 2 3 4');
   }),
 );
+
+test.concurrent('a standby follows into the history that a lost info file begins, and continues it', async () =>
+  endedAfter(await Loopback.start(), async (loopback) => {
+    const primary = await Server.found(loopback, { mutations });
+    const first = primary.history;
+    const standby = await primary.addStandby();
+    await primary.archive(1);
+    for (const file of loopback.files(/archive\.info/)) rmSync(file);
+    await primary.untilBackedUp(2);
+    expect(primary.history).not.toBe(first);
+    expect(loopback.files(new RegExp(`backup/${first}/.*backup\\.manifest$`))).toHaveLength(1);
+    const [segment] = await primary.archive(2);
+    await standby.untilAnswer(`SELECT last_archived_wal COLLATE "C" >= '${segment}' FROM pg_stat_archiver`);
+    await primary.pod.end();
+    await standby.sh('pg_ctl promote -s');
+    await standby.archive(3);
+    expect(await (await Server.create(loopback, { initialData: InitialData.fromBackups(BUCKET) })).outcome()).toBe(
+      '1 2 3',
+    );
+  }));
+
+/** pgBackRest lists the files first, and then copies the largest. The backup before has the blocks of `queue`. */
+async function vacuumDuringBackup(loopback: Loopback, primary: Server): Promise<void> {
+  const rows = (count: number) => `SELECT sha512(n::text::bytea) FROM generate_series(1, ${count}) n`;
+  await primary.sql(`CREATE TABLE queue AS ${rows(50_000)}`);
+  expectSuccess(await primary.runJob('backup'));
+  await primary.sql(`CREATE TABLE large AS ${rows(400_000)}; INSERT INTO queue ${rows(10)}; CHECKPOINT`);
+  const job = primary.runJob('backup');
+  while (loopback.files(/I\/backup\.manifest\.copy$/).length < 2) await pause(0.005);
+  loopback.freezeStore();
+  await primary.sql('DELETE FROM queue');
+  await primary.untilAnswer("VACUUM queue;\nSELECT pg_relation_size('queue') = 0");
+  loopback.resumeStore();
+  expectSuccess(await job);
+  await primary.sql(`INSERT INTO queue ${rows(50_000)}`);
+}
+
+test('a table that is vacuumed to nothing during a backup does not stop the next', async () =>
+  endedAfter(await Loopback.start(), async (loopback) => {
+    const primary = await Server.found(loopback);
+    await vacuumDuringBackup(loopback, primary);
+    expect(expectSuccess(await primary.runJob('backup'))).toContain('incr backup size');
+  }));
+
+test('with an earlier pgBackRest, it stops one backup, and the next is full', async () =>
+  endedAfter(await Loopback.start(), async (loopback) => {
+    const failover = { patroniImage: 'percona/percona-distribution-postgresql:17.11.1-1' };
+    const primary = await Server.found(loopback, { engine: Engine.postgresql({ version: '17', failover }) });
+    await vacuumDuringBackup(loopback, primary);
+    expect((await primary.runJob('backup')).output).toContain('unexpected eof');
+    expect(expectSuccess(await primary.runJob('backup'))).toContain('full backup size');
+  }));
 
 test.concurrent('a new path gets a backup, and so does the first one when it returns with a gap', async () =>
   endedAfter(await Loopback.start(), async (loopback) => {

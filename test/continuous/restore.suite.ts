@@ -19,7 +19,6 @@ import {
   RESTORE_PROGRESS,
   TABLES_WITH,
 } from '../messages';
-import { NEWEST_PATRONI_IMAGE } from '../../src/images/helpers';
 
 const onLoopback = (title: string, check: (loopback: Loopback) => Promise<void>): void =>
   test.concurrent(title, async () => endedAfter(await Loopback.start(), check));
@@ -70,6 +69,8 @@ onLoopback(
   async (loopback) => {
     const securityContext = { user: 1000650000, group: 0, fsGroup: 0 };
     const primary = await Server.found(loopback, { securityContext });
+    // On Alpine, `timeout` and `nice` start no file without this line.
+    expect(readFileSync(primary.pod.path('/pgbackrest/bin/pgbackrest'), 'utf8')).toMatch(/^#!\/bin\/sh\n/);
     await primary.archive(1);
     expect(await outcomeOf(loopback, { ...from(), securityContext })).toBe('1');
     expectSuccess(await primary.runJob('verify'));
@@ -325,16 +326,16 @@ onLoopback('an endpoint of Azure may have the account in its host name', async (
   expect(output).toMatch(/HEAD \/backups\/orders\.pgbackrest\/.*host: account\.store\.test/s);
 });
 
-onLoopback('the pgBackRest for PostgreSQL 19 continues a bucket, and restores it', async (loopback) => {
-  const engine = Engine.postgresql({ version: '17', failover: { patroniImage: NEWEST_PATRONI_IMAGE } });
-  const earlier = await Server.found(loopback);
+onLoopback('the bucket of an earlier pgBackRest is continued, and restored', async (loopback) => {
+  const failover = { patroniImage: 'percona/percona-distribution-postgresql:17.11.1-1' };
+  const earlier = await Server.found(loopback, { engine: Engine.postgresql({ version: '17', failover }) });
   await earlier.archive(1);
   await earlier.stopLoop();
-  const primary = await Server.found(loopback, { engine, account: 'second', ...from() });
+  const primary = await Server.found(loopback, { account: 'second', ...from() });
   expect(await primary.sh('/pgbackrest/bin/pgbackrest version')).toMatch(/ 2\.6\d/);
   await primary.archive(2);
   expect(expectSuccess(await primary.runJob('backup'))).toMatch(/incr backup size/);
   await primary.archive(3);
   expect(expectSuccess(await primary.runJob('verify'))).toContain(`1 ${TABLES_WITH} 3 rows.`);
-  expect(await outcomeOf(loopback, { engine, ...from({ history: primary.history }) })).toBe('1 2 3');
+  expect(await outcomeOf(loopback, from({ history: primary.history }))).toBe('1 2 3');
 });

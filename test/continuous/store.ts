@@ -1,5 +1,5 @@
 /** rclone's S3 server on real nodes, with a private CA. Each namespace that uses it knows it as `store`. */
-import { RCLONE_IMAGE } from '../../src/constructs/workload/container-parts';
+import { HELPERS } from '../../src/images/helpers';
 import { authority } from '../engines/shared/authority';
 import { Cluster } from '../nodes/cluster';
 
@@ -24,7 +24,7 @@ export class Store {
     const volumeMounts = [{ name: 'tls', mountPath: '/tls' }];
     const pod = {
       terminationGracePeriodSeconds: 1,
-      containers: [{ name: 'store', image: RCLONE_IMAGE, command: ['sh', '-c', SERVE], volumeMounts }],
+      containers: [{ name: 'store', image: HELPERS.rclone.image, command: ['sh', '-c', SERVE], volumeMounts }],
       volumes: [{ name: 'tls', secret: { secretName: 'store-tls' } }],
     };
     const spec = { selector: { matchLabels: labels }, template: { metadata: { labels }, spec: pod } };

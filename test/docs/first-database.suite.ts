@@ -1,6 +1,6 @@
 /** Goal: the tutorial leads to a row that is read back, on real nodes that enforce its NetworkPolicies. */
 import { SECTIONS, Tutorial } from './tutorial';
-import { POOLER_IMAGE } from '../../src/constructs/connections/pooler';
+import { HELPERS } from '../../src/images/helpers';
 import { postgresqlImage } from '../engines/postgresql/images';
 import { Cluster } from '../nodes/cluster';
 import { curlImage } from '../../src/constructs/toolkit/images/default-image';
@@ -12,7 +12,7 @@ const POOLER = SECTIONS.indexOf('A pooler');
 beforeAll(() => {
   cluster = new Cluster({ imageOf: postgresqlImage });
   cluster.enforcesPolicies = true;
-  cluster.load('docker.io/library/postgres:17-trixie', curlImage({ defaults: '1.7' }), POOLER_IMAGE);
+  cluster.load('docker.io/library/postgres:17-trixie', curlImage({ defaults: '1.7' }), HELPERS.pooler.image);
   tutorial = new Tutorial((command) =>
     cluster.type(command).catch((error) => {
       throw new Error(`${error.message}\n${cluster.describe()}`);

@@ -10,7 +10,7 @@ import { Engine } from '../../src';
 import { pattern } from '../messages';
 
 const FILE = 'db-20260102T030000Z.rdb';
-const PATH = `${installed('rclone-1.75')}:${process.env.PATH}`;
+const PATH = `${installed('rclone-of-pods')}:${process.env.PATH}`;
 const root = mkdtempSync(join(tmpdir(), 'store-'));
 const [served, claim, empty] = ['served', 'claim', 'empty'].map((name) => join(root, name));
 let server: ChildProcess;

@@ -1,8 +1,8 @@
 /** Goal: no fault of the growth stops a pod, `diagnose` names each fault, and its way out works. Each test goes on from the last. */
 import { App, Chart, Size } from 'cdk8s';
 import { capacities, EXPANDING, untilCapacities } from './claims';
+import { HELPERS } from '../../src/images/helpers';
 import { StatefulWorkload } from '../../src';
-import { NEWER_CURL_IMAGE } from '../../src/constructs/workload/container-parts';
 import { GROWTH_CONTAINER } from '../../src/manifest/growth';
 import { diagnosisOfText } from '../diagnose/live';
 import { toolImage } from '../engines/shared/tool-images';
@@ -20,7 +20,7 @@ function program(maxMebibytes: number): any[] {
   });
   const sizes = { storage: Size.mebibytes(512), maxStorage: Size.mebibytes(maxMebibytes) };
   const data = set.addClaim('data', { ...sizes, ...EXPANDING });
-  set.addContainer({ name: 'store', image: NEWER_CURL_IMAGE, command: IDLE }).mount('/data', data);
+  set.addContainer({ name: 'store', image: HELPERS.curl.image, command: IDLE }).mount('/data', data);
   return chart.toJson();
 }
 

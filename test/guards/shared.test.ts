@@ -85,26 +85,34 @@ describe.each(GUARD_RELEASES)('release %s', (release) => {
 
     test('keeps its objects, their names and its pods', () => {
       const [before, after] = [released, present].map((objects) =>
-        objects.map(({ kind, metadata, spec }) => [kind, metadata.name, metadata.name === 'db' && spec.template]),
+        // The name of a Job has the checksum of its pod.
+        objects.map(({ kind, metadata, spec }) => [
+          kind,
+          kind === 'Job' || metadata.name,
+          metadata.name === 'db' && spec.template,
+        ]),
       );
       expect(after).toEqual(before);
       expect(rowsOf(released, present)).toEqual([]);
     });
   });
 
-  test.each(['OrderGuard-0', 'OrderGuard-5', 'DeletionProtection'])('a patch of %s changes the complete overview', (id) => {
-    const chart = chartOf('own');
-    const unpatched = overview(chartOf('own'), { complete: true });
-    const patch =
-      id === 'DeletionProtection'
-        ? JsonPatch.add('/metadata/annotations/argocd.argoproj.io~1sync-wave', '3')
-        : JsonPatch.add('/spec/matchPolicy', 'Exact');
-    const object = chart.node.findChild('db').node.findChild(id) as ApiObject;
-    object.addJsonPatch(
-      id === 'OrderGuard-0' ? JsonPatch.replace('/spec/validations/0/messageExpression', "'wait'") : patch,
-    );
-    expect(overview(chart, { complete: true })).not.toBe(unpatched);
-  });
+  test.each(['OrderGuard-0', 'OrderGuard-5', 'DeletionProtection'])(
+    'a patch of %s changes the complete overview',
+    (id) => {
+      const chart = chartOf('own');
+      const unpatched = overview(chartOf('own'), { complete: true });
+      const patch =
+        id === 'DeletionProtection'
+          ? JsonPatch.add('/metadata/annotations/argocd.argoproj.io~1sync-wave', '3')
+          : JsonPatch.add('/spec/matchPolicy', 'Exact');
+      const object = chart.node.findChild('db').node.findChild(id) as ApiObject;
+      object.addJsonPatch(
+        id === 'OrderGuard-0' ? JsonPatch.replace('/spec/validations/0/messageExpression', "'wait'") : patch,
+      );
+      expect(overview(chart, { complete: true })).not.toBe(unpatched);
+    },
+  );
 
   test.each<[string, any[]]>([
     ['its own policies', releasedGuards(release, 'own')],

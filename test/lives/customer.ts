@@ -1,4 +1,4 @@
-import { CURL_IMAGE } from '../../src/constructs/workload/container-parts';
+import { HELPERS } from '../../src/images/helpers';
 import { Cluster } from '../nodes/cluster';
 
 const POD = 'customer';
@@ -12,7 +12,7 @@ export class Customer {
   private readonly excused = { db: new Set<number>(), cache: new Set<number>() };
 
   constructor(private readonly cluster: Cluster) {
-    const containers = [{ name: POD, image: CURL_IMAGE, command: ['sh', '-c', PLACE_ORDERS] }];
+    const containers = [{ name: POD, image: HELPERS.curl.image, command: ['sh', '-c', PLACE_ORDERS] }];
     cluster.apply([{ kind: 'Pod', metadata: { name: POD }, spec: { containers } }]);
   }
 

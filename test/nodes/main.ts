@@ -1,4 +1,5 @@
 /** `npm run nodes -- up|down|load ENGINE IMAGE...` keeps a cluster running between suites, and for kubectl. */
+import { shortName } from '../../src/constructs/toolkit/images/default-image';
 import { Image } from './image';
 import { Machine } from './machine';
 
@@ -11,7 +12,7 @@ if (command === 'up') {
   // oxlint-disable-next-line typescript/no-require-imports
   const imageOf: (name: string) => Image = require(`../engines/${engine}/images`)[`${engine}Image`];
   const machine = Machine.start();
-  for (const name of images) machine.load(name, imageOf(name));
+  for (const name of images) machine.load(name, imageOf(shortName(name)));
 } else {
   console.error('Write up, down, or load with an engine and its images, such as: load valkey valkey/valkey:9.1');
   process.exitCode = 2;

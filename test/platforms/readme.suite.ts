@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { Yaml } from 'cdk8s';
 import { substituted } from './flux';
 import { applyAsItIs, DEFAULT_DENY, QUOTA, RANDOM_USER, withRandomUser } from './namespaces';
+import { HELPERS } from '../../src/images/helpers';
 import { Store, withTestStore } from '../continuous/store';
 import { snippet, snippets } from '../docs/manual';
 import { changed, shows } from '../docs/page';
@@ -15,7 +16,6 @@ import { run } from '../package/shell';
 import { Defaults } from '../../src';
 import { patroniImageOf } from '../../src/constructs/engines/postgresql/server/patroni-copy';
 import { curlImage, defaultImage } from '../../src/constructs/toolkit/images/default-image';
-import { CURL_IMAGE, RCLONE_IMAGE } from '../../src/constructs/workload/container-parts';
 
 const PROGRAM = snippet('how-to/run-on-your-platform', 'import ');
 const README_PROGRAM = snippet('README', 'import ');
@@ -43,7 +43,7 @@ const leaveOneNode = () => cluster.kubectl(['cordon', '--selector=kubernetes.io/
 async function leaveTwoCpus(): Promise<void> {
   const cpus = Number(cluster.kubectl(['get', 'node', 'node-1', '--output=jsonpath={.status.allocatable.cpu}']));
   const resources = { requests: { cpu: `${(cpus - 2) * 1000 + 950}m` } };
-  const containers = [{ name: 'idle', image: CURL_IMAGE, command: ['sleep', '86400'], resources }];
+  const containers = [{ name: 'idle', image: HELPERS.curl.image, command: ['sleep', '86400'], resources }];
   cluster.apply([{ kind: 'Pod', metadata: { name: 'others' }, spec: { containers } }]);
   await cluster.until('the other pods run', () => cluster.areReady('others'));
 }
@@ -70,7 +70,7 @@ beforeEach(() => {
   const newest = { defaults: Defaults.V1_7 };
   cluster.load(
     'shop:42',
-    CURL_IMAGE,
+    HELPERS.curl.image,
     defaultImage(newest, 'postgres:17-trixie'),
     curlImage(newest),
     patroniImageOf(newest, { version: '17' }),
@@ -132,7 +132,7 @@ describe.each(Object.entries(INSTALL_COMMANDS))('with %s', (_manager, install) =
 });
 
 test("the README's program puts a server into each zone, and its application reaches them", async () => {
-  cluster.load(RCLONE_IMAGE);
+  cluster.load(HELPERS.rclone.image);
   new Store(cluster);
   // The image is only on the nodes, and cdk8s-plus would pull it.
   const local = "image: 'shop:42', imagePullPolicy: require('cdk8s-plus-28').ImagePullPolicy.IF_NOT_PRESENT";

@@ -1,13 +1,14 @@
 /** The containers that copy dumps to and from a `Bucket`, with rclone. */
 import { Construct } from 'constructs';
 import { entryMount } from './mounts';
+import { HELPERS } from '../../images/helpers';
 import * as kplus from '../kplus';
 import { Transfer } from '../model/contract/task-plan';
 import { Bucket, BucketSpec, DEFAULT_REGION, portOf } from '../model/options/bucket';
 import { Servers } from '../model/servers';
 import { defaultImage } from '../toolkit/images/default-image';
 import { keepReferences } from '../toolkit/server/user-variables';
-import { RCLONE_IMAGE, values } from '../workload/container-parts';
+import { values } from '../workload/container-parts';
 
 export interface BucketAccess {
   readonly bucket: Bucket;
@@ -39,7 +40,7 @@ export function bucketTransfer({ scope, props }: Servers, role: string, access: 
   }
   const escaped = Object.entries(variables).map(([name, value]) => [name, keepReferences(value)]);
   return {
-    image: spec.rcloneImage ?? defaultImage(props, RCLONE_IMAGE),
+    image: spec.rcloneImage ?? defaultImage(props, HELPERS.rclone.image),
     command: ['sh', '-c', text],
     envVariables: values(Object.fromEntries(escaped)),
     volumeMounts,

@@ -1,4 +1,5 @@
 import { Construct } from 'constructs';
+import { HELPERS } from '../../images/helpers';
 import { dnsSubdomain } from '../../admission/names';
 import * as kplus from '../kplus';
 import { Transfer } from '../model/contract/task-plan';
@@ -8,7 +9,7 @@ import { defaultImage } from '../toolkit/images/default-image';
 import { keepReferences } from '../toolkit/server/user-variables';
 import { refuse } from '../validation/refuse';
 import { checkSecretName, requireName } from '../validation/require';
-import { RCLONE_IMAGE, values } from '../workload/container-parts';
+import { values } from '../workload/container-parts';
 
 /**
  * The Secret configures the remote `store`: https://rclone.org/docs/#config-file
@@ -29,7 +30,7 @@ export function transfer({ scope, props }: Servers, role: string, store: ObjectS
   const secret = kplus.Secret.fromSecretName(scope, `ObjectStore-${role}`, store.secretName);
   return {
     serviceAccount: serviceAccountOf(scope, role, store),
-    image: store.image ?? defaultImage(props, RCLONE_IMAGE),
+    image: store.image ?? defaultImage(props, HELPERS.rclone.image),
     command: ['sh', '-c', text],
     envVariables: values({ STORE: path }),
     envFrom: [new kplus.EnvFrom(undefined, 'RCLONE_CONFIG_STORE_', secret)],

@@ -2,6 +2,7 @@ import { ApiObject, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
 import { keepApartLike } from './pooler-placement';
 import { CERTIFICATES, poolerSettings, PORT, USERS_FILE } from './pooler-settings';
+import { HELPERS } from '../../images/helpers';
 import { isOn } from '../../defaults/features';
 import { CONFIGURATION_ANNOTATION } from '../../manifest/annotations';
 import * as kplus from '../kplus';
@@ -21,9 +22,8 @@ import { RESTRICTED, SMALL } from '../workload/container-parts';
 import { renderContainer } from '../workload/render-container';
 import { requireFreeNames } from '../workload/taken-names';
 
-/** Debian with PgBouncer, and the user 998: https://github.com/cloudnative-pg/pgbouncer-containers */
-export const POOLER_IMAGE = 'ghcr.io/cloudnative-pg/pgbouncer:1.26.1';
 const CONTAINER = 'pgbouncer';
+/** https://github.com/cloudnative-pg/pgbouncer-containers */
 const POOLER_USER = 998;
 
 const SETTINGS = '/settings';
@@ -97,7 +97,7 @@ export class Pooler extends Construct {
   private pod(): object {
     const { servers } = this;
     const { name } = this.metadata;
-    const { image = POOLER_IMAGE, resources = SMALL } = this.options;
+    const { image = HELPERS.pooler.image, resources = SMALL } = this.options;
     const { workload, props } = servers;
     const usersMount = { name: 'users', mountPath: USERS_FILE.replace(/\/[^/]+$/, '') };
     const users = curlContainer(

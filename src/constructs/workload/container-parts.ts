@@ -51,12 +51,3 @@ export const SMALL: kplus.ContainerResources = {
   cpu: { request: kplus.Cpu.millis(10) },
   memory: { request: Size.mebibytes(64), limit: Size.mebibytes(256) },
 };
-
-/** The image of the curl project: Alpine with `curl`. https://github.com/curl/curl-container */
-export const CURL_IMAGE = 'curlimages/curl:8.16.0';
-export const NEWER_CURL_IMAGE = 'curlimages/curl:8.23.0';
-
-/** https://github.com/docker-library/haproxy */
-export const HAPROXY_IMAGE = 'haproxy:3.2';
-
-export const RCLONE_IMAGE = 'rclone/rclone:1.75.2';

@@ -17,7 +17,6 @@ import { warnOfImageUsers } from './checks/image-user';
 import { register, synthesisErrors } from './checks/synthesis-checks';
 import { checksum, requireFiles } from './configuration-files';
 import { isSidecar, patientStartup, restrictedContext, withoutStatelessDefaults } from './container-defaults';
-import { NEWER_CURL_IMAGE } from './container-parts';
 import { addGuards } from './guards';
 import { addGuarantees } from './stated-guarantees';
 import { closedTo, isolated } from './network-policies';
@@ -28,6 +27,7 @@ import { Guarantee } from './options/guarantee';
 import { StatefulWorkloadProps } from './options/stateful-workload-props';
 import { podSpec } from './pod-spec';
 import { headlessService } from './services';
+import { HELPERS } from '../../images/helpers';
 import { refuse } from '../validation/refuse';
 import { addGrowth, requireRoomToGrow, SidecarOptions } from './volume-growth';
 import { selectorOf } from './workload-selector';
@@ -273,7 +273,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
       this._addGrownClaims(template);
     } else {
       requireRoomToGrow(template, storage, maxStorage);
-      this._addGrowth(template, maxStorage, { image: `docker.io/${NEWER_CURL_IMAGE}` });
+      this._addGrowth(template, maxStorage, { image: HELPERS.curl.image });
     }
     return template;
   }

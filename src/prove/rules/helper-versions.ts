@@ -3,11 +3,13 @@ import type { StaticRule } from './rule';
 import {
   type HelperSupport,
   NATS_BOX_SUPPORT,
-  NEWEST_PATRONI_IMAGE,
   PATRONI_SUPPORT,
+  pgbackrestFault,
   pgbackrestSupport,
+  pgbouncerFault,
   supports,
-} from '../../images/helpers';
+} from '../../images/helper-support';
+import { HELPERS } from '../../images/helpers';
 import { lastPartOf, versionOf } from '../../images/reference';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import type { Manifests } from '../../manifest/objects';
@@ -28,14 +30,42 @@ interface Helper {
 
 export const helperVersions: StaticRule = {
   id,
-  title: 'the programs for backups and failover support the release of the servers',
+  title: 'the programs beside the servers support their release, and have no known fault',
   check: (subject, manifests) => {
-    const release = isDatabase(subject) ? serverRelease(subject) : undefined;
-    if (release === undefined) return [];
-    const helper = helpersOf(subject, manifests).find(({ support }) => !supports(support, release));
-    return helper === undefined ? [] : [describe(subject, helper, release)];
+    if (!isDatabase(subject)) return [];
+    const release = serverRelease(subject);
+    const helper = release && helpersOf(subject, manifests).find(({ support }) => !supports(support, release));
+    return release && helper ? [describe(subject, helper, release)] : faultsOf(subject, manifests);
   },
 };
+
+const copiedImages = (subject: Subject, name: string): string[] =>
+  (podOf(subject).initContainers ?? []).flatMap((each) => (each.name === name ? (each.image ?? []) : []));
+
+const helperImages = (subject: Subject, manifests: Manifests): string[] =>
+  helperPods(subject, manifests)
+    .flatMap(({ spec }) => allContainers(spec))
+    .flatMap(({ image }) => image ?? []);
+
+function faultsOf(subject: Subject, manifests: Manifests): Diagnostic[] {
+  const warning = (image: string, reason: string | undefined, option: string, mended: string): Diagnostic | [] =>
+    reason === undefined
+      ? []
+      : found(id, subject, POD, {
+          severity: 'warning',
+          message: `${workloadTitle(subject)} uses ${image}, which has a known fault`,
+          reason,
+          advice: `leave ${option} out, or name a mirror of ${mended}`,
+        });
+  return [
+    ...copiedImages(subject, 'pgbackrest').flatMap((image) =>
+      warning(image, pgbackrestFault(image), 'patroniImage', HELPERS.patroni.image),
+    ),
+    ...helperImages(subject, manifests).flatMap((image) =>
+      warning(image, pgbouncerFault(image), 'the image of addPooler', HELPERS.pooler.image),
+    ),
+  ];
+}
 
 /** The tag of a user's own image may be no release, so the program's `version` comes first. */
 function serverRelease(subject: Subject): readonly number[] | undefined {
@@ -46,19 +76,15 @@ function serverRelease(subject: Subject): readonly number[] | undefined {
 }
 
 function helpersOf(subject: Subject, manifests: Manifests): Helper[] {
-  const copied = (name: string): string[] =>
-    (podOf(subject).initContainers ?? []).flatMap((each) => (each.name === name ? (each.image ?? []) : []));
-  const natsBoxes = helperPods(subject, manifests)
-    .flatMap(({ spec }) => allContainers(spec))
-    .flatMap(({ image = '' }) => (lastPartOf(image) === 'nats-box' ? image : []));
+  const natsBoxes = helperImages(subject, manifests).filter((image) => lastPartOf(image) === 'nats-box');
   return [
-    ...copied('pgbackrest').map((image) => ({
+    ...copiedImages(subject, 'pgbackrest').map((image) => ({
       name: 'pgBackRest',
       image,
       support: pgbackrestSupport(image),
       effect: 'no WAL is archived, no backup ends, no restore works, and the volumes fill',
     })),
-    ...copied('patroni').map((image) => ({
+    ...copiedImages(subject, 'patroni').map((image) => ({
       name: 'Patroni',
       image,
       support: PATRONI_SUPPORT,
@@ -76,9 +102,9 @@ function helpersOf(subject: Subject, manifests: Manifests): Helper[] {
 function describe(subject: Subject, { name, image, support, effect }: Helper, release: readonly number[]): Diagnostic {
   const runs = `${workloadTitle(subject)} runs release ${release.slice(0, support.newest.length).join('.')}`;
   const newest = support.newest.join('.');
-  const hasRemedy = name === 'pgBackRest' && supports(pgbackrestSupport(NEWEST_PATRONI_IMAGE), release);
+  const hasRemedy = name === 'pgBackRest' && supports(pgbackrestSupport(HELPERS.patroni.image), release);
   const advice = hasRemedy
-    ? `write failover: { patroniImage: 'docker.io/${NEWEST_PATRONI_IMAGE}' } in the options of the engine, or a mirror of that image`
+    ? `write failover: { patroniImage: '${HELPERS.patroni.image}' } in the options of the engine, or a mirror of that image`
     : `stay on release ${newest}, or try a backup and a restore with an image that supports the new release, and accept this`;
   const where = [...POD, 'containers', 0, 'image'];
   if (support.failsBeyond !== undefined) {

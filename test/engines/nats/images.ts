@@ -1,3 +1,4 @@
+import { HELPERS } from '../../../src/images/helpers';
 import { Image } from '../../nodes/image';
 import { exporter } from '../shared/exporter';
 import { standIn } from '../shared/official-images';
@@ -31,7 +32,7 @@ export const natsClientImage = (): Image => ({
 });
 
 const box = (): Image =>
-  standIn('natsio/nats-box:0.19.2', { ...BUSYBOX, folders: { '/usr/local/bin': installed('natscli') } });
+  standIn(HELPERS.natsBox.image, { ...BUSYBOX, folders: { '/usr/local/bin': installed('natscli') } });
 
 /** The stand-in for an image that the manifests name. */
 export function natsImage(name: string): Image {

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { HELPERS } from '../../../src/images/helpers';
 import { DEFAULT_PATH, Image } from '../../nodes/image';
 import { layersOf } from '../../nodes/layers';
 import { exporter } from '../shared/exporter';
@@ -59,24 +60,21 @@ function withPatroni(image: Image): Image {
   return { ...image, environment, programs, build: `${image.build}\n${run}`, stopSignal: 'SIGTERM' };
 }
 
-/**
- * The pgBackRest of Debian, with its own loader and libraries. Debian 13 has 2.55.1, where Percona has 2.59.0. For
- * Percona's newer image, Debian unstable has 2.60.
- */
+/** The pgBackRest of Debian, with its own loader and libraries. Debian 13 has 2.55.1, for the images of earlier releases. */
 function pgbackrestFolder(name: string): string {
   const build = `mkdir /opt/pgbackrest; cd /opt/pgbackrest
     cp -L /usr/bin/pgbackrest /etc/ssl/certs/ca-certificates.crt $(ldd /usr/bin/pgbackrest | grep -o '/[^ ]*') .
     patchelf --set-interpreter "$PWD"/ld-linux* --force-rpath --set-rpath "$PWD" pgbackrest`;
-  const source = name.includes(':17.12.')
-    ? { system: installed('pgbackrest') }
-    : { packages: ['pgbackrest', 'ca-certificates', 'patchelf'] };
+  const source = /:17\.1[01]\b/.test(name)
+    ? { packages: ['pgbackrest', 'ca-certificates', 'patchelf'] }
+    : { system: installed('helpers') };
   return join(layersOf({ ...source, users: {}, build }).at(-1)!, 'opt/pgbackrest');
 }
 
 /** https://github.com/percona/percona-docker, without its PostgreSQL. Red Hat compiles `lib64` into its Python. */
 const percona = (name: string): Image =>
-  standIn('percona/percona-distribution-postgresql:17.11.1-1', {
-    system: installed('patroni-4.1.5'),
+  standIn(HELPERS.patroni.image, {
+    system: installed('patroni'),
     folders: { '/opt/pgbackrest': pgbackrestFolder(name) },
     build: `ln -s /opt/pgbackrest/pgbackrest /usr/bin; mkdir -p /etc/pki/tls/certs
       ln -s /opt/pgbackrest/ca-certificates.crt /etc/pki/tls/certs/ca-bundle.crt`,
@@ -87,8 +85,7 @@ const percona = (name: string): Image =>
 
 /** https://github.com/cloudnative-pg/pgbouncer-containers, with the package of Debian in place of that of PGDG. */
 const pgbouncer = (): Image => ({
-  // Only Debian unstable has 1.26.
-  system: installed('pgbouncer'),
+  system: installed('helpers'),
   users: { pgbouncer: 998 },
   user: 998,
   build: 'ln -s /usr/sbin/pgbouncer /usr/bin/pgbouncer',
@@ -97,7 +94,7 @@ const pgbouncer = (): Image => ({
 /** The stand-in for an image that the manifests name. */
 export function postgresqlImage(name: string): Image {
   if (name.includes('percona')) return percona(name);
-  if (name.includes('pgbouncer')) return standIn('ghcr.io/cloudnative-pg/pgbouncer:1.26.1', pgbouncer());
+  if (name.includes('pgbouncer')) return standIn(HELPERS.pooler.image, pgbouncer());
   if (name === 'postgres:16') return official('16', RELEASE_16);
   const other = toolImage(name) ?? (name.includes('exporter') ? exporter('postgres_exporter') : undefined);
   if (other) return other;

@@ -80,7 +80,7 @@ test.each(['postgres:17', 'docker.io/library/postgres:17-trixie', ''])('the imag
 );
 
 test.each([
-  [{}, ['percona/percona-distribution-postgresql:17.11.1-1', 'postgres:17-trixie', 'postgres:17-trixie']],
+  [{}, ['percona/percona-distribution-postgresql:17.12.1-4', 'postgres:17-trixie', 'postgres:17-trixie']],
   [{ patroniImage: 'mirror' }, ['mirror', 'postgres:17-trixie', 'postgres:17-trixie']],
   [{ image: 'own' }, ['own', 'own']],
 ])('failover %j has the images %j', (failover, images) => {

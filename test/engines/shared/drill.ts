@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { HELPERS } from '../../../src/images/helpers';
 import { ObjectStore } from '../../../src';
-import { RCLONE_IMAGE } from '../../../src/constructs/workload/container-parts';
 import { Cluster, ClusterProps } from '../../nodes/cluster';
 
 /** Runs a check, and then ends what it has used. */
@@ -42,7 +42,11 @@ export function startObjectStore(cluster: Cluster): ObjectStore {
     'mkdir /tmp/bucket; exec rclone serve s3 --config= --addr=:9000 --auth-key=key,secret /tmp',
   ];
   cluster.apply([
-    { kind: 'Pod', metadata: { name: 's3' }, spec: { containers: [{ name: 's3', image: RCLONE_IMAGE, command }] } },
+    {
+      kind: 'Pod',
+      metadata: { name: 's3' },
+      spec: { containers: [{ name: 's3', image: HELPERS.rclone.image, command }] },
+    },
   ]);
   cluster.setSecret('store', {
     TYPE: 's3',

@@ -1,3 +1,4 @@
+import { HELPERS } from '../../../src/images/helpers';
 import { RECORDED_IMAGES, standIn } from './official-images';
 import { installed } from './servers';
 import { BUSYBOX } from './tool-images';
@@ -12,7 +13,7 @@ export function exporter(name: Parameters<typeof installed>[0]): Image {
 }
 
 export const javaAgent = (): Image =>
-  standIn('ghcr.io/open-telemetry/opentelemetry-operator/autoinstrumentation-java:2.30.0', {
+  standIn(HELPERS.javaAgent.image, {
     ...BUSYBOX,
     folders: { '/opt/agent': installed('javaagent') },
     build: `ln -s /opt/agent/opentelemetry-javaagent.jar /javaagent.jar; ${BUSYBOX.build}`,

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
+import { shortName } from '../../../src/constructs/toolkit/images/default-image';
 import { DEFAULT_PATH, Image } from '../../nodes/image';
 
 export type ImageRecord = Required<Pick<Image, 'programs' | 'environment' | 'workingDirectory' | 'volumes'>>;
@@ -30,7 +31,7 @@ export function parseEnvironment(entries: readonly string[]): Record<string, str
 
 /** Gives an image the record of an official one. Its own variables take precedence. */
 export function standIn(name: string, image: Image): Image {
-  const record = imageRecord(name);
+  const record = imageRecord(shortName(name));
   return { ...record, ...image, environment: { ...record.environment, ...image.environment } };
 }
 

@@ -40,12 +40,12 @@ images:
     programs: [*debian, *postgres]
     env: PATH=$PATH:/usr/lib/postgresql/18/bin LANG=en_US.utf8 PG_MAJOR=18 PGDATA=/var/lib/postgresql/18/docker
     volumes: /var/lib/postgresql
-  percona/percona-distribution-postgresql:17.11.1-1:
+  percona/percona-distribution-postgresql:17.12.1-4:
     source: percona/percona-docker@5c654083
     programs: [*rpm, patroni pgbackrest python3.12]
     env: PATH=/pgdata:/usr/pgsql-17/bin:$PATH PGDATA=/data/db PGROOT=/usr/pgsql-17 OS_VER=el9 container=oci
     volumes: /backrestrepo /data/db /pgconf /pgdata /pgwal /sshd
-  ghcr.io/cloudnative-pg/pgbouncer:1.26.1:
+  ghcr.io/cloudnative-pg/pgbouncer:1.26.2:
     source: cloudnative-pg/pgbouncer-containers@7b391dfa
     programs: [*debian, openssl pg_isready pgbouncer psql]
   valkey/valkey:9.1:
@@ -151,7 +151,7 @@ images:
     source: docker-library/haproxy@ec437dd2
     programs: [*debian, haproxy openssl socat]
     workdir: /var/lib/haproxy
-  rclone/rclone:1.75.2:
+  rclone/rclone:1.76.1:
     source: rclone/rclone@64ab1ac3
     programs: [*alpine, rclone]
     env: XDG_CONFIG_HOME=/config
@@ -161,7 +161,7 @@ images:
   quay.io/prometheuscommunity/elasticsearch-exporter:v1.9.0:
     { source: prometheus-community/elasticsearch_exporter@9bc4295d, programs: [*busybox, elasticsearch_exporter] }
   prom/mysqld-exporter:v0.18.0: { source: prometheus/mysqld_exporter@55c0976b, programs: [*busybox, mysqld_exporter] }
-  oliver006/redis_exporter:v1.88.0-alpine: { source: oliver006/redis_exporter@cd5941f1, programs: *alpine }
+  oliver006/redis_exporter:v1.100.0-alpine: { source: oliver006/redis_exporter@cd5941f1, programs: *alpine }
   percona/mongodb_exporter:0.47.2: { source: percona/mongodb_exporter@12667a15, programs: [] }
   natsio/prometheus-nats-exporter:0.20.1: { source: nats-io/prometheus-nats-exporter@2fdbfd7e, programs: [] }
   ghcr.io/open-telemetry/opentelemetry-operator/autoinstrumentation-java:2.30.0:

@@ -5,7 +5,17 @@ import { Descriptor, secretsOf } from './descriptor';
 import * as present from '../../../src';
 
 /** The releases whose manifests are stored. store-manifests.ts writes those of a new one. */
-export const RELEASES: readonly string[] = ['0.0.0', '1.0.0', '1.1.0', '1.2.0', '1.3.0', '1.4.0', '1.5.0', '1.6.0', '1.7.0'];
+export const RELEASES: readonly string[] = [
+  '0.0.0',
+  '1.0.0',
+  '1.1.0',
+  '1.2.0',
+  '1.3.0',
+  '1.4.0',
+  '1.5.0',
+  '1.6.0',
+  '1.7.0',
+];
 
 export interface Sample {
   readonly file: string;

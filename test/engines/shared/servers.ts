@@ -11,6 +11,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { RELEASES_OF_HELPERS } from './helper-releases';
 
 const LINK = resolve(__dirname, '../../../.cache');
 /** Without symbolic links, so that work trees that link to one cache also share its layers and its nodes. */
@@ -81,7 +82,7 @@ export const conda = (mounted: string, ...packages: readonly string[]): string =
 const enterpriseLinux = (): string => `
   ${conda('/usr', 'sysroot_linux-64=2.34 bash coreutils sed python=3.12 psycopg2 psutil pyyaml')}
   PYTHONHOME=$PWD/programs programs/bin/python -m pip install --quiet --no-deps --root-user-action=ignore --target pure \\
-    patroni==4.1.5 click prettytable python-dateutil six urllib3 wcwidth ydiff==1.4.2
+    patroni==${RELEASES_OF_HELPERS.Patroni} click prettytable python-dateutil six urllib3 wcwidth ydiff==1.4.2
   mkdir -p dev etc proc tmp usr/lib/python3.12
   mv programs/bin usr/bin
   mv programs/lib usr/lib64
@@ -95,6 +96,9 @@ const enterpriseLinux = (): string => `
   touch etc/passwd etc/group`;
 
 export const go = (program: string): string => `GOBIN="$PWD" go install ${program}`;
+/** A helper in the release that users get. */
+const goHelper = (path: string): string => go(`${path}@v${RELEASES_OF_HELPERS[path.split('/')[2]]}`);
+
 /**
  * Builds the programs of etcd in a module that requires them, because `go install` refuses modules with `replace`
  * directives.
@@ -147,22 +151,22 @@ const STEPS = {
   'mongodb-8.0': () => conda('/opt/mongodb', 'mongodb=8.0.23'),
   'mongodb-7.0': () => conda('/opt/mongodb', 'mongodb=7.0.34'),
   'nats': () => go('github.com/nats-io/nats-server/v2@v2.14.7'),
-  'natscli': () => go('github.com/nats-io/natscli/nats@v0.3.0'),
+  'natscli': () => goHelper('github.com/nats-io/natscli/nats'),
   'nats-2.11': () => go('github.com/nats-io/nats-server/v2@v2.11.0'),
-  'elasticsearch_exporter': () => go('github.com/prometheus-community/elasticsearch_exporter@v1.9.0'),
-  'mongodb_exporter': () => go('github.com/percona/mongodb_exporter@v0.47.2'),
-  'mysqld_exporter': () => go('github.com/prometheus/mysqld_exporter@v0.18.0'),
+  'elasticsearch_exporter': () => goHelper('github.com/prometheus-community/elasticsearch_exporter'),
+  'mongodb_exporter': () => goHelper('github.com/percona/mongodb_exporter'),
+  'mysqld_exporter': () => goHelper('github.com/prometheus/mysqld_exporter'),
   'postgresql-11': () => conda('/opt/postgresql', 'postgresql=11'),
   'postgresql-16': () => conda('/usr/lib/postgresql/16', 'postgresql=16'),
   'postgresql-17.10': () => conda('/usr/lib/postgresql/17', 'postgresql=17.10'),
   'postgresql-18.6': () => conda('/usr/lib/postgresql/18', 'postgresql=18.6'),
-  'postgres_exporter': () => go('github.com/prometheus-community/postgres_exporter/cmd/postgres_exporter@v0.19.0'),
-  'prometheus-nats-exporter': () => go('github.com/nats-io/prometheus-nats-exporter@v0.20.1'),
+  'postgres_exporter': () => goHelper('github.com/prometheus-community/postgres_exporter/cmd/postgres_exporter'),
+  'prometheus-nats-exporter': () => goHelper('github.com/nats-io/prometheus-nats-exporter'),
   'redis': () => debian('trixie', 'redis-server'),
   'redis-6.2': () => conda('/opt/redis', 'redis-server=6.2.6'),
   'redis-8.8': () => `${conda('/opt/redis', 'redis-server=8.8.0')}
     mkdir modules; gcc -std=c23 -shared -fPIC -o modules/flag.so -x c - <<'END'\n${readFileSync(join(__dirname, '../valkey/flag-module.c'), 'utf8')}END`,
-  'redis_exporter': () => go('github.com/oliver006/redis_exporter@v1.88.0'),
+  'redis_exporter': () => goHelper('github.com/oliver006/redis_exporter'),
   'zookeeper': () => maven('zookeeper/pom.xml'),
   'zookeeper-3.8': () => maven('zookeeper/pom.xml', '3.8.4'),
   'kafka': () => maven('kafka/pom.xml'),
@@ -177,7 +181,7 @@ const STEPS = {
   /** ClickHouse's engine without its server. */
   'chdb': () => 'python3 -m pip install --quiet --disable-pip-version-check --no-deps --target=. chdb-core==26.11.1',
   'javaagent': () =>
-    'mvn -q -B dependency:copy -Dartifact=io.opentelemetry.javaagent:opentelemetry-javaagent:2.30.0 -DoutputDirectory=. -Dmdep.stripVersion',
+    `mvn -q -B dependency:copy -Dartifact=io.opentelemetry.javaagent:opentelemetry-javaagent:${RELEASES_OF_HELPERS['opentelemetry-javaagent']} -DoutputDirectory=. -Dmdep.stripVersion`,
   'opensearch': () => opensearch('opensearch/pom.xml', '3.4.0', '25.0.2.1', 'Netty4ModulePlugin'),
   'opensearch-2.19': () => opensearch('opensearch/pom-2.19.xml', '2.19.1', '21.0.8.2', 'Netty4Plugin'),
   'elasticsearch': () => elasticsearch('9.5.2'),
@@ -185,7 +189,7 @@ const STEPS = {
   'node': () => conda('/opt/node', 'nodejs=26'),
   'java': () => conda('/opt/java', 'openjdk=24.0.2'),
   'debian-12': () => debian('bookworm'),
-  'patroni-4.1.5': enterpriseLinux,
+  'patroni': enterpriseLinux,
   'debian-13': () => debian('trixie'),
   'kube-router': () => go('github.com/cloudnativelabs/kube-router/v2/cmd/kube-router@v2.1.0'),
   'coredns': () => conda('/opt/coredns', 'coredns'),
@@ -207,7 +211,7 @@ const STEPS = {
   /** The oldest MariaDB that `asynchronous` accepts. */
   'bullseye': () => debian('bullseye', 'mariadb-server'),
   /** Only Debian unstable has MySQL. */
-  'sid': () => debian('sid', 'mysql-server-core', 'mysql-client-core', 'haproxy'),
+  'sid': () => debian('sid', 'mysql-server-core', 'mysql-client-core'),
   'mysql-5.7': () => conda('/opt/mysql', 'mysql=5.7'),
   /** The release that most charts have installed. */
   'mysql-8.0': () => conda('/opt/mysql', 'mysql-server=8.0.33', 'mysql-client=8.0.33'),
@@ -226,8 +230,9 @@ const STEPS = {
     " > programs/share/extension/provider--1.sql`,
   /** The previous long-term release. */
   'mysql-8.4': () => conda('/opt/mysql', 'mysql-server=8.4.2', 'mysql-client=8.4.2'),
-  'pgbackrest': () => debian('sid', 'pgbackrest', 'ca-certificates', 'patchelf'),
-  'pgbouncer': () => debian('sid', 'pgbouncer'),
+  /** Only Debian unstable has recent releases of these helpers. */
+  'helpers': () => debian('sid', 'ca-certificates', 'haproxy', 'patchelf', 'pgbackrest', 'pgbouncer'),
+  'curl': () => conda('/opt/curl', `curl=${RELEASES_OF_HELPERS.curl}`),
   'rabbitmq': () => debian('sid', 'rabbitmq-server', 'curl', 'python3'),
   /** Its data is below /var, as in https://github.com/docker-library/rabbitmq */
   'rabbitmq-4.2': () => `${conda('/opt/rabbitmq', 'rabbitmq-server=4.2.5')}
@@ -236,7 +241,7 @@ const STEPS = {
   'valkey-8.1': () => debian('trixie', 'valkey-server'),
   /** A store for the tests. conda-forge lacks the release of the default image, which takes minutes to build. */
   'rclone': () => conda('/opt/rclone', 'rclone=1.73.3'),
-  'rclone-1.75': () => go('github.com/rclone/rclone@v1.75.2'),
+  'rclone-of-pods': () => goHelper('github.com/rclone/rclone'),
   'minio': () => conda('/opt/minio', 'minio-server=2025.01.20.14.49.07', 'minio-client=2025.08.13.08.35.41'),
   'azurite': () => 'npm install --prefix . --silent --no-audit --no-fund --ignore-scripts azurite@3.37.0',
   'fake-gcs-server': () => go('github.com/fsouza/fake-gcs-server@v1.56.1'),

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { HELPERS } from '../../../src/images/helpers';
 import { standIn } from './official-images';
 import { installed } from './servers';
 import { Image } from '../../nodes/image';
@@ -25,22 +26,23 @@ export const OPENSSL_IMAGE = 'alpine/openssl';
 
 const HAPROXY: Image = { users: { haproxy: 99 }, user: 99, stopSignal: 'SIGUSR1' };
 
-const CURL: Image = {
-  packages: ['busybox', 'curl'],
+const curl = (): Image => ({
+  packages: ['busybox'],
+  folders: { '/opt/curl': join(installed('curl'), 'programs') },
   users: { curl_user: 100 },
   user: 100,
-  build: `touch /cacert.pem; ${BUSYBOX.build}`,
-};
+  build: `touch /cacert.pem; ln -s /opt/curl/bin/curl /usr/bin; ${BUSYBOX.build}`,
+});
 
 /** The stand-in for the image of BusyBox, curl, HAProxy, OpenSSL or rclone. Undefined for other images. */
 export function toolImage(name: string): Image | undefined {
-  if (name.startsWith('busybox:')) return standIn('busybox:1.37.0-musl', BUSYBOX);
+  if (name.startsWith('busybox:')) return standIn(HELPERS.shell.image, BUSYBOX);
   if (name === OPENSSL_IMAGE) return { packages: ['openssl'], users: {} };
-  if (name.includes('haproxy')) return standIn('haproxy:3.2', { ...HAPROXY, system: installed('sid') });
-  if (name.includes('/curl:')) return standIn('curlimages/curl:8.23.0', CURL);
+  if (name.includes('haproxy')) return standIn(HELPERS.haproxy.image, { ...HAPROXY, system: installed('helpers') });
+  if (name.includes('/curl:')) return standIn(HELPERS.curl.image, curl());
   if (!name.startsWith('rclone/rclone')) return undefined;
-  const programs = name.includes(':1.75.') ? installed('rclone-1.75') : join(installed('rclone'), 'programs/bin');
-  return standIn('rclone/rclone:1.75.2', {
+  const programs = name.includes(':1.73.') ? join(installed('rclone'), 'programs/bin') : installed('rclone-of-pods');
+  return standIn(HELPERS.rclone.image, {
     ...BUSYBOX,
     folders: { '/opt/rclone/bin': programs },
     build: `ln -s /opt/rclone/bin/rclone /usr/local/bin; ${BUSYBOX.build}`,

@@ -17,10 +17,14 @@ import { read } from '../../plan/manifests';
 const PERCONA = 'mirror.example/percona/percona-distribution-postgresql';
 const backups = Backups.toBucket(Bucket.s3({ name: 'backups', region: 'eu-central-1', secretName: 'key' }));
 
-function textOf(engine: DatabaseEngine, props: Partial<StatefulDatabaseProps> = {}): string {
+function textOf(
+  engine: DatabaseEngine,
+  props: Partial<StatefulDatabaseProps> = {},
+  edit = (_: StatefulDatabase): unknown => _,
+): string {
   const chart = new Chart(Testing.app(), 'chart', { namespace: 'shop' });
   const usual = { defaults: Defaults.V1_7, replicas: 3, storage: Size.gibibytes(10), clients: [], backups };
-  new StatefulDatabase(chart, 'db', { ...usual, engine, ...props });
+  edit(new StatefulDatabase(chart, 'db', { ...usual, engine, ...props }));
   return Yaml.stringify(...Testing.synth(chart));
 }
 
@@ -39,7 +43,8 @@ const postgresql = (version: string, tag?: string, from?: string): DatabaseEngin
 test.each<[string, string | undefined, string[]]>([
   ['18', undefined, []],
   ['19', undefined, []],
-  ['18', '17.11.1-1', []],
+  ['18', '17.11.1-1', ['warning']],
+  ['18', '17.12.1-2', []],
   ['19', '17.11.1-1', ['error']],
   ['19', '17.10-1', ['error']],
   ['19.1', '18.4-1', ['error']],
@@ -50,6 +55,17 @@ test.each<[string, string | undefined, string[]]>([
   ['20', undefined, ['warning']],
 ])('PostgreSQL %s with the tag %s of Percona: %j', (version, tag, severities) => {
   expect(findingsOf(textOf(postgresql(version, tag))).map(({ severity }) => severity)).toEqual(severities);
+});
+
+test.each([
+  [undefined, 0],
+  ['mirror.example/pgbouncer:1.26.2', 0],
+  ['mirror.example/pgbouncer:1.26', 0],
+  ['mirror.example/pgbouncer:1.26.1', 1],
+  ['mirror.example/pgbouncer:1.25.2-202601010000-trixie', 1],
+])('a pooler with the image %s has %i warnings', (image, count) => {
+  const findings = findingsOf(textOf(postgresql('17'), {}, (database) => database.addPooler({ image })));
+  expect(findings.map(({ reason }) => reason)).toEqual(Array(count).fill(expect.stringContaining('CVE-2026-145683')));
 });
 
 test('without backups, only Patroni counts', () => {

@@ -2,6 +2,7 @@
  * Bitnami's chart elasticsearch on the official image. Each set keeps its roles, and each node its name and its folder,
  * so the nodes of a set are replaced one at a time.
  */
+import { HELPERS } from '../../../images/helpers';
 import { CONFIGURATION, DATA, isSecure, settingsOf, urlOf } from './settings';
 import { anyOf } from '../../../base/patterns';
 import { compared, parsed } from '../../../images/versions';
@@ -143,7 +144,7 @@ function rewriteSet(server: ChartWorkload, version: string): JsonObject {
   const [sysctl] = server.markContainers(/^sysctl$/, 'replaced', 'it runs the same script in busybox');
   const inBusybox = (each: Container): Container => ({
     ...each,
-    image: 'busybox:1.37',
+    image: HELPERS.shell.image,
     command: ['sh', ...(each.command ?? []).slice(1)],
   });
   return withPod(server, {

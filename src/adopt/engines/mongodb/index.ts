@@ -4,6 +4,7 @@
  *
  * It does not become `Engine.mongodb`, whose replica set has another name, which clients have in their addresses.
  */
+import { HELPERS } from '../../../images/helpers';
 import { DATA, KEY_FILE, type Options, optionsOf, SETTINGS } from './options';
 import { shellWord } from '../../../advice/kubectl';
 import type { Step } from '../../../advice/step';
@@ -20,7 +21,7 @@ import { exactVersion, requireOneVersion, userOf } from '../shared/same-server';
 
 const SCRIPT = 'mongodb.sh';
 const TRIED_SINCE = '7.0';
-const EXPORTER = 'percona/mongodb_exporter:0.47.2';
+const EXPORTER = HELPERS.mongodbExporter.image;
 
 export const mongodb: Adopter = { images: ['mongodb'], hasDeployments: true, takeOver };
 

@@ -2,6 +2,7 @@ import { Duration } from 'cdk8s';
 import { withParameterMap } from './parameter-map';
 import { MONGODB_PROFILE } from './profile';
 import { cacheSize, checkpointPeriod, needsStorage, oplogSize } from './sizes';
+import { HELPERS } from '../../../images/helpers';
 import { isOn } from '../../../defaults/features';
 import { LEAVING_ANNOTATION } from '../../../manifest/annotations';
 import * as kplus from '../../kplus';
@@ -240,7 +241,7 @@ export class Mongodb extends SharedEngine {
     // The server is in the same pod, so its certificate need not be verified.
     const encryption = request.tls ? '?tls=true&tlsInsecure=true' : '';
     return addExporter(workload, request, {
-      image: this.options.exporterImage ?? defaultImage(request, 'percona/mongodb_exporter:0.47.2'),
+      image: this.options.exporterImage ?? defaultImage(request, HELPERS.mongodbExporter.image),
       args: ['--collector.diagnosticdata', '--collector.replicasetstatus'],
       envVariables: {
         ...values({ MONGODB_URI: `mongodb://127.0.0.1:${PORT}/admin${encryption}`, MONGODB_USER: 'exporter' }),

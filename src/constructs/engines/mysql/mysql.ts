@@ -15,6 +15,7 @@ import {
   temporaryTables,
 } from './protocol';
 import { connectionReserve, logBytes, logFileSize, redoLog } from './sizes';
+import { HELPERS } from '../../../images/helpers';
 import { isOn } from '../../../defaults/features';
 import { LEAVING_ANNOTATION } from '../../../manifest/annotations';
 import * as kplus from '../../kplus';
@@ -32,7 +33,7 @@ import { addServer, CERTIFICATES, identityOf } from '../../toolkit/server/server
 import { harmfulSettings } from '../../toolkit/server/needs';
 import { userSettings } from '../../toolkit/server/user-variables';
 import { refuse } from '../../validation/refuse';
-import { HAPROXY_IMAGE, SMALL, UNPRIVILEGED, values } from '../../workload/container-parts';
+import { SMALL, UNPRIVILEGED, values } from '../../workload/container-parts';
 import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';
@@ -184,7 +185,11 @@ export class Mysql extends SharedEngine {
       },
       dataPath: IMAGE.dataPath,
       scripts: {
-        'start.sh': script('mysql/start.sh', { exporter_account: EXPORTER_ACCOUNT, sizes: sizes.join(' ') }),
+        'start.sh': script('mysql/start.sh', {
+          exporter_account: EXPORTER_ACCOUNT,
+          replicas_file: REPLICAS_FILE,
+          sizes: sizes.join(' '),
+        }),
         'member.sh': script('mysql/member.sh', { replicas_file: REPLICAS_FILE }),
         'databases.sh': script('mysql/databases.sh'),
       },
@@ -200,7 +205,7 @@ export class Mysql extends SharedEngine {
     workload
       .addContainer({
         name: 'proxy',
-        image: this.options.proxyImage ?? defaultImage(request, HAPROXY_IMAGE),
+        image: this.options.proxyImage ?? defaultImage(request, HELPERS.haproxy.image),
         command: ['haproxy', '-db', '-f', `${SCRIPTS}/haproxy.cfg`],
         ports: [{ number: PROXY_PORT, name: 'mysql' }],
         resources: SMALL,

@@ -1,5 +1,6 @@
 import { SQL_DIALECT } from './sql-dialect';
 import { Duration } from 'cdk8s';
+import { HELPERS } from '../../../images/helpers';
 import { isOn } from '../../../defaults/features';
 import * as kplus from '../../kplus';
 import { AccountSupport } from '../../model/contract/account-support';
@@ -67,7 +68,7 @@ export function addMysqlExporter(
   const without = ['--no-collect.info_schema.innodb_cmp', '--no-collect.info_schema.innodb_cmpmem'];
   const command = ['sh', '-c', script('mysql/exporter.sh', { socket_folder: SOCKET }), 'sh'];
   return addExporter(workload, request, {
-    image: image ?? defaultImage(request, 'prom/mysqld-exporter:v0.18.0'),
+    image: image ?? defaultImage(request, HELPERS.mysqlExporter.image),
     command,
     args: [...without, ...options],
     port: 9104,

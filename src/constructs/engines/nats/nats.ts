@@ -2,6 +2,7 @@ import { Duration } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { NATS_NAMING, natsAccounts, natsVariables } from './databases';
 import { NATS_PROFILE } from './profile';
+import { HELPERS } from '../../../images/helpers';
 import { isOn } from '../../../defaults/features';
 import * as kplus from '../../kplus';
 import { AccountSupport, ApplicationDatabase } from '../../model/contract/account-support';
@@ -250,7 +251,7 @@ export class Nats extends QueueEngine {
 
   public addMetrics(workload: StatefulWorkload, request: DatabaseRequest): number {
     return addExporter(workload, request, {
-      image: this.options.exporterImage ?? defaultImage(request, 'natsio/prometheus-nats-exporter:0.20.1'),
+      image: this.options.exporterImage ?? defaultImage(request, HELPERS.natsExporter.image),
       args: [`-port=${METRICS_PORT}`, '-varz', '-connz', '-routez', '-jsz=all', `http://127.0.0.1:${MONITOR_PORT}`],
       port: METRICS_PORT,
     });
@@ -299,7 +300,7 @@ export class Nats extends QueueEngine {
     variables: { [name: string]: string },
   ): DatabaseTask {
     return {
-      image: this.options.backupImage ?? defaultImage(request, 'natsio/nats-box:0.19.2'),
+      image: this.options.backupImage ?? defaultImage(request, HELPERS.natsBox.image),
       command: ['sh', '-c', text],
       environment: {
         ...values({ NAME: workload.name, NATS_URL: urlOf(`${workload.name}-client`, request), ...variables }),

@@ -106,7 +106,7 @@ export interface PostgresqlFailover {
    * later on its PATH, and glibc 2.33 or later. Its PostgreSQL is not used, so it works with any `version`. Continuous
    * backups copy `pgbackrest` out of it, and only with them can you set both this and `image`.
    *
-   * @default - 'docker.io/percona/percona-distribution-postgresql:17.11.1-1', and from PostgreSQL 19 on the tag `17.12.1-2`
+   * @default 'docker.io/percona/percona-distribution-postgresql:17.12.1-4'
    */
   readonly patroniImage?: string;
 

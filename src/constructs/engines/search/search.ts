@@ -2,6 +2,7 @@ import { ApiObject, Duration, JsonPatch } from 'cdk8s';
 import { mountRepositories, repositorySetting, snapshotTask } from './backup';
 import { EXPORTER, searchNaming, SearchSecurity, searchStartFiles } from './databases';
 import { SEARCH_PROFILE } from './profile';
+import { HELPERS } from '../../../images/helpers';
 import * as kplus from '../../kplus';
 import { ApplicationDatabase } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
@@ -254,7 +255,7 @@ export class Search extends SharedEngine {
   public addMetrics(workload: StatefulWorkload, request: DatabaseRequest): number {
     const password = this.password(workload, request);
     return addExporter(workload, request, {
-      image: this.options.exporterImage ?? 'quay.io/prometheuscommunity/elasticsearch-exporter:v1.9.0',
+      image: this.options.exporterImage ?? HELPERS.searchExporter.image,
       // The server is in the same pod, so its certificate need not be verified.
       args: [`--es.uri=${password ? 'https' : 'http'}://127.0.0.1:${PORT}`, '--es.ssl-skip-verify'],
       envVariables: password && {

@@ -44,7 +44,7 @@ export interface BucketOptions {
   /**
    * The image that copies dumps, for a mirror. It needs rclone and a shell. Continuous backups do not use it.
    *
-   * @default 'docker.io/rclone/rclone:1.75.2'
+   * @default 'docker.io/rclone/rclone:1.76.1'
    */
   readonly rcloneImage?: string;
 }

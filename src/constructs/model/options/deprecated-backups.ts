@@ -31,7 +31,7 @@ export interface ObjectStore {
   /**
    * The image of rclone. It needs a shell.
    *
-   * @default 'docker.io/rclone/rclone:1.75.2'
+   * @default 'docker.io/rclone/rclone:1.76.1'
    */
   readonly image?: string;
 }

@@ -44,7 +44,7 @@ export interface PoolerOptions {
   /**
    * An image with `sh`, and `pgbouncer` 1.21 or later on its path.
    *
-   * @default 'ghcr.io/cloudnative-pg/pgbouncer:1.26.1'
+   * @default 'ghcr.io/cloudnative-pg/pgbouncer:1.26.2'
    */
   readonly image?: string;
 }

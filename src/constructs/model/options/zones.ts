@@ -1,4 +1,4 @@
-import { CURL_IMAGE } from '../../workload/container-parts';
+import { HELPERS } from '../../../images/helpers';
 import { madeBy } from '../../validation/factory-call';
 
 /** Options of `Zones.fromNode`. */
@@ -29,13 +29,10 @@ export class Zones {
    * Patroni needs it too.
    */
   public static fromNode(options: NodeZonesOptions = {}): Zones {
-    return madeBy('fromNode', options, new Zones(options.image ?? CURL_IMAGE, options.image === undefined));
+    return madeBy('fromNode', options, new Zones(options.image ?? HELPERS.curl.image, options.image === undefined));
   }
 
-  /**
-   * The image of the init container that reads the node. Undefined with `fromPodLabel`. `Defaults.V1_7` replace the
-   * default by a newer one.
-   */
+  /** The image of the init container that reads the node. Undefined with `fromPodLabel`. */
   public readonly image?: string;
 
   /** @internal */

@@ -1,21 +1,22 @@
 import { defaultImage } from './default-image';
+import { HELPERS } from '../../../images/helpers';
 import * as kplus from '../../kplus';
 import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
 import { script } from '../../scripts/script';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 
-/** The variant `musl` is linked statically, so it runs in any image: https://github.com/docker-library/busybox */
-const SHELL_IMAGE = 'busybox:1.37.0-musl';
-
 /** The folder with the commands of BusyBox, such as `sh` and `tar`. */
 export const SHELL = '/shell';
 export const SHELL_VOLUME = 'shell';
 
-/** Brings BusyBox to an image that lacks it: `copy` runs first, and fills the volume of `mount`. */
+/**
+ * Brings BusyBox to an image that lacks it: `copy` runs first, and fills the volume of `mount`. The variant `musl` is
+ * linked statically, so it runs in any image: https://github.com/docker-library/busybox
+ */
 export function copyShell(
   workload: StatefulWorkload,
   request: DatabaseRequest,
-  image: string = defaultImage(request, SHELL_IMAGE),
+  image: string = defaultImage(request, HELPERS.shell.image),
 ): { readonly copy: DatabaseTask & { readonly image: string }; readonly mount: kplus.VolumeMount } {
   const volume =
     (workload.node.tryFindChild('Shell') as kplus.Volume | undefined) ??

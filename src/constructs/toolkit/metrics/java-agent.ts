@@ -1,3 +1,4 @@
+import { HELPERS } from '../../../images/helpers';
 import * as kplus from '../../kplus';
 import { SMALL, UNPRIVILEGED, values } from '../../workload/container-parts';
 import { StatefulWorkload } from '../../workload/stateful-workload';
@@ -26,7 +27,7 @@ export function addJavaAgent(workload: StatefulWorkload, { image, system, variab
   const volume = kplus.Volume.fromEmptyDir(workload, 'Agent', 'agent');
   workload.addInitContainer({
     name: 'metrics',
-    image: image ?? 'ghcr.io/open-telemetry/opentelemetry-operator/autoinstrumentation-java:2.30.0',
+    image: image ?? HELPERS.javaAgent.image,
     command: ['cp', '/javaagent.jar', FOLDER],
     volumeMounts: [{ path: FOLDER, volume }],
     resources: SMALL,

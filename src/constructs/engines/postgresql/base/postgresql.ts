@@ -4,6 +4,7 @@ import { isAlpine, requireSenders, requireUser, requireVersion, warnOfIgnored } 
 import { officialTag } from './official-tag';
 import { POSTGRESQL_PROFILE } from './profile';
 import { dataDirectories, mountArchive } from './volumes';
+import { HELPERS } from '../../../../images/helpers';
 import { LOCAL_SUPERUSER_ANNOTATION } from '../../../../manifest/annotations';
 import { PARAMETERS_KEY } from '../../../../manifest/parameters-file';
 import * as kplus from '../../../kplus';
@@ -165,7 +166,7 @@ export abstract class Postgresql extends SharedEngine {
    */
   public addMetrics(workload: StatefulWorkload, request: DatabaseRequest): number {
     return addExporter(workload, request, {
-      image: this.options.exporterImage ?? 'quay.io/prometheuscommunity/postgres-exporter:v0.19.0',
+      image: this.options.exporterImage ?? HELPERS.postgresqlExporter.image,
       envVariables: { DATA_SOURCE_NAME: kplus.EnvValue.fromValue(`host=${SOCKET} user=exporter dbname=postgres`) },
       port: METRICS_PORT,
       socket: SOCKET,

@@ -6,6 +6,7 @@
 . "$(dirname "$0")/library.sh"
 #include own-history.sh
 #include upload.sh
+#include ../server/ask-primary.sh
 name=${1##*/}
 pid_file=$PGDATA/postmaster.pid
 
@@ -30,6 +31,11 @@ is_in_bucket() {
 }
 is_covered_by() { printf '%s\n' "$name" "$1" | LC_ALL=C sort -c 2> /dev/null; }
 
+follow_generation() {
+  wanted=$(ask_primary "SELECT btrim(encode(pg_read_binary_file('$generation_file', 0, 20, true), 'escape'), chr(10))") || return 0
+  if [ "$wanted" != "$generation" ]; then set_generation "$wanted"; fi
+}
+
 is_of_former_primary() {
   for file in "$PGDATA"/pg_wal/*.history; do newest=${file##*/}; done
   [ -e "$file" ] && is_covered_by "${newest%.history}"
@@ -40,6 +46,7 @@ trap 'kill "$!"' EXIT
 # A standby writes nothing. It keeps each file until the bucket has it, and uploads the rest if it is promoted.
 while use_own_history; [ -e "$PGDATA/standby.signal" ]; do
   if is_in_bucket; then exit 0; fi
+  follow_generation
   sleep 3
 done
 # Each failure becomes 1, because the archiver would take a status above 125 for a signal.

@@ -24,30 +24,23 @@ check_interval=120 retry_interval=60
 alert_duration=600
 read_function='pg_read_binary_file(text, bigint, bigint, boolean)'
 
-# pgBackRest creates a stanza only in empty folders. So a lost info file comes from a stanza in memory.
-replace_lost_info() {
-  if ! pgbackrest help repo-put > /dev/null 2>&1; then
-    echo 'If the bucket has lost an info file, this pgBackRest cannot replace it. Put it back, or give the bucket another path.'
-    return 1
-  fi
-  rm -rf "$memory/stanza"
-  pgbackrest stanza-create --repo1-type=posix "--repo1-path=$memory/stanza" || return
-  for part in archive backup; do
-    found=$(find_info "$part") || return
-    [ -z "$found" ] || continue
-    for file in "$part/$history/$part.info" "$part/$history/$part.info.copy"; do
-      pgbackrest repo-put --raw "$file" < "$memory/stanza/$file" || return
-    done
-  done
+# push.sh may hold the lock for the same step. pgBackRest creates a stanza only in empty folders, and cannot replace a
+# lost info file. So the history ends, and keeps its files.
+create_stanza() {
+  if pgbackrest stanza-create || { sleep 5; pgbackrest stanza-create; }; then return; fi
+  archive_info=$(find_info archive) && backup_info=$(find_info backup) || return
+  files=$(pgbackrest repo-ls "archive/$history" && pgbackrest repo-ls "backup/$history") || return
+  [ -n "$files" ] && { [ -z "$archive_info" ] || [ -z "$backup_info" ]; } || return
+  echo "The history $history has lost an info file of pgBackRest, so another history begins."
+  set_generation $((${generation:-0} + 1)) && use_own_history && pgbackrest stanza-create
 }
-
-# push.sh may hold the lock for the same step.
-create_stanza() { pgbackrest stanza-create || { sleep 5; pgbackrest stanza-create; } || replace_lost_info; }
 
 back_up() {
   # The session of pgBackRest is idle while it copies the files.
   lift_limits
   kind=${repair:-incr}
+  # The backup that an incremental backup builds on can be the cause of its abort.
+  if head -n 1 "$PGDATA/$report_file" 2> /dev/null | grep -q aborted; then kind=full; fi
   if [ "$kind" = full ]; then create_stanza || return; fi
   fulls=$(full_backups "$history") || return
   last_full=$(echo "$fulls" | tail -n 1)

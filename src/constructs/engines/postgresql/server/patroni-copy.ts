@@ -1,4 +1,4 @@
-import { patroniImageFor } from '../../../../images/helpers';
+import { HELPERS } from '../../../../images/helpers';
 import * as kplus from '../../../kplus';
 import { script } from '../../../scripts/script';
 import { defaultImage, WithDefaults } from '../../../toolkit/images/default-image';
@@ -7,8 +7,8 @@ import { ContainerParts } from '../container-parts';
 import { PostgresqlOptions } from '../options';
 
 /** The image from which the pods copy Patroni and pgBackRest. */
-export const patroniImageOf = (request: WithDefaults, { failover, version }: PostgresqlOptions): string =>
-  failover?.patroniImage ?? defaultImage(request, patroniImageFor(parseInt(version)));
+export const patroniImageOf = (request: WithDefaults, { failover }: PostgresqlOptions): string =>
+  failover?.patroniImage ?? defaultImage(request, HELPERS.patroni.image);
 
 const FOLDER = '/patroni';
 /** First on the default PATH of containers. The official image installs nothing there. */
