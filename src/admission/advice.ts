@@ -6,6 +6,8 @@ import type { Json, JsonObject } from '../manifest/json';
 import { hiddenIn, withoutHidden } from '../manifest/yaml/hidden';
 import { meant } from '../manifest/nearest';
 import { list, object, text } from './values';
+import { maskText } from '../manifest/secrets/free-text';
+import { isPublicValue } from '../manifest/secrets/public-values';
 
 type Path = readonly (string | number)[];
 
@@ -17,16 +19,21 @@ export interface RefusedField extends Pick<WrongField, 'value' | 'mistake'> {
 }
 
 /** The advice for a refused field, if there is any beyond the server's message. */
-export const adviceOn = (refused: RefusedField): string | undefined =>
-  onHidden(refused) ?? onVariable(refused) ?? onMistake(refused);
+export function adviceOn(refused: RefusedField): string | undefined {
+  // A corrected name would repeat a password in it.
+  if (refused.mistake?.kind === 'name' && maskText(refused.mistake.name) !== refused.mistake.name) return undefined;
+  return onHidden(refused) ?? onVariable(refused) ?? onMistake(refused);
+}
 
 /** An invisible character in the key or the value. */
 function onHidden({ raw, path }: RefusedField): string | undefined {
   const value = path.reduce<Json | undefined>((from, step) => (from as JsonObject | undefined)?.[step], raw);
   const written = [path.at(-1), value].find((each) => typeof each === 'string' && hiddenIn(each) !== undefined);
-  return typeof written === 'string'
-    ? `write ${withoutHidden(written)} without the ${hiddenIn(written)} in it`
-    : undefined;
+  if (typeof written !== 'string') return undefined;
+  const cleaned = withoutHidden(written);
+  const isPublic =
+    written !== value || isPublicValue(path.filter((step) => !/^\d+$/.test(`${step}`)).map(String), cleaned);
+  return `write ${isPublic ? cleaned : 'the value'} without the ${hiddenIn(written)} in it`;
 }
 
 /** A value with a shell variable: the file is a template for envsubst or a script. */

@@ -4,6 +4,7 @@ import type { Profile } from './profile';
 import { same } from '../manifest/compare';
 import type { Sentence } from '../manifest/diagnostic';
 import { isObject, type Json } from '../manifest/json';
+import { maskText } from '../manifest/secrets/free-text';
 
 /**
  * A value in an error message. Strings and numbers are printed the same way by every version. Other values are printed
@@ -156,10 +157,11 @@ export function causesText(causes: readonly FieldCause[]): Sentence {
   return texts.length === 1 ? texts[0] : `[${texts.join(', ')}]`;
 }
 
+/** Unlike the server's message, ours masks a password in a value, such as in the name `PASSWORD=secret`. */
 function printed(value: Printed, { valuesAsJson }: Profile): string {
-  if (typeof value === 'string') return quoted(value);
+  if (typeof value === 'string') return quoted(maskText(value));
   if (typeof value !== 'object') return String(value);
-  return valuesAsJson ? value.json : value.go;
+  return maskText(valuesAsJson ? value.json : value.go);
 }
 
 /** Go's %q, for characters that occur in manifests. */

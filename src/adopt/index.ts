@@ -29,6 +29,8 @@ import { EXIT, type ReportExitCode } from '../manifest/exit-code';
 import type { JsonObject } from '../manifest/json';
 import { objectName, withMetadata } from '../manifest/metadata';
 import type { WrittenObject } from '../manifest/objects';
+import { maskRecord } from '../manifest/secrets/in-records';
+import { maskerFor } from '../manifest/secrets/known-secrets';
 
 export { CannotAdopt, type Library };
 
@@ -84,6 +86,18 @@ export const KEPT = 'kept.yaml';
 
 /** @throws CannotAdopt */
 export function adopt(objects: readonly WrittenObject[], library: Library, options: AdoptOptions = {}): Adopted {
+  const mask = maskerFor(objects);
+  try {
+    const { adoption, files } = adoptRelease(objects, library, options);
+    // Commands have no values in them, and have to stay as they are.
+    const { way: _way, back: _back, ...words } = adoption;
+    return { adoption: { ...adoption, ...maskRecord(words, mask) }, files };
+  } catch (error) {
+    throw error instanceof CannotAdopt ? new CannotAdopt(mask(error.message)) : error;
+  }
+}
+
+function adoptRelease(objects: readonly WrittenObject[], library: Library, options: AdoptOptions): Adopted {
   const release = findRelease(objects, options);
   const { namespace } = release;
   const programOf = (statements: readonly Statement[], name = 'chart'): Program => ({ name, namespace, statements });

@@ -8,6 +8,7 @@ import { UsageError } from '../input/usage-error';
 import { EXIT } from '../manifest/exit-code';
 import { atWidth, WIDTH } from '../report/format/layout';
 import { join, visible } from '../report/format/safe';
+import { maskSpans, maskText, urlSecrets } from '../manifest/secrets/free-text';
 
 const ISSUES = 'https://github.com/cdk8s-stateful/cdk8s-stateful/issues';
 
@@ -38,14 +39,14 @@ function printError(error: unknown, terminal: Terminal): number {
   if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.passed : EXIT.unreadable;
   if (error instanceof UsageError || error instanceof RequestError) {
     const lines = error instanceof MistakesError ? error.lines : [error.message];
-    terminal.error(join(lines.map((line) => `error: ${visible(line)}`)));
+    terminal.error(join(lines.map((line) => `error: ${visible(maskSpans(line, urlSecrets(line)))}`)));
     return EXIT.unreadable;
   }
   if (error instanceof CannotExplore) {
     terminal.error(`error: ${error.message}\n`);
     return EXIT.inconclusive;
   }
-  const message = visible(error instanceof Error ? error.message : String(error));
+  const message = visible(maskText(error instanceof Error ? error.message : String(error)));
   terminal.error(
     `cdk8s-stateful failed, and that is its own fault, not the manifest's: ${message}\nPlease report it,` +
       ` with the manifest if you can: ${ISSUES}\n`,

@@ -67,6 +67,11 @@ import { isKind } from '../manifest/registered';
 import type { UnitVersion } from '../plan/units/unit';
 import { type Explorer, EXPLORER } from '../prove/question/explorer';
 import { databaseAround } from './live/own-pods';
+import { maskLine, maskObject } from './live/masked';
+import { allObjects, mapLists } from '../manifest/objects';
+import { maskText } from '../manifest/secrets/free-text';
+import { maskRecord } from '../manifest/secrets/in-records';
+import { maskerFor } from '../manifest/secrets/known-secrets';
 
 export type { Diagnosis, SetDiagnosis } from './report';
 
@@ -88,9 +93,22 @@ export interface DiagnoseOptions extends ClusterOptions {
   readonly explorer?: Explorer;
 }
 
-export function diagnose(
+export function diagnose(input: DiagnoseInput, options: DiagnoseOptions = {}): Diagnosis {
+  const maskKnown = maskerFor([input, options.then].flatMap((each) => (each ? allObjects(each.manifests) : [])));
+  const mask = (text: string): string => maskKnown(maskText(text));
+  const masked: DiagnoseInput = {
+    ...input,
+    manifests: mapLists(input.manifests, (objects) => objects.map((object) => maskObject(object, mask))),
+    repeated: input.repeated?.map((each) => ({ ...each, second: maskObject(each.second, mask) })),
+    lines: input.lines?.map((line) => maskLine(line, mask)),
+    unread: input.unread?.map((line) => maskLine(line, mask)),
+  };
+  return maskRecord(diagnoseMasked(masked, options), maskKnown);
+}
+
+function diagnoseMasked(
   input: DiagnoseInput,
-  { then, clock, explorer = EXPLORER, ...options }: DiagnoseOptions = {},
+  { then, clock, explorer = EXPLORER, ...options }: DiagnoseOptions,
 ): Diagnosis {
   const { kubernetes, diagnostics } = whereOf({ ...versionOfNodes(input, options), ...options });
   const given = withCompleteSets(withSketches(input.manifests), kubernetes);

@@ -69,7 +69,9 @@ function tryEvents(
 }
 
 function unreadable(reason: string, offset: number): Error {
-  if (!reason.startsWith('nesting exceeded')) return failure({ name: 'syntax', message: reason, offset });
+  // js-yaml quotes a tag, which can be a password that begins with an exclamation mark.
+  const [message] = /\btag\b/.test(reason) ? reason.split(/: | "/) : [reason];
+  if (!reason.startsWith('nesting exceeded')) return failure({ name: 'syntax', message, offset });
   return failure({
     name: 'limit',
     message: 'collections are nested too deeply',

@@ -2,6 +2,7 @@
 import type { Diagnostic, Location } from './diagnostic';
 import type { Mistake, Type } from './registered';
 import type { YamlProblem } from './yaml/problem';
+import { maskText } from './secrets/free-text';
 
 /** The rule of the API server's refusals and warnings. */
 export const ADMITTED = 'rollout/admitted';
@@ -46,7 +47,8 @@ export function tooMuch(message: string, where: Location): Diagnostic {
 }
 
 export function badSeparator(found: string, where: Location): Diagnostic {
-  const shown = found.length <= 40 ? found : `${found.slice(0, 37)}...`;
+  // Only its first word or key: a whole document can follow.
+  const [shown] = /^[^\s:]{0,40}:?/.exec(found)!;
   return error(
     'separator',
     where,
@@ -187,7 +189,7 @@ export function unvalidated(title: string, value: string, where: Location): Diag
   return {
     rule: ADMITTED,
     severity: 'question',
-    message: `it is not known whether the API server accepts ${title}: ${JSON.stringify(value)} has a variable`,
+    message: `it is not known whether the API server accepts ${title}: ${JSON.stringify(maskText(value))} has a variable`,
     reason: 'as it is written the value is invalid, and these files do not show what a tool fills in',
     advice: 'to check it, fill in the variables first: envsubst < FILE | npx --no cdk8s-stateful prove -',
     where,

@@ -1,6 +1,6 @@
 /** The format of PROPERTIES_ANNOTATION: one `PATH: VALUE` on each line, such as `backups.retention: 14 days`. */
 import { groupedBy } from './grouped';
-import { hiddenText } from './public-text';
+import { hiddenText } from './secrets/public-values';
 
 /** Values by their path. */
 export type Properties = ReadonlyMap<string, string>;

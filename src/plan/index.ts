@@ -19,9 +19,11 @@ import { type ClusterOptions, whereOf } from '../environment/options';
 import type { Diagnostic, FailOn } from '../manifest/diagnostic';
 import { EXIT, type ReportExitCode } from '../manifest/exit-code';
 import { isUnreadable, NOT_RENDERED } from '../manifest/findings';
-import type { WrittenObject } from '../manifest/objects';
+import { allObjects, type WrittenObject } from '../manifest/objects';
 import { EXPLORER } from '../prove/question/explorer';
 import { explorationsBy } from '../prove/verdict/explorations';
+import { maskRecord } from '../manifest/secrets/in-records';
+import { maskerFor } from '../manifest/secrets/known-secrets';
 
 export type { Plan, SetPlan } from './report';
 
@@ -87,7 +89,7 @@ export function planOfUnits(
   const unchecked = objects.filter((row) => row.unchecked).length;
   const inputDiagnostics = unitPlans.flatMap((unit) => unit.diagnostics);
   const isWhole = unitPlans.every((unit) => unit.isWhole);
-  return {
+  const report: Plan = {
     formatVersion: '1.0',
     tool: { name: 'cdk8s-stateful', version: TOOL_VERSION },
     kubernetes: kubernetes.version,
@@ -101,6 +103,8 @@ export function planOfUnits(
     diagnostics: [...diagnostics, ...inputDiagnostics, ...unused],
     exitCode: exitCodeOf(sets, objects, inputDiagnostics, isWhole),
   };
+  const given = units.flatMap(({ before, after }) => [before, after]).flatMap(({ manifests }) => allObjects(manifests));
+  return maskRecord(report, maskerFor(given));
 }
 
 const asChecked = ({ unchecked: _unchecked, hasSchema: _hasSchema, ...row }: ObjectPlan): ObjectPlan => row;

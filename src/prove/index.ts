@@ -26,6 +26,7 @@ import { SCENARIOS } from './question/scenarios';
 import { MAX_STATES } from './question/work';
 import { REPLAYS } from './replay/replays';
 import {
+  type Cell,
   MOST_CLAIMS,
   MOST_SETS,
   type Report,
@@ -54,8 +55,10 @@ import { admitted, type Refusal } from '../admission/admitted';
 import type { Diagnostic, FailOn } from '../manifest/diagnostic';
 import { EXIT } from '../manifest/exit-code';
 import { unique } from '../manifest/grouped';
-import type { Manifests } from '../manifest/objects';
+import { allObjects, type Manifests } from '../manifest/objects';
 import type { StatedResult } from './verdict/stated';
+import { maskRecord } from '../manifest/secrets/in-records';
+import { maskerFor } from '../manifest/secrets/known-secrets';
 
 export type { ProveInput, Progress, UnitInput };
 export { type ReplayOptions, replay } from './replay';
@@ -91,7 +94,19 @@ export function proveWithAnswers(input: ProveInput, options: RunOptions = {}): P
   const where = whereOf(options);
   const admission = admitUnits(input, where);
   const shard = proveShard(admission, query, options);
-  return { report: reportOn(input, where, admission, shard, options), answers: shard.answers };
+  const report = reportOn(input, where, admission, shard, options);
+  return { report: maskReport(report, maskerFor(allObjects(input.manifests))), answers: shard.answers };
+}
+
+/** Only findings and the sentences about a set quote the manifests. Counterexamples are not written before their use. */
+function maskReport({ sets, diagnostics, ...report }: Report, mask: (text: string) => string): Report {
+  const maskCell = <C extends Cell>(cell: C): C =>
+    cell.diagnostic === undefined ? cell : { ...cell, diagnostic: maskRecord(cell.diagnostic, mask) };
+  return {
+    ...report,
+    sets: sets.map(({ cells, ...set }) => ({ ...maskRecord(set, mask), cells: cells.map(maskCell) })),
+    diagnostics: maskRecord(diagnostics, mask),
+  };
 }
 
 /** All rules that a report can name, explored or static. */

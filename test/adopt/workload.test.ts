@@ -5,12 +5,13 @@ import * as cdk8s from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { loadAll } from 'js-yaml';
 import * as ts from 'typescript';
-import { adopted, fieldsOf, manifestOf, setIn } from './adopted';
+import { adopted, fieldsOf, manifestOf, setIn, serverOf } from './adopted';
 import { differences } from './differences';
 import { rendering } from './releases';
 import * as constructs from '../../src';
 import { defaulted } from '../../src/admission/admit';
 import { revisionName } from '../../src/admission/revision-name';
+import type { Adopted } from '../../src/adopt';
 
 const labels = { app: 'web' };
 const claim = (name: string, spec = {}): object => ({
@@ -232,7 +233,41 @@ test('a live object gives the same program as its manifest', () => {
   );
 });
 
-test('a password in a variable is named, and so is an image of Bitnami that no engine takes over', () => {
+describe('a password in a variable', () => {
+  const env = [
+    { name: 'ADMIN_PASSWORD', value: 'correct-horse' },
+    { name: 'DATABASE', value: 'postgres://app:battery-staple@db/shop' },
+  ];
+  const filesWithPassword = ({ files }: Adopted): string[] =>
+    Object.keys(files).filter((name) => /correct-horse|battery-staple/.test(files[name]));
+
+  test('becomes a reference to a Secret, and only the rollback has it', () => {
+    const result = adopted([set({ env }), service]);
+    expect(serverOf(manifestOf(result)).env).toEqual(
+      env.map(({ name }) => ({ name, valueFrom: { secretKeyRef: { name: 'web-variables', key: `nginx.${name}` } } })),
+    );
+    expect(filesWithPassword(result)).toEqual(['back.yaml']);
+    expect(JSON.stringify(result.adoption)).not.toMatch(/correct-horse|battery-staple/);
+    expect(result.adoption.judgement.holds[0]).toContain('will restart');
+    expect([fieldsOf(result, 'open'), result.adoption.exitCode]).toEqual([[], 0]);
+  });
+
+  test('stays if a restart would lose data', () => {
+    const result = adopted([set({ env, volumeMounts: [] }, {}, { volumeClaimTemplates: undefined }), service]);
+    expect(fieldsOf(result, 'open')).toEqual(env.map(({ name }) => `containers[nginx].env[${name}]`));
+    expect(result.adoption.judgement.holds[0]).toContain('no pod restarts');
+  });
+
+  test('stays if the kubelet would read it otherwise from a Secret, and so does one in the arguments', () => {
+    const old = set({ env: [{ name: 'ADMIN_PASSWORD', value: 'a$$b' }], args: ['--password', 'correct-horse'] });
+    expect(fieldsOf(adopted([old, service]), 'open').sort()).toEqual([
+      'containers[nginx].args',
+      'containers[nginx].env[ADMIN_PASSWORD]',
+    ]);
+  });
+});
+
+test('a password is named if its image cannot be pulled again, and so is an image of Bitnami that stays', () => {
   const old = set({ image: 'bitnami/solr:9', env: [{ name: 'ADMIN_PASSWORD', value: 'hunter2hunter2' }] });
   expect(fieldsOf(adopted([old]), 'open')).toEqual([
     'containers[nginx].image',

@@ -13,6 +13,7 @@ import { affectedBy, errorText, failsRun } from '../../plan/report';
 import { prove } from '../../prove';
 import { without } from '../release/plain';
 import type { Migration } from '../steps/migration';
+import { secretsOf } from '../translate/passwords';
 
 export interface Judgement {
   /** The checks that pass, each in a sentence. */
@@ -46,7 +47,7 @@ export function judge(migration: Migration, sides: Sides, end: PlanJudgement, cl
       : { ...object, data: { ...typed(object, 'Secret').data, ...Object.fromEntries(keys) } };
   });
   const read = (objects: readonly JsonObject[]): ReadResult =>
-    readObjects([...staying, ...objects], migration.manifest);
+    readObjects([...staying, ...secretsOf(migration.passwords, migration.namespace), ...objects], migration.manifest);
   const planChange = (before: readonly JsonObject[], after: readonly JsonObject[]): Plan =>
     plan(read(before), read(after), cluster);
   const { holds, failures } = migration.isRolling
@@ -104,12 +105,12 @@ export const failuresOf = (planned: Plan): string[] =>
       ),
   );
 
-function judgeRolling({ hasTrial }: Migration, sides: Sides, planChange: PlanChange): PlanJudgement {
+function judgeRolling({ hasTrial, passwords }: Migration, sides: Sides, planChange: PlanChange): PlanJudgement {
   const forth = planChange(sides.old, sides.new);
   const back = planChange(sides.new, sides.back);
   const restarted = forth.sets.flatMap(({ deleted }) => deleted);
   const failures = [...[forth, back].flatMap(refusals), ...failuresOf(forth)];
-  if (!hasTrial && restarted.length > 0) {
+  if (!hasTrial && passwords.length === 0 && restarted.length > 0) {
     failures.push(`${inProse(restarted)} would restart, although the images stay.`);
   }
   const pods = restarted.length === 0 ? 'no pod restarts' : `${plural(restarted.length, 'pod')} will restart`;

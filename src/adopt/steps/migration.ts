@@ -15,6 +15,8 @@ import { CannotAdopt, type Hooks, type EngineSteps } from '../engines/adopter';
 import type { SecretKey } from '../release/chart-workload';
 import { selectorLabels } from '../release/fields';
 import { referenceTo, resourceOf } from '../release/references';
+import { copyPasswordSteps } from './copy-passwords';
+import type { MovedPassword } from '../translate/passwords';
 
 /** The files of the migration. */
 export const FILES = {
@@ -41,6 +43,7 @@ export interface Migration {
   readonly unused: readonly string[];
   /** Passwords that the new servers need, and that may not exist. */
   readonly generated: readonly SecretKey[];
+  readonly passwords: readonly MovedPassword[];
   readonly steps: EngineSteps;
   /** Whether the sets are updated while they run. */
   readonly isRolling: boolean;
@@ -57,7 +60,7 @@ export function migrationSteps(migration: Migration): Step[] {
   const words = `Before you stop the old servers, check ${inProse(['that the new image starts', ...tried])}.`;
   const steps = [checkInputStep(migration), ownerCheck(handover), ...(forth.checks ?? [])];
   if (hasTrial) steps.push({ words, commands: [`sh ${FILES.run} ${FILES.trial}`] });
-  steps.push(...pauseOwner(handover), prepareStep(migration));
+  steps.push(...pauseOwner(handover), prepareStep(migration), ...copyPasswordSteps(migration, migration.passwords));
   if (migration.isRolling) steps.push(...rollingSteps(migration, migration.manifest, migration.new));
   else steps.push(...replaceSteps(migration, forth, migration.old, migration.new, migration.manifest, FILES.move));
   if (forth.proof) steps.push(forth.proof);
@@ -167,6 +170,14 @@ function rollingSteps(migration: Migration, file: string, sets: readonly JsonObj
   const isBack = file === FILES.back;
   const paused = isBack ? [] : stillPaused(migration.handover);
   const apply = kubectlIn(migration, `apply -f ${file}`);
+  if (!migration.hasTrial && migration.passwords.length > 0) {
+    const waits = sets.flatMap((set) => [
+      ...(isBack ? unblockCommands(migration, set) : []),
+      waitCommand(migration, set),
+    ]);
+    const words = 'Apply the objects. The pods that have a password in a variable restart, as in any update.';
+    return [{ words, commands: [...paused, apply, ...waits] }];
+  }
   if (!migration.hasTrial) {
     const templates = (command: string): string => `$(${command} -o 'jsonpath={..spec.template}')`;
     const live = templates(kubectlIn(migration, `get -f ${file} --ignore-not-found`));

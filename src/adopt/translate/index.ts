@@ -2,6 +2,7 @@
 import { translateDatabase } from './database';
 import { emptyDatabase, emptyDatabaseName } from './empty-database';
 import { noteEmptyDirs, noteHooks } from './notes';
+import { type MovedPassword, movePasswords, noteWrittenPasswords } from './passwords';
 import { keptPolicies, memberPolicy } from './policies';
 import { spellingPatches } from './same-template';
 import { type Synthesize, translateWorkloads, type ProgramPart } from './workload';
@@ -9,11 +10,10 @@ import { admitted } from '../../admission/admitted';
 import { type ClusterOptions, whereOf } from '../../environment/options';
 import { same } from '../../manifest/compare';
 import type { Path } from '../../manifest/fields';
-import { isObject, type Json } from '../../manifest/json';
+import { isObject, type Json, type JsonObject } from '../../manifest/json';
 import { metadataOf, objectName } from '../../manifest/metadata';
 import { emptyLists, type WrittenObject } from '../../manifest/objects';
-import { podSpec } from '../../manifest/workloads';
-import { isLiteralSecret } from '../../prove/rules/literal-secret';
+import { claimNames, podSpec, setSpec } from '../../manifest/workloads';
 import { CannotAdopt, type EngineSteps, type AsWorkload, type AsDatabase } from '../engines/adopter';
 import { call, method, name as named } from '../program/code';
 import { POD, type SecretKey, ChartWorkload } from '../release/chart-workload';
@@ -39,6 +39,8 @@ export interface Translation extends ProgramPart {
   /** The claims that no new pod mounts. */
   readonly unused: readonly string[];
   readonly generated: readonly SecretKey[];
+  /** The passwords that the old workloads have in their variables, and the new ones take from a Secret. */
+  readonly passwords: readonly MovedPassword[];
   readonly notTried?: string;
 }
 
@@ -99,17 +101,26 @@ export function translate(
   return { ...translation, statements: [...statements, ...opening], taken };
 }
 
-/** The pods keep their template to the byte, so that none restarts. */
+/** The pods keep their template to the byte, so that none restarts, unless a password moves to a Secret. */
 function translateUnchanged(release: Release, synthesize: Synthesize, version: string): Translation {
   const { sets, ledger } = release;
+  noteWithdrawnImages(release);
+  noteEmptyDirs(release);
+  // A new pod may lose its data, or may not get its image.
+  const mayRestart = ledger.entries().length === 0 && sets.every(({ raw }) => hasClaims(raw));
+  const wanted = sets.map((set) =>
+    mayRestart ? movePasswords(set.raw, set, release) : { set: set.raw, passwords: [] },
+  );
+  sets.forEach((set, index) => noteWrittenPasswords(wanted[index].set, set, release));
   const { constants, taken, statements } = translateWorkloads(
-    sets.map(({ raw }) => raw),
+    wanted.map(({ set }) => set),
     release,
     [],
     synthesize,
   );
   const synthesized = synthesize(statements);
   const spellings = sets.flatMap((set, index) => {
+    if (wanted[index].passwords.length > 0) return [];
     const actual = synthesized.find((object) => object.kind === 'StatefulSet' && objectName(object) === set.name)!;
     const patches = spellingPatches(actual, release.templateOf(set), version);
     if (patches.length === 0) return [];
@@ -120,8 +131,6 @@ function translateUnchanged(release: Release, synthesize: Synthesize, version: s
       },
     ];
   });
-  noteWithdrawnImages(release);
-  noteEmptyDirs(release);
   for (const set of sets) {
     for (const field of CONTAINER_LISTS) {
       (podSpec(set.raw)[field] ?? []).forEach((container, index) => {
@@ -133,16 +142,6 @@ function translateUnchanged(release: Release, synthesize: Synthesize, version: s
             'the image of Bitnami stays: there is no migration from it to an official image',
           );
         }
-        container.env?.forEach((variable, at) => {
-          if (!isLiteralSecret(variable.name, variable.value ?? '')) return;
-          ledger.mark(
-            set,
-            [...POD, field, index, 'env', at],
-            'open',
-            'its value is written in the cdk8s app and its manifests: after the steps, and before you commit them, ' +
-              'move it to a Secret',
-          );
-        });
       });
     }
   }
@@ -159,8 +158,12 @@ function translateUnchanged(release: Release, synthesize: Synthesize, version: s
     claims: [],
     unused: [],
     generated: [],
+    passwords: wanted.flatMap(({ passwords }) => passwords),
   };
 }
+
+const hasClaims = (set: JsonObject): boolean =>
+  (setSpec(set).volumeClaimTemplates ?? []).length + claimNames(podSpec(set)).length > 0;
 
 function markOwner(ledger: Ledger, object: WrittenObject): void {
   for (const field of METADATA_MAPS) {
@@ -176,7 +179,9 @@ function markWhole(ledger: Ledger, object: WrittenObject): void {
 }
 
 function translateRewritten(release: Release, asWorkload: AsWorkload, synthesize: Synthesize): Translation {
-  const sets = asWorkload.sets.map(({ set }) => withPullableImages(set));
+  const wanted = asWorkload.sets.map(({ server, set }) => movePasswords(withPullableImages(set), server.set, release));
+  const sets = wanted.map(({ set }) => set);
+  asWorkload.sets.forEach(({ server }, index) => noteWrittenPasswords(sets[index], server.set, release));
   const part = translateWorkloads(sets, release, asWorkload.added ?? [], synthesize);
   for (const { server, set } of asWorkload.sets) {
     markOwner(release.ledger, server.set);
@@ -200,6 +205,7 @@ function translateRewritten(release: Release, asWorkload: AsWorkload, synthesize
     claims: moved.flatMap(({ storage }) => storage.claims),
     unused: [],
     generated: [],
+    passwords: wanted.flatMap(({ passwords }) => passwords),
     notTried: asWorkload.notTried,
   };
 }
@@ -247,6 +253,7 @@ function translateMerged(
     claims: storage.claims,
     unused: rest.flatMap((server) => findStorage(server, dataPath)?.claims ?? []),
     generated: (asDatabase.generated ?? []).map((key) => credentials[key]),
+    passwords: [],
     notTried: asDatabase.notTried,
   };
 }

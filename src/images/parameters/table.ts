@@ -1,6 +1,7 @@
 /** The parameters of the releases that were asked for them: test/images/parameters/record.ts. */
 import { RECORDED } from './recorded';
 import { repositoryOf, versionOf } from '../reference';
+import { once } from '../../manifest/once';
 
 export type Product = keyof typeof RECORDED;
 
@@ -56,6 +57,16 @@ export function isPublicValue(parameters: Parameters | undefined, name: string):
   const type = parameters?.get(name)?.type;
   return type !== undefined && type !== 'string';
 }
+
+/** Whether some recorded release has this parameter, with this value among its choices. */
+export const isRecordedChoice = (name: string, value: string): boolean =>
+  CHOICES().has(`${name} ${value.toLowerCase()}`);
+
+const CHOICES = once(() => {
+  const lines = Object.values(RECORDED).flatMap((groups) => Object.values(groups).flatMap((text) => text.split('\n')));
+  const enums = lines.filter((line) => line.includes(' enum ')).map(parseLine);
+  return new Set(enums.flatMap(([name, { values }]) => values.map((value) => `${name} ${value}`)));
+});
 
 /** The recorded releases that have a parameter. */
 export function releasesWith(product: Product, name: string): string[] {

@@ -4,6 +4,7 @@ import { dirname, join } from 'path';
 import { diskFrom } from '../disk';
 import { CREDENTIALS } from '../fetch/credentials';
 import { GROUP_FILE } from '../temporary-folder';
+import { maskText } from '../../manifest/secrets/free-text';
 
 /** A large TypeScript app takes a minute on a slow machine. */
 const SECONDS = 300;
@@ -85,7 +86,7 @@ export function runCommands(commands: readonly Command[], seconds = SECONDS): (C
     }
     if (end.status === 0) return undefined;
     const output = Buffer.from(diskFrom().bytesAt(jobs[index].log) ?? []).toString();
-    const reason = errorIn(output, tree) ?? `it ended with ${end.signal ?? `exit code ${end.status}`}`;
+    const reason = maskText(errorIn(output, tree) ?? `it ended with ${end.signal ?? `exit code ${end.status}`}`);
     // A shell reports the signal of its program as 128 and its number.
     return { reason, isKilled: end.signal !== null || Number(end.status) > 128 };
   });

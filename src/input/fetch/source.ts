@@ -1,5 +1,6 @@
 /** Content that lies outside of the repository, and the addresses that fetching it contacts. */
 import type { Sentence } from '../../manifest/diagnostic';
+import { maskText } from '../../manifest/secrets/free-text';
 
 export type Source = ChartSource | GitSource | FileSource;
 
@@ -91,8 +92,8 @@ function gitUrl(repository: string): string {
 
 /** The source in a message, such as `oci://ghcr.io/org/charts/db 1.2.0`. */
 export function sourceName(source: Source): string {
-  if (source.kind === 'file') return addressOf(source) ?? source.url;
-  if (source.kind === 'git') return `${addressOf(source) ?? source.repository} ${source.revision}`.trim();
+  if (source.kind === 'file') return addressOf(source) ?? maskText(source.url);
+  if (source.kind === 'git') return `${addressOf(source) ?? maskText(source.repository)} ${source.revision}`.trim();
   return `${source.name} ${source.version || source.digest || ''}`.trim();
 }
 

@@ -7,6 +7,7 @@ import { BOUNDS, type Bounds, OFFLINE, runProgram, type RunOptions, type Program
 import { SERVED } from '../../manifest/registered';
 import type { Progress } from '../progress';
 import type { Copy } from '../units/repository-files';
+import { maskJobError } from './masked-error';
 
 /** One run of a program, with all files that it may read. */
 export type Job = KustomizeJob | HelmJob | HelmfileJob;
@@ -88,19 +89,20 @@ const notInstalled = (program: string): ProgramResult => ({
 /** @param copied leads from a path of the repository to the path of its copy */
 function runJob(job: Job, copied: (path: string) => string, options: RendererOptions): ProgramResult {
   const { programs, kubernetes, bounds = BOUNDS } = options;
-  if (job.program === 'kustomize') return runKustomize(copied(job.folder), programs, { bounds });
+  const run: RunOptions = { bounds, mask: (error) => maskJobError(job, error) };
+  if (job.program === 'kustomize') return runKustomize(copied(job.folder), programs, run);
   const helm = programs('helm');
   if (helm === undefined) return notInstalled('helm');
   if (job.program === 'helm') {
     if (job.repeat === 'next second') sleepUntilNextSecond();
-    return runProgram(helm, helmArgs(job, copied, kubernetes), { bounds });
+    return runProgram(helm, helmArgs(job, copied, kubernetes), run);
   }
   const helmfile = programs('helmfile');
   if (helmfile === undefined) return notInstalled('helmfile');
   const file = copied(posix.join(job.folder, 'helmfile.yaml.gotmpl'));
   const environment = { ...OFFLINE, HELMFILE_DISABLE_INSECURE_FEATURES: 'true' };
   const args = [`--helm-binary=${helm}`, `--file=${file}`, 'print-env', '--output=json'];
-  return runProgram(helmfile, args, { bounds, environment });
+  return runProgram(helmfile, args, { ...run, environment });
 }
 
 function sleepUntilNextSecond(): void {

@@ -2,6 +2,7 @@ import { spawnSync } from 'child_process';
 import { tmpdir } from 'os';
 import { join, relative, resolve, sep } from 'path';
 import { LIMITS } from '../../manifest/limits';
+import { maskText } from '../../manifest/secrets/free-text';
 
 /** The output of a program, or the reason why there is none. */
 export type ProgramResult = Output | ProgramFailure;
@@ -45,6 +46,8 @@ export const OFFLINE: NodeJS.ProcessEnv = Object.fromEntries(
 
 export interface RunOptions {
   readonly input?: string;
+  /** Masks the values of the input in an error. Logins and the like are always masked. */
+  readonly mask?: (error: string) => string;
   /** @default BOUNDS */
   readonly bounds?: Bounds;
   /** Added to an environment that is almost empty. @default OFFLINE */
@@ -53,7 +56,7 @@ export interface RunOptions {
 
 /** Runs a program without a shell, and ends it when it takes too long or writes too much. */
 export function runProgram(file: string, args: readonly string[], options: RunOptions = {}): ProgramResult {
-  const { input = '', bounds: { seconds, bytes } = BOUNDS, environment = OFFLINE } = options;
+  const { input = '', bounds: { seconds, bytes } = BOUNDS, environment = OFFLINE, mask = (text) => text } = options;
   const env = { ...ENVIRONMENT, ...environment };
   const { stdout, stderr, status, signal, error } = spawnSync(file, args, {
     input,
@@ -69,7 +72,7 @@ export function runProgram(file: string, args: readonly string[], options: RunOp
   if (error !== undefined) return { reason: error.message };
   const log = stderr.toString();
   if (status === 0) return { output: stdout, log };
-  return { reason: extractError(log) ?? `it ended with ${signal ?? `exit code ${status}`}` };
+  return { reason: extractError(mask(log)) ?? `it ended with ${signal ?? `exit code ${status}`}` };
 }
 
 /**
@@ -88,7 +91,7 @@ function extractError(errors: string): string | undefined {
   const at = lines.findIndex((line) => /^error:/i.test(line));
   if (lines.length === 0) return undefined;
   const error = lines.slice(at).join(' ');
-  return shortenError(error.replace(/^error:\s*/i, ''));
+  return maskText(shortenError(error.replace(/^error:\s*/i, '')));
 }
 
 /**

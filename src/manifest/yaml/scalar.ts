@@ -48,7 +48,7 @@ export function resolveScalar(tag: string, text: string): Resolution {
   if (wanted === 'float' && found.kind === 'integer' && !found.unsigned) {
     return { kind: 'float', value: Number(found.digits) };
   }
-  return { kind: 'mismatch', message: `cannot decode !!${tagName(found)} \`${abbreviated(text)}\` as a !!${wanted}` };
+  return { kind: 'mismatch', message: `cannot decode !!${tagName(found)} as a !!${wanted}` };
 }
 
 function resolvePlain(text: string): ScalarValue {
@@ -121,10 +121,6 @@ function tagName(value: ScalarValue): string {
     default:
       return value.kind;
   }
-}
-
-function abbreviated(text: string): string {
-  return text.length <= 40 ? text : `${text.slice(0, 37)}...`;
 }
 
 const DATE = /^([0-9]{4})-([0-9]{1,2})-([0-9]{1,2})(?:([Tt])|( +)|$)/;

@@ -124,7 +124,9 @@ function aliasSyntax(text: string, event: Anchored, anchors: ReadonlyMap<string,
   const name = anchorName(text, event);
   const target = anchors.get(name);
   if (target === undefined) {
-    throw failure({ name: 'alias', message: `unknown anchor '${name}' referenced`, offset: start });
+    // The name is left out: it can be a password that begins with an asterisk.
+    const advice = 'define the anchor above it, or write quotes around a value that begins with *';
+    throw failure({ name: 'alias', message: 'unknown anchor referenced', offset: start, advice });
   }
   return { kind: 'alias', name, target, start, end: event.anchorEnd };
 }

@@ -1,6 +1,6 @@
 /** The API server's answer to custom resources whose definition is among the manifests. */
 import { schemaErrors, unknownFields } from '../../admission/custom-resource';
-import { causeOf } from '../../admission/field';
+import { causeOf, type FieldError } from '../../admission/field';
 import { minorOf, profileOf } from '../../admission/profile';
 import { typed } from '../../manifest/api/typed';
 import type { CustomResourceDefinitionSpec } from '../../manifest/api/types';
@@ -8,6 +8,10 @@ import { groupedBy } from '../../manifest/grouped';
 import type { JsonObject } from '../../manifest/json';
 import type { WrittenObject } from '../../manifest/objects';
 import type { PlanError } from '../report';
+import { fieldSteps } from '../../manifest/field-path';
+import { meant } from '../../manifest/nearest';
+import { MASK } from '../../manifest/secrets/free-text';
+import { isPublicValue } from '../../manifest/secrets/public-values';
 
 const isDefinition = ({ kind, apiVersion }: WrittenObject): boolean =>
   kind === 'CustomResourceDefinition' && apiVersion === 'apiextensions.k8s.io/v1';
@@ -58,19 +62,31 @@ export function customErrors(
   schema: JsonObject,
   version: string,
 ): PlanError[] {
-  const errorsOf = ({ raw }: WrittenObject): PlanError[] => [
+  const errorsOf = ({ raw }: WrittenObject, shown = (error: FieldError) => error): PlanError[] => [
     ...unknownFields(raw, schema).map((name) => ({
       field: '',
       reason: 'BadRequest',
       message: `strict decoding error: unknown field "${name}"`,
     })),
     ...schemaErrors(raw, schema).map((error) => {
-      const { field, reason, message } = causeOf(error, profileOf(minorOf(version)));
+      const { field, reason, message } = causeOf(shown(error), profileOf(minorOf(version)));
       return { field, reason, message };
     }),
   ];
   const known = new Set(
     before === undefined ? [] : errorsOf(before).map(({ field, message }) => `${field}: ${message}`),
   );
-  return errorsOf(after).filter(({ field, message }) => !known.has(`${field}: ${message}`));
+  const isNew = errorsOf(after).map(({ field, message }) => !known.has(`${field}: ${message}`));
+  return errorsOf(after, withPublicValue).filter((_, index) => isNew[index]);
+}
+
+/** The server repeats a value that does not fit the schema. A misspelt choice, or the name of a type, is no secret. */
+function withPublicValue(error: FieldError): FieldError {
+  const { field, value, reason, mistake } = error;
+  const path = fieldSteps(field).filter((step) => !/^\d+$/.test(step));
+  const isPublic =
+    reason === 'FieldValueTypeInvalid' ||
+    (mistake?.kind === 'choice' && meant(mistake.written, mistake.supported) !== undefined) ||
+    isPublicValue(path, value);
+  return isPublic ? error : { ...error, value: MASK };
 }

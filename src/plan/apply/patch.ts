@@ -6,6 +6,8 @@
 import { type Merging, mergingOf } from './merge-keys';
 import { isExactlyEqual } from '../../manifest/compare';
 import { isObject, type Json, type JsonObject } from '../../manifest/json';
+import { MASK } from '../../manifest/secrets/free-text';
+import { isPublicValue } from '../../manifest/secrets/public-values';
 
 export interface ObjectPatch {
   readonly fields: ReadonlyMap<string, FieldPatch>;
@@ -124,10 +126,18 @@ export function mergeKeyValue(item: Json, mergeKey: string): Json {
   if (mergeKey === '') return item;
   const key = isObject(item) ? item[mergeKey] : undefined;
   if (key === undefined) {
-    throw new NoMergeKey(`map: ${asGoPrints(item)} does not contain declared merge key: ${mergeKey}`);
+    throw new NoMergeKey(`map: ${asGoPrints(withoutValues(item))} does not contain declared merge key: ${mergeKey}`);
   }
   return key;
 }
+
+/** An item without its key can be anything, such as a variable without a name. */
+const withoutValues = (item: Json): Json => {
+  if (!isObject(item)) return MASK;
+  return Object.fromEntries(
+    Object.entries(item).map(([key, value]) => [key, isPublicValue([key], value) ? value : MASK]),
+  );
+};
 
 /** Formats a value like Go's `%v`, with sorted keys and without quotes, because the message is kubectl's. */
 function asGoPrints(value: Json): string {

@@ -5,7 +5,7 @@ import { perObject } from '../../manifest/per-object';
 import { CALLED, itemsIn, type Properties, propertyName } from '../../manifest/properties';
 import { databaseOf } from '../../subject/database';
 import { propertiesOf } from '../../subject/database/properties';
-import { hiddenText } from '../../manifest/public-text';
+import { hiddenText, withoutChecksums } from '../../manifest/secrets/public-values';
 
 export interface ChangedProperty {
   /** The first part of its path, such as `backups`. */
@@ -42,11 +42,13 @@ function compareProperties(before: Properties, after: Properties): ChangedProper
     .map((path) => ({ name: propertyName(path), words: describe(path, before.get(path), after.get(path)) }));
 }
 
-/** An earlier release may have shown a value, or an item of a list, that is hidden now. */
+/** One release may show a value, or an item of a list, that another release hides. */
 function isSameValue(before: string | undefined, after: string | undefined): boolean {
   if (before === undefined || after === undefined) return false;
   const [old, next] = [before, after].map((value) => itemsIn(value) ?? [value]);
-  return old.length === next.length && old.every((item, index) => [item, hiddenText(item)].includes(next[index]));
+  const isSameItem = (item: string, other: string): boolean =>
+    item === other || hiddenText(item) === other || item === hiddenText(other);
+  return old.length === next.length && old.every((item, index) => isSameItem(item, next[index]));
 }
 
 function describe(path: string, before: string | undefined, after: string | undefined): string {
@@ -54,7 +56,8 @@ function describe(path: string, before: string | undefined, after: string | unde
   const [old, next] = [before, after].map((value) => itemsIn(value ?? '[]'));
   const edits = old && next ? [...onlyIn(next, old, '+'), ...onlyIn(old, next, '-')] : [];
   const unset = path.endsWith('.passwordVersion') ? '1' : 'not set';
-  return `${path}: ${edits.join(' ') || `${before ?? unset} -> ${after ?? unset}`}`;
+  // More people read a plan than the program, and a checksum narrows down a short password.
+  return withoutChecksums(`${path}: ${edits.join(' ') || `${before ?? unset} -> ${after ?? unset}`}`);
 }
 
 const onlyIn = (items: readonly string[], others: readonly string[], sign: string): string[] =>

@@ -7,6 +7,7 @@ import type { Container } from '../../manifest/api/types';
 import { isLasting, settingsIn } from '../../prove/rules/data-mounts';
 import { podOf } from '../../prove/rules/pods';
 import type { Pods } from '../../subject/pods';
+import { namesSecret } from '../../manifest/secrets/names';
 
 export interface ContainerPair {
   readonly before: Container;
@@ -53,6 +54,7 @@ export function settingWithValues(
     const context = { set: change[version].manifest, manifests: change.surroundings[version] };
     return variablesFromSecrets(pair[version], context).some((variable) => variable.name === name);
   };
-  const isPlain = /^[\w ./-]*$/.test(values.join('')) && !isSecretIn('before') && !isSecretIn('after');
+  const isPlain =
+    !namesSecret(name) && /^[\w ./-]*$/.test(values.join('')) && !isSecretIn('before') && !isSecretIn('after');
   return isPlain ? `${name} ${values.map((value) => value || 'none').join(' -> ')}` : name;
 }

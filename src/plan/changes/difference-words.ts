@@ -1,7 +1,7 @@
 import { type Difference, differencesOf, isInPodTemplate, isVersionLabel } from './differences';
 import { MIGRATED_VARIABLE, PROPERTIES_ANNOTATION, START_ANNOTATION } from '../../manifest/annotations';
 import { fieldAt, isObject, type Json, objectOrEmpty } from '../../manifest/json';
-import { isPublicText } from '../../manifest/public-text';
+import { isPublicArgument, isPublicValue } from '../../manifest/secrets/public-values';
 
 /** Describes the differences of two objects in words, such as `replicas 3 -> 5`. */
 
@@ -143,11 +143,12 @@ const valueText = (value: Json | undefined): string =>
 
 const fromTo = ({ before, after }: Difference): string => `${valueText(before)} -> ${valueText(after)}`;
 
-/** Such as `runAsUser 0 -> 1000`, for each field in a difference. Only for fields that hold no secrets. */
+/** Such as `runAsUser 0 -> 1000`, for each field in a difference. */
 function fieldsWithValues(difference: Difference): string {
   const { path, before, after } = difference;
   if (!isObject(before) && !isObject(after)) {
     const name = path.at(-1) === 'type' && path.length > 2 ? path.at(-2) : path.at(-1);
+    if (![before, after].every((value) => isPublicValue(path, value))) return name!;
     const plain = (value: Json | undefined) => (Array.isArray(value) ? value.map(valueText).join('+') : value);
     return `${name} ${fromTo({ path, before: plain(before), after: plain(after) })}`;
   }
@@ -156,15 +157,13 @@ function fieldsWithValues(difference: Difference): string {
   return fields.join(', ') || path.at(-1)!;
 }
 
-function isShown(name: string, value: Json | undefined): boolean {
-  if (Array.isArray(value)) return value.length <= 4 && value.every((item) => isShown(name, item));
-  return !isObject(value) && isPublicText(name, valueText(value));
-}
+const isShown = (path: readonly string[], value: Json | undefined): boolean =>
+  (Array.isArray(value) ? value.length <= 4 : valueText(value).length <= 60) && isPublicValue(path, value);
 
-/** A changed field with both values, unless they are large or can be secrets. */
+/** A changed field with both values, if they are short and known to be harmless. */
 export function withValues(name: string, difference: Difference): string {
-  const { before, after } = difference;
-  if (isShown(name, before) && isShown(name, after)) return `${name} ${fromTo(difference)}`;
+  const { path, before, after } = difference;
+  if (isShown(path, before) && isShown(path, after)) return `${name} ${fromTo(difference)}`;
   return before === undefined || after === undefined ? `${name} ${addedOrRemoved(difference)}` : name;
 }
 
@@ -188,16 +187,18 @@ function scriptText(container: string, { path, before, after }: Difference): str
   return `script of ${path.includes('initContainers') ? 'init container' : 'container'} ${container}`;
 }
 
-/** Describes a change of one `NAME=VALUE` argument. Only numbers are shown: other values can be secrets. */
+/** Describes a change of one `NAME=VALUE` argument. Other arguments can be secrets as a whole. */
 function argumentText({ before, after }: Difference): string | undefined {
   if (!Array.isArray(before) || !Array.isArray(after) || before.length !== after.length) return undefined;
   const [changed, ...others] = [...before.keys()].filter((index) => before[index] !== after[index]);
   if (changed === undefined || others.length > 0) return undefined;
   const [name, oldValue] = String(before[changed]).split(/=(.*)/s);
   const [newName, newValue] = String(after[changed]).split(/=(.*)/s);
-  if (oldValue === undefined || name !== newName || /\s/.test(name)) return undefined;
-  const areNumbers = [oldValue, newValue].every((value) => /^\d+\w{0,2}$/.test(value));
-  return areNumbers ? `${name} ${oldValue} -> ${newValue}` : name;
+  if (oldValue === undefined || name !== newName || !/^[\w.-]+$/.test(name)) return undefined;
+  const arePublic = [before, after].every((list) =>
+    isPublicArgument(String(list[changed - 1] ?? ''), String(list[changed])),
+  );
+  return arePublic ? `${name} ${oldValue} -> ${newValue}` : name;
 }
 
 /** Drops digests if the tags differ, and shortens them to 12 digits otherwise. */

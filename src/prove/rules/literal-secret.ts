@@ -53,7 +53,7 @@ const INSIDE = [
 ];
 
 /** Whether a text has a secret among other things. */
-const hasSecret = (text: string): boolean =>
+export const hasSecret = (text: string): boolean =>
   INSIDE.some((pattern) => {
     const secret = pattern.exec(text)?.[1] ?? '';
     return secret !== '' && !SWITCH.test(secret) && !REFERENCE.test(secret) && !/^[$%*x]+$|^<|\$/i.test(secret);

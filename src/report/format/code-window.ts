@@ -2,12 +2,16 @@ import { presentWidth } from './layout';
 import type { Palette } from './palette';
 import { visible } from './safe';
 import { editedAt, type Location } from '../../manifest/diagnostic';
+import { publicProgramLine, publicYamlLine, type SourceLine } from '../../manifest/secrets/source-line';
 
 /** The lines of a file, or undefined where they are not available. */
 export type Source = (file: string) => readonly string[] | undefined;
 
-const lineAt = ({ file, line, program }: Location, source: Source): string | undefined =>
-  program === undefined ? source(file)?.[line - 1] : program.internal?.code;
+function lineAt({ file, line, column, program }: Location, source: Source): SourceLine | undefined {
+  if (program !== undefined) return program.internal && publicProgramLine(program.internal.code, program.column);
+  const lines = source(file);
+  return lines?.[line - 1] === undefined ? undefined : publicYamlLine(lines, line, column);
+}
 
 /** The line of source that a finding is about, with a mark below it, as compilers show it. */
 export function codeWindow(location: Location, source: Source, palette: Palette): string[] {
@@ -17,7 +21,7 @@ export function codeWindow(location: Location, source: Source, palette: Palette)
   const number = String(where.line);
   const gutter = ' '.repeat(number.length);
   const width = presentWidth() - number.length - 3;
-  const { text, mark, length } = clip(line, where.column - 1, width);
+  const { text, mark, length } = clip(line.text, line.column - 1, width);
   return [
     palette.faint(`${gutter} |`),
     `${palette.faint(`${number} |`)} ${text}`,
@@ -28,8 +32,7 @@ export function codeWindow(location: Location, source: Source, palette: Palette)
 
 /** The source from a place to the end of its line. */
 export function codeAt(where: Location, source: Source): string | undefined {
-  const { column } = editedAt(where);
-  const text = lineAt(where, source);
+  const { text, column = 1 } = lineAt(where, source) ?? {};
   return text && visible(text.slice(column - 1, column - 1 + presentWidth()).trimEnd());
 }
 

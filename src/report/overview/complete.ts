@@ -4,7 +4,7 @@
  */
 import { markerAsReleased, policyAsReleased } from '../../manifest/guards/as-released';
 import { guardPoliciesIn } from '../../manifest/guards/recognize';
-import { hiddenText } from '../../manifest/public-text';
+import { hiddenText } from '../../manifest/secrets/public-values';
 import { fieldLines, objectLines } from './fields';
 import { factsOfObject, titleOf } from './objects';
 import { type Fact, lossesOf } from './workloads';

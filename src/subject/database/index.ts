@@ -9,6 +9,7 @@ import { annotationsOf } from '../../manifest/metadata';
 import { perObject } from '../../manifest/per-object';
 import { type Properties, parseProperties, withinLimit } from '../../manifest/properties';
 import { podSpec } from '../../manifest/workloads';
+import { publicProperties } from './property-text';
 
 export interface ContinuousBackups {
   readonly place?: string;
@@ -85,7 +86,7 @@ export const readDatabase = perObject((set: JsonObject): Database | undefined =>
     continuousSource: assignments(lines(keys.CONTINUOUS_SOURCE_ANNOTATION)),
     startDigest: annotations[keys.START_ANNOTATION],
     // Release 1.5.0 wrote properties of any size.
-    properties: properties === undefined ? undefined : withinLimit(parseProperties(properties)),
+    properties: properties === undefined ? undefined : withinLimit(publicProperties(parseProperties(properties))),
   };
 });
 

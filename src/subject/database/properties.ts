@@ -5,7 +5,7 @@ import { groupedBy, unique } from '../../manifest/grouped';
 import type { Manifests } from '../../manifest/objects';
 import { listText, type Properties } from '../../manifest/properties';
 import type { Pods } from '../pods';
-import { hiddenText } from '../../manifest/public-text';
+import { hiddenText } from '../../manifest/secrets/public-values';
 
 /** The properties of a database, with its accounts. Undefined if its manifests do not carry them. */
 export function propertiesOf(set: Pods, manifests: Manifests): Properties | undefined {

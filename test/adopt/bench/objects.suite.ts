@@ -85,6 +85,28 @@ test.each(['RollingUpdate', 'OnDelete'])(
   },
 );
 
+test('a password in a variable reaches its Secret unchanged, and comes back in the rollback', async () => {
+  const password = `correct "horse" \\ 'ä' #%\tstaple`;
+  const variable = JSON.stringify({ name: 'ADMIN_PASSWORD', value: password });
+  await install(
+    'password',
+    web('RollingUpdate', 'site-1.0.0').replace('name: nginx, image', () => `name: nginx, env: [${variable}], image`),
+  );
+  const { way, back } = await adopt(`${LIVE_INPUT} -n password`, 'password');
+  const variablesOfPod = async () =>
+    JSON.parse(await type('kubectl get pod web-0 -n password -o jsonpath={.spec.containers[0].env}'));
+  const forget = way.findIndex(({ commands }) => commands.includes('sh owner.sh forget'));
+  const copy = way.filter(({ commands }) => commands.join().includes('--patch-file'));
+  await take([...way.slice(0, forget), ...copy], 'password');
+  const { valueFrom } = (await variablesOfPod())[0];
+  const { data } = JSON.parse(await type(`kubectl get secret ${valueFrom.secretKeyRef.name} -n password -o json`));
+  expect(Buffer.from(data[valueFrom.secretKeyRef.key], 'base64').toString()).toBe(password);
+  await take(back, 'password');
+  expect(await variablesOfPod()).toEqual([JSON.parse(variable)]);
+  await take(way, 'password');
+  expect(await variablesOfPod()).toEqual([{ name: 'ADMIN_PASSWORD', valueFrom }]);
+});
+
 test('helm uninstall deletes a set although it has the annotation, which is why no step uses it', async () => {
   await install('uninstall', web('RollingUpdate', 'site-1.0.0'));
   await type(

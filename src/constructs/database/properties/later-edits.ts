@@ -2,13 +2,14 @@
 import { ApiObject, JsonPatch } from 'cdk8s';
 import { describeValue, keyText, Property } from './describe-value';
 import { listText } from '../../../manifest/properties';
-import { hiddenText, publicText } from '../../../manifest/public-text';
+import { hiddenText } from '../../../manifest/secrets/public-values';
 import * as kplus from '../../kplus';
 import { Servers } from '../../model/servers';
 import { entriesOfMetadata, observePatches, patchesOf } from '../../render/overrides';
 import { containersOfConstruct } from '../../render/workloads';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 import { ACCEPT_ANNOTATION } from '../../../manifest/annotations';
+import { propertyText } from '../../../subject/database/property-text';
 
 /** Call it when the library has written the servers. Returns a function that lists what the program has added since. */
 export function watchEdits({ scope, workload }: Servers): () => Property[] {
@@ -58,7 +59,7 @@ function metadataOf({ metadata, podMetadata }: StatefulWorkload): Part[] {
 }
 
 const valueText = (name: string, value: unknown): string =>
-  typeof value === 'object' ? hiddenText(JSON.stringify(value)) : publicText(name, String(value));
+  typeof value === 'object' ? hiddenText(JSON.stringify(value)) : propertyText(`workload.${name}`, String(value));
 
 function containerText(container: kplus.Container): string {
   const [[, image]] = describeValue('image', container.image);

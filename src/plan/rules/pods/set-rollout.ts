@@ -13,6 +13,7 @@ import type { Consequence, Detail } from '../../report';
 import { detail, detailIf, listPods, warning } from '../details';
 import { hasOrdinal, isRollout, ordinalsOf, type Run } from '../../controller/run';
 import type { UpdatedSet } from '../../changes/set-change';
+import { isPublicValue } from '../../../manifest/secrets/public-values';
 
 /** The API server accepts the change, but its rollout does not end. */
 export const stuckSet = ruleForRun(['created', 'updated'], ({ name, after, run, noNode }) => {
@@ -131,8 +132,10 @@ function effectOnClients(wanted: Subject, replaced: readonly number[]): string {
 function onlyFormatting({ differences }: UpdatedSet): Detail[] {
   const inTemplate = differences.filter(isInPodTemplate);
   if (!inTemplate.every(isOnlyFormatting)) return [];
-  const fields = inTemplate.map(
-    ({ path, before, after }) => `${path.at(-1)} ${valueText(before)} and ${valueText(after)}`,
+  const fields = inTemplate.map(({ path, before, after }) =>
+    [before, after].every((value) => typeof value === 'object' || isPublicValue(path, value))
+      ? `${path.at(-1)} ${valueText(before)} and ${valueText(after)}`
+      : path.at(-1),
   );
   return [detail('why', `the new pods are the same, but Kubernetes compares templates as text: ${fields.join(', ')}`)];
 }

@@ -11,6 +11,7 @@ import type { Pods } from '../../../subject/pods';
 import { writersOf } from '../../changes/writers';
 import { detail, warning } from '../details';
 import type { Rule } from '../rule';
+import { maskText } from '../../../manifest/secrets/free-text';
 
 interface Erasure {
   readonly container: string;
@@ -30,7 +31,7 @@ export const erasedData: Rule = (change) => {
   const { container, command, folder, isConditional } = erasure;
   const moment = isConditional ? 'if its script gets there' : 'at each start';
   const details = [
-    detail('data', `container ${container} runs ${command} ${moment}, which deletes all in ${folder}`),
+    detail('data', `container ${container} runs ${maskText(command)} ${moment}, which deletes all in ${folder}`),
     detail('instead', 'delete only the files that have to go'),
   ];
   // The volume of an unknown program may be a cache.
