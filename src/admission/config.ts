@@ -6,9 +6,7 @@ import { configKey } from './names';
 import { same } from '../manifest/compare';
 import type { JsonObject } from '../manifest/json';
 import { object, pairs, text } from './values';
-
-/** MaxSecretSize, which also limits ConfigMaps. */
-const MOST_BYTES = 1024 * 1024;
+import { MAX_SIZE } from '../manifest/object-size';
 
 type Entries = readonly (readonly [key: string, value: string])[];
 
@@ -44,7 +42,7 @@ const keyErrors = (field: string, entries: Entries): FieldError[] =>
   entries.flatMap(([key]) => invalids(`${field}[${key}]`, key, configKey(key)));
 
 const sizeErrors = (field: string, sizes: readonly number[]): FieldError[] =>
-  sizes.reduce((sum, size) => sum + size, 0) > MOST_BYTES ? [tooLong(field, MOST_BYTES)] : [];
+  sizes.reduce((sum, size) => sum + size, 0) > MAX_SIZE.data ? [tooLong(field, MAX_SIZE.data)] : [];
 
 /** The changes of an object with `immutable: true`. */
 function frozenErrors(

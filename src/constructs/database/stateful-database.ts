@@ -18,6 +18,7 @@ import { requireName } from '../validation/require';
 import { NamedServiceOptions } from '../workload/options/client-service';
 import { namedService } from '../workload/services';
 import { StatefulWorkload } from '../workload/stateful-workload';
+import { limitSizes } from '../render/phases';
 
 /**
  * A database: replicated servers, a PVC for each server, Services for clients, and a PodDisruptionBudget. The engine
@@ -44,6 +45,7 @@ export class StatefulDatabase extends Construct {
   constructor(scope: Construct, id: string, props: StatefulDatabaseProps) {
     super(scope, id);
     rememberCreation(this, new.target);
+    limitSizes(this);
     requireDefaults(this, props.defaults);
     remindOfDefaults(this, props.defaults);
     this.statefulDatabaseState = new DatabaseState(this, id, props, this.certificateNames);

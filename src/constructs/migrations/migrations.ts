@@ -8,6 +8,7 @@ import { Metadata } from '../render/plain-object';
 import { differ } from '../render/workloads';
 import { ScriptsConfigMap } from '../workload/scripts-config-map';
 import { addRights, bindRights, Right } from '../workload/api-access';
+import { limitSizes } from '../render/phases';
 
 export const MIGRATION_ROLE = 'migration';
 
@@ -50,6 +51,7 @@ export class Migrations extends Construct {
     const isElsewhere = differ(namespace, application?.metadata.namespace);
     const prefix = isElsewhere ? `${namespace}.${workload.name}-` : '';
     super(isElsewhere ? application!.chart : servers.scope, `Migrations-${prefix}${slugOf(database)}`);
+    if (isElsewhere) limitSizes(this);
     this.isElsewhere = isElsewhere;
     const ownName = labelFrom(`${workload.name}-${database}`, 'migrations');
     const name = isElsewhere ? `${namespace}.${ownName}` : ownName;

@@ -15,6 +15,7 @@ import { SQL_INDEX } from '../../manifest/sql-files';
 import { curlContainer } from '../pods/supporting-pod';
 import { hashOfText, shortHash } from '../render/names';
 import { refuse } from '../validation/refuse';
+import { jsonBytes } from '../../manifest/object-size';
 
 /** `kubectl apply` copies an object into an annotation, and those may have 256 KiB. */
 const MAX_KIB = 240;
@@ -108,8 +109,7 @@ export class SqlFiles {
   }
 
   private requireSize(entries: Entries): void {
-    // Go escapes these characters in JSON, with six bytes each.
-    const size = Math.ceil(Buffer.byteLength(JSON.stringify(entries).replace(/[<>&\u2028\u2029]/g, '\\u0000')) / 1024);
+    const size = Math.ceil(jsonBytes(entries) / 1024);
     if (size <= MAX_KIB) return;
     refuse(
       this.migrations,

@@ -4,9 +4,11 @@
  * The rendered form is also the only one that all releases of cdk8s-plus, ApiObjects and included files share.
  */
 import { ApiObject, JsonPatch } from 'cdk8s';
+import type { IConstruct } from 'constructs';
 import { collectPatches, overrideToJson, patchesOf } from './overrides';
 import { renderWithPatches, watchRemovals } from './patches';
 import { editAndResolve } from './resolvers';
+import { requireSize } from './size-limits';
 
 /** The phases in their order. Within one, edits run in the order in which they were added. */
 const PHASES = [
@@ -56,6 +58,27 @@ export function observeRendered(object: ApiObject, observe: (json: any) => void)
   renderingOf(object).observers.push(observe);
 }
 
+const LIMITED = new WeakSet<ApiObject>();
+
+/** Each object in this scope gets the limits that `render` gives an object with edits. */
+export function limitSizes(scope: IConstruct): void {
+  const validate = (): string[] => {
+    scope.node.findAll().filter(ApiObject.isApiObject).forEach(limitSize);
+    return [];
+  };
+  scope.node.addValidation({ validate });
+}
+
+function limitSize(object: ApiObject): void {
+  if (RENDERINGS.has(object) || LIMITED.has(object)) return;
+  LIMITED.add(object);
+  const toJson = overrideToJson(object, () => {
+    const json = toJson();
+    requireSize(object, json);
+    return json;
+  });
+}
+
 /** The object as its author wrote it. Edits may call this for any object, without a cycle. */
 export const renderedWithoutEdits = (object: ApiObject): any => RENDERINGS.get(object)?.patched() ?? object.toJson();
 
@@ -98,6 +121,7 @@ function render(object: ApiObject): object {
   }
   // Fields that an edit has set to undefined are left out.
   const result = JSON.parse(JSON.stringify(json));
+  requireSize(object, result);
   for (const observe of observers) observe(result);
   return result;
 }

@@ -5,9 +5,7 @@ import * as kplus from '../kplus';
 import { sortedFiles } from '../scripts/checksum';
 import { refuse } from '../validation/refuse';
 import { requireName } from '../validation/require';
-
-/** core/validation/validation.go:ValidateConfigMap with core/types.go:MaxSecretSize, 1.28 to 1.36. */
-const MAX_BYTES = 1024 * 1024;
+import { MAX_SIZE } from '../../manifest/object-size';
 
 /**
  * Hash of the names, keys and values of these ConfigMaps. As an annotation of the pod template it makes a new revision,
@@ -28,11 +26,11 @@ export function requireFiles(where: IConstruct, volume: string, files: { [name: 
   requireName(where, 'the name of the configuration', volume, dnsLabel);
   for (const name of Object.keys(files)) requireName(where, `the name of a file of '${volume}'`, name, configKey);
   const bytes = Object.values(files).reduce((sum, text) => sum + Buffer.byteLength(text), 0);
-  if (bytes <= MAX_BYTES) return;
+  if (bytes <= MAX_SIZE.data) return;
   refuse(
     where,
     `the files of '${volume}' have ${bytes} bytes`,
-    `a ConfigMap has room for ${MAX_BYTES}`,
+    `a ConfigMap has room for ${MAX_SIZE.data}`,
     'Put them into an image, or into several ConfigMaps',
   );
 }

@@ -37,6 +37,7 @@ import { rememberCreation } from '../render/creations';
 import { metadataFor, plainObject } from '../render/plain-object';
 import { grownClaims } from '../storage/grown-claims';
 import { VolumeClaimTemplate, VolumeClaimTemplateOptions } from '../storage/volume-claim-template';
+import { limitSizes } from '../render/phases';
 
 /**
  * A StatefulSet with its governing Service and its PodDisruptionBudget.
@@ -159,6 +160,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     for (const container of props.containers ?? []) this.addContainer(container);
     for (const container of props.initContainers ?? []) this.addInitContainer(container);
     register(this);
+    limitSizes(this);
     this.node.addValidation({ validate: () => this.synthesisErrors() });
   }
 

@@ -1,23 +1,17 @@
 /** Objects that are too large for the annotation in which client-side `kubectl apply` keeps them. */
 import { typed } from '../../manifest/api/typed';
 import type { Applier } from '../../manifest/applier';
-import { annotationsOf } from '../../manifest/metadata';
 import type { WrittenObject } from '../../manifest/objects';
 import type { PlanError } from '../report';
 import { controllerOf, decide } from '../tools/table';
-
-/** apimachinery, pkg/api/validation/objectmeta.go:TotalAnnotationSizeLimitB. */
-const MAX_BYTES = 256 * 1024;
+import { appliedAnnotationBytes, MAX_SIZE } from '../../manifest/object-size';
 
 /** Objects whose YAML is shorter than this do not need to be parsed: JSON escapes some characters with six. */
-const SURELY_SMALL = MAX_BYTES / 6;
+const SURELY_SMALL = MAX_SIZE.annotations / 6;
 
 function isTooLarge({ source, raw }: WrittenObject): boolean {
   if (source !== undefined && source.bytes.length < SURELY_SMALL) return false;
-  const annotations = Object.entries(annotationsOf(raw)).map(([name, value]) => name + value);
-  // Go escapes these characters in JSON.
-  const kept = JSON.stringify(raw).replace(/[<>&]/g, '\\u0000');
-  return new TextEncoder().encode(annotations.join('') + kept).length > MAX_BYTES;
+  return appliedAnnotationBytes(raw) > MAX_SIZE.annotations;
 }
 
 /** The tool that sends the requests. */
@@ -48,7 +42,7 @@ export function sizeError(after: WrittenObject, before: WrittenObject | undefine
   return {
     field: 'metadata.annotations',
     reason: TOO_LONG,
-    message: `Too long: may not be more than ${MAX_BYTES} bytes`,
+    message: `Too long: may not be more than ${MAX_SIZE.annotations} bytes`,
   };
 }
 
