@@ -31,7 +31,7 @@ function locked(names, packages) {
 const folder = resolve(process.argv[2]);
 const { name, version } = read('package.json');
 const { packages } = read('package-lock.json');
-const names = ['esbuild', 'commander', 'js-yaml'];
+const names = ['esbuild', 'commander', 'js-yaml', 're2js'];
 const dependencies = Object.fromEntries(names.map((each) => [each, packages[`node_modules/${each}`].version]));
 const manifest = { name, version, dependencies };
 

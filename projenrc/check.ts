@@ -27,6 +27,7 @@ const CHECKS: Readonly<Record<string, () => void>> = {
     const scripts = repositoryFiles().filter((path) => path.endsWith('.sh') && !path.startsWith('src/'));
     run('shellcheck', ['.ci/run', ...scripts], withShellcheck());
   },
+  patterns: () => run('ts-node', ['-T', '-P', 'test/tsconfig.json', 'projenrc/backtracking/index.ts']),
   sources: () =>
     run(
       process.execPath,

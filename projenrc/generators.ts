@@ -132,6 +132,11 @@ export const GENERATORS: readonly (Generator | Rewriter)[] = [
         REWRITE: '1',
       }),
   },
+  // `npm run check` tests the patterns that its file lacks, so a stale file only costs time.
+  {
+    name: 'patterns',
+    rewrite: () => run('ts-node', ['-T', '-P', 'test/tsconfig.json', 'projenrc/backtracking/index.ts', '--record']),
+  },
   // It runs real servers.
   {
     name: 'parameters',

@@ -3,6 +3,7 @@ import { join } from 'path';
 import type { Example } from './playground/example';
 import { GUARANTEES } from '../src/prove';
 import { completePage } from '../test/docs/rule-page';
+import { linear } from '../src/manifest/linear';
 
 const PAGES = join(__dirname, '..', 'docs', 'reference', 'guarantees');
 
@@ -14,7 +15,7 @@ export const examples = (): Example[] =>
     .flatMap((name) => exampleOf(name, completePage(name)));
 
 function exampleOf(id: string, page: string): Example[] {
-  const [, text] = /^```yaml broken[^\n]*\n([^]*?)^```$/m.exec(page) ?? [];
+  const [, text] = linear(/\n```yaml broken.*\n([^]*?\n)```\n/).exec(page) ?? [];
   const [command = ''] = /^\$ npx cdk8s-stateful prove broken\.yaml.*$/m.exec(page) ?? [];
   // The playground has no input for a cluster file.
   if (text === undefined || command.includes('--cluster')) return [];

@@ -8,6 +8,7 @@ import { meant } from '../manifest/nearest';
 import { list, object, text } from './values';
 import { maskText } from '../manifest/secrets/free-text';
 import { isPublicValue } from '../manifest/secrets/public-values';
+import { linear } from '../manifest/linear';
 
 type Path = readonly (string | number)[];
 
@@ -95,7 +96,7 @@ const corrected = (written: string, rule: NameRule): string | undefined =>
       written
         .toLowerCase()
         .replace(wrong, '-')
-        .replace(/^[-.]+|[-.]+$/g, ''),
+        .replace(linear(/^[-.]+|[-.]+$/g), ''),
     )
     .find((name) => /^[a-z]/.test(name) && rule(name).length === 0);
 

@@ -7,6 +7,8 @@ import { isPlaceholder } from './placeholder';
 import { same } from '../manifest/compare';
 import { isObject, type Json, type JsonObject } from '../manifest/json';
 import { flag, list, numberIf, object, objectIf, text, textIf, texts } from './values';
+import { compileRe2 } from '../manifest/linear';
+import { perObject } from '../manifest/per-object';
 
 /** The fields that every object has, and that no schema describes. */
 const COMMON = ['apiVersion', 'kind', 'metadata'];
@@ -100,20 +102,37 @@ function valueErrors(value: Json, schema: JsonObject, path: string): FieldError[
     const [length, pattern] = [[...value].length, textIf(schema, 'pattern')];
     if (length < (limit('minLength') ?? 0)) return wrong(`be at least ${limit('minLength')!} chars long`);
     if (length > (limit('maxLength') ?? Infinity)) return [tooLong(path, limit('maxLength')!)];
-    return pattern === undefined || matches(pattern, value) ? [] : wrong(`match '${pattern}'`);
+    return pattern === undefined || matches(schema, value) ? [] : wrong(`match '${pattern}'`);
   }
   return Array.isArray(value) && value.length < (limit('minItems') ?? 0)
     ? [invalid(path, value.length, `${path} in body should have at least ${limit('minItems')!} items`)]
     : [];
 }
 
-/** A pattern that only Go knows matches everything. */
-function matches(pattern: string, value: string): boolean {
+/** Far above real patterns and values. Each character of a value can take a step for each instruction. */
+const MAX_INSTRUCTIONS = 50_000;
+const MAX_STEPS = 20_000_000;
+
+/** With RE2, as the server does, so that no pattern backtracks. Undefined for an invalid or a huge pattern. */
+const programOf = perObject((schema: JsonObject): ReturnType<typeof compileRe2> | undefined => {
+  const pattern = text(schema, 'pattern');
+  // A counted repetition is compiled to copies.
+  const copies = Array.from(pattern.matchAll(/\)\{(?:\d*,)?(\d+)/g)).reduce(
+    (most, [, count]) => Math.max(most, Number(count)),
+    1,
+  );
   try {
-    return new RegExp(pattern, 'u').test(value);
+    const program = pattern.length * copies > MAX_INSTRUCTIONS ? undefined : compileRe2(pattern);
+    return program !== undefined && program.programSize() <= MAX_INSTRUCTIONS ? program : undefined;
   } catch {
-    return true;
+    return undefined;
   }
+});
+
+/** A value that cannot be checked within the limits counts as a match. */
+function matches(schema: JsonObject, value: string): boolean {
+  const program = programOf(schema);
+  return program === undefined || program.programSize() * value.length > MAX_STEPS || program.test(value);
 }
 
 function combinedErrors(value: Json, schema: JsonObject, path: string): FieldError[] {

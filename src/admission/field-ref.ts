@@ -9,6 +9,7 @@ import type { Profile } from './profile';
 import type { JsonObject } from '../manifest/json';
 import { quantityOf, quantityText } from '../manifest/quantity';
 import { fieldOf, text } from './values';
+import { linear } from '../manifest/linear';
 
 export const VARIABLE_FIELDS: readonly string[] = [
   'metadata.name',
@@ -63,7 +64,7 @@ export function fieldRefErrors(
   ];
   const version = text(of, 'apiVersion');
   if (version !== 'v1') return inconvertible(`unsupported pod version: ${version}`);
-  const subscript = /^(.+?)\['(.*)'\]$/s.exec(path);
+  const subscript = linear(/^(.+?)\['(.*)'\]$/s).exec(path);
   if (subscript !== null) {
     const [, base, key] = subscript;
     if (!['metadata.annotations', 'metadata.labels'].includes(base)) {

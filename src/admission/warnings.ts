@@ -9,6 +9,7 @@ import type { Sentence } from '../manifest/diagnostic';
 import type { JsonObject } from '../manifest/json';
 import { isWhole, quantityOf, quantityText } from '../manifest/quantity';
 import { fieldOf, list, number, numberIf, object, objectIf, pairs, text, texts } from './values';
+import { linear } from '../manifest/linear';
 
 export interface Warning {
   /** The path of the field that the warning is about. Empty if the server does not name one. */
@@ -360,7 +361,7 @@ const pathsOf = (source: JsonObject, from: string): VirtualPath[] =>
   list(source, 'items').map((item) => virtualPath(text(item, 'path'), from));
 
 function virtualPath(written: string, from: string): VirtualPath {
-  const path = written.replace(/\/+$/, '');
+  const path = written.replace(linear(/\/+$/), '');
   return { path, description: from === '' ? quoted(path) : `${quoted(path)} (${from})` };
 }
 

@@ -1,7 +1,7 @@
 /** Locale-independent text: numbers, counts and lists. */
 
 /** `51273` as `51,273`. */
-export const thousands = (count: number): string => String(count).replace(/\B(?=(\d{3})+$)/g, ',');
+export const thousands = (count: number): string => String(count).replace(/\B(?=(?:\d{3}){1,7}$)/g, ',');
 
 /** `1 node`, `2 nodes`. */
 export const plural = (count: number, word: string): string => `${count} ${word}${count === 1 ? '' : 's'}`;

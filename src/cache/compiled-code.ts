@@ -10,7 +10,7 @@ import { EXIT } from '../manifest/exit-code';
 
 /** Each command has two entries, of 1 to 2 MB together. */
 const MAX_BYTES = 32 * 2 ** 20;
-const ENTRY = /^[\w.-]+\.js-[\w.-]+$/;
+const ENTRY = /^(?=.+\.js-.)[\w.-]+$/;
 /** An entry begins with the checksum of the code. */
 const CHECKSUM = 4;
 

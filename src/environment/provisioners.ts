@@ -1,4 +1,5 @@
 import { HOSTNAME, ZONE } from './profile';
+import { linear } from '../manifest/linear';
 
 const REGION = 'topology.kubernetes.io/region';
 
@@ -89,7 +90,9 @@ const PROVISIONERS: readonly Provisioner[] = [
 
   share(/(?:^|\.)cephfs\.csi\.ceph\.com$/, { isShare: false }),
   share(/^nfs\.csi\.k8s\.io$/, { ignoresSize: true }),
-  share(/\/nfs-subdir-external-provisioner$|^(?:cluster\.local\/.*nfs.*|fuseim\.pri\/ifs)$/, { expands: false }),
+  share(linear(/\/nfs-subdir-external-provisioner$|^(?:cluster\.local\/.*nfs.*|fuseim\.pri\/ifs)$/), {
+    expands: false,
+  }),
   share(/^efs\.csi\.aws\.com$/, { expands: false }),
   share(/^(?:file\.csi\.azure\.com|kubernetes\.io\/azure-file)$/),
   share(/^filestore\.csi\.storage\.gke\.io$/),

@@ -4,7 +4,7 @@ import { createHash } from 'crypto';
 const ORIGIN = String.raw`(?:#|//) From cdk8s-stateful, src/constructs/engines/(\S+)\n`;
 const SCRIPT = new RegExp(`^${ORIGIN}`);
 /** A script as a block scalar of YAML. */
-const BLOCK = new RegExp(String.raw`[|>][+-]?\n( +)${ORIGIN}(?:\1.*\n|\n(?=\n*\1))*`, 'g');
+const BLOCK = new RegExp(String.raw`[|>][+-]?\n( +)${ORIGIN}(?:\n*\1.*\n)*`, 'g');
 
 const summary = (path: string, text: string): string =>
   `<script ${path} ${createHash('sha256').update(text).digest('hex').slice(0, 8)}>`;

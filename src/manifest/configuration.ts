@@ -47,7 +47,7 @@ export function readConfiguration<T extends object>(
   if ('problem' in decoded) return { mistakes: [badEncoding(decoded.problem, decoded.advice, start)] };
   const file = { path, bytes: new TextEncoder().encode(decoded.text) };
   const { locationOf, locatorOf } = open(file);
-  const documents = documentsIn(file.bytes).filter(({ text }) => /^\s*[^\s#]/m.test(text));
+  const documents = documentsIn(file.bytes).filter(({ text }) => /^[^\S\r\n\u2028\u2029]*[^\s#]/m.test(text));
   if (documents.length > 1) {
     const [, { place }] = documents;
     return wrong(locationOf(place, place.start), `a ${kind.name} is one document`, 'leave out what follows ---');

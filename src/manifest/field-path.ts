@@ -1,8 +1,9 @@
 /** Turns the field of an API server's message into a path in the manifest. */
+import { linear } from './linear';
 
 /** The steps of `spec.containers[0].resources.limits[example.com/gpu]`. */
 export function fieldSteps(field: string): string[] {
-  return [...field.matchAll(/\[([^\]]*)\]|[^.[\]]+/g)].map(([step, bracketed]) => bracketed ?? step);
+  return [...field.matchAll(linear(/\[([^\]]*)\]|[^.[\]]+/g))].map(([step, bracketed]) => bracketed ?? step);
 }
 
 /**

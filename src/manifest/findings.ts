@@ -48,7 +48,8 @@ export function tooMuch(message: string, where: Location): Diagnostic {
 
 export function badSeparator(found: string, where: Location): Diagnostic {
   // Only its first word or key: a whole document can follow.
-  const [shown] = /^[^\s:]{0,40}:?/.exec(found)!;
+  const [word] = /^[^\s:]*:?/.exec(found)!;
+  const shown = word.length <= 40 ? word : `${word.slice(0, 37)}...`;
   return error(
     'separator',
     where,

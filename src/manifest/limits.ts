@@ -20,3 +20,6 @@ export const LIMITS = {
 } as const;
 
 export type Limits = { readonly [Name in keyof typeof LIMITS]: number };
+
+/** The pods of a whole cluster (Kubernetes, "Considerations for large clusters"). */
+export const MAX_REPLICAS = 150_000;

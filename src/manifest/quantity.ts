@@ -6,7 +6,9 @@ export interface Quantity {
   readonly format: 'BinarySI' | 'DecimalSI' | 'DecimalExponent';
 }
 
-const PARTS = /^([-+]?)([0-9]*)(?:\.([0-9]*))?([eEinumkKMGTP]*[-+]?[0-9]*)$/;
+const PARTS = /^([-+]?)([0-9]*)(?:\.([0-9]*))?((?:[eEinumkKMGTP]+[-+]?|[-+])[0-9]*|)$/;
+/** The server takes longer numbers. Here they would take seconds in each rule. */
+export const MAX_QUANTITY_LENGTH = 1000;
 const DECIMAL = ['n', 'u', 'm', '', 'k', 'M', 'G', 'T', 'P', 'E'];
 const BINARY = ['', 'Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei'];
 const ONE = 1_000_000_000n;
@@ -15,6 +17,8 @@ const WRONG_SUFFIX = "unable to parse quantity's suffix";
 
 /** The quantity, or the server's error message. */
 export function parseQuantity(text: string): Quantity | string {
+  if (text.length > MAX_QUANTITY_LENGTH)
+    return `this checker reads no quantity of more than ${MAX_QUANTITY_LENGTH} characters`;
   const match = PARTS.exec(text.trim());
   if (match === null || match[0] === '') return WRONG_FORMAT;
   // Without a digit it is 0, as in `Gi`.

@@ -1,5 +1,6 @@
 /** The kinds of Kubernetes' own API groups. Another kind in these groups must be misspelt. */
 import { edits } from './nearest';
+import { linear } from './linear';
 
 export interface Type {
   readonly apiVersion: string;
@@ -120,7 +121,7 @@ export function mistakeIn({ apiVersion, kind }: Type): Mistake | undefined {
   if (known?.includes(kind.replace(/List$/, ''))) return undefined;
   const exact = TYPES.find((type) => type.kind === kind);
   if (exact !== undefined && FORMER.includes(apiVersion)) return undefined;
-  const hasDot = /^[^/]*\..*\//.test(apiVersion);
+  const hasDot = linear(/^[^/]*\..*\//).test(apiVersion);
   if (hasDot && known === undefined) return exact && RESERVED.test(apiVersion) ? { meant: exact } : undefined;
   const meant = exact ?? nearestType(apiVersion, kind);
   if (meant !== undefined) return { meant };

@@ -21,7 +21,7 @@ export function startCommand({ command = [] }: { readonly command?: readonly str
 /** Undoes `hideFromFlux`. */
 export const withWholeLines = (script: string): string => script.replace(/\$\\\n(?=[${])/g, '$');
 
-const REFUSAL = /"Refused \(([a-z0-9-]+)\): (?:[^"\\]|\\.)*"/gs;
+const REFUSAL = /(?<!\\)"Refused \(([a-z0-9-]+)\): (?:[^"\\]|\\.)*"/gs;
 
 /** The text after these is always a message, or a part of one. */
 const REPORTER = String.raw`(?:refuse_file|postpone|RAISE(?: [A-Z]+)?) |(?:awaited|why)=|(?:sys\.exit|Interrupted)\(f?`;
@@ -33,9 +33,13 @@ const JOINT = String.raw`(?: \\\n +| |\s+\+\s+(?:[\w.]+\s+\+\s+)?)`;
 const TEXT = `(?:${QUOTED})(?:${JOINT}(?:${QUOTED}))*`;
 const OUTPUT = new RegExp(String.raw`\b(?:(${REPORTER})|(${PRINTER}))(${TEXT})( \| | >>? )?`, 'g');
 /** It begins with a capitalized word, or has several words and a full stop. Commands and SQL have neither. */
-const SENTENCE = /^.(?:[A-Z][a-z]*|ERROR:|WARNING:) | [a-z]+\b.*\.(?: |.$)/s;
+function isSentence(message: string): boolean {
+  const word = message.search(/ [a-z]+\b/);
+  return /^.(?:[A-Z][a-z]*|ERROR:|WARNING:) /s.test(message) || (word >= 0 && /\.(?: |.$)/s.test(message.slice(word)));
+}
+
 /** Variables and format specifiers, and everything after the start of a command. */
-const CODE_IN_MESSAGE = /(?:\$\(|`).*|\$\w+|\{[^}]*\}|%\w?|\+ [\w.]+/gs;
+const CODE_IN_MESSAGE = /(?:\$\(|`).*|\$\w+|\{[^{}]*\}|%\w?|\+ [\w.]+/gs;
 
 /**
  * A script without its first line, its empty lines and the words of its messages. Checksums cover only this, so a
@@ -47,7 +51,7 @@ export function withoutMessages(text: string): string {
     .replace(ORIGIN, '')
     .replace(REFUSAL, '$1')
     .replace(OUTPUT, (whole, reporter: string | undefined, printer: string, message: string, redirection?: string) => {
-      if (redirection !== undefined || (reporter === undefined && !SENTENCE.test(message))) return whole;
+      if (redirection !== undefined || (reporter === undefined && !isSentence(message))) return whole;
       return `${reporter ?? printer}<${(message.match(CODE_IN_MESSAGE) ?? []).sort().join()}>`;
     })
     .replace(/\n+/g, '\n');

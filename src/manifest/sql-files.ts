@@ -2,6 +2,7 @@
  * The names of the files of `addSqlMigration`, which synthesis and `plan` both read. A convention of a migration tool
  * applies only if the folder shows that tool, because a plain file can have any name.
  */
+import { linear } from './linear';
 
 /** The key of the ConfigMap that has a line `NAME CHECKSUM` for each file, in the order in which they run. */
 export const SQL_INDEX = '.index';
@@ -13,10 +14,10 @@ const VERSION = /^V\d+(?:[._]\d+)*(?=__|\.sql$)|^[Vv]?\d+(?:\.\d+)*/;
 export const versionPrefix = (name: string): string => VERSION.exec(name)?.[0] ?? '';
 
 /** Whether it is a versioned migration of Flyway. */
-export const isVersioned = (name: string): boolean => /^V\d[\d._]*__.*\.sql$/.test(name);
+export const isVersioned = (name: string): boolean => linear(/^V\d[\d._]*__.*\.sql$/).test(name);
 
 /** Whether it is an undo migration of Flyway, if the folder is one of Flyway. */
-export const isUndo = (name: string): boolean => /^U\d[\d._]*__.*\.sql$/.test(name);
+export const isUndo = (name: string): boolean => linear(/^U\d[\d._]*__.*\.sql$/).test(name);
 
 const DOWN_WORD = /(?<![a-z])(?:down|undo|rollback|revert|downgrade)(?![a-z])/gi;
 const UP_WORD = /(?<![a-z])(?:up|do|upgrade|deploy|migration)(?![a-z])/gi;

@@ -35,7 +35,7 @@ export function formatRefusal({ id, problem, steps }: Refusal): string {
 }
 
 /** A variable in the text of a refusal. */
-export const VARIABLE = /\$(?:[A-Za-z_]\w*|\{[^}]*\})/g;
+export const VARIABLE = /\$(?:[A-Za-z_]\w*|\{[^{}]*\})/g;
 
 /** `SILENT` for `$silent`, where the value is not known. */
 export const placeholderFor = (variable: string): string => /\w+/.exec(variable)![0].toUpperCase();

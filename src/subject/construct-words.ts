@@ -3,6 +3,7 @@ import { databaseOf } from './database';
 import type { Pods } from './pods';
 import type { Diagnostic } from '../manifest/diagnostic';
 import { isFromConstruct, podLabels, podSpec } from '../manifest/workloads';
+import { linear } from '../manifest/linear';
 
 type Written = Pick<Pods, 'manifest'>;
 
@@ -76,12 +77,12 @@ export const TRANSLATIONS: readonly Translation[] = [
   row(WORKLOAD, /write a PodDisruptionBudget with maxUnavailable: (\d+).*/g, BUDGET),
   row(WORKLOAD, /write maxUnavailable: (1).*|^add \{apiVersion: policy\/v1, .*/g, BUDGET.replace('$1', '1')),
   row(OWN, /(?:add a|limit the|change the) PodDisruptionBudget (?:with|to) maxUnavailable: (1)/g, BUDGET),
-  row(OWN, /write affinity: \{podAntiAffinity: \{required.*\}/g, 'write antiAffinity: AntiAffinity.REQUIRED'),
-  row(OWN, /write podAntiAffinity with required.*hostname/g, 'write antiAffinity: AntiAffinity.REQUIRED'),
-  row(OWN, /write affinity: \{podAntiAffinity: \{preferred.*\}/g, 'write antiAffinity: AntiAffinity.PREFERRED'),
+  row(OWN, linear(/write affinity: \{podAntiAffinity: \{required.*\}/g), 'write antiAffinity: AntiAffinity.REQUIRED'),
+  row(OWN, linear(/write podAntiAffinity with required.*hostname/g), 'write antiAffinity: AntiAffinity.REQUIRED'),
+  row(OWN, linear(/write affinity: \{podAntiAffinity: \{preferred.*\}/g), 'write antiAffinity: AntiAffinity.PREFERRED'),
   row(
     OWN,
-    /write topologySpreadConstraints: \[\{maxSkew.*\]/g,
+    linear(/write topologySpreadConstraints: \[\{maxSkew.*\]/g),
     'write topologySpreadConstraints: [{ topology: Topology.HOSTNAME }]',
   ),
   row(OWN, /write whenUnsatisfiable: ScheduleAnyway/g, 'write whenUnsatisfiable: WhenUnsatisfiable.SCHEDULE_ANYWAY'),
@@ -95,7 +96,9 @@ export const TRANSLATIONS: readonly Translation[] = [
   row(OWN, /write partition: (\d+)/g, 'write updateStrategy: UpdateStrategy.rollingUpdate({ partition: $1 })'),
   row(
     OWN,
-    /write updateStrategy: (?:\{type: RollingUpdate.*\}|RollingUpdate)|use the updateStrategy RollingUpdate, without maxUnavailable/g,
+    linear(
+      /write updateStrategy: (?:\{type: RollingUpdate.*\}|RollingUpdate)|use the updateStrategy RollingUpdate, without maxUnavailable/g,
+    ),
     'write updateStrategy: UpdateStrategy.rollingUpdate()',
   ),
   row(WORKLOAD, /publishNotReadyAddresses: true in (?:its Service|the Service [\w-]+)/g, PUBLISHED),
@@ -103,7 +106,7 @@ export const TRANSLATIONS: readonly Translation[] = [
   row(PODS, /write serviceAccountName: ([\w.-]*\w)/g, (name) => {
     return `write serviceAccount: ServiceAccount.fromServiceAccountName(chart, 'account', ${quoted(name)})`;
   }),
-  row(WORKLOAD, /write annotations: \{(\S+): ([^}]+)\} in the StatefulSet/g, (key, value) => {
+  row(WORKLOAD, linear(/write annotations: \{(\S+): ([^}]+)\} in the StatefulSet/g), (key, value) => {
     return `write metadata: { annotations: { ${quoted(key)}: ${quoted(value)} } }`;
   }),
   row(WORKLOAD, /write ordinals\.start: 0/g, 'write ordinalsStart: 0'),
@@ -129,7 +132,7 @@ export const TRANSLATIONS: readonly Translation[] = [
   row(PODS, /write runAsNonRoot: false/g, 'write ensureNonRoot: false'),
   row(
     WORKLOAD,
-    /write securityContext: \{runAsNonRoot: true.* in each of its containers/g,
+    linear(/write securityContext: \{runAsNonRoot: true.* in each of its containers/g),
     'write ensureNonRoot: true in securityContext, with a user with which the image works',
   ),
   row(PODS, /write dnsPolicy: ClusterFirst(WithHostNet)?/g, (onNode) => {
@@ -140,7 +143,7 @@ export const TRANSLATIONS: readonly Translation[] = [
     /write annotations: \{(\S+): "true"\} in the pod template/g,
     "write podMetadata: { annotations: { '$1': 'true' } }",
   ),
-  row(PODS, /write nodeSelector: \{(\S+): ([^}]+)\}/g, (key, value) => {
+  row(PODS, linear(/write nodeSelector: \{(\S+): ([^}]+)\}/g), (key, value) => {
     return `write workload.scheduling.attract(Node.labeled(NodeLabelQuery.is(${quoted(key)}, ${quoted(value)})))`;
   }),
   row(PODS, /(write|such as) image: ([^\s';,]+)/g, (words, image) => `${words} image: ${quoted(image)}`),
@@ -157,11 +160,13 @@ export const TRANSLATIONS: readonly Translation[] = [
   ),
   row(PODS, /write timeoutSeconds: (\d+)/g, 'write timeoutSeconds: Duration.seconds($1)'),
   row(PODS, /write defaultMode: 0(\d+)/g, 'write defaultMode: 0o$1'),
-  row(PODS, /env: \[\{name: ([^,]+), value: ("[^"]*"|[^}]+)\}\]/g, (name, value) =>
+  row(PODS, linear(/env: \[\{name: ([^,]+), value: ("[^"]*"|[^}]+)\}\]/g), (name, value) =>
     variable(name, `EnvValue.fromValue(${quoted(value)})`),
   ),
-  row(PODS, /env: \[\{name: (\S+), valueFrom: \{secretKeyRef: \{name: (\S+), key: ([^}]+)\}\}\}\]/g, (name, of, key) =>
-    variable(name, secretKey(of, key)),
+  row(
+    PODS,
+    linear(/env: \[\{name: (\S+), valueFrom: \{secretKeyRef: \{name: (\S+), key: ([^}]+)\}\}\}\]/g),
+    (name, of, key) => variable(name, secretKey(of, key)),
   ),
   row(PODS, /env: \[\{name: (\S+), valueFrom: \{fieldRef: \{fieldPath: metadata\.name\}\}\}\]/g, (name) =>
     variable(name, 'EnvValue.fromFieldRef(EnvFieldPaths.POD_NAME)'),
@@ -171,23 +176,27 @@ export const TRANSLATIONS: readonly Translation[] = [
     /env: \[\{name: (\S+), valueFrom: \{fieldRef: \{fieldPath: "metadata\.labels\[(\S+)\]"\}\}\}\]/g,
     (name, key) => variable(name, `EnvValue.fromFieldRef(EnvFieldPaths.POD_LABEL, { key: ${key} })`),
   ),
-  row(PODS, /\{name: (\S+), valueFrom: \{secretKeyRef: \{name: (\S+), key: ([^}]+)\}\}\} among env/g, (name, of, key) =>
-    variable(name, secretKey(of, key)),
+  row(
+    PODS,
+    linear(/\{name: (\S+), valueFrom: \{secretKeyRef: \{name: (\S+), key: ([^}]+)\}\}\} among env/g),
+    (name, of, key) => variable(name, secretKey(of, key)),
   ),
-  row(PODS, /write valueFrom: \{secretKeyRef: \{name: (\S+), key: ([^}]+)\}\}/g, (of, key) => {
+  row(PODS, linear(/write valueFrom: \{secretKeyRef: \{name: (\S+), key: ([^}]+)\}\}/g), (of, key) => {
     return `write ${secretKey(of, key)} as its value`;
   }),
-  row(PODS, /write volumes: \[\{name: shm, .*mountPath: ([^}]+)\}\]/g, (path) => {
+  row(PODS, linear(/write volumes: \[\{name: shm, .*mountPath: ([^}]+)\}\]/g), (path) => {
     const volume = "Volume.fromEmptyDir(chart, 'shm', 'shm', { medium: EmptyDirMedium.MEMORY })";
     return `write container.mount(${quoted(path)}, ${volume})`;
   }),
   row(
     WORKLOAD,
-    /(?:write volumeClaimTemplates: \[|add )\{metadata: \{name: ([^}]+)\}.*?10Gi\}+(?:\]| to volumeClaimTemplates)/g,
+    linear(
+      /(?:write volumeClaimTemplates: \[|add )\{metadata: \{name: ([^}]+)\}.*?10Gi\}+(?:\]| to volumeClaimTemplates)/g,
+    ),
     (name) => `write ${addClaim(name)}`,
   ),
-  row(WORKLOAD, /volumeMounts: \[(.*?)\]/g, mounts),
-  row(WORKLOAD, /(?:add|write) (\{name: \S+, mountPath: .*?\}) (?:to|among) volumeMounts/g, (list) => {
+  row(WORKLOAD, linear(/volumeMounts: \[(.*?)\]/g), mounts),
+  row(WORKLOAD, linear(/(?:add|write) (\{name: \S+, mountPath: .*?\}) (?:to|among) volumeMounts/g), (list) => {
     return `write ${mounts(list)}`;
   }),
 ];

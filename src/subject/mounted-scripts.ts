@@ -1,11 +1,12 @@
 /** Tells mounted scripts from configuration files, so that their code is not read as settings. */
+import { linear } from '../manifest/linear';
 
 const SHELL = /^(?:ba|da|a|k|z)?sh$/;
 const OTHER_LANGUAGE = /^(?:py|python[\d.]*|[cm]?js|node|pl|perl|rb|ruby|lua|awk|sql)$/;
 /** `<< EOF`, `<<-'EOF'`, but not `<<< text`. */
 const HERE_DOCUMENT = /(?<!<)<<-? *["'\\]?([A-Za-z_]\w*)/;
 /** A variable with a literal value, as in `cassandra-env.sh`. */
-const ASSIGNMENT = /^[A-Z][A-Z\d_]*=(?:"[^"$`]*"|'[^']*'|[^\s"'$`;(]*)\s*(?:#.*)?$/;
+const ASSIGNMENT = linear(/^[A-Z][A-Z\d_]*=(?:"[^"$`]*"|'[^']*'|[^\s"'$`;(]*)\s*(?:#.*)?$/);
 
 const lastPart = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 

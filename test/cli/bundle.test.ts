@@ -62,7 +62,7 @@ test('the files are ASCII, so that V8 reads one byte for each character', () => 
 
 test('the files have the licences of the dependencies that are in them', () => {
   const licences = texts.flatMap((text) => [...text.matchAll(/^\/\*! (\S+)$/gm)].map(([, name]) => name));
-  expect(licences).toEqual(['commander', 'js-yaml']);
+  expect(licences).toEqual(['commander', 'js-yaml', 're2js']);
 });
 
 test.each([

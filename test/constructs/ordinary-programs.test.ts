@@ -34,7 +34,7 @@ describe('the annotation of properties', () => {
     const properties = propertiesIn(manifestsOf((chart) => large(chart, 'on')));
     expect(properties.length).toBeLessThan(1000);
     expect(properties).toContain('replicas: 3');
-    expect(planned(large, 'on', 'off')).toMatch(/parameters: \(text \w+\) -> \(text \w+\)/);
+    expect(planned(large, 'on', 'off')).toContain('parameters: *** -> ***');
   });
 
   test.each(['app.db_pw', 'app.dbPw', 'app.pepper', 'app.jwt', 'app.hmac', 'app.license'])('hides %s', (name) => {

@@ -9,7 +9,7 @@ const TOP_LEVEL = ['README.md', 'API.md', 'CHANGELOG.md', 'SECURITY.md'];
 const REPOSITORY = 'https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main';
 
 /** A block or span of code, or else a relative link, with the text before its target in group 1. */
-const CODE_OR_LINK = /^ *```[^]*?^ *```$|`[^`\n]*`|(\]\(|(?:href|src|srcset)=")([^)"\s:#]+)(?=[#)"])/gm;
+const CODE_OR_LINK = /^ *```[^]*?^ *```$|`[^`\n]*`|(\]\(|(?:href|src|srcset)=")([^()"\s:#]+)(?=[#)"])/gm;
 
 export const isOnSite = (path: string): boolean => path.startsWith('docs/') || TOP_LEVEL.includes(path);
 
@@ -51,7 +51,7 @@ export function summaryOf(pages: Files): string {
     listed.push(page);
     lines.push(`${indentation}- [${title}](${pathOnSite(page)})`);
   };
-  const entries = [...pages[INDEX].matchAll(/^## (.*)|^\| \[(.*?)\]\(([^)#]+)\)/gm)];
+  const entries = [...pages[INDEX].matchAll(/^## (.*)|^\| \[([^\][]*)\]\(([^()#[]+)\)/gm)];
   const withRow = entries.flatMap(([, , , link]) => (link === undefined ? [] : posix.join('docs', link)));
   for (const [, heading, title, link] of entries) {
     if (heading !== undefined) {

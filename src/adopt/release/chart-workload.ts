@@ -7,6 +7,7 @@ import type { Container, EnvVar, PodSpec, StatefulSetSpec, Volume, VolumeMount }
 import type { Path } from '../../manifest/fields';
 import type { WrittenObject } from '../../manifest/objects';
 import { podSpec, setSpec } from '../../manifest/workloads';
+import { wholly } from '../../base/patterns';
 
 export const POD: Path = ['spec', 'template', 'spec'];
 
@@ -112,7 +113,7 @@ export class ChartWorkload {
 
   /** Marks the variables whose whole name matches. */
   public markVariables(names: RegExp, fate: Fate, words = ''): void {
-    const whole = new RegExp(`^(?:${names.source})$`);
+    const whole = wholly(names);
     this.env.forEach(({ name }, index) => {
       if (whole.test(name)) this.mark(['env', index], fate, words);
     });

@@ -5,13 +5,13 @@ import { Ledger } from './ledger';
 import { isOwnerKey, type Owner, ownerOf } from './owner';
 import { withoutDefaults } from './plain';
 import type { Release } from './release';
-import { inProse } from '../../base/format';
+import { inProse, thousands } from '../../base/format';
 import { typed } from '../../manifest/api/typed';
 import { groupedBy } from '../../manifest/grouped';
 import type { JsonObject } from '../../manifest/json';
 import { annotationsOf, labelsOf, metadataOf } from '../../manifest/metadata';
 import type { WrittenObject } from '../../manifest/objects';
-import { podSpec, rawPodTemplate } from '../../manifest/workloads';
+import { podSpec, rawPodTemplate, setSpec } from '../../manifest/workloads';
 import { ADOPTERS } from '../engines';
 import { type Adopter, CannotAdopt } from '../engines/adopter';
 
@@ -52,6 +52,7 @@ export function findRelease(input: readonly WrittenObject[], choice: Choice): Re
   const chosen = chooseSets(groups, choice.set, all);
   const [first] = chosen;
   for (const set of chosen) requireNoOwner(originals.get(set)!);
+  for (const set of groups.keys()) if (groups.get(set) === groups.get(first)) requireFewReplicas(set);
   const objects = all.filter((object) => object.namespace === first.namespace);
   const ledger = new Ledger();
   const templateOf = (set: WrittenObject): JsonObject => rawPodTemplate(originals.get(set)!.raw) ?? {};
@@ -98,6 +99,18 @@ function chooseSets(
     ? `the release ${instanceOf(firsts[0])} has ${firsts.length} groups of servers`
     : `the input has ${firsts.length} releases`;
   throw new CannotAdopt(`${count}, and each needs its own steps. Choose one with --set: ${names(firsts)}`);
+}
+
+/** The steps name each pod, in one command line. */
+export const MAX_ADOPTED_REPLICAS = 1000;
+
+function requireFewReplicas({ raw, kind, name }: WrittenObject): void {
+  const { replicas = 1 } = setSpec(raw);
+  if (replicas <= MAX_ADOPTED_REPLICAS) return;
+  throw new CannotAdopt(
+    `${kind} ${name} has ${thousands(replicas)} replicas, and adopt takes at most ${thousands(MAX_ADOPTED_REPLICAS)}. ` +
+      'Write it as a StatefulWorkload yourself, and compare both versions with plan',
+  );
 }
 
 function requireNoOwner({ raw, name }: WrittenObject): void {

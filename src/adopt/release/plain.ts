@@ -8,6 +8,7 @@ import type { ServiceSpec } from '../../manifest/api/types';
 import { isObject, type Json, type JsonObject, objectOrEmpty } from '../../manifest/json';
 import { metadataOf } from '../../manifest/metadata';
 import { parseQuantity, quantityText } from '../../manifest/quantity';
+import { linear } from '../../manifest/linear';
 
 const ADDED_METADATA = [
   'uid',
@@ -153,7 +154,7 @@ function withoutImplied(value: JsonObject, name: string): JsonObject {
   }
   if (value.imagePullPolicy === undefined) return value;
   const { image = '' } = typed(value, 'Container');
-  const isLatest = /:latest(?:@|$)/.test(image) || !/:[^/]*$/.test(image);
+  const isLatest = /:latest(?:@|$)/.test(image) || !linear(/:[^/]*$/).test(image);
   return value.imagePullPolicy === (isLatest ? 'Always' : 'IfNotPresent') ? without(value, ['imagePullPolicy']) : value;
 }
 

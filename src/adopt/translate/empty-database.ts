@@ -17,12 +17,13 @@ import { withoutOwner } from '../release/owner';
 import { without } from '../release/plain';
 import type { Release } from '../release/release';
 import { findStorage } from '../release/volumes';
+import { linear } from '../../manifest/linear';
 
 /** The longest name that leaves room for the suffixes of the construct. */
 const MAX_NAME_LENGTH = 37;
 
 export const emptyDatabaseName = ({ name: old }: ChartWorkload): string =>
-  `${old.slice(0, MAX_NAME_LENGTH - 5).replace(/-+$/, '')}-next`;
+  `${old.slice(0, MAX_NAME_LENGTH - 5).replace(linear(/-+$/), '')}-next`;
 
 export function emptyDatabase(
   release: Release,

@@ -10,6 +10,7 @@ import { imageText } from '../../report/image-text';
 import type { Core } from '../core';
 import type { Terminal } from '../output/terminal';
 import { PACKAGE_FOLDER } from '../package-folder';
+import { linear } from '../../manifest/linear';
 
 const PAGES = join(PACKAGE_FOLDER, 'docs', 'reference', 'guarantees');
 
@@ -75,14 +76,14 @@ export const MESSAGES: readonly (readonly [message: RegExp, rules: readonly stri
   [/max_map_count/i, ['hygiene/kernel-settings']],
   [/could not resize shared memory/i, ['hygiene/shared-memory']],
   [/are too open|has group or world access|accessible by owner only/i, ['hygiene/key-files']],
-  [/data directory .*has (?:invalid permissions|group or world access)/i, ['hygiene/folder-mode']],
+  [linear(/data directory .*has (?:invalid permissions|group or world access)/i), ['hygiene/folder-mode']],
   [/config file \S+ is not writable/i, ['hygiene/rewritten-files']],
   [/database is uninitialized|environment variable is empty or not set/i, ['hygiene/required-variables']],
   [/DUPLICATE_BROKER_REGISTRATION|equal (?:MySQL )?server ids/i, ['hygiene/member-id']],
-  [/changing ownership of .* not permitted|has wrong ownership/i, ['hygiene/file-share', 'hygiene/new-volume']],
+  [linear(/changing ownership of .* not permitted|has wrong ownership/i), ['hygiene/file-share', 'hygiene/new-volume']],
   [/certificate has expired/i, ['hygiene/renewed-certificates']],
   [/OOMKilled/i, ['hygiene/memory-limit']],
-  [/probe (?:failed|errored).*command.* timed out/i, ['hygiene/probe-timeout']],
+  [linear(/probe (?:failed|errored).*command.* timed out/i), ['hygiene/probe-timeout']],
   [/setting volume ownership/i, ['hygiene/volume-ownership']],
   [/any security context constraint/i, ['hygiene/openshift-user']],
   [/EvictedByVPA/i, ['hygiene/vertical-autoscaler']],
@@ -96,7 +97,7 @@ export const MESSAGES: readonly (readonly [message: RegExp, rules: readonly stri
     /waiting for first consumer|no persistent volumes available for this claim|waiting for a volume to be created/i,
     ['storage/binds'],
   ],
-  [/storageclass\S* "?[^"]*"? not found|ProvisioningFailed/i, ['hygiene/storage-class', 'storage/binds']],
+  [linear(/storageclass\S* "?[^"]*"? not found|ProvisioningFailed/i), ['hygiene/storage-class', 'storage/binds']],
   [/persistentvolumeclaim "?[^"\s]*"? (?:not found|is being deleted)/i, ['rollout/converges', 'storage/kept']],
   [
     /didn't match pod (?:anti-)?affinity|satisfy existing pods anti-affinity|pod topology spread/i,
@@ -123,7 +124,7 @@ export const MESSAGES: readonly (readonly [message: RegExp, rules: readonly stri
   [/exceeded quota|failed quota/i, ['hygiene/quota']],
   [/(?:minimum|maximum) \S+ usage per|limit to request ratio/i, ['hygiene/limit-range']],
   [
-    /serviceaccount "?[^"]*"? not found|looking up service account|no PriorityClass with name/i,
+    linear(/serviceaccount "?[^"]*"? not found|looking up service account|no PriorityClass with name/i),
     ['hygiene/named-objects'],
   ],
   [/must be no more than 63 (?:characters|bytes)/i, ['hygiene/name-length', 'rollout/admitted']],
@@ -162,7 +163,7 @@ export const MESSAGES: readonly (readonly [message: RegExp, rules: readonly stri
   ],
   // Pods that the API server refused, and resources that it does not serve.
   [
-    /FailedCreate|in StatefulSet \S+ failed|StatefulSet\S* "[^"]*" is invalid|no matches for kind/i,
+    linear(/FailedCreate|in StatefulSet \S+ failed|StatefulSet\S* "[^"]*" is invalid|no matches for kind/i),
     ['rollout/admitted'],
   ],
 ];

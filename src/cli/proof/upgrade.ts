@@ -13,9 +13,10 @@ import type { ProveInput, RunOptions } from '../../prove';
 import type { Report, SetReport } from '../../prove/report';
 import { wrap } from '../../report/format/layout';
 import { join, visible } from '../../report/format/safe';
+import { linear } from '../../manifest/linear';
 
 /** `1.33..1.37`. */
-const RANGE = /^(.+?)\.\.(.+)$/;
+const RANGE = linear(/^(.+?)\.\.(.+)$/);
 
 export const isRange = (text: string): boolean => RANGE.test(text);
 

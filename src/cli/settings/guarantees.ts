@@ -14,6 +14,7 @@ import { annotationOf, metadataOf } from '../../manifest/metadata';
 import { isNamed } from '../../manifest/named';
 import type { WrittenManifests, WrittenObject } from '../../manifest/objects';
 import { implies, readStated, type Stated } from '../../manifest/stated';
+import { linear } from '../../manifest/linear';
 
 const RULE = 'settings/guarantees';
 
@@ -71,7 +72,7 @@ export const unmatchedGuarantees = ({ guarantees = [] }: Settings, statefulSets:
 export const unappliedGuarantees = ({ guarantees = [] }: Settings, statefulSets: readonly SetName[]): Diagnostic[] =>
   guarantees.flatMap(({ set = '*', where }): Diagnostic[] => {
     const mayBeMeant = statefulSets.find(
-      (object) => !object.hasNamespace && !isNamed(object, set) && isNamed(object, set.replace(/.*\//, '')),
+      (object) => !object.hasNamespace && !isNamed(object, set) && isNamed(object, set.replace(linear(/.*\//), '')),
     );
     if (mayBeMeant === undefined) return [];
     return [

@@ -10,6 +10,7 @@ import { keepReferences } from '../toolkit/server/user-variables';
 import { refuse } from '../validation/refuse';
 import { checkSecretName, requireName } from '../validation/require';
 import { values } from '../workload/container-parts';
+import { linear } from '../../manifest/linear';
 
 /**
  * The Secret configures the remote `store`: https://rclone.org/docs/#config-file
@@ -26,7 +27,7 @@ export function transfer({ scope, props }: Servers, role: string, store: ObjectS
     );
   }
   checkSecretName(scope, 'the Secret of the object store', store.secretName);
-  const path = keepReferences(store.path.replace(/(?<=.)\/+$/, ''));
+  const path = keepReferences(store.path.replace(linear(/(.)\/+$/), '$1'));
   const secret = kplus.Secret.fromSecretName(scope, `ObjectStore-${role}`, store.secretName);
   return {
     serviceAccount: serviceAccountOf(scope, role, store),

@@ -3,6 +3,7 @@ import { JsonPatch } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { Variable } from '../render/workloads';
 import { warn } from '../validation/refuse';
+import { linear } from '../../manifest/linear';
 
 /** The `env` of a container, and the variables in it that 1.3.0 did not have. */
 interface VariableList {
@@ -25,7 +26,7 @@ interface Reading {
   readonly targets: readonly Target[];
 }
 
-const VARIABLE_PATH = /^(.*\/env\/\d+)(\/.*)?$/;
+const VARIABLE_PATH = linear(/^(.*\/env\/\d+)(\/.*)?$/);
 /** A small number, a large one, a size, and options. */
 const FORMS = [/^\d{1,2}$/, /^\d+$/, /^\d+[kmg]$/i, /^-/];
 

@@ -9,6 +9,7 @@ import { renderedWithoutEdits } from '../render/phases';
 import { Container, Pod, podSelectorOf, requirePod } from '../render/workloads';
 import { refuse, warn } from '../validation/refuse';
 import { renderContainer } from '../workload/render-container';
+import { linear } from '../../manifest/linear';
 
 /** The container with the user's image. */
 export const MIGRATE = 'migrate';
@@ -86,7 +87,7 @@ function preferNodeOf(labelSelector: kplus.k8s.LabelSelector | undefined): kplus
   return { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm }] };
 }
 
-const repositoryOf = (image = ''): string => image.replace(/(:[^/@]*)?(@.*)?$/, '');
+const repositoryOf = (image = ''): string => image.replace(linear(/(:[^/@]*)?(@.*)?$/), '');
 
 function warnOfOtherTag(application: ApiObject, containers: readonly Container[], image: string): void {
   const other = containers.find((each) => repositoryOf(each.image) === repositoryOf(image));

@@ -11,6 +11,7 @@ import {
 import { IConstruct } from 'constructs';
 import { prependResolver } from './overrides';
 import { originOf } from '../../manifest/scripts';
+import { linear } from '../../manifest/linear';
 
 const BUILT_IN = [LazyResolver, ImplicitTokenResolver, NumberStringUnionResolver];
 
@@ -50,7 +51,7 @@ export function editAndResolve(object: ApiObject, json: object, edit: (json: any
 }
 
 /** A string token of the AWS CDK or of the CDK for Terraform. */
-const TOKEN = /\$\{(?:Tf)?Token\[[^\]]+\]\}/g;
+const TOKEN = linear(/\$\{(?:Tf)?Token\[[^\]]+\]\}/g);
 export const hasToken = (text: string): boolean => text.search(TOKEN) >= 0;
 
 const DATABASES = new WeakSet<IConstruct>();

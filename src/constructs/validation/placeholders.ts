@@ -1,5 +1,5 @@
 /** `${NAME}` and `$NAME` of Flux and envsubst, `$(NAME)` of kustomize and the kubelet, and `{{ ... }}` of Helm. */
-const PLACEHOLDER = /\$\{[^}]+\}|\$[A-Za-z_]\w*|\$\([\w.-]+\)|\{\{.*?\}\}/g;
+const PLACEHOLDER = /\$\{[^{}]+\}|\$[A-Za-z_]\w*|\$\([\w.-]+\)|\{\{[^{}\n]*\}\}/g;
 
 /** Whether a tool fills in a part of this text after synthesis. */
 export function hasPlaceholder(text: string): boolean {

@@ -21,6 +21,7 @@ import { isApplied } from '../live/objects';
 import { nodeNameOf } from '../live/pod';
 import { commonStatus } from '../live/status';
 import { claimsOfPod, volumeNameOf } from '../live/storage';
+import { linear } from '../../manifest/linear';
 
 const phaseOf = (object: JsonObject): string => commonStatus(object).phase ?? '';
 const claimRefOf = (volume: JsonObject): ObjectReference => volumeSpec(volume).claimRef ?? {};
@@ -37,7 +38,7 @@ const volumesFor = ({ live }: PodContext, claim: string): readonly JsonObject[] 
 /** Reasons of events by which the binder or a provisioner reports a failure. */
 const FAILURES = ['ProvisioningFailed', 'FailedBinding', 'ProvisioningCleanupFailed', 'VolumeMismatch'];
 const DEFAULT_CLASS = 'storageclass.kubernetes.io/is-default-class';
-const NO_CLASS = /storageclass\S* "([^"]*)" not found/i;
+const NO_CLASS = linear(/storageclass\S* "([^"]*)" not found/i);
 
 export const pendingClaimsOf = (context: PodContext): JsonObject[] =>
   claimsOfPod(context).filter((object) => phaseOf(object) === 'Pending' && !isTerminating(object));

@@ -14,6 +14,7 @@ import { podSpec } from '../../manifest/workloads';
 import { isApplied } from '../live/objects';
 import { nodeNameOf } from '../live/pod';
 import { asClusterNode, isCordoned, isNodeDown, nodesReaching, nodeAffinityTerms, volumesOfPod } from '../live/storage';
+import { linear } from '../../manifest/linear';
 
 export const isPlacedAlike = (template: PodSpec, spec: PodSpec): boolean =>
   same(template.nodeSelector, spec.nodeSelector) &&
@@ -45,7 +46,7 @@ const isOpen = (node: JsonObject, spec: PodSpec): boolean =>
 export function isOpenNow(context: ExistingPod, message: string): boolean {
   const { live, pod } = context;
   const open = candidatesOf(context, message).filter((node) => isOpen(node, podSpec(pod)));
-  const cordoned = Number(/(\d+) node\(s\) were unschedulable/.exec(message)?.[1]);
+  const cordoned = Number(linear(/(\d+) node\(s\) were unschedulable/).exec(message)?.[1]);
   const isUncordoned = live.ofKind('Node').filter(({ raw }) => isCordoned(raw)).length < cordoned;
   const isComplete = live.ofKind('Node').length >= Number(/^0\/(\d+)/.exec(message)?.[1]);
   return open.some((node) => (isUncordoned && isComplete) || isApplied(live, 'Node', objectName(node)));
@@ -129,7 +130,7 @@ function byMessage(context: ExistingPod, message: string): Explained | undefined
       remedy: manualRemedy('uncordon that node when its maintenance is over'),
     };
   }
-  const taints = [...message.matchAll(/taint \{([^:}]+): ?([^}]*)\}/g)].map(([, key, value]) => ({
+  const taints = [...message.matchAll(linear(/taint \{([^:}]+): ?([^}]*)\}/g))].map(([, key, value]) => ({
     key,
     value,
     effect: '',

@@ -14,6 +14,7 @@ import { conditionOf } from '../live/status';
 import type { Evidence } from '../report';
 import { readDatabase } from '../../subject/database';
 import { databaseOfTask } from '../../subject/database/parts';
+import { linear } from '../../manifest/linear';
 
 /** The required anti-affinity of the pods that run also keeps new ones from their node, so all have to be replaced. */
 export function tooFewNodes({ workload, pod }: ExistingPod, message: string): Explained | undefined {
@@ -97,7 +98,7 @@ export function awaitedRestore(context: ExistingPod, set: string): Cause | undef
 }
 
 /** The names of the Secrets that the pod for accounts writes. */
-const GENERATED = /^(?<set>.+?)-(?:login-.+|accounts(?:-copies)?|pooler-logins|credentials)$/;
+const GENERATED = linear(/^(?<set>.+?)-(?:login-.+|accounts(?:-copies)?|pooler-logins|credentials)$/);
 
 /** Whether a Secret may be a generated one, although the input does not show its database. */
 export const looksGenerated = (secret: string): boolean => GENERATED.test(secret) && !secret.endsWith('-credentials');

@@ -21,6 +21,7 @@ import { isApplied } from '../live/objects';
 import { isOwnWorkload } from '../live/own-pods';
 import type { LiveContainer } from '../live/pod';
 import { findContainer, liveContainers, nodeNameOf } from '../live/pod';
+import { linear } from '../../manifest/linear';
 
 const HUB = 'docker.io';
 
@@ -224,7 +225,7 @@ const unreachable: Explanation = ({ pod }, container) => ({
 /** The first match wins: a message can have several codes, such as `NotFound` for another platform. */
 const EXPLANATIONS: readonly (readonly [error: RegExp, explanation: Explanation])[] = [
   [/ErrImageNeverPull/, never],
-  [/short name mode is enforcing|short-name .{0,300}did not resolve|short-name resolution enforced/, shortName],
+  [linear(/short name mode is enforcing|short-name .{0,300}did not resolve|short-name resolution enforced/), shortName],
   [/InvalidImageName/, invalid],
   [/no space left on device/, (context) => ({ ...fullDisk(context), persistsIn: undefined })],
   [/no match for platform|no matching manifest for|no image found in (?:image index|manifest list)/, otherPlatform],

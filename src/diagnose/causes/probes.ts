@@ -28,6 +28,7 @@ import { durationText, secondsIn } from '../live/time';
 import type { Workload } from '../live/workload';
 import { readyByRevision } from '../live/workload';
 import type { Evidence } from '../report';
+import { linear } from '../../manifest/linear';
 
 const PROBES = ['startupProbe', 'livenessProbe', 'readinessProbe'] as const;
 type ProbeName = (typeof PROBES)[number];
@@ -59,7 +60,7 @@ function wrongPort(
   const port = portOf(container.spec[kind] ?? {});
   const declared = container.spec.ports ?? [];
   const isDeclared = declared.some(({ containerPort, name }) => containerPort === port || name === port);
-  const isRefused = /connection refused|strconv\.Atoi|port .* not found/.test(failure?.message ?? '');
+  const isRefused = linear(/connection refused|strconv\.Atoi|port .* not found/).test(failure?.message ?? '');
   // Other containers of the pod share its ports, and an undeclared port works if the template ever did.
   const isOthers = podSpec(context.pod).containers.some((each) =>
     (each.ports ?? []).some(({ containerPort }) => containerPort === port),
@@ -89,7 +90,7 @@ function wrongPort(
 
 /** The messages of shells, `env`, `timeout`, runc and crun for a program that does not exist. */
 const NO_PROGRAM = [
-  /([^\s:]+): command not found/,
+  linear(/([^\s:]+): command not found/),
   /sh: (?:(?:line )?\d+: )?(?:exec: )?([^\s:]+): not found/,
   /exec: \\*"([^"\\]+)\\*": (?:executable file not found|stat \S+ no such file)/,
   /executable file [`']([^`']+)[`'] not found/,

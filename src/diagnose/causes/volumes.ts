@@ -23,6 +23,7 @@ import { hasEnded, liveContainers, nodeNameOf, podPhase, startOf } from '../live
 import { nodeStatus } from '../live/status';
 import { claimsOfPod, isNodeDown, volumeNameOf } from '../live/storage';
 import { durationText } from '../live/time';
+import { linear } from '../../manifest/linear';
 
 const FAILURES = ['FailedMount', 'FailedAttachVolume', 'FailedMapVolume', 'FailedCreatePodSandBox', 'NetworkNotReady'];
 
@@ -119,9 +120,9 @@ function withoutReason(context: ExistingPod, timeout: LiveEvent | undefined): Ca
 function noSandbox(context: ExistingPod, { message }: LiveEvent): Explained {
   const node = nodeNameOf(context.pod) || 'its node';
   if (/no space left on device/.test(message)) return fullDisk(context);
-  const lacksAddress = /assign an IP|no IP addresses|allocate for range|IP address.*(?:exhaust|available)/i.test(
-    message,
-  );
+  const lacksAddress = linear(
+    /assign an IP|no IP addresses|allocate for range|IP address.*(?:exhaust|available)/i,
+  ).test(message);
   return {
     id: 'network',
     which: lacksAddress

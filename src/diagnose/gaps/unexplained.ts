@@ -27,6 +27,7 @@ import type { PastedLine } from '../live/pasted-line';
 import { isTrouble } from '../messages/trouble';
 import type { Evidence, Unread, WorkloadDiagnosis } from '../report';
 import { TROUBLED } from '../report';
+import { linear } from '../../manifest/linear';
 
 interface Quotation extends Evidence {
   readonly where: Location;
@@ -123,7 +124,8 @@ function troubledIn(diagnosed: readonly Diagnosed[]): IsTroubled {
       ])
       .map(objectKey),
   );
-  return (about) => keys.has(objectKey(workloadOfEvent(about))) || keys.has(objectKey(about).replace(/\d+$/, ''));
+  return (about) =>
+    keys.has(objectKey(workloadOfEvent(about))) || keys.has(objectKey(about).replace(linear(/\d+$/), ''));
 }
 
 const warnings = (live: LiveObjects, isTroubled: IsTroubled): Quotation[] =>

@@ -7,6 +7,7 @@ import { groupedBy } from '../../manifest/grouped';
 import type { JsonObject } from '../../manifest/json';
 import type { WrittenObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
+import { linear } from '../../manifest/linear';
 
 /** Names an object. */
 export interface Named {
@@ -52,7 +53,7 @@ export function eventOf({ raw, namespace }: WrittenObject): LiveEvent {
     message,
     about: { kind: regarding.kind ?? '', name: regarding.name ?? '', namespace },
     uid: regarding.uid ?? '',
-    container: /\{(.+)\}$/.exec(regarding.fieldPath ?? '')?.[1] ?? restarted ?? killed ?? '',
+    container: linear(/\{(.+)\}$/).exec(regarding.fieldPath ?? '')?.[1] ?? restarted ?? killed ?? '',
     last: Math.max(0, ...times.map(secondsIn).filter(Number.isFinite)),
   };
 }

@@ -1,8 +1,9 @@
 /** The errors of kubectl for the kinds that a user may not list. It still prints the objects of all other kinds. */
 import type { PastedLine } from './pasted-line';
+import { linear } from '../../manifest/linear';
 
 /** The API server's answer to a user without the RBAC permission. */
-const FORBIDDEN = /\(Forbidden\): .{0,600} cannot list resource "([a-z]+)"/;
+const FORBIDDEN = linear(/\(Forbidden\): .{0,600} cannot list resource "([a-z]+)"/);
 
 export const forbiddenResource = ({ text }: PastedLine): string | undefined => FORBIDDEN.exec(text)?.[1];
 

@@ -13,6 +13,7 @@ import { LOG_LINES } from './server-logs';
 import { kubectl } from '../../advice/kubectl';
 import { GUARDS_SINCE, RELEASE } from '../../manifest/guards/names';
 import { WATCH_NAME } from '../../manifest/guards/objects';
+import { linear } from '../../manifest/linear';
 
 type MessageDiagnosis = Findings & Partial<Pick<WorkloadDiagnosis, 'kind' | 'name'>>;
 
@@ -39,8 +40,9 @@ const MESSAGES: readonly Message[] = [
     },
   },
   {
-    pattern:
+    pattern: linear(
       /deletion protection: ([\w.-]+) .{0,500}?kubectl annotate (pvc|serviceaccount) (\w[\w.-]*) \S+ -n (\w[\w-]*)/,
+    ),
     answer: ([, name, kind, released, namespace]) =>
       protectedObject(name, kubectl({ namespace }, ['annotate', kind, released, RELEASE])),
   },
@@ -54,12 +56,13 @@ const MESSAGES: readonly Message[] = [
     answer: ([, project]) => policiesNotPermitted(project),
   },
   {
-    pattern:
+    pattern: linear(
       /[Cc]luster level ValidatingAdmissionPolicy(?:Binding)? .{0,300}can ?not be managed when in namespaced mode/,
+    ),
     answer: () => policiesNotPermitted(),
   },
   {
-    pattern: /(?<![\w:])(?:resource )?[\w.]*:(\w+) is not permitted in project ([\w.-]*\w)/,
+    pattern: /(?<![\w:.])(?:resource )?[\w.]*:(\w+) is not permitted in project ([\w.-]*\w)/,
     answer: ([, kind, project]) => ({
       state: 'STUCK',
       what: `is not synced, because the Argo CD project ${project} does not permit the kind ${kind}`,
@@ -98,22 +101,24 @@ const MESSAGES: readonly Message[] = [
     }),
   })),
   {
-    pattern: /StatefulSet(?:\.apps)? \\?"([^"\\]+)\\?" is invalid: .*updates to statefulset spec for fields other than/,
+    pattern: linear(
+      /StatefulSet(?:\.apps)? \\?"([^"\\]+)\\?" is invalid: .*updates to statefulset spec for fields other than/,
+    ),
     answer: ([, name], namespace) => ({ kind: 'StatefulSet', name, ...refusedSet(name, namespace) }),
   },
   {
-    pattern: /StatefulSet(?:\.apps)? \\?"([^"\\]+)\\?" is invalid: \[?([\w.[\]]+): .*field is immutable/,
+    pattern: linear(/StatefulSet(?:\.apps)? \\?"([^"\\]+)\\?" is invalid: \[?([\w.[\]]+): .*field is immutable/),
     answer: ([, name, field], namespace) => ({ kind: 'StatefulSet', name, ...refusedSet(name, namespace, field) }),
   },
   {
     pattern: inSequence(
       /(?:persistentvolumeclaims|PersistentVolumeClaim) \\?"([^"\\]+)\\?" is (?:forbidden|invalid): /,
-      /.*(?:can be resized|less than|is immutable)/,
+      linear(/.*(?:can be resized|less than|is immutable)/),
     ),
     answer: ([, name], _, object) => ({ kind: 'PersistentVolumeClaim', name, ...refusedClaim(object) }),
   },
   {
-    pattern: /update Pod (\S+) in StatefulSet (\S+) failed error: .*pod updates may not change fields/,
+    pattern: linear(/update Pod (\S+) in StatefulSet (\S+) failed error: .*pod updates may not change fields/),
     answer: ([, pod, name]) => ({
       kind: 'StatefulSet',
       name,
@@ -127,13 +132,13 @@ const MESSAGES: readonly Message[] = [
   },
   {
     pattern: inSequence(
-      /\b([A-Z]\w+)(?:\.[\w.]+)? \\?"([^"\\]+)\\?" is invalid: \[?([\w.[\]]+): /,
-      /.*(?:is immutable|may not change|updates to \w+ are forbidden)/,
+      linear(/\b([A-Z]\w+)(?:\.[\w.]+)? \\?"([^"\\]+)\\?" is invalid: \[?([\w.[\]]+): /),
+      linear(/.*(?:is immutable|may not change|updates to \w+ are forbidden)/),
     ),
     answer: ([, kind, name, field], _, object) => ({ kind, name, ...refusedObject(kind, field, object) }),
   },
   {
-    pattern: /\b([A-Z]\w+)(?:\.[\w.]+)? \\?"([^"\\]+)\\?" is invalid: \[?([\w.[\]/-]+): [A-Z]/,
+    pattern: linear(/\b([A-Z]\w+)(?:\.[\w.]+)? \\?"([^"\\]+)\\?" is invalid: \[?([\w.[\]/-]+): [A-Z]/),
     answer: ([, kind, name, field]) => ({
       kind,
       name,
@@ -203,7 +208,7 @@ const MESSAGES: readonly Message[] = [
     }),
   },
   {
-    pattern: /evicting pods?\/\\?"([^"\\]+)\\?".*violate the pod's disruption budget/,
+    pattern: linear(/evicting pods?\/\\?"([^"\\]+)\\?".*violate the pod's disruption budget/),
     explainedBy: [...TROUBLED, 'HELD', 'MOVES'],
     answer: ([, name]) => ({
       kind: 'Pod',

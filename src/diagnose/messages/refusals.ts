@@ -1,6 +1,7 @@
 /** Answers to the API server's refusals of an update, from the field that the message or its difference names. */
 import { kubectl } from '../../advice/kubectl';
 import type { Findings } from '../report';
+import { linear } from '../../manifest/linear';
 
 /** A field with a line in the difference. A value is absent if its line is, or if it has several. */
 interface Change {
@@ -20,8 +21,8 @@ const TOKEN =
 function changesIn(message: string): Change[] {
   const difference = /(?:core\.\w+\{|@@ ).*/s.exec(message)?.[0] ?? '';
   const plain = difference
-    .replace(/\\+(?:[nt]|u00a0)/g, ' ')
-    .replace(/\\+"/g, '"')
+    .replace(linear(/\\+(?:[nt]|u00a0)/g), ' ')
+    .replace(linear(/\\+"/g), '"')
     .replace(/@@.*?@@/g, '');
   const changes = new Map<string, Change>();
   let enclosing: string | undefined;

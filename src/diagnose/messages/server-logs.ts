@@ -2,6 +2,7 @@
 import { anyOf } from '../../base/patterns';
 import { ENGINES } from '../../images/servers';
 import type { Sentence } from '../../manifest/diagnostic';
+import { linear } from '../../manifest/linear';
 
 /** The words of PostgreSQL, MySQL and MariaDB, Valkey, MongoDB, the search engines, Kafka and etcd. */
 export const WRONG_SETTING = new RegExp(
@@ -142,7 +143,7 @@ export const LOG_LINES: readonly LogLine[] = [
   },
   {
     // The flag S marks a replica: https://valkey.io/commands/client-list/
-    pattern: /flags=S .{0,600}overcoming of output buffer limits/,
+    pattern: linear(/flags=S .{0,600}overcoming of output buffer limits/),
     which: 'whose server drops a replica, because the writes overflow its buffer',
     remedy: 'raise client-output-buffer-limit for replicas, and leave memory for it',
   },

@@ -60,6 +60,7 @@ function podsOf(set: LiveSet): string[] {
 
 /** @returns undefined if the set has more pods than the model holds */
 export function modelOf(set: LiveSet): Model | undefined {
+  if (set.subject.replicas > f.MAX_SLOTS) return undefined;
   const pods = podsOf(set);
   if (pods.length > f.MAX_SLOTS) return undefined;
   const { problem: posed } = set.subject;

@@ -71,10 +71,11 @@ const valuesOf = (problem: Problem): { readonly [name: string]: boolean | number
 /** Replaces the values at the head of the module. A comment behind a value keeps its column. */
 export function withConstants(module: string, problem: Problem): string {
   const values = valuesOf(problem);
-  return module.replace(/^(\w+) == .*?( *\\\*.*)?$/gm, (line, name: string, comment?: string) => {
+  return module.replace(/^(\w+) == .*/gm, (line, name: string) => {
     if (!(name in values)) return line;
     const value = values[name];
     const definition = `${name} == ${typeof value === 'boolean' ? String(value).toUpperCase() : value}`;
-    return comment === undefined ? definition : `${definition.padEnd(line.indexOf('\\*') - 1)} ${comment.trim()}`;
+    const comment = line.indexOf('\\*');
+    return comment < 0 ? definition : `${definition.padEnd(comment - 1)} ${line.slice(comment).trim()}`;
   });
 }

@@ -4,6 +4,7 @@ import { RequestError } from '../../base/request';
 import { NO_REDUCTIONS, PLAIN } from '../../cluster/reductions';
 import type { Exportable, Exported } from '../exporter';
 import { RECREATE, refuse, type Uncovered } from '../refuse';
+import { linear } from '../../manifest/linear';
 
 const UNCOVERED: readonly Uncovered[] = [
   [
@@ -75,7 +76,7 @@ const RESERVED = new Set(
 
 /** A module has the name of its file, so a RequestError refuses names that TLA+ does not accept. */
 function checkModuleName(name: string): void {
-  if (!/^[A-Za-z0-9_]*[A-Za-z][A-Za-z0-9_]*$/.test(name) || /^(WF|SF)_/.test(name) || RESERVED.has(name)) {
+  if (!linear(/^[A-Za-z0-9_]*[A-Za-z][A-Za-z0-9_]*$/).test(name) || /^(WF|SF)_/.test(name) || RESERVED.has(name)) {
     throw new RequestError(
       `a TLA+ module has the name of its file, and ${JSON.stringify(name)} is not a valid name: use letters, digits and _ before .tla, and no reserved word of TLA+`,
     );

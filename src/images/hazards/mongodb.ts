@@ -3,6 +3,7 @@ import { type Hazard, type HazardTable, isLimitBelow, matches, needing, unless }
 import { isObject, type Json } from '../../manifest/json';
 import { yamlValue } from '../../manifest/yaml';
 import type { Assignment } from '../parameters/dialect';
+import { linear } from '../../manifest/linear';
 
 const [isTrue, isFalse] = [matches(/^(true|1)$/), matches(/^(false|0)$/)];
 
@@ -29,7 +30,7 @@ const SERVER: readonly Hazard[] = [
   },
   {
     names: 'storage.wiredTiger.engineConfig.configString',
-    when: matches(/log=\([^)]*enabled=false|checkpoint_sync=false|method=none/),
+    when: matches(linear(/log=\([^)]*enabled=false|checkpoint_sync=false|method=none/)),
     harm: 'the files are not synced, so a power cut loses acknowledged writes',
   },
   {

@@ -12,10 +12,11 @@ import {
 } from './dialect';
 import type { Parameter } from './table';
 import type { Settings } from '../settings';
+import { linear } from '../../manifest/linear';
 
 const BYTES = new Map(Object.entries({ B: 1, kB: 2 ** 10, MB: 2 ** 20, GB: 2 ** 30, TB: 2 ** 40 }));
 const MICROSECONDS = new Map(Object.entries({ us: 1, ms: 1e3, s: 1e6, min: 60e6, h: 3600e6, d: 86400e6 }));
-const QUANTITY = /^([+-]?(?:0x[\da-f]+|(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?))\s*([a-z]*)$/i;
+const QUANTITY = linear(/^([+-]?(?:0x[\da-f]+|(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?))\s*([a-z]*)$/i);
 
 /** A value may be any beginning of these that is not ambiguous. */
 const BOOLEANS = ['on', 'off', 'true', 'false', 'yes', 'no', '1', '0'];

@@ -2,18 +2,21 @@
 import { bitnami } from './bitnami';
 import { READY_SELF } from '../../cluster/problem';
 import type { Engine } from '../engine';
+import { linear } from '../../manifest/linear';
 
 const DECOMMISSION = 'nodetool decommission on each, one by one';
 const DOCKER = 'github.com/docker-library/cassandra';
 
 const RING = {
   source: `${DOCKER}: EXPOSE`,
-  probes: [{ matches: /\bnodetool\b[^]*\b(status|info)\b/, model: READY_SELF, why: 'it asks for its own state' }],
+  probes: [
+    { matches: linear(/\bnodetool\b[^]*\b(status|info)\b/), model: READY_SELF, why: 'it asks for its own state' },
+  ],
   keepsData: true,
   clientPorts: { client: 9042 },
   memberPorts: { internode: 7000, encryptedInternode: 7001 },
   leave: DECOMMISSION,
-  leaveCommand: /nodetool\b[^;&|]*\bdecommission/,
+  leaveCommand: linear(/nodetool\b[^;&|]*\bdecommission/),
   moveData: DECOMMISSION,
   lastingSettings: [
     {

@@ -4,6 +4,7 @@ import { READY_MAJORITY, READY_SELF } from '../../cluster/problem';
 import type { Engine, LastingSetting } from '../engine';
 import { ALWAYS } from '../fact';
 import type { WrittenFolder } from '../image';
+import { linear } from '../../manifest/linear';
 
 const ALL_AT_ONCE = 'scale the StatefulSet to 0, merge, and scale it up again, so that all members restart together';
 const ROLES = '^(?:node\\.roles|(?:ELASTICSEARCH|OPENSEARCH)_NODE_ROLES)=';
@@ -31,13 +32,13 @@ const COMMON = {
   ],
   probes: [
     {
-      matches: /_cluster\/health\S*wait_for_status=/,
+      matches: linear(/_cluster\/health\S*wait_for_status=/),
       checksAnswer: true,
       model: READY_MAJORITY,
       why: 'without an elected master the status is red',
     },
     {
-      matches: /_cluster\/health\S*\blocal=true\b/,
+      matches: linear(/_cluster\/health\S*\blocal=true\b/),
       model: READY_SELF,
       why: 'with local=true the node answers by itself',
     },

@@ -2,6 +2,7 @@ import { bitnami } from './bitnami';
 import { READY_MAJORITY, READY_SELF } from '../../cluster/problem';
 import type { Engine } from '../engine';
 import { ALWAYS } from '../fact';
+import { linear } from '../../manifest/linear';
 
 const SILENT = 'the client port answers nothing before a majority has formed';
 const MOVED_BY = ['--data-dir', 'data-dir', 'ETCD_DATA_DIR'];
@@ -18,18 +19,23 @@ export const ETCD: Engine = {
   memberPorts: { peer: 2380 },
   probes: [
     {
-      matches: /:2379(\/livez\S*|\/readyz(?:\/|\S*exclude=)\S*|\/health\?\S*serializable=true)/,
+      matches: linear(/:2379(\/livez\S*|\/readyz(?:\/|\S*exclude=)\S*|\/health\?\S*serializable=true)/),
       model: READY_MAJORITY,
       why: SILENT,
     },
     {
-      matches: /\/(?:readyz\S*exclude=linearizable_read|readyz\/(?!linearizable_read)\w+|health\?\S*serializable=true)/,
+      matches: linear(/\/(?:readyz\S*exclude=linearizable_read|health\?\S*serializable=true)/),
+      model: READY_SELF,
+      why: 'it is answered without a leader',
+    },
+    {
+      matches: /\/readyz\/(?!linearizable_read)\w+/,
       model: READY_SELF,
       why: 'it is answered without a leader',
     },
     { matches: /\/(?:readyz|health)(?![\w-])\S*/, checksAnswer: true, model: READY_MAJORITY, why: 'it needs a leader' },
     { matches: /:2379(\/\S*)|^(grpc 2379)$|\b(endpoint status)\b/, model: READY_MAJORITY, why: SILENT },
-    { matches: /\bendpoint(?: --?\S+)* health\b/, model: READY_MAJORITY, why: 'it needs a leader' },
+    { matches: linear(/\bendpoint(?: -\S+)* health\b/), model: READY_MAJORITY, why: 'it needs a leader' },
     {
       matches: /\/opt\/bitnami\/scripts\/(etcd\/healthcheck\.sh)/,
       model: READY_MAJORITY,
@@ -65,7 +71,7 @@ export const ETCD: Engine = {
   ],
   keepsData: true,
   leave: 'etcdctl member remove, one by one',
-  leaveCommand: /etcdctl\b[^;&|]*\bmember remove/,
+  leaveCommand: linear(/etcdctl\b[^;&|]*\bmember remove/),
   upgrades: {
     formatParts: { 0: 2 },
     up: {

@@ -3,6 +3,7 @@ import { READY_MAJORITY } from '../../cluster/problem';
 import type { Engine } from '../engine';
 import { ALWAYS } from '../fact';
 import type { Amd64Only } from '../image';
+import { linear } from '../../manifest/linear';
 
 /** strimzi/strimzi-kafka-operator#1307 */
 const NOT_A_TOPIC = { why: 'Kafka ends at a directory that is not one of a topic' };
@@ -60,7 +61,10 @@ export const KAFKA: Engine = {
     {
       settings: namesOf('offsets.topic.replication.factor'),
       // The file that comes with Kafka says 1. These images write their own from the variables.
-      unset: { value: 3, if: /^\S*(?:apache\/kafka|\/cp-)[^]*\nKAFKA_(?:PROCESS_ROLES=.*broker|ZOOKEEPER_CONNECT=)/ },
+      unset: {
+        value: 3,
+        if: linear(/^\S*(?:apache\/kafka|\/cp-)[^]*\nKAFKA_(?:PROCESS_ROLES=.*broker|ZOOKEEPER_CONNECT=)/),
+      },
       why: 'the topic of the offsets cannot be created, so no consumer group works',
     },
     { settings: namesOf('transaction.state.log.replication.factor'), why: 'no transaction can begin' },

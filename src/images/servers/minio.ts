@@ -2,6 +2,7 @@ import { bitnami } from './bitnami';
 import { READY_MAJORITY, READY_SELF } from '../../cluster/problem';
 import type { Engine } from '../engine';
 import { ALWAYS } from '../fact';
+import { linear } from '../../manifest/linear';
 
 export const MINIO: Engine = {
   name: 'minio',
@@ -38,7 +39,11 @@ export const MINIO: Engine = {
       example: 'quay.io/minio/minio:RELEASE.2024-08-29T01-40-52Z',
       source: 'docs.min.io, minio server: the directories are its arguments',
       folders: [
-        { path: '', movedBy: ['MINIO_VOLUMES'], argument: /\bserver\s+(?:--\S+\s+)*(?:https?:\/\/[^/\s]+)?(\/\S+)/ },
+        {
+          path: '',
+          movedBy: ['MINIO_VOLUMES'],
+          argument: linear(/\bserver\s+(?:--\S+\s+)*(?:https?:\/\/[^/\s]+)?(\/\S+)/),
+        },
       ],
     },
   ],

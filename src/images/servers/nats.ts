@@ -1,6 +1,7 @@
 import { READY_MAJORITY, READY_SELF } from '../../cluster/problem';
 import type { Engine } from '../engine';
 import { ALWAYS } from '../fact';
+import { linear } from '../../manifest/linear';
 
 export const NATS: Engine = {
   name: 'nats',
@@ -21,14 +22,14 @@ export const NATS: Engine = {
   ],
   probes: [
     {
-      matches: /\/healthz\?\S*js-server-only=(?:true|1)\b/,
+      matches: linear(/\/healthz\?\S*js-server-only=(?:true|1)\b/),
       image: /:v?2\.(?:\d|10)\b/,
       checksAnswer: true,
       model: READY_MAJORITY,
       why: 'before 2.11 that too needs the meta leader of JetStream',
     },
     {
-      matches: /\/healthz\?\S*js-(?:server-only|enabled-only|enabled)=(?:true|1)\b/,
+      matches: linear(/\/healthz\?\S*js-(?:server-only|enabled-only|enabled)=(?:true|1)\b/),
       model: READY_SELF,
       why: 'it does not ask for the meta leader',
     },

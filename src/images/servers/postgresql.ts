@@ -2,6 +2,7 @@ import { bitnami, passwordOfBitnami } from './bitnami';
 import type { Engine } from '../engine';
 import { ALWAYS } from '../fact';
 import type { ImageFacts } from '../image';
+import { linear } from '../../manifest/linear';
 
 const MOVED_BY = ['-D', 'data_directory', 'PGDATA'];
 const DOCKER = 'github.com/docker-library/postgres';
@@ -17,7 +18,7 @@ const OFFICIAL: ImageFacts = {
   configuredBy: /config[_-]file/,
   wantsEmpty: { why: 'initdb refuses a directory that is not empty', variable: 'PGDATA' },
   privateFolder: {
-    startedBy: /(?:^|[;&]|\s-\w*c|\bexec|\bgosu \S+)\s*(?:\S*\/bin\/)?(?:postgres(?:\s|$)|pg_ctl\s)/m,
+    startedBy: linear(/(?:^|[\r\n;&]|\s-\w*c|\bexec|\bgosu \S+)\s*(?:\S*\/bin\/)?(?:postgres(?:\s|$)|pg_ctl\s)/),
     error: 'data directory has invalid permissions',
     source: 'src/backend/utils/init/miscinit.c: checkDataDir; docker-entrypoint.sh: docker_create_db_directories',
   },

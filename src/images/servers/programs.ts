@@ -2,6 +2,7 @@
 import { READY_MAJORITY } from '../../cluster/problem';
 import type { Engine } from '../engine';
 import { ALWAYS } from '../fact';
+import { linear } from '../../manifest/linear';
 
 /** For `replicates`: the free edition always runs as a single server. */
 const ENTERPRISE_ONLY = /enterprise|datacenter/i;
@@ -332,7 +333,7 @@ export const PROGRAMS: readonly Engine[] = [
     leavesFreely: true,
     keepsData: true,
     // An agent passes its samples on.
-    withoutData: /--agent\b|--enable-feature[= ]\S*\bagent\b/,
+    withoutData: linear(/--agent\b|--enable-feature[= ]\S*\bagent\b/),
     onFileShares: {
       why: 'its storage needs a POSIX file system, and may become corrupt beyond repair on another',
       source: 'github.com/prometheus/prometheus, docs/storage.md: NFS, including EFS, is not supported',

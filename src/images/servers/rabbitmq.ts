@@ -2,6 +2,7 @@ import { bitnami } from './bitnami';
 import { READY_PEERS, READY_SELF } from '../../cluster/problem';
 import type { Engine } from '../engine';
 import { ALWAYS } from '../fact';
+import { linear } from '../../manifest/linear';
 
 const BOOTED = 'it needs a node that has booted, and that waits for those that ran when it stopped';
 const MOVED_BY = ['RABBITMQ_MNESIA_DIR', 'RABBITMQ_MNESIA_BASE'];
@@ -33,7 +34,7 @@ export const RABBITMQ: Engine = {
     },
     { matches: /\/api\/health\/checks\/[\w-]+/, checksAnswer: true, model: READY_PEERS, why: BOOTED },
     {
-      matches: /\brabbitmq-diagnostics\b[^]*\b(ping)\b/,
+      matches: linear(/\brabbitmq-diagnostics\b[^]*\b(ping)\b/),
       model: READY_SELF,
       why: 'a node that waits for its peers answers it',
     },
@@ -49,7 +50,7 @@ export const RABBITMQ: Engine = {
   },
   preconditions: [
     {
-      if: /^RABBITMQ_NODENAME=.*@.*\./m,
+      if: linear(/(?:^|[\r\n])RABBITMQ_NODENAME=.*@.*\./),
       unless: /USE_LONGNAME/,
       effect: 'has a node name with a domain, and expects a short one',
       why: 'Erlang refuses a host name with dots unless the node uses long names',
@@ -59,7 +60,7 @@ export const RABBITMQ: Engine = {
   ],
   keepsData: true,
   leave: 'rabbitmqctl forget_cluster_node once each is stopped, and shrink their quorum queues',
-  leaveCommand: /rabbitmqctl\b[^;&|]*\b(?:forget_cluster_node|reset|force_reset)/,
+  leaveCommand: linear(/rabbitmqctl\b[^;&|]*\b(?:forget_cluster_node|reset|force_reset)/),
   upgrades: {
     formatParts: { 0: 2 },
     up: {

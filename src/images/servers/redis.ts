@@ -4,6 +4,7 @@ import { READY_MAJORITY, READY_ORDINAL_0 } from '../../cluster/problem';
 import type { Engine, ProbeRow } from '../engine';
 import { ALWAYS } from '../fact';
 import type { VersionFacts } from '../image';
+import { linear } from '../../manifest/linear';
 
 const RESHARD = 'redis-cli --cluster reshard and del-node, one by one';
 
@@ -90,7 +91,7 @@ export const REDIS_CLUSTER: Engine = {
     file: 'nodes.conf',
     repair: 'CLUSTER MEET',
     // Bitnami's entry point replaces the old addresses in that file, as some start scripts do for each member.
-    unless: /cluster\W+meet|bitnami\w*\/(?:redis|valkey)-cluster/i,
+    unless: linear(/cluster\W+meet|bitnami\w*\/(?:redis|valkey)-cluster/i),
     source: 'valkey-io/valkey-operator#275; bitnami/bitnami-docker-redis#146',
   },
   // The port for clients plus 10000.
@@ -103,7 +104,7 @@ export const REDIS_CLUSTER: Engine = {
   },
   probes: [CLUSTER_STATE],
   leave: RESHARD,
-  leaveCommand: /redis-cli\b[^;&|]*\b(?:del-node|cluster forget)/,
+  leaveCommand: linear(/redis-cli\b[^;&|]*\b(?:del-node|cluster forget)/),
   moveData: RESHARD,
 };
 

@@ -3,6 +3,7 @@ import { CONFLUENT_ON_ARM } from './kafka';
 import { READY_MAJORITY, READY_SELF } from '../../cluster/problem';
 import type { Engine, ProbeRow } from '../engine';
 import { ALWAYS } from '../fact';
+import { linear } from '../../manifest/linear';
 
 const SERVING = 'it needs a leader';
 const LOG = 'its transaction log, without which the last changes are gone,';
@@ -10,7 +11,9 @@ const DOCKER = 'github.com/31z4/zookeeper-docker, 3.9.4';
 
 export const FOUR_LETTERS: readonly ProbeRow[] = [
   {
-    matches: /(?:\b(?:echo|printf)(?: -\w+)*|FourLetterWordMain \S+ \S+|<<<)\s+["']?(srvr|stat|mntr|isro|cons|dump)\b/,
+    matches: linear(
+      /(?:\b(?:echo|printf)(?: -\w+)*|FourLetterWordMain \S+ \S+|<<<)\s+["']?(srvr|stat|mntr|isro|cons|dump)\b/,
+    ),
     checksAnswer: true,
     model: READY_MAJORITY,
     why: SERVING,
@@ -51,10 +54,10 @@ export const ZOOKEEPER: Engine = {
     list: /4lw[._]commands[._]whitelist *= *(.*)/i,
     unset: [
       { image: /^(?:docker\.io\/)?(?:library\/)?zookeeper:3\.[5-9]|\/cp-zookeeper:(?:5\.[45]|[67])/, value: 'srvr' },
-      { image: /bitnami\w*\/zookeeper:/, value: 'srvr, mntr' },
+      { image: linear(/bitnami\w*\/zookeeper:/), value: 'srvr, mntr' },
     ],
     always: 'srvr',
-    askedBy: /\b(?:echo|printf)(?: -\w+)* +["']?(ruok|stat|mntr|conf|cons|envi)\b[^]*(?:\bgrep\b|imok)/,
+    askedBy: linear(/\b(?:echo|printf)(?: -\w+)* +["']?(ruok|stat|mntr|conf|cons|envi)\b[^]*(?:\bgrep\b|imok)/),
     source: 'FourLetterCommands.java: isEnabled; confluentinc/cp-helm-charts#405',
   },
   keepsData: true,

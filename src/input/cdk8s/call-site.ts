@@ -5,8 +5,9 @@ import type { ProgramLine } from '../../manifest/diagnostic';
 import { diskFrom } from '../disk';
 import { realPath } from '../real-path';
 import { withSlashes } from '../units/paths';
+import { linear } from '../../manifest/linear';
 
-const FRAME = /^\s*at (?:.*? \()?(.+):(\d+):(\d+)\)?$/;
+const FRAME = linear(/^\s*at (?:.*? \()?(.+):(\d+):(\d+)\)?$/);
 const OF_PACKAGES = /^node:|[\\/]node_modules[\\/]/;
 /** A program in another language calls the constructs through jsii, and has no frame. */
 const OF_JSII = /\bKernel(?:Host)?\b/;

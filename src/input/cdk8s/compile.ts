@@ -4,6 +4,7 @@ import { dirname, join, relative, sep } from 'path';
 import { type App, dependenciesOf, PACKAGE, packageIn } from './apps';
 import type { NpmPackage } from '../../manifest/api/types';
 import { isInside } from '../real-path';
+import { linear } from '../../manifest/linear';
 
 /** A script of a package.json that compiles the package. */
 export interface Compilation {
@@ -26,7 +27,7 @@ export function compilationsFor({ folder, command }: App, tree: string): Compila
     const script = (['compile', 'build'] as const).find((name) => npmPackage.scripts?.[name] !== undefined);
     if (!isCompiled && script !== undefined) found.set(at, { folder: at, command: `npm run ${script}` });
   };
-  const [, started] = /\bnode\s+(?:-\S+\s+)*([^\s-]\S*)/.exec(command) ?? [];
+  const [, started] = linear(/\bnode\s+(?:-\S+\s+)*([^\s-]\S*)/).exec(command) ?? [];
   visit(folder, started === undefined || isThere(join(tree, folder), started));
   return [...found.values()];
 }

@@ -5,6 +5,7 @@ import { diskFrom } from '../disk';
 import { CREDENTIALS } from '../fetch/credentials';
 import { GROUP_FILE } from '../temporary-folder';
 import { maskText } from '../../manifest/secrets/free-text';
+import { linear } from '../../manifest/linear';
 
 /** A large TypeScript app takes a minute on a slow machine. */
 const SECONDS = 300;
@@ -112,7 +113,7 @@ function errorIn(output: string, tree: string): string | undefined {
     .filter((line) => line !== '');
   return (
     lines.find((line) => /\berror TS\d+:/.test(line)) ??
-    lines.filter((line) => /^(?:[\w.]*(?:Error|Exception)|npm error)\b.*:/.test(line)).at(-1) ??
+    lines.filter((line) => linear(/^(?:[\w.]*(?:Error|Exception)|npm error)\b.*:/).test(line)).at(-1) ??
     lines.find((line) => /^(?:error|panic): /.test(line)) ??
     lines.at(-1)
   );

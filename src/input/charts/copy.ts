@@ -7,6 +7,7 @@ import type { Copy, Gap } from '../units/repository-files';
 import { typed } from '../../manifest/api/typed';
 import type { ChartDependency, ChartFile } from '../../manifest/api/types';
 import type { ChartSource } from '../fetch/source';
+import { linear } from '../../manifest/linear';
 
 /** The files that list dependencies, each with its lock file. The second pair is of charts of apiVersion v1. */
 export const DEPENDENCY_FILES = [
@@ -96,7 +97,7 @@ export function wholeChart(root: string, reader: Reader): WholeChart {
 
 /** Tests whether a dependency is in the folder `charts`, packed or not. */
 function vendoredIn(folder: string, own: readonly string[], { objectsAt }: Reader): (name: string) => boolean {
-  const packed = own.flatMap((path) => /^charts\/([^/]+?)-v?\d+\.\d+[^/]*\.tgz$/.exec(path)?.[1] ?? []);
+  const packed = own.flatMap((path) => linear(/^charts\/([^/]+?)-v?\d+\.\d+[^/]*\.tgz$/).exec(path)?.[1] ?? []);
   const unpacked = own
     .filter((path) => /^charts\/[^/]+\/Chart\.yaml$/.test(path))
     .flatMap((path) => objectsAt(posix.join(folder, path)).map((chart) => typed(chart, 'ChartFile').name));

@@ -1,8 +1,9 @@
 /** Decides whether a chart may fail only because `lookup` finds nothing without a cluster. */
+import { linear } from '../../manifest/linear';
 
 export const LOOKUP = /\blookup\s+["($.]/;
 
-const ACTION = /\{\{-?\s*([^]*?)\}\}/g;
+const ACTION = linear(/\{\{-?\s*([^]*?)\}\}/g);
 const INCLUDE = /\b(?:include|template)\s+(?:"(?<name>[^"]*)"|[($.])/g;
 const VARIABLE = /\$\w+/g;
 

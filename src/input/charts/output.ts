@@ -13,6 +13,7 @@ import type { HelmJob, Render } from '../render/render';
 import type { ProgramFailure, ProgramResult } from '../render/run-program';
 import { dependsOnLookup, LOOKUP } from './lookups';
 import { failedTemplate } from '../units/origin';
+import { linear } from '../../manifest/linear';
 
 /** `refusal` is the error of a chart that would refuse these values in a cluster, too. */
 export type ChartOutput = ((Masked & { readonly reason?: undefined }) | ProgramFailure) & {
@@ -40,7 +41,10 @@ export function chartOutput(
   const refusalFor = (error: string) => chartRefusal(error, options, chart, isApplied);
   const schemaRefusal = schemaError === undefined ? undefined : refusalFor(schemaError);
   if (result.reason !== undefined) {
-    const reason = result.reason.replace(/\S*\.values\/(?:inline|file)-\d+\.yaml/, 'the values that it is given');
+    const reason = result.reason.replace(
+      linear(/\S*\.values\/(?:inline|file)-\d+\.yaml/),
+      'the values that it is given',
+    );
     const needsCluster =
       /\bkubeVersion\b/.test(reason) || (mayLookUp && mayNeedLookup(reason, chart, templates, reader));
     const isRefused = result.cause === undefined && !needsCluster;

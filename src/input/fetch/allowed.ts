@@ -1,6 +1,7 @@
 /** The addresses that `plan` may contact. The author of a change must not choose them. */
 import { addressOf, type Source } from './source';
 import { once } from '../../manifest/once';
+import { linear } from '../../manifest/linear';
 
 export interface Allowance {
   /** Records a source of the old version, which is trusted. */
@@ -22,7 +23,7 @@ export function allowanceOf(named: () => readonly Source[], prefixes: readonly s
       if (address === undefined) return false;
       const isCovered = (known: Source): boolean => covers(known, source, address);
       return (
-        prefixes.some((prefix) => isAtOrBelow(prefix.replace(/\/+$/, ''), address)) ||
+        prefixes.some((prefix) => isAtOrBelow(prefix.replace(linear(/\/+$/), ''), address)) ||
         trusted.some(isCovered) ||
         namedSources().some(isCovered)
       );

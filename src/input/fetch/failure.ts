@@ -4,6 +4,7 @@ import { MAX_BYTES } from './download';
 import { type NotFetched, type Source, sourceName } from './source';
 import type { Sentence } from '../../manifest/diagnostic';
 import type { ProgramFailure } from '../render/run-program';
+import { linear } from '../../manifest/linear';
 
 const NO_LOGIN = /unauthorized|credential not found|could not read Username|Authentication failed/i;
 const NO_ANSWER =
@@ -21,7 +22,7 @@ export function explainFailure(source: Source, address: string, { reason, cause 
   });
   const login = `give a login for it in ${CREDENTIALS}: https://USER:TOKEN@${host}`;
   // Ports, versions and digests have numbers, too.
-  const error = reason.replace(/\S*:\/\/\S*/g, '');
+  const error = reason.replace(linear(/\S*:\/\/\S*/g), '');
   const status = /(?<![\w.:/-])(40[134]|429|5\d\d)(?![\w./-])/.exec(error)?.[1];
   if (cause === 'not installed') return failed(reason, 'install it');
   if (cause === 'too large' || /larger than the maximum/.test(error)) {

@@ -1,6 +1,7 @@
 /** Content that lies outside of the repository, and the addresses that fetching it contacts. */
 import type { Sentence } from '../../manifest/diagnostic';
 import { maskText } from '../../manifest/secrets/free-text';
+import { linear } from '../../manifest/linear';
 
 export type Source = ChartSource | GitSource | FileSource;
 
@@ -74,14 +75,14 @@ export function addressOf(source: Source): string | undefined {
   if (scheme === undefined || host === '') return undefined;
   // The port of SSH is not the port of HTTPS.
   const server = protocol === 'ssh:' ? hostname : host;
-  return `${scheme}//${server.toLowerCase()}${pathname.replace(/\/+$/, '')}`;
+  return `${scheme}//${server.toLowerCase()}${pathname.replace(linear(/\/+$/), '')}`;
 }
 
 function sourceUrl(source: Source): string {
   if (source.kind === 'file') return source.url;
   if (source.kind === 'git') return gitUrl(source.repository);
   if (!source.repository.startsWith('oci://')) return source.repository;
-  return `${source.repository.replace(/\/+$/, '')}/${source.name}`;
+  return `${source.repository.replace(linear(/\/+$/), '')}/${source.name}`;
 }
 
 /** git also takes `git@host:path`, and kustomize `github.com/owner/name`. */
@@ -111,7 +112,7 @@ export const isPinnedRevision = (revision: string): boolean =>
 
 /** The chart at an address such as `oci://ghcr.io/org/charts/db`. */
 export function chartInRegistry(url: string, version: string): ChartSource {
-  const whole = url.replace(/\/+$/, '');
+  const whole = url.replace(linear(/\/+$/), '');
   const at = whole.lastIndexOf('/');
   return { kind: 'chart', repository: whole.slice(0, at), name: whole.slice(at + 1), version };
 }

@@ -4,6 +4,7 @@
  */
 import { matchingPrefixes } from '../units/glob';
 import type { Variables } from '../units/unit';
+import { MAX_SIZE } from '../../manifest/object-size';
 
 export interface Substituted {
   /** An expression that has a mistake, or needs a variable without a value, stays as it is. */
@@ -16,6 +17,8 @@ export interface Substituted {
 /** The value of a variable that is set, and cannot be read. Its default does not apply. */
 export const unknownValue = (name: string): string => `\${${name}}`;
 
+/** No object is larger. Beyond it, a variable counts as unknown: variables that repeat each other would fill the memory. */
+const MAX_FILLED = MAX_SIZE.request;
 const MAX_DEPTH = 20;
 /** Longer expressions count as unclosed, which bounds the time for a text with many of those. */
 const MAX_EXPRESSION_LENGTH = 10_000;
@@ -28,6 +31,12 @@ export function envsubst(template: string, variables: Variables): Substituted {
   let unparsable: string | undefined;
   let text = '';
   let position = 0;
+  let room = MAX_FILLED;
+  const valueOf = (name: string): string | undefined => {
+    const value = Object.hasOwn(variables, name) ? variables[name] : undefined;
+    room -= value?.length ?? 0;
+    return room < 0 && value !== undefined ? unknownValue(name) : value;
+  };
   const marks = /\$[${]/g;
   for (let mark = marks.exec(template); mark !== null; mark = marks.exec(template)) {
     text += template.slice(position, mark.index);
@@ -37,7 +46,7 @@ export function envsubst(template: string, variables: Variables): Substituted {
       continue;
     }
     const rest = template.slice(mark.index, mark.index + MAX_EXPRESSION_LENGTH);
-    const parser = new ExpressionParser(rest, variables);
+    const parser = new ExpressionParser(rest, valueOf);
     const value = parser.expression(0);
     if (parser.hasFailed) {
       unparsable ??= /^[^}\n]{0,60}\}?/.exec(rest)![0];
@@ -60,7 +69,7 @@ class ExpressionParser {
 
   constructor(
     private readonly text: string,
-    private readonly variables: Variables,
+    private readonly valueFor: (name: string) => string | undefined,
   ) {}
 
   public expression(depth: number): string | undefined {
@@ -71,11 +80,13 @@ class ExpressionParser {
     const operands = this.operands(operator, depth);
     this.expect(/\}/y);
 
-    const value = Object.hasOwn(this.variables, name) ? this.variables[name] : undefined;
+    const value = this.valueFor(name);
     if (value === unknownValue(name)) return value;
     const areKnown = operands.every((operand) => operand !== undefined);
     if (DEFAULT_OPERATOR.test(operator)) return value || (areKnown ? operands.join('') : undefined);
     if (value === undefined) this.unset.push(name);
+    // A replacement or a pattern takes the product of both lengths.
+    if ((value?.length ?? 0) * operands.join('').length > MAX_FILLED) return unknownValue(name);
     return value !== undefined && areKnown ? applyOperator(operator, value, operands) : undefined;
   }
 

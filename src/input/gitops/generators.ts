@@ -10,6 +10,7 @@ import { glob, globBase } from '../units/glob';
 import { foldersAbove, pathIn } from '../units/paths';
 import type { Reader } from '../units/reader';
 import { documentValues, syntaxError } from '../units/yaml-objects';
+import { linear } from '../../manifest/linear';
 
 /** The parameters of one Application. */
 export interface ApplicationParameters {
@@ -154,7 +155,7 @@ function pathParameters(folder: string, file: string | undefined): JsonObject {
       .toLowerCase()
       .replace(/[^-a-z0-9.]/g, '-')
       .slice(0, 253)
-      .replace(/^[-.]+|[-.]+$/g, '');
+      .replace(linear(/^[-.]+|[-.]+$/g), '');
   const basename = posix.basename(folder);
   return {
     path: folder,

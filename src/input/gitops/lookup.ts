@@ -37,7 +37,7 @@ export function lookupIn({ reader, layout, read, unitsWith }: LookupScope): Look
   const filesOf = cached((kind) => {
     // Deeper in a block it is a reference, which each release has.
     const declares = new RegExp(
-      `^(?:[ -]{0,2}|\\s*\\{.*|\\s*(?="))["']?kind["']? *: *["']?${kind.replace(/\W/g, '')}\\b`,
+      `^(?:[ -]{0,2}|[ \\t]*\\{.*|[ \\t]*(?="))["']?kind["']? *: *["']?${kind.replace(/\W/g, '')}\\b`,
       'm',
     );
     return layout.manifests.filter((path) => declares.test(reader.textAt(path)!));

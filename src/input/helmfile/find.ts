@@ -4,6 +4,7 @@ import { glob, globBase } from '../units/glob';
 import { joined } from '../units/paths';
 import type { RepositoryFiles } from '../units/repository-files';
 import { unique } from '../../manifest/grouped';
+import { linear } from '../../manifest/linear';
 
 /** By its name, or by a list of releases with charts. */
 export function isHelmfile(path: string, text: string): boolean {
@@ -18,7 +19,7 @@ export function isHelmfile(path: string, text: string): boolean {
 const STATE = /^(?:releases|templates|environments|helmfiles|bases):/m;
 
 /** A template action can stand for any part of a name. */
-export const withStars = (text: string): string => text.replace(/\{\{`.*?`\}\}|\{\{.*?\}\}/g, '*');
+export const withStars = (text: string): string => text.replace(linear(/\{\{`[^`\n]*`\}\}|\{\{.*?\}\}/g), '*');
 
 /** The files that a path with stars can mean. */
 export function filesLike(pattern: string, { exists, filesBelow }: RepositoryFiles): readonly string[] {
@@ -36,7 +37,7 @@ export interface Mentioned {
 
 /** The words of a template that can be paths, also those in its actions, as in `printf "%s.env"`. */
 function possiblePaths(template: string): string[] {
-  const actions = template.match(/\{\{.*?\}\}/g) ?? [];
+  const actions = template.match(linear(/\{\{.*?\}\}/g)) ?? [];
   const quoted = actions.flatMap((action) => action.match(/"[^"]*"/g) ?? []);
   const text = [withStars(template), ...quoted].join(' ').replace(/%[svd]/g, '*');
   const words = unique(text.match(/(?<![\w.*/-])[\w.*-][\w.*/-]*/g) ?? []);
@@ -52,7 +53,7 @@ export function mentionedIn(file: string, repository: RepositoryFiles): Mentione
     const isState = current === file || STATE.test(text);
     if (!isState && !text.includes('readFile')) continue;
     // A helmfile that bootstraps Flux reads `apps/%s/helmrelease.yaml`, which must not stand for every release.
-    const names = possiblePaths(text).filter((name) => isState || !/\*.*\.ya?ml$/.test(name));
+    const names = possiblePaths(text).filter((name) => isState || !linear(/\*.*\.ya?ml$/).test(name));
     const references = [...withStars(text).matchAll(/^[ -]+chart: *["']?([^\s"'#]+)/gm)];
     // Paths in a base start at the helmfile that uses it, and those in another helmfile at that one.
     for (const folder of new Set([posix.dirname(file), posix.dirname(current)])) {

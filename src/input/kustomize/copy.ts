@@ -5,6 +5,7 @@ import { documentsOf, filesOfPlugin } from './gaps';
 import { isObject, type Json, type JsonObject } from '../../manifest/json';
 import { isBelow, joined } from '../units/paths';
 import { type Copy, type RepositoryFiles, SLASH } from '../units/repository-files';
+import { linear } from '../../manifest/linear';
 
 /** The limit of file systems is 255 bytes. */
 const MAX_FILE_NAME_LENGTH = 80;
@@ -48,7 +49,7 @@ const filesOfPlugins = (kustomization: Kustomization, files: RepositoryFiles): s
 function withReferences(raw: JsonObject, replace: (reference: string, isKey?: boolean) => string): Json {
   const name = (value: Json): Json => (typeof value === 'string' ? replace(value) : value);
   const keyed = (value: Json): Json =>
-    typeof value === 'string' ? value.replace(/[^=]*$/, (file) => replace(file, true)) : value;
+    typeof value === 'string' ? value.replace(linear(/[^=]*$/), (file) => replace(file, true)) : value;
   const all =
     (change: (value: Json) => Json) =>
     (value: Json): Json =>

@@ -13,10 +13,12 @@ import { perObject } from '../../manifest/per-object';
 import { withStars } from '../helmfile/find';
 import { glob } from '../units/glob';
 import type { UnknownUnit } from '../units/unit';
+import { linear } from '../../manifest/linear';
 
 /** Files from which programs make manifests or values. */
-const MAY_DEPLOY =
-  /\.(?:ya?ml|gotmpl|tpl|j2|(?:j|lib)sonnet|cue|k|nix|tf(?:vars|tpl)?|tofu|hcl|env)$|values[^/]*\.json$/;
+const MAY_DEPLOY = linear(
+  /\.(?:ya?ml|gotmpl|tpl|j2|(?:j|lib)sonnet|cue|k|nix|tf(?:vars|tpl)?|tofu|hcl|env)$|values[^/]*\.json$/,
+);
 /** Settings of programs that deploy nothing. */
 const OTHER_TOOLS_FILES =
   /^(?:(?:mkdocs|taskfile|(?:docker-)?compose|pnpm-\w+|codecov|lefthook|catalog-info|cdk8s)\b.*|.*\.lock\.hcl)$/i;

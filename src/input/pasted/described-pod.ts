@@ -13,6 +13,7 @@ import {
 } from './fields';
 import { dateField } from './times';
 import type { JsonObject } from '../../manifest/json';
+import { linear } from '../../manifest/linear';
 
 const linesBelow = (fields: Fields, key: string): string[] => findField(fields, key).below.map((line) => line.trim());
 
@@ -47,7 +48,9 @@ function parseProbe(value: string): JsonObject | undefined {
 }
 
 function parseVariable({ key: name, value }: Field): JsonObject {
-  const valueFrom = /^<set to the key '(?<key>.*)' (?:in|of) (?<kind>secret|config map) '(?<holder>.*)'>/.exec(value);
+  const valueFrom = linear(/^<set to the key '(?<key>.*)' (?:in|of) (?<kind>secret|config map) '(?<holder>.*)'>/).exec(
+    value,
+  );
   const { key, kind, holder } = valueFrom?.groups ?? {};
   if (key === undefined) return { name, value };
   const reference = { name: holder, key, optional: value.endsWith('true') };
@@ -56,7 +59,7 @@ function parseVariable({ key: name, value }: Field): JsonObject {
 
 function parseContainer(name: string, fields: Fields): JsonObject {
   const ports = [
-    ...`${fieldValue(fields, 'Port')}${fieldValue(fields, 'Ports')}`.matchAll(/(\d+)\/\w+(?: \((\S+)\))?/g),
+    ...`${fieldValue(fields, 'Port')}${fieldValue(fields, 'Ports')}`.matchAll(linear(/(\d+)\/\w+(?: \((\S+)\))?/g)),
   ];
   return omitEmpty({
     name,

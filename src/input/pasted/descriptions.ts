@@ -15,6 +15,7 @@ import { dateField, parseAge, toTimestamp } from './times';
 import { UNNAMED_POD } from '../../diagnose/live/events';
 import { isTrouble } from '../../diagnose/messages/trouble';
 import type { JsonObject } from '../../manifest/json';
+import { linear } from '../../manifest/linear';
 
 /** `[a b]` */
 const parseList = (value: string): string[] =>
@@ -60,7 +61,7 @@ function parseWorkloadSpec(fields: Fields): JsonObject {
 
 /** From `3 desired | 2 total`. */
 const replicaCount = (fields: Fields, word: string): number =>
-  Number(new RegExp(`(\\d+) ${word}`).exec(fieldValue(fields, 'Replicas'))?.[1] ?? 0);
+  Number(new RegExp(`(?<!\\d)(\\d+) ${word}`).exec(fieldValue(fields, 'Replicas'))?.[1] ?? 0);
 
 function parseStatefulSet(fields: Fields): JsonObject {
   const { value: type, below } = findField(fields, 'Update Strategy');
@@ -144,7 +145,7 @@ function parseClaim(fields: Fields): JsonObject {
 function parseVolume(fields: Fields): JsonObject {
   const [namespace, name] = fieldValue(fields, 'Claim').split('/');
   const affinity = findField(fields, 'Node Affinity').below.join('\n');
-  const terms = [...affinity.matchAll(/Term \d+:\s+(\S+) in \[(.*)\]/g)].map(([, key, values]) => ({
+  const terms = [...affinity.matchAll(linear(/Term \d+:\s+(\S+) in \[(.*)\]/g))].map(([, key, values]) => ({
     matchExpressions: [{ key, operator: 'In', values: parseList(values) }],
   }));
   return {

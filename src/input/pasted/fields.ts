@@ -1,3 +1,5 @@
+import { linear } from '../../manifest/linear';
+
 /** A field in the output of `kubectl describe`, with the lines that are indented below it. */
 export interface Field {
   readonly key: string;
@@ -14,7 +16,7 @@ export function parseFields(lines: readonly string[]): Field[] {
   const [first] = lines;
   const fields: (Field & { below: string[] })[] = [];
   for (const line of lines) {
-    const { key, value = '' } = /^(?<key>[^:]+):(?:\s+(?<value>.*))?$/.exec(line.trim())?.groups ?? {};
+    const { key, value = '' } = linear(/^(?<key>[^:]+):(?:\s+(?<value>.*))?$/).exec(line.trim())?.groups ?? {};
     if (indentOf(line) > indentOf(first)) fields.at(-1)?.below.push(line);
     else if (key !== undefined) fields.push({ key: key.trim(), value: value.trim(), below: [] });
   }

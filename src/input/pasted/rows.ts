@@ -183,7 +183,7 @@ function toEvent(
 
 const EVENT = '(?<type>Normal|Warning) (?<reason>\\w+)';
 /** The column From, such as `kubelet, node-1`. */
-const SOURCE = '(?:\\{[^}]*\\}|[^\\s,]+(?:, \\S+| [\\w.-]+_\\S+)?)';
+const SOURCE = '(?:\\{[^}]*\\}|[^\\s,]+(?:, \\S+| [\\w.-][a-zA-Z\\d.-]*_\\S+)?)';
 
 /** The words of the scheduler, the controllers and the kubelet, with the reason of their event. */
 const MESSAGES: readonly (readonly [reason: string, message: RegExp])[] = [

@@ -40,7 +40,7 @@ export function inferTime(text: string, descriptions: readonly string[], pipedAt
   if (dates.length === 0) return { now: ANY_TIME, isKnown: true };
   const startedPlus = (age: RegExp): number[] =>
     descriptions.flatMap((description) => {
-      const started = parseDate(/^Start Time: +(.*\S)/m.exec(description)?.[1] ?? '');
+      const started = parseDate(/^Start Time: +(\S(?:.*\S)?)/m.exec(description)?.[1] ?? '');
       return started > 0 ? [...description.matchAll(age)].map(([, found]) => started + parseAge(found)) : [];
     });
   const exact = startedPlus(/^ +Normal +Scheduled +(\d\w+)/gm);

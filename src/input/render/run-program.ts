@@ -3,6 +3,7 @@ import { tmpdir } from 'os';
 import { join, relative, resolve, sep } from 'path';
 import { LIMITS } from '../../manifest/limits';
 import { maskText } from '../../manifest/secrets/free-text';
+import { linear } from '../../manifest/linear';
 
 /** The output of a program, or the reason why there is none. */
 export type ProgramResult = Output | ProgramFailure;
@@ -84,7 +85,7 @@ const LOG_PREFIX = /^(?:[IWEF]\d{4} [\d:.]+ +\d+ [^\]\s]+\] |\d{4}\/\d\d\/\d\d [
 /** The error in a tool's output: everything from the line that begins with `Error:`, or the last line. */
 function extractError(errors: string): string | undefined {
   // For a missing file, kustomize lists all ways in which it tried to read it.
-  const [, missing] = /(?:open|stat) (\/[^:\n]+): no such file or directory/.exec(errors) ?? [];
+  const [, missing] = linear(/(?:open|stat) (\/[^:\n]+): no such file or directory/).exec(errors) ?? [];
   if (missing !== undefined) return `${relative('.', missing)} is not there`;
   const all = errors.split(/\r?\n/).map((line) => line.trim().replace(LOG_PREFIX, ''));
   const lines = all.filter((line) => line !== '').map(withoutLogger);
@@ -101,13 +102,13 @@ function extractError(errors: string): string | undefined {
 const shortenError = (error: string): string =>
   error
     .replace(
-      /^.*recursed accumulation of path '([^']*)': (.*?)[\\"]*$/,
-      (_, folder: string, cause: string) => `in ${folder}: ${cause.replace(/\\+"/g, '"')}`,
+      linear(/^.*recursed accumulation of path '([^']*)': (.*?)[\\"]*$/),
+      (_, folder: string, cause: string) => `in ${folder}: ${cause.replace(linear(/\\+"/g), '"')}`,
     )
     // helm names each template that includes the one with the error.
     .replace(/^(?:template: \S+ executing .*? error calling (?:include|tpl): )+/, '')
-    .replace(/ &\{0x[^}]*\}/g, '')
-    .replace(/resid\.ResId\{.*?Kind:"(\w*)".*?Name:"([^"]*)"[^}]*\}/g, '$1 $2')
+    .replace(linear(/ &\{0x[^}]*\}/g), '')
+    .replace(linear(/resid\.ResId\{.*?Kind:"(\w*)".*?Name:"([^"]*)"[^}]*\}/g), '$1 $2')
     .replace(' Use --debug flag to render out invalid YAML', '')
     .replaceAll(resolve('.') + sep, '');
 

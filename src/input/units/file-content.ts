@@ -1,5 +1,6 @@
 /** Tests on the text of a file, before it is parsed: a repository has many files that are not manifests. */
 import { decodeUtf8 } from '../../manifest/text';
+import { linear } from '../../manifest/linear';
 
 /** For a file that is not valid UTF-8, a text in which its words can be found. */
 export function searchableText(bytes: Uint8Array): string {
@@ -14,7 +15,7 @@ export const SET = 'StatefulSet';
  * Whether a manifest may have a StatefulSet, perhaps with a misspelt kind, or refer to one. Descriptions in resource
  * definitions match too.
  */
-export const mayHoldSet = (text: string): boolean => /\bkind["']?\s*:.*\bstat\w*sets?\b/i.test(text);
+export const mayHoldSet = (text: string): boolean => linear(/\bkind["']?\s*:.*\bstat\w*sets?\b/i).test(text);
 
 /**
  * Whether a file looks like a Kubernetes object: it has a `kind` or an `apiVersion`. With only one of them it is a

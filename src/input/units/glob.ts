@@ -29,11 +29,13 @@ function matchesCharacter(token: string, character: string, isStarDeep: boolean)
 
 /** The most patterns that one stands for. Further choices are taken literally. */
 const MAX_CHOICES = 256;
+/** The same for the characters of all of them. */
+const MAX_EXPANDED = 100_000;
 
 /** `a{b,c}` gives `ab` and `ac`. */
 export function expandChoices(pattern: string): string[] {
   const all = [pattern];
-  for (let at = 0; at < all.length && all.length < MAX_CHOICES;) {
+  for (let at = 0; at < all.length && all.length < MAX_CHOICES && all.length * pattern.length < MAX_EXPANDED;) {
     const [, before, choices, after] = /^([^{]*)\{([^{}]*)\}([^]*)$/.exec(all[at]) ?? [];
     if (choices === undefined) at++;
     else all.splice(at, 1, ...choices.split(',').map((choice) => before + choice + after));
@@ -45,6 +47,7 @@ export function expandChoices(pattern: string): string[] {
 function match(tokens: readonly string[], path: string, isStarDeep: boolean): boolean[] {
   let reached = Array.from({ length: path.length + 1 }, (_, at) => at === 0);
   for (const token of tokens) {
+    if (!reached.includes(true)) break;
     const before = reached;
     let isOpen = false;
     reached = before.map((isHere, at) => {

@@ -8,6 +8,6 @@ export function isMissingEverywhere(path: string, { repository, exists, textAt, 
   const fromRoot = posix.relative(repository, path);
   if (fromRoot.startsWith('..')) return false;
   const settings = textAt(joined(repository, '.gitmodules')) ?? '';
-  const submodules = [...settings.matchAll(/^[ \t]*path *= *(.*\S)/gm)].map(([, folder]) => folder);
+  const submodules = [...settings.matchAll(/^[ \t]*path *= *(\S(?:.*\S)?)/gm)].map(([, folder]) => folder);
   return !submodules.some((folder) => folder === fromRoot || isBelow(folder, fromRoot));
 }

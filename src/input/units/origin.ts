@@ -3,6 +3,7 @@ import type { Location } from '../../manifest/diagnostic';
 import { isObject, type Json, type JsonObject } from '../../manifest/json';
 import { mapLists, type WrittenManifests, type WrittenObject } from '../../manifest/objects';
 import { once } from '../../manifest/once';
+import { linear } from '../../manifest/linear';
 
 type Path = readonly (string | number)[];
 
@@ -127,7 +128,8 @@ export function locateOutputLine(output: string, line: number, templates: Templa
  * `YAML parse error on db/templates/set.yaml: ... line 7` is one of the output, and is not taken.
  */
 export function failedTemplate(error: string): { readonly source: string; readonly line?: number } {
-  const { source = '', line } = /(?<source>[^\s("]+\/templates\/[^\s:)"]+)(?::(?<line>\d+))?/.exec(error)?.groups ?? {};
+  const { source = '', line } =
+    linear(/(?<source>[^\s("]+\/templates\/[^\s:)"]+)(?::(?<line>\d+))?/).exec(error)?.groups ?? {};
   return line === undefined ? { source } : { source, line: Number(line) };
 }
 

@@ -10,6 +10,7 @@ import { identify, metadataOf } from '../../manifest/metadata';
 import { mapLists, type ScriptDamage, type WrittenManifests } from '../../manifest/objects';
 import { podSpec } from '../../manifest/workloads';
 import { yamlValue } from '../../manifest/yaml';
+import { linear } from '../../manifest/linear';
 
 const MAY_HAVE_SCRIPTS = /kind"?: *["']?(?:ConfigMap|StatefulSet|Deployment|Job|CronJob)\b/;
 
@@ -63,7 +64,7 @@ function findInDocument(document: string, variables: Variables): ScriptDamage | 
 function findSkippedVariable(document: string): ScriptDamage | undefined {
   if (!document.includes('From cdk8s-stateful') || !isExempt(document)) return undefined;
   const { name, namespace, labels = {} } = metadataOf(parseObject(document));
-  const [expression] = /\$\{[^}]*\}/.exec([name, namespace, ...Object.values(labels)].join()) ?? [];
+  const [expression] = linear(/\$\{[^}]*\}/).exec([name, namespace, ...Object.values(labels)].join()) ?? [];
   if (expression === undefined) return undefined;
   return { expression, isUnparsable: false, isOfLibrary: true, skippedConfigMap: name };
 }

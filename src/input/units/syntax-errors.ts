@@ -11,9 +11,10 @@ import type { Diagnostic } from '../../manifest/diagnostic';
 import { CHART_FILE } from '../charts/files';
 import { mayDeclare } from '../gitops/declarations';
 import { isKustomizationFile } from '../kustomize/kustomization';
+import { linear } from '../../manifest/linear';
 
 /** The placeholders of Go, Jinja, ERB and envsubst. */
-const PLACEHOLDER = /\$?\{\{.*?\}\}|\{%.*?%\}|<%.*?%>|\$\{.*?\}/g;
+const PLACEHOLDERS = [linear(/\$?\{\{.*?\}\}/g), linear(/\{%.*?%\}/g), linear(/<%.*?%>/g), linear(/\$\{.*?\}/g)];
 const CONTROL_LINE = /^[ \t]*(?:\{\{-? *(?:if|range|with|#)|\{%|<%)/m;
 
 export function findSyntaxErrors({ reader, layout, all, inputsOf }: RepositoryUnits): Diagnostic[] {
@@ -34,5 +35,6 @@ export function findSyntaxErrors({ reader, layout, all, inputsOf }: RepositoryUn
 
 function isTemplate(path: string, text: string): boolean {
   if (isYttTemplate(text) || CONTROL_LINE.test(text)) return true;
-  return findSyntaxError(path, text.replace(PLACEHOLDER, 'value')) === undefined;
+  const filled = PLACEHOLDERS.reduce((rest, placeholder) => rest.replace(placeholder, 'value'), text);
+  return findSyntaxError(path, filled) === undefined;
 }

@@ -20,7 +20,7 @@ export function isExempt(document: string): boolean {
 
 /** A block of text, or a field whose whole value is a variable in quotes. */
 const QUOTED_VARIABLE =
-  /^( *)\S.*[|>][-+]?\r?(?:\n(?:\1 .*|)\r?$)*|^([ -]*[\w./-]+: +)(["'])(\$\{[\w:=.-]+\})\3(?=[ \r]*$)/gm;
+  /^( *)\S.*[|>][-+]?\r?(?:\n(?:\1 .*|)\r?$)*|^([ -]*[\w./][\w./-]*: +)(["'])(\$\{[\w:=.-]+\})\3(?=[ \r]*$)/gm;
 
 /** Flux writes each object anew before it substitutes, without needless quotes. So `"${PORT}"` becomes a number. */
 const withoutQuotes = (document: string): string =>

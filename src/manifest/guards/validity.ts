@@ -4,13 +4,14 @@
  */
 import { isObject, type Json, type JsonObject, objectOrEmpty } from '../json';
 import { objectName } from '../metadata';
+import { linear } from '../linear';
 
 const NAME = /^(?=.{1,253}$)[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*$/;
 const REASONS: readonly Json[] = ['Unauthorized', 'Forbidden', 'Invalid', 'RequestEntityTooLarge'];
 const ACTIONS: readonly Json[] = ['Deny', 'Warn', 'Audit'];
 const BINDING_FIELDS = ['policyName', 'paramRef', 'matchResources', 'validationActions'];
 
-const STRING = /'(?:[^'\\\n]|\\['"\\nt])*'|"(?:[^"\\\n]|\\['"\\nt])*"/g;
+const STRING = linear(/'(?:[^'\\\n]|\\['"\\nt])*'|"(?:[^"\\\n]|\\['"\\nt])*"/g);
 /** Stands for a string literal in the skeleton of an expression. */
 const LITERAL = '#';
 
@@ -36,7 +37,7 @@ export function rejectionOfPolicy(policy: JsonObject): string | undefined {
   if (matchPolicy !== 'Equivalent' && matchPolicy !== 'Exact') return 'its matchPolicy is not valid';
   for (const { message = '', messageExpression = '', reason = 'Invalid' } of validationsOf(policy.spec)) {
     if (!REASONS.includes(reason)) return `the reason of a validation is none of ${REASONS.join(', ')}`;
-    if (typeof message !== 'string' || /\S\s*[\n\r]\s*\S|^\s+$/.test(message))
+    if (typeof message !== 'string' || linear(/\S\s*[\n\r]\s*\S|^\s+$/).test(message))
       return 'a message is not one line of text';
     if (typeof messageExpression !== 'string' || (messageExpression !== '' && isNoExpression(messageExpression)))
       return 'a messageExpression is no expression of CEL. Plain words need quotes within the value, or the field message';

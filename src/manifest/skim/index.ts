@@ -11,6 +11,7 @@ import type { Lines } from './lines';
 import type { Span } from './rest';
 import type { DocumentRange, Items } from '../file';
 import { resolveScalar } from '../yaml/scalar';
+import { linear } from '../linear';
 
 export interface Skimmed {
   /** `template` is a document with an action such as `{{ .Values.name }}` where a value begins: that is never YAML. */
@@ -106,6 +107,6 @@ function stringIn(bytes: Uint8Array, span: Span | undefined): string | undefined
   if (span === undefined) return '';
   const text = decodeSpan(bytes, span.start, span.end);
   if (span.isQuoted) return text;
-  const plain = text.replace(/ +$/, '');
+  const plain = text.replace(linear(/ +$/), '');
   return resolveScalar('', plain).kind === 'string' ? plain : undefined;
 }

@@ -1,3 +1,5 @@
+import { linear } from '../linear';
+
 /** The text up to the end of the first document. For libyaml, `---` or `...` ends a document that has begun. */
 export function firstDocument(text: string): string {
   let hasBegun = false;
@@ -27,7 +29,7 @@ export function firstLine(text: string, skipped: RegExp): number {
   let line = 0;
   while (line < text.length) {
     const next = nextLine(text, line);
-    if (!skipped.test(text.slice(line, next).replace(/[\r\n]+$/, ''))) return line;
+    if (!skipped.test(text.slice(line, next).replace(linear(/[\r\n]+$/), ''))) return line;
     line = next;
   }
   return line;

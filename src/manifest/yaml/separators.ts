@@ -4,11 +4,12 @@
  */
 import { SCALAR_STYLE, getScalarValue, parseEvents } from 'js-yaml';
 import type { ScalarEvent } from 'js-yaml';
+import { linear } from '../linear';
 
 const SEPARATOR = /[\u2028\u2029]/;
 const BREAK = /\r\n|[\r\n\x85\u2028\u2029]/g;
 /** Breaks with the blanks around them and between them. */
-const BREAKS = /[ \t]*(?:\r\n|[\r\n\x85\u2028\u2029])(?:[ \t]*(?:\r\n|[\r\n\x85\u2028\u2029]))*[ \t]*/g;
+const BREAKS = linear(/[ \t]*(?:\r\n|[\r\n\x85\u2028\u2029])(?:[ \t]*(?:\r\n|[\r\n\x85\u2028\u2029]))*[ \t]*/g);
 const ESCAPES: { readonly [character: string]: string } = { '\u2028': '\\L', '\u2029': '\\P', '\n': '\\n', ' ': ' ' };
 
 export const hasSeparators = (text: string): boolean => SEPARATOR.test(text);

@@ -3,7 +3,7 @@
  * util/strategicpatch/patch.go:StrategicMergePatch).
  */
 import { type FieldPatch, type ItemPatch, type ListPatch, mergeKeyValue, type ObjectPatch } from './patch';
-import { unique } from '../../manifest/grouped';
+import { groupedBy } from '../../manifest/grouped';
 import { deepMerge, isObject, type Json, type JsonObject } from '../../manifest/json';
 
 export function applyPatch(live: JsonObject, { fields, retained }: ObjectPatch): JsonObject {
@@ -78,8 +78,9 @@ function inOrder(list: readonly Json[], live: readonly Json[], order: readonly J
     const position = liveKeys.indexOf(keyOf(first));
     return position >= 0 && position < liveKeys.indexOf(keyOf(second));
   };
-  const inManifest = unique(order).flatMap((key) => list.filter((item) => keyOf(item) === key));
-  const onlyLive = list.filter((item) => !order.includes(keyOf(item)));
+  const [byKey, ordered] = [groupedBy(list, keyOf), new Set(order)];
+  const inManifest = [...ordered].flatMap((key) => byKey.get(key) ?? []);
+  const onlyLive = list.filter((item) => !ordered.has(keyOf(item)));
   const merged: Json[] = [];
   while (inManifest.length > 0 && onlyLive.length > 0) {
     const source = wasEarlier(onlyLive[0], inManifest[0]) ? onlyLive : inManifest;

@@ -2,6 +2,7 @@ import { type Difference, differencesOf, isInPodTemplate, isVersionLabel } from 
 import { MIGRATED_VARIABLE, PROPERTIES_ANNOTATION, START_ANNOTATION } from '../../manifest/annotations';
 import { fieldAt, isObject, type Json, objectOrEmpty } from '../../manifest/json';
 import { isPublicArgument, isPublicValue } from '../../manifest/secrets/public-values';
+import { linear } from '../../manifest/linear';
 
 /** Describes the differences of two objects in words, such as `replicas 3 -> 5`. */
 
@@ -74,7 +75,7 @@ const WORDS: readonly Words[] = [
     words: () => 'the migration that it waits for',
   },
   {
-    path: new RegExp(`^${CONTAINER}\\.env\\.(.+?)(?:\\.value(?:From\\..*)?)?$`),
+    path: linear(new RegExp(`^${CONTAINER}\\.env\\.(.+?)(?:\\.value(?:From\\..*)?)?$`)),
     words: ([, name], difference) => withValues(`env ${name}`, ofVariable(difference)),
   },
   { path: /\.securityContext(?:\.|$)/, words: (_, difference) => fieldsWithValues(difference) },
@@ -204,7 +205,7 @@ function argumentText({ before, after }: Difference): string | undefined {
 /** Drops digests if the tags differ, and shortens them to 12 digits otherwise. */
 function withoutDigests(images: readonly string[]): readonly string[] {
   const tagged = images.map((image) => image.replace(/@.*/, ''));
-  const tags = tagged.map((image) => /:([^/]*)$/.exec(image)?.[1]);
+  const tags = tagged.map((image) => linear(/:([^/]*)$/).exec(image)?.[1]);
   if (tags.every((tag) => tag !== undefined) && tags[0] !== tags[1]) return tagged;
   return images.map((image) => image.replace(/(@sha256:.{12}).*/, '$1'));
 }
@@ -213,7 +214,7 @@ function withoutDigests(images: readonly string[]): readonly string[] {
 export function imageFromTo(images: Difference): string {
   const [before, after] = withoutDigests([valueText(images.before), valueText(images.after)]);
   const short = before.slice(before.lastIndexOf('/') + 1);
-  const [repository] = before.split(/:(?=[^/]*$)|@/);
+  const repository = before.replace(linear(/:[^/]*$|@.*/s), '');
   const isSame = after.startsWith(`${repository}:`);
   const other = after.slice(after.lastIndexOf('/') + 1);
   if (short === other) return `${before} -> ${after}`;

@@ -3,9 +3,7 @@ import { type Applied, latestOf } from '../apply/applied';
 import { thousands } from '../../base/format';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { declaredReplicas } from '../../manifest/workloads';
-
-/** The pods of a whole cluster (Kubernetes, "Considerations for large clusters"). */
-export const MAX_REPLICAS = 150_000;
+import { MAX_REPLICAS } from '../../manifest/limits';
 
 export function tooManyReplicas(set: Applied): Diagnostic | undefined {
   const versions = [set.storedBefore, set.requested, set.storedAfter];

@@ -7,8 +7,9 @@ import type { WrittenObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 import { allContainers, claimTemplates, podSpec } from '../../manifest/workloads';
 import { typed } from '../../manifest/api/typed';
-import { MAX_REPLICAS } from '../controller/too-many-replicas';
+import { MAX_REPLICAS } from '../../manifest/limits';
 import { withoutGrowth } from '../../subject/growth';
+import { linear } from '../../manifest/linear';
 
 export interface Mount {
   readonly container: string;
@@ -26,7 +27,7 @@ export interface Mount {
   readonly prefix?: string;
 }
 
-const withoutSlashes = (path: string): string => path.replace(/^\/+|\/+$/g, '');
+const withoutSlashes = (path: string): string => path.replace(linear(/^\/+|\/+$/g), '');
 
 const byName = perObject(
   (claims: readonly WrittenObject[]) => new Map(claims.map((claim) => [`${claim.namespace}/${claim.name}`, claim])),

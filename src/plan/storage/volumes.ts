@@ -6,6 +6,7 @@ import { labelsOf } from '../../manifest/metadata';
 import type { WrittenObject } from '../../manifest/objects';
 import { quantityOf } from '../../manifest/quantity';
 import { selects } from '../../manifest/selector';
+import { linear } from '../../manifest/linear';
 
 /**
  * Identifies data. Two volumes with the same export, folder or handle have the same data, whatever their claims are
@@ -13,7 +14,7 @@ import { selects } from '../../manifest/selector';
  */
 export type DataKey = string;
 
-const trimmed = (path: string): string => path.replace(/(?<=.)\/+$/, '');
+const trimmed = (path: string): string => path.replace(linear(/(.)\/+$/), '$1');
 
 /** The objects of one version of a unit that decide where data are. */
 export interface StorageObjects {

@@ -39,7 +39,7 @@ const isStar = (field: string): boolean => field.split(',').some((range) => /^[*
 export function longestPause(written: string, timeZone?: string): number {
   const [, prefixed = timeZone, schedule] = /^(?:(?:CRON_)?TZ=(\S*)\s*)?(.*)$/s.exec(written.trim())!;
   if (schedule.startsWith('@every')) {
-    const parts = [...schedule.matchAll(/([\d.]+)(h|m(?!s)|s)/g)];
+    const parts = [...schedule.matchAll(/(?<![\d.])([\d.]+)(h|m(?!s)|s)/g)];
     return Math.ceil(parts.reduce((sum, [, count, unit]) => sum + Number(count) * UNITS[unit], 0));
   }
   const fields = (DESCRIPTORS[schedule] ?? schedule).split(/\s+/);

@@ -13,6 +13,8 @@ import { type Snapshot, type Timeline, type TimelineStep, type Trouble, timeline
 import { NOTHING_TO_DO } from '../timeline/actions';
 import { type Decoder, decoderOf } from '../timeline/decoder';
 import { imagesOf, namesOf } from '../timeline/names';
+import { RequestError } from '../../base/request';
+import { MAX_SLOTS, STRIDE } from '../../cluster/fields';
 
 /** One command of a replay's script. */
 export type Command =
@@ -50,6 +52,12 @@ export interface Replayed {
 /** The whole replay as one timeline. */
 export function replayScript(subject: Subject, script: ReplayScript): Timeline {
   const placed = replayProblem(subject, script.problem);
+  const { slots, claims } = placed.problem;
+  if (slots > MAX_SLOTS || slots * claims > STRIDE) {
+    throw new RequestError(
+      `a replay holds ${MAX_SLOTS} pods and ${STRIDE} PVCs, and this one needs more: write fewer replicas for ${subject.name}`,
+    );
+  }
   const { start, segments, troubles } = replaySegments(placed.subject, { ...script, problem: placed.problem });
   const timeline = timelineOf(subject, script.scenario, start, segments.flat(), troubles);
   return placed.problem.nodes ? { ...timeline, cluster: placed.subject.clusterText } : timeline;

@@ -4,6 +4,9 @@ import type { Container } from '../../manifest/api/types';
 import type { ManifestObject, Service } from '../../manifest/objects';
 import type { PodContext } from '../../subject/names/environment';
 import { settingsOf } from '../../subject/settings';
+import { linear } from '../../manifest/linear';
+import { groupedBy, unique } from '../../manifest/grouped';
+import { perObject } from '../../manifest/per-object';
 
 /** A command line with an empty key, or the value of a variable. */
 export interface Text {
@@ -70,16 +73,29 @@ const NO_DESTINATION = /ALLOWED|TRUSTED|NO_PROXY|ORIGINS/i;
 export function addressesUsed(texts: readonly Text[]): Address[] {
   if (texts.some(({ text }) => MAKES_CERTIFICATES.test(text))) return [];
   const used = inUse(texts).filter(({ key }) => !NO_DESTINATION.test(key));
+  const byKey = groupedBy(used, ({ key }) => key);
+  const portsOf = perObject((text: Text) => portsIn([text]));
+  const commands = (byKey.get('') ?? []).filter((each) => !each.text.includes(':') && portsOf(each).length > 0);
+  const byWord = groupedBy(
+    commands.flatMap((command) =>
+      unique(command.text.match(/[a-z][a-z\d.-]*/g) ?? []).map((word) => ({ word, command })),
+    ),
+    ({ word }) => word,
+  );
+  // `DB_PORT` belongs to `DB_HOST`, and `-p` to the host in the same command.
+  const onlyPortOf = ({ key, host }: Address): number | undefined => {
+    const ofPort = key.replace(/HOST(?:NAME)?$/, 'PORT');
+    const named = key === '' ? byWord.get(host)?.map(({ command }) => command) : byKey.get(ofPort);
+    const [ports = [], ...others] =
+      key !== '' && ofPort === key ? [] : (named ?? []).map(portsOf).filter(({ length }) => length > 0);
+    return ports.length === 1 && others.length === 0 ? ports[0] : undefined;
+  };
+  const known = new Map<string, number | undefined>();
   return used.flatMap(addressesIn).map((address) => {
-    const ports = portsIn(used.filter((text) => mayHavePortOf(address, text)));
-    return { ...address, port: address.port ?? (ports.length === 1 ? ports[0] : undefined) };
+    const id = `${address.key} ${address.host}`;
+    if (address.port === undefined && !known.has(id)) known.set(id, onlyPortOf(address));
+    return { ...address, port: address.port ?? known.get(id) };
   });
-}
-
-/** `DB_PORT` belongs to `DB_HOST`, and `-p` to the host in the same command. */
-function mayHavePortOf(address: Address, { key, text }: Text): boolean {
-  if (address.key === '') return key === '' && text.includes(address.host) && !text.includes(':');
-  return key !== address.key && key === address.key.replace(/HOST(?:NAME)?$/, 'PORT');
 }
 
 /** The Services whose names, or the names of their pods, are used as hosts. */
@@ -111,7 +127,7 @@ const ANY_NAME = /(?<=^|[\s,]|:\/\/)[a-z][a-z\d.-]*/g;
 
 export function addressesIn({ key, text }: Text): Address[] {
   // The scheme and the user of a URL are often named like a Service.
-  const plain = text.replace(/["']/g, '').replace(/[\w+]{1,30}:\/\/(?:[^\s/@]{0,200}@)?/g, '://');
+  const plain = text.replace(/["']/g, '').replace(linear(/[\w+]{1,30}:\/\/(?:[^\s/@]{0,200}@)?/g), '://');
   const matches = [...plain.matchAll(HOST), ...(HOLDS_HOST.test(key) ? plain.matchAll(ANY_NAME) : [])];
   return matches.flatMap(({ 0: host, index }) => {
     const rest = plain.slice(index + host.length, index + host.length + 30);

@@ -6,6 +6,7 @@ import { ENGINES } from '../../images';
 import type { Container } from '../../manifest/api/types';
 import { databaseName, serverPods } from '../../subject/pod-groups';
 import type { Pods } from '../../subject/pods';
+import { linear } from '../../manifest/linear';
 
 const id = 'hygiene/literal-secret';
 
@@ -44,7 +45,7 @@ export function isLiteralSecret(name: string, value: string): boolean {
 
 /** `postgres://app:hunter2@db`, `jdbc:mysql://db/shop?password=hunter2`, `--requirepass hunter2`. */
 const INSIDE = [
-  /\b[a-z][a-z0-9+.-]*:\/\/[^\s/:@]*:([^\s/@]+)@/i,
+  linear(/\b[a-z][a-z0-9+.-]*:\/\/[^\s/:@]*:([^\s/@]+)@/i),
   /[?&;](?:password|passwd|pwd|secret|token)=([^\s&;]+)/i,
   inSequence(
     /(?:^|\s)--?(?:(?!-?initial-cluster-)[\w-]*(?:password|passwd|secret(?:-key)?|token)|requirepass|masterauth)/i,

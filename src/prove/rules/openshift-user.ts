@@ -11,6 +11,7 @@ import type { Manifests, WrittenObject } from '../../manifest/objects';
 import { type PodGroup } from '../../subject/pod-groups';
 import type { Pods } from '../../subject/pods';
 import { isDatabase } from '../../subject/database';
+import { linear } from '../../manifest/linear';
 
 const id = 'hygiene/openshift-user';
 
@@ -99,7 +100,7 @@ function adviseDatabase({ role, spec }: PodGroup, subject: Pods): string | undef
 
 /** A range is `first/count` or `first-last`; several are separated by commas. */
 function isInRange(value: number, annotation: string): boolean {
-  const ranges = [...annotation.matchAll(/(\d+)([/-])(\d+)/g)];
+  const ranges = [...annotation.matchAll(linear(/(\d+)([/-])(\d+)/g))];
   if (ranges.length === 0) return value >= FIRST_ID;
   return ranges.some(
     ([, first, sign, second]) =>

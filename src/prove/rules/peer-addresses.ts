@@ -11,9 +11,11 @@ import type { Container } from '../../manifest/api/types';
 import type { Manifests } from '../../manifest/objects';
 import type { Subject } from '../../subject';
 import { isDatabase } from '../../subject/database';
+import { wholly } from '../../base/patterns';
+import { linear } from '../../manifest/linear';
 
 /** In any program, Raft stores the advertised address of each voter. An address to listen on is not stored. */
-const RAFT_ADDRESS = /\w*raft[._-]?adv[\w.-]*|\w*adv\w*[._-]raft[\w.-]*/i;
+const RAFT_ADDRESS = linear(/\w*raft[._-]?adv[\w.-]*|\w*adv\w*[._-]raft[\w.-]*/i);
 
 const isPodAddress = (fieldPath = ''): boolean => /^status\.podIPs?$/.test(fieldPath);
 
@@ -25,11 +27,13 @@ function ownAddress({ env = [] }: Container): string {
 
 /** The first setting with such a name whose value has the pod's address. */
 function settingWithAddress(names: RegExp, container: Container, text: string): string | undefined {
-  const isNamed = new RegExp(`^(?:${names.source})$`, names.flags);
+  const isNamed = wholly(names);
   const direct = container.env?.find(
     ({ name, valueFrom }) => isNamed.test(name) && isPodAddress(valueFrom?.fieldRef?.fieldPath),
   );
-  const written = new RegExp(`\\b(${names.source})(?: ?= ?| )\\S{0,100}?(?:${ownAddress(container)})`, names.flags);
+  const written = linear(
+    new RegExp(`\\b(${names.source})(?: ?= ?| )\\S{0,100}?(?:${ownAddress(container)})`, names.flags),
+  );
   return direct?.name ?? written.exec(text)?.[1];
 }
 

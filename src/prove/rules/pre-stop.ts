@@ -1,8 +1,9 @@
 import { found, podOf, runningContainers, workloadTitle } from './pods';
 import { workloadRule } from './rule';
-import { anyOf } from '../../base/patterns';
+import { inSequence } from '../../base/patterns';
 import { ENGINES } from '../../images';
 import type { Container } from '../../manifest/api/types';
+import { maskText } from '../../manifest/secrets/free-text';
 
 const id = 'hygiene/pre-stop';
 
@@ -57,16 +58,19 @@ export const preStop = workloadRule({
 });
 
 /** Deletes data. The hook of helm/charts/incubator/etcd did this, and removed the member, at each restart. */
-const DELETION = /rm\s+-\w*r\w*\s+(?!\/(?:tmp|run|var\/run|dev)\b)\/\S+/;
+const DELETION = /rm\s+-[^\Wr]*r\w*\s+(?!\/(?:tmp|run|var\/run|dev)\b)\/\S+/;
 
 const LEAVE_PATTERNS = [...ENGINES.flatMap(({ leaveCommand }) => leaveCommand ?? []), DELETION];
-const LEAVE_COMMANDS = new RegExp(`\\b(${anyOf(...LEAVE_PATTERNS).source})`);
+const LEAVE_COMMANDS = LEAVE_PATTERNS.map((pattern) => inSequence(/\b/, pattern));
 
 /** The command in the hook after which the member does not come back with its data. */
 function leaveCommandIn(container: Container): string | undefined {
   const script = (container.lifecycle?.preStop?.exec?.command ?? []).join(' ');
   // A script that reads the number of replicas can tell a scale-down from a restart.
-  return /replicas/i.test(script) ? undefined : LEAVE_COMMANDS.exec(script)?.[1].replace(/\s+/g, ' ');
+  if (/replicas/i.test(script)) return undefined;
+  const matches = LEAVE_COMMANDS.map((pattern) => pattern.exec(script)).filter((match) => match !== null);
+  const [first] = matches.sort((a, b) => a.index - b.index);
+  return first && maskText(first[0].replace(/\s+/g, ' '));
 }
 
 interface Sleep {

@@ -1,4 +1,6 @@
 /** Separates the commands of a shell script that can use an address from those that only write it down. */
+import { linear } from '../../manifest/linear';
+import { bounded } from '../../subject/names/expand';
 
 /** Programs that handle text and files. kubectl connects to the API server, and to no host in its arguments. */
 const HANDLES_TEXT = new Set([
@@ -46,8 +48,8 @@ const HANDLES_TEXT = new Set([
   'oc',
 ]);
 
-const SHELL = /^(?:\S*\/)?(?:ba|da|a|z)?sh(?:\s+(?:-\w+|pipefail))*\s+-\w*c\w*\s/;
-const HERE_DOCUMENT = /<<-?\s*["']?(\w+)["']?(.*)\n(?:.*\n)*?\s*\1$/gm;
+const SHELL = linear(/^(?:\S*\/)?(?:ba|da|a|z)?sh(?:\s+(?:-\w+|pipefail))*\s+-\w*c\w*\s/);
+const HERE_DOCUMENT = /<<-?\s*["']?(\w+)["']?/;
 const COMMENT = /(?:^|\s)#.*$/gm;
 const COMMAND = /(?:\\[^]|'[^']*'|"(?:\\[^]|[^"\\])*"|[<>]&|[^\n;&|])+/g;
 const SUBSTITUTION = /\$\(([^()]*)\)|`([^`]*)`/g;
@@ -62,19 +64,36 @@ export function activeCommands(commandLine: string): string[] {
   const commands = splitCommands(commandLine);
   const assignments = commands.map((command) => ASSIGNMENT.exec(command)).filter((found) => found !== null);
   const values = new Map(assignments.map(([, , name, value]) => [name, value]));
+  const valueOf = bounded((name) => values.get(name));
   const active = commands
     .filter((command) => command !== '' && !ASSIGNMENT.test(command))
     .filter(
       (command) => !HANDLES_TEXT.has(command.split(/\s/, 1)[0].split('/').at(-1)!) || command.includes('/dev/tcp/'),
     )
-    .map((command) => command.replace(/\$\{?(\w+)\}?/g, (written, name: string) => values.get(name) ?? written));
+    .map((command) => command.replace(/\$\{?(\w+)\}?/g, (written, name: string) => valueOf(name) ?? written));
   const exported = assignments.filter(([, keyword]) => keyword?.startsWith('export')).map(([whole]) => whole);
   return active.length === 0 ? [] : [...active, ...exported];
 }
 
+/** The rest of the line that begins a here-document stays. */
+function withoutHereDocuments(script: string): string {
+  const lines = script.split('\n');
+  const lastIndexes = new Map(lines.map((line, index) => [line.trim(), index]));
+  const kept: string[] = [];
+  for (let index = 0; index < lines.length; index += 1) {
+    const [operator, delimiter] = HERE_DOCUMENT.exec(lines[index]) ?? [];
+    const isClosed = (lastIndexes.get(delimiter!) ?? -1) > index;
+    kept.push(isClosed ? lines[index].replace(operator!, '') : lines[index]);
+    if (isClosed)
+      do index += 1;
+      while (lines[index].trim() !== delimiter);
+  }
+  return kept.join('\n');
+}
+
 /** The simple commands of a command line, also those in a script after `sh -c`. */
 export function splitCommands(commandLine: string): string[] {
-  const script = commandLine.replace(SHELL, '').replace(HERE_DOCUMENT, '$2').replace(COMMENT, '');
+  const script = withoutHereDocuments(commandLine.replace(SHELL, '')).replace(COMMENT, '');
   const inner = [...script.matchAll(SUBSTITUTION)].map(([, modern, old]) => modern ?? old);
   return [script.replace(SUBSTITUTION, ''), ...inner]
     .flatMap((text) => text.match(COMMAND) ?? [])

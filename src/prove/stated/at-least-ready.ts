@@ -14,6 +14,7 @@ import { LATER_FAILURE, PREEMPTION, SAME_MOMENT } from '../caveats/events';
 import { unseenByGuard } from '../caveats/exceptions';
 import { fewDrained, fewerNodes, isUnrestricted, mostEvicted } from '../question/fewer';
 import { edit, type Scenario } from '../question/scenarios';
+import { MAX_SLOTS } from '../../cluster/fields';
 
 /** A trial with the answer of the bounds that decide it together. A refutation needs a bound that is reached. */
 function counting(scenario: Scenario, pods: number, ...bounds: readonly (Fewest | undefined)[]): Trial {
@@ -48,7 +49,9 @@ function scaleDown(pods: number, set: Traits, faults: number): Trial {
   return counting(scaledTo(...sizes), pods, afterRemoval(set, sizes.at(-1)!, faults));
 }
 
-const drains = (count: number): Edit[] => Array.from({ length: count }, () => edit(EDIT_DRAIN_ANY_NODE));
+/** No problem has more pods than a row holds, so further drains would only fill the memory. */
+const drains = (count: number): Edit[] =>
+  Array.from({ length: Math.min(count, MAX_SLOTS + 1) }, () => edit(EDIT_DRAIN_ANY_NODE));
 
 const onNodes = ({ placement }: Traits): Partial<Problem> => ({
   nodes: true,

@@ -2,6 +2,7 @@ import { revisionName } from '../../admission/revision-name';
 import type { ManifestObject, StatefulSet } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 import { type Subject, podName } from '../../subject';
+import { linear } from '../../manifest/linear';
 
 /** Names and images for the small integers in a state. */
 export interface Names {
@@ -16,7 +17,7 @@ export interface Names {
 }
 
 /** The image's repository: `registry:5000/team/db` of `registry:5000/team/db:17@sha256:...`. */
-const repositoryOf = (image: string): string => image.replace(/@.*$/, '').replace(/:[^/:]*$/, '');
+const repositoryOf = (image: string): string => image.replace(linear(/@.*$/), '').replace(/:[^/:]*$/, '');
 
 /**
  * The images of a scenario: the manifest's own, one that cannot be pulled where the scenario needs it, and the one that

@@ -3,6 +3,7 @@ import type { Diagnostic, FailOn, Location, Severity } from '../../manifest/diag
 import { isNamed } from '../../manifest/named';
 import type { Pods } from '../../subject/pods';
 import type { Accepted, Cell } from '../report';
+import { linear } from '../../manifest/linear';
 
 /** A finding that is accepted outside of the manifests. */
 export interface Acceptance {
@@ -39,7 +40,7 @@ export function acceptedBy(
     .split('\n')
     .map((text) => text.trim())
     .filter((text) => text !== '')) {
-    const match = /^([a-z-]+\/[a-z-]+):\s*(.+)$/.exec(line);
+    const match = linear(/^([a-z-]+\/[a-z-]+):\s*(.+)$/).exec(line);
     if (match) reasons.set(match[1], { accepted: match[2] });
     else notes.push(`the annotation ${ACCEPT_ANNOTATION} has a line that is not "<rule>: <reason>": ${line}`);
   }

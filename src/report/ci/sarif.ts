@@ -100,5 +100,7 @@ function uriOf(file: string): string {
  * 3.11.5 and 3.11.6).
  */
 const messageOf = (text: string): object => ({
-  text: text.replace(/\{(\d+)\}/g, '{{$1}}').replace(/\[(?=[^\]]*\]\()/g, '\\['),
+  text: text
+    .replace(/\{(\d+)\}/g, '{{$1}}')
+    .replace(/\[[^\]]*\]?\(?/g, (part) => (part.endsWith('](') ? part.replaceAll('[', '\\[') : part)),
 });

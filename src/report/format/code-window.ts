@@ -3,6 +3,7 @@ import type { Palette } from './palette';
 import { visible } from './safe';
 import { editedAt, type Location } from '../../manifest/diagnostic';
 import { publicProgramLine, publicYamlLine, type SourceLine } from '../../manifest/secrets/source-line';
+import { linear } from '../../manifest/linear';
 
 /** The lines of a file, or undefined where they are not available. */
 export type Source = (file: string) => readonly string[] | undefined;
@@ -41,7 +42,7 @@ function clip(line: string, column: number, width: number): { text: string; mark
   const start = column < width - 20 ? 0 : column - 20;
   const before = visible(line.slice(start, column));
   // Other kinds of space, such as U+00A0, are part of a YAML value, and stay.
-  const marked = visible(line.slice(column, start + width).replace(/[ \t\r]+$/, ''));
+  const marked = visible(line.slice(column, start + width).replace(linear(/[ \t\r]+$/), ''));
   const text = `${before}${marked}`.slice(0, width);
   const mark = Math.min(before.length, width - 1);
   return { text, mark, length: Math.max(1, text.length - mark) };

@@ -67,7 +67,8 @@ function mapItems(value: object, change: (text: string) => string, known: Map<ob
  * Makes a text harmless for a CI runner, which obeys lines that begin with `::`, and `##[` or `##vso[` anywhere.
  * Wrapping can move any word of a message to the start of a line.
  */
-export const inert = (text: string): string => text.replace(/^(\s*):(?=:)/gm, '$1\\u{3a}').replace(COMMAND, '#\\u{23}');
+export const inert = (text: string): string =>
+  text.replace(/^([^\S\r\n\u2028\u2029]*):(?=:)/gm, '$1\\u{3a}').replace(COMMAND, '#\\u{23}');
 
 /** Joins lines into a text that is harmless for a CI runner. */
 export const join = (lines: readonly string[]): string => lines.map((line) => `${inert(line).trimEnd()}\n`).join('');

@@ -1,5 +1,6 @@
 import type { Lane, LaneState } from './view';
 import type { ClaimLine, NodeLine, PodState, Snapshot, Timeline } from '../../prove/timeline';
+import { linear } from '../../manifest/linear';
 
 /** One lane for each object that exists at any moment of the run, in a fixed order. */
 export function lanesOf({ start, steps }: Timeline): Lane[] {
@@ -17,7 +18,7 @@ export function lanesOf({ start, steps }: Timeline): Lane[] {
 
 /** `web-2` before `web-10`. */
 function byNumber(a: string, b: string): number {
-  const [[, nameA, numberA], [, nameB, numberB]] = [a, b].map((name) => /^(.*?)(\d*)$/s.exec(name)!);
+  const [[, nameA, numberA], [, nameB, numberB]] = [a, b].map((name) => linear(/^(.*?)(\d*)$/s).exec(name)!);
   return nameA === nameB ? Number(numberA) - Number(numberB) : nameA < nameB ? -1 : 1;
 }
 

@@ -4,6 +4,7 @@ import { kubernetesText } from '../../environment/kubernetes';
 import { snapshotVersion } from '../../kubernetes/version';
 import type { Snapshot, Timeline, TimelineStep } from '../../prove/timeline';
 import { harmless, join } from '../format/safe';
+import { linear } from '../../manifest/linear';
 
 /**
  * A run as the text of a snapshot test: one fact to a line, so that a difference in review is the fact that changed.
@@ -40,7 +41,7 @@ export function withoutHashes(text: string, { start, steps }: Timeline): string 
 }
 
 /** The snapshot serializer recognizes these texts by their start. */
-export const SNAPSHOT_START = /^replay \S+\/\S+ \S+ on Kubernetes \S+(?: with \S.*)?\n----\n/;
+export const SNAPSHOT_START = linear(/^replay \S+\/\S+ \S+ on Kubernetes \S+(?: with \S.*)?\n----\n/);
 
 function stepText(step: TimelineStep, before: Snapshot): string[] {
   const consequences = [

@@ -2,7 +2,7 @@
  * The environment variables of a container, as the kubelet computes them (kubelet_pods.go:makeEnvironmentVariables).
  */
 import { configNamed, keysOf, textsOf } from './configs';
-import { expand, referencesIn } from './expand';
+import { bounded, expand, referencesIn } from './expand';
 import type { Container, EnvVarSource } from '../../manifest/api/types';
 import type { ManifestObject, Manifests, StatefulSet } from '../../manifest/objects';
 import type { PodOwner } from '../pods';
@@ -42,16 +42,16 @@ export function environmentOf(container: Container, context: PodContext): Enviro
   const { values, isWhole } = importedBy(container, context);
   const defined = new Set(values.keys());
   const unexpanded: Unexpanded[] = [];
+  // One bound for all variables: each of a thousand could otherwise reach it.
+  const valueOf = bounded((name) => values.get(name));
+  const firstIndexes = new Map(env.map(({ name }, index) => [name, index] as const).reverse());
   env.forEach(({ name, value = '', valueFrom }, index) => {
-    for (const reference of referencesIn(value)) {
+    for (const reference of new Set(referencesIn(value))) {
       if (defined.has(reference) || !isWhole || !isVariable(reference)) continue;
-      const definedAt = env.findIndex((variable) => variable.name === reference);
-      unexpanded.push({ index, name: reference, definedAt: definedAt < 0 ? undefined : definedAt });
+      unexpanded.push({ index, name: reference, definedAt: firstIndexes.get(reference) });
     }
     const known =
-      value === '' && valueFrom !== undefined
-        ? valueFromSource(valueFrom, context)
-        : expand(value, (each) => values.get(each));
+      value === '' && valueFrom !== undefined ? valueFromSource(valueFrom, context) : expand(value, valueOf);
     if (known === undefined) values.delete(name);
     else values.set(name, known);
     defined.add(name);

@@ -1,7 +1,7 @@
-const REFERENCE = /\$(?:\$|\(([^)]*)\))/g;
+import { MAX_SIZE } from '../../manifest/object-size';
 
-/** Linux starts no program with a longer variable or argument (execve(2), MAX_ARG_STRLEN). */
-const MAX_VALUE_LENGTH = 128 * 1024;
+/** `$$`, a reference, or an opening bracket with the rest of the text, which stays as it is. */
+const REFERENCE = /\$(?:\$|\(([^)]*)\)|\([^)]*$)/g;
 
 type ValueOf = (name: string) => string | undefined;
 
@@ -10,7 +10,7 @@ type ValueOf = (name: string) => string | undefined;
  * as unknown: variables that double each other would otherwise fill the memory.
  */
 export function bounded(valueOf: ValueOf): ValueOf {
-  let room = MAX_VALUE_LENGTH;
+  let room = MAX_SIZE.argument + 1;
   return (name) => {
     const value = valueOf(name);
     room -= value?.length ?? 0;
@@ -24,7 +24,9 @@ export function bounded(valueOf: ValueOf): ValueOf {
  */
 export function expand(text: string, valueOf: ValueOf): string {
   const known = bounded(valueOf);
-  return text.replace(REFERENCE, (reference, name?: string) => (name === undefined ? '$' : (known(name) ?? reference)));
+  return text.replace(REFERENCE, (reference, name?: string) =>
+    name === undefined ? reference.replaceAll('$$', '$') : (known(name) ?? reference),
+  );
 }
 
 /** The names that a text refers to. */

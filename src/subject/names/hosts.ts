@@ -1,6 +1,7 @@
 /** Names of pods in the texts that a pod reads. */
 import { OWN } from './environment';
 import type { PodText } from './texts';
+import { linear } from '../../manifest/linear';
 
 /** A name of the form SET-N, with its domain. */
 export interface PodName {
@@ -19,7 +20,7 @@ export interface PodName {
 }
 
 /** A number, the pod's own ordinal, a range as in MinIO and shells, or an expression of a shell. */
-const ORDINAL = `\\d+|${OWN}|\\{\\d+\\.{2,3}\\d+\\}|\\$\\{[^}\\s]*\\}|\\$\\(\\([^)]*\\)\\)|\\$\\w+`;
+const ORDINAL = `\\d+|${OWN}|\\{\\d+\\.{2,3}\\d+\\}|\\$\\{[^}\\s]{0,100}\\}|\\$\\(\\([^)]{0,100}\\)\\)|\\$\\w+`;
 const POD_NAME = new RegExp(
   `(?<![\\w.$-])([a-z0-9](?:[a-z0-9-]*[a-z0-9])?)-(${ORDINAL})((?:\\.[a-z][a-z0-9-]*)*)(?![\\w-]|\\.\\w)`,
   'g',
@@ -34,7 +35,7 @@ const IN_PATH = /(?:^|[\s"'=])\/(?!dev\/tcp\/)[\w./-]*(?<=\w\/)$/;
 
 /** Whether the name is in a sentence that a script prints, and does not write to a file or pass on. */
 const isPrinted = (before: string, rest: string): boolean =>
-  /(?:^|[\n;])\s*echo "[A-Za-z]+ [^"\n]*$/.test(before) && /^[^"\n]*"\s*(?:;|\n|$)/.test(rest);
+  linear(/(?:^|[\n;])\s*echo "[A-Za-z]+ [^"\n]*$/).test(before) && /^[^"\n]*"\s*(?:;|\n|$)/.test(rest);
 
 export function podNamesIn(text: PodText): PodName[] {
   return [...text.text.matchAll(POD_NAME)].flatMap((match) => {

@@ -18,6 +18,8 @@ import { QUORUM_ANNOTATION, READINESS_ANNOTATION } from '../../manifest/annotati
 import type { Container } from '../../manifest/api/types';
 import { NO_OBJECTS } from '../../manifest/nearby';
 import type { ManifestObject, Manifests, StatefulSet } from '../../manifest/objects';
+import { maskText } from '../../manifest/secrets/free-text';
+import { linear } from '../../manifest/linear';
 
 export interface Readiness {
   readonly model: ReadinessModel;
@@ -57,7 +59,7 @@ interface Need {
 function describeProbe(text: string, { matches: asks }: ProbeRow): string {
   if (text.startsWith('tcp ')) return `connects to port ${text.slice('tcp '.length)}`;
   const [all, ...captured] = asks.exec(text)!;
-  return `asks ${captured.find((candidate) => candidate !== undefined) ?? all}`;
+  return `asks ${maskText(captured.find((candidate) => candidate !== undefined) ?? all)}`;
 }
 
 /** The first row that matches a probe. */
@@ -117,7 +119,7 @@ function containerNeeds(set: StatefulSet, container: Container): Need[] {
  */
 function copyNeeds({ metadata, spec }: StatefulSet): Need[] {
   const below = new RegExp(`\\b${metadata.name}-\\$\\(\\(\\s*\\$?\\{?\\w+\\}?\\s*-\\s*1\\s*\\)\\)`);
-  const first = new RegExp(`\\bpg_basebackup\\b[^]*\\b${metadata.name}-0\\b`);
+  const first = linear(new RegExp(`\\bpg_basebackup\\b[^]*\\b${metadata.name}-0\\b`));
   return (spec.template.spec.initContainers ?? []).flatMap(({ name, command = [], args = [] }): Need[] => {
     const script = [...command, ...args].join(' ');
     if (below.test(script)) {

@@ -1,4 +1,5 @@
 import type { Container, Probe } from '../../manifest/api/types';
+import { linear } from '../../manifest/linear';
 
 /** A probe as one line: `exec command and its arguments`, `GET :8080/path?query`, `tcp 5672` or `grpc 2379`. */
 export function probeText(probe: Probe, container: Container): string {
@@ -19,4 +20,4 @@ const portNumber = (port: number | string, { ports = [] }: Container): number | 
  */
 export const looksAtAnswer = (text: string): boolean =>
   text.startsWith('GET ') ||
-  /\b[ef]?grep\b|\bwget\b|--fail\b|\s-[a-zA-Z]*f[a-zA-Z]*\s|\[|\btest\s|\bjq\s+-e/.test(text);
+  linear(/\b[ef]?grep\b|\bwget\b|--fail\b|\s-[a-zA-Z]*f[a-zA-Z]*\s|\[|\btest\s|\bjq\s+-e/).test(text);

@@ -7,6 +7,7 @@ import type { SetContext } from '../names/environment';
 import { type PodName, podNamesIn } from '../names/hosts';
 import { type PodText, textsOfContainer } from '../names/texts';
 import { isHeadless, namesIn, selectsOnly } from '../surroundings';
+import { linear } from '../../manifest/linear';
 
 /** Why a wait never ends. */
 export type Endless =
@@ -30,7 +31,7 @@ export interface Wait {
 }
 
 /** Loops that end when a command succeeds. */
-const LOOP = /\b(?:until|while\s+!)\s+([^;\n]+?)\s*[;\n]\s*do\b([^]*?)\bdone\b/g;
+const LOOP = linear(/\b(?:until|while\s+!)\s+([^;\n]+?)\s*[;\n]\s*do\b([^]*?)\bdone\b/g);
 const LOOKUP = /(?:^|[\s(|])(?:nslookup|dig|host|ping|getent\s+(?:ahosts\w*|hosts))\s/;
 const CONNECTION = /(?:^|[\s(|])(?:nc|ncat|telnet|curl|wget|pg_isready|mysqladmin|mysql|redis-cli|mongosh?|psql)\s/;
 
@@ -77,7 +78,8 @@ const loopsOf = ({ text }: PodText): RegExpExecArray[] =>
   [...text.matchAll(LOOP)].filter(({ index }) => {
     const before = text.slice(0, index);
     const count = (word: RegExp) => before.match(word)?.length ?? 0;
-    const isConditional = count(/\b(?:if|case)\b/g) > count(/\b(?:fi|esac)\b/g) || /(?:&&|\|\|)\s*\{?\s*$/.test(before);
+    const isConditional =
+      count(/\b(?:if|case)\b/g) > count(/\b(?:fi|esac)\b/g) || linear(/(?:&&|\|\|)\s*\{?\s*$/).test(before);
     return !isConditional && !WAY_OUT.test(before) && !/(?<!&)&(?!&)/.test(before);
   });
 

@@ -24,6 +24,7 @@ import {
   withPod,
 } from '../shared/rewritten-pod';
 import { exactVersion, requireOneVersion, userOf } from '../shared/same-server';
+import { linear } from '../../../manifest/linear';
 
 const SCRIPT = 'elasticsearch.sh';
 const HOME = '/usr/share/elasticsearch';
@@ -44,7 +45,7 @@ export function findObstacle(server: ChartWorkload): string | undefined {
   }
   if (server.peek('ELASTICSEARCH_PLUGINS')) return 'it downloads plugins that the official image lacks';
   if (
-    has(/^ELASTICSEARCH_(?:KEYS|\w+_LOCATION|CERTS_DIR|\w*(?:KEY|STORE)_PASSWORD\w*|\w+_TLS_USE_PEM)$/) ||
+    has(linear(/^ELASTICSEARCH_(?:KEYS|\w+_LOCATION|CERTS_DIR|\w*(?:KEY|STORE)_PASSWORD\w*|\w+_TLS_USE_PEM)$/)) ||
     isYes(server.peek('ELASTICSEARCH_ENABLE_FIPS_MODE')) ||
     (isSecure(server) && !(isYes(server.peek('ELASTICSEARCH_TLS_USE_PEM')) && server.secret('ELASTICSEARCH_PASSWORD')))
   ) {

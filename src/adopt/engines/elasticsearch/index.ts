@@ -15,6 +15,7 @@ import {
   newSecret,
   supportedVersion,
 } from '../shared/carried-settings';
+import { linear } from '../../../manifest/linear';
 
 const MANAGED_SETTINGS = anyOf(
   /^(?:cluster\.(?:name|initial_master_nodes)$|node\.(?:name|roles|master|data|ingest)$|discovery\.)/,
@@ -58,7 +59,7 @@ function asEmptyDatabase(servers: readonly ChartWorkload[], obstacle: string): A
     markChartScripts(
       server,
       anyOf(
-        /ELASTICSEARCH_(?:\w+_PORT_NUMBER|CLUSTER_\w+|TOTAL_NODES|MINIMUM_MASTER_NODES|ADVERTISED_HOSTNAME)/,
+        linear(/ELASTICSEARCH_(?:\w+_PORT_NUMBER|CLUSTER_\w+|TOTAL_NODES|MINIMUM_MASTER_NODES|ADVERTISED_HOSTNAME)/),
         /ELASTICSEARCH_(?:HEAP_SIZE|ENABLE_\w+|PASSWORD(?:_FILE)?|TLS_\w+)/,
       ),
       /sysctl|copy-default-plugins/,

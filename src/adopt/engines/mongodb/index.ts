@@ -216,7 +216,9 @@ function exporter({ set, objects, ledger }: ChartWorkload, index: number, { port
   const flags =
     old.commandLine
       .join(' ')
-      .match(/--(?:collect\S+|compatible-mode|discovering-mode|log\.\S+=\S+|mongodb\.(?!uri|user|password)\S+)/g) ?? [];
+      .match(
+        /--(?:collect\S+|compatible-mode|discovering-mode|log\.[\w.]+(?:-[\w.]+)*=\S+|mongodb\.(?!uri|user|password)\S+)/g,
+      ) ?? [];
   const files = clientFlags.flatMap((flag) => /^--(tls\w+File=.*)/.exec(flag)?.[1] ?? []);
   const query = clientFlags.includes('--tls') ? `?${['tls=true', 'tlsInsecure=true', ...files].join('&')}` : '';
   const uri = `mongodb://127.0.0.1:${port}/admin${query}`;

@@ -2,6 +2,7 @@
 import type { MountedFile, ChartWorkload } from '../../release/chart-workload';
 import type { Fate } from '../../release/ledger';
 import { CannotAdopt } from '../adopter';
+import { linear } from '../../../manifest/linear';
 
 export type Product = 'mariadb' | 'mysql';
 
@@ -91,7 +92,7 @@ function parseOptionFile(
     .map((line) => line.trim())
     .filter((line) => /^[^#;]/.test(line))
     .flatMap((line): Setting[] => {
-      const [, directive, path] = /^(!\w+)\s+(.*)$/.exec(line) ?? [];
+      const [, directive, path] = linear(/^(!\w+)\s+(.*)$/).exec(line) ?? [];
       if (directive !== undefined) {
         const files =
           directive === '!include'
@@ -121,9 +122,11 @@ function parseOptionFile(
 }
 
 function unquoted(value: string): string {
-  const [, , quoted] = /^(["'])(.*)\1\s*(?:#.*)?$/.exec(value) ?? [];
+  const quoted = linear(/^(".*"|'.*')\s*(?:#.*)?$/)
+    .exec(value)?.[1]
+    .slice(1, -1);
   const escapes: { readonly [letter: string]: string } = { b: '\b', t: '\t', n: '\n', r: '\r', s: ' ' };
-  return (quoted ?? value.replace(/\s*#.*/, '')).replace(
+  return (quoted ?? value.replace(linear(/\s*#.*/), '')).replace(
     /\\([btnrs"'\\])/g,
     (_, letter: string) => escapes[letter] ?? letter,
   );

@@ -13,6 +13,7 @@ import type { SecretKey, ChartWorkload } from '../../release/chart-workload';
 import { requireStorage } from '../../release/volumes';
 import { type Adopter, CannotAdopt, type AsDatabase } from '../adopter';
 import { isYes, takeExporter, versionOf } from '../shared/bitnami';
+import { linear } from '../../../manifest/linear';
 
 const DEBIAN: { readonly [release: string]: string } = { 11: 'bullseye', 12: 'bookworm', 13: 'trixie' };
 
@@ -183,7 +184,7 @@ function certificateOf(server: ChartWorkload): Settings['certificate'] {
     const path = server.take(`POSTGRESQL_TLS_${name}_FILE`) ?? '';
     const found = server.secretAt(path) ?? {
       secret: source?.secret?.secretName ?? '',
-      key: path.replace(/.*\//, ''),
+      key: path.replace(linear(/.*\//), ''),
     };
     if (found.secret === '' || found.key === '') {
       throw new CannotAdopt(`the certificate of ${server.name} is not in a Secret. Put it into one first`);

@@ -4,6 +4,7 @@
 import { anyOf } from '../../../base/patterns';
 import type { MountedFile, ChartWorkload } from '../../release/chart-workload';
 import type { Fate } from '../../release/ledger';
+import { linear } from '../../../manifest/linear';
 
 type Parameters = { [name: string]: string };
 
@@ -78,7 +79,7 @@ export function parametersOf(server: ChartWorkload, volume: string): Parameters 
   const read = (file: MountedFile): void => {
     for (const line of (file.text ?? '').split(/\r?\n/).filter((each) => /^\s*[^\s#]/.test(each))) {
       const [, name, inQuotes, bare] =
-        /^\s*([\w.]+)\s*=?\s*(?:'((?:[^'\\]|''|\\.)*)'|([^\s#']*))\s*(?:#.*)?$/.exec(line) ?? [];
+        linear(/^\s*([\w.]+)\s*=?\s*(?:'((?:[^'\\]|''|\\.)*)'|([^\s#']*))\s*(?:#.*)?$/).exec(line) ?? [];
       if (name === undefined) {
         file.note(/[\w.]+/.exec(line)?.[0] ?? 'a line', 'open', NOT_UNDERSTOOD);
       } else if (name === 'include_dir' && (inQuotes ?? bare) === 'conf.d') {
@@ -121,9 +122,9 @@ export function parametersOf(server: ChartWorkload, volume: string): Parameters 
     server.mark(['volumeMounts', mount.index], found.length > 0 ? 'taken' : 'open', found.length > 0 ? '' : unread);
   }
   const flags = server.peek(...spellings('EXTRA_FLAGS')) ?? '';
-  if (/^(?:\s*(?:-c\s*|--)[\w.-]+=[^\s'"]*)+\s*$/.test(flags)) {
+  if (/^(?:(?:-c\s*|--)[\w.-]+=[^\s'"]*(?:\s+|$))+$/.test(flags.trimStart())) {
     server.take(...spellings('EXTRA_FLAGS'));
-    for (const [, name, value] of flags.matchAll(/(?:-c\s*|--)([\w.-]+)=(\S*)/g)) {
+    for (const [, name, value] of flags.matchAll(linear(/(?:-c\s*|--)([\w.-]+)=(\S*)/g))) {
       set(name, value, (fate, words) => server.ledger.note(server.set, `EXTRA_FLAGS: ${name}`, fate, words));
     }
   }

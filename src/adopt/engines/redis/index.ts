@@ -240,7 +240,7 @@ function sentinelOf(
   const container = server.pod.containers.find(({ name }) => name === 'sentinel')!;
   const fileOf = (volume: string, key: string): string => server.fileOfVolume(volume, key)?.text ?? '';
   const configuration = fileOf('config', 'sentinel.conf');
-  const name = /^\s*sentinel monitor (\S+)/m.exec(configuration)?.[1];
+  const name = /^[ \t]*sentinel monitor (\S+)/m.exec(configuration)?.[1];
   if (name === undefined) {
     throw new CannotAdopt(
       `the input lacks sentinel.conf of ${server.name}. Give the command the ConfigMaps of the ` + 'release, too',
@@ -258,7 +258,7 @@ function sentinelOf(
         `rollback. Restore a backup to a new database with Engine.${product}`,
     );
   }
-  for (const [, setting] of configuration.matchAll(/^\s*((?:sentinel )?[a-z][\w-]*)/gm)) {
+  for (const [, setting] of configuration.matchAll(/^[ \t]*((?:sentinel )?[a-z][\w-]*)/gm)) {
     const isOwn = /^(?:dir|port|sentinel (?:monitor|down-after-milliseconds|failover-timeout|parallel-syncs))$/.test(
       setting,
     );

@@ -6,6 +6,7 @@ import { anyOf } from '../../../base/patterns';
 import type { ChartWorkload } from '../../release/chart-workload';
 import type { Fate } from '../../release/ledger';
 import { CannotAdopt } from '../adopter';
+import { linear } from '../../../manifest/linear';
 
 export interface Settings {
   /** Directives that occur once, with one word as their value. */
@@ -43,7 +44,7 @@ export function settingsOf(server: ChartWorkload, product: string, hasModules: b
   }
   const found: { name: string; value: string }[] = [];
   const set = (line: string, note: (setting: string, fate: Fate, words?: string) => void): void => {
-    const [, directive, value] = /^\s*(\S+)\s*(.*?)\s*$/s.exec(line)!;
+    const [, directive, value] = linear(/^\s*(\S+)\s*(.*?)\s*$/s).exec(line)!;
     const name = directive.toLowerCase();
     if (name === 'rename-command' && NEEDED.test(value.split(/\s/)[0])) {
       throw new CannotAdopt(
@@ -71,7 +72,7 @@ export function settingsOf(server: ChartWorkload, product: string, hasModules: b
     return note(name, 'taken');
   };
 
-  const flags = [...script.matchAll(/^\s*ARGS\+?=\((.*)\)\s*$/gm)]
+  const flags = [...script.matchAll(/^[ \t]*ARGS\+?=\((.*)\)[ \t]*$/gm)]
     .flatMap(([, words]) => words.match(/"[^"]*"|\S+/g) ?? [])
     .map((word) => word.replace(/^"(.+)"$/, '$1'));
   for (const flag of ` ${flags.join(' ')}`.split(' --').slice(1)) {

@@ -5,6 +5,8 @@ import { commented, type Props } from '../../program/code';
 import type { MountedFile, ChartWorkload } from '../../release/chart-workload';
 import type { Fate } from '../../release/ledger';
 import { emptyDatabaseName } from '../../translate/empty-database';
+import { anyOf, wholly } from '../../../base/patterns';
+import { linear } from '../../../manifest/linear';
 
 export interface Setting {
   readonly name: string;
@@ -53,7 +55,7 @@ export function fileSettings(server: ChartWorkload, file: MountedFile | undefine
     .split('\n')
     .filter((line) => /^\s*[^#\s]/.test(line))
     .map((line, index) => {
-      const [, name = `line ${index + 1}`, value] = /^([\w.-]+)\s*[=:]\s*(\S.*?)\s*$/.exec(line) ?? [];
+      const [, name = `line ${index + 1}`, value] = linear(/^([\w.-]+)\s*[=:]\s*(\S.*?)\s*$/).exec(line) ?? [];
       return { name, value, note: (fate, words) => file.note(name, fate, words) };
     });
 }
@@ -113,8 +115,8 @@ export const newCertificate = (server: ChartWorkload): Props =>
  */
 export function markChartScripts(server: ChartWorkload, variables: RegExp, containers: RegExp): void {
   const words = 'only the scripts of the chart and its image needed it';
-  server.markVariables(new RegExp(`${variables.source}|(?:MY_)?POD_\\w+|MY_STS_NAME|K8S_\\w+`), 'replaced', words);
-  server.markContainers(new RegExp(`^(?:${containers.source}|volume-permissions)$`), 'replaced', words);
+  server.markVariables(anyOf(variables, /(?:MY_)?POD_\w+|MY_STS_NAME|K8S_\w+/), 'replaced', words);
+  server.markContainers(wholly(anyOf(containers, /volume-permissions/)), 'replaced', words);
   server.markMounts(
     /^\/scripts\/|^\/opt\/bitnami\/.*\/(?:secrets|certs)(?:\/|$)/,
     'replaced',

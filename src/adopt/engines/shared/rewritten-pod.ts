@@ -12,6 +12,7 @@ import { without } from '../../release/plain';
 import { isOfOldPod } from '../../translate/notes';
 import { withOwnAntiAffinity } from '../../translate/properties';
 import { CannotAdopt } from '../adopter';
+import { anyOf, wholly } from '../../../base/patterns';
 
 export const fromSecret = (name: string, { secret, key }: SecretKey): EnvVar => ({
   name,
@@ -23,7 +24,7 @@ const CHART_VARIABLES = /BITNAMI_DEBUG|OPENSSL_FIPS|ALLOW_EMPTY_PASSWORD|MY_POD_
 
 /** Whether a variable is one that the user added, such as TZ. @param own the variables of the image */
 export const isKeptVariable = (variable: EnvVar, own: RegExp): boolean =>
-  !new RegExp(`^(?:${own.source}|${CHART_VARIABLES.source})$`).test(variable.name);
+  !wholly(anyOf(own, CHART_VARIABLES)).test(variable.name);
 
 /** The official images would start as root. */
 export function sameUser(server: ChartWorkload): SecurityContext {

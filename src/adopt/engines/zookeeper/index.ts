@@ -15,6 +15,7 @@ import {
   variableSettings,
   voters,
 } from '../shared/carried-settings';
+import { linear } from '../../../manifest/linear';
 
 const MANAGED_SETTINGS = anyOf(
   /^(?:data(?:Log)?Dir$|(?:secure)?[cC]lientPort|server\.|ssl|serverCnxnFactory$)/,
@@ -38,7 +39,7 @@ function asEmptyDatabase(server: ChartWorkload, obstacle: string): AsEmptyDataba
   const configuration = takeSettings(settings, MANAGED_SETTINGS);
   if (['ZOO_ENABLE_AUTH', 'ZOO_ENABLE_QUORUM_AUTH'].some((name) => isYes(server.peek(name)))) {
     server.markVariables(
-      /ZOO_(?:ENABLE_(?:QUORUM_)?AUTH|(?:CLIENT|SERVER|QUORUM)_\w*(?:USER|PASSWORD)\w*)/,
+      linear(/ZOO_(?:ENABLE_(?:QUORUM_)?AUTH|(?:CLIENT|SERVER|QUORUM)_\w*(?:USER|PASSWORD)\w*)/),
       'open',
       'the new servers have no SASL. Restrict who can reach them with `clients`',
     );
@@ -48,7 +49,7 @@ function asEmptyDatabase(server: ChartWorkload, obstacle: string): AsEmptyDataba
   markChartScripts(
     server,
     anyOf(
-      /ALLOW_ANONYMOUS_LOGIN|ZOO_(?:DATA_LOG_DIR|\w*PORT_NUMBER|4LW_\w+|LISTEN_ALLIPS_ENABLED|SERVERS)/,
+      linear(/ALLOW_ANONYMOUS_LOGIN|ZOO_(?:DATA_LOG_DIR|\w*PORT_NUMBER|4LW_\w+|LISTEN_ALLIPS_ENABLED|SERVERS)/),
       /ZOO_(?:ENABLE_\w+|HEAP_SIZE|LOG_LEVEL|TLS_\w+)/,
     ),
     /init-certs/,

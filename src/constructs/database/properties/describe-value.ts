@@ -4,6 +4,7 @@ import { listText } from '../../../manifest/properties';
 import { hiddenText } from '../../../manifest/secrets/public-values';
 import { factoryCallOf } from '../../validation/factory-call';
 import { propertyText } from '../../../subject/database/property-text';
+import { linear } from '../../../manifest/linear';
 
 export type Property = readonly [path: string, value: string];
 
@@ -48,4 +49,4 @@ function scalarText(path: string, value: any): string | undefined {
 
 /** The AWS CDK numbers its tokens in the order of their creation. */
 const textOf = (path: string, written: string): string =>
-  propertyText(path, written.replace(/(?<=Token\[[^\]]{0,200}\.)\d+(?=\])/g, ''));
+  propertyText(path, written.replace(linear(/(Token\[[^\]]*\.)\d+\]/g), '$1]'));

@@ -24,7 +24,7 @@ export function unmetNeeds(options: PostgresqlOptions, request: DatabaseRequest,
   const { version, failover, upgradeFrom, parameters = {} } = options;
   const { ssl, ssl_cert_file: certificate, synchronous_standby_names: standbys } = parameters;
   // Such as `ANY 2 (*)`. Patroni writes this setting itself.
-  const synchronous = standbys && !failover ? Number(/(\d+) *\(/.exec(standbys)?.[1] ?? 1) : 0;
+  const synchronous = standbys && !failover ? Number(/(?<!\d)(\d+) *\(/.exec(standbys)?.[1] ?? 1) : 0;
   return [
     ...needsWalLevel(parameters.wal_level, declared),
     ...declared.locales.flatMap((locale) => needsLocale(locale, version, request)),

@@ -1,5 +1,6 @@
 /** The names under which SQL files are recorded, and the order in which they run. */
 import { isVersioned, versionPrefix } from '../../../manifest/sql-files';
+import { linear } from '../../../manifest/linear';
 
 /** Prisma has a directory for each migration. */
 const OF_PRISMA = /^([^/\\]+)[/\\]migration\.sql$/;
@@ -10,7 +11,7 @@ export const recordedName = (path: string): string => path.replace(OF_PRISMA, '$
 /** Prisma's manual says that the order is lexicographic. Its release 6.19 compares by the locale, with `_` before digits. */
 export const prismaMayRunBefore = (a: string, b: string): boolean => a < b || a.localeCompare(b, 'en') < 0;
 
-export const isBaseline = (name: string): boolean => /^B\d[\d._]*__.*\.sql$/.test(name);
+export const isBaseline = (name: string): boolean => linear(/^B\d[\d._]*__.*\.sql$/).test(name);
 export const isRepeatable = (name: string): boolean => /^R__.*\.sql$/.test(name);
 
 /** A baseline or a repeatable file beside plain files is a plain file too. */

@@ -4,6 +4,7 @@
  */
 import { linesOutsideQuotes } from './statements';
 import { SqlDialect } from '../../model/contract/account-support';
+import { linear } from '../../../manifest/linear';
 
 const NO_TRANSACTION = /^[ \t]*--[ \t]*(?:migrate:up\b.*\btransaction:false|\+goose[ \t]+no transaction)/im;
 const STATEMENT_END = /^\s*--\s*\+goose\s+StatementEnd/i;
@@ -46,7 +47,7 @@ function markerOf(line: string): Marker | undefined {
   const comment = commentOf(line) ?? '';
   if (ONLY_DOWN.test(comment)) return { tool: SELF_EVIDENT, isDown: true };
   const found = MARKERS.map((pattern) => pattern.exec(comment)?.groups).find(Boolean);
-  return found && { tool: found.tool.replace(/[ :]+$/, ''), isDown: found.direction === 'down' };
+  return found && { tool: found.tool.replace(linear(/[ :]+$/), ''), isDown: found.direction === 'down' };
 }
 
 /** The marker of each line, if it has one. */
@@ -93,7 +94,7 @@ export function upSections(text: string, markers: Markers, tools: ReadonlySet<st
     }
     // PostgreSQL has no comments with `#`, with which the files of Play begin.
     if (isDown || (/^\s*#/.test(line) && (marker !== undefined || (index < first && !isOpen)))) return '';
-    if (!/^\s*(?:--|$)/.test(line)) isOpen = !/;\s*(?:--.*\s*)?$/.test(line);
+    if (!/^\s*(?:--|$)/.test(line)) isOpen = !linear(/;\s*(?:--.*\s*)?$/).test(line);
     return line;
   });
   const isLone = first >= 0 && !hasUp && active[first]!.tool !== SELF_EVIDENT;

@@ -1,4 +1,5 @@
 import { madeBy } from '../../validation/factory-call';
+import { linear } from '../../../manifest/linear';
 
 /** The options that S3, Google Cloud Storage and Azure share. */
 export interface BucketOptions {
@@ -116,7 +117,7 @@ export class Bucket {
   }
 }
 
-const withoutOuterSlashes = (text?: string): string | undefined => text?.replace(/^\/+|\/+$/g, '') || undefined;
+const withoutOuterSlashes = (text?: string): string | undefined => text?.replace(linear(/^\/+|\/+$/g), '') || undefined;
 
 /**
  * Undefined for the default port of HTTPS.

@@ -1,7 +1,6 @@
 /** A new command of a container deletes a whole volume, or the data folder of a known server. */
 import { engineOf } from '../../../images';
 import { isIn } from '../../../images/data-folders';
-import type { Settings } from '../../../images/settings';
 import type { Manifests } from '../../../manifest/objects';
 import { allContainers } from '../../../manifest/workloads';
 import { foldersOf, isLasting, mountOf, settingsIn } from '../../../prove/rules/data-mounts';
@@ -12,6 +11,7 @@ import { writersOf } from '../../changes/writers';
 import { detail, warning } from '../details';
 import type { Rule } from '../rule';
 import { maskText } from '../../../manifest/secrets/free-text';
+import { bounded } from '../../../subject/names/expand';
 
 interface Erasure {
   readonly container: string;
@@ -56,8 +56,9 @@ function findErasures(pods: Pods, manifests: Manifests): Erasure[] {
     const { command: line, files, variables } = settingsIn(pods, manifests, container);
     const scripts = [line, ...line.split(/\s+/).flatMap((word) => files.get(word) ?? [])];
     const isConditional = scripts.some((script) => CONDITION.test(script));
+    const valueOf = bounded((name) => variables.get(name));
     for (const command of scripts.flatMap(splitCommands)) {
-      const targets = deletedFolders(command, variables);
+      const targets = deletedFolders(command, valueOf);
       const folder = folders.find((candidate) => targets.some((target) => isIn(candidate, target)));
       if (folder !== undefined) erasures.push({ container: container.name, command, folder, isConditional });
     }
@@ -65,9 +66,9 @@ function findErasures(pods: Pods, manifests: Manifests): Erasure[] {
   return erasures;
 }
 
-function deletedFolders(command: string, variables: Settings['variables']): string[] {
+function deletedFolders(command: string, valueOf: (name: string) => string | undefined): string[] {
   if (!RECURSIVE_REMOVAL.test(command) && !FIND_ALL.test(command)) return [];
-  const expanded = command.replace(/\$\{?(\w+)(?::\?)?\}?/g, (written, name: string) => variables.get(name) ?? written);
+  const expanded = command.replace(/\$\{?(\w+)(?::\?)?\}?/g, (written, name: string) => valueOf(name) ?? written);
   const paths = expanded
     .replace(/["']/g, '')
     .split(/\s+/)

@@ -5,6 +5,7 @@ import { claimTemplates } from '../../../manifest/workloads';
 import type { Subject } from '../../../subject';
 import { claimOfPod, type GrowingVolume } from '../../../subject/growth';
 import { POD } from '../pods';
+import { MAX_REPLICAS } from '../../../manifest/limits';
 
 export const id = 'hygiene/growth';
 export const SIDECAR = [...POD, 'initContainers'];
@@ -14,4 +15,6 @@ export const templateOf = ({ name }: GrowingVolume, { manifest }: Subject): Json
   claimTemplates(manifest.raw).find((template) => objectName(template) === name);
 
 export const claimsOf = (volumes: readonly GrowingVolume[], { name, start, replicas }: Subject): string[] =>
-  volumes.flatMap((volume) => Array.from({ length: replicas }, (_, at) => claimOfPod(volume, `${name}-${start + at}`)));
+  volumes.flatMap((volume) =>
+    Array.from({ length: Math.min(replicas, MAX_REPLICAS) }, (_, at) => claimOfPod(volume, `${name}-${start + at}`)),
+  );

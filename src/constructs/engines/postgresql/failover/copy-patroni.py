@@ -31,7 +31,7 @@ print(open('/proc/self/maps').read())
 '''
 
 def mapped_libraries(maps):
-    return {Path(each) for each in re.findall(r'/\S+\.so\S*', maps)}
+    return {Path(each) for each in re.findall(r' (?=/\S+\.so)(\S+)', maps)}
 
 # Copies all packages, because some are imported only when they are used.
 def copy_modules():
