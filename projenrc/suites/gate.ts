@@ -57,7 +57,7 @@ const TOOLS: Suite = {
     {
       name: 'input',
       needs: ['flux', 'go', 'helm', 'helmfile', 'kustomize', 'microsocks'],
-      files: ['input/!(units).suite.ts'],
+      files: ['input/!(units).suite.ts', 'secrets/*.suite.ts'],
     },
     {
       name: 'substitution',

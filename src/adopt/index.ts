@@ -14,7 +14,7 @@ import { type Entry, titleOf } from './release/ledger';
 import { foreignLeftovers, type Leftover, leftoverOf, reportMissingObjects } from './release/leftovers';
 import { divideRelease } from './release/divide';
 import { type Owner, ownerTitle } from './release/owner';
-import { referenceTo } from './release/references';
+import { type Reference, referenceTo } from './release/references';
 import type { Release } from './release/release';
 import { rollbackObjects, keptObjects, podFiles, newSets, describeTrials, yaml } from './steps/files';
 import { planHandover, OWNER_SCRIPT } from './steps/handover';
@@ -127,7 +127,11 @@ function adoptRelease(objects: readonly WrittenObject[], library: Library, optio
   const isOld = (object: JsonObject): boolean =>
     old.some((other) => other.kind === object.kind && other.name === objectName(object));
   const sets = newSets(translation, newObjects);
-  const parts = divideRelease(release, old, newObjects);
+  const divided = divideRelease(release, old, newObjects);
+  // A step creates the Secret for the passwords, so the old owner neither has it nor deletes it.
+  const isCreated = ({ kind, name: own }: Reference): boolean =>
+    kind === 'Secret' && translation.passwords.some(({ secret }) => secret === own);
+  const parts = { ...divided, named: divided.named.filter((reference) => !isCreated(reference)) };
   const leftovers = parts.others.map((other) => leftoverOf(other, release, parts, sets));
   const needed = parts.others.filter((_, index) => leftovers[index].isNeeded);
   const kept = keptObjects(needed);

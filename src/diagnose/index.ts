@@ -95,7 +95,9 @@ export interface DiagnoseOptions extends ClusterOptions {
 
 export function diagnose(input: DiagnoseInput, options: DiagnoseOptions = {}): Diagnosis {
   const maskKnown = maskerFor([input, options.then].flatMap((each) => (each ? allObjects(each.manifests) : [])));
-  const mask = (text: string): string => maskKnown(maskText(text));
+  // Events repeat their messages.
+  const known = new Map<string, string>();
+  const mask = (text: string): string => known.get(text) ?? known.set(text, maskKnown(maskText(text))).get(text)!;
   const masked: DiagnoseInput = {
     ...input,
     manifests: mapLists(input.manifests, (objects) => objects.map((object) => maskObject(object, mask))),

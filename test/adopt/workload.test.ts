@@ -249,7 +249,14 @@ describe('a password in a variable', () => {
     expect(filesWithPassword(result)).toEqual(['back.yaml']);
     expect(JSON.stringify(result.adoption)).not.toMatch(/correct-horse|battery-staple/);
     expect(result.adoption.judgement.holds[0]).toContain('will restart');
+    expect(result.files['owner.sh']).not.toContain('web-variables');
     expect([fieldsOf(result, 'open'), result.adoption.exitCode]).toEqual([[], 0]);
+  });
+
+  test.each(['postgresql-replicated', 'rabbitmq', 'etcd'])('is only in the rollback of %s', (name) => {
+    const objects = rendering(name);
+    serverOf(objects).env.push(...env);
+    expect(filesWithPassword(adopted(objects)).filter((file) => file !== 'back.yaml')).toEqual([]);
   });
 
   test('stays if a restart would lose data', () => {

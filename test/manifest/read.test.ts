@@ -136,7 +136,7 @@ describe('diagnostics', () => {
       'apiVersion: 1\nkind: Service\nmetadata: {name: a}\n',
       'manifest/not-an-object 1:1 not a Kubernetes object: apiVersion and kind must be strings',
     ],
-    ['--- a: 1\n', 'manifest/separator 1:1 invalid Yaml document separator: a: 1'],
+    ['--- a: 1\n', 'manifest/separator 1:1 invalid Yaml document separator: a:'],
     [
       'apiVersion: v1\nkind: X\n...\nb: 1\n',
       'manifest/unread 4:1 what follows is not read: the document has already ended',

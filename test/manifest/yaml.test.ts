@@ -91,9 +91,9 @@ describe('mappings', () => {
     ['~: a\n', 'unsupported map key: null'],
     ['18446744073709551615: a\n', 'unsupported map key: 18446744073709551615'],
     ['a: &a [*a]\n', "anchor 'a' value contains itself"],
-    ['a: *b\n', "unknown anchor 'b' referenced"],
+    ['a: *b\n', 'unknown anchor referenced'],
     ['a: {<<: 1}\n', 'map merge requires map or sequence of maps as the value'],
-    ['a: !!int x\n', 'cannot decode !!str `x` as a !!int'],
+    ['a: !!int x\n', 'cannot decode !!str as a !!int'],
   ])('refuses %j', (text, message) => {
     expect(json(text)).toBe(`error ${message}`);
   });
@@ -121,7 +121,7 @@ describe('the grammar of libyaml', () => {
     ['a control character', 'a: \u0007\n', 'error control characters are not allowed'],
     ['a tag without a name', 'a: !! b\n', 'error did not find expected tag URI'],
     ['a tag of the document itself', '%TAG !e! tag:yaml.org,2002:s\n---\na: !e!tr 1\n', '{"a":"1"}'],
-    ['a tag of no document', 'a: !e!str 1\n', 'error undeclared tag handle "!e!"'],
+    ['a tag of no document', 'a: !e!str 1\n', 'error undeclared tag handle'],
     ['a bracket in a comment', 'a: [1 # ]\n\t]\nb: 2\n', '{"a":[1],"b":2}'],
     ['an anchor with a point', 'a: &b.c d\n', 'error did not find expected alphabetic or numeric character'],
   ])('%s', (_, text, expected) => {

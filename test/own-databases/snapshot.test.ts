@@ -79,7 +79,7 @@ describe('the production example', () => {
       "orders.addPooler().addJsonPatch(JsonPatch.add('/spec/minReadySeconds', 9))",
       'Deployment add /spec/minReadySeconds 9',
     ],
-    ["orders.addPooler().metadata.addAnnotation('team', 'shop')", 'team: shop'],
+    ["orders.addPooler().metadata.addAnnotation('team', 'shop')", 'team: (text '],
     ["orders.workload.scheduling.attract(Node.labeled(NodeLabelQuery.is('pool', 'spot')))", 'values: [spot]'],
     [
       "orders.workload.containers[0].env.addVariable('TZ', EnvValue.fromValue('UTC'))",
@@ -89,7 +89,7 @@ describe('the production example', () => {
       "orders.workload.containers[0].mount('/extra', Volume.fromEmptyDir(chart, 'extra', 'extra'))",
       'mount./extra: extra',
     ],
-    ["orders.workload.podMetadata.addAnnotation('team', 'shop')", 'workload.podMetadata.team: shop'],
+    ["orders.workload.podMetadata.addAnnotation('team', 'shop')", 'workload.podMetadata.team: (text '],
     ["orders.workload.addSidecar({ name: 'logs', image: 'logs:1' })", 'workload.logs: logs:1'],
     ["orders.accept('storage/kept', 'a copy for tests')", 'cdk8s-stateful/accept'],
   ])('shows %s', (edit, line) => {

@@ -295,7 +295,7 @@ test('of a very long line only the part around the place is shown', () => {
   const where = { file: 'big.json', line: 1, column: 50_001 };
   const shown = verboseText(
     report({ sets: [], diagnostics: [{ rule: 'manifest/yaml', severity: 'error', message: 'bad', where }] }),
-    { source: () => [`${'a'.repeat(50_000)}HERE${'b'.repeat(50_000)}`] },
+    { source: () => [`{${'a'.repeat(49_997)}, HERE: 1, ${'b'.repeat(50_000)}}`] },
   );
   const lines = shown.split('\n');
   const code = lines.findIndex((line) => line.startsWith('1 |'));

@@ -44,6 +44,8 @@ test.each([
   'got «eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiIxIn0.c2lnbmF0dXJl» from',
   '-----BEGIN EC PRIVATE KEY-----«\nMHcCAQEE\n»-----END EC PRIVATE KEY-----',
   'Exec lifecycle hook ([sh «-c login hunter2»]) for Container "db" failed',
+  'Liveness probe failed: command "sh «-c login hunter2»" timed out',
+  '{"args":[«"a","hunter2"»],"name":"db"}',
   'core.EnvVar{Name:"ROOT", Value:"«hunter2»"}',
 ])('masks %s', (marked) => {
   expect(maskText(marked.replace(/[«»]/g, ''))).toBe(marked.replace(/«[^»]*»/g, '***'));
@@ -62,6 +64,7 @@ test.each([
   'git@example.com:shop/db.git',
   'run mysql --password="$MYSQL_PWD"',
   'spec.auth.password: Required value',
+  "SyntaxError: Unexpected token ';'",
 ])('keeps %s', (text) => {
   expect(maskText(text)).toBe(text);
 });

@@ -1,13 +1,20 @@
 /** helm and kustomize quote their input in errors: a value that a chart refuses, a patch, or a whole object. */
-import type { Job } from './render';
+import type { Copy } from '../units/repository-files';
 import { documentsIn } from '../../manifest/file';
 import { maskerOf, textsOf } from '../../manifest/secrets/known-secrets';
 import { yamlValue } from '../../manifest/yaml';
 
-/** Masks each value of the job's files that is not known to be harmless. The words of a chart itself are public. */
-export function maskJobError(job: Job, error: string): string {
-  const { values, set = [], setString = [] } = job.program === 'helm' ? { values: [], ...job } : {};
-  const files = [...job.copy].map(([path, content]) => ({ path, bytes: Buffer.from(content) }));
+/** The files of a run, and for helm its values. Without `values`, all files are the user's own. */
+interface ToolInput {
+  readonly copy: Copy;
+  readonly values?: readonly string[];
+  readonly set?: readonly string[];
+  readonly setString?: readonly string[];
+}
+
+/** Masks each value of the files that is not known to be harmless. The words of a chart itself are public. */
+export function maskToolError({ copy, values, set = [], setString = [] }: ToolInput, error: string): string {
+  const files = [...copy].map(([path, content]) => ({ path, bytes: Buffer.from(content) }));
   const own = files.filter(({ path }) => values?.includes(path) ?? true);
   const assignments = [
     ...set,
@@ -20,5 +27,5 @@ export function maskJobError(job: Job, error: string): string {
   ]);
   const ofChart = files.filter((file) => !own.includes(file)).map(({ bytes }) => bytes.toString());
   const maskSecrets = maskerOf(texts.secret, texts.public);
-  return maskerOf(texts.doubtful, [...texts.public, ...job.copy.keys(), ...ofChart])(maskSecrets(error));
+  return maskerOf(texts.doubtful, [...texts.public, ...copy.keys(), ...ofChart])(maskSecrets(error));
 }

@@ -7,7 +7,7 @@ import { BOUNDS, type Bounds, OFFLINE, runProgram, type RunOptions, type Program
 import { SERVED } from '../../manifest/registered';
 import type { Progress } from '../progress';
 import type { Copy } from '../units/repository-files';
-import { maskJobError } from './masked-error';
+import { maskToolError } from './masked-error';
 
 /** One run of a program, with all files that it may read. */
 export type Job = KustomizeJob | HelmJob | HelmfileJob;
@@ -89,7 +89,8 @@ const notInstalled = (program: string): ProgramResult => ({
 /** @param copied leads from a path of the repository to the path of its copy */
 function runJob(job: Job, copied: (path: string) => string, options: RendererOptions): ProgramResult {
   const { programs, kubernetes, bounds = BOUNDS } = options;
-  const run: RunOptions = { bounds, mask: (error) => maskJobError(job, error) };
+  const input = job.program === 'helm' ? { ...job, values: job.values ?? [] } : job;
+  const run: RunOptions = { bounds, mask: (error) => maskToolError(input, error) };
   if (job.program === 'kustomize') return runKustomize(copied(job.folder), programs, run);
   const helm = programs('helm');
   if (helm === undefined) return notInstalled('helm');

@@ -120,9 +120,11 @@ function valueAfter(text: string, name: string, nameStart: number): Span | undef
     return valueAt(text, start, beginsLine && separator.endsWith(' ') ? /\n/ : /\s/);
   }
   if (name.startsWith('-') || DIRECTIVE.test(name)) return next.startsWith('--') ? undefined : valueAt(text, start);
-  // Kubernetes quotes the name of a Secret in this way.
-  if (/secret$|credentials?$/i.test(name)) return undefined;
+  // Kubernetes quotes the name of a Secret in this way, and a parser its unexpected token.
+  if (/secret$|credentials?$/i.test(name) || text.endsWith('nexpected ', nameStart)) return undefined;
   if (isQuoted) return valueAt(text, start);
+  // The next column of a table.
+  if (separator.includes('\t')) return undefined;
   // In a sentence, only a word with a digit or a sign within it is taken for a secret.
   const span = valueAt(text, start);
   return /\d|[a-z][^a-z\s]{1,3}[a-z]/i.test(text.slice(...span)) && !/^[/(]/.test(next) ? span : undefined;
@@ -176,18 +178,25 @@ const FORMS = [
   // JSON Web Tokens, and the tokens of GitHub, GitLab, Slack, Vault, npm, AWS and Google.
   /(?<![\w-])((?:eyJ[\w-]{8}|gh[opsur]_|github_pat_|glpat-|xox[abp]-|hvs\.|npm_|A[KS]IA|AIza)[\w.-]{16}[\w.-]*)/dg,
   /(?:hooks\.slack\.com\/services|\/api\/webhooks)\/([\w/-]+)/dg,
-  // The API server and kustomize repeat whole objects, in JSON or as values of Go.
-  /(?:"(?:[aA]rgs|[cC]ommand)\\?": ?\[|\b(?:Args|Command): ?\[\]string\{)([^\n]{1,2000}?)(?=[\]}][,}]|$)/dg,
-  // The kubelet repeats the command of a hook or a probe. Its program stays.
-  /(?:lifecycle hook \(\[|\bcommand ")[\w./-]{1,99} ([^\n]{1,2000}?)(?=\]\) for Container|" timed out)/dg,
 ];
 
-function privateKeys(text: string): Span[] {
+/** All between the two patterns is hidden. Without the second, all that follows is. */
+const ENCLOSED: readonly (readonly [before: RegExp, after: RegExp])[] = [
+  [/-----BEGIN [A-Z ]{0,20}PRIVATE KEY[A-Z ]{0,6}-----/g, /-----END/],
+  // The API server and kustomize repeat whole objects, in JSON or as values of Go.
+  [/"(?:[aA]rgs|[cC]ommand)\\?": ?\[|\b(?:Args|Command): ?\[\]string\{/g, /[\]}][,}]|\n/],
+  // The kubelet repeats the command of a hook or a probe. Its program stays.
+  [/lifecycle hook \(\[[\w./-]+ /g, /\]\) for Container/],
+  [/probe \w+: command "[\w./-]+ |timed out: "[\w./-]+ /g, /" timed out/],
+];
+
+function enclosedParts(text: string, before: RegExp, after: RegExp): Span[] {
   const spans: Span[] = [];
-  for (const { 0: header, index } of text.matchAll(/-----BEGIN [A-Z ]{0,20}PRIVATE KEY[A-Z ]{0,6}-----/g)) {
-    if (index < (spans.at(-1)?.[1] ?? 0)) continue;
-    const end = text.indexOf('-----END', index);
-    spans.push([index + header.length, end < 0 ? text.length : end]);
+  for (const match of text.matchAll(before)) {
+    if (match.index < (spans.at(-1)?.[1] ?? 0)) continue;
+    const start = match.index + match[0].length;
+    const length = text.slice(start).search(after);
+    spans.push([start, length < 0 ? text.length : start + length]);
   }
   return spans;
 }
@@ -201,7 +210,7 @@ export function secretSpans(text: string): Span[] {
     ...namedValues(text),
     ...[...BEFORE_SECRET, ...options].flatMap((pattern) => valuesAfter(text, pattern)),
     ...FORMS.flatMap((pattern) => lastGroups(text, pattern)),
-    ...privateKeys(text),
+    ...ENCLOSED.flatMap(([before, after]) => enclosedParts(text, before, after)),
   ].filter(([start, end]) => start < end && !PLACEHOLDER.test(text.slice(start, end)));
 }
 

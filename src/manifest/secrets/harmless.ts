@@ -18,8 +18,10 @@ const WORDS = new Set(
   standalone replication cluster single node primary secondary required preferred optional require prefer allow verify ca
   gzip zstd lz4 snappy delete compact tcp udp http https tls ssl
   health healthz healthcheck ready readyz readiness live livez liveness alive startup started ping status metrics
-  actuator api minio
-  sh bash bin usr env sleep infinity node npm npx python java run start serve server migrate up`.split(/\s+/),
+  actuator api minio green yellow red linearizable serializable nospace slow
+  sh bash bin usr env sleep infinity node npm npx python java run start serve server migrate up
+  mysqladmin mariadb-admin pg_isready psql redis-cli valkey-cli mongosh etcdctl nodetool rabbitmqctl rabbitmq-diagnostics
+  curl wget`.split(/\s+/),
 );
 
 /** A long number is a size or a time only if it is round. */
@@ -34,7 +36,7 @@ const isKnownWord = (word: string): boolean => word === '' || WORDS.has(word) ||
 /** A number, a quantity, a duration, a version, a schedule, or known words such as `allkeys-lru` and `/health/ready`. */
 export function isHarmless(text: string): boolean {
   if (text.length > MAX_LENGTH) return false;
-  if (isAmount(text) || [DURATION, VERSION, SCHEDULE].some((form) => form.test(text))) return true;
+  if (WORDS.has(text) || isAmount(text) || [DURATION, VERSION, SCHEDULE].some((form) => form.test(text))) return true;
   const words = text.toLowerCase().split(/[-_./, *]/);
   return words.every(isKnownWord) && words.filter((word) => /^\d$/.test(word)).length < 4;
 }

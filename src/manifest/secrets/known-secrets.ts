@@ -5,6 +5,7 @@ import { namesSecret } from './names';
 import { isPublicItem, stepsTo } from './public-values';
 import { isObject, type Json, type JsonObject, objectOrEmpty } from '../json';
 import type { WrittenObject } from '../objects';
+import { originOf } from '../scripts';
 
 /** The texts of some documents. */
 export interface Texts {
@@ -17,8 +18,11 @@ export interface Texts {
 }
 
 function addSecretsWithin(text: string, { secret }: Texts): void {
+  // Our scripts have no secrets, and our advice repeats parts of them.
+  if (originOf(text) !== undefined) return;
   for (const span of secretSpans(text)) {
     const found = text.slice(...span);
+    if (/^\$|\$[({]|`/.test(found)) continue;
     secret.add(found);
     // The password of a login.
     if (text[span[1]] === '@') secret.add(decodedUrl(found.slice(found.indexOf(':') + 1)));
@@ -40,6 +44,8 @@ function addValue(value: Json | undefined, path: readonly string[], texts: Texts
   } else if (isObject(value)) {
     for (const [key, field] of Object.entries(value)) {
       texts.public.add(key);
+      // Nobody declares a secret there, and a log could pass any word off as one.
+      if (key === 'managedFields' || (key === 'status' && path.length === 0)) continue;
       addValue(field, [...path, ...stepsTo(key, value.name)], texts);
     }
   } else if (value !== undefined && isPublicItem(path, value, previous)) {
@@ -47,8 +53,9 @@ function addValue(value: Json | undefined, path: readonly string[], texts: Texts
   } else {
     const text = String(value);
     const name = path.at(path.at(-1) === 'value' ? -2 : -1) ?? '';
+    // Each pod repeats the values of its workload.
+    if (!texts.doubtful.has(text)) addSecretsWithin(text, texts);
     (namesSecret(name) ? texts.secret : texts.doubtful).add(text);
-    addSecretsWithin(text, texts);
   }
 }
 
@@ -92,11 +99,22 @@ const KEY_LENGTH = 48;
 
 const isWordAt = (text: string, at: number): boolean => /[A-Za-z\d]/.test(text.charAt(at));
 
+/** The texts of a sorted list before and after a text. One of them shares the longest beginning with it. */
+function neighbours(sorted: readonly string[], text: string): readonly string[] {
+  let [low, high] = [0, sorted.length];
+  while (high - low > 2) {
+    const middle = Math.floor((low + high - 1) / 2);
+    if (sorted[middle] <= text) low = middle;
+    else high = middle + 1;
+  }
+  return sorted.slice(low, high);
+}
+
 /** Finds any of many texts, in a time that does not depend on their number. */
 function finderOf(wanted: Iterable<string>): (text: string) => Span[] {
   const byKey = new Map<string, string[]>();
   const lengths = new Map<string, Set<number>>();
-  for (const each of wanted) {
+  for (const each of [...wanted].sort()) {
     const key = each.slice(0, KEY_LENGTH);
     const start = key.slice(0, MIN_LENGTH);
     if (byKey.get(key)?.push(each) === undefined) byKey.set(key, [each]);
@@ -105,7 +123,7 @@ function finderOf(wanted: Iterable<string>): (text: string) => Span[] {
   const lengthAt = (text: string, at: number): number => {
     let longest = 0;
     for (const keyLength of lengths.get(text.slice(at, at + MIN_LENGTH)) ?? []) {
-      for (const each of byKey.get(text.slice(at, at + keyLength)) ?? []) {
+      for (const each of neighbours(byKey.get(text.slice(at, at + keyLength)) ?? [], text.slice(at))) {
         let length = Math.min(keyLength, each.length);
         while (length < each.length && each[length] === text[at + length]) length += 1;
         const isInWord = length < 12 && (isWordAt(text, at - 1) || isWordAt(text, at + length));

@@ -7,8 +7,8 @@ import { isHarmless } from './harmless';
 import { maySuggestSecret, namesSecret } from './names';
 import { isObject, type Json } from '../json';
 
-/** Variables whose values name a server, a database, a user or a place. */
-const KNOWN_VARIABLE = /^(?:PG(?:HOST|DATABASE|USER|SSLROOTCERT)|TZ|LANG|LC_ALL)$/;
+/** Variables whose values name a server, a cluster, a database, a user or a place. */
+const KNOWN_VARIABLE = /^(?:PG(?:HOST|DATABASE|USER|SSLROOTCERT)|TZ|LANG|LC_ALL|[A-Z]{1,20}_CLUSTER_NAME)$/;
 const NAME_OF_PATH = /(?:dirs?|directory|folder|path|file|home|data)$/i;
 const PATHS = /^\/[\w./,-]{0,200}$/;
 
@@ -32,7 +32,7 @@ const NAMING =
   words(`name names namespace namespaces kind apiVersion apiGroup apiGroups group resource resources verbs uid
   finalizers bases components files envs valueFiles image repository registry tag digest version chart ref branch revision targetRevision type mode role roles
   path subPath subPathExpr mountPath devicePath workingDir fieldPath topologyKey matchLabelKeys operator effect protocol
-  appProtocol scheme port targetPort host hosts hostname subdomain server ip clusterIP clusterIPs ipFamilies cidr except
+  appProtocol scheme port targetPort host hosts hostname hostnameOverride subdomain server ip clusterIP clusterIPs ipFamilies cidr except
   medium add drop provisioner driver fsType volumeHandle schedule timeZone whenUnsatisfiable whenDeleted whenScaled
   sessionAffinity procMount mountPropagation localhostProfile existingClaim existingSecret fullnameOverride nameOverride
   architecture strategy conditionType phase status reason probes`);

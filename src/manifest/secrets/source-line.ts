@@ -3,7 +3,8 @@ import { MASK, maskSpans, maskText, type Span } from './free-text';
 import { isPublicItem, isPublicValue, stepsTo } from './public-values';
 import type { Json } from '../json';
 import { LIMITS } from '../limits';
-import { lineStarts } from '../text';
+import { once } from '../once';
+import { perObject } from '../per-object';
 import { readYaml } from '../yaml';
 import { type Node, toValue } from '../yaml/node';
 
@@ -13,71 +14,85 @@ export interface SourceLine {
   readonly column: number;
 }
 
-/** The keys and the public values of a document, and the hidden values. */
-interface Parts {
-  readonly shown: Span[];
-  readonly hidden: Span[];
-}
+/** What a character belongs to. A comment has no mark, and neither has the first of two values with one key. */
+const [UNMARKED, SHOWN, HIDDEN] = [0, 1, 2];
 
-function addParts(node: Node, path: readonly string[], isSecret: boolean, parts: Parts, previous?: Node): void {
+type Mark = (mark: number, start: number, end: number) => void;
+
+function markParts(node: Node, path: readonly string[], isSecret: boolean, mark: Mark, previous?: Node): void {
   if (node.kind === 'sequence') {
-    node.items.forEach((item, index) => addParts(item, path, isSecret, parts, node.items[index - 1]));
+    node.items.forEach((item, index) => markParts(item, path, isSecret, mark, node.items[index - 1]));
   } else if (node.kind === 'mapping') {
     const scalar = (key: string): Json | undefined => scalarOf(node.entries.get(key)?.value);
     for (const [name, { key, value }] of node.entries) {
-      parts.shown.push([key.start, key.end]);
+      mark(SHOWN, key.start, key.end);
       const holdsSecrets = scalar('kind') === 'Secret' && ['data', 'stringData'].includes(name);
-      addParts(value, [...path, ...stepsTo(name, scalar('name'))], isSecret || holdsSecrets, parts);
+      markParts(value, [...path, ...stepsTo(name, scalar('name'))], isSecret || holdsSecrets, mark);
     }
+  } else if (!isSecret && isPublicItem(path, toValue(node), scalarOf(previous))) {
+    mark(SHOWN, node.start, node.end);
   } else {
-    const isPublic = !isSecret && isPublicItem(path, toValue(node), scalarOf(previous));
     // The name of an option stays.
-    const [option = ''] = node.kind === 'string' && !isSecret ? (/^--[a-z][\w.-]{0,99}=/.exec(node.value) ?? []) : [];
-    const valueStart = isPublic ? node.end : node.start + option.length;
-    parts.shown.push([node.start, valueStart]);
-    parts.hidden.push([valueStart, node.end]);
+    const text = String(toValue(node));
+    const [option = ''] = /^--[a-z][\w.-]{0,99}=/.exec(isSecret ? '' : text) ?? [];
+    const quote = option !== '' && node.end - node.start === text.length + 2 ? 1 : 0;
+    mark(SHOWN, node.start, node.start + quote + option.length);
+    mark(HIDDEN, node.start + quote + option.length, node.end - quote);
   }
 }
 
 const scalarOf = (node: Node | undefined): Json | undefined =>
   node === undefined || node.kind === 'mapping' || node.kind === 'sequence' ? undefined : toValue(node);
 
-/** The document around a line, and the offset of the line in it. */
-function documentAround(lines: readonly string[], index: number): { readonly text: string; readonly offset: number } {
-  let first = index;
-  while (first > 0 && !lines[first - 1].startsWith('---')) first -= 1;
-  let last = index;
-  while (last + 1 < lines.length && !lines[last + 1].startsWith('---')) last += 1;
-  const text = lines.slice(first, last + 1).join('\n');
-  return { text, offset: lineStarts(text.replaceAll('\r', ' '))[index - first] };
+/** The mark of each character of a document. Undefined if it cannot be parsed. */
+function marksOf(text: string): Uint8Array | undefined {
+  const document = text.length > LIMITS.bytesPerDocument ? undefined : readYaml(text);
+  if (document === undefined || document.problem !== undefined || document.node?.kind !== 'mapping') return undefined;
+  const marks = new Uint8Array(text.length);
+  markParts(document.node, [], false, (mark, start, end) => {
+    // An alias can bring a value to a public field and to a secret one.
+    for (let at = document.original(start), last = document.original(end); at < last; at += 1)
+      marks[at] = Math.max(marks[at], mark);
+  });
+  return marks;
 }
 
-/** The hidden parts of a line of valid YAML: values, and a comment. Undefined if the document cannot be parsed. */
-function hiddenInDocument(lines: readonly string[], index: number): Span[] | undefined {
-  const { text, offset } = documentAround(lines, index);
-  if (text.length > LIMITS.bytesPerDocument || lines[index].startsWith('---')) return undefined;
-  const document = readYaml(text);
-  const end = offset + lines[index].length;
-  if (document.problem !== undefined || document.node?.kind !== 'mapping' || document.end < end) return undefined;
-  const parts: Parts = { shown: [], hidden: [] };
-  addParts(document.node, [], false, parts);
-  // 0 for a character of no key or value, such as that of a comment, or of the first of two values with one key.
-  const marks = new Uint8Array(end - offset);
-  for (const [mark, spans] of [parts.shown, parts.hidden].entries()) {
-    for (const span of spans) marks.fill(mark + 1, ...span.map((at) => Math.max(0, document.original(at) - offset)));
+interface Document {
+  readonly marks: () => Uint8Array | undefined;
+  readonly hasFreeKeys: () => boolean;
+}
+
+/** For each line of a file: its document, and its offset there. A document is parsed once, for its first finding. */
+const placesOf = perObject((lines: readonly string[]) => {
+  const places: { readonly document: Document; readonly offset: number }[] = [];
+  const isSeparator = (index: number): boolean => lines[index].startsWith('---');
+  for (let first = 0; first < lines.length; first = places.length) {
+    let end = first + 1;
+    while (!isSeparator(first) && end < lines.length && !isSeparator(end)) end += 1;
+    const own = lines.slice(first, end);
+    const document = {
+      marks: once(() => marksOf(own.join('\n'))),
+      hasFreeKeys: once(() => own.some((line) => /\b(?:data|stringData|annotations)"?:/.test(line))),
+    };
+    let offset = 0;
+    for (const line of own) {
+      places.push({ document, offset });
+      offset += line.length + 1;
+    }
   }
+  return places;
+});
+
+/** The values and the comment that are hidden in a part of valid YAML. Its punctuation stays. */
+function hiddenByMarks(text: string, marks: Uint8Array): Span[] {
   const hidden: [number, number][] = [];
   let isOpen = false;
   for (const [at, mark] of marks.entries()) {
-    if (mark === 1 || /\s/.test(lines[index][at])) {
-      isOpen &&= mark !== 1;
-    } else if (mark === 0 && /[-:,[\]{}|>#"']/.test(lines[index][at])) {
-      isOpen = false;
-    } else {
-      if (isOpen) hidden.at(-1)![1] = at + 1;
-      else hidden.push([at, at + 1]);
-      isOpen = true;
-    }
+    if (/\s/.test(text[at])) continue;
+    const isHidden = mark === HIDDEN || (mark === UNMARKED && !/[-:,[\]{}|>#"']/.test(text[at]));
+    if (isHidden && isOpen) hidden.at(-1)![1] = at + 1;
+    else if (isHidden) hidden.push([at, at + 1]);
+    isOpen = isHidden;
   }
   return hidden;
 }
@@ -100,13 +115,23 @@ function withSpansMasked(text: string, column: number, spans: readonly Span[]): 
   return { text: maskText(maskSpans(text, spans)), column: column - shift };
 }
 
+/** A whole manifest can be one line. No report shows more than this on each side of a finding. */
+const MAX_AROUND = 1000;
+
 /** @param line from 1 */
 export function publicYamlLine(lines: readonly string[], line: number, column: number): SourceLine {
-  const text = lines[line - 1];
-  const spans =
-    hiddenInDocument(lines, line - 1) ??
-    hiddenInBrokenLine(text, /\b(?:data|stringData|annotations)"?:/.test(documentAround(lines, line - 1).text));
-  return withSpansMasked(text, column, spans);
+  const start = Math.max(0, column - MAX_AROUND);
+  const text = lines[line - 1].slice(start, column + MAX_AROUND);
+  const { document, offset } = placesOf(lines)[line - 1];
+  const marks = document.marks()?.subarray(offset + start, offset + start + text.length);
+  // The first of two fields with one key has no marks.
+  const isMarked = marks !== undefined && (start > 0 || marks[text.search(/\w/)] !== UNMARKED);
+  if (isMarked) return withSpansMasked(text, column - start, hiddenByMarks(text, marks));
+  return withSpansMasked(
+    text,
+    column - start,
+    start > 0 ? [[0, text.length]] : hiddenInBrokenLine(text, document.hasFreeKeys()),
+  );
 }
 
 /** The line of a program that creates a construct. Its id stays, and a string after a key that names something. */

@@ -7,7 +7,7 @@ import { type Merging, mergingOf } from './merge-keys';
 import { isExactlyEqual } from '../../manifest/compare';
 import { isObject, type Json, type JsonObject } from '../../manifest/json';
 import { MASK } from '../../manifest/secrets/free-text';
-import { isPublicValue } from '../../manifest/secrets/public-values';
+import { isPublicItem, stepsTo } from '../../manifest/secrets/public-values';
 
 export interface ObjectPatch {
   readonly fields: ReadonlyMap<string, FieldPatch>;
@@ -126,18 +126,21 @@ export function mergeKeyValue(item: Json, mergeKey: string): Json {
   if (mergeKey === '') return item;
   const key = isObject(item) ? item[mergeKey] : undefined;
   if (key === undefined) {
-    throw new NoMergeKey(`map: ${asGoPrints(withoutValues(item))} does not contain declared merge key: ${mergeKey}`);
+    throw new NoMergeKey(`map: ${asGoPrints(withoutSecrets(item))} does not contain declared merge key: ${mergeKey}`);
   }
   return key;
 }
 
 /** An item without its key can be anything, such as a variable without a name. */
-const withoutValues = (item: Json): Json => {
-  if (!isObject(item)) return MASK;
-  return Object.fromEntries(
-    Object.entries(item).map(([key, value]) => [key, isPublicValue([key], value) ? value : MASK]),
-  );
-};
+function withoutSecrets(value: Json, path: readonly string[] = [], previous?: Json): Json {
+  if (Array.isArray(value)) return value.map((item, index) => withoutSecrets(item, path, value[index - 1]));
+  if (!isObject(value)) return isPublicItem(path, value, previous) ? value : MASK;
+  const fields = Object.entries(value).map(([key, field = null]) => [
+    key,
+    withoutSecrets(field, [...path, ...stepsTo(key, value.name)]),
+  ]);
+  return Object.fromEntries(fields);
+}
 
 /** Formats a value like Go's `%v`, with sorted keys and without quotes, because the message is kubectl's. */
 function asGoPrints(value: Json): string {

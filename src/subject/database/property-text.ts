@@ -25,9 +25,17 @@ function isPublicSetting(path: string, text: string): boolean | undefined {
   return isPublicText(name, value) || (!maySuggestSecret(name) && isRecordedChoice(name, value));
 }
 
+/** JavaScript lets a program add a field that the API lacks, such as `secretAccessKey`. */
+function isPublicField(path: string, text: string): boolean {
+  const name = path.slice(path.lastIndexOf('.') + 1);
+  return (
+    !maySuggestSecret(name) || name === 'remoteKey' || /^(?:true|false)$/.test(text) || isPublicValue([name], text)
+  );
+}
+
 /** The text itself, or its checksum. */
 export const propertyText = (path: string, text: string): string =>
-  (isPublicSetting(path, text) ?? true) && NAME.test(text) ? text : hiddenText(text);
+  (isPublicSetting(path, text) ?? isPublicField(path, text)) && NAME.test(text) ? text : hiddenText(text);
 
 /** Releases up to 1.7.0 wrote any short words of a setting into the annotation. */
 export function publicProperties(properties: Properties): Properties {
