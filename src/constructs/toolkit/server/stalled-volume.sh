@@ -12,7 +12,7 @@ stall_round=4
 
 # begin_stall_checks FILE names the file that the checks write.
 begin_stall_checks() {
-  checked_file=$1 writer=''
+  checked_file=$1 writer='' refusal=''
   rm -f "$stall_report"
   device=$(file=$checked_file awk '
     $5 == "/" || index(ENVIRON["file"], $5 "/") == 1 { if (length($5) >= longest) { longest = length($5); found = $3 } }

@@ -59,7 +59,7 @@ step_down() {
 }
 
 begin_stall_checks "${PGDATA%/*}/.stall-check"
-refusal='' answer='' asker='' hung_for=0 has_reported=''
+answer='' asker='' hung_for=0 has_reported=''
 true > "$answer_file"
 while sleep "$stall_round"; do
   if is_volume_stalled; then
