@@ -37,3 +37,23 @@ test('it is over when the container has restarted, or the last pod has become re
   const becomeReady = (pods: any[]) => (pods[2].status.conditions[1].lastTransitionTime = ago(10));
   expect([stateOf(30, restart), stateOf(30, becomeReady)]).toEqual(['SETTLED', 'SETTLED']);
 });
+
+test.each([
+  ['Refused (volume-stalled): The volume has stopped.\n', false],
+  ['', true],
+])('a server that runs again after the message %j is blamed on its probe: %s', (message, isBlamed) => {
+  const pods: any[] = [pod(0), pod(1), pod(2)];
+  const [status] = pods[0].status.containerStatuses;
+  status.lastState = { terminated: { exitCode: 137, startedAt: ago(900), finishedAt: ago(30), message } };
+  Object.assign(status, { restartCount: 1, state: { running: { startedAt: ago(29) } } });
+  const kill = {
+    ...probeEvent(60),
+    involvedObject: { ...probeEvent(60).involvedObject, fieldPath: `spec.containers{${status.name}}` },
+    reason: 'Killing',
+    message: `Container ${status.name} failed liveness probe, will be restarted`,
+  };
+  const around = { claims: ORDINALS.map((at) => claim(at)), nodes: ORDINALS.map((at) => node(at)) };
+  const text = JSON.stringify(diagnosisOf([...cluster(pods, around), kill]));
+  expect(text).not.toContain('refuses to go on');
+  expect(text.includes('killed by its livenessProbe')).toBe(isBlamed);
+});

@@ -1,4 +1,5 @@
 /** Refusals of our own scripts, in a pod's status, events or annotations. The model lacks them: it can be ready. */
+import { STALLED_VOLUME } from '../../refusals/servers';
 import { REFUSAL_ANNOTATION } from '../../manifest/annotations';
 import { groupedBy, unique } from '../../manifest/grouped';
 import { annotationOf, objectName } from '../../manifest/metadata';
@@ -181,6 +182,8 @@ function refusalAtExit(context: ExistingPod, container: LiveContainer): Refusing
   // Further down, it is a line of the log that the kubelet has copied, and the script has gone on since.
   const message = ended.message ?? '';
   const refusal = message.startsWith('Refused') ? readRefusal(message) : undefined;
+  // The container of a stalled volume ends only when that answers.
+  if (refusal?.id === STALLED_VOLUME && runsSince !== undefined) return undefined;
   return refusal && { context, container, refusal, hasExited: true };
 }
 

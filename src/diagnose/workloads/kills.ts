@@ -1,6 +1,9 @@
 /** Containers that were killed lately, and run again. No cause names them, and the same load kills them again. */
+import { STALLED_VOLUME } from '../../refusals/servers';
+import { readRefusal } from '../../refusals/read';
+import { REFUSAL_ANNOTATION } from '../../manifest/annotations';
 import type { Sentence } from '../../manifest/diagnostic';
-import { objectName } from '../../manifest/metadata';
+import { objectName, annotationOf } from '../../manifest/metadata';
 import { causeOf, contextOf } from '../causes';
 import type { ExistingPod } from '../causes/cause';
 import { cacheRemedy } from '../causes/full-cache';
@@ -48,7 +51,14 @@ function killsIn(context: ExistingPod): Kill[] {
   return recent.length > 0 && EXPLAINED.includes(causeOf(context)?.id ?? '') ? [] : recent;
 }
 
-function lastKill({ live, name, events }: ExistingPod, container: LiveContainer): Kill | undefined {
+/** The server was killed for its volume first. */
+const hasStalled = ({ pod }: ExistingPod, { ended }: LiveContainer): boolean =>
+  [annotationOf(pod, REFUSAL_ANNOTATION), ended?.message].some(
+    (text) => readRefusal(text ?? '')?.id === STALLED_VOLUME,
+  );
+
+function lastKill(context: ExistingPod, container: LiveContainer): Kill | undefined {
+  const { live, name, events } = context;
   const subject = `the ${containerText(container)} of ${name}`;
   if (container.ended?.reason === 'OOMKilled') {
     return {
@@ -61,7 +71,7 @@ function lastKill({ live, name, events }: ExistingPod, container: LiveContainer)
   }
   const own = events.filter((event) => container.name === '' || event.container === container.name);
   const kill = own.find(({ message }) => message.includes('failed liveness probe'));
-  if (kill === undefined) return undefined;
+  if (kill === undefined || hasStalled(context, container)) return undefined;
   return {
     what: `${subject} was killed by its livenessProbe`,
     age: live.now - kill.last,

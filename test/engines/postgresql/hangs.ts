@@ -21,13 +21,12 @@ export const STALLED_STANDBY: Disaster = {
 };
 
 /** @param pid a query for the process that stops */
-const stoppedProcess = (name: string, pid: string): Disaster => ({
-  name: `${name} of the primary hangs`,
+const stoppedProcess = (name: string, pid: string, role = 0): Disaster => ({
+  name: `${name} of ${role === 0 ? 'the primary' : 'a standby'} hangs`,
   cause: async ({ database, database: { cluster }, recording }) => {
-    const [primary] = await patroniRoles(database);
-    const pod = cluster.pod(primary);
+    const pod = cluster.pod((await patroniRoles(database))[role]);
     const { restarts } = pod;
-    await database.run(primary, `kill -STOP ${await ask(cluster, primary, pid)}`);
+    await database.run(pod.name, `kill -STOP ${await ask(cluster, pod.name, pid)}`);
     await cluster.until('its container is started again', () => pod.restarts > restarts);
     expect(pod.log('postgresql')).toContain('(server-hangs)');
     await recording.moreWrites();
@@ -37,6 +36,14 @@ const stoppedProcess = (name: string, pid: string): Disaster => ({
 export const STOPPED_PROCESSES: readonly Disaster[] = [
   stoppedProcess('the postmaster', "SELECT split_part(pg_read_file('postmaster.pid'), chr(10), 1)"),
   stoppedProcess('the WAL sender', "SELECT pid FROM pg_stat_replication WHERE sync_state = 'sync'"),
+  stoppedProcess('the WAL receiver', 'SELECT pid FROM pg_stat_wal_receiver', 2),
+  {
+    name: 'a lock on a catalog holds up new sessions, and kills no server',
+    cause: async ({ database, database: { cluster } }) => {
+      const [primary] = await patroniRoles(database);
+      await withoutRestarts(database, () => ask(cluster, primary, 'LOCK pg_authid; SELECT pg_sleep(40)'));
+    },
+  },
 ];
 
 /** The queue of the volume is a minute long, and each commit and each check of the volume waits in it. */

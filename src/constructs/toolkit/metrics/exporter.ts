@@ -38,7 +38,10 @@ export function addExporter(workload: StatefulWorkload, request: DatabaseRequest
   });
   if (socket !== undefined) {
     const volume = kplus.Volume.fromEmptyDir(workload, 'Socket', 'socket');
-    for (const container of workload.containers) container.mount(socket, volume);
+    for (const container of workload.containers) {
+      // A read-only mount lets the exporter connect, but not delete or replace the socket.
+      container.mount(socket, volume, container.name === 'metrics' ? { readOnly: true } : {});
+    }
   }
   return port;
 }

@@ -15,8 +15,9 @@ set +e
 answer_file=$memory/progress
 
 # Prints how far the commits that wait have got, and nothing if none waits. A WAL sender gives a silent standby up by
-# itself, so it hangs only if it outlasts its timeout.
-progress="SELECT CASE WHEN pg_is_in_recovery() THEN NULL
+# itself, and a WAL receiver a silent primary. So they hang only if they outlast their timeouts.
+progress="SELECT CASE WHEN pg_is_in_recovery() THEN (SELECT pid::text FROM pg_stat_wal_receiver WHERE status = 'streaming'
+    AND last_msg_receipt_time < now() - nullif(current_setting('wal_receiver_timeout')::interval, '0'))
   WHEN EXISTS (SELECT FROM pg_stat_activity WHERE wait_event_type IN ('LWLock', 'IO') AND wait_event ILIKE 'wal%')
     THEN pg_current_wal_flush_lsn()::text
   WHEN EXISTS (SELECT FROM pg_stat_activity WHERE wait_event = 'SyncRep')
@@ -27,9 +28,12 @@ progress="SELECT CASE WHEN pg_is_in_recovery() THEN NULL
 # has_process STATES [PARENT] succeeds if a process of the server has one of these states of proc(5).
 has_process() { grep -qsE "^[0-9]+ \(postgres\) [$1] ${2:+$2 }" /proc/[0-9]*/stat; }
 
-# A new session gets no answer from a server that is short of CPU either. Patroni starts the postmaster as an orphan.
+awaits_lock() { grep -qsaE '^postgres: .*\[local\] .* waiting' /proc/[0-9]*/cmdline; }
+
+# A new session gets no answer from a server that is short of CPU either, nor while somebody locks a catalog.
+# Patroni starts the postmaster as an orphan.
 is_working() {
-  if [ "$answer" != silence ]; then has_process D; else has_process DR && ! has_process T 1; fi
+  if [ "$answer" != silence ]; then has_process D; else { has_process DR || awaits_lock; } && ! has_process T 1; fi
 }
 
 # is_server_hung is for each round. It asks in the background, and reads the answer in the next round.
