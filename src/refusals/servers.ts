@@ -4,6 +4,8 @@ const DROP_SLOT = `kubectl exec $pod -c postgresql -- psql -U postgres -c "SELEC
 
 const DELETE_POD = 'kubectl delete pod $POD_NAME';
 
+export const STALLED_VOLUME = 'volume-stalled';
+
 /** Refusals of servers whose settings do not fit their volume or their node. */
 export const SERVER_REFUSALS: readonly Refusal[] = [
   {
@@ -12,7 +14,7 @@ export const SERVER_REFUSALS: readonly Refusal[] = [
     steps: [{ text: 'Grow its PVC: write the present size in `initialStorage`, and a larger one in `storage`.' }],
   },
   {
-    id: 'volume-stalled',
+    id: STALLED_VOLUME,
     problem:
       'The volume of this server has stopped taking writes, without an error. The server is no copy of the data.',
     steps: [

@@ -22,7 +22,7 @@ import { DatabasePods } from '../pods/database-pods';
 import { resolveEmbeddedTokens } from '../render/resolvers';
 import { createTasks } from '../tasks/database-tasks';
 import { checkEmptyStart, FoundingRecord } from '../tasks/founding-record';
-import { requireWhole } from '../validation/require';
+import { requireServerCount } from '../validation/require';
 import { metricsService } from '../workload/services';
 import { requireRoomToGrow } from '../workload/volume-growth';
 import { warnOfUnmetNeeds } from './unmet-needs';
@@ -51,7 +51,7 @@ export function createParts(scope: Construct, props: StatefulDatabaseProps, opti
   const backups = adaptBackup(scope, props, policyOf(scope, props));
   const model = { policy: backups, restoreJob: adaptRestore(scope, props) ?? restoreJobOf(scope, props) };
   const otherChildren = scope.node.children;
-  requireWhole(scope, 'replicas', props.replicas);
+  requireServerCount(scope, props.replicas);
   if (props.maxStorage !== undefined) requireRoomToGrow(scope, props.storage, props.maxStorage);
   if (engine.needsMajority) requireQuorum(scope, engine.applicationName, props);
 

@@ -1,4 +1,5 @@
 import { IConstruct } from 'constructs';
+import { maskSpans, urlSecrets } from '../../manifest/secrets/free-text';
 
 /**
  * Throws a message that the user can act on: the path of the construct, the mistake, its consequence, and the code to
@@ -10,7 +11,8 @@ export function refuse(where: IConstruct, wrong: string, why: string, instead: s
 
 /** The same message without the path, for a validation: cdk8s adds the path. */
 export function explain(wrong: string, why: string, instead: string): string {
-  return `${wrong}: ${why}. ${instead}.`;
+  // A URL with its login is a usual mistake in the place of a Secret's name.
+  return `${maskSpans(wrong, urlSecrets(wrong))}: ${why}. ${instead}.`;
 }
 
 const warnings = new WeakMap<IConstruct, Set<string>>();

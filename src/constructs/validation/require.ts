@@ -62,3 +62,12 @@ export function requireLabels(where: IConstruct, field: string, labels: { [key: 
     requireName(where, `${field}['${key}']`, value, (text) => labelValue(text, ANY_MINOR));
   }
 }
+
+const MAX_SERVERS = 1000;
+
+/** Several engines list each server in their settings, so the limit comes before their work. */
+export function requireServerCount(where: IConstruct, replicas: number): void {
+  requireWhole(where, 'replicas', replicas);
+  if (replicas <= MAX_SERVERS) return;
+  refuse(where, `replicas is ${replicas}`, `a database has at most ${MAX_SERVERS} servers`, 'Write a lower number');
+}
