@@ -7,6 +7,13 @@ test.each([
   'dial postgres://«app:p@ss/w#rd»@db:5432/shop failed',
   'redis://«:hunter2»@cache and amqps://«a:b»@mq',
   'cannot parse "mysql://«app:correct horse»@db/shop"',
+  'A temporary password is generated for root@localhost: «hunter2»',
+  'Password for the elastic user (reset with `bin/elasticsearch-reset-password -u elastic`): «hunter2»',
+  '{default_pass,<<"«hunter2»">>}',
+  '+ rabbitmqctl add_user app «hunter2»',
+  "ERR unknown command 'AUTH', with args beginning with: '«hunter2»'",
+  'error: password%3D«hunter2»',
+  'line [«80 61 90 228»] has invalid utf8 bytes',
   'git clone https://«ghtoken»@example.com/a.git',
   'DSN «app:hunter2»@tcp(db:3306)/shop',
   'HTTP_PROXY=«ci:hunter2»@proxy:3128',
@@ -65,6 +72,10 @@ test.each([
   'run mysql --password="$MYSQL_PWD"',
   'spec.auth.password: Required value',
   "SyntaxError: Unexpected token ';'",
+  'executing "db/templates/x.yaml" at <.Values.auth.password>: nil pointer evaluating interface {}.password',
+  'auth.password: must be set',
+  'Failed to get credentials: AccessDenied: not authorized',
+  'invalid token: expired at 10:00',
 ])('keeps %s', (text) => {
   expect(maskText(text)).toBe(text);
 });

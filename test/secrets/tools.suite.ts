@@ -49,6 +49,28 @@ const REPOSITORIES: readonly (readonly [string, (secret: string) => Files, RegEx
     /SM or JSON patch/,
   ],
   [
+    'a patch without a name',
+    (secret) => kustomization({ patches: [{ patch: `kind: Secret\nstringData:\n  alice: "${secret}"\n` }] }),
+    /SM or JSON patch/,
+  ],
+  [
+    'a JSON patch without a target',
+    (secret) => kustomization({ patches: [{ patch: `- {op: add, path: /data/alice, value: "${secret}"}` }] }),
+    /must specify a target/,
+  ],
+  [
+    'a value that is a template',
+    (secret) =>
+      chart(
+        {},
+        {
+          'db/values.yaml': JSON.stringify({ users: `alice ${secret}\nbob {{ .Values.db.host }}` }),
+          'db/templates/users.yaml': '{{ tpl .Values.users . }}',
+        },
+      ),
+    /nil pointer/,
+  ],
+  [
     'an object without a name',
     (secret) => ({
       ...kustomization({}),

@@ -1,4 +1,5 @@
 /** Checks the parameters of PostgreSQL, MySQL, MariaDB and Valkey as their servers do when they start. */
+import { MASK } from '../../manifest/secrets/free-text';
 import type { Dialect, Objection } from './dialect';
 import { MARIADB, MYSQL } from './mysql';
 import { POSTGRESQL } from './postgresql';
@@ -75,7 +76,8 @@ function findContradiction(
 }
 
 function unknownName(product: Product, parameters: Parameters, name: string): ParameterProblem {
-  const text = `this release has no parameter ${name}`;
+  // The argument `--password VALUE` is one name to the server.
+  const text = `this release has no parameter ${name.replace(/ .*/s, ` ${MASK}`)}`;
   const releases = releasesWith(product, name);
   if (releases.length > 0)
     return { name, text, advice: `remove it: it belongs to ${releases.join(', ')}`, effect: 'refused' };

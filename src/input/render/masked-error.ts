@@ -26,6 +26,8 @@ export function maskToolError({ copy, values, set = [], setString = [] }: ToolIn
     ...assignments.map(([name, value]) => (value === undefined ? name : { [name.split('.').at(-1)!]: value })),
   ]);
   const ofChart = files.filter((file) => !own.includes(file)).map(({ bytes }) => bytes.toString());
-  const maskSecrets = maskerOf(texts.secret, texts.public);
+  // A chart of the user has its passwords in its own values.
+  const defaults = files.filter(({ path }) => /(?:^|\/)values\.ya?ml$/.test(path)).map(({ bytes }) => bytes.toString());
+  const maskSecrets = maskerOf([...texts.secret, ...textsOf(defaults.map(yamlValue)).secret], texts.public);
   return maskerOf(texts.doubtful, [...texts.public, ...copy.keys(), ...ofChart])(maskSecrets(error));
 }

@@ -59,16 +59,28 @@ export interface RendererOptions extends Pick<Progress, 'progress'> {
   readonly bounds?: Bounds;
 }
 
+/** After this many timeouts, no further job runs. Otherwise a small file could ask for hours. */
+const MAX_TIMEOUTS = 3;
+
 /** Runs equal jobs only once: between two versions of a repository, most files do not change. */
 export function createRenderer(options: RendererOptions): Render {
   const known = new Map<string, ProgramResult>();
+  let timeouts = 0;
+  const run = (job: Job, copied: (path: string) => string): ProgramResult => {
+    if (timeouts >= MAX_TIMEOUTS) {
+      return { cause: 'timeout', reason: `it was not tried, because ${MAX_TIMEOUTS} others have taken too long` };
+    }
+    const result = runJob(job, copied, options);
+    if (result.reason !== undefined && result.cause === 'timeout') timeouts += 1;
+    return result;
+  };
   return (job) => {
-    if (job.program === 'kustomize' && job.isInPlace) return runJob(job, (path) => path, options);
+    if (job.program === 'kustomize' && job.isInPlace) return run(job, (path) => path);
     const key = jobDigest(job);
     const earlier = known.get(key);
     if (earlier !== undefined) return earlier;
     options.progress?.(`rendering ${(job.program === 'helm' && job.release) || job.folder}`);
-    const result = inCopy(job.copy, (copied) => runJob(job, copied, options));
+    const result = inCopy(job.copy, (copied) => run(job, copied));
     options.progress?.('');
     known.set(key, result);
     return result;

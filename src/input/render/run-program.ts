@@ -91,7 +91,7 @@ function extractError(errors: string): string | undefined {
   const lines = all.filter((line) => line !== '').map(withoutLogger);
   const at = lines.findIndex((line) => /^error:/i.test(line));
   if (lines.length === 0) return undefined;
-  const error = lines.slice(at).join(' ');
+  const error = lines.slice(at, lines.at(-1) === '>' && at >= 0 ? -1 : undefined).join(' ');
   return maskText(shortenError(error.replace(/^error:\s*/i, '')));
 }
 
@@ -107,6 +107,9 @@ const shortenError = (error: string): string =>
     )
     // helm names each template that includes the one with the error.
     .replace(/^(?:template: \S+ executing .*? error calling (?:include|tpl): )+/, '')
+    // kustomize quotes a whole patch, in which any value can be a secret.
+    .replace(linear(/ with config: `.*`:/), ':')
+    .replace(linear(/\[patch: ".*"\]/), '[patch: ***]')
     .replace(linear(/ &\{0x[^}]*\}/g), '')
     .replace(linear(/resid\.ResId\{.*?Kind:"(\w*)".*?Name:"([^"]*)"[^}]*\}/g), '$1 $2')
     .replace(' Use --debug flag to render out invalid YAML', '')
@@ -114,6 +117,8 @@ const shortenError = (error: string): string =>
 
 /** The kubectl of some vendors logs its error as `"command failed" err="no such \\"folder\\""`. */
 function withoutLogger(line: string): string {
+  // An error of several lines stands between `<` and `>`.
+  if (line === '"command failed" err=<') return 'error:';
   const [, quoted] = /^"command failed" err=(".*")$/.exec(line) ?? [];
   if (quoted === undefined) return line;
   return quoted

@@ -97,7 +97,7 @@ const SEPARATOR =
 /** An error goes on with such a word after a colon, as in `cannot read token: permission denied`. */
 const PROSE = new RegExp(
   '^(?:(?:an?|the|no|not|failed|unable|cannot|could|error|unexpected|invalid|required|forbidden|unsupported|timed|context' +
-    '|open|permission|access|connection|dial|rpc|secrets?|key|Get|Post|[45]\\d\\d):? |(?:YES|NO|true|false|null|<nil>)\\b|[{[]\\s)',
+    '|must|should|is|has|expired|AccessDenied|open|permission|access|connection|dial|rpc|secrets?|key|Get|Post|[45]\\d\\d):? |(?:YES|NO|true|false|null|<nil>)\\b|[{[]\\s)',
   'i',
 );
 
@@ -111,7 +111,9 @@ function valueAfter(text: string, name: string, nameStart: number): Span | undef
   if (separator === undefined) return undefined;
   const start = nameEnd + separator.length;
   const next = text.slice(start, start + 20);
-  if (separator === '>') return text[nameStart - 1] === '<' ? valueAt(text, start, /[<\n]/) : undefined;
+  // Helm writes the place of an error as `<.Values.password>`.
+  if (separator === '>')
+    return text[nameStart - 1] === '<' && name[0] !== '.' ? valueAt(text, start, /[<\n]/) : undefined;
   const isQuoted = /^\\?["'`]/.test(next);
   const beginsLine = /(?:^|\n)[ \t]{0,40}$/.test(text.slice(Math.max(0, nameStart - 41), nameStart));
   if (/[:=]/.test(separator)) {
@@ -152,6 +154,11 @@ const BEFORE_SECRET = [
   /\bauthorization\\?["']?[ \t]?[:=][ \t]?(?![ \t]|\[?\\?["']?(?:basic|bearer|token|apikey|negotiate) )/gi,
   /(?:\bValue|"[vV]alue\\?"): ?(?=\\?")/g,
   /\bunknown anchor (?=')/g,
+  /\bpassword (?:is generated )?for (?:the )?[\w@.%'-]{1,99}(?: user)?(?: \([^)\n]{1,120}\))?:\s{1,9}/gi,
+  /_pass(?:word)?, ?<<(?=")/g,
+  /\b(?:add_user|change_password|authenticate_user) \S{1,99} /g,
+  /['`]AUTH['`], with args beginning with: (?:['`][^'`\n]{1,99}['`],? (?=['`]))?/gi,
+  /password%3D/gi,
   /\bauth-pass \S{1,99} /g,
   /\b(?:on|off|SETUSER \S{1,99}) >/gi,
   /(?<=\s)(?:-u|--user|--proxy-user)[ =]["']?[\w.-]{1,64}:/g,
@@ -185,6 +192,11 @@ const ENCLOSED: readonly (readonly [before: RegExp, after: RegExp])[] = [
   [/-----BEGIN [A-Z ]{0,20}PRIVATE KEY[A-Z ]{0,6}-----/g, /-----END/],
   // The API server and kustomize repeat whole objects, in JSON or as values of Go.
   [/"(?:[aA]rgs|[cC]ommand)\\?": ?\[|\b(?:Args|Command): ?\[\]string\{/g, /[\]}][,}]|\n/],
+  // kustomize repeats a patch and the bytes of a line, and helm a value that is a template.
+  [/with config: `/g, /`: /],
+  [/\bline \[(?=\d)/g, /\]/],
+  [/(?:tpl function execution for|cannot parse template) "/g, /": (?:template|parse)/],
+  [/gotpl:\d{1,9}: function "/g, /"/],
   // The kubelet repeats the command of a hook or a probe. Its program stays.
   [/lifecycle hook \(\[[\w./-]+ /g, /\]\) for Container/],
   [/probe \w+: command "[\w./-]+ |timed out: "[\w./-]+ /g, /" timed out/],

@@ -5,6 +5,7 @@ const MAX_LENGTH = 64;
 
 const UNIT = /^(?:[kmgtpe]i?b?|b|%|[nu]?s|ms|sec|min|h|d|w|y)?$/i;
 const DURATION = /^(?:\d{1,3}(?:ms|[smhd])){2,4}$/;
+const HEAP = /^(?:-Xm[sx]\d{1,6}[kmg] ?){1,2}$/i;
 const VERSION = /^v?\d{1,4}(?:\.\d{1,4}){0,3}$/;
 const SCHEDULE = /^(?:[\d*?/,-]{1,20} ){4,5}[\d*?/,-]{1,20}$|^@(?:hourly|daily|weekly|monthly|yearly)$/;
 
@@ -36,7 +37,8 @@ const isKnownWord = (word: string): boolean => word === '' || WORDS.has(word) ||
 /** A number, a quantity, a duration, a version, a schedule, or known words such as `allkeys-lru` and `/health/ready`. */
 export function isHarmless(text: string): boolean {
   if (text.length > MAX_LENGTH) return false;
-  if (WORDS.has(text) || isAmount(text) || [DURATION, VERSION, SCHEDULE].some((form) => form.test(text))) return true;
+  if (WORDS.has(text) || isAmount(text) || [DURATION, HEAP, VERSION, SCHEDULE].some((form) => form.test(text)))
+    return true;
   const words = text.toLowerCase().split(/[-_./, *]/);
   return words.every(isKnownWord) && words.filter((word) => /^\d$/.test(word)).length < 4;
 }

@@ -12,12 +12,17 @@ const KNOWN_VARIABLE = /^(?:PG(?:HOST|DATABASE|USER|SSLROOTCERT)|TZ|LANG|LC_ALL|
 const NAME_OF_PATH = /(?:dirs?|directory|folder|path|file|home|data)$/i;
 const PATHS = /^\/[\w./,-]{0,200}$/;
 
+/** Switches, and the ways in which a server authenticates. */
+const CHOICE =
+  /^(?:true|false|yes|no|on|off|none|trust|reject|peer|md5|scram-sha-\d{3}|plaintext|sasl_(?:ssl|plaintext))$/i;
+
 /** A name or an address, without a login or a query in it. */
 const isName = (text: string): boolean => /^[\w./-]*$/.test(text) || maskText(text) === text;
 
 /** @param name a name that the user has chosen, such as that of a variable or of a setting */
 export function isPublicText(name: string, text: string): boolean {
   if (text === '' || (NAME_OF_PATH.test(name) && PATHS.test(text))) return true;
+  if (CHOICE.test(text)) return true;
   return KNOWN_VARIABLE.test(name) ? isName(text) : !maySuggestSecret(name) && isHarmless(text);
 }
 
@@ -48,7 +53,7 @@ const KNOWN_ANNOTATION =
 /** Whether the field at the end of this path names something. */
 function isNaming(path: readonly string[]): boolean {
   const [name = '', parent = ''] = path.slice(-2).reverse();
-  if (path.includes('valueFrom') || path.some((step) => LABELS.has(step))) return true;
+  if (path.slice(0, -1).includes('valueFrom') || path.some((step) => LABELS.has(step))) return true;
   if (parent === 'annotations') return KNOWN_ANNOTATION.test(name);
   // The path of a request can have a token in it.
   if (parent === 'httpGet' && name === 'path') return false;

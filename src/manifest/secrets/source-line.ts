@@ -25,7 +25,8 @@ function markParts(node: Node, path: readonly string[], isSecret: boolean, mark:
   } else if (node.kind === 'mapping') {
     const scalar = (key: string): Json | undefined => scalarOf(node.entries.get(key)?.value);
     for (const [name, { key, value }] of node.entries) {
-      mark(SHOWN, key.start, key.end);
+      // YAML reads the password in `value: {PASSWORD}` as a key.
+      mark(scalarOf(value) === null && path.at(-1) === 'value' ? HIDDEN : SHOWN, key.start, key.end);
       const holdsSecrets = scalar('kind') === 'Secret' && ['data', 'stringData'].includes(name);
       markParts(value, [...path, ...stepsTo(name, scalar('name'))], isSecret || holdsSecrets, mark);
     }

@@ -110,10 +110,26 @@ test.each([
     'echo \'E1222 03:36:17.123456    4711 run.go:72] "command failed" err="no \\"folder\\""\' >&2; exit 1',
     'no "folder"',
   ],
+  [
+    'fails with several lines in the words of a logger',
+    `printf '"command failed" err=<\\n\\tno such\\n\\tfolder\\n >\\n' >&2; exit 1`,
+    'no such folder',
+  ],
   ['fails without a word', 'exit 4', 'it ended with exit code 4'],
   ['takes too long', 'exec /bin/sleep 60', 'it took more than 1 s'],
   ['writes too much', 'while :; do echo aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa; done', 'it wrote more than 4096 bytes'],
 ])('the error of a program that %s', (_name, script, reason) => {
   program('bin', 'kustomize', script);
   expect(render(KUSTOMIZATION, { bounds: { seconds: 1, bytes: 4096 } })).toBe(`no: ${reason}`);
+});
+
+test('after three timeouts, no further job runs', () => {
+  program('bin', 'kustomize', 'exec /bin/sleep 60');
+  const programs = (name: string) => at(`bin/${name}`);
+  const renderer = createRenderer({ programs, kubernetes: '1.34.0', bounds: { seconds: 0.05, bytes: 4096 } });
+  const reasons = ['a', 'b', 'c', 'd'].map((name) => renderer({ ...KUSTOMIZATION, folder: name }).reason);
+  expect(reasons.slice(2)).toEqual([
+    'it took more than 0.05 s',
+    'it was not tried, because 3 others have taken too long',
+  ]);
 });
