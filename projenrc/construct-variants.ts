@@ -10,8 +10,8 @@ import {
   AntiAffinity,
   Claim,
   ClaimRetention,
+  Credentials,
   type DatabaseEngine,
-  Defaults,
   DisruptionBudget,
   Engine,
   GoverningService,
@@ -129,7 +129,7 @@ const database = (props: Omit<StatefulDatabaseProps, 'storage'>, ...stated: Guar
       const added = new StatefulDatabase(chart, 'db', { ...secrets, ...all });
       if (stated.length > 0) added.require(...stated);
     });
-  return add({ credentialsSecretName: 'passwords' }) ?? add({});
+  return add({ credentials: Credentials.fromSecretName('passwords') }) ?? add({});
 };
 
 function workload(props: StatefulWorkloadProps, hasClaim: boolean): object[] | undefined {
@@ -171,8 +171,8 @@ const AS_IN_README = [Guarantee.atLeastReady(2), Guarantee.keepsVolumes()];
 const GUARDED: { readonly [title: string]: readonly [Choice, ...Guarantee[]] } = {
   'guarded': [{}],
   'guarded and stated': [{}, ...AS_IN_README],
-  'guarded with V1_7': [{ defaults: Defaults.V1_7 }],
-  'guarded and stated with V1_7': [{ defaults: Defaults.V1_7 }, ...AS_IN_README],
+  'guarded with V1_7': [{}],
+  'guarded and stated with V1_7': [{}, ...AS_IN_README],
 };
 const BOTH = [true, false];
 

@@ -1,5 +1,5 @@
 import { type Chart, Size, Testing } from 'cdk8s';
-import { Backups, Defaults, StatefulDatabase, type StatefulDatabaseProps } from '../src';
+import { Backups, StatefulDatabase, type StatefulDatabaseProps } from '../src';
 import { PersistentVolumeClaim } from '../src/constructs/kplus';
 import { ENGINES } from '../test/engines';
 import { type Descriptor, engineOf, secretsOf } from '../test/engines/shared/descriptor';
@@ -22,8 +22,7 @@ export const databaseOf = (
 
 /** The ways to declare a database for an application, the recommended one first. */
 const DECLARATIONS: Readonly<Record<string, Use>> = {
-  '`addDatabase`': (engine, chart) =>
-    databaseOf(engine, chart, { engine: engineOf(engine), defaults: Defaults.V1_7 }).addDatabase('stock'),
+  '`addDatabase`': (engine, chart) => databaseOf(engine, chart, { engine: engineOf(engine) }).addDatabase('stock'),
   'the option `databases`': (engine, chart) => databaseOf(engine, chart).clientEnvironment('shop'),
 };
 

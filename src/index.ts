@@ -16,7 +16,6 @@ export * from './constructs/model/options/pooler-options';
 export { Credentials } from './constructs/model/options/credentials';
 export type { ExternalSecretOptions } from './constructs/model/options/credentials';
 export { Defaults } from './constructs/model/options/defaults';
-export * from './constructs/model/options/deprecated-backups';
 export { InitialData } from './constructs/model/options/initial-data';
 export type {
   BackupChoiceOptions,
@@ -40,7 +39,6 @@ export type { MongodbOptions } from './constructs/engines/mongodb/mongodb';
 export type { MariadbOptions } from './constructs/engines/mysql/mariadb-options';
 export type { MysqlOptions } from './constructs/engines/mysql/mysql';
 export type { NatsOptions } from './constructs/engines/nats/nats';
-export type { PostgresqlDatabase } from './constructs/engines/postgresql/databases';
 export type { PostgresqlFailover, PostgresqlOptions, PostgresqlUpgrade } from './constructs/engines/postgresql/options';
 export type { RabbitmqOptions } from './constructs/engines/rabbitmq/rabbitmq';
 export type { SearchOptions } from './constructs/engines/search/search';

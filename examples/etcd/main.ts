@@ -3,7 +3,7 @@ import { App, Chart, Duration, Size } from 'cdk8s';
 import { Cpu, Namespaces, Pods, Probe } from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
 // In your own project, import this from 'cdk8s-stateful'.
-import { Defaults, Engine, ReadinessModel, StatefulDatabase } from '../../src';
+import { Engine, ReadinessModel, StatefulDatabase } from '../../src';
 
 /** etcd as a custom engine. The library also has `Engine.etcd`. */
 const etcd = Engine.custom({
@@ -41,7 +41,6 @@ export class EtcdChart extends Chart {
     super(scope, id);
 
     new StatefulDatabase(this, 'locks', {
-      defaults: Defaults.V1_7,
       engine: etcd,
       replicas: 3,
       storage: Size.gibibytes(2),

@@ -2,7 +2,7 @@ import { join } from 'path';
 import { App, Chart, Size } from 'cdk8s';
 import { Pods } from 'cdk8s-plus-28';
 // In your own project, import this from 'cdk8s-stateful'.
-import { Defaults, Engine, GuardPolicies, StatefulDatabase } from '../../src';
+import { Engine, GuardPolicies, StatefulDatabase } from '../../src';
 
 export const app = new App({ outdir: join(__dirname, 'dist') });
 // The policies belong to the cluster, and serve all of its databases.
@@ -11,7 +11,6 @@ new GuardPolicies(new Chart(app, 'platform'), 'guards');
 const chart = new Chart(app, 'guarded', { namespace: 'shop' });
 
 new StatefulDatabase(chart, 'db', {
-  defaults: Defaults.V1_7,
   engine: Engine.postgresql({ version: '17' }),
   replicas: 3,
   storage: Size.gibibytes(10),

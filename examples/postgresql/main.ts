@@ -3,7 +3,7 @@ import { App, Chart, Size } from 'cdk8s';
 import { Cpu, Pods } from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
 // In your own project, import this from 'cdk8s-stateful'.
-import { Credentials, Defaults, Engine, StatefulDatabase } from '../../src';
+import { Credentials, Engine, StatefulDatabase } from '../../src';
 
 /** PostgreSQL: a primary with two standbys that replicate from it by streaming. */
 export class PostgresqlChart extends Chart {
@@ -11,7 +11,6 @@ export class PostgresqlChart extends Chart {
     super(scope, id);
 
     const orders = new StatefulDatabase(this, 'orders', {
-      defaults: Defaults.V1_7,
       engine: Engine.postgresql({ version: '17-trixie', superuserAccess: false }),
       replicas: 3,
       storage: Size.gibibytes(10),

@@ -2,7 +2,7 @@ import { Chart, Duration, Size } from 'cdk8s';
 import { Cpu, Deployment, Probe } from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
 // In your own project, import this from 'cdk8s-stateful'.
-import { Backups, Bucket, Defaults, Driver, Engine, StatefulDatabase } from '../../src';
+import { Backups, Bucket, Driver, Engine, StatefulDatabase } from '../../src';
 
 /** All that differs between the stages. */
 export interface ShopProps {
@@ -30,7 +30,6 @@ export class ShopChart extends Chart {
     api.exposeViaService({ name: 'api' });
 
     const orders = new StatefulDatabase(this, 'orders', {
-      defaults: Defaults.V1_7,
       engine: Engine.postgresql({ version: '17' }),
       replicas: servers,
       storage,
@@ -45,7 +44,6 @@ export class ShopChart extends Chart {
     });
 
     const queue = new StatefulDatabase(this, 'queue', {
-      defaults: Defaults.V1_7,
       engine: Engine.valkey({ version: '9.1', standalone: !isHighlyAvailable }),
       replicas: servers,
       storage: Size.gibibytes(1),

@@ -3,7 +3,7 @@ import { App, Chart, Duration, Size } from 'cdk8s';
 import { Cpu, Pods } from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
 // In your own project, import this from 'cdk8s-stateful'.
-import { Backups, Bucket, Credentials, Defaults, Engine, StatefulDatabase } from '../../src';
+import { Backups, Bucket, Credentials, Engine, StatefulDatabase } from '../../src';
 
 /** Valkey: a primary with two replicas. If the primary fails, Sentinel promotes a replica. */
 export class ValkeyChart extends Chart {
@@ -12,7 +12,6 @@ export class ValkeyChart extends Chart {
 
     const bucket = Bucket.s3({ name: 'backups', region: 'eu-central-1', secretName: 'bucket-key' });
     new StatefulDatabase(this, 'sessions', {
-      defaults: Defaults.V1_7,
       engine: Engine.valkey({ version: '9.1' }),
       replicas: 3,
       storage: Size.gibibytes(5),

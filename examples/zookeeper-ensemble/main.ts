@@ -3,7 +3,7 @@ import { App, Chart, Size } from 'cdk8s';
 import { Cpu, Pods } from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
 // In your own project, import this from 'cdk8s-stateful'.
-import { Defaults, Engine, StatefulDatabase } from '../../src';
+import { Engine, StatefulDatabase } from '../../src';
 
 /** ZooKeeper: an ensemble of three servers that elect a leader and agree on every write. */
 export class ZookeeperEnsembleChart extends Chart {
@@ -11,7 +11,6 @@ export class ZookeeperEnsembleChart extends Chart {
     super(scope, id);
 
     new StatefulDatabase(this, 'coordination', {
-      defaults: Defaults.V1_7,
       engine: Engine.zookeeper({ version: '3.9' }),
       replicas: 3,
       storage: Size.gibibytes(5),

@@ -9,7 +9,7 @@
  *     expect(chart).toChangeNothing(released);
  *     expect(timeline(chart, 'roll-image')).toMatchSnapshot();
  *     expect(guarantees(chart)).toMatchSnapshot();
- *     expect(overview(chart, { complete: true })).toMatchSnapshot();
+ *     expect(overview(chart)).toMatchSnapshot();
  *     expect(losses(chart).volume.writes).toBe('kept');
  *
  * `expect.addSnapshotSerializer(scriptSerializer)` shortens the scripts in snapshots of manifests to one line each.

@@ -18,7 +18,7 @@ export function timeline(provable: Provable, scenario: string, set?: string, opt
     const request = { ...options, scenario, ...(set === undefined ? {} : { set }) };
     const run = replay(input, request);
     const text = timelineSnapshot(run);
-    // No update of the library changes the hashes of other sets, and stored snapshots have them.
+    // The hashes of a database change with the scripts of the library.
     return isDatabase(chosenSubject(input, request).subject) ? withoutHashes(text, run) : text;
   });
 }

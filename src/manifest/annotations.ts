@@ -57,8 +57,9 @@ export const START_EMPTY_ANNOTATION = 'cdk8s-stateful/start-empty';
 /** The engine of a `StatefulDatabase`, such as `postgresql`. Advice for such a set names its properties. */
 export const ENGINE_ANNOTATION = 'cdk8s-stateful/engine';
 
-/** The `defaults` of a `StatefulDatabase`, such as `1.3`. Absent for the defaults of 1.2 and earlier. */
+/** By it, `plan` tells a database with the present defaults from an earlier one, which has another value or none. */
 export const DEFAULTS_ANNOTATION = 'cdk8s-stateful/defaults';
+export const PRESENT_DEFAULTS = '1.7';
 
 /** The volume with the certificate of a `StatefulDatabase`, in every release. */
 export const CERTIFICATES_VOLUME = 'certificates';

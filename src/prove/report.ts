@@ -199,8 +199,6 @@ export interface Statement {
   readonly internal?: {
     /** The text without its condition and the names of the set and its pods, for a list about several sets. */
     readonly general: Sentence;
-    /** Present for a tick that is newer than the snapshots which users have stored. */
-    readonly isNotInSnapshots?: true;
   };
 }
 

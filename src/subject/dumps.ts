@@ -28,7 +28,7 @@ export const valueOf = ({ env = [] }: Container, variable: string): string | und
 
 const SCHEMES: { readonly [type: string]: string | undefined } = { s3: 's3', gcs: 'gs', azureblob: 'azure' };
 
-/** Undefined for the deprecated `objectStore`, whose Secret has the kind of the store. */
+/** Undefined for a CronJob from before 2.0.0 whose Secret has the kind of the store. */
 export function bucketOf(container: Container | undefined): string | undefined {
   if (container === undefined || container.envFrom?.some(({ prefix }) => prefix === STORE_PREFIX)) return undefined;
   const scheme = SCHEMES[valueOf(container, `${STORE_PREFIX}TYPE`) ?? ''];

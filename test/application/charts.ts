@@ -1,5 +1,5 @@
 import { ApiObject, Chart, Size, Testing } from 'cdk8s';
-import { Credentials, DatabaseEngine, Defaults, StatefulDatabase, StatefulDatabaseProps } from '../../src';
+import { Credentials, DatabaseEngine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 import { authority } from '../engines/shared/authority';
 import { Cluster } from '../nodes/cluster';
 import { Pod } from '../nodes/pod';
@@ -13,7 +13,7 @@ export function addServers(
   engine: DatabaseEngine,
   props: Partial<StatefulDatabaseProps> = {},
 ): StatefulDatabase {
-  const usual = { defaults: Defaults.V1_3, replicas: 1, storage: Size.gibibytes(1), clients: [] };
+  const usual = { replicas: 1, storage: Size.gibibytes(1), clients: [] };
   return new StatefulDatabase(chart, name, { ...usual, engine, credentials: Credentials.generated(), ...props });
 }
 

@@ -5,7 +5,7 @@ import { IDLE } from '../fixture/client';
 import { driversImage, PROGRAMS, VERSIONS } from './drivers/image';
 import { DriverResult, recordDrivers } from './drivers/record';
 import { serverImage } from './images';
-import { ConnectOptions, Credentials, DatabaseEngine, Defaults, Driver, Engine } from '../../src';
+import { ConnectOptions, Credentials, DatabaseEngine, Driver, Engine } from '../../src';
 import { authority } from '../engines/shared/authority';
 import { Cluster } from '../nodes/cluster';
 import { Pod } from '../nodes/pod';
@@ -60,7 +60,7 @@ function deploy(engine: DatabaseEngine, forms: readonly string[]): void {
       volumes: [{ name: 'stranger', secret: { secretName: 'stranger' } }],
     });
     if (!tlsSecretName && !hasPlainLogins(engine.applicationName)) continue;
-    const servers = addServers(chart, name, engine, { defaults: Defaults.V1_7, tlsSecretName, replicas });
+    const servers = addServers(chart, name, engine, { tlsSecretName, replicas });
     const shop = servers.addDatabase('shop', { credentials: Credentials.fromSecretName('shop') });
     for (const form of forms) shop.connect(client, { ...FORMS[form], containers: [form] });
     if (tlsSecretName) cluster.setSecret(tlsSecretName, certificateFor(servers));

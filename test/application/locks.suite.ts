@@ -2,7 +2,7 @@
 import { Testing } from 'cdk8s';
 import { addDeployment, addServers, chartFor, rolledOut } from './charts';
 import { serverImage } from './images';
-import { DatabaseEngine, Defaults, Engine } from '../../src';
+import { DatabaseEngine, Engine } from '../../src';
 import { IDLE } from '../fixture/client';
 import { Cluster } from '../nodes/cluster';
 
@@ -21,7 +21,7 @@ function deploy(engine: DatabaseEngine, client: string, statements: string): voi
   const chart = chartFor(cluster);
   const containers = [{ name: 'api', image: engine.image, command: IDLE }];
   const api = addDeployment(chart, 'api', { containers, terminationGracePeriodSeconds: 1 });
-  const shop = addServers(chart, 'db', engine, { defaults: Defaults.V1_7 }).addDatabase('shop');
+  const shop = addServers(chart, 'db', engine, {}).addDatabase('shop');
   shop.connect(api);
   shop.migrate(api, { command: ['sh', '-c', `echo '${statements}' | ${client}`] });
   cluster.applyAsUser(Testing.synth(chart));

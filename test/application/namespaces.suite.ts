@@ -2,7 +2,7 @@
 import { Chart, Testing } from 'cdk8s';
 import { addDeployment, addServers, certificateFor, rolledOut } from './charts';
 import { serverImage } from './images';
-import { Defaults, Engine } from '../../src';
+import { Engine } from '../../src';
 import { IDLE } from '../fixture/client';
 import { Cluster } from '../nodes/cluster';
 import { newNamespaceName } from '../nodes/namespace';
@@ -21,7 +21,7 @@ function program(table: string, passwordVersion = 1) {
   const chartOf = (name: Name) => new Chart(app, name, { namespace: NAMESPACES[name] });
   const charts = { data: chartOf('data'), red: chartOf('red'), blue: chartOf('blue') };
   const engine = Engine.postgresql({ version: '17' });
-  const servers = addServers(charts.data, 'db', engine, { defaults: Defaults.V1_7, tlsSecretName: 'db-tls' });
+  const servers = addServers(charts.data, 'db', engine, { tlsSecretName: 'db-tls' });
   for (const branch of ['blue', 'red'] as const) {
     const containers = [{ name: 'api', image: engine.image, command: IDLE }];
     const api = addDeployment(charts[branch], 'api', { containers, terminationGracePeriodSeconds: 1 });

@@ -3,7 +3,7 @@ import { Cron, Size, Testing } from 'cdk8s';
 import { addDeployment, certificateFor, chartFor, rolledOut } from './charts';
 import { driversImage } from './drivers/image';
 import { serverImage } from './images';
-import { Credentials, Defaults, Driver, Engine, LogicalDatabaseOptions, StatefulDatabase } from '../../src';
+import { Backups, Credentials, Driver, Engine, LogicalDatabaseOptions, StatefulDatabase } from '../../src';
 import { backupsIn, runTask } from '../engines/shared/drill';
 import { backupClaim } from '../engines/shared/synthesized';
 import { IDLE } from '../fixture/client';
@@ -63,13 +63,12 @@ test.each(QUEUES)('$name', async ({ name, engine, replicas, client, url, refused
     const chart = chartFor(cluster);
     const claim = backupClaim();
     const servers = new StatefulDatabase(chart, set, {
-      defaults: Defaults.V1_7,
       engine,
       replicas,
       storage: Size.gibibytes(1),
       ...(isKafka
         ? { credentials: Credentials.generated(), tlsSecretName: 'certificate' }
-        : { backup: { claim, schedule: Cron.annually() } }),
+        : { backups: Backups.toClaim(claim, { schedule: Cron.annually() }) }),
       restore: restores ? { claim, file: backupsIn(cluster)[0] } : undefined,
     });
     for (const [database, options] of Object.entries(databases)) {

@@ -3,7 +3,7 @@ import { constructVariants } from '../../projenrc/construct-variants';
 import { resultsOf } from '../../projenrc/known-results';
 import { modelDigest } from '../../projenrc/model-digest';
 import { ordinarySets } from '../../projenrc/ordinary-sets';
-import { Defaults, StatefulDatabase } from '../../src';
+import { StatefulDatabase } from '../../src';
 import { digestOf, packed, unpacked } from '../../src/cache/known';
 import { MODEL, RESULTS } from '../../src/cache/known-results';
 import { readProvable } from '../../src/library/charts';
@@ -75,7 +75,7 @@ test.each(
   const most = engine.name === 'mongodb' ? 7 : 9;
   for (let replicas = 1; replicas <= most; replicas += needsOdd ? 2 : 1) {
     const chart = Testing.chart();
-    const props = { defaults: Defaults.V1_4, engine: engineOf(engine), replicas, storage: Size.gibibytes(1) };
+    const props = { engine: engineOf(engine), replicas, storage: Size.gibibytes(1) };
     new StatefulDatabase(chart, 'db', { ...props, ...secretsOf(engine) });
     const { sets } = prove(readProvable(chart).input, { explorer });
     expect([replicas, sets[0].verdict]).toEqual([replicas, 'PROVED']);

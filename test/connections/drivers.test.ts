@@ -1,13 +1,13 @@
 /** The forms that test/application tries with real clients, and the mistakes in them. */
 import { Chart, Testing } from 'cdk8s';
 import { admitted, deployment, named, orders, podSpecOf, variablesOf } from './clients';
-import { ConnectOptions, Defaults, Driver, Engine, RoleAttribute, StatefulDatabaseProps } from '../../src';
+import { ConnectOptions, Driver, Engine, RoleAttribute, StatefulDatabaseProps } from '../../src';
 import { addServers } from '../application/charts';
 import { refusals } from '../constructs/support';
 
 const VALKEY = { engine: Engine.valkey({ version: '9.1' }) };
 const TLS = { tlsSecretName: 'certificate' };
-const LATEST = { defaults: Defaults.V1_3 };
+const LATEST = {};
 const url = 'URL';
 
 function connected(options: ConnectOptions, props: Partial<StatefulDatabaseProps> = {}, env?: object[]) {

@@ -2,14 +2,14 @@
 import { Chart } from 'cdk8s';
 import { orders, warningsOf } from './clients';
 import { planned } from './planned';
-import { DatabaseEngine, Defaults, Engine, LogicalDatabaseOptions } from '../../src';
+import { DatabaseEngine, Engine, LogicalDatabaseOptions } from '../../src';
 
 const LOGICAL = Engine.postgresql({ version: '17', parameters: { wal_level: 'logical' } });
 const MYSQL = Engine.mysql({ version: '8.4' });
 const publications = ['changes'];
 
 function program(chart: Chart, options: LogicalDatabaseOptions | undefined, engine = LOGICAL): void {
-  const servers = orders(chart, { engine, replicas: 1, defaults: Defaults.V1_4 });
+  const servers = orders(chart, { engine, replicas: 1 });
   servers.addDatabase('blog');
   if (options) servers.addDatabase('shop', options);
 }

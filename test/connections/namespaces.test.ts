@@ -1,7 +1,7 @@
 /** Goal: an application in another namespace gets its own login and migrations, and nothing of its neighbours. */
 import { Chart, Cron, Testing, Yaml } from 'cdk8s';
 import { admitted, deployment, named, orders, podSpecOf, variablesOf } from './clients';
-import { Defaults, StatefulDatabaseProps } from '../../src';
+import { StatefulDatabaseProps } from '../../src';
 import { answerTo } from '../diagnose/incidents';
 import { node, pod } from '../diagnose/live';
 import { backupClaim } from '../engines/shared/synthesized';
@@ -11,7 +11,7 @@ import { planOf } from '../plan/manifests';
 function previews(branches: readonly string[], props: Partial<StatefulDatabaseProps> = {}) {
   const app = Testing.app();
   const charts = ['data', ...branches].map((namespace) => new Chart(app, namespace, { namespace }));
-  const servers = orders(charts[0], { defaults: Defaults.V1_4, ...props });
+  const servers = orders(charts[0], { ...props });
   for (const chart of charts.slice(1)) {
     const api = deployment(chart);
     const database = servers.addDatabase(chart.namespace!);

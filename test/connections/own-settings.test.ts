@@ -13,8 +13,7 @@ const MARIADB = { ...TLS, engine: Engine.mariadb({ version: '11.8' }) };
 const CA = '/etc/orders-authority/ca.crt';
 const url = 'URL';
 
-const shopIn = (chart: Chart, props: Props) =>
-  orders(chart, { defaults: Defaults.V1_4, replicas: 1, ...props }).addDatabase('shop');
+const shopIn = (chart: Chart, props: Props) => orders(chart, { replicas: 1, ...props }).addDatabase('shop');
 const program = (options: ConnectOptions, props: Props) => (chart: Chart) =>
   shopIn(chart, props).connect(deployment(chart), options);
 const connected = (options: ConnectOptions, props: Props = {}) =>
@@ -163,7 +162,7 @@ describe("MariaDB's JDBC driver, which decodes nothing,", () => {
 });
 
 test('a client of MongoDB gives up a lost primary, unless it has a timeout of its own', () => {
-  const props = { defaults: Defaults.V1_7, engine: Engine.mongodb({ version: '8.0' }) };
+  const props = { engine: Engine.mongodb({ version: '8.0' }) };
   expect(connected({}, props).MONGODB_URI).toMatch(/&connectTimeoutMS=5000$/);
   expect(connected({ url }, props).URL).toMatch(/&connectTimeoutMS=5000$/);
   expect(connected({ url, urlParameters: { connectTimeoutMS: '9' } }, props).URL).toMatch(/admin&connectTimeoutMS=9$/);

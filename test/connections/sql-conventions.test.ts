@@ -4,7 +4,7 @@
  */
 import { Chart } from 'cdk8s';
 import { manifestsOf, orders, warningsOf } from './clients';
-import { DatabaseEngine, Defaults, Engine, SqlMigrationOptions } from '../../src';
+import { DatabaseEngine, Engine, SqlMigrationOptions } from '../../src';
 
 type Files = SqlMigrationOptions['files'];
 
@@ -13,7 +13,7 @@ const DOWN = 'DROP TABLE lost;\n';
 const ENGINES = [Engine.postgresql({ version: '17' }), Engine.mysql({ version: '9.7' })];
 
 const program = (files: Files, engine: DatabaseEngine) => (chart: Chart) =>
-  orders(chart, { engine, replicas: 1, defaults: Defaults.V1_7 }).addDatabase('shop').addSqlMigration({ files });
+  orders(chart, { engine, replicas: 1 }).addDatabase('shop').addSqlMigration({ files });
 
 function outcomeOf(files: Files, engine = ENGINES[0]): { names: string[]; sql: string; warnings: string } {
   const { data, binaryData } = manifestsOf(program(files, engine)).find((object) => object.data?.['.index']);

@@ -2,14 +2,14 @@
 import { Chart } from 'cdk8s';
 import { deployment, manifestsOf, named, orders, variablesOf, warningsOf } from './clients';
 import { planned } from './planned';
-import { DatabaseEngine, Defaults, Engine, SqlMigrationOptions } from '../../src';
+import { DatabaseEngine, Engine, SqlMigrationOptions } from '../../src';
 import { refusals } from '../constructs/support';
 
 type Files = SqlMigrationOptions['files'];
 const SEED = { 'seed.sql': 'SELECT 1;\n' };
 
 function program(chart: Chart, files: Files, engine = Engine.postgresql({ version: '17' })): void {
-  const shop = orders(chart, { engine, replicas: 1, defaults: Defaults.V1_4 }).addDatabase('shop');
+  const shop = orders(chart, { engine, replicas: 1 }).addDatabase('shop');
   shop.addSqlMigration({ files, before: [deployment(chart)] });
 }
 const synthesized = (files: Files): any[] => manifestsOf((chart) => program(chart, files));

@@ -1,7 +1,15 @@
 /** Goal: only a program that asks for it gets the Deployment of the accounts, and that has no more rights than it needs. */
-import { ApiObject, Chart, Cron, JsonPatch, Size, Testing } from 'cdk8s';
+import { ApiObject, Chart, JsonPatch, Size, Testing } from 'cdk8s';
 import { ServiceAccount, Volume } from 'cdk8s-plus-28';
-import { Credentials, Defaults, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
+import {
+  Backups,
+  Credentials,
+  Defaults,
+  Engine,
+  InitialData,
+  StatefulDatabase,
+  StatefulDatabaseProps,
+} from '../../src';
 import { deployment, named, podSpecOf, variablesOf } from '../connections/clients';
 import { backupClaim } from '../engines/shared/synthesized';
 
@@ -17,7 +25,7 @@ function synthesize(props: Props = {}, more?: More, chart = newChart()): any[] {
     engine,
     replicas: 3,
     storage: Size.gibibytes(1),
-    credentialsSecretName: 'passwords',
+    credentials: Credentials.fromSecretName('passwords'),
     ...props,
   });
   more?.(orders, chart);
@@ -61,13 +69,16 @@ describe('a program with only `databases`', () => {
 
   test('makes its backups with the role that only reads, also beside a restore', () => {
     const claim = backupClaim();
-    const objects = synthesize({ backup: { schedule: Cron.daily(), claim }, restore: { claim, file: 'old.sql.gz' } });
+    const objects = synthesize({
+      backups: Backups.toClaim(claim),
+      initialData: InitialData.fromBackupsInClaim(claim, { file: 'old.sql.gz' }),
+    });
     expect(variablesOf(named(objects, 'orders-backup')).PGUSER).toBe('backup');
   });
 
   test.each<[string, Props, More?]>([
     ['accounts: {}', { accounts: {} }, undefined],
-    ['generated passwords', { credentialsSecretName: undefined, credentials: Credentials.generated() }, undefined],
+    ['generated passwords', { credentials: Credentials.generated() }, undefined],
     ['database()', {}, (orders) => orders.database('shop')],
     ['addDatabase', {}, (orders) => orders.addDatabase('stock')],
     ['addPooler', {}, (orders) => orders.addPooler()],

@@ -109,7 +109,7 @@ test.each(ENGINES.filter(({ needsSecret = true }) => needsSecret))(
   (descriptor) => {
     const objects = synthesize({
       ...secretsOf(descriptor),
-      credentialsSecretName: undefined,
+      credentials: undefined,
       engine: engineOf(descriptor),
       metrics: true,
     });
@@ -198,7 +198,7 @@ test('names reach the servers as they are written', () => {
 });
 
 test.each<[string, Partial<StatefulDatabaseProps>, Declare]>([
-  ['credentials is set beside credentialsSecretName', { credentialsSecretName: 'a' }, () => {}],
+  ['credentials is set beside credentialsSecretName', { credentials: Credentials.fromSecretName('a') }, () => {}],
   [
     'do not apply databases and roles',
     { engine: Engine.nats({ version: '2.14.2' }) },

@@ -1,5 +1,5 @@
 import { Chart, Cron, Size, Testing } from 'cdk8s';
-import { Credentials, Defaults, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
+import { Credentials, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 import { backupClaim } from '../engines/shared/synthesized';
 
 function database(props: Partial<StatefulDatabaseProps> = {}): StatefulDatabase {
@@ -48,7 +48,7 @@ test('the monitor selects the Service of the metrics by its labels, its port and
 test.each([false, true])(
   'the monitor finds its Service after commonMetadata, also a replaced one: %s',
   (isReplaced) => {
-    const orders = database({ defaults: Defaults.V1_4 });
+    const orders = database({});
     const { selector } = orders.addMonitor().toJson().spec;
     if (isReplaced) orders.addService('orders-metrics', { ports: [{ name: 'metrics', port: 9187 }] });
     const { labels } = Testing.synth(Chart.of(orders)).find((each) => each.metadata.name === 'orders-metrics').metadata;

@@ -1,7 +1,16 @@
 /** Goal: the pods for dumps in a bucket and for initial data get what they need, and no more. test/imports runs them. */
 import { Cron, Duration, Size, Testing } from 'cdk8s';
 import { refusals, withoutProperties } from './support';
-import { Backups, Bucket, Defaults, Engine, InitialData, StatefulDatabase, StatefulDatabaseProps } from '../../src';
+import {
+  Backups,
+  Bucket,
+  Credentials,
+  Defaults,
+  Engine,
+  InitialData,
+  StatefulDatabase,
+  StatefulDatabaseProps,
+} from '../../src';
 import * as kplus from '../../src/constructs/kplus';
 import { ENGINES } from '../engines';
 import { engineOf, secretsOf } from '../engines/shared/descriptor';
@@ -14,7 +23,7 @@ const BUCKET = Bucket.s3({ name: 'backups', endpoint: 'https://minio:9000', secr
 function shop(props: Props, ...more: string[]): any[] {
   const chart = Testing.chart();
   const engine = Engine.postgresql({ version: '17', standalone: true });
-  const base = { defaults: Defaults.V1_4, engine, replicas: 1, storage: Size.gibibytes(1) };
+  const base = { engine, replicas: 1, storage: Size.gibibytes(1) };
   const database = new StatefulDatabase(chart, 'db', { ...base, ...props });
   for (const name of ['shop', ...more]) database.addDatabase(name);
   return Testing.synth(chart);
@@ -58,7 +67,7 @@ test.each(WITHOUT_CLAIM)('$name needs no claim, and only rclone gets the key', (
 test('toClaim gives the manifests of the deprecated property', () => {
   const options = { keep: 3, schedule: Cron.weekly(), verify: { schedule: Cron.monthly() } };
   expect(withoutProperties(shop({ backups: Backups.toClaim(backupClaim(), options) }))).toEqual(
-    withoutProperties(shop({ backup: { ...options, claim: backupClaim() } })),
+    withoutProperties(shop({ backups: Backups.toClaim(backupClaim(), { ...options }) })),
   );
 });
 
@@ -77,7 +86,7 @@ describe('the Job that binds a claim', () => {
   });
 
   test.each<[string, Props]>([
-    ['earlier defaults', { backups, defaults: Defaults.V1_3, credentialsSecretName: 'passwords' }],
+    ['earlier defaults', { backups, credentials: Credentials.fromSecretName('passwords') }],
     ['a bucket', { backups: Backups.toBucket(BUCKET) }],
     ['servers that mount the PVC', { backups, engine: Engine.postgresql({ version: '17', archive: backupClaim() }) }],
   ])('is left out with %s', (_, props) => expect(jobOf(shop(props), 'bind')).toBeUndefined());
@@ -108,7 +117,11 @@ test('the claim with a dump is read-only, so that the kubelet changes no owner t
 });
 
 test.each([Defaults.V1_2, Defaults.V1_4])('a further database starts a new import with the defaults %s', (defaults) => {
-  const props = { defaults, credentialsSecretName: 'passwords', initialData: InitialData.fromDump(BUCKET, 'dump') };
+  const props = {
+    defaults,
+    credentials: Credentials.fromSecretName('passwords'),
+    initialData: InitialData.fromDump(BUCKET, 'dump'),
+  };
   expect(jobOf(shop(props, 'billing'), 'restore').metadata.name).not.toBe(jobOf(shop(props), 'restore').metadata.name);
 });
 

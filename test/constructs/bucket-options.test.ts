@@ -1,6 +1,6 @@
 /** Goal: synthesis refuses a bucket, backups or initial data that cannot work, and takes what each message advises. */
-import { Cron, Duration } from 'cdk8s';
-import { Backups, Bucket, Engine, InitialData, S3BucketOptions, StatefulDatabaseProps } from '../../src';
+import { Duration } from 'cdk8s';
+import { Backups, Bucket, Credentials, Engine, InitialData, S3BucketOptions, StatefulDatabaseProps } from '../../src';
 import { backupClaim, synthesized } from '../engines/shared/synthesized';
 
 type Props = Partial<StatefulDatabaseProps>;
@@ -21,11 +21,17 @@ const SEARCH = { engine: Engine.opensearch({ version: '3.4.0' }), tlsSecretName:
 const FAILOVER = { engine: Engine.postgresql({ version: '17', failover: {} }) };
 const VALKEY = { engine: Engine.valkey({ version: '9.1' }) };
 const OWN_ENGINE = { engine: Object.create(VALKEY.engine, { _isBuiltIn: { value: false } }) };
-const KAFKA = { engine: Engine.kafka({ version: '4.3.1' }), credentialsSecretName: undefined };
+const KAFKA = { engine: Engine.kafka({ version: '4.3.1' }), credentials: undefined };
 
 function synthesize(props: Props): any[] {
   const engine = Engine.postgresql({ version: '17' });
-  return synthesized({ name: 'orders', engine, replicas: 1, credentialsSecretName: 'passwords', ...props });
+  return synthesized({
+    name: 'orders',
+    engine,
+    replicas: 1,
+    credentials: Credentials.fromSecretName('passwords'),
+    ...props,
+  });
 }
 
 test.each<[string, Props, Props]>([
@@ -61,9 +67,13 @@ test.each<[string, Props, Props]>([
     to(s3(), { retention: Duration.days(1) }),
   ],
   ['the timeout of backups is 0', to(s3(), { timeout: Duration.seconds(0) }), to(s3(), { timeout: Duration.hours(1) })],
-  ['there are backup and backups', { ...to(s3()), backup: { schedule: Cron.daily(), claim: backupClaim() } }, to(s3())],
+  ['there are backup and backups', { ...to(s3()), backups: Backups.toClaim(backupClaim()) }, to(s3())],
   ['initialData is no InitialData', { initialData: s3() as any }, from()],
-  ['there are restore and initialData', { ...from(), restore: { claim: backupClaim() } }, from()],
+  [
+    'there are restore and initialData',
+    { ...from(), initialData: InitialData.fromBackupsInClaim(backupClaim()) },
+    from(),
+  ],
   ["the name in initialData is 'Orders'", from({ name: 'Orders' }), from({ name: 'orders' })],
   ["the history in initialData is '../a'", from({ history: '../a' }), from()],
   ['the time in initialData is', from({ time: '2026-01-02 03:04' }), from({ time: '2026-01-02T03:04:05Z' })],

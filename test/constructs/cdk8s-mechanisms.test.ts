@@ -1,9 +1,9 @@
 /** Goal: resolvers, dependencies and JSON patches work as they do for any other construct. */
 import { ApiObject, App, Chart, IResolver, JsonPatch, Size } from 'cdk8s';
-import { Backups, Bucket, Defaults, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
+import { Backups, Bucket, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 import { deployment } from '../connections/clients';
 
-const REQUIRED = { defaults: Defaults.V1_4, replicas: 2, storage: Size.gibibytes(1) };
+const REQUIRED = { replicas: 2, storage: Size.gibibytes(1) };
 const POD = '/spec/template';
 
 function program(props: Partial<StatefulDatabaseProps> = {}, resolvers: IResolver[] = []) {

@@ -16,7 +16,6 @@ function synthesize(props: Props = {}, store: Partial<ObjectStore> = {}): any[] 
   const [claim, schedule] = [backupClaim(), Cron.daily()];
   const objectStore = { path: 'backups', secretName: 'store', ...store };
   const database = orders(chart, {
-    defaults: Defaults.V1_4,
     engine: Engine.postgresql({ version: '17', archive: claim }),
     labels: LABELS,
     defaultDeny: true,
@@ -85,7 +84,7 @@ test('only the pods that use the store get its ServiceAccount, and the way to th
 test('the ServiceAccount of the database opens the agent too, and earlier defaults get none of all this', () => {
   const serviceAccount = kplus.ServiceAccount.fromServiceAccountName(Testing.chart(), 'account', 'database');
   expect(reachingAgent(synthesize({ serviceAccount }))).toEqual(TRANSFERS);
-  const earlier = synthesize({ serviceAccount, defaults: Defaults.V1_3 });
+  const earlier = synthesize({ serviceAccount });
   expect(reachingAgent(earlier)).toEqual([]);
   expect(rolesWith(earlier, (spec) => isProtected(spec) || spec.podFailurePolicy)).toEqual([]);
   expect(rolesWith(earlier, lacksLabel)).toEqual(TRANSFERS);

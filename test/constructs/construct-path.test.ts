@@ -1,7 +1,7 @@
 /** Goal: a finding in a synthesized file leads to the construct that made it. */
 import { Chart, Size, Testing, Yaml } from 'cdk8s';
 import { Construct } from 'constructs';
-import { Defaults, Engine, StatefulDatabase } from '../../src';
+import { Engine, StatefulDatabase } from '../../src';
 import { CORE } from '../../src/cli/core';
 import { runCli } from '../cli/fake';
 import { inScratchRepository, write } from '../cli/scratch-repository';
@@ -13,7 +13,7 @@ inScratchRepository();
 function manifests(parent: string, extensions = ['vector']): string {
   const chart = new Chart(Testing.app(), 'shop');
   const engine = Engine.postgresql({ version: '17' });
-  const props = { defaults: Defaults.V1_4, engine, replicas: 1, storage: Size.gibibytes(1), clients: [] };
+  const props = { engine, replicas: 1, storage: Size.gibibytes(1), clients: [] };
   new StatefulDatabase(new Construct(chart, parent), 'orders', props).addDatabase('shop', { extensions });
   return Yaml.stringify(...Testing.synth(chart));
 }

@@ -1,6 +1,6 @@
 import { Size, Testing } from 'cdk8s';
 import { refusals } from './support';
-import { Claim, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
+import { Claim, Credentials, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 import '../../src/jest';
 
 function chartWith(props: Partial<StatefulDatabaseProps>) {
@@ -9,7 +9,7 @@ function chartWith(props: Partial<StatefulDatabaseProps>) {
     engine: Engine.postgresql({ version: '17' }),
     replicas: 1,
     storage: Size.gibibytes(2),
-    credentialsSecretName: 'passwords',
+    credentials: Credentials.fromSecretName('passwords'),
     ...props,
   });
   return chart;
@@ -21,7 +21,7 @@ function setOf(props: Partial<StatefulDatabaseProps>): any {
   return objects.find(({ kind }) => kind === 'StatefulSet').spec;
 }
 
-const zookeeper = { engine: Engine.zookeeper(), credentialsSecretName: undefined };
+const zookeeper = { engine: Engine.zookeeper(), credentials: undefined };
 
 test('a template without options changes nothing', () => expect(setOf({ claim: Claim.template() })).toEqual(setOf({})));
 

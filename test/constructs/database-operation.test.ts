@@ -1,11 +1,22 @@
 import { ApiObject, Chart, Cron, Duration, JsonPatch, Size, Testing } from 'cdk8s';
-import { Defaults, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
+import {
+  Backups,
+  Credentials,
+  Defaults,
+  Engine,
+  InitialData,
+  StatefulDatabase,
+  StatefulDatabaseProps,
+} from '../../src';
 import * as kplus from '../../src/constructs/kplus';
 
 /** Tests the properties that fit a database into a cluster: registries, accounts, nodes, Services, probes and firewall. */
 const POSTGRESQL = Engine.postgresql({ version: '17', databases: [{ name: 'shop', credentialsSecretName: 'shop' }] });
 const claim = kplus.PersistentVolumeClaim.fromClaimName(Testing.chart(), 'backups', 'backups');
-const TASKS = { backup: { claim, schedule: Cron.daily() }, restore: { claim, file: 'db.sql.gz' } };
+const TASKS = {
+  backups: Backups.toClaim(claim),
+  initialData: InitialData.fromBackupsInClaim(claim, { file: 'db.sql.gz' }),
+};
 
 type Props = Partial<StatefulDatabaseProps>;
 
@@ -15,7 +26,7 @@ function synthesize(props: Props, more?: (database: StatefulDatabase, chart: Cha
     engine: POSTGRESQL,
     replicas: 3,
     storage: Size.gibibytes(1),
-    credentialsSecretName: 'db',
+    credentials: Credentials.fromSecretName('db'),
     ...props,
   });
   more?.(database, chart);
@@ -114,7 +125,7 @@ test.each([
   [undefined, Duration.days(3), 259_200],
   [Defaults.V1_3, undefined, 82_800],
 ])('the deadline of a backup with the defaults %s and the timeout %p is %s', (defaults, timeout, seconds) => {
-  const objects = synthesize({ defaults, backup: { claim, schedule: Cron.weekly(), timeout } });
+  const objects = synthesize({ defaults, backups: Backups.toClaim(claim, { schedule: Cron.weekly(), timeout }) });
   expect(specOf(objects, 'CronJob').jobTemplate.spec.activeDeadlineSeconds).toBe(seconds);
 });
 
@@ -221,7 +232,7 @@ describe('the NetworkPolicy', () => {
       engine: POSTGRESQL,
       replicas: 3,
       storage: Size.gibibytes(1),
-      credentialsSecretName: 'db',
+      credentials: Credentials.fromSecretName('db'),
       clients: [shop],
     });
     shop.containers[0].env.addVariable('PGHOST', database.clientEnvironment('shop').PGHOST);
@@ -266,7 +277,7 @@ describe('the NetworkPolicy', () => {
 
 test('ClickHouse warns that it is experimental', () => {
   const warn = jest.spyOn(process, 'emitWarning').mockImplementation();
-  synthesize({ engine: Engine.clickhouse({ version: '25.8' }), defaults: Defaults.V1_2 });
+  synthesize({ engine: Engine.clickhouse({ version: '25.8' }) });
   expect(warn.mock.calls).toEqual([
     [
       expect.stringContaining('test/db/Workload: Engine.clickhouse is experimental'),

@@ -5,6 +5,7 @@ import {
   Credentials,
   Defaults,
   Engine,
+  InitialData,
   KubernetesVersion,
   StatefulDatabase,
   StatefulDatabaseProps,
@@ -27,13 +28,12 @@ function synthesize(props: Props = {}, more?: (orders: StatefulDatabase, chart: 
   const { engine = Engine.postgresql({ version: '17' }) } = props;
   const orders = new StatefulDatabase(chart, 'orders', {
     engine,
-    defaults: Defaults.V1_3,
     replicas: 3,
     storage: Size.gibibytes(1),
     credentials: Credentials.generated(),
     metrics: true,
     backup,
-    restore: { claim, file: 'orders-20260102T030000Z' },
+    initialData: InitialData.fromBackupsInClaim(claim, { file: 'orders-20260102T030000Z' }),
     ...props,
   });
   if (engine.applicationName === 'postgresql') {
@@ -85,7 +85,7 @@ test('without the switch, no pod follows the servers, and they request nothing',
   expect(templatesOf(objects).filter(({ spec }) => spec.tolerations)).toHaveLength(1);
   expect(templatesOf(objects)[0].spec.containers[0].resources).toBeUndefined();
   expect(JSON.stringify(objects)).not.toContain('nativeSidecar');
-  expect(withoutProperties(synthesize({ defaults: Defaults.V1_2 }, place))).toEqual(withoutProperties(objects));
+  expect(withoutProperties(synthesize({}, place))).toEqual(withoutProperties(objects));
 });
 
 test('a backup keeps its own nodes, and a migration those of its application', () => {
@@ -115,7 +115,7 @@ test('unknown defaults are refused', () => {
 });
 
 describe.each(ENGINES)('each container of $title', (descriptor) => {
-  const props: Props = { ...secretsOf(descriptor), credentialsSecretName: undefined, engine: engineOf(descriptor) };
+  const props: Props = { ...secretsOf(descriptor), credentials: undefined, engine: engineOf(descriptor) };
   if (descriptor.needsSecret === false) Object.assign(props, { credentials: undefined });
   if (descriptor.hasBackups === false) Object.assign(props, { backup: undefined, restore: undefined });
   const lacking = (objects: any[], kind: string) =>

@@ -1,6 +1,6 @@
 import { App, Chart, Size, Testing } from 'cdk8s';
 import { Construct } from 'constructs';
-import { Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
+import { Credentials, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 
 /**
  * Changes of user code must not lose data. Pods find their claims by name, Services find pods by label, and the API server refuses a new selector or
@@ -16,7 +16,7 @@ const DATABASES: [string, StatefulDatabaseProps][] = [
       engine: Engine.postgresql({ version: '17' }),
       replicas: 3,
       storage: Size.gibibytes(10),
-      credentialsSecretName: 'passwords',
+      credentials: Credentials.fromSecretName('passwords'),
     },
   ],
   ['zookeeper', { engine: Engine.zookeeper(), replicas: 3, storage: Size.gibibytes(10) }],

@@ -1,10 +1,9 @@
 /** Goal: subclasses, copies and proxies of a StatefulDatabase work as they did in releases 1.3.0 and 1.4.0. */
 import { Chart, Cron, Size, Testing } from 'cdk8s';
-import { Defaults, Engine, StatefulDatabase, StatefulWorkload } from '../../src';
+import { Engine, StatefulDatabase, StatefulWorkload } from '../../src';
 import { backupClaim } from '../engines/shared/synthesized';
 
 const PROPS = {
-  defaults: Defaults.V1_4,
   engine: Engine.postgresql({ version: '17' }),
   replicas: 1,
   storage: Size.gibibytes(1),

@@ -1,18 +1,10 @@
 /** Goal: an ordinary program gets no error for the order of its calls, and a wrong program gets the true reason. */
 import { Chart, Size, Testing } from 'cdk8s';
-import {
-  DatabaseEngine,
-  Defaults,
-  Engine,
-  Guarantee,
-  InitialData,
-  StatefulDatabase,
-  StatefulDatabaseProps,
-} from '../../src';
+import { DatabaseEngine, Engine, Guarantee, InitialData, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 
 function create(props: Partial<StatefulDatabaseProps> = {}): StatefulDatabase {
   const engine = Engine.postgresql({ version: '17' });
-  const usual = { defaults: Defaults.V1_7, engine, replicas: 3, storage: Size.gibibytes(10), clients: [] };
+  const usual = { engine, replicas: 3, storage: Size.gibibytes(10), clients: [] };
   return new StatefulDatabase(Testing.chart(), 'db', { ...usual, ...props });
 }
 
@@ -72,6 +64,6 @@ test.each([Engine.postgresql({ version: '17' }), Engine.opensearch({ version: '3
     expect(() => create({ engine, defaults: undefined })).toThrow(
       /has no credentials: [^.]+\. For a new database, write defaults: Defaults\.V1_7, which generates them/,
     );
-    expect(() => create({ engine, defaults: Defaults.V1_3 })).toThrow(/has no credentials: [^.]+\. Create a Secret/);
+    expect(() => create({ engine })).toThrow(/has no credentials: [^.]+\. Create a Secret/);
   },
 );

@@ -1,11 +1,11 @@
 /** Goal: the right databases get a record. test/engines/founding-record.suite.ts runs it. */
-import { Claim, ClaimRetention, Defaults, Engine, StatefulDatabaseProps } from '../../src';
+import { Claim, ClaimRetention, Credentials, Engine, StatefulDatabaseProps } from '../../src';
 import { backedUp, synthesized } from '../engines/shared/synthesized';
 
 type Props = Partial<StatefulDatabaseProps>;
 
 const valkey = (configuration = {}) => Engine.valkey({ version: '9.1', configuration });
-const BASE = { name: 'db', engine: valkey(), replicas: 3, credentialsSecretName: 'passwords', defaults: Defaults.V1_3 };
+const BASE = { name: 'db', engine: valkey(), replicas: 3, credentials: Credentials.fromSecretName('passwords') };
 const CACHE = { engine: valkey({ 'maxmemory-policy': 'allkeys-lru' }) };
 
 const find = (kind: string, props: Props) => synthesized({ ...BASE, ...props }).find((each) => each.kind === kind);

@@ -1,6 +1,6 @@
 /** Goal: a database can take the place of another set without a change for its clients. */
 import { Size, Testing } from 'cdk8s';
-import { Engine, GoverningService, StatefulDatabase, StatefulDatabaseProps } from '../../src';
+import { Credentials, Engine, GoverningService, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 
 function synthesized(props: Partial<StatefulDatabaseProps>, change?: (database: StatefulDatabase) => unknown) {
   const chart = Testing.chart();
@@ -8,7 +8,7 @@ function synthesized(props: Partial<StatefulDatabaseProps>, change?: (database: 
     engine: Engine.postgresql({ version: '17' }),
     replicas: 2,
     storage: Size.gibibytes(1),
-    credentialsSecretName: 'old',
+    credentials: Credentials.fromSecretName('old'),
     ...props,
   });
   change?.(database);
@@ -71,5 +71,5 @@ test('Redis without Sentinel has a Service for its primary, and any number of se
 
 test('Sentinel needs a password', () => {
   const engine = Engine.valkey({ version: '9.1', authentication: false });
-  expect(() => synthesized({ engine, replicas: 3, credentialsSecretName: undefined })).toThrow('write sentinel: false');
+  expect(() => synthesized({ engine, replicas: 3, credentials: undefined })).toThrow('write sentinel: false');
 });

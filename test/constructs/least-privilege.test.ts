@@ -3,7 +3,7 @@ import { ApiObject, Cron, JsonPatch, Size, Testing } from 'cdk8s';
 import { engineOf } from '../engines/shared/descriptor';
 import { ENGINES } from '../engines';
 import { warningsOf } from './warnings';
-import { Backups, Bucket, Defaults, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
+import { Backups, Bucket, Credentials, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 import * as kplus from '../../src/constructs/kplus';
 import { backupClaim } from '../engines/shared/synthesized';
 
@@ -16,7 +16,6 @@ const TOKEN_PATH = '/var/run/secrets/kubernetes.io/serviceaccount';
 function synthesize(props: Partial<StatefulDatabaseProps>, edit?: (database: StatefulDatabase) => unknown): any[] {
   const chart = Testing.chart();
   const database = new StatefulDatabase(chart, 'db', {
-    defaults: Defaults.V1_4,
     engine: POSTGRESQL,
     replicas: 3,
     storage: Size.gibibytes(10),
@@ -158,7 +157,7 @@ describe('metricsClients', () => {
   });
 
   test('needs a NetworkPolicy', () => {
-    const earlier = { defaults: Defaults.V1_3, credentialsSecretName: 'passwords', metrics: true, metricsClients };
+    const earlier = { credentials: Credentials.fromSecretName('passwords'), metrics: true, metricsClients };
     expect(() => synthesize(earlier)).toThrow('Write clients: []');
     expect(admitted(synthesize({ ...earlier, clients: [] }))).toHaveLength(1);
   });

@@ -11,7 +11,7 @@ type Props = Partial<StatefulDatabaseProps>;
 function synthesize(props: Props): any[] {
   const chart = new Chart(Testing.app(), 'chart', { namespace: 'shop' });
   const engine = Engine.postgresql({ version: '17' });
-  const usual = { defaults: Defaults.V1_7, engine, replicas: 3, storage: Size.gibibytes(10), clients: [] };
+  const usual = { engine, replicas: 3, storage: Size.gibibytes(10), clients: [] };
   new StatefulDatabase(chart, 'db', { ...usual, ...props });
   return Testing.synth(chart);
 }
@@ -49,7 +49,7 @@ describe('images', () => {
       'docker.io/library/postgres:18-trixie',
       'docker.io/percona/percona-distribution-postgresql:17.12.1-4',
     ]);
-    expect(imagesOf(synthesize({ ...props, defaults: Defaults.V1_4 }))).toEqual([
+    expect(imagesOf(synthesize({ ...props }))).toEqual([
       'curlimages/curl:8.23.0',
       'percona/percona-distribution-postgresql:17.12.1-4',
       'postgres:17-trixie',
@@ -88,7 +88,7 @@ describe('zones', () => {
     expect(spreadOf({ replicas })).toMatchObject([
       { topologyKey: 'topology.kubernetes.io/zone', whenUnsatisfiable: 'ScheduleAnyway', maxSkew: 1 },
     ]);
-    expect(spreadOf({ replicas, defaults: Defaults.V1_4 })).toBeUndefined();
+    expect(spreadOf({ replicas })).toBeUndefined();
   });
 
   test("give way to the program's own constraints, also to none", () => {
@@ -104,7 +104,7 @@ test('with the order guard, an update waits longer than a drain between its atte
   expect(guarded.minReadySeconds).toBe(10);
   expect(guarded.template).toEqual(specOf({}).template);
   expect(specOf({ guards: { deletionProtection: true } }).minReadySeconds).toBeUndefined();
-  expect(specOf({ guards: { order: true }, defaults: Defaults.V1_4 }).minReadySeconds).toBeUndefined();
+  expect(specOf({ guards: { order: true } }).minReadySeconds).toBeUndefined();
 });
 
 test.each<[object, Defaults, string[]]>([

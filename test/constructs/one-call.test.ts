@@ -1,8 +1,8 @@
 /** Goal: `addCertificate` and `addMonitor` give what their properties give, and lose nothing that a program has added. */
-import { ApiObject, Chart, Cron, Size, Testing } from 'cdk8s';
+import { ApiObject, Chart, Size, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { warningsOf } from './warnings';
-import { CertificateOptions, Defaults, Driver, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
+import { Backups, CertificateOptions, Driver, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 import { ENGINES } from '../engines';
 import { engineOf } from '../engines/shared/descriptor';
 import { backupClaim } from '../engines/shared/synthesized';
@@ -16,7 +16,6 @@ const WRITTEN = { tlsSecretName: 'orders-certificate', metrics: true };
 
 function database(props: Props = {}): StatefulDatabase {
   return new StatefulDatabase(new Chart(Testing.app(), 'shop', { namespace: 'shop' }), 'orders', {
-    defaults: Defaults.V1_4,
     engine: Engine.postgresql({ version: '17' }),
     replicas: 3,
     storage: Size.gibibytes(10),
@@ -57,7 +56,7 @@ test.each(ENGINES)('$name: the calls alone give the same objects as with the pro
 });
 
 test('so do they for Jobs, a pooler, an application and the names that were read before', () => {
-  const props = { backup: { schedule: Cron.daily(), claim: backupClaim() }, defaultDeny: true };
+  const props = { backups: Backups.toClaim(backupClaim()), defaultDeny: true };
   const [short, written] = [props, { ...props, ...WRITTEN }].map((each) => {
     const orders = database(each);
     const { certificateNames } = orders;

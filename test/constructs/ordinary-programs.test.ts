@@ -2,12 +2,11 @@
 import { Chart, Size } from 'cdk8s';
 import { NetworkPolicyIpBlock, ServiceType, Volume } from 'cdk8s-plus-28';
 import { refusals } from './support';
-import { Credentials, Defaults, Engine, LogicalDatabaseOptions, Peer, StatefulDatabaseProps } from '../../src';
+import { Credentials, Engine, LogicalDatabaseOptions, Peer, StatefulDatabaseProps } from '../../src';
 import { deployment, manifestsOf, orders, warningsOf } from '../connections/clients';
 import { planned } from '../connections/planned';
 
-const latest = (chart: Chart, props: Partial<StatefulDatabaseProps> = {}) =>
-  orders(chart, { defaults: Defaults.V1_4, ...props });
+const latest = (chart: Chart, props: Partial<StatefulDatabaseProps> = {}) => orders(chart, { ...props });
 const setIn = (objects: any[]): any => objects.find(({ kind }) => kind === 'StatefulSet');
 const propertiesIn = (objects: any[]): string => setIn(objects).metadata.annotations['cdk8s-stateful/properties'];
 

@@ -7,7 +7,6 @@ import {
   ConnectOptions,
   Credentials,
   DatabaseEngine,
-  Defaults,
   Driver,
   Engine,
   StatefulDatabase,
@@ -26,7 +25,7 @@ const SECURED = { credentials: Credentials.generated(), tlsSecretName: 'certific
 
 function servers(engine: DatabaseEngine, props: Partial<StatefulDatabaseProps> = {}) {
   const chart = Testing.chart();
-  const required = { defaults: Defaults.V1_4, engine, replicas: 3, storage: Size.gibibytes(1) };
+  const required = { engine, replicas: 3, storage: Size.gibibytes(1) };
   return { chart, database: new StatefulDatabase(chart, 'queue', { ...required, ...props }) };
 }
 
@@ -44,7 +43,7 @@ describe.each(QUEUES)('%s', (_name, engine) => {
   });
 
   test('addDatabase says what earlier programs have to change', () => {
-    const earlier = servers(engine({ databases: DATABASES }), { ...SECURED, defaults: Defaults.V1_3 }).database;
+    const earlier = servers(engine({ databases: DATABASES }), { ...SECURED }).database;
     expect(() => earlier.addDatabase('blog')).toThrow(/First write defaults: Defaults.V1_7, and replace each entry/);
     const { chart, database } = servers(engine(), SECURED);
     database.addDatabase('shop', { credentials: Credentials.fromSecretName('shop') }).connect(deployment(chart));
@@ -94,7 +93,7 @@ test('a client of Kafka in another namespace is told the names that resolve ther
   const warnings = (options: object) =>
     warningsOf(() => {
       const app = Testing.app();
-      const required = { defaults: Defaults.V1_4, engine: kafka(options), replicas: 3, storage: Size.gibibytes(1) };
+      const required = { engine: kafka(options), replicas: 3, storage: Size.gibibytes(1) };
       const chart = new Chart(app, 'shop', { namespace: 'shop' });
       const database = new StatefulDatabase(chart, 'queue', { ...required, ...SECURED });
       database.addDatabase('blog').connect(deployment(new Chart(app, 'blog', { namespace: 'blog' })));
@@ -116,7 +115,7 @@ test('a search engine needs only addCertificate', () => {
 
 test('one server of NATS, which would never be ready, is refused, or gets a warning with earlier defaults', () => {
   expect(() => servers(nats(), { replicas: 1 })).toThrow('Write replicas: 3, and on a single node also antiAffinity');
-  const earlier = { ...SECURED, defaults: Defaults.V1_3, replicas: 1 };
+  const earlier = { ...SECURED, replicas: 1 };
   expect(warningsOf(() => servers(nats(), earlier))).toContain('never becomes ready');
 });
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { App, Chart, ChartProps, Size, Testing, Yaml, YamlOutputType } from 'cdk8s';
 import { loadAll } from 'js-yaml';
 import { commentedScripts } from '../../projenrc/scripts';
-import { Credentials, Defaults, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
+import { Credentials, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 import { SCRIPT_CODE } from '../../src/constructs/scripts/script-code';
 import { deployment } from '../connections/clients';
 import { snippet, textOf } from '../docs/manual';
@@ -17,7 +17,7 @@ const podOf = ({ spec }: any) => (spec?.jobTemplate ?? { spec }).spec?.template;
 
 function addShop(chart: Chart, props: Partial<StatefulDatabaseProps> = {}, application = chart): Chart {
   const engine = Engine.postgresql({ version: '17' });
-  const required = { defaults: Defaults.V1_4, engine, replicas: 1, storage: Size.gibibytes(1) };
+  const required = { engine, replicas: 1, storage: Size.gibibytes(1) };
   const shop = new StatefulDatabase(chart, 'db', { ...required, ...props }).addDatabase('shop');
   const api = deployment(application);
   shop.connect(api);
@@ -143,7 +143,7 @@ test('the files that the manual marks as generated have all scripts but the SQL 
 });
 
 test('earlier defaults keep their scripts in the commands, and the order of their objects', () => {
-  const objects = shop({}, { defaults: Defaults.V1_3, credentials: Credentials.generated() });
+  const objects = shop({}, { credentials: Credentials.generated() });
   expect(named(objects, 'db-scripts')).toBeUndefined();
   expect(JSON.stringify(objects)).not.toContain('fluxcd.io');
   expect(objects.indexOf(named(objects, 'db-configuration'))).toBeLessThan(

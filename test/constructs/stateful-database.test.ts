@@ -1,10 +1,13 @@
-import { ApiObject, Chart, Cron, Duration, JsonPatch, Size, Testing, Yaml } from 'cdk8s';
+import { ApiObject, Chart, Duration, JsonPatch, Size, Testing, Yaml } from 'cdk8s';
 import { Construct } from 'constructs';
 import {
   AntiAffinity,
+  Backups,
   ClaimRetention,
+  Credentials,
   DisruptionBudget,
   Engine,
+  InitialData,
   StatefulDatabase,
   StatefulDatabaseProps,
   UpdateStrategy,
@@ -17,7 +20,7 @@ const postgresql = {
   engine: Engine.postgresql({ version: '17' }),
   replicas: 3,
   storage: Size.gibibytes(10),
-  credentialsSecretName: 'db-credentials',
+  credentials: Credentials.fromSecretName('db-credentials'),
 };
 
 function database(props: StatefulDatabaseProps): any[] {
@@ -36,8 +39,8 @@ const complete = {
   ...postgresql,
   tlsSecretName: 'certificate',
   metrics: true,
-  backup: { schedule: Cron.daily(), claim: backups },
-  restore: { claim: backups, file: 'db-20260102T030000Z.sql.gz' },
+  backups: Backups.toClaim(backups),
+  initialData: InitialData.fromBackupsInClaim(backups, { file: 'db-20260102T030000Z.sql.gz' }),
   clients: [kplus.Pods.select(Testing.chart(), 'shop', { labels: { app: 'shop' } })],
 };
 const DATABASES: [string, StatefulDatabaseProps][] = [
@@ -261,8 +264,11 @@ test.each([
 test.each([
   [{ replicas: -1 }, 'test/db: replicas is -1'],
   [{ replicas: 1.5 }, 'test/db: replicas is 1.5'],
-  [{ backup: { schedule: Cron.daily(), claim: backups, keep: 0 } }, 'test/db: backup.keep is 0'],
-  [{ restore: { claim: backups, file: '../secret' } }, "test/db: the backup to restore is '../secret'"],
+  [{ backups: Backups.toClaim(backups, { keep: 0 }) }, 'test/db: backup.keep is 0'],
+  [
+    { initialData: InitialData.fromBackupsInClaim(backups, { file: '../secret' }) },
+    "test/db: the backup to restore is '../secret'",
+  ],
 ])('%j is refused', (props, message) => {
   expect(() => database({ ...postgresql, ...props })).toThrow(message);
 });

@@ -4,7 +4,6 @@ import {
   Assertions,
   Backups,
   Bucket,
-  Defaults,
   Engine,
   InitialData,
   PostgresqlOptions,
@@ -30,7 +29,7 @@ const days = (count: number): Props => to(BUCKET, { retention: Duration.days(cou
 
 function chartWith(props: Props = {}): Chart {
   const chart = new Chart(Testing.app(), 'shop', { namespace: 'shop' });
-  const base = { defaults: Defaults.V1_4, engine: postgresql(), replicas: 3, storage: Size.gibibytes(10), clients: [] };
+  const base = { engine: postgresql(), replicas: 3, storage: Size.gibibytes(10), clients: [] };
   new StatefulDatabase(chart, 'orders', { ...base, ...to(BUCKET), ...props }).addAlerts();
   return chart;
 }

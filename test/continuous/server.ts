@@ -6,7 +6,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { Cron } from 'cdk8s';
 import { BUCKET, Loopback, until } from './loopback';
 import { Ended, ProcessPod } from './process-pod';
-import { Backups, Credentials, Defaults, Engine, StatefulDatabaseProps } from '../../src';
+import { Backups, Credentials, Engine, StatefulDatabaseProps } from '../../src';
 import { joinLines } from '../engines/shared/scripts';
 import { synthesized } from '../engines/shared/synthesized';
 import { Secrets } from '../nodes/cluster';
@@ -30,7 +30,6 @@ export const VERIFIED = { verify: { schedule: Cron.weekly() } };
 function synthesize({ mutations = [], ...props }: ServerProps): any[] {
   const objects = synthesized({
     name: 'orders',
-    defaults: Defaults.V1_4,
     engine: Engine.postgresql({ version: '17' }),
     replicas: 1,
     clients: [],

@@ -1,8 +1,8 @@
 /** Goal: outages of our databases are named within minutes. Labels and containers are those of synthesized objects. */
-import { Chart, Cron, Size, Testing } from 'cdk8s';
+import { Chart, Size, Testing } from 'cdk8s';
 import { answerTo } from './incidents';
 import { claim, cluster, node, NOW, pod } from './live';
-import { Credentials, type DatabaseEngine, Defaults, Engine, StatefulDatabase } from '../../src';
+import { Backups, Credentials, type DatabaseEngine, Engine, StatefulDatabase } from '../../src';
 import { findRefusal } from '../../src/refusals';
 import { formatRefusal } from '../../src/refusals/refusal';
 import { backupClaim } from '../engines/shared/synthesized';
@@ -16,12 +16,11 @@ const VALKEY = Engine.valkey({ version: '9.1' });
 function synthesize(engine: DatabaseEngine, add?: (database: StatefulDatabase) => unknown): any[] {
   const chart = new Chart(Testing.app(), 'shop', { namespace: 'shop' });
   const database = new StatefulDatabase(chart, 'db', {
-    defaults: Defaults.V1_3,
     engine,
     replicas: 3,
     storage: Size.gibibytes(10),
     credentials: Credentials.generated(),
-    backup: { schedule: Cron.daily(), claim: backupClaim() },
+    backups: Backups.toClaim(backupClaim()),
   });
   add?.(database);
   return Testing.synth(chart);

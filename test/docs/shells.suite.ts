@@ -1,7 +1,7 @@
 /** Goal: the command on an engine's page opens a shell of the administrator, and servers accept the page's statements. */
 import { execSync } from 'child_process';
 import { snippet } from './manual';
-import { DatabaseEngine, Engine } from '../../src';
+import { Credentials, DatabaseEngine, Engine } from '../../src';
 import { mariadbImage } from '../engines/mariadb/images';
 import { mongodbImage } from '../engines/mongodb/images';
 import { mysqlImage } from '../engines/mysql/images';
@@ -24,7 +24,7 @@ function withServers(
   return withCluster(
     { imageOf, secrets: { shop: { 'password': 'secret', 'replication-password': 'other', keyfile } } },
     async (cluster) => {
-      cluster.apply(synthesized({ name: 'shop', engine, replicas, credentialsSecretName: 'shop' }));
+      cluster.apply(synthesized({ name: 'shop', engine, replicas, credentials: Credentials.fromSecretName('shop') }));
       await cluster.settled('shop');
       await check(cluster);
     },

@@ -3,6 +3,7 @@ import { readdirSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { Cron, Duration, Size } from 'cdk8s';
 import { mysqlCommands } from './mysql';
+import { InitialData } from '../../src';
 import * as present from '../../src';
 import { releasedLibrary } from '../disasters/released-library';
 import { MARIADB } from '../engines/mariadb/target';
@@ -65,7 +66,8 @@ describe('PostgreSQL', () => {
     truncateSync(join(cluster.claim('backups'), backupsIn(cluster)[2]), 500);
     expect(await runTask(cluster, checked, 'verify')).toMatch(/^1:.*backup-damaged/s);
 
-    const restoring = (file?: string) => program({ restore: { claim: backupClaim(), file } });
+    const restoring = (file?: string) =>
+      program({ initialData: InitialData.fromBackupsInClaim(backupClaim(), { file }) });
     await database.deploy(restoring());
     expect(await runTask(cluster, restoring(), 'restore')).toMatch(/^1:.*backup-histories-differ/s);
     expect(await runTask(cluster, restoring(good[0]), 'restore')).toMatch(/^0:/);
@@ -105,7 +107,7 @@ describe('PostgreSQL', () => {
     await database.deploy(program({}, {}, released));
     await sql('CREATE TABLE orders AS SELECT 7');
     await backUp(program({}, {}, released));
-    const props = { restore: { claim: backupClaim(), file: backupsIn(cluster)[0] } };
+    const props = { initialData: InitialData.fromBackupsInClaim(backupClaim(), { file: backupsIn(cluster)[0] }) };
     await loseVolume(program(props, {}, released));
     await cluster.untilSucceeds('it is restored', () => cluster.run('shop-restore'));
 
@@ -214,7 +216,10 @@ test.each([
   expect(await runTask(cluster, program({}, {}, released), 'backup')).toMatch(/^0:/);
   const [file] = backupsIn(cluster);
 
-  const restoring = program({ restore: { claim: backupClaim(), file }, backup: { ...backup, keep: 1 } });
+  const restoring = program({
+    initialData: InitialData.fromBackupsInClaim(backupClaim(), { file }),
+    backup: { ...backup, keep: 1 },
+  });
   await loseVolume(restoring);
   expect(await runTask(cluster, restoring, 'restore')).toMatch(/^0:/);
   await database.settled();

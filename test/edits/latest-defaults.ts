@@ -5,7 +5,7 @@
 import { Cron, Testing } from 'cdk8s';
 import { type Expectation, expectationIn, findExpectation } from './expected';
 import { type Row, rowOf } from './rows';
-import { Backups, Bucket, Defaults, InitialData, Zones } from '../../src';
+import { Backups, Bucket, InitialData, Zones } from '../../src';
 import * as kplus from '../../src/constructs/kplus';
 import type { Descriptor } from '../engines/shared/descriptor';
 
@@ -59,7 +59,7 @@ const ROWS_OF_POSTGRESQL: { readonly [name: string]: Row } = {
 export function latestRow(engine: Descriptor, name: string): Row {
   const own = engine.name === 'postgresql' ? ROWS_OF_POSTGRESQL[name] : undefined;
   const row = own ?? ROWS[name] ?? rowOf(engine, name);
-  return { ...row, props: { ...row.props, defaults: Defaults.V1_4 } };
+  return { ...row, props: { ...row.props } };
 }
 
 export const latestExpectation = (engine: Descriptor, name: string): Expectation =>

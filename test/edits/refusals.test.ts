@@ -1,6 +1,6 @@
 /** Goal: `plan` stops each edit that a script of a pod would refuse. The answers come from the scripts, and not from `plan`. */
 import { Yaml } from 'cdk8s';
-import { DatabaseEngine, Engine, StatefulDatabaseProps, Zones } from '../../src';
+import { Credentials, DatabaseEngine, Engine, StatefulDatabaseProps, Zones } from '../../src';
 import { REFUSALS } from '../../src/refusals';
 import { synthesized } from '../engines/shared/synthesized';
 import { planOf } from '../plan/manifests';
@@ -8,23 +8,19 @@ import { planOf } from '../plan/manifests';
 type Props = Partial<StatefulDatabaseProps>;
 const postgresql = (options: object = {}): DatabaseEngine => Engine.postgresql({ version: '17', ...options });
 const cassandra = Engine.cassandra({ version: '5.0' });
-const kafka = { engine: Engine.kafka({ version: '4.3.1' }), credentialsSecretName: undefined };
+const kafka = { engine: Engine.kafka({ version: '4.3.1' }), credentials: undefined };
 const zones = Zones.fromPodLabel();
 
 /** A refusal, a database, and the edit that leads to it. */
 const EDITS: [string, Props & { engine: DatabaseEngine }, Props][] = [
-  ['zookeeper-grown', { engine: Engine.zookeeper(), credentialsSecretName: undefined }, { replicas: 5 }],
+  ['zookeeper-grown', { engine: Engine.zookeeper(), credentials: undefined }, { replicas: 5 }],
   ['kafka-controllers-changed', { ...kafka, replicas: 1 }, { replicas: 3 }],
   ['kafka-controllers-changed', kafka, { replicas: 1 }],
   ['cassandra-without-rack', { engine: cassandra, zones }, { zones: undefined, replicas: 4 }],
-  [
-    'etcd-cluster-exists',
-    { engine: Engine.etcd({ version: '3.6.6' }), credentialsSecretName: undefined },
-    { replicas: 5 },
-  ],
+  ['etcd-cluster-exists', { engine: Engine.etcd({ version: '3.6.6' }), credentials: undefined }, { replicas: 5 }],
   [
     'etcd-not-a-member',
-    { engine: Engine.etcd({ version: '3.6.6', isFormed: true }), credentialsSecretName: undefined },
+    { engine: Engine.etcd({ version: '3.6.6', isFormed: true }), credentials: undefined },
     { replicas: 5 },
   ],
   ['postgresql-other-release', { engine: postgresql() }, { engine: postgresql({ version: '18' }) }],
@@ -67,7 +63,13 @@ const CAUSES = {
 function planFor(before: Props & { engine: DatabaseEngine }, edit: Props) {
   const manifests = (props: Props) =>
     Yaml.stringify(
-      ...synthesized({ name: 'db', replicas: 3, credentialsSecretName: 'passwords', ...before, ...props }),
+      ...synthesized({
+        name: 'db',
+        replicas: 3,
+        credentials: Credentials.fromSecretName('passwords'),
+        ...before,
+        ...props,
+      }),
     );
   return planOf(manifests({}), manifests(edit));
 }

@@ -70,13 +70,15 @@ export const PROPERTIES: { readonly [Name in Exclude<keyof StatefulDatabaseProps
   credentials: {
     values: [Credentials.fromSecretName('passwords'), Credentials.generated()],
     isRequired: true,
-    props: { credentialsSecretName: undefined },
+    props: { credentials: undefined },
   },
-  credentialsSecretName: { values: ['passwords', 'other'], isRequired: true },
-  credentialsSecretKeys: { values: [{ password: 'a' }, { password: 'b' }] },
+  credentials: Credentials.fromSecretName(
+    { values: ['passwords', 'other'], isRequired: true },
+    { values: [{ password: 'a' }, { password: 'b' }] },
+  ),
   accounts: {
     values: [{ image: 'a/curl:1' }, { image: 'b/curl:1' }],
-    props: { credentialsSecretName: undefined, credentials: Credentials.generated() },
+    props: { credentials: Credentials.generated() },
   },
   tlsSecretName: { values: ['certificate', 'other'], props: { tlsSecretName: undefined } },
   tlsSecretKeys: { values: [keys('a-'), keys('b-')], props: { tlsSecretName: 'certificate' } },
@@ -87,7 +89,7 @@ export const PROPERTIES: { readonly [Name in Exclude<keyof StatefulDatabaseProps
     values: [(engine: DatabaseEngine) => ({ [engine.clientServices({} as any)[0].name]: { annotations: { a: '1' } } })],
   },
   guards: { values: [{ order: true, deletionProtection: true }] },
-  evictableJobs: { values: [true], props: { defaults: Defaults.V1_4, backups: Backups.toClaim(backupClaim()) } },
+  evictableJobs: { values: [true], props: { backups: Backups.toClaim(backupClaim()) } },
   metrics: { values: [true] },
   metricsClients: {
     values: [[], [kplus.NetworkPolicyIpBlock.ipv4(Testing.chart(), 'prometheus', '10.0.0.0/8')]],
@@ -131,7 +133,7 @@ const shop = { name: 'shop', credentialsSecretName: 'shop' };
 /** The change is another name. */
 const databases: Row = { values: [[shop], [{ ...shop, name: 'store' }]], props: { accounts: {} } };
 const exporterImage = image('exporter', { props: { metrics: true } });
-const backedUp = { props: { backup: { schedule: Cron.daily(), claim: backupClaim() } } };
+const backedUp = { props: { backups: Backups.toClaim(backupClaim()) } };
 const search = {
   databases,
   exporterImage,
@@ -200,8 +202,8 @@ export const OPTIONS: {
       standalone: { values: [true], props: { replicas: 1 } },
       primaryName: { values: ['a', 'b'] },
       domain: { values: ['a.svc', 'b.svc'] },
-      authentication: { values: [false], options: { sentinel: false }, along: { credentialsSecretName: undefined } },
-      proxyImage: { ...image('haproxy'), props: { defaults: Defaults.V1_3 } },
+      authentication: { values: [false], options: { sentinel: false }, along: { credentials: undefined } },
+      proxyImage: { ...image('haproxy'), props: {} },
       exporterImage,
     },
   ],

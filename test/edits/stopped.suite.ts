@@ -26,7 +26,7 @@ const asUser = (user: number): Edit => ({ props: { securityContext: { user, grou
 testEdits('PostgreSQL gets other Secrets', POSTGRESQL, EARLIER, async (database) => {
   const { cluster } = database;
   const { credentials } = database.secrets;
-  const other = { props: { credentialsSecretName: 'other' } };
+  const other = { props: { credentials: Credentials.fromSecretName('other') } };
   cluster.setSecret('other', secretsOf(POSTGRESQL, 'other').credentials);
   await mergeAndRevert(database, other, ACCOUNTS, 'credentialsSecretName changed');
 
@@ -34,7 +34,7 @@ testEdits('PostgreSQL gets other Secrets', POSTGRESQL, EARLIER, async (database)
   await mergeRows(database, 'credentialsSecretKeys');
   for (const name of ['other', 'shop-credentials']) cluster.setSecret(name, credentials);
   await merge(database, other, ACCOUNTS, 'credentialsSecretName changed');
-  const generated = { props: { credentialsSecretName: undefined, credentials: Credentials.generated() } };
+  const generated = { props: { credentials: Credentials.generated() } };
   await merge(database, generated, ACCOUNTS, 'credentials changed');
 });
 

@@ -4,16 +4,7 @@ import { expectFiring, type Series } from './shared/promtool';
 import { backupClaim } from './shared/synthesized';
 import { ALERT_SESSION } from '../../src/constructs/engines/postgresql/continuous/continuous-backups';
 import { SECTIONS } from '../../src/constructs/monitoring/runbook';
-import {
-  Backups,
-  Bucket,
-  Credentials,
-  type DatabaseEngine,
-  Defaults,
-  Engine,
-  InitialData,
-  StatefulDatabase,
-} from '../../src';
+import { Backups, Bucket, Credentials, type DatabaseEngine, Engine, InitialData, StatefulDatabase } from '../../src';
 
 const backup = {
   schedule: Cron.daily(),
@@ -21,10 +12,9 @@ const backup = {
   objectStore: { path: 'bucket', secretName: 'store' },
   verify: { schedule: Cron.weekly() },
 };
-const existing = { credentialsSecretName: 'passwords' };
+const existing = { credentials: Credentials.fromSecretName('passwords') };
 const DATABASES = {
   orders: {
-    defaults: Defaults.V1_3,
     engine: Engine.postgresql({ version: '17', archive: backupClaim() }),
     credentials: Credentials.generated(),
     backup,
@@ -193,7 +183,6 @@ const PRODUCTION_FAULTS: typeof FAULTS = [
 
 test.each(PRODUCTION_FAULTS)('the alerts of a pooler and a bucket for %s', (_, changes, firing) => {
   const database = new StatefulDatabase(new Chart(Testing.app(), 'shop', { namespace: 'shop' }), 'db', {
-    defaults: Defaults.V1_4,
     engine: Engine.postgresql({ version: '17' }),
     replicas: 1,
     storage: Size.gibibytes(10),

@@ -1,7 +1,7 @@
 import { ENGINES } from '.';
 import { engineOf } from './shared/descriptor';
 import { synthesized } from './shared/synthesized';
-import { ApplicationDatabase, DatabaseEngine, Engine } from '../../src';
+import { ApplicationDatabase, Credentials, DatabaseEngine, Engine } from '../../src';
 
 /** Environment of applications, and refused names. The suites of the engines test the databases with real servers. */
 const CASES = ENGINES.flatMap((each) =>
@@ -27,7 +27,7 @@ const synthesize = (engine: DatabaseEngine, application?: string): any[] =>
       name: 'db',
       engine,
       replicas: 3,
-      credentialsSecretName: 'passwords',
+      credentials: Credentials.fromSecretName('passwords'),
       tlsSecretName: NEED_TLS.includes(engine.applicationName) ? 'certificate' : undefined,
     },
     application,

@@ -2,6 +2,7 @@
  * Goal: rotation and the choice of the newest backup, which all engines share, respect histories and owners. The
  * synthesized scripts of RabbitMQ run with a fake curl. test/drill has real servers.
  */
+import { Credentials, InitialData } from '../../src';
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -15,9 +16,9 @@ const OBJECTS = synthesized({
   name: 'db',
   engine: engineOf(rabbitmq),
   replicas: 1,
-  credentialsSecretName: 'passwords',
+  credentials: Credentials.fromSecretName('passwords'),
   ...backedUp(),
-  restore: { claim: backupClaim() },
+  initialData: InitialData.fromBackupsInClaim(backupClaim()),
 });
 
 const CURL = `#!/bin/sh

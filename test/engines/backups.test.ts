@@ -1,14 +1,25 @@
 import { Cron, Duration, Size, Testing } from 'cdk8s';
 import { backedUp, backupClaim, synthesized } from './shared/synthesized';
-import { DatabaseEngine, Defaults, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
+import {
+  Backups,
+  Credentials,
+  DatabaseEngine,
+  Defaults,
+  Engine,
+  InitialData,
+  StatefulDatabase,
+  StatefulDatabaseProps,
+} from '../../src';
 import * as kplus from '../../src/constructs/kplus';
 
 /** The manifests of backups, restores and repairs. The suites `operation.suite.ts` run them with real servers. */
 const synthesize = (engine: DatabaseEngine, props: Partial<StatefulDatabaseProps> = {}): any[] =>
   synthesized({ name: 'db', engine, replicas: 3, ...props });
 
-const SECRETS = { credentialsSecretName: 'passwords', tlsSecretName: 'certificate' };
-const restore = (claim = backupClaim()) => ({ restore: { claim, file: 'db-20260102T030000Z.tar' } });
+const SECRETS = { credentials: Credentials.fromSecretName('passwords'), tlsSecretName: 'certificate' };
+const restore = (claim = backupClaim()) => ({
+  initialData: InitialData.fromBackupsInClaim(claim, { file: 'db-20260102T030000Z.tar' }),
+});
 const specOf = (objects: any[], wanted: string): any => objects.find(({ kind }) => kind === wanted)?.spec;
 const podOf = (objects: any[]): any => specOf(objects, 'StatefulSet').template.spec;
 const variable = (objects: any[], wanted: string): string | undefined =>
@@ -61,7 +72,9 @@ describe('the options of backups and restores', () => {
   });
 
   test('a restore has its resources', () => {
-    const objects = postgresql({ restore: { claim, resources: { memory: { limit: Size.mebibytes(700) } } } });
+    const objects = postgresql({
+      initialData: InitialData.fromBackupsInClaim(claim, { resources: { memory: { limit: Size.mebibytes(700) } } }),
+    });
     expect(specOf(objects, 'Job').template.spec.containers[0].resources).toEqual({ limits: { memory: '700Mi' } });
   });
 
@@ -72,8 +85,14 @@ describe('the options of backups and restores', () => {
     ['keeps no archive', { engine, restore: { claim, objectStore, pointInTime: 'latest' } }],
     ['and no objectStore', { restore: { claim, pointInTime: 'latest' } }],
     ['and a file', { restore: { claim, objectStore, pointInTime: 'latest', file: 'a' } }],
-    ['a file and fromNamespace', { restore: { claim, file: 'a', fromNamespace: 'production' } }],
-    ['no namespace can have that name', { restore: { claim, fromNamespace: 'production/orders' } }],
+    [
+      'a file and fromNamespace',
+      { initialData: InitialData.fromBackupsInClaim(claim, { file: 'a', namespace: 'production' }) },
+    ],
+    [
+      'no namespace can have that name',
+      { initialData: InitialData.fromBackupsInClaim(claim, { namespace: 'production/orders' }) },
+    ],
     ['needs a time in UTC', { restore: { claim, objectStore, pointInTime: '2026-01-02 03:04:05' } }],
   ])('are refused: %s', (message, props) => {
     expect(() => postgresql(props)).toThrow(message);
@@ -173,7 +192,7 @@ describe('a search engine', () => {
         replicas: 3,
         storage: Size.gibibytes(1),
         ...SECRETS,
-        backup: { schedule: Cron.daily(), claim },
+        backups: Backups.toClaim(claim),
       });
     };
     expect(create(kplus.PersistentVolumeAccessMode.READ_WRITE_ONCE)).toThrow('has the access modes ReadWriteOnce');

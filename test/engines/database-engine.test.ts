@@ -1,8 +1,10 @@
-import { Cron, Duration, Size, Testing } from 'cdk8s';
+import { Duration, Size, Testing } from 'cdk8s';
 import {
+  Backups,
   ClientService,
   DatabaseEngine,
   DatabaseRequest,
+  InitialData,
   ReadinessModel,
   StatefulDatabase,
   StatefulDatabaseProps,
@@ -69,14 +71,10 @@ const claim = kplus.PersistentVolumeClaim.fromClaimName(Testing.chart(), 'claim'
 test.each<[string, Partial<StatefulDatabaseProps>, string]>([
   ['certificates', { tlsSecretName: 'certificate' }, 'test/db: the engine etcd does not support certificates'],
   ['metrics', { metrics: true }, 'test/db/Workload: the engine etcd has no exporter'],
-  [
-    'a backup',
-    { backup: { schedule: Cron.daily(), claim } },
-    'test/db/Workload: the engine etcd has no backup of its own',
-  ],
+  ['a backup', { backups: Backups.toClaim(claim) }, 'test/db/Workload: the engine etcd has no backup of its own'],
   [
     'a restore',
-    { restore: { claim, file: 'x' } },
+    { initialData: InitialData.fromBackupsInClaim(claim, { file: 'x' }) },
     'test/db/Workload: the engine etcd cannot restore a backup by itself',
   ],
 ])('an option that the engine does not support is refused: %s', (_case, props, message) => {

@@ -18,14 +18,14 @@ import { ask, backupsIn, deploy, runTask, stop, withCluster } from './shared/dri
 import { backedUp, backupClaim, synthesized } from './shared/synthesized';
 import { valkeyImage } from './valkey/images';
 import { zookeeperImage } from './zookeeper/images';
-import { Defaults, Engine } from '../../src';
+import { Credentials, Engine, InitialData } from '../../src';
 import { Cluster } from '../nodes/cluster';
 import { Image } from '../nodes/image';
 import { advisedCommands, applyWithJobs, followDiagnosis } from '../refusals/advice';
 
 const KEYS = ['password', 'replication-password', 'system-password', 'keyfile', 'erlang-cookie'];
 const secrets = { passwords: Object.fromEntries(KEYS.map((key) => [key, 'LongEnough123'])) };
-const COMMON = { name: 'db', defaults: Defaults.V1_3, resources: { memory: { limit: Size.mebibytes(1366) } } };
+const COMMON = { name: 'db', resources: { memory: { limit: Size.mebibytes(1366) } } };
 
 async function deployRecorded(cluster: Cluster, objects: any[]): Promise<void> {
   applyWithJobs(cluster, objects);
@@ -60,7 +60,12 @@ test.each<[string, number, object, (name: string) => Image]>([
   const descriptor = ENGINES.find((each) => each.name === name)!;
   const hasPasswords = descriptor.needsSecret !== false && !descriptor.needsTls;
   const credentialsSecretName = hasPasswords ? 'passwords' : undefined;
-  const objects = synthesized({ ...COMMON, engine: engineOf(descriptor, options), replicas, credentialsSecretName });
+  const objects = synthesized({
+    ...COMMON,
+    engine: engineOf(descriptor, options),
+    replicas,
+    credentials: Credentials.fromSecretName(credentialsSecretName),
+  });
   await withCluster({ imageOf, secrets }, async (cluster) => {
     await deployRecorded(cluster, objects);
     await cluster.delete('db-0');
@@ -77,7 +82,9 @@ test('the first server of Cassandra deletes no rows to found a cluster', async (
     const table = join(cluster.claim('data-db-0'), 'data/shop/orders');
     mkdirSync(table, { recursive: true });
     writeFileSync(join(table, 'nb-1-big-Data.db'), '');
-    cluster.apply(synthesized({ name: 'db', engine, replicas: 1, credentialsSecretName: 'passwords' }));
+    cluster.apply(
+      synthesized({ name: 'db', engine, replicas: 1, credentials: Credentials.fromSecretName('passwords') }),
+    );
     await cluster.until('it refuses', async () =>
       (await cluster.type('kubectl events')).includes('rows-without-member'),
     );
@@ -89,7 +96,7 @@ test.each([
   { engine: Engine.nats({ version: '2.14.2' }), imageOf: natsImage },
   { engine: Engine.mongodb({ version: '8.0' }), imageOf: mongodbImage },
 ])('one server of $engine.applicationName that has lost its volume joins the others', async ({ engine, imageOf }) => {
-  const objects = synthesized({ ...COMMON, engine, replicas: 3, credentialsSecretName: 'passwords' });
+  const objects = synthesized({ ...COMMON, engine, replicas: 3, credentials: Credentials.fromSecretName('passwords') });
   await withCluster({ imageOf, secrets }, async (cluster) => {
     await deployRecorded(cluster, objects);
     await cluster.delete('db-0');
@@ -100,7 +107,7 @@ test.each([
 
 test('an existing database is recorded, is restored after each loss, and its record goes with the app', async () => {
   const engine = Engine.postgresql({ version: '17', standalone: true });
-  const old = { name: 'db', engine, replicas: 1, credentialsSecretName: 'passwords', ...backedUp() };
+  const old = { name: 'db', engine, replicas: 1, credentials: Credentials.fromSecretName('passwords'), ...backedUp() };
   const props = { ...old, ...COMMON };
   const objects = synthesized(props);
   await withCluster({ imageOf: postgresqlImage, secrets }, async (cluster) => {
@@ -112,7 +119,10 @@ test('an existing database is recorded, is restored after each loss, and its rec
     const account = objects.find(({ kind }) => kind === 'ServiceAccount');
     cluster.kubectl(['replace', '--filename=-'], account);
 
-    const restoring = synthesized({ ...props, restore: { claim: backupClaim(), file: backupsIn(cluster)[0] } });
+    const restoring = synthesized({
+      ...props,
+      initialData: InitialData.fromBackupsInClaim(backupClaim(), { file: backupsIn(cluster)[0] }),
+    });
     for (const running of [objects, restoring]) {
       await loseAllVolumes(cluster, running);
       await followDiagnosis(cluster, /delete pod -l/, async () => {
@@ -130,7 +140,13 @@ test('an existing database is recorded, is restored after each loss, and its rec
 
 test('with a WAL archive, the first advice also recovers the writes since the last backup', async () => {
   const engine = Engine.postgresql({ version: '17', archive: backupClaim() });
-  const objects = synthesized({ ...COMMON, engine, replicas: 1, credentialsSecretName: 'passwords', ...backedUp() });
+  const objects = synthesized({
+    ...COMMON,
+    engine,
+    replicas: 1,
+    credentials: Credentials.fromSecretName('passwords'),
+    ...backedUp(),
+  });
   await withCluster({ imageOf: postgresqlImage, secrets }, async (cluster) => {
     const sql = (query: string) => ask(cluster, 'db-0', `psql -XAt -U postgres -c '${query}'`);
     await deployRecorded(cluster, objects);

@@ -9,7 +9,7 @@ import { runOnIpv6 } from './shared/ipv6-pods';
 import { synthesized } from './shared/synthesized';
 import { valkeyImage } from './valkey/images';
 import { zookeeperImage } from './zookeeper/images';
-import { DatabaseEngine, Engine } from '../../src';
+import { Credentials, DatabaseEngine, Engine } from '../../src';
 import { Image } from '../nodes/image';
 
 const ask = (client: string, query: string): string =>
@@ -89,7 +89,7 @@ test.each<[string, DatabaseEngine, number, (name: string) => Image, string]>([
     engine,
     replicas,
     resources,
-    credentialsSecretName: 'passwords',
+    credentials: Credentials.fromSecretName('passwords'),
     tlsSecretName,
     securityContext: {},
   });

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { installed } from './shared/servers';
 import { backedUp, backupClaim, synthesized } from './shared/synthesized';
 import { taskContainer } from './shared/task-container';
-import { Engine } from '../../src';
+import { Credentials, Engine } from '../../src';
 import { pattern } from '../messages';
 
 const FILE = 'db-20260102T030000Z.rdb';
@@ -38,7 +38,7 @@ function run(role: 'backup' | 'restore', variables: object, more = {}): string {
     name: 'db',
     engine: Engine.valkey({ version: '9.1' }),
     replicas: 3,
-    credentialsSecretName: 'passwords',
+    credentials: Credentials.fromSecretName('passwords'),
     backup: { ...backedUp().backup!, objectStore },
     restore: { claim: backupClaim(), objectStore },
   });

@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path';
 import { ENGINES } from '.';
 import { engineOf } from './shared/descriptor';
 import { synthesized } from './shared/synthesized';
-import { Claim, Defaults, StatefulDatabaseProps } from '../../src';
+import { Claim, Credentials, StatefulDatabaseProps } from '../../src';
 import { script } from '../../src/constructs/scripts/script';
 
 let volume: string;
@@ -109,7 +109,13 @@ describe.each([
   const claim = Claim.existing('former');
   const credentialsSecretName = name === 'clickhouse' ? 'passwords' : undefined;
   const objectsWith = (props: Partial<StatefulDatabaseProps>): any[] =>
-    synthesized({ name: 'db', engine, replicas: 1, credentialsSecretName, ...props });
+    synthesized({
+      name: 'db',
+      engine,
+      replicas: 1,
+      credentials: Credentials.fromSecretName(credentialsSecretName),
+      ...props,
+    });
   const serverOf = (objects: any[]) =>
     objects.find(({ kind }) => kind === 'StatefulSet').spec.template.spec.containers[0];
 
@@ -127,7 +133,7 @@ describe.each([
   });
 
   test('also searches with mayStartEmpty', () => {
-    const objects = objectsWith({ claim, claimName: 'files', defaults: Defaults.V1_4, mayStartEmpty: true });
+    const objects = objectsWith({ claim, claimName: 'files', mayStartEmpty: true });
     expect(JSON.stringify(objects).includes('(other-data)')).toBe(true);
   });
 

@@ -29,7 +29,6 @@ function database(engine: string, options: object, props: Partial<StatefulDataba
   const descriptor = ENGINES.find(({ name }) => name === engine)!;
   return synthesized({
     name: 'db',
-    defaults: Defaults.V1_3,
     engine: engineOf(descriptor, options),
     replicas: 1,
     resources: { memory: { limit: Size.mebibytes(1366) } },
@@ -121,7 +120,7 @@ test.each<[keyof typeof INSTALL, string]>([
   ['mariadb', ''],
 ])('steps: %s opens the data of a plain server in "%s"', (engine, directory) =>
   withCluster(clusterFor(engine), async (cluster) => {
-    const objects = database(engine, {}, { ...EXISTING, defaults: Defaults.V1_4 });
+    const objects = database(engine, {}, { ...EXISTING });
     const client = `${engine} --no-defaults --socket=/tmp/socket -u root -NBe`;
     const query = (
       sql: string,
@@ -138,7 +137,7 @@ test.each<[keyof typeof INSTALL, string]>([
     await expectRefusal(cluster, objects, 'former', 'mysql-other-data');
     const options = { asynchronous: true, configuration: { datadir: `/var/lib/mysql${directory}` } };
     expect(await liveObjects(cluster)).toContain(`datadir: '${options.configuration.datadir}'`);
-    const props = { ...EXISTING, defaults: Defaults.V1_4, podManagementPolicy: PodManagementPolicy.PARALLEL };
+    const props = { ...EXISTING, podManagementPolicy: PodManagementPolicy.PARALLEL };
     await followDiagnosis(cluster, /delete pod/, async () => cluster.apply(database(engine, options, props)));
     await cluster.settled('db');
     const login = `MYSQL_PWD=$PASSWORD ${engine} --no-defaults -h db-read-write -u root`;
@@ -163,7 +162,7 @@ test.each([{ standalone: true }, { sentinel: false }, { sentinel: true }])(
 
 test('steps: a plain postgresql has its rows again after the refusal', () =>
   withCluster(clusterFor('postgresql'), async (cluster) => {
-    const objects = database('postgresql', {}, { ...EXISTING, defaults: Defaults.V1_4 });
+    const objects = database('postgresql', {}, { ...EXISTING });
     // The entry points of the images also correct the mode that fsGroup has changed.
     const query = (sql: string) => `export PGDATA=/volume/data; chmod 700 $PGDATA
       pg_ctl -sl /tmp/log start; psql -Atc '${sql}'; pg_ctl -s stop`;

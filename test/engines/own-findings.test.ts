@@ -2,7 +2,7 @@
 import { Size, Testing } from 'cdk8s';
 import { ENGINES } from '.';
 import { engineOf, secretsOf } from './shared/descriptor';
-import { Defaults, StatefulDatabase } from '../../src';
+import { StatefulDatabase } from '../../src';
 import { planText } from '../../src/report/plan/text';
 import { planOf } from '../plan/manifests';
 import { shop, yamlOf } from '../prove/rules/database';
@@ -11,7 +11,6 @@ import { diagnosticsOf } from '../prove/rules/sound';
 test.each(ENGINES)('$name has no finding with the latest defaults', (descriptor) => {
   const chart = Testing.chart();
   new StatefulDatabase(chart, 'db', {
-    defaults: Defaults.V1_4,
     engine: engineOf(descriptor),
     replicas: 3,
     storage: Size.gibibytes(10),

@@ -5,7 +5,7 @@ import { ask, deploy, runTask, withCluster } from './shared/drill';
 import { metrics } from './shared/exporter';
 import { backedUp, synthesized } from './shared/synthesized';
 import { valkeyImage } from './valkey/images';
-import { DatabaseEngine, Defaults, Engine } from '../../src';
+import { Credentials, DatabaseEngine, Engine } from '../../src';
 import { Image } from '../nodes/image';
 
 const USER = 1000680000;
@@ -34,8 +34,7 @@ test.each<[string, DatabaseEngine, number, (name: string) => Image, number]>([
     name: 'db',
     engine,
     replicas,
-    credentialsSecretName: 'passwords',
-    defaults: Defaults.V1_3,
+    credentials: Credentials.fromSecretName('passwords'),
     securityContext: {},
     metrics: true,
     ...backedUp(),

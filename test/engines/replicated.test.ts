@@ -2,7 +2,7 @@ import { Size } from 'cdk8s';
 import { ENGINES } from '.';
 import { engineOf } from './shared/descriptor';
 import { synthesized } from './shared/synthesized';
-import { DatabaseEngine, Engine, StatefulDatabaseProps } from '../../src';
+import { Credentials, DatabaseEngine, Engine, StatefulDatabaseProps } from '../../src';
 
 /**
  * Synthesized manifests of the engines whose servers all have the same configuration. The suites of the engines test
@@ -17,7 +17,14 @@ const CASES = ENGINES.flatMap((each) =>
 function synthesize(engine: DatabaseEngine, props: Partial<StatefulDatabaseProps> = {}): any[] {
   const tlsSecretName = engine.supportsTls ? 'certificate' : undefined;
   const credentialsSecretName = engine.applicationName === 'etcd' ? undefined : 'passwords';
-  return synthesized({ name: 'db', engine, replicas: 3, credentialsSecretName, tlsSecretName, ...props });
+  return synthesized({
+    name: 'db',
+    engine,
+    replicas: 3,
+    credentials: Credentials.fromSecretName(credentialsSecretName),
+    tlsSecretName,
+    ...props,
+  });
 }
 
 const templateOf = (objects: any[]): any => objects.find(({ kind }) => kind === 'StatefulSet').spec.template;
@@ -49,7 +56,7 @@ describe.each(CASES)('$name', ({ engine, accepted, refused, setting: [name, valu
   });
 
   test('a missing Secret is refused if the engine needs one, and metrics have their port', () => {
-    const withoutSecret = () => synthesize(engine({ version }), { credentialsSecretName: undefined });
+    const withoutSecret = () => synthesize(engine({ version }), { credentials: undefined });
     if (keys === undefined) expect(withoutSecret).not.toThrow();
     else
       expect(withoutSecret).toThrow(
@@ -64,9 +71,9 @@ describe.each(CASES)('$name', ({ engine, accepted, refused, setting: [name, valu
 });
 
 test('etcd refuses a password that it would not check, and Kafka one that it would send unencrypted', () => {
-  expect(() => synthesize(Engine.etcd({ version: '3.7.1' }), { credentialsSecretName: 'passwords' })).toThrow(
-    'credentialsSecretName out',
-  );
+  expect(() =>
+    synthesize(Engine.etcd({ version: '3.7.1' }), { credentials: Credentials.fromSecretName('passwords') }),
+  ).toThrow('credentialsSecretName out');
   expect(() => synthesize(Engine.kafka({ version: '4.3.1' }), { tlsSecretName: undefined })).toThrow(
     'Write tlsSecretName',
   );
@@ -118,7 +125,7 @@ describe.each([
   const founders = (replicas: number, isFormed?: boolean): string | undefined =>
     synthesize(engine({ version, isFormed }), { replicas }).find(({ metadata }) => metadata.name === 'db-configuration')
       .data?.founders;
-  const withoutSecrets = { credentialsSecretName: undefined, tlsSecretName: undefined };
+  const withoutSecrets = { credentials: undefined, tlsSecretName: undefined };
 
   test('the first three servers form the cluster, and no server does so again if `isFormed` is set', () => {
     expect([founders(1), founders(3), founders(5), founders(5, true)]).toEqual([

@@ -3,13 +3,13 @@ import { ENGINES } from '.';
 import { Script, scriptsIn } from './shared/scripts';
 import { variantsOf } from './shared/variants';
 import { sourceOf } from '../../projenrc/scripts';
-import { Defaults, Engine } from '../../src';
+import { Engine } from '../../src';
 import { manifestsOf, orders } from '../connections/clients';
 
 export const VARIANTS = ENGINES.flatMap(variantsOf);
 /** The scripts that only the options of one application bring. */
 const OF_APPLICATIONS = [Engine.postgresql({ version: '17' }), Engine.mysql({ version: '8.4' })].flatMap((engine) =>
-  [{}, { defaults: Defaults.V1_7 }].map((props) =>
+  [{}, {}].map((props) =>
     manifestsOf((chart) => {
       const shop = orders(chart, { engine, ...props }).addDatabase('shop');
       shop.addSqlMigration({ files: { seed: 'SELECT 1' } });

@@ -3,7 +3,7 @@ import { Cron } from 'cdk8s';
 import { ENGINES } from '.';
 import { engineOf, secretsOf } from './shared/descriptor';
 import { backupClaim, synthesized } from './shared/synthesized';
-import { DatabaseEngine, Engine, ObjectStore, StatefulDatabaseProps } from '../../src';
+import { Credentials, DatabaseEngine, Engine, ObjectStore, StatefulDatabaseProps } from '../../src';
 import { warningsOf } from '../constructs/warnings';
 
 const database = (engine: DatabaseEngine, props: Partial<StatefulDatabaseProps> = {}): any[] =>
@@ -11,7 +11,7 @@ const database = (engine: DatabaseEngine, props: Partial<StatefulDatabaseProps> 
     name: 'db',
     engine,
     replicas: 3,
-    credentialsSecretName: 'passwords',
+    credentials: Credentials.fromSecretName('passwords'),
     tlsSecretName: 'certificate',
     ...props,
   });

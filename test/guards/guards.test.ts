@@ -4,14 +4,7 @@ import { join } from 'path';
 import { PercentOrAbsolute } from 'cdk8s-plus-28';
 import { releasedGuards } from './releases';
 import { BOTH, guarded, namespaceObject, textOf } from './program';
-import {
-  Defaults,
-  KubernetesVersion,
-  ClaimRetention,
-  ReadinessModel,
-  StatefulWorkloadProps,
-  UpdateStrategy,
-} from '../../src';
+import { KubernetesVersion, ClaimRetention, ReadinessModel, StatefulWorkloadProps, UpdateStrategy } from '../../src';
 import { CORE } from '../../src/cli/core';
 import { affectedBy } from '../../src/plan/report';
 import { prove, ProveOptions } from '../../src/prove';
@@ -29,16 +22,14 @@ const voters = (props: StatefulWorkloadProps = {}): any[] =>
 const GUARDED = textOf(voters());
 const UNGUARDED = textOf(voters({ guards: undefined }));
 const WITHOUT_POLICIES = textOf(voters({ guards: { ...BOTH, installedPolicies: true } }));
-const POSTGRESQL = textOf(manifestsOf((chart) => orders(chart, { defaults: Defaults.V1_4, guards: BOTH })));
+const POSTGRESQL = textOf(manifestsOf((chart) => orders(chart, { guards: BOTH })));
 const [, ...EXPLAIN] = /cdk8s-stateful (\S+) (\S+)/.exec(snippet('how-to/guard-a-database', 'policies'))!;
 const POLICIES = runCli(EXPLAIN, CORE).out;
 
 describe('synthesis', () => {
   test('the guards change no pod of a database', () => {
     const [before, after] = [undefined, BOTH].map((guards) =>
-      manifestsOf((chart) => orders(chart, { defaults: Defaults.V1_4, guards }).addCertificate()).flatMap(
-        ({ spec }) => spec?.template ?? [],
-      ),
+      manifestsOf((chart) => orders(chart, { guards }).addCertificate()).flatMap(({ spec }) => spec?.template ?? []),
     );
     expect(after).toEqual(before);
   });

@@ -10,6 +10,7 @@ import {
   Backups,
   Bucket,
   BucketBackupOptions,
+  Credentials,
   Engine,
   FromBackupsOptions,
   InitialData,
@@ -61,7 +62,13 @@ interface Run {
 function run(props: Partial<StatefulDatabaseProps>, role: string, only: string[] | undefined, given: Run) {
   const { store = stores.MinIO, use = 'all' } = given;
   const engine = Engine.postgresql({ version: '17' });
-  const objects = synthesized({ name: 'db', engine, replicas: 1, credentialsSecretName: 'passwords', ...props });
+  const objects = synthesized({
+    name: 'db',
+    engine,
+    replicas: 1,
+    credentials: Credentials.fromSecretName('passwords'),
+    ...props,
+  });
   const entries = { key: store.keys[use], ...PASSPHRASE, ...store.entries, ...given.entries };
   const variables = { POD_NAMESPACE: 'production', ...store.variables, ...given.variables };
   return sandbox.runJob(objects, role, { only, entries, variables });

@@ -2,7 +2,7 @@
 import { dirname, join } from 'node:path';
 import { FROM_SERVER, fromFile, importing, obstaclesIn } from './program';
 import { Entries, loopbackAddress, Sandbox } from './sandbox';
-import { Engine, InitialData } from '../../src';
+import { Credentials, Engine, InitialData } from '../../src';
 import { authority } from '../engines/shared/authority';
 import { installed } from '../engines/shared/servers';
 import { backedUp, backupClaim, synthesized } from '../engines/shared/synthesized';
@@ -131,7 +131,13 @@ test('a server with a CA: all collections that the user cannot read are named at
 // The restores are last, because they leave users and roles.
 test('unlike an import, a restore brings all databases, users and roles', async () => {
   const engine = Engine.mongodb({ version: '8.0' });
-  const objects = synthesized({ name: 'db', engine, replicas: 1, credentialsSecretName: 'a', ...backedUp() });
+  const objects = synthesized({
+    name: 'db',
+    engine,
+    replicas: 1,
+    credentials: Credentials.fromSecretName('a'),
+    ...backedUp(),
+  });
   expect(await sandbox.runJob(objects, 'backup', { variables: { HOST: SOURCE } })).toMatch(/^0: .*Wrote db-/s);
   expect(await runImport(InitialData.fromBackupsInClaim(backupClaim()))).toMatch(/^0: .*Restored db-/s);
   expect(await ask(TARGET, 'old-shop', `print(JSON.stringify(${CONTENT})); ${TAKE_REST}`)).toBe(

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Declared, FROM_SERVER, fromFile, importing, obstaclesIn } from './program';
 import { Entries, loopbackAddress, Sandbox } from './sandbox';
-import { Engine, InitialData } from '../../src';
+import { Credentials, Engine, InitialData } from '../../src';
 import { authority } from '../engines/shared/authority';
 import { installed } from '../engines/shared/servers';
 import { backedUp, backupClaim, synthesized } from '../engines/shared/synthesized';
@@ -152,7 +152,13 @@ describe.each(PRODUCTS)('$client', ({ client, dump, engine, system, install, ser
 
   /** Returns the name of the file. */
   async function backUpSource(): Promise<string> {
-    const objects = synthesized({ name: 'old', engine, replicas: 1, credentialsSecretName: 'a', ...backedUp() });
+    const objects = synthesized({
+      name: 'old',
+      engine,
+      replicas: 1,
+      credentials: Credentials.fromSecretName('a'),
+      ...backedUp(),
+    });
     const log = await sandbox.runJob(objects, 'backup', { variables: { HOST: SOURCE } });
     return /Wrote (\S+)\./.exec(log)?.[1] ?? log;
   }

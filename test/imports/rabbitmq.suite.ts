@@ -1,6 +1,6 @@
 /** Goal: a restore of RabbitMQ needs nothing of the volume of an earlier attempt, which may have been an emptyDir. */
 import { loopbackAddress, Sandbox } from './sandbox';
-import { Engine, InitialData } from '../../src';
+import { Credentials, Engine, InitialData } from '../../src';
 import { installed } from '../engines/shared/servers';
 import { backupClaim, synthesized } from '../engines/shared/synthesized';
 
@@ -46,7 +46,7 @@ test('admin keeps its password if the first attempt ends after the import', asyn
     name: 'db',
     engine: Engine.rabbitmq({ version: '4.0' }),
     replicas: 1,
-    credentialsSecretName: 'passwords',
+    credentials: Credentials.fromSecretName('passwords'),
     initialData: InitialData.fromBackupsInClaim(backupClaim(), { file: 'db.json' }),
   });
   const restore = (): Promise<string> => sandbox.runJob(objects, 'restore', { variables: { URL } });

@@ -1,5 +1,5 @@
 import { Cron, Size, Testing } from 'cdk8s';
-import { Defaults, Engine, StatefulDatabaseProps } from '../../src';
+import { Backups, Engine, InitialData, StatefulDatabaseProps } from '../../src';
 import { overview } from '../../src/jest';
 import { deployment, orders } from '../connections/clients';
 import { backupClaim } from '../engines/shared/synthesized';
@@ -7,7 +7,7 @@ import { backupClaim } from '../engines/shared/synthesized';
 function manifests(props: Partial<StatefulDatabaseProps> = {}): any[] {
   const chart = Testing.chart();
   const api = deployment(chart);
-  const shop = orders(chart, { defaults: Defaults.V1_3, ...props }).addDatabase('shop');
+  const shop = orders(chart, { ...props }).addDatabase('shop');
   shop.connect(api, { url: 'DATABASE_URL' });
   shop.migrate(api, { args: ['migrate'] });
   return Testing.synth(chart);
@@ -23,7 +23,7 @@ test.each<[string, Partial<StatefulDatabaseProps>]>([
   ['data 20Gi', { storage: Size.gibibytes(20) }],
   ['work_mem=8MB', { engine: Engine.postgresql({ version: '17', parameters: { work_mem: '8MB' } }) }],
   ['certificate', { tlsSecretName: 'certificate' }],
-  ['0 0 * * *', { backup: { schedule: Cron.daily(), claim: backupClaim() } }],
+  ['0 0 * * *', { backups: Backups.toClaim(backupClaim()) }],
 ])('shows the choice %s', (text, props) => {
   expect(USUAL).not.toContain(text);
   expect(overview(manifests(props))).toContain(text);
@@ -44,11 +44,11 @@ describe('backups', () => {
     overview(manifests(props)).match(/(?<=^ {2}backups +)\w.*/gm);
 
   test('have their places, and how long they stay', () => {
-    expect(linesOf({ defaults: Defaults.V1_4, backup })).toEqual([
+    expect(linesOf({ backup })).toEqual([
       'the newest 14 in the claim backups',
       'all in bucket/production of the store in the Secret store, until a rule of the bucket deletes them',
     ]);
-    expect(linesOf({ defaults: Defaults.V1_4, backup: { ...backup, objectStore: undefined } })).toHaveLength(1);
+    expect(linesOf({ backup: { ...backup, objectStore: undefined } })).toHaveLength(1);
   });
 
   test('add no line to the snapshots of earlier defaults', () => {
@@ -56,7 +56,7 @@ describe('backups', () => {
   });
 
   test('the Job of a restore has no checksum, also in the Role that names it', () => {
-    const text = overview(manifests({ restore: { claim: backupClaim() } }));
+    const text = overview(manifests({ initialData: InitialData.fromBackupsInClaim(backupClaim()) }));
     expect(text).toContain('get jobs: orders-restore-*');
     expect(text).not.toMatch(/[\da-f]{8}/);
   });

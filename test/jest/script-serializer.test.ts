@@ -1,6 +1,6 @@
 import { Size, Testing, Yaml } from 'cdk8s';
 import { format } from 'pretty-format';
-import { Engine, StatefulDatabase } from '../../src';
+import { Credentials, Engine, StatefulDatabase } from '../../src';
 import { SCRIPT_CODE } from '../../src/constructs/scripts/script-code';
 import { scriptSerializer } from '../../src/jest';
 
@@ -8,7 +8,7 @@ const printed = (value: unknown): string => format(value, { plugins: [scriptSeri
 
 function manifests(): any[] {
   const chart = Testing.chart();
-  const common = { replicas: 3, storage: Size.gibibytes(1), credentialsSecretName: 'passwords' };
+  const common = { replicas: 3, storage: Size.gibibytes(1), credentials: Credentials.fromSecretName('passwords') };
   new StatefulDatabase(chart, 'orders', { engine: Engine.postgresql({ version: '17' }), ...common }).addPooler();
   new StatefulDatabase(chart, 'events', { engine: Engine.mongodb({ version: '8.0' }), ...common });
   return Testing.synth(chart);

@@ -1,7 +1,7 @@
 /** The cdk8s program of a life, and its edits. */
 import { ApiObject, Chart, Cron, JsonPatch, Size } from 'cdk8s';
 import { Subject } from './subjects';
-import { Defaults, Driver, Engine, PasswordOptions } from '../../src';
+import { Backups, Driver, Engine, PasswordOptions } from '../../src';
 import * as kplus from '../../src/constructs/kplus';
 import { addDeployment, addServers, chartFor } from '../application/charts';
 import { PROGRAM } from '../fixture/client';
@@ -75,11 +75,10 @@ export function chartOf(subject: Subject, namespace: string, program: Program): 
 
   const settings = { ...(isOn('setting') && subject.setting), ...(isOn('mistake') && subject.mistake) };
   const servers = addServers(chart, 'db', subject.engine(settings), {
-    defaults: Defaults.V1_4,
     replicas: subject.replicas[count('replicas') % 2],
     tlsSecretName: isOn('certificate') ? 'db-tls' : undefined,
     resources: { memory: { limit: Size.gibibytes(1) } },
-    backup: { schedule: NEVER, claim },
+    backups: Backups.toClaim(claim, { schedule: NEVER }),
     restore: hasRestore ? { claim } : undefined,
   });
   const shop = servers.addDatabase('shop', versionsOf(program));
@@ -95,7 +94,6 @@ export function chartOf(subject: Subject, namespace: string, program: Program): 
 
   const configuration = isOn('cache setting') ? { 'tcp-keepalive': '60' } : undefined;
   const cache = addServers(chart, 'cache', Engine.valkey({ version: '9.1', configuration }), {
-    defaults: Defaults.V1_4,
     replicas: subject.hasSentinel && !isOn('cache replicas') ? 3 : 1,
     tlsSecretName: isOn('cache certificate') ? 'cache-tls' : undefined,
     resources: { memory: { limit: Size.mebibytes(256) } },

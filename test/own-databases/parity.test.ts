@@ -1,7 +1,7 @@
 /** Goal: a mistake that is caught in a plain manifest of a server is caught in each mode of its construct. */
 import { App, Chart, Duration, Size } from 'cdk8s';
 import { Choices, Mistake, MISTAKES } from './mistakes';
-import { Claim, Defaults, StatefulDatabase } from '../../src';
+import { Claim, Credentials, StatefulDatabase } from '../../src';
 import * as kplus from '../../src/constructs/kplus';
 import { Engine, engineOf as factsOf } from '../../src/images';
 import { imageFactsOf } from '../../src/images/data-folders';
@@ -21,7 +21,7 @@ const ASYNCHRONOUS = { asynchronous: { options: { asynchronous: true } } };
 const OTHER_MODES: { readonly [engine: string]: { readonly [name: string]: Mode } } = {
   mariadb: ASYNCHRONOUS,
   mysql: ASYNCHRONOUS,
-  postgresql: { standalone: STANDALONE, fixed: { props: { defaults: Defaults.V1_3, credentialsSecretName: 'own' } } },
+  postgresql: { standalone: STANDALONE, fixed: { props: { credentials: Credentials.fromSecretName('own') } } },
   valkey: { standalone: STANDALONE, fixed: { options: { sentinel: false } } },
 };
 
@@ -68,7 +68,6 @@ function program(descriptor: Descriptor, { options, props }: Mode, choices: Choi
   const chart = new Chart(new App(), 'test');
   const option = descriptor.name === 'postgresql' ? 'parameters' : 'configuration';
   const { workload } = new StatefulDatabase(chart, 'db', {
-    defaults: Defaults.V1_4,
     engine: engineOf(descriptor, { ...options, version, [option]: settings }),
     replicas: 3,
     storage: Size.gibibytes(10),

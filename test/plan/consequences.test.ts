@@ -1,7 +1,7 @@
 /** Consequences that need options, JSON or a synthesized chart. All others are folders in testdata (changes.test.ts). */
 import { Size, Testing } from 'cdk8s';
 import { SET, changed, planOf, setPlanOf } from './manifests';
-import { Engine, StatefulDatabase } from '../../src';
+import { Credentials, Engine, StatefulDatabase } from '../../src';
 import { planText } from '../../src/report/plan/text';
 
 test('standbys of Engine.postgresql start with fewer connections than the primary has', () => {
@@ -9,7 +9,13 @@ test('standbys of Engine.postgresql start with fewer connections than the primar
     const chart = Testing.chart();
     const engine = Engine.postgresql({ version: '17', parameters: { max_connections: String(connections) } });
     const storage = Size.gibibytes(10);
-    new StatefulDatabase(chart, 'db', { name: 'db', engine, replicas: 3, storage, credentialsSecretName: 'c' });
+    new StatefulDatabase(chart, 'db', {
+      name: 'db',
+      engine,
+      replicas: 3,
+      storage,
+      credentials: Credentials.fromSecretName('c'),
+    });
     return Testing.synth(chart)
       .map((each) => JSON.stringify(each))
       .join('\n---\n');
@@ -68,7 +74,7 @@ test('a higher first ordinal removes the pod that the standbys of Engine.postgre
     engine,
     replicas: 3,
     storage: Size.gibibytes(10),
-    credentialsSecretName: 'c',
+    credentials: Credentials.fromSecretName('c'),
   });
   const [old, wanted] = [{}, { ordinals: { start: 1 } }].map((more) =>
     Testing.synth(chart)

@@ -6,7 +6,6 @@ import {
   Bucket,
   BucketBackupOptions,
   Credentials,
-  Defaults,
   Engine,
   InitialData,
   S3BucketOptions,
@@ -31,7 +30,7 @@ const FROM_SERVER = { initialData: InitialData.fromServer({ urlSecretName: 'old'
 
 function objectsOf(props: Props | ((chart: Chart) => Props), namespace = 'production'): any[] {
   const chart = new Chart(Testing.app(), 'shop', { namespace });
-  const base = { defaults: Defaults.V1_4, engine: Engine.mariadb({ version: '11.8' }), replicas: 1 };
+  const base = { engine: Engine.mariadb({ version: '11.8' }), replicas: 1 };
   const own = typeof props === 'function' ? props(chart) : props;
   const rest = { storage: Size.gibibytes(1), credentials: Credentials.generated() };
   new StatefulDatabase(chart, 'db', { ...base, ...rest, ...own }).addDatabase('shop');

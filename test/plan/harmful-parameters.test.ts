@@ -1,7 +1,7 @@
 /** Goal: synthesis and `plan` both warn of a harmful parameter in each spelling, and neither warns of a sound one. */
 import { Yaml } from 'cdk8s';
 import { planOf } from './manifests';
-import { Backups, Bucket, DatabaseEngine, Defaults, Engine, StatefulDatabaseProps } from '../../src';
+import { Backups, Bucket, DatabaseEngine, Engine, StatefulDatabaseProps } from '../../src';
 import { warningsOf } from '../constructs/warnings';
 import { synthesized } from '../engines/shared/synthesized';
 
@@ -29,7 +29,7 @@ const DATABASES = {
 function synthesize(props: Props): { text: string; warnings: string[] } {
   let text = '';
   const warnings = warningsOf(() => {
-    text = Yaml.stringify(...synthesized({ name: 'db', defaults: Defaults.V1_4, replicas: 3, ...props }));
+    text = Yaml.stringify(...synthesized({ name: 'db', replicas: 3, ...props }));
   });
   return { text, warnings: warnings.split('\n').filter((line) => !/^$|no pod of this app is connected/.test(line)) };
 }

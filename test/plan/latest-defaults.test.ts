@@ -2,20 +2,20 @@
 import { Chart, Size, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { planOf } from './manifests';
-import { Credentials, DatabaseEngine, Defaults, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
+import { Credentials, DatabaseEngine, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 import { affectedBy } from '../../src/plan/report';
 import { reports, yamlOf } from '../prove/rules/database';
 
 type Props = Partial<StatefulDatabaseProps>;
 
-const EARLIER = { defaults: Defaults.V1_3, credentials: Credentials.generated() };
+const EARLIER = { credentials: Credentials.generated() };
 const FAILOVER = { engine: Engine.postgresql({ version: '17', failover: {} }) };
 const STANDALONE = { engine: Engine.postgresql({ version: '17', standalone: true }), replicas: 1 };
 
 function program(props: Props = {}, isConnected = true): string {
   const chart = new Chart(Testing.app(), 'shop', { namespace: 'shop' });
   const engine = Engine.postgresql({ version: '17' });
-  const usual = { defaults: Defaults.V1_4, engine, replicas: 3, storage: Size.gibibytes(10) };
+  const usual = { engine, replicas: 3, storage: Size.gibibytes(10) };
   const database = new StatefulDatabase(chart, 'db', { ...usual, ...props });
   const api = new kplus.Deployment(chart, 'api', { metadata: { name: 'api' }, containers: [{ image: 'shop:42' }] });
   if (isConnected) database.addDatabase('shop').connect(api);

@@ -1,7 +1,7 @@
 /** Goal: `plan` says what `defaults` and `accounts` of a StatefulDatabase change. */
 import { Size, Testing, Yaml } from 'cdk8s';
 import { planOf } from './manifests';
-import { Defaults, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
+import { Credentials, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 import { deployment } from '../connections/clients';
 
 function manifests(props: Partial<StatefulDatabaseProps> = {}, names = ['shop']): string {
@@ -14,7 +14,7 @@ function manifests(props: Partial<StatefulDatabaseProps> = {}, names = ['shop'])
     engine,
     replicas: 1,
     storage: Size.gibibytes(1),
-    credentialsSecretName: 'passwords',
+    credentials: Credentials.fromSecretName('passwords'),
     ...props,
   });
   return Yaml.stringify(...Testing.synth(chart));
@@ -27,7 +27,7 @@ function planned(rule: string, before: string, after: string): { exitCode: numbe
 }
 
 test('other defaults pass, with what they add or remove', () => {
-  const latest = manifests({ defaults: Defaults.V1_3 });
+  const latest = manifests({});
   expect(planned('defaults', manifests(), latest)).toEqual({
     exitCode: 0,
     text: expect.stringContaining('1.2 -> 1.3\nadds: requests of CPU'),

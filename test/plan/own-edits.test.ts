@@ -4,6 +4,7 @@ import { Secret } from 'cdk8s-plus-28';
 import { SET, changed, planOf } from './manifests';
 import {
   Claim,
+  Credentials,
   DatabaseEngine,
   Engine,
   PostgresqlOptions,
@@ -25,7 +26,7 @@ function database(props: Props = {}): string {
     engine,
     replicas: 3,
     storage: Size.gibibytes(10),
-    credentialsSecretName: 'passwords',
+    credentials: Credentials.fromSecretName('passwords'),
     ...props,
   });
   return Testing.synth(chart)
@@ -271,14 +272,14 @@ describe('accounts', () => {
 });
 
 test('passwords from another Secret are stopped until they are copied', () => {
-  expect(rowsOf(database(), database({ credentialsSecretName: 'other' }))).toContain(
+  expect(rowsOf(database(), database({ credentials: Credentials.fromSecretName('other') }))).toContain(
     'BREAKS db first: copy these keys of Secrets, and then accept the change: passwords/password to other/password, passwords/replication-password to other/replication-password',
   );
 });
 
 test('etcd grows only with isFormed, and with steps by hand', () => {
   const etcd = (replicas: number, isFormed: boolean) =>
-    database({ engine: Engine.etcd({ version: '3.6.7', isFormed }), replicas, credentialsSecretName: undefined });
+    database({ engine: Engine.etcd({ version: '3.6.7', isFormed }), replicas, credentials: undefined });
   expect(
     [false, true].map((isFormed) => JSON.stringify(planOf(etcd(3, false), etcd(5, isFormed)).sets[0].consequences[0])),
   ).toEqual([expect.stringContaining('add isFormed: true'), expect.stringContaining('etcdctl member add')]);
@@ -342,7 +343,7 @@ test('the Secret of a side-car is not taken for the passwords of the servers', (
       engine: Engine.postgresql({ version: '17' }),
       replicas: 3,
       storage: Size.gibibytes(10),
-      credentialsSecretName: 'passwords',
+      credentials: Credentials.fromSecretName('passwords'),
     };
     const TOKEN = Secret.fromSecretName(chart, 'token', name).envValue('token');
     new StatefulDatabase(chart, 'db', props).workload.addContainer({
@@ -360,7 +361,11 @@ test('the Secret of a side-car is not taken for the passwords of the servers', (
 describe('an edit in the same merge as the update from release 1.1.0', () => {
   const released = (engine: string) => frozenText(`${__dirname}/../engines/${engine}/testdata/released-1.1.0.yaml.gz`);
   const edited = (old: string, engine: DatabaseEngine) =>
-    database({ engine, name: /name: (.*)-headless/.exec(old)![1], credentialsSecretName: 'credentials' });
+    database({
+      engine,
+      name: /name: (.*)-headless/.exec(old)![1],
+      credentials: Credentials.fromSecretName('credentials'),
+    });
   const shop = { name: 'shop', credentialsSecretName: 'shop' };
 
   test.each<[string, DatabaseEngine, RegExp]>([

@@ -2,7 +2,7 @@
 import { Size, Testing } from 'cdk8s';
 import { Node, NodeLabelQuery } from 'cdk8s-plus-28';
 import { planOf } from './manifests';
-import { Backups, Bucket, Defaults, Engine, StatefulDatabase } from '../../src';
+import { Backups, Bucket, Engine, StatefulDatabase } from '../../src';
 import type { PostgresqlOptions, StatefulDatabaseProps } from '../../src';
 import { effectsText } from '../../src/report/plan/effects';
 import { planText } from '../../src/report/plan/text';
@@ -17,7 +17,7 @@ interface Program extends Partial<StatefulDatabaseProps> {
 function synthesize({ options, extensions, edit, ...props }: Program, standalone?: boolean): string {
   const chart = Testing.chart();
   const engine = Engine.postgresql({ version: '17', standalone, ...options });
-  const usual = { defaults: Defaults.V1_4, engine, replicas: 1, storage: Size.gibibytes(10) };
+  const usual = { engine, replicas: 1, storage: Size.gibibytes(10) };
   const database = new StatefulDatabase(chart, 'db', { ...usual, ...props });
   edit?.(database);
   database.addDatabase('shop', { extensions });

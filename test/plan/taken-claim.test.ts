@@ -1,12 +1,18 @@
 /** Goal: `plan` warns when a StatefulDatabase gets the PVC in which another workload has its data. */
 import { Size, Yaml } from 'cdk8s';
 import { changed, CLAIM, DEPLOYMENT, planOf, SET } from './manifests';
-import { Claim, Engine, StatefulDatabaseProps } from '../../src';
+import { Claim, Credentials, Engine, StatefulDatabaseProps } from '../../src';
 import { synthesized } from '../engines/shared/synthesized';
 
 function database(props: Partial<StatefulDatabaseProps> = {}): string {
   const engine = Engine.mysql({ version: '9.7' });
-  const common = { name: 'db', engine, replicas: 1, storage: Size.gibibytes(10), credentialsSecretName: 'passwords' };
+  const common = {
+    name: 'db',
+    engine,
+    replicas: 1,
+    storage: Size.gibibytes(10),
+    credentials: Credentials.fromSecretName('passwords'),
+  };
   return Yaml.stringify(...synthesized({ ...common, ...props }));
 }
 

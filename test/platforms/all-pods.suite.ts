@@ -13,7 +13,15 @@ import {
 } from 'cdk8s-plus-28';
 import { substituted } from './flux';
 import { applyAsItIs, DEFAULT_DENY, QUOTA, withRandomUser } from './namespaces';
-import { Credentials, Defaults, Engine, PostgresqlOptions, StatefulDatabase, StatefulDatabaseProps } from '../../src';
+import {
+  Backups,
+  Credentials,
+  Engine,
+  InitialData,
+  PostgresqlOptions,
+  StatefulDatabase,
+  StatefulDatabaseProps,
+} from '../../src';
 import { postgresqlImage } from '../engines/postgresql/images';
 import { backupClaim } from '../engines/shared/synthesized';
 import { Cluster } from '../nodes/cluster';
@@ -39,7 +47,6 @@ function deploy(
 ): void {
   const chart = Testing.chart();
   const servers = new StatefulDatabase(chart, name, {
-    defaults: Defaults.V1_3,
     engine: Engine.postgresql({ version: '17', exporterImage: EXPORTER, ...options }),
     replicas: 1,
     storage: Size.gibibytes(1),
@@ -81,7 +88,7 @@ afterAll(async () => {
 });
 
 test('accounts, migration and pooler give an application its table, and the exporter logs in', async () => {
-  deploy('orders', {}, { metrics: true, backup: { schedule: Cron.annually(), claim } }, (orders) => {
+  deploy('orders', {}, { metrics: true, backups: Backups.toClaim(claim, { schedule: Cron.annually() }) }, (orders) => {
     const command = [
       'sh',
       '-c',
@@ -145,7 +152,7 @@ test('a backup is restored into a standalone server', async () => {
   cluster.kubectl(['create', 'job', '--from=cronjob/orders-backup', 'backup-now']);
   await succeeds('backup-now');
   const file = readdirSync(cluster.claim(claim.name)).find((name) => name.startsWith('orders-'))!;
-  deploy('copy', { standalone: true }, { restore: { claim, file } });
+  deploy('copy', { standalone: true }, { initialData: InitialData.fromBackupsInClaim(claim, { file }) });
   await succeeds('copy-restore');
   expect(await ask('copy-0', 'TABLE items')).toBe('orders-pooler\n');
 });

@@ -13,7 +13,6 @@ import { Cluster } from '../nodes/cluster';
 import { Image } from '../nodes/image';
 import { ENV, freshClone, INSTALL_COMMANDS, newProject, typeIn } from '../package/readme-project';
 import { run } from '../package/shell';
-import { Defaults } from '../../src';
 import { patroniImageOf } from '../../src/constructs/engines/postgresql/server/patroni-copy';
 import { curlImage, defaultImage } from '../../src/constructs/toolkit/images/default-image';
 
@@ -67,7 +66,7 @@ async function firstOutput(): Promise<string> {
 
 beforeEach(() => {
   cluster = new Cluster({ imageOf });
-  const newest = { defaults: Defaults.V1_7 };
+  const newest = {};
   cluster.load(
     'shop:42',
     HELPERS.curl.image,

@@ -1,8 +1,8 @@
 /** Goal: Flux's variable substitution fills in the variables of users, and changes nothing that the library wrote. */
 import { execFileSync } from 'node:child_process';
-import { Chart, Cron, Size, Testing } from 'cdk8s';
+import { Chart, Size, Testing } from 'cdk8s';
 import { substituted } from './flux';
-import { Credentials, Defaults, Engine, StatefulDatabase } from '../../src';
+import { Backups, Credentials, Defaults, Engine, StatefulDatabase } from '../../src';
 import { hideFromFlux } from '../../src/constructs/scripts/script';
 import { SCRIPT_CODE } from '../../src/constructs/scripts/script-code';
 import { SUBSTITUTE_ANNOTATION } from '../../src/manifest/annotations';
@@ -32,9 +32,9 @@ test.each([Defaults.V1_3, Defaults.V1_4])("with %s, the user's variables are fil
       defaults,
       replicas: 3,
       storage: Size.gibibytes(1),
-      credentialsSecretName: `passwords-${stage}`,
+      credentials: Credentials.fromSecretName(`passwords-${stage}`),
       tlsSecretName: `${stage}-tls`,
-      backup: { schedule: Cron.daily(), claim: backupClaim() },
+      backups: Backups.toClaim(backupClaim()),
     });
     orders.addDatabase('shop', { credentials: Credentials.fromSecretName(`shop-${stage}`) });
     orders.addPooler();

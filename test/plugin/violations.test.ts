@@ -1,5 +1,5 @@
 import { Size, Testing } from 'cdk8s';
-import { ClaimRetention, Defaults, Engine, StatefulDatabase } from '../../src';
+import { ClaimRetention, Engine, StatefulDatabase } from '../../src';
 import { violations } from '../../src/library/violations';
 import { prove } from '../../src/prove';
 import { read } from '../plan/manifests';
@@ -7,7 +7,6 @@ import { yamlOf } from '../prove/rules/database';
 
 const chart = Testing.chart();
 new StatefulDatabase(chart, 'db', {
-  defaults: Defaults.V1_4,
   engine: Engine.postgresql({ version: '17' }),
   replicas: 2,
   storage: Size.gibibytes(1),

@@ -2,16 +2,7 @@
 import { readdirSync, readFileSync } from 'fs';
 import { join } from 'path';
 import { Chart, Cron, Size, Testing } from 'cdk8s';
-import {
-  AntiAffinity,
-  Claim,
-  Defaults,
-  Engine,
-  ReadinessModel,
-  StatefulDatabase,
-  StatefulDatabaseProps,
-  Zones,
-} from '../../src';
+import { AntiAffinity, Claim, Engine, ReadinessModel, StatefulDatabase, StatefulDatabaseProps, Zones } from '../../src';
 import * as kplus from '../../src/constructs/kplus';
 import { losses } from '../../src/jest';
 import { readProvable } from '../../src/library/charts';
@@ -83,7 +74,7 @@ test.each<[string, object, Props, string]>([
   ['postgresql', { standalone: true }, { replicas: 1 }, 'kept kept! all! all! all!'],
   ['postgresql', {}, { replicas: 1, backup }, 'kept kept! backup! all! all!'],
   ['postgresql', { archive }, UPLOADED, 'kept kept! latest! backup! backup!'],
-  ['postgresql', { archive }, { ...UPLOADED, defaults: Defaults.V1_3 }, 'kept kept! latest! latest! latest!'],
+  ['postgresql', { archive }, { ...UPLOADED }, 'kept kept! latest! latest! latest!'],
   ['postgresql', { archive }, { replicas: 1, backup }, 'kept kept! latest! all! all!'],
   ['postgresql', {}, { replicas: 1, claim: Claim.none() }, 'all! all! all! all! all!'],
   ['valkey', {}, {}, 'latest latest latest all! all!'],

@@ -1,6 +1,6 @@
 /** Goal: `prove` tells a program which line keeps its database within memory and volume, and fails no run for that. */
 import { Size, Yaml } from 'cdk8s';
-import { DatabaseEngine, Defaults, Engine, StatefulDatabaseProps } from '../../src';
+import { Credentials, DatabaseEngine, Engine, StatefulDatabaseProps } from '../../src';
 import { prove } from '../../src/prove';
 import { synthesized } from '../engines/shared/synthesized';
 import { read } from '../plan/manifests';
@@ -8,12 +8,18 @@ import { read } from '../plan/manifests';
 type Props = Partial<StatefulDatabaseProps>;
 
 const LIMIT = { resources: { memory: { limit: Size.gibibytes(1) } } };
-const LATEST = { defaults: Defaults.V1_7 };
+const LATEST = {};
 const valkey = (configuration = {}) => Engine.valkey({ version: '9.1', configuration });
 const mysql = (configuration = {}) => Engine.mysql({ version: '9.7', asynchronous: true, configuration });
 
 function remarksOn(engine: DatabaseEngine, props: Props): string {
-  const objects = synthesized({ name: 'db', replicas: 1, credentialsSecretName: 'passwords', engine, ...props });
+  const objects = synthesized({
+    name: 'db',
+    replicas: 1,
+    credentials: Credentials.fromSecretName('passwords'),
+    engine,
+    ...props,
+  });
   const input = { ...read(Yaml.stringify(...objects)), files: 1 };
   const report = prove(input, { guarantees: ['hygiene/memory-limit'], failOn: 'warning' });
   expect(report.exitCode).toBe(0);
@@ -23,7 +29,7 @@ function remarksOn(engine: DatabaseEngine, props: Props): string {
 test.each<[RegExp, DatabaseEngine, Props, Props]>([
   [/three quarters.*Defaults.V1_7/, valkey(), LIMIT, LATEST],
   [/evicts nothing.*limit: Size/, valkey({ 'maxmemory-policy': 'allkeys-lru' }), LATEST, LIMIT],
-  [/binary logs.*Defaults.V1_7/, mysql(), { defaults: Defaults.V1_3 }, LATEST],
+  [/binary logs.*Defaults.V1_7/, mysql(), {}, LATEST],
   [/binary logs/, Engine.mariadb({ version: '11.8', asynchronous: true }), {}, LATEST],
   [/transactions of 150 MB/, Engine.mysql({ version: '9.7' }), LIMIT, LATEST],
   [/half of the memory/, Engine.mongodb({ version: '8.0' }), {}, LATEST],
@@ -31,7 +37,7 @@ test.each<[RegExp, DatabaseEngine, Props, Props]>([
   [/half of the memory/, Engine.elasticsearch({ version: '9.2.3' }), { tlsSecretName: 'tls' }, LATEST],
   [/hints/, Engine.cassandra({ version: '5.0' }), { resources: { memory: { limit: Size.gibibytes(4) } } }, LATEST],
   [/log tables/, Engine.clickhouse({ version: '25.8' }), {}, LATEST],
-  [/logs of a day/, Engine.zookeeper(), { credentialsSecretName: undefined }, LATEST],
+  [/logs of a day/, Engine.zookeeper(), { credentials: undefined }, LATEST],
 ])('the note %s ends with its remedy', (note, engine, props, remedy) => {
   expect(remarksOn(engine, props)).toMatch(note);
   expect(remarksOn(engine, { ...props, ...remedy })).toBe('');

@@ -1,7 +1,7 @@
 /** Goal: the verdicts about our PostgreSQL and RabbitMQ are those that test/counterexamples has seen on their servers. */
 import { Size, Testing } from 'cdk8s';
 import { read } from './manifests';
-import { DatabaseEngine, Defaults, Engine, StatefulDatabase } from '../../src';
+import { DatabaseEngine, Engine, StatefulDatabase } from '../../src';
 import { prove } from '../../src/prove';
 import { replayToken } from '../../src/prove/replay/replay-token';
 import { verify } from '../../src/verify';
@@ -9,7 +9,7 @@ import { certify, sha256 } from '../verify/certify';
 
 function inputOf(engine: DatabaseEngine, replicas = 3) {
   const chart = Testing.chart();
-  new StatefulDatabase(chart, 'db', { engine, replicas, storage: Size.gibibytes(10), defaults: Defaults.V1_4 });
+  new StatefulDatabase(chart, 'db', { engine, replicas, storage: Size.gibibytes(10) });
   jest.spyOn(process, 'emitWarning').mockImplementation();
   return read(JSON.stringify({ apiVersion: 'v1', kind: 'List', items: chart.toJson() }));
 }

@@ -2,7 +2,7 @@
 import { load } from 'js-yaml';
 import { read } from './manifests';
 import { ANNOTATION, manifests, PARALLEL, retention, rolling, statedIn, type Variant, verified } from './stating';
-import { Defaults, Guarantee, Operation } from '../../src';
+import { Guarantee, Operation } from '../../src';
 import { overview } from '../../src/library/overview';
 import { readStated, statedText } from '../../src/manifest/stated';
 import { affectedBy } from '../../src/plan/report';
@@ -119,7 +119,7 @@ describe('the annotation', () => {
   test('of a database has the same lines, changes no pod, and shows in its snapshot', () => {
     const [before, after] = [false, true].map((states) =>
       manifestsOf((chart) => {
-        const database = orders(chart, { defaults: Defaults.V1_4 });
+        const database = orders(chart, {});
         if (!states) return;
         database.require(Guarantee.atLeastReady(2), Guarantee.keepsVolumes());
         database.require(Guarantee.keepsVolumes(), Guarantee.updatesInOrder());
@@ -175,7 +175,7 @@ describe('plan', () => {
 
 describe('a named guarantee', () => {
   const VOTERS = read(manifests('', { ...PARALLEL, votes: true }));
-  const DATABASE = read(textOf(manifestsOf((chart) => orders(chart, { defaults: Defaults.V1_4 }))));
+  const DATABASE = read(textOf(manifestsOf((chart) => orders(chart, {}))));
   const QUORUM = { guarantees: ['availability/quorum'], scenarios: ['roll-image'] };
   const where = { file: 'cdk8s-stateful.yaml', line: 1, column: 1 };
 

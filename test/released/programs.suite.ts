@@ -4,6 +4,7 @@ import { PROGRAMS } from './comparison/programs';
 import { findRegressions } from './comparison/regressions';
 import { compareWithLastRelease, releaseOf } from './comparison/releases';
 import { synthesize, Variation } from './comparison/synthesis';
+import { Credentials } from '../../src';
 import { prove } from '../../src/prove';
 import { backupClaim } from '../engines/shared/synthesized';
 import { read } from '../plan/manifests';
@@ -43,7 +44,7 @@ test('prove sees two writers of one path in the manifests of 1.3.0', () => {
       engine: release.library.Engine.postgresql({ version: '17' }),
       replicas: 1,
       storage: Size.gibibytes(1),
-      credentialsSecretName: 'passwords',
+      credentials: Credentials.fromSecretName('passwords'),
       backup: { schedule: Cron.daily(), claim: backupClaim(), objectStore: { path: 'backups', secretName: 'store' } },
     });
     return Testing.synth(chart);

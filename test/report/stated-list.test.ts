@@ -1,6 +1,6 @@
 /** Goal: a team that states guarantees reads those, and each mark has one meaning. */
 import { Chart, Size, Testing, Yaml } from 'cdk8s';
-import { Defaults, Engine, Guarantee, StatefulDatabase } from '../../src';
+import { Engine, Guarantee, StatefulDatabase } from '../../src';
 import { guarantees } from '../../src/library';
 import { prove } from '../../src/prove';
 import { proveView } from '../../src/report/html/prove-view';
@@ -21,7 +21,7 @@ const stating = (lines: string, manifests = web()): string =>
 function databaseWithoutBackups(...stated: Guarantee[]): string {
   const chart = new Chart(Testing.app(), 'shop');
   const engine = Engine.postgresql({ version: '17' });
-  const props = { defaults: Defaults.V1_7, engine, replicas: 3, storage: Size.gibibytes(1) };
+  const props = { engine, replicas: 3, storage: Size.gibibytes(1) };
   const database = new StatefulDatabase(chart, 'db', props);
   if (stated.length > 0) database.require(...stated);
   return Yaml.stringify(...chart.toJson());

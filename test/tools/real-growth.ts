@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { Size, Testing } from 'cdk8s';
 import type { Tools } from './tools';
 import { type Manifest, application, inNamespace, merged, yamlOf } from './versions';
-import { Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
+import { Credentials, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 
 const NAME = 'growth';
 
@@ -14,7 +14,7 @@ function database(props: Partial<StatefulDatabaseProps>): Manifest[] {
     engine,
     replicas: 2,
     storage: Size.gibibytes(1),
-    credentialsSecretName: 'passwords',
+    credentials: Credentials.fromSecretName('passwords'),
     ...props,
   });
   const secret = {

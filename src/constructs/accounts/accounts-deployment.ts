@@ -1,5 +1,6 @@
 import { ApiObject, ApiObjectMetadataDefinition, Duration, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
+import { HELPERS } from '../../images/helpers';
 import {
   connectionKeys,
   connectionSecrets,
@@ -11,8 +12,6 @@ import {
   sources,
   userPasswords,
 } from './declarations';
-import { isOn } from '../../defaults/features';
-import { keepCertificatesForPatches } from '../compat/patched-certificates';
 import * as kplus from '../kplus';
 import { AccountSupport } from '../model/contract/account-support';
 import { SecretKey } from '../model/contract/client';
@@ -23,7 +22,6 @@ import { Metadata, plainObject } from '../render/plain-object';
 import { script } from '../scripts/script';
 import { projectedVolume } from '../storage/projected-volume';
 import { addRights, DEFAULT_TOKEN_FOLDER, Right, SHORT_TOKEN_SOURCES } from '../workload/api-access';
-import { curlImage } from '../toolkit/images/default-image';
 import { ACCOUNTS } from '../toolkit/logins/credentials';
 import { refuse } from '../validation/refuse';
 import { checksumOfFiles } from '../scripts/checksum';
@@ -85,7 +83,6 @@ export class AccountsDeployment extends kplus.AbstractPod {
     this.apiObject = plainObject(this, 'Resource', 'apps/v1', 'Deployment', metadata, render);
     this.apiObject.addDependency(this.configMap, ...rights);
     this.podMetadata = new ApiObjectMetadataDefinition({ labels, apiObject: this.apiObject });
-    keepCertificatesForPatches(workload, this);
     requireFreeNames(this);
   }
 
@@ -137,7 +134,7 @@ export class AccountsDeployment extends kplus.AbstractPod {
     }
     this.add({
       name: SHARE,
-      image: props.accounts?.image ?? curlImage(props),
+      image: props.accounts?.image ?? HELPERS.curl.image,
       command: ['sh', '-c', script('shared/share-logins.sh', { token_folder: DEFAULT_TOKEN_FOLDER })],
       envVariables: values(variables),
       volumeMounts,
@@ -148,7 +145,7 @@ export class AccountsDeployment extends kplus.AbstractPod {
     const { accounts, props } = this;
     this.add({
       name: 'passwords',
-      image: props.accounts?.image ?? curlImage(props),
+      image: props.accounts?.image ?? HELPERS.curl.image,
       command: ['sh', '-c', script('shared/copy-passwords.sh', { token_folder: DEFAULT_TOKEN_FOLDER })],
       envVariables: values({
         SECRET: Lazy.any({ produce: () => copiesSecretName(accounts) }),
@@ -209,8 +206,7 @@ export class AccountsDeployment extends kplus.AbstractPod {
       }
       written.push(name);
     }
-    // Without the right to watch, the script polls.
-    const reading = isOn(this.props, 'watchedSecrets') ? ['get', 'watch'] : ['get'];
+    const reading = ['get', 'watch'];
     const rights = [{ resources: ['secrets'], verbs: [...reading, 'create', 'patch'], resourceNames: written }];
     // An empty list of names would allow all.
     if (read.length > 0) rights.push({ resources: ['secrets'], verbs: reading, resourceNames: read });

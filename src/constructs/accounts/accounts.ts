@@ -1,8 +1,10 @@
 import { ApiObject, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
+import { asBuiltIn } from '../toolkit/base/built-in-engine';
+import { showScriptsLast } from '../scripts/order';
 import { AccountsDeployment } from './accounts-deployment';
 import { DatabaseRole } from './database-role';
-import { copiesSecretName, Declarations, declared, DeclaredDatabase, loginsOf, userPasswords } from './declarations';
+import { copiesSecretName, Declarations, DeclaredDatabase } from './declarations';
 import {
   parseLocale,
   refuseAccounts,
@@ -14,9 +16,7 @@ import {
   requireSoleUse,
 } from './engine-features';
 import { SharedLogins } from './shared-logins';
-import { isOn } from '../../defaults/features';
 import { CREDENTIALS_ANNOTATION, DATABASES_ANNOTATION } from '../../manifest/annotations';
-import { adaptCredentials } from '../compat/credentials-properties';
 import { DatabaseConnections } from '../connections/database-connections';
 import * as kplus from '../kplus';
 import { AccountSupport, SqlRunner } from '../model/contract/account-support';
@@ -27,27 +27,15 @@ import { Access, LogicalDatabaseOptions, PasswordOptions, RoleAttribute } from '
 import { BoundSecret, Credentials } from '../model/options/credentials';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { DatabasePods } from '../pods/database-pods';
-import { AppIndex } from '../render/app-index';
 import { overrideEnvValue } from '../render/overrides';
 import { metadataFor } from '../render/plain-object';
-import { differ } from '../render/workloads';
-import {
-  declaredDatabase,
-  requireAccountName,
-  requireDatabases,
-  userOf,
-} from '../toolkit/logins/application-databases';
+import { declaredDatabase, requireAccountName, userOf } from '../toolkit/logins/application-databases';
 import { MIGRATOR_SUFFIX } from '../toolkit/logins/lock-timeout';
 import { refuse, warn } from '../validation/refuse';
 import { StatefulWorkload } from '../workload/stateful-workload';
 import { requireSamePassword } from './same-password';
 
-/**
- * The passwords, databases and roles of a StatefulDatabase.
- *
- * With only the engine's option `databases`, the servers mount the user's Secrets, so a new entry restarts them.
- * Everything else needs the `AccountsDeployment`.
- */
+/** The passwords, databases and roles of a StatefulDatabase. The `AccountsDeployment` exists only where they need it. */
 export class Accounts extends Construct implements Declarations {
   public readonly setName: string;
   public readonly databases: DeclaredDatabase[] = [];
@@ -55,8 +43,6 @@ export class Accounts extends Construct implements Declarations {
   public readonly credentials?: BoundSecret;
   public readonly credentialKeys = new Set<string>();
   public hasRestore = false;
-  public readonly hasOwnerDefaults: boolean;
-  public readonly reservesConnections: boolean;
   public readonly migrators = new Set<DatabaseRole>();
   public readonly currentJobs: ApiObject[] = [];
   public readonly sharedLogins = new SharedLogins();
@@ -67,8 +53,6 @@ export class Accounts extends Construct implements Declarations {
   private support?: AccountSupport;
   private request?: DatabaseRequest;
   private deployment?: AccountsDeployment;
-  /** The ConfigMap with the declarations, while there is no Deployment. */
-  private declarations?: ApiObject;
 
   constructor(
     private readonly servers: Construct,
@@ -78,10 +62,7 @@ export class Accounts extends Construct implements Declarations {
   ) {
     super(servers, 'Accounts');
     this.setName = workload.name;
-    this.hasOwnerDefaults = isOn(props, 'ownerPrivileges');
-    this.reservesConnections = isOn(props, 'postgresqlReservedConnections');
-    const credentials = adaptCredentials(servers, props);
-    this.credentials = credentials && this.bind(credentials, 'credentials', this.credentialKeys);
+    this.credentials = props.credentials && this.bind(props.credentials, 'credentials', this.credentialKeys);
     workload._accountSources = () => this.sourcesOfServers();
   }
 
@@ -102,32 +83,22 @@ export class Accounts extends Construct implements Declarations {
     return secret;
   }
 
-  /** Declares the databases of the engine, after it has added its servers. */
+  /** Call it after the engine has added its servers. */
   public start(request: DatabaseRequest): void {
     const { workload } = this;
     this.request = request;
     this.hasRestore = request.restore ?? false;
-    this.support = this.props.engine._accountSupport(workload, request);
+    const engine = asBuiltIn(this.props.engine);
+    if (!engine?.stepToAccounts?.(request)) this.support = engine?.accountSupport?.(workload, request);
     if (this.credentials?.isGenerated) this.deploy();
     const secret = this.credentials?.secretName;
     if (secret && readsAtStart(workload, secret)) workload.metadata.addAnnotation(CREDENTIALS_ANNOTATION, secret);
     this.annotateDatabases();
-    if (!this.support) return;
-    requireDatabases(workload, this.support.databases, this.support.naming);
-    for (const database of this.support.databases) {
-      const user = userOf(database);
-      const credentials = this.role(user) ? undefined : Credentials.fromSecretName(database.credentialsSecretName);
-      this.addDatabase(database.name, { user, credentials }, true);
-    }
-    if (this.databases.length === 0) return;
-    if (this.isDeployed || this.props.accounts) this.deploy();
-    else this.declareWithoutDeployment();
   }
 
   /** Makes the Deployment write the Secret of the pooler. */
   public servePooler(): void {
     this.hasPooler = true;
-    if (this.databases.length > 0) this.deploy();
   }
 
   /** See `AccountsDeployment`, which exists as soon as a program has a role to connect with. */
@@ -144,7 +115,7 @@ export class Accounts extends Construct implements Declarations {
     return credentials._bind(this, { name: metadata.name, metadata, keys });
   }
 
-  public addDatabase(name: string, options: LogicalDatabaseOptions, isOfEngine = false): DeclaredDatabase {
+  public addDatabase(name: string, options: LogicalDatabaseOptions): DeclaredDatabase {
     const support = this.requireSupport();
     const { naming, hasPrefixes } = support;
     requireAccountName(this.servers, 'database', name, naming.engine, naming.databases);
@@ -160,39 +131,29 @@ export class Accounts extends Construct implements Declarations {
     const publications = [...new Set(options.publications)];
     for (const publication of publications) requirePublication(this.servers, support, publication);
     const owner = this.ownerFor(name, options);
-    const isWholeServer = options.wholeServer ?? (hasPrefixes && isOn(this.props, 'wholeServer') && !isOfEngine);
-    const database: DeclaredDatabase = {
-      name,
-      owner,
-      extensions: new Map(),
-      locale,
-      publications,
-      isOfEngine,
-      isWholeServer,
-    };
+    const isWholeServer = options.wholeServer ?? hasPrefixes;
+    const database: DeclaredDatabase = { name, owner, extensions: new Map(), locale, publications, isWholeServer };
     this.grant(owner, name, Access.OWNER);
     this.addAttributes(owner, options.attributes);
     for (const extension of options.extensions ?? []) this.addExtension(database, extension);
     this.databases.push(database);
     requireSoleUse(this.servers, support, this.databases);
     this.annotateDatabases();
-    if (!isOfEngine) this.deploy();
+    this.deploy();
     return database;
   }
 
   public database(name: string): DeclaredDatabase {
-    if (!this.support) return this.databases.find((each) => each.name === name) ?? this.addDatabaseOfStart(name);
+    const found = this.databases.find((each) => each.name === name);
+    if (found) return found;
+    if (!this.support) return this.addDatabaseOfStart(name);
     const names = this.databases.map((each) => each.name);
-    const database =
-      this.databases.find((each) => each.name === name) ??
-      refuse(
-        this.servers,
-        `no database '${name}' is declared`,
-        'the application would have nothing to connect to',
-        `${names.length > 0 ? `Write one of ${names.join(', ')}, or declare` : 'Declare'} it first, with addDatabase`,
-      );
-    this.deploy();
-    return database;
+    return refuse(
+      this.servers,
+      `no database '${name}' is declared`,
+      'the application would have nothing to connect to',
+      `${names.length > 0 ? `Write one of ${names.join(', ')}, or declare` : 'Declare'} it first, with addDatabase`,
+    );
   }
 
   public addRole(database: string, name: string, options: PasswordOptions): DatabaseRole {
@@ -224,12 +185,12 @@ export class Accounts extends Construct implements Declarations {
   }
 
   public get limitsLockWaits(): boolean {
-    return isOn(this.props, 'lockTimeout') && this.support?.knowsMigratorsBy === 'declaration';
+    return this.support?.knowsMigratorsBy === 'declaration';
   }
 
   /** Warns if the servers cannot tell that the role is a migration's. The Job of SQL files sets its timeout itself. */
   public warnOfUnknownMigrator(name: string): void {
-    if (!isOn(this.props, 'lockTimeout') || this.support?.knowsMigratorsBy !== 'name') return;
+    if (this.support?.knowsMigratorsBy !== 'name') return;
     if (name.endsWith(MIGRATOR_SUFFIX)) return;
     warn(
       this.servers,
@@ -268,13 +229,13 @@ export class Accounts extends Construct implements Declarations {
    * `connect`, so a program that does not ask for such a database has none.
    */
   private addDatabaseOfStart(name: string): DeclaredDatabase {
-    const entries = this.props.engine._databases() ?? this.requireSupport().databases;
+    const entries = asBuiltIn(this.props.engine)?.databases ?? this.refuse();
     const entry = declaredDatabase(this.workload, entries, name);
     const user = userOf(entry);
     const credentials = Credentials.fromSecretName(entry.credentialsSecretName);
     const owner = this.role(user) ?? DatabaseRole._create(this, name, user, { credentials });
     if (!this.roles.includes(owner)) this.roles.push(owner);
-    const database: DeclaredDatabase = { name, owner, extensions: new Map(), isOfEngine: true };
+    const database: DeclaredDatabase = { name, owner, extensions: new Map() };
     this.databases.push(database);
     this.deploy();
     return database;
@@ -294,11 +255,15 @@ export class Accounts extends Construct implements Declarations {
   }
 
   private requireSupport(): AccountSupport {
-    return this.support ?? refuseAccounts(this.servers, this.props.engine, this.request!);
+    return this.support ?? this.refuse();
+  }
+
+  private refuse(): never {
+    return refuseAccounts(this.servers, this.props.engine, this.request!);
   }
 
   private annotateDatabases(): void {
-    const ofEngine = this.props.engine._databases() ?? [];
+    const ofEngine = asBuiltIn(this.props.engine)?.databases ?? [];
     if (ofEngine.length + this.databases.length === 0) return;
     const produce = (): string => {
       const names = new Set([...ofEngine, ...this.databases].map(({ name }) => name));
@@ -308,43 +273,15 @@ export class Accounts extends Construct implements Declarations {
   }
 
   private deploy(): void {
-    if (this.declarations) this.node.tryRemoveChild(this.declarations.node.id);
-    this.declarations = undefined;
     if (!this.deployment) {
       this.deployment = new AccountsDeployment(this, this.workload, this.props, this.request!.image);
       this.pods.add(ApiObject.of(this.deployment), { role: ACCOUNTS_ROLE, destination: 'api-server' });
-      this.pods.addFiles(this.deployment.configMap);
+      showScriptsLast(this.deployment.configMap);
     }
     if (this.databases.length > 0) this.deployment.checkLogins(this.support);
   }
 
-  private declareWithoutDeployment(): void {
-    this.declarations = new ApiObject(this, 'Declarations', {
-      apiVersion: 'v1',
-      kind: 'ConfigMap',
-      metadata: metadataFor(this.workload, `${this.setName}-declared-accounts`, this.props.labels),
-      data: { ...this.support?.files, declared: declared(this) },
-    });
-    this.pods.addFiles(this.declarations);
-    // Validations are the only code that runs between the last construct and the rendering.
-    this.node.addValidation({
-      validate: () => {
-        if (!this.isDeployed && this.isLoginSecretUsed()) this.deploy();
-        return [];
-      },
-    });
-  }
-
-  /** Whether a workload of the app names a Secret that only the Deployment writes. */
-  private isLoginSecretUsed(): boolean {
-    return loginsOf(this)
-      .filter(({ secretName, source }) => secretName !== source?.secretName)
-      .flatMap(({ secretName }) => AppIndex.of(this).workloadsWith(secretName))
-      .some(({ object }) => !differ(object.metadata.namespace, this.workload.metadata.namespace));
-  }
-
   private sourcesOfServers(): kplus.k8s.VolumeProjection[] {
-    if (this.declarations) return [{ configMap: { name: this.declarations.name } }, ...userPasswords(this)];
     // Both are optional, so that the first declaration does not change the pod template.
     return [
       { configMap: { name: accountsName(this.setName), optional: true } },

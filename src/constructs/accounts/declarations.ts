@@ -19,8 +19,6 @@ export interface DeclaredDatabase {
   readonly publications?: readonly string[];
   /** Whether it has all keys of a Valkey, and not only those with its prefix. */
   readonly isWholeServer?: boolean;
-  /** Whether it is an entry of the engine's option `databases`. */
-  readonly isOfEngine: boolean;
 }
 
 /** The accounts of a StatefulDatabase. They can grow until synthesis. */
@@ -32,11 +30,7 @@ export interface Declarations {
   readonly credentials?: BoundSecret;
   readonly hasPooler: boolean;
   readonly hasRestore: boolean;
-  /** Whether the servers apply the rights of `Defaults.V1_3`. */
-  readonly hasOwnerDefaults: boolean;
-  /** Whether the roles of migrations may use the reserved connections. */
-  readonly reservesConnections: boolean;
-  /** Whether those roles give up a wait for a lock. */
+  /** Whether the roles of migrations give up a wait for a lock. */
   readonly limitsLockWaits: boolean;
   readonly migrators: ReadonlySet<DatabaseRole>;
   readonly connections: { readonly secrets: readonly ConnectionSecret[] };
@@ -51,11 +45,11 @@ const lines = (rows: readonly (readonly string[])[]): string => rows.map((row) =
 
 /** The file that the servers apply. toolkit/logins/accounts.sh describes it. */
 export function declared(accounts: Declarations): string {
-  const { databases, roles, hasRestore, hasOwnerDefaults, reservesConnections, limitsLockWaits, migrators } = accounts;
+  const { databases, roles, hasRestore, limitsLockWaits, migrators } = accounts;
   const rows = [];
   if (hasRestore) rows.push(['restore', 'yes']);
-  if (hasOwnerDefaults) rows.push(['defaults', '1.3']);
-  if (reservesConnections) for (const { name } of migrators) rows.push(['migrator', name]);
+  rows.push(['defaults', '1.3']);
+  for (const { name } of migrators) rows.push(['migrator', name]);
   if (limitsLockWaits) for (const { name } of migrators) rows.push(['lock-timeout', name, `${LOCK_SECONDS}s`]);
   return lines([...rows, ...databases.flatMap(rowsOfDatabase), ...roles.flatMap(rowsOfRole)]);
 }

@@ -1,5 +1,6 @@
 /** The checks of declarations that only some engines support. */
 import { Construct } from 'constructs';
+import { asBuiltIn } from '../toolkit/base/built-in-engine';
 import { DatabaseRole } from './database-role';
 import { DeclaredDatabase } from './declarations';
 import { AccountSupport, Locale } from '../model/contract/account-support';
@@ -12,12 +13,12 @@ import { refuse } from '../validation/refuse';
 /** For servers that have no `AccountSupport`. */
 export function refuseAccounts(where: Construct, engine: DatabaseEngine, request: DatabaseRequest): never {
   const why = 'they would not exist';
-  const steps = engine._stepsToAccounts(request);
-  if (steps.length > 0) {
+  const step = asBuiltIn(engine)?.stepToAccounts?.(request);
+  if (step !== undefined) {
     const wrong = `these servers of ${engine.applicationName} do not apply databases and roles while they run`;
-    refuse(where, wrong, why, `First ${steps.join(', and ')}`);
+    refuse(where, wrong, why, `First ${step}`);
   }
-  const instead = engine._databases()
+  const instead = asBuiltIn(engine)?.databases
     ? "Write them in the engine's option databases, and connect with database(name).connect(workload)"
     : 'Give clients the address from clientHost, and name them in clients';
   return refuse(

@@ -2,12 +2,12 @@ import { Duration } from 'cdk8s';
 import { profileOf } from '../engines/profile-of';
 import * as kplus from '../kplus';
 import { DatabaseEngine } from '../model/contract/database-engine';
-import { TaskPlan, Transfer } from '../model/contract/task-plan';
-import { BackupsOptions } from '../model/options/backups';
+import { TaskPlan } from '../model/contract/task-plan';
+import { BackupsOptions, Backups } from '../model/options/backups';
 import { InitialDataSpec } from '../model/options/initial-data';
 import { Servers } from '../model/servers';
 
-/** The backups and the initial data of a database, in one form for all properties that describe them. */
+/** The backups and the initial data of a database. */
 export interface BackupModel {
   readonly policy?: BackupPolicy;
   /** Undefined if the database starts empty, or if its first server restores continuous backups itself. */
@@ -16,21 +16,14 @@ export interface BackupModel {
 
 export interface BackupPolicy {
   readonly options: Omit<BackupsOptions, 'timeout'>;
-  readonly timeout: Duration | undefined;
+  readonly timeout: Duration;
   readonly method: 'dumps' | 'continuous';
   /** The PVC that dumps are written to. Default: an `emptyDir`. */
   readonly claim?: kplus.IPersistentVolumeClaim;
   /** The number of dumps that stay there. Default: 7. */
   readonly keep?: number;
-  readonly store?: DumpStore;
-}
-
-/** The place that each dump is copied to. */
-export interface DumpStore {
-  /** The dump with its upload, and then any further CronJobs. */
-  upload(servers: Servers, dump: TaskPlan): TaskPlan[];
-  /** For the verification. */
-  download(servers: Servers): Transfer;
+  /** The backups to a bucket, to which each dump is copied. */
+  readonly bucket?: Backups;
 }
 
 export interface RestoreJob {

@@ -1,13 +1,14 @@
 /** The CronJobs that write and test backups. */
 import { Cron, Duration } from 'cdk8s';
 import { Construct } from 'constructs';
-import { BackupPolicy, DumpStore } from './backup-model';
+import { isBuiltIn, asBuiltIn } from '../toolkit/base/built-in-engine';
+import { BackupPolicy } from './backup-model';
 import { bucketTransfer } from './bucket-transfer';
 import { checkBackups } from './check-backups';
 import { BACKUPS, mountDumps } from './mounts';
 import { profileOf } from '../engines/profile-of';
 import * as kplus from '../kplus';
-import { TaskPlan } from '../model/contract/task-plan';
+import { TaskPlan, Transfer } from '../model/contract/task-plan';
 import { Backups } from '../model/options/backups';
 import { Servers } from '../model/servers';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
@@ -18,7 +19,7 @@ import { refuse } from '../validation/refuse';
 const SCRATCH = '/scratch';
 
 /** A daily backup that hangs ends before the next one. */
-export const TIMEOUT = Duration.hours(23);
+const TIMEOUT = Duration.hours(23);
 
 /** Only its upload deletes a dump on its way to a bucket: a scratch claim may have the only copy of an earlier one. */
 const KEEP_ALL = 1_000_000;
@@ -31,7 +32,7 @@ export function policyOf(where: Construct, { backups, engine }: StatefulDatabase
   const dumps = { method: 'dumps', options, timeout: options.timeout ?? TIMEOUT } as const;
   if (backups._inClaim) return { ...dumps, claim: backups._inClaim.claim, keep: options.keep };
   if (profileOf(engine).backups.method === 'continuous') return { ...dumps, method: 'continuous' };
-  return { ...dumps, claim: options.scratchClaim, keep: KEEP_ALL, store: bucketStore(backups) };
+  return { ...dumps, claim: options.scratchClaim, keep: KEEP_ALL, bucket: backups };
 }
 
 export function planBackups(servers: Servers, policy: BackupPolicy): TaskPlan[] {
@@ -44,59 +45,48 @@ export function planBackups(servers: Servers, policy: BackupPolicy): TaskPlan[] 
     backup: { resources, timeout, schedule: { cron: schedule, suspend } },
     verify: verify && {
       resources: verify.resources ?? request.resources,
-      timeout: timeout ?? TIMEOUT,
+      timeout,
       schedule: { cron: verify.schedule, suspend },
       scratchStorage: verify.storage,
       isOffline: true,
       retries: 1,
     },
   };
-  const plans = policy.method === 'dumps' ? planDumps(servers, policy) : engine._continuousTasks(workload, request);
+  const plans =
+    policy.method === 'dumps' ? planDumps(servers, policy) : asBuiltIn(engine)!.continuousTasks!(workload, request);
   return plans.map((plan) => ({ ...plan, scheduling, ...byRole[plan.role] }));
 }
 
 function planDumps(servers: Servers, policy: BackupPolicy): TaskPlan[] {
   const { engine, request, scope, workload } = servers;
-  const { claim, keep = 7, options, store } = policy;
+  const { bucket, claim, keep = 7, options } = policy;
   const variables: { [name: string]: string } = { KEEP: String(keep), FOLDER: BACKUPS, NAME: workload.name };
   if (request.restore) variables.HAS_RESTORE = 'yes';
-  const ownership = engine._isBuiltIn ? ownerVariable() : undefined;
+  const ownership = isBuiltIn(engine) ? ownerVariable() : undefined;
   const task = engine.backup(workload, request);
-  const dump = { role: 'backup', task, variables, ownership, mounts: [mountDumps(scope, 'backup', claim)] };
-  const [backup, ...others] = store?.upload(servers, dump) ?? [dump];
-  return [backup, ...(options.verify ? [planVerification(servers, policy)] : []), ...others];
+  const mounts = [mountDumps(scope, 'backup', claim)];
+  const backup = { role: 'backup', task, variables, ownership, mounts, upload: bucket && planUpload(servers, bucket) };
+  return options.verify ? [backup, planVerification(servers, policy)] : [backup];
 }
 
-function bucketStore({ _bucket: bucket, _options: { encryptionSecretName, retention, verify } }: Backups): DumpStore {
-  const writing = { bucket, encryptionSecretName };
-  const reading = { ...writing, bucket: bucket._withKey(verify?.secretName) };
-  return {
-    upload: (servers, dump) => {
-      requireNoArchive(servers);
-      const upload = bucketTransfer(servers, 'backup', writing, script('bucket/upload.sh'));
-      const envVariables = { ...upload.envVariables, ...ownerVariable() };
-      if (retention) envVariables.RETENTION_DAYS = kplus.EnvValue.fromValue(String(retention.toDays()));
-      if (!servers.engine._isBuiltIn) envVariables.EXPECTS_FILE = kplus.EnvValue.fromValue('yes');
-      return [{ ...dump, upload: { ...upload, envVariables } }];
-    },
-    download: (servers) => bucketTransfer(servers, 'verify', reading, script('bucket/download.sh')),
-  };
+function planUpload(servers: Servers, { _bucket: bucket, _options }: Backups): Transfer {
+  const { encryptionSecretName, retention } = _options;
+  const upload = bucketTransfer(servers, 'backup', { bucket, encryptionSecretName }, script('bucket/upload.sh'));
+  const envVariables = { ...upload.envVariables, ...ownerVariable() };
+  if (retention) envVariables.RETENTION_DAYS = kplus.EnvValue.fromValue(String(retention.toDays()));
+  if (!isBuiltIn(servers.engine)) envVariables.EXPECTS_FILE = kplus.EnvValue.fromValue('yes');
+  return { ...upload, envVariables };
 }
 
-function requireNoArchive({ engine, request, scope, workload }: Servers): void {
-  if (engine._archiveSupport(workload, request)?.mount === undefined) return;
-  refuse(
-    scope,
-    'the engine has an archive, and the backups go to a bucket',
-    'nothing would upload that archive, or delete its old WAL',
-    'Leave archive out. With failover, the backups to a bucket have the WAL themselves',
-  );
+function planDownload(servers: Servers, { _bucket, _options: { encryptionSecretName, verify } }: Backups): Transfer {
+  const access = { bucket: _bucket._withKey(verify?.secretName), encryptionSecretName };
+  return bucketTransfer(servers, 'verify', access, script('bucket/download.sh'));
 }
 
-function planVerification(servers: Servers, { claim, store }: BackupPolicy): TaskPlan {
+function planVerification(servers: Servers, { bucket, claim }: BackupPolicy): TaskPlan {
   const { engine, scope, workload } = servers;
   const task =
-    engine._verify() ??
+    asBuiltIn(engine)?.verify?.() ??
     refuse(
       scope,
       `the engine ${engine.applicationName} cannot verify its backups`,
@@ -106,7 +96,8 @@ function planVerification(servers: Servers, { claim, store }: BackupPolicy): Tas
   const mounts: kplus.VolumeMount[] = [
     { path: SCRATCH, volume: kplus.Volume.fromEmptyDir(scope, 'Scratch', 'scratch') },
   ];
-  if (!store) mounts.unshift({ ...mountDumps(scope, 'verify', claim), readOnly: true });
-  const variables = { NAME: workload.name, FOLDER: store ? SCRATCH : BACKUPS, SCRATCH, ANY_HISTORY: 'yes' };
-  return { role: 'verify', task, variables, ownership: ownerVariable(), mounts, download: store?.download(servers) };
+  if (!bucket) mounts.unshift({ ...mountDumps(scope, 'verify', claim), readOnly: true });
+  const variables = { NAME: workload.name, FOLDER: bucket ? SCRATCH : BACKUPS, SCRATCH, ANY_HISTORY: 'yes' };
+  const download = bucket && planDownload(servers, bucket);
+  return { role: 'verify', task, variables, ownership: ownerVariable(), mounts, download };
 }

@@ -6,7 +6,6 @@ import * as kplus from '../kplus';
 import { Transfer } from '../model/contract/task-plan';
 import { Bucket, BucketSpec, DEFAULT_REGION, portOf } from '../model/options/bucket';
 import { Servers } from '../model/servers';
-import { defaultImage } from '../toolkit/images/default-image';
 import { keepReferences } from '../toolkit/server/user-variables';
 import { values } from '../workload/container-parts';
 
@@ -19,7 +18,7 @@ export interface BucketAccess {
 const AZURE_IDENTITY = { 'azure.workload.identity/use': 'true' };
 
 /** @param text a script that begins with backup/bucket/connect.sh */
-export function bucketTransfer({ scope, props }: Servers, role: string, access: BucketAccess, text: string): Transfer {
+export function bucketTransfer({ scope }: Servers, role: string, access: BucketAccess, text: string): Transfer {
   const spec = access.bucket._spec;
   const { caConfigMapName, secretName, serviceAccountName } = spec;
   const variables: { [name: string]: string } = { STORE: [spec.name, spec.path].filter(Boolean).join('/') };
@@ -40,7 +39,7 @@ export function bucketTransfer({ scope, props }: Servers, role: string, access: 
   }
   const escaped = Object.entries(variables).map(([name, value]) => [name, keepReferences(value)]);
   return {
-    image: spec.rcloneImage ?? defaultImage(props, HELPERS.rclone.image),
+    image: spec.rcloneImage ?? HELPERS.rclone.image,
     command: ['sh', '-c', text],
     envVariables: values(Object.fromEntries(escaped)),
     volumeMounts,

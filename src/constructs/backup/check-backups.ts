@@ -1,5 +1,6 @@
 import { Duration } from 'cdk8s';
 import { Construct } from 'constructs';
+import { isBuiltIn } from '../toolkit/base/built-in-engine';
 import { checkBucket } from './check-bucket';
 import { dnsSubdomain } from '../../admission/names';
 import { profileOf } from '../engines/profile-of';
@@ -24,7 +25,7 @@ export function checkBackups(where: Construct, backups: Backups, engine: Databas
   requireWhole(where, 'the keep of backups', keep, 1);
 }
 
-export function checkVerifyKey(where: Construct, verify: VerifyOptions | undefined, bucket?: Bucket): void {
+function checkVerifyKey(where: Construct, verify: VerifyOptions | undefined, bucket?: Bucket): void {
   requireName(where, 'the secretName of verify', verify?.secretName, dnsSubdomain);
   if (verify?.secretName === undefined || bucket?._spec?.secretName !== undefined) return;
   refuse(
@@ -44,7 +45,7 @@ function checkBucketBackups(where: Construct, { _bucket, _options }: Backups, en
 }
 
 function checkRetention(where: Construct, retention: Duration, engine: DatabaseEngine): void {
-  if (!engine._isBuiltIn) {
+  if (!isBuiltIn(engine)) {
     refuse(
       where,
       `backups has a retention, and the engine ${engine.applicationName} is not one of this library`,

@@ -1,11 +1,11 @@
 /** The Job of the property `initialData`. */
 import { Construct } from 'constructs';
+import { isBuiltIn } from '../toolkit/base/built-in-engine';
 import { ImportSpec, isContinuousSource, isImport, RestoreJob, RestoreSpec } from './backup-model';
 import { bucketTransfer } from './bucket-transfer';
 import { checkInitialData } from './check-initial-data';
 import { planImport } from './import-plan';
 import { BACKUPS, mountDumps } from './mounts';
-import { isOn } from '../../defaults/features';
 import { INITIAL_DATA_VARIABLE } from '../../manifest/annotations';
 import * as kplus from '../kplus';
 import { TaskPlan, Transfer } from '../model/contract/task-plan';
@@ -84,12 +84,12 @@ function fileOf(spec: ImportSpec | RestoreSpec): string {
 }
 
 export function restoreResources({ profile, request }: Servers): kplus.ContainerResources | undefined {
-  return profile.restore.isInMemory && isOn(request, 'inMemoryRestore') ? request.resources : undefined;
+  return profile.restore.isInMemory ? request.resources : undefined;
 }
 
 /** For a restore without a file. Only the scripts of this library know how to find the newest backup. */
 export function requireNamedFile(servers: Servers): void {
-  if (!servers.engine._isBuiltIn) refuseFile(servers, '');
+  if (!isBuiltIn(servers.engine)) refuseFile(servers, '');
 }
 
 export function refuseFile({ scope }: Servers, file: string): never {

@@ -1,17 +1,15 @@
 import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
-import { NEWEST_DEFAULTS } from '../../defaults/features';
 import { Client, ClientSettings } from '../model/contract/client';
 import { ConnectOptions, Driver } from '../model/options/connect-options';
 import { Servers } from '../model/servers';
 import { differ } from '../render/workloads';
 import { isBuiltIn } from '../toolkit/base/built-in-engine';
-import { SharedEngine } from '../toolkit/base/shared-engine';
 import { refuse, warn } from '../validation/refuse';
 
 /** @throws if the engine has no logins for applications */
 export function clientSettingsOf({ scope, engine, workload, request }: Servers, client: Client): ClientSettings {
-  if (engine instanceof SharedEngine) return engine.clientSettings(workload, request, client);
+  if (isBuiltIn(engine) && engine.clientSettings) return engine.clientSettings(workload, request, client);
   return refuse(
     scope,
     `the engine ${engine.applicationName} cannot declare databases for applications`,
@@ -41,17 +39,6 @@ export function warnOfDriver(where: IConstruct, { engine, profile }: Servers, op
   } else if (isBuiltIn(engine)) {
     engine.checkDriver?.(where, options);
   }
-}
-
-/** @throws if a client that expects the address of a server would get the address of the Sentinels */
-export function requirePlainAddress(where: IConstruct, { url }: ClientSettings): void {
-  if (!url?.scheme.endsWith('+sentinel')) return;
-  refuse(
-    where,
-    'these servers have only the address of their Sentinels',
-    'the driver would take it for the address of a server',
-    `Write ${NEWEST_DEFAULTS} for the database, which adds an address that leads to the primary`,
-  );
 }
 
 /** The names at which a client verifies the certificate of the servers. */

@@ -1,4 +1,4 @@
-import { clientSettingsOf, requireDriver, requirePlainAddress } from './client-settings';
+import { clientSettingsOf, requireDriver } from './client-settings';
 import { requireForm, withOwnUrl } from './form';
 import { dnsSubdomain } from '../../admission/names';
 import { Client, ClientSettings, Login } from '../model/contract/client';
@@ -37,7 +37,6 @@ export class ConnectionSecret {
     requireName(scope, 'the name of a connection Secret', name, dnsSubdomain);
     requireDriver(scope, servers, options.driver);
     const settings = this.settings();
-    requirePlainAddress(scope, settings);
     if (!settings.url) {
       const instead = "Use clientHost for the address, and the role's secretName for the login";
       refuse(scope, `${engine.applicationName} has no URL with a password`, `'${name}' would lack it`, instead);

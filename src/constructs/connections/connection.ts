@@ -1,5 +1,5 @@
 import { ApiObject } from 'cdk8s';
-import { clientSettingsOf, requireDriver, requirePlainAddress, warnOfDriver } from './client-settings';
+import { clientSettingsOf, requireDriver, warnOfDriver } from './client-settings';
 import { conditionalVariables, Form, isForNode, requireForm, withOwnUrl } from './form';
 import { warnOfForm } from './form-warnings';
 import { AuthorityMount, CA_BUNDLE, trustInNode } from './node-trust';
@@ -58,10 +58,6 @@ export class Connection {
     const settings = this.settings();
     this.requireService(settings.port);
     requireForm(object, options, this.settings(options.driver));
-    const { host, address } = options.variables ?? {};
-    const needsServer =
-      (host ?? address ?? options.urlScheme) !== undefined || (url !== undefined && options.driver !== undefined);
-    if (needsServer && options.service === undefined) requirePlainAddress(object, settings);
     if (url !== undefined && !settings.url) {
       refuse(
         object,

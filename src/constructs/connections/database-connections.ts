@@ -5,8 +5,6 @@ import { Connection, Route } from './connection';
 import { ConnectionSecret } from './connection-secret';
 import { Form } from './form';
 import { Pooler } from './pooler';
-import { addressesIn, HandedOut, usersOf } from '../compat/client-environment';
-import * as kplus from '../kplus';
 import { yieldToMigrationsOf } from '../migrations/backup-turns';
 import { forEachDerived, registerDerived } from '../migrations/derived-jobs';
 import { Migration } from '../migrations/migration';
@@ -28,7 +26,6 @@ import { ingressRule, labelAtSynthesis, podsRule } from '../workload/peer';
 export class DatabaseConnections {
   public readonly secrets: ConnectionSecret[] = [];
   private readonly connections: Connection[] = [];
-  private readonly handedOut: kplus.EnvValue[] = [];
   private readonly migrations = new Map<string, Migrations>();
   private pooler?: Pooler;
   private policy?: ApiObject;
@@ -100,24 +97,12 @@ export class DatabaseConnections {
     return this.pooler.deployment;
   }
 
-  /** The variables of `clientEnvironment`. */
-  public environment(database: string): { [name: string]: kplus.EnvValue } {
-    const { engine, workload, request } = this.servers;
-    const variables = engine.clientEnvironment(workload, request, database);
-    // Without a policy, nothing else would find users in other namespaces.
-    if (this.handedOut.length === 0 && !this.policy)
-      editRendered(ApiObject.of(workload), 'connect', () => usersOf(this.environments()));
-    this.handedOut.push(...Object.values(variables));
-    for (const address of addressesIn(this.environments())) AppIndex.of(workload).addresses.add(address);
-    return variables;
-  }
-
   /**
    * Adds the rules for all connected workloads to the NetworkPolicy of the servers. Those behind the pooler have one,
    * too: their old pods connect directly while the pooler is introduced.
    *
    * @param listed the clients for which the policy has rules already
-   * @param isUnasked whether the policy comes from the defaults, so that the user may not know of it
+   * @param isUnasked whether the program names no `clients`, so that the user may not know of the policy
    */
   public admitIn(policy: ApiObject, ports: readonly number[], listed: readonly IConstruct[], isUnasked: boolean): void {
     const { scope, workload, accounts } = this.servers;
@@ -126,10 +111,8 @@ export class DatabaseConnections {
     editRendered(policy, 'connect', ({ spec }) => {
       if (this.secrets.length > 0) AppIndex.of(scope).noteSynthesis(scope);
       const connected = this.connections.map(({ object }) => object);
-      const found = [...usersOf(this.environments()), ...connected, ...this.usersOfSecrets()];
-      const admitsNobody = found.length === 0 && listed.length === 0;
-      if (admitsNobody && this.handedOut.length > 0) this.warnOfLockout('has the variables of clientEnvironment');
-      else if (admitsNobody && isUnasked) this.warnOfLockout('is connected');
+      const found = [...connected, ...this.usersOfSecrets()];
+      if (found.length === 0 && listed.length === 0 && isUnasked) this.warnOfLockout();
       const isListed = ({ node }: ApiObject): boolean =>
         listed.some((client) => client.node === node || client.node.defaultChild?.node === node);
       const own = [...(accounts.isDeployed ? [ACCOUNTS_ROLE] : []), ...(this.pooler ? [POOLER] : [])];
@@ -187,16 +170,10 @@ export class DatabaseConnections {
     for (const host of hosts) if (!certificateNames.includes(host)) certificateNames.push(host);
   }
 
-  private environments(): HandedOut {
-    const { scope, engine, workload, request } = this.servers;
-    const services = engine.clientServices(request).map(({ name }) => `${workload.name}-${name}`);
-    return { database: scope, set: ApiObject.of(workload), services, variables: this.handedOut };
-  }
-
-  private warnOfLockout(lacking: string): void {
+  private warnOfLockout(): void {
     warn(
       this.servers.scope,
-      `no pod of this app ${lacking}, and clients is empty`,
+      'no pod of this app is connected, and clients is empty',
       'the NetworkPolicy locks the application out, unless another policy admits it',
       "Use connect, or select its pods: clients: [Pods.select(chart, 'Application', { labels: { app: 'shop' } })]",
     );

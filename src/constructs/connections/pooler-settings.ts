@@ -1,5 +1,4 @@
 import { IConstruct } from 'constructs';
-import { isOn } from '../../defaults/features';
 import { PoolerOptions, PoolMode } from '../model/options/pooler-options';
 import { Servers } from '../model/servers';
 import { clientPorts } from '../toolkit/images/official-image';
@@ -23,8 +22,9 @@ const DEFAULTS = {
   max_client_conn: '1000',
   // Drivers prepare statements without being asked. This is PgBouncer's default only since 1.24.
   max_prepared_statements: '200',
-  // The JDBC driver sends it.
-  ignore_startup_parameters: 'extra_float_digits',
+  // The JDBC driver sends the first. node-postgres sends the limits, if the application sets them. PgBouncer cannot
+  // pass them on.
+  ignore_startup_parameters: 'extra_float_digits,statement_timeout,lock_timeout,idle_in_transaction_session_timeout',
   // After a restart or a failover of the primary, clients would otherwise be refused for 15 seconds.
   server_login_retry: '1',
   // A lost node closes no connection, and the Service leads to it until the failover. These settings end connections
@@ -33,11 +33,6 @@ const DEFAULTS = {
   tcp_keepidle: '5',
   tcp_keepintvl: '2',
   tcp_keepcnt: '4',
-};
-
-/** node-postgres sends these limits when it connects, if the application sets them. PgBouncer cannot pass them on. */
-const IGNORED_LIMITS = {
-  ignore_startup_parameters: 'extra_float_digits,statement_timeout,lock_timeout,idle_in_transaction_session_timeout',
 };
 
 const ENCRYPTED = {
@@ -66,8 +61,7 @@ export function poolerSettings(where: IConstruct, { workload, request }: Servers
       refuse(where, `parameters has ${name}`, 'the pod and the Service of the pooler rely on it', 'Leave it out');
     }
   }
-  const defaults = isOn(request, 'clientTimeouts') ? { ...DEFAULTS, ...IGNORED_LIMITS } : DEFAULTS;
-  const settings = { ...FIXED, pool_mode: mode, ...defaults, ...(request.tls && ENCRYPTED), ...parameters };
+  const settings = { ...FIXED, pool_mode: mode, ...DEFAULTS, ...(request.tls && ENCRYPTED), ...parameters };
   return [
     '[databases]',
     `* = host=${workload.name}-read-write port=${PORT}`,

@@ -3,7 +3,6 @@ import { Construct } from 'constructs';
 import { keepApartLike } from './pooler-placement';
 import { CERTIFICATES, poolerSettings, PORT, USERS_FILE } from './pooler-settings';
 import { HELPERS } from '../../images/helpers';
-import { isOn } from '../../defaults/features';
 import { CONFIGURATION_ANNOTATION } from '../../manifest/annotations';
 import * as kplus from '../kplus';
 import { POOLER, poolerSecretName, taskLabels } from '../model/names';
@@ -63,7 +62,7 @@ export class Pooler extends Construct {
     editRendered(this.deployment, 'complete', (json) =>
       checkCertificates(requirePod(this.deployment, json), [CONTAINER]),
     );
-    if (isOn(props, 'poolerKeptApart') && replicas > 1 && replicas <= props.replicas) {
+    if (replicas > 1 && replicas <= props.replicas) {
       editRendered(this.deployment, 'complete', (json) => keepApartLike(ApiObject.of(workload), this.deployment, json));
     }
     servers.pods.add(this.deployment, { role: POOLER, destination: 'api-server' });

@@ -1,7 +1,7 @@
 import { Construct } from 'constructs';
+import { refuseRemovedProperties } from './properties/removed';
 import { completeProps } from './default-props';
 import { createParts, DatabaseParts, PartsOptions } from './parts';
-import { isOn } from '../../defaults/features';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { watchChildren } from '../render/overrides';
 import { refuse } from '../validation/refuse';
@@ -23,9 +23,9 @@ export class DatabaseState {
     private readonly props: StatefulDatabaseProps,
     certificateNames: string[],
   ) {
+    refuseRemovedProperties(scope, props);
     warnOfMisspeltProperties(scope, props);
-    const isClosedByDefault = props.clients === undefined && isOn(props, 'closedNetwork');
-    this.options = { name: props.name ?? id.toLowerCase(), certificateNames, isClosedByDefault };
+    this.options = { name: props.name ?? id.toLowerCase(), certificateNames };
     this.parts = createParts(scope, completeProps(scope, props), this.options);
     annotateProperties(this.parts.servers, props, this.calls);
     watchChildren(scope, () => (this.isInUse = true));

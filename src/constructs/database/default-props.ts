@@ -1,6 +1,6 @@
-/** The properties that `Defaults.V1_4` and a cache fill in. A program that writes them out gets the same manifests. */
+/** The properties that follow from the engine. A program that writes them out gets the same manifests. */
 import { IConstruct } from 'constructs';
-import { isOn } from '../../defaults/features';
+import { asBuiltIn } from '../toolkit/base/built-in-engine';
 import { profileOf } from '../engines/profile-of';
 import { Claim } from '../model/options/claim';
 import { Credentials } from '../model/options/credentials';
@@ -8,23 +8,14 @@ import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { refuse } from '../validation/refuse';
 
 export function completeProps(where: IConstruct, written: StatefulDatabaseProps): StatefulDatabaseProps {
-  let props = withCacheProps(where, written);
-  if (isOn(props, 'generatedCredentials')) props = { ...props, credentials: credentialsOf(props) };
-  if (isOn(props, 'failover')) props = { ...props, engine: props.engine._withFailover ?? props.engine };
-  if (isOn(props, 'closedNetwork')) props = { ...props, clients: props.clients ?? [] };
-  return props;
-}
-
-/** Only where synthesis would otherwise throw, so that no running database begins to ask its clients for a password. */
-function credentialsOf(props: StatefulDatabaseProps): Credentials | undefined {
-  const { credentials, credentialsSecretName, credentialsSecretKeys, engine } = props;
-  if ((credentials ?? credentialsSecretName ?? credentialsSecretKeys) !== undefined) return credentials;
-  return profileOf(engine).requiresCredentials ? Credentials.generated() : undefined;
+  const props = withCacheProps(where, written);
+  const needsGenerated = props.credentials === undefined && profileOf(props.engine).requiresCredentials;
+  return needsGenerated ? { ...props, credentials: Credentials.generated() } : props;
 }
 
 function withCacheProps(where: IConstruct, props: StatefulDatabaseProps): StatefulDatabaseProps {
   const { claim = Claim.none(), engine, resources } = props;
-  const limit = engine._cacheMemory;
+  const limit = asBuiltIn(engine)?.cacheMemory;
   if (limit === undefined) return props;
   if (resources?.memory?.limit !== undefined) {
     refuse(

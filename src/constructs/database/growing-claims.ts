@@ -1,9 +1,9 @@
 /** Applies `initialStorage` and `maxStorage` to the claim templates that the engine has made in the initial size. */
 import { Construct } from 'constructs';
+import { HELPERS } from '../../images/helpers';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { leavesUserToCluster } from '../pods/supporting-pod';
 import { VolumeClaimTemplate } from '../storage/volume-claim-template';
-import { curlImage } from '../toolkit/images/default-image';
 import { refuse } from '../validation/refuse';
 import { StatefulWorkload } from '../workload/stateful-workload';
 
@@ -32,7 +32,10 @@ export function growByThemselves(
   const { claim, maxStorage } = props;
   if (templates.length === 0 || claim?._isEphemeral)
     refuse(scope, 'there is maxStorage, and the servers have no PVC', 'nothing would grow', 'Leave maxStorage out');
-  const sidecar = { image: props.accounts?.image ?? curlImage(props), leavesUserToCluster: leavesUserToCluster(props) };
+  const sidecar = {
+    image: props.accounts?.image ?? HELPERS.curl.image,
+    leavesUserToCluster: leavesUserToCluster(props),
+  };
   for (const template of templates.filter(({ _maxStorage }) => _maxStorage === undefined))
     workload._addGrowth(template, maxStorage!, sidecar, claim?._existingName);
 }

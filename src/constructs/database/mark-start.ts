@@ -1,6 +1,5 @@
 import { Chart, Lazy } from 'cdk8s';
 import { startDigest } from '../../admission/start-digest';
-import { isOn } from '../../defaults/features';
 import { START_ANNOTATION } from '../../manifest/annotations';
 import * as kplus from '../kplus';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
@@ -23,16 +22,14 @@ export function markStart(workload: StatefulWorkload, props: StatefulDatabasePro
         pod,
         workload.containers.map(({ name }) => name),
       );
-    if (isOn(props, 'scriptsConfigMap')) {
-      const texts: ScriptTexts = new Map();
-      mountScripts(pod, scriptsName(workload.name), texts);
-      files.set(scriptsName(workload.name), Object.fromEntries(texts));
-      const metadata = {
-        namespace: workload.metadata.namespace,
-        labels: { ...Chart.of(workload).labels, ...props.labels },
-      };
-      for (const data of files.values()) joinLines({ metadata, data });
-    }
+    const texts: ScriptTexts = new Map();
+    mountScripts(pod, scriptsName(workload.name), texts);
+    files.set(scriptsName(workload.name), Object.fromEntries(texts));
+    const metadata = {
+      namespace: workload.metadata.namespace,
+      labels: { ...Chart.of(workload).labels, ...props.labels },
+    };
+    for (const data of files.values()) joinLines({ metadata, data });
     return startDigest(pod.spec, (name, key) => files.get(name)?.[key]);
   };
   workload.metadata.addAnnotation(START_ANNOTATION, Lazy.any({ produce }));

@@ -9,10 +9,6 @@ import { addEngine, createServerWorkload, finishServerPods } from './server-work
 import { Accounts } from '../accounts/accounts';
 import { policyOf } from '../backup/backup-plans';
 import { restoreJobOf } from '../backup/initial-data-plan';
-import { adaptBackup } from '../compat/backup-property';
-import { keepVariablePatches } from '../compat/later-variables';
-import { keepArgumentPatches } from '../compat/parameter-arguments';
-import { adaptRestore } from '../compat/restore-property';
 import { DatabaseConnections } from '../connections/database-connections';
 import { profileOf } from '../engines/profile-of';
 import { Servers } from '../model/servers';
@@ -39,17 +35,15 @@ export interface PartsOptions {
   readonly name: string;
   /** It gets the names of the servers and their Services. */
   readonly certificateNames: string[];
-  /** Whether the defaults have given the database `clients: []`. */
-  readonly isClosedByDefault: boolean;
 }
 
 /** @throws if the engine does not support these properties */
 export function createParts(scope: Construct, props: StatefulDatabaseProps, options: PartsOptions): DatabaseParts {
-  const { name, certificateNames, isClosedByDefault } = options;
+  const { name, certificateNames } = options;
   const { engine } = props;
   const profile = profileOf(engine);
-  const backups = adaptBackup(scope, props, policyOf(scope, props));
-  const model = { policy: backups, restoreJob: adaptRestore(scope, props) ?? restoreJobOf(scope, props) };
+  const backups = policyOf(scope, props);
+  const model = { policy: backups, restoreJob: restoreJobOf(scope, props) };
   const otherChildren = scope.node.children;
   requireServerCount(scope, props.replicas);
   if (props.maxStorage !== undefined) requireRoomToGrow(scope, props.storage, props.maxStorage);
@@ -58,8 +52,6 @@ export function createParts(scope: Construct, props: StatefulDatabaseProps, opti
   resolveEmbeddedTokens(scope);
   const workload = createServerWorkload(scope, name, props);
   scope.node.defaultChild = workload;
-  keepArgumentPatches(workload);
-  keepVariablePatches(workload, props);
   const pods = new DatabasePods(scope, workload, props);
   const accounts = new Accounts(scope, workload, props, pods);
   const request = createRequest(scope, props, accounts, model);
@@ -75,7 +67,7 @@ export function createParts(scope: Construct, props: StatefulDatabaseProps, opti
   const metricsPort = addMetrics(servers);
   finishServerPods(servers, pods);
   const tasks = createTasks(servers, model);
-  addNetworkPolicy(servers, { connections, services, tasks, metricsPort, isClosedByDefault });
+  addNetworkPolicy(servers, { connections, services, tasks, metricsPort });
   if (profile.backups.method === 'continuous') pods.egress?.allowBuckets(request);
   const ownChildren = (): IConstruct[] => scope.node.children.filter((child) => !otherChildren.includes(child));
   addLabels(ownChildren(), props.labels ?? {});

@@ -8,7 +8,7 @@ import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { serverResources } from '../pods/resources';
 import { isRecorded } from '../tasks/founding-record';
 import { isBuiltIn } from '../toolkit/base/built-in-engine';
-import { defaultImage } from '../toolkit/images/default-image';
+import { withRegistry } from '../toolkit/images/default-image';
 import { refuse } from '../validation/refuse';
 import { checkSecretName } from '../validation/require';
 
@@ -29,7 +29,6 @@ export function createRequest(
     grownStorage: props.maxStorage ?? (props.initialStorage && props.storage),
     storageClassName: props.storageClassName,
     image: serverImage(props),
-    defaults: props.defaults,
     resources: serverResources(props),
     credentials: accounts.secretForEngine(),
     generatedCredentials: accounts.credentials?.isGenerated,
@@ -48,7 +47,7 @@ export function createRequest(
 
 function serverImage(props: StatefulDatabaseProps): string {
   const { engine, image } = props;
-  return image ?? (isBuiltIn(engine) && !engine.hasImageOfUser ? defaultImage(props, engine.image) : engine.image);
+  return image ?? (isBuiltIn(engine) && !engine.hasImageOfUser ? withRegistry(engine.image) : engine.image);
 }
 
 function certificateSecret(scope: Construct, props: StatefulDatabaseProps): kplus.ISecret | undefined {

@@ -3,12 +3,12 @@ import { Construct } from 'constructs';
 import { growByThemselves, growDataClaims } from './growing-claims';
 import { markStart } from './mark-start';
 import { setProbeTimeouts } from './probe-timeouts';
-import { isOn } from '../../defaults/features';
 import {
   CONSTRUCT_ANNOTATION,
   DEFAULTS_ANNOTATION,
   ENGINE_ANNOTATION,
   QUORUM_ANNOTATION,
+  PRESENT_DEFAULTS,
 } from '../../manifest/annotations';
 import * as kplus from '../kplus';
 import { policyFor } from '../model/contract/database-engine';
@@ -18,7 +18,7 @@ import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { DatabasePods } from '../pods/database-pods';
 import { editRendered } from '../render/phases';
 import { requirePod } from '../render/workloads';
-import { isBuiltIn } from '../toolkit/base/built-in-engine';
+import { isBuiltIn, asBuiltIn } from '../toolkit/base/built-in-engine';
 import { expandUserVariables } from '../toolkit/server/user-variables';
 import { RELOAD_ANNOTATION, renameCertificates } from '../toolkit/tls/certificates';
 import { checkCertificates, hasCheckedCertificates } from '../toolkit/tls/checked-certificates';
@@ -41,8 +41,7 @@ const DRAIN_GOES_FIRST = Duration.seconds(10);
 export function createServerWorkload(scope: Construct, name: string, props: StatefulDatabaseProps): StatefulWorkload {
   const { engine } = props;
   // Also for one server, so that more replicas do not restart it.
-  const prefersZones =
-    props.zones !== undefined || (isOn(props, 'zoneSpread') && props.antiAffinity !== AntiAffinity.NONE);
+  const prefersZones = props.zones !== undefined || props.antiAffinity !== AntiAffinity.NONE;
   const workload = new StatefulWorkload(scope, 'Workload', {
     name,
     replicas: props.replicas,
@@ -58,7 +57,7 @@ export function createServerWorkload(scope: Construct, name: string, props: Stat
     disruptionBudget: props.disruptionBudget,
     antiAffinity: props.antiAffinity ?? engine.antiAffinity,
     topologySpreadConstraints: props.topologySpreadConstraints ?? (prefersZones ? OVER_ZONES : undefined),
-    minReady: props.guards?.order && isOn(props, 'drainGoesFirst') ? DRAIN_GOES_FIRST : undefined,
+    minReady: props.guards?.order ? DRAIN_GOES_FIRST : undefined,
     priorityClassName: props.priorityClassName,
     imagePullSecretNames: props.imagePullSecretNames,
     serviceAccount: props.serviceAccount,
@@ -70,9 +69,9 @@ export function createServerWorkload(scope: Construct, name: string, props: Stat
   });
   workload._dataClaimName = props.claimName;
   workload.metadata.addAnnotation(ENGINE_ANNOTATION, engine.applicationName);
-  if (isOn(props, 'defaultsAnnotation')) workload.metadata.addAnnotation(DEFAULTS_ANNOTATION, props.defaults!);
-  if (isOn(props, 'constructAnnotation')) workload.metadata.addAnnotation(CONSTRUCT_ANNOTATION, scope.node.path);
-  if (engine._isBuiltIn && props.image === undefined) markStart(workload, props);
+  workload.metadata.addAnnotation(DEFAULTS_ANNOTATION, PRESENT_DEFAULTS);
+  workload.metadata.addAnnotation(CONSTRUCT_ANNOTATION, scope.node.path);
+  if (isBuiltIn(engine) && props.image === undefined) markStart(workload, props);
   if (engine.needsMajority) workload.metadata.addAnnotation(QUORUM_ANNOTATION, 'majority');
   return workload;
 }
@@ -100,7 +99,7 @@ export function addEngine(
 
 /** Applies the settings that concern every container, so call it after the last one is added. */
 export function finishServerPods({ engine, workload, props }: Servers, pods: DatabasePods): void {
-  if (engine._isBuiltIn) expandUserVariables(workload);
+  if (isBuiltIn(engine)) expandUserVariables(workload);
   setProbeTimeouts(workload, props);
   if (hasCheckedCertificates(props)) {
     const set = ApiObject.of(workload);
@@ -108,5 +107,5 @@ export function finishServerPods({ engine, workload, props }: Servers, pods: Dat
     editRendered(set, 'complete', (json) => checkCertificates(requirePod(set, json), names));
   }
   pods.addServers();
-  if (isBuiltIn(engine)) engine.finishPods?.(workload);
+  asBuiltIn(engine)?.finishPods?.(workload);
 }

@@ -7,11 +7,9 @@ import { serveOutside, serviceOfEngine } from './client-services';
 import { DatabaseState } from './database-state';
 import { dns1035Label } from '../../admission/names';
 import { LogicalDatabase } from '../accounts/logical-database';
-import * as kplus from '../kplus';
 import { LogicalDatabaseOptions } from '../model/options/accounts-options';
 import { CertificateOptions, DashboardOptions, PrometheusOptions } from '../model/options/add-on-options';
 import { PoolerOptions } from '../model/options/pooler-options';
-import { remindOfDefaults, requireDefaults } from '../model/options/defaults';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { createDashboard, createPrometheusRule, createServiceMonitor, metricsLabels } from '../monitoring/monitoring';
 import { requireName } from '../validation/require';
@@ -46,8 +44,6 @@ export class StatefulDatabase extends Construct {
     super(scope, id);
     rememberCreation(this, new.target);
     limitSizes(this);
-    requireDefaults(this, props.defaults);
-    remindOfDefaults(this, props.defaults);
     this.statefulDatabaseState = new DatabaseState(this, id, props, this.certificateNames);
     this.credentialsSecretName = this.statefulDatabaseState.parts.accounts.credentials?.secretName;
     // A copy such as `{ ...database }` has only own properties.
@@ -204,19 +200,6 @@ export class StatefulDatabase extends Construct {
     if (!this.certificateNames.includes(name) && !name.endsWith('-metrics')) this.certificateNames.push(name);
     serveOutside(servers, options);
     return namedService(this, `NamedService-${name}`, name, this.workload, like, { ...options, labels });
-  }
-
-  /**
-   * The environment variables for an application in the same namespace that uses a database which the engine declares:
-   * address, name, user, and the password from its Secret. If the application reads the usual variables, write
-   * `envVariables: database.clientEnvironment('shop')`. With `clients`, the NetworkPolicy lets such pods in.
-   *
-   * @param name the name of the database
-   * @throws if the engine declares no such database
-   * @deprecated Write `database(name).connect(workload)`, which adds the Deployment `<name>-accounts`.
-   */
-  public clientEnvironment(name: string): { [name: string]: kplus.EnvValue } {
-    return this.statefulDatabaseState.use().connections.environment(name);
   }
 
   /**

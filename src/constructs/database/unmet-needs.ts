@@ -1,4 +1,5 @@
 /** Warns of options that work only together with another one. A patch or an image may bring that, so nothing is refused. */
+import { isBuiltIn } from '../toolkit/base/built-in-engine';
 import { Declarations } from '../accounts/declarations';
 import { Servers } from '../model/servers';
 import { warn } from '../validation/refuse';
@@ -8,7 +9,7 @@ export function warnOfUnmetNeeds(
   { scope, engine, request, workload }: Servers,
   { databases, roles }: Declarations,
 ): void {
-  if (!engine._isBuiltIn) return;
+  if (!isBuiltIn(engine)) return;
   // At synthesis, when the program has declared all.
   workload.node.addValidation({
     validate: () => {
@@ -18,7 +19,7 @@ export function warnOfUnmetNeeds(
       const attributes = roles.flatMap(({ _attributes }) => [..._attributes]);
       const needs = [
         ...otherVersion(engine.image, request.image),
-        ...engine._unmetNeeds(request, { extensions, locales, publications, attributes }),
+        ...(engine.unmetNeeds?.(request, { extensions, locales, publications, attributes }) ?? []),
       ];
       for (const need of needs) warn(scope, ...need);
       return [];

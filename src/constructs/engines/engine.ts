@@ -10,10 +10,9 @@ import { MariadbOptions } from './mysql/mariadb-options';
 import { Mysql, MysqlOptions } from './mysql/mysql';
 import { Nats, NatsOptions } from './nats/nats';
 import { Patroni } from './postgresql/failover/patroni';
-import { FixedPrimaryPostgresql } from './postgresql/fixed-primary/fixed-primary';
 import { PostgresqlOptions } from './postgresql/options';
 import { StandalonePostgresql } from './postgresql/standalone/standalone';
-import { UpgradingPatroni, UpgradingPostgresql } from './postgresql/upgrade/upgrade';
+import { UpgradingPatroni } from './postgresql/upgrade/upgrade';
 import { Rabbitmq, RabbitmqOptions } from './rabbitmq/rabbitmq';
 import { ELASTICSEARCH } from './search/elasticsearch';
 import { OPENSEARCH } from './search/opensearch';
@@ -26,8 +25,8 @@ import { madeBy } from '../validation/factory-call';
 /** The database engines that come with this library, and `custom` for any other server. */
 export class Engine {
   /**
-   * PostgreSQL with streaming replication: one server is the primary, and the others are standbys. With `failover`,
-   * which is the default, a standby replaces a lost primary.
+   * PostgreSQL with streaming replication: one server is the primary, and the others are standbys. A standby replaces
+   * a lost primary, unless the server is `standalone`.
    *
    * `addDatabase` gives an application a database and a role of its own. The Service `<name>-read-write` leads to the
    * primary, and `<name>-read-only` to any ready server, whose data may be stale.
@@ -39,9 +38,7 @@ export class Engine {
    * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/reference/engines/postgresql.md
    */
   public static postgresql(options: PostgresqlOptions): DatabaseEngine {
-    const engine = createPostgresql(options);
-    if (!options.failover && !options.standalone) engine._withFailover = createPostgresql({ ...options, failover: {} });
-    return madeBy('postgresql', options, engine);
+    return madeBy('postgresql', options, createPostgresql(options));
   }
 
   /**
@@ -323,7 +320,6 @@ export class Engine {
 }
 
 function createPostgresql(options: PostgresqlOptions): DatabaseEngine {
-  if (options.upgradeFrom) return options.failover ? new UpgradingPatroni(options) : new UpgradingPostgresql(options);
-  if (options.standalone) return new StandalonePostgresql(options);
-  return options.failover ? new Patroni(options) : new FixedPrimaryPostgresql(options);
+  if (options.upgradeFrom) return new UpgradingPatroni(options);
+  return options.standalone ? new StandalonePostgresql(options) : new Patroni(options);
 }

@@ -1,5 +1,3 @@
-#!/bin/sh
-# Name: shared/await-port.sh
 # Waits until this pod can reach the servers. They may be restarting, and some network plug-ins apply a NetworkPolicy
 # to a new pod only after some seconds. Each retry of a Job is a new pod, so retries would not help against that.
 #

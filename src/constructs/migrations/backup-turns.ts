@@ -1,7 +1,6 @@
 /** A dump locks its tables. A migration would wait for it, and the application behind the migration. */
 import { ApiObject } from 'cdk8s';
 import { Migrations } from './migrations';
-import { isOn } from '../../defaults/features';
 import { taskLabels } from '../model/names';
 import { Servers } from '../model/servers';
 import { editRendered } from '../render/phases';
@@ -30,11 +29,11 @@ export function yieldToMigrationsOf(servers: Servers, user: string): void {
 }
 
 /**
- * The label selector of the pods for which a migration waits. It has to list them, which earlier defaults do not allow,
- * and which another namespace should not be able to do.
+ * The label selector of the pods for which a migration waits. It has to list them, which another namespace should not
+ * be able to do.
  */
 export function awaitedBackups({ servers, isElsewhere }: Migrations): string | undefined {
-  if (isElsewhere || !hasLockingBackup(servers) || !isOn(servers.props, 'migrationAwaitsBackup')) return undefined;
+  if (isElsewhere || !hasLockingBackup(servers)) return undefined;
   const labels = Object.entries(taskLabels(servers.workload, BACKUP));
   return labels.map((label) => label.join('=')).join(',');
 }

@@ -1,9 +1,7 @@
 /** The part of a migration's pod that comes from its options and from the application. */
 import { ApiObject } from 'cdk8s';
 import { MigrationRequest } from './require-migration';
-import { isOn } from '../../defaults/features';
 import * as kplus from '../kplus';
-import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { RESTRICTED } from '../workload/container-parts';
 import { renderedWithoutEdits } from '../render/phases';
 import { Container, Pod, podSelectorOf, requirePod } from '../render/workloads';
@@ -25,13 +23,11 @@ export function ownPod(
   image: string,
   { command, args, envVariables, resources }: MigrationRequest,
   application: ApiObject | undefined,
-  props: StatefulDatabaseProps,
 ): MigrationPod {
   const containers = application ? requirePod(application).spec.containers : [];
   const model = containers.find((each) => each.image === image) ?? containers.at(0);
   if (application && model?.image !== image) warnOfOtherTag(application, containers, image);
-  const followsServers = !application && isOn(props, 'podsFollowServers');
-  const securityContext = followsServers ? { ...RESTRICTED, runAsNonRoot: undefined } : model?.securityContext;
+  const securityContext = application ? model?.securityContext : { ...RESTRICTED, runAsNonRoot: undefined };
   const container = {
     ...renderContainer({ name: MIGRATE, image, command, args, envVariables, resources }),
     imagePullPolicy: model?.imagePullPolicy,

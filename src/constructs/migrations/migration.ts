@@ -4,7 +4,6 @@ import { derivedPod, MIGRATE, MigrationPod, ownPod, sourceContainer } from './mi
 import { MIGRATION_ROLE, Migrations } from './migrations';
 import { MigrationRequest, requireMigration } from './require-migration';
 import { SqlFiles } from './sql-files';
-import { isOn } from '../../defaults/features';
 import { MIGRATED_VARIABLE, MIGRATION_ANNOTATION, SQL_MIGRATION_KEY } from '../../manifest/annotations';
 import { ConnectOptions } from '../model/options/connect-options';
 import { curlContainer } from '../pods/supporting-pod';
@@ -24,8 +23,6 @@ export class Migration {
   public readonly isDerived: boolean;
   private readonly after: readonly ApiObject[];
   private readonly sql?: SqlFiles;
-  /** The gate needs further rights, so programs of 1.2 do not get it. */
-  private readonly hasGate: boolean;
   /** The application may have a volume `token` itself. */
   private readonly tokenVolume: string;
 
@@ -43,7 +40,6 @@ export class Migration {
     this.workloads = [...before, ...this.after];
     this.sql = options.sql && new SqlFiles(migrations, options.sql);
     this.isDerived = options.image === undefined && !this.sql;
-    this.hasGate = options.image === undefined || this.after.length > 0 || isOn(props, 'migrationGate');
     this.tokenVolume = this.isDerived ? 'migration-token' : TOKEN_VOLUME.name;
 
     const job = this.createJob();
@@ -58,7 +54,6 @@ export class Migration {
 
     for (const workload of before) editRendered(workload, 'connect', (json) => this.holdBack(workload, json));
     for (const workload of this.after) editRendered(workload, 'connect', (json) => this.markRelease(json));
-    if (!this.hasGate) return;
     allowGate(migrations, this.after);
     migrations.currentJobs.push(job);
     editRendered(job, 'finish', (json) => this.requireTurn(json));
@@ -111,10 +106,10 @@ export class Migration {
   }
 
   private userPod(): MigrationPod {
-    const { options, workloads, migrations } = this;
+    const { options, workloads } = this;
     if (this.sql) return this.sql.pod();
     if (options.image === undefined) return derivedPod(options, workloads[0]);
-    return ownPod(options.image, options, workloads.at(0), migrations.servers.props);
+    return ownPod(options.image, options, workloads.at(0));
   }
 
   private podSpec(): object {
@@ -142,8 +137,6 @@ export class Migration {
 
   private waitContainer(address: string): Container {
     const { migrations } = this;
-    if (!this.hasGate)
-      return curlContainer(migrations.servers, 'wait', script('shared/await-port.sh'), { ADDRESS: address });
     return this.withToken(gateContainer(migrations, this.after, { ADDRESS: address, ...this.markVariables() }));
   }
 

@@ -1,6 +1,5 @@
 import { ApiObject, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
-import { isOn } from '../../defaults/features';
 import { accountsName, slugOf, taskLabels } from '../model/names';
 import { Servers } from '../model/servers';
 import { labelFrom } from '../render/names';
@@ -62,7 +61,7 @@ export class Migrations extends Construct {
     this.allow({ resources: ['configmaps'], resourceNames: [name], verbs: ['create', 'patch'] });
     this.prerequisites = addRights(this, this.metadata, () => [...this.rights.values()]);
     if (isElsewhere) this.prerequisites.push(this.addJobsConfigMap());
-    if (isElsewhere && isOn(props, 'scriptsConfigMap')) this.scripts = new ScriptsConfigMap(this, this.metadata);
+    if (isElsewhere) this.scripts = new ScriptsConfigMap(this, this.metadata);
   }
 
   public allow(right: Right): void {

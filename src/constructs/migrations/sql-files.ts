@@ -6,11 +6,10 @@ import { SqlRequest } from './require-migration';
 import { requireSqlFile, SqlFile, warnOfContent, warnOfFolder, WRITE_FILES } from './sql/checks';
 import { inRunOrder, prismaDirectory, recordedName } from './sql/names';
 import { plainText, prepareSql } from './sql/prepare';
-import { RetriedSql, withRetries } from './sql/retries';
+import { withRetries } from './sql/retries';
 import { warnOfRollbacks } from './sql/rollbacks';
 import { asksForNoTransaction, markersOf, toolsOf, upSections } from './sql/sections';
 import { selectFiles } from './sql/selection';
-import { isOn } from '../../defaults/features';
 import { SQL_INDEX } from '../../manifest/sql-files';
 import { curlContainer } from '../pods/supporting-pod';
 import { hashOfText, shortHash } from '../render/names';
@@ -42,10 +41,9 @@ export class SqlFiles {
     const inParts = files.flatMap(({ name, commitsInParts }) => (commitsInParts ? `${name}\n` : [])).join('');
     const data: Entries = { [SQL_INDEX]: index };
     let binaryData: Entries | undefined;
-    const retries = isOn(migrations.servers.props, 'lockTimeout');
     for (const file of files) {
       const { name } = file;
-      const { sql, commits }: RetriedSql = retries ? withRetries(file, request.runner.dialect) : file;
+      const { sql, commits } = withRetries(file, request.runner.dialect);
       if (commits !== undefined) data[`.commits.${name}`] = commits;
       if (NEEDS_BASE64.test(sql)) (binaryData ??= {})[name] = Buffer.from(sql).toString('base64');
       else data[name] = sql;

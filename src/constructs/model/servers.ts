@@ -23,8 +23,7 @@ export interface OwnedDatabase {
 export interface Servers {
   /** The StatefulDatabase. */
   readonly scope: Construct;
-  /** Without the deprecated ones, which compat/ has adapted. */
-  readonly props: Omit<StatefulDatabaseProps, 'backup' | 'restore' | 'credentialsSecretName' | 'credentialsSecretKeys'>;
+  readonly props: StatefulDatabaseProps;
   readonly backups?: { readonly method: 'dumps' | 'continuous' };
   readonly accounts: {
     readonly isDeployed: boolean;

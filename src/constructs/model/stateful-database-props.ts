@@ -5,7 +5,6 @@ import { Backups } from './options/backups';
 import { Claim } from './options/claim';
 import { Credentials } from './options/credentials';
 import { Defaults } from './options/defaults';
-import { BackupOptions, RestoreOptions } from './options/deprecated-backups';
 import { InitialData } from './options/initial-data';
 import { Zones } from './options/zones';
 import * as kplus from '../kplus';
@@ -36,12 +35,9 @@ export interface StatefulDatabaseProps {
   readonly storage: Size;
 
   /**
-   * The version of the defaults. Write `Defaults.V1_7` for a new database: it generates the passwords, admits only
-   * connected workloads, and gives PostgreSQL failover. For a database that runs, `plan` lists what a change does. The
-   * comments of the other properties describe `Defaults.V1_7`; docs/how-to/earlier-defaults.md lists what differs
-   * before it.
+   * It selects nothing, so leave it out.
    *
-   * @default - `Defaults.V1_2`, with a warning at synthesis
+   * @default - the same manifests
    */
   readonly defaults?: Defaults;
 
@@ -121,37 +117,17 @@ export interface StatefulDatabaseProps {
    * The passwords of the servers themselves, such as the administrator's password. With `Credentials.generated()`, the
    * first apply needs no Secret. The documentation of the engine lists the keys that any other Secret must have.
    *
-   * @default - the Secret of `credentialsSecretName`. Without either property, an engine that needs passwords gets
-   * `Credentials.generated()`
+   * @default - `Credentials.generated()` for an engine that needs passwords
    */
   readonly credentials?: Credentials;
 
   /**
    * The image and the nodes of the Deployment `<name>-accounts`, which needs to reach the API server. Generated
-   * passwords, `addDatabase`, `database` and `addPooler` add it. With PostgreSQL, MySQL, MariaDB, MongoDB, Valkey and
-   * Redis, `accounts: {}` adds it for the engine's option `databases`, too: a new entry then restarts no server, and
-   * each role gets a Secret `<name>-login-<role>`.
+   * passwords, `addDatabase`, `database` and `addPooler` add it.
    *
-   * @default - the Deployment exists only where it is needed
+   * @default - the image of curl, on the nodes of the servers
    */
   readonly accounts?: AccountsOptions;
-
-  /**
-   * The name of an existing Secret with the passwords: the same as `credentials: Credentials.fromSecretName(name)`.
-   *
-   * @default - see `credentials`
-   * @deprecated Write `credentials: Credentials.fromSecretName(name)`, which gives the same manifests.
-   */
-  readonly credentialsSecretName?: string;
-
-  /**
-   * The keys of the Secret `credentialsSecretName`, if they are not those that the engine expects:
-   * `{ password: 'postgres-password' }`.
-   *
-   * @default - the keys of the engine
-   * @deprecated Write `credentials: Credentials.fromSecretName(name, keys)`, which gives the same manifests.
-   */
-  readonly credentialsSecretKeys?: { [key: string]: string };
 
   /**
    * The name of an existing Secret with the certificate of the servers, in the namespace of the chart: `tls.crt`,
@@ -201,23 +177,6 @@ export interface StatefulDatabaseProps {
   readonly initialData?: InitialData;
 
   /**
-   * The schedule and destination of backups, which the CronJob `<name>-backup` makes.
-   *
-   * @default - no backups: the data is lost if its volume is lost, or if somebody deletes it by mistake
-   * @deprecated Write `backups: Backups.toBucket(bucket)`, or `Backups.toClaim(claim)`, which gives the same CronJob,
-   * with a default `timeout` of 23 hours.
-   */
-  readonly backup?: BackupOptions;
-
-  /**
-   * The backup that a new database starts with. A Job restores it, unless the database has data already.
-   *
-   * @default - the database starts empty
-   * @deprecated Write `initialData: InitialData.fromBackups(bucket)`, or `InitialData.fromBackupsInClaim(claim)`.
-   */
-  readonly restore?: RestoreOptions;
-
-  /**
    * Whether the servers create an empty database when all volumes are lost, as a cache should. If not, the Job
    * `<name>-record-*` notes in a ConfigMap that the database exists, and empty servers accept no connections until it
    * is restored. Even with `true`, PostgreSQL with failover waits until you delete Patroni's ConfigMaps.
@@ -231,9 +190,8 @@ export interface StatefulDatabaseProps {
   /**
    * The clients that may connect: pods, namespaces or addresses. A NetworkPolicy admits them to the client ports, the
    * servers to all ports, and `metricsClients` to the metrics port. Needs a network plug-in that enforces
-   * NetworkPolicies. Workloads that you `connect`, or that use `clientEnvironment`, are clients, too, so an empty list
-   * is often enough. For a workload that is not from cdk8s-plus, write `Peer.of(deployment)`, and for a whole chart
-   * `Peer.allOf(chart)`.
+   * NetworkPolicies. Workloads that you `connect` are clients, too. For a workload that is not from cdk8s-plus, write
+   * `Peer.of(deployment)`, and for a whole chart `Peer.allOf(chart)`.
    *
    * @default - `[]`: only the workloads that you pass to `connect` may connect
    * @see https://kubernetes.io/docs/concepts/services-networking/network-policies/
@@ -241,8 +199,8 @@ export interface StatefulDatabaseProps {
   readonly clients?: kplus.INetworkPolicyPeer[];
 
   /**
-   * Whether a NetworkPolicy of the namespace denies all ingress and egress. The database then has `clients: []` by
-   * default, and adds policies that let its own pods, and the workloads that you `connect`, reach the servers and DNS.
+   * Whether a NetworkPolicy of the namespace denies all ingress and egress. The database then adds policies that let
+   * its own pods, and the workloads that you `connect`, reach the servers and DNS.
    * Its pods that need the API server, an object store or the source of an import may use those ports.
    *
    * Do not set it where egress is open: the connected workloads could then reach nothing else.

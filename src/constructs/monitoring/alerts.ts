@@ -10,7 +10,6 @@ import { objectsIn } from '../render/workloads';
 const TASK_ALERTS: { readonly [role: string]: Omit<Alert, 'expr'> | undefined } = {
   backup: { alert: 'DatabaseBackupMissing', for: '2h', summary: 'the last backup has not succeeded' },
   verify: { alert: 'DatabaseBackupNotVerified', for: '4h', summary: 'the last test of a backup has not succeeded' },
-  archive: { alert: 'DatabaseArchiveNotUploaded', for: '30m', summary: 'the archive does not reach the object store' },
   repair: { alert: 'DatabaseRepairMissing', for: '24h', summary: 'the last repair has not succeeded' },
 };
 

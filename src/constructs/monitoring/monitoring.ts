@@ -2,7 +2,6 @@
 import { ApiObject, Lazy } from 'cdk8s';
 import { alertRules } from './alerts';
 import { dashboard, dashboardName } from './dashboard';
-import { isOn } from '../../defaults/features';
 import { DashboardOptions, PrometheusOptions } from '../model/options/add-on-options';
 import { metadataOf, Servers } from '../model/servers';
 import { plainObject } from '../render/plain-object';
@@ -14,8 +13,8 @@ const MONITORING = 'monitoring.coreos.com/v1';
 const METRICS_LABEL = 'cdk8s-stateful/metrics-of';
 
 /** The labels by which the ServiceMonitor selects the Service of the metrics. */
-export function metricsLabels({ props, workload }: Servers): { [key: string]: string } | undefined {
-  return isOn(props, 'metricsLabel') ? { [METRICS_LABEL]: workload.name } : undefined;
+export function metricsLabels({ workload }: Servers): { [key: string]: string } {
+  return { [METRICS_LABEL]: workload.name };
 }
 
 /** @param current gives the servers, which a later call may create anew */

@@ -29,13 +29,7 @@ export const SECTIONS: readonly Section[] = [
   },
   {
     anchor: 'backups-fail',
-    alerts: [
-      'DatabaseBackupMissing',
-      'DatabaseBackupNotVerified',
-      'DatabaseArchiveFails',
-      'DatabaseArchiveNotUploaded',
-      'DatabaseNotRestorable',
-    ],
+    alerts: ['DatabaseBackupMissing', 'DatabaseBackupNotVerified', 'DatabaseArchiveFails', 'DatabaseNotRestorable'],
     effect: 'The latest data may not be restorable',
   },
   { anchor: 'a-standby-lags', alerts: ['DatabaseCopiesBehind'], effect: 'The latest writes have fewer copies' },

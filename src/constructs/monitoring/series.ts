@@ -23,7 +23,7 @@ function serverSeries(servers: Monitored): Series {
   return (name, matchers) => name + selector(servers, matchers ? `${pods}, ${matchers}` : pods);
 }
 
-/** Has a sample for each PVC of the servers, including the archive. */
+/** Has a sample for each PVC of the servers. */
 export const serverClaims = (servers: Monitored): string =>
   serverSeries(servers)('kube_pod_spec_volumes_persistentvolumeclaims_info');
 

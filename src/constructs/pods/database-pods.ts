@@ -1,11 +1,11 @@
 import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
+import { isBuiltIn } from '../toolkit/base/built-in-engine';
 import { ignoreDisruptions, protectFromAutoscalers } from './disruptions';
 import { EgressPolicies } from './egress-policies';
 import { askForNativeSidecars, joinMesh } from './meshes';
 import { completeResources } from './resources';
 import { pullSecretNames } from './supporting-pod';
-import { isOn } from '../../defaults/features';
 import { Pods, SupportingPod } from '../model/pods';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { editRendered } from '../render/phases';
@@ -37,22 +37,16 @@ export class DatabasePods implements Pods {
     const { workload, props } = this;
     const set = ApiObject.of(workload);
     const names = containersOfConstruct(workload).map(({ name }) => name);
-    if (props.engine._isBuiltIn) reportLastLines(set, names);
-    if (!isOn(props, 'podsFollowServers')) return;
+    if (isBuiltIn(props.engine)) reportLastLines(set, names);
     editRendered(set, 'complete', (json) => {
       const pod = requirePod(set, json);
       const own = containersOf(pod).filter(({ name }) => names.includes(name));
       for (const container of own) completeResources(container, pod, 'helper');
-      if (isOn(props, 'nativeSidecars')) askForNativeSidecars(pod, props.kubernetes);
+      askForNativeSidecars(pod, props.kubernetes);
     });
-    if (props.engine._isBuiltIn && isOn(props, 'scriptsConfigMap')) this.sharedScripts().add(set);
+    if (isBuiltIn(props.engine)) this.sharedScripts().add(set);
     const files = workload.node.findAll().filter(ApiObject.isApiObject);
-    for (const configMap of files.filter(({ kind }) => kind === 'ConfigMap')) this.addFiles(configMap);
-  }
-
-  /** @param configMap one that may have scripts beside other files */
-  public addFiles(configMap: ApiObject): void {
-    if (isOn(this.props, 'scriptsConfigMap')) showScriptsLast(configMap);
+    for (const configMap of files.filter(({ kind }) => kind === 'ConfigMap')) showScriptsLast(configMap);
   }
 
   /** @param object a Deployment, Job or CronJob */
@@ -61,10 +55,7 @@ export class DatabasePods implements Pods {
     if (!differ(this.workload.metadata.namespace, object.metadata.namespace)) {
       this.egress?.allowOwnPods(role, destination);
     }
-    // A changed Job runs again.
-    const mayChange = props.engine._isBuiltIn && object.kind !== 'Job';
-    if (mayChange || isOn(props, 'jobLogsInStatus')) reportLastLines(object);
-    if (!isOn(props, 'podsFollowServers')) return;
+    reportLastLines(object);
     const work = object.kind === 'Deployment' ? 'helper' : 'job';
     editRendered(object, 'complete', (json) => {
       const pod = requirePod(object, json);
@@ -75,14 +66,13 @@ export class DatabasePods implements Pods {
       addPullSecrets(pod, servers, props);
       for (const container of containersOf(pod)) completeResources(container, servers, isIdle ? 'helper' : work);
       joinMesh(pod, servers);
-      if (isOn(props, 'nativeSidecars')) askForNativeSidecars(pod, props.kubernetes);
-      if (!isOn(props, 'protectedJobs')) return;
+      askForNativeSidecars(pod, props.kubernetes);
       pod.metadata = { ...pod.metadata, labels: { ...props.labels, ...pod.metadata?.labels } };
       if (work !== 'job' || isIdle) return;
       if (!props.evictableJobs) protectFromAutoscalers(pod);
       ignoreDisruptions(json, pod);
     });
-    if (isOn(props, 'scriptsConfigMap')) (scripts ?? this.sharedScripts()).add(object);
+    (scripts ?? this.sharedScripts()).add(object);
   }
 
   private sharedScripts(): ScriptsConfigMap {

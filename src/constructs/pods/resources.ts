@@ -1,5 +1,4 @@
 import { Size } from 'cdk8s';
-import { isOn } from '../../defaults/features';
 import { quantityOf } from '../../manifest/quantity';
 import { profileOf } from '../engines/profile-of';
 import * as kplus from '../kplus';
@@ -16,9 +15,8 @@ const HELPER_LIMITS = { cpu: '500m', memory: '256Mi' };
  * Without a request, a server gets almost no CPU on a busy node, and is the first to be killed. There is no default
  * limit, because any would kill or throttle some databases.
  */
-export function serverResources(props: StatefulDatabaseProps): kplus.ContainerResources | undefined {
+export function serverResources(props: StatefulDatabaseProps): kplus.ContainerResources {
   const { engine, resources } = props;
-  if (!isOn(props, 'serverRequests')) return resources;
   return {
     ...resources,
     cpu: resources?.cpu ?? { request: kplus.Cpu.millis(100) },

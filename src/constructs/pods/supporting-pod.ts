@@ -1,11 +1,10 @@
 import { ApiObject } from 'cdk8s';
-import { isOn } from '../../defaults/features';
+import { HELPERS } from '../../images/helpers';
 import * as kplus from '../kplus';
 import { TaskScheduling } from '../model/options/backups';
 import { Servers } from '../model/servers';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { Container } from '../render/workloads';
-import { curlImage } from '../toolkit/images/default-image';
 import { variable } from '../toolkit/logins/variables';
 import { NOBODY, RESTRICTED } from '../workload/container-parts';
 import { pullSecrets } from '../workload/pod-spec';
@@ -20,7 +19,7 @@ export function curlContainer(
   const { user = NOBODY } = props.securityContext ?? props.engine.securityContext;
   return {
     name,
-    image: props.accounts?.image ?? curlImage(props),
+    image: props.accounts?.image ?? HELPERS.curl.image,
     command: ['sh', '-c', text],
     env: Object.entries(variables).map(([each, value]) => variable(each, value)),
     resources: { requests: { cpu: '10m', memory: '32Mi' }, limits: { memory: '128Mi' } },
@@ -32,7 +31,7 @@ export function curlContainer(
 /** Whether the servers may not run as root and name no user, as on OpenShift. No other pod may name one then. */
 export function leavesUserToCluster(props: StatefulDatabaseProps): boolean {
   const { securityContext } = props;
-  if (securityContext === undefined || !isOn(props, 'platformChoosesIds')) return false;
+  if (securityContext === undefined) return false;
   return securityContext.user === undefined && securityContext.ensureNonRoot !== false;
 }
 

@@ -3,7 +3,6 @@ import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { renderedWithoutEdits } from './phases';
 import { mayHavePods } from './workloads';
-import * as kplus from '../kplus';
 
 /** A workload or custom resource as its author wrote it. */
 export interface RenderedWorkload {
@@ -14,7 +13,6 @@ export interface RenderedWorkload {
 interface Tree {
   readonly workloads: ApiObject[];
   readonly byName: Map<string, ApiObject[]>;
-  readonly byVariable: Map<kplus.EnvValue, ApiObject[]>;
 }
 
 const INDEXES = new WeakMap<IConstruct, AppIndex>();
@@ -28,9 +26,6 @@ export class AppIndex {
     if (!INDEXES.has(root)) INDEXES.set(root, new AppIndex(root));
     return INDEXES.get(root)!;
   }
-
-  /** The addresses that `clientEnvironment` has returned, for any database. */
-  public readonly addresses = new Set<string>();
 
   private validations = 0;
   private currentTree?: Tree;
@@ -67,11 +62,6 @@ export class AppIndex {
     return this.tree().byName.get(name) ?? [];
   }
 
-  /** The workloads of cdk8s-plus whose containers were given this very object. */
-  public holdersOf(variable: kplus.EnvValue): readonly ApiObject[] {
-    return this.tree().byVariable.get(variable) ?? [];
-  }
-
   /** The workloads and custom resources in which some field has exactly this value. */
   public workloadsWith(value: string): readonly RenderedWorkload[] {
     const tree = this.tree();
@@ -102,15 +92,11 @@ export class AppIndex {
 }
 
 function readTree(root: IConstruct): Tree {
-  const tree: Tree = { workloads: [], byName: new Map(), byVariable: new Map() };
+  const tree: Tree = { workloads: [], byName: new Map() };
   for (const construct of root.node.findAll()) {
     if (ApiObject.isApiObject(construct)) {
       append(tree.byName, construct.name, construct);
       if (mayHavePods(construct)) tree.workloads.push(construct);
-    } else if (construct instanceof kplus.AbstractPod) {
-      const containers = [...construct.initContainers, ...construct.containers];
-      const variables = containers.flatMap(({ env }) => Object.values(env.variables));
-      for (const variable of variables) append(tree.byVariable, variable, ApiObject.of(construct));
     }
   }
   return tree;

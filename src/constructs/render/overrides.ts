@@ -23,19 +23,6 @@ export function overrideToJson(object: ApiObject, toJson: () => object): () => a
   return render;
 }
 
-/** Keeps the later JSON patches from cdk8s, beginning with the one that `isFirst` finds. Returns their growing list. */
-export function collectPatches(object: ApiObject, isFirst: (patch: JsonPatch) => boolean): readonly JsonPatch[] {
-  const add = object.addJsonPatch.bind(object);
-  const patches: JsonPatch[] = [];
-  object.addJsonPatch = (...added) => {
-    for (const patch of added) {
-      if (patches.length > 0 || isFirst(patch)) patches.push(patch);
-      else add(patch);
-    }
-  };
-  return patches;
-}
-
 /** Returns the growing list of the JSON patches that are added from now on. */
 export function observePatches(object: ApiObject): readonly JsonPatch[] {
   const add = object.addJsonPatch.bind(object);

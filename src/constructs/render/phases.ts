@@ -3,9 +3,9 @@
  * at the containers that are added later, and generated classes drop the patched fields that they do not know.
  * The rendered form is also the only one that all releases of cdk8s-plus, ApiObjects and included files share.
  */
-import { ApiObject, JsonPatch } from 'cdk8s';
+import { ApiObject } from 'cdk8s';
 import type { IConstruct } from 'constructs';
-import { collectPatches, overrideToJson, patchesOf } from './overrides';
+import { overrideToJson, patchesOf } from './overrides';
 import { renderWithPatches, watchRemovals } from './patches';
 import { editAndResolve } from './resolvers';
 import { requireSize } from './size-limits';
@@ -13,7 +13,6 @@ import { requireSize } from './size-limits';
 /** The phases in their order. Within one, edits run in the order in which they were added. */
 const PHASES = [
   'expand', // Restores the user's `$(NAME)` in settings. It reads the variables as the patches have left them.
-  'repair', // Makes up for patches that were written for an earlier release.
   'complete', // Adds to the library's own objects: resources, nodes, labels, the login and the gate of a migration.
   'scripts', // Moves the scripts of commands to a ConfigMap.
   'name', // Ends the name of a Job with its checksum.
@@ -24,27 +23,12 @@ export type Phase = (typeof PHASES)[number];
 
 interface Rendering {
   /** Renders the object with its JSON patches. */
-  patched: () => any;
-  /** The lists of patches that `overridePatching` keeps from cdk8s. */
-  readonly collected: (readonly JsonPatch[])[];
+  readonly patched: () => any;
   readonly edits: { readonly phase: Phase; readonly edit: (json: any) => void }[];
   readonly observers: ((json: any) => void)[];
 }
 
 const RENDERINGS = new WeakMap<ApiObject, Rendering>();
-
-/** Lets `apply` apply the JSON patches that are added from now on, before all phases. See `collectPatches`. */
-export function overridePatching<T>(
-  object: ApiObject,
-  apply: (json: T, patches: readonly JsonPatch[]) => T,
-  isFirst: (patch: JsonPatch) => boolean = () => true,
-): void {
-  const rendering = renderingOf(object);
-  const { patched } = rendering;
-  const patches = collectPatches(object, isFirst);
-  rendering.collected.push(patches);
-  rendering.patched = () => apply(patched(), patches);
-}
 
 /** @param edit changes the rendered object in place */
 export function editRendered(object: ApiObject, phase: Phase, edit: (json: any) => void): void {
@@ -82,18 +66,11 @@ function limitSize(object: ApiObject): void {
 /** The object as its author wrote it. Edits may call this for any object, without a cycle. */
 export const renderedWithoutEdits = (object: ApiObject): any => RENDERINGS.get(object)?.patched() ?? object.toJson();
 
-/** All JSON patches of an object, in their order. */
-export const allPatchesOf = (object: ApiObject): JsonPatch[] => [
-  ...patchesOf(object),
-  ...renderingOf(object).collected.flat(),
-];
-
 function renderingOf(object: ApiObject): Rendering {
   if (!RENDERINGS.has(object)) {
     const toJson = overrideToJson(object, () => render(object));
     RENDERINGS.set(object, {
       patched: () => renderWithPatches(object, toJson),
-      collected: [],
       edits: [],
       observers: [],
     });
@@ -112,7 +89,7 @@ function render(object: ApiObject): object {
   const { patched, edits, observers } = renderingOf(object);
   // A copy, because the result may share values with the object's patches.
   const json = JSON.parse(JSON.stringify(patched()));
-  const operations = allPatchesOf(object).map((patch) => patch._toJson());
+  const operations = patchesOf(object).map((patch) => patch._toJson());
   const removed = operations.filter(({ op }) => op === 'remove').map(({ path }) => path);
   const checkRemovals = watchRemovals(object, json, removed);
   for (const { edit } of edits) {

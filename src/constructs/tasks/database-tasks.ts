@@ -2,12 +2,8 @@ import { ApiObject, Size } from 'cdk8s';
 import { bindClaim } from './bind-claim';
 import { claimScratch } from './scratch-claim';
 import { Task } from './task';
-import { isOn } from '../../defaults/features';
 import { BackupModel } from '../backup/backup-model';
 import { planBackups } from '../backup/backup-plans';
-import { keepVariablePatches } from '../compat/later-variables';
-import { keepCertificatesForPatches } from '../compat/patched-certificates';
-import { keepTransferVariables } from '../compat/transfer-variables';
 import * as kplus from '../kplus';
 import { DatabaseTask } from '../model/contract/request-and-tasks';
 import { TaskPlan, Transfer } from '../model/contract/task-plan';
@@ -38,7 +34,7 @@ export function createTasks(servers: Servers, model: BackupModel): TaskAccess[] 
   for (const plan of planTasks(servers, model)) {
     const { role, task, isOffline } = plan;
     const created = createTask(servers, plan);
-    if (role === 'backup' && claim && isOn(servers.props, 'boundBackupClaim')) bindClaim(servers, claim, created);
+    if (role === 'backup' && claim) bindClaim(servers, claim, created);
     if (task && !isOffline) clients.push({ role, ports: task.ports ?? [] });
   }
   return clients;
@@ -61,7 +57,7 @@ function planTasks(servers: Servers, { policy, restoreJob }: BackupModel): TaskP
 
 function createTask(servers: Servers, plan: TaskPlan): ApiObject {
   const { workload, props, request, pods } = servers;
-  const { engine, imagePullSecretNames, initialData, securityContext = engine.securityContext } = props;
+  const { engine, imagePullSecretNames, securityContext = engine.securityContext } = props;
   const { role, scheduling, schedule, timeout, retries } = plan;
   const transfer = plan.upload ?? plan.download;
   const pod = {
@@ -76,14 +72,9 @@ function createTask(servers: Servers, plan: TaskPlan): ApiObject {
     podLabels: transfer?.podLabels,
   };
   const task = new Task(workload, pod, schedule);
-  keepVariablePatches(task, props);
-  if (engine._isBuiltIn && request.tls) keepCertificatesForPatches(workload, task);
-  if (transfer) keepTransferVariables(task);
   if (plan.scratchStorage) claimScratch(servers, ApiObject.of(task), plan.scratchStorage);
   pods.add(ApiObject.of(task), { role, destination: destinationOf(plan, servers) });
-  // The databases of an import are known only when it is rendered.
-  const isCompletedLater = isOn(props, 'podsFollowServers') || (role === 'restore' && initialData !== undefined);
-  if (!schedule && isCompletedLater) nameJob(ApiObject.of(task), 'task');
+  if (!schedule) nameJob(ApiObject.of(task), 'task');
   return ApiObject.of(task);
 }
 
@@ -91,8 +82,7 @@ function destinationOf({ download, sourcePort, store, upload }: TaskPlan, { prop
   if (sourcePort !== undefined) return { ports: [sourcePort] };
   const transfer = upload ?? download ?? store;
   if (transfer === undefined) return undefined;
-  const hasSharedIdentity = props.serviceAccount !== undefined && isOn(props, 'sharedCloudIdentity');
-  const { hasIdentity = transfer.serviceAccount !== undefined || hasSharedIdentity, port = HTTPS } = transfer;
+  const { hasIdentity = (transfer.serviceAccount ?? props.serviceAccount) !== undefined, port = HTTPS } = transfer;
   return { ports: [...new Set([HTTPS, port])], hasIdentity };
 }
 

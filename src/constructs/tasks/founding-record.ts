@@ -1,6 +1,6 @@
 import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
-import { isOn } from '../../defaults/features';
+import { isBuiltIn, asBuiltIn } from '../toolkit/base/built-in-engine';
 import { FOUNDED_VARIABLE, START_EMPTY_ANNOTATION } from '../../manifest/annotations';
 import { isImport } from '../backup/backup-model';
 import * as kplus from '../kplus';
@@ -27,9 +27,9 @@ const FOLDER = '/etc/founding';
 export function isRecorded(scope: Construct, props: StatefulDatabaseProps, hasBackups: boolean): boolean {
   const { engine, mayStartEmpty } = props;
   if (mayStartEmpty === undefined) {
-    return engine._isBuiltIn && isOn(props, 'bootstrapMarker') && !isDisposable(props, hasBackups);
+    return isBuiltIn(engine) && !isDisposable(props, hasBackups);
   }
-  if (mayStartEmpty || engine._isBuiltIn) return !mayStartEmpty;
+  if (mayStartEmpty || isBuiltIn(engine)) return !mayStartEmpty;
   return refuse(
     scope,
     `mayStartEmpty is false, and the engine ${engine.applicationName} is not one of this library`,
@@ -43,12 +43,12 @@ function isDisposable(props: StatefulDatabaseProps, hasBackups: boolean): boolea
   if (claim?._isEphemeral) return true;
   if (hasBackups) return false;
   const { whenDeleted, whenScaled } = persistentVolumeClaimRetentionPolicy ?? {};
-  return engine._isCache || whenDeleted === ClaimRetention.DELETE || whenScaled === ClaimRetention.DELETE;
+  return asBuiltIn(engine)?.isCache || whenDeleted === ClaimRetention.DELETE || whenScaled === ClaimRetention.DELETE;
 }
 
 /** For a database without a record. Patroni's ConfigMaps outlive the volumes, and empty servers then wait for the data. */
 export function checkEmptyStart({ scope, profile, props }: Servers): void {
-  if (!profile.server.awaitsLostData || !isOn(props, 'failover')) return;
+  if (!profile.server.awaitsLostData) return;
   const instead = 'For a preview or a test, write replicas: 1, and standalone: true in the options of the engine';
   if (props.claim?._isEphemeral && props.replicas === 1) {
     const why = 'once its pod is replaced, it would wait for the lost data';

@@ -2,7 +2,7 @@
 import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 import { requireGuarantees } from './checks/argument-checks';
-import { guardWithSharedPolicies } from './guards';
+import { guardAnySet } from './guards';
 import { Guarantee } from './options/guarantee';
 import { Guards } from './options/guards';
 import { addGuarantees } from './stated-guarantees';
@@ -59,7 +59,7 @@ export class AnyStatefulSet {
     const set = statefulSetIn(construct, name);
     rememberCreation(set, AnyStatefulSet.require);
     addGuarantees(set.metadata, guarantees);
-    if (guards) guardWithSharedPolicies(set, guards);
+    if (guards) guardAnySet(set, guards);
   }
 
   private constructor() {}

@@ -15,16 +15,6 @@ export function literal(text: string): string {
   return text.replace(/\$(?=[$(])/g, '$$$$');
 }
 
-const LATER = new WeakSet<kplus.EnvValue>();
-
-/** Marks a variable that its container did not have in release 1.3.0: see compat/later-variables.ts. */
-export function addedLater(value: kplus.EnvValue): kplus.EnvValue {
-  LATER.add(value);
-  return value;
-}
-
-export const isAddedLater = (value: kplus.EnvValue | undefined): boolean => value !== undefined && LATER.has(value);
-
 /**
  * Databases need no privileges, so their containers meet the strictest Pod Security Standard, for namespaces that
  * enforce it: https://kubernetes.io/docs/concepts/security/pod-security-standards/#restricted

@@ -1,13 +1,15 @@
+import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
-import { addPolicies, sharePolicies } from './guards';
+import { editRendered } from '../render/phases';
+import { sharePolicies } from './guards';
 import { sharedObjects } from '../../manifest/guards/objects';
 
 /**
  * The four ValidatingAdmissionPolicies that enforce the `guards` of all StatefulSets in a cluster, with their bindings.
  * They need Kubernetes 1.30, and affect only the StatefulSets that ask for a guard.
  *
- * Add it once for each cluster, to the chart of the platform. The databases and workloads of the same app then write
- * only namespaced objects, whether they are created before or after it. In another app, write `installedPolicies`.
+ * Add it once for each cluster, to the chart of the platform. It serves the databases and workloads of the same app,
+ * whether they are created before or after it. In another app, write `installedPolicies`.
  *
  * Leave these objects in the cluster when you delete an application. Up to Kubernetes 1.37, the order guard is off after
  * a deletion of all its bindings, until the API server restarts.
@@ -15,7 +17,12 @@ import { sharedObjects } from '../../manifest/guards/objects';
 export class GuardPolicies extends Construct {
   constructor(scope: Construct, id: string) {
     super(scope, id);
-    addPolicies(this, 'Policy', sharedObjects());
+    for (const [index, written] of sharedObjects().entries()) {
+      // Resolvers and patches change an object in place, and all constructs share the specs of the policies.
+      const object = new ApiObject(this, `Policy-${index}`, JSON.parse(JSON.stringify(written)));
+      // A chart gives its namespace to cluster-scoped objects too.
+      editRendered(object, 'complete', ({ metadata }) => delete metadata.namespace);
+    }
     sharePolicies(this);
   }
 }

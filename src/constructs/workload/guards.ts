@@ -5,86 +5,46 @@ import { requireSince } from './checks/dropped-fields';
 import { Guards } from './options/guards';
 import { StatefulWorkloadProps } from './options/stateful-workload-props';
 import { GUARDS_SINCE, ORDER_GUARD_LABEL } from '../../manifest/guards/names';
-import {
-  claimPatternsOf,
-  GuardedSet,
-  GuardObject,
-  markerWaveOf,
-  orderGuardObjects,
-  protectionMarker,
-  protectionObjects,
-} from '../../manifest/guards/objects';
+import { claimPatternsOf, markerWaveOf, protectionMarker } from '../../manifest/guards/objects';
 import { meant } from '../../manifest/nearest';
 import * as kplus from '../kplus';
-import { editRendered, renderedWithoutEdits } from '../render/phases';
+import { renderedWithoutEdits } from '../render/phases';
 import { refuse, warn } from '../validation/refuse';
 
 const MARKER = 'DeletionProtection';
 
 /** The apps that have GuardPolicies. */
 const sharing = new WeakSet<IConstruct>();
-/** By app, the policies that its workloads have written for themselves. */
-const ownPolicies = new WeakMap<IConstruct, ApiObject[]>();
 
-/** From now on, no workload of this app has policies of its own. */
 export function sharePolicies({ node: { root } }: IConstruct): void {
   sharing.add(root);
-  for (const { node } of ownPolicies.get(root) ?? []) node.scope!.node.tryRemoveChild(node.id);
-  ownPolicies.delete(root);
 }
 
 export function addGuards(workload: kplus.Workload, props: StatefulWorkloadProps): void {
   requireOptions(workload, props.guards!);
-  const { order, deletionProtection, installedPolicies } = props.guards ?? {};
+  const { order, deletionProtection } = props.guards!;
   if (!order && !deletionProtection) return;
   const why = 'the guards are not available there, because the API server has no stable ValidatingAdmissionPolicy';
   requireSince(workload, props.kubernetes, GUARDS_SINCE, 'the property guards', why);
-  const set: GuardedSet = {
-    name: workload.name,
-    namespace: workload.metadata.namespace,
-    matchLabels: workload.matchLabels,
-  };
-  const writesPolicies = !installedPolicies && !sharing.has(workload.node.root);
-  if (order) {
-    requireOneAtATime(workload, props);
-    workload.metadata.addLabel(ORDER_GUARD_LABEL, 'true');
-    if (writesPolicies) addOwnPolicies(workload, 'OrderGuard', orderGuardObjects(set));
-  }
-  if (deletionProtection) {
-    requireRetention(workload, props);
-    addMarker(workload, ApiObject.of(workload));
-    if (writesPolicies) addOwnPolicies(workload, 'DeletionProtection', protectionObjects(set));
-  }
+  if (order) requireOneAtATime(workload, props);
+  if (deletionProtection) requireRetention(workload, props);
+  guard(workload, ApiObject.of(workload), props.guards!);
 }
 
 /** For the StatefulSet of another library. `prove` checks that its fields suit the guards. */
-export function guardWithSharedPolicies(set: ApiObject, guards: Guards): void {
+export function guardAnySet(set: ApiObject, guards: Guards): void {
   requireOptions(set, guards);
-  const { order, deletionProtection, installedPolicies } = guards;
+  guard(set, set, guards);
+}
+
+function guard(scope: Construct, set: ApiObject, { order, deletionProtection, installedPolicies }: Guards): void {
   if (order) set.metadata.addLabel(ORDER_GUARD_LABEL, 'true');
-  if (deletionProtection && set.node.tryFindChild(MARKER) === undefined) addMarker(set, set);
+  if (deletionProtection && scope.node.tryFindChild(MARKER) === undefined) addMarker(scope, set);
   if (installedPolicies || (!order && !deletionProtection)) return;
   const message =
     `the StatefulSet ${set.name} has guards, and the app has no GuardPolicies, so no guard would be in force.` +
     " Add new GuardPolicies(platformChart, 'guards'), or write installedPolicies: true";
-  set.node.addValidation({ validate: () => (sharing.has(set.node.root) ? [] : [message]) });
-}
-
-export const addPolicies = (scope: Construct, id: string, objects: readonly GuardObject[]): ApiObject[] =>
-  objects.map((written, index) => {
-    // Resolvers and patches change an object in place, and all constructs share the specs of the policies.
-    const object = new ApiObject(scope, `${id}-${index}`, JSON.parse(JSON.stringify(written)));
-    // A chart gives its namespace to cluster-scoped objects too.
-    editRendered(object, 'complete', ({ metadata }) => delete metadata.namespace);
-    return object;
-  });
-
-function addOwnPolicies(workload: kplus.Workload, id: string, objects: readonly GuardObject[]): void {
-  const { root } = workload.node;
-  const added = addPolicies(workload, id, objects);
-  ApiObject.of(workload).addDependency(...added);
-  if (!ownPolicies.has(root)) ownPolicies.set(root, []);
-  ownPolicies.get(root)!.push(...added);
+  scope.node.addValidation({ validate: () => (sharing.has(set.node.root) ? [] : [message]) });
 }
 
 const OPTIONS: readonly (keyof Guards)[] = ['order', 'deletionProtection', 'installedPolicies'];

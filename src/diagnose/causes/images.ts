@@ -12,13 +12,11 @@ import type { CauseRule, ExistingPod, Explained, Remedy } from './cause';
 import { architectureRemedy, fullDisk } from './node-faults';
 import { kubectl } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
-import { NEWEST_DEFAULTS } from '../../defaults/features';
 import { correctedReference, registryOf } from '../../images/reference';
 import { withdrawalOf } from '../../images/registries';
 import type { PodSpec } from '../../manifest/api/types';
 import { podSpec } from '../../manifest/workloads';
 import { isApplied } from '../live/objects';
-import { isOwnWorkload } from '../live/own-pods';
 import type { LiveContainer } from '../live/pod';
 import { findContainer, liveContainers, nodeNameOf } from '../live/pod';
 import { linear } from '../../manifest/linear';
@@ -118,7 +116,7 @@ const shortName: Explanation = (context, container) => {
   const full = `${HUB}/${image.includes('/') ? '' : 'library/'}${image}`;
   return {
     which: `${whose(container)} names no registry, and CRI-O on its node does not guess one`,
-    why: `if the image is from Docker Hub, its name has to begin with ${HUB}${isOwnWorkload(context.workload) ? `, as ${NEWEST_DEFAULTS} writes it` : ''}`,
+    why: `if the image is from Docker Hub, its name has to begin with ${HUB}`,
     remedy:
       image === ''
         ? manualRemedy('the name of the image with its registry, such as docker.io')

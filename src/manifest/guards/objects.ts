@@ -1,14 +1,6 @@
-/** The objects of the guards: for one StatefulSet, or once for all StatefulSets of a cluster that ask for them. */
+/** The objects of the guards: the policies of a cluster, and the marker of a StatefulSet. */
 import { PROTECTED_CLAIMS, PROTECTION_LABEL } from './names';
-import {
-  DELETIONS_POLICY,
-  GUARDED,
-  OF_ANY_SET,
-  PROTECTION_POLICY,
-  rule,
-  STATUS_POLICY,
-  WATCH_POLICY,
-} from './policies';
+import { DELETIONS_POLICY, GUARDED, OF_ANY_SET, PROTECTION_POLICY, STATUS_POLICY, WATCH_POLICY } from './policies';
 import type { StringMap } from '../api/types';
 import type { JsonObject } from '../json';
 import { annotationOf, objectName } from '../metadata';
@@ -24,13 +16,6 @@ const SHARED = 'cdk8s-stateful';
 
 export const isSharedPolicy = ({ kind, name }: { readonly kind: string; readonly name: string }): boolean =>
   [POLICY_KIND, BINDING_KIND].includes(kind) && name.startsWith(`${SHARED}.`);
-
-export interface GuardedSet {
-  readonly name: string;
-  /** Absent if the namespace is chosen when the manifests are applied. */
-  readonly namespace?: string;
-  readonly matchLabels: StringMap;
-}
 
 export interface GuardObject {
   readonly apiVersion: string;
@@ -48,8 +33,8 @@ const KEPT: StringMap = {
 };
 
 interface Binding {
-  readonly paramRef: JsonObject;
-  readonly matchResources?: JsonObject;
+  /** It selects the parameters of the policy. */
+  readonly selector: JsonObject;
   readonly isKept?: true;
   readonly onlyWarns?: true;
 }
@@ -67,63 +52,32 @@ export const markerWaveOf = (set: JsonObject): string =>
 /** A forced sync deletes and creates one wave at a time, so one binding for StatefulSets exists at each moment. */
 const WAVE_OF_WATCH = '-2';
 
-function policyAndBinding(set: GuardedSet | undefined, job: string, spec: JsonObject, binding: Binding): GuardObject[] {
+function policyAndBinding(job: string, spec: JsonObject, { selector, isKept, onlyWarns }: Binding): GuardObject[] {
   const apiVersion = 'admissionregistration.k8s.io/v1';
-  const name = [set?.namespace, set?.name ?? SHARED, job].filter(Boolean).join('.');
-  const wave = set ? undefined : { [WAVE]: job === WATCH_NAME ? WAVE_OF_WATCH : EARLY_WAVE };
-  const metadata = { name, ...((binding.isKept || wave) && { annotations: { ...(binding.isKept && KEPT), ...wave } }) };
-  const paramRef = { parameterNotFoundAction: 'Allow', ...binding.paramRef };
-  const { matchResources } = binding;
+  const name = `${SHARED}.${job}`;
+  const annotations = { ...(isKept && KEPT), [WAVE]: job === WATCH_NAME ? WAVE_OF_WATCH : EARLY_WAVE };
+  const metadata = { name, annotations };
+  const paramRef = { parameterNotFoundAction: 'Allow', selector };
+  const binding = { policyName: name, validationActions: [onlyWarns ? 'Warn' : 'Deny'], paramRef };
   return [
     { apiVersion, kind: POLICY_KIND, metadata, spec },
-    {
-      apiVersion,
-      kind: BINDING_KIND,
-      metadata,
-      spec: { policyName: name, validationActions: [binding.onlyWarns ? 'Warn' : 'Deny'], paramRef, matchResources },
-    },
+    { apiVersion, kind: BINDING_KIND, metadata, spec: binding },
   ];
 }
 
 /** The end of the name of WATCH_POLICY. If the policy of 1.6.0 lacks its parameter, the error has only that name. */
 export const WATCH_NAME = 'order-guard-watch';
 
-/** @param set absent for the policies of a whole cluster */
-export function orderGuardObjects(set?: GuardedSet): GuardObject[] {
-  const namespaceSelector =
-    set?.namespace === undefined ? undefined : { matchLabels: { [NAMESPACE_LABEL]: set.namespace } };
-  // Without a namespace, the StatefulSets of one name share these objects, and their pods can have different labels.
-  const pods = set?.namespace === undefined ? OF_ANY_SET : { matchLabels: set.matchLabels };
-  const updatesOf = (resource: string): JsonObject | undefined =>
-    set && { namespaceSelector, resourceRules: [{ ...rule('apps', 'UPDATE', resource), resourceNames: [set.name] }] };
-  return [
-    ...policyAndBinding(set, 'order-guard', DELETIONS_POLICY, {
-      paramRef: set ? { name: set.name } : { selector: GUARDED },
-      matchResources: set && { namespaceSelector, objectSelector: pods },
-    }),
-    ...policyAndBinding(set, 'order-guard-status', STATUS_POLICY, {
-      paramRef: { selector: pods },
-      matchResources: updatesOf('statefulsets/status'),
-    }),
-    ...policyAndBinding(set, WATCH_NAME, WATCH_POLICY, {
-      paramRef: set ? { name: set.name } : { selector: {} },
-      matchResources: updatesOf('statefulsets'),
-      isKept: true,
-      onlyWarns: true,
-    }),
-  ];
-}
-
-/** @param set absent for the policy of a whole cluster. The marker decides the namespace in both cases */
-export function protectionObjects(set?: GuardedSet): GuardObject[] {
-  const selector = set
-    ? { matchLabels: { [PROTECTION_LABEL]: set.name } }
-    : { matchExpressions: [{ key: PROTECTION_LABEL, operator: 'Exists' }] };
-  return policyAndBinding(set, 'deletion-protection', PROTECTION_POLICY, { paramRef: { selector }, isKept: true });
-}
-
 /** The four policies of a cluster, with their bindings. */
-export const sharedObjects = (): GuardObject[] => [...orderGuardObjects(), ...protectionObjects()];
+export const sharedObjects = (): GuardObject[] => [
+  ...policyAndBinding('order-guard', DELETIONS_POLICY, { selector: GUARDED }),
+  ...policyAndBinding('order-guard-status', STATUS_POLICY, { selector: OF_ANY_SET }),
+  ...policyAndBinding(WATCH_NAME, WATCH_POLICY, { selector: {}, isKept: true, onlyWarns: true }),
+  ...policyAndBinding('deletion-protection', PROTECTION_POLICY, {
+    selector: { matchExpressions: [{ key: PROTECTION_LABEL, operator: 'Exists' }] },
+    isKept: true,
+  }),
+];
 
 /** The PVCs of a StatefulSet, as its marker lists them. */
 export const claimPatternsOf = (set: JsonObject): string[] => [

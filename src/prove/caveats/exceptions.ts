@@ -1,4 +1,4 @@
-/** The events that break a tick on real servers, and that the model lacks. Users have these words in snapshots. */
+/** The events that break a tick on real servers, and that the model lacks. */
 import { type Caveat, caveatIf } from './caveat';
 import { ROLLOUT_SPARES } from './conditions/condition';
 import { LATE_STATUS, NO_ROOM, NO_STANDBY, STALE_CACHES } from './events';

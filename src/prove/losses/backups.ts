@@ -1,7 +1,6 @@
 /** The part of a database that is left when all of its servers' volumes are lost. */
 import type { Form } from './forms';
 import type { Outcome } from './table';
-import { NEWEST_DEFAULTS } from '../../defaults/features';
 import { typed } from '../../manifest/api/typed';
 import type { Sentence } from '../../manifest/diagnostic';
 import { allContainers } from '../../manifest/workloads';
@@ -78,7 +77,7 @@ export function afterTotalLoss(form: Form, backups: Backups | undefined, loss: T
   return {
     writes: 'lost since backup',
     why: because(`backups run at "${backups.schedule}"`),
-    better: loss.better ?? adviseNewerCopy(form, backups),
+    better: loss.better ?? adviseNewerCopy(form),
     acts: 'you',
     recovery: describeRestore(backups),
   };
@@ -89,9 +88,7 @@ function describeRestore({ hasImport, isVerified }: Backups): Sentence {
   return `${step}, which ${isVerified ? 'verify tries regularly' : 'nothing has tried'}`;
 }
 
-/** Before the defaults of 1.3, the archive is uploaded only with each backup. */
-function adviseNewerCopy({ canArchive }: Form, { archive }: Backups): Sentence {
-  if (archive !== undefined) return `write ${NEWEST_DEFAULTS}`;
+function adviseNewerCopy({ canArchive }: Form): Sentence {
   return canArchive
     ? 'write backups: Backups.toBucket(bucket), which is continuous with failover'
     : 'shorten the schedule of backups';

@@ -5,7 +5,6 @@ import { afterLoss, type Need } from './ready-after-loss';
 import { afterLossNow } from './running';
 import { plural } from '../../base/format';
 import { READY_ORDINAL_0, READY_PREDECESSOR } from '../../cluster/problem';
-import { NEWEST_DEFAULTS } from '../../defaults/features';
 import type { Place } from '../../environment/outages/ground';
 import { limitOf } from '../../environment/outages/limit';
 import type { Manifests } from '../../manifest/objects';
@@ -29,7 +28,7 @@ function lostPooler(place: Place, subject: Subject, manifests: Manifests): Direc
   if (limitOf(groundOfHelper(pooler, subject, manifests), place, true).most < pooler.replicas) return undefined;
   return breaks(
     `one ${place} can have all pods of ${pooler.title}, through which the application connects`,
-    `give the pooler at least 2 replicas, and no more than the servers. With ${NEWEST_DEFAULTS}, it then follows their required rules`,
+    'give the pooler at least 2 replicas, and no more than the servers. It then follows their required rules',
   );
 }
 

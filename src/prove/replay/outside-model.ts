@@ -9,14 +9,10 @@ import { configNamed } from '../../subject/names/configs';
 import { governingService } from '../rules/governing-service';
 import type { Trouble } from '../timeline';
 
-/** Users keep timelines as snapshots, so the advice of a rule has the words of its first release there. */
-const asReleased = (text: string): string =>
-  text.replace('keeps pods and PVCs', 'keeps pods and claims').replace('into a new StatefulSet', 'into a new set');
-
 /** Why the pods crash after an image is rolled out, if they do: their claims have the data of the old one. */
 export function crashOf(subject: Subject, image: string | undefined): string | undefined {
   const problem = image === undefined || subject.claims.length === 0 ? undefined : upgradeProblem(subject.image, image);
-  return problem && asReleased(`${problem.why}; ${problem.instead}`);
+  return problem && `${problem.why}; ${problem.instead}`;
 }
 
 /** Scenarios that create the set again, with the claims of the first one. */
@@ -58,7 +54,7 @@ export function nameTroubles(subject: Subject, manifests: Manifests): Trouble[] 
     .filter(({ severity }) => severity === 'error')
     .map(({ message, advice }) => ({
       object: `statefulset/${name}`,
-      problem: asReleased(`${message}; ${advice}`),
+      problem: `${message}; ${advice}`,
       look: [
         `kubectl get statefulset ${name} -o jsonpath='{.spec.serviceName}'${inNamespace}`,
         `kubectl get service,endpointslices -o wide${inNamespace}`,

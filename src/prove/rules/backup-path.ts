@@ -54,12 +54,7 @@ export function findSecondWriter(own: Upload, all: readonly Upload[]): Diagnosti
 }
 
 function advisePath({ path, secretName }: Upload, directory: string): string {
-  if (secretName === undefined) {
-    const own = [...path.split('/').slice(1), directory].join('/');
-    return `give the bucket in backups of the newer of the two its own path, such as '${own}'; initialData can keep the old one`;
-  }
-  return (
-    `give the newer of the two its own backup.objectStore.path, such as '${path}/${directory}';` +
-    ' restore can keep the old path. If the Secrets name different stores, accept this'
-  );
+  const own = [...path.split('/').slice(1), directory].join('/');
+  const advice = `give the bucket in backups of the newer of the two its own path, such as '${own}'; initialData can keep the old one`;
+  return secretName === undefined ? advice : `${advice}. If the Secrets name different stores, accept this`;
 }

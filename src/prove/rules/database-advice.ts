@@ -1,26 +1,18 @@
 /** Advice in TypeScript, for the manifests of a `StatefulDatabase`. */
-import { NEWEST_DEFAULTS } from '../../defaults/features';
 import type { Taint } from '../../environment/profile';
 import { repositoryOf } from '../../images/reference';
 import type { Sentence } from '../../manifest/diagnostic';
 import type { Pods } from '../../subject/pods';
 import type { Block } from '../../subject/traffic';
 import { podOf } from './pods';
-import { databaseOf, isDatabase } from '../../subject/database';
+import { isDatabase } from '../../subject/database';
 
 export const writeInDatabase = (...properties: readonly string[]): Sentence =>
   `write ${properties.join(', ')} in the StatefulDatabase`;
 
-/**
- * Advice for properties that reach all pods only with the defaults of 1.3. Undefined if the set is no database, or if
- * there is nothing to write.
- */
-export function writeForAllPods(subject: Pods, ...properties: readonly string[]): Sentence | undefined {
-  if (!isDatabase(subject)) return undefined;
-  const version = databaseOf(subject)?.defaults ?? '1.2';
-  if (version === '1.2') return writeInDatabase(NEWEST_DEFAULTS, ...properties);
-  return properties.length === 0 ? undefined : writeInDatabase(...properties);
-}
+/** Undefined if the set is no database, or if there is nothing to write. */
+export const writeForAllPods = (subject: Pods, ...properties: readonly string[]): Sentence | undefined =>
+  isDatabase(subject) && properties.length > 0 ? writeInDatabase(...properties) : undefined;
 
 /** Where egress is open, the policies of `defaultDeny` would cut the applications off from everything else. */
 export const writePolicies = ({ direction }: Block): Sentence =>

@@ -1,11 +1,10 @@
-import { taintedNode, writeForAllPods } from './database-advice';
+import { taintedNode } from './database-advice';
 import { foundInPods, podRule } from './pod-rule';
 import type { ClusterNode } from '../../environment';
 import { isSelected, mayRunOn } from '../../environment/placement/node-selection';
 import { untolerated } from '../../environment/placement/tolerations';
 import type { Taint } from '../../environment/profile';
 import type { Sentence } from '../../manifest/diagnostic';
-import type { Subject } from '../../subject';
 import { type PodGroup, serverPods, SERVERS } from '../../subject/pod-groups';
 
 const id = 'hygiene/helper-nodes';
@@ -28,15 +27,15 @@ export const helperNodes = podRule({
         severity: 'error',
         message: `${pods.title} finds no node: ${why}`,
         reason: 'its pods stay Pending, although the servers find nodes',
-        advice: `${advise(pods, subject, taint)}; if the cluster has other nodes, describe them too`,
+        advice: `${advise(pods, taint)}; if the cluster has other nodes, describe them too`,
       }),
     ];
   },
 });
 
-function advise({ role }: PodGroup, subject: Subject, taint: Taint | undefined): Sentence {
+function advise({ role }: PodGroup, taint: Taint | undefined): Sentence {
   if (taint === undefined) return `select other nodes for the ${role === 'migration' ? 'application' : role}`;
   const node = taintedNode(taint);
   if (role === 'migration') return `call scheduling.tolerate(${node}) of the application, whose nodes it has`;
-  return writeForAllPods(subject) ?? `write scheduling: { tolerate: ${node} } in the options of the ${role}`;
+  return `write scheduling: { tolerate: ${node} } in the options of the ${role}`;
 }

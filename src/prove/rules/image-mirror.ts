@@ -58,7 +58,6 @@ function adviseImage({ role }: PodGroup, container: Container, copy: string): Se
   if (repositoryOf(image) === 'curlimages/curl') return writeInDatabase(`accounts: { image: ${copy} }`);
   if (role === 'pooler') return `write addPooler({ image: ${copy} })`;
   if (bucketOf(container) !== undefined) return `write rcloneImage: ${copy} in the options of the Bucket`;
-  if (repositoryOf(image) === 'rclone/rclone') return `write image: ${copy} in objectStore`;
   if (ports.some((port) => port.name === 'metrics')) return `write exporterImage: ${copy} in the options of the engine`;
   return `write ${copy} as the image of the container ${name}`;
 }

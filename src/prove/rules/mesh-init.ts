@@ -1,5 +1,4 @@
 import { type Text, portsIn, runsClient, servicesUsed, textsFor } from './connections';
-import { writeForAllPods } from './database-advice';
 import { anyPodRule, foundInPods, placedContainers } from './pod-rule';
 import type { Labels } from './pods';
 import { engineOf } from '../../images';
@@ -79,7 +78,7 @@ export const meshInit = anyPodRule({
           severity: 'warning',
           message: `${pods.title} gets the proxy of ${mesh.name}, and may never complete`,
           reason: 'a proxy that is no native sidecar starts after the init containers, and never ends',
-          advice: writeForAllPods(subject) ?? annotate,
+          advice: annotate,
         }),
       ];
     }
@@ -96,7 +95,7 @@ export const meshInit = anyPodRule({
             `init container ${container.name} of ${pods.title} uses the network,` +
             ` and may run before the proxy of ${mesh.name}`,
           reason: `${mesh.when}, its connections fail, and the proxy starts only when it has ended`,
-          advice: writeForAllPods(subject) ?? `${annotate}, or name its ports in ${mesh.skipsPorts}`,
+          advice: `${annotate}, or name its ports in ${mesh.skipsPorts}`,
         }),
       ];
     });

@@ -1,5 +1,4 @@
 import type { StaticRule } from './rule';
-import { NEWEST_DEFAULTS } from '../../defaults/features';
 import { defaultClass } from '../../environment';
 import { claimSpec, classNameOf } from '../../manifest/claims';
 import { nearby } from '../../manifest/nearby';
@@ -25,7 +24,7 @@ export const pendingClaim: StaticRule = {
         severity: 'warning',
         message: `only CronJobs mount the PVC ${claim.name}, so it can stay Pending until the first backup`,
         reason: 'with WaitForFirstConsumer, only a pod binds a PVC, and Argo CD, Flux and helm --wait wait for that',
-        advice: `write ${NEWEST_DEFAULTS} in the StatefulDatabase, or use Backups.toBucket, which needs no PVC`,
+        advice: 'keep the Job that the StatefulDatabase writes to bind it, or use Backups.toBucket, which needs no PVC',
         where: claim.at(),
       },
     ];

@@ -1,4 +1,3 @@
-import { writeForAllPods } from './database-advice';
 import { found, type Path, POD, podOf, workingContainers, workloadTitle } from './pods';
 import { workloadRule } from './rule';
 import { serversOf } from './servers';
@@ -31,9 +30,8 @@ export const resources = workloadRule({
           'such pods are the first that a node short of memory evicts,' +
           ' and the scheduler puts them on nodes that are full',
         advice:
-          writeForAllPods(subject) ??
           'write resources: {requests: {cpu: 500m, memory: 1Gi}, limits: {memory:' +
-            ' 1Gi}} with the amounts that the member needs',
+          ' 1Gi}} with the amounts that the member needs',
       }),
     ];
     if (!workingContainers(subject).some(({ container }) => asks(container.resources))) {

@@ -18,7 +18,7 @@ export interface Upload {
   /** The name of the database, with which the names of its files begin. */
   readonly name: string;
   readonly path: string;
-  /** The Secret of the deprecated `objectStore`, which has the address. */
+  /** The Secret with the address, in a CronJob from before 2.0.0. */
   readonly secretName?: string;
   /** Undefined if it is in a Secret that the manifests do not have in plain text. */
   readonly address?: string;

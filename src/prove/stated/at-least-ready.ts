@@ -3,7 +3,6 @@ import { type Description, exceptions, ifOnDelete, named, scaledTo, type Trial, 
 import { afterEviction, afterRemoval, afterReplacement, type Fewest, takenByUpdate, waitsForAll } from './fewest-ready';
 import { plural } from '../../base/format';
 import { type Edit, EDIT_DRAIN_ANY_NODE, EDIT_REPLICAS, EDIT_TEMPLATE, type Problem } from '../../cluster/problem';
-import { NEWEST_DEFAULTS } from '../../defaults/features';
 import type { Operation, Stated } from '../../manifest/stated';
 import { type Subject, subjectWith } from '../../subject';
 import { authorOf } from '../../subject/construct-words';
@@ -124,8 +123,8 @@ function trials({ pods = 0, during = [] }: Stated, set: Traits, faults: number):
 const SECONDS_BETWEEN_EVICTIONS = 5;
 
 const MIN_READY = 'minReady: Duration.seconds(10)';
-/** A database has no such property: its defaults set the field. */
-const WAIT = { yaml: 'minReadySeconds: 10', workload: MIN_READY, plus: MIN_READY, database: NEWEST_DEFAULTS };
+/** A database has no such property: the order guard sets the field. */
+const WAIT = { yaml: 'minReadySeconds: 10', workload: MIN_READY, plus: MIN_READY, database: 'guards: { order: true }' };
 
 /**
  * In the model, a sync and an eviction each see all earlier steps. In a cluster, a waiting drain and a waiting update

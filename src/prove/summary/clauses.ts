@@ -17,8 +17,6 @@ export interface Clause extends Claim {
   /** The same with the names of the pods. */
   readonly named?: string;
   readonly detail?: string;
-  /** Snapshots leave it out, so that the snapshots of releases without this tick still match. */
-  readonly isNotInSnapshots?: true;
 }
 
 /** @param isDeletionExplored no proof for every replica count covers the deletion of the set */
@@ -137,7 +135,7 @@ function aboutRollouts(subject: Subject): Clause[] {
   return [
     { ...UPDATE, guarantee, applies: !subject.onDelete, text: 'updates finish' },
     { ...SCALE_DOWN, guarantee, scenarios: [EVERY_COUNT, ...SCALE_DOWNS], text: 'scale-downs finish' },
-    { ...SCALE_UP, guarantee, applies: takesNewPods(subject), text: 'scale-ups finish', isNotInSnapshots: true },
+    { ...SCALE_UP, guarantee, applies: takesNewPods(subject), text: 'scale-ups finish' },
     { topic: 'rollout', guarantee: 'rollout/recovers', text: 'a corrected image replaces a broken one' },
   ];
 }

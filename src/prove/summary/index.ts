@@ -41,15 +41,15 @@ export function summaryOf(
 }
 
 function statementOf(clause: Clause, judged: Judged, cells: readonly Cell[]): Statement | undefined {
-  const { topic, guarantee, text, named, detail, isNotInSnapshots } = clause;
-  const internal = { general: text, isNotInSnapshots };
+  const { topic, guarantee, text, named, detail } = clause;
+  const internal = { general: text };
   if (judged.verdict === 'conditional') {
     const { condition } = judged;
     return { topic, status: 'unknown', guarantee, text: `${text}, only if ${condition}`, condition, internal };
   }
   if (judged.verdict === 'undecided' && judged.isShown) {
     const words = `"${text}" is not proved, because ${judged.why}`;
-    return { topic, status: 'unknown', guarantee, text: words, internal: { general: words, isNotInSnapshots: true } };
+    return { topic, status: 'unknown', guarantee, text: words };
   }
   if (judged.verdict !== 'proved') return undefined;
   const { exceptions } = judged;
@@ -61,7 +61,7 @@ function statementOf(clause: Clause, judged: Judged, cells: readonly Cell[]): St
     ...(detail && { detail }),
     ...(cells.every(({ scenario }) => scenario === STATIC) && { isRead: true }),
     ...(exceptions.length > 0 && { exceptions }),
-    ...((named !== undefined || isNotInSnapshots) && { internal }),
+    ...(named !== undefined && { internal }),
   };
 }
 

@@ -1,8 +1,15 @@
-import { type Fact, pairs } from './workloads';
 import { typed } from '../../manifest/api/typed';
 import type { LabelSelector } from '../../manifest/api/types';
 import type { JsonObject } from '../../manifest/json';
 import type { WrittenObject } from '../../manifest/objects';
+
+/** One without a text is left out. */
+export type Fact = readonly [label: string, text: string | number | undefined];
+
+const pairs = (map: object = {}): string =>
+  Object.entries(map)
+    .map((entry) => entry.join('='))
+    .join(', ');
 
 /** The names of Jobs end with a checksum of their pods. */
 const withoutChecksum = (job: string): string => job.replace(/-[\da-f]{8}$/, '-*');
@@ -25,11 +32,6 @@ export function factsOfObject({ kind, raw }: WrittenObject): Fact[] {
     }
     case 'NetworkPolicy':
       return admittedBy(raw);
-    case 'Role':
-    case 'ClusterRole':
-      return rightsOf(raw);
-    case 'ConfigMap':
-      return accountsIn(typed(raw, kind).data?.declared);
     default:
       return [];
   }
@@ -51,18 +53,4 @@ function selectorText({ matchLabels, matchExpressions = [] }: LabelSelector = {}
   const labels = pairs(matchLabels).replace(/(app\.)?kubernetes\.io\//g, '');
   const expressions = matchExpressions.map(({ key, operator, values = [] }) => [key, operator, ...values].join(' '));
   return [labels, ...expressions].filter(Boolean).join(', ') || 'all';
-}
-
-function rightsOf(role: JsonObject): Fact[] {
-  const { rules = [] } = typed(role, 'Role');
-  return rules.map(({ verbs = [], resources = [], resourceNames = ['all'] }) => {
-    const names = resources.includes('jobs') ? resourceNames.map(withoutChecksum) : resourceNames;
-    return ['may', `${verbs.join(', ')} ${resources.join(', ')}: ${names.join(', ')}`];
-  });
-}
-
-/** @param declared the file that constructs/toolkit/logins/declared.sh describes. Each login has a grant */
-function accountsIn(declared = ''): Fact[] {
-  const lines = declared.split('\n').map((line) => line.split('\t'));
-  return lines.filter(([kind]) => kind !== 'login').map(([kind, ...fields]) => [kind, fields.join(' ')]);
 }

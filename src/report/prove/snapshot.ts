@@ -17,15 +17,14 @@ function setLines(set: SetReport, failOn: FailOn): string[] {
   const rules = unique(failing.flat().map(({ diagnostic }) => diagnostic.rule));
   const head = `${nameOf(set)}: ${[status, ...rules].join(', ')}`;
   if (set.summary === undefined) return [head];
-  const statements = set.summary.statements.filter(({ internal }) => !internal?.isNotInSnapshots);
+  const { statements } = set.summary;
   const proved = statements.filter((statement) => statement.status === 'proved');
   const bounds = proved.length === 0 ? [] : [`  Proved in a model, ${boundsOf(set.summary, proved)}.`];
   return [head, ...statements.map(statementLine), ...bounds, ...protectionOf([set]).map((line) => `  ${line}`)];
 }
 
-/** A statement with a condition has the mark of an undecided one here, as in the snapshots that users have stored. */
 function statementLine(statement: Statement): string {
-  const { topic, text, exceptions } = statement;
-  const lead = leadOf({ meaning: meaningOf(statement), topic });
+  const { topic, text, condition, exceptions } = statement;
+  const lead = leadOf({ meaning: condition === undefined ? meaningOf(statement) : 'condition', topic });
   return `${lead}${text}${exceptions === undefined ? '' : `, except with ${exceptions.join(' or ')}`}`;
 }

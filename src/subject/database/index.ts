@@ -104,9 +104,5 @@ export const isDatabase = (set: Workload): boolean => databaseOf(set) !== undefi
 
 export const ownEngineOf = (set: Workload): string | undefined => databaseOf(set)?.engine;
 
-/** Whether its defaults are older than `Defaults.V1_4`. */
-export const hasEarlierDefaults = (set: Workload): boolean =>
-  ['1.2', '1.3'].includes(databaseOf(set)?.defaults ?? '1.2');
-
 export const hasCertificate = ({ manifest }: Workload): boolean =>
   (podSpec(manifest.raw).volumes ?? []).some(({ name }) => name === keys.CERTIFICATES_VOLUME);

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Size } from 'cdk8s';
 import { cassandraImage } from './images';
-import { CassandraOptions, Engine, StatefulDatabaseProps, Zones } from '../../../src';
+import { CassandraOptions, Credentials, Engine, StatefulDatabaseProps, Zones } from '../../../src';
 import { Cluster } from '../../nodes/cluster';
 import { frozenObjects } from '../../released/frozen';
 import { withRenewal } from '../shared/authority';
@@ -40,7 +40,7 @@ const synthesize = (
     name: 'orders',
     engine: Engine.cassandra({ version: '5.0', ...options }),
     replicas,
-    credentialsSecretName: 'orders',
+    credentials: Credentials.fromSecretName('orders'),
     resources: { memory: { limit: Size.mebibytes(1366) } },
     ...props,
   });

@@ -1,5 +1,12 @@
 import { Size, Testing } from 'cdk8s';
-import { ClickhouseOptions, Engine, StatefulDatabase, StatefulDatabaseProps, StatefulWorkload } from '../../../src';
+import {
+  ClickhouseOptions,
+  Credentials,
+  Engine,
+  StatefulDatabase,
+  StatefulDatabaseProps,
+  StatefulWorkload,
+} from '../../../src';
 import { settingsFile } from '../../../src/constructs/engines/clickhouse/configuration';
 import { warningsOf } from '../../constructs/warnings';
 
@@ -13,7 +20,7 @@ function filesOf(
     engine: Engine.clickhouse({ version: '25.8', ...options }),
     replicas: 3,
     storage: Size.gibibytes(1),
-    credentialsSecretName: 'passwords',
+    credentials: Credentials.fromSecretName('passwords'),
     ...props,
   });
   const files = Testing.synth(chart)

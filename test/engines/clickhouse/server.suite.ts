@@ -4,7 +4,7 @@ import { AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Size } from 'cdk8s';
-import { Engine, StatefulDatabaseProps } from '../../../src';
+import { Credentials, Engine, StatefulDatabaseProps } from '../../../src';
 import { expand } from '../../../src/subject/names/expand';
 import { authority } from '../shared/authority';
 import { installed } from '../shared/servers';
@@ -27,7 +27,7 @@ const synthesize = (props: Partial<StatefulDatabaseProps> = {}): any[] =>
       configuration: { 'merge_tree.max_parts_in_total': '7000', 'merge_tree.parts_to_throw_insert': '600' },
     }),
     replicas: 5,
-    credentialsSecretName: 'shop',
+    credentials: Credentials.fromSecretName('shop'),
     resources: { memory: { limit: Size.gibibytes(4) } },
     ...props,
   });

@@ -8,7 +8,7 @@ export const kafka: Descriptor = {
   since: '1.0.0',
   sample: {
     name: 'events',
-    credentialsSecretName: undefined,
+    credentials: undefined,
     tlsSecretName: undefined,
     resources: { memory: { limit: Size.mebibytes(512) } },
   },

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Engine } from '../../../src';
+import { Credentials, Engine } from '../../../src';
 import { joinLines } from '../shared/scripts';
 import { synthesized } from '../shared/synthesized';
 
@@ -10,7 +10,7 @@ const OBJECTS = synthesized({
   name: 'db',
   engine: Engine.kafka({ version: '4.3.1' }),
   replicas: 3,
-  credentialsSecretName: 'passwords',
+  credentials: Credentials.fromSecretName('passwords'),
   tlsSecretName: 'certificate',
 });
 

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Engine } from '../../../src';
+import { Credentials, Engine } from '../../../src';
 import { synthesized } from '../shared/synthesized';
 
 test('start.sh escapes settings, and ends on SIGTERM while it waits for its peers', async () => {
@@ -12,7 +12,7 @@ test('start.sh escapes settings, and ends on SIGTERM while it waits for its peer
     name: 'db',
     engine: Engine.mariadb({ version: '11.8' }),
     replicas: 3,
-    credentialsSecretName: 'passwords',
+    credentials: Credentials.fromSecretName('passwords'),
   });
   const { data } = objects.find(({ kind, data: files }) => kind === 'ConfigMap' && files['start.sh'] !== undefined);
   mkdirSync(join(folder, 'mysql'));

@@ -1,6 +1,6 @@
 /** Goal: a server that copies another one gets each change of the schema that is made meanwhile. */
 import { mariadbImage } from './images';
-import { Engine } from '../../../src';
+import { Credentials, Engine } from '../../../src';
 import { ask, deploy, withCluster } from '../shared/drill';
 import { synthesized } from '../shared/synthesized';
 
@@ -20,7 +20,10 @@ test('a server that has lost its volume gets the views that are created during i
   withCluster(PROPS, async (cluster) => {
     // A mode of the user must not replace that of the library.
     const engine = Engine.mariadb({ version: '11.8', configuration: { wsrep_mode: 'REQUIRED_PRIMARY_KEY' } });
-    await deploy(cluster, synthesized({ name: 'db', engine, replicas: 3, credentialsSecretName: 'passwords' }));
+    await deploy(
+      cluster,
+      synthesized({ name: 'db', engine, replicas: 3, credentials: Credentials.fromSecretName('passwords') }),
+    );
     await ask(cluster, 'db-0', 'mariadb -e "CREATE DATABASE shop"');
     cluster.absent.add('db-2');
     await cluster.delete('db-2');

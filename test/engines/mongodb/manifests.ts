@@ -1,4 +1,4 @@
-import { Engine, MongodbOptions, StatefulDatabaseProps } from '../../../src';
+import { Credentials, Engine, MongodbOptions, StatefulDatabaseProps } from '../../../src';
 import { synthesized } from '../shared/synthesized';
 
 /** Runs the synthesized scripts with simulated answers of the server. server.suite.ts runs them with real servers. */
@@ -7,7 +7,7 @@ export const synthesize = (props: Partial<StatefulDatabaseProps> = {}, options: 
     name: 'db',
     engine: Engine.mongodb({ version: '8.0', ...options }),
     replicas: 3,
-    credentialsSecretName: 'passwords',
+    credentials: Credentials.fromSecretName('passwords'),
     ...props,
   });
 

@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { createServer as createTlsServer } from 'node:tls';
 import { gzipSync } from 'node:zlib';
 import { synthesize, fileOf, SCRIPTS } from './manifests';
+import { InitialData } from '../../../src';
 import { authority } from '../shared/authority';
 import { backupClaim } from '../shared/synthesized';
 
@@ -159,7 +160,9 @@ test.each([
   [true, 'restored with --oplogReplay'],
   [false, 'restored'],
 ])('a backup is restored with the oplog if it has one: %s', (hasLog, restored) => {
-  const objects = synthesize({ restore: { claim: backupClaim(), file: 'old.archive.gz' } });
+  const objects = synthesize({
+    initialData: InitialData.fromBackupsInClaim(backupClaim(), { file: 'old.archive.gz' }),
+  });
   const [
     {
       command: [, , script],

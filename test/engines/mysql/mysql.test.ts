@@ -1,12 +1,12 @@
 import { Size, Yaml } from 'cdk8s';
-import { DatabaseEngine, Engine, StatefulDatabaseProps } from '../../../src';
+import { Credentials, DatabaseEngine, Engine, StatefulDatabaseProps } from '../../../src';
 import * as kplus from '../../../src/constructs/kplus';
 import { warningsOf } from '../../constructs/warnings';
 import { planOf } from '../../plan/manifests';
 import { backedUp, synthesized } from '../shared/synthesized';
 
 const synthesize = (engine: DatabaseEngine, props: Partial<StatefulDatabaseProps> = {}): any[] =>
-  synthesized({ name: 'db', engine, replicas: 1, credentialsSecretName: 'passwords', ...props });
+  synthesized({ name: 'db', engine, replicas: 1, credentials: Credentials.fromSecretName('passwords'), ...props });
 const containersOf = (objects: any[]): any[] =>
   objects.find(({ kind }) => kind === 'StatefulSet').spec.template.spec.containers;
 const filesOf = (objects: any[]): { [name: string]: string } =>

@@ -1,6 +1,6 @@
 /** Goal: a standalone server gets the parameters that its program gave it in 1.4.0 and in 1.5.0. */
 import { ApiObject, JsonPatch, Size, Testing } from 'cdk8s';
-import { Defaults, Engine, StatefulDatabase } from '../../../src';
+import { Engine, StatefulDatabase } from '../../../src';
 import { overview } from '../../../src/jest';
 
 const ARGS = '/spec/template/spec/containers/0/args';
@@ -8,7 +8,7 @@ const ARGS = '/spec/template/spec/containers/0/args';
 function standalone(parameters: { [name: string]: string }, patches: JsonPatch[]) {
   const chart = Testing.chart();
   const engine = Engine.postgresql({ version: '17', standalone: true, parameters });
-  const props = { defaults: Defaults.V1_4, engine, replicas: 1, storage: Size.gibibytes(1) };
+  const props = { engine, replicas: 1, storage: Size.gibibytes(1) };
   ApiObject.of(new StatefulDatabase(chart, 'db', props).workload).addJsonPatch(...patches);
   return chart;
 }

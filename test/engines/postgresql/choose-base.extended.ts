@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Engine } from '../../../src';
+import { Credentials, Engine } from '../../../src';
 import { temporaryFolder } from '../../cli/fake';
 import { backupClaim, synthesized } from '../shared/synthesized';
 import { taskContainer } from '../shared/task-container';
@@ -23,7 +23,13 @@ function download(bases: Base[], day: number, fromNamespace?: string): string {
   const objectStore = { path: 'bucket', secretName: 'store' };
   const restore = { claim: backupClaim(), objectStore, pointInTime: `2020-01-0${day}T12:00:00.5Z`, fromNamespace };
   const engine = Engine.postgresql({ version: '17' });
-  const objects = synthesized({ name: 'db', engine, replicas: 1, credentialsSecretName: 'passwords', restore });
+  const objects = synthesized({
+    name: 'db',
+    engine,
+    replicas: 1,
+    credentials: Credentials.fromSecretName('passwords'),
+    restore,
+  });
   const { program, args, env } = taskContainer(objects, 'restore', 'download');
   const files = bases.flatMap((base, index) => {
     const names = base[1] ? ['label', `owner-${base[1]}`] : ['label'];

@@ -42,7 +42,6 @@ function sql(input: string, database = 'shop'): string {
 function tryApply({ roles, user, passwordVersion, library = present }: Program): string {
   const chart = Testing.chart();
   const shop = new library.StatefulDatabase(chart, 'db', {
-    defaults: present.Defaults.V1_3,
     engine: library.Engine.postgresql({ version: '17' }),
     replicas: 1,
     storage: Size.gibibytes(1),

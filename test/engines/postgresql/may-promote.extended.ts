@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Engine } from '../../../src';
+import { Credentials, Engine } from '../../../src';
 import { PINNED } from '../../../src/constructs/scripts/script';
 import { temporaryFolder } from '../../cli/fake';
 import { synthesized } from '../shared/synthesized';
@@ -14,7 +14,12 @@ test.each([
   [100, true],
 ])('a server with %d MiB free may be promoted: %s', (free, mayPromote) => {
   const engine = Engine.postgresql({ version: '17', failover: {} });
-  const objects = synthesized({ name: 'db', engine, replicas: 3, credentialsSecretName: 'passwords' });
+  const objects = synthesized({
+    name: 'db',
+    engine,
+    replicas: 3,
+    credentials: Credentials.fromSecretName('passwords'),
+  });
   const { containers, initContainers = [] } = objects.find(({ kind }) => kind === 'StatefulSet').spec.template.spec;
   const variables = [...initContainers, ...containers].flatMap(({ env = [] }) => env);
   const settings = JSON.parse(variables.find(({ name }) => name === 'SETTINGS').value);

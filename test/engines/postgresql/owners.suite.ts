@@ -1,10 +1,10 @@
 /** Goal: an update of the library leaves the roles, owners and rights that an administrator has changed by hand. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Cron } from 'cdk8s';
 import { ask } from './sql';
 import { POSTGRESQL } from './target';
 import { untilAnswer, untilLogged } from './waits';
+import { Backups, InitialData } from '../../../src';
 import { releasedLibrary } from '../../disasters/released-library';
 import { ROOT } from '../../docs/manual';
 import { blocksOf } from '../../docs/page';
@@ -30,7 +30,7 @@ const ownedBy = (user: string): Edit => ({
   options: { databases: ['shop', 'stock'].map((name) => ({ name, user, credentialsSecretName: 'application' })) },
 });
 const PROGRAM = combine(earlierDefaults(POSTGRESQL), ownedBy('shop'), {
-  props: { replicas: 1, backup: { schedule: Cron.daily(), claim } },
+  props: { replicas: 1, backups: Backups.toClaim(claim) },
   // `connect` would ask for the Deployment of the accounts.
   declare: () => undefined,
 });
@@ -85,7 +85,9 @@ test.each([
   ['other', 'keeper', 'keeper'],
 ])('restored for the %s declared owner, %s, the table belongs to %s', async (name, user, owner) => {
   const file = readdirSync(cluster.claim(claim.name)).find((each) => each.startsWith('shop-'))!;
-  const edit = combine(PROGRAM, ownedBy(user), { props: { name, restore: { claim, file } } });
+  const edit = combine(PROGRAM, ownedBy(user), {
+    props: { name, initialData: InitialData.fromBackupsInClaim(claim, { file }) },
+  });
   await new Fixture(POSTGRESQL, { ...edit, cluster, heldJob: 'restore' }).start();
   expect(await cluster.run(`${name}-restore`)).toMatchObject({ status: 0 });
   await untilAnswer(database, `${name}-0`, 'SHOW cdk8s_stateful.owner', user);

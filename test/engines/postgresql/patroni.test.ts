@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { Size, Testing, Yaml } from 'cdk8s';
-import { Engine, PostgresqlOptions, StatefulDatabase, StatefulDatabaseProps } from '../../../src';
+import { Credentials, Engine, PostgresqlOptions, StatefulDatabase, StatefulDatabaseProps } from '../../../src';
 import * as kplus from '../../../src/constructs/kplus';
 import { prove } from '../../../src/prove';
 import { planOf } from '../../plan/manifests';
@@ -17,7 +17,7 @@ function synth(options: Partial<PostgresqlOptions> = FAILOVER, props: Partial<St
     engine,
     replicas: 3,
     storage: Size.gibibytes(10),
-    credentialsSecretName: 'passwords',
+    credentials: Credentials.fromSecretName('passwords'),
     ...props,
   });
   return Testing.synth(chart);

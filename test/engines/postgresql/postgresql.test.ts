@@ -1,5 +1,14 @@
 import { Chart, Cron, Size, Testing, Yaml } from 'cdk8s';
-import { Defaults, Engine, PostgresqlOptions, StatefulDatabase, StatefulDatabaseProps } from '../../../src';
+import {
+  Backups,
+  Credentials,
+  Defaults,
+  Engine,
+  InitialData,
+  PostgresqlOptions,
+  StatefulDatabase,
+  StatefulDatabaseProps,
+} from '../../../src';
 import { accountsScript } from '../../../src/constructs/engines/postgresql/accounts/accounts';
 import { hostBasedAuthentication, userNameMaps } from '../../../src/constructs/engines/postgresql/authentication';
 import { script } from '../../../src/constructs/scripts/script';
@@ -26,7 +35,7 @@ function database(options: PostgresqlOptions = { version: '17' }, props: Partial
     engine: Engine.postgresql(options),
     replicas: 3,
     storage: Size.gibibytes(10),
-    credentialsSecretName: 'db-credentials',
+    credentials: Credentials.fromSecretName('db-credentials'),
     ...props,
   });
   return Testing.synth(chart);
@@ -303,7 +312,7 @@ test.each(['13.9', 'latest', ''])('version %j is refused', (version) => {
 });
 
 test('a database without credentials is refused', () => {
-  expect(() => database({ version: '17' }, { credentialsSecretName: undefined })).toThrow(
+  expect(() => database({ version: '17' }, { credentials: undefined })).toThrow(
     'test/db/Workload: PostgreSQL has no credentials: everybody who can reach it could read and change everything. ' +
       'For a new database, write defaults: Defaults.V1_7, which generates them. Otherwise: ' +
       "Create a Secret with the keys 'password' and 'replication-password' and write credentials: Credentials.fromSecretName(name), or write credentials: Credentials.generated().",
@@ -382,8 +391,8 @@ test('backup and restore connect to the primary, with TLS if the servers have ce
   const chart = Testing.chart();
   const claim = kplus.PersistentVolumeClaim.fromClaimName(chart, 'claim', 'backups');
   const props = {
-    backup: { schedule: Cron.schedule({ minute: '0', hour: '3' }), claim },
-    restore: { claim, file: 'db-20260102T030000Z.sql.gz' },
+    backups: Backups.toClaim(claim, { schedule: Cron.schedule({ minute: '0', hour: '3' }) }),
+    initialData: InitialData.fromBackupsInClaim(claim, { file: 'db-20260102T030000Z.sql.gz' }),
   };
   const plain = database({ version: '17' }, props);
   const encrypted = database({ version: '17' }, { ...props, tlsSecretName: 'db-certificate' });
@@ -445,7 +454,7 @@ const shop = { name: 'shop', credentialsSecretName: 'shop' };
 
 test('an application gets its environment, with the password from its Secret', () => {
   const chart = Testing.chart();
-  const props = { replicas: 3, storage: Size.gibibytes(10), credentialsSecretName: 'db-credentials' };
+  const props = { replicas: 3, storage: Size.gibibytes(10), credentials: Credentials.fromSecretName('db-credentials') };
   const db = new StatefulDatabase(chart, 'db', {
     ...props,
     engine: Engine.postgresql({ version: '17', databases: [shop, { ...shop, name: 'stock', user: 'shop' }] }),
@@ -490,7 +499,7 @@ test.each([
     engine: Engine.postgresql({ version: '17' }),
     replicas: 1,
     storage: Size.gibibytes(10),
-    credentialsSecretName: 'db-credentials',
+    credentials: Credentials.fromSecretName('db-credentials'),
   });
   db.workload.containers[0].env.addVariable(name, kplus.EnvValue.fromValue(value));
   expect(warningsOf(() => app.synth())).toMatch(
@@ -568,7 +577,7 @@ test.each([
   const [claim, archive] = ['backups', name].map((each) =>
     kplus.PersistentVolumeClaim.fromClaimName(Testing.chart(), 'claim', each),
   );
-  const objects = database({ version: '17', archive }, { backup: { schedule: Cron.daily(), claim } });
+  const objects = database({ version: '17', archive }, { backups: Backups.toClaim(claim) });
   const { volumes, containers } = objects.find(({ kind }) => kind === 'CronJob').spec.jobTemplate.spec.template.spec;
   expect(volumes.flatMap(({ persistentVolumeClaim }: any) => persistentVolumeClaim?.claimName ?? [])).toEqual(claims);
   expect(containers[0].volumeMounts).toEqual([

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Size } from 'cdk8s';
-import { DatabaseEngine, ObjectStore, StatefulDatabaseProps, Zones } from '../../../src';
+import { Credentials, DatabaseEngine, ObjectStore, StatefulDatabaseProps, Zones } from '../../../src';
 import { Cluster } from '../../nodes/cluster';
 import { Image } from '../../nodes/image';
 import { withRenewal } from '../shared/authority';
@@ -42,7 +42,7 @@ export function testSearchOperation({ engine, imageOf, login, hasDataStreams }: 
       name: 'search',
       engine,
       replicas: 2,
-      credentialsSecretName: 'search',
+      credentials: Credentials.fromSecretName('search'),
       tlsSecretName: 'certificate',
       resources: { memory: { limit: Size.gibibytes(1) } },
       ...props,

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { DatabaseEngine, Engine } from '../../../src';
+import { Credentials, DatabaseEngine, Engine } from '../../../src';
 import { synthesized } from '../shared/synthesized';
 
 const HEALTHY = '{"timed_out":false,"delayed_unassigned_shards":0,"number_of_in_flight_fetch":0}200';
@@ -19,7 +19,7 @@ function probes(engine: DatabaseEngine, answers: readonly string[], others: obje
     name: 'db',
     engine,
     replicas: 3,
-    credentialsSecretName: 'passwords',
+    credentials: Credentials.fromSecretName('passwords'),
     tlsSecretName: 'certificate',
   });
   const [{ readinessProbe }] = objects.find(({ kind }) => kind === 'StatefulSet').spec.template.spec.containers;
@@ -89,7 +89,7 @@ test('the probe gives curl the password as input, not as an argument', () => {
     name: 'db',
     engine: Engine.elasticsearch({ version: '9.2.3' }),
     replicas: 3,
-    credentialsSecretName: 'passwords',
+    credentials: Credentials.fromSecretName('passwords'),
     tlsSecretName: 'certificate',
   });
   const [{ readinessProbe }] = objects.find(({ kind }) => kind === 'StatefulSet').spec.template.spec.containers;

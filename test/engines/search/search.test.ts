@@ -1,4 +1,4 @@
-import { Engine } from '../../../src';
+import { Credentials, Engine } from '../../../src';
 import { synthesized } from '../shared/synthesized';
 
 test.each([
@@ -11,7 +11,7 @@ test.each([
     name: 'db',
     engine: Engine.opensearch({ version }),
     replicas: 3,
-    credentialsSecretName: 'passwords',
+    credentials: Credentials.fromSecretName('passwords'),
     tlsSecretName: 'certificate',
   });
   const { metadata, spec } = objects.find(({ kind }) => kind === 'StatefulSet');

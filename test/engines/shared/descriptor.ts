@@ -1,4 +1,12 @@
-import { ApplicationDatabase, DatabaseEngine, Engine, StatefulDatabaseProps } from '../../../src';
+import {
+  ApplicationDatabase,
+  DatabaseEngine,
+  Engine,
+  StatefulDatabaseProps,
+  Credentials,
+  LogicalDatabase,
+  StatefulDatabase,
+} from '../../../src';
 
 /** The facts about an engine that tests of all engines need. Each engine has one, in its descriptor.ts. */
 export interface Descriptor {
@@ -65,12 +73,35 @@ interface Applications {
 export const engineOf = ({ name, version }: Descriptor, options: object = {}, engines = Engine): DatabaseEngine =>
   engines[name]({ version, ...options });
 
+/** Whether the engine has the option `databases` in place of `addDatabase`. */
+export const hasDatabasesOption = ({ name }: Descriptor): boolean =>
+  ['cassandra', 'clickhouse', 'elasticsearch', 'opensearch'].includes(name);
+
+/** Whether applications can get a database, in either way. */
+export const hasLogins = ({ name }: Descriptor): boolean => !['etcd', 'zookeeper'].includes(name);
+
+/** The options that `declare` needs. */
+export const optionsFor = (descriptor: Descriptor, ...databases: ApplicationDatabase[]): object =>
+  hasDatabasesOption(descriptor) ? { databases } : {};
+
+/** Declares a database in the way of its engine, with the password from a Secret of the user. */
+export function declare(
+  descriptor: Descriptor,
+  servers: StatefulDatabase,
+  { name, user, credentialsSecretName }: ApplicationDatabase,
+  credentials = Credentials,
+): LogicalDatabase {
+  if (hasDatabasesOption(descriptor)) return servers.database(name);
+  return servers.addDatabase(name, { user, credentials: credentials.fromSecretName(credentialsSecretName) });
+}
+
 /** The Secrets without which the engine has no passwords. */
 export const secretsOf = (
   { needsSecret = true, needsTls }: Descriptor,
   name = 'passwords',
+  credentials = Credentials,
 ): Partial<StatefulDatabaseProps> => ({
-  credentialsSecretName: needsSecret ? name : undefined,
+  credentials: needsSecret ? credentials.fromSecretName(name) : undefined,
   tlsSecretName: needsTls ? 'certificate' : undefined,
 });
 

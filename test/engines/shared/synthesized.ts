@@ -1,5 +1,5 @@
-import { Cron, Size, Testing } from 'cdk8s';
-import { StatefulDatabase, StatefulDatabaseProps } from '../../../src';
+import { Size, Testing } from 'cdk8s';
+import { Backups, StatefulDatabase, StatefulDatabaseProps } from '../../../src';
 import * as kplus from '../../../src/constructs/kplus';
 
 type Props = Omit<StatefulDatabaseProps, 'storage'> & Partial<StatefulDatabaseProps> & { readonly name: string };
@@ -39,5 +39,5 @@ export const backupClaim = (): kplus.IPersistentVolumeClaim =>
   kplus.PersistentVolumeClaim.fromClaimName(Testing.chart(), 'backups', 'backups');
 
 export const backedUp = (): Pick<StatefulDatabaseProps, 'backup'> => ({
-  backup: { schedule: Cron.daily(), claim: backupClaim(), keep: 2 },
+  backups: Backups.toClaim(backupClaim(), { keep: 2 }),
 });

@@ -43,7 +43,7 @@ const modesOf = (descriptor: Descriptor): Variant[] =>
     { name: `${descriptor.name}, ${name}, all features`, objects: synthesize(withFeatures(descriptor, mode)) },
     {
       name: `${descriptor.name}, ${name}, all features, latest defaults`,
-      objects: synthesize({ ...withFeatures(descriptor, mode), defaults: Defaults.V1_7 }),
+      objects: synthesize({ ...withFeatures(descriptor, mode) }),
     },
   ]);
 
@@ -66,7 +66,7 @@ function bucketVariants(descriptor: Descriptor): Variant[] {
 function queueVariants(descriptor: Descriptor): Variant[] {
   if (!['kafka', 'nats', 'rabbitmq'].includes(descriptor.name)) return [];
   const chart = new Chart(Testing.app(), 'chart', { namespace: 'shop' });
-  const props = { ...withFeatures(descriptor, { options: {} }), engine: engineOf(descriptor), defaults: Defaults.V1_7 };
+  const props = { ...withFeatures(descriptor, { options: {} }), engine: engineOf(descriptor) };
   new StatefulDatabase(chart, 'db', props).addDatabase('shop').connect(deployment(chart));
   return [{ name: `${descriptor.name}, default, addDatabase, latest defaults`, objects: Testing.synth(chart) }];
 }
@@ -116,7 +116,7 @@ function addNodeApplication(chart: Chart, database: StatefulDatabase, defaults: 
 /** A standalone server with the latest defaults, and its application in another namespace. */
 function addPreview(chart: Chart): void {
   const engine = Engine.postgresql({ version: '17', standalone: true });
-  const servers = addServers(chart, 'previews', engine, { defaults: Defaults.V1_7 });
+  const servers = addServers(chart, 'previews', engine, {});
   const preview = new Chart(chart.node.root, 'preview', { namespace: 'preview' });
   servers.addDatabase('shop').connect(deployment(preview));
 }
@@ -139,7 +139,7 @@ function withFeatures(descriptor: Descriptor, mode: Mode): StatefulDatabaseProps
     metrics: true,
     maxStorage: Size.tebibytes(1),
     mayStartEmpty: false,
-    ...(base.credentialsSecretName && { credentialsSecretName: undefined, credentials: Credentials.generated() }),
+    ...(base.credentialsSecretName && { credentials: Credentials.generated() }),
     tlsSecretName: mode.isOpen ? undefined : 'certificate',
     zones: engine.supportsZones ? Zones.fromNode() : undefined,
     ...(descriptor.hasBackups === false

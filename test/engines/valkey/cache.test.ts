@@ -1,6 +1,6 @@
 /** Goal: `cacheMemory` alone gives a cache that evicts, and `prove` asks for nothing that a cache does not need. */
-import { Cron, Size, Testing } from 'cdk8s';
-import { Claim, Defaults, Engine, StatefulDatabase, StatefulDatabaseProps, ValkeyOptions } from '../../../src';
+import { Size, Testing } from 'cdk8s';
+import { Backups, Claim, Engine, StatefulDatabase, StatefulDatabaseProps, ValkeyOptions } from '../../../src';
 import { losses } from '../../../src/jest';
 import { refusals } from '../../constructs/support';
 import { findingsBy, yamlOf } from '../../prove/rules/database';
@@ -11,7 +11,7 @@ type Props = Partial<StatefulDatabaseProps>;
 function synthesize(options: Partial<ValkeyOptions> = {}, props: Props = {}): any[] {
   const chart = Testing.chart();
   const engine = Engine.valkey({ version: '9.1', cacheMemory: Size.mebibytes(1000), ...options });
-  const usual = { defaults: Defaults.V1_4, engine, replicas: 1, storage: Size.mebibytes(64) };
+  const usual = { engine, replicas: 1, storage: Size.mebibytes(64) };
   new StatefulDatabase(chart, 'cache', { ...usual, ...props }).addDatabase('shop');
   return Testing.synth(chart);
 }
@@ -23,7 +23,7 @@ function settingsOf(objects: any[]): { [name: string]: string } {
   return Object.fromEntries(args.flatMap((arg, index) => (index % 2 === 0 ? [[arg.slice(2), args[index + 1]]] : [])));
 }
 
-const BACKUP = { backup: { schedule: Cron.daily(), claim: backupClaim() } };
+const BACKUP = { backups: Backups.toClaim(backupClaim()) };
 
 test('it is one container without a claim, which evicts within its limit and saves nothing', () => {
   const objects = synthesize();

@@ -1,5 +1,13 @@
 import { Size, Testing, Yaml } from 'cdk8s';
-import { Defaults, Engine, StatefulDatabase, StatefulDatabaseProps, ValkeyOptions } from '../../../src';
+import {
+  Credentials,
+  Defaults,
+  Engine,
+  InitialData,
+  StatefulDatabase,
+  StatefulDatabaseProps,
+  ValkeyOptions,
+} from '../../../src';
 import * as kplus from '../../../src/constructs/kplus';
 import { planOf } from '../../plan/manifests';
 import { synthesized } from '../shared/synthesized';
@@ -10,7 +18,7 @@ const database = (options: Partial<ValkeyOptions> = {}, props: Partial<StatefulD
     name: 'db',
     engine: Engine.valkey({ version: '9.1', ...options }),
     replicas: 3,
-    credentialsSecretName: 'passwords',
+    credentials: Credentials.fromSecretName('passwords'),
     ...props,
   });
 
@@ -89,10 +97,12 @@ test.each(['7.2', '8', '8.1-alpine', '10.0.1'])('version %j is accepted', (versi
 });
 
 test('a missing Secret, two replicas and an invalid backup file are refused', () => {
-  expect(() => database({}, { credentialsSecretName: undefined })).toThrow("Create a Secret with the key 'password'");
+  expect(() => database({}, { credentials: undefined })).toThrow("Create a Secret with the key 'password'");
   expect(() => database({}, { replicas: 2 })).toThrow('2 valkey servers are no safer than 1');
   const claim = kplus.PersistentVolumeClaim.fromClaimName(Testing.chart(), 'backups', 'backups');
-  expect(() => database({}, { restore: { claim, file: '../x' } })).toThrow('the backup to restore is');
+  expect(() => database({}, { initialData: InitialData.fromBackupsInClaim(claim, { file: '../x' }) })).toThrow(
+    'the backup to restore is',
+  );
 });
 
 test('with `accounts`, an entry of databases does not restart the servers', () => {
@@ -107,7 +117,7 @@ test('Redis 6.2 has no readers', () => {
       engine: Engine.redis({ version }),
       replicas: 1,
       storage: Size.gibibytes(1),
-      credentialsSecretName: 'passwords',
+      credentials: Credentials.fromSecretName('passwords'),
     })
       .addDatabase('shop')
       .addReader('reports');

@@ -1,6 +1,6 @@
-import { Cron, Size, Testing } from 'cdk8s';
+import { Size, Testing } from 'cdk8s';
 import { ensemble } from './ensemble';
-import { StatefulDatabaseProps } from '../../../src';
+import { Backups, InitialData, StatefulDatabaseProps } from '../../../src';
 import { script } from '../../../src/constructs/scripts/script';
 import * as kplus from '../../../src/constructs/kplus';
 import { withoutProperties } from '../../constructs/support';
@@ -227,7 +227,10 @@ test('a backup and a restore do not restart the servers', () => {
   const claim = kplus.PersistentVolumeClaim.fromClaimName(Testing.chart(), 'claim', 'backups');
   const setOf = (props: Partial<StatefulDatabaseProps>): any =>
     ensemble({}, props).find(({ kind }) => kind === 'StatefulSet').spec;
-  expect(setOf({ backup: { schedule: Cron.daily(), claim }, restore: { claim, file: 'zk.tar.gz' } })).toEqual(
-    setOf({}),
-  );
+  expect(
+    setOf({
+      backups: Backups.toClaim(claim),
+      initialData: InitialData.fromBackupsInClaim(claim, { file: 'zk.tar.gz' }),
+    }),
+  ).toEqual(setOf({}));
 });

@@ -3,7 +3,7 @@ import { ApiObject, Chart, Cron, Size, Testing, Yaml } from 'cdk8s';
 import {
   Backups,
   Bucket,
-  Defaults,
+  Credentials,
   Engine,
   S3BucketOptions,
   StatefulDatabase,
@@ -41,7 +41,7 @@ function stage(namespace: string, options: Stage = {}): string {
     engine: Engine.postgresql({ version: '17' }),
     replicas,
     storage: Size.gibibytes(1),
-    credentialsSecretName: 'passwords',
+    credentials: Credentials.fromSecretName('passwords'),
     ...(options.onlyRestores ? { restore: place } : { backup: { ...place, schedule: Cron.daily() } }),
   });
   if (endpoint !== '') {
@@ -126,7 +126,7 @@ function continuous(
 ): string {
   const chart = new Chart(Testing.app(), 'chart', { namespace });
   const bucket = Bucket.s3({ name: 'backups', path: 'shop', region: 'eu-central-1', secretName: 'key', ...place });
-  const usual = { defaults: Defaults.V1_7, replicas: 1, storage: Size.gibibytes(10), clients: [] };
+  const usual = { replicas: 1, storage: Size.gibibytes(10), clients: [] };
   const engine = Engine.postgresql({ version: '17' });
   new StatefulDatabase(chart, 'orders', { ...usual, engine, backups: Backups.toBucket(bucket), ...props });
   return `${Yaml.stringify(...Testing.synth(chart))}---\n`;

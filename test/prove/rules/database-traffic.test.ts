@@ -1,6 +1,6 @@
 import { Cron } from 'cdk8s';
 import { HELPERS, findingsBy, policy, reports, shop, workloadsIn, yamlOf } from './database';
-import { Defaults, Engine } from '../../../src';
+import { Engine } from '../../../src';
 import { backupClaim } from '../../engines/shared/synthesized';
 
 const check = (text: string) => findingsBy('hygiene/database-traffic', text);
@@ -25,7 +25,6 @@ it('knows that a verification and the upload of an archive need no server', () =
   const schedule = Cron.daily();
   const objectStore = { path: 'backups', secretName: 'store' };
   const props = {
-    defaults: Defaults.V1_3,
     defaultDeny: true,
     engine: Engine.postgresql({ version: '17', archive: backupClaim() }),
     backup: { schedule, claim: backupClaim(), objectStore, verify: { schedule } },

@@ -7,6 +7,7 @@ import {
   Credentials,
   Defaults,
   Engine,
+  InitialData,
   StatefulDatabase,
   type StatefulDatabaseProps,
 } from '../../../src';
@@ -47,7 +48,7 @@ export function shop({ props, typed = '', container = '', poolerImage, storeImag
     storage: Size.gibibytes(10),
     credentials: Credentials.generated(),
     backup: { schedule: Cron.daily(), claim, objectStore },
-    restore: { claim, file: 'db-20260102T030000Z.sql.gz' },
+    initialData: InitialData.fromBackupsInClaim(claim, { file: 'db-20260102T030000Z.sql.gz' }),
     ...props,
     ...evaluate(typed, chart),
   });

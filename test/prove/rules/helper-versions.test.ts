@@ -1,14 +1,6 @@
 /** Goal: `prove` and `plan` stop a release of the servers that their helpers cannot back up, and warn of an unknown one. */
 import { Chart, Size, Testing, Yaml } from 'cdk8s';
-import {
-  Backups,
-  Bucket,
-  DatabaseEngine,
-  Defaults,
-  Engine,
-  StatefulDatabase,
-  StatefulDatabaseProps,
-} from '../../../src';
+import { Backups, Bucket, DatabaseEngine, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../../src';
 import { planOfUnits } from '../../../src/plan';
 import { prove } from '../../../src/prove';
 import { planText } from '../../../src/report/plan/text';
@@ -23,7 +15,7 @@ function textOf(
   edit = (_: StatefulDatabase): unknown => _,
 ): string {
   const chart = new Chart(Testing.app(), 'chart', { namespace: 'shop' });
-  const usual = { defaults: Defaults.V1_7, replicas: 3, storage: Size.gibibytes(10), clients: [], backups };
+  const usual = { replicas: 3, storage: Size.gibibytes(10), clients: [], backups };
   edit(new StatefulDatabase(chart, 'db', { ...usual, engine, ...props }));
   return Yaml.stringify(...Testing.synth(chart));
 }

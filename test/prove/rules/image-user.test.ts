@@ -2,7 +2,7 @@ import { Size, Testing } from 'cdk8s';
 import { ConfigMap, Volume } from 'cdk8s-plus-28';
 import { advisedBy, evaluate, findingsBy, yamlOf } from './database';
 import { one, other, saidBy } from './server';
-import { type DatabaseEngine, Engine, StatefulDatabase } from '../../../src';
+import { Credentials, type DatabaseEngine, Engine, StatefulDatabase } from '../../../src';
 import { opensearch } from '../../engines/opensearch/descriptor';
 import { engineOf } from '../../engines/shared/descriptor';
 
@@ -33,7 +33,7 @@ describe.each([Engine.mysql({ version: '8.4' }), Engine.mariadb({ version: '11.8
         engine,
         replicas: 3,
         storage: Size.gibibytes(1),
-        credentialsSecretName: 'passwords',
+        credentials: Credentials.fromSecretName('passwords'),
         ...evaluate(typed),
       };
       const { workload } = new StatefulDatabase(chart, 'db', props);
@@ -62,7 +62,7 @@ describe.each([Engine.mysql({ version: '8.4' }), Engine.mariadb({ version: '11.8
 
 function database(engine: DatabaseEngine, typed: string): string {
   const chart = Testing.chart();
-  const secrets = { credentialsSecretName: 'passwords', tlsSecretName: 'certificates' };
+  const secrets = { credentials: Credentials.fromSecretName('passwords'), tlsSecretName: 'certificates' };
   new StatefulDatabase(chart, 'db', {
     engine,
     replicas: 3,

@@ -1,7 +1,7 @@
 /** Goal: a database that Kustomize has renamed fails, because its pods and scripts keep the names of the program. */
 import { Size, Testing } from 'cdk8s';
 import { findingsBy, yamlOf } from './database';
-import { Defaults, StatefulDatabase } from '../../../src';
+import { StatefulDatabase } from '../../../src';
 import { ENGINES } from '../../engines';
 import { engineOf, secretsOf } from '../../engines/shared/descriptor';
 
@@ -9,7 +9,6 @@ function database(engine: string, name: string): any[] {
   const chart = Testing.chart();
   const descriptor = ENGINES.find((each) => each.name === engine)!;
   new StatefulDatabase(chart, 'db', {
-    defaults: Defaults.V1_7,
     name,
     engine: engineOf(descriptor, {}),
     replicas: 3,

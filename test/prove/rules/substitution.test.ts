@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { Chart, ChartProps, Size, Testing } from 'cdk8s';
 import { dump, loadAll } from 'js-yaml';
 import { shop } from './database';
-import { Defaults, Engine, StatefulDatabase } from '../../../src';
+import { Engine, StatefulDatabase } from '../../../src';
 import { CORE } from '../../../src/cli/core';
 import { findDamage } from '../../../src/input/units/script-damage';
 import { runCli } from '../../cli/fake';
@@ -56,7 +56,7 @@ describe('with the latest defaults', () => {
   const synthesized = (chartProps: ChartProps): any[] => {
     const chart = new Chart(Testing.app(), 'shop', chartProps);
     const engine = Engine.postgresql({ version: '17' });
-    const props = { defaults: Defaults.V1_4, engine, replicas: 3, storage: Size.gibibytes(1) };
+    const props = { engine, replicas: 3, storage: Size.gibibytes(1) };
     new StatefulDatabase(chart, 'db', props).addDatabase('shop').connect(deployment(chart));
     return Testing.synth(chart);
   };

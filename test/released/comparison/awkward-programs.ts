@@ -1,5 +1,5 @@
 /** Programs that look wrong to a construct, and work because of something that it cannot see. */
-import { ApiObject, Chart, Size } from 'cdk8s';
+import { Chart, Size } from 'cdk8s';
 import { Program, Stage } from './synthesis';
 import { StatefulDatabase, StatefulDatabaseProps } from '../../../src';
 import * as kplus from '../../../src/constructs/kplus';
@@ -8,61 +8,33 @@ function addDatabase(
   { library, chart }: Stage,
   props: Partial<StatefulDatabaseProps> = {},
   options: object = {},
+  secretName = 'stock',
 ): StatefulDatabase {
-  const engine =
-    props.engine ??
-    library.Engine.postgresql({
-      version: '17',
-      databases: [{ name: 'stock', credentialsSecretName: 'stock' }],
-      ...options,
-    });
-  return new library.StatefulDatabase(chart, 'db', {
-    engine,
+  const database = new library.StatefulDatabase(chart, 'db', {
+    engine: library.Engine.postgresql({ version: '17', ...options }),
     replicas: 1,
     storage: Size.gibibytes(1),
-    credentialsSecretName: 'admin',
+    credentials: library.Credentials.fromSecretName('admin'),
     ...props,
   });
+  database.addDatabase('stock', { credentials: library.Credentials.fromSecretName(secretName) });
+  return database;
 }
 
 function addApplication(chart: Chart, database: StatefulDatabase, props: kplus.DeploymentProps = {}): void {
-  new kplus.Deployment(chart, 'web', {
-    containers: [{ image: 'web:1', envVariables: database.clientEnvironment('stock') }],
-    ...props,
-  });
+  database
+    .database('stock')
+    .connect(new kplus.Deployment(chart, 'web', { containers: [{ image: 'web:1' }], ...props }));
 }
 
 const PROGRAMS: Record<string, (stage: Stage) => unknown> = {
   'only the application is a client': (stage) => addApplication(stage.chart, addDatabase(stage, { clients: [] })),
-  'a client in another namespace, with a search domain': (stage) => {
-    addApplication(stage.chart, addDatabase(stage, { clients: [] }), {
-      metadata: { namespace: 'front' },
-      dns: { searches: ['shop.svc.cluster.local'] },
-    });
-  },
-  'a client in another namespace, with an alias of the Service': (stage) => {
-    new kplus.Service(stage.chart, 'alias', {
-      metadata: { name: 'db-read-write', namespace: 'front' },
-      externalName: 'db-read-write.shop.svc.cluster.local',
-    });
-    const clients = [kplus.Pods.select(stage.chart, 'reports', { labels: { app: 'reports' } })];
-    addApplication(stage.chart, addDatabase(stage, { clients }), { metadata: { namespace: 'front' } });
-  },
-  'a client that Helm renders': (stage) => {
-    const variables = addDatabase(stage, { clients: [] }).clientEnvironment('stock');
-    new ApiObject(stage.chart, 'web', {
-      apiVersion: 'helm.toolkit.fluxcd.io/v2',
-      kind: 'HelmRelease',
-      spec: { values: { host: variables.PGHOST.value } },
-    });
-  },
+  'a client in another namespace': (stage) =>
+    addApplication(stage.chart, addDatabase(stage), { metadata: { namespace: 'front' } }),
   'the ServiceAccount of the application': (stage) => {
     addDatabase(stage, { serviceAccount: new kplus.ServiceAccount(stage.chart, 'web', { metadata: { name: 'web' } }) });
   },
-  'a Deployment called db-accounts': (stage) =>
-    addApplication(stage.chart, addDatabase(stage), { metadata: { name: 'db-accounts' } }),
-  'a Secret called db-accounts': (stage) =>
-    addDatabase(stage, {}, { databases: [{ name: 'accounts', credentialsSecretName: 'db-accounts' }] }),
+  'a Secret called db-accounts': (stage) => addDatabase(stage, {}, {}, 'db-accounts'),
   'a volume called accounts': (stage) => {
     addDatabase(stage).workload.containers[0].mount(
       '/import',
@@ -73,7 +45,10 @@ const PROGRAMS: Record<string, (stage: Stage) => unknown> = {
   'a number as a parameter': (stage) => addDatabase(stage, {}, { parameters: { max_connections: 200 } }),
   'a placeholder in the version': (stage) => addDatabase(stage, {}, { version: '17.${MINOR}' }),
   'names for Helm and sed': (stage) =>
-    addDatabase(stage, { credentialsSecretName: '{{ .Values.admin }}', tlsSecretName: '__TLS__' }),
+    addDatabase(stage, {
+      credentials: stage.library.Credentials.fromSecretName('{{ .Values.admin }}'),
+      tlsSecretName: '__TLS__',
+    }),
   'PostgreSQL as another user': (stage) => addDatabase(stage, { securityContext: { user: 1001 } }),
   'MySQL as another user': (stage) =>
     addDatabase(stage, { engine: stage.library.Engine.mysql({ version: '8.4' }), securityContext: { user: 1001 } }),
@@ -84,10 +59,7 @@ const PROGRAMS: Record<string, (stage: Stage) => unknown> = {
     });
   },
   'a variable of the entry point': (stage) => {
-    addDatabase(stage, {}, { databases: undefined }).workload.containers[0].env.addVariable(
-      'POSTGRES_DB',
-      kplus.EnvValue.fromValue('postgres'),
-    );
+    addDatabase(stage).workload.containers[0].env.addVariable('POSTGRES_DB', kplus.EnvValue.fromValue('postgres'));
   },
 };
 

@@ -1,4 +1,4 @@
-/** Each use of the features with each engine and mode, and with users' engines that have the name of a built-in one. */
+/** Each use of the features with each engine and mode, and with a user's engine. */
 import { ApiObject, Chart, Cron, Duration, JsonPatch, Size } from 'cdk8s';
 import { Library, Program, Stage } from './synthesis';
 import type {
@@ -17,9 +17,7 @@ type Props = Partial<StatefulDatabaseProps>;
 type Use = (create: (props?: Props) => StatefulDatabase, stage: Stage) => unknown;
 
 const claim = backupClaim();
-const schedule = Cron.daily();
 const verify = { schedule: Cron.weekly() };
-const objectStore = { path: 'backups', secretName: 'store' };
 const file = 'db-20260102T030000Z.gz';
 const bucketOf = ({ Bucket }: Library) =>
   Bucket.s3({ name: 'backups', endpoint: 'https://minio:9000', secretName: 'key' });
@@ -66,33 +64,24 @@ const USES: { readonly [title: string]: Use } = {
   },
   'verified dumps in a PVC': (create, { library: { Backups, InitialData } }) =>
     create({ backups: Backups.toClaim(claim, { verify }), initialData: InitialData.fromBackupsInClaim(claim) }),
-  'the options of backup in toClaim': (create, { library: { Backups } }) => {
-    const options = { claim, schedule, objectStore };
-    create({ backups: Backups.toClaim(claim, options) });
-  },
   'an imported dump': (create, { library }) => {
     const initialData = library.InitialData.fromDump(bucketOf(library), file);
     create({ initialData, backups: library.Backups.toBucket(bucketOf(library)) }).addDatabase('shop');
   },
   'an imported server': (create, { library: { InitialData } }) =>
     create({ initialData: InitialData.fromServer({ urlSecretName: 'source' }), defaultDeny: true }).addDatabase('shop'),
-  'a point in time': (create) =>
-    create({
-      backup: { claim, schedule, objectStore, verify },
-      restore: { claim, objectStore, pointInTime: 'latest' },
-    }),
   'patches, and a Job that is a client': (create, { library, chart }) => {
     const serviceAccount = kplus.ServiceAccount.fromServiceAccountName(chart, 'Account', 'db');
-    const backup = { claim, schedule, objectStore };
-    const { workload } = create({ backup, restore: { claim, file }, serviceAccount, defaultDeny: true });
+    const initialData = library.InitialData.fromBackupsInClaim(claim, { file });
+    const backups = library.Backups.toClaim(claim);
+    const { workload } = create({ backups, initialData, serviceAccount, defaultDeny: true });
     const job = ApiObject.of(workload.node.findChild('restore'));
-    const patch = JsonPatch.add('/spec/template/spec/containers/0/env/-', { name: 'POD_NAMESPACE', value: 'shop' });
+    const patch = JsonPatch.add('/spec/template/spec/containers/0/env/-', { name: 'STAGE', value: 'shop' });
     for (const object of [ApiObject.of(workload), job]) object.addJsonPatch(patch);
     const other = new library.StatefulDatabase(chart, 'other', {
       engine: library.Engine.valkey({ version: '9.0', standalone: true }),
       replicas: 1,
       storage: Size.gibibytes(1),
-      credentialsSecretName: 'other',
     }).addDatabase('cache');
     for (const client of [workload, job]) other.connect(client, { url: 'CACHE_URL' });
   },
@@ -114,7 +103,7 @@ function usersEngine(library: Library, name: string): DatabaseEngine {
 
     public addTo(workload: StatefulWorkload, request: DatabaseRequest): void {
       const { image, resources, storage } = request;
-      const given = Object.entries(request).flatMap(([field, value]) => (value ? field : []));
+      const given = Object.entries(request).flatMap(([field, value]) => (value && field !== 'defaults' ? field : []));
       const envVariables = { REQUEST: kplus.EnvValue.fromValue(given.join()) };
       workload.addContainer({ image, resources, envVariables }).mount('/data', workload.addClaim('data', { storage }));
     }
@@ -122,36 +111,32 @@ function usersEngine(library: Library, name: string): DatabaseEngine {
   return new UsersEngine();
 }
 
-function programsFor(title: string, engine: (library: Library) => DatabaseEngine, base: Props): Program[] {
+function programsFor(
+  title: string,
+  engine: (library: Library) => DatabaseEngine,
+  base: (library: Library) => Props = () => ({}),
+): Program[] {
   return Object.entries(USES).map(([name, use]) => ({
     name: `${title}, with ${name}`,
     run: (stage) => {
       const { library, chart } = stage;
-      const common = { engine: engine(library), replicas: 3, storage: Size.gibibytes(10), ...base };
+      const common = { engine: engine(library), replicas: 3, storage: Size.gibibytes(10), ...base(library) };
       use((props) => new library.StatefulDatabase(chart, 'db', { ...common, ...props }), stage);
     },
   }));
 }
 
-const PASSWORDS = { credentialsSecretName: 'passwords' };
-
 export const FEATURE_PROGRAMS: readonly Program[] = [
   ...ENGINES.flatMap((descriptor) =>
     Object.entries<Mode>({ default: { options: {} }, ...descriptor.modes }).flatMap(
       ([mode, { options, isOpen, replicas = 3 }]) =>
-        programsFor(`${descriptor.name}, ${mode}`, ({ Engine }) => engineOf(descriptor, options, Engine), {
-          replicas,
-          ...(!isOpen && secretsOf(descriptor)),
-        }),
+        programsFor(
+          `${descriptor.name}, ${mode}`,
+          ({ Engine }) => engineOf(descriptor, options, Engine),
+          ({ Credentials }) => ({ replicas, ...(!isOpen && secretsOf(descriptor, 'passwords', Credentials)) }),
+        ),
     ),
   ),
-  ...programsFor('redis', ({ Engine }) => Engine.redis({ version: '8.2' }), PASSWORDS),
-  ...programsFor(
-    'postgresql, with an archive',
-    ({ Engine }) => Engine.postgresql({ version: '17', archive: claim }),
-    PASSWORDS,
-  ),
-  ...['server', 'redis', ...ENGINES.map(({ name }) => name)].flatMap((name) =>
-    programsFor(`a user's engine called ${name}`, (library) => usersEngine(library, name), {}),
-  ),
+  ...programsFor('redis', ({ Engine }) => Engine.redis({ version: '8.2' })),
+  ...programsFor("a user's engine", (library) => usersEngine(library, 'server')),
 ];

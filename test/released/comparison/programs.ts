@@ -1,4 +1,4 @@
-/** The programs that each release synthesizes: those of the engines, pages, examples and releases, and awkward ones. */
+/** The programs that two releases are compared by: those of the engines, pages and examples, and awkward ones. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as cdk8s from 'cdk8s';
@@ -6,12 +6,14 @@ import { ModuleKind, ScriptTarget, transpileModule } from 'typescript';
 import { AWKWARD_PROGRAMS } from './awkward-programs';
 import { Program } from './synthesis';
 import * as kplus from '../../../src/constructs/kplus';
-import { programsOf, ROOT, Snippet, snippets } from '../../docs/manual';
+import { programsOf, ROOT, snippets } from '../../docs/manual';
 import { ENGINES } from '../../engines';
-import { Descriptor, engineOf, Mode, secretsOf } from '../../engines/shared/descriptor';
+import { Descriptor, engineOf, Mode, secretsOf, declare, hasLogins, optionsFor } from '../../engines/shared/descriptor';
 import { backupClaim } from '../../engines/shared/synthesized';
 
-/** Each level adds to the one before, so that earlier releases can run the first ones. */
+const SHOP = { name: 'shop', credentialsSecretName: 'login' };
+
+/** Each level adds to the one before. */
 const LEVELS = ['plain', 'with an application', 'with backups', 'with a restore and zones'];
 
 function enginePrograms(descriptor: Descriptor, name: string, { options, isOpen, replicas = 3 }: Mode): Program[] {
@@ -19,39 +21,32 @@ function enginePrograms(descriptor: Descriptor, name: string, { options, isOpen,
     name: `${descriptor.name}, ${name}, ${title}`,
     isPartial: level < LEVELS.length - 1,
     run: ({ library, chart }) => {
-      const hasDatabases =
-        level >= 1 && !isOpen && (descriptor.applications !== undefined || descriptor.name === 'postgresql');
-      const databases = hasDatabases ? [{ name: 'shop', credentialsSecretName: 'login' }] : undefined;
-      const engine = engineOf(descriptor, { ...options, databases }, library.Engine);
+      const { Backups, Credentials, Engine, InitialData, StatefulDatabase, Zones } = library;
+      const hasApplication = level >= 1 && !isOpen && hasLogins(descriptor);
       const claim = backupClaim();
-      const hasBackups = descriptor.hasBackups ?? true;
-      const database = new library.StatefulDatabase(chart, 'db', {
-        engine,
+      const { hasBackups = true } = descriptor;
+      const file = 'db-20260102T030000Z';
+      const database = new StatefulDatabase(chart, 'db', {
+        engine: engineOf(descriptor, { ...options, ...(hasApplication && optionsFor(descriptor, SHOP)) }, Engine),
         replicas,
         storage: cdk8s.Size.gibibytes(10),
-        ...(!isOpen && secretsOf(descriptor)),
+        ...(!isOpen && secretsOf(descriptor, 'passwords', Credentials)),
         metrics: level >= 1,
-        backup: level >= 2 && hasBackups ? { claim, schedule: cdk8s.Cron.daily() } : undefined,
+        backups: level >= 2 && hasBackups ? Backups.toClaim(claim) : undefined,
         clients: level >= 1 ? [kplus.Pods.select(chart, 'reports', { labels: { app: 'reports' } })] : undefined,
-        restore:
-          level >= 3 && hasBackups
-            ? { claim, file: 'db-20260102T030000Z', objectStore: { path: 'backups', secretName: 'store' } }
-            : undefined,
-        zones: level >= 3 && engineOf(descriptor).supportsZones ? library.Zones.fromNode() : undefined,
+        initialData: level >= 3 && hasBackups ? InitialData.fromBackupsInClaim(claim, { file }) : undefined,
+        zones: level >= 3 && engineOf(descriptor, options).supportsZones ? Zones.fromNode() : undefined,
       });
-      if (hasDatabases)
-        new kplus.Deployment(chart, 'api', {
-          containers: [{ image: 'shop:42', envVariables: database.clientEnvironment('shop') }],
-        });
+      if (!hasApplication) return;
+      const api = new kplus.Deployment(chart, 'api', { containers: [{ image: 'shop:42' }] });
+      declare(descriptor, database, SHOP, Credentials).connect(api);
     },
   }));
 }
 
 /** Runs TypeScript up to its first assertion, test or synthesis. It gets the names that the pages take for granted. */
 function fromSource(name: string, source: string): Program {
-  // No earlier release has GuardPolicies. Without it, the workloads write their own policies, which AnyStatefulSet cannot.
-  const portable = source.includes('AnyStatefulSet') ? source : source.replace(/^new GuardPolicies\(.*$/m, '');
-  const [constructs] = portable.split(
+  const [constructs] = source.split(
     /^(?:const assertions|Proof\.|app\.synth|exports\.|expect\b|test\(|if \(require\.main)/m,
   );
   const { outputText } = transpileModule(constructs, {
@@ -66,7 +61,7 @@ function fromSource(name: string, source: string): Program {
         if (/^cdk8s-stateful|\/src$/.test(path)) return library;
         return path === 'cdk8s' ? core : jest.requireActual(path);
       };
-      const bucket = library.Bucket?.s3({ name: 'backups', region: 'eu-central-1' });
+      const bucket = library.Bucket.s3({ name: 'backups', region: 'eu-central-1' });
       code(
         load,
         {},
@@ -78,27 +73,13 @@ function fromSource(name: string, source: string): Program {
 
 const fromFile = (path: string): Program => fromSource(path, readFileSync(join(ROOT, path), 'utf8'));
 
-const FILES = [
-  ...readdirSync(join(ROOT, 'examples'), { recursive: true, encoding: 'utf8' })
-    .filter((path) => /^[\w-]+\/(main|first-try)\.ts$/.test(path))
-    // The shop imports the present library in a second file. The program of 1.3.0 has the same databases.
-    .filter((path) => path !== 'shop/main.ts')
-    .map((path) => `examples/${path}`),
-  'test/released/0.0.0/program/main.cts',
-  'test/released/1.1.0/adopted/main.ts.txt',
-  'test/released/1.2.0/application/program.js.txt',
-  'test/released/1.2.0/examples/postgresql.ts.txt',
-  'test/released/1.2.0/examples/valkey.ts.txt',
-];
+const EXAMPLES = readdirSync(join(ROOT, 'examples'), { recursive: true, encoding: 'utf8' })
+  .filter((path) => /^[\w-]+\/(main|first-try)\.ts$/.test(path))
+  // The shop imports the present library in a second file. The stored program has the same databases.
+  .filter((path) => path !== 'shop/main.ts')
+  .map((path) => `examples/${path}`);
 
-/** No release connects other namespaces by itself, so that block would keep all of them from running its page. */
-const isInOneNamespace = ({ text }: Snippet): boolean => !text.startsWith('for (const branch');
-/** The examples of the queues need `Defaults.V1_4`, which no release has. The programs of their engines have `databases`. */
-const runsWithEarlierDefaults = ({ page }: Snippet): boolean =>
-  !/^reference\/engines\/(kafka|nats|rabbitmq)$/.test(page);
-/** The recipes need options of `connect` that no release has. */
-const isNoRecipe = ({ page }: Snippet): boolean => page !== 'how-to/run-an-application';
-const BLOCKS = snippets('', 'typescript').filter(isInOneNamespace).filter(runsWithEarlierDefaults).filter(isNoRecipe);
+const BLOCKS = snippets('', 'typescript');
 
 export const PROGRAMS: readonly Program[] = [
   ...ENGINES.flatMap((descriptor) =>
@@ -107,7 +88,6 @@ export const PROGRAMS: readonly Program[] = [
     ),
   ),
   ...programsOf(BLOCKS).map(({ page, text }, index) => fromSource(`${page}, program ${index}`, text)),
-  ...FILES.map(fromFile),
-  { ...fromFile('test/released/1.3.0/application/program.js.txt'), needsDefaults: true },
+  ...[...EXAMPLES, 'test/released/1.7.0/application/program.js.txt'].map(fromFile),
   ...AWKWARD_PROGRAMS,
 ];

@@ -1,11 +1,11 @@
 /** The changelog's table of the pods that an update from the last release replaces. */
 import { Chart, Size, Testing } from 'cdk8s';
-import { Library } from './synthesis';
+import { Library, varied } from './synthesis';
 import * as present from '../../../src';
 import { groupedBy, unique } from '../../../src/manifest/grouped';
 import { LAST_RELEASE, releasedLibrary } from '../../disasters/released-library';
 import { ENGINES } from '../../engines';
-import { Descriptor, engineOf, Mode, secretsOf } from '../../engines/shared/descriptor';
+import { Descriptor, engineOf, Mode, secretsOf, declare, hasLogins, optionsFor } from '../../engines/shared/descriptor';
 
 export interface Sample {
   readonly descriptor: Descriptor;
@@ -13,9 +13,9 @@ export interface Sample {
 }
 
 /** Only some engines and modes have the roles that a migration needs. */
-function addMigrationIfSupported(database: present.StatefulDatabase): void {
+function addMigrationIfSupported(database: present.LogicalDatabase): void {
   try {
-    database.database('shop').addMigration({ image: 'shop:1' });
+    database.addMigration({ image: 'shop:1' });
   } catch (error) {
     if (!String(error).includes('they would not exist')) throw error;
   }
@@ -26,17 +26,17 @@ export function synthesizeSample(library: Library, { descriptor, mode }: Sample)
   const { options, isOpen, replicas = 3 } = mode;
   const chart = new Chart(Testing.app(), 'chart', { namespace: 'shop' });
   const isPostgresql = descriptor.name === 'postgresql';
-  const hasLogins = !isOpen && (isPostgresql || descriptor.applications !== undefined);
-  const databases = hasLogins ? [{ name: 'shop', credentialsSecretName: 'login' }] : undefined;
-  const database = new library.StatefulDatabase(chart, 'db', {
-    defaults: library.Defaults.V1_7,
-    engine: engineOf(descriptor, { ...options, databases }, library.Engine),
+  const shop = { name: 'shop', credentialsSecretName: 'login' };
+  const hasShop = !isOpen && hasLogins(descriptor);
+  const database = new (varied(library, 'as written').StatefulDatabase)(chart, 'db', {
+    engine: engineOf(descriptor, { ...options, ...(hasShop && optionsFor(descriptor, shop)) }, library.Engine),
     replicas,
     storage: Size.gibibytes(10),
-    ...(!isOpen && secretsOf(descriptor)),
+    ...(!isOpen && secretsOf(descriptor, 'passwords', library.Credentials)),
   });
   if (isPostgresql) database.addPooler();
-  if (hasLogins) addMigrationIfSupported(database);
+  const declared = hasShop ? declare(descriptor, database, shop, library.Credentials) : undefined;
+  if (declared) addMigrationIfSupported(declared);
   return Testing.synth(chart);
 }
 

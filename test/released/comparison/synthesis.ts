@@ -7,16 +7,8 @@ import { ApiObject, App, Chart, ChartProps, JsonPatch } from 'cdk8s';
 import { Construct } from 'constructs';
 import { loadAll } from 'js-yaml';
 import * as present from '../../../src';
-import { isOn } from '../../../src/defaults/features';
 
 export type Library = typeof present;
-
-export interface Release {
-  readonly version: string;
-  readonly library: Library;
-  /** Its test/package/surface.txt. Without it, the release knows all properties. */
-  readonly surface?: string;
-}
 
 /** What a program builds on. Each `new App()` gives the same app. */
 export interface Stage {
@@ -28,8 +20,6 @@ export interface Stage {
 
 export interface Program {
   readonly name: string;
-  /** Whether it uses something that only `Defaults.V1_3` and later provide. */
-  readonly needsDefaults?: boolean;
   /** Whether another program has all of its features, so that its update need not be planned. */
   readonly isPartial?: boolean;
   readonly run: (stage: Stage) => unknown;
@@ -42,14 +32,9 @@ export type Variation = (typeof VARIATIONS)[number];
 export const UNHASHED_SECRET = /generator-[a-z0-9.-]+-end(?!-)/g;
 
 /** Returns the objects of the last stage, or the error. Each stage is for a cluster of its own. */
-export function synthesize(
-  program: Program,
-  release: Release,
-  variation: Variation,
-  defaults?: present.Defaults,
-): any[] | Error {
+export function synthesize(program: Program, release: Library, variation: Variation): any[] | Error {
   const app = new App();
-  const library = varied(release, variation, defaults);
+  const library = varied(release, variation);
   const stages = variation === 'two stages' ? ['staging', 'production'] : ['production'];
   let objects: any[];
   try {
@@ -76,46 +61,22 @@ export function createStage(app: App, name: string, library: Library, variation:
   return { library, chart, App: new Proxy(App, { construct: () => app }), Chart: StageChart };
 }
 
-/** The library of a release, whose databases get the variation, and these `defaults` in place of their own. */
-export function varied({ library, surface }: Release, variation: Variation, defaults?: present.Defaults): Library {
-  const needPasswords = new WeakSet<present.DatabaseEngine>();
-
-  /** What `Defaults.V1_4` implies, and earlier defaults have to be told. */
-  function implied(written: present.StatefulDatabaseProps): Partial<present.StatefulDatabaseProps> {
-    if (!isOn(written, 'generatedCredentials')) return {};
-    const generates = needPasswords.has(written.engine) && !(written.credentials ?? written.credentialsSecretName);
-    return { clients: [], credentials: generates ? library.Credentials.generated() : undefined };
-  }
-
+/** The library of a release, whose databases get the variation, and the present defaults. */
+export function varied(library: Library, variation: Variation): Library {
   class StatefulDatabase extends library.StatefulDatabase {
-    constructor(scope: Construct, id: string, written: present.StatefulDatabaseProps) {
-      const props = { ...implied(written), ...written, defaults };
-      requireKnown(surface, 'StatefulDatabaseProps', props);
-      requireKnown(surface, 'BackupOptions', props.backup);
-      requireKnown(surface, 'RestoreOptions', props.restore);
-      super(scope, id, renameSecrets(props, variation));
+    constructor(scope: Construct, id: string, props: present.StatefulDatabaseProps) {
+      // Release 1.7.0 has them only if the program says so.
+      super(scope, id, renameSecrets({ ...props, defaults: present.Defaults.V1_7 }, variation));
       if (variation === 'patches') patchSidecar(this);
     }
   }
   const Engine = new Proxy(library.Engine, {
-    get: (engines: any, name: string) => (options?: object) => {
-      const [, type] = new RegExp(`Engine static ${name}\\(\\w+\\??: (\\w+)`).exec(surface ?? '') ?? [];
-      requireKnown(surface, type, options);
-      const engine = engines[name](renameSecrets(options, variation));
-      if ((present.Engine as any)[name](options).profile?.requiresCredentials) needPasswords.add(engine);
-      return engine;
-    },
+    get: (engines: any, name: string) => (options?: object) => engines[name](renameSecrets(options, variation)),
   });
-  return { ...library, StatefulDatabase, Engine, Defaults: present.Defaults };
-}
-
-/** A release would ignore a later property, where the compiler refuses it. */
-function requireKnown(surface: string | undefined, type: string, props: object = {}): void {
-  if (surface === undefined) return;
-  for (const [name, value] of Object.entries(props)) {
-    if (value !== undefined && !new RegExp(` ${type} readonly ${name}\\b`).test(surface))
-      throw new Error(`${type} has no ${name}`);
-  }
+  const fromSecretName = (name: string, keys?: { [key: string]: string }) =>
+    library.Credentials.fromSecretName(renameSecrets(name, variation, 'secretName'), keys);
+  const Credentials = Object.assign(Object.create(library.Credentials), { fromSecretName });
+  return { ...library, StatefulDatabase, Engine, Credentials };
 }
 
 function renameSecrets(value: any, variation: Variation, key = ''): any {

@@ -1,4 +1,4 @@
-/** Writes a value of a program as lines of properties. Users have these in snapshots: change them only if they are wrong. */
+/** Writes a value of a program as lines of properties. `plan` compares them with those of the last release. */
 import { Construct } from 'constructs';
 import { listText } from '../../../manifest/properties';
 import { hiddenText } from '../../../manifest/secrets/public-values';

@@ -5,13 +5,12 @@ import { StatefulDatabaseProps } from '../../model/stateful-database-props';
 import { warn } from '../../validation/refuse';
 
 /**
- * test/own-databases checks that only `engine` and `name` are missing. `name` is the name of the StatefulSet, which a
- * construct that moves writes so that nothing changes.
+ * test/own-databases checks that only `engine`, `name` and `defaults` are missing. `name` is the name of the
+ * StatefulSet, which a construct that moves writes so that nothing changes. `defaults` selects nothing.
  */
 export const PROPERTY_NAMES: readonly (keyof StatefulDatabaseProps)[] = [
   'accounts',
   'antiAffinity',
-  'backup',
   'backups',
   'claim',
   'claimName',
@@ -19,10 +18,7 @@ export const PROPERTY_NAMES: readonly (keyof StatefulDatabaseProps)[] = [
   'clientServicesByName',
   'clients',
   'credentials',
-  'credentialsSecretKeys',
-  'credentialsSecretName',
   'defaultDeny',
-  'defaults',
   'disruptionBudget',
   'evictableJobs',
   'guards',
@@ -43,7 +39,6 @@ export const PROPERTY_NAMES: readonly (keyof StatefulDatabaseProps)[] = [
   'probeTimeout',
   'replicas',
   'resources',
-  'restore',
   'securityContext',
   'service',
   'serviceAccount',
@@ -68,7 +63,7 @@ function isMisspelling(written: string, name: string): boolean {
 
 /** JavaScript checks no names. Other unknown names get no warning, because a subclass may pass on its own properties. */
 export function warnOfMisspeltProperties(where: IConstruct, props: StatefulDatabaseProps): void {
-  const known = new Set<string>(['engine', 'name', ...PROPERTY_NAMES]);
+  const known = new Set<string>(['engine', 'name', 'defaults', ...PROPERTY_NAMES]);
   for (const [written, value] of Object.entries(props)) {
     if (known.has(written) || value === undefined) continue;
     const meant = PROPERTY_NAMES.find((name) => props[name] === undefined && isMisspelling(written, name));

@@ -1,24 +1,23 @@
 import { Cron, Duration } from 'cdk8s';
 import { CASSANDRA_NAMING, CQLSHRC } from './databases';
 import { CASSANDRA_PROFILE } from './profile';
-import { isOn } from '../../../defaults/features';
 import * as kplus from '../../kplus';
 import { ApplicationDatabase } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
 import { DatabaseRequest, DatabaseTask, MaintenanceTask } from '../../model/contract/request-and-tasks';
 import { PINNED, REPLICAS_FILE, script, SCRIPTS } from '../../scripts/script';
-import { SharedEngine } from '../../toolkit/base/shared-engine';
+import { BuiltInEngine } from '../../toolkit/base/built-in-engine';
 import { clientPorts, memberPorts, officialImage } from '../../toolkit/images/official-image';
 import { requireRelease } from '../../toolkit/images/release';
 import { databaseVariables } from '../../toolkit/logins/application-databases';
-import { requireCredentials } from '../../toolkit/logins/credentials';
+import { credentialsOf } from '../../toolkit/logins/credentials';
 import { addJavaAgent } from '../../toolkit/metrics/java-agent';
 import { addServer, CERTIFICATES } from '../../toolkit/server/server';
 import { ZONE_VALUES } from '../../toolkit/server/zone';
 import { javaMemory, mebibytes } from '../../toolkit/sizing/sizes';
 import { authority } from '../../toolkit/tls/certificates';
 import { refuse } from '../../validation/refuse';
-import { addedLater, values } from '../../workload/container-parts';
+import { values } from '../../workload/container-parts';
 import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';
@@ -87,10 +86,11 @@ export interface CassandraOptions {
  *
  * @see https://github.com/docker-library/cassandra
  */
-export class Cassandra extends SharedEngine {
+export class Cassandra extends BuiltInEngine {
   public readonly applicationName = 'cassandra';
   public readonly profile = CASSANDRA_PROFILE;
   public readonly image: string;
+  public readonly databases: readonly ApplicationDatabase[];
   /** Only the first start needs other servers: the first server waits until all are there and new. */
   public readonly readinessModel = ReadinessModel.MAJORITY;
   /** The server finishes pending requests, and flushes its memory to disk. */
@@ -101,13 +101,9 @@ export class Cassandra extends SharedEngine {
   public readonly supportsZones: boolean = true;
 
   constructor(private readonly options: CassandraOptions) {
-    super(options.databases);
+    super();
+    this.databases = options.databases ?? [];
     this.image = `cassandra:${options.version}`;
-  }
-
-  /** Servers accept every peer that has the name of the cluster and, with certificates, the same authority. */
-  public privatePorts(_request: DatabaseRequest): number[] {
-    return [memberPorts('cassandra').internode];
   }
 
   public clientServices(_request: DatabaseRequest): ClientService[] {
@@ -238,15 +234,12 @@ export class Cassandra extends SharedEngine {
   /** Half of the planned memory is the heap, a quarter is for buffers outside the heap. */
   private heap(request: DatabaseRequest): { [name: string]: kplus.EnvValue } {
     const memory = javaMemory(request);
-    if (memory === undefined) return {};
-    const variables = values({
+    return values({
       MAX_HEAP_SIZE: `${Math.floor(memory / 2)}M`,
       // The server of 5.0 ignores this with a warning, but nodetool can exit without it: CASSANDRA-20745.
       HEAP_NEWSIZE: `${Math.floor(memory / 8)}M`,
       JVM_EXTRA_OPTS: `-XX:MaxDirectMemorySize=${Math.floor(memory / 4)}m`,
     });
-    if (!this.options.version.startsWith('4.')) addedLater(variables.HEAP_NEWSIZE);
-    return variables;
   }
 }
 
@@ -254,7 +247,7 @@ export class Cassandra extends SharedEngine {
 function clusterVariables(workload: StatefulWorkload, request: DatabaseRequest): { [name: string]: kplus.EnvValue } {
   return {
     ...values({ DATABASE: workload.name, SERVICE: workload.serviceName, ...(request.tls ? { CERTIFICATES } : {}) }),
-    PASSWORD: requireCredentials(workload, request, 'Cassandra', ['password']).envValue('password'),
+    PASSWORD: credentialsOf(request).envValue('password'),
   };
 }
 
@@ -271,7 +264,6 @@ function task(workload: StatefulWorkload, request: DatabaseRequest, command: str
 
 /** By default, a server keeps three hours of the writes that a peer has missed, of any size: CASSANDRA-17142. */
 function hintLimit(request: DatabaseRequest): { [name: string]: string } {
-  if (!isOn(request, 'boundedHints')) return {};
   const storage = mebibytes(request.storage);
   return { max_hints_size_per_host: `${Math.ceil(storage / 10)}MiB` };
 }

@@ -19,12 +19,12 @@ import { ApplicationDatabase } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
 import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 import { script } from '../../scripts/script';
-import { SharedEngine } from '../../toolkit/base/shared-engine';
+import { BuiltInEngine } from '../../toolkit/base/built-in-engine';
 import { searchExistingClaim } from '../../toolkit/bootstrap/existing-claim';
-import { defaultImage } from '../../toolkit/images/default-image';
+import { withRegistry } from '../../toolkit/images/default-image';
 import { officialImage } from '../../toolkit/images/official-image';
 import { requireRelease } from '../../toolkit/images/release';
-import { requireCredentials } from '../../toolkit/logins/credentials';
+import { credentialsOf } from '../../toolkit/logins/credentials';
 import { addServer, startupAttempts, voters } from '../../toolkit/server/server';
 import { values } from '../../workload/container-parts';
 import { ClientService } from '../../workload/options/client-service';
@@ -71,10 +71,11 @@ export interface ClickhouseOptions {
  *
  * @see https://github.com/ClickHouse/ClickHouse/tree/master/docker/server
  */
-export class Clickhouse extends SharedEngine {
+export class Clickhouse extends BuiltInEngine {
   public readonly applicationName = 'clickhouse';
   public readonly profile = CLICKHOUSE_PROFILE;
   public readonly image: string;
+  public readonly databases: readonly ApplicationDatabase[];
   /** The server opens its ports when Keeper has a leader. */
   public readonly readinessModel = ReadinessModel.MAJORITY;
   /** The server finishes running writes and merges. */
@@ -83,17 +84,13 @@ export class Clickhouse extends SharedEngine {
   public readonly supportsTls: boolean = true;
 
   constructor(private readonly options: ClickhouseOptions) {
-    super(options.databases);
+    super();
+    this.databases = options.databases ?? [];
     this.image = `clickhouse/clickhouse-server:${options.version}`;
   }
 
   public voters(request: DatabaseRequest): number {
     return voters(request);
-  }
-
-  /** Keeper has the users of the servers, and without certificates, Raft lets in everybody. */
-  public privatePorts(_request: DatabaseRequest): number[] {
-    return [KEEPER_PORT, RAFT_PORT];
   }
 
   public clientServices(request: DatabaseRequest): ClientService[] {
@@ -113,7 +110,7 @@ export class Clickhouse extends SharedEngine {
       why: 'a tag that names no release moves to the next one, and older ones are not maintained any more',
       example: '26.8',
     });
-    const credentials = requireCredentials(workload, request, 'ClickHouse', ['password', 'interserver-password']);
+    const credentials = credentialsOf(request);
     process.emitWarning(
       `${workload.node.path}: Engine.clickhouse is experimental: its manifests have never run against a server. Try them before you rely on them.`,
       { type: 'ExperimentalWarning', code: 'CDK8S_STATEFUL_CLICKHOUSE' },
@@ -125,7 +122,7 @@ export class Clickhouse extends SharedEngine {
     const start = script('clickhouse/start.sh', { data_folder, client_port: ports.client, has_own_path });
     if (!request.recorded && !this.image.includes('distroless')) {
       const search = script('clickhouse/search-volume.sh', { data_folder, has_own_path });
-      searchExistingClaim(workload, { image: defaultImage(request, this.image), script: search });
+      searchExistingClaim(workload, { image: withRegistry(this.image), script: search });
     }
     const server = addServer(workload, request, {
       name: 'clickhouse',
@@ -167,7 +164,7 @@ export class Clickhouse extends SharedEngine {
       ...(this.databases.length > 0 ? { 'databases.xml': databasesFile(this.databases) } : {}),
       'server.xml': serverFile(workload, request),
       // Files are read in alphabetical order, so this one overrides the others.
-      'settings.xml': settingsFile(workload, { ...logRetention(request, configuration), ...configuration }),
+      'settings.xml': settingsFile(workload, { ...logRetention(configuration), ...configuration }),
     });
     server.mount('/etc/clickhouse-server/config.d', settings, { readOnly: true });
   }

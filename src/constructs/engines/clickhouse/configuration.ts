@@ -1,4 +1,3 @@
-import { isOn } from '../../../defaults/features';
 import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 import { CERTIFICATES, members, voters } from '../../toolkit/server/server';
 import { plannedMemory } from '../../toolkit/sizing/sizes';
@@ -207,11 +206,7 @@ ${servers}    </raft_configuration>
 const LOG_TABLES = ['query_log', 'trace_log', 'text_log', 'part_log', 'metric_log', 'asynchronous_metric_log'];
 
 /** https://clickhouse.com/docs/operations/system-tables/overview */
-export function logRetention(
-  request: DatabaseRequest,
-  own: { readonly [name: string]: string },
-): { [name: string]: string } {
-  if (!isOn(request, 'boundedLogTables')) return {};
+export function logRetention(own: { readonly [name: string]: string }): { [name: string]: string } {
   // The server exits if a table has both `ttl` and `engine`.
   const configured = Object.keys(own).map((name) => name.split('.')[0]);
   const tables = LOG_TABLES.filter((table) => !configured.includes(table));

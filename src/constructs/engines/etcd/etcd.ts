@@ -1,5 +1,4 @@
 import { Duration } from 'cdk8s';
-import { keepBehindUserContainers } from './container-order';
 import { ETCD_PROFILE } from './profile';
 import {
   APPLIED_LIVE_ANNOTATION,
@@ -118,7 +117,7 @@ export class Etcd extends BuiltInEngine {
         workload,
         'etcd is given a Secret with passwords',
         'it would not ask for them, and everybody who can reach it could write',
-        'Leave credentials and credentialsSecretName out; with tlsSecretName, clients need a certificate',
+        'Leave credentials out; with tlsSecretName, clients need a certificate',
       );
     }
     // Servers read this only when they start without data. In the pod template, a new number of servers would restart
@@ -213,7 +212,7 @@ export class Etcd extends BuiltInEngine {
     const {
       copy: { image, command },
       mount,
-    } = copyShell(workload, request, this.options.shellImage);
+    } = copyShell(workload, this.options.shellImage);
     const common = { resources: request.resources, securityContext: UNPRIVILEGED };
     workload.addInitContainer({ ...common, name: 'shell', image, command, volumeMounts: [mount] });
     const scheme = schemeOf(request);
@@ -269,13 +268,13 @@ export class Etcd extends BuiltInEngine {
       volumeMounts: [
         { path: '/data', volume: data },
         { path: '/configuration', volume: list, readOnly: true },
-        copyShell(workload, request, this.options.shellImage).mount,
+        copyShell(workload, this.options.shellImage).mount,
         ...certificates(workload, request, CERTIFICATES),
       ],
       resources: SMALL,
       securityContext: UNPRIVILEGED,
     });
-    keepBehindUserContainers(workload, container);
+    workload._lastContainer = container;
     workload.metadata.addAnnotation(LEAVING_ANNOTATION, 'minority');
     workload.metadata.addAnnotation(APPLIED_LIVE_ANNOTATION, `${founding.name}/members`);
   }
@@ -291,7 +290,7 @@ export class Etcd extends BuiltInEngine {
   }
 
   private task(workload: StatefulWorkload, request: DatabaseRequest, text: string, variables: Variables): DatabaseTask {
-    const { copy, mount } = copyShell(workload, request, this.options.shellImage);
+    const { copy, mount } = copyShell(workload, this.options.shellImage);
     return {
       prepare: copy,
       command: [`${SHELL}/sh`, '-c', text],

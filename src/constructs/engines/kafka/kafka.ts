@@ -1,18 +1,17 @@
 import { Duration } from 'cdk8s';
+import { Access } from '../../model/options/accounts-options';
 import { KAFKA_AUTHORIZER, KAFKA_NAMING } from './databases';
 import { KAFKA_PROFILE } from './profile';
 import * as kplus from '../../kplus';
-import { AccountSupport, ApplicationDatabase } from '../../model/contract/account-support';
+import { AccountSupport } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
-import { EngineProfile } from '../../model/contract/engine-profile';
 import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
 import { PINNED, script } from '../../scripts/script';
-import { QueueEngine } from '../../toolkit/base/queue-engine';
+import { BuiltInEngine } from '../../toolkit/base/built-in-engine';
 import { clientTask } from '../../toolkit/dumps/backup-task';
 import { clientPorts, officialImage } from '../../toolkit/images/official-image';
 import { requireRelease } from '../../toolkit/images/release';
-import { databaseVariables } from '../../toolkit/logins/application-databases';
-import { ACCOUNTS, accountsVolume, requireCredentials } from '../../toolkit/logins/credentials';
+import { ACCOUNTS, accountsVolume } from '../../toolkit/logins/credentials';
 import { addJavaAgent } from '../../toolkit/metrics/java-agent';
 import { checkSingleLines } from '../../toolkit/server/configuration';
 import { addServer, CERTIFICATES, identityOf, members, voters } from '../../toolkit/server/server';
@@ -54,17 +53,6 @@ export interface KafkaOptions {
   readonly version: string;
 
   /**
-   * Applications, each with a user of its own. With the name `shop`, the user can use the topics, groups and
-   * transactions whose names begin with `shop.`, and no others. `database(name).connect(workload)` gives the login to
-   * an application.
-   *
-   * @default - none
-   * @deprecated Write `Defaults.V1_7` and `addDatabase(name, { credentials })`, which restarts no server for a new
-   * entry. Also write the servers' `credentials`: Kafka generates them by default only with `databases`.
-   */
-  readonly databases?: ApplicationDatabase[];
-
-  /**
    * Settings in `server.properties`, such as `{ 'log.retention.hours': '24' }`. They override the defaults of this
    * library. A change restarts the servers one by one.
    *
@@ -90,8 +78,9 @@ export interface KafkaOptions {
  *
  * @see https://github.com/apache/kafka/tree/trunk/docker/jvm
  */
-export class Kafka extends QueueEngine {
+export class Kafka extends BuiltInEngine {
   public readonly applicationName = 'kafka';
+  public readonly profile = KAFKA_PROFILE;
   public readonly image: string;
   /** A server accepts clients once the controllers have elected a leader. */
   public readonly readinessModel = ReadinessModel.MAJORITY;
@@ -102,10 +91,8 @@ export class Kafka extends QueueEngine {
   public readonly reloadsCertificates: boolean = true;
   public readonly supportsZones: boolean = true;
 
-  protected readonly naming = KAFKA_NAMING;
-
   constructor(private readonly options: KafkaOptions) {
-    super(options.databases);
+    super();
     this.image = `apache/kafka:${options.version}`;
   }
 
@@ -117,10 +104,6 @@ export class Kafka extends QueueEngine {
     return [{ name: 'client', port: CLIENT_PORT }];
   }
 
-  public get profile(): EngineProfile {
-    return { ...KAFKA_PROFILE, requiresCredentials: this.databases.length > 0 };
-  }
-
   public addTo(workload: StatefulWorkload, request: DatabaseRequest): void {
     requireRelease(workload, {
       engine: 'Kafka',
@@ -130,10 +113,8 @@ export class Kafka extends QueueEngine {
       why: 'images are tagged with all three numbers, and releases before 4.0 may expect ZooKeeper',
       example: '4.3.1',
     });
-    if (this.databases.length > 0) requireCredentials(workload, request, 'Kafka', ['password']);
     requireEncryption(workload, request);
     checkSingleLines(workload, { name: 'server.properties', continuesLines: true }, this.options.configuration);
-    const heapOptions = heap(request);
     const server = addServer(workload, request, {
       name: 'kafka',
       command: ['sh', `${PINNED}/start.sh`],
@@ -144,10 +125,9 @@ export class Kafka extends QueueEngine {
           CLUSTER_ID: clusterId(workload),
           CONTROLLERS: String(voters(request)),
           ...(request.tls ? { CERTIFICATES } : {}),
-          ...(heapOptions ? { KAFKA_HEAP_OPTS: heapOptions } : {}),
+          KAFKA_HEAP_OPTS: heap(request),
         }),
         ...(request.credentials ? { PASSWORD: request.credentials.envValue('password') } : {}),
-        ...databaseVariables(workload, this.databases, KAFKA_NAMING),
       },
       dataPath: DATA,
       scripts: {
@@ -157,23 +137,20 @@ export class Kafka extends QueueEngine {
         'tell-ends.sh': script('kafka/tell-ends.sh', { empty_port: EMPTY_PORT }),
         'renew.sh': script('kafka/renew.sh'),
         'log4j2.properties': KAFKA_LOGGING,
-        ...(this.hasApplications(request) ? { 'databases.sh': script('kafka/databases.sh') } : {}),
+        ...(request.credentials ? { 'databases.sh': script('kafka/databases.sh') } : {}),
       },
       readiness: kplus.Probe.fromCommand(['bash', '-c', script('kafka/ready.sh')], {
         periodSeconds: Duration.seconds(5),
         timeoutSeconds: Duration.seconds(5),
       }),
     });
-    if (this.appliesAccounts(request))
-      server.mount(ACCOUNTS, accountsVolume(workload, request, []), { readOnly: true });
+    if (request.credentials) server.mount(ACCOUNTS, accountsVolume(workload, request, []), { readOnly: true });
   }
 
-  /** @internal */
-  public _stepsToAccounts(request: DatabaseRequest): string[] {
-    const steps = super._stepsToAccounts(request);
-    if (!request.credentials)
-      steps.push('write credentials: Credentials.generated(), with addCertificate(), for a new cluster');
-    return steps;
+  public stepToAccounts({ credentials }: DatabaseRequest): string | undefined {
+    return credentials
+      ? undefined
+      : 'write credentials: Credentials.generated(), with addCertificate(), for a new cluster';
   }
 
   public clientSettings(workload: StatefulWorkload, request: DatabaseRequest, client: Client): ClientSettings {
@@ -208,18 +185,14 @@ export class Kafka extends QueueEngine {
       workload,
       'the engine kafka has no backup of its own',
       'the tools of its image cannot write records with their offsets to a file and back',
-      'Leave backup out, and copy the topics to another cluster with MirrorMaker',
+      'Leave backups out, and copy the topics to another cluster with MirrorMaker',
     );
   }
 
-  protected loginSupport(workload: StatefulWorkload, request: DatabaseRequest): Pick<AccountSupport, 'check'> {
+  public accountSupport(workload: StatefulWorkload, request: DatabaseRequest): AccountSupport {
     const check = clientTask(workload, request, script('kafka/check.sh'), 'client');
     const environment = { ...check.environment, ...values({ PORT: String(CLIENT_PORT) }) };
-    return { check: { ...check, environment } };
-  }
-
-  private hasApplications(request: DatabaseRequest): boolean {
-    return this.databases.length > 0 || this.appliesAccounts(request);
+    return { naming: KAFKA_NAMING, access: [Access.OWNER], check: { ...check, environment } };
   }
 
   private settings(workload: StatefulWorkload, request: DatabaseRequest): { [name: string]: string } {
@@ -242,7 +215,7 @@ export class Kafka extends QueueEngine {
       'advertised.listeners': `CLIENT://$(POD_HOST):${CLIENT_PORT}`,
       'listener.security.protocol.map': `CLIENT:${request.credentials ? 'SASL_SSL' : protocol},CONTROLLER:${protocol}`,
       ...(request.tls ? encryption() : {}),
-      ...(this.hasApplications(request) ? KAFKA_AUTHORIZER : {}),
+      ...(request.credentials ? KAFKA_AUTHORIZER : {}),
       'default.replication.factor': copies,
       'min.insync.replicas': written,
       'offsets.topic.replication.factor': copies,
@@ -260,7 +233,7 @@ function requireEncryption(workload: StatefulWorkload, request: DatabaseRequest)
   if (!request.credentials || request.tls) return;
   const why =
     'everybody could read passwords on the network, and change the cluster through the port of the controllers';
-  refuseWithoutCertificate(workload, request, 'Kafka has credentials and no certificate', why);
+  refuseWithoutCertificate(workload, 'Kafka has credentials and no certificate', why);
 }
 
 /** 16 bytes in Base64. The first letter is replaced, because a hyphen would look like an option. */

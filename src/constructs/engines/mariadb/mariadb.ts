@@ -1,16 +1,15 @@
 import { Duration } from 'cdk8s';
-import { isOn } from '../../../defaults/features';
 import { LEAVING_ANNOTATION } from '../../../manifest/annotations';
 import * as kplus from '../../kplus';
 import { AccountSupport, UnmetNeed } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
 import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
 import { PINNED, REPLICAS_FILE, script, SCRIPTS } from '../../scripts/script';
-import { SharedEngine } from '../../toolkit/base/shared-engine';
+import { BuiltInEngine } from '../../toolkit/base/built-in-engine';
 import { backupTask } from '../../toolkit/dumps/backup-task';
 import { clientPorts, officialImage, requireSocketUser } from '../../toolkit/images/official-image';
 import { requireRelease } from '../../toolkit/images/release';
-import { ACCOUNTS, accountsVolume, requireCredentials } from '../../toolkit/logins/credentials';
+import { ACCOUNTS, accountsVolume, credentialsOf } from '../../toolkit/logins/credentials';
 import { addServer, CERTIFICATES } from '../../toolkit/server/server';
 import { harmfulSettings } from '../../toolkit/server/needs';
 import { userSettings } from '../../toolkit/server/user-variables';
@@ -31,7 +30,7 @@ import {
   mysqlAccounts,
   probes,
   restoreScript,
-  storedPrograms,
+  STORED_PROGRAMS,
   warnOfUbi,
 } from '../mysql/protocol';
 import { connectionReserve, redoLog, ringSize } from '../mysql/sizes';
@@ -46,7 +45,7 @@ const PORT = clientPorts('mariadb').client;
  *
  * @see https://github.com/MariaDB/mariadb-docker
  */
-export class Mariadb extends SharedEngine {
+export class Mariadb extends BuiltInEngine {
   public readonly applicationName = 'mariadb';
   public readonly profile = MARIADB_PROFILE;
   public readonly image: string;
@@ -59,7 +58,7 @@ export class Mariadb extends SharedEngine {
   public readonly reloadsCertificates: boolean = true;
 
   constructor(private readonly options: MariadbOptions) {
-    super(options.databases);
+    super();
     this.image = `mariadb:${options.version}`;
   }
 
@@ -80,7 +79,7 @@ export class Mariadb extends SharedEngine {
     const server = addServer(workload, request, {
       name: 'mariadb',
       command: ['bash', `${PINNED}/start.sh`],
-      args: Object.entries(withLockTimeout(request, this.settings(workload, request))).map(
+      args: Object.entries(withLockTimeout(this.settings(workload, request))).map(
         ([name, value]) => `${name}=${value}`,
       ),
       ports: { client: PORT, replication: 4567, increments: 4568, copies: 4444, positions: 4569 },
@@ -88,7 +87,7 @@ export class Mariadb extends SharedEngine {
         POD_IP: kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_IP),
         ...values({ DATABASE: workload.name, SERVICE: workload.serviceName }),
         ...(request.tls ? values({ CERTIFICATES }) : {}),
-        PASSWORD: passwordOf(workload, request),
+        PASSWORD: passwordOf(request),
       },
       dataPath: IMAGE.dataPath,
       scripts: {
@@ -108,34 +107,31 @@ export class Mariadb extends SharedEngine {
     workload.metadata.addAnnotation(LEAVING_ANNOTATION, 'any');
   }
 
-  /** @internal */
-  public _unmetNeeds(request: DatabaseRequest): UnmetNeed[] {
+  public unmetNeeds(request: DatabaseRequest): UnmetNeed[] {
     const settings = Object.entries(this.options.configuration ?? {});
     return harmfulSettings(this.applicationName, request, settings, { hasFailover: true });
   }
 
-  /** @internal */
-  public _accountSupport(workload: StatefulWorkload, request: DatabaseRequest): AccountSupport {
-    const facts = { databases: this.databases, naming: MARIADB_NAMING, client: 'mariadb', service: 'client' };
+  public accountSupport(workload: StatefulWorkload, request: DatabaseRequest): AccountSupport {
+    const facts = { naming: MARIADB_NAMING, client: 'mariadb', service: 'client' };
     return mysqlAccounts(workload, request, facts);
   }
 
-  public addMetrics(workload: StatefulWorkload, request: DatabaseRequest): number {
-    return addMysqlExporter(workload, request, this.options.exporterImage);
+  public addMetrics(workload: StatefulWorkload, _request: DatabaseRequest): number {
+    return addMysqlExporter(workload, this.options.exporterImage);
   }
 
   public backup(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
-    const password = passwordOf(workload, request);
+    const password = passwordOf(request);
     return backupTask(workload, request, { script: backupScript('mariadb', 'client'), service: 'client', password });
   }
 
   public restore(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
-    const password = passwordOf(workload, request);
+    const password = passwordOf(request);
     return backupTask(workload, request, { script: restoreScript('mariadb'), service: 'client', password });
   }
 
-  /** @internal */
-  public _verify(): DatabaseTask {
+  public verify(): DatabaseTask {
     return verifyTask(MARIADB_DIALECT, this.options.configuration);
   }
 
@@ -160,16 +156,15 @@ export class Mariadb extends SharedEngine {
       skip_name_resolve: 'ON',
       ...(memory ? { innodb_buffer_pool_size: `${Math.floor((memory * 2) / 3)}M` } : {}),
       ...redoLog(request, 'mariadb', this.options.configuration),
-      ...connectionReserve(request, this.options.configuration),
-      ...storedPrograms(request),
+      ...connectionReserve(this.options.configuration),
+      ...STORED_PROGRAMS,
       ...encryption(request),
       ...userSettings(workload, this.options.configuration),
     };
   }
 }
 
-const passwordOf = (workload: StatefulWorkload, request: DatabaseRequest): kplus.EnvValue =>
-  requireCredentials(workload, request, 'MariaDB', ['password']).envValue('password');
+const passwordOf = (request: DatabaseRequest): kplus.EnvValue => credentialsOf(request).envValue('password');
 
 /** https://galeracluster.com/library/documentation/galera-parameters.html */
 function providerOptions(request: DatabaseRequest): { [name: string]: string } {
@@ -183,6 +178,6 @@ function providerOptions(request: DatabaseRequest): { [name: string]: string } {
     );
   }
   // A server that has missed more writes than this file holds needs a full copy.
-  if (isOn(request, 'logsFollowStorage')) options.push(`gcache.size=${ringSize(request)}`);
-  return options.length > 0 ? { wsrep_provider_options: options.join(';') } : {};
+  options.push(`gcache.size=${ringSize(request)}`);
+  return { wsrep_provider_options: options.join(';') };
 }

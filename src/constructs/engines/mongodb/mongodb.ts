@@ -3,20 +3,18 @@ import { withParameterMap } from './parameter-map';
 import { MONGODB_PROFILE } from './profile';
 import { cacheSize, checkpointPeriod, needsStorage, oplogSize } from './sizes';
 import { HELPERS } from '../../../images/helpers';
-import { isOn } from '../../../defaults/features';
 import { LEAVING_ANNOTATION } from '../../../manifest/annotations';
 import * as kplus from '../../kplus';
-import { AccountSupport, ApplicationDatabase, Naming, UnmetNeed } from '../../model/contract/account-support';
+import { AccountSupport, Naming, UnmetNeed } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
 import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
 import { Access } from '../../model/options/accounts-options';
 import { PINNED, REPLICAS_FILE, script, SCRIPTS } from '../../scripts/script';
-import { SharedEngine } from '../../toolkit/base/shared-engine';
+import { BuiltInEngine } from '../../toolkit/base/built-in-engine';
 import { backupTask, clientTask } from '../../toolkit/dumps/backup-task';
-import { defaultImage } from '../../toolkit/images/default-image';
 import { clientPorts, officialImage } from '../../toolkit/images/official-image';
 import { requireRelease } from '../../toolkit/images/release';
-import { ACCOUNTS, accountsVolume, requireCredentials } from '../../toolkit/logins/credentials';
+import { ACCOUNTS, accountsVolume, credentialsOf } from '../../toolkit/logins/credentials';
 import { addExporter } from '../../toolkit/metrics/exporter';
 import { addServer, CERTIFICATES, startupAttempts } from '../../toolkit/server/server';
 import { refuse, warn } from '../../validation/refuse';
@@ -49,16 +47,6 @@ export interface MongodbOptions {
   readonly version: string;
 
   /**
-   * Databases for applications, each with a user that can read, write and index it, and has no rights elsewhere: the
-   * same as `database.addDatabase` with a Secret of your own. The running servers create the users, and never delete
-   * them.
-   *
-   * @default - none
-   * @deprecated Write `addDatabase(name, { credentials })`, which adds the Deployment `<name>-accounts`.
-   */
-  readonly databases?: ApplicationDatabase[];
-
-  /**
    * Server settings by their full names, such as `{ 'storage.oplogMinRetentionHours': '24' }`. They override the
    * defaults of this library. A change restarts the servers one by one.
    *
@@ -84,7 +72,7 @@ export interface MongodbOptions {
  *
  * @see https://github.com/docker-library/mongo
  */
-export class Mongodb extends SharedEngine {
+export class Mongodb extends BuiltInEngine {
   public readonly applicationName = 'mongodb';
   public readonly profile = MONGODB_PROFILE;
   public readonly image: string;
@@ -98,7 +86,7 @@ export class Mongodb extends SharedEngine {
   public readonly reloadsCertificates: boolean = true;
 
   constructor(private readonly options: MongodbOptions) {
-    super(options.databases);
+    super();
     this.image = `mongo:${options.version}`;
   }
 
@@ -117,7 +105,7 @@ export class Mongodb extends SharedEngine {
     });
     requireVoters(workload, request);
     checkSingleSettings(workload, this.options.configuration);
-    const credentials = requireCredentials(workload, request, 'MongoDB', ['password', 'keyfile']);
+    const credentials = credentialsOf(request);
     const server = addServer(workload, request, {
       name: 'mongodb',
       command: ['bash', `${PINNED}/start.sh`],
@@ -175,8 +163,7 @@ export class Mongodb extends SharedEngine {
     workload.metadata.addAnnotation(LEAVING_ANNOTATION, 'minority');
   }
 
-  /** @internal */
-  public _unmetNeeds(request: DatabaseRequest): UnmetNeed[] {
+  public unmetNeeds(request: DatabaseRequest): UnmetNeed[] {
     const { configuration = {} } = this.options;
     const lacksFile = /TLS/.test(configuration['net.tls.mode']) && !('net.tls.certificateKeyFile' in configuration);
     return [
@@ -186,10 +173,9 @@ export class Mongodb extends SharedEngine {
     ];
   }
 
-  /** @internal */
-  public _accountSupport(workload: StatefulWorkload, request: DatabaseRequest): AccountSupport {
+  public accountSupport(workload: StatefulWorkload, request: DatabaseRequest): AccountSupport {
     const check = clientTask(workload, request, script('mongodb/check.sh'), 'client');
-    return { databases: this.databases, naming: MONGODB_NAMING, access: Object.values(Access), check };
+    return { naming: MONGODB_NAMING, access: Object.values(Access), check };
   }
 
   public backup(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
@@ -200,8 +186,7 @@ export class Mongodb extends SharedEngine {
     return task(workload, request, script('mongodb/restore.sh'));
   }
 
-  /** @internal */
-  public _verify(): DatabaseTask {
+  public verify(): DatabaseTask {
     return { command: ['bash', '-c', script('mongodb/verify.sh')] };
   }
 
@@ -213,7 +198,7 @@ export class Mongodb extends SharedEngine {
       authSource: 'admin',
       tls: request.tls && 'true',
       tlsCAFile: client.authority,
-      connectTimeoutMS: isOn(request, 'mongodbConnectTimeout') ? CONNECT_TIMEOUT_MS : undefined,
+      connectTimeoutMS: CONNECT_TIMEOUT_MS,
     };
     const options = Object.entries(parameters)
       .filter(([, value]) => value)
@@ -234,14 +219,12 @@ export class Mongodb extends SharedEngine {
 
   /** The image of the exporter has no shell, so the servers create its user. */
   public addMetrics(workload: StatefulWorkload, request: DatabaseRequest): number {
-    const password = requireCredentials(workload, request, 'MongoDB', ['exporter-password']).envValue(
-      'exporter-password',
-    );
+    const password = credentialsOf(request).envValue('exporter-password');
     workload.containers[0].env.addVariable('EXPORTER_PASSWORD', password);
     // The server is in the same pod, so its certificate need not be verified.
     const encryption = request.tls ? '?tls=true&tlsInsecure=true' : '';
-    return addExporter(workload, request, {
-      image: this.options.exporterImage ?? defaultImage(request, HELPERS.mongodbExporter.image),
+    return addExporter(workload, {
+      image: this.options.exporterImage ?? HELPERS.mongodbExporter.image,
       args: ['--collector.diagnosticdata', '--collector.replicasetstatus'],
       envVariables: {
         ...values({ MONGODB_URI: `mongodb://127.0.0.1:${PORT}/admin${encryption}`, MONGODB_USER: 'exporter' }),
@@ -284,7 +267,7 @@ const ENCRYPTION: { readonly [name: string]: string } = {
 };
 
 function task(workload: StatefulWorkload, request: DatabaseRequest, text: string): DatabaseTask {
-  const password = requireCredentials(workload, request, 'MongoDB', ['password', 'keyfile']).envValue('password');
+  const password = credentialsOf(request).envValue('password');
   return backupTask(workload, request, { script: text, service: 'client', password });
 }
 

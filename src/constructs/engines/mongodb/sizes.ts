@@ -1,8 +1,7 @@
 /** The settings of MongoDB that follow the memory and the storage. */
-import { isOn } from '../../../defaults/features';
 import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 import { UnmetNeed } from '../../model/contract/account-support';
-import { mebibytes, plannedMemory } from '../../toolkit/sizing/sizes';
+import { mebibytes } from '../../toolkit/sizing/sizes';
 
 /** In GiB. MongoDB accepts no less. */
 const MIN_CACHE = 0.25;
@@ -14,10 +13,6 @@ export function cacheSize(request: DatabaseRequest): { [name: string]: string } 
 }
 
 function cacheMebibytes(request: DatabaseRequest): number | undefined {
-  if (!isOn(request, 'mongodbCache')) {
-    const planned = plannedMemory(request);
-    return planned && (planned * 2) / 3;
-  }
   // The server's own formula, which without a limit it would apply to the memory of the node.
   const memory = request.resources?.memory?.limit ?? request.resources?.memory?.request;
   return memory && (mebibytes(memory) - 1024) / 2;
@@ -28,7 +23,6 @@ function cacheMebibytes(request: DatabaseRequest): number | undefined {
  * most 50 GB may not last for the dump of a large volume: https://www.mongodb.com/docs/manual/core/replica-set-oplog/
  */
 export function oplogSize(request: DatabaseRequest): { [name: string]: string } {
-  if (!isOn(request, 'logsFollowStorage')) return {};
   return { 'replication.oplogSizeMB': String(Math.ceil(mebibytes(request.storage) / 10)) };
 }
 
@@ -38,7 +32,7 @@ export function oplogSize(request: DatabaseRequest): { [name: string]: string } 
  */
 export function checkpointPeriod(request: DatabaseRequest): { [name: string]: string } {
   const gibibytes = mebibytes(request.storage) / 1024;
-  if (!isOn(request, 'logsFollowStorage') || gibibytes >= 10) return {};
+  if (gibibytes >= 10) return {};
   return { 'storage.syncPeriodSecs': String(5 * Math.ceil(gibibytes)) };
 }
 

@@ -19,23 +19,22 @@ import {
   mysqlAccounts,
   probes,
   restoreScript,
-  storedPrograms,
+  STORED_PROGRAMS,
   temporaryTables,
   warnOfUbi,
 } from './protocol';
 import { connectionReserve, findSetting, logBytes, logFileSize, redoLog } from './sizes';
-import { isOn } from '../../../defaults/features';
 import * as kplus from '../../kplus';
 import { AccountSupport, Naming, UnmetNeed } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
 import { EngineProfile } from '../../model/contract/engine-profile';
 import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
 import { PINNED, REPLICAS_FILE, script, SCRIPTS } from '../../scripts/script';
-import { SharedEngine } from '../../toolkit/base/shared-engine';
+import { BuiltInEngine } from '../../toolkit/base/built-in-engine';
 import { backupTask } from '../../toolkit/dumps/backup-task';
 import { clientPorts, officialImage } from '../../toolkit/images/official-image';
 import { isAtLeast, requireRelease } from '../../toolkit/images/release';
-import { ACCOUNTS, accountsVolume, requireCredentials } from '../../toolkit/logins/credentials';
+import { ACCOUNTS, accountsVolume, credentialsOf } from '../../toolkit/logins/credentials';
 import { addServer } from '../../toolkit/server/server';
 import { harmfulSettings } from '../../toolkit/server/needs';
 import { userSettings } from '../../toolkit/server/user-variables';
@@ -104,7 +103,7 @@ const PRODUCTS: { readonly [name in 'mariadb' | 'mysql']: Product } = {
  *
  * The scripts log in with a password, so the servers can run as any user.
  */
-export class AsynchronousMysql extends SharedEngine {
+export class AsynchronousMysql extends BuiltInEngine {
   public readonly applicationName: string;
   public readonly profile: EngineProfile;
   public readonly image: string;
@@ -118,7 +117,7 @@ export class AsynchronousMysql extends SharedEngine {
   private readonly options: MariadbOptions;
 
   constructor(name: keyof typeof PRODUCTS, options: MariadbOptions) {
-    super(options.databases);
+    super();
     this.applicationName = name;
     this.profile = asynchronousProfile(name);
     this.product = PRODUCTS[name];
@@ -150,7 +149,7 @@ export class AsynchronousMysql extends SharedEngine {
     const { dataPath } = officialImage(this.applicationName);
     const { datadir = `${dataPath}/data`, ...settings } = this.settings(workload, request);
     const keys = request.replicas > 1 ? ['password', 'replication-password'] : ['password'];
-    const credentials = requireCredentials(workload, request, naming.engine, keys);
+    const credentials = credentialsOf(request);
     const { admin, dialect } = this.product;
     const { client } = dialect;
     const replica = this.product.replica(version);
@@ -160,13 +159,13 @@ export class AsynchronousMysql extends SharedEngine {
     const server = addServer(workload, request, {
       name: this.applicationName,
       command: ['bash', `${PINNED}/start.sh`],
-      args: Object.entries(withLockTimeout(request, settings)).map(([name, value]) => option(name, value)),
+      args: Object.entries(withLockTimeout(settings)).map(([name, value]) => option(name, value)),
       ports: { mysql: PORT },
       environment: {
         ...values({ DATABASE: workload.name, SERVICE: workload.serviceName, DATA: datadir, MYSQL_HOME: SCRIPTS }),
         PASSWORD: credentials.envValue('password'),
         ...(hasReplicas ? { REPLICATION_PASSWORD: credentials.envValue('replication-password') } : {}),
-        ...(this.limitsLogs(request) && values({ LOG_BYTES: String(logBytes(request)) })),
+        ...(this.limitsLogs && values({ LOG_BYTES: String(logBytes(request)) })),
       },
       dataPath,
       scripts: {
@@ -181,26 +180,23 @@ export class AsynchronousMysql extends SharedEngine {
     server.mount(ACCOUNTS, accountsVolume(workload, request, keys, ['replicas']), { readOnly: true });
   }
 
-  /** @internal */
-  public _unmetNeeds(request: DatabaseRequest): UnmetNeed[] {
+  public unmetNeeds(request: DatabaseRequest): UnmetNeed[] {
     const settings = Object.entries(this.options.configuration ?? {});
     return harmfulSettings(this.applicationName, request, settings);
   }
 
-  /** @internal */
-  public _accountSupport(workload: StatefulWorkload, request: DatabaseRequest): AccountSupport {
+  public accountSupport(workload: StatefulWorkload, request: DatabaseRequest): AccountSupport {
     const { naming } = this.product;
     const reserved = new RegExp(`${naming.roles.reserved!.source}|^${REPLICATION.replication_user}$`);
     return mysqlAccounts(workload, request, {
-      databases: this.databases,
       naming: { ...naming, roles: { ...naming.roles, reserved } },
       client: this.applicationName,
       service: 'read-write',
     });
   }
 
-  public addMetrics(workload: StatefulWorkload, request: DatabaseRequest): number {
-    return addMysqlExporter(workload, request, this.options.exporterImage);
+  public addMetrics(workload: StatefulWorkload, _request: DatabaseRequest): number {
+    return addMysqlExporter(workload, this.options.exporterImage);
   }
 
   public backup(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
@@ -211,8 +207,7 @@ export class AsynchronousMysql extends SharedEngine {
     return this.task(workload, request, restoreScript(this.applicationName), 'read-write');
   }
 
-  /** @internal */
-  public _verify(): DatabaseTask {
+  public verify(): DatabaseTask {
     return verifyTask(this.product.dialect, this.options.configuration);
   }
 
@@ -221,7 +216,7 @@ export class AsynchronousMysql extends SharedEngine {
   }
 
   private task(workload: StatefulWorkload, request: DatabaseRequest, text: string, service: string): DatabaseTask {
-    const credentials = requireCredentials(workload, request, this.product.naming.engine, ['password']);
+    const credentials = credentialsOf(request);
     return backupTask(workload, request, { script: text, service, password: credentials.envValue('password') });
   }
 
@@ -243,24 +238,24 @@ export class AsynchronousMysql extends SharedEngine {
       ...(hasLog ? { log_bin: 'mysql-bin' } : {}),
       relay_log: 'mysql-relay-bin',
       ...this.product.settings,
-      ...(this.limitsLogs(request) && { ...logFileSize(request), ...this.product.purgeSettings }),
+      ...(this.limitsLogs && { ...logFileSize(request), ...this.product.purgeSettings }),
       ...redoLog(request, this.applicationName, configuration),
-      ...connectionReserve(request, configuration),
+      ...connectionReserve(configuration),
       // Also limits an attempt to connect. With the default, a replica waits a minute for a deleted pod.
       ...(request.replicas > 1 ? { [timeout]: '10' } : {}),
       ...this.bufferPool(request),
       // MySQL 5.7 lacks the setting, and 8.0 overflows into memory-mapped files first.
       ...(this.applicationName === 'mysql' && isAtLeast(this.options.version, [8, 4]) ? temporaryTables(request) : {}),
-      ...storedPrograms(request),
+      ...STORED_PROGRAMS,
       ...encryption(request),
       ...userSettings(workload, configuration),
     };
   }
 
   /** Users who set a retention may have readers of the log that rely on it. */
-  private limitsLogs(request: DatabaseRequest): boolean {
+  private get limitsLogs(): boolean {
     const retention = findSetting(this.options.configuration, 'binlog_expire_logs_seconds', 'expire_logs_days');
-    return isOn(request, 'boundedBinaryLogs') && retention === undefined;
+    return retention === undefined;
   }
 
   /** Two thirds of the memory that an idle server leaves, if that is more than the default. */

@@ -1,5 +1,4 @@
 /** The settings with which a member of a group fits its memory limit. */
-import { isOn } from '../../../defaults/features';
 import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 import { clamp, mebibytes, plannedMemory } from '../../toolkit/sizing/sizes';
 import { refuse } from '../../validation/refuse';
@@ -14,8 +13,8 @@ const MIN_CACHE = 128;
 /** In MiB. Below this limit, the default buffers leave too little room for transactions. */
 const ROOMY_LIMIT = 2048;
 
-/** In bytes: the default of the server, and the most that it takes. */
-const [DEFAULT_TRANSACTION, MAX_TRANSACTION] = [150_000_000, 2 ** 31 - 1];
+/** In bytes: the most that the server takes. */
+const MAX_TRANSACTION = 2 ** 31 - 1;
 
 /** Cache sizes for a memory limit. By default, the message cache of the group alone may use a gibibyte. */
 export function caches(workload: StatefulWorkload, request: DatabaseRequest): { [name: string]: string } {
@@ -49,6 +48,5 @@ export function smallBuffers({ resources }: DatabaseRequest): { [name: string]: 
 export function transactionLimit(request: DatabaseRequest): { [name: string]: string } {
   const limit = request.resources?.memory?.limit;
   const fitting = limit ? (mebibytes(limit) * 2 ** 20) / 16 : MAX_TRANSACTION;
-  const min = isOn(request, 'boundedTransactions') ? 0 : DEFAULT_TRANSACTION;
-  return { group_replication_transaction_size_limit: String(clamp(fitting, min, MAX_TRANSACTION)) };
+  return { group_replication_transaction_size_limit: String(clamp(fitting, 0, MAX_TRANSACTION)) };
 }

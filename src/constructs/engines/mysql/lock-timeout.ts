@@ -1,6 +1,4 @@
 import { findSetting } from './sizes';
-import { isOn } from '../../../defaults/features';
-import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 import { LOCK_SECONDS, MIGRATOR_SUFFIX } from '../../toolkit/logins/lock-timeout';
 
 type Settings = { readonly [name: string]: string };
@@ -16,8 +14,7 @@ const LIMIT_LOCK_WAITS =
   `LEAST(${LOCK_SECONDS}, @@lock_wait_timeout), @@lock_wait_timeout) AS UNSIGNED)`;
 
 /** Adds the timeout of migrations to the settings of a server, before the user's own `init_connect`. */
-export function withLockTimeout(request: DatabaseRequest, settings: Settings): Settings {
-  if (!isOn(request, 'lockTimeout')) return settings;
+export function withLockTimeout(settings: Settings): Settings {
   const own = findSetting(settings, 'init_connect');
   const others = Object.entries(settings).filter(([name]) => findSetting({ [name]: '' }, 'init_connect') === undefined);
   return { ...Object.fromEntries(others), init_connect: own ? `${LIMIT_LOCK_WAITS}; ${own}` : LIMIT_LOCK_WAITS };

@@ -1,5 +1,3 @@
-import { ApplicationDatabase } from '../../model/contract/account-support';
-
 /** Options of `Engine.mariadb`. */
 export interface MariadbOptions {
   /** The tag of the official image, such as '11.8': 10.11 or later, and with `asynchronous` 10.5 or later. */
@@ -17,15 +15,6 @@ export interface MariadbOptions {
    * @default false
    */
   readonly asynchronous?: boolean;
-
-  /**
-   * Databases for applications, each with a role that has all rights in it, and none elsewhere: the same as
-   * `database.addDatabase` with a Secret of your own. The running servers create them, and never delete them.
-   *
-   * @default - none
-   * @deprecated Write `addDatabase(name, { credentials })`, which adds the Deployment `<name>-accounts`.
-   */
-  readonly databases?: ApplicationDatabase[];
 
   /**
    * Server settings, such as `{ max_connections: '500' }`. They override the defaults of this library. A change

@@ -11,24 +11,22 @@ import {
   mysqlAccounts,
   probes,
   restoreScript,
-  storedPrograms,
+  STORED_PROGRAMS,
   temporaryTables,
 } from './protocol';
 import { connectionReserve, logBytes, logFileSize, redoLog } from './sizes';
 import { HELPERS } from '../../../images/helpers';
-import { isOn } from '../../../defaults/features';
 import { LEAVING_ANNOTATION } from '../../../manifest/annotations';
 import * as kplus from '../../kplus';
-import { AccountSupport, ApplicationDatabase, UnmetNeed } from '../../model/contract/account-support';
+import { AccountSupport, UnmetNeed } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
 import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
 import { PINNED, REPLICAS_FILE, script, SCRIPTS } from '../../scripts/script';
-import { SharedEngine } from '../../toolkit/base/shared-engine';
+import { BuiltInEngine } from '../../toolkit/base/built-in-engine';
 import { backupTask } from '../../toolkit/dumps/backup-task';
-import { defaultImage } from '../../toolkit/images/default-image';
 import { clientPorts, officialImage, requireSocketUser } from '../../toolkit/images/official-image';
 import { requireRelease } from '../../toolkit/images/release';
-import { ACCOUNTS, accountsVolume, requireCredentials } from '../../toolkit/logins/credentials';
+import { ACCOUNTS, accountsVolume, credentialsOf } from '../../toolkit/logins/credentials';
 import { addServer, CERTIFICATES, identityOf } from '../../toolkit/server/server';
 import { harmfulSettings } from '../../toolkit/server/needs';
 import { userSettings } from '../../toolkit/server/user-variables';
@@ -88,15 +86,6 @@ export interface MysqlOptions {
   readonly asynchronous?: boolean;
 
   /**
-   * Databases for applications, each with a role that has all rights in it, and none elsewhere: the same as
-   * `database.addDatabase` with a Secret of your own. The running servers create them, and never delete them.
-   *
-   * @default - none
-   * @deprecated Write `addDatabase(name, { credentials })`, which adds the Deployment `<name>-accounts`.
-   */
-  readonly databases?: ApplicationDatabase[];
-
-  /**
    * Server settings, such as `{ max_connections: '500' }`. They override the defaults of this library. A change
    * restarts the servers one by one.
    *
@@ -130,7 +119,7 @@ export interface MysqlOptions {
  *
  * @see https://github.com/docker-library/mysql
  */
-export class Mysql extends SharedEngine {
+export class Mysql extends BuiltInEngine {
   public readonly applicationName = 'mysql';
   public readonly profile = MYSQL_PROFILE;
   public readonly image: string;
@@ -143,7 +132,7 @@ export class Mysql extends SharedEngine {
   public readonly reloadsCertificates: boolean = true;
 
   constructor(private readonly options: MysqlOptions) {
-    super(options.databases);
+    super();
     this.image = `mysql:${options.version}`;
   }
 
@@ -166,13 +155,13 @@ export class Mysql extends SharedEngine {
     });
     requireSocketUser(workload, request.image, 'mysql', 'mysql');
     requireGroupSize(workload, request);
-    const credentials = credentialsOf(workload, request);
+    const credentials = credentialsOf(request);
     // As arguments, they would change the stored overviews of earlier programs.
     const sizes = asOptions({ ...smallBuffers(request), ...transactionLimit(request) });
     const server = addServer(workload, request, {
       name: 'mysql',
       command: ['bash', `${PINNED}/start.sh`],
-      args: asOptions(withLockTimeout(request, this.settings(workload, request))),
+      args: asOptions(withLockTimeout(this.settings(workload, request))),
       ports: { server: PORT },
       environment: {
         POD_IP: kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_IP),
@@ -205,7 +194,7 @@ export class Mysql extends SharedEngine {
     workload
       .addContainer({
         name: 'proxy',
-        image: this.options.proxyImage ?? defaultImage(request, HELPERS.haproxy.image),
+        image: this.options.proxyImage ?? HELPERS.haproxy.image,
         command: ['haproxy', '-db', '-f', `${SCRIPTS}/haproxy.cfg`],
         ports: [{ number: PROXY_PORT, name: 'mysql' }],
         resources: SMALL,
@@ -215,38 +204,35 @@ export class Mysql extends SharedEngine {
       .mount(SCRIPTS, files.volume, { readOnly: true });
   }
 
-  /** @internal */
-  public _unmetNeeds(request: DatabaseRequest): UnmetNeed[] {
+  public unmetNeeds(request: DatabaseRequest): UnmetNeed[] {
     const settings = Object.entries(this.options.configuration ?? {});
     return harmfulSettings(this.applicationName, request, settings, { hasFailover: true });
   }
 
-  /** @internal */
-  public _accountSupport(workload: StatefulWorkload, request: DatabaseRequest): AccountSupport {
-    const facts = { databases: this.databases, naming: MYSQL_NAMING, client: 'mysql', service: 'read-write' };
+  public accountSupport(workload: StatefulWorkload, request: DatabaseRequest): AccountSupport {
+    const facts = { naming: MYSQL_NAMING, client: 'mysql', service: 'read-write' };
     return mysqlAccounts(workload, request, facts);
   }
 
-  public addMetrics(workload: StatefulWorkload, request: DatabaseRequest): number {
+  public addMetrics(workload: StatefulWorkload, _request: DatabaseRequest): number {
     const members = '--collect.perf_schema.replication_group_members';
-    return addMysqlExporter(workload, request, this.options.exporterImage, members);
+    return addMysqlExporter(workload, this.options.exporterImage, members);
   }
 
   /** Reads from a secondary, if there is one. */
   public backup(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
-    const password = credentialsOf(workload, request).envValue('password');
+    const password = credentialsOf(request).envValue('password');
     const task = backupTask(workload, request, { script: backupScript('mysql'), service: 'read-only', password });
     // That Service does not have the default port of clients.
     return { ...task, environment: { ...task.environment, ...values({ MYSQL_TCP_PORT: String(PORT) }) } };
   }
 
   public restore(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
-    const password = credentialsOf(workload, request).envValue('password');
+    const password = credentialsOf(request).envValue('password');
     return backupTask(workload, request, { script: restoreScript('mysql'), service: 'read-write', password });
   }
 
-  /** @internal */
-  public _verify(): DatabaseTask {
+  public verify(): DatabaseTask {
     return verifyTask(MYSQL_DIALECT, this.options.configuration);
   }
 
@@ -265,11 +251,11 @@ export class Mysql extends SharedEngine {
       mysqlx: 'OFF',
       ...binaryLogs(request),
       ...redoLog(request, 'mysql', this.options.configuration),
-      ...connectionReserve(request, this.options.configuration),
+      ...connectionReserve(this.options.configuration),
       ...group(workload),
       // A group takes no write to a table without a primary key.
-      ...(isOn(request, 'generatedPrimaryKeys') && { sql_generate_invisible_primary_key: 'ON' }),
-      ...storedPrograms(request),
+      sql_generate_invisible_primary_key: 'ON',
+      ...STORED_PROGRAMS,
       ...encryption(request),
       ...verification(request),
       ...caches(workload, request),
@@ -278,9 +264,6 @@ export class Mysql extends SharedEngine {
     };
   }
 }
-
-const credentialsOf = (workload: StatefulWorkload, request: DatabaseRequest): kplus.ISecret =>
-  requireCredentials(workload, request, 'MySQL', KEYS);
 
 /** With `loose_`, the server ignores settings of plugins that are not loaded yet, while it creates the data folder. */
 const optional = (name: string): string =>

@@ -1,14 +1,13 @@
 import { SQL_DIALECT } from './sql-dialect';
 import { Duration } from 'cdk8s';
 import { HELPERS } from '../../../images/helpers';
-import { isOn } from '../../../defaults/features';
 import * as kplus from '../../kplus';
 import { AccountSupport } from '../../model/contract/account-support';
 import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 import { Access } from '../../model/options/accounts-options';
 import { script } from '../../scripts/script';
 import { clientTask } from '../../toolkit/dumps/backup-task';
-import { defaultImage, shortName } from '../../toolkit/images/default-image';
+import { shortName } from '../../toolkit/images/default-image';
 import { LOCK_SECONDS } from '../../toolkit/logins/lock-timeout';
 import { addExporter, leavesIdsToPlatform } from '../../toolkit/metrics/exporter';
 import { CERTIFICATES, Server, startupAttempts } from '../../toolkit/server/server';
@@ -26,14 +25,12 @@ export const LOCAL_USER = 'mysql.local';
 export const mysqlAccounts = (
   workload: StatefulWorkload,
   request: DatabaseRequest,
-  { client, service, ...facts }: Pick<AccountSupport, 'databases' | 'naming'> & { client: string; service: string },
+  { client, service, naming }: Pick<AccountSupport, 'naming'> & { client: string; service: string },
 ): AccountSupport => ({
-  ...facts,
+  naming,
   access: Object.values(Access),
   sqlRunner: {
-    script: isOn(request, 'lockTimeout')
-      ? script('mysql/migrate-with-retries.sh', { client, lock_seconds: LOCK_SECONDS })
-      : script('mysql/migrate.sh', { client }),
+    script: script('mysql/migrate-with-retries.sh', { client, lock_seconds: LOCK_SECONDS }),
     dialect: SQL_DIALECT,
   },
   knowsMigratorsBy: 'name',
@@ -56,19 +53,14 @@ const SOCKET = '/run/mysqld';
  *
  * @see https://github.com/prometheus/mysqld_exporter
  */
-export function addMysqlExporter(
-  workload: StatefulWorkload,
-  request: DatabaseRequest,
-  image: string | undefined,
-  ...options: string[]
-): number {
-  const metrics = leavesIdsToPlatform(workload, request) ? 'same-user' : 'true';
+export function addMysqlExporter(workload: StatefulWorkload, image: string | undefined, ...options: string[]): number {
+  const metrics = leavesIdsToPlatform(workload) ? 'same-user' : 'true';
   workload.containers[0].env.addVariable('METRICS', kplus.EnvValue.fromValue(metrics));
   // These collectors need the right PROCESS, which also shows the statements of all users.
   const without = ['--no-collect.info_schema.innodb_cmp', '--no-collect.info_schema.innodb_cmpmem'];
   const command = ['sh', '-c', script('mysql/exporter.sh', { socket_folder: SOCKET }), 'sh'];
-  return addExporter(workload, request, {
-    image: image ?? defaultImage(request, HELPERS.mysqlExporter.image),
+  return addExporter(workload, {
+    image: image ?? HELPERS.mysqlExporter.image,
     command,
     args: [...without, ...options],
     port: 9104,
@@ -94,9 +86,7 @@ export function encryption({ tls }: DatabaseRequest): { [name: string]: string }
  * With a binary log or Galera, only root may create triggers and functions. That guards replicas that repeat
  * statements, and not those which get rows: https://dev.mysql.com/doc/refman/8.4/en/stored-programs-logging.html
  */
-export function storedPrograms(request: DatabaseRequest): { [name: string]: string } {
-  return isOn(request, 'ownerPrivileges') ? { loose_log_bin_trust_function_creators: 'ON' } : {};
-}
+export const STORED_PROGRAMS = { loose_log_bin_trust_function_creators: 'ON' };
 
 /**
  * A sixteenth of the memory limit for the internal temporary tables of MySQL; more of them go to disk. By default they

@@ -1,5 +1,4 @@
 /** The settings of MySQL and MariaDB that follow the storage, and the reserve of connections. */
-import { isOn } from '../../../defaults/features';
 import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 import { clamp, mebibytes } from '../../toolkit/sizing/sizes';
 
@@ -25,7 +24,7 @@ export const ringSize = ({ storage }: DatabaseRequest): string => `${clamp(mebib
 /** With the default size of the redo log, bulk writes wait for checkpoints. */
 export function redoLog(request: DatabaseRequest, product: string, configuration?: Settings): Settings {
   const own = findSetting(configuration, 'innodb_log_file_size', 'innodb_dedicated_server');
-  if (!isOn(request, 'logsFollowStorage') || own !== undefined) return {};
+  if (own !== undefined) return {};
   // MySQL has this setting since 8.0.30.
   return { [product === 'mysql' ? 'loose_innodb_redo_log_capacity' : 'innodb_log_file_size']: ringSize(request) };
 }
@@ -37,8 +36,7 @@ const RESERVED_CONNECTIONS = 20;
  * The servers reserve one connection for administrators, and probes, replication and backups need several. So no single
  * account gets all the others.
  */
-export function connectionReserve(request: DatabaseRequest, configuration?: Settings): Settings {
-  if (!isOn(request, 'mysqlReservedConnections')) return {};
+export function connectionReserve(configuration?: Settings): Settings {
   const total = Number(findSetting(configuration, 'max_connections') ?? DEFAULT_CONNECTIONS + RESERVED_CONNECTIONS);
   if (!(total >= 2 * RESERVED_CONNECTIONS)) return {};
   return { max_connections: String(total), max_user_connections: String(total - RESERVED_CONNECTIONS) };

@@ -1,21 +1,19 @@
 import { Duration } from 'cdk8s';
 import { IConstruct } from 'constructs';
-import { NATS_NAMING, natsAccounts, natsVariables } from './databases';
+import { Access } from '../../model/options/accounts-options';
 import { NATS_PROFILE } from './profile';
 import { HELPERS } from '../../../images/helpers';
-import { isOn } from '../../../defaults/features';
 import * as kplus from '../../kplus';
-import { AccountSupport, ApplicationDatabase } from '../../model/contract/account-support';
+import { AccountSupport, Naming } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
 import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
 import { ConnectOptions, Driver } from '../../model/options/connect-options';
 import { script } from '../../scripts/script';
-import { QueueEngine } from '../../toolkit/base/queue-engine';
-import { defaultImage } from '../../toolkit/images/default-image';
+import { BuiltInEngine } from '../../toolkit/base/built-in-engine';
+import { withRegistry } from '../../toolkit/images/default-image';
 import { clientPorts, memberPorts } from '../../toolkit/images/official-image';
 import { requireRelease } from '../../toolkit/images/release';
-import { databaseVariables } from '../../toolkit/logins/application-databases';
-import { ACCOUNTS, accountsVolume, mountAccounts, requireCredentials } from '../../toolkit/logins/credentials';
+import { ACCOUNTS, accountsVolume, mountAccounts, credentialsOf } from '../../toolkit/logins/credentials';
 import { addExporter } from '../../toolkit/metrics/exporter';
 import { configMap } from '../../toolkit/server/configuration';
 import { addServer, CERTIFICATES, members, startupAttempts } from '../../toolkit/server/server';
@@ -42,20 +40,17 @@ const ACCOUNTS_FILE = 'accounts.conf';
 const FILE_STORE = '# prepare.sh: max_file_store';
 const ROUTES = '# prepare.sh: authorization and routes';
 
+/** The name of an account appears in subjects, in file paths, and in the protocol between servers. */
+const NAMING: Naming = {
+  engine: 'NATS',
+  databases: { reserved: /^(APPLICATIONS|SYSTEM)$/, without: ' \t./*>"$' },
+  roles: { reserved: /^(application|system)$/, without: "'" },
+};
+
 /** Options of `Engine.nats`. */
 export interface NatsOptions {
   /** The tag of the official image, such as '2.14.7' or '2.14-alpine': 2.11 or later. */
   readonly version: string;
-
-  /**
-   * Accounts for applications, each with a user and with JetStream. An account cannot see the subjects and streams of
-   * others. `database(name).connect(workload)` gives the login to an application.
-   *
-   * @default - none
-   * @deprecated Write `Defaults.V1_7` and `addDatabase(name, { credentials })`, which restarts no server for a new
-   * entry.
-   */
-  readonly databases?: ApplicationDatabase[];
 
   /**
    * Server settings in the syntax of its configuration file, such as `{ max_payload: '8MB' }`. A change restarts the
@@ -96,7 +91,7 @@ export interface NatsOptions {
  *
  * @see https://github.com/nats-io/nats-docker
  */
-export class Nats extends QueueEngine {
+export class Nats extends BuiltInEngine {
   public readonly applicationName = 'nats';
   public readonly profile = NATS_PROFILE;
   public readonly image: string;
@@ -108,10 +103,8 @@ export class Nats extends QueueEngine {
   public readonly supportsTls: boolean = true;
   public readonly reloadsCertificates: boolean = true;
 
-  protected readonly naming = NATS_NAMING;
-
   constructor(private readonly options: NatsOptions) {
-    super(options.databases);
+    super();
     this.image = `nats:${options.version}`;
   }
 
@@ -138,7 +131,7 @@ export class Nats extends QueueEngine {
       example: '2.14.7',
     });
     checkSingleServer(workload, request);
-    const credentials = credentialsOf(workload, request);
+    const credentials = credentialsOf(request);
     // Servers read this when they start. In the pod template, a new number of servers would restart all.
     const others = configMap(workload, {
       routes: members(workload, request, (host) => `nats://${host}:${CLUSTER_PORT}`).join(),
@@ -148,12 +141,10 @@ export class Nats extends QueueEngine {
     // A block `cluster` of the user replaces ours, with the routes in it.
     const hasOwnCluster = 'cluster' in configuration;
     const hasShell = this.hasShell(request);
-    const hasAccounts = this.appliesAccounts(request);
-    const reloads = hasAccounts || (request.tls !== undefined && hasShell);
     if (request.tls && !hasShell) workload.metadata.addAnnotation(RELOAD_ANNOTATION, request.tls.name);
-    const server = addServer(workload, reloads ? { ...request, image: this.shellImage(request) } : request, {
+    const server = addServer(workload, hasShell ? { ...request, image: this.shellImage(request) } : request, {
       name: 'nats',
-      command: reloads ? ['sh', `${SETTINGS}/start.sh`] : ['nats-server'],
+      command: hasShell ? ['sh', `${SETTINGS}/start.sh`] : ['nats-server'],
       args: [`--config=${PREPARED}/nats.conf`, ...(hasOwnCluster ? ['--routes=$(ROUTES)'] : [])],
       ports: { client: CLIENT_PORT, cluster: CLUSTER_PORT, monitor: MONITOR_PORT },
       environment: {
@@ -165,7 +156,6 @@ export class Nats extends QueueEngine {
         // The server parses variables like its configuration file, so strings need quotes.
         QUOTED_PASSWORD: kplus.EnvValue.fromValue("'$(PASSWORD)'"),
         QUOTED_SYSTEM_PASSWORD: kplus.EnvValue.fromValue("'$(SYSTEM_PASSWORD)'"),
-        ...natsVariables(workload, this.databases),
       },
       dataPath: DATA,
       // Succeeds when the server has the state of the cluster and its share of the streams.
@@ -175,7 +165,7 @@ export class Nats extends QueueEngine {
       // On SIGTERM alone, the server would drop all clients at once: server/signal.go
       lifecycle: { preStop: kplus.Handler.fromCommand(['nats-server', '--signal', 'ldm=1']) },
     });
-    const accounts = hasAccounts ? `  include ./${ACCOUNTS_FILE}\n` : natsAccounts(this.databases);
+    const accounts = hasShell ? `  include ./${ACCOUNTS_FILE}\n` : '';
     const accountsFile = `${PREPARED}/${ACCOUNTS_FILE}`;
     const settings = workload.addConfigurationFiles('settings', {
       'nats.conf': configurationFile(workload, request, accounts, configuration),
@@ -185,10 +175,10 @@ export class Nats extends QueueEngine {
         file_store_line: FILE_STORE,
         routes_line: ROUTES,
       }),
-      ...(reloads ? { 'start.sh': script('nats/start.sh', { accounts_file: accountsFile, data_folder: DATA }) } : {}),
+      ...(hasShell ? { 'start.sh': script('nats/start.sh', { accounts_file: accountsFile, data_folder: DATA }) } : {}),
     });
-    if (reloads) server.mount(SETTINGS, settings, { readOnly: true });
-    if (hasAccounts) server.mount(ACCOUNTS, accountsVolume(workload, request, []), { readOnly: true });
+    if (hasShell) server.mount(SETTINGS, settings, { readOnly: true });
+    if (hasShell) server.mount(ACCOUNTS, accountsVolume(workload, request, []), { readOnly: true });
     const prepare = workload.addInitContainer({
       name: 'prepare',
       image: this.shellImage(request),
@@ -208,20 +198,17 @@ export class Nats extends QueueEngine {
     prepare.mount(DATA, server.mounts.find(({ path }) => path === DATA)!.volume);
     prepare.mount(SETTINGS, settings, { readOnly: true });
     prepare.mount(PREPARED, prepared);
-    server.mount(PREPARED, prepared, hasAccounts ? {} : { readOnly: true });
+    server.mount(PREPARED, prepared, hasShell ? {} : { readOnly: true });
   }
 
-  /** @internal */
-  public _stepsToAccounts(request: DatabaseRequest): string[] {
-    const steps = super._stepsToAccounts(request);
-    if (!this.hasShell(request)) steps.push("write an image with a shell, whose name has 'alpine'");
-    return steps;
+  public stepToAccounts(request: DatabaseRequest): string | undefined {
+    return this.hasShell(request) ? undefined : "write an image with a shell, whose name has 'alpine'";
   }
 
   /** The server loads certificates and accounts on SIGHUP, and it takes a shell to send one. */
   private hasShell(request: DatabaseRequest): boolean {
     const { image } = request;
-    return [this.image, defaultImage(request, this.image)].includes(image) || image.includes('alpine');
+    return [this.image, withRegistry(this.image)].includes(image) || image.includes('alpine');
   }
 
   private shellImage(request: DatabaseRequest): string {
@@ -229,7 +216,7 @@ export class Nats extends QueueEngine {
     const { shellImage, version } = this.options;
     // A hyphen within a placeholder, as in `${MINOR:-14}`, begins no variant.
     const [release] = version.split(/-(?![^{]*\})/);
-    return shellImage ?? (image.includes('alpine') ? image : defaultImage(request, `nats:${release}-alpine`));
+    return shellImage ?? (image.includes('alpine') ? image : withRegistry(`nats:${release}-alpine`));
   }
 
   public clientSettings(_workload: StatefulWorkload, request: DatabaseRequest, client: Client): ClientSettings {
@@ -245,13 +232,13 @@ export class Nats extends QueueEngine {
         NATS_CA: client.authority,
       },
       url: { scheme },
-      besideUrl: client.driver === Driver.NODE && isOn(request, 'natsLoginBesideUrl') ? login : undefined,
+      besideUrl: client.driver === Driver.NODE ? login : undefined,
     };
   }
 
-  public addMetrics(workload: StatefulWorkload, request: DatabaseRequest): number {
-    return addExporter(workload, request, {
-      image: this.options.exporterImage ?? defaultImage(request, HELPERS.natsExporter.image),
+  public addMetrics(workload: StatefulWorkload, _request: DatabaseRequest): number {
+    return addExporter(workload, {
+      image: this.options.exporterImage ?? HELPERS.natsExporter.image,
       args: [`-port=${METRICS_PORT}`, '-varz', '-connz', '-routez', '-jsz=all', `http://127.0.0.1:${MONITOR_PORT}`],
       port: METRICS_PORT,
     });
@@ -265,13 +252,10 @@ export class Nats extends QueueEngine {
     return this.task(workload, request, script('nats/restore.sh'), { COPIES: request.replicas < 3 ? '1' : '3' });
   }
 
-  protected loginSupport(
-    workload: StatefulWorkload,
-    request: DatabaseRequest,
-  ): Pick<AccountSupport, 'check' | 'hasOneDatabasePerRole'> {
+  public accountSupport(workload: StatefulWorkload, request: DatabaseRequest): AccountSupport {
     const peers = members(workload, request, (host) => urlOf(host, request));
     const check = this.client(workload, request, script('nats/check.sh'), { PEERS: peers.join(' ') });
-    return { check, hasOneDatabasePerRole: true };
+    return { naming: NAMING, access: [Access.OWNER], check, hasOneDatabasePerRole: true };
   }
 
   /** A backup or restore logs in to each account. */
@@ -286,10 +270,9 @@ export class Nats extends QueueEngine {
       ...client,
       environment: {
         ...environment,
-        PASSWORD: credentialsOf(workload, request).envValue('password'),
-        ...databaseVariables(workload, this.databases, NATS_NAMING),
+        PASSWORD: credentialsOf(request).envValue('password'),
       },
-      mounts: this.appliesAccounts(request) ? [...mounts, mountAccounts(workload, request)] : mounts,
+      mounts: this.hasShell(request) ? [...mounts, mountAccounts(workload, request)] : mounts,
     };
   }
 
@@ -300,7 +283,7 @@ export class Nats extends QueueEngine {
     variables: { [name: string]: string },
   ): DatabaseTask {
     return {
-      image: this.options.backupImage ?? defaultImage(request, HELPERS.natsBox.image),
+      image: this.options.backupImage ?? HELPERS.natsBox.image,
       command: ['sh', '-c', text],
       environment: {
         ...values({ NAME: workload.name, NATS_URL: urlOf(`${workload.name}-client`, request), ...variables }),
@@ -314,18 +297,13 @@ export class Nats extends QueueEngine {
 /** A server in a cluster is never healthy without a route to another. It logs "Waiting for routing to be established". */
 function checkSingleServer(workload: StatefulWorkload, request: DatabaseRequest): void {
   if (request.replicas !== 1) return;
-  // Programs with earlier defaults have to go on synthesizing.
-  const report = isOn(request, 'natsRequiresPeers') ? refuse : warn;
-  report(
+  refuse(
     workload,
     'NATS has one server',
     'JetStream waits for a route to another, so a new server never becomes ready',
     'Write replicas: 3, and on a single node also antiAffinity: AntiAffinity.PREFERRED',
   );
 }
-
-const credentialsOf = (workload: StatefulWorkload, request: DatabaseRequest): kplus.ISecret =>
-  requireCredentials(workload, request, 'NATS', ['password', 'system-password']);
 
 const urlOf = (host: string, { tls }: DatabaseRequest): string => `${tls ? 'tls' : 'nats'}://${host}:${CLIENT_PORT}`;
 

@@ -1,5 +1,4 @@
 import { PORT } from './paths';
-import { isOn } from '../../../defaults/features';
 import { Client, ClientSettings, UrlParts } from '../../model/contract/client';
 import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 import { Driver } from '../../model/options/connect-options';
@@ -13,7 +12,6 @@ export function postgresqlSettings(request: DatabaseRequest, client: Client): Cl
   const host = client.host('read-write');
   const sslmode = request.tls && (authority ? 'verify-full' : 'require');
   const encryption = { PGSSLMODE: sslmode, PGSSLROOTCERT: authority };
-  const timeout = driver || isOn(request, 'clientTimeouts') ? CONNECT_TIMEOUT : undefined;
   return {
     host,
     port: PORT,
@@ -27,27 +25,31 @@ export function postgresqlSettings(request: DatabaseRequest, client: Client): Cl
       PGPASSWORD: client.password,
     },
     // postgres.js 3 reads PGSSL in place of PGSSLMODE.
-    driverDefaults: { ...encryption, PGSSL: driver === Driver.NODE ? sslmode : undefined, PGCONNECT_TIMEOUT: timeout },
+    driverDefaults: {
+      ...encryption,
+      PGSSL: driver === Driver.NODE ? sslmode : undefined,
+      PGCONNECT_TIMEOUT: CONNECT_TIMEOUT,
+    },
     url: {
       scheme: driver === Driver.JDBC ? 'jdbc:postgresql' : 'postgresql',
       path: [client.database],
-      parameters: urlParameters(client, sslmode, timeout),
+      parameters: urlParameters(client, sslmode),
     },
   };
 }
 
-function urlParameters({ driver, authority }: Client, sslmode?: string, timeout?: string): UrlParts['parameters'] {
+function urlParameters({ driver, authority }: Client, sslmode?: string): UrlParts['parameters'] {
   switch (driver) {
     case Driver.NODE:
       // postgres.js 3 sends sslrootcert to the server, which refuses it.
-      return { sslmode, connect_timeout: timeout };
+      return { sslmode, connect_timeout: CONNECT_TIMEOUT };
     case Driver.PRISMA:
       // Its engine takes verify-full for prefer, and reads the CA from sslcert (quaint/src/connector/postgres/url.rs).
-      if (!authority) return { connect_timeout: timeout };
-      return { sslmode: 'require', sslaccept: 'strict', sslcert: authority, connect_timeout: timeout };
+      if (!authority) return { connect_timeout: CONNECT_TIMEOUT };
+      return { sslmode: 'require', sslaccept: 'strict', sslcert: authority, connect_timeout: CONNECT_TIMEOUT };
     case Driver.JDBC:
-      return { sslmode, sslrootcert: authority, connectTimeout: timeout };
+      return { sslmode, sslrootcert: authority, connectTimeout: CONNECT_TIMEOUT };
     default:
-      return { sslmode, sslrootcert: authority, connect_timeout: timeout };
+      return { sslmode, sslrootcert: authority, connect_timeout: CONNECT_TIMEOUT };
   }
 }

@@ -1,24 +1,5 @@
 import { Naming } from '../../model/contract/account-support';
 
-/** A database for an application, and the role that owns it. */
-export interface PostgresqlDatabase {
-  /** The name of the database. At most 63 bytes. */
-  readonly name: string;
-
-  /**
-   * The name of an existing Secret in the namespace of the chart. Its key `password` has the password of the role,
-   * and the servers follow its changes.
-   */
-  readonly credentialsSecretName: string;
-
-  /**
-   * The role that owns the database and that the application logs in with.
-   *
-   * @default - the name of the database
-   */
-  readonly user?: string;
-}
-
 /** One less than NAMEDATALEN: https://www.postgresql.org/docs/current/sql-syntax-lexical.html#SQL-SYNTAX-IDENTIFIERS */
 const MAX_BYTES = 63;
 

@@ -21,10 +21,10 @@ const PRELOADED = [
 ];
 
 export function unmetNeeds(options: PostgresqlOptions, request: DatabaseRequest, declared: Declared): UnmetNeed[] {
-  const { version, failover, upgradeFrom, parameters = {} } = options;
+  const { version, failover, standalone, upgradeFrom, parameters = {} } = options;
   const { ssl, ssl_cert_file: certificate, synchronous_standby_names: standbys } = parameters;
   // Such as `ANY 2 (*)`. Patroni writes this setting itself.
-  const synchronous = standbys && !failover ? Number(/(?<!\d)(\d+) *\(/.exec(standbys)?.[1] ?? 1) : 0;
+  const synchronous = standbys && standalone ? Number(/(?<!\d)(\d+) *\(/.exec(standbys)?.[1] ?? 1) : 0;
   return [
     ...needsWalLevel(parameters.wal_level, declared),
     ...declared.locales.flatMap((locale) => needsLocale(locale, version, request)),

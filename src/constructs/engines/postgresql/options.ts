@@ -1,6 +1,3 @@
-import { PostgresqlDatabase } from './databases';
-import * as kplus from '../../kplus';
-
 /** Options of `Engine.postgresql`. */
 export interface PostgresqlOptions {
   /**
@@ -13,31 +10,18 @@ export interface PostgresqlOptions {
   readonly version: string;
 
   /**
-   * Databases for applications, each with a role that owns it. Unlike `addDatabase`, they need no further pod, and
-   * change the default of `superuserAccess`. A new entry restarts the servers, unless the database has the Deployment
-   * of `accounts`.
-   *
-   * @default - none
-   * @deprecated Write `addDatabase(name, { credentials })`, which adds the Deployment `<name>-accounts`. Also write
-   * `superuserAccess: false`, unless the servers' passwords are generated.
-   */
-  readonly databases?: PostgresqlDatabase[];
-
-  /**
    * Whether the superuser `postgres` can log in over the network. If not, it can log in only within the pods of the
    * servers, and dumps use the read-only role `backup`. A change restarts no server. If a Job loads `initialData`, the
    * superuser has that access until you remove that property.
    *
-   * @default - false with `databases` or with `Credentials.generated()`, otherwise true
+   * @default - false with `Credentials.generated()`, otherwise true
    */
   readonly superuserAccess?: boolean;
 
   /**
    * Automatic failover with Patroni: a standby replaces a lost primary in about half a minute, without losing an
-   * acknowledged write. `{}` is enough. An init container copies Patroni into the pod, and the servers get a Role for
-   * the Kubernetes API. Each commit waits for one standby. If none is left, the primary commits alone.
-   *
-   * To add this option to a database that runs, stop all of its servers first. `plan` prints the commands.
+   * acknowledged write. An init container copies Patroni into the pod, and the servers get a Role for the Kubernetes
+   * API. Each commit waits for one standby. If none is left, the primary commits alone. These options choose its images.
    *
    * @default - `{}`, unless the server is `standalone`
    * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/reference/engines/postgresql.md#failover
@@ -46,7 +30,7 @@ export interface PostgresqlOptions {
 
   /**
    * One server in one container, without the code for standbys: the manifests are less than half as long. It cannot
-   * have more `replicas`, `failover`, `upgradeFrom` or an `archive`, and its backups are dumps. Removing this option
+   * have more `replicas`, `failover` or `upgradeFrom`, and its backups are dumps. Removing this option
    * adds failover, with the steps that `plan` prints, and only a restore leads back.
    *
    * @default false - `replicas` can grow without a restart
@@ -64,24 +48,8 @@ export interface PostgresqlOptions {
   readonly upgradeFrom?: PostgresqlUpgrade;
 
   /**
-   * A PVC for an archive of the write-ahead log, for point-in-time recovery to any time since the oldest backup.
-   * Every server mounts the PVC, so it has to be ReadWriteMany. Several databases
-   * can share it. The archive is compressed, and `backup.objectStore` gets a copy.
-   *
-   * While the archive does not accept files, the log fills the volume of the primary: monitor `pg_stat_archiver`.
-   *
-   * @default - none: only the state at each backup can be restored
-   * @deprecated Write `backups: Backups.toBucket(bucket)`, which needs no PVC, on a database with failover.
-   */
-  readonly archive?: kplus.IPersistentVolumeClaim;
-
-  /**
    * Server settings, such as `{ max_connections: '200' }`. They override the defaults of this library. A change is
    * reloaded where possible. Otherwise it restarts the servers one by one.
-   *
-   * Without failover, `{ synchronous_standby_names: 'ANY 1 (*)' }` makes each commit wait until a standby has it, so
-   * that the loss of the primary loses no committed data. While no standby runs, nobody can write. The star means the
-   * standbys of this database.
    *
    * @default - the defaults of PostgreSQL, but `wal_keep_size` is a tenth of the storage, and `max_wal_size` at most
    * that. The larger `wal_keep_size` is, the longer a standby can be down and still catch up. With a memory limit,

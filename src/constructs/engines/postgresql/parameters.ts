@@ -1,20 +1,14 @@
-import { isOn } from '../../../defaults/features';
 import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 import { scratchOptions } from '../../toolkit/dumps/backup-task';
 import { mebibytes, plannedMemory } from '../../toolkit/sizing/sizes';
-import { hasPlaceholder } from '../../validation/placeholders';
-import { StatefulWorkload } from '../../workload/stateful-workload';
 
 /**
  * Default of PostgreSQL: https://www.postgresql.org/docs/current/runtime-config-replication.html#GUC-MAX-WAL-SENDERS
  */
 export const MAX_WAL_SENDERS = '10';
 
-/**
- * Default and minimum of max_wal_size, in MB:
- * https://www.postgresql.org/docs/current/runtime-config-wal.html#GUC-MAX-WAL-SIZE
- */
-const [DEFAULT_WAL, MIN_WAL] = [1024, 32];
+/** In MB: https://www.postgresql.org/docs/current/runtime-config-wal.html#GUC-MAX-WAL-SIZE */
+const MIN_WAL = 32;
 /** More would only make a crash recovery longer. */
 const MAX_WAL = 16_384;
 
@@ -32,9 +26,7 @@ type Parameters = { [name: string]: string };
  */
 export function logSizes(request: DatabaseRequest): Parameters {
   const tenth = Math.max(MIN_WAL, Math.floor(mebibytes(request.storage) / 10));
-  const sizes: Parameters = { wal_keep_size: `${tenth}MB` };
-  if (tenth < DEFAULT_WAL || isOn(request, 'logsFollowStorage')) sizes.max_wal_size = `${Math.min(tenth, MAX_WAL)}MB`;
-  return sizes;
+  return { wal_keep_size: `${tenth}MB`, max_wal_size: `${Math.min(tenth, MAX_WAL)}MB` };
 }
 
 /**
@@ -64,7 +56,7 @@ function mayReserve({ image }: DatabaseRequest, { version, parameters = {} }: Re
 
 /** Connections for the roles of this library, when the application has all others. */
 export function reservedConnections(request: DatabaseRequest, options: ReserveOptions): Parameters {
-  if (!isOn(request, 'postgresqlReservedConnections') || !mayReserve(request, options)) return {};
+  if (!mayReserve(request, options)) return {};
   // The backup then shares the three of the superuser, so that the application loses none.
   const hasFew = Number(options.parameters?.max_connections) < MIN_CONNECTIONS;
   return hasFew ? { superuser_reserved_connections: '1', reserved_connections: '2' } : { reserved_connections: '6' };
@@ -77,21 +69,6 @@ export function reservedConnections(request: DatabaseRequest, options: ReserveOp
 export function slotSize({ storage, grownStorage = storage }: DatabaseRequest): Parameters {
   const third = Math.floor(mebibytes(grownStorage) / 3);
   return { max_slot_wal_keep_size: `${third}MB` };
-}
-
-/**
- * Replaces `*` in `synchronous_standby_names` by the names of the standbys. For PostgreSQL, the star also matches a
- * base backup that is still running, and may never complete.
- *
- * The list has as many names as the primary has connections for standbys, not one per replica: a change of the pod
- * template would restart all servers when the set is scaled.
- */
-export function withStandbyNames(workload: StatefulWorkload, parameters: Parameters): Parameters {
-  const { synchronous_standby_names: names, max_wal_senders: senders = MAX_WAL_SENDERS } = parameters;
-  if (!names?.includes('*')) return parameters;
-  const length = Number(hasPlaceholder(senders) ? MAX_WAL_SENDERS : senders);
-  const standbys = Array.from({ length }, (_, index) => `"${workload.name}-${index + 1}"`);
-  return { ...parameters, synchronous_standby_names: names.replace('*', standbys.join(', ')) };
 }
 
 /** Arguments of the server for these parameters. */

@@ -12,7 +12,6 @@ export const SLOT_LIMIT_FILE = '/dev/shm/slot-limit.conf';
 /** The refusal about a logical slot. See watch-slots.sh. */
 export const SLOT_REPORT_FILE = '/dev/shm/slot.refusal';
 export const CERTIFICATES = '/etc/postgresql-certificates';
-export const ARCHIVE = '/archive';
 /** A volume in memory, for files with passwords. */
 export const MEMORY = '/run/replication';
 export const PASSFILE = `${MEMORY}/passfile`;

@@ -1,16 +1,12 @@
 import { CERTIFICATES } from './paths';
-import * as kplus from '../../kplus';
 import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
-import { requireCredentials } from '../../toolkit/logins/credentials';
+import { credentialsOf } from '../../toolkit/logins/credentials';
 import { authority } from '../../toolkit/tls/certificates';
 import { values } from '../../workload/container-parts';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 
 /** The keys of the Secret of the servers. */
 export const CREDENTIAL_KEYS = ['password', 'replication-password'];
-
-export const credentialsOf = (workload: StatefulWorkload, request: DatabaseRequest): kplus.ISecret =>
-  requireCredentials(workload, request, 'PostgreSQL', CREDENTIAL_KEYS);
 
 /**
  * Variables of libpq with which a task connects to the primary:
@@ -30,7 +26,7 @@ export function task(
         PGUSER: user,
         ...(request.tls ? { PGSSLMODE: 'verify-full', PGSSLROOTCERT: `${CERTIFICATES}/ca.crt` } : {}),
       }),
-      PGPASSWORD: credentialsOf(workload, request).envValue(key),
+      PGPASSWORD: credentialsOf(request).envValue(key),
     },
     mounts: authority(workload, request, CERTIFICATES),
   };

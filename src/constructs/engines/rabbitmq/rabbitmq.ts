@@ -1,18 +1,18 @@
 import { Duration } from 'cdk8s';
+import { Access } from '../../model/options/accounts-options';
+import { HELPERS } from '../../../images/helpers';
 import { RABBITMQ_NAMING } from './databases';
 import { RABBITMQ_PROFILE } from './profile';
 import * as kplus from '../../kplus';
-import { AccountSupport, ApplicationDatabase } from '../../model/contract/account-support';
+import { AccountSupport } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
 import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
 import { script } from '../../scripts/script';
-import { QueueEngine } from '../../toolkit/base/queue-engine';
+import { BuiltInEngine } from '../../toolkit/base/built-in-engine';
 import { clientTask } from '../../toolkit/dumps/backup-task';
-import { curlImage } from '../../toolkit/images/default-image';
 import { clientPorts, memberPorts, officialImage } from '../../toolkit/images/official-image';
 import { requireRelease } from '../../toolkit/images/release';
-import { databaseVariables } from '../../toolkit/logins/application-databases';
-import { ACCOUNTS, accountsVolume, mountAccounts, requireCredentials } from '../../toolkit/logins/credentials';
+import { ACCOUNTS, accountsVolume, mountAccounts, credentialsOf } from '../../toolkit/logins/credentials';
 import { checkSingleLines } from '../../toolkit/server/configuration';
 import { addServer, CERTIFICATES, members } from '../../toolkit/server/server';
 import { mebibytes, plannedMemory } from '../../toolkit/sizing/sizes';
@@ -42,16 +42,6 @@ export interface RabbitmqOptions {
   readonly version: string;
 
   /**
-   * Virtual hosts for applications, each with a user that has all rights in it, and none elsewhere. They are created
-   * when servers start, and never deleted. `database(name).connect(workload)` gives the login to an application.
-   *
-   * @default - none
-   * @deprecated Write `Defaults.V1_7` and `addDatabase(name, { credentials })`, which restarts no server for a new
-   * entry.
-   */
-  readonly databases?: ApplicationDatabase[];
-
-  /**
    * Settings in `rabbitmq.conf`, such as `{ consumer_timeout: '3600000' }`. They override the defaults of this library.
    * A change restarts the servers one by one.
    *
@@ -75,7 +65,7 @@ export interface RabbitmqOptions {
  *
  * @see https://github.com/docker-library/rabbitmq
  */
-export class Rabbitmq extends QueueEngine {
+export class Rabbitmq extends BuiltInEngine {
   public readonly applicationName = 'rabbitmq';
   public readonly profile = RABBITMQ_PROFILE;
   public readonly image: string;
@@ -87,10 +77,8 @@ export class Rabbitmq extends QueueEngine {
   public readonly supportsTls: boolean = true;
   public readonly reloadsCertificates: boolean = true;
 
-  protected readonly naming = RABBITMQ_NAMING;
-
   constructor(private readonly options: RabbitmqOptions) {
-    super(options.databases);
+    super();
     this.image = `rabbitmq:${options.version}`;
   }
 
@@ -109,7 +97,7 @@ export class Rabbitmq extends QueueEngine {
       why: 'before 4.0 queues of the kind that is the default there are not replicated',
       example: '4.1',
     });
-    const credentials = credentialsOf(workload, request);
+    const credentials = credentialsOf(request);
     const ready = script('rabbitmq/ready.sh', { client_port: clientPort(request) });
     const server = addServer(workload, request, {
       name: 'rabbitmq',
@@ -136,7 +124,6 @@ export class Rabbitmq extends QueueEngine {
         }),
         RABBITMQ_DEFAULT_PASS: credentials.envValue('password'),
         RABBITMQ_ERLANG_COOKIE: credentials.envValue('erlang-cookie'),
-        ...databaseVariables(workload, this.databases, RABBITMQ_NAMING),
       },
       dataPath: IMAGE.dataPath,
       // Servers read this only when they start without data. In the pod template, a new number of servers would restart
@@ -157,7 +144,6 @@ export class Rabbitmq extends QueueEngine {
     });
     const { configuration = {} } = this.options;
     checkSingleLines(workload, { name: 'rabbitmq.conf' }, configuration);
-    const hasApplications = this.databases.length > 0 || this.appliesAccounts(request);
     const settings = workload.addConfigurationFiles('settings', {
       'start.sh': script('rabbitmq/start.sh', {
         client_port: PORT,
@@ -165,13 +151,12 @@ export class Rabbitmq extends QueueEngine {
         distribution_port: DISTRIBUTION_PORT,
         empty_port: EMPTY_PORT,
       }),
-      ...(hasApplications && { 'databases.sh': script('rabbitmq/databases.sh') }),
+      'databases.sh': script('rabbitmq/databases.sh'),
       'rabbitmq.conf': lines({ ...defaults(request), ...diskLimits(request, configuration), ...configuration }),
       'enabled_plugins': '[rabbitmq_management,rabbitmq_prometheus].\n',
     });
     server.mount(SETTINGS, settings, { readOnly: true });
-    if (this.appliesAccounts(request))
-      server.mount(ACCOUNTS, accountsVolume(workload, request, []), { readOnly: true });
+    server.mount(ACCOUNTS, accountsVolume(workload, request, []), { readOnly: true });
   }
 
   public clientSettings(_workload: StatefulWorkload, request: DatabaseRequest, client: Client): ClientSettings {
@@ -208,16 +193,15 @@ export class Rabbitmq extends QueueEngine {
   }
 
   public restore(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
-    const variables = { SERVERS: request.replicas < 3 ? '1' : '3', USERS: String(this.databases.length + 1) };
+    const variables = { SERVERS: request.replicas < 3 ? '1' : '3', USERS: '1' };
     const task = this.task(workload, request, script('rabbitmq/restore.sh'), variables);
-    if (!this.appliesAccounts(request)) return task;
     return { ...task, mounts: [...task.mounts!, mountAccounts(workload, request)] };
   }
 
-  protected loginSupport(workload: StatefulWorkload, request: DatabaseRequest): Pick<AccountSupport, 'check'> {
+  public accountSupport(workload: StatefulWorkload, request: DatabaseRequest): AccountSupport {
     const check = clientTask(workload, request, script('rabbitmq/check.sh'), 'client');
     const environment = { ...check.environment, ...values({ PORT: String(clientPort(request)) }) };
-    return { check: { ...check, environment } };
+    return { naming: RABBITMQ_NAMING, access: [Access.OWNER], check: { ...check, environment } };
   }
 
   private task(
@@ -228,20 +212,16 @@ export class Rabbitmq extends QueueEngine {
   ): DatabaseTask {
     const URL = `${request.tls ? 'https' : 'http'}://${workload.name}-management:${MANAGEMENT_PORT}`;
     return {
-      image: this.options.backupImage ?? curlImage(request),
+      image: this.options.backupImage ?? HELPERS.curl.image,
       command: ['sh', '-c', text],
       environment: {
         ...values({ NAME: workload.name, URL, ...variables }),
         ...(request.tls ? values({ CURL_CA_BUNDLE: `${CERTIFICATES}/ca.crt` }) : {}),
-        PASSWORD: credentialsOf(workload, request).envValue('password'),
+        PASSWORD: credentialsOf(request).envValue('password'),
       },
       mounts: authority(workload, request, CERTIFICATES),
     };
   }
-}
-
-function credentialsOf(workload: StatefulWorkload, request: DatabaseRequest): kplus.ISecret {
-  return requireCredentials(workload, request, 'RabbitMQ', ['password', 'erlang-cookie']);
 }
 
 function clientPort({ tls }: DatabaseRequest): number {

@@ -70,7 +70,7 @@ export function snapshotTask(
   request: DatabaseRequest,
   { path, claim, user, password, restoresGlobalState, shellImage }: SnapshotScript,
 ): DatabaseTask {
-  const { copy, mount } = copyShell(workload, request, shellImage);
+  const { copy, mount } = copyShell(workload, shellImage);
   return {
     prepare: copy,
     command: ['bash', '-c', script(path, { shell_folder: SHELL, snapshots_prefix: SNAPSHOTS_PREFIX })],

@@ -9,13 +9,13 @@ import { Client, ClientSettings } from '../../model/contract/client';
 import { EngineProfile } from '../../model/contract/engine-profile';
 import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
 import { PINNED, pinScripts, script, ScriptPath } from '../../scripts/script';
-import { SharedEngine } from '../../toolkit/base/shared-engine';
+import { BuiltInEngine } from '../../toolkit/base/built-in-engine';
 import { searchExistingClaim } from '../../toolkit/bootstrap/existing-claim';
-import { defaultImage } from '../../toolkit/images/default-image';
+import { withRegistry } from '../../toolkit/images/default-image';
 import { clientPorts, memberPorts, officialImage, OfficialImage } from '../../toolkit/images/official-image';
 import { isAtLeast, requireRelease } from '../../toolkit/images/release';
 import { databaseVariables } from '../../toolkit/logins/application-databases';
-import { adviseDefaults } from '../../toolkit/logins/credentials';
+import { credentialsOf } from '../../toolkit/logins/credentials';
 import { addExporter } from '../../toolkit/metrics/exporter';
 import { configMap } from '../../toolkit/server/configuration';
 import { addServer, members } from '../../toolkit/server/server';
@@ -131,9 +131,10 @@ export interface SearchProduct {
 /**
  * OpenSearch, which is a fork of Elasticsearch, and Elasticsearch. See `Engine.opensearch` and `Engine.elasticsearch`.
  */
-export class Search extends SharedEngine {
+export class Search extends BuiltInEngine {
   public readonly applicationName: string;
   public readonly image: string;
+  public readonly databases: readonly ApplicationDatabase[];
   public readonly readinessModel = ReadinessModel.MAJORITY;
   /** The server flushes its memory to disk. */
   public readonly terminationGracePeriod = Duration.minutes(2);
@@ -147,7 +148,8 @@ export class Search extends SharedEngine {
   private readonly options: SearchOptions;
 
   constructor(product: SearchProduct, options: SearchOptions) {
-    super(options.databases);
+    super();
+    this.databases = options.databases ?? [];
     this.product = product;
     this.options = options;
     this.applicationName = product.name.toLowerCase();
@@ -216,7 +218,7 @@ export class Search extends SharedEngine {
       pinScripts(workload, [container], volume, scripts);
     } else {
       searchExistingClaim(workload, {
-        image: defaultImage(request, this.image),
+        image: withRegistry(this.image),
         script: script('search/search-volume.sh', { data_folder: this.officialImage.dataPath }),
         entrypoint: product.security.entrypoint,
       });
@@ -254,7 +256,7 @@ export class Search extends SharedEngine {
 
   public addMetrics(workload: StatefulWorkload, request: DatabaseRequest): number {
     const password = this.password(workload, request);
-    return addExporter(workload, request, {
+    return addExporter(workload, {
       image: this.options.exporterImage ?? HELPERS.searchExporter.image,
       // The server is in the same pod, so its certificate need not be verified.
       args: [`--es.uri=${password ? 'https' : 'http'}://127.0.0.1:${PORT}`, '--es.ssl-skip-verify'],
@@ -342,18 +344,8 @@ export class Search extends SharedEngine {
     if (isOpen) return undefined;
     const why = 'it asks for passwords only where connections are encrypted';
     const open = `. Or let everybody who reaches it read and change everything: configuration: { '${setting}': '${value}' }`;
-    if (!credentials) {
-      const secret = "Create a Secret with the key 'password' and write credentials: Credentials.fromSecretName(name)";
-      const certificate = `tlsSecretName: '${workload.name}-certificate', and fill that Secret with addCertificate(), or by hand`;
-      refuse(
-        workload,
-        `${name} has no credentials`,
-        why,
-        `${adviseDefaults(request.defaults)}${secret}. Write ${certificate}${open}`,
-      );
-    }
-    if (!tls) refuseWithoutCertificate(workload, request, `${name} has no certificate`, why, open);
-    return credentials.envValue('password');
+    if (!tls) refuseWithoutCertificate(workload, `${name} has no certificate`, why, open);
+    return credentialsOf(request).envValue('password');
   }
 }
 

@@ -1,5 +1,5 @@
 import { PORT, SENTINEL_PORT } from './containers';
-import { AccountSupport, ApplicationDatabase, Naming } from '../../model/contract/account-support';
+import { AccountSupport, Naming } from '../../model/contract/account-support';
 import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 import { Access } from '../../model/options/accounts-options';
 import { script } from '../../scripts/script';
@@ -21,7 +21,6 @@ const VALKEY_NAMING: Naming = {
 };
 
 interface Servers {
-  readonly databases: readonly ApplicationDatabase[];
   readonly hasSentinel: boolean;
   readonly version: string;
 }
@@ -29,12 +28,11 @@ interface Servers {
 export function valkeyAccounts(
   workload: StatefulWorkload,
   request: DatabaseRequest,
-  { databases, hasSentinel, version }: Servers,
+  { hasSentinel, version }: Servers,
 ): AccountSupport {
   const ports = hasSentinel ? [PORT, SENTINEL_PORT] : [PORT];
   const peers = members(workload, request, (host) => ports.map((port) => `${host}:${port}`).join(' '));
   return {
-    databases,
     naming: VALKEY_NAMING,
     hasPrefixes: true,
     // Redis 6.2 has no rule for keys that a user may only read.

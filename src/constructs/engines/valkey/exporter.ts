@@ -3,7 +3,6 @@ import { HELPERS } from '../../../images/helpers';
 import * as kplus from '../../kplus';
 import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 import { script } from '../../scripts/script';
-import { defaultImage } from '../../toolkit/images/default-image';
 import { addExporter } from '../../toolkit/metrics/exporter';
 import { values } from '../../workload/container-parts';
 import { StatefulWorkload } from '../../workload/stateful-workload';
@@ -29,8 +28,8 @@ export function addValkeyExporter(workload: StatefulWorkload, request: DatabaseR
     // The server is in the same pod.
     ...(request.tls && { REDIS_EXPORTER_SKIP_TLS_VERIFICATION: 'true' }),
   };
-  addExporter(workload, request, {
-    image: image ?? defaultImage(request, HELPERS.valkeyExporter.image),
+  addExporter(workload, {
+    image: image ?? HELPERS.valkeyExporter.image,
     command: ['sh', '-c', script('valkey/exporter.sh')],
     envVariables: values({ ...address, REDIS_USER: USER, ...file, ...SWITCHES }),
     port: METRICS_PORT,

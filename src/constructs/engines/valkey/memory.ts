@@ -1,8 +1,7 @@
 /** The settings of Valkey that follow the memory of its container. All sizes are in MiB. */
 import { CacheOptions, neverForks } from './cache';
-import { isOn } from '../../../defaults/features';
 import { DatabaseRequest } from '../../model/contract/request-and-tasks';
-import { mebibytes, plannedMemory } from '../../toolkit/sizing/sizes';
+import { mebibytes } from '../../toolkit/sizing/sizes';
 
 /**
  * Each rewrite of the append-only file, full copy and backup forks the server, and writes then duplicate up to all of
@@ -12,7 +11,6 @@ import { mebibytes, plannedMemory } from '../../toolkit/sizing/sizes';
 const DATA_SHARE = 0.4;
 const BUFFER_SHARE = 1 / 8;
 
-const DEFAULT_BUFFER = 256;
 const BUFFER_WITHOUT_LIMIT = 1024;
 const DEFAULT_BACKLOG = 10;
 
@@ -20,10 +18,8 @@ const DEFAULT_BACKLOG = 10;
 export function memorySettings(request: DatabaseRequest, options: CacheOptions): { [name: string]: string } {
   const limit = request.resources?.memory?.limit;
   if (!limit) return {};
-  const leavesRoom = isOn(request, 'valkeyForkMemory');
-  if (!leavesRoom && options.cacheMemory === undefined) return { maxmemory: `${plannedMemory(request)}mb` };
   const settings: { [name: string]: string } = { maxmemory: `${Math.floor(mebibytes(limit) * DATA_SHARE)}mb` };
-  if (!leavesRoom || neverForks(options, request)) return settings;
+  if (neverForks(options, request)) return settings;
   // The backlog spares a replica the full copy after a short interruption. It counts towards `maxmemory`.
   const backlog = Math.floor(mebibytes(limit) / 64);
   if (backlog > DEFAULT_BACKLOG) settings['repl-backlog-size'] = `${backlog}mb`;
@@ -37,6 +33,5 @@ export function memorySettings(request: DatabaseRequest, options: CacheOptions):
 export function replicationBuffer(request: DatabaseRequest): number {
   const { limit, request: requested } = request.resources?.memory ?? {};
   if (!limit) return Math.max(BUFFER_WITHOUT_LIMIT, requested ? mebibytes(requested) * BUFFER_SHARE : 0);
-  const share = mebibytes(limit) * BUFFER_SHARE;
-  return isOn(request, 'valkeyReplication') ? share : Math.max(DEFAULT_BUFFER, share);
+  return mebibytes(limit) * BUFFER_SHARE;
 }

@@ -7,18 +7,16 @@ import { memorySettings } from './memory';
 import { VALKEY_PROFILE } from './profile';
 import { addProxy, PROXY_PORT } from './proxy';
 import { HELPERS } from '../../../images/helpers';
-import { isOn } from '../../../defaults/features';
 import { parseLines } from '../../../images/parameters/dialect';
 import * as kplus from '../../kplus';
-import { AccountSupport, ApplicationDatabase, UnmetNeed } from '../../model/contract/account-support';
+import { AccountSupport, UnmetNeed } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
 import { EngineProfile } from '../../model/contract/engine-profile';
 import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
 import { script } from '../../scripts/script';
-import { SharedEngine } from '../../toolkit/base/shared-engine';
-import { defaultImage } from '../../toolkit/images/default-image';
+import { BuiltInEngine } from '../../toolkit/base/built-in-engine';
 import { requireRelease } from '../../toolkit/images/release';
-import { requireCredentials } from '../../toolkit/logins/credentials';
+import { credentialsOf } from '../../toolkit/logins/credentials';
 import { CERTIFICATES } from '../../toolkit/server/server';
 import { keepReferences } from '../../toolkit/server/user-variables';
 import { authority, certificates } from '../../toolkit/tls/certificates';
@@ -43,17 +41,6 @@ export interface ValkeyOptions {
    * @default - the server keeps its data, and refuses writes when its memory is full
    */
   readonly cacheMemory?: Size;
-
-  /**
-   * Applications, each with a user of its own. With the name `shop`, the user can use keys and channels that begin with
-   * `shop:`, and no others. `database(name).connect(workload)` gives the login to an application. A new entry restarts
-   * the servers, unless the database has the Deployment of `accounts`.
-   *
-   * @default - none
-   * @deprecated Write `addDatabase(name, { credentials, wholeServer: false })`, which adds the Deployment
-   * `<name>-accounts`.
-   */
-  readonly databases?: ApplicationDatabase[];
 
   /**
    * Server settings, such as `{ 'maxmemory-policy': 'allkeys-lru' }`. They override the defaults of this library. A
@@ -137,7 +124,7 @@ export interface ValkeyOptions {
  *
  * @see https://github.com/valkey-io/valkey-container
  */
-export class Valkey extends SharedEngine {
+export class Valkey extends BuiltInEngine {
   public readonly applicationName: string;
   public readonly image: string;
   /**
@@ -151,15 +138,19 @@ export class Valkey extends SharedEngine {
   public readonly needsMajority: boolean;
   public readonly supportsTls: boolean = true;
   public readonly reloadsCertificates: boolean = true;
+  public readonly cacheMemory?: Size;
+  public readonly isCache: boolean;
 
   private readonly options: ValkeyOptions;
   private readonly hasSentinel: boolean;
 
   constructor(options: ValkeyOptions, product: 'valkey' | 'redis' = 'valkey') {
-    super(options.databases);
+    super();
     options = withCacheOptions(options);
     this.options = options;
     this.applicationName = product;
+    this.cacheMemory = options.cacheMemory;
+    this.isCache = mayDropData(options);
     this.image = `${product === 'valkey' ? 'valkey/valkey' : product}:${options.version}`;
     this.hasSentinel = options.sentinel ?? !options.standalone;
     this.needsMajority = this.hasSentinel;
@@ -167,13 +158,11 @@ export class Valkey extends SharedEngine {
   }
 
   /** With Sentinel the primary can change, so clients ask for it, or go through the proxy. */
-  public clientServices(request: DatabaseRequest): ClientService[] {
+  public clientServices(_request: DatabaseRequest): ClientService[] {
     const readWrite = { name: 'read-write', port: PORT, portName: this.applicationName };
     const readOnly = { ...readWrite, name: 'read-only' };
     if (!this.hasSentinel) return [{ ...readWrite, onlyOrdinal0: true }, readOnly];
-    const services: ClientService[] = [{ name: 'sentinel', port: SENTINEL_PORT }, readOnly];
-    if (this.hasProxy(request)) services.push({ ...readWrite, targetPort: PROXY_PORT });
-    return services;
+    return [{ name: 'sentinel', port: SENTINEL_PORT }, readOnly, { ...readWrite, targetPort: PROXY_PORT }];
   }
 
   public addTo(workload: StatefulWorkload, request: DatabaseRequest): void {
@@ -195,29 +184,14 @@ export class Valkey extends SharedEngine {
       return;
     }
     addMember(workload, request, server);
-    if (this.hasProxy(request))
-      addProxy(workload, this.options.proxyImage ?? defaultImage(request, HELPERS.haproxy.image));
+    if (hasSentinel) addProxy(workload, this.options.proxyImage ?? HELPERS.haproxy.image);
   }
 
   public get profile(): EngineProfile {
     return { ...VALKEY_PROFILE, requiresCredentials: this.options.authentication ?? true };
   }
 
-  /** @internal */
-  public get _cacheMemory(): Size | undefined {
-    return this.options.cacheMemory;
-  }
-
-  /** @internal */
-  public get _isCache(): boolean {
-    const { configuration = {}, configurationLines = [] } = this.options;
-    const lines = [...Object.entries(configuration).map((entry) => entry.join(' ')), ...configurationLines];
-    const has = (pattern: RegExp): boolean => lines.some((line) => pattern.test(line));
-    return has(/^maxmemory-policy +allkeys-/) || (has(/^appendonly +no/) && has(/^save[ "']*$/));
-  }
-
-  /** @internal */
-  public _unmetNeeds(request: DatabaseRequest): UnmetNeed[] {
+  public unmetNeeds(request: DatabaseRequest): UnmetNeed[] {
     const { configuration = {}, configurationLines = [] } = this.options;
     const settings = [...Object.entries(configuration), ...parseLines(configurationLines.join('\n'))];
     const lacksFile = Number(configuration['tls-port']) > 0 && !('tls-cert-file' in configuration);
@@ -228,14 +202,8 @@ export class Valkey extends SharedEngine {
     ];
   }
 
-  /** @internal */
-  public _accountSupport(workload: StatefulWorkload, request: DatabaseRequest): AccountSupport {
-    const {
-      databases,
-      hasSentinel,
-      options: { version },
-    } = this;
-    return valkeyAccounts(workload, request, { databases, hasSentinel, version });
+  public accountSupport(workload: StatefulWorkload, request: DatabaseRequest): AccountSupport {
+    return valkeyAccounts(workload, request, { hasSentinel: this.hasSentinel, version: this.options.version });
   }
 
   public clientSettings({ name }: StatefulWorkload, request: DatabaseRequest, client: Client): ClientSettings {
@@ -253,7 +221,7 @@ export class Valkey extends SharedEngine {
       REDIS_SENTINEL_PORT: String(SENTINEL_PORT),
       REDIS_MASTER_NAME: primaryName,
     };
-    if (this.hasSentinel && (!this.hasProxy(request) || client.service === 'sentinel')) {
+    if (this.hasSentinel && client.service === 'sentinel') {
       const url = { scheme: `${scheme}+sentinel`, path: [primaryName, '0'] };
       return {
         host: sentinel.REDIS_SENTINEL_HOST,
@@ -265,7 +233,7 @@ export class Valkey extends SharedEngine {
     }
     const host = client.host('read-write');
     const address = { REDIS_HOST: host, REDIS_PORT: String(PORT) };
-    // An application that asks the Sentinels goes on doing so when the proxy is added.
+    // An application may ask the Sentinels instead.
     const hasBoth = this.hasSentinel && client.service === undefined;
     return {
       host,
@@ -290,14 +258,9 @@ export class Valkey extends SharedEngine {
     return { ...task, mounts: certificates(workload, request, CERTIFICATES) };
   }
 
-  /** @internal */
-  public _verify(): DatabaseTask {
+  public verify(): DatabaseTask {
     const environment = userValues(scratchVariables(this.options), []);
     return { command: ['sh', '-c', script('valkey/verify.sh')], environment };
-  }
-
-  private hasProxy(request: DatabaseRequest): boolean {
-    return this.hasSentinel && isOn(request, 'valkeyProxy');
   }
 
   private task(workload: StatefulWorkload, request: DatabaseRequest, text: string, more: Variables = {}): DatabaseTask {
@@ -316,7 +279,7 @@ export class Valkey extends SharedEngine {
 
   private settings(request: DatabaseRequest): { [name: string]: string } {
     // A cache that refuses writes for lack of a replica would only fail its application.
-    const writesAlone = this.hasSentinel && this._isCache && isOn(request, 'valkeyReplication');
+    const writesAlone = this.hasSentinel && this.isCache;
     return {
       appendonly: 'yes',
       ...memorySettings(request, this.options),
@@ -325,6 +288,12 @@ export class Valkey extends SharedEngine {
       ...(this.options.configurationLines && { include: LINES_FILE }),
     };
   }
+}
+
+function mayDropData({ configuration = {}, configurationLines = [] }: ValkeyOptions): boolean {
+  const lines = [...Object.entries(configuration).map((entry) => entry.join(' ')), ...configurationLines];
+  const has = (pattern: RegExp): boolean => lines.some((line) => pattern.test(line));
+  return has(/^maxmemory-policy +allkeys-/) || (has(/^appendonly +no/) && has(/^save[ "']*$/));
 }
 
 /** @throws if a standalone server would have peers */
@@ -385,15 +354,15 @@ function userValues(variables: Variables, ownNames: readonly string[]): { [name:
 
 function passwordOf(workload: StatefulWorkload, request: DatabaseRequest, options: ValkeyOptions): kplus.EnvValue {
   if (options.authentication ?? true) {
-    return requireCredentials(workload, request, 'Valkey', ['password']).envValue('password');
+    return credentialsOf(request).envValue('password');
   }
   const hasSentinel = options.sentinel ?? !options.standalone;
-  if (hasSentinel || request.restore || request.credentials || options.databases?.length) {
+  if (hasSentinel || request.restore || request.credentials) {
     refuse(
       workload,
-      'authentication is false, and the database has Sentinels, a Secret, users or a backup to restore',
+      'authentication is false, and the database has Sentinels, a Secret or a backup to restore',
       'each of them needs a password',
-      'Leave authentication out, or write sentinel: false and leave out credentials, databases and restore',
+      'Leave authentication out, or write sentinel: false and leave out credentials and initialData',
     );
   }
   return kplus.EnvValue.fromValue('');

@@ -1,6 +1,5 @@
 import { Duration, Size } from 'cdk8s';
 import { ZOOKEEPER_PROFILE } from './profile';
-import { isOn } from '../../../defaults/features';
 import * as kplus from '../../kplus';
 import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
 import { PINNED, pinScripts, script, SCRIPTS } from '../../scripts/script';
@@ -12,7 +11,7 @@ import { CERTIFICATES, members } from '../../toolkit/server/server';
 import { plannedMemory } from '../../toolkit/sizing/sizes';
 import { certificates, mountCertificates } from '../../toolkit/tls/certificates';
 import { refuse, warn } from '../../validation/refuse';
-import { addedLater, UNPRIVILEGED, values } from '../../workload/container-parts';
+import { UNPRIVILEGED, values } from '../../workload/container-parts';
 import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';
@@ -205,7 +204,7 @@ function serverVariables(
   lines: { [name: string]: string },
 ): { [name: string]: kplus.EnvValue } {
   const heap = plannedMemory(request);
-  const variables = values({
+  return values({
     ZOO_SERVERS: ensemble(workload, request),
     ZOO_4LW_COMMANDS_WHITELIST: 'ruok,srvr,mntr',
     ZOO_CFG_EXTRA: configurationLines(workload, lines),
@@ -213,13 +212,11 @@ function serverVariables(
     // ten seconds for the snapshot, and it begins again: Leader.getTickOfInitialAckDeadline.
     ZOO_INIT_LIMIT: '30',
     // In hours. By default, old snapshots and logs are never deleted, and fill the volume.
-    ZOO_AUTOPURGE_PURGEINTERVAL: isOn(request, 'hourlyPurge') ? '1' : '24',
+    ZOO_AUTOPURGE_PURGEINTERVAL: '1',
     // By default the heap is 1000 MB, whatever the limit is:
     // https://github.com/apache/zookeeper/blob/master/bin/zkEnv.sh
     ...(heap ? { ZK_SERVER_HEAP: String(heap) } : {}),
   });
-  addedLater(variables.ZOO_INIT_LIMIT);
-  return variables;
 }
 
 function clientPort(request: DatabaseRequest): number {

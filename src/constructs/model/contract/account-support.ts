@@ -6,8 +6,6 @@ import { Access, RoleAttribute } from '../options/accounts-options';
  * `accountsVolume`, and its start script uses toolkit/logins/accounts.sh.
  */
 export interface AccountSupport {
-  /** The entries of the engine's option `databases`. */
-  readonly databases: readonly ApplicationDatabase[];
   readonly naming: Naming;
   /** The levels that the engine can grant. */
   readonly access: readonly Access[];
@@ -52,8 +50,8 @@ export interface ApplicationDatabase {
   readonly name: string;
 
   /**
-   * The name of an existing Secret in the namespace of the chart. Its key `password` has the password of the role.
-   * MySQL, MariaDB, MongoDB, Valkey and Redis follow its changes. The other engines read it when a server starts.
+   * The name of an existing Secret in the namespace of the chart. Its key `password` has the password of the role,
+   * which a server reads when it starts.
    */
   readonly credentialsSecretName: string;
 

@@ -1,7 +1,5 @@
-import { Duration, Size } from 'cdk8s';
-import { AccountSupport, type ApplicationDatabase, Declared, UnmetNeed } from './account-support';
+import { Duration } from 'cdk8s';
 import { DatabaseRequest, DatabaseTask, MaintenanceTask } from './request-and-tasks';
-import { ArchiveSupport, type TaskPlan } from './task-plan';
 import * as kplus from '../../kplus';
 import { refuse } from '../../validation/refuse';
 import { AntiAffinity } from '../../workload/options/anti-affinity';
@@ -54,13 +52,6 @@ export abstract class DatabaseEngine {
   public readonly supportsZones: boolean = false;
 
   /**
-   * The engine that takes the place of this one from `Defaults.V1_4` on.
-   *
-   * @internal
-   */
-  public _withFailover?: DatabaseEngine;
-
-  /**
    * The number of voting servers, if only the first servers vote, such as the controllers of Kafka. A majority of them
    * has to run.
    *
@@ -69,16 +60,6 @@ export abstract class DatabaseEngine {
    */
   public voters(_request: DatabaseRequest): number | undefined {
     return undefined;
-  }
-
-  /**
-   * The ports between servers that give access to the data without a password. If there are any, a NetworkPolicy closes
-   * them to other pods, even if the user names no `clients`.
-   *
-   * @param _request the options of the user
-   */
-  public privatePorts(_request: DatabaseRequest): number[] {
-    return [];
   }
 
   /**
@@ -127,7 +108,7 @@ export abstract class DatabaseEngine {
       workload,
       `the engine ${this.applicationName} has no backup of its own`,
       'a copy of a volume may be inconsistent while the server writes to it',
-      'Leave backup out and use the tool of the engine, or override the method backup',
+      'Leave backups out and use the tool of the engine, or override the method backup',
     );
   }
 
@@ -145,28 +126,7 @@ export abstract class DatabaseEngine {
       workload,
       `the engine ${this.applicationName} cannot restore a backup by itself`,
       'the new database would be empty',
-      'Leave restore out and use the tool of the engine, or override the method restore',
-    );
-  }
-
-  /**
-   * Returns the environment variables with which an application connects to its database.
-   *
-   * @param workload the StatefulSet
-   * @param _request the options of the user
-   * @param _database the name of the database
-   * @throws unless the engine overrides it
-   */
-  public clientEnvironment(
-    workload: StatefulWorkload,
-    _request: DatabaseRequest,
-    _database: string,
-  ): { [name: string]: kplus.EnvValue } {
-    return refuse(
-      workload,
-      `the engine ${this.applicationName} cannot declare databases for applications`,
-      'the database would not exist',
-      'Use clientHost for the address, and a Secret of your own',
+      'Leave initialData out and use the tool of the engine, or override the method restore',
     );
   }
 
@@ -190,88 +150,6 @@ export abstract class DatabaseEngine {
    */
   public maintenance(_workload: StatefulWorkload, _request: DatabaseRequest): MaintenanceTask[] {
     return [];
-  }
-
-  /** @internal */
-  public get _isBuiltIn(): boolean {
-    return false;
-  }
-
-  /**
-   * The memory limit that the options of a cache name.
-   *
-   * @internal
-   */
-  public get _cacheMemory(): Size | undefined {
-    return undefined;
-  }
-
-  /**
-   * Whether the settings let the servers drop any data.
-   *
-   * @internal
-   */
-  public get _isCache(): boolean {
-    return false;
-  }
-
-  /**
-   * The task that restores the newest backup into a server in its own pod, in the folder SCRATCH, and checks it.
-   *
-   * @internal
-   */
-  public _verify(): DatabaseTask | undefined {
-    return undefined;
-  }
-
-  /**
-   * Undefined unless the engine has point-in-time recovery.
-   *
-   * @internal
-   */
-  public _archiveSupport(_workload: StatefulWorkload, _request: DatabaseRequest): ArchiveSupport | undefined {
-    return undefined;
-  }
-
-  /**
-   * The tasks `backup` and `verify` of continuous backups.
-   *
-   * @internal
-   */
-  public _continuousTasks(_workload: StatefulWorkload, _request: DatabaseRequest): TaskPlan[] {
-    return [];
-  }
-
-  /**
-   * Undefined unless the running servers apply declared databases and roles.
-   *
-   * @internal
-   */
-  public _accountSupport(_workload: StatefulWorkload, _request: DatabaseRequest): AccountSupport | undefined {
-    return undefined;
-  }
-
-  /**
-   * What a program has to change to get `_accountSupport`. Empty if it has that, or cannot get it.
-   *
-   * @internal
-   */
-  public _stepsToAccounts(_request: DatabaseRequest): string[] {
-    return [];
-  }
-
-  /** @internal */
-  public _unmetNeeds(_request: DatabaseRequest, _declared: Declared): UnmetNeed[] {
-    return [];
-  }
-
-  /**
-   * The entries of the engine's option `databases`. Undefined if it has no such option.
-   *
-   * @internal
-   */
-  public _databases(): readonly ApplicationDatabase[] | undefined {
-    return undefined;
   }
 }
 

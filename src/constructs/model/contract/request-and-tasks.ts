@@ -1,7 +1,6 @@
 import { Cron, Size } from 'cdk8s';
 import * as kplus from '../../kplus';
 import { Backups } from '../options/backups';
-import { Defaults } from '../options/defaults';
 import { InitialData } from '../options/initial-data';
 import { Zones } from '../options/zones';
 
@@ -29,13 +28,6 @@ export interface DatabaseRequest {
 
   /** The image of the servers. */
   readonly image: string;
-
-  /**
-   * The version of the defaults that the user has chosen.
-   *
-   * @default Defaults.V1_2
-   */
-  readonly defaults?: Defaults;
 
   /**
    * Requests and limits of each server.

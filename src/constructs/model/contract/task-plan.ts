@@ -31,8 +31,6 @@ export interface TaskPlan extends Pick<TaskProps, 'role' | 'scheduling' | 'timeo
 
 /** The way of an engine's write-ahead log to an object store, and back. */
 export interface ArchiveSupport {
-  /** The claim with the archive, in a folder with the name of the database. Undefined if the servers keep none. */
-  readonly mount?: kplus.VolumeMount;
   /** The script for rclone that copies what POINT_IN_TIME needs to the folder SCRATCH. */
   readonly download: string;
   /** The task that restores the database from that folder. */
@@ -41,7 +39,7 @@ export interface ArchiveSupport {
 
 /** The pod of a task. */
 export interface TaskProps {
-  /** `backup`, `verify`, `archive`, `restore`, `initialize`, or the name of a maintenance task. */
+  /** `backup`, `verify`, `restore`, `initialize`, or the name of a maintenance task. */
   readonly role: string;
   /** The containers run one after the other. A container without a name is named after the role. */
   readonly containers: readonly kplus.ContainerProps[];

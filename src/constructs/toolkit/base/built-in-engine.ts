@@ -1,26 +1,60 @@
+import { Size } from 'cdk8s';
 import { IConstruct } from 'constructs';
+import { AccountSupport, ApplicationDatabase, Declared, UnmetNeed } from '../../model/contract/account-support';
+import { Client, ClientSettings } from '../../model/contract/client';
 import { DatabaseEngine } from '../../model/contract/database-engine';
 import { EngineProfile } from '../../model/contract/engine-profile';
+import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
+import { ArchiveSupport, TaskPlan } from '../../model/contract/task-plan';
 import { ConnectOptions } from '../../model/options/connect-options';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 
-/** An engine of this library. */
+/** An engine of this library. An engine lacks the optional members of the features that it does not have. */
 export abstract class BuiltInEngine extends DatabaseEngine {
   public abstract readonly profile: EngineProfile;
 
   /** Whether `image` is a name that the program has written in the options of the engine. */
   public readonly hasImageOfUser: boolean = false;
 
-  /** @internal */
-  public get _isBuiltIn(): boolean {
-    return true;
-  }
+  /** The memory limit that the options of a cache name. */
+  public readonly cacheMemory?: Size;
 
-  /** Runs when the servers have all containers of the library, also the exporter. */
-  public finishPods?(workload: StatefulWorkload): void;
+  /** Whether the settings let the servers drop any data. */
+  public readonly isCache: boolean = false;
+
+  /** The entries of the option `databases`, for an engine whose servers create them when they start. */
+  public readonly databases?: readonly ApplicationDatabase[];
+
+  /** For an engine whose running servers apply declared databases and roles. */
+  public accountSupport?(workload: StatefulWorkload, request: DatabaseRequest): AccountSupport;
+
+  /** What the program has to change first, if these servers lack their `accountSupport`. */
+  public stepToAccounts?(request: DatabaseRequest): string | undefined;
+
+  /** The variables and the URL with which a client connects. */
+  public clientSettings?(workload: StatefulWorkload, request: DatabaseRequest, client: Client): ClientSettings;
 
   /** Warns of options that a tested driver ignores. */
   public checkDriver?(where: IConstruct, options: ConnectOptions): void;
+
+  /** The options that work only together with another one, which is missing. */
+  public unmetNeeds?(request: DatabaseRequest, declared: Declared): UnmetNeed[];
+
+  /** The task that restores the newest backup into a server in its own pod, in the folder SCRATCH, and checks it. */
+  public verify?(): DatabaseTask;
+
+  /** The tasks `backup` and `verify` of continuous backups. */
+  public continuousTasks?(workload: StatefulWorkload, request: DatabaseRequest): TaskPlan[];
+
+  /** For an engine that can replay a WAL archive. */
+  public archiveSupport?(workload: StatefulWorkload, request: DatabaseRequest): ArchiveSupport;
+
+  /** Runs when the servers have all containers of the library, also the exporter. */
+  public finishPods?(workload: StatefulWorkload): void;
 }
 
-export const isBuiltIn = (engine: DatabaseEngine): engine is BuiltInEngine => engine._isBuiltIn;
+export const isBuiltIn = (engine: DatabaseEngine): engine is BuiltInEngine => engine instanceof BuiltInEngine;
+
+/** Undefined for `Engine.custom`, and for a user's subclass. */
+export const asBuiltIn = (engine: DatabaseEngine): BuiltInEngine | undefined =>
+  isBuiltIn(engine) ? engine : undefined;

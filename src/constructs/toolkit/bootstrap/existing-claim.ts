@@ -19,7 +19,7 @@ export interface VolumeSearch {
  */
 export function searchExistingClaim(workload: StatefulWorkload, { image, script, entrypoint }: VolumeSearch): void {
   const set = ApiObject.of(workload);
-  editRendered(set, 'repair', (json) => {
+  editRendered(set, 'complete', (json) => {
     const { containers, volumes = [] } = requirePod(set, json).spec;
     const server = containers.find(({ name }) => name === workload.containers[0].name);
     const data = volumes.find(({ name }) => name === (workload._dataClaimName ?? 'data'));

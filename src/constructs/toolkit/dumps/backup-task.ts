@@ -1,6 +1,6 @@
 import * as kplus from '../../kplus';
 import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
-import { addedLater, values } from '../../workload/container-parts';
+import { values } from '../../workload/container-parts';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 import { CERTIFICATES } from '../server/server';
 import { keepReferences, referencedNames } from '../server/user-variables';
@@ -41,7 +41,7 @@ export function backupTask(
 
 /** For select-owner.sh. The namespace comes from the pod, because kubectl, kustomize or Flux may choose it after the synthesis. */
 export function ownerVariable(): { [name: string]: kplus.EnvValue } {
-  return { POD_NAMESPACE: addedLater(kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_NAMESPACE)) };
+  return { POD_NAMESPACE: kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_NAMESPACE) };
 }
 
 /**

@@ -1,7 +1,6 @@
-import { defaultImage } from './default-image';
 import { HELPERS } from '../../../images/helpers';
 import * as kplus from '../../kplus';
-import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
+import { DatabaseTask } from '../../model/contract/request-and-tasks';
 import { script } from '../../scripts/script';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 
@@ -15,8 +14,7 @@ export const SHELL_VOLUME = 'shell';
  */
 export function copyShell(
   workload: StatefulWorkload,
-  request: DatabaseRequest,
-  image: string = defaultImage(request, HELPERS.shell.image),
+  image: string = HELPERS.shell.image,
 ): { readonly copy: DatabaseTask & { readonly image: string }; readonly mount: kplus.VolumeMount } {
   const volume =
     (workload.node.tryFindChild('Shell') as kplus.Volume | undefined) ??

@@ -22,8 +22,7 @@ export function passwordOf(workload: StatefulWorkload, database: ApplicationData
 
 /**
  * Environment variables for the scripts of an engine: DATABASES has the number of databases, and DATABASE_1_NAME,
- * DATABASE_1_USER and DATABASE_1_PASSWORD describe the first one. Without databases there are no variables, because a
- * change of the pod template would restart the servers of existing users.
+ * DATABASE_1_USER and DATABASE_1_PASSWORD describe the first one.
  */
 export function databaseVariables(
   workload: StatefulWorkload,

@@ -1,37 +1,13 @@
 import { Lazy } from 'cdk8s';
-import { NEWEST_DEFAULTS } from '../../../defaults/features';
 import { APPLIED_LIVE_ANNOTATION } from '../../../manifest/annotations';
 import * as kplus from '../../kplus';
 import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 import { projectedVolume } from '../../storage/projected-volume';
-import { refuse } from '../../validation/refuse';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 import { configurationName } from '../server/configuration';
 
-/** Comes before other advice, because a program that adds only passwords keeps the oldest defaults. */
-export const adviseDefaults = (defaults: DatabaseRequest['defaults']): string =>
-  defaults === undefined ? `For a new database, write ${NEWEST_DEFAULTS}, which generates them. Otherwise: ` : '';
-
-/** @throws if the user named no Secret with the passwords of the engine */
-export function requireCredentials(
-  workload: StatefulWorkload,
-  { credentials, defaults }: DatabaseRequest,
-  engine: string,
-  keys: readonly string[],
-): kplus.ISecret {
-  const quoted = keys.map((key) => `'${key}'`);
-  return (
-    credentials ??
-    refuse(
-      workload,
-      `${engine} has no credentials`,
-      'everybody who can reach it could read and change everything',
-      adviseDefaults(defaults) +
-        `Create a Secret with the key${keys.length > 1 ? 's' : ''} ${quoted.join(' and ')} and write ` +
-        'credentials: Credentials.fromSecretName(name), or write credentials: Credentials.generated()',
-    )
-  );
-}
+/** The Secret of an engine whose profile has `requiresCredentials`, which a database generates unless the user names one. */
+export const credentialsOf = ({ credentials }: DatabaseRequest): kplus.ISecret => credentials!;
 
 /** The mount path of `accountsVolume`. toolkit/logins/accounts.sh has it, too. */
 export const ACCOUNTS = '/accounts';

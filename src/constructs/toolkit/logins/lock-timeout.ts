@@ -1,5 +1,5 @@
 /**
- * The longest that a statement of a migration waits for a lock, from `Defaults.V1_7` on. The queries of the application
+ * The longest that a statement of a migration waits for a lock. The queries of the application
  * wait behind it for as long. It exceeds the second after which PostgreSQL cancels an autovacuum that is in the way, and
  * the time in which a dump notices a migration.
  */

@@ -1,5 +1,4 @@
 import { ApiObject } from 'cdk8s';
-import * as kplus from '../../kplus';
 import { Client, ClientSettings, SecretKey } from '../../model/contract/client';
 import { ConnectOptions, VariableNames } from '../../model/options/connect-options';
 import { Container, Variable } from '../../render/workloads';
@@ -47,17 +46,6 @@ export function namedVariables(names: VariableNames, client: Client, settings: C
     const source = sources[setting];
     return name === undefined || source === undefined ? [] : variable(name, source);
   });
-}
-
-/** The variables of the engine, for `envVariables` of cdk8s-plus. */
-export function environmentOf(settings: ClientSettings): { [name: string]: kplus.EnvValue } {
-  return Object.fromEntries(
-    variablesFrom(settings.variables).map(({ name, value, valueFrom }) => {
-      if (value !== undefined) return [name, kplus.EnvValue.fromValue(value)];
-      const { name: secretName, key } = valueFrom!.secretKeyRef!;
-      return [name, kplus.EnvValue.fromSecretValue({ secret: { name: secretName } as kplus.ISecret, key })];
-    }),
-  );
 }
 
 /**

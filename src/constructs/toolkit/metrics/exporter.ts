@@ -1,6 +1,4 @@
-import { isOn } from '../../../defaults/features';
 import * as kplus from '../../kplus';
-import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 import { SMALL, UNPRIVILEGED } from '../../workload/container-parts';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 
@@ -20,14 +18,14 @@ export interface Exporter extends Pick<
 }
 
 /** Whether no container may name a user, because the platform chooses one for the whole pod, as OpenShift does. */
-export function leavesIdsToPlatform(workload: StatefulWorkload, request: DatabaseRequest): boolean {
-  return isOn(request, 'platformChoosesIds') && workload.securityContext.user === undefined;
+export function leavesIdsToPlatform(workload: StatefulWorkload): boolean {
+  return workload.securityContext.user === undefined;
 }
 
 /** @returns the port that serves the metrics */
-export function addExporter(workload: StatefulWorkload, request: DatabaseRequest, props: Exporter): number {
+export function addExporter(workload: StatefulWorkload, props: Exporter): number {
   const { port, socket, isNobody = socket !== undefined, ...exporter } = props;
-  const hasOwnUser = isNobody && !leavesIdsToPlatform(workload, request);
+  const hasOwnUser = isNobody && !leavesIdsToPlatform(workload);
   workload.addContainer({
     name: 'metrics',
     resources: SMALL,

@@ -1,4 +1,5 @@
 import { ApiObject, JsonPatch } from 'cdk8s';
+import { HELPERS } from '../../../images/helpers';
 import { ensureServiceAccount } from '../../workload/service-account';
 import * as kplus from '../../kplus';
 import { DatabaseRequest } from '../../model/contract/request-and-tasks';
@@ -7,7 +8,6 @@ import { script } from '../../scripts/script';
 import { refuse } from '../../validation/refuse';
 import { SMALL, UNPRIVILEGED } from '../../workload/container-parts';
 import { StatefulWorkload } from '../../workload/stateful-workload';
-import { curlImage } from '../images/default-image';
 
 const LABEL = kplus.Topology.ZONE.key;
 const FOLDER = '/zone';
@@ -28,7 +28,7 @@ export function addZone(workload: StatefulWorkload, server: kplus.Container, req
   const volume = kplus.Volume.fromEmptyDir(workload, 'Zone', 'zone');
   workload.addInitContainer({
     name: 'zone',
-    image: _hasDefaultImage ? curlImage(request) : image,
+    image: _hasDefaultImage ? HELPERS.curl.image : image,
     command: ['sh', '-c', script('shared/node-zone.sh', { ...ZONE_VALUES, token_folder: TOKEN })],
     envVariables: { NODE_NAME: kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.NODE_NAME) },
     volumeMounts: [{ path: FOLDER, volume }],

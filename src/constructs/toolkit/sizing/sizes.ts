@@ -1,5 +1,4 @@
 import { Size, SizeRoundingBehavior } from 'cdk8s';
-import { isOn } from '../../../defaults/features';
 import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 
 /**
@@ -18,9 +17,9 @@ const MIN_JAVA_REQUEST = 2048;
  * As `plannedMemory`, but from the request if there is no limit. Elasticsearch and Cassandra would otherwise take up to
  * half of the node as their heap.
  */
-export function javaMemory(request: DatabaseRequest): number | undefined {
+export function javaMemory(request: DatabaseRequest): number {
   const planned = plannedMemory(request);
-  if (planned !== undefined || !isOn(request, 'heapFollowsRequest')) return planned;
+  if (planned !== undefined) return planned;
   const size = request.resources?.memory?.request;
   const requested = size ? mebibytes(size) : 0;
   return Math.floor((Math.max(requested, MIN_JAVA_REQUEST) * 3) / 4);
@@ -30,9 +29,8 @@ export function javaMemory(request: DatabaseRequest): number | undefined {
 const MAX_HEAP = 31 * 1024;
 
 /** Half of the memory as options for the Java heap. The other half is for the file cache of the system. */
-export function heap(request: DatabaseRequest): string | undefined {
+export function heap(request: DatabaseRequest): string {
   const memory = javaMemory(request);
-  if (!memory) return undefined;
   const size = Math.min(Math.floor((memory * 2) / 3), MAX_HEAP);
   return `-Xms${size}m -Xmx${size}m`;
 }

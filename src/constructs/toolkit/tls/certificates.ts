@@ -1,8 +1,7 @@
-import { isOn } from '../../../defaults/features';
 import { CERTIFICATES_VOLUME } from '../../../manifest/annotations';
 import * as kplus from '../../kplus';
 import { DatabaseRequest } from '../../model/contract/request-and-tasks';
-import { explain, refuse } from '../../validation/refuse';
+import { explain } from '../../validation/refuse';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 
 const [VOLUME, AUTHORITY] = ['Certificates', 'CertificateAuthority'];
@@ -15,7 +14,7 @@ const createVolume = (
   items?: { [key: string]: kplus.PathMapping },
 ): kplus.Volume => kplus.Volume.fromSecret(workload, id, tls, { name: CERTIFICATES_VOLUME, defaultMode: 0o440, items });
 
-export const certificatesVolume = ({ node }: StatefulWorkload): kplus.Volume | undefined =>
+const certificatesVolume = ({ node }: StatefulWorkload): kplus.Volume | undefined =>
   node.tryFindChild(VOLUME) as kplus.Volume | undefined;
 
 /** Makes the volume, before an engine asks for it. @param keys for each file, the key of the Secret */
@@ -65,18 +64,9 @@ export function mountCertificates(
   }
 }
 
-/** From `Defaults.V1_4` on, it waits until synthesis, because `addCertificate` may still create the servers anew. */
-export function refuseWithoutCertificate(
-  workload: StatefulWorkload,
-  request: DatabaseRequest,
-  wrong: string,
-  why: string,
-  otherwise = '',
-): void {
+/** It waits until synthesis, because `addCertificate` may still create the servers anew. */
+export function refuseWithoutCertificate(workload: StatefulWorkload, wrong: string, why: string, otherwise = ''): void {
   const name = `tlsSecretName: '${workload.name}-certificate'`;
-  if (!isOn(request, 'lateCertificate')) {
-    refuse(workload, wrong, why, `Write ${name}, and fill that Secret with addCertificate(), or by hand${otherwise}`);
-  }
   const instead = `Call addCertificate() directly after new StatefulDatabase, or write ${name} for a Secret of your own`;
   workload.node.addValidation({ validate: () => [explain(wrong, why, instead + otherwise)] });
 }

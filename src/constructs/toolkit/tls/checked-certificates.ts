@@ -1,4 +1,5 @@
 /** Lets the servers of a pod read their certificate from a checked copy, which check-certificates.sh keeps. */
+import { isBuiltIn } from '../base/built-in-engine';
 import { CERTIFICATES_VOLUME } from '../../../manifest/annotations';
 import { StatefulDatabaseProps } from '../../model/stateful-database-props';
 import { Pod } from '../../render/workloads';
@@ -12,7 +13,7 @@ export const CERTIFICATE_REPORT = '.refusal';
 
 /** A server that loads its certificate only at its start meets a wrong one in a rollout, which stops at the first pod. */
 export const hasCheckedCertificates = ({ engine, tlsSecretName }: StatefulDatabaseProps): boolean =>
-  tlsSecretName !== undefined && engine._isBuiltIn && engine.reloadsCertificates;
+  tlsSecretName !== undefined && isBuiltIn(engine) && engine.reloadsCertificates;
 
 /**
  * The copy takes the path of the Secret, so no setting of a server changes. This edits the rendered pod, so that JSON

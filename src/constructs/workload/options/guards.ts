@@ -2,8 +2,8 @@
  * Rules that the API server enforces for a StatefulSet, through ValidatingAdmissionPolicies. They need Kubernetes 1.30,
  * and no operator, webhook or pod. Adding or removing a guard restarts no pod.
  *
- * The policies belong to the cluster: add `GuardPolicies` to the app, or write `installedPolicies`. Without either, the
- * construct writes cluster-scoped policies of its own.
+ * The policies belong to the cluster: add `GuardPolicies` to the app, or write `installedPolicies`. Without either,
+ * synthesis fails.
  */
 export interface Guards {
   /**
@@ -30,8 +30,7 @@ export interface Guards {
 
   /**
    * Whether the cluster gets the policies from another app or repository: from `GuardPolicies`, or from the output of
-   * `cdk8s-stateful explain guards`. The construct then writes no cluster-scoped object. Tell the checker with
-   * `guardPolicies: true` in the cluster profile.
+   * `cdk8s-stateful explain guards`. Tell the checker with `guardPolicies: true` in the cluster profile.
    *
    * @default - true if the app has `GuardPolicies`
    */

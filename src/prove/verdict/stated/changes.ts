@@ -1,7 +1,6 @@
 /** The edits of the manifests that can make a stated guarantee true. */
 import { admitted } from '../../../admission/admitted';
 import { NAMES_WHEN_READY } from '../../../cluster/problem';
-import { isOn, VERSIONS } from '../../../defaults/features';
 import { ORDER_GUARD_LABEL } from '../../../manifest/guards/names';
 import { deepMerge, type JsonObject, objectOrEmpty } from '../../../manifest/json';
 import { type Manifests, mapLists, type WrittenManifests, type WrittenObject } from '../../../manifest/objects';
@@ -9,7 +8,7 @@ import type { Stated } from '../../../manifest/stated';
 import { hasReplicasField } from '../../../manifest/workloads';
 import { type Subject, subjectOf } from '../../../subject';
 import { inConstructWords, isOwnConstruct } from '../../../subject/construct-words';
-import { isDatabase, ownEngineOf, readDatabase } from '../../../subject/database';
+import { isDatabase, ownEngineOf } from '../../../subject/database';
 import { helperPods } from '../../../subject/pod-groups';
 import { hasAdmissionPolicies, takesSeveralPods } from '../../../subject/guards';
 import { quorumOf } from '../../../subject/readiness';
@@ -44,8 +43,7 @@ const inPod = ({ manifest }: Subject, spec: object): Patch =>
 /** A pooler follows the required rules of its servers: see constructs/connections/pooler-placement.ts. */
 function inPooler(subject: Subject, manifests: Manifests, specFor: (labelSelector: object) => object): Patch[] {
   const pooler = helperPods(subject, manifests).find(({ role }) => role === 'pooler');
-  const defaults = VERSIONS.find((version) => version === readDatabase(subject.manifest.raw)?.defaults);
-  if (pooler === undefined || !isOn({ defaults }, 'poolerKeptApart')) return [];
+  if (pooler === undefined) return [];
   return [inSpec(pooler.written, { template: { spec: specFor({ matchLabels: pooler.labels }) as JsonObject } })];
 }
 
@@ -101,7 +99,7 @@ const OFFERS: { readonly [name in ChangeName]: Offer } = {
       'guards',
       subject.guards.order === 'no policies'
         ? 'apply the policies of its order guard with these files, or write guardPolicies: true in the cluster profile'
-        : `add guards: { order: true }${isOwnConstruct(subject) ? '' : ' (for YAML, see explain guards)'}`,
+        : `add guards: { order: true }${isOwnConstruct(subject) ? ', and GuardPolicies once for the cluster' : ' (for YAML, see explain guards)'}`,
       { object: subject.manifest, fields: { metadata: { labels: { [ORDER_GUARD_LABEL]: 'true' } } } },
     ),
   // The engine of a StatefulDatabase chooses this field.

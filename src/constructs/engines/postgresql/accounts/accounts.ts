@@ -1,6 +1,5 @@
 import { SQL_DIALECT } from './sql-dialect';
-import { isOn } from '../../../../defaults/features';
-import { AccountSupport, ApplicationDatabase } from '../../../model/contract/account-support';
+import { AccountSupport } from '../../../model/contract/account-support';
 import { DatabaseRequest } from '../../../model/contract/request-and-tasks';
 import { Access } from '../../../model/options/accounts-options';
 import { script } from '../../../scripts/script';
@@ -10,33 +9,23 @@ import { POSTGRESQL_NAMING } from '../databases';
 import { CERTIFICATES, CONFIGURATION, PORT, SLOT_LIMIT_FILE, SLOT_REPORT_FILE } from '../paths';
 
 /** The script that applies the accounts in the pod of a server. */
-export const accountsScript = (request: DatabaseRequest): string =>
+export const accountsScript = (): string =>
   script('postgresql/accounts/accounts.sh', {
     files: `${CONFIGURATION}/*.conf ${CERTIFICATES}/tls.crt`,
     slot_limit_file: SLOT_LIMIT_FILE,
     slot_report_file: SLOT_REPORT_FILE,
-    uses_reserve: String(isOn(request, 'postgresqlReservedConnections')),
+    uses_reserve: 'true',
   });
 
-export function postgresqlAccounts(
-  { name }: StatefulWorkload,
-  request: DatabaseRequest,
-  databases: readonly ApplicationDatabase[],
-): AccountSupport {
+export function postgresqlAccounts({ name }: StatefulWorkload, request: DatabaseRequest): AccountSupport {
   return {
-    databases,
     naming: POSTGRESQL_NAMING,
     access: Object.values(Access),
     hasExtensions: true,
     hasAttributes: true,
     hasLocales: true,
     hasPublications: true,
-    sqlRunner: {
-      script: script(
-        isOn(request, 'lockTimeout') ? 'postgresql/accounts/migrate-with-retries.sh' : 'postgresql/accounts/migrate.sh',
-      ),
-      dialect: SQL_DIALECT,
-    },
+    sqlRunner: { script: script('postgresql/accounts/migrate-with-retries.sh'), dialect: SQL_DIALECT },
     knowsMigratorsBy: 'declaration',
     files: {
       'roles.sql': script('postgresql/accounts/roles.sql'),

@@ -3,7 +3,7 @@ import { addresses } from './addresses';
 import { isAlpine, requireSenders, requireUser, requireVersion, warnOfIgnored } from './checks';
 import { officialTag } from './official-tag';
 import { POSTGRESQL_PROFILE } from './profile';
-import { dataDirectories, mountArchive } from './volumes';
+import { dataDirectories } from './volumes';
 import { HELPERS } from '../../../../images/helpers';
 import { LOCAL_SUPERUSER_ANNOTATION } from '../../../../manifest/annotations';
 import { PARAMETERS_KEY } from '../../../../manifest/parameters-file';
@@ -12,10 +12,10 @@ import { AccountSupport, Declared, UnmetNeed } from '../../../model/contract/acc
 import { Client, ClientSettings } from '../../../model/contract/client';
 import { DatabaseRequest, DatabaseTask } from '../../../model/contract/request-and-tasks';
 import { ArchiveSupport } from '../../../model/contract/task-plan';
-import { PINNED, pinScripts, script } from '../../../scripts/script';
-import { SharedEngine } from '../../../toolkit/base/shared-engine';
+import { pinScripts, script } from '../../../scripts/script';
+import { BuiltInEngine } from '../../../toolkit/base/built-in-engine';
 import { officialImage } from '../../../toolkit/images/official-image';
-import { ACCOUNTS, accountsVolume } from '../../../toolkit/logins/credentials';
+import { ACCOUNTS, accountsVolume, credentialsOf } from '../../../toolkit/logins/credentials';
 import { addExporter } from '../../../toolkit/metrics/exporter';
 import { configuration } from '../../../toolkit/server/configuration';
 import { harmfulSettings } from '../../../toolkit/server/needs';
@@ -23,7 +23,6 @@ import { userSettings } from '../../../toolkit/server/user-variables';
 import { mountCertificates } from '../../../toolkit/tls/certificates';
 import { UNPRIVILEGED, values } from '../../../workload/container-parts';
 import { ClientService } from '../../../workload/options/client-service';
-import { ReadinessModel } from '../../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
 import { accountsScript, postgresqlAccounts } from '../accounts/accounts';
 import { hostBasedAuthentication, Logins, userNameMaps } from '../authentication';
@@ -32,19 +31,10 @@ import { ContainerParts } from '../container-parts';
 import { BUCKET_FILES, ContinuousBackups } from '../continuous/continuous-backups';
 import { unmetNeeds } from '../needs';
 import { PostgresqlOptions } from '../options';
-import {
-  logSizes,
-  MAX_WAL_SENDERS,
-  memorySizes,
-  reservedConnections,
-  scratchSettings,
-  settings,
-  settingsFile,
-  withStandbyNames,
-} from '../parameters';
-import { ARCHIVE, CERTIFICATES, CONFIGURATION, MEMORY, PORT, SLOT_LIMIT_FILE, SOCKET } from '../paths';
+import { MAX_WAL_SENDERS, memorySizes, reservedConnections, scratchSettings, settings } from '../parameters';
+import { CERTIFICATES, CONFIGURATION, MEMORY, PORT, SOCKET } from '../paths';
 import { SplitParameters } from '../server/reload';
-import { CREDENTIAL_KEYS, credentialsOf, task } from '../task';
+import { CREDENTIAL_KEYS, task } from '../task';
 
 const METRICS_PORT = 9187;
 
@@ -55,13 +45,11 @@ const METRICS_PORT = 9187;
  *
  * @see https://github.com/docker-library/postgres
  */
-export abstract class Postgresql extends SharedEngine {
+export abstract class Postgresql extends BuiltInEngine {
   public readonly applicationName = 'postgresql';
   public readonly profile = POSTGRESQL_PROFILE;
   public readonly image: string;
   public readonly hasImageOfUser: boolean;
-  /** Standbys copy ordinal 0, the primary. */
-  public readonly readinessModel: ReadinessModel = ReadinessModel.ORDINAL_0;
   /**
    * A fast shutdown ends with a checkpoint. According to the documentation of the image, even 90 seconds may be too
    * short.
@@ -71,19 +59,20 @@ export abstract class Postgresql extends SharedEngine {
   public readonly supportsTls: boolean = true;
   public readonly reloadsCertificates: boolean = true;
 
-  protected readonly hasStandbys: boolean = true;
+  protected abstract readonly hasStandbys: boolean;
+  /** How the Service for writes selects the primary. */
+  protected abstract readonly primary: Pick<ClientService, 'onlyOrdinal0' | 'roleLabels'>;
 
   constructor(protected readonly options: PostgresqlOptions) {
-    super(options.databases);
+    super();
     this.image = options.failover?.image ?? `postgres:${officialTag(options.version)}`;
     this.hasImageOfUser = options.failover?.image !== undefined;
     this.securityContext = officialImage(isAlpine(options.version) ? 'postgres:alpine' : 'postgres').securityContext;
   }
 
-  /** Only the primary accepts writes, and it is always ordinal 0. */
   public clientServices(_request: DatabaseRequest): ClientService[] {
     return [
-      { name: 'read-write', port: PORT, portName: 'postgresql', onlyOrdinal0: true },
+      { name: 'read-write', port: PORT, portName: 'postgresql', ...this.primary },
       { name: 'read-only', port: PORT, portName: 'postgresql' },
     ];
   }
@@ -91,15 +80,11 @@ export abstract class Postgresql extends SharedEngine {
   public addTo(workload: StatefulWorkload, request: DatabaseRequest): void {
     const directories = dataDirectories(requireVersion(workload, this.options.version));
     requireUser(workload, request.image);
-    const credentials = credentialsOf(workload, request);
+    const credentials = credentialsOf(request);
     requireSenders(workload, request.replicas, this.options.parameters?.max_wal_senders ?? MAX_WAL_SENDERS);
     const environment = {
       POD_NAME: kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_NAME),
-      ...values({
-        PGDATA: directories.data,
-        ...addresses(workload, request),
-        ...(this.options.archive ? { ARCHIVE: `${ARCHIVE}/${workload.name}` } : {}),
-      }),
+      ...values({ PGDATA: directories.data, ...addresses(workload, request) }),
     };
     const containers = this.addContainers(workload, request, {
       common: { image: request.image, resources: request.resources, securityContext: UNPRIVILEGED },
@@ -120,32 +105,25 @@ export abstract class Postgresql extends SharedEngine {
 
     const data = workload.addClaim('data', { storage: request.storage, storageClassName: request.storageClassName });
     const continuous = this.continuousBackups(workload, request);
-    const scripts = { ...this.scripts(), 'accounts.sh': accountsScript(request), ...continuous?.scripts };
+    const scripts = { ...this.scripts(), 'accounts.sh': accountsScript(), ...continuous?.scripts };
     const logins = this.logins(workload, request);
     if (!logins.superuser) workload.metadata.addAnnotation(LOCAL_SUPERUSER_ANNOTATION, 'postgres');
-    const { archive } = this.options;
-    const ignoresArchive = archive !== undefined && (request.restore || request.mayStartEmpty);
     const rules = this.loginRules(logins);
-    const reloaded = this.userParameters(workload, request).file;
     const files = configuration(workload, {
       ...scripts,
-      ...this.filesOfEarlierPods(),
-      ...(ignoresArchive && { 'may-start-empty': 'true' }),
+      ...this.filesOfOtherPods(),
       ...(this.hasStandbys && { replicas: String(request.replicas) }),
       'sizes.conf': this.sizesFile(request),
-      ...(reloaded !== undefined && { [PARAMETERS_KEY]: reloaded }),
+      [PARAMETERS_KEY]: this.userParameters(workload, request).file,
       ...rules,
       ...continuous?.files,
       'pg_ident.conf': userNameMaps(logins),
     });
-    const log = archive && mountArchive(workload, archive).volume;
     const memory = { medium: kplus.EmptyDirMedium.MEMORY };
     const passwords = kplus.Volume.fromEmptyDir(workload, 'Passwords', 'replication', memory);
     // The default of container runtimes is 64 MiB, which is too little for parallel queries.
     const shared = kplus.Volume.fromEmptyDir(workload, 'SharedMemory', 'shared-memory', memory);
-    const liveFiles = [...Object.keys(rules), 'replicas', 'sizes.conf'];
-    if (reloaded !== undefined) liveFiles.push(PARAMETERS_KEY);
-    if (archive) liveFiles.push('may-start-empty');
+    const liveFiles = [...Object.keys(rules), 'replicas', 'sizes.conf', PARAMETERS_KEY];
     if (continuous) liveFiles.push(...BUCKET_FILES);
     const accounts = accountsVolume(workload, request, CREDENTIAL_KEYS, liveFiles);
     for (const container of containers) {
@@ -154,7 +132,6 @@ export abstract class Postgresql extends SharedEngine {
       container.mount(ACCOUNTS, accounts, { readOnly: true });
       if (this.hasStandbys) container.mount(MEMORY, passwords);
       container.mount('/dev/shm', shared);
-      if (log) container.mount(ARCHIVE, log);
       mountCertificates(container, workload, request, CERTIFICATES);
     }
     pinScripts(workload, containers, files, scripts);
@@ -164,8 +141,8 @@ export abstract class Postgresql extends SharedEngine {
    * The exporter connects through the socket of the server, where it needs no password, and has the rights of the role
    * pg_monitor.
    */
-  public addMetrics(workload: StatefulWorkload, request: DatabaseRequest): number {
-    return addExporter(workload, request, {
+  public addMetrics(workload: StatefulWorkload, _request: DatabaseRequest): number {
+    return addExporter(workload, {
       image: this.options.exporterImage ?? HELPERS.postgresqlExporter.image,
       envVariables: { DATA_SOURCE_NAME: kplus.EnvValue.fromValue(`host=${SOCKET} user=exporter dbname=postgres`) },
       port: METRICS_PORT,
@@ -180,16 +157,11 @@ export abstract class Postgresql extends SharedEngine {
 
   public backup(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
     const user = this.logins(workload, request).backupRole ? 'backup' : 'postgres';
-    const { environment, mounts = [] } = task(workload, request, user);
-    const { archive } = this.options;
+    const { environment, mounts } = task(workload, request, user);
     return {
       command: ['sh', '-c', script('postgresql/dumps/backup.sh')],
-      environment: {
-        ...environment,
-        ...values({ ARCHIVE: archive ? `${ARCHIVE}/${workload.name}` : '' }),
-        ...(archive ? { REPLICATION_PASSWORD: credentialsOf(workload, request).envValue('replication-password') } : {}),
-      },
-      mounts: archive ? [...mounts, mountArchive(workload, archive)] : mounts,
+      environment: { ...environment, ...values({ ARCHIVE: '' }) },
+      mounts,
     };
   }
 
@@ -197,19 +169,16 @@ export abstract class Postgresql extends SharedEngine {
     return { command: ['sh', '-c', script('postgresql/dumps/restore.sh')], ...task(workload, request, 'postgres') };
   }
 
-  /** @internal */
-  public _verify(): DatabaseTask {
+  public verify(): DatabaseTask {
     return {
       command: ['sh', '-c', script('postgresql/dumps/verify.sh'), 'sh', ...scratchSettings(this.options.parameters)],
     };
   }
 
-  /** @internal */
-  public _archiveSupport(workload: StatefulWorkload, request: DatabaseRequest): ArchiveSupport {
-    const { archive, parameters } = this.options;
+  public archiveSupport(workload: StatefulWorkload, request: DatabaseRequest): ArchiveSupport {
+    const { parameters } = this.options;
     const command = ['sh', '-c', script('postgresql/archive/restore-to-time.sh'), 'sh', ...scratchSettings(parameters)];
     return {
-      mount: archive && mountArchive(workload, archive),
       download: script('postgresql/archive/download-archive.sh'),
       restore: { command, ...task(workload, request, 'postgres') },
     };
@@ -219,30 +188,27 @@ export abstract class Postgresql extends SharedEngine {
     return postgresqlSettings(request, client);
   }
 
-  /** @internal */
-  public _unmetNeeds(request: DatabaseRequest, declared: Declared): UnmetNeed[] {
-    const { parameters = {}, failover, archive } = this.options;
-    const isContinuous = this.profile.backups.method === 'continuous' && request.backups !== undefined;
-    const archivesWal = archive !== undefined || isContinuous;
-    const facts = { hasFailover: failover !== undefined, archivesWal };
+  public unmetNeeds(request: DatabaseRequest, declared: Declared): UnmetNeed[] {
+    const { parameters = {} } = this.options;
+    const archivesWal = this.profile.backups.method === 'continuous' && request.backups !== undefined;
+    const facts = { hasFailover: this.hasStandbys, archivesWal };
     return [
       ...unmetNeeds(this.options, request, declared),
       ...harmfulSettings(this.applicationName, request, Object.entries(parameters), facts),
     ];
   }
 
-  /** @internal */
-  public _accountSupport(workload: StatefulWorkload, request: DatabaseRequest): AccountSupport {
-    return postgresqlAccounts(workload, request, this.databases);
+  public accountSupport(workload: StatefulWorkload, request: DatabaseRequest): AccountSupport {
+    return postgresqlAccounts(workload, request);
   }
 
   private logins(workload: StatefulWorkload, { restore, generatedCredentials, tls }: DatabaseRequest): Logins {
-    const { superuserAccess = this.databases.length === 0 && !generatedCredentials, failover } = this.options;
+    const { superuserAccess = !generatedCredentials } = this.options;
     return {
       encrypted: tls !== undefined,
       superuser: restore || superuserAccess,
       backupRole: !superuserAccess,
-      localReplication: failover !== undefined,
+      localReplication: this.hasStandbys,
       anyUser: workload.securityContext.user !== this.securityContext.user,
     };
   }
@@ -257,8 +223,8 @@ export abstract class Postgresql extends SharedEngine {
   /** The files of the ConfigMap that these containers run. */
   protected abstract scripts(): { [name: string]: string };
 
-  /** Files of the ConfigMap that only the pods of an earlier release or form mount. */
-  protected filesOfEarlierPods(): { [name: string]: string } {
+  /** Files of the ConfigMap that only the pods of another mode mount. */
+  protected filesOfOtherPods(): { [name: string]: string } {
     return {};
   }
 
@@ -271,30 +237,16 @@ export abstract class Postgresql extends SharedEngine {
     return { 'pg_hba.conf': hostBasedAuthentication(logins) };
   }
 
-  /** By default all are arguments: servers with a fixed primary have no way to report a rejected one. */
-  protected userParameters(_workload: StatefulWorkload, _request: DatabaseRequest): SplitParameters {
-    return { atStart: this.options.parameters ?? {} };
-  }
+  /** Splits the user's parameters into those that need a restart, and those that running servers reload. */
+  protected abstract userParameters(workload: StatefulWorkload, request: DatabaseRequest): SplitParameters;
 
-  protected commandOfServer(
-    workload: StatefulWorkload,
-    request: DatabaseRequest,
-    replication: { [name: string]: string },
-  ): string[] {
+  protected commandOfServer(workload: StatefulWorkload, request: DatabaseRequest): string[] {
     const own = userSettings(workload, this.userParameters(workload, request).atStart);
-    const parameters = { listen_addresses: '*', ...this.parameters(request, replication), ...own };
-    return ['postgres', ...settings(withStandbyNames(workload, parameters))];
+    return ['postgres', ...settings({ listen_addresses: '*', ...this.parameters(request, {}), ...own })];
   }
 
   /** The settings that follow the size of the claim. They are in a file, so that a larger claim restarts no server. */
-  protected sizes(request: DatabaseRequest): { [name: string]: string } {
-    // wal_keep_size instead of replication slots: the slot of a removed standby would fill the disk of the primary.
-    return { ...logSizes(request), include_if_exists: `'${SLOT_LIMIT_FILE}'` };
-  }
-
-  protected sizesFile(request: DatabaseRequest): string {
-    return settingsFile(this.sizes(request), this.options.parameters);
-  }
+  protected abstract sizesFile(request: DatabaseRequest): string;
 
   /**
    * The library's own parameters, which the user's parameters override.
@@ -312,9 +264,6 @@ export abstract class Postgresql extends SharedEngine {
       ...reservedConnections(request, this.options),
       ...(request.tls
         ? { ssl: 'on', ssl_cert_file: `${CERTIFICATES}/tls.crt`, ssl_key_file: `${CERTIFICATES}/tls.key` }
-        : {}),
-      ...(this.options.archive
-        ? { archive_mode: 'on', archive_command: `sh ${PINNED}/archive.sh %p %f`, archive_timeout: '5min' }
         : {}),
     };
   }

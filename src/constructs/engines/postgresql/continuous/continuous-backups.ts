@@ -99,7 +99,7 @@ export class ContinuousBackups {
     for (const repository of repositoriesOf(workload.name, this.request)) takeIdentity(workload, repository);
     if (own) requireSoleArchive(workload, options);
     this.annotate();
-    const { copy, mount } = copyPgbackrest(workload, patroniImageOf(this.request, options));
+    const { copy, mount } = copyPgbackrest(workload, patroniImageOf(options));
     const { image, command, mounts } = copy;
     workload.addInitContainer({ ...common, name: 'pgbackrest', image, command, volumeMounts: mounts });
     return own ? [mount, ...keyMounts(workload, 'backups', own)] : [mount];

@@ -43,7 +43,7 @@ function planVerification(
   { secretName }: VerifyOptions,
 ): TaskPlan {
   const own = ownRepository(workload.name, request)!;
-  const { copy, mount } = copyPgbackrest(workload, patroniImageOf(request, options));
+  const { copy, mount } = copyPgbackrest(workload, patroniImageOf(options));
   const text = script('postgresql/continuous/verify.sh', REPOSITORY_VALUES);
   return {
     role: 'verify',

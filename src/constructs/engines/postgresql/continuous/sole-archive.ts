@@ -5,15 +5,7 @@ import { PostgresqlOptions } from '../options';
 const ARCHIVE_PARAMETERS = ['archive_mode', 'archive_command', 'archive_library'];
 
 /** @throws if the options of the engine would take the WAL away from `backups` */
-export function requireSoleArchive(where: Construct, { archive, parameters = {} }: PostgresqlOptions): void {
-  if (archive !== undefined) {
-    refuse(
-      where,
-      'there are backups to a bucket, and the engine has an archive',
-      'a server has one archive_command',
-      'Leave archive out. Its files stay in the PVC',
-    );
-  }
+export function requireSoleArchive(where: Construct, { parameters = {} }: PostgresqlOptions): void {
   const name = ARCHIVE_PARAMETERS.find((each) => each in parameters);
   if (name === undefined) return;
   refuse(

@@ -18,7 +18,6 @@ import { addZone, ZONE_VALUES } from '../../../toolkit/server/zone';
 import { CERTIFICATE_REPORT } from '../../../toolkit/tls/checked-certificates';
 import { refuse } from '../../../validation/refuse';
 import { literal, values } from '../../../workload/container-parts';
-import { ClientService } from '../../../workload/options/client-service';
 import { ReadinessModel } from '../../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
 import { hostBasedAuthentication, Logins } from '../authentication';
@@ -27,7 +26,7 @@ import { PATRONI_PROFILE } from '../base/profile';
 import { ContainerParts } from '../container-parts';
 import { planContinuousBackups } from '../continuous/continuous-tasks';
 import { PostgresqlFailover } from '../options';
-import { logSizes, PEER_TIMEOUT, slotSize } from '../parameters';
+import { logSizes, PEER_TIMEOUT, slotSize, settingsFile } from '../parameters';
 import {
   CERTIFICATES,
   CONFIGURATION,
@@ -40,7 +39,6 @@ import {
 } from '../paths';
 import { addPatroniCopy, patroniImageOf } from '../server/patroni-copy';
 import { PARAMETER_FILES, SplitParameters, splitParameters } from '../server/reload';
-import { serverScripts } from '../server/scripts';
 
 const API_PORT = 8008;
 /** Not `app.kubernetes.io/instance`: Patroni copies the label to its ConfigMaps, and GitOps tools would prune them. */
@@ -109,10 +107,7 @@ const PLAIN_RULES = 'pg_hba-plain.conf';
 /** Commits wait until the primary gives up a standby whose node is lost. By default, that takes a minute. */
 const TIMEOUTS = { wal_sender_timeout: '15s', wal_receiver_timeout: '15s' };
 
-/**
- * The keys of the form without failover. Pods of release 1.3.0 mount them unused, and would not restart without them.
- * A pod without failover meets them if the option is merged before it is stopped.
- */
+/** The scripts of a fixed primary. Its pods meet them if the new manifests are applied before the servers are stopped. */
 const RETIRED_SCRIPTS = {
   'start.sh':
     'echo "The database has got failover, and this pod lacks it. Take the steps of plan, or revert." >&2; exit 1',
@@ -132,17 +127,11 @@ export class Patroni extends Postgresql {
   public readonly profile = PATRONI_PROFILE;
   public readonly finishPods = confinePatroniToken;
 
-  /** @internal */
-  public _continuousTasks(workload: StatefulWorkload, request: DatabaseRequest): TaskPlan[] {
-    return planContinuousBackups(workload, request, this.options);
-  }
+  protected readonly hasStandbys = true;
+  protected readonly primary = { roleLabels: { [ROLE_LABEL]: 'primary' } };
 
-  public clientServices(request: DatabaseRequest): ClientService[] {
-    return super
-      .clientServices(request)
-      .map(({ onlyOrdinal0, ...service }) =>
-        onlyOrdinal0 ? { ...service, roleLabels: { [ROLE_LABEL]: 'primary' } } : service,
-      );
+  public continuousTasks(workload: StatefulWorkload, request: DatabaseRequest): TaskPlan[] {
+    return planContinuousBackups(workload, request, this.options);
   }
 
   protected addContainers(
@@ -150,7 +139,7 @@ export class Patroni extends Postgresql {
     request: DatabaseRequest,
     { common, environment, preparation }: ContainerParts,
   ): kplus.Container[] {
-    const failover = this.options.failover!;
+    const { failover = {} } = this.options;
     const continuous = this.continuousBackups(workload, request);
     if (continuous === undefined) requireOneImage(workload, failover);
     if (failover.image !== undefined) requireOwnImage(workload, request.image);
@@ -163,8 +152,7 @@ export class Patroni extends Postgresql {
     // See follow-primary.py.
     workload.metadata.addAnnotation(ROLLING_CERTIFICATES_ANNOTATION, 'streaming');
     const settings = JSON.stringify(this.settings(workload, request));
-    if (failover.image === undefined)
-      mounts.push(...addPatroniCopy(workload, common, patroniImageOf(request, this.options)));
+    if (failover.image === undefined) mounts.push(...addPatroniCopy(workload, common, patroniImageOf(this.options)));
     const containers = [
       workload.addInitContainer({
         ...common,
@@ -211,7 +199,7 @@ export class Patroni extends Postgresql {
     return { ...super.loginRules(logins), [PLAIN_RULES]: hostBasedAuthentication({ ...logins, encrypted: false }) };
   }
 
-  protected filesOfEarlierPods(): { [name: string]: string } {
+  protected filesOfOtherPods(): { [name: string]: string } {
     return RETIRED_SCRIPTS;
   }
 
@@ -219,7 +207,7 @@ export class Patroni extends Postgresql {
     return {
       'library.sh': script('postgresql/server/library.sh', { replicas_file: REPLICAS_FILE }),
       'prepare.sh': script('postgresql/failover/bootstrap.sh'),
-      ...serverScripts(this.options),
+      'passfile.sh': script('postgresql/server/passfile.sh'),
       'member.py': script('postgresql/failover/member.py', {
         REPLICAS_FILE,
         SIZES_FILE,
@@ -245,13 +233,12 @@ export class Patroni extends Postgresql {
       'create-replica.sh': script('postgresql/failover/create-replica.sh'),
       'may-promote.sh': script('postgresql/failover/may-promote.sh'),
       'on-role.sh': script('postgresql/failover/on-role.sh'),
-      ...(this.options.archive && { 'fetch.sh': script('postgresql/archive/fetch.sh') }),
     };
   }
 
-  protected sizes(request: DatabaseRequest): { [name: string]: string } {
-    // With the default written out, a larger claim takes the smaller value back.
-    return { max_wal_size: '1GB', ...logSizes(request), ...slotSize(request) };
+  protected sizesFile(request: DatabaseRequest): string {
+    const { max_wal_size, wal_keep_size } = logSizes(request);
+    return settingsFile({ max_wal_size, wal_keep_size, ...slotSize(request) }, this.options.parameters);
   }
 
   protected userParameters(workload: StatefulWorkload, request: DatabaseRequest): SplitParameters {
@@ -278,23 +265,21 @@ export class Patroni extends Postgresql {
   private get syncsSlots(): boolean {
     const { version, failover, parameters = {} } = this.options;
     if (parameters.sync_replication_slots !== undefined) return parameters.sync_replication_slots === 'on';
-    return parameters.wal_level === 'logical' && parseInt(version) >= SLOT_SYNC_SINCE && failover!.image === undefined;
+    return parameters.wal_level === 'logical' && parseInt(version) >= SLOT_SYNC_SINCE && failover?.image === undefined;
   }
 
   private sharedSettings(parameters: object): object {
     return {
       ...SHARED_SETTINGS,
-      ...(this.options.failover!.image === undefined && SHORT_LOCK),
+      ...(this.options.failover?.image === undefined && SHORT_LOCK),
       postgresql: { use_slots: true, parameters },
     };
   }
 
   /** Patroni's configuration, without what member.py adds: the pod's name, passwords, sizes and reloaded parameters. */
   private settings(workload: StatefulWorkload, request: DatabaseRequest): object {
-    const { archive } = this.options;
     const { atStart } = this.userParameters(workload, request);
-    // Standbys archive, too: a lost primary may not have archived its last segments.
-    const parameters = { ...this.defaults(workload, request), ...atStart, ...(archive && { archive_mode: 'always' }) };
+    const parameters = { ...this.defaults(workload, request), ...atStart };
     // An expanded variable could break the JSON. These values come from `parametersWithVariables` instead.
     const all = Object.entries(parameters).map(([name, value]) => [
       name,
@@ -331,7 +316,6 @@ export class Patroni extends Postgresql {
         copy: { command: `sh ${PINNED}/create-replica.sh` },
         pre_promote: `sh ${PINNED}/may-promote.sh`,
         callbacks: { on_start: onRole, on_role_change: onRole },
-        ...(archive ? { recovery_conf: { restore_command: `sh ${PINNED}/fetch.sh %f %p` } } : {}),
         parameters: Object.fromEntries(all.filter(([name]) => !(name in shared))),
       },
     };
@@ -369,7 +353,7 @@ function requireOwnImage(workload: StatefulWorkload, image: string): void {
     workload,
     `PostgreSQL has failover, and the image is '${image}'`,
     'the official image has no Patroni, so no server would start',
-    'Write failover: {}, which copies Patroni into the pods',
+    'Leave failover.image out. Patroni is then copied into the pods',
   );
 }
 

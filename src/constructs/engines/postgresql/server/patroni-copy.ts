@@ -1,14 +1,13 @@
 import { HELPERS } from '../../../../images/helpers';
 import * as kplus from '../../../kplus';
 import { script } from '../../../scripts/script';
-import { defaultImage, WithDefaults } from '../../../toolkit/images/default-image';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
 import { ContainerParts } from '../container-parts';
 import { PostgresqlOptions } from '../options';
 
 /** The image from which the pods copy Patroni and pgBackRest. */
-export const patroniImageOf = (request: WithDefaults, { failover }: PostgresqlOptions): string =>
-  failover?.patroniImage ?? defaultImage(request, HELPERS.patroni.image);
+export const patroniImageOf = ({ failover }: PostgresqlOptions): string =>
+  failover?.patroniImage ?? HELPERS.patroni.image;
 
 const FOLDER = '/patroni';
 /** First on the default PATH of containers. The official image installs nothing there. */

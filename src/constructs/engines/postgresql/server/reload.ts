@@ -54,8 +54,8 @@ export function isReloadable(name: string, release: number): boolean {
 export interface SplitParameters {
   /** The user's parameters for the pod template. */
   readonly atStart: { readonly [name: string]: string };
-  /** The text of the file with the others. Undefined if the servers reload none. */
-  readonly file?: string;
+  /** The text of the file with the others. */
+  readonly file: string;
 }
 
 /**

@@ -1,4 +1,3 @@
-import { isOn } from '../../../../defaults/features';
 import { UPGRADE_ANNOTATION } from '../../../../manifest/annotations';
 import * as kplus from '../../../kplus';
 import { DatabaseRequest, DatabaseTask } from '../../../model/contract/request-and-tasks';
@@ -10,7 +9,6 @@ import { requireVersion } from '../base/checks';
 import { dataDirectories } from '../base/volumes';
 import { ContainerParts } from '../container-parts';
 import { Patroni } from '../failover/patroni';
-import { FixedPrimaryPostgresql } from '../fixed-primary/fixed-primary';
 import { PostgresqlOptions } from '../options';
 import { REPLICAS_FILE } from '../paths';
 import { task } from '../task';
@@ -19,48 +17,7 @@ const OLD_PROGRAMS = '/old-programs';
 
 const UPGRADE = ['sh', `${PINNED}/upgrade.sh`];
 
-/** PostgreSQL that runs pg_upgrade on data of an earlier release. See `PostgresqlOptions.upgradeFrom`. */
-export class UpgradingPostgresql extends FixedPrimaryPostgresql {
-  public initialize(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
-    return awaitUpgrade(workload, request, this.options);
-  }
-
-  protected addContainers(
-    workload: StatefulWorkload,
-    request: DatabaseRequest,
-    parts: ContainerParts,
-  ): kplus.Container[] {
-    const { environment, programs } = addOldPrograms(workload, request, this.options, parts);
-    const upgrading = workload.addInitContainer({
-      ...parts.common,
-      name: 'upgrade',
-      command: [...UPGRADE, 'prepare'],
-      args: this.commandOfServer(workload, request, {}),
-      envVariables: { ...environment, ...parts.preparation },
-    });
-    const containers = [upgrading, ...super.addContainers(workload, request, { ...parts, environment })];
-    for (const container of containers) container.mount(OLD_PROGRAMS, programs);
-    return containers;
-  }
-
-  protected prepareCommand(): string[] {
-    return [...UPGRADE, 'set-up'];
-  }
-
-  protected startCommand(): string[] {
-    return [...UPGRADE, 'start'];
-  }
-
-  protected scripts(): { [name: string]: string } {
-    return {
-      ...super.scripts(),
-      'library.sh': upgradeLibrary(),
-      'upgrade.sh': script('postgresql/upgrade/upgrade.sh', { old_programs: OLD_PROGRAMS }),
-    };
-  }
-}
-
-/** The same with failover. upgrade.py has the steps. */
+/** PostgreSQL that runs pg_upgrade on data of an earlier release. See `PostgresqlOptions.upgradeFrom`, and upgrade.py. */
 export class UpgradingPatroni extends Patroni {
   public initialize(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
     return awaitUpgrade(workload, request, this.options);
@@ -71,7 +28,7 @@ export class UpgradingPatroni extends Patroni {
     request: DatabaseRequest,
     parts: ContainerParts,
   ): kplus.Container[] {
-    const { environment, programs } = addOldPrograms(workload, request, this.options, parts);
+    const { environment, programs } = addOldPrograms(workload, this.options, parts);
     // The command no longer names Patroni, so `prove` and `plan` recognize it by this variable.
     const scope = values({ PATRONI_SCOPE: workload.name });
     const containers = super.addContainers(workload, request, { ...parts, environment: { ...environment, ...scope } });
@@ -84,7 +41,7 @@ export class UpgradingPatroni extends Patroni {
   }
 
   protected startCommand(workload: StatefulWorkload, request: DatabaseRequest): string[] {
-    return [...UPGRADE, 'start', ...this.commandOfServer(workload, request, {})];
+    return [...UPGRADE, 'start', ...this.commandOfServer(workload, request)];
   }
 
   protected scripts(): { [name: string]: string } {
@@ -111,11 +68,10 @@ function awaitUpgrade(workload: StatefulWorkload, request: DatabaseRequest, opti
 /** Adds the init container that copies the old programs. Returns their volume, and the variables of its users. */
 function addOldPrograms(
   workload: StatefulWorkload,
-  request: DatabaseRequest,
   options: PostgresqlOptions,
   { common, environment }: ContainerParts,
 ): { environment: ContainerParts['environment']; programs: kplus.Volume } {
-  if (options.standalone) refuseStandalone(workload, request);
+  if (options.standalone) refuseStandalone(workload);
   const [from, to] = requireReleases(workload, options);
   const [before, after] = [from, to].map(dataDirectories);
   workload.metadata.addAnnotation(UPGRADE_ANNOTATION, String(from));
@@ -137,16 +93,12 @@ function addOldPrograms(
   return { environment: { ...environment, ...releases }, programs };
 }
 
-function refuseStandalone(workload: StatefulWorkload, request: DatabaseRequest): never {
-  // Failover could not be taken away again after the upgrade.
-  const instead = isOn(request, 'failover')
-    ? 'Until the upgrade is done, leave standalone out, and write defaults: Defaults.V1_3 with credentials and clients'
-    : 'Leave standalone out until the upgrade is done';
+function refuseStandalone(workload: StatefulWorkload): never {
   return refuse(
     workload,
     'PostgreSQL has upgradeFrom and standalone',
     'such a server has no code for an upgrade',
-    `${instead}. The server keeps its data`,
+    'Restore a backup to a new database with the new version',
   );
 }
 
