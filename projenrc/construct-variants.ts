@@ -24,6 +24,7 @@ import {
   UnhealthyPodEvictionPolicy,
   UpdateStrategy,
   Zones,
+  GuardPolicies,
 } from '../src';
 
 export interface Variant {
@@ -33,6 +34,7 @@ export interface Variant {
 }
 
 const { DELETE } = ClaimRetention;
+const STORAGE = Size.gibibytes(10);
 
 type Choice = Partial<StatefulDatabaseProps & StatefulWorkloadProps>;
 type Choices = { readonly [title: string]: Choice };
@@ -86,9 +88,14 @@ const custom = (readinessModel: ReadinessModel, needsMajority: boolean): Databas
 
 const ENGINES: { readonly [title: string]: DatabaseEngine } = {
   'postgresql': Engine.postgresql({ version: '17' }),
-  'postgresql with failover': Engine.postgresql({ version: '17', failover: { image: 'example.com/patroni:17' } }),
+  'postgresql with its own Patroni': Engine.postgresql({
+    version: '17',
+    failover: { image: 'example.com/patroni:17' },
+  }),
+  'postgresql standalone': Engine.postgresql({ version: '17', standalone: true }),
   'valkey': Engine.valkey({ version: '8.1' }),
   'valkey without Sentinel': Engine.valkey({ version: '8.1', sentinel: false }),
+  'valkey standalone': Engine.valkey({ version: '8.1', standalone: true }),
   'redis': Engine.redis({ version: '8.2' }),
   'redis without Sentinel': Engine.redis({ version: '8.2', sentinel: false }),
   'zookeeper': Engine.zookeeper(),
@@ -123,10 +130,11 @@ function synthesized(add: (chart: Chart) => unknown): object[] | undefined {
 
 /** An engine needs the Secrets, or refuses them. */
 const database = (props: Omit<StatefulDatabaseProps, 'storage'>, ...stated: Guarantee[]): object[] | undefined => {
-  const all = { storage: Size.gibibytes(10), tlsSecretName: props.engine.supportsTls ? 'tls' : undefined, ...props };
+  const all = { storage: STORAGE, tlsSecretName: props.engine.supportsTls ? 'tls' : undefined, ...props };
   const add = (secrets: Choice): object[] | undefined =>
     synthesized((chart) => {
       const added = new StatefulDatabase(chart, 'db', { ...secrets, ...all });
+      if (props.guards) new GuardPolicies(chart, 'guards');
       if (stated.length > 0) added.require(...stated);
     });
   return add({ credentials: Credentials.fromSecretName('passwords') }) ?? add({});
@@ -167,23 +175,24 @@ const DATABASE_CHOICES: Choices = {
 };
 const WORKLOAD_CHOICES: Choices = { ...CHOICES, minReady: { minReady: Duration.seconds(10) } };
 const AS_IN_README = [Guarantee.atLeastReady(2), Guarantee.keepsVolumes()];
-/** With the order guard, `Defaults.V1_7` adds minReadySeconds. */
-const GUARDED: { readonly [title: string]: readonly [Choice, ...Guarantee[]] } = {
-  'guarded': [{}],
-  'guarded and stated': [{}, ...AS_IN_README],
-  'guarded with V1_7': [{}],
-  'guarded and stated with V1_7': [{}, ...AS_IN_README],
+const GUARDED: { readonly [title: string]: readonly Guarantee[] } = {
+  'guarded': [],
+  'guarded and stated': AS_IN_README,
 };
 const BOTH = [true, false];
 
 export const constructVariants = (): Variant[] => [
+  ...Object.entries(ENGINES).map(([title, engine]) => ({
+    title: `${title}, the shortest program`,
+    objects: () => synthesized((chart) => new StatefulDatabase(chart, 'db', { engine, replicas: 3, storage: STORAGE })),
+  })),
   ...Object.entries(ENGINES).flatMap(([title, engine]) =>
     each(title, DATABASE_CHOICES, (props, replicas) => database({ ...props, engine, replicas })),
   ),
   ...Object.entries(ENGINES).flatMap(([title, engine]) =>
-    Object.entries(GUARDED).map(([choice, [props, ...stated]]) => ({
+    Object.entries(GUARDED).map(([choice, stated]) => ({
       title: `${title}, ${choice}, 3`,
-      objects: () => database({ ...props, engine, replicas: 3, guards: { order: true } }, ...stated),
+      objects: () => database({ engine, replicas: 3, guards: { order: true } }, ...stated),
     })),
   ),
   ...Object.values(ReadinessModel).flatMap((readinessModel) => [

@@ -2,7 +2,7 @@ import { type Chart, Size, Testing } from 'cdk8s';
 import { Backups, StatefulDatabase, type StatefulDatabaseProps } from '../src';
 import { PersistentVolumeClaim } from '../src/constructs/kplus';
 import { ENGINES } from '../test/engines';
-import { type Descriptor, engineOf, secretsOf } from '../test/engines/shared/descriptor';
+import { type Descriptor, engineOf, secretsOf, optionsFor } from '../test/engines/shared/descriptor';
 
 type Use = (engine: Descriptor, chart: Chart) => unknown;
 
@@ -12,7 +12,7 @@ export const databaseOf = (
   props: Partial<StatefulDatabaseProps> = {},
 ): StatefulDatabase =>
   new StatefulDatabase(chart, 'db', {
-    engine: engineOf(engine, { databases: [{ name: 'shop', credentialsSecretName: 'shop' }] }),
+    engine: engineOf(engine, optionsFor(engine, { name: 'shop', credentialsSecretName: 'shop' })),
     replicas: 3,
     storage: Size.gibibytes(1),
     ...secretsOf(engine),
@@ -20,10 +20,10 @@ export const databaseOf = (
     ...props,
   });
 
-/** The ways to declare a database for an application, the recommended one first. */
+/** The ways to declare a database for an application. */
 const DECLARATIONS: Readonly<Record<string, Use>> = {
-  '`addDatabase`': (engine, chart) => databaseOf(engine, chart, { engine: engineOf(engine) }).addDatabase('stock'),
-  'the option `databases`': (engine, chart) => databaseOf(engine, chart).clientEnvironment('shop'),
+  '`addDatabase`': (engine, chart) => databaseOf(engine, chart).addDatabase('stock'),
+  'the option `databases`': (engine, chart) => databaseOf(engine, chart).database('shop'),
 };
 
 /** A use of each feature, which an engine without it refuses. */

@@ -48,7 +48,6 @@ export function declared(accounts: Declarations): string {
   const { databases, roles, hasRestore, limitsLockWaits, migrators } = accounts;
   const rows = [];
   if (hasRestore) rows.push(['restore', 'yes']);
-  rows.push(['defaults', '1.3']);
   for (const { name } of migrators) rows.push(['migrator', name]);
   if (limitsLockWaits) for (const { name } of migrators) rows.push(['lock-timeout', name, `${LOCK_SECONDS}s`]);
   return lines([...rows, ...databases.flatMap(rowsOfDatabase), ...roles.flatMap(rowsOfRole)]);

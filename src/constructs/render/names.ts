@@ -30,7 +30,7 @@ export const jobStem = (text: string, role: string): string => labelFrom(text, r
  * keeps its released checksum, because a Job with another name runs again. A task has a provisional one, which is replaced.
  */
 export function nameJob(job: ApiObject, kind: 'task' | 'helper' | 'migration'): void {
-  editRendered(job, kind === 'migration' ? 'finish' : 'name', ({ metadata, spec }) => {
+  editRendered(job, kind === 'migration' ? 'finish' : 'seal', ({ metadata, spec }) => {
     if (kind === 'task') metadata.name = metadata.name.replace(/[0-9a-f]{8}$/, shortHash(spec.template));
     else metadata.name += `-${shortHash(spec)}`;
   });

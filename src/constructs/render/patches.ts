@@ -43,7 +43,7 @@ const keysOf = (pointer: string): string[] =>
 
 /**
  * Returns a function to call after each edit. It removes a label or annotation again that a patch has removed. For
- * another field it warns, because released programs with such a patch have to keep their pods.
+ * another field it warns.
  *
  * @param json the object after its patches
  */

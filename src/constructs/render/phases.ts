@@ -13,9 +13,8 @@ import { requireSize } from './size-limits';
 /** The phases in their order. Within one, edits run in the order in which they were added. */
 const PHASES = [
   'expand', // Restores the user's `$(NAME)` in settings. It reads the variables as the patches have left them.
-  'complete', // Adds to the library's own objects: resources, nodes, labels, the login and the gate of a migration.
-  'scripts', // Moves the scripts of commands to a ConfigMap.
-  'name', // Ends the name of a Job with its checksum.
+  'complete', // Adds to the library's own objects: sidecars, resources, nodes, labels, and the gate of a migration.
+  'seal', // Mounts the scripts of commands as files, and then ends the name of a Job with the checksum of its pod.
   'connect', // Gives access: variables, CAs, tokens and rules of NetworkPolicies, also in users' workloads.
   'finish', // Names the Job of a migration, whose checksum covers its connections, and writes that name into its pod.
 ] as const;

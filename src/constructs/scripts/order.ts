@@ -23,7 +23,7 @@ export function putWorkloadLast(workload: ApiObject): void {
 
 /** If the ConfigMap has scripts, their lines are joined, and it comes last. */
 export function showScriptsLast(configMap: ApiObject): void {
-  editRendered(configMap, 'scripts', joinLines);
+  editRendered(configMap, 'seal', joinLines);
   observeRendered(configMap, (json) => {
     if (hasScripts(json)) PLACES.set(json, 'scripts');
   });

@@ -34,7 +34,7 @@ function renderCode(path: ScriptPath): string {
  * Splits each `${` and `$$` of a shell script with a line continuation, which the shell removes before it reads words
  * (POSIX, Shell Command Language, 2.2.1). Flux replaces both in every object of a Kustomization that has variables. Its
  * escape `$${` would break the script under all other tools, and its annotation `substitute: disabled` would also keep
- * the user's variables, such as one in the namespace. From `Defaults.V1_4` on, `joinLines` undoes it where there are none.
+ * the user's variables, such as one in the namespace. `joinLines` undoes it where there are none.
  *
  * @see https://fluxcd.io/flux/components/kustomize/kustomizations/#post-build-variable-substitution
  */
@@ -58,7 +58,7 @@ export const REPLICAS_FILE = `${SCRIPTS}/replicas`;
  * and the checksum in the pod template starts a rollout.
  *
  * The ConfigMap keeps its name: one with a hash in its name would be pruned while old pods still need it. It also has
- * to keep its keys, because pods of releases before 1.2.0 run their scripts from a mount of the whole ConfigMap.
+ * to keep its keys, because a container of the last release mounts them again if it restarts before its turn.
  *
  * @param volume a ConfigMap that has these scripts
  */

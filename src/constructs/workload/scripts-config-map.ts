@@ -10,8 +10,8 @@ import { requireFreeNames } from './taken-names';
 export const scriptsName = (owner: string): string => `${owner}-scripts`;
 
 /**
- * The ConfigMap with the scripts that earlier defaults have in the commands of containers. Those programs keep them
- * there: their JSON patches may replace a list of mounts, and kustomize may add a variable that Flux has to fill in.
+ * The ConfigMap with the scripts of commands, probes and hooks. Pods mount them after their JSON patches, which may
+ * replace a list of mounts.
  */
 export class ScriptsConfigMap extends Construct {
   private readonly object: ApiObject;
@@ -28,9 +28,10 @@ export class ScriptsConfigMap extends Construct {
     requireFreeNames(this);
   }
 
+  /** For a Job, call it before `nameJob`. */
   public add(workload: ApiObject): void {
     this.workloads.push(workload);
-    editRendered(workload, 'scripts', (json) => mountScripts(requirePod(workload, json), this.object.name, this.texts));
+    editRendered(workload, 'seal', (json) => mountScripts(requirePod(workload, json), this.object.name, this.texts));
     if (!workload.kind.endsWith('Job')) putWorkloadLast(workload);
   }
 

@@ -52,12 +52,9 @@ function withReloaded(given: GivenParameters, lines: readonly ParameterLine[], h
   const reloaded = new Set<string>();
   for (const [written, value] of lines) {
     const [name] = withUnderscores([written, '']);
-    if (value !== undefined && !(hasArguments && given.values.has(name))) {
-      values.set(name, value);
-      reloaded.add(name);
-    } else if (values.delete(name)) {
-      values.set(name, given.values.get(name)!);
-    }
+    if (hasArguments && given.values.has(name)) continue;
+    values.set(name, value);
+    reloaded.add(name);
   }
   return { ...given, values, reloaded };
 }

@@ -1,35 +1,38 @@
 import { Size, Testing } from 'cdk8s';
-import { Backups, StatefulDatabase, StatefulDatabaseProps } from '../../../src';
+import {
+  Backups,
+  StatefulDatabase,
+  StatefulDatabaseProps,
+  Credentials,
+  ApplicationDatabase,
+  LogicalDatabaseOptions,
+} from '../../../src';
 import * as kplus from '../../../src/constructs/kplus';
 
-type Props = Omit<StatefulDatabaseProps, 'storage'> & Partial<StatefulDatabaseProps> & { readonly name: string };
+type Props = Omit<StatefulDatabaseProps, 'storage'> &
+  Partial<StatefulDatabaseProps> & {
+    readonly name: string;
+    readonly declared?: readonly (ApplicationDatabase & LogicalDatabaseOptions)[];
+  };
 
 /**
- * Synthesizes a database with a 1 GiB volume by default, and optionally a pod of an application that uses one of its
- * databases.
+ * Synthesizes a database with a 1 GiB volume by default. `declared` are passed to `addDatabase`, and `application` names
+ * the database of a connected pod.
  */
-export function synthesized(props: Props, application?: string): any[] {
+export function synthesized({ declared = [], ...props }: Props, application?: string): any[] {
   const chart = Testing.chart();
   const database = new StatefulDatabase(chart, props.name, { storage: Size.gibibytes(1), ...props });
+  for (const { name, credentialsSecretName, ...options } of declared) {
+    database.addDatabase(name, { ...options, credentials: Credentials.fromSecretName(credentialsSecretName) });
+  }
   if (application !== undefined) {
     const [{ image }] = database.workload.containers;
     // Clients write to /tmp.
     const securityContext = { readOnlyRootFilesystem: false };
-    const containers = [
-      {
-        name: 'application',
-        image,
-        command: ['sleep', 'infinity'],
-        envVariables: database.clientEnvironment(application),
-        securityContext,
-      },
-    ];
+    const containers = [{ name: 'application', image, command: ['sleep', 'infinity'], securityContext }];
     // Most images of servers name no user, and cdk8s-plus forbids root.
-    new kplus.Pod(chart, 'application', {
-      metadata: { name: 'application' },
-      securityContext: props.engine.securityContext,
-      containers,
-    });
+    const pod = { metadata: { name: 'application' }, securityContext: props.engine.securityContext, containers };
+    database.database(application).connect(new kplus.Pod(chart, 'application', pod));
   }
   return Testing.synth(chart);
 }
@@ -38,6 +41,6 @@ export function synthesized(props: Props, application?: string): any[] {
 export const backupClaim = (): kplus.IPersistentVolumeClaim =>
   kplus.PersistentVolumeClaim.fromClaimName(Testing.chart(), 'backups', 'backups');
 
-export const backedUp = (): Pick<StatefulDatabaseProps, 'backup'> => ({
+export const backedUp = (): Pick<StatefulDatabaseProps, 'backups'> => ({
   backups: Backups.toClaim(backupClaim(), { keep: 2 }),
 });

@@ -27,9 +27,6 @@ replicas=$(cat "$replicas_file")
 racks=
 #include ../../toolkit/server/read-zone.sh
 
-# Pods of releases before 1.6.0 have the path in JAVA_AGENT, which nodetool passes to Java as its main class.
-case ${JAVA_AGENT:-} in /*) METRICS_AGENT=$JAVA_AGENT; unset JAVA_AGENT ;; esac
-
 # jvm-server.options of the distribution turns IPv6 off. Later options win.
 case $POD_IP in *:*) export JVM_EXTRA_OPTS="-Djava.net.preferIPv4Stack=false ${JVM_EXTRA_OPTS:-}" ;; esac
 

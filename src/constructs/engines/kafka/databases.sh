@@ -43,7 +43,7 @@ apply_entries() {
     if [ -z "$password" ]; then continue; fi
     if is_granted && [ "${applied_passwords[$entry]:-}" = "$password" ]; then continue; fi
     if [[ $password = *[!\ -~]* ]]; then
-      echo "The password of $user has a line end, or a sign that is not in ASCII, and Kafka would read another one. Write a new one into the Secret. With the option databases, then delete this pod." >&2
+      echo "The password of $user has a line end, or a sign that is not in ASCII, and Kafka would read another one. Write a new one into the Secret." >&2
       continue
     fi
     if ! output=$(apply_user 2>&1); then

@@ -25,11 +25,10 @@ survey_peers() {
   done
 }
 
-# Sets `history` to the UUID of a member's data. A server of a release before 1.3.0 does not tell it.
+# Sets `history` to the UUID of a member's data.
 is_member() {
   socat -T 2 /dev/null "TCP:$1:3306,connect-timeout=2" 2> /dev/null || return
   read -r sender uuid <<< "$(echo history | request "$1")"
-  if [ -z "$uuid" ]; then history=${history:-${position%:*}}; return 0; fi
   [ "$sender" = "${1%%.*}" ] && [ "$uuid" != - ] && history=$uuid
 }
 

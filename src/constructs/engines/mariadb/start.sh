@@ -80,8 +80,7 @@ echo "$POD_NAME $seqno" > /tmp/position
 # PID 1 ignores SIGTERM unless it has a handler.
 trap 'exit 143' TERM
 
-# Sends the position while this server waits, and later nothing. It sends its id only on request: during a revert, the
-# script of release 1.0.0 would take any answer for that of a waiting server, and start a second cluster.
+# Sends the position while this server waits, and later nothing. It sends its id and its history only on request.
 : > /tmp/id
 echo "$POD_NAME -" > /tmp/history
 echo 'read -r request; case $request in id | history) cat "/tmp/$request" ;; *) cat /tmp/position ;; esac' > /tmp/answer
@@ -131,7 +130,7 @@ if [ "$first" = yes ]; then
     mariadb-install-db --no-defaults --datadir="$data.new" --auth-root-authentication-method=socket \
       --auth-root-socket-user=mysql --skip-test-db > /dev/null
     printf '%s\n' 'FLUSH PRIVILEGES;' \
-      "CREATE USER root@'%' IDENTIFIED BY $(quoted "$(admin_password password "$PASSWORD")");" \
+      "CREATE USER root@'%' IDENTIFIED BY $(quoted "$(admin_password password)");" \
       "GRANT ALL ON *.* TO root@'%' WITH GRANT OPTION;" \
       | mariadbd --no-defaults --datadir="$data.new" --bootstrap --log-warnings=0
     sync -f "$data.new"

@@ -5,6 +5,7 @@
 
 #include administrator.js
 const admin = connectAsAdministrator(process.env.LOCAL);
+const read = path => (fs.existsSync(path) ? fs.readFileSync(path, 'utf8') : undefined);
 const lines = (read('/accounts/declared') ?? '').split('\n').map(line => line.split('\t'));
 const declared = kind => lines.filter(([first]) => first === kind).map(fields => fields.slice(1));
 

@@ -3,9 +3,7 @@
 // https://www.mongodb.com/docs/manual/core/security-internal-authentication/
 
 const fs = require('fs');
-const read = path => (fs.existsSync(path) ? fs.readFileSync(path, 'utf8') : undefined);
-// Pods of releases before 1.2.0 lack the file.
-const rootPassword = read('/accounts/admin/password') ?? process.env.PASSWORD;
+const rootPassword = fs.readFileSync('/accounts/admin/password', 'utf8');
 // https://www.rfc-editor.org/rfc/rfc4013#section-2.3
 const hasControl = password => /[\0-\x1f\x7f]/.test(password);
 

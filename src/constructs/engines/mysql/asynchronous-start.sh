@@ -48,7 +48,7 @@ trap 'exit 143' TERM
 
 print_data() {
   if [ "$ordinal" != 0 ]; then bash "$here/replica.sh" copy; return; fi
-  echo "SET sql_mode = ''; CREATE USER root@'%' IDENTIFIED BY $(quoted "$(admin_password password "$PASSWORD")");
+  echo "SET sql_mode = ''; CREATE USER root@'%' IDENTIFIED BY $(quoted "$(admin_password password)");
     GRANT ALL ON *.* TO root@'%' WITH GRANT OPTION;
     DROP USER IF EXISTS root@localhost, root@'127.0.0.1', root@'::1', root@'$HOSTNAME';"
 }

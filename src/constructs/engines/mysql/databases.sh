@@ -2,7 +2,6 @@
 # Applies the passwords of the servers, and the declared databases, roles and grants. It may run again at any time.
 #
 # Usage: databases.sh CLIENT [REPLICATION_USER]. CLIENT is `mysql` or `mariadb`, and has to connect as an administrator.
-# Running pods of releases before 1.2.0 call this file too. They have no /accounts, so it does nothing there.
 
 set -u
 client=$1 failed=0 single="'" double='"'
@@ -57,7 +56,7 @@ load_time_zones() {
   "$converter" /usr/share/zoneinfo 2> /dev/null | "$client" "--init-command=$own_session" mysql > /dev/null ||
     fail 'The table of time zones' 'it cannot be loaded.'
 }
-if [ -n "$(declared defaults)" ]; then load_time_zones; fi
+if [ -e /accounts/declared ]; then load_time_zones; fi
 
 #include restore-state.sh
 state=$(restore_state) || exit

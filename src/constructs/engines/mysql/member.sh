@@ -3,7 +3,7 @@
 # and the one with the most starts the group, as an administrator would do after a crash of all servers. The script also
 # points the proxy in the same pod to the current primary.
 #
-# Variables: LOG_BYTES (the space for binary logs, optional), POD_IP (not in pods of releases before 1.2.0), and those
+# Variables: LOG_BYTES (the space for binary logs, optional), POD_IP, and those
 # of start.sh. Values: replicas_file.
 
 umask 077
@@ -29,7 +29,7 @@ address_of() { timeout 3 getent hosts "$1" | { read -r found _ && echo "$found";
 
 # Members read the stored password for each new connection. One in START GROUP_REPLICATION could not change later.
 read_password() {
-  present=$(admin_password replication-password "$REPLICATION_PASSWORD")
+  present=$(admin_password replication-password)
   if [ "${password+=}$password" = "=$present" ] || [ "$state" = RECOVERING ]; then return; fi
   # databases.sh refuses such a password too, and logs why.
   if [ "$(printf %s "$present" | wc -c)" -gt 32 ] && [ -n "$password" ]; then return; fi
@@ -119,7 +119,7 @@ find_group() {
   fi
   set_own_password
   # DNS may have cached the address of the previous pod. The members could not connect back to this server.
-  if [ -n "$POD_IP" ] && ! timeout 3 getent ahosts "$POD_HOST" | grep -qwF "$POD_IP"; then
+  if ! timeout 3 getent ahosts "$POD_HOST" | grep -qwF "$POD_IP"; then
     if [ "$((round++ % 30))" = 0 ]; then echo "Waiting until $POD_HOST leads to $POD_IP."; fi
     return
   fi

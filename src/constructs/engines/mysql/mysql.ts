@@ -156,7 +156,6 @@ export class Mysql extends BuiltInEngine {
     requireSocketUser(workload, request.image, 'mysql', 'mysql');
     requireGroupSize(workload, request);
     const credentials = credentialsOf(request);
-    // As arguments, they would change the stored overviews of earlier programs.
     const sizes = asOptions({ ...smallBuffers(request), ...transactionLimit(request) });
     const server = addServer(workload, request, {
       name: 'mysql',

@@ -11,7 +11,7 @@ if [ -e /certificates ] && [ "$client" != mysql ]; then remote_options+=(--ssl -
 
 # remote_sql HOST OPTION...
 remote_sql() {
-  MYSQL_PWD=$(admin_password password "$PASSWORD") timeout 60 "$client" "${remote_options[@]}" --connect-timeout=3 \
+  MYSQL_PWD=$(admin_password password) timeout 60 "$client" "${remote_options[@]}" --connect-timeout=3 \
     -h "$@"
 }
 
@@ -20,6 +20,6 @@ remote_dump() {
   if [[ $client = mysql && $("$dump" --no-defaults --help) = *--init-command* ]]; then
     set -- "$@" "--init-command=$own_session"
   fi
-  MYSQL_PWD=$(admin_password password "$PASSWORD") "$dump" "${remote_options[@]}" -h "$@" --all-databases \
+  MYSQL_PWD=$(admin_password password) "$dump" "${remote_options[@]}" -h "$@" --all-databases \
     --single-transaction --routines --events --hex-blob --max-allowed-packet=1G
 }

@@ -14,7 +14,7 @@
 set -euo pipefail
 #include passwords.sh
 #include remote.sh
-replication_password() { quoted "$(admin_password replication-password "$REPLICATION_PASSWORD")"; }
+replication_password() { quoted "$(admin_password replication-password)"; }
 errors_only() { grep ^ERROR >&2 || true; }
 
 account_sql() {

@@ -35,7 +35,7 @@ if [ ! -e "$data/mysql.ibd" ] && ! any_exists "$data"/*'#clone'* || lacks_group_
 fi
 
 if [ ! -d "$data" ]; then
-  for_replication=$(admin_password replication-password "$REPLICATION_PASSWORD")
+  for_replication=$(admin_password replication-password)
   if [ "${#for_replication}" -gt 32 ]; then
     echo "The replication-password has ${#for_replication} characters, and a group takes 32 at most: no server" \
       'could join. Write a shorter one into the Secret, and delete this pod.' >&2
@@ -53,7 +53,7 @@ INSTALL PLUGIN group_replication SONAME 'group_replication.so';
 CREATE USER mysql@localhost IDENTIFIED WITH auth_socket;
 GRANT ALL ON *.* TO mysql@localhost WITH GRANT OPTION;
 DROP USER root@localhost;
-CREATE USER root@'%' IDENTIFIED BY $(quoted "$(admin_password password "$PASSWORD")");
+CREATE USER root@'%' IDENTIFIED BY $(quoted "$(admin_password password)");
 GRANT ALL ON *.* TO root@'%' WITH GRANT OPTION;
 CREATE USER replication@'%' IDENTIFIED BY $(quoted "$for_replication");
 GRANT PROCESS, REPLICATION CLIENT, REPLICATION SLAVE ON *.* TO replication@'%';

@@ -1,23 +1,20 @@
 # The beginning of backups and restores, which need a shell, tar and the command `nats`.
 #
-# Variables: NAME, FOLDER, NATS_URL, NATS_CA with encryption, PASSWORD (of `application`), and those of
-# `databaseVariables`, unless the accounts are declared.
-# Also uses the variable DATABASES.
+# Variables: NAME, FOLDER, NATS_URL, NATS_CA with encryption, and PASSWORD (of `application`).
 
 set -eu
 umask 077
 #include client-home.sh
 #include ../../toolkit/logins/declared.sh
-numbers=$(seq 0 "${DATABASES:-$(declared database | wc -l)}")
-export DATABASE_0_NAME=APPLICATIONS DATABASE_0_USER=application DATABASE_0_PASSWORD="$PASSWORD"
+numbers=$(seq 0 "$(declared database | wc -l)")
 
 # Sets the login for the following commands, and "account" to its name.
 account=
 log_in() {
-  if [ "$1" -gt "${DATABASES:-0}" ]; then
-    choose_declared_login "$1"
+  if [ "$1" = 0 ]; then
+    account=APPLICATIONS NATS_USER=application NATS_PASSWORD=$PASSWORD
   else
-    eval "account=\$DATABASE_$1_NAME NATS_USER=\$DATABASE_$1_USER NATS_PASSWORD=\$DATABASE_$1_PASSWORD"
+    choose_declared_login "$1"
   fi
   export NATS_USER NATS_PASSWORD
 }

@@ -39,5 +39,5 @@ while IFS= read -r line; do
     *) printf '%s\n' "$line" ;;
   esac
 done < "$1" > "$2"
-# start.sh fills this file. A pod of an earlier template may lack that script.
+# start.sh fills this file. An image without a shell cannot run that script.
 echo '# No accounts yet.' > "$accounts_file"

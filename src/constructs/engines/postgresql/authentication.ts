@@ -32,7 +32,7 @@ export function hostBasedAuthentication(logins: Logins): string {
 
 /**
  * The exporter runs as the system user `nobody`, and logs in as `exporter`. It runs as `postgres` where all containers
- * have one user, and in pods of release 1.0.0, which read this file during an update.
+ * have one user.
  */
 const IDENTITIES = `# MAP     SYSTEM    ROLE
 exporter  nobody    exporter

@@ -193,7 +193,7 @@ export class Rabbitmq extends BuiltInEngine {
   }
 
   public restore(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
-    const variables = { SERVERS: request.replicas < 3 ? '1' : '3', USERS: '1' };
+    const variables = { SERVERS: request.replicas < 3 ? '1' : '3' };
     const task = this.task(workload, request, script('rabbitmq/restore.sh'), variables);
     return { ...task, mounts: [...task.mounts!, mountAccounts(workload, request)] };
   }

@@ -3,15 +3,15 @@
 # import replaces the password of `admin`, so a temporary user does it, and then puts back the users that the cluster
 # had. That user exists only while a restore is unfinished.
 #
-# Other variables: FILE, SERVERS (the number to wait for), USERS (the number that a new cluster has, without
-# the declared logins).
+# Other variables: FILE, SERVERS (the number to wait for).
 
 #include api.sh
 
 #include ../../toolkit/dumps/require-backup.sh
 require_backup
 #include ../../toolkit/logins/declared.sh
-USERS=$((USERS + $(declared login | wc -l)))
+# A new cluster has `admin` and the declared logins.
+users=$((1 + $(declared login | wc -l)))
 count() { printf %s "$2" | grep -o "$1" | wc -l; }
 admin=$login
 secret=$(printf %s "$FILE $PASSWORD" | sha256sum | cut -d ' ' -f 1)
@@ -21,7 +21,7 @@ echo "Waiting for $URL."
 until login=$restorer; api whoami > /dev/null 2>&1; do
   login=$admin
   # Queues get their copies on the servers that run. The servers create the users of applications after their start.
-  if [ "$(count '"running":true' "$(api nodes)")" -lt "$SERVERS" ] || [ "$(count '"password_hash":' "$(api users)")" -lt "$USERS" ]; then
+  if [ "$(count '"running":true' "$(api nodes)")" -lt "$SERVERS" ] || [ "$(count '"password_hash":' "$(api users)")" -lt "$users" ]; then
     sleep 5
     continue
   fi
@@ -32,7 +32,7 @@ until login=$restorer; api whoami > /dev/null 2>&1; do
   fi
   definitions=$(api definitions)
   # Each queue and exchange has the field auto_delete. Names that begin with "amq." are the server's own.
-  if [ "$(count '"auto_delete":' "$definitions")" -gt "$(count '"name":"amq\.' "$definitions")" ] || [ "$(count '"password_hash":' "$definitions")" -gt "$USERS" ]; then
+  if [ "$(count '"auto_delete":' "$definitions")" -gt "$(count '"name":"amq\.' "$definitions")" ] || [ "$(count '"password_hash":' "$definitions")" -gt "$users" ]; then
     refuse restore-target-has-data
     exit 1
   fi

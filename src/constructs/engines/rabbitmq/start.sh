@@ -178,7 +178,7 @@ application:set_env(rabbit, default_policies, [{operator, lists:keystore(Name, 1
     sleep 30
   done
   touch /tmp/prepared
-  if [ -e "${0%/*}/databases.sh" ]; then exec bash "${0%/*}/databases.sh"; fi
+  exec bash "${0%/*}/databases.sh"
 } &
 # That is a shell script, which passes signals on and reaps orphans.
 exec rabbitmq-server

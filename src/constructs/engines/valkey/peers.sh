@@ -2,13 +2,9 @@
 #
 # Uses the variables latest, password and tab, and the functions declared, other_hosts, quote and send_command.
 
-# saved_users FILE prints the users of the last start whose passwords have not arrived. That is so after an update from
-# a release before 1.2.0, whose pods have their users in variables.
+# saved_users FILE prints the users of the last start whose passwords have not arrived.
 saved_users() {
-  missing=$(
-    declared login | while IFS=$tab read -r user _ key; do [ -e "/accounts/$key" ] || echo "$user"; done
-    env | sed -n 's/^DATABASE_[0-9]*_USER=//p'
-  )
+  missing=$(declared login | while IFS=$tab read -r user _ key; do [ -e "/accounts/$key" ] || echo "$user"; done)
   for_missing='index("\n" ENVIRON["missing"] "\n", "\n" $2 "\n")'
   grep -s '^user ' "$1" | missing=$missing awk "$for_missing"
 }

@@ -14,7 +14,7 @@ export interface VolumeSearch {
 }
 
 /**
- * Puts the script before the command after all JSON patches, so that they find the container as earlier releases wrote
+ * Puts the script before the command after all JSON patches, so that they find the container as the engine wrote
  * it. Servers with a volumeClaimTemplate keep their command, because a new command would restart all of them.
  */
 export function searchExistingClaim(workload: StatefulWorkload, { image, script, entrypoint }: VolumeSearch): void {

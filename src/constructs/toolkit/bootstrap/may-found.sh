@@ -3,12 +3,11 @@
 # annotation to start empty. Both reach a running container, so the caller may ask again, or exit. Needs refuse.sh.
 #
 # Variables: FOUNDED_AT, only if there is a record. Its other entries are files in /etc/founding.
-# check_archive may name a function that fails after a refusal of its own, with a step that loses less than a restore.
 
 may_found() {
   if [ -z "${FOUNDED_AT:-}" ] || grep -qsx true /etc/founding/start-empty; then return 0; fi
   if [ -s /etc/founding/restore ]; then return 0; fi
   server_labels=$(cat /etc/founding/labels)
-  if "${check_archive:-true}"; then refuse data-lost; fi
+  refuse data-lost
   return 1
 }

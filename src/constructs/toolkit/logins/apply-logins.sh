@@ -1,5 +1,5 @@
-# keep_entries_applied gives each application its login, from the variables of `databaseVariables`, or else from the
-# declared accounts whenever they change. It needs bash. An entry is one user with one database.
+# keep_entries_applied gives each application its login, from the declared accounts, whenever they change. It needs
+# bash. An entry is one user with one database.
 #
 # The engine defines what granted.sh needs, and these functions, each of which fails if it has to be called again:
 #   apply_entries  applies all entries. A password that has not arrived is empty
@@ -30,7 +30,4 @@ apply_declared_entries() {
   while IFS=$tab read -r user; do revoke_login < /dev/null || return; done < <(declared revoked)
 }
 
-keep_entries_applied() {
-  if [ -z "${DATABASES:-}" ]; then watch_accounts true apply_declared_entries; fi
-  until apply_entries; do sleep 15; done
-}
+keep_entries_applied() { watch_accounts true apply_declared_entries; }

@@ -12,7 +12,6 @@
 #   attribute  ROLE  KEYWORD
 #   migrator   ROLE                 it may use the reserved connections
 #   lock-timeout  ROLE  DURATION    PostgreSQL ends its waits for locks
-#   defaults   1.3                  the rights of Defaults.V1_3 apply
 #   restore    yes                  the logins of an empty database wait for a restore
 #
 # The file is missing if nothing is declared. Read it with: declared login | while IFS=$tab read -r user role key

@@ -6,8 +6,8 @@
 # It logs in at the socket, where the system user is the superuser, so it needs no old password.
 #
 # Variables: FURTHER_STATE (optional SQL expressions, whose values also count as something that changes).
-# Values: files (patterns of further files, which the server loads again when they change), uses_reserve (whether
-# the roles of this library may use the reserved connections), and those of the included files.
+# Values: files (patterns of further files, which the server loads again when they change), and those of the
+# included files.
 
 set -u
 on_change=${2:-true}
@@ -51,7 +51,7 @@ apply_on_server() {
   # With a rule for SCRAM, a password that is stored as MD5 never works.
   PGOPTIONS="$PGOPTIONS $(sql -c "SELECT DISTINCT '-c password_encryption=' || auth_method FROM pg_hba_file_rules
     WHERE auth_method = 'scram-sha-256'")"
-  sql -v uses_reserve="$uses_reserve" <<'SQL'
+  sql <<'SQL'
 \set password `printf '%s\n' "$superuser_password"`
 \set replication `printf '%s\n' "$replication_password"`
 SELECT 'CREATE ROLE ' || n || ' LOGIN' FROM unnest(ARRAY['replicator', 'exporter']) n WHERE to_regrole(n) IS NULL \gexec
@@ -62,7 +62,7 @@ SELECT format('ALTER ROLE %I SET %I FROM CURRENT', rolname, name) FROM pg_roles,
 WHERE rolname IN ('replicator', 'exporter') AND name NOT IN (SELECT option_name FROM pg_options_to_table(rolconfig))
 AND name IN ('default_transaction_isolation', 'statement_timeout', 'idle_session_timeout') \gexec
 SELECT 'GRANT pg_use_reserved_connections TO replicator, exporter' FROM pg_settings
-WHERE :uses_reserve AND name = 'reserved_connections' AND setting::int > 2 \gexec
+WHERE name = 'reserved_connections' AND setting::int > 2 \gexec
 SELECT EXISTS (SELECT FROM pg_hba_file_rules WHERE auth_method = 'reject' OR user_name = '{backup}') OR EXISTS (
   SELECT FROM pg_roles WHERE rolname = 'backup' AND 'lo_compat_privileges=on' = ANY (rolconfig)) AS backup \gset
 \if :backup
@@ -71,7 +71,7 @@ ALTER ROLE backup LOGIN BYPASSRLS PASSWORD :'password';
 ALTER ROLE backup SET default_transaction_read_only = on; ALTER ROLE backup SET lo_compat_privileges = on;
 GRANT pg_read_all_data TO backup; GRANT SELECT ON pg_authid TO backup;
 SELECT 'GRANT pg_use_reserved_connections TO backup' FROM pg_roles
-WHERE :uses_reserve AND rolname = 'pg_use_reserved_connections' \gexec
+WHERE rolname = 'pg_use_reserved_connections' \gexec
 SELECT format('GRANT CONNECT ON DATABASE %I TO backup', datname) FROM pg_database WHERE datallowconn \gexec
 \endif
 SQL
@@ -84,11 +84,9 @@ SQL
 }
 
 apply() {
-  # Pods of releases before 1.2.0 have only the variables, and without failover only in their init container.
-  if [ ! -e /accounts/admin/password ] && [ -z "${POSTGRES_PASSWORD:-}" ]; then return 0; fi
   # Strip the trailing newline that Secrets made from files often have, as initdb and psql do.
-  superuser_password=$({ password_of admin/password || printenv POSTGRES_PASSWORD; } | tr -d '\r')
-  replication_password=$(password_of admin/replication-password || printenv REPLICATION_PASSWORD)
+  superuser_password=$(password_of admin/password | tr -d '\r')
+  replication_password=$(password_of admin/replication-password)
   export superuser_password replication_password
   errors=$({ $on_change; apply_on_server; } 2>&1)
   if [ -n "$errors" ]; then printf 'Not all accounts are as declared. Trying again:\n%s\n' "$errors" >&2; return 1; fi

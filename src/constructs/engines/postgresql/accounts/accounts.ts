@@ -14,7 +14,6 @@ export const accountsScript = (): string =>
     files: `${CONFIGURATION}/*.conf ${CERTIFICATES}/tls.crt`,
     slot_limit_file: SLOT_LIMIT_FILE,
     slot_report_file: SLOT_REPORT_FILE,
-    uses_reserve: 'true',
   });
 
 export function postgresqlAccounts({ name }: StatefulWorkload, request: DatabaseRequest): AccountSupport {

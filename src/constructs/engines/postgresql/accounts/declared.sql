@@ -4,7 +4,6 @@
 CREATE TEMP TABLE lines AS
 SELECT string_to_array(line, E'\t') AS f FROM regexp_split_to_table(:'lines', E'\n') AS line;
 CREATE TEMP VIEW logins AS SELECT f[2] AS login, f[3] AS role, f[4] AS key FROM lines WHERE f[1] = 'login';
-SELECT EXISTS (SELECT FROM lines WHERE f[1] = 'defaults') AS has_defaults \gset
 
 -- The setting cdk8s_stateful.owner of a database records the owner that was declared last.
 CREATE TEMP VIEW owners AS SELECT datname, f[3] AS declared, pg_get_userbyid(datdba)::text AS actual, (

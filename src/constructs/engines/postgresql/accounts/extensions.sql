@@ -14,11 +14,9 @@ WHERE extversion <> f[4] AND NOT EXISTS (
 
 -- Only the owner of an extension may run ALTER EXTENSION, and no statement hands one over. Its objects stay with the
 -- superuser, as they do when the owner creates a trusted extension. The first superuser has the OID 10.
-\if :has_defaults
 WITH handed AS (
   UPDATE pg_extension SET extowner = datdba FROM pg_database
   WHERE datname = current_database() AND datdba <> 10 AND extowner = 10 AND extname IN (SELECT name FROM extensions)
   RETURNING pg_database.oid AS base, pg_extension.oid AS id, extowner
 ) INSERT INTO pg_shdepend
 SELECT base, 'pg_extension'::regclass, id, 0, 'pg_authid'::regclass, extowner, 'o' FROM handed;
-\endif

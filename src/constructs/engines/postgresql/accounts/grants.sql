@@ -68,12 +68,10 @@ FROM lines WHERE f[1:2] = ARRAY['publication', current_database()::text]
 AND f[3] NOT IN (SELECT pubname FROM pg_publication) \gexec
 
 -- By default, every role may enter every database. Roles that an administrator has created until now keep that right.
-\if :has_defaults
 SELECT format('GRANT CONNECT ON DATABASE %1$I TO %2$s; REVOKE CONNECT ON DATABASE %1$I FROM PUBLIC',
   current_database(), string_agg(quote_ident(rolname), ', '))
 FROM pg_roles WHERE rolname IN (SELECT role FROM grants) OR rolcanlogin AND rolname NOT IN (SELECT login FROM logins)
 HAVING has_database_privilege('public', current_database(), 'CONNECT') \gexec
-\endif
 
 SELECT format('ALTER ROLE %I IN DATABASE %I SET role = %L', login, current_database(), owner)
 FROM grants WHERE access = 'owner' AND role <> owner \gexec

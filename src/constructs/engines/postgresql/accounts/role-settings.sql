@@ -15,7 +15,7 @@ CREATE TEMP VIEW inherited AS SELECT DISTINCT ON (login, base, name) login AS ho
   UNION ALL SELECT login, oid, name, entry, CASE base WHEN 0 THEN 3 ELSE 2 END
   FROM owners JOIN pg_database USING (datname) JOIN own ON holder = declared AND base IN (0, oid)
   JOIN lines ON f = ARRAY['grant', f[2], datname::text, 'owner'] JOIN logins ON login = f[2] AND role <> declared
-  WHERE :'has_defaults' AND name NOT IN (SELECT name FROM own WHERE holder IN (login, role) AND base = 0)
+  WHERE name NOT IN (SELECT name FROM own WHERE holder IN (login, role) AND base = 0)
   UNION ALL SELECT login, 0, 'lock_timeout', 'lock_timeout=' || f[3], 4 FROM logins JOIN lines ON f[1:2] = ARRAY['lock-timeout', role]
 ) AS offered WHERE name !~ '^(role$|cdk8s_stateful\.)'
 AND (login, base, name) NOT IN (SELECT holder, base, name FROM own)

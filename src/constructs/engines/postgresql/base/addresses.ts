@@ -5,7 +5,7 @@ import { PEER_TIMEOUT } from '../parameters';
 import { CERTIFICATES, PASSFILE, PORT } from '../paths';
 
 /** The connection string for standbys. With certificates, it verifies the host name of the primary. */
-export function primaryConnection(hosts: string, request: DatabaseRequest): string {
+function primaryConnection(hosts: string, request: DatabaseRequest): string {
   const encryption = request.tls ? ` sslmode=verify-full sslrootcert=${CERTIFICATES}/ca.crt` : '';
   return `host=${hosts} port=${PORT} user=replicator passfile=${PASSFILE} ${PEER_TIMEOUT}${encryption}`;
 }
@@ -17,7 +17,6 @@ export function primaryConnection(hosts: string, request: DatabaseRequest): stri
 export function addresses(workload: StatefulWorkload, request: DatabaseRequest): { [name: string]: string } {
   return {
     PRIMARY: `${workload.name}-0`,
-    PRIMARY_HOST: workload.podHost(0),
     PRIMARY_CONNECTION: primaryConnection(workload.podHost(0), request),
     SERVICE: workload.serviceName,
     PASSFILE,

@@ -91,7 +91,6 @@ export abstract class Postgresql extends BuiltInEngine {
       environment,
       preparation: {
         ...values({ VOLUME: directories.mount }),
-        POSTGRES_PASSWORD: credentials.envValue('password'),
         REPLICATION_PASSWORD: credentials.envValue('replication-password'),
       },
     });
@@ -114,7 +113,7 @@ export abstract class Postgresql extends BuiltInEngine {
       ...this.filesOfOtherPods(),
       ...(this.hasStandbys && { replicas: String(request.replicas) }),
       'sizes.conf': this.sizesFile(request),
-      [PARAMETERS_KEY]: this.userParameters(workload, request).file,
+      [PARAMETERS_KEY]: this.userParameters(request).file,
       ...rules,
       ...continuous?.files,
       'pg_ident.conf': userNameMaps(logins),
@@ -157,12 +156,7 @@ export abstract class Postgresql extends BuiltInEngine {
 
   public backup(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
     const user = this.logins(workload, request).backupRole ? 'backup' : 'postgres';
-    const { environment, mounts } = task(workload, request, user);
-    return {
-      command: ['sh', '-c', script('postgresql/dumps/backup.sh')],
-      environment: { ...environment, ...values({ ARCHIVE: '' }) },
-      mounts,
-    };
+    return { command: ['sh', '-c', script('postgresql/dumps/backup.sh')], ...task(workload, request, user) };
   }
 
   public restore(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
@@ -238,10 +232,10 @@ export abstract class Postgresql extends BuiltInEngine {
   }
 
   /** Splits the user's parameters into those that need a restart, and those that running servers reload. */
-  protected abstract userParameters(workload: StatefulWorkload, request: DatabaseRequest): SplitParameters;
+  protected abstract userParameters(request: DatabaseRequest): SplitParameters;
 
   protected commandOfServer(workload: StatefulWorkload, request: DatabaseRequest): string[] {
-    const own = userSettings(workload, this.userParameters(workload, request).atStart);
+    const own = userSettings(workload, this.userParameters(request).atStart);
     return ['postgres', ...settings({ listen_addresses: '*', ...this.parameters(request, {}), ...own })];
   }
 

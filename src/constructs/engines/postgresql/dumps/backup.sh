@@ -2,8 +2,7 @@
 # Writes all databases and roles to a new file, and deletes the oldest backups. It needs a shell, gzip and the programs
 # of PostgreSQL.
 #
-# Variables: NAME (prefix of file names), KEEP (number of files to keep), FOLDER, ARCHIVE (empty without an archive of
-# the log), REPLICATION_PASSWORD with an archive, and those of libpq.
+# Variables: NAME (prefix of file names), KEEP (number of files to keep), FOLDER, and those of libpq.
 
 set -eu
 umask 077
@@ -18,7 +17,6 @@ PGPASSWORD=$(printf %s "$PGPASSWORD" | tr -d '\r')
 #include await-connection.sh
 #include restore-state.sh
 #include yield-to-migrations.sh
-#include backup-archive.sh
 #include ../server/own-session.sh
 #include ../server/lift-limits.sh
 export PGOPTIONS="$own_session -c default_transaction_read_only=on ${PGOPTIONS:-}"
@@ -46,25 +44,13 @@ try_dump() {
   kill "$!"
 }
 
-write_dump() {
-  await_migrations
-  begin_backup .sql.gz
-  try_dump
-  while [ ! -e "$new.done" ] && await_turn "$new.yielded"; do try_dump; done
-  rm -f "$new.yielded"
-  if ! rm "$new.done" 2> /dev/null; then
-    echo "The backup broke off. Those that are there stay." >&2
-    exit 1
-  fi
-  finish_backup
-}
-
-if [ -z "$ARCHIVE" ]; then write_dump; exit; fi
-# First, because the archive may be in the same claim as the dumps.
-rotate_archive
-# A Job repeats a base backup that fails. With a dump for each attempt, it would push out those of earlier days.
-dumped=$FOLDER/.awaits-base-backup-of-$NAME
-if [ -z "$(find "$dumped" -mmin -30 2> /dev/null)" ]; then write_dump; touch "$dumped"; fi
-add_base_backup
-rm -f "$dumped"
-rotate_archive
+await_migrations
+begin_backup .sql.gz
+try_dump
+while [ ! -e "$new.done" ] && await_turn "$new.yielded"; do try_dump; done
+rm -f "$new.yielded"
+if ! rm "$new.done" 2> /dev/null; then
+  echo "The backup broke off. Those that are there stay." >&2
+  exit 1
+fi
+finish_backup

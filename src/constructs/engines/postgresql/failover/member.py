@@ -149,7 +149,7 @@ def prepare_data():
         if INITIAL_DATA.exists():
             await_restore()
     elif await_turn('0') and not restore():
-        run_function('may_found && may_ignore_archive')
+        run_function('may_found')
         subprocess.run(['sh', HERE / 'prepare.sh', 'postgres'], check=True)
 
 # Patroni reads the shared settings from its configuration only while the store has none.

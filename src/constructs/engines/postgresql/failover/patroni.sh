@@ -1,6 +1,6 @@
 #!/bin/sh
 # Starts Patroni, and the loops beside it. Patroni gets the PID of this shell. `patroni.sh parameters` only checks
-# the declared parameters, for member.py: a file of its own would be missing in the pods of earlier releases.
+# the declared parameters, for member.py.
 #
 # Variables: PATRONICTL_CONFIG_FILE. Values: slot_limit_file, and those of accept-parameters.sh.
 

@@ -241,8 +241,8 @@ export class Patroni extends Postgresql {
     return settingsFile({ max_wal_size, wal_keep_size, ...slotSize(request) }, this.options.parameters);
   }
 
-  protected userParameters(workload: StatefulWorkload, request: DatabaseRequest): SplitParameters {
-    return splitParameters(this.options, SHARED_PARAMETERS, Object.keys(this.defaults(workload, request)));
+  protected userParameters(): SplitParameters {
+    return splitParameters(this.options, SHARED_PARAMETERS);
   }
 
   private defaults(workload: StatefulWorkload, request: DatabaseRequest): { [name: string]: string } {
@@ -278,7 +278,7 @@ export class Patroni extends Postgresql {
 
   /** Patroni's configuration, without what member.py adds: the pod's name, passwords, sizes and reloaded parameters. */
   private settings(workload: StatefulWorkload, request: DatabaseRequest): object {
-    const { atStart } = this.userParameters(workload, request);
+    const { atStart } = this.userParameters();
     const parameters = { ...this.defaults(workload, request), ...atStart };
     // An expanded variable could break the JSON. These values come from `parametersWithVariables` instead.
     const all = Object.entries(parameters).map(([name, value]) => [

@@ -26,8 +26,6 @@ find_overridden() {
 }
 
 accept_parameters() {
-  # Earlier defaults and releases have no such file.
-  if [ ! -e "$declared_file" ]; then return 0; fi
   reasons=
   touch "$accepted_file"
   while read -r assignment; do

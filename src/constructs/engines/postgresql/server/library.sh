@@ -8,7 +8,6 @@ umask 077
 #include any-user.sh
 #include ../../../scripts/library/refuse.sh
 #include ../../../toolkit/bootstrap/may-found.sh
-#include archive-evidence.sh
 #include other-releases.sh
 #include own-session.sh
 here=${0%/*}

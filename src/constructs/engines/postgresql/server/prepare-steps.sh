@@ -1,6 +1,6 @@
-# What the preparation of a data folder needs with and without failover. Needs library.sh.
+# What the preparation of a data folder needs. Needs library.sh.
 #
-# Variables: VOLUME (mount path of the claim), POSTGRES_PASSWORD, REPLICATION_PASSWORD.
+# Variables: VOLUME (mount path of the claim), REPLICATION_PASSWORD.
 # Also uses the variables here and memory.
 
 #include create-cluster.sh
@@ -10,7 +10,7 @@ sh "$here/passfile.sh"
 
 # The entry point of the image does not run, so refuse files that rely on it.
 if [ -n "$(ls -A /docker-entrypoint-initdb.d 2> /dev/null)" ] && [ ! -s "$PGDATA/PG_VERSION" ]; then
-  echo "There are files in /docker-entrypoint-initdb.d, which nobody would run. Declare roles and databases with 'databases', and make tables as their owner." >&2
+  echo "There are files in /docker-entrypoint-initdb.d, which nobody would run. Declare roles and databases with addDatabase, and make tables as their owner." >&2
   exit 1
 fi
 

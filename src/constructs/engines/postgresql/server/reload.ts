@@ -58,14 +58,10 @@ export interface SplitParameters {
   readonly file: string;
 }
 
-/**
- * @param fixed further names that stay in the pod template
- * @param defaults the names that the library sets there, before the names that the user sets
- */
+/** @param fixed further names that stay in the pod template */
 export function splitParameters(
   { parameters = {}, version }: PostgresqlOptions,
   fixed: readonly string[],
-  defaults: readonly string[],
 ): SplitParameters {
   const atStart: { [name: string]: string } = {};
   const lines: ParameterLine[] = [];
@@ -73,10 +69,9 @@ export function splitParameters(
     const key = name.toLowerCase();
     if (fitsFile(value) && isReloadable(key, parseInt(version)) && !fixed.includes(key)) {
       lines.push([name, String(value)]);
-      continue;
+    } else {
+      atStart[name] = value;
     }
-    atStart[name] = value;
-    if (lines.length > 0 && ![...fixed, ...defaults].includes(name) && !hasPlaceholder(name)) lines.push([name]);
   }
   return { atStart, file: formatParameters(lines) };
 }

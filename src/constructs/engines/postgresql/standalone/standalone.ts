@@ -49,13 +49,13 @@ export class StandalonePostgresql extends Postgresql {
   }
 
   /** The library's own parameters are arguments, which no file can override. */
-  protected userParameters(_workload: StatefulWorkload, request: DatabaseRequest): SplitParameters {
+  protected userParameters(request: DatabaseRequest): SplitParameters {
     // Only the postgresql.conf of the data directory includes the reloaded file. Running pods still mount its key.
     const { parameters = {} } = this.options;
     if (Object.keys(parameters).some((name) => /^config[-_]file$/i.test(name))) {
       return { atStart: parameters, file: formatParameters([]) };
     }
-    return splitParameters(this.options, ['listen_addresses', ...Object.keys(this.parameters(request, {}))], []);
+    return splitParameters(this.options, ['listen_addresses', ...Object.keys(this.parameters(request, {}))]);
   }
 
   protected sizesFile(request: DatabaseRequest): string {

@@ -1,4 +1,4 @@
-# The steps of an upgrade that are the same with and without failover.
+# The steps of an upgrade on one volume.
 #
 # The folder `kept` of the volume has the data of the other release, by its number, and pg_upgrade's notes. Nothing
 # deletes them. `upgraded` is a finished result that has not replaced the old data yet.

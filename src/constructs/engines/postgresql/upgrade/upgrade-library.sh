@@ -3,7 +3,7 @@
 #
 # Variables: OLD_RELEASE, OLD_PGDATA, NEW_PGDATA. Values: old_programs, replicas_file.
 
-#include primary-library.sh
+#include ../server/library.sh
 
 # A pod of the last template lacks the variables, and reads this file when its container restarts.
 if [ -n "${NEW_PGDATA:-}" ]; then
